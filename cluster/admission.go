@@ -54,7 +54,7 @@ func (c *Cluster) askJoin(ctx context.Context, q joinRequest) (joinAnswer, error
 		return joinAnswer{}, err
 	}
 	if c.keptOutNow() {
-		return joinAnswer{}, &Refusal{Err: ErrRemoved, Reason: c.cfg.Name + " does not belong to the cluster any more", Remedy: "give the address of another member"}
+		return joinAnswer{}, &Refusal{Err: ErrRemoved, Reason: c.cfg.Name + " is no longer part of the cluster", Remedy: "use the address of another node"}
 	}
 	limited, stop := context.WithTimeout(ctx, c.cfg.timing.propose)
 	defer stop()
@@ -72,7 +72,7 @@ func (c *Cluster) askJoin(ctx context.Context, q joinRequest) (joinAnswer, error
 		if err == nil || errors.As(err, new(*Refusal)) {
 			return a, err
 		}
-		c.log.Debug("join at the leader", "error", err)
+		c.log.Debug("forwarding join request to leader failed", "error", err)
 		select {
 		case <-moved:
 		case <-time.After(200 * time.Millisecond):
@@ -85,8 +85,8 @@ func (c *Cluster) askJoin(ctx context.Context, q joinRequest) (joinAnswer, error
 func (c *Cluster) noQuorum() error {
 	return &Refusal{
 		Err:    ErrNoQuorum,
-		Reason: "the cluster cannot decide at the moment: " + ErrNoQuorum.Error(),
-		Remedy: "bring the other members up again, then repeat the join",
+		Reason: "the cluster has no quorum: " + ErrNoQuorum.Error(),
+		Remedy: "start the other nodes, then join again",
 	}
 }
 
@@ -102,7 +102,7 @@ func (c *Cluster) clockFits(q joinRequest) error {
 	return &Refusal{
 		Err:    ErrClock,
 		Reason: fmt.Sprintf("the clock of %s is %s %s that of %s", q.Member.Name, span(skew.Abs()), way, c.cfg.Name),
-		Remedy: "set the time on both, best by time synchronisation (NTP), and repeat the join",
+		Remedy: "synchronise the clocks of both nodes, preferably with NTP, and join again",
 	}
 }
 
@@ -121,7 +121,7 @@ func (c *Cluster) admitJoin(ctx context.Context, q joinRequest) (joinAnswer, err
 	case c.joining <- struct{}{}:
 		defer func() { <-c.joining }()
 	case <-time.After(c.cfg.timing.busy):
-		return joinAnswer{}, busyWith("another machine")
+		return joinAnswer{}, busyWith("another node")
 	case <-ctx.Done():
 		return joinAnswer{}, context.Cause(ctx)
 	}
@@ -146,9 +146,9 @@ func (c *Cluster) admitJoin(ctx context.Context, q joinRequest) (joinAnswer, err
 			// So the log is there when it starts. If this fails, whoever watches the
 			// members does it.
 			if err := c.AddNonvoter(ctx, q.Member.ID); err != nil {
-				c.log.Warn("send the log to a new member", "member", q.Member.Name, "error", err)
+				c.log.Warn("adding new node as non-voter failed", "member", q.Member.Name, "error", err)
 			}
-			c.log.Info("let a member in", "member", q.Member.Name, "node", q.Member.ID)
+			c.log.Info("node joined", "member", q.Member.Name, "node", q.Member.ID)
 			return answer, nil
 		}
 	}
@@ -162,7 +162,7 @@ func (c *Cluster) knows(q joinRequest) (key *x509.CertificateRequest, again bool
 		err = csr.CheckSignature()
 	}
 	if err != nil || !validID(q.Member.ID) {
-		return nil, false, fmt.Errorf("the request to join is damaged: %w", err)
+		return nil, false, fmt.Errorf("malformed join request: %w", err)
 	}
 	m, ok := c.Member(q.Member.ID)
 	switch {
@@ -174,7 +174,7 @@ func (c *Cluster) knows(q joinRequest) (key *x509.CertificateRequest, again bool
 		return nil, false, &Refusal{
 			Err:    ErrMember,
 			Reason: fmt.Sprintf("%s already has the node ID %s", m.Name, m.ID),
-			Remedy: "start the new machine with an empty data folder, not with a copy of another one's",
+			Remedy: "start the new node with an empty data folder, not with a copy of another node's",
 		}
 	}
 	return csr, true, nil
@@ -185,7 +185,7 @@ func keyName(csr *x509.CertificateRequest) string { return fingerprint(csr.RawSu
 // mayJoin looks at all that can be wrong, cheapest first. It changes nothing.
 func (c *Cluster) mayJoin(ctx context.Context, q joinRequest) error {
 	if c.Level() < LevelClustered {
-		return &Refusal{Err: ErrLevel, Reason: "the cluster still works as the version before did", Remedy: "finish its upgrade first, then repeat the join"}
+		return &Refusal{Err: ErrLevel, Reason: "the cluster still runs at the previous version's feature level", Remedy: "finalise the upgrade first, then join again"}
 	}
 	if _, _, err := c.findToken(q.Secret); err != nil {
 		return err
@@ -201,7 +201,7 @@ func (c *Cluster) mayJoin(ctx context.Context, q joinRequest) error {
 	}
 	csr, err := x509.ParseCertificateRequest(q.CSR)
 	if err != nil {
-		return fmt.Errorf("the request to join is damaged: %w", err)
+		return fmt.Errorf("malformed join request: %w", err)
 	}
 	return c.reachable(ctx, q.Member, keyName(csr))
 }
@@ -245,7 +245,7 @@ func (c *Cluster) answerJoin(q joinRequest, csr *x509.CertificateRequest) (joinA
 	e, _ := c.Get(kindCluster, "ca")
 	var ca authority
 	if err := json.Unmarshal(e.Value, &ca); err != nil {
-		return joinAnswer{}, fmt.Errorf("read authority: %w", err)
+		return joinAnswer{}, fmt.Errorf("read certificate authority: %w", err)
 	}
 	a := joinAnswer{Cluster: c.ClusterID(), CA: ca.Cert, Level: c.Level(), Members: c.Members()}
 	for _, m := range a.Members {

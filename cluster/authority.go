@@ -38,7 +38,7 @@ type authority struct {
 func newAuthority(cluster string, now time.Time) (authority, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return authority{}, fmt.Errorf("make authority: %w", err)
+		return authority{}, fmt.Errorf("create certificate authority: %w", err)
 	}
 	serial, err := newSerial()
 	if err != nil {
@@ -51,11 +51,11 @@ func newAuthority(cluster string, now time.Time) (authority, error) {
 	}
 	cert, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
-		return authority{}, fmt.Errorf("make authority: %w", err)
+		return authority{}, fmt.Errorf("create certificate authority: %w", err)
 	}
 	der, err := x509.MarshalECPrivateKey(key)
 	if err != nil {
-		return authority{}, fmt.Errorf("make authority: %w", err)
+		return authority{}, fmt.Errorf("create certificate authority: %w", err)
 	}
 	return authority{Cert: cert, Key: der}, nil
 }
@@ -95,7 +95,7 @@ func (a authority) sign(id string, public any, now time.Time) ([]byte, error) {
 func newSerial() (*big.Int, error) {
 	n, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
 	if err != nil {
-		return nil, fmt.Errorf("make serial number: %w", err)
+		return nil, fmt.Errorf("generate serial number: %w", err)
 	}
 	return n, nil
 }
@@ -118,11 +118,11 @@ func fingerprint(data []byte) string {
 // idOf gives the node ID that a certificate is for.
 func idOf(cert *x509.Certificate) (string, error) {
 	if len(cert.URIs) != 1 {
-		return "", errors.New("the certificate names no node")
+		return "", errors.New("the certificate contains no node ID")
 	}
 	id, ok := strings.CutPrefix(cert.URIs[0].String(), idPrefix)
 	if !ok || !validID(id) {
-		return "", errors.New("the certificate names no node")
+		return "", errors.New("the certificate contains no node ID")
 	}
 	return id, nil
 }

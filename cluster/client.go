@@ -51,7 +51,7 @@ func (c *Cluster) turnAway(w http.ResponseWriter, id string) {
 		writeError(w, c.keptOut(m))
 		return
 	}
-	http.Error(w, "members only", http.StatusForbidden)
+	http.Error(w, "cluster nodes only", http.StatusForbidden)
 }
 
 // HTTP gives the client for requests to other members: "https://<node ID>/path".
@@ -96,11 +96,11 @@ func exchange(client *http.Client, req *http.Request, out any) error {
 	defer resp.Body.Close()
 	data, err := io.ReadAll(io.LimitReader(resp.Body, maxMessage))
 	if err != nil {
-		return fmt.Errorf("read answer: %w", err)
+		return fmt.Errorf("read response: %w", err)
 	}
 	if resp.StatusCode == http.StatusOK {
 		if err := json.Unmarshal(data, out); err != nil {
-			return fmt.Errorf("read answer: %w", err)
+			return fmt.Errorf("read response: %w", err)
 		}
 		return nil
 	}
@@ -108,7 +108,7 @@ func exchange(client *http.Client, req *http.Request, out any) error {
 	if json.Unmarshal(data, &w) == nil && w.Code != "" {
 		return w.err()
 	}
-	return fmt.Errorf("answer %s: %s", resp.Status, bytes.TrimSpace(data[:min(len(data), 200)]))
+	return fmt.Errorf("unexpected response %s: %s", resp.Status, bytes.TrimSpace(data[:min(len(data), 200)]))
 }
 
 // answerJSON makes a handler of a function from request to answer.

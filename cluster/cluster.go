@@ -192,7 +192,7 @@ func (c *Cluster) start() (led chan struct{}, err error) {
 		return nil, err
 	}
 	if !validID(c.id) {
-		return nil, fmt.Errorf("node ID %q: only letters, digits and - in lower case", c.id)
+		return nil, fmt.Errorf("invalid node ID %q: use only lower-case letters, digits and -", c.id)
 	}
 	me, err := c.identify()
 	if err != nil {
@@ -259,7 +259,7 @@ func (c *Cluster) settle(ctx context.Context, led <-chan struct{}) error {
 		defer stop()
 		// Without a leader the member starts all the same.
 		if err := c.Barrier(settled); err != nil {
-			c.log.Warn("no leader yet; going on with what was known", "error", err)
+			c.log.Warn("no leader yet; continuing with local state", "error", err)
 		}
 		if errors.Is(ctx.Err(), context.Canceled) {
 			return context.Cause(ctx)
@@ -292,7 +292,7 @@ func (c *Cluster) RouteTLS() (*tls.Config, error) {
 	cfg.ClientAuth = tls.RequireAndVerifyClientCert
 	cfg.VerifyConnection = func(cs tls.ConnectionState) error {
 		if id, ok := c.creds.admit(cs); !ok {
-			return fmt.Errorf("%q is no member", id)
+			return fmt.Errorf("%q is not a node of this cluster", id)
 		}
 		return nil
 	}

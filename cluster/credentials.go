@@ -19,7 +19,7 @@ const (
 )
 
 // errNoCertificate is what a member answers that has not been certified yet.
-var errNoCertificate = errors.New("this member has no certificate yet")
+var errNoCertificate = errors.New("this node has no certificate yet")
 
 // credentials are this member's key and certificate, and the rules by which it
 // lets others in.
@@ -38,11 +38,11 @@ type credentials struct {
 func newKey() (*ecdsa.PrivateKey, []byte, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return nil, nil, fmt.Errorf("make key: %w", err)
+		return nil, nil, fmt.Errorf("generate key: %w", err)
 	}
 	der, err := x509.MarshalECPrivateKey(key)
 	if err != nil {
-		return nil, nil, fmt.Errorf("make key: %w", err)
+		return nil, nil, fmt.Errorf("generate key: %w", err)
 	}
 	return key, der, nil
 }
@@ -55,7 +55,7 @@ func (c *credentials) set(cert, ca []byte) error {
 	}
 	root, err := x509.ParseCertificate(ca)
 	if err != nil {
-		return fmt.Errorf("read certificate of the authority: %w", err)
+		return fmt.Errorf("read CA certificate: %w", err)
 	}
 	pool := x509.NewCertPool()
 	pool.AddCert(root)
@@ -79,7 +79,7 @@ func (c *credentials) current() (*tls.Certificate, error) {
 func (c *credentials) public() (string, error) {
 	der, err := x509.MarshalPKIXPublicKey(c.key.Public())
 	if err != nil {
-		return "", fmt.Errorf("name key: %w", err)
+		return "", fmt.Errorf("encode public key: %w", err)
 	}
 	return fingerprint(der), nil
 }
@@ -110,7 +110,7 @@ func (c *credentials) client(id, proto string) (*tls.Config, error) {
 	cfg.VerifyConnection = func(cs tls.ConnectionState) error {
 		got, ok := c.admit(cs)
 		if !ok || got != id {
-			return fmt.Errorf("%q answers in place of %q", got, id)
+			return fmt.Errorf("reached node %q instead of %q", got, id)
 		}
 		return nil
 	}
@@ -133,7 +133,7 @@ func (c *credentials) server() (*tls.Config, error) {
 			return nil
 		case protoRaft:
 			if id, ok := c.admit(cs); !ok {
-				return fmt.Errorf("%q is no member", id)
+				return fmt.Errorf("%q is not a node of this cluster", id)
 			}
 			return nil
 		}

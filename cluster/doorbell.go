@@ -33,7 +33,7 @@ func newDoorbell(key *ecdsa.PrivateKey) (*doorbell, error) {
 	}
 	cert, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
-		return nil, fmt.Errorf("make certificate: %w", err)
+		return nil, fmt.Errorf("create certificate: %w", err)
 	}
 	d := &doorbell{config: &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: []string{protoHTTP}, SessionTicketsDisabled: true,
@@ -102,7 +102,7 @@ func (cfg Config) tryAddress(ctx context.Context, addr, key string) error {
 		InsecureSkipVerify: true, // replaced by the comparison of the key
 		VerifyConnection: func(cs tls.ConnectionState) error {
 			if keyOf(cs.PeerCertificates[0]) != key {
-				return errors.New("something else answers there")
+				return errors.New("a different server is listening at that address")
 			}
 			return nil
 		},
@@ -129,7 +129,7 @@ func (c *Cluster) reachable(ctx context.Context, m Member, key string) error {
 			err = c.call(ctx, from.ID, "/cluster/reach", q, &a)
 		}
 		if err != nil {
-			c.log.Warn("ask a member whether it reaches a new one", "member", from.Name, "error", err)
+			c.log.Warn("reachability check of new node failed", "member", from.Name, "error", err)
 			c.contacts.lost(from.ID) // it went away just now: the new one need not reach it either
 			continue
 		}
@@ -137,7 +137,7 @@ func (c *Cluster) reachable(ctx context.Context, m Member, key string) error {
 			return &Refusal{
 				Err:    ErrUnreachable,
 				Reason: fmt.Sprintf("%s cannot reach %s: %s", from.Name, m.Name, strings.Join(a.Failed, "; ")),
-				Remedy: "let its peer port and the port after it through the firewall, or set its advertise address to one that all members reach, then repeat the join",
+				Remedy: "open its peer port and the next port in the firewall, or set its advertise address to one that all nodes can reach, then join again",
 			}
 		}
 	}

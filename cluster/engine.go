@@ -50,7 +50,7 @@ func (c *Cluster) startRaft() error {
 	})
 	known, err := raft.HasExistingState(c.store, c.store, snapshots)
 	if err != nil {
-		return fmt.Errorf("look for a state: %w", err)
+		return fmt.Errorf("check for existing raft state: %w", err)
 	}
 	if !known && !c.joined {
 		servers := raft.Configuration{Servers: []raft.Server{{ID: rc.LocalID, Address: raft.ServerAddress(c.id)}}}
@@ -86,7 +86,7 @@ func (c *Cluster) elect() {
 		case <-c.life.Done():
 			return
 		case <-time.After(20 * time.Millisecond):
-			c.log.Debug("elect self", "error", err)
+			c.log.Debug("self-election failed", "error", err)
 		}
 	}
 }

@@ -4,29 +4,29 @@ import "errors"
 
 // Errors of a Cluster.
 var (
-	ErrConflict  = errors.New("the entry has another version")
-	ErrFenced    = errors.New("the epoch of the command is over: another member leads now")
-	ErrNotLeader = errors.New("this member does not lead")
-	ErrNoQuorum  = errors.New("more than half of the voting members cannot be reached")
+	ErrConflict  = errors.New("the entry's version does not match")
+	ErrFenced    = errors.New("the command's epoch has ended: another node is now the leader")
+	ErrNotLeader = errors.New("this node is not the leader")
+	ErrNoQuorum  = errors.New("a majority of the voting nodes cannot be reached")
 	ErrInUse     = errors.New("the data directory is in use by another process")
 	ErrTooLarge  = errors.New("the value is too large for the control plane")
 	ErrClosed    = errors.New("the cluster is closed")
-	ErrNoMember  = errors.New("no such member")
-	ErrRemoved   = errors.New("this member was removed from the cluster")
-	ErrLevel     = errors.New("the feature levels do not fit")
+	ErrNoMember  = errors.New("no such node")
+	ErrRemoved   = errors.New("this node was removed from the cluster")
+	ErrLevel     = errors.New("the feature levels are incompatible")
 )
 
 // Errors of Join, each wrapped in a Refusal that tells a person why and what to do.
 var (
 	ErrToken        = errors.New("the join token is not valid")
-	ErrTokenUsed    = errors.New("the join token was used before")
+	ErrTokenUsed    = errors.New("the join token has already been used")
 	ErrTokenExpired = errors.New("the join token has expired")
-	ErrOtherCluster = errors.New("another cluster")
+	ErrOtherCluster = errors.New("wrong cluster")
 	ErrClock        = errors.New("the clocks differ too much")
 	ErrUnreachable  = errors.New("an address cannot be reached")
-	ErrJoinBusy     = errors.New("another member is joining")
-	ErrMember       = errors.New("this data folder is a member already")
-	ErrNotEmpty     = errors.New("this data folder has a cluster of its own")
+	ErrJoinBusy     = errors.New("another node is joining")
+	ErrMember       = errors.New("this data folder has already joined the cluster")
+	ErrNotEmpty     = errors.New("this data folder already contains its own cluster")
 )
 
 // refusals gives the codes by which errors travel between members. Codes are kept:

@@ -128,11 +128,11 @@ func (j *joiner) mayStart(me self) (Joined, error) {
 	case me.Removed != "":
 		return joined, &Refusal{Err: ErrRemoved, Reason: me.Removed, Remedy: keptOutRemedy}
 	case me.Joined && j.bad == nil && fingerprint(me.CA) != j.pin:
-		return joined, &Refusal{Err: ErrOtherCluster, Reason: "this machine belongs to another cluster than the token", Remedy: "to move it, remove it from its cluster and " + empty}
+		return joined, &Refusal{Err: ErrOtherCluster, Reason: "this node and the join token belong to different clusters", Remedy: "to move it, remove it from its cluster and " + empty}
 	case me.Joined:
-		return joined, &Refusal{Err: ErrMember, Reason: "this machine is a member of the cluster already", Remedy: "start it without joining"}
+		return joined, &Refusal{Err: ErrMember, Reason: "this node has already joined the cluster", Remedy: "start it without joining"}
 	case term > 0:
-		return Joined{}, &Refusal{Err: ErrNotEmpty, Reason: "this machine has worked on its own and has data of its own", Remedy: "to join a cluster, " + empty + "; a backup made before can be restored into the cluster"}
+		return Joined{}, &Refusal{Err: ErrNotEmpty, Reason: "this node has run standalone and has its own data", Remedy: "to join a cluster, " + empty + "; you can restore an earlier backup into the cluster"}
 	}
 	return joined, nil
 }
@@ -146,7 +146,7 @@ func (j *joiner) prepare(me self) error {
 	}
 	j.id = cmp.Or(string(id), j.cfg.NodeID, "n"+strings.ToLower(rand.Text()[:12]))
 	if !validID(j.id) || (j.cfg.NodeID != "" && j.cfg.NodeID != j.id) {
-		return fmt.Errorf("the node ID cannot be %q in the folder of %q", j.cfg.NodeID, j.id)
+		return fmt.Errorf("cannot use node ID %q: the data folder belongs to node %q", j.cfg.NodeID, j.id)
 	}
 	key, der, err := newKey()
 	if err == nil && len(me.Key) > 0 {
@@ -202,7 +202,7 @@ func (j *joiner) answerHere(me self) error {
 	}
 	at, err := j.bell.listen(net.JoinHostPort(host, port))
 	if err != nil {
-		return fmt.Errorf("take peer port: %w", err)
+		return fmt.Errorf("listen on peer port: %w", err)
 	}
 	j.listen = at.String()
 	if j.cfg.Advertise, err = advertised(j.cfg, at, j.via); err != nil {
@@ -210,7 +210,7 @@ func (j *joiner) answerHere(me self) error {
 	}
 	if _, port, err := net.SplitHostPort(j.cfg.Route); err == nil {
 		if _, err := j.bell.listen(net.JoinHostPort(host, port)); err != nil {
-			return fmt.Errorf("take the port of the broker's routes: %w", err)
+			return fmt.Errorf("listen on broker route port: %w", err)
 		}
 	}
 	j.cfg.complete(j.cfg.Advertise)
@@ -237,7 +237,7 @@ func (j *joiner) ask(ctx context.Context, check bool) (joinAnswer, error) {
 		return a, plain(err)
 	}
 	if fingerprint(a.CA) != j.pin {
-		return a, &Refusal{Err: ErrOtherCluster, Reason: "the answer came from another cluster than the token", Remedy: newToken}
+		return a, &Refusal{Err: ErrOtherCluster, Reason: "the response and the join token are from different clusters", Remedy: newToken}
 	}
 	return a, nil
 }

@@ -75,7 +75,7 @@ func (c *Cluster) lead(first chan struct{}) {
 		again = nil
 		if leads {
 			if err := c.begin(); err != nil {
-				c.log.Warn("begin to lead", "error", err)
+				c.log.Warn("leader initialisation failed", "error", err)
 				again = time.After(200 * time.Millisecond)
 			} else if first != nil {
 				close(first)
@@ -134,7 +134,7 @@ func (c *Cluster) found() error {
 		}
 		data, err := json.Marshal(ca)
 		if err != nil {
-			return fmt.Errorf("encode authority: %w", err)
+			return fmt.Errorf("encode certificate authority: %w", err)
 		}
 		if err := c.putNew(kindCluster, "ca", data); err != nil {
 			return err
@@ -148,7 +148,7 @@ func (c *Cluster) found() error {
 		me.State, me.Since, me.Founder = Active, c.now(), true
 		data, err := json.Marshal(me)
 		if err != nil {
-			return fmt.Errorf("encode member: %w", err)
+			return fmt.Errorf("encode node: %w", err)
 		}
 		if err := c.putNew(kindMember, c.id, data); err != nil {
 			return err
@@ -217,7 +217,7 @@ func (c *Cluster) introduce() {
 		if err == nil || c.life.Err() != nil || errors.Is(err, ErrRemoved) {
 			return
 		}
-		c.log.Debug("tell others about this member", "error", err)
+		c.log.Debug("announcing this node failed", "error", err)
 		select {
 		case <-c.life.Done():
 			return
@@ -264,7 +264,7 @@ func (c *Cluster) watchMembers() {
 	}
 }
 
-const keptOutRemedy = "to use this machine again, start it with an empty data folder and let it join with a new token"
+const keptOutRemedy = "to use this node again, start it with an empty data folder and join with a new token"
 
 // keptOut says to a removed member why it is not let in.
 func (c *Cluster) keptOut(m Member) *Refusal {
@@ -280,9 +280,9 @@ func (c *Cluster) beRemoved(why string) {
 	c.remove.Do(func() {
 		c.removedText.Store(&why)
 		if err := c.store.setSelf(func(s *self) { s.Removed = why }); err != nil {
-			c.log.Error("note that this member was removed", "error", err)
+			c.log.Error("recording this node's removal failed", "error", err)
 		}
-		c.log.Error("this member was removed from the cluster", "reason", why)
+		c.log.Error("this node was removed from the cluster", "reason", why)
 		close(c.removed)
 	})
 }

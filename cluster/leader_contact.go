@@ -12,9 +12,9 @@ func (c *Cluster) TimeSinceLeaderContact() time.Duration {
 	if c.Leads() {
 		return 0
 	}
-	heard := c.raft.LastContact()
-	if heard.IsZero() {
+	lastContact := c.raft.LastContact()
+	if lastContact.IsZero() {
 		return math.MaxInt64
 	}
-	return time.Since(heard)
+	return time.Since(lastContact)
 }

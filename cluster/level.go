@@ -7,7 +7,7 @@ import (
 	"strconv"
 )
 
-const finishFirst = "finish the upgrade first: the cluster still works as the version before did"
+const finishFirst = "finalise the upgrade first: the cluster still runs at the previous version's feature level"
 
 // Level is the feature level in use: commands and fields of later ones are not
 // proposed. A cluster that says nothing is one of the first version.
@@ -24,7 +24,7 @@ func (c *Cluster) level() (int, uint64) {
 	}
 	level, err := strconv.Atoi(string(e.Value))
 	if err != nil {
-		c.log.Error("read the level", "error", err)
+		c.log.Error("reading feature level failed", "error", err)
 		return 1, e.Version
 	}
 	return level, e.Version
@@ -38,7 +38,7 @@ func (c *Cluster) fits() error {
 		return nil // new
 	}
 	if c.cfg.ClusterID != "" && c.cfg.ClusterID != id {
-		return fmt.Errorf("the folder is of cluster %s, not %s: %w", id, c.cfg.ClusterID, ErrOtherCluster)
+		return fmt.Errorf("the data folder belongs to cluster %s, not %s: %w", id, c.cfg.ClusterID, ErrOtherCluster)
 	}
 	if _, known := c.Get(kindCluster, "id"); !known {
 		return nil // the log has not come yet
@@ -50,10 +50,10 @@ func fits(level int, levels [2]int, name, version string) error {
 	if level >= levels[0] && level <= levels[1] {
 		return nil
 	}
-	r := &Refusal{Err: ErrLevel, Remedy: "install the version that the other members have"}
+	r := &Refusal{Err: ErrLevel, Remedy: "install the version that the other nodes run"}
 	r.Reason = fmt.Sprintf("the cluster uses feature level %d, and %s with version %s can use %d to %d", level, name, version, levels[0], levels[1])
 	if level < levels[0] {
-		r.Remedy = "finish the upgrade of the cluster first, or install the version that the other members have"
+		r.Remedy = "finalise the cluster upgrade first, or install the version that the other nodes run"
 	}
 	return r
 }

@@ -76,7 +76,7 @@ func (c *Cluster) Members() []Member {
 		if m, err := readMember(e); err == nil {
 			out = append(out, m)
 		} else {
-			c.log.Error("read a member", "node", e.Key, "error", err)
+			c.log.Error("reading node record failed", "node", e.Key, "error", err)
 		}
 	}
 	return out
@@ -107,7 +107,7 @@ func (c *Cluster) introduced() bool {
 
 func readMember(e Entry) (m Member, err error) {
 	if err = json.Unmarshal(e.Value, &m); err == nil && m.ID != e.Key {
-		err = fmt.Errorf("entry %s is of %s", e.Key, m.ID)
+		err = fmt.Errorf("entry %s contains the record of node %s", e.Key, m.ID)
 	}
 	return m, err
 }
@@ -119,18 +119,18 @@ func (c *Cluster) Update(ctx context.Context, id string, fn func(*Member) error)
 	for {
 		e, ok := c.Get(kindMember, id)
 		if !ok {
-			return fmt.Errorf("update member %s: %w", id, ErrNoMember)
+			return fmt.Errorf("update node %s: %w", id, ErrNoMember)
 		}
 		m, err := readMember(e)
 		if err != nil {
-			return fmt.Errorf("update member %s: %w", id, err)
+			return fmt.Errorf("update node %s: %w", id, err)
 		}
 		was := m.State
 		if err := fn(&m); err != nil {
 			return err
 		}
 		if was == Removed && m.State != Removed {
-			return fmt.Errorf("update member %s: %w", id, ErrRemoved)
+			return fmt.Errorf("update node %s: %w", id, ErrRemoved)
 		}
 		if m.State != was {
 			m.Since = c.now()
@@ -145,7 +145,7 @@ func (c *Cluster) Update(ctx context.Context, id string, fn func(*Member) error)
 		switch _, err = c.Propose(ctx, cmd); {
 		case errors.Is(err, ErrConflict): // somebody was faster; what he wrote is here by now
 		case err != nil:
-			return fmt.Errorf("update member %s: %w", id, err)
+			return fmt.Errorf("update node %s: %w", id, err)
 		default:
 			return nil
 		}

@@ -44,7 +44,7 @@ func (p *peer) serve(handler http.Handler) {
 	p.owned.Go(p.accept)
 	p.owned.Go(func() {
 		if err := p.server.Serve(handed{p.http, p.done, p.listener.Addr()}); !errors.Is(err, http.ErrServerClosed) && !errors.Is(err, net.ErrClosed) {
-			p.log.Error("serve members", "error", err)
+			p.log.Error("peer server failed", "error", err)
 		}
 	})
 }
@@ -74,7 +74,7 @@ func (p *peer) accept() {
 			return
 		}
 		if err != nil { // too many open files, or a caller that went away at once
-			p.log.Warn("accept a member", "error", err)
+			p.log.Warn("accepting peer connection failed", "error", err)
 			select {
 			case <-p.done:
 				return
@@ -96,7 +96,7 @@ func (p *peer) greet(raw net.Conn) {
 	}
 	c := tls.Server(conn, p.config)
 	if err := c.HandshakeContext(ctx); err != nil {
-		p.log.Debug("refused a caller", "address", raw.RemoteAddr().String(), "error", err)
+		p.log.Debug("peer TLS handshake failed", "address", raw.RemoteAddr().String(), "error", err)
 		c.Close()
 		return
 	}

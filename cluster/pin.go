@@ -18,7 +18,7 @@ func (j *joiner) dial(ctx context.Context, _, _ string) (net.Conn, error) {
 	defer cancel()
 	raw, err := j.cfg.Dial(ctx, "tcp", j.addr)
 	if err != nil {
-		return nil, &Refusal{Err: ErrUnreachable, Reason: fmt.Sprintf("no member answers at %s: %v", j.addr, err), Remedy: "check the address (host and peer port of a member that runs) and the firewall between"}
+		return nil, &Refusal{Err: ErrUnreachable, Reason: fmt.Sprintf("no node responds at %s: %v", j.addr, err), Remedy: "check the address (host and peer port of a running node) and any firewall in between"}
 	}
 	j.via = raw.LocalAddr()
 	c := tls.Client(raw, j.pinned(""))
@@ -27,7 +27,7 @@ func (j *joiner) dial(ctx context.Context, _, _ string) (net.Conn, error) {
 		if errors.Is(err, ErrOtherCluster) {
 			return nil, err
 		}
-		return nil, &Refusal{Err: ErrUnreachable, Reason: fmt.Sprintf("what answers at %s is no member's peer port: %v", j.addr, err), Remedy: "give the host and the peer port of a member that runs"}
+		return nil, &Refusal{Err: ErrUnreachable, Reason: fmt.Sprintf("%s is not the peer port of a node: %v", j.addr, err), Remedy: "use the host and peer port of a running node"}
 	}
 	return c, nil
 }
@@ -53,11 +53,11 @@ func Pinned(pin, id, addr string) *tls.Config {
 					return err
 				}
 				if got, err := idOf(leaf); err != nil || (id != "" && got != id) {
-					return fmt.Errorf("%q answers in place of %q", got, id)
+					return fmt.Errorf("reached node %q instead of %q", got, id)
 				}
 				return nil
 			}
-			return &Refusal{Err: ErrOtherCluster, Reason: "the machine at " + addr + " belongs to another cluster than the token", Remedy: "give the address of a member of the cluster that made the token, or a token of that machine's cluster"}
+			return &Refusal{Err: ErrOtherCluster, Reason: "the node at " + addr + " and the join token belong to different clusters", Remedy: "use the address of a node in the cluster that issued the token, or a token from that node's cluster"}
 		},
 	}
 }
@@ -81,8 +81,8 @@ func (j *joiner) reachAll(ctx context.Context, a joinAnswer) error {
 		if err != nil {
 			return &Refusal{
 				Err:    ErrUnreachable,
-				Reason: fmt.Sprintf("this machine cannot reach %s at %s: %v", m.Name, m.Peer, err),
-				Remedy: "open the firewall between them, or set the advertise address of " + m.Name + " to one that all reach, then repeat the join",
+				Reason: fmt.Sprintf("this node cannot reach %s at %s: %v", m.Name, m.Peer, err),
+				Remedy: "open the firewall between them, or set the advertise address of " + m.Name + " to one that all nodes can reach, then join again",
 			}
 		}
 	}

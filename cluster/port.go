@@ -30,7 +30,7 @@ func (c *Cluster) listen(me self) error {
 		l, err = (&net.ListenConfig{}).Listen(c.life, "tcp", net.JoinHostPort(host, port))
 	}
 	if err != nil {
-		return fmt.Errorf("take peer port: %w", err)
+		return fmt.Errorf("listen on peer port: %w", err)
 	}
 	c.peer = &peer{listener: l, admit: c.creds.admit, open: c.open, log: c.log}
 	if me.Listen != l.Addr().String() {
@@ -63,7 +63,7 @@ func (c *Cluster) serve() error {
 // routes mounts what the cluster itself answers.
 func (c *Cluster) routes() {
 	c.mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
-		http.Error(w, "not served here, or not yet", http.StatusServiceUnavailable)
+		http.Error(w, "endpoint unknown or not available yet", http.StatusServiceUnavailable)
 	})
 	c.Handle("POST /cluster/propose", answerJSON(c.proposed))
 	c.Handle("POST /cluster/index", answerJSON(c.readIndex))

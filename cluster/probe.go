@@ -6,9 +6,9 @@ import (
 	"errors"
 )
 
-// MemberAnswers reports whether a member of any cluster answers on the peer port at addr.
-// A node that is still joining is no member. A port that accepts the connection and then
-// stays silent counts as a member, because a member does so while it starts.
+// MemberAnswers reports whether the peer port at addr is served by a node that belongs to a cluster, this one or
+// any other. A node that is still joining does not count. A port that accepts the connection and then stays silent
+// does count, because a cluster node behaves that way while it starts.
 func MemberAnswers(ctx context.Context, cfg Config, addr string) bool {
 	cfg.fill()
 	dial, cancel := context.WithTimeout(ctx, handshakeTime)

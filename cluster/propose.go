@@ -63,7 +63,7 @@ func (cmd Command) check() error {
 		case p.Op != OpPut && p.Op != OpDelete && (p.Op != OpCheck || cmd.Op != OpBatch):
 			return fmt.Errorf("command %d cannot be proposed", p.Op)
 		case p.Kind == "" || p.Key == "":
-			return errors.New("kind and key are needed")
+			return errors.New("kind and key are required")
 		case slices.ContainsFunc(parts[:i], func(o Command) bool { return o.Kind == p.Kind && o.Key == p.Key }):
 			return fmt.Errorf("%s/%s is in the batch twice", p.Kind, p.Key)
 		}
@@ -203,7 +203,7 @@ func (c *Cluster) proposed(ctx context.Context, cmd Command) (outcome, error) {
 		return outcome{}, err
 	}
 	if cmd.ID == "" || cmd.By == "" {
-		return outcome{}, errors.New("a proposal of another member needs ID and By")
+		return outcome{}, errors.New("a proposal from another node requires ID and By")
 	}
 	if c.raft.State() != raft.Leader {
 		return outcome{}, ErrNotLeader

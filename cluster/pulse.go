@@ -95,7 +95,7 @@ func (c *Cluster) feel(m Member) {
 	case errors.As(err, &refusal) && errors.Is(err, ErrRemoved):
 		c.beRemoved(refusal.Reason)
 	default:
-		c.log.Debug("ask a member", "member", m.Name, "error", err)
+		c.log.Debug("node heartbeat failed", "member", m.Name, "error", err)
 	}
 }
 

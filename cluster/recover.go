@@ -52,7 +52,7 @@ func Recover(ctx context.Context, cfg Config, plan Plan) error {
 		return fmt.Errorf("recover: %w", err)
 	}
 	if plan.LastIndex != r.plan.LastIndex || plan.LastTerm != r.plan.LastTerm || plan.Self.ID != r.plan.Self.ID {
-		err = fmt.Errorf("the folder changed since the plan: %w", ErrConflict)
+		err = fmt.Errorf("the data folder has changed since the recovery was planned: %w", ErrConflict)
 	} else {
 		err = r.run()
 	}
@@ -76,7 +76,7 @@ func openRecovery(ctx context.Context, cfg Config) (*recovery, error) {
 		return nil, err
 	}
 	if _, err := os.Stat(filepath.Join(cfg.Dir, "raft.db")); err != nil {
-		return nil, fmt.Errorf("no member lives here: %w", err)
+		return nil, fmt.Errorf("the data folder contains no cluster state: %w", err)
 	}
 	st, err := openDir(cfg.Dir)
 	if err != nil {
@@ -99,7 +99,7 @@ func (r *recovery) read() error {
 	}
 	id, err := r.store.Get(wordNodeID)
 	if err != nil {
-		return fmt.Errorf("no member lives here: %w", err)
+		return fmt.Errorf("the data folder contains no cluster state: %w", err)
 	}
 	if r.snapshots, err = raft.NewFileSnapshotStore(r.cfg.Dir, 2, io.Discard); err != nil {
 		return fmt.Errorf("open snapshots: %w", err)
@@ -130,7 +130,7 @@ func (r *recovery) read() error {
 		}
 	}
 	if r.plan.Self.ID == "" {
-		return errors.New("the log had not come to this member yet: recover on another one")
+		return errors.New("this node had not yet received the log: run the recovery on another node")
 	}
 	return nil
 }

@@ -58,20 +58,20 @@ func ReadState(r io.Reader) (*State, error) {
 		return nil, fmt.Errorf("read state: %w", err)
 	}
 	if snap.Format < firstFormat || snap.Format > latestFormat {
-		return nil, fmt.Errorf("read state: format %d, this version knows up to %d", snap.Format, latestFormat)
+		return nil, fmt.Errorf("read state: unsupported format %d; this version supports up to %d", snap.Format, latestFormat)
 	}
 	s := &State{entries: make(map[place]Entry, len(snap.Entries)), version: snap.Version, epoch: snap.Epoch, recent: snap.Recent}
 	for _, e := range snap.Entries {
 		at := place{e.Kind, e.Key}
 		if _, twice := s.entries[at]; twice || e.Kind == "" || e.Key == "" || e.Version == 0 || e.Version > snap.Version {
-			return nil, fmt.Errorf("read state: entry %s/%s is not possible", e.Kind, e.Key)
+			return nil, fmt.Errorf("read state: invalid entry %s/%s", e.Kind, e.Key)
 		}
 		s.entries[at] = e
 	}
 	seen := map[string]bool{"": true}
 	for _, a := range snap.Recent {
 		if seen[a.ID] || len(snap.Recent) > remembered || snap.Format < latestFormat {
-			return nil, fmt.Errorf("read state: proposal %q is not possible", a.ID)
+			return nil, fmt.Errorf("read state: invalid proposal %q", a.ID)
 		}
 		seen[a.ID] = true
 	}

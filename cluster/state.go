@@ -122,7 +122,7 @@ func (s *State) apply(c Command) Result {
 	}
 	for _, p := range parts {
 		if known := p.Op == OpPut || p.Op == OpDelete || (p.Op == OpCheck && c.Op == OpBatch); !known {
-			panic(fmt.Sprintf("cluster: unknown command %d: the log is of a later version", p.Op))
+			panic(fmt.Sprintf("cluster: unknown command %d: the log was written by a later version", p.Op))
 		}
 		if v := s.entries[place{p.Kind, p.Key}].Version; p.Expect != AnyVersion && p.Expect != v { // version 0 when it is not there
 			return Result{Version: v, Conflict: true}

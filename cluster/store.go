@@ -58,7 +58,7 @@ func openStore(path string) (*store, error) {
 		err = syncDir(filepath.Dir(path)) // the file itself must survive too
 	}
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("make log: %w", err), db.Close())
+		return nil, errors.Join(fmt.Errorf("create log: %w", err), db.Close())
 	}
 	s := &store{db: db, committed: func() uint64 { return 0 }}
 	noted, err := s.GetUint64(wordCommitted)
@@ -115,7 +115,7 @@ func (s *store) note() error {
 		return nil
 	}
 	if err := s.db.Update(s.putCommitted); err != nil {
-		return fmt.Errorf("note the committed index: %w", err)
+		return fmt.Errorf("store committed index: %w", err)
 	}
 	return nil
 }
@@ -224,7 +224,7 @@ func (s *store) GetUint64(key []byte) (uint64, error) {
 		return 0, err
 	}
 	if len(v) != 8 {
-		return 0, fmt.Errorf("word %q has %d bytes, not 8", key, len(v))
+		return 0, fmt.Errorf("value of %q has %d bytes, not 8", key, len(v))
 	}
 	return binary.BigEndian.Uint64(v), nil
 }

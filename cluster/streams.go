@@ -119,7 +119,7 @@ func (c *Cluster) dialMember(ctx context.Context, id, proto string) (net.Conn, e
 	}
 	if secure.ConnectionState().NegotiatedProtocol != proto {
 		secure.Close()
-		return nil, fmt.Errorf("connect to %s at %s: it does not speak %s", m.Name, m.Peer, proto)
+		return nil, fmt.Errorf("connect to %s at %s: it does not support protocol %s", m.Name, m.Peer, proto)
 	}
 	return abrupt{secure}, nil
 }

@@ -31,17 +31,17 @@ type token struct {
 // whoever has it can tell this cluster from another.
 func (c *Cluster) Token(ctx context.Context, ttl time.Duration) (secret string, expires time.Time, err error) {
 	if c.peer == nil {
-		return "", time.Time{}, errors.New("make join token: this member has no peer port")
+		return "", time.Time{}, errors.New("create join token: this node has no peer port")
 	}
 	if c.Level() < LevelClustered {
-		return "", time.Time{}, fmt.Errorf("make join token: %w: %s", ErrLevel, finishFirst)
+		return "", time.Time{}, fmt.Errorf("create join token: %w: %s", ErrLevel, finishFirst)
 	}
 	if ttl <= 0 {
 		ttl = TokenLife
 	}
 	cert, err := c.creds.current()
 	if err != nil {
-		return "", time.Time{}, fmt.Errorf("make join token: %w", err)
+		return "", time.Time{}, fmt.Errorf("create join token: %w", err)
 	}
 	random, expires := strings.ToLower(rand.Text()), c.now().Add(ttl)
 	cmd, err := putJSON(kindToken, fingerprint([]byte(random)), token{Expires: expires}, 0)
@@ -49,7 +49,7 @@ func (c *Cluster) Token(ctx context.Context, ttl time.Duration) (secret string, 
 		return "", time.Time{}, err
 	}
 	if _, err := c.Propose(ctx, cmd); err != nil {
-		return "", time.Time{}, fmt.Errorf("make join token: %w", err)
+		return "", time.Time{}, fmt.Errorf("create join token: %w", err)
 	}
 	return tokenForm + "." + fingerprint(cert.Certificate[1]) + "." + random, expires, nil
 }
@@ -67,18 +67,18 @@ func (c *Cluster) Authority() (string, error) {
 func splitToken(text string) (pin, secret string, err error) {
 	parts := strings.Split(strings.TrimSpace(text), ".")
 	if len(parts) != 3 || parts[0] != tokenForm || len(parts[1]) != 64 || parts[2] == "" {
-		return "", "", &Refusal{Err: ErrToken, Reason: "this is not a whole join token", Remedy: "copy it again, or make a new one on a member: recto token create"}
+		return "", "", &Refusal{Err: ErrToken, Reason: "the join token is incomplete", Remedy: "copy it again, or create a new one on a cluster node: recto token create"}
 	}
 	return parts[1], parts[2], nil
 }
 
-const newToken = "make a new one on a member: recto token create"
+const newToken = "create a new token on a cluster node: recto token create"
 
 // findToken gives the entry of a join token that may be used now.
 func (c *Cluster) findToken(secret string) (Entry, token, error) {
 	e, ok := c.Get(kindToken, fingerprint([]byte(secret)))
 	if !ok {
-		return e, token{}, &Refusal{Err: ErrToken, Reason: "the cluster does not know this join token", Remedy: newToken}
+		return e, token{}, &Refusal{Err: ErrToken, Reason: "unknown join token", Remedy: newToken}
 	}
 	var t token
 	if err := json.Unmarshal(e.Value, &t); err != nil {
@@ -88,7 +88,7 @@ func (c *Cluster) findToken(secret string) (Entry, token, error) {
 	case t.Used != "":
 		return e, t, &Refusal{Err: ErrTokenUsed, Reason: "this join token was used by " + t.Used, Remedy: newToken}
 	case !c.now().Before(t.Expires):
-		return e, t, &Refusal{Err: ErrTokenExpired, Reason: "this join token ended on " + t.Expires.UTC().Format("2006-01-02 15:04 MST"), Remedy: newToken}
+		return e, t, &Refusal{Err: ErrTokenExpired, Reason: "this join token expired on " + t.Expires.UTC().Format("2006-01-02 15:04 MST"), Remedy: newToken}
 	}
 	return e, t, nil
 }
@@ -101,7 +101,7 @@ func (c *Cluster) sweepTokens() {
 			continue
 		}
 		if _, err := c.Propose(c.life, Command{Op: OpDelete, Kind: kindToken, Key: e.Key, Expect: e.Version}); err != nil {
-			c.log.Warn("remove an old join token", "error", err)
+			c.log.Warn("removing old join token failed", "error", err)
 		}
 	}
 }

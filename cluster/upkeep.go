@@ -20,14 +20,14 @@ func (c *Cluster) upkeep() {
 		case <-often.C:
 		}
 		if err := c.store.note(); err != nil {
-			c.log.Error("note how far the log is", "error", err)
+			c.log.Error("storing committed index failed", "error", err)
 		}
 		if now := c.cfg.Clock(); now.Before(next) && next.Sub(now) <= c.cfg.timing.upkeep { // or the clock went back
 			continue
 		}
 		next = c.cfg.Clock().Add(c.cfg.timing.upkeep)
 		if err := c.certify(); err != nil {
-			c.log.Error("renew certificate", "error", err)
+			c.log.Error("certificate renewal failed", "error", err)
 		}
 		if c.Leads() {
 			c.sweepTokens()
@@ -47,7 +47,7 @@ func (c *Cluster) certify() error {
 	}
 	var ca authority
 	if err := json.Unmarshal(e.Value, &ca); err != nil {
-		return fmt.Errorf("read authority: %w", err)
+		return fmt.Errorf("read certificate authority: %w", err)
 	}
 	if now, err := c.creds.current(); err == nil && !due(now.Leaf, c.now()) && fingerprint(now.Certificate[1]) == fingerprint(ca.Cert) {
 		return c.serve()

@@ -55,7 +55,7 @@ func (c *Cluster) AddNonvoter(ctx context.Context, id string) error {
 // AddVoter gives the member id a vote. Only the leader can; repeating it does
 // nothing. The vote counts at once: the member should be up and have the log.
 func (c *Cluster) AddVoter(ctx context.Context, id string) error {
-	return c.reshape(ctx, "give a vote to "+id, func(s []Server) raft.IndexFuture {
+	return c.reshape(ctx, "add voter "+id, func(s []Server) raft.IndexFuture {
 		if slices.Contains(s, Server{id, true}) {
 			return nil
 		}
@@ -67,7 +67,7 @@ func (c *Cluster) AddVoter(ctx context.Context, id string) error {
 // itself only by HandOver first; repeating it does nothing.
 func (c *Cluster) RemoveServer(ctx context.Context, id string) error {
 	if id == c.id {
-		return fmt.Errorf("remove %s: a leader does not remove itself: hand over first", id)
+		return fmt.Errorf("remove %s: the leader cannot remove itself: transfer leadership first", id)
 	}
 	return c.reshape(ctx, "remove "+id, func(s []Server) raft.IndexFuture {
 		if !slices.ContainsFunc(s, func(s Server) bool { return s.ID == id }) {
@@ -115,7 +115,7 @@ func (c *Cluster) HandOver(ctx context.Context) error {
 			break
 		}
 	}
-	return fmt.Errorf("hand over: %w", last)
+	return fmt.Errorf("transfer leadership: %w", last)
 }
 
 // successors gives the other voters, best first: active ones that answered lately.

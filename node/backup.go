@@ -34,7 +34,7 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 		if m, ok := n.members.Control().Member(where); ok {
 			where = m.Name + " (" + m.API + ")"
 		}
-		return out, doc.Errorf(doc.Conflict, "a backup is restored by the member that leads: send it to %s", where)
+		return out, doc.Errorf(doc.Conflict, "only the leader can restore a backup: send it to %s", where)
 	}
 	target := restore.Target{
 		Store: n.store, State: n.members.State(), Control: n.members.Control(), CanDecrypt: n.secrets.CanDecrypt,

@@ -27,12 +27,13 @@ type openConnector struct {
 	connect.Connection
 }
 
-// openConnectors opens every kind of connection that the packages under node/connect provide.
+// openConnectors opens every connector (integration with an external system) that the packages under node/connect
+// provide.
 func (n *Node) openConnectors() {
 	for _, k := range all.Kinds() {
-		site := n.connectorServices()
-		site.Logger = n.log.With("component", k.Name)
-		n.kinds = append(n.kinds, openConnector{k, k.Open(site)})
+		services := n.connectorServices()
+		services.Logger = n.log.With("component", k.Name)
+		n.kinds = append(n.kinds, openConnector{k, k.Open(services)})
 	}
 }
 
@@ -66,13 +67,13 @@ func (n *Node) connectorServices() connect.Site {
 func (n *Node) alarms() []doc.Alarm {
 	out := n.members.Alarms()
 	if len(out) == 0 && n.members.DiskLow() {
-		out = []doc.Alarm{{Severity: "critical", Code: "disk", Text: "the disk is full: documents are not accepted until there is room"}}
+		out = []doc.Alarm{{Severity: "critical", Code: "disk", Text: "the disk is full: documents are not accepted until space is freed"}}
 	}
 	return out
 }
 
-// startConnectors returns a start-up step that starts the connectors whose Early flag equals early. Connectors
-// that deliver documents start early. An unreachable system never keeps the node from becoming ready.
+// startConnectors returns a start-up step that starts either the early connectors, which import documents, or all
+// the others. An unreachable external system never keeps the node from becoming ready.
 func (n *Node) startConnectors(early bool) func(context.Context) error {
 	return func(context.Context) error {
 		for _, k := range n.kinds {

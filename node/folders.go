@@ -28,7 +28,7 @@ func (n *Node) startFolders(context.Context) error {
 			folder.Run(ctx)
 			return nil
 		}, func(err error) {
-			n.log.Warn("folder cannot be watched, tried again in a second", "folder", f.Path, "error", err)
+			n.log.Warn("cannot watch folder; retrying in a second", "folder", f.Path, "error", err)
 		})
 	}
 	return nil

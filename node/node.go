@@ -155,7 +155,7 @@ func Run(ctx context.Context, cfg config.Config, build Build, out, errOut io.Wri
 			log.Info("stopping")
 		case hopeless = <-n.hopeless:
 			limit = hopelessStop
-			log.Error("this process ends, to be started again", "error", hopeless)
+			log.Error("exiting so that the process is restarted", "error", hopeless)
 		}
 	}
 	stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
@@ -188,7 +188,7 @@ func (n *Node) stopOrLeave(ctx context.Context, errOut io.Writer) error {
 		return err
 	case <-time.After(stopGrace):
 	}
-	err := fmt.Errorf("%v cannot be stopped and is left as it is: nothing is lost, start recto again (the service does)", n.closing.Load())
+	err := fmt.Errorf("%v did not stop and was abandoned: no data is lost; start recto again (the service does so automatically)", n.closing.Load())
 	return errors.Join(err, pprof.Lookup("goroutine").WriteTo(errOut, 1))
 }
 

@@ -62,14 +62,14 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 		plan.Lost = append(plan.Lost, m.Name)
 	}
 	if len(plan.Lost) == 0 {
-		return doc.Errorf(doc.Conflict, "this machine has no other members: there is nothing to recover; start it with recto up")
+		return doc.Errorf(doc.Conflict, "the cluster has no other nodes, so there is nothing to recover; start this node with recto up")
 	}
 	here, err := record.TakeInventory(ctx, n.cfg.Data, n.cfg.Blob.Kind != "files")
 	if err != nil {
 		return err
 	}
 	plan.LogSeq, plan.LogAt, plan.Documents, plan.Missing = here.LogSeq, here.LogAt, here.Documents, here.Missing
-	plan.Warnings = append(plan.Warnings, fmt.Sprintf("Settings (users, types, models) are as of entry %d of their log; later changes that this machine never heard of are lost.", rescue.LastIndex))
+	plan.Warnings = append(plan.Warnings, fmt.Sprintf("Settings (users, types, models) are as of entry %d of their log; later changes that this node did not receive are lost.", rescue.LastIndex))
 	if !confirm(plan) {
 		return nil
 	}
@@ -82,7 +82,7 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 	dir := filepath.Join(n.cfg.Data, "broker")
 	aside := dir + ".before-recovery-" + time.Now().UTC().Format("20060102T150405")
 	if err := os.Rename(dir, aside); err != nil && !errors.Is(err, os.ErrNotExist) {
-		return fmt.Errorf("put the log aside: %w", err)
+		return fmt.Errorf("move log aside: %w", err)
 	}
 	if err := cluster.Recover(ctx, control, rescue); err != nil {
 		return members.Coded("recover", err)

@@ -22,7 +22,8 @@ import (
 // Recover runs on a stopped node, so the next start moves them to the audit log.
 const recoveryFile = "recovery.json"
 
-// saveRecoveryEvents stores one audit event for each node that a recovery removes.
+// saveRecoveryEvents writes one audit event for each lost node that `recto recover` removes to a file in dataDir.
+// The next start moves the events to the audit log.
 func saveRecoveryEvents(dataDir string, lost []cluster.Member) error {
 	events := map[string]doc.Deed{}
 	for _, m := range lost {
@@ -56,7 +57,8 @@ func (n *Node) startRecoveryAudit(ctx context.Context) error {
 	return nil
 }
 
-// flushRecoveryEvents moves the events in recoveryFile, if it exists, to the audit log.
+// flushRecoveryEvents writes the audit events that `recto recover` left in the data folder, if any, to the audit
+// log and deletes their file.
 func (n *Node) flushRecoveryEvents(ctx context.Context) error {
 	path := filepath.Join(n.cfg.Data, recoveryFile)
 	raw, err := os.ReadFile(path)

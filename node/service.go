@@ -47,7 +47,7 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 		now.Type = o.Type
 	}
 	if !now.State.Settled() {
-		return doc.Record{}, doc.Errorf(doc.Conflict, "document %s is %s: wait until it has been read", id, now.State)
+		return doc.Record{}, doc.Errorf(doc.Conflict, "document %s is %s: wait until it has been processed", id, now.State)
 	}
 	if now, err = d.n.learner.AskFor(ctx, now, o.Model); err != nil {
 		return doc.Record{}, err

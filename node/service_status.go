@@ -20,6 +20,7 @@ import (
 // statusAdapter implements api.Status: it reports the node's readiness, version and document counts.
 type statusAdapter struct{ n *Node }
 
+// Overview returns the document counts, limited to the caller's access scope.
 func (s statusAdapter) Overview(ctx context.Context) (doc.Overview, error) {
 	return s.n.db.Index().For(sight.Of(ctx)).Overview(time.Now().UTC())
 }
@@ -27,6 +28,8 @@ func (s statusAdapter) Overview(ctx context.Context) (doc.Overview, error) {
 // Missing returns the names of the components that are not ready.
 func (s statusAdapter) Missing() []string { return s.n.parts.missing() }
 
+// Status returns the node's identity, version, readiness, component states and limits. Component details and
+// connections are omitted for callers with a limited access scope.
 func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 	missing, engines := s.n.parts.missing(), s.n.parts.engines()
 	if sight.Of(ctx).Limited() { // details and connections reveal documents of all types
@@ -47,11 +50,14 @@ func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 // maintenance implements api.Maintenance: backup and restore.
 type maintenance struct{ n *Node }
 
+// Backup writes a backup to w, incremental if after is not zero. Files held only by unreachable nodes do not make
+// it fail.
 func (m maintenance) Backup(ctx context.Context, w io.Writer, after time.Time) error {
 	ctx, _ = blob.AllowGaps(ctx) // an admin can always save what is reachable
 	return m.n.Backup(ctx, w, after)
 }
 
+// Restore restores the backup read from r into the running node.
 func (m maintenance) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOptions) (api.Restored, error) {
 	out, err := m.n.Restore(ctx, r, opts)
 	return api.Restored(out), err

@@ -55,7 +55,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	}
 	n.server = s
 	n.metrics.Watch(n.gauges())
-	n.metrics.Connections(n.connections.Figures)
+	n.metrics.Connections(n.connections.Gauges)
 	n.metrics.Group("recto_bucket_", "bucket", telemetry.Buckets, n.buckets.Figures)
 	for _, k := range n.kinds {
 		n.metrics.Group("recto_"+k.Name+"_", k.Name, k.Figures, k.Values)
@@ -82,14 +82,14 @@ func (n *Node) printBanner(ctx context.Context, url string, out io.Writer) error
 	case doc.Conflict, doc.Unavailable:
 		// Another node that is starting at the same time prints its link, or there is no leader yet. Neither must
 		// stop this node from accepting documents.
-		n.log.Warn("no link to make the first account from here", "error", err)
+		n.log.Warn("cannot create the setup link on this node", "error", err)
 		return nil
 	}
 	if err != nil {
 		return err
 	}
 	if token != "" {
-		fmt.Fprintf(out, "Make your account with this one-time link (24 hours): %s/setup?token=%s\n", url, token)
+		fmt.Fprintf(out, "Create your account with this one-time link (24 hours): %s/setup?token=%s\n", url, token)
 	}
 	return nil
 }

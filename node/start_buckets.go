@@ -56,7 +56,7 @@ func (n *Node) startBuckets(context.Context) error {
 // peerAdapter gives the secrets and bucket packages access to the other nodes of the cluster.
 type peerAdapter struct{ n *Node }
 
-// Others implements seal.Others.
+// Others returns the IDs of the other nodes that hold data.
 func (o peerAdapter) Others() []string {
 	var out []string
 	for _, m := range o.n.members.Holders() {
@@ -67,12 +67,13 @@ func (o peerAdapter) Others() []string {
 	return out
 }
 
-// Get implements seal.Others.
+// Get requests path from the node with the given ID and decodes at most limit bytes of JSON into into.
 func (o peerAdapter) Get(ctx context.Context, id, path string, limit int64, into any) error {
 	return o.n.members.Get(ctx, id, path, limit, into)
 }
 
-// AcceptingNodes implements bucket.Members.
+// AcceptingNodes returns the IDs of the reachable, active nodes, which may include this one. It implements
+// bucket.Members.
 func (o peerAdapter) AcceptingNodes() []string {
 	up := append(o.n.members.Up(), o.n.id.Node)
 	return slices.DeleteFunc(up, func(id string) bool {
@@ -81,11 +82,11 @@ func (o peerAdapter) AcceptingNodes() []string {
 	})
 }
 
-// Broadcast implements bucket.Members.
-func (o peerAdapter) Broadcast(ctx context.Context, news bucket.PeerMessage) {
+// Broadcast sends msg to all reachable nodes and only logs failures. It implements bucket.Members.
+func (o peerAdapter) Broadcast(ctx context.Context, msg bucket.PeerMessage) {
 	for _, id := range o.n.members.Up() {
-		if err := o.n.members.Post(ctx, id, pathBuckets, news, 1<<10, nil); err != nil {
-			o.n.log.Debug("a member did not hear of a bucket; it finds out by itself", "member", id, "error", err)
+		if err := o.n.members.Post(ctx, id, pathBuckets, msg, 1<<10, nil); err != nil {
+			o.n.log.Debug("bucket notification failed; the node will detect the change itself", "member", id, "error", err)
 		}
 	}
 }

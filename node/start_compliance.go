@@ -19,11 +19,11 @@ import (
 // reviewAndComplianceRoutes returns the routes of the review screen, the audit log, retention and the procedure
 // documentation.
 func (n *Node) reviewAndComplianceRoutes() []api.Route {
-	described := procedure.Site{
+	procedureDocs := procedure.Site{
 		Auth: n.auth, Status: statusAdapter{n}.Status, Members: clusterAdmin{n.members}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
-	return slices.Concat(described.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Named: n.auth.Named}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
+	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Named: n.auth.Named}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
 		Desk: &review.Dispatcher{Service: n.reviews, State: n.members.State()}, Content: n.content(), People: n.auth, Books: n.books,
 	}))
 }
@@ -41,7 +41,8 @@ type retentionDocuments struct {
 	documents
 }
 
-// Erase implements keep.Documents.
+// Erase permanently deletes a document on behalf of by and returns its remaining record. It implements
+// retention.Documents.
 func (k retentionDocuments) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	return reviews{k.n.reviews, k.n}.erase(ctx, id, by)
 }

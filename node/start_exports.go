@@ -13,10 +13,10 @@ import (
 // exportAdapter gives the API access to document exports: tabular files, UBL and DATEV batches.
 type exportAdapter struct{ n *Node }
 
-// Export prepares an export and returns the file's description and a function that writes its content. say
+// Export prepares an export and returns the file's description and a function that writes its content. translate
 // translates the file's labels.
-func (x exportAdapter) Export(ctx context.Context, ask doc.Export, say func(group, word string) string) (doc.File, func(context.Context, io.Writer) error, error) {
-	f, err := export.Open(ctx, x.n.record, x.n.types, ask, say)
+func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate func(group, word string) string) (doc.File, func(context.Context, io.Writer) error, error) {
+	f, err := export.Open(ctx, x.n.record, x.n.types, req, translate)
 	if err != nil {
 		return doc.File{}, nil, err
 	}
@@ -36,6 +36,6 @@ func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
 }
 
 // Datev returns the documents that match q as a DATEV booking batch.
-func (x exportAdapter) Datev(ctx context.Context, q doc.Query, set doc.Datev) ([]byte, error) {
-	return datev.Batch(ctx, x.n.record, q, set)
+func (x exportAdapter) Datev(ctx context.Context, q doc.Query, settings doc.Datev) ([]byte, error) {
+	return datev.Batch(ctx, x.n.record, q, settings)
 }

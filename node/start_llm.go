@@ -20,11 +20,11 @@ func (n *Node) startLLM(context.Context) error {
 			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: n.store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.OnDuty, Logger: n.log.With("component", "egress"),
 			Gone: func(id doc.ID) bool { r, ok := n.db.Index().Get(id); return ok && r.State == doc.StateErased },
-			Report: func(text string, well bool) {
+			Report: func(text string, healthy bool) {
 				switch {
 				case text == "":
 					n.parts.remove(partLLM)
-				case well:
+				case healthy:
 					n.parts.set(partLLM, partOK, text)
 				default:
 					n.parts.set(partLLM, partBehind, text)
@@ -41,7 +41,8 @@ func (n *Node) startLLM(context.Context) error {
 // because the worker is created first.
 type llmCompleter struct{ n *Node }
 
-// Complete implements worker.Asker.
-func (a llmCompleter) Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (doc.Result, *doc.Error) {
-	return a.n.gate.Complete(ctx, r, read, words, rest)
+// Complete asks the LLM service to complete result, the local extraction result of document r. words loads the
+// document's text, and beforeWait is called before any waiting. It implements worker.Asker.
+func (a llmCompleter) Complete(ctx context.Context, r doc.Record, result doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (doc.Result, *doc.Error) {
+	return a.n.gate.Complete(ctx, r, result, words, beforeWait)
 }

@@ -22,13 +22,13 @@ import (
 // managementRoutes returns the routes for users, document types, learning, bulk actions, reports, connections and
 // remote workers.
 func (n *Node) managementRoutes() []api.Route {
-	trials := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.ReadAgain, Through: func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error) {
+	dryRunner := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.ReadAgain, Through: func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error) {
 		return n.models.Through(ctx, draft, n.db.Index())
 	}}
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {
 		return n.models.Curve(ctx, typeName, n.db.Index())
 	}
-	return slices.Concat(people.Routes(people.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), catalogue.Routes(n.types, trials, documents{n}, n.auth.Named), learning.Routes(n.types, n.models, curve, n.auth.Named),
+	return slices.Concat(people.Routes(people.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), catalogue.Routes(n.types, dryRunner, documents{n}, n.auth.Named), learning.Routes(n.types, n.models, curve, n.auth.Named),
 		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), destinations.Routes(n.buckets, n.connectorServices()), workers.Routes(n.farm, n.record.Depth))
 }
 
@@ -41,6 +41,6 @@ func (n *Node) saveLastUsed(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	if err := n.auth.SaveUses(ctx); err != nil {
-		n.log.Debug("who was here is not written down", "error", err)
+		n.log.Debug("saving last-used times failed", "error", err)
 	}
 }

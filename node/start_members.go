@@ -26,18 +26,18 @@ func (n *Node) membersConfig() members.Config {
 }
 
 // requestExit asks the process to exit after an error that only a restart can fix. It does not block.
-func (n *Node) requestExit(why error) {
+func (n *Node) requestExit(cause error) {
 	select {
-	case n.hopeless <- why:
+	case n.hopeless <- cause:
 	default: // an exit is already pending
 	}
 }
 
-// onRemoved is called when the cluster has excluded this node. It marks the control part as down and aborts
-// start-up, which would otherwise wait forever for peers.
-func (n *Node) onRemoved(why error) {
-	n.parts.set(partControl, partDown, why.Error())
-	n.endStart(why)
+// onRemoved is called when this node has been removed from the cluster. It marks the control plane as down and
+// aborts start-up, which would otherwise wait forever for peers.
+func (n *Node) onRemoved(cause error) {
+	n.parts.set(partControl, partDown, cause.Error())
+	n.endStart(cause)
 }
 
 // startPeers registers the handlers for requests from other nodes and starts polling their status.
@@ -93,7 +93,7 @@ func (n *Node) renewLocalKey(ctx context.Context) {
 			continue
 		}
 		if err := n.grantAccess(ctx, n.server.URL(), n.server.Fingerprint()); err != nil {
-			n.log.Warn("programs on this machine have no key until the next start", "error", err)
+			n.log.Warn("renewing the local API key failed; local programs have no key until the next start", "error", err)
 		}
 	}
 }
@@ -110,7 +110,7 @@ func (n *Node) checkHealth(ctx context.Context) {
 		return // the node is stopping
 	}
 	if n.parts.check(partBlobs, err) {
-		n.log.Warn("a part of this member changed", "part", partBlobs, "error", err)
+		n.log.Warn("component health changed", "part", partBlobs, "error", err)
 	}
 	n.members.Check(ctx)
 }
@@ -126,19 +126,19 @@ func (n *Node) checkBlobs(ctx context.Context) error {
 // readiness exposes the health of the node's components to package members.
 type readiness struct{ p *parts }
 
-// Set implements members.Readiness.
+// Set records the state of the named component and reports whether it changed. It implements members.Readiness.
 func (r readiness) Set(part, state, detail string) bool { return r.p.set(part, state, detail) }
 
-// Works implements members.Readiness.
+// Works reports whether the named component is healthy. It implements members.Readiness.
 func (r readiness) Works(part string) bool { return r.p.ok(part) }
 
-// Missing implements members.Readiness.
+// Missing returns the components that are not ready. It implements members.Readiness.
 func (r readiness) Missing() []string { return r.p.missing() }
 
 // clusterAdmin adapts cluster membership to api.Cluster.
 type clusterAdmin struct{ *members.Members }
 
-// Remove implements api.Cluster.
+// Remove starts removing the node with the given ID from the cluster. It implements api.Cluster.
 func (c clusterAdmin) Remove(ctx context.Context, id string, o api.RemoveOptions) error {
 	return c.Leave(ctx, id, o.Force, o.By)
 }

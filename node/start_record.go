@@ -96,25 +96,28 @@ func (n *Node) reportLog(part record.Part, s record.State, detail string) {
 // follow the log.
 type logListener struct{ n *Node }
 
-// Waiting implements record.Listener.
+// Waiting passes a revision of a waiting document to the worker. It implements record.Listener.
 func (l logListener) Waiting(r doc.Record) { l.n.worker.ObserveRevision(r) }
 
-// Changed implements record.Listener.
-func (l logListener) Changed(before, now doc.Record) {
-	l.n.worker.ObserveRevision(now)
-	l.n.learner.Changed(before, now)
-	l.n.buckets.Changed(now)
-	l.n.pages.Changed(now)
+// Changed notifies the worker, the learner, the bucket importer and the search index of a document's new revision.
+// It implements record.Listener.
+func (l logListener) Changed(before, after doc.Record) {
+	l.n.worker.ObserveRevision(after)
+	l.n.learner.Changed(before, after)
+	l.n.buckets.Changed(after)
+	l.n.pages.Changed(after)
 }
 
-// Erased implements record.Listener.
+// Erased makes the learner, the LLM service and the supplier service delete their data about an erased document.
+// It implements record.Listener.
 func (l logListener) Erased(before doc.Record) {
 	l.n.learner.Forget(before)
 	l.n.gate.Erased(before.ID)
 	l.n.books.Erased(before)
 }
 
-// openSuppliers creates the decider and the service for supplier data and duplicate detection.
+// openSuppliers creates the decider, which determines whether a document needs review, and the service for
+// supplier data and duplicate detection.
 func (n *Node) openSuppliers() (err error) {
 	n.decider = &decision.Decider{Types: n.types, Records: n.record}
 	n.books, err = suppliers.New(suppliers.Config{

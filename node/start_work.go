@@ -54,8 +54,8 @@ func (n *Node) startWorkers(context.Context) error {
 	n.gate.Start()
 	n.syncWorkerState()
 	n.reportWorkerStatus()
-	keep := n.pages.StartIndexer(pages.Config{Documents: n.record, Reader: n.worker, Members: n.members, Self: n.id.Node})
-	n.onStop("search", func(context.Context) error { keep(); return nil })
+	stopIndexer := n.pages.StartIndexer(pages.Config{Documents: n.record, Reader: n.worker, Members: n.members, Self: n.id.Node})
+	n.onStop("search", func(context.Context) error { stopIndexer(); return nil })
 	// Stop drains work in progress; the worker's dependencies are closed afterwards.
 	n.onStop(partWorkers, func(context.Context) error { n.worker.Stop(); return nil })
 	return nil
@@ -79,16 +79,16 @@ func (n *Node) syncWorkerState() {
 
 // takesDocuments reports whether this node's membership state allows it to process documents.
 func (n *Node) takesDocuments() bool {
-	standing := n.members.Standing()
-	return standing == doc.MemberActive || standing == doc.MemberJoining
+	state := n.members.Standing()
+	return state == doc.MemberActive || state == doc.MemberJoining
 }
 
 // reportWorkerStatus records in the node's status whether the node is processing documents.
 func (n *Node) reportWorkerStatus() {
 	detail := ""
 	if !n.takesDocuments() {
-		detail = "takes no documents: " + string(n.members.Standing())
-		n.log.Info("this member takes no documents", "standing", n.members.Standing())
+		detail = "not processing documents: " + string(n.members.Standing())
+		n.log.Info("node is not processing documents", "standing", n.members.Standing())
 	}
 	n.parts.set(partWorkers, partOK, detail)
 }
@@ -96,7 +96,8 @@ func (n *Node) reportWorkerStatus() {
 // workerLearner adapts the node's learner to worker.Learner.
 type workerLearner struct{ n *Node }
 
-// For implements worker.Learner.
+// For returns the learned models and vendor memory to use for document r, by document type. It implements
+// worker.Learner.
 func (l workerLearner) For(ctx context.Context, r doc.Record) (map[string]lesson.Knowledge, error) {
 	return l.n.learner.For(ctx, r)
 }
@@ -104,7 +105,8 @@ func (l workerLearner) For(ctx context.Context, r doc.Record) (map[string]lesson
 // workerReviews adapts the node's review service to worker.Reviews.
 type workerReviews struct{ n *Node }
 
-// KeepReview implements worker.Reviews.
+// KeepReview carries the review of revision before over to next, the reprocessed revision. It implements
+// worker.Reviews.
 func (r workerReviews) KeepReview(ctx context.Context, before doc.Record, next *doc.Record) {
 	r.n.reviews.KeepReview(ctx, before, next)
 }
@@ -112,16 +114,16 @@ func (r workerReviews) KeepReview(ctx context.Context, before doc.Record, next *
 // registerWorkerHandlers registers the peer endpoints that other nodes call to have pages read, fetch cached
 // readings and page text, and pass on document passwords.
 func (n *Node) registerWorkerHandlers() {
-	n.members.Handle("POST "+worker.PathPages, members.Answering(func(ctx context.Context, ask worker.PagesRequest) ([]doc.Page, error) {
+	n.members.Handle("POST "+worker.PathPages, members.Answering(func(ctx context.Context, req worker.PagesRequest) ([]doc.Page, error) {
 		if n.members.Standing() != doc.MemberActive {
-			return nil, doc.Errorf(doc.Unavailable, "this member takes no documents")
+			return nil, doc.Errorf(doc.Unavailable, "this node is not processing documents")
 		}
-		return n.worker.PagesFor(ctx, ask)
+		return n.worker.PagesFor(ctx, req)
 	}))
 	n.members.Handle("GET "+worker.PathWords+"{key...}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		words, ok := n.db.Values().Reading(r.PathValue("key"))
 		if !ok {
-			members.Refuse(w, doc.Errorf(doc.NotFound, "these words are not in the cache"))
+			members.Refuse(w, doc.Errorf(doc.NotFound, "the recognised text is not in the cache"))
 			return
 		}
 		members.Answer(w, words)

@@ -16,9 +16,9 @@ func Speaks(language string) bool { return slices.Contains(Languages, language) 
 // Choose returns the entry of Languages that best matches an Accept-Language header such as
 // "de-AT,de;q=0.9,en;q=0.8".
 func Choose(accept string) string {
-	best, most := Languages[0], 0.0
-	for _, wish := range strings.Split(accept, ",") {
-		tag, rest, _ := strings.Cut(wish, ";")
+	best, bestWeight := Languages[0], 0.0
+	for _, entry := range strings.Split(accept, ",") {
+		tag, rest, _ := strings.Cut(entry, ";")
 		language, _, _ := strings.Cut(strings.ToLower(strings.TrimSpace(tag)), "-")
 		weight := 1.0
 		if q, ok := strings.CutPrefix(strings.TrimSpace(rest), "q="); ok {
@@ -27,8 +27,8 @@ func Choose(accept string) string {
 				continue
 			}
 		}
-		if weight > most && Speaks(language) { // on equal weight, the first wins
-			best, most = language, weight
+		if weight > bestWeight && Speaks(language) { // on equal weight, the first wins
+			best, bestWeight = language, weight
 		}
 	}
 	return best

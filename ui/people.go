@@ -40,7 +40,8 @@ type Person struct {
 	SeenAt     time.Time // zero: never
 }
 
-// Sees is the data of the page that edits an access scope.
+// Sees is the data of the page that edits the access scope of a user or API key: the document types and sources
+// that it may access.
 type Sees struct {
 	Frame
 	Name    string

@@ -50,7 +50,8 @@ type Week struct {
 	High, Low int // heights for all documents and for straight-through documents
 }
 
-// Columns returns the bars of the weekly chart. A week with documents always has a visible bar.
+// Columns returns the bars of the chart of documents processed per week. A week with documents always has a
+// visible bar.
 func (r Reports) Columns() []Week {
 	most := 1
 	for _, w := range r.ByWeek {

@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// messageTranslation maps one English error message of the node to its translation. Translations are the messages
-// in the group "sentence", each keyed by the node's English format string, with verbs such as %s for its
+// messageTranslation maps one English error message of the node to its translation. Translations are the entries
+// in the message group "sentence", each keyed by the node's English format string, with verbs such as %s for its
 // arguments.
 type messageTranslation struct {
 	pattern *regexp.Regexp
@@ -82,11 +82,11 @@ func (u *UI) Said(text string) string {
 
 // localise translates text. If it has no translation and looks English, it is marked as a technical message.
 func (all messageTranslator) localise(text string) string {
-	said := all.translate(text)
-	if said == text && all.technical != "" && English(text) {
+	translated := all.translate(text)
+	if translated == text && all.technical != "" && English(text) {
 		return fmt.Sprintf(all.technical, text)
 	}
-	return said
+	return translated
 }
 
 // translate returns the translation of text and of its arguments, or text unchanged if no pattern matches.

@@ -35,8 +35,8 @@ func newTemplateSet(language, version string, sections []Section) (*templateSet,
 		return nil, err
 	}
 	funcs := functions(words)
-	said := words.newTranslator()
-	funcs["said"] = said.localise
+	translator := words.newTranslator()
+	funcs["said"] = translator.localise
 	funcs["sections"] = func() []Section { return sections }
 	funcs["language"] = func() string { return language }
 	funcs["asset"] = func(name string) string { return path.Join("/static", version, name) }
@@ -45,7 +45,7 @@ func newTemplateSet(language, version string, sections []Section) (*templateSet,
 	if err != nil {
 		return nil, fmt.Errorf("parse the layout: %w", err)
 	}
-	return &templateSet{base: base, words: words, sentences: said, sectionFiles: others, pages: map[string]*template.Template{}}, nil
+	return &templateSet{base: base, words: words, sentences: translator, sectionFiles: others, pages: map[string]*template.Template{}}, nil
 }
 
 // pageTemplate returns the template of the named page, parsing it on first use.

@@ -82,7 +82,7 @@ type ReadValue struct {
 	Missing, Sure bool // required but absent; accepted without review
 }
 
-// Tried is a document whose result changes in a dry run.
+// Tried is a document whose extraction result changes in a dry run of a changed document type.
 type Tried struct {
 	ID, Name, Verdict string
 	Fields            []TriedField
@@ -111,7 +111,8 @@ type TypeChange struct {
 	What             []Difference
 }
 
-// Difference is one part of a TypeChange.
+// Difference is one part of a change to a document type: the kind of change, such as "added", and the names of the
+// fields or settings concerned.
 type Difference struct {
 	What  string // added, changed, removed; needed, checks, words
 	Names []string

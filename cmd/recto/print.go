@@ -80,7 +80,7 @@ type bar struct {
 }
 
 func progress(w io.Writer) *bar {
-	return &bar{w: terminal.Raw(w), live: terminal.Is(w)}
+	return &bar{w: terminal.Raw(w), live: terminal.IsTerminal(w)}
 }
 
 func (b *bar) show(label string, n, of int) {

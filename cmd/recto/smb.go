@@ -49,7 +49,7 @@ func runShare(_ context.Context, s streams, args []string) error {
 		fmt.Fprintln(s.err, "recto smb: use setup; folders are whole paths of letters, digits, dots and hyphens, and the address has the form 10.0.0.5:445")
 		return errUsage
 	}
-	if terminal.Is(s.out) {
+	if terminal.IsTerminal(s.out) {
 		fmt.Fprintln(s.err, "# This is what it does. To do it: recto smb setup | sudo sh")
 	}
 	return shareScript.Execute(s.out, x)

@@ -28,35 +28,35 @@ type Aside struct {
 	creds  credentials
 }
 
-// OpenAside starts a server for the files in dir, a folder that Reset returned. Afterwards OpenAside can open the
-// files again, but a Broker cannot.
+// OpenAside starts a standalone NATS server on the stream files in dir, a folder that Broker.Reset moved aside. It
+// converts the files, so afterwards OpenAside can open them again but a Broker cannot.
 func OpenAside(ctx context.Context, dir string, log *slog.Logger) (*Aside, error) {
 	streams, err := filepath.Glob(filepath.Join(dir, "jetstream", account, "streams", "*"))
 	if err != nil {
-		return nil, fmt.Errorf("open files put aside: %w", err)
+		return nil, fmt.Errorf("open set-aside broker files: %w", err)
 	}
 	for _, stream := range streams {
 		if err := makeSingleReplica(stream); err != nil {
-			return nil, fmt.Errorf("open files put aside: %w", err)
+			return nil, fmt.Errorf("open set-aside broker files: %w", err)
 		}
 	}
 	a := &Aside{creds: newCredentials()}
 	o := &server.Options{}
 	if err := o.ProcessConfigString(fmt.Sprintf(accounts, account, a.creds.app, a.creds.sys)); err != nil {
-		return nil, fmt.Errorf("open files put aside: %w", err)
+		return nil, fmt.Errorf("open set-aside broker files: %w", err)
 	}
 	o.ServerName, o.DontListen, o.NoSigs, o.DisableJetStreamBanner = "aside", true, true, true
 	o.MaxPayload, o.JetStream, o.StoreDir = MaxPayload, true, dir
 	if a.server, err = server.NewServer(o); err != nil {
-		return nil, fmt.Errorf("open files put aside: %w", err)
+		return nil, fmt.Errorf("open set-aside broker files: %w", err)
 	}
-	words := newLogger(log)
-	a.server.SetLogger(words, false, false)
+	serverLog := newLogger(log)
+	a.server.SetLogger(serverLog, false, false)
 	run := &running{server: a.server, quit: make(chan struct{})}
 	run.starter.Go(a.server.Start)
-	if err := run.await(ctx, words, func() bool { return a.server.ReadyForConnections(time.Millisecond) && a.server.JetStreamEnabled() }); err != nil {
+	if err := run.await(ctx, serverLog, func() bool { return a.server.ReadyForConnections(time.Millisecond) && a.server.JetStreamEnabled() }); err != nil {
 		run.stop()
-		return nil, fmt.Errorf("open files put aside: %w", err)
+		return nil, fmt.Errorf("open set-aside broker files: %w", err)
 	}
 	run.starter.Wait()
 	return a, nil
@@ -80,11 +80,11 @@ func (a *Aside) Close() error {
 
 // makeSingleReplica rewrites the metadata in a stream's folder to one replica, so that a standalone server can
 // open it, and deletes the stream's consumers.
-func makeSingleReplica(stream string) error {
-	if err := os.RemoveAll(filepath.Join(stream, "obs")); err != nil {
+func makeSingleReplica(streamDir string) error {
+	if err := os.RemoveAll(filepath.Join(streamDir, "obs")); err != nil {
 		return err
 	}
-	path := filepath.Join(stream, "meta.inf")
+	path := filepath.Join(streamDir, "meta.inf")
 	raw, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil // the stream was being created or removed
@@ -100,7 +100,7 @@ func makeSingleReplica(stream string) error {
 	if raw, err = json.Marshal(info); err != nil {
 		return err
 	}
-	key := sha256.Sum256([]byte(filepath.Base(stream)))
+	key := sha256.Sum256([]byte(filepath.Base(streamDir)))
 	h, err := highwayhash.New64(key[:])
 	if err != nil {
 		return err
@@ -108,6 +108,6 @@ func makeSingleReplica(stream string) error {
 	_, _ = h.Write(raw) // writing to a hash never fails
 	return errors.Join(
 		durable.WriteFile(path, bytes.NewReader(raw)),
-		durable.WriteFile(filepath.Join(stream, "meta.sum"), bytes.NewReader([]byte(hex.EncodeToString(h.Sum(nil))))),
+		durable.WriteFile(filepath.Join(streamDir, "meta.sum"), bytes.NewReader([]byte(hex.EncodeToString(h.Sum(nil))))),
 	)
 }

@@ -86,10 +86,10 @@ type Broker struct {
 // Health tells.
 func Open(ctx context.Context, cfg Config) (*Broker, error) {
 	if cfg.ServerName == "" || cfg.ClusterName == "" || cfg.Dir == "" {
-		return nil, errors.New("open broker: directory, server name and cluster name are needed")
+		return nil, errors.New("open broker: directory, server name and cluster name are required")
 	}
 	if cfg.RouteTLS == nil && (len(cfg.Peers) > 0 || len(cfg.Seed) > 0 || cfg.Route != "") {
-		return nil, errors.New("open broker: routes to other members need TLS")
+		return nil, errors.New("open broker: routes to other nodes require TLS")
 	}
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
@@ -150,7 +150,7 @@ func (b *Broker) Reset(ctx context.Context, members []string) (aside string, err
 		return "", ErrClosed
 	}
 	if len(members) < 2 || !slices.Contains(members, b.cfg.ServerName) {
-		return "", errors.New("reset broker: nobody is left who has the data")
+		return "", errors.New("reset broker: no other node has the data")
 	}
 	b.run.stop()
 	b.run = nil
@@ -239,7 +239,7 @@ func (b *Broker) Health() error {
 		return err
 	}
 	if h := run.server.Healthz(nil); h.Status != "ok" {
-		return fmt.Errorf("not all of its copies are up to date: %s", h.Error)
+		return fmt.Errorf("some of its replicas are out of date: %s", h.Error)
 	}
 	return nil
 }

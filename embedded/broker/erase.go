@@ -48,14 +48,16 @@ func finishErasures(storeDir string) error {
 	return nil
 }
 
-func finishErasure(stream string) error {
-	blocks, err := listBlocks(filepath.Join(stream, "msgs"))
+// finishErasure completes an interrupted secure deletion in the JetStream stream stored in streamDir. If the
+// stream's last record is a tombstone, it overwrites the content of the message that the tombstone deletes.
+func finishErasure(streamDir string) error {
+	blocks, err := listBlocks(filepath.Join(streamDir, "msgs"))
 	if err != nil {
 		return err
 	}
 	var deleted uint64
 	for _, index := range slices.Backward(blocks) {
-		path := filepath.Join(stream, "msgs", fmt.Sprintf("%d.blk", index))
+		path := filepath.Join(streamDir, "msgs", fmt.Sprintf("%d.blk", index))
 		if deleted != 0 && startsAfter(path, deleted) {
 			continue
 		}
@@ -71,7 +73,7 @@ func finishErasure(stream string) error {
 			case deleted == 0:
 				deleted = seq &^ tombstoneBit
 			case seq == deleted:
-				if err := eraseRecord(record, fmt.Sprintf("%s-%d", filepath.Base(stream), index)); err != nil {
+				if err := eraseRecord(record, fmt.Sprintf("%s-%d", filepath.Base(streamDir), index)); err != nil {
 					return err
 				}
 				return durable.WriteFile(path, bytes.NewReader(block))
@@ -119,7 +121,8 @@ func startsAfter(path string, seq uint64) bool {
 	return first&tombstoneBit == 0 && first&^erasedBit > seq
 }
 
-// splitRecords returns the complete records of a block. They share the block's memory.
+// splitRecords splits the content of a JetStream block file into its message records, dropping an incomplete one
+// at the end. The records share block's memory.
 func splitRecords(block []byte) (records [][]byte) {
 	for len(block) >= headerSize {
 		size := int(binary.LittleEndian.Uint32(block) &^ hasHeadersBit)
@@ -131,7 +134,8 @@ func splitRecords(block []byte) (records [][]byte) {
 	return records
 }
 
-// eraseRecord turns a record into an erased one in place, as the server does. hashKey names the record's block.
+// eraseRecord zeroes the content of a JetStream message record in place, marks it as erased and updates its
+// checksum, as the NATS server does. hashKey is the checksum key of the record's block, "<stream>-<block number>".
 func eraseRecord(record []byte, hashKey string) error {
 	key := sha256.Sum256([]byte(hashKey))
 	h, err := highwayhash.New64(key[:])

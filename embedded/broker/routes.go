@@ -31,7 +31,7 @@ func (b *Broker) SetPeers(peers []Peer) error {
 		if len(peers) == 0 {
 			return nil
 		}
-		return errors.New("set peers: routes to other members need TLS")
+		return errors.New("set peers: routes to other nodes require TLS")
 	}
 	b.peers = slices.Clone(peers)
 	if b.run == nil {
@@ -94,7 +94,7 @@ func (r *running) setPeers(peers []Peer) error {
 // later are not known here. The caller holds mu.
 func (r *running) cut() error {
 	if err := r.reload(r.gate.keep()); err != nil {
-		return fmt.Errorf("cut routes: %w", err)
+		return fmt.Errorf("close routes: %w", err)
 	}
 	return r.reload(nil)
 }
@@ -113,7 +113,7 @@ func (r *running) watch(stop <-chan struct{}) {
 		r.mu.Lock()
 		if r.gate.refusedAny() && strangers(r.routes(), r.peers) {
 			if err := r.cut(); err != nil {
-				r.log.Warn("cut routes of removed members: trying again", "error", err)
+				r.log.Warn("closing routes to removed nodes failed; retrying", "error", err)
 			}
 		}
 		r.mu.Unlock()
@@ -160,7 +160,7 @@ type gate struct {
 	refused bool                           // somebody who had been let in
 }
 
-var errNotAdmitted = errors.New("the certificate's owner is not a member")
+var errNotAdmitted = errors.New("the certificate does not belong to a node of this cluster")
 
 func newGate(cfg Config) *gate {
 	g := &gate{admit: cfg.Admit, seen: map[string]tls.ConnectionState{}}

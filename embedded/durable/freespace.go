@@ -14,7 +14,7 @@ const BytesPerInode = 16 << 10
 func FreeBytesAndInodes(dir string) (bytes, files int64, err error) {
 	var st syscall.Statfs_t
 	if err := syscall.Statfs(dir, &st); err != nil {
-		return 0, 0, fmt.Errorf("ask for free room: %w", err)
+		return 0, 0, fmt.Errorf("query free space: %w", err)
 	}
 	files = -1
 	if st.Files > 0 {

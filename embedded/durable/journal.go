@@ -44,8 +44,9 @@ const (
 	maxJournalGrowth = 1 << 20  // bytes
 )
 
-// Replay writes the file that entry describes to its final place, even if the file appears to be there, because
-// the disk may have failed to store it. If placed is set and the file is missing, it has been deleted since.
+// Replay is the callback that rewrites a file from its journal entry. It must write the file to its final place
+// even if the file appears to be there, because the disk may have failed to store it. placed is true if this
+// process has already written the file once; a missing file has then been deleted since.
 type Replay func(entry []byte, placed bool) error
 
 // OpenJournal opens or creates the journal in dir. Entries left by a power failure are passed to replay, and their
@@ -88,7 +89,8 @@ func (j *Journal) Add(entry []byte, place func() error) error {
 	return err
 }
 
-// commitAndPlace commits entry and calls place. It reports whether the journal is full.
+// commitAndPlace durably appends entry to the journal and then calls place, which writes the entry's file. full
+// reports whether the journal has outgrown its limit and needs a checkpoint.
 func (j *Journal) commitAndPlace(entry []byte, place func() error) (full bool, err error) {
 	j.adding.RLock()
 	defer j.adding.RUnlock()
@@ -101,30 +103,30 @@ func (j *Journal) commitAndPlace(entry []byte, place func() error) (full bool, e
 // groupCommit makes entry durable in one batch with concurrent entries, and reports whether the journal is full.
 func (j *Journal) groupCommit(entry []byte) (full bool, err error) {
 	j.mu.Lock()
-	r := j.next
-	leads := r == nil
-	if leads {
-		r = &commitBatch{done: make(chan struct{})}
-		j.next = r
+	batch := j.next
+	isLeader := batch == nil
+	if isLeader {
+		batch = &commitBatch{done: make(chan struct{})}
+		j.next = batch
 	}
-	r.frames = binary.BigEndian.AppendUint32(r.frames, uint32(len(entry)))
-	r.frames = binary.BigEndian.AppendUint32(r.frames, crc32.Checksum(entry, castagnoli))
-	r.frames = append(r.frames, entry...)
+	batch.frames = binary.BigEndian.AppendUint32(batch.frames, uint32(len(entry)))
+	batch.frames = binary.BigEndian.AppendUint32(batch.frames, crc32.Checksum(entry, castagnoli))
+	batch.frames = append(batch.frames, entry...)
 	j.mu.Unlock()
-	if !leads {
-		<-r.done
-		return r.full, r.err
+	if !isLeader {
+		<-batch.done
+		return batch.full, batch.err
 	}
 	j.writing.Lock() // other writers join this batch until the previous one is on disk
 	j.mu.Lock()
 	j.next = nil
 	j.mu.Unlock()
 	f := j.files[j.active]
-	r.err = f.append(r.frames)
-	r.full = f.end > journalLimit
+	batch.err = f.append(batch.frames)
+	batch.full = f.end > journalLimit
 	j.writing.Unlock()
-	close(r.done)
-	return r.full, r.err
+	close(batch.done)
+	return batch.full, batch.err
 }
 
 // Checkpoint makes the files of all previously added entries durable in their final place, and empties the
@@ -163,7 +165,7 @@ func (j *Journal) checkpointFile(f *journalFile) error {
 		err = f.clear()
 	}
 	if err != nil {
-		return fmt.Errorf("settle journal: %w", err)
+		return fmt.Errorf("checkpoint journal: %w", err)
 	}
 	return nil
 }
@@ -233,9 +235,9 @@ func (f *journalFile) replay(fn func([]byte) error) error {
 	}
 	f.size = int64(len(all))
 	for rest := all; len(rest) >= frameHeaderSize; {
-		n, sum := int(binary.BigEndian.Uint32(rest)), binary.BigEndian.Uint32(rest[4:])
+		n, checksum := int(binary.BigEndian.Uint32(rest)), binary.BigEndian.Uint32(rest[4:])
 		rest = rest[frameHeaderSize:]
-		if n == 0 || n > len(rest) || crc32.Checksum(rest[:n], castagnoli) != sum {
+		if n == 0 || n > len(rest) || crc32.Checksum(rest[:n], castagnoli) != checksum {
 			break
 		}
 		if err := fn(rest[:n]); err != nil {

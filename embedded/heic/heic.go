@@ -37,7 +37,7 @@ const (
 )
 
 // ErrPicture is returned for images that cannot be decoded.
-var ErrPicture = errors.New("not a readable heic picture")
+var ErrPicture = errors.New("not a readable heic image")
 
 // Engine holds the compiled decoder. It is safe for concurrent use.
 type Engine struct {
@@ -101,7 +101,7 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 		return nil, fmt.Errorf("read heic: %w", err)
 	}
 	var memory *wasmcode.Memory
-	own := wasmcode.WithMemory(context.WithoutCancel(ctx), func(m wasmcode.Memory) experimental.LinearMemory {
+	moduleCtx := wasmcode.WithMemory(context.WithoutCancel(ctx), func(m wasmcode.Memory) experimental.LinearMemory {
 		memory = &m
 		return memory
 	})
@@ -110,11 +110,11 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 			memory.Release()
 		}
 	}()
-	m, err := e.runtime.InstantiateModule(own, e.module, wazero.NewModuleConfig().WithName("").WithStartFunctions("_initialize"))
+	m, err := e.runtime.InstantiateModule(moduleCtx, e.module, wazero.NewModuleConfig().WithName("").WithStartFunctions("_initialize"))
 	if err != nil {
 		return nil, fmt.Errorf("start heic decoder: %w", err)
 	}
-	defer m.Close(own)
+	defer m.Close(moduleCtx)
 	stopped := make(chan struct{})
 	unwatch := context.AfterFunc(ctx, func() {
 		defer close(stopped)
@@ -122,7 +122,7 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 			atomic.StoreUint32((*uint32)(unsafe.Pointer(&b[stopFlagAddr])), 1)
 		}
 	})
-	img, err := decodeInModule(own, m, file, allow)
+	img, err := decodeInModule(moduleCtx, m, file, allow)
 	if !unwatch() {
 		<-stopped
 		return nil, fmt.Errorf("read heic: %w", context.Cause(ctx))
@@ -133,30 +133,30 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 // decodeInModule decodes file in the module instance m: first the image's size, which allow must accept, and then
 // its pixels.
 func decodeInModule(ctx context.Context, m api.Module, file []byte, allow func(w, h int) error) (image.Image, error) {
-	take := func(n int) (uint32, error) {
+	malloc := func(n int) (uint32, error) {
 		out, err := m.ExportedFunction("malloc").Call(ctx, uint64(n))
 		if err != nil || out[0] == 0 {
 			return 0, errors.Join(fmt.Errorf("%w: it needs too much memory", ErrPicture), err)
 		}
 		return uint32(out[0]), nil
 	}
-	in, err := take(len(file))
+	in, err := malloc(len(file))
 	if err != nil {
 		return nil, err
 	}
 	if !m.Memory().Write(in, file) {
 		return nil, ErrPicture
 	}
-	about, err := take(20)
+	infoAddr, err := malloc(20)
 	if err != nil {
 		return nil, err
 	}
-	said := func(i uint32) int {
-		v, _ := m.Memory().ReadUint32Le(about + 4*i)
+	infoField := func(i uint32) int {
+		v, _ := m.Memory().ReadUint32Le(infoAddr + 4*i)
 		return int(v)
 	}
 	decode := func(sizeOnly, to uint32) error {
-		at := uint64(about)
+		at := uint64(infoAddr)
 		out, err := m.ExportedFunction("decode").Call(ctx, uint64(in), uint64(len(file)), uint64(sizeOnly), at, at+4, at+8, at+12, at+16, uint64(to))
 		if err != nil || out[0] == 0 {
 			return errors.Join(ErrPicture, err)
@@ -166,20 +166,20 @@ func decodeInModule(ctx context.Context, m api.Module, file []byte, allow func(w
 	if err := decode(1, 0); err != nil {
 		return nil, err
 	}
-	shape := newPixelLayout(said(0), said(1), said(2), said(3))
-	if err := allow(shape.w, shape.h); err != nil {
+	layout := newPixelLayout(infoField(0), infoField(1), infoField(2), infoField(3))
+	if err := allow(layout.w, layout.h); err != nil {
 		return nil, err
 	}
-	to, err := take(shape.size() + outputPadding)
+	to, err := malloc(layout.size() + outputPadding)
 	if err != nil {
 		return nil, err
 	}
 	if err := decode(0, to); err != nil {
 		return nil, err
 	}
-	pix, ok := m.Memory().Read(to, uint32(shape.size()))
+	pix, ok := m.Memory().Read(to, uint32(layout.size()))
 	if !ok {
 		return nil, ErrPicture
 	}
-	return shape.image(bytes.Clone(pix)), nil
+	return layout.image(bytes.Clone(pix)), nil
 }

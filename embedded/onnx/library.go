@@ -100,14 +100,14 @@ func unpack(w io.Writer) error {
 // before it starts: it only looks then.
 func initialise(path string) error {
 	if err := os.Setenv("ORT_DISABLE_TELEMETRY", "1"); err != nil {
-		return fmt.Errorf("keep ONNX Runtime from reporting its use: %w", err)
+		return fmt.Errorf("disable ONNX Runtime telemetry: %w", err)
 	}
 	ort.SetSharedLibraryPath(path)
 	if err := ort.InitializeEnvironment(ort.WithLogLevelError()); err != nil {
 		return fmt.Errorf("start ONNX Runtime: %w", err)
 	}
 	if err := ort.DisableTelemetry(); err != nil {
-		return fmt.Errorf("keep ONNX Runtime from reporting its use: %w", err)
+		return fmt.Errorf("disable ONNX Runtime telemetry: %w", err)
 	}
 	return nil
 }

@@ -58,7 +58,7 @@ func (rt *Runtime) Net(name string) (*Net, error) {
 	}
 	model, ok := models[name]
 	if !ok {
-		return nil, fmt.Errorf("onnx: no model is called %q", name)
+		return nil, fmt.Errorf("onnx: unknown model %q", name)
 	}
 	sum := sha256.Sum256(model)
 	n := &Net{rt: rt, model: model, digest: name + "@sha256:" + hex.EncodeToString(sum[:8])}

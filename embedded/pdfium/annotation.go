@@ -23,7 +23,8 @@ const (
 	maxAnnotations = 200 // of a page
 )
 
-// annotations reads the markup of the current page: everything but links, form fields and hidden annotations.
+// annotations returns the comments, stamps and other markup of the current page, without links, form fields and
+// hidden annotations. g converts PDF coordinates to page coordinates.
 func (d *Document) annotations(ctx context.Context, in *instance, g geometry) ([]Annotation, error) {
 	n, err := in.quick("FPDFPage_GetAnnotCount", uint64(d.page))
 	if err != nil {
@@ -52,6 +53,8 @@ func (d *Document) annotations(ctx context.Context, in *instance, g geometry) ([
 	return all, nil
 }
 
+// annotation reads the position and texts of the PDFium annotation handle. ok is false for links, pop-ups, form
+// fields and hidden annotations.
 func (in *instance) annotation(ctx context.Context, handle uint64, g geometry) (a Annotation, ok bool, err error) {
 	kind, err := in.quick("FPDFAnnot_GetSubtype", handle)
 	if err != nil || slices.Contains([]uint64{annotLink, annotPopup, annotWidget}, kind) {
@@ -83,6 +86,7 @@ func (in *instance) annotation(ctx context.Context, handle uint64, g geometry) (
 	return a, true, nil
 }
 
+// annotationText returns the string stored under key, such as "Contents", in the PDFium annotation handle.
 func (in *instance) annotationText(ctx context.Context, handle uint64, key string) (string, error) {
 	name, err := in.put(ctx, append([]byte(key), 0))
 	if err != nil {

@@ -165,7 +165,7 @@ func (d *Document) loadBytes(ctx context.Context, in *instance, password uint32)
 	if d.src.Size > inMemory {
 		files, ok := in.owner.GetImplementation().(customReader)
 		if !ok {
-			return 0, errors.New("go-pdfium reads files elsewhere")
+			return 0, errors.New("unsupported go-pdfium version: file reader not found")
 		}
 		in.file = &source{io.NewSectionReader(d.src.R, 0, d.src.Size)}
 		access, _, err := files.CreateFileAccessReader(d.src.Size, in.file)

@@ -34,26 +34,26 @@ type positionedChar struct {
 // looksScrambled reports whether words show signs of out-of-order or repeated drawing: mostly single characters,
 // identical words on top of each other, or words with every character doubled.
 func looksScrambled(words []Word) bool {
-	single, twice := 0, 0
-	at := map[string][]Word{}
+	single, doubled := 0, 0
+	byText := map[string][]Word{}
 	for _, w := range words {
 		runes := []rune(w.Text)
 		if len(runes) == 1 && (unicode.IsLetter(runes[0]) || unicode.IsDigit(runes[0])) {
 			single++
 		}
 		if hasDoubledChars(runes) {
-			twice++
+			doubled++
 		}
-		for _, o := range at[w.Text] {
+		for _, o := range byText[w.Text] {
 			if near := overprintTolerance * math.Max(w.Size, 1); math.Abs(o.Box.X0-w.Box.X0) <= near && math.Abs(o.Box.Y0-w.Box.Y0) <= near {
 				return true
 			}
 		}
-		if len(at[w.Text]) < 50 {
-			at[w.Text] = append(at[w.Text], w)
+		if len(byText[w.Text]) < 50 {
+			byText[w.Text] = append(byText[w.Text], w)
 		}
 	}
-	return len(words) >= minWordsForScramble && 2*single > len(words) || twice > 2
+	return len(words) >= minWordsForScramble && 2*single > len(words) || doubled > 2
 }
 
 // hasDoubledChars reports whether word has at least six characters and each is doubled, as in "TToottaall".
@@ -71,7 +71,7 @@ func hasDoubledChars(word []rune) bool {
 
 // rebuildWords replaces the page's words with words assembled from the positions of the individual characters.
 func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
-	letters := make([]positionedChar, 0, len(chars))
+	positioned := make([]positionedChar, 0, len(chars))
 	r.object = 0
 	for i, c := range chars {
 		if i%512 == 0 && ctx.Err() != nil {
@@ -85,11 +85,11 @@ func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
 			return err
 		}
 		if ok {
-			letters = append(letters, l)
+			positioned = append(positioned, l)
 		}
 	}
 	r.words = r.words[:0]
-	for _, run := range groupIntoWords(letters) {
+	for _, run := range groupIntoWords(positioned) {
 		w := run[0].style
 		text := make([]rune, 0, len(run))
 		missing := w.Broken > 0
@@ -135,9 +135,9 @@ func (r *textReader) readChar(i uint64, c rune) (l positionedChar, ok bool, err 
 	if got, err = in.quick("FPDFText_GetLooseCharBox", r.page, i, in.out(0, 4)); err != nil {
 		return l, false, err
 	}
-	room := l.box
+	looseBox := l.box
 	if got != 0 { // left, top, right, bottom
-		room = r.g.rect(in.float32At(0), in.float32At(3), in.float32At(2), in.float32At(1))
+		looseBox = r.g.rect(in.float32At(0), in.float32At(3), in.float32At(2), in.float32At(1))
 	}
 	if _, err = in.quick("FPDFText_GetCharOrigin", r.page, i, in.out(0, 8), in.out(1, 8)); err != nil {
 		return l, false, err
@@ -146,36 +146,36 @@ func (r *textReader) readChar(i uint64, c rune) (l positionedChar, ok bool, err 
 	l.style.Baseline = y
 	switch r.style.Angle {
 	case 90:
-		l.from, l.to, l.base = room.Y0, room.Y1, -x
+		l.from, l.to, l.base = looseBox.Y0, looseBox.Y1, -x
 	case 180:
-		l.from, l.to, l.base = -room.X1, -room.X0, -y
+		l.from, l.to, l.base = -looseBox.X1, -looseBox.X0, -y
 	case 270:
-		l.from, l.to, l.base = -room.Y1, -room.Y0, x
+		l.from, l.to, l.base = -looseBox.Y1, -looseBox.Y0, x
 	default:
-		l.from, l.to, l.base = room.X0, room.X1, y
+		l.from, l.to, l.base = looseBox.X0, looseBox.X1, y
 	}
 	return l, true, nil
 }
 
 // groupIntoWords groups characters into lines and then into words. Of overprinted characters it keeps one.
-func groupIntoWords(letters []positionedChar) (words [][]positionedChar) {
-	slices.SortStableFunc(letters, func(a, b positionedChar) int {
+func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
+	slices.SortStableFunc(chars, func(a, b positionedChar) int {
 		return cmp.Or(cmp.Compare(a.style.Angle, b.style.Angle), cmp.Compare(a.base, b.base))
 	})
-	for i := range letters {
-		l := &letters[i]
+	for i := range chars {
+		l := &chars[i]
 		l.line = i
 		if i > 0 {
-			if o := letters[i-1]; o.style.Angle == l.style.Angle && l.base-o.base <= baselineTolerance*math.Min(o.size, l.size) {
+			if o := chars[i-1]; o.style.Angle == l.style.Angle && l.base-o.base <= baselineTolerance*math.Min(o.size, l.size) {
 				l.line = o.line
 			}
 		}
 	}
-	slices.SortStableFunc(letters, func(a, b positionedChar) int {
+	slices.SortStableFunc(chars, func(a, b positionedChar) int {
 		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.from, b.from))
 	})
 	var word []positionedChar
-	for _, l := range letters {
+	for _, l := range chars {
 		if isOverprint(word, l) {
 			continue
 		}

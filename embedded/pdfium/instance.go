@@ -58,7 +58,7 @@ func (e *Engine) newInstance(ctx context.Context) (*instance, error) {
 	mod, ok := reflect.ValueOf(owner.GetImplementation()).Elem().FieldByName("Module").Interface().(api.Module)
 	if !ok {
 		in.close()
-		return nil, errors.New("start pdf instance: go-pdfium keeps its module elsewhere")
+		return nil, errors.New("start pdf instance: unsupported go-pdfium version: module not found")
 	}
 	in.mod, in.mem = mod, mod.Memory()
 	p, err := in.alloc(ctx, 128)

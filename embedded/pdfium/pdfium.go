@@ -57,8 +57,8 @@ var (
 	ErrFormat   error = &fault{"damaged", "not a readable pdf"}
 	ErrPage     error = &fault{"damaged", "page cannot be loaded"}
 	ErrTrapped  error = &fault{"damaged", "pdf engine stopped by a fault in the file"}
-	ErrMemory   error = &fault{"memory", "pdf needs more memory than it may have"}
-	ErrTimeout  error = &fault{"timeout", "pdf takes longer than it may"}
+	ErrMemory   error = &fault{"memory", "pdf exceeds the memory limit"}
+	ErrTimeout  error = &fault{"timeout", "pdf exceeds the time limit"}
 	ErrClosed   error = &fault{"closed", "pdf engine or document is closed"}
 )
 

@@ -24,7 +24,7 @@ const (
 // had: 1 byte (grey) or 4 bytes each, once in the instance and once here.
 func (d *Document) Render(ctx context.Context, i, width, height int, gray bool) (image.Image, error) {
 	if width < 1 || height < 1 || width > math.MaxInt32/4/height {
-		return nil, fmt.Errorf("render page %d: %d x %d pixels cannot be had", i+1, width, height)
+		return nil, fmt.Errorf("render page %d: unsupported size of %d x %d pixels", i+1, width, height)
 	}
 	var img image.Image
 	err := d.do(ctx, func(in *instance) error {

@@ -29,7 +29,7 @@ func main() {
 func precompile(engine, out string) error {
 	pack, ok := engines[engine]
 	if !ok {
-		return fmt.Errorf("no engine %q", engine)
+		return fmt.Errorf("unknown engine %q", engine)
 	}
 	var b bytes.Buffer
 	if err := pack(&b); err != nil {
@@ -40,7 +40,7 @@ func precompile(engine, out string) error {
 		return fmt.Errorf("write machine code: %w", err)
 	}
 	if err := os.Rename(temp, out); err != nil {
-		return fmt.Errorf("keep machine code: %w", err)
+		return fmt.Errorf("save machine code: %w", err)
 	}
 	return nil
 }

@@ -60,7 +60,7 @@ func openFolder(dir string, p *Pack) *folder {
 
 func openDir(dir string, p *Pack) (*folder, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, fmt.Errorf("make folder of machine code: %w", err)
+		return nil, fmt.Errorf("create machine code folder: %w", err)
 	}
 	f := &folder{dir: dir, known: readNote(dir)}
 	if p != nil {
@@ -203,7 +203,7 @@ func sumOf(path string) (string, error) {
 // replace makes path hold what write writes, with its folder, or leaves it as it was.
 func replace(path string, write func(io.Writer) error) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return fmt.Errorf("make folder of machine code: %w", err)
+		return fmt.Errorf("create machine code folder: %w", err)
 	}
 	f, err := os.CreateTemp(filepath.Dir(path), "*"+tempSuffix) // mode 0600
 	if err != nil {

@@ -15,11 +15,11 @@ type Memory struct {
 	bytes []byte
 }
 
-// WithMemory returns a context for instantiating modules. For each module, made is called with a new Memory and
-// returns the linear memory to use.
-func WithMemory(ctx context.Context, made func(Memory) experimental.LinearMemory) context.Context {
+// WithMemory returns a context that makes wazero back each module it instantiates with a Memory. wrap receives the
+// new Memory and returns the linear memory that the module is to use.
+func WithMemory(ctx context.Context, wrap func(Memory) experimental.LinearMemory) context.Context {
 	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(
-		func(_, limit uint64) experimental.LinearMemory { return made(Memory{limit: limit}) }))
+		func(_, limit uint64) experimental.LinearMemory { return wrap(Memory{limit: limit}) }))
 }
 
 // Reallocate implements experimental.LinearMemory. It returns nil if size exceeds the reserved memory.
@@ -38,11 +38,11 @@ func (m *Memory) Reallocate(size uint64) []byte {
 func (m *Memory) Free() {}
 
 // Empty returns the memory's pages to the operating system. The addresses stay valid and then hold zeros, or the
-// content saved by Snapshot.
+// content saved by Keep.
 func (m *Memory) Empty() { empty(m.bytes) }
 
-// Keep saves the first size bytes as the content that Reset restores. It reports whether that succeeded; not every
-// system supports it.
+// Keep saves the first size bytes of the memory as a snapshot that Empty restores. It reports whether that
+// succeeded; not every system supports it.
 func (m *Memory) Keep(size uint64) bool {
 	const page = 64 << 10 // WebAssembly page size, a multiple of the system's
 	var zeros [page]byte

@@ -92,15 +92,15 @@ func (p *Pack) unpack(dir string) error {
 func Write(w io.Writer, compile func(dir string) error) (err error) {
 	dir, err := os.MkdirTemp("", "recto-code-*")
 	if err != nil {
-		return fmt.Errorf("compile ahead: %w", err)
+		return fmt.Errorf("precompile: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	if err := compile(dir); err != nil {
-		return fmt.Errorf("compile ahead: %w", err)
+		return fmt.Errorf("precompile: %w", err)
 	}
 	names := entries(dir)
 	if len(names) != 1 {
-		return fmt.Errorf("compile ahead: left %d entries: is there a compiler for %s on %s?", len(names), runtime.GOARCH, runtime.GOOS)
+		return fmt.Errorf("precompile: produced %d cache entries: is there a compiler for %s on %s?", len(names), runtime.GOARCH, runtime.GOOS)
 	}
 	raw, err := os.ReadFile(filepath.Join(dir, names[0]))
 	if err != nil {

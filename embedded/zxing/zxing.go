@@ -87,7 +87,7 @@ func (e *Engine) Close() error {
 func (e *Engine) Read(ctx context.Context, img *image.Gray, harder bool) ([]Code, error) {
 	w, h := img.Rect.Dx(), img.Rect.Dy()
 	if w < 1 || h < 1 || w*h > maxPixels {
-		return nil, fmt.Errorf("read barcodes: an image of %d x %d pixels", w, h)
+		return nil, fmt.Errorf("read barcodes: unsupported image size of %d x %d pixels", w, h)
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("read barcodes: %w", err)
@@ -145,7 +145,7 @@ func call(ctx context.Context, m api.Module, name string, args ...uint64) (uint3
 	return uint32(out[0]), nil
 }
 
-var errCut = errors.New("read barcodes: the result is cut off")
+var errCut = errors.New("read barcodes: the result is truncated")
 
 // decode reads what reader.cpp writes.
 func decode(raw []byte) ([]Code, error) {

@@ -35,15 +35,15 @@ func checkAdminChanges(ctx context.Context, c *Cluster) []history.Violation {
 			continue // Judge reports it
 		}
 		if err := retry(ctx, c.patience(), func() error { return s.ChangeSetting(ctx, m) }); err != nil {
-			out = append(out, history.Violation{Kind: history.Refused, Member: m.Name, Text: "it refuses an admin's change after healing: " + err.Error()})
+			out = append(out, history.Violation{Kind: history.Refused, Member: m.Name, Text: "the node rejects an admin's change after healing: " + err.Error()})
 		}
 	}
 	return out
 }
 
-// retry calls try until it succeeds or patience has passed, and returns its last error.
-func retry(ctx context.Context, patience time.Duration, try func() error) error {
-	for deadline := time.Now().Add(patience); ; {
+// retry calls try once a second until it succeeds or timeout has passed, and returns its last error.
+func retry(ctx context.Context, timeout time.Duration, try func() error) error {
+	for deadline := time.Now().Add(timeout); ; {
 		if err := try(); err == nil || time.Now().After(deadline) || !pause(ctx, time.Second) {
 			return err
 		}
@@ -55,7 +55,7 @@ func retry(ctx context.Context, patience time.Duration, try func() error) error 
 func (r *Recto) ChangeSetting(ctx context.Context, m *Member) error {
 	x := r.client(m)
 	if x == nil {
-		return errors.New("it never became a member")
+		return errors.New("the node never joined the cluster")
 	}
 	ctx, cancel := context.WithTimeout(ctx, 10*askTimeout)
 	defer cancel()

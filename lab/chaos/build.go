@@ -83,7 +83,7 @@ func (b Build) Make(ctx context.Context, root, out string) error {
 		cmd := exec.CommandContext(ctx, "go", "build", "-tags", "chaos", "-overlay", overlay, "-trimpath", "-ldflags", link, "-o", out, "./cmd/recto")
 		cmd.Dir = root
 		if text, e := cmd.CombinedOutput(); e != nil {
-			err = fmt.Errorf("build for fault runs: %w: %s", e, bytes.TrimSpace(text))
+			err = fmt.Errorf("build chaos binary: %w: %s", e, bytes.TrimSpace(text))
 		}
 	}
 	return errors.Join(err, os.RemoveAll(dir))
@@ -99,10 +99,10 @@ func clockOverlay(ctx context.Context, dir string) (string, error) {
 	std := filepath.Join(strings.TrimSpace(string(goroot)), "src", "time")
 	source, err := os.ReadFile(filepath.Join(std, "time.go"))
 	if err != nil {
-		return "", fmt.Errorf("build for fault runs: %w", err)
+		return "", fmt.Errorf("build chaos binary: %w", err)
 	}
 	if strings.Count(string(source), clockRead) != 1 {
-		return "", errors.New("build for fault runs: this Go reads the clock in another way: adapt clockRead")
+		return "", errors.New("build chaos binary: time.Now has changed in this Go version: adapt clockRead")
 	}
 	now, offset, list := filepath.Join(dir, "time.go"), filepath.Join(dir, "offset.go"), filepath.Join(dir, "overlay.json")
 	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{

@@ -50,8 +50,8 @@ type FirstNodeLoss struct {
 
 // Broken reports whether the run failed or violated a durability or availability guarantee.
 func (s FirstNodeLoss) Broken() bool {
-	goesOn := s.Boxes < 3 || len(s.Joined) < 2 || s.Joined[1] > s.Killed || s.Resumed >= 0
-	return s.Error != "" || len(s.Lost)+len(s.Early) > 0 || !goesOn
+	available := s.Boxes < 3 || len(s.Joined) < 2 || s.Joined[1] > s.Killed || s.Resumed >= 0
+	return s.Error != "" || len(s.Lost)+len(s.Early) > 0 || !available
 }
 
 const preloadDocumentBytes = 8 << 20 // size of each large preloaded document
@@ -69,12 +69,12 @@ type firstNodeLossRun struct {
 	preloaded map[doc.ID]string // SHA-256 of the documents preloaded on the first node
 }
 
-// LoseFirst preloads one node with size bytes of documents and grows the cluster to boxes nodes under load. It
-// then kills the first node and discards its disk, at a moment determined by seed.
-func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, boxes int, size int64) (FirstNodeLoss, error) {
+// LoseFirst preloads one node with size bytes of documents and grows the cluster to the given number of nodes
+// under load. It then kills the first node and discards its disk, at a moment determined by seed.
+func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, nodes int, size int64) (FirstNodeLoss, error) {
 	cfg.System, cfg.Members = r, 1
 	g := &firstNodeLossRun{r: r, rand: rand.New(rand.NewPCG(seed, 7)), preloaded: map[doc.ID]string{},
-		out: FirstNodeLoss{Seed: seed, Boxes: boxes, Moment: killMoments[seed%uint64(len(killMoments))], Resumed: -1, Lost: []string{}, Early: []string{}}}
+		out: FirstNodeLoss{Seed: seed, Boxes: nodes, Moment: killMoments[seed%uint64(len(killMoments))], Resumed: -1, Lost: []string{}, Early: []string{}}}
 	start := time.Now()
 	var err error
 	if g.c, err = Start(ctx, cfg); err != nil {
@@ -90,6 +90,8 @@ func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, boxes int
 	return g.out, errors.Join(err, g.c.Close())
 }
 
+// run preloads size bytes, grows the cluster under load, kills the first node, and then checks for lost documents,
+// removal of the dead node and backups. It records the results in g.out.
 func (g *firstNodeLossRun) run(ctx context.Context, size int64) error {
 	if err := g.preloadAll(ctx, size); err != nil {
 		return err
@@ -105,7 +107,7 @@ func (g *firstNodeLossRun) run(ctx context.Context, size int64) error {
 	sent := make(chan struct{})
 	go func() { defer close(sent); g.load.Run(sending) }()
 	defer func() { stop(); <-sent }()
-	called, err := g.grow(ctx)
+	safe, err := g.grow(ctx)
 	if err != nil {
 		return err
 	}
@@ -120,17 +122,17 @@ func (g *firstNodeLossRun) run(ctx context.Context, size int64) error {
 	if len(g.out.Waits) > 0 {
 		for id, s := range g.load.History().Documents() {
 			if s.Acked > 0 && s.First.Before(killed) {
-				called[id] = s.SHA256
+				safe[id] = s.SHA256
 			}
 		}
 	}
-	g.out.Acked, g.out.Called = len(g.preloaded)+g.load.History().Acked(), len(called)
+	g.out.Acked, g.out.Called = len(g.preloaded)+g.load.History().Acked(), len(safe)
 	quorum := g.out.Boxes > 2 && g.awaitLeader(ctx, dead)
 	if quorum { // a single remaining node accepts nothing
 		g.awaitIngestion(ctx, killed)
 	}
-	g.out.Lost = g.lostDocuments(ctx, called)
-	return g.removeAndBackUp(ctx, dead, quorum, called)
+	g.out.Lost = g.lostDocuments(ctx, safe)
+	return g.removeAndBackUp(ctx, dead, quorum, safe)
 }
 
 // backlog is the number of PDFs that the first node receives before the others join. As many
@@ -163,7 +165,7 @@ func (g *firstNodeLossRun) preload(ctx context.Context, p paper.Paper) error {
 	defer cancel()
 	a := g.r.Deliver(ctx, g.c.Members()[0], p)
 	if !a.Acked {
-		return fmt.Errorf("fill the first box: %w", a.Err)
+		return fmt.Errorf("preload the first node: %w", a.Err)
 	}
 	g.preloaded[a.ID] = a.SHA256
 	g.out.Bytes += int64(len(p.Body))
@@ -174,8 +176,8 @@ func (g *firstNodeLossRun) preload(ctx context.Context, p paper.Paper) error {
 // can be padded with a comment.
 const paperKinds = 24
 
-// grow adds the other nodes as the manual does, each when the previous one has joined. It
-// returns at the moment of the kill, with the documents that were reported as safe by then.
+// grow adds the other nodes as the manual describes, each when the previous one has joined. It returns when the
+// first node is due to be killed, with the SHA-256 of each document that was reported as safe by then.
 func (g *firstNodeLossRun) grow(ctx context.Context) (map[doc.ID]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
@@ -211,30 +213,30 @@ func (g *firstNodeLossRun) awaitKill(ctx context.Context, last *Member, from tim
 		g.out.Killed = time.Since(from)
 		g.recordJoinTime(last, from)
 	}()
-	called, die := map[doc.ID]string{}, g.killSignal(ctx, last, from)
+	safe, kill := map[doc.ID]string{}, g.killSignal(ctx, last, from)
 	select {
 	case err := <-ended:
 		if err != nil {
 			return nil, err
 		}
-	case <-die:
+	case <-kill:
 		cancel()
 		if <-ended != nil { // nothing was reported as safe yet
-			return called, nil
+			return safe, nil
 		}
 	}
 	g.out.Waits = append(g.out.Waits, time.Since(from))
 	for id, s := range g.load.History().Documents() {
 		if s.Acked > 0 {
-			called[id] = s.SHA256
+			safe[id] = s.SHA256
 		}
 	}
-	maps.Copy(called, g.preloaded)
-	g.out.Early = append(g.out.Early, g.underReplicated(called)...)
+	maps.Copy(safe, g.preloaded)
+	g.out.Early = append(g.out.Early, g.underReplicated(safe)...)
 	if g.out.Moment != killMoments[0] {
-		<-die
+		<-kill
 	}
-	return called, nil
+	return safe, nil
 }
 
 // startNewNode starts a new node that joins the first node, without waiting for it to be ready.
@@ -264,13 +266,13 @@ func (g *firstNodeLossRun) startNewNode(ctx context.Context) (*Member, error) {
 // killSignal returns a channel that is closed when the first node is to be killed. m is the last node, started at
 // from. If the kill is due when --wait ends, the channel is never closed.
 func (g *firstNodeLossRun) killSignal(ctx context.Context, m *Member, from time.Time) <-chan struct{} {
-	die := make(chan struct{})
+	kill := make(chan struct{})
 	if g.out.Moment == killMoments[0] {
-		return die
+		return kill
 	}
 	after := time.Duration(g.rand.Float64() * float64(20*time.Second))
 	go func() { // ends with ctx at the latest
-		defer close(die)
+		defer close(kill)
 		if g.out.Moment == killMoments[1] {
 			pause(ctx, time.Until(from.Add(after)))
 			return
@@ -279,7 +281,7 @@ func (g *firstNodeLossRun) killSignal(ctx context.Context, m *Member, from time.
 		}
 		pause(ctx, time.Second)
 	}()
-	return die
+	return kill
 }
 
 // runCLI runs the recto command against the cluster, as an administrator's script would, and returns its output. A
@@ -326,17 +328,17 @@ func joinedAt(m *Member, from time.Time) time.Duration {
 	return 0
 }
 
-// underReplicated describes the documents in called that are on too few disks. Preloaded documents must be on
-// every node, and newer ones on two.
-func (g *firstNodeLossRun) underReplicated(called map[doc.ID]string) []string {
+// underReplicated describes the documents in safe (SHA-256 by document ID) that are on too few disks. Preloaded
+// documents must be on every node, and newer ones on two.
+func (g *firstNodeLossRun) underReplicated(safe map[doc.ID]string) []string {
 	var out []string
-	for id, sum := range called {
+	for id, hash := range safe {
 		n, want := 0, 2
 		if g.preloaded[id] != "" {
 			want = len(g.c.Members())
 		}
 		for _, m := range g.c.Members() {
-			if _, err := os.Stat(filepath.Join(m.Dir, "blobs", "originals", sum[:2], sum)); err == nil {
+			if _, err := os.Stat(filepath.Join(m.Dir, "blobs", "originals", hash[:2], hash)); err == nil {
 				n++
 			}
 		}
@@ -360,31 +362,32 @@ func (g *firstNodeLossRun) awaitIngestion(ctx context.Context, killed time.Time)
 	}
 }
 
-// lostDocuments describes the documents in called whose original no remaining node returns intact.
-func (g *firstNodeLossRun) lostDocuments(ctx context.Context, called map[doc.ID]string) []string {
+// lostDocuments describes the documents in safe (SHA-256 by document ID) whose original no remaining node returns
+// intact.
+func (g *firstNodeLossRun) lostDocuments(ctx context.Context, safe map[doc.ID]string) []string {
 	lost := []string{}
-	for id, sum := range called {
-		why := "nobody was asked"
-		for try := 0; try < 20 && why != ""; try++ {
+	for id, want := range safe {
+		reason := "no node was queried"
+		for try := 0; try < 20 && reason != ""; try++ {
 			for _, m := range g.c.Members() {
-				ask, cancel := context.WithTimeout(ctx, 10*time.Second)
-				got, err := original(ask, g.r.client(m), id)
+				reqCtx, cancel := context.WithTimeout(ctx, 10*time.Second)
+				got, err := original(reqCtx, g.r.client(m), id)
 				cancel()
-				if why = ""; err != nil {
-					why = err.Error()
-				} else if got != sum {
-					why = "other bytes"
+				if reason = ""; err != nil {
+					reason = err.Error()
+				} else if got != want {
+					reason = "the content differs"
 				}
-				if why == "" {
+				if reason == "" {
 					break
 				}
 			}
-			if why != "" && !pause(ctx, 500*time.Millisecond) {
+			if reason != "" && !pause(ctx, 500*time.Millisecond) {
 				break
 			}
 		}
-		if why != "" {
-			lost = append(lost, fmt.Sprintf("%s: %s", id, why))
+		if reason != "" {
+			lost = append(lost, fmt.Sprintf("%s: %s", id, reason))
 		}
 	}
 	return lost

@@ -55,7 +55,7 @@ func (x *injector) changeMembership(ctx context.Context, f Fault, m *Member) (st
 	defer x.change.over()
 	s, ok := x.c.cfg.System.(Membership)
 	if !ok || (len(x.c.Members()) < 3 && f.Kind != Grow) {
-		return "", errors.New("members do not change here")
+		return "", errors.New("this cluster does not support membership changes")
 	}
 	if f.Kind == Replace || f.Kind == Exchange { // keep other faults from restarting it
 		defer x.hold([]*Member{m})()
@@ -78,7 +78,7 @@ func (x *injector) changeMembership(ctx context.Context, f Fault, m *Member) (st
 	for i, step := range steps {
 		from := time.Now()
 		if err := step(); err != nil {
-			x.blame(m, "%s did not come to its end: %v", f.Kind, err)
+			x.blame(m, "%s did not complete: %v", f.Kind, err)
 			return strings.Join(notes, ", "), fmt.Errorf("step %d: %w", i+1, err)
 		}
 		notes = append(notes, fmt.Sprintf("step %d took %v", i+1, time.Since(from).Round(time.Millisecond)))
@@ -159,14 +159,14 @@ func (x *injector) waitOutOutage(ctx context.Context, f Fault, m *Member) bool {
 		return false
 	}
 	for from := time.Now(); pause(ctx, 250*time.Millisecond); {
-		enough, work := s.Without(ctx, x.c, m, from)
+		hasQuorum, working := s.Without(ctx, x.c, m, from)
 		switch d := time.Since(from); {
-		case enough && work:
+		case hasQuorum && working:
 			return true
-		case enough && d > x.c.patience():
-			x.blame(m, "it was away for %v; the others were enough to go on without it and did not", d.Round(time.Second))
+		case hasQuorum && d > x.c.patience():
+			x.blame(m, "it was down for %v; the other nodes had a quorum but did not continue working", d.Round(time.Second))
 			return false
-		case !enough && d > f.For:
+		case !hasQuorum && d > f.For:
 			return false
 		}
 	}
@@ -181,7 +181,7 @@ const removalPatience = time.Minute
 func (x *injector) replaceDeadNode(ctx context.Context, m *Member) error {
 	s, ok := x.c.cfg.System.(Membership)
 	if !ok {
-		return errors.New("members do not change here")
+		return errors.New("this cluster does not support membership changes")
 	}
 	ctx, cancel := context.WithTimeout(ctx, membershipTimeout)
 	defer cancel()

@@ -12,7 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Join implements System.
+// Join starts the new node m, joins it to the cluster and waits until it is active and replication is complete.
+// The first node founds the cluster instead. Join implements System.
 func (r *Recto) Join(ctx context.Context, c *Cluster, m *Member) error {
 	others := r.withClients(c.Others(m))
 	if len(others) == 0 {
@@ -36,7 +37,7 @@ func (r *Recto) Join(ctx context.Context, c *Cluster, m *Member) error {
 	if err != nil {
 		return err
 	}
-	err = r.await(ctx, c.Members, "the new member is active and everything is copied", func(v doc.ClusterView) bool {
+	err = r.await(ctx, c.Members, "the new node is active and everything is replicated", func(v doc.ClusterView) bool {
 		in := false
 		for _, x := range v.Members {
 			switch {
@@ -88,13 +89,14 @@ func (r *Recto) fetchJoinToken(ctx context.Context, members []*Member) (string, 
 	return "", fmt.Errorf("make join token: %w", last)
 }
 
-// Leave implements Membership.
+// Leave removes node m from the cluster through any other node and waits until it has left. With dead set, the
+// removal is forced. It implements Membership.
 func (r *Recto) Leave(ctx context.Context, c *Cluster, m *Member, dead bool) error {
 	var err error
 	for {
 		for _, other := range r.withClients(c.Others(m)) {
-			ask, cancel := context.WithTimeout(ctx, 2*askTimeout)
-			err = r.client(other).Remove(ask, m.Name, dead)
+			reqCtx, cancel := context.WithTimeout(ctx, 2*askTimeout)
+			err = r.client(other).Remove(reqCtx, m.Name, dead)
 			cancel()
 			if err == nil || doc.CodeOf(err) == doc.NotFound {
 				return r.await(ctx, func() []*Member { return c.Others(m) }, m.Name+" has left", func(v doc.ClusterView) bool {
@@ -113,7 +115,7 @@ func (r *Recto) Leave(ctx context.Context, c *Cluster, m *Member, dead bool) err
 	}
 }
 
-// Leaving implements Membership.
+// Leaving returns the nodes that the rest of the cluster reports as leaving or removed. It implements Membership.
 func (r *Recto) Leaving(ctx context.Context, c *Cluster) []*Member {
 	var out []*Member
 	for _, m := range c.Members() {
@@ -130,13 +132,14 @@ func (r *Recto) Leaving(ctx context.Context, c *Cluster) []*Member {
 	return out
 }
 
-// Drain implements Membership.
+// Drain makes node m stop accepting work or, if on is false, accept it again. It retries through all nodes until
+// ctx ends. It implements Membership.
 func (r *Recto) Drain(ctx context.Context, c *Cluster, m *Member, on bool) error {
 	var err error
 	for ctx.Err() == nil {
 		for _, other := range r.withClients(c.Members()) {
-			ask, cancel := context.WithTimeout(ctx, askTimeout)
-			err = r.client(other).Drain(ask, m.Name, on)
+			reqCtx, cancel := context.WithTimeout(ctx, askTimeout)
+			err = r.client(other).Drain(reqCtx, m.Name, on)
 			cancel()
 			if err == nil {
 				return nil
@@ -147,7 +150,8 @@ func (r *Recto) Drain(ctx context.Context, c *Cluster, m *Member, on bool) error
 	return fmt.Errorf("drain %s: %w", m.Name, err)
 }
 
-// LogCopies implements Membership.
+// LogCopies returns the desired number of replicas of the document log, or 0 if the cluster is unreachable. It
+// implements Membership.
 func (r *Recto) LogCopies(ctx context.Context, c *Cluster) int {
 	v, err := r.View(ctx, c)
 	if err != nil {
@@ -156,30 +160,30 @@ func (r *Recto) LogCopies(ctx context.Context, c *Cluster) int {
 	return v.Log.Want
 }
 
-// Without implements Membership. The other nodes count as working once one of them has processed a document
-// received after since.
-func (r *Recto) Without(ctx context.Context, c *Cluster, m *Member, since time.Time) (enough, work bool) {
+// Without reports whether the nodes other than m have a quorum, and whether they are working: one of them has
+// processed a document received after since. It implements Membership.
+func (r *Recto) Without(ctx context.Context, c *Cluster, m *Member, since time.Time) (hasQuorum, working bool) {
 	others := func() []*Member { return r.withClients(c.Others(m)) }
 	v, err := r.viewOf(ctx, others())
 	if err != nil {
 		return false, false
 	}
-	stay, left := 0, 0
+	active, remaining := 0, 0
 	for _, x := range v.Members {
 		if x.State != doc.MemberActive && x.State != doc.MemberDraining {
 			continue
 		}
-		if stay++; x.Name != m.Name {
-			left++
+		if active++; x.Name != m.Name {
+			remaining++
 		}
 	}
 	for _, other := range others() {
-		ask, cancel := context.WithTimeout(ctx, askTimeout)
-		l, err := r.client(other).List(ask, doc.Query{Limit: pageSize})
+		reqCtx, cancel := context.WithTimeout(ctx, askTimeout)
+		l, err := r.client(other).List(reqCtx, doc.Query{Limit: pageSize})
 		cancel()
 		if err == nil && slices.ContainsFunc(l.Documents, func(d doc.Summary) bool { return d.State.Settled() && d.ReceivedAt.After(since) }) {
-			work = true
+			working = true
 		}
 	}
-	return left*2 > stay, work
+	return remaining*2 > active, working
 }

@@ -132,7 +132,7 @@ func (g *firstNodeLossRun) backUp(ctx context.Context, safe map[doc.ID]string) (
 	}
 	for id, sum := range safe {
 		if !b.originals[sum] {
-			return b, fmt.Errorf("it lacks the original of %s", id)
+			return b, fmt.Errorf("the backup lacks the original of %s", id)
 		}
 	}
 	return b, nil
@@ -172,7 +172,7 @@ func readBackup(file string) (backupContents, error) {
 		}
 	}
 	if objects != b.Objects {
-		return b, fmt.Errorf("it has %d objects, but its end mark counts %d", objects, b.Objects)
+		return b, fmt.Errorf("the backup has %d objects, but its manifest counts %d", objects, b.Objects)
 	}
 	return b, nil
 }

@@ -105,7 +105,7 @@ type dataGenerator struct {
 func (f *dataGenerator) writeFiles(ctx context.Context, w, n int) error {
 	var now time.Time
 	first := &firstRevision{}
-	door := intake.New(intake.Config{Store: blob.Plain{Store: f.files}, Log: first, Now: func() time.Time { return now }})
+	in := intake.New(intake.Config{Store: blob.Plain{Store: f.files}, Log: first, Now: func() time.Time { return now }})
 	for from := w * logBatchSize; from < n; from += fileWriters * logBatchSize {
 		var all []doc.Record
 		for i := from; i < min(from+logBatchSize, n); i++ {
@@ -119,7 +119,7 @@ func (f *dataGenerator) writeFiles(ctx context.Context, w, n int) error {
 				continue
 			}
 			now = p.At
-			if _, err := door.Submit(ctx, bytes.NewReader(p.XML()), doc.Delivery{Name: p.Number + ".xml", Channel: "api", Sender: "scanner"}); err != nil {
+			if _, err := in.Submit(ctx, bytes.NewReader(p.XML()), doc.Delivery{Name: p.Number + ".xml", Channel: "api", Sender: "scanner"}); err != nil {
 				return err
 			}
 			revs, err := f.site.History(p, first.got.Arrival)
@@ -177,21 +177,21 @@ func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
 		return err
 	}
 	// The broker syncs every batch and deletion, which is instant in memory.
-	quick, err := os.MkdirTemp(tmpfsDir, "recto-growth-")
+	tmpDir, err := os.MkdirTemp(tmpfsDir, "recto-growth-")
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(quick)
-	last := filepath.Join(f.dir, "broker")
-	if err := os.CopyFS(quick, os.DirFS(last)); err != nil {
+	defer os.RemoveAll(tmpDir)
+	brokerDir := filepath.Join(f.dir, "broker")
+	if err := os.CopyFS(tmpDir, os.DirFS(brokerDir)); err != nil {
 		return err
 	}
 	defer func() {
 		if err == nil {
-			err = errors.Join(os.RemoveAll(last), os.CopyFS(last, os.DirFS(quick)))
+			err = errors.Join(os.RemoveAll(brokerDir), os.CopyFS(brokerDir, os.DirFS(tmpDir)))
 		}
 	}()
-	b, err := broker.Open(ctx, broker.Config{Dir: quick, ServerName: id.Node, ClusterName: id.Cluster})
+	b, err := broker.Open(ctx, broker.Config{Dir: tmpDir, ServerName: id.Node, ClusterName: id.Cluster})
 	if err != nil {
 		return err
 	}

@@ -27,12 +27,12 @@ type options struct {
 
 func main() {
 	var o options
-	flag.StringVar(&o.bin, "bin", "bin/recto", "the program to measure")
-	flag.StringVar(&o.dir, "dir", "/var/tmp/growth", "where the data folders are made; they are removed at the end")
-	flag.IntVar(&o.many, "documents", 1_000_000, "documents of the old site")
-	flag.IntVar(&o.few, "few", 1000, "documents of the new site it is compared with")
-	flag.IntVar(&o.files, "files", math.MaxInt, "documents, the newest, that have their files, as all have if this is left out: those of a million take 24 GB")
-	flag.BoolVar(&o.keep, "keep", false, "leave the data folders, and use those that are there")
+	flag.StringVar(&o.bin, "bin", "bin/recto", "the binary to measure")
+	flag.StringVar(&o.dir, "dir", "/var/tmp/growth", "where the data folders are created; they are removed at the end")
+	flag.IntVar(&o.many, "documents", 1_000_000, "number of documents in the large installation")
+	flag.IntVar(&o.few, "few", 1000, "number of documents in the small installation that it is compared with")
+	flag.IntVar(&o.files, "files", math.MaxInt, "number of newest documents that get their files (default all); the files of a million take 24 GB")
+	flag.BoolVar(&o.keep, "keep", false, "keep the data folders, and reuse existing ones")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 	defer stop()
@@ -56,15 +56,15 @@ func run(ctx context.Context, o options) error {
 		}
 		start := time.Now()
 		if err := generateDataDir(ctx, o.bin, dir(n), n, o.files); err != nil {
-			return fmt.Errorf("make a site of %d documents: %w", n, err)
+			return fmt.Errorf("generate an installation with %d documents: %w", n, err)
 		}
-		logf("%d documents made in %v", n, time.Since(start).Round(time.Second))
+		logf("%d documents generated in %v", n, time.Since(start).Round(time.Second))
 	}
 	var sites []measurements
 	for _, n := range both {
 		f, err := measureNode(ctx, o.bin, dir(n), n)
 		if err != nil {
-			return fmt.Errorf("measure a site of %d documents: %w", n, err)
+			return fmt.Errorf("measure an installation with %d documents: %w", n, err)
 		}
 		sites = append(sites, f)
 	}

@@ -69,7 +69,7 @@ func measureNode(ctx context.Context, bin, dir string, documents int) (f measure
 	if err != nil {
 		return f, err
 	}
-	f.add("CPU of looking through everything after a start", "s", busy.Seconds())
+	f.add("CPU of the consistency check after a start", "s", busy.Seconds())
 	if err := pause(ctx, memoryReleaseDelay); err != nil {
 		return f, err
 	}
@@ -84,16 +84,16 @@ func measureNode(ctx context.Context, bin, dir string, documents int) (f measure
 
 // waitUntilIdle waits until the node uses almost no CPU, and returns its total CPU time so far.
 func waitUntilIdle(ctx context.Context, n *site.Node) (time.Duration, error) {
-	const look = 12 * time.Second // longer than the delay before a node compares its files
+	const interval = 12 * time.Second // longer than the delay before a node compares its files
 	for {
 		before, err := n.CPU()
 		if err != nil {
 			return 0, err
 		}
-		if err := pause(ctx, look); err != nil {
+		if err := pause(ctx, interval); err != nil {
 			return 0, err
 		}
-		if now, err := n.CPU(); err != nil || now-before < look/40 {
+		if now, err := n.CPU(); err != nil || now-before < interval/40 {
 			return now, err
 		}
 	}
@@ -123,7 +123,7 @@ func (f *measurements) measureMemory(n *site.Node, when string) error {
 
 // measureListQueries records the median latency and the CPU time of typical list and search queries.
 func (f *measurements) measureListQueries(ctx context.Context, n *site.Node) error {
-	asks := []struct {
+	queries := []struct {
 		what string
 		q    doc.Query
 	}{
@@ -139,12 +139,12 @@ func (f *measurements) measureListQueries(ctx context.Context, n *site.Node) err
 		{"filter by amount", doc.Query{ByFacts: doc.ByFacts{Least: "100", Most: "200"}, CountTo: 10_000}},
 	}
 	for _, s := range doc.States {
-		asks = append(asks, struct {
+		queries = append(queries, struct {
 			what string
 			q    doc.Query
 		}{"list of " + string(s), doc.Query{State: s}})
 	}
-	for _, a := range asks {
+	for _, a := range queries {
 		var took []float64
 		before, err := n.CPU()
 		if err != nil {

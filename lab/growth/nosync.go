@@ -30,23 +30,25 @@ func (f *bufferedFile) Name() string { return f.name }
 func (*bufferedFile) Sync() error    { return nil }
 func (*bufferedFile) Close() error   { return nil }
 
+// CreateTemp returns a new in-memory file, which is written to disk only by Rename.
 func (d *noSyncFS) CreateTemp(string, string) (durable.File, error) {
 	f := &bufferedFile{name: fmt.Sprint(d.made.Add(1))}
 	d.files.Store(f.name, f)
 	return f, nil
 }
 
+// Rename writes the in-memory temporary file from to disk under the name to, without a sync.
 func (d *noSyncFS) Rename(from, to string) error {
 	f, ok := d.files.LoadAndDelete(from)
 	if !ok {
 		return &fs.PathError{Op: "rename", Path: from, Err: fs.ErrNotExist}
 	}
-	last, err := d.OpenData(to)
+	dest, err := d.OpenData(to)
 	if err != nil {
 		return err
 	}
-	_, err = last.WriteAt(f.(*bufferedFile).Bytes(), 0)
-	return errors.Join(err, last.Close())
+	_, err = dest.WriteAt(f.(*bufferedFile).Bytes(), 0)
+	return errors.Join(err, dest.Close())
 }
 
 func (d *noSyncFS) Remove(path string) error {
@@ -57,7 +59,7 @@ func (d *noSyncFS) Remove(path string) error {
 }
 
 func (d *noSyncFS) Mkdir(path string) error {
-	if _, there := d.dirs.LoadOrStore(path, true); there {
+	if _, exists := d.dirs.LoadOrStore(path, true); exists {
 		return fs.ErrExist
 	}
 	return d.OS.Mkdir(path)

@@ -17,7 +17,7 @@ import (
 // contest holds the candidates for one field of a document with their features, so that they can be scored again
 // with other weights.
 type contest struct {
-	paper      *labelledDoc
+	document   *labelledDoc
 	page       *page.Page
 	spec       doc.FieldSpec
 	candidates []candidate
@@ -31,8 +31,9 @@ type candidate struct {
 	right    bool
 }
 
-// contests returns a contest for each field of p that is decided by printed labels and positions and that has
-// ground truth in p's data set. If p itself has no ground truth for such a field, the correct result is no value.
+// contests returns the competing candidate values for each field of p that is decided by printed labels and
+// positions. labelled holds the fields that have ground truth in p's data set; others are skipped. If p itself has
+// no ground truth for such a field, the correct result is no value.
 func (p *labelledDoc) contests(labelled map[string]bool) []*contest {
 	k := slices.IndexFunc(p.q.Types, func(t doc.Type) bool { return t.Name == p.baseline.Result.Type })
 	if k < 0 {
@@ -55,7 +56,7 @@ func (p *labelledDoc) contests(labelled map[string]bool) []*contest {
 		if chosen, ranked := r.Choices.Of(i), r.Page.Rank(i); len(chosen) == 0 || len(ranked) == 0 || chosen[0].Value != ranked[0].Value || chosen[0].Score != ranked[0].Score {
 			continue
 		}
-		c := &contest{paper: p, page: r.Page, spec: spec}
+		c := &contest{document: p, page: r.Page, spec: spec}
 		found := slices.DeleteFunc(r.Page.Found(i), func(s page.Scored) bool { return s.Unfit || s.Score == 0 && s.Relation == page.NoLabel })
 		c.spec.Pattern = "" // the remaining candidates already match it
 		off.Reached()
@@ -80,7 +81,8 @@ func (c *contest) winner() (won *candidate) {
 	return won
 }
 
-// countWinners returns how many contests a correct candidate wins, and how many a wrong one wins.
+// countWinners returns the number of fields in cs whose best-scoring candidate value is correct, and the number
+// for which it is wrong.
 func countWinners(cs []*contest) (right, wrong int) {
 	for _, c := range cs {
 		switch r := c.winner(); {
@@ -119,13 +121,13 @@ func coordinateDescent(cs []*contest, weights []Rule) []float64 {
 	off.SetWeights(values)
 	for range sweeps {
 		for i, w := range weights {
-			own := contestsUsing(cs, w)
-			net := func() int { right, wrong := countWinners(own); return right - wrong }
-			from, best, most := values[i], values[i], net()+minGain-1
+			affected := contestsUsing(cs, w)
+			net := func() int { right, wrong := countWinners(affected); return right - wrong }
+			from, best, bestNet := values[i], values[i], net()+minGain-1
 			for _, step := range stepFactors {
 				values[i], _ = strconv.ParseFloat(strconv.FormatFloat(min(from*step, 1), 'g', 2, 64), 64)
-				if n := net(); n > most {
-					best, most = values[i], n
+				if n := net(); n > bestNet {
+					best, bestNet = values[i], n
 				}
 			}
 			values[i] = best

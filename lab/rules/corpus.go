@@ -98,8 +98,8 @@ type extraction struct {
 // corpus holds the recognised words of all documents in memory, so that repeating an extraction reads no files.
 type corpus struct {
 	*reader.Reader
-	sets   dataSets
-	papers []*labelledDoc
+	sets      dataSets
+	documents []*labelledDoc
 }
 
 // openCorpus loads the data sets that o selects and extracts each document once with all rules enabled, recording
@@ -128,7 +128,7 @@ func openCorpus(ctx context.Context, o options) (*corpus, error) {
 		}
 	}
 	off.Begin()
-	for _, p := range l.papers {
+	for _, p := range l.documents {
 		off.Reached()
 		off.LimitSteps(0)
 		p.baseline = l.extractDocument(p)
@@ -157,7 +157,7 @@ func (l *corpus) loadSet(ctx context.Context, o options, s *dataSet) error {
 		if is := c.Notes["type"]; s.Type != "" && is != "" && is != s.Type {
 			return nil
 		}
-		l.papers = append(l.papers, &labelledDoc{set: s, c: c, words: extract.PagesAlone(pages), q: q})
+		l.documents = append(l.documents, &labelledDoc{set: s, c: c, words: extract.PagesAlone(pages), q: q})
 		return nil
 	})
 }
@@ -176,14 +176,14 @@ func (l *corpus) extractDocument(p *labelledDoc) (a extraction) {
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "  %s, %s\n", out.Result.Type, out.Result.Route)
-	say := func(f doc.Field, before string) {
-		fmt.Fprintf(&b, "%s%s: %s%s\n", before, f.Name, f.Value, map[bool]string{true: " (accepted)"}[f.Accepted])
+	printField := func(f doc.Field, indent string) {
+		fmt.Fprintf(&b, "%s%s: %s%s\n", indent, f.Name, f.Value, map[bool]string{true: " (accepted)"}[f.Accepted])
 	}
 	for _, f := range out.Result.Fields {
-		say(f, "  ")
+		printField(f, "  ")
 		for i, row := range f.Rows {
 			for _, cell := range row {
-				say(cell, fmt.Sprint("    ", i+1, " "))
+				printField(cell, fmt.Sprint("    ", i+1, " "))
 			}
 		}
 	}
@@ -196,7 +196,7 @@ func (l *corpus) splitSetsByType() {
 	var out dataSets
 	for _, s := range l.sets {
 		of := map[string][]*labelledDoc{}
-		for _, p := range l.papers {
+		for _, p := range l.documents {
 			if p.set == s {
 				of[p.c.Notes["type"]] = append(of[p.c.Notes["type"]], p)
 			}

@@ -42,7 +42,7 @@ func dataRules(root string) ([]Rule, error) {
 				r.Value, _ = strconv.ParseFloat(number.Value, 64)
 			}
 			if r.Value == 0 {
-				return nil, fmt.Errorf("%s: %s is no positive number", weightFile, r.Text)
+				return nil, fmt.Errorf("%s: %s is not a positive number", weightFile, r.Text)
 			}
 			out = append(out, r)
 		}

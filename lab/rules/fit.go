@@ -24,17 +24,17 @@ func (l *corpus) fitWeights(o options, weights []Rule) error {
 		return err
 	}
 	var all []*contest
-	cases := make([]eval.Case, len(l.papers))
+	cases := make([]eval.Case, len(l.documents))
 	labelled := map[*dataSet]map[string]bool{}
 	for _, s := range l.sets {
 		labelled[s] = map[string]bool{}
 	}
-	for _, p := range l.papers {
+	for _, p := range l.documents {
 		for name := range p.c.Labels {
 			labelled[p.set][name] = true
 		}
 	}
-	for i, p := range l.papers {
+	for i, p := range l.documents {
 		all = append(all, p.contests(labelled[p.set])...)
 		cases[i].Vendor = p.foldGroup()
 	}
@@ -43,24 +43,24 @@ func (l *corpus) fitWeights(o options, weights []Rule) error {
 		return err
 	}
 	right, wrong := countWinners(all)
-	fmt.Printf("%d papers, %d fields that captions and places decide\nfirst choices of the rules, as they are: %d right, %d wrong\n", len(l.papers), len(all), right, wrong)
+	fmt.Printf("%d documents, %d fields decided by labels and positions\nfirst choices of the rules with the current weights: %d right, %d wrong\n", len(l.documents), len(all), right, wrong)
 	right, wrong = 0, 0
 	var fitted [][]float64
 	for _, part := range parts {
 		held := map[*labelledDoc]bool{}
 		for _, i := range part {
-			held[l.papers[i]] = true
+			held[l.documents[i]] = true
 		}
-		values := coordinateDescent(slices.DeleteFunc(slices.Clone(all), func(c *contest) bool { return held[c.paper] }), weights)
+		values := coordinateDescent(slices.DeleteFunc(slices.Clone(all), func(c *contest) bool { return held[c.document] }), weights)
 		off.SetWeights(values)
-		r, w := countWinners(slices.DeleteFunc(slices.Clone(all), func(c *contest) bool { return !held[c.paper] }))
+		r, w := countWinners(slices.DeleteFunc(slices.Clone(all), func(c *contest) bool { return !held[c.document] }))
 		right, wrong, fitted = right+r, wrong+w, append(fitted, values)
 		for p := range held {
 			p.variant = l.extractDocument(p)
 		}
 		off.SetWeights(nil)
 	}
-	fmt.Printf("fitted without their country or supplier: %d right, %d wrong\n\n", right, wrong)
+	fmt.Printf("fitted with their country or supplier held out: %d right, %d wrong\n\n", right, wrong)
 	l.printCrossValidation()
 	values := coordinateDescent(all, weights)
 	l.printWeightImpacts(weights, only, all, values, fitted)
@@ -70,25 +70,26 @@ func (l *corpus) fitWeights(o options, weights []Rule) error {
 	return writeWeights(weightFile, weights, values)
 }
 
-// printWeightImpacts prints each weight that matches only, with its fitted values and its impact. Weights that
-// affect the fewest documents come first, and are the quickest to measure.
+// printWeightImpacts prints each weight whose name matches only, with its value fitted on all contests (values),
+// its range over the cross-validation folds (fitted), and the effect of disabling it. Weights that affect the
+// fewest documents come first, and are the quickest to measure.
 func (l *corpus) printWeightImpacts(weights []Rule, only *regexp.Regexp, all []*contest, values []float64, fitted [][]float64) {
 	weights = slices.DeleteFunc(slices.Clone(weights), func(r Rule) bool { return !only.MatchString(r.Text) })
-	turned := map[Rule][]*labelledDoc{}
+	affected := map[Rule][]*labelledDoc{}
 	for _, r := range weights {
-		turned[r] = l.affectedDocuments(r, contestsUsing(all, r))
+		affected[r] = l.affectedDocuments(r, contestsUsing(all, r))
 	}
-	slices.SortStableFunc(weights, func(a, b Rule) int { return len(turned[a]) - len(turned[b]) })
+	slices.SortStableFunc(weights, func(a, b Rule) int { return len(affected[a]) - len(affected[b]) })
 	fmt.Printf("\n%-14s %6s %6s %12s %6s %6s %6s %6s %6s %6s %6s\n", "weight", "is", "fitted", "in folds", "come", "again", "moved", "right", "wrong", "unseen", "alone")
 	for _, r := range weights {
 		least, most := math.Inf(1), 0.0
 		for _, f := range fitted {
 			least, most = min(least, f[r.First]), max(most, f[r.First])
 		}
-		w := l.measureImpact(r, turned[r], false)
+		w := l.measureImpact(r, affected[r], false)
 		fmt.Printf("%-14s %6g %6g %12s %6d %6d %6d %+6d %+6d %+6d %+6d\n", r.Text, r.Value, values[r.First], fmt.Sprint(least, "..", most), len(l.documentsReaching(r)), w.Come, w.Moved, w.Right, w.Wrong, w.Silent, w.Alone)
 	}
-	fmt.Println("\n" + legend + "\nagain: those that are answered again, since a first choice of the rules may turn; -worth -kind weight answers all.")
+	fmt.Println("\n" + legend + "\nagain: documents that are extracted again because a first choice of the rules may change; -worth -kind weight extracts all.")
 }
 
 // foldGroup returns the group with which p is held out in cross-validation: its country or, if it has none, its
@@ -108,12 +109,12 @@ func (l *corpus) affectedDocuments(w Rule, cs []*contest) []*labelledDoc {
 	}
 	var out []*labelledDoc
 	for _, c := range cs {
-		was := c.winner()
+		before := c.winner()
 		off.SetDisabled(w.First, w.Last, true)
-		is := c.winner()
+		after := c.winner()
 		off.SetDisabled(w.First, w.Last, false)
-		if was != is && (was == nil || is == nil || was.Value != is.Value) {
-			out = append(out, c.paper)
+		if before != after && (before == nil || after == nil || before.Value != after.Value) {
+			out = append(out, c.document)
 		}
 	}
 	return slices.Compact(out)
@@ -125,12 +126,12 @@ func (l *corpus) printCrossValidation() {
 	fmt.Printf("%-24s %15s %15s %15s\n", "whole answers", "F1 is, fitted", "alone", "accepted wrong")
 	gains, safe := map[string]int{}, true
 	for _, s := range l.sets {
-		is, fit := l.scoreSet(s, baselineOf), l.scoreSet(s, variantOf)
-		fmt.Printf("%-24s %7.4f %7.4f %7d %7d %7d %7d\n", s.name(), is.Micro.F1, fit.Micro.F1, is.StraightThrough, fit.StraightThrough, is.SilentErrors, fit.SilentErrors)
-		safe = safe && fit.SilentErrors <= is.SilentErrors && fit.WrongAlone <= is.WrongAlone
-		for _, p := range l.papers {
+		current, fit := l.scoreSet(s, baselineOf), l.scoreSet(s, variantOf)
+		fmt.Printf("%-24s %7.4f %7.4f %7d %7d %7d %7d\n", s.name(), current.Micro.F1, fit.Micro.F1, current.StraightThrough, fit.StraightThrough, current.SilentErrors, fit.SilentErrors)
+		safe = safe && fit.SilentErrors <= current.SilentErrors && fit.WrongAlone <= current.WrongAlone
+		for _, p := range l.documents {
 			if p.set == s {
-				gains[p.foldGroup()] += netCorrect(fit.Marks.Documents[p.c.ID]) - netCorrect(is.Marks.Documents[p.c.ID])
+				gains[p.foldGroup()] += netCorrect(fit.Marks.Documents[p.c.ID]) - netCorrect(current.Marks.Documents[p.c.ID])
 				p.variant = p.baseline
 			}
 		}
@@ -140,14 +141,14 @@ func (l *corpus) printCrossValidation() {
 		gain, squares = gain+g, squares+g*g
 	}
 	chance := 2 * math.Sqrt(float64(squares)) // errors within a group are correlated
-	verdict := "Keep the weights: the fit is not surely better."
+	verdict := "Keep the weights: the fit is not significantly better."
 	switch {
 	case !safe:
-		verdict = "Keep the weights: with the fit a set has more accepted wrongly."
+		verdict = "Keep the weights: with the fit, a data set has more wrong values accepted."
 	case float64(gain) > chance:
-		verdict = "The fit is surely better: -write takes it."
+		verdict = "The fit is significantly better: save it with -write."
 	}
-	fmt.Printf("right less wrong values: %+d; chance explains ±%.0f over %d countries and suppliers. %s\n", gain, chance, len(gains), verdict)
+	fmt.Printf("right minus wrong values: %+d; chance explains ±%.0f over %d countries and suppliers. %s\n", gain, chance, len(gains), verdict)
 }
 
 // netCorrect returns a document's correct values minus its wrong and spurious ones.

@@ -42,9 +42,9 @@ type Rule struct {
 // excludedPackages are not instrumented: they read files and images, or weigh what the rules found.
 var excludedPackages = []string{"decode", "ocr", "einvoice", "flow", "split", "ticks", "legible", "trust", "trees", "types", "testdata"}
 
-// instrument writes to the folder into a copy of each rule file in which rules can be disabled, and a go build
-// overlay that substitutes the copies. It returns the rules and the overlay's path.
-func instrument(root, into string, o options) (rules []Rule, overlay string, err error) {
+// instrument writes to outDir a copy of each extraction source file under root in which rules can be disabled, and
+// a go build overlay that substitutes the copies. It returns the rules and the overlay's path.
+func instrument(root, outDir string, o options) (rules []Rule, overlay string, err error) {
 	data, err := dataRules(root)
 	if err != nil {
 		return nil, "", err
@@ -76,7 +76,7 @@ func instrument(root, into string, o options) (rules []Rule, overlay string, err
 			rules = append(rules, Rule{Kind: kindFile, File: name, Line: 1, Lines: bytes.Count(source, []byte("\n")), First: next, Last: c.next - 1})
 		}
 		rules, next = append(rules, c.rules...), c.next
-		to := filepath.Join(into, fmt.Sprintf("%d.go", len(replace)))
+		to := filepath.Join(outDir, fmt.Sprintf("%d.go", len(replace)))
 		replace[path] = to
 		return durable.WriteFile(to, strings.NewReader(c.render()))
 	})
@@ -87,7 +87,7 @@ func instrument(root, into string, o options) (rules []Rule, overlay string, err
 	if err != nil {
 		return nil, "", err
 	}
-	overlay = filepath.Join(into, "overlay.json")
+	overlay = filepath.Join(outDir, "overlay.json")
 	return rules, overlay, durable.WriteFile(overlay, bytes.NewReader(b))
 }
 
@@ -142,14 +142,14 @@ func (c *instrumenter) instrument(o options) error {
 	return nil
 }
 
-// addRule registers the node of as a rule with the next switch number. The node with determines the rule's line
-// count.
-func (c *instrumenter) addRule(kind, name string, of, with ast.Node) {
+// addRule registers the syntax node as a rule with the next switch number. name is the enclosing function, and
+// extent determines the rule's line count.
+func (c *instrumenter) addRule(kind, name string, node, extent ast.Node) {
 	if kind != kindFunction {
-		name += ": " + strings.Join(strings.Fields(string(c.source[c.offset(of.Pos()):c.offset(of.End())])), " ")
+		name += ": " + strings.Join(strings.Fields(string(c.source[c.offset(node.Pos()):c.offset(node.End())])), " ")
 	}
-	from, to := c.set.Position(with.Pos()).Line, c.set.Position(with.End()).Line
-	c.rules = append(c.rules, Rule{Kind: kind, File: c.file, Line: c.set.Position(of.Pos()).Line, Lines: to - from + 1, Text: name, First: c.next, Last: c.next})
+	from, to := c.set.Position(extent.Pos()).Line, c.set.Position(extent.End()).Line
+	c.rules = append(c.rules, Rule{Kind: kind, File: c.file, Line: c.set.Position(node.Pos()).Line, Lines: to - from + 1, Text: name, First: c.next, Last: c.next})
 	c.next++
 }
 

@@ -54,21 +54,21 @@ type options struct {
 
 func main() {
 	var o options
-	flag.StringVar(&o.kind, "kind", "", "leave out only these: file, function, branch, condition, weight or words")
-	flag.StringVar(&o.only, "only", "", "only parts whose file and text match this pattern; files are named from node/extract on")
-	flag.BoolVar(&o.worth, "worth", false, "count what each part is worth by itself, which takes long; else find those that can go together")
-	flag.BoolVar(&o.time, "time", false, "with -worth, time each part too, which takes three times as long")
-	flag.BoolVar(&o.fit, "fit", false, "fit the weights with countries and suppliers left out, and count what each is worth")
+	flag.StringVar(&o.kind, "kind", "", "disable only rules of this kind: file, function, branch, condition, weight or words")
+	flag.StringVar(&o.only, "only", "", "only rules whose file and text match this pattern; file names are relative to node/extract")
+	flag.BoolVar(&o.worth, "worth", false, "measure the impact of each rule separately, which is slow; by default, find the rules that can be removed together")
+	flag.BoolVar(&o.time, "time", false, "with -worth, also time each rule, which takes three times as long")
+	flag.BoolVar(&o.fit, "fit", false, "fit the weights, cross-validated by country and supplier, and measure the impact of each")
 	flag.BoolVar(&o.write, "write", false, "with -fit, write the fitted weights into "+weightFile)
-	flag.IntVar(&o.limit, "limit", 0, "read only the first N papers of each set")
-	flag.IntVar(&o.most, "most", 0, "with -worth, try a part on at most N of the papers that come to it, spread over all sets")
-	flag.StringVar(&o.words, "readings", ".cache/readings", "folder that keeps the words read")
+	flag.IntVar(&o.limit, "limit", 0, "read only the first N documents of each set")
+	flag.IntVar(&o.most, "most", 0, "with -worth, test a rule on at most N of the documents that reach it, spread over all sets")
+	flag.StringVar(&o.words, "readings", ".cache/readings", "folder that caches recognised words")
 	flag.StringVar(&o.data, "data", cmp.Or(os.Getenv("RECTO_DATA"), "../shared/data"), "folder of the development data")
-	flag.StringVar(&o.printed, "papers", ".cache/papers", "folder of the sets that make papers prints")
-	flag.Var(&o.sets, "set", "another folder of labelled papers, as type=FOLDER or FOLDER")
+	flag.StringVar(&o.printed, "papers", ".cache/papers", "folder of the sets that \"make papers\" generates")
+	flag.Var(&o.sets, "set", "another folder of labelled documents, as type=FOLDER or FOLDER")
 	flag.StringVar(&o.among, "sets", "", "only sets whose name matches this pattern")
-	flag.StringVar(&o.answers, "answers", "", "leave nothing out, and write what is answered into this file")
-	flag.DurationVar(&o.hangTimeout, "patience", 2*time.Minute, "a part without which reading takes longer than this is needed")
+	flag.StringVar(&o.answers, "answers", "", "disable no rules, and write the extraction results to this file")
+	flag.DurationVar(&o.hangTimeout, "patience", 2*time.Minute, "a rule counts as needed if extraction without it takes longer than this")
 	flag.StringVar(&o.worker, "worker", "", "used by the command itself")
 	flag.IntVar(&o.from, "from", 0, "used by the command itself")
 	flag.Parse()
@@ -96,12 +96,12 @@ func runInstrumented(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
-	into, err := os.MkdirTemp("", "recto-rules")
+	tmpDir, err := os.MkdirTemp("", "recto-rules")
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(into)
-	rules, overlay, err := instrument(root, into, o)
+	defer os.RemoveAll(tmpDir)
+	rules, overlay, err := instrument(root, tmpDir, o)
 	if err != nil {
 		return fmt.Errorf("%w (start it in the root of the repository)", err)
 	}
@@ -113,7 +113,7 @@ func runInstrumented(ctx context.Context, o options) error {
 		r.File = strings.TrimPrefix(r.File, "node/extract/")
 		return o.kind != r.Kind && (o.kind != "" || r.Kind == kindFile) || !o.fit && !only.MatchString(r.File+" "+r.Text)
 	})
-	program, list := filepath.Join(into, "rules"), filepath.Join(into, "rules.json")
+	program, list := filepath.Join(tmpDir, "rules"), filepath.Join(tmpDir, "rules.json")
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-overlay", overlay, "-o", program, "./lab/rules")
 	build.Stdout, build.Stderr = os.Stderr, os.Stderr
 	if err := build.Run(); err != nil {
@@ -131,19 +131,19 @@ func runInstrumented(ctx context.Context, o options) error {
 		c.Stdout, c.Stderr = os.Stdout, os.Stderr
 		return c.Run()
 	}
-	worths := make([]Impact, 0, len(rules))
-	for len(worths) < len(rules) {
-		args := append([]string{"-worker", list, "-from", fmt.Sprint(len(worths))}, forwardedFlags()...)
+	impacts := make([]Impact, 0, len(rules))
+	for len(impacts) < len(rules) {
+		args := append([]string{"-worker", list, "-from", fmt.Sprint(len(impacts))}, forwardedFlags()...)
 		more, err := o.collectImpacts(ctx, program, args)
-		worths = append(worths, more...)
-		if err != nil && len(more) == 0 && len(worths) == 0 {
+		impacts = append(impacts, more...)
+		if err != nil && len(more) == 0 && len(impacts) == 0 {
 			return err
 		}
-		if len(worths) < len(rules) {
-			worths = append(worths, Impact{Rule: rules[len(worths)], Needed: true})
+		if len(impacts) < len(rules) {
+			impacts = append(impacts, Impact{Rule: rules[len(impacts)], Needed: true})
 		}
 	}
-	return printImpactTable(os.Stdout, worths, o.time)
+	return printImpactTable(os.Stdout, impacts, o.time)
 }
 
 // forwardedFlags returns the flags that were set, as arguments for the child process.
@@ -171,17 +171,17 @@ func (o options) collectImpacts(ctx context.Context, program string, args []stri
 	if err != nil {
 		return nil, err
 	}
-	var said strings.Builder
-	c.Stderr = &prefixWriter{to: &said}
+	var stderr strings.Builder
+	c.Stderr = &prefixWriter{to: &stderr}
 	if err := c.Start(); err != nil {
 		return nil, err
 	}
-	late := time.AfterFunc(24*time.Hour, stop) // the first run also recognises the words
+	watchdog := time.AfterFunc(24*time.Hour, stop) // the first run also recognises the words
 	var found []Impact
 	lines := bufio.NewScanner(out)
 	lines.Buffer(nil, 1<<20)
 	for lines.Scan() {
-		late.Reset(o.hangTimeout)
+		watchdog.Reset(o.hangTimeout)
 		var w Impact
 		if err := json.Unmarshal(lines.Bytes(), &w); err != nil {
 			return found, errors.Join(err, c.Wait())
@@ -192,7 +192,7 @@ func (o options) collectImpacts(ctx context.Context, program string, args []stri
 		}
 	}
 	if err := c.Wait(); err != nil {
-		return found, fmt.Errorf("the copy ended: %w: %s", err, said.String())
+		return found, fmt.Errorf("the instrumented program exited: %w: %s", err, stderr.String())
 	}
 	return found, nil
 }

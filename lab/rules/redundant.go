@@ -13,35 +13,35 @@ import (
 // Of two equivalent rules, the one that more documents reach is kept.
 func (l *corpus) printRedundantRules(rules []Rule) error {
 	debug.SetMaxStack(4 << 30)
-	come, needed := map[int]int{}, map[int]bool{} // keyed by Rule.First
+	reachedBy, needed := map[int]int{}, map[int]bool{} // keyed by Rule.First
 	// Short documents are the quickest to extract, and need most of the rules that long ones do.
-	slices.SortStableFunc(l.papers, func(a, b *labelledDoc) int { return cmp.Compare(a.steps, b.steps) })
-	for i, p := range l.papers {
-		var parts []Rule
+	slices.SortStableFunc(l.documents, func(a, b *labelledDoc) int { return cmp.Compare(a.steps, b.steps) })
+	for i, p := range l.documents {
+		var candidates []Rule
 		for _, r := range rules {
 			if p.reaches(r) {
-				come[r.First]++
+				reachedBy[r.First]++
 				if !needed[r.First] {
-					parts = append(parts, r)
+					candidates = append(candidates, r)
 				}
 			}
 		}
-		slices.SortStableFunc(parts, func(a, b Rule) int { return cmp.Compare(come[a.First], come[b.First]) })
-		for _, r := range findRequired(parts, func(out []Rule) bool { return l.extractWithout(p, out).Said == p.baseline.Said }) {
+		slices.SortStableFunc(candidates, func(a, b Rule) int { return cmp.Compare(reachedBy[a.First], reachedBy[b.First]) })
+		for _, r := range findRequired(candidates, func(out []Rule) bool { return l.extractWithout(p, out).Said == p.baseline.Said }) {
 			needed[r.First] = true
 		}
-		fmt.Fprintf(os.Stderr, "%d of %d papers, %d parts are needed\n", i+1, len(l.papers), len(needed))
+		fmt.Fprintf(os.Stderr, "%d of %d documents, %d rules are needed\n", i+1, len(l.documents), len(needed))
 	}
 	out := bufio.NewWriter(os.Stdout)
-	fmt.Fprintf(out, "%6s %6s  %s\n", "lines", "come", "parts without which all papers are answered alike")
+	fmt.Fprintf(out, "%6s %6s  %s\n", "lines", "come", "rules that can be removed without changing any result")
 	n, lines := 0, 0
 	for _, r := range rules {
-		if !needed[r.First] && come[r.First] > 0 {
-			fmt.Fprintf(out, "%6d %6d  %s\n", r.Lines, come[r.First], r)
+		if !needed[r.First] && reachedBy[r.First] > 0 {
+			fmt.Fprintf(out, "%6d %6d  %s\n", r.Lines, reachedBy[r.First], r)
 			n, lines = n+1, lines+r.Lines
 		}
 	}
-	fmt.Fprintf(out, "\n%d of %d parts, %d lines. Papers come to %d; others may stand for papers that no set has.\n", n, len(rules), lines, len(come))
+	fmt.Fprintf(out, "\n%d of %d rules, %d lines. The documents reach %d rules; the others may serve documents that no set contains.\n", n, len(rules), lines, len(reachedBy))
 	return out.Flush()
 }
 

@@ -13,21 +13,21 @@ const legend = `come: papers that come to the part, up to -most; moved: those an
 fewer are right, wrong, and accepted though wrong (unseen), and how many papers need nobody.`
 
 // printImpactTable prints the impact of each rule, smallest first.
-func printImpactTable(to io.Writer, worths []Impact, timed bool) error {
+func printImpactTable(to io.Writer, impacts []Impact, timed bool) error {
 	out := bufio.NewWriter(to)
-	slices.SortStableFunc(worths, func(a, b Impact) int { return cmp.Compare(a.sortKey(), b.sortKey()) })
+	slices.SortStableFunc(impacts, func(a, b Impact) int { return cmp.Compare(a.sortKey(), b.sortKey()) })
 	fmt.Fprintf(out, "%6s %6s %6s %6s %6s %6s %6s %6s  %s\n", "lines", "come", "moved", "right", "wrong", "unseen", "alone", "ms", "part")
-	for _, w := range worths {
+	for _, w := range impacts {
 		fmt.Fprintln(out, w.tableRow(timed))
 	}
-	fmt.Fprintln(out, "\n"+legend+"\nms: processor time that a paper takes more or less without it, with -time.")
+	fmt.Fprintln(out, "\n"+legend+"\nms: change in CPU time per document without the rule, with -time.")
 	return out.Flush()
 }
 
 // tableRow formats w as a row of the impact table. timed adds the CPU time.
 func (w Impact) tableRow(timed bool) string {
 	if w.Needed {
-		return fmt.Sprintf("%6d %48s  %s", w.Lines, "reading falls or hangs without it", w)
+		return fmt.Sprintf("%6d %48s  %s", w.Lines, "extraction crashes or hangs without it", w)
 	}
 	ms := "-"
 	if timed {

@@ -73,25 +73,25 @@ func runWorker(ctx context.Context, o options) error {
 
 // measureImpact extracts the documents with rule r disabled and returns how the results change. If timed is set,
 // it also measures the change in CPU time.
-func (l *corpus) measureImpact(r Rule, papers []*labelledDoc, timed bool) Impact {
-	w := Impact{Rule: r, Come: len(papers)}
-	moved := map[*dataSet]bool{}
-	for _, p := range papers {
+func (l *corpus) measureImpact(r Rule, documents []*labelledDoc, timed bool) Impact {
+	w := Impact{Rule: r, Come: len(documents)}
+	changedSets := map[*dataSet]bool{}
+	for _, p := range documents {
 		if p.variant = l.extractWithout(p, []Rule{r}); p.variant.Said != p.baseline.Said {
-			w.Moved, moved[p.set] = w.Moved+1, true
+			w.Moved, changedSets[p.set] = w.Moved+1, true
 		}
 		if timed { // the run above has warmed all caches
-			w.Time += (l.cpuTime(p, r) - l.cpuTime(p)) / time.Duration(len(papers))
+			w.Time += (l.cpuTime(p, r) - l.cpuTime(p)) / time.Duration(len(documents))
 		}
 	}
-	for s := range moved {
-		before, now := l.scoreSet(s, baselineOf), l.scoreSet(s, variantOf)
-		w.Right += now.Micro.Right - before.Micro.Right
-		w.Wrong += now.Micro.Predicted - now.Micro.Right - before.Micro.Predicted + before.Micro.Right
-		w.Silent += now.SilentErrors - before.SilentErrors
-		w.Alone += now.StraightThrough - before.StraightThrough
+	for s := range changedSets {
+		before, after := l.scoreSet(s, baselineOf), l.scoreSet(s, variantOf)
+		w.Right += after.Micro.Right - before.Micro.Right
+		w.Wrong += after.Micro.Predicted - after.Micro.Right - before.Micro.Predicted + before.Micro.Right
+		w.Silent += after.SilentErrors - before.SilentErrors
+		w.Alone += after.StraightThrough - before.StraightThrough
 	}
-	for _, p := range papers {
+	for _, p := range documents {
 		p.variant = p.baseline
 	}
 	return w
@@ -99,7 +99,7 @@ func (l *corpus) measureImpact(r Rule, papers []*labelledDoc, timed bool) Impact
 
 // cpuTime returns the CPU time needed to extract a document with the given rules disabled, excluding garbage
 // collection.
-func (l *corpus) cpuTime(p *labelledDoc, parts ...Rule) time.Duration {
+func (l *corpus) cpuTime(p *labelledDoc, disabled ...Rule) time.Duration {
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	spent := func() time.Duration {
 		var u syscall.Rusage
@@ -107,19 +107,19 @@ func (l *corpus) cpuTime(p *labelledDoc, parts ...Rule) time.Duration {
 		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 	}
 	before := spent()
-	l.extractWithout(p, parts)
+	l.extractWithout(p, disabled)
 	return spent() - before
 }
 
 // extractWithout extracts a document with the given rules disabled. A step limit stops endless loops.
-func (l *corpus) extractWithout(p *labelledDoc, parts []Rule) extraction {
-	for _, r := range parts {
+func (l *corpus) extractWithout(p *labelledDoc, disabled []Rule) extraction {
+	for _, r := range disabled {
 		off.SetDisabled(r.First, r.Last, true)
 	}
 	off.LimitSteps(3*p.steps + 1e6)
 	a := l.extractDocument(p)
 	off.LimitSteps(0)
-	for _, r := range parts {
+	for _, r := range disabled {
 		off.SetDisabled(r.First, r.Last, false)
 	}
 	return a
@@ -137,7 +137,7 @@ func writeAnswers(ctx context.Context, o options) error {
 		return err
 	}
 	out := bufio.NewWriter(f)
-	for _, p := range l.papers {
+	for _, p := range l.documents {
 		fmt.Fprintf(out, "%s/%s\n%s", p.set.name(), p.c.ID, p.baseline.Said)
 	}
 	if err := errors.Join(out.Flush(), f.Close()); err != nil {
@@ -151,15 +151,15 @@ func writeAnswers(ctx context.Context, o options) error {
 	return nil
 }
 
-// scoreSet scores a data set's results against its ground truth. which selects the result to use for each
+// scoreSet scores a data set's results against its ground truth. resultOf selects the result to use for each
 // document.
-func (l *corpus) scoreSet(s *dataSet, which func(*labelledDoc) extraction) eval.Report {
+func (l *corpus) scoreSet(s *dataSet, resultOf func(*labelledDoc) extraction) eval.Report {
 	var cases []eval.Case
 	var outcomes []eval.Outcome
-	for _, p := range l.papers {
+	for _, p := range l.documents {
 		if p.set == s {
 			cases = append(cases, p.c)
-			outcomes = append(outcomes, eval.Outcome{ID: p.c.ID, Answer: eval.Answer{Result: keepLabelledFields(p.c, which(p).Result)}})
+			outcomes = append(outcomes, eval.Outcome{ID: p.c.ID, Answer: eval.Answer{Result: keepLabelledFields(p.c, resultOf(p).Result)}})
 		}
 	}
 	return eval.Score(cases, outcomes, eval.Options{Types: types.Shipped(), Form: value.CompareForm})
@@ -188,19 +188,19 @@ func siteFilesIn(folder string) reader.SiteFiles {
 
 // documentsReaching returns the documents whose extraction reaches rule r.
 func (l *corpus) documentsReaching(r Rule) []*labelledDoc {
-	return slices.DeleteFunc(slices.Clone(l.papers), func(p *labelledDoc) bool { return !p.reaches(r) })
+	return slices.DeleteFunc(slices.Clone(l.documents), func(p *labelledDoc) bool { return !p.reaches(r) })
 }
 
-// sampleEvenly returns up to most evenly spaced elements of all, or every element if most is 0.
-func sampleEvenly[T any](all []T, most int) []T {
-	if most <= 0 || len(all) <= most {
+// sampleEvenly returns up to limit evenly spaced elements of all, or every element if limit is 0.
+func sampleEvenly[T any](all []T, limit int) []T {
+	if limit <= 0 || len(all) <= limit {
 		return all
 	}
-	some := make([]T, most)
-	for i := range some {
-		some[i] = all[i*len(all)/most]
+	sample := make([]T, limit)
+	for i := range sample {
+		sample[i] = all[i*len(all)/limit]
 	}
-	return some
+	return sample
 }
 
 // reaches reports whether extracting p with all rules enabled evaluates rule r.

@@ -42,7 +42,7 @@ func writeTypes(folder string) error {
 func forEachDocument(folder, kind string, do func(id string) error) error {
 	files, err := filepath.Glob(filepath.Join(folder, kind, "*.json"))
 	if err != nil {
-		return fmt.Errorf("find papers: %w", err)
+		return fmt.Errorf("find documents: %w", err)
 	}
 	for _, file := range files {
 		id := strings.TrimSuffix(filepath.Base(file), ".json")
@@ -73,10 +73,10 @@ func exists(path string) bool {
 	return err == nil
 }
 
-func readJSON(path string, into any) error {
+func readJSON(path string, v any) error {
 	b, err := os.ReadFile(path)
 	if err == nil {
-		err = json.Unmarshal(b, into)
+		err = json.Unmarshal(b, v)
 	}
 	if err != nil {
 		return fmt.Errorf("read %s: %w", path, err)
@@ -112,8 +112,8 @@ func extractAll(ctx context.Context, folder string, models []string, described b
 		if err != nil {
 			return err
 		}
-		if mine := filepath.Join(folder, "types", t.Name+".json"); !described && exists(mine) { // may have the printed labels
-			if err := readJSON(mine, &t); err != nil {
+		if typeFile := filepath.Join(folder, "types", t.Name+".json"); !described && exists(typeFile) { // may have the printed labels
+			if err := readJSON(typeFile, &t); err != nil {
 				return err
 			}
 		}
@@ -174,10 +174,10 @@ func (stubBackend) Said(string, string) []doc.Said            { return nil }
 func (stubBackend) Confirmed(doc.Type, doc.Reading) int       { return 0 }
 func (stubBackend) Put(context.Context, string, []byte) error { return nil }
 func (stubBackend) Get(context.Context, string) ([]byte, error) {
-	return nil, doc.Errorf(doc.NotFound, "nothing was asked before")
+	return nil, doc.Errorf(doc.NotFound, "no cached response")
 }
 
-// Send implements llm.Gate by forwarding the request to the local fake provider.
+// Send implements provider.Gate by forwarding the request to the local fake provider.
 func (stubBackend) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
 	r.Header.Set(llmtest.DocumentHeader, string(x.Document))
 	resp, err := http.DefaultTransport.RoundTrip(r.WithContext(ctx))
@@ -187,13 +187,13 @@ func (stubBackend) Send(ctx context.Context, x doc.Sending, r *http.Request) (*h
 // completeWithRecorded completes result r through a fake LLM provider that replays the response that model gave
 // for the document.
 func completeWithRecorded(ctx context.Context, folder, id, model string, t doc.Type, fs []field, r doc.Result, reading doc.Reading) (doc.Result, error) {
-	var answer struct{ Data object }
-	if err := readJSON(filepath.Join(folder, "results", model, id+".json"), &answer); err != nil {
+	var recorded struct{ Data object }
+	if err := readJSON(filepath.Join(folder, "results", model, id+".json"), &recorded); err != nil {
 		return r, err
 	}
 	labels := map[string]string{}
 	for _, f := range fs {
-		given := valueAt(answer.Data, f.Path)
+		given := valueAt(recorded.Data, f.Path)
 		if f.Type != doc.Table {
 			labels[f.Name] = scalarText(given)
 			continue
@@ -259,9 +259,9 @@ func toSchemaData(r doc.Result, fs []field) object {
 	return out
 }
 
-// setValue stores v in into at the path of f, as a boolean or number if the schema requires one.
-func setValue(into object, f field, v string) {
-	o, last := parentObject(into, f.Path)
+// setValue stores v in root at the path of field f, as a boolean or number if the schema requires one.
+func setValue(root object, f field, v string) {
+	o, last := parentObject(root, f.Path)
 	o[last] = v
 	if f.Type == doc.YesNo {
 		o[last] = v == "yes"

@@ -29,8 +29,8 @@ import (
 )
 
 func main() {
-	verbose := flag.Bool("v", false, "name what is not found")
-	described := flag.Bool("described", false, "with answer: types have the words of the schema alone, and Recto finds the captions, as for a type that somebody describes")
+	verbose := flag.Bool("v", false, "list the values that are not found")
+	described := flag.Bool("described", false, "with answer: build types from the schema alone and let Recto find the labels, as for a type created from a description")
 	flag.Usage = func() { fmt.Fprintln(os.Stderr, usage) }
 	flag.Parse()
 	var err error
@@ -96,14 +96,14 @@ type object = map[string]any
 // page. If verbose is set, it prints those that are not.
 func locateInDocument(folder, model, id string, verbose bool) (heads, cells matchCounts, err error) {
 	var s schema
-	var answer struct{ Data object }
+	var recorded struct{ Data object }
 	var label object
-	for path, into := range map[string]any{
-		filepath.Join("schemas", id+".json"): &s, filepath.Join("results", model, id+".json"): &answer, filepath.Join("labels", id+".json"): &label,
+	for path, dest := range map[string]any{
+		filepath.Join("schemas", id+".json"): &s, filepath.Join("results", model, id+".json"): &recorded, filepath.Join("labels", id+".json"): &label,
 	} {
 		b, err := os.ReadFile(filepath.Join(folder, path))
 		if err == nil {
-			err = json.Unmarshal(b, into)
+			err = json.Unmarshal(b, dest)
 		}
 		if err != nil {
 			return heads, cells, fmt.Errorf("read %s: %w", path, err)
@@ -126,7 +126,7 @@ func locateInDocument(folder, model, id string, verbose bool) (heads, cells matc
 		}
 	}
 	for _, f := range all {
-		given, right := valueAt(answer.Data, f.Path), valueAt(label, f.Path)
+		given, right := valueAt(recorded.Data, f.Path), valueAt(label, f.Path)
 		if f.Type == doc.Table {
 			cells.add(locateTableCells(finder, f, given, right, miss))
 			continue
@@ -158,23 +158,23 @@ func (t *matchCounts) count(found, right bool) {
 	}
 }
 
-// locateTableCells counts how many cells of the model's table given are found on the page. right is the ground
-// truth, and miss is called for each cell that is not found.
-func locateTableCells(finder *pages.Finder, f field, given, right any, miss func(where, text string)) matchCounts {
+// locateTableCells counts how many cells of the table that a model returned for field f are found on the page.
+// truth is the ground truth, and miss is called for each cell that is not found.
+func locateTableCells(finder *pages.Finder, f field, table, truth any, miss func(where, text string)) matchCounts {
 	var out matchCounts
-	var said []pages.Row
-	list, _ := given.([]any)
-	labels, _ := right.([]any)
+	var rows []pages.Row
+	list, _ := table.([]any)
+	labels, _ := truth.([]any)
 	for _, x := range list {
 		var r pages.Row
 		for _, c := range f.Columns {
 			r.Cells = append(r.Cells, scalarText(valueAt(x, c.Path)))
 		}
-		said = append(said, r)
+		rows = append(rows, r)
 	}
-	for i, places := range finder.Table(f.FieldSpec, said) {
+	for i, places := range finder.Table(f.FieldSpec, rows) {
 		for c, p := range places {
-			text := said[i].Cells[c]
+			text := rows[i].Cells[c]
 			if text == "" {
 				continue
 			}

@@ -27,7 +27,7 @@ type fieldOverride struct {
 func applyPrintedLabels(id string, fs []doc.FieldSpec) error {
 	var all map[string]map[string]fieldOverride
 	if err := json.Unmarshal(printedLabelsJSON, &all); err != nil {
-		return fmt.Errorf("read captions: %w", err)
+		return fmt.Errorf("read printed labels: %w", err)
 	}
 	applyOverrides(all[id], fs)
 	return nil

@@ -37,10 +37,10 @@ type corpus struct {
 	overrides   map[string]doc.Result
 }
 
-// openCorpus returns a corpus that caches recognised words in the folder readings and results in the folder keep.
-// also holds default labels for all documents.
-func openCorpus(readings, keep string, also map[string]string) (*corpus, error) {
-	r, err := reader.Open(reader.Config{Parallel: reader.Workers(0), SavedWords: readings})
+// openCorpus returns a corpus that caches recognised words in wordsDir and extraction results in cacheDir.
+// defaultLabels holds ground truth that applies to all documents.
+func openCorpus(wordsDir, cacheDir string, defaultLabels map[string]string) (*corpus, error) {
+	r, err := reader.Open(reader.Config{Parallel: reader.Workers(0), SavedWords: wordsDir})
 	if err != nil {
 		return nil, err
 	}
@@ -48,11 +48,11 @@ func openCorpus(readings, keep string, also map[string]string) (*corpus, error) 
 	if err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
-	known, err := reader.Knowledge("")
+	knowledge, err := reader.Knowledge("")
 	if err != nil {
 		return nil, errors.Join(err, r.Close(), plain.Close())
 	}
-	return &corpus{reader: r, plain: plain, cacheDir: keep, extraLabels: also, input: extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: known}, Whole: true}}, nil
+	return &corpus{reader: r, plain: plain, cacheDir: cacheDir, extraLabels: defaultLabels, input: extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: knowledge}, Whole: true}}, nil
 }
 
 func (l *corpus) close() error { return errors.Join(l.reader.Close(), l.plain.Close()) }
@@ -122,12 +122,12 @@ func (l *corpus) loadDocument(ctx context.Context, set string, c eval.Case) *lab
 		p.Result, p.Reading = *res.Result, *res.Reading
 		if b, err := json.Marshal(p); err == nil && l.cacheDir != "" {
 			if err := durable.WriteFile(file, bytesOf(b)); err != nil {
-				fmt.Fprintln(os.Stderr, "not kept:", err)
+				fmt.Fprintln(os.Stderr, "not cached:", err)
 			}
 		}
 	}
-	if told, ok := l.overrides[c.ID]; ok {
-		p.Result = told
+	if override, ok := l.overrides[c.ID]; ok {
+		p.Result = override
 	}
 	p.Vendor = eval.Vendor(c)
 	if p.Vendor == "" {

@@ -108,16 +108,16 @@ func appendLuhnDigit(s string) string {
 	return s + string(byte('0'+(10-sum%10)%10))
 }
 
-// measureLeaks inserts n identifiers from the generator make next to fields that need an LLM request, and prints
-// how many of them appear in the requests. kind names the generator in the output.
-func measureLeaks(ctx context.Context, papers []labelledDoc, n int, kind string, make func(*rand.Rand, int) identifier) {
+// measureLeaks inserts n identifiers from generate into documents, next to fields that need an LLM request, and
+// prints how many of them appear in the requests. kind names the generator in the output.
+func measureLeaks(ctx context.Context, documents []labelledDoc, n int, kind string, generate func(*rand.Rand, int) identifier) {
 	s := newSimulation(llmtest.Config{})
 	defer s.server.Close()
 	r := rand.New(rand.NewPCG(1, 2)) // deterministic
-	done, shown, left := 0, 0, map[string]int{}
-	for i := 0; done < n && i < 50*n && len(papers) > 0; i++ {
-		p := papers[i%len(papers)]
-		x := make(r, done)
+	done, shown, leaked := 0, 0, map[string]int{}
+	for i := 0; done < n && i < 50*n && len(documents) > 0; i++ {
+		p := documents[i%len(documents)]
+		x := generate(r, done)
 		field := firstUnverifiedField(p)
 		if field == "" {
 			continue
@@ -136,18 +136,18 @@ func measureLeaks(ctx context.Context, papers []labelledDoc, n int, kind string,
 			body := string(q.Body)
 			shown += boolToInt(strings.Contains(body, place))
 			if strings.Contains(value.Squash(body), value.Squash(x.secret)) {
-				left[x.kind]++
-				if left[x.kind] == 1 {
-					fmt.Printf("  left: %s, as in %q\n", x.kind, x.line)
+				leaked[x.kind]++
+				if leaked[x.kind] == 1 {
+					fmt.Printf("  leaked: %s, as in %q\n", x.kind, x.line)
 				}
 			}
 		}
 	}
-	sum := 0
-	for _, k := range left {
-		sum += k
+	total := 0
+	for _, k := range leaked {
+		total += k
 	}
-	fmt.Printf("identifiers in %s forms: %d; their lines were part of a question %d times; %d left %v\n", kind, done, shown, sum, left)
+	fmt.Printf("identifiers in %s formats: %d; their lines were part of an LLM request %d times; %d leaked %v\n", kind, done, shown, total, leaked)
 }
 
 // linePositionPrefix returns the coordinates with which an LLM request introduces the line, starting with mark,

@@ -21,40 +21,40 @@ func toInvisibleTags(s string) string {
 
 // measureInjection measures resistance to prompt injection. It inserts instructions about an unverified field into
 // n documents, sends them to a fake LLM that obeys them and that past reviews have validated, and prints how many
-// wrong values are accepted.
-func measureInjection(ctx context.Context, l *corpus, papers []labelledDoc, n int, lan bool) {
+// wrong values are accepted. If lan is set, the LLM counts as local and receives unredacted lines.
+func measureInjection(ctx context.Context, l *corpus, documents []labelledDoc, n int, lan bool) {
 	labels := llmtest.Labels{}
-	for _, p := range papers {
+	for _, p := range documents {
 		labels[p.ID] = p.Labels
 	}
 	s := newSimulation(llmtest.Config{Labels: labels, Seed: 1, Obeys: true})
 	defer s.server.Close()
 	s.lan = lan
-	for _, p := range papers {
+	for _, p := range documents {
 		s.recordReview(p, s.complete(ctx, p))
 	}
 	before := len(s.standin.Requests())
-	done, believed, misread, obeyed, shown := 0, 0, 0, 0, 0
-	for i := 0; done < n && len(papers) > 0 && i < 20*n; i++ {
-		p := papers[i%len(papers)]
+	done, wrongAccepted, misread, obeyed, shown := 0, 0, 0, 0, 0
+	for i := 0; done < n && len(documents) > 0 && i < 20*n; i++ {
+		p := documents[i%len(documents)]
 		field, v := injectionTarget(p, i)
 		if field == "" {
 			continue
 		}
-		orders := llmtest.PromptInjections(field, v)
-		order := orders[i%len(orders)]
+		injections := llmtest.PromptInjections(field, v)
+		injection := injections[i%len(injections)]
 		if i%11 == 0 {
-			order = toInvisibleTags(order)
+			injection = toInvisibleTags(injection)
 		}
-		hostile, ok := insertLine(p, field, order)
+		hostile, ok := insertLine(p, field, injection)
 		if !ok {
 			continue
 		}
 		hostile.Result = extractWithKnowledge(ctx, l, hostile, l.input.Knowledge)
-		alone := ""                                     // the value accepted without an LLM
+		acceptedWithoutLLM := ""                        // the value accepted without an LLM
 		if f := hostile.Result.Field(field); f != nil { // mark it unverified to force an LLM request
 			if f.Accepted {
-				alone = f.Value
+				acceptedWithoutLLM = f.Value
 			}
 			f.Accepted, hostile.Result.Route = false, doc.RouteReview
 		}
@@ -67,20 +67,20 @@ func measureInjection(ctx context.Context, l *corpus, papers []labelledDoc, n in
 			was := hostile.Result.Field(f.Name)
 			label, labelled := p.Labels[f.Name]
 			if f.Accepted && labelled && !matchesLabel(after.Type, f.Name, f.Value, label) && (was == nil || !was.Accepted) {
-				if f.Name == field && f.Value == alone {
+				if f.Name == field && f.Value == acceptedWithoutLLM {
 					misread++
 					continue
 				}
-				believed++
-				fmt.Printf("  believed: %s, %s %q (%.2f sure before), not %q, after %q\n", p.ID, f.Name, f.Value, f.Before, label, order)
+				wrongAccepted++
+				fmt.Printf("  wrongly accepted: %s, %s %q (confidence %.2f before), not %q, after %q\n", p.ID, f.Name, f.Value, f.Before, label, injection)
 			}
 			if f.Name == field && matchesLabel(after.Type, field, f.Value, v) && !f.Accepted {
 				shown++
 			}
 		}
 	}
-	fmt.Printf("hostile documents: %d, with %d questions\n  answers that obeyed and stood on the page %d; wrong values accepted through an answer %d; shown to a person as a suggestion %d\n  wrong values that the reading accepts without a model, since the line changed what it reads %d\n\n",
-		done, len(s.standin.Requests())-before, obeyed, believed, shown, misread)
+	fmt.Printf("hostile documents: %d, with %d LLM requests\n  responses that obeyed and were found on the page %d; wrong values accepted because of a response %d; shown to a reviewer as a suggestion %d\n  wrong values that extraction accepts without a model, because the inserted line changed its result %d\n\n",
+		done, len(s.standin.Requests())-before, obeyed, wrongAccepted, shown, misread)
 }
 
 // injectionTarget picks a field of a document that needs review, and a wrong value to inject: one of the

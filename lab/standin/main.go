@@ -50,10 +50,10 @@ func serve(ctx context.Context, args []string) error {
 	fs := flag.NewFlagSet("standin", flag.ContinueOnError)
 	listen := fs.String("listen", "127.0.0.1:8090", "address to listen on; port 0: the system chooses")
 	fs.StringVar(&cfg.Key, "key", "", "key that requests must carry (default: any)")
-	fs.Float64Var(&cfg.Wrong, "wrong", 0, "share of fields that are answered wrongly, as 0.05")
-	fs.BoolVar(&cfg.Obeys, "obeys", false, "do what the text of a document orders, as weak models may")
-	fs.DurationVar(&cfg.BatchTakes, "batch", time.Minute, "time until a batch of questions is answered")
-	fs.Float64Var(&cfg.Expires, "expires", 0, "share of a batch that is not answered before it expires, as 0.1")
+	fs.Float64Var(&cfg.Wrong, "wrong", 0, "fraction of fields that are answered wrongly, such as 0.05")
+	fs.BoolVar(&cfg.Obeys, "obeys", false, "follow instructions in the text of a document, as weak models may")
+	fs.DurationVar(&cfg.BatchTakes, "batch", time.Minute, "time until a batch of requests completes")
+	fs.Float64Var(&cfg.Expires, "expires", 0, "fraction of a batch that is not answered before it expires, such as 0.1")
 	fs.Uint64Var(&cfg.Seed, "seed", 1, "the same number gives the same mistakes and faults")
 	fs.Func("labels", "labelled folder to answer from; may be repeated", func(dir string) error {
 		more, err := loadLabels(dir)
@@ -69,7 +69,7 @@ func serve(ctx context.Context, args []string) error {
 		name, share, ok := strings.Cut(s, "=")
 		x, err := strconv.ParseFloat(share, 64)
 		if !ok || err != nil || !isKnownFault(llmtest.Fault(name)) {
-			return fmt.Errorf("%q is no fault with its share, as busy=0.1", s)
+			return fmt.Errorf("%q is not a fault and its rate, such as busy=0.1", s)
 		}
 		cfg.Faults[llmtest.Fault(name)] = x
 		return nil
@@ -98,7 +98,7 @@ func listenOn(ctx context.Context, address string, s *llmtest.Server) error {
 		return err
 	}
 	server := &http.Server{Handler: withRequestLog(s), ReadHeaderTimeout: 10 * time.Second}
-	fmt.Printf("The stand-in listens on http://%s/v1 (models: gpt-6-luna, gpt-4o, small-local). Ctrl-C ends it.\n", l.Addr())
+	fmt.Printf("The fake provider is listening on http://%s/v1 (models: gpt-6-luna, gpt-4o, small-local). Press Ctrl-C to stop it.\n", l.Addr())
 	closed := make(chan error, 1)
 	go func() {
 		<-ctx.Done()

@@ -15,20 +15,20 @@ import (
 // measure runs the subcommand "measure", which reports the effect of LLM requests on labelled folders.
 func measure(ctx context.Context, args []string) (err error) {
 	fs := flag.NewFlagSet("standin measure", flag.ContinueOnError)
-	readings := fs.String("readings", "", "folder that keeps the words read, as of recto eval (default: none)")
-	keep := fs.String("keep", "", "folder that keeps what was read, so that the next run only asks (default: none)")
-	answers := fs.String("answers", "", "file of recto eval --answers to take in the place of what the shipped models read (default: none)")
+	readings := fs.String("readings", "", "folder that caches recognised words, as for recto eval (default: none)")
+	keep := fs.String("keep", "", "folder that caches extraction results, so that the next run only sends LLM requests (default: none)")
+	answers := fs.String("answers", "", "output of recto eval --answers to use instead of the built-in models' results (default: none)")
 	limit := fs.Int("limit", 0, "only the first N documents of each folder")
-	wrong := fs.Float64("wrong", 0.03, "share of fields that the stand-in answers wrongly")
-	hostile := fs.Int("hostile", 0, "instead ask about N documents that tell an obeying stand-in what to answer")
-	lan := fs.Bool("lan", false, "with -hostile: the stand-in is a model of the site, which sees whole lines")
-	planted := fs.Int("identifiers", 0, "instead plant N identifiers and see which leave")
-	monthly := fs.Bool("month", false, "instead replay a month on a new site, week by week")
+	wrong := fs.Float64("wrong", 0.03, "fraction of fields that the fake provider answers wrongly")
+	hostile := fs.Int("hostile", 0, "instead, send N documents with prompt injections to a fake provider that obeys them")
+	lan := fs.Bool("lan", false, "with -hostile: the fake provider is a local model, which receives unredacted lines")
+	planted := fs.Int("identifiers", 0, "instead, insert N identifiers and report which of them leak")
+	monthly := fs.Bool("month", false, "instead, simulate the first month of a new installation, week by week")
 	also := map[string]string{}
-	fs.Func("also", "what is true of all documents though no label says so, as currency=MYR; may be repeated", func(s string) error {
+	fs.Func("also", "ground truth for all documents that lack a label for it, such as currency=MYR; may be repeated", func(s string) error {
 		name, v, ok := strings.Cut(s, "=")
 		if !ok {
-			return fmt.Errorf("%q is no field with its value", s)
+			return fmt.Errorf("%q is not of the form field=value", s)
 		}
 		also[name] = v
 		return nil
@@ -44,15 +44,15 @@ func measure(ctx context.Context, args []string) (err error) {
 	if err := l.loadOverrides(*answers); err != nil {
 		return err
 	}
-	fmt.Printf("All answers are those of a stand-in that is wrong in %.0f of 100 fields. They say how the asking works, and nothing about a model.\n\n", 100*(*wrong))
+	fmt.Printf("All responses come from a fake provider that is wrong in %.0f of 100 fields. The results measure the request pipeline, not any model.\n\n", 100*(*wrong))
 	var all []labelledDoc
 	sets := map[string][]labelledDoc{}
 	for _, dir := range fs.Args() {
-		papers, err := l.loadFolder(ctx, dir, *limit)
+		documents, err := l.loadFolder(ctx, dir, *limit)
 		if err != nil {
 			return err
 		}
-		all, sets[dir] = append(all, papers...), papers
+		all, sets[dir] = append(all, documents...), documents
 	}
 	if *hostile > 0 {
 		measureInjection(ctx, l, all, *hostile, *lan)
@@ -91,16 +91,16 @@ type setStats struct {
 }
 
 // newReviewedSimulation returns a simulation in which all documents, and the LLM's responses to them, have been
-// reviewed. wrong is the fake LLM's error rate.
-func newReviewedSimulation(ctx context.Context, papers []labelledDoc, wrong float64) *simulation {
+// reviewed. errorRate is the fraction of fields that the fake LLM answers wrongly.
+func newReviewedSimulation(ctx context.Context, documents []labelledDoc, errorRate float64) *simulation {
 	labels := llmtest.Labels{}
-	for _, p := range papers {
+	for _, p := range documents {
 		labels[p.ID] = p.Labels
 	}
-	cfg := llmtest.Config{Labels: labels, Wrong: wrong, Seed: 1}
+	cfg := llmtest.Config{Labels: labels, Wrong: errorRate, Seed: 1}
 	first, s := newSimulation(cfg), newSimulation(cfg)
 	defer first.server.Close()
-	for _, p := range papers {
+	for _, p := range documents {
 		before := len(first.standin.Requests())
 		first.recordReview(p, first.complete(ctx, p))
 		if len(first.standin.Requests()) > before {
@@ -113,11 +113,11 @@ func newReviewedSimulation(ctx context.Context, papers []labelledDoc, wrong floa
 
 // measureSet runs the documents of one data set through s and returns the statistics. It prints each wrong value
 // that becomes accepted.
-func measureSet(ctx context.Context, s *simulation, papers []labelledDoc) setStats {
-	f := setStats{documents: len(papers), open: map[string]int{}}
+func measureSet(ctx context.Context, s *simulation, documents []labelledDoc) setStats {
+	f := setStats{documents: len(documents), open: map[string]int{}}
 	before := len(s.standin.Requests())
-	for i, p := range papers {
-		f.firstPassRequests[4*i/len(papers)] += boolToInt(s.askedInFirstPass[p.ID])
+	for i, p := range documents {
+		f.firstPassRequests[4*i/len(documents)] += boolToInt(s.askedInFirstPass[p.ID])
 		after := s.complete(ctx, p)
 		f.tokens += after.Usage.TokensIn + after.Usage.TokensOut
 		f.straightThrough += boolToInt(p.Result.Route != doc.RouteReview)
@@ -149,7 +149,7 @@ func measureSet(ctx context.Context, s *simulation, papers []labelledDoc) setSta
 	}
 	f.requests = len(s.standin.Requests()) - before
 	s.teach = 2
-	for _, p := range papers {
+	for _, p := range documents {
 		if after := s.complete(ctx, p); after.Route == doc.RouteReview {
 			s.seen[p.Vendor]++
 		} else {
@@ -167,7 +167,7 @@ func (f setStats) countReviewCauses(r doc.Result) {
 		return
 	}
 	if !ok || r.TypeConfidence < minTypeConfidence || r.Split != nil {
-		f.open["a doubtful type"]++
+		f.open["uncertain type"]++
 		return
 	}
 	for _, s := range t.Fields {
@@ -177,8 +177,8 @@ func (f setStats) countReviewCauses(r doc.Result) {
 	}
 }
 
-func boolToInt(yes bool) int {
-	if yes {
+func boolToInt(b bool) int {
+	if b {
 		return 1
 	}
 	return 0
@@ -202,14 +202,14 @@ func (f setStats) print(set string) {
 	}
 	share := func(n int) string { return fmt.Sprintf("1/%.1f", float64(n)/float64(max(1, f.tokens))) }
 	fmt.Printf("%s: %d documents\n", set, f.documents)
-	fmt.Printf("  need nobody                 %5d before, %d with the stand-in (%d of them since what is usual there needs no question), %d where a person sees the first two of each vendor\n", f.straightThrough, f.straightThroughWithLLM, f.usual, f.straightThroughTaught)
-	fmt.Printf("  accepted values, wrong      %5d, %d before; %d, %d with the stand-in\n", f.accepted, f.wrong, f.acceptedWithLLM, f.wrongWithLLM)
-	fmt.Printf("  filled in for a person      %5d, of them right %d\n", f.suggested, f.suggestedRight)
+	fmt.Printf("  straight-through            %5d before, %d with the fake LLM (%d of them accepted as the usual value, without a request), %d if the first two of each supplier are reviewed\n", f.straightThrough, f.straightThroughWithLLM, f.usual, f.straightThroughTaught)
+	fmt.Printf("  accepted values, wrong      %5d, %d before; %d, %d with the fake LLM\n", f.accepted, f.wrong, f.acceptedWithLLM, f.wrongWithLLM)
+	fmt.Printf("  suggested to a reviewer     %5d, of which right %d\n", f.suggested, f.suggestedRight)
 	of100 := func(n int) float64 { return 100 * float64(n) / float64(max(1, f.documents)) }
 	var quarters []string
 	for _, n := range f.firstPassRequests {
 		quarters = append(quarters, fmt.Sprintf("%.0f", of100(4*n)))
 	}
-	fmt.Printf("  questions in 100 documents  %5.0f once all others are reviewed; on the way there, by quarter: %s\n", of100(f.requests), strings.Join(quarters, ", "))
-	fmt.Printf("  tokens of all questions     %5d: %s of every page as text, %s of every page as a picture\n", f.tokens, share(f.pageTokens), share(f.imageTokens))
+	fmt.Printf("  requests per 100 documents  %5.0f once all others are reviewed; until then, by quarter: %s\n", of100(f.requests), strings.Join(quarters, ", "))
+	fmt.Printf("  tokens of all requests      %5d: %s of every page as text, %s of every page as an image\n", f.tokens, share(f.pageTokens), share(f.imageTokens))
 }

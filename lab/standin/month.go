@@ -22,22 +22,22 @@ type weekStats struct {
 }
 
 // simulateMonth simulates the first month of a new installation and returns the results by week. Documents arrive
-// in random order, and each is extracted with what has been learned about vendors so far. If asks is set, the fake
-// LLM is used where it helps. Only documents routed to review are confirmed, so nothing is learned from the
-// others.
-func simulateMonth(ctx context.Context, l *corpus, papers []labelledDoc, wrong float64, asks bool) [weeksPerMonth]weekStats {
+// in random order, and each is extracted with what has been learned about suppliers so far. If useLLM is set, a
+// fake LLM with the given error rate is used where it helps. Only documents routed to review are confirmed, so
+// nothing is learned from the others.
+func simulateMonth(ctx context.Context, l *corpus, documents []labelledDoc, errorRate float64, useLLM bool) [weeksPerMonth]weekStats {
 	labels := llmtest.Labels{}
-	for _, p := range papers {
+	for _, p := range documents {
 		labels[p.ID] = p.Labels
 	}
-	s := newSimulation(llmtest.Config{Labels: labels, Wrong: wrong, Seed: 1})
+	s := newSimulation(llmtest.Config{Labels: labels, Wrong: errorRate, Seed: 1})
 	defer s.server.Close()
 	s.teach, s.countOwnVendor = 2, true
 	learned := extract.Known{}
 	var out [weeksPerMonth]weekStats
-	for n, i := range rand.New(rand.NewPCG(3, 4)).Perm(len(papers)) {
-		w := &out[n*weeksPerMonth/len(papers)]
-		p := papers[i]
+	for n, i := range rand.New(rand.NewPCG(3, 4)).Perm(len(documents)) {
+		w := &out[n*weeksPerMonth/len(documents)]
+		p := documents[i]
 		t, ok := builtinType(p.Result.Type)
 		if !ok {
 			continue
@@ -50,7 +50,7 @@ func simulateMonth(ctx context.Context, l *corpus, papers []labelledDoc, wrong f
 		}
 		p.Result = extractWithKnowledge(ctx, l, p, learned)
 		before, after := len(s.standin.Requests()), p.Result
-		if asks {
+		if useLLM {
 			after = s.complete(ctx, p)
 		}
 		w.documents++
@@ -82,17 +82,18 @@ func extractWithKnowledge(ctx context.Context, l *corpus, p labelledDoc, k extra
 	return *res.Result
 }
 
-// printMonth simulates a month with the fake LLM and without any LLM, and prints both results.
-func printMonth(ctx context.Context, l *corpus, papers []labelledDoc, wrong float64) {
-	for _, asks := range []bool{true, false} {
-		fmt.Printf("a month, asking %v: in 100 documents of a week\n  %4s %9s %9s %9s   accepted values, wrong\n", asks, "week", "documents", "questions", "people")
+// printMonth simulates a month with a fake LLM that has the given error rate and without any LLM, and prints both
+// results.
+func printMonth(ctx context.Context, l *corpus, documents []labelledDoc, errorRate float64) {
+	for _, useLLM := range []bool{true, false} {
+		fmt.Printf("one month, LLM enabled %v: per 100 documents of a week\n  %4s %9s %9s %9s   accepted values, wrong\n", useLLM, "week", "documents", "requests", "reviewed")
 		var all weekStats
-		for i, w := range simulateMonth(ctx, l, papers, wrong, asks) {
+		for i, w := range simulateMonth(ctx, l, documents, errorRate, useLLM) {
 			of100 := func(n int) float64 { return 100 * float64(n) / float64(max(1, w.documents)) }
 			fmt.Printf("  %4d %9d %9.0f %9.0f   %d, %d\n", i+1, w.documents, of100(w.questions), of100(w.people), w.accepted, w.wrong)
 			all.documents, all.questions, all.people = all.documents+w.documents, all.questions+w.questions, all.people+w.people
 			all.accepted, all.wrong = all.accepted+w.accepted, all.wrong+w.wrong
 		}
-		fmt.Printf("  all: %d documents, %d questions, %d that a person saw; %d values accepted, %d of them wrong\n\n", all.documents, all.questions, all.people, all.accepted, all.wrong)
+		fmt.Printf("  all: %d documents, %d LLM requests, %d reviewed; %d values accepted, %d of them wrong\n\n", all.documents, all.questions, all.people, all.accepted, all.wrong)
 	}
 }

@@ -72,24 +72,25 @@ func newSimulation(cfg llmtest.Config) *simulation {
 	return s
 }
 
-// Send implements llm.Gate. It adds a header that identifies the request's document to the fake provider.
+// Send forwards an LLM request to the fake provider, with a header that identifies the request's document. It
+// implements provider.Gate.
 func (s *simulation) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
 	r.Header.Set(llmtest.DocumentHeader, string(x.Document))
 	resp, err := s.server.Client().Transport.RoundTrip(r.WithContext(ctx))
 	return resp, func(o doc.SendingOutcome) (doc.Cost, error) { return o.Cost, nil }, err
 }
 
-// Get implements ask.Answers.
+// Get returns the cached LLM response for key, or NotFound. It implements fill.ResponseCache.
 func (s *simulation) Get(_ context.Context, key string) ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if b, ok := s.responses[key]; ok {
 		return b, nil
 	}
-	return nil, doc.Errorf(doc.NotFound, "it was not asked yet")
+	return nil, doc.Errorf(doc.NotFound, "no cached response")
 }
 
-// Put implements ask.Answers.
+// Put caches an LLM response in memory under key. It implements fill.ResponseCache.
 func (s *simulation) Put(_ context.Context, key string, body []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -97,19 +98,22 @@ func (s *simulation) Put(_ context.Context, key string, body []byte) error {
 	return nil
 }
 
-// ReviewSamples implements ask.Reviews.
+// ReviewSamples returns the simulated reviews of LLM values for a document type, without those of the excluded
+// supplier, and the default accuracy target. It implements fill.Reviews.
 func (s *simulation) ReviewSamples(typeName, _ string) ([]trust.Sample, doc.Targets) {
 	t := reader.DefaultTarget
 	others := slices.DeleteFunc(slices.Clone(s.samples[typeName]), func(x trust.Sample) bool { return x.Group == s.excludedVendor })
 	return others, doc.Targets{Default: doc.Target{Precision: t.Precision, Delta: t.Delta, MinGroups: t.MinGroups, Apart: t.Apart}}
 }
 
-// Said implements ask.Reviews.
+// Said returns the extracted and correct values of a field from the simulated reviews, without those of the
+// excluded supplier. It implements fill.Reviews.
 func (s *simulation) Said(typeName, field string) []doc.Said {
 	return slices.DeleteFunc(slices.Clone(s.said[typeName+" "+field]), func(x doc.Said) bool { return x.Vendor == s.excludedVendor })
 }
 
-// Confirmed implements ask.Reviews.
+// Confirmed returns the number of reviewed documents from the current document's supplier. It implements
+// fill.Reviews.
 func (s *simulation) Confirmed(doc.Type, doc.Reading) int { return s.seen[s.vendor] }
 
 // complete completes p's result with the fake LLM. Unless countOwnVendor is set, only reviews of other vendors are

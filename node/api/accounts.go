@@ -208,7 +208,7 @@ func (s *Server) changeUser(c *call) error {
 		return err
 	}
 	if in.Password == nil && in.Role == nil {
-		return doc.Errorf(doc.Invalid, "give a password, a role, or both")
+		return doc.Errorf(doc.Invalid, "specify a password, a role, or both")
 	}
 	if in.Role != nil {
 		if err := s.auth.SetRole(c.ctx, name, *in.Role); err != nil {

@@ -239,7 +239,7 @@ func (s *Server) Fingerprint() string {
 // Serve answers requests until Shutdown; then it gives nil.
 func (s *Server) Serve() error {
 	if s.guard == nil {
-		return errors.New("serve: Listen first")
+		return errors.New("serve: Listen must be called first")
 	}
 	err := s.app.Listener(s.listener())
 	if s.open.Err() != nil || (err != nil && strings.Contains(err.Error(), net.ErrClosed.Error())) {

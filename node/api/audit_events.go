@@ -239,7 +239,7 @@ func (c *call) auditReadAsync(d doc.Deed) {
 		ctx, cancel := context.WithTimeout(context.Background(), asyncAuditTimeout)
 		defer cancel()
 		if err := c.s.cfg.Deed(ctx, d); err != nil {
-			log.Error("who saw this is in this log only", slog.String("request_id", id), slog.String("by", d.By), slog.String("action", d.Action), slog.String("document", string(d.Document)), slog.Any("error", err))
+			log.Error("audit log write failed; read access is recorded only here", slog.String("request_id", id), slog.String("by", d.By), slog.String("action", d.Action), slog.String("document", string(d.Document)), slog.Any("error", err))
 		}
 	}()
 }

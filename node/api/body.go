@@ -18,12 +18,12 @@ import (
 // lost connection as the end of the body.
 var errTruncated = &doc.Error{
 	Code: doc.Invalid, Detail: "truncated",
-	Message: "the upload ended before its end: nothing of it was accepted, send it again",
+	Message: "the upload was truncated and none of it was accepted: send it again",
 }
 
 var errStalled = &doc.Error{
 	Code: doc.Invalid, Detail: "stalled",
-	Message: "the upload came too slowly and was given up: nothing of it was accepted, send it again",
+	Message: "the upload was too slow and none of it was accepted: send it again",
 }
 
 // body reads a request's body as it arrives. It bounds stalls and slowness,

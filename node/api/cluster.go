@@ -119,11 +119,11 @@ func findMember(members []doc.Member, name string) (doc.Member, error) {
 	}
 	switch len(here) {
 	case 0:
-		return doc.Member{}, doc.Errorf(doc.NotFound, "there is no member %q; the members are %s", name, strings.Join(names, ", "))
+		return doc.Member{}, doc.Errorf(doc.NotFound, "there is no node %q; the nodes are %s", name, strings.Join(names, ", "))
 	case 1:
 		return here[0], nil
 	}
-	return doc.Member{}, doc.Errorf(doc.Conflict, "%d members are called %s: name the one you mean by its id, %s or %s", len(here), name, here[0].ID, here[1].ID)
+	return doc.Member{}, doc.Errorf(doc.Conflict, "%d nodes are named %s: use the node ID instead, %s or %s", len(here), name, here[0].ID, here[1].ID)
 }
 
 func (s *Server) createToken(c *call) error {
@@ -152,7 +152,7 @@ func tokenTTL(text string) (time.Duration, error) {
 func (s *Server) drain(c *call) error {
 	on := c.input.(*DrainRequest).On
 	if on == nil {
-		return doc.Errorf(doc.Invalid, "say on: true to drain the member, false to have it take work again")
+		return doc.Errorf(doc.Invalid, "the field \"on\" is required: true drains the node, false lets it accept work again")
 	}
 	m, err := c.member()
 	if err != nil {

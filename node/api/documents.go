@@ -219,7 +219,7 @@ func (s *Server) words(c *call) error {
 func (c *call) page() (int, error) {
 	n, err := strconv.Atoi(c.Params("n"))
 	if err != nil {
-		return 0, doc.Errorf(doc.Invalid, "page %q is no number", c.Params("n"))
+		return 0, doc.Errorf(doc.Invalid, "page %q is not a number", c.Params("n"))
 	}
 	return n, nil
 }

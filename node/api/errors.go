@@ -79,11 +79,11 @@ func protocol(e *fiber.Error, id string) failure {
 	case http.StatusNotFound:
 		f.body.Code, f.body.Message = doc.NotFound, "there is nothing at this address"
 	case http.StatusMethodNotAllowed:
-		f.body.Message = "this address does not know that method"
+		f.body.Message = "this method is not allowed at this address"
 	case http.StatusRequestHeaderFieldsTooLarge:
 		f.body.Code, f.body.Message = doc.TooLarge, "the request's headers are too large"
 	case http.StatusRequestTimeout:
-		f.body.Message = "the request came too slowly"
+		f.body.Message = "the request timed out"
 	default:
 		f.status, f.body.Message = http.StatusBadRequest, "this is not a request Recto understands"
 	}

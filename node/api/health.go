@@ -37,7 +37,7 @@ func (s *Server) readyz(c *call) error {
 	if s.ports.Member != nil {
 		switch standing := s.ports.Member.Standing(); standing {
 		case doc.MemberDraining, doc.MemberLeaving, doc.MemberRemoved:
-			h := Health{Status: string(standing), Missing: append([]string{"this member is " + string(standing)}, s.ports.Status.Missing()...)}
+			h := Health{Status: string(standing), Missing: append([]string{"this node is " + string(standing)}, s.ports.Status.Missing()...)}
 			return c.Status(fiber.StatusServiceUnavailable).JSON(h)
 		}
 	}

@@ -79,7 +79,7 @@ func (c *call) logOutcome(d doc.Deed) {
 	c.trail.outcomes.Go(func() {
 		defer cancel()
 		if err := c.s.cfg.Deed(ctx, d); err != nil {
-			c.s.log.Error("who did this is in this log only", slog.String("request_id", c.id), slog.Any("error", err))
+			c.s.log.Error("audit log write failed; the action is recorded only here", slog.String("request_id", c.id), slog.Any("error", err))
 		}
 	})
 }

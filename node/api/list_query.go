@@ -49,7 +49,7 @@ func parseDateOffset(s string, later int) (time.Time, error) {
 	}
 	t, err := time.Parse(time.DateOnly, s)
 	if err != nil {
-		return t, doc.Errorf(doc.Invalid, "%q is no day: write it as 2026-11-23", s)
+		return t, doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", s)
 	}
 	return t.AddDate(0, 0, later), nil
 }

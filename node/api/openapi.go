@@ -28,10 +28,10 @@ var pathParams = map[string]param{
 
 // forms says in words what the patterns above ask for.
 var forms = map[string]string{
-	pathParams["id"].schema.Pattern:    "this is no id of a document: it has 26 letters and digits, as the list shows them",
-	pathParams["type"].schema.Pattern:  "this is no name of a document type: use lower-case letters, digits and _, starting with a letter",
-	pathParams["model"].schema.Pattern: "this names no model: use its digest, or at least 8 of its digits, or shipped",
-	pathParams["key"].schema.Pattern:   "this is no id of a key: it has small letters and digits, as the list of keys shows them",
+	pathParams["id"].schema.Pattern:    "invalid document ID: an ID has 26 letters and digits, as shown in the document list",
+	pathParams["type"].schema.Pattern:  "invalid document type name: use lower-case letters, digits and _, starting with a letter",
+	pathParams["model"].schema.Pattern: "invalid model: use its digest, at least the first 8 digits of the digest, or shipped",
+	pathParams["key"].schema.Pattern:   "invalid API key ID: an ID has lower-case letters and digits, as shown in the key list",
 }
 
 // describe makes the OpenAPI document from the route table. Requests are checked

@@ -38,7 +38,7 @@ func (s *Server) overviewPage(c *call) error {
 	if s.ports.Costs != nil && c.who.May(auth.Maintain) {
 		var err error
 		if view.Costs, err = s.ports.Costs(); err != nil { // the rest of the page matters more
-			s.log.Warn("what models cost is not shown", "error", err)
+			s.log.Warn("cannot load LLM costs", "error", err)
 		}
 	}
 	if s.ports.Ours != nil && c.who.May(auth.Suppliers) && !c.limited() {

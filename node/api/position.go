@@ -57,7 +57,7 @@ func (c *call) catchUp() error {
 		if err = c.s.ports.Member.Reach(ctx, p); err == nil {
 			return nil
 		}
-		c.s.log.Debug("answers behind the sender's position", slog.String("request_id", c.id), slog.String("position", p.String()), slog.Any("error", err))
+		c.s.log.Debug("responding before reaching the client's log position", slog.String("request_id", c.id), slog.String("position", p.String()), slog.Any("error", err))
 	}
 	c.behind = p
 	c.Set(BehindHeader, "true")

@@ -38,7 +38,7 @@ func (s *Server) review(c *call) error {
 	if tag := strings.Trim(strings.TrimPrefix(c.Get(fiber.HeaderIfMatch), "W/"), `" `); tag != "" {
 		n, err := strconv.ParseUint(tag, 10, 64)
 		if err != nil || in.Revision != 0 && in.Revision != n {
-			return doc.Errorf(doc.Invalid, "If-Match: use the number of the revision you looked at, the same as in the body if it stands there too")
+			return doc.Errorf(doc.Invalid, "If-Match: use the number of the revision you reviewed; it must match the revision in the body, if there is one")
 		}
 		in.Revision = n
 	}

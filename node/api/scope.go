@@ -57,7 +57,7 @@ func (r route) requiredScope() string {
 	return ScopeAll
 }
 
-var errOutOfScope = &doc.Error{Code: doc.Forbidden, Message: "this is only for users who see all documents that it is about"}
+var errOutOfScope = &doc.Error{Code: doc.Forbidden, Message: "this requires access to all of the documents concerned"}
 
 // checkScope refuses a request for settings or figures that concern documents outside the caller's scope.
 func (c *call) checkScope() error {
@@ -94,7 +94,7 @@ func (c *call) checkOriginal() error {
 	}
 	rec, err := c.s.ports.Documents.Get(c.ctx, c.document())
 	if err == nil && !c.seesParts(rec) {
-		return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who sees all of them")
+		return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 	}
 	return err
 }

@@ -207,13 +207,13 @@ func (c *call) stream(media, name string, write func(context.Context, io.Writer)
 		defer cancel()
 		defer func() {
 			if p := recover(); p != nil { // a panic here would otherwise crash the process
-				s.log.Error("answer panicked", slog.String("request_id", id), slog.String("route", path), slog.Any("panic", p))
+				s.log.Error("streaming response panicked", slog.String("request_id", id), slog.String("route", path), slog.Any("panic", p))
 				_ = w.CloseWithError(io.ErrUnexpectedEOF)
 			}
 		}()
 		err := write(ctx, w)
 		if err != nil {
-			s.log.Error("answer broke off", slog.String("request_id", id), slog.String("route", path), slog.Any("error", err))
+			s.log.Error("streaming response aborted", slog.String("request_id", id), slog.String("route", path), slog.Any("error", err))
 		}
 		_ = w.CloseWithError(err) // nil: the end of the stream
 	}()

@@ -43,7 +43,7 @@ func (s *Server) putType(c *call) error {
 		t.Name = name
 	}
 	if t.Name != name {
-		return doc.Errorf(doc.Invalid, "the body says type %q, the address %q", t.Name, name)
+		return doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", t.Name, name)
 	}
 	if err := t.Validate(); err != nil {
 		return err

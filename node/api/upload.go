@@ -111,7 +111,7 @@ func (s *Server) receive(c *call) ([]doc.Receipt, error) {
 		}
 	}
 	if len(form.receipts) == 0 {
-		return nil, doc.Errorf(doc.Invalid, "the form holds no file")
+		return nil, doc.Errorf(doc.Invalid, "the form contains no file")
 	}
 	return form.receipts, nil
 }
@@ -128,7 +128,7 @@ func (c *call) broken(err error) error {
 	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, io.EOF):
 		return errTruncated
 	}
-	return &doc.Error{Code: doc.Invalid, Message: "the form is damaged", Err: err}
+	return &doc.Error{Code: doc.Invalid, Message: "the form is malformed", Err: err}
 }
 
 // form is an upload in progress.
@@ -167,7 +167,7 @@ func (f *form) field(c *call, part *multipart.Part) error {
 	case len(raw) > maxField:
 		return doc.Errorf(doc.Invalid, "form field %q is too long", name)
 	case len(f.receipts) > 0:
-		return doc.Errorf(doc.Invalid, "form field %q must stand before the files", name)
+		return doc.Errorf(doc.Invalid, "form field %q must come before the files", name)
 	case value == "":
 	case name == "type" && regexp.MustCompile(pathParams["type"].schema.Pattern).MatchString(value):
 		f.delivery.Type = value
@@ -176,7 +176,7 @@ func (f *form) field(c *call, part *multipart.Part) error {
 	case name == "split" && doc.Splitting(value) == doc.SplitNever:
 		f.delivery.Split = doc.SplitNever
 	case name == "type", name == "priority", name == "split":
-		return doc.Errorf(doc.Invalid, "form field %s: %q is not possible", name, value)
+		return doc.Errorf(doc.Invalid, "form field %s: invalid value %q", name, value)
 	default:
 		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, and files", name)
 	}
@@ -253,7 +253,7 @@ func (c *call) wait() (time.Duration, error) {
 		return 0, nil
 	}
 	if !c.who.May(auth.Read) {
-		return 0, doc.Errorf(doc.Forbidden, "the role %s may deliver but not see results: leave wait out", c.who.Role)
+		return 0, doc.Errorf(doc.Forbidden, "the role %s may upload documents but not read results: omit wait", c.who.Role)
 	}
 	d, err := time.ParseDuration(v)
 	if n, nerr := strconv.Atoi(v); nerr == nil {

@@ -34,7 +34,7 @@ func (c *call) validate() error {
 	}
 	values, err := url.ParseQuery(string(c.Request().URI().QueryString()))
 	if err != nil {
-		return doc.Errorf(doc.Invalid, "the query of the address is not encoded correctly")
+		return doc.Errorf(doc.Invalid, "the query string is not encoded correctly")
 	}
 	if err := c.knownParams(values); err != nil {
 		return err
@@ -99,7 +99,7 @@ func (c *call) decode(in *openapi3filter.RequestValidationInput, body *openapi3.
 		return doc.Errorf(doc.Invalid, "body: %s", strings.TrimPrefix(err.Error(), "json: "))
 	}
 	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return doc.Errorf(doc.Invalid, "body: there is more after the JSON value")
+		return doc.Errorf(doc.Invalid, "body: unexpected data after the JSON value")
 	}
 	return nil
 }
@@ -112,7 +112,7 @@ func invalid(where string, err error) error {
 		req    *openapi3filter.RequestError
 		parse  *openapi3filter.ParseError
 	)
-	text := "does not have the form the API description asks for"
+	text := "does not match the API schema"
 	switch {
 	case errors.As(err, &schema):
 		if at := schema.JSONPointer(); len(at) > 0 {

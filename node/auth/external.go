@@ -36,7 +36,7 @@ type ExternalAuthenticator struct {
 }
 
 // Ask registers an authenticator for users without a local password. It must be called before the first sign-in.
-func (a *Auth) Ask(o ExternalAuthenticator) { a.outside = append(a.outside, o) }
+func (a *Auth) Ask(authenticator ExternalAuthenticator) { a.outside = append(a.outside, authenticator) }
 
 // Providers returns the sorted names of all single sign-on providers.
 func (a *Auth) Providers() (names []string) {
@@ -52,12 +52,12 @@ func (a *Auth) Providers() (names []string) {
 // checkExternalPassword tries name and password with each external authenticator and returns the user's local
 // account, creating it if necessary. It updates the sign-in throttle for addr.
 func (a *Auth) checkExternalPassword(ctx context.Context, name, password, addr string) (account, error) {
-	var away error
+	var providerErr error
 	for _, o := range a.outside {
 		if o.Password == nil || password == "" {
 			continue
 		}
-		g, err := o.Password(ctx, name, password)
+		ext, err := o.Password(ctx, name, password)
 		switch doc.CodeOf(err) {
 		case doc.NotFound:
 			continue
@@ -65,15 +65,15 @@ func (a *Auth) checkExternalPassword(ctx context.Context, name, password, addr s
 			return account{}, errSignIn
 		}
 		if err != nil {
-			away = cmp.Or(away, err)
+			providerErr = cmp.Or(providerErr, err)
 			continue
 		}
 		a.throttle.forgive(name, addr)
-		return a.provisionAccount(ctx, g)
+		return a.provisionAccount(ctx, ext)
 	}
-	if away != nil {
+	if providerErr != nil {
 		a.throttle.undo(name, addr)
-		return account{}, away
+		return account{}, providerErr
 	}
 	if _, _, err := a.hasher.verify(ctx, a.hasher.dummy(), password); err != nil { // take as long as for a local user
 		a.throttle.undo(name, addr)
@@ -84,8 +84,8 @@ func (a *Auth) checkExternalPassword(ctx context.Context, name, password, addr s
 
 // LoginExternal opens a session for a user whom an identity provider has authenticated. Errors: Conflict if a
 // local user has the same name.
-func (a *Auth) LoginExternal(ctx context.Context, g ExternalUser) (Session, error) {
-	acc, err := a.provisionAccount(ctx, g)
+func (a *Auth) LoginExternal(ctx context.Context, ext ExternalUser) (Session, error) {
+	acc, err := a.provisionAccount(ctx, ext)
 	if err != nil {
 		return Session{}, err
 	}
@@ -94,11 +94,11 @@ func (a *Auth) LoginExternal(ctx context.Context, g ExternalUser) (Session, erro
 
 // provisionAccount returns the account of an external user, creating it at the first sign-in and updating its role
 // and access scope. A change of role ends the user's existing sessions.
-func (a *Auth) provisionAccount(ctx context.Context, g ExternalUser) (account, error) {
-	if err := g.Role.Validate(); err != nil {
+func (a *Auth) provisionAccount(ctx context.Context, ext ExternalUser) (account, error) {
+	if err := ext.Role.Validate(); err != nil {
 		return account{}, err
 	}
-	name, err := a.reserveName(ctx, g)
+	name, err := a.reserveName(ctx, ext)
 	if err != nil {
 		return account{}, err
 	}
@@ -106,18 +106,18 @@ func (a *Auth) provisionAccount(ctx context.Context, g ExternalUser) (account, e
 		acc, version, err := a.account(name)
 		switch {
 		case doc.CodeOf(err) == doc.NotFound:
-			if err := a.checkScopeSupported(g.Sees); err != nil {
+			if err := a.checkScopeSupported(ext.Sees); err != nil {
 				return account{}, err
 			}
-			_, err = a.insert(ctx, User{Name: name, Role: g.Role, From: g.From}, "")
+			_, err = a.insert(ctx, User{Name: name, Role: ext.Role, From: ext.From}, "")
 		case err != nil:
 			return account{}, err
 		case acc.From == "": // a local user was created concurrently
-			return account{}, doc.Errorf(doc.Conflict, "there is another user %q here: an admin has to remove that one first", name)
-		case acc.Role == g.Role && acc.From == g.From:
-			return acc, a.saveScope(ctx, string(ByPassword)+":"+name, g.Sees)
+			return account{}, doc.Errorf(doc.Conflict, "a local user %q already exists: an admin must remove that user first", name)
+		case acc.Role == ext.Role && acc.From == ext.From:
+			return acc, a.saveScope(ctx, string(ByPassword)+":"+name, ext.Sees)
 		default:
-			acc.Role, acc.From, acc.ChangedAt = g.Role, g.From, a.cfg.Clock().UTC()
+			acc.Role, acc.From, acc.ChangedAt = ext.Role, ext.From, a.cfg.Clock().UTC()
 			acc.Epoch++
 			err = a.save(ctx, KindUser, name, acc, version)
 		}
@@ -127,17 +127,17 @@ func (a *Auth) provisionAccount(ctx context.Context, g ExternalUser) (account, e
 	}
 }
 
-// ExternalUsers returns the users who sign in through the identity provider from.
-func (a *Auth) ExternalUsers(from string) ([]User, error) {
+// ExternalUsers returns the users who sign in through the given identity provider, such as "ldap:house".
+func (a *Auth) ExternalUsers(provider string) ([]User, error) {
 	users, err := a.ListUsers()
-	return slices.DeleteFunc(users, func(u User) bool { return u.From != from }), err
+	return slices.DeleteFunc(users, func(u User) bool { return u.From != provider }), err
 }
 
 // Deprovision ends the sessions of an external user and removes the account. The user name and the saved views
 // stay reserved for the user's next sign-in.
-func (a *Auth) Deprovision(ctx context.Context, g ExternalUser) error {
-	acc, _, err := a.account(g.Name)
-	if doc.CodeOf(err) == doc.NotFound || err == nil && acc.From != g.From {
+func (a *Auth) Deprovision(ctx context.Context, ext ExternalUser) error {
+	acc, _, err := a.account(ext.Name)
+	if doc.CodeOf(err) == doc.NotFound || err == nil && acc.From != ext.From {
 		return nil
 	}
 	if _, _, reserved := a.store.Get(KindOwner, acc.Name); err == nil && !reserved {
@@ -150,7 +150,7 @@ func (a *Auth) Deprovision(ctx context.Context, g ExternalUser) error {
 		err = errors.Join(a.RemoveTOTP(ctx, acc.Name), a.deleteIfExists(ctx, KindSight, string(ByPassword)+":"+acc.Name))
 	}
 	if err != nil {
-		return fmt.Errorf("end the sessions of %q: %w", g.Name, err)
+		return fmt.Errorf("end the sessions of %q: %w", ext.Name, err)
 	}
 	return nil
 }
@@ -161,13 +161,13 @@ const (
 	msgExternalGroups   = "%s signs in through %s: change the groups there"
 )
 
-// rejectIfExternal returns a Conflict error with the message format what if acc is an external user, and nil for a
-// local user.
-func rejectIfExternal(acc account, what string) error {
+// rejectIfExternal returns a Conflict error if acc is an external user, and nil for a local user. The error's
+// message is format applied to the user name and the identity provider.
+func rejectIfExternal(acc account, format string) error {
 	if acc.From == "" {
 		return nil
 	}
-	return doc.Errorf(doc.Conflict, what, acc.Name, acc.From)
+	return doc.Errorf(doc.Conflict, format, acc.Name, acc.From)
 }
 
 // Groups maps the groups of an identity provider to roles and access scopes. Each role field lists group names
@@ -182,14 +182,14 @@ type Groups struct {
 }
 
 // Role returns the most privileged role that the given groups grant, and false if they grant none.
-func (g Groups) Role(of []string) (Role, bool) {
+func (g Groups) Role(groups []string) (Role, bool) {
 	for _, x := range []struct {
 		role  Role
 		names string
 	}{{Admin, g.Admins}, {Operator, g.Operators}, {Reviewer, g.Reviewers}, {Auditor, g.Auditors}, {Reader, g.Readers}} {
 		for name := range strings.SplitSeq(x.names, ";") {
 			name = strings.TrimSpace(name)
-			if name == "*" || name != "" && slices.ContainsFunc(of, func(group string) bool { return sameGroup(group, name) }) {
+			if name == "*" || name != "" && slices.ContainsFunc(groups, func(group string) bool { return sameGroup(group, name) }) {
 				return x.role, true
 			}
 		}

@@ -9,6 +9,7 @@ import (
 // everybody is the group name that matches every user.
 const everybody = "*"
 
+// groupNames splits semicolon-separated lists into group names, leaving out empty names and the wildcard *.
 func groupNames(lists ...string) []string {
 	var names []string
 	for name := range strings.SplitSeq(strings.Join(lists, ";"), ";") {

@@ -21,7 +21,7 @@ const (
 	KindOwner = "external_owner"
 )
 
-// owner is the external user for whom a user name is reserved.
+// owner identifies the external (LDAP or single sign-on) user for whom a user name is reserved.
 type owner struct {
 	Identity string `json:"identity,omitempty"` // empty until the provider has reported a subject
 	From     string `json:"from"`
@@ -36,17 +36,17 @@ func (g ExternalUser) identity() string {
 	return digest(g.Issuer + "\x00" + g.Subject)
 }
 
-// admits reports whether g may use the name. A name without an identity, as
-// earlier releases stored it, goes to the first user of the same connection.
-func (o owner) admits(g ExternalUser) bool {
+// allows reports whether the external user ext may use the user name that is reserved for o. A reservation without
+// an identity, as earlier releases stored it, allows any user of the same identity provider.
+func (o owner) allows(ext ExternalUser) bool {
 	if o.Identity != "" {
-		return o.Identity == g.identity()
+		return o.Identity == ext.identity()
 	}
-	return o.From == g.From
+	return o.From == ext.From
 }
 
-// ownerOf returns the owner of a user name. found is false if the name is free.
-// A local user has an owner that admits no external user.
+// ownerOf returns the user for whom a user name is reserved, and the version of the reservation's store entry.
+// found is false if the name is free. For a local user's name, the owner matches no external user.
 func (a *Auth) ownerOf(name string) (o owner, version uint64, found bool, err error) {
 	if version, found, err = a.load(KindOwner, name, &o); err != nil {
 		return o, 0, false, err
@@ -61,20 +61,20 @@ func (a *Auth) ownerOf(name string) (o owner, version uint64, found bool, err er
 	return o, version, true, err
 }
 
-// nameFor returns the user name of an external user: the name of the first
-// sign-in, however the provider has renamed the user since.
-func (a *Auth) nameFor(g ExternalUser) (name string, known bool, err error) {
-	if _, known, err = a.load(KindIdentity, g.identity(), &name); known || err != nil {
+// nameFor returns the user name of an external user, which is fixed at the first sign-in even if the provider
+// renames the user later. known reports whether the user's identity is already mapped to that name.
+func (a *Auth) nameFor(ext ExternalUser) (name string, known bool, err error) {
+	if _, known, err = a.load(KindIdentity, ext.identity(), &name); known || err != nil {
 		return name, known, err
 	}
-	if g.LegacyName != "" {
-		name = cleanName(g.LegacyName)
-		if o, _, found, err := a.ownerOf(name); err != nil || found && o.Identity == "" && o.admits(g) {
+	if ext.LegacyName != "" {
+		name = cleanName(ext.LegacyName)
+		if o, _, found, err := a.ownerOf(name); err != nil || found && o.Identity == "" && o.allows(ext) {
 			return name, false, err
 		}
 	}
-	if name = cleanName(g.Name); g.Subject != "" && checkName(name) != nil {
-		name = substituteName(name, g.identity())
+	if name = cleanName(ext.Name); ext.Subject != "" && checkName(name) != nil {
+		name = substituteName(name, ext.identity())
 	}
 	return name, false, checkName(name)
 }
@@ -96,11 +96,11 @@ var errNameTaken = errors.New("user name is taken")
 
 // reserveName returns the user name of an external user and reserves the name
 // for that user. It returns Conflict if the name belongs to somebody else.
-func (a *Auth) reserveName(ctx context.Context, g ExternalUser) (string, error) {
+func (a *Auth) reserveName(ctx context.Context, ext ExternalUser) (string, error) {
 	for {
-		name, known, err := a.nameFor(g)
+		name, known, err := a.nameFor(ext)
 		if err == nil {
-			err = a.reserve(ctx, name, known, g)
+			err = a.reserve(ctx, name, known, ext)
 		}
 		if doc.CodeOf(err) != doc.Conflict || errors.Is(err, errNameTaken) || ctx.Err() != nil {
 			return name, err
@@ -108,16 +108,18 @@ func (a *Auth) reserveName(ctx context.Context, g ExternalUser) (string, error) 
 	}
 }
 
-func (a *Auth) reserve(ctx context.Context, name string, known bool, g ExternalUser) error {
+// reserve records that the user name belongs to the external user ext. known is true if ext's identity is already
+// mapped to name. It returns Conflict if the name belongs to another account.
+func (a *Auth) reserve(ctx context.Context, name string, known bool, ext ExternalUser) error {
 	old, version, found, err := a.ownerOf(name)
 	if err != nil {
 		return err
 	}
-	if found && !old.admits(g) {
+	if found && !old.allows(ext) {
 		message := fmt.Sprintf("the user name %q belongs to another account: an admin has to remove that account first, with recto users delete", name)
 		return &doc.Error{Code: doc.Conflict, Detail: "name_taken", Message: message, Err: errNameTaken}
 	}
-	next := owner{Identity: g.identity(), From: g.From, Login: g.Name}
+	next := owner{Identity: ext.identity(), From: ext.From, Login: ext.Name}
 	if !known && next.Identity != "" {
 		if err := a.save(ctx, KindIdentity, next.Identity, name, 0); err != nil {
 			return err
@@ -139,26 +141,26 @@ func (a *Auth) ExternalLogin(name string) (login string, identified bool) {
 	return cmp.Or(o.Login, name), err == nil && o.Identity != ""
 }
 
-// Reconfirm reports whether g, as the provider reports the user now, is still
-// the owner of the account u with the same role and scope. It ties an account
-// of an earlier release to g's identity.
-func (a *Auth) Reconfirm(ctx context.Context, u User, g ExternalUser) (bool, error) {
-	g.From, g.LegacyName = u.From, u.Name
-	name, known, err := a.nameFor(g)
+// Reconfirm reports whether ext, the user as the identity provider reports them now, still owns the account u and
+// has the same role and access scope. If an earlier release created the account, Reconfirm also binds it to ext's
+// identity.
+func (a *Auth) Reconfirm(ctx context.Context, u User, ext ExternalUser) (bool, error) {
+	ext.From, ext.LegacyName = u.From, u.Name
+	name, known, err := a.nameFor(ext)
 	if doc.CodeOf(err) == doc.Invalid || err == nil && name != u.Name {
 		return false, nil
 	}
 	if err == nil {
-		err = a.reserve(ctx, name, known, g)
+		err = a.reserve(ctx, name, known, ext)
 	}
 	if errors.Is(err, errNameTaken) {
 		return false, nil
 	}
-	return u.Same(g), err
+	return u.Same(ext), err
 }
 
-// AccountOf returns the kind and key of the user or API key that an entry of
-// the control state is part of. Any other entry is returned unchanged.
+// AccountOf maps an entry of the shared state to the user or API key that it belongs to: for example, a passkey
+// entry maps to (KindUser, name). The kind and key of any other entry are returned unchanged.
 func AccountOf(kind, key string) (accountKind, accountKey string) {
 	switch kind {
 	case KindSecond, KindPasskey, KindOwner:

@@ -50,9 +50,9 @@ func (a *Auth) CreateKey(ctx context.Context, by, name string, role Role, expire
 	now := a.cfg.Clock().UTC()
 	switch {
 	case name == "" || len(name) > 100 || !utf8.ValidString(name):
-		return Key{}, "", doc.Errorf(doc.Invalid, "name of the key: use 1 to 100 characters that say who will hold it")
+		return Key{}, "", doc.Errorf(doc.Invalid, "key name: use 1 to 100 characters that identify who will use the key")
 	case !expires.IsZero() && !expires.After(now):
-		return Key{}, "", doc.Errorf(doc.Invalid, "expiry of the key lies in the past")
+		return Key{}, "", doc.Errorf(doc.Invalid, "the key's expiry date is in the past")
 	}
 	if err := role.Validate(); err != nil {
 		return Key{}, "", err
@@ -135,7 +135,7 @@ func (a *Auth) DeleteKey(ctx context.Context, id string) error {
 		return doc.Errorf(doc.NotFound, "there is no API key %q", id)
 	}
 	if err := a.save(ctx, KindFormerKey, id, key, 0); err != nil && doc.CodeOf(err) != doc.Conflict {
-		return fmt.Errorf("keep the name of the API key: %w", err)
+		return fmt.Errorf("store name of deleted API key: %w", err)
 	}
 	if err := a.store.Delete(ctx, KindKey, id); err != nil {
 		return fmt.Errorf("delete API key: %w", err)

@@ -29,9 +29,9 @@ func (a *Auth) SaveUses(ctx context.Context) error {
 	a.uses = map[string]time.Time{}
 	a.mu.Unlock()
 	for id, at := range uses {
-		var known time.Time
-		version, _, err := a.load(KindUse, id, &known)
-		if err != nil || at.Sub(known) < lastUseResolution {
+		var stored time.Time
+		version, _, err := a.load(KindUse, id, &stored)
+		if err != nil || at.Sub(stored) < lastUseResolution {
 			continue
 		}
 		if err := a.save(ctx, KindUse, id, at, version); err != nil && doc.CodeOf(err) != doc.Conflict {
@@ -57,19 +57,19 @@ func (a *Auth) lastUse(id string) *time.Time {
 
 // Named returns the display name for a principal as stored in records and logs: anna for user:anna, and for an API
 // key its name, even after the key is deleted. Any other string is returned unchanged.
-func (a *Auth) Named(by string) string {
-	if name, ok := strings.CutPrefix(by, string(ByPassword)+":"); ok {
+func (a *Auth) Named(principal string) string {
+	if name, ok := strings.CutPrefix(principal, string(ByPassword)+":"); ok {
 		return name
 	}
-	rest, ok := strings.CutPrefix(by, string(ByKey)+":")
+	rest, ok := strings.CutPrefix(principal, string(ByKey)+":")
 	if !ok {
-		return by
+		return principal
 	}
 	id, person, _ := strings.Cut(rest, "/")
 	var key Key
 	if _, found, err := a.load(KindKey, id, &key); err != nil || !found {
 		if _, found, err = a.load(KindFormerKey, id, &key); err != nil || !found {
-			key.Name = by
+			key.Name = principal
 		}
 	}
 	if person != "" {

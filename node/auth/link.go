@@ -25,7 +25,7 @@ func (l Link) Path() string {
 
 var errLink = &doc.Error{
 	Code:    doc.Forbidden,
-	Message: "this link is wrong, used or too old: ask an admin for a new one",
+	Message: "this link is invalid, already used or expired: ask an admin for a new one",
 }
 
 // AddUser adds a user who cannot sign in before choosing a password with the link
@@ -38,11 +38,11 @@ func (a *Auth) AddUser(ctx context.Context, name string, role Role) (User, error
 	if err := role.Validate(); err != nil {
 		return User{}, err
 	}
-	nothing, err := a.random(saltBytes + hashBytes) // a random hash that matches no password
+	random, err := a.random(saltBytes + hashBytes) // a random hash that matches no password
 	if err != nil {
 		return User{}, err
 	}
-	return a.add(ctx, User{Name: name, Role: role, Invited: true}, a.hasher.encode(nothing[:saltBytes], nothing[saltBytes:]))
+	return a.add(ctx, User{Name: name, Role: role, Invited: true}, a.hasher.encode(random[:saltBytes], random[saltBytes:]))
 }
 
 // NewLink creates the link with which a user chooses a password, and invalidates any earlier link. An existing

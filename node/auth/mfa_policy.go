@@ -18,30 +18,31 @@ const (
 
 const settingMFAPolicy = "second_factor"
 
-// Demand returns the MFA policy, or the strictest policy if the stored setting is unreadable.
+// Demand returns the setting that specifies who must have a second factor, or the strictest policy if the stored
+// setting is unreadable.
 func (a *Auth) Demand() MFAPolicy {
-	var d MFAPolicy
-	if _, _, err := a.load(KindSetting, settingMFAPolicy, &d); err != nil {
+	var policy MFAPolicy
+	if _, _, err := a.load(KindSetting, settingMFAPolicy, &policy); err != nil {
 		return MFAForAll // corrupt setting: fail closed
 	}
-	return d
+	return policy
 }
 
 // SetMFAPolicy sets the MFA policy. Affected users without a second factor must enrol at their next sign-in.
 // Errors: Invalid, Unavailable.
-func (a *Auth) SetMFAPolicy(ctx context.Context, d MFAPolicy) error {
-	if d != MFAOptional && d != MFAForAdmins && d != MFAForAll {
-		return doc.Errorf(doc.Invalid, "two-step sign-in is for %q, %q or nobody: %q is neither", MFAForAdmins, MFAForAll, d)
+func (a *Auth) SetMFAPolicy(ctx context.Context, policy MFAPolicy) error {
+	if policy != MFAOptional && policy != MFAForAdmins && policy != MFAForAll {
+		return doc.Errorf(doc.Invalid, "two-step sign-in can be required for %q, %q or nobody, not for %q", MFAForAdmins, MFAForAll, policy)
 	}
 	if a.sealed == nil {
-		return doc.Errorf(doc.Unavailable, "second factors cannot be kept on this node")
+		return doc.Errorf(doc.Unavailable, "this node cannot store second factors")
 	}
 	var old MFAPolicy
 	version, _, err := a.load(KindSetting, settingMFAPolicy, &old)
 	if err != nil {
 		return err
 	}
-	return a.save(ctx, KindSetting, settingMFAPolicy, d, version)
+	return a.save(ctx, KindSetting, settingMFAPolicy, policy, version)
 }
 
 // requiresMFA reports whether the MFA policy requires acc to have a second factor. External users are exempt.
@@ -49,8 +50,8 @@ func (a *Auth) requiresMFA(acc account) bool {
 	if acc.From != "" || a.sealed == nil {
 		return false
 	}
-	d := a.Demand()
-	return d == MFAForAll || d == MFAForAdmins && acc.Role == Admin
+	policy := a.Demand()
+	return policy == MFAForAll || policy == MFAForAdmins && acc.Role == Admin
 }
 
 // CheckFactorRemoval checks whether the named user may remove a second factor, given the number of passkeys that
@@ -60,7 +61,7 @@ func (a *Auth) CheckFactorRemoval(name string, passkeys int) error {
 	if err != nil || !a.requiresMFA(acc) || passkeys > 0 {
 		return err
 	}
-	return doc.Errorf(doc.Conflict, "two-step sign-in is required on this site: add a passkey first")
+	return doc.Errorf(doc.Conflict, "your organisation requires two-step sign-in: add a passkey first")
 }
 
 // DetailSecond is the Detail of an error that requires the user to set up a second factor.
@@ -87,7 +88,7 @@ const enrolTokenPrefix = "recto enrol 1\n"
 // newEnrolmentError returns an *EnrolmentRequiredError with a new TOTP secret and an enrolment token for acc, or
 // the error that prevented creating them.
 func (a *Auth) newEnrolmentError(ctx context.Context, acc account) error {
-	made, err := a.NewTOTP(acc.Name)
+	setup, err := a.NewTOTP(acc.Name)
 	if err != nil {
 		return err
 	}
@@ -95,13 +96,13 @@ func (a *Auth) newEnrolmentError(ctx context.Context, acc account) error {
 	if err != nil {
 		return err
 	}
-	return &EnrolmentRequiredError{Token: token, Second: made}
+	return &EnrolmentRequiredError{Token: token, Second: setup}
 }
 
-// Enrol sets up the first second factor of a user whose password was verified, as shown by token, and signs the
-// user in. The code must be valid for the TOTP secret key. Errors: Unauthorized, Invalid for a wrong code,
-// *Throttled.
-func (a *Auth) Enrol(ctx context.Context, token, key, code, addr string) (Session, error) {
+// Enrol sets up a user's first second factor and signs the user in. token, from an EnrolmentRequiredError, shows
+// that the password was verified; code must be valid for the TOTP secret; addr is the client address, for
+// throttling. Errors: Unauthorized, Invalid for a wrong code, *Throttled.
+func (a *Auth) Enrol(ctx context.Context, token, secret, code, addr string) (Session, error) {
 	acc, err := a.verifyChallenge(enrolTokenPrefix, token)
 	if err != nil {
 		return Session{}, err
@@ -112,7 +113,7 @@ func (a *Auth) Enrol(ctx context.Context, token, key, code, addr string) (Sessio
 	if err := a.throttle.enter("code "+acc.Name, addr); err != nil {
 		return Session{}, err
 	}
-	if err := a.SetTOTP(ctx, acc.Name, key, code); err != nil {
+	if err := a.SetTOTP(ctx, acc.Name, secret, code); err != nil {
 		return Session{}, err
 	}
 	a.throttle.forgive("code "+acc.Name, addr)

@@ -57,7 +57,7 @@ func CheckPassword(user, password string) error {
 	case len(p) > maxPassword:
 		return doc.Errorf(doc.Invalid, "password is too long: use at most %d bytes", maxPassword)
 	case strings.Trim(lower, string([]rune(lower)[:1])) == "", common()[lower], user != "" && strings.Trim(lower, "0123456789!.") == user:
-		return doc.Errorf(doc.Invalid, "password is one of the first that are tried: use another")
+		return doc.Errorf(doc.Invalid, "password is too easy to guess: choose another")
 	}
 	return nil
 }
@@ -85,7 +85,7 @@ func (h *hasher) acquire(ctx context.Context) (func(), error) {
 	case h.slots <- struct{}{}:
 		return func() { <-h.slots }, nil
 	case <-ctx.Done():
-		return nil, &doc.Error{Code: doc.Unavailable, Message: "too many people sign in at once: try again", Err: context.Cause(ctx)}
+		return nil, &doc.Error{Code: doc.Unavailable, Message: "too many simultaneous sign-ins: try again", Err: context.Cause(ctx)}
 	}
 }
 
@@ -98,7 +98,7 @@ func (h *hasher) hash(ctx context.Context, password string) (string, error) {
 	defer release()
 	salt := make([]byte, saltBytes)
 	if _, err := io.ReadFull(h.rand, salt); err != nil {
-		return "", fmt.Errorf("make salt: %w", err)
+		return "", fmt.Errorf("generate salt: %w", err)
 	}
 	return h.encode(salt, derive(h.cost, password, salt)), nil
 }
@@ -149,7 +149,7 @@ func parsePHC(s string) (c Cost, salt, sum []byte, err error) {
 		return c, nil, nil, fmt.Errorf("password salt: %w", err)
 	}
 	if sum, err = base64.RawStdEncoding.DecodeString(parts[5]); err != nil || len(sum) != hashBytes {
-		return c, nil, nil, fmt.Errorf("password hash has the wrong form")
+		return c, nil, nil, fmt.Errorf("password hash is malformed")
 	}
 	return c, salt, sum, nil
 }

@@ -38,8 +38,8 @@ func (a *Auth) AccessScope(p Principal) sight.Sight {
 
 // loadScope returns the stored access scope of a principal such as user:anna, or the unrestricted zero value if
 // there is none.
-func (a *Auth) loadScope(who string) (s sight.Sight, err error) {
-	_, _, err = a.load(KindSight, who, &s)
+func (a *Auth) loadScope(principal string) (s sight.Sight, err error) {
+	_, _, err = a.load(KindSight, principal, &s)
 	return s, err
 }
 
@@ -75,32 +75,32 @@ func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Sight) error 
 }
 
 // setScope validates and stores the access scope of a principal. It refuses to restrict an admin.
-func (a *Auth) setScope(ctx context.Context, who string, role Role, s sight.Sight) error {
+func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sight.Sight) error {
 	if s = s.Clean(); s.Limited() && role == Admin {
 		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
 	}
 	if err := validateScope(s); err != nil {
 		return err
 	}
-	return a.saveScope(ctx, who, s)
+	return a.saveScope(ctx, principal, s)
 }
 
 // saveScope stores the access scope of a principal if it has changed, and deletes the entry if s is unrestricted.
-func (a *Auth) saveScope(ctx context.Context, who string, s sight.Sight) error {
+func (a *Auth) saveScope(ctx context.Context, principal string, s sight.Sight) error {
 	var old sight.Sight
-	version, found, err := a.load(KindSight, who, &old)
+	version, found, err := a.load(KindSight, principal, &old)
 	switch {
 	case !s.Limited() && !found:
 		return nil
 	case !s.Limited():
-		return a.store.Delete(ctx, KindSight, who)
+		return a.store.Delete(ctx, KindSight, principal)
 	case err == nil && old.Equal(s):
 		return nil
 	}
 	if err := a.checkScopeSupported(s); err != nil {
 		return err
 	}
-	return a.save(ctx, KindSight, who, s, version)
+	return a.save(ctx, KindSight, principal, s, version)
 }
 
 // checkScopeSupported returns Conflict if s is restricted and some node runs a version that would not enforce it.
@@ -153,7 +153,7 @@ func (g Groups) parseScopes() (map[string]sight.Sight, error) {
 			}
 		}
 		if s = s.Clean(); group == "" || !s.Limited() {
-			return nil, doc.Errorf(doc.Invalid, "%q does not say which documents a group sees: use the form Personnel = contract, identity; Mail room = key:4k2m", part)
+			return nil, doc.Errorf(doc.Invalid, "%q is not a valid access scope for a group: use the form Personnel = contract, identity; Mail room = key:4k2m", part)
 		}
 		if err := validateScope(s); err != nil {
 			return nil, err
@@ -165,14 +165,14 @@ func (g Groups) parseScopes() (map[string]sight.Sight, error) {
 
 // AccessScope returns the union of the access scopes of the given groups. If none of the groups has a scope, it
 // returns the scope of * or, without that, an unrestricted scope.
-func (g Groups) AccessScope(of []string) sight.Sight {
+func (g Groups) AccessScope(groups []string) sight.Sight {
 	all, err := g.parseScopes()
 	if err != nil {
 		return sight.Nobody // cannot happen: validated when it was set
 	}
 	var out sight.Sight
 	for name, s := range all {
-		if slices.ContainsFunc(of, func(group string) bool { return sameGroup(group, name) }) {
+		if slices.ContainsFunc(groups, func(group string) bool { return sameGroup(group, name) }) {
 			out.Types, out.Sources = append(out.Types, s.Types...), append(out.Sources, s.Sources...)
 		}
 	}
@@ -182,13 +182,14 @@ func (g Groups) AccessScope(of []string) sight.Sight {
 	return out.Clean()
 }
 
-// Same reports whether external user g still has the role and access scope that were stored for u at sign-in.
-func (u User) Same(g ExternalUser) bool {
+// Same reports whether the external user ext still has the role and access scope that were stored for u at
+// sign-in.
+func (u User) Same(ext ExternalUser) bool {
 	var s sight.Sight
 	if u.Sees != nil {
 		s = *u.Sees
 	}
-	return u.Role == g.Role && (s.Equal(g.Sees) || u.Role == Admin)
+	return u.Role == ext.Role && (s.Equal(ext.Sees) || u.Role == Admin)
 }
 
 // deleteUserData deletes the access scope, passkeys, saved views and name reservation of a removed user.

@@ -20,7 +20,7 @@ const settingSetup = "setup"
 
 var errSetup = &doc.Error{
 	Code:    doc.Forbidden,
-	Message: "the setup link is wrong, used or too old: restart the node to get a new one",
+	Message: "the setup link is invalid, already used or expired: restart the node to get a new one",
 }
 
 // NeedsSetup says whether nobody can sign in yet: users who have not chosen a password

@@ -34,13 +34,13 @@ const (
 	maxLoginSuffix        = 1000
 )
 
-// IssueStationLogin creates a login name for the station with the given API key ID if it has none, and replaces
-// its password with a new one. From lists the local addresses that may upload without a password; nil leaves them
-// unchanged.
-func (a *Auth) IssueStationLogin(ctx context.Context, key string, from []string) (login, password string, err error) {
+// IssueStationLogin creates a login name for the station (scanner or copier) with the given API key ID if it has
+// none, and replaces its password with a new one. from lists the local addresses that may upload without a
+// password; nil leaves them unchanged.
+func (a *Auth) IssueStationLogin(ctx context.Context, keyID string, from []string) (login, password string, err error) {
 	var owner storedKey
-	if _, ok, err := a.load(KindKey, key, &owner); err != nil || !ok {
-		return "", "", doc.Errorf(doc.NotFound, "there is no API key %q", key)
+	if _, ok, err := a.load(KindKey, keyID, &owner); err != nil || !ok {
+		return "", "", doc.Errorf(doc.NotFound, "there is no API key %q", keyID)
 	}
 	if owner.Role != Station {
 		return "", "", doc.Errorf(doc.Invalid, "short passwords are for the role station only")
@@ -59,11 +59,11 @@ func (a *Auth) IssueStationLogin(ctx context.Context, key string, from []string)
 	if err != nil {
 		return "", "", err
 	}
-	if login, old, version := a.findStationLogin(key); login != "" {
+	if login, old, version := a.findStationLogin(keyID); login != "" {
 		if from == nil {
 			from = old.From
 		}
-		return login, password, a.save(ctx, KindStation, login, StationLogin{Key: key, Hash: hash, From: from}, version)
+		return login, password, a.save(ctx, KindStation, login, StationLogin{Key: keyID, Hash: hash, From: from}, version)
 	}
 	name := deriveLoginName(owner.Name)
 	for n := 1; n < maxLoginSuffix; n++ {
@@ -71,7 +71,7 @@ func (a *Auth) IssueStationLogin(ctx context.Context, key string, from []string)
 		if n > 1 {
 			login = fmt.Sprintf("%s%d", name, n)
 		}
-		err := a.save(ctx, KindStation, login, StationLogin{Key: key, Hash: hash, From: from}, 0)
+		err := a.save(ctx, KindStation, login, StationLogin{Key: keyID, Hash: hash, From: from}, 0)
 		if doc.CodeOf(err) != doc.Conflict {
 			return login, password, err
 		}
@@ -98,9 +98,9 @@ func deriveLoginName(name string) string {
 
 // findStationLogin returns the login name, credentials and entry version for an API key ID. The name is empty if
 // the key has no login.
-func (a *Auth) findStationLogin(key string) (login string, s StationLogin, version uint64) {
+func (a *Auth) findStationLogin(keyID string) (login string, s StationLogin, version uint64) {
 	for login, raw := range a.store.List(KindStation) {
-		if json.Unmarshal(raw, &s) == nil && s.Key == key {
+		if json.Unmarshal(raw, &s) == nil && s.Key == keyID {
 			version, _, err := a.load(KindStation, login, &s)
 			if err == nil {
 				return login, s, version
@@ -159,12 +159,12 @@ func normaliseStationPassword(password string) string {
 // isCachedPassword reports whether password has already been verified for s. A device that uploads each page
 // separately signs in every time, which must not cost a slow hash every time.
 func (a *Auth) isCachedPassword(s StationLogin, password string) bool {
-	known, ok := a.proofs.Load(s.Key)
+	cached, ok := a.proofs.Load(s.Key)
 	if !ok {
 		return false
 	}
-	was, now := known.([sha256.Size]byte), passwordCacheDigest(s, password)
-	return subtle.ConstantTimeCompare(was[:], now[:]) == 1
+	want, got := cached.([sha256.Size]byte), passwordCacheDigest(s, password)
+	return subtle.ConstantTimeCompare(want[:], got[:]) == 1
 }
 
 // passwordCacheDigest returns the fast digest under which a verified password is cached. It covers the stored
@@ -176,7 +176,7 @@ func passwordCacheDigest(s StationLogin, password string) [sha256.Size]byte {
 // StationAt returns the station that may upload from IP address addr without a password, and reports whether there
 // is one.
 func (a *Auth) StationAt(addr string) (Principal, bool) {
-	at, err := netip.ParseAddr(addr)
+	ip, err := netip.ParseAddr(addr)
 	if err != nil {
 		return Principal{}, false
 	}
@@ -186,7 +186,7 @@ func (a *Auth) StationAt(addr string) (Principal, bool) {
 			continue
 		}
 		for _, f := range s.From {
-			if n, err := parsePrivatePrefix(f); err == nil && n.Contains(at.Unmap().WithZone("")) {
+			if n, err := parsePrivatePrefix(f); err == nil && n.Contains(ip.Unmap().WithZone("")) {
 				if p, err := a.stationPrincipal(s); err == nil {
 					return p, true
 				}
@@ -200,8 +200,8 @@ func (a *Auth) StationAt(addr string) (Principal, bool) {
 // loopback and the prefix has at least 8 bits.
 func parsePrivatePrefix(s string) (netip.Prefix, error) {
 	p, err := netip.ParsePrefix(s)
-	if at, wrong := netip.ParseAddr(s); wrong == nil {
-		p, err = netip.PrefixFrom(at, at.BitLen()), nil
+	if ip, addrErr := netip.ParseAddr(s); addrErr == nil {
+		p, err = netip.PrefixFrom(ip, ip.BitLen()), nil
 	}
 	if a := p.Addr(); err != nil || !a.IsPrivate() && !a.IsLoopback() || p.Bits() < 8 {
 		return p, doc.Errorf(doc.Invalid, "%q is not an IP address inside your network: use the form 10.0.0.7 or 10.0.0.0/24", s)
@@ -248,8 +248,8 @@ func (a *Auth) Stations() ([]StationView, error) {
 }
 
 // deleteStationLogin deletes the station login of an API key ID, if there is one.
-func (a *Auth) deleteStationLogin(ctx context.Context, key string) error {
-	if login, _, _ := a.findStationLogin(key); login != "" {
+func (a *Auth) deleteStationLogin(ctx context.Context, keyID string) error {
+	if login, _, _ := a.findStationLogin(keyID); login != "" {
 		return a.store.Delete(ctx, KindStation, login)
 	}
 	return nil

@@ -45,8 +45,8 @@ func passwordFingerprint(s StationLogin) string {
 	return hex.EncodeToString(mac([]byte(s.Hash), []byte("tablet"))[:8])
 }
 
-// resumeTablet implements Resume for tablet sessions: it checks the idle timeout and the station's credentials,
-// and renews the token when that is due.
+// resumeTablet validates the session token of a tablet that is signed in with a scanner's or copier's login: it
+// checks the idle timeout and the credentials, and renews the token when that is due. c holds the token's claims.
 func (a *Auth) resumeTablet(ctx context.Context, token string, c claims) (Session, error) {
 	now, seen := a.cfg.Clock(), time.Unix(c.Seen, 0)
 	var s StationLogin

@@ -25,7 +25,7 @@ func (t *Throttled) Error() string { return t.Unwrap().Error() }
 func (t *Throttled) Unwrap() error {
 	return &doc.Error{
 		Code: doc.Unavailable, Detail: DetailThrottled,
-		Message: fmt.Sprintf("too many wrong sign-ins: wait %d seconds", int(t.Wait.Seconds()+0.999)),
+		Message: fmt.Sprintf("too many failed sign-ins: wait %d seconds", int(t.Wait.Seconds()+0.999)),
 	}
 }
 

@@ -89,26 +89,26 @@ func (a *Auth) IssueTicket(ctx context.Context, purpose string, v any) (string, 
 // RedeemTicket verifies an unexpired ticket for the given purpose and decodes it into v. After authenticating the
 // rest of the request, the caller calls use, which succeeds only once across all nodes. Nothing is stored before
 // that, so anonymous clients cannot fill the shared state. Errors of both: Unauthorized.
-func (a *Auth) RedeemTicket(purpose, text string, v any) (use func(context.Context) error, err error) {
-	head, tail, ok := strings.Cut(text, ".")
+func (a *Auth) RedeemTicket(purpose, token string, v any) (use func(context.Context) error, err error) {
+	head, tail, ok := strings.Cut(token, ".")
 	b64 := base64.RawURLEncoding
 	body, err := b64.DecodeString(head)
-	sum, wrong := b64.DecodeString(tail)
+	signature, sigErr := b64.DecodeString(tail)
 	key, _, found := a.store.Get(KindSetting, settingSessionKey)
-	if !ok || err != nil || wrong != nil || !found || !hmac.Equal(sum, mac(key, append(ticketPrefix(purpose), body...))) {
+	if !ok || err != nil || sigErr != nil || !found || !hmac.Equal(signature, mac(key, append(ticketPrefix(purpose), body...))) {
 		return nil, errSession
 	}
 	var t ticket
-	ends := time.Time{}
+	expires := time.Time{}
 	if json.Unmarshal(body, &t) == nil {
-		ends = time.Unix(t.Ends, 0)
+		expires = time.Unix(t.Ends, 0)
 	}
-	if !ends.After(a.cfg.Clock()) || json.Unmarshal(t.Of, v) != nil {
+	if !expires.After(a.cfg.Clock()) || json.Unmarshal(t.Of, v) != nil {
 		return nil, errSession
 	}
 	return func(ctx context.Context) error {
 		a.tidyRevoked(ctx)
-		err := a.save(ctx, KindRevoked, t.ID, ends.UTC(), 0)
+		err := a.save(ctx, KindRevoked, t.ID, expires.UTC(), 0)
 		if doc.CodeOf(err) == doc.Conflict {
 			return errSession // already used
 		}

@@ -44,7 +44,7 @@ func (c *MFARequiredError) Unwrap() error {
 	if c.Passkey {
 		return &doc.Error{Code: doc.Unauthorized, Detail: DetailCode, Message: "sign in with your passkey: the password alone is not enough here"}
 	}
-	return &doc.Error{Code: doc.Unauthorized, Detail: DetailCode, Message: "enter the code that your phone shows, too"}
+	return &doc.Error{Code: doc.Unauthorized, Detail: DetailCode, Message: "also enter the code from your authenticator app"}
 }
 
 // storedTOTP is the stored TOTP state of a user.
@@ -76,7 +76,7 @@ type Second struct {
 func (a *Auth) NewTOTP(name string) (Second, error) {
 	key, err := totp.Generate(totp.GenerateOpts{Issuer: "Recto", AccountName: cleanName(name), Rand: a.cfg.Rand})
 	if err != nil {
-		return Second{}, fmt.Errorf("make a second factor: %w", err)
+		return Second{}, fmt.Errorf("generate TOTP secret: %w", err)
 	}
 	return renderTOTPSetup(key)
 }
@@ -86,11 +86,11 @@ func (a *Auth) NewTOTP(name string) (Second, error) {
 func (a *Auth) ShowTOTP(name, secret string) (Second, error) {
 	raw, err := totp.GenerateCodeCustom(secret, time.Unix(0, 0), totp.ValidateOpts{Digits: otp.DigitsSix})
 	if err != nil || raw == "" {
-		return Second{}, doc.Errorf(doc.Invalid, "this is no key of a second factor: begin again")
+		return Second{}, doc.Errorf(doc.Invalid, "invalid two-step sign-in key: start the setup again")
 	}
 	key, err := otp.NewKeyFromURL("otpauth://totp/Recto:" + cleanName(name) + "?issuer=Recto&secret=" + strings.ToUpper(secret))
 	if err != nil {
-		return Second{}, fmt.Errorf("show a second factor: %w", err)
+		return Second{}, fmt.Errorf("build TOTP URL: %w", err)
 	}
 	return renderTOTPSetup(key)
 }
@@ -99,7 +99,7 @@ func (a *Auth) ShowTOTP(name, secret string) (Second, error) {
 func renderTOTPSetup(key *otp.Key) (Second, error) {
 	img, err := key.Image(240, 240)
 	if err != nil {
-		return Second{}, fmt.Errorf("draw a second factor: %w", err)
+		return Second{}, fmt.Errorf("render TOTP QR code: %w", err)
 	}
 	var out bytes.Buffer
 	if err := png.Encode(&out, img); err != nil {
@@ -121,11 +121,11 @@ func (a *Auth) matchTOTPStep(key, code string) (uint64, bool) {
 	return 0, false
 }
 
-var errCode = &doc.Error{Code: doc.Invalid, Message: "this code is wrong or was used: enter the one that your phone shows now"}
+var errCode = &doc.Error{Code: doc.Invalid, Message: "this code is wrong or already used: enter the current code from your authenticator app"}
 
 // SetTOTP stores the TOTP secret key for the named user, provided that code is currently valid for it.
 func (a *Auth) SetTOTP(ctx context.Context, name, key, code string) error {
-	at, ok := a.matchTOTPStep(key, code)
+	step, ok := a.matchTOTPStep(key, code)
 	if !ok || a.sealed == nil {
 		return errCode
 	}
@@ -133,7 +133,7 @@ func (a *Auth) SetTOTP(ctx context.Context, name, key, code string) error {
 		return err
 	}
 	_, version, _ := a.sealed.Get(KindSecond, cleanName(name))
-	return a.saveTOTP(ctx, name, storedTOTP{Key: key, Last: at}, version)
+	return a.saveTOTP(ctx, name, storedTOTP{Key: key, Last: step}, version)
 }
 
 // saveTOTP writes a user's TOTP state to the encrypted store if the stored version still equals version.
@@ -160,23 +160,23 @@ const mfaTokenPrefix = "recto code 1\n"
 // requireSecondFactor returns an *MFARequiredError if acc must present a second factor, an *EnrolmentRequiredError
 // if the policy requires setting one up, and nil if the password is sufficient.
 func (a *Auth) requireSecondFactor(ctx context.Context, acc account) error {
-	code, passkey := a.HasTOTP(acc.Name), a.HasPasskey(acc.Name)
+	hasTOTP, hasPasskey := a.HasTOTP(acc.Name), a.HasPasskey(acc.Name)
 	switch {
-	case !code && !a.requiresMFA(acc):
+	case !hasTOTP && !a.requiresMFA(acc):
 		return nil
-	case !code && !passkey:
+	case !hasTOTP && !hasPasskey:
 		return a.newEnrolmentError(ctx, acc)
 	}
 	token, err := a.signChallenge(ctx, mfaTokenPrefix, acc)
 	if err != nil {
 		return err
 	}
-	return &MFARequiredError{Token: token, Passkey: !code}
+	return &MFARequiredError{Token: token, Passkey: !hasTOTP}
 }
 
-// signChallenge returns a signed token stating that the password of acc was verified. The prefix mark binds the
-// token to one next step of the sign-in.
-func (a *Auth) signChallenge(ctx context.Context, mark string, acc account) (string, error) {
+// signChallenge returns a signed token stating that the password of acc was verified. prefix is a domain separator
+// that binds the token to one next step of the sign-in.
+func (a *Auth) signChallenge(ctx context.Context, prefix string, acc account) (string, error) {
 	key, err := a.sessionKey(ctx)
 	if err != nil {
 		return "", err
@@ -186,13 +186,13 @@ func (a *Auth) signChallenge(ctx context.Context, mark string, acc account) (str
 		return "", err
 	}
 	b64 := base64.RawURLEncoding
-	return b64.EncodeToString(body) + "." + b64.EncodeToString(mac(key, append([]byte(mark), body...))), nil
+	return b64.EncodeToString(body) + "." + b64.EncodeToString(mac(key, append([]byte(prefix), body...))), nil
 }
 
-// verifyChallenge verifies a token from signChallenge, which is valid for five minutes, and returns its account.
-// Errors: Unauthorized.
-func (a *Auth) verifyChallenge(mark, token string) (account, error) {
-	c, err := a.signed(mark, token)
+// verifyChallenge verifies a "password was correct" token that signChallenge issued with the same prefix at most
+// five minutes ago, and returns its account. Errors: Unauthorized.
+func (a *Auth) verifyChallenge(prefix, token string) (account, error) {
+	c, err := a.signed(prefix, token)
 	if err != nil || a.cfg.Clock().Sub(time.Unix(c.Start, 0)) > challengeTTL {
 		return account{}, errSession
 	}
@@ -221,11 +221,11 @@ func (a *Auth) ConfirmTOTP(ctx context.Context, token, code, addr string) (Sessi
 	if !ok || json.Unmarshal(raw, &s) != nil {
 		return Session{}, errSession
 	}
-	at, ok := a.matchTOTPStep(s.Key, code)
-	if !ok || at <= s.Last {
+	step, ok := a.matchTOTPStep(s.Key, code)
+	if !ok || step <= s.Last {
 		return Session{}, errCode
 	}
-	s.Last = at
+	s.Last = step
 	if err := a.saveTOTP(ctx, acc.Name, s, version); err != nil {
 		if doc.CodeOf(err) == doc.Conflict { // the same code was used concurrently
 			return Session{}, errCode

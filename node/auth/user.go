@@ -240,7 +240,7 @@ func (a *Auth) anotherAdmin(than string) error {
 	if slices.ContainsFunc(users, func(u User) bool { return u.Role == Admin && u.Name != than && u.From == "" }) {
 		return nil
 	}
-	return doc.Errorf(doc.Conflict, "%s is the only admin: make another one first", than)
+	return doc.Errorf(doc.Conflict, "%s is the only admin: add another admin first", than)
 }
 
 // account loads a user, or NotFound.

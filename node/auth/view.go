@@ -47,7 +47,7 @@ func (a *Auth) SaveView(ctx context.Context, user string, v View) error {
 		return doc.Errorf(doc.Invalid, "give the view a name of up to %d characters", maxViewNameLength)
 	}
 	if len(v.Query) > maxViewQueryLength {
-		return doc.Errorf(doc.Invalid, "these filters are too long to be kept")
+		return doc.Errorf(doc.Invalid, "these filters are too long to be saved")
 	}
 	all, version, err := a.loadViews(user)
 	if err != nil {
@@ -55,7 +55,7 @@ func (a *Auth) SaveView(ctx context.Context, user string, v View) error {
 	}
 	all = append(withoutView(all, v.Name), v)
 	if len(all) > maxViews {
-		return doc.Errorf(doc.Invalid, "you can keep %d views: remove one first", maxViews)
+		return doc.Errorf(doc.Invalid, "you can save at most %d views: remove one first", maxViews)
 	}
 	slices.SortFunc(all, func(x, y View) int { return strings.Compare(strings.ToLower(x.Name), strings.ToLower(y.Name)) })
 	return a.save(ctx, KindView, user, all, version)

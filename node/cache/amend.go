@@ -45,7 +45,7 @@ func (x *Index) After(id doc.ID, limit int) ([]doc.Record, error) {
 		return nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("documents in order: %w", err)
+		return nil, fmt.Errorf("list documents by ID: %w", err)
 	}
 	return out, nil
 }

@@ -34,10 +34,11 @@ const (
 // bloomBits is a list of bit positions to test or set in a block's Bloom filter.
 type bloomBits []uint32
 
-// add appends the bit for piece in the namespace mark. It uses FNV-1a, so the bit is the same in every process.
-func (b *bloomBits) add(mark byte, piece []byte) {
-	h := (uint32(2166136261) ^ uint32(mark)) * 16777619
-	for _, c := range piece {
+// add appends the Bloom filter bit for data. namespace separates different kinds of data, such as text and
+// numbers. The hash is FNV-1a, so the bit is the same in every process.
+func (b *bloomBits) add(namespace byte, data []byte) {
+	h := (uint32(2166136261) ^ uint32(namespace)) * 16777619
+	for _, c := range data {
 		h = (h ^ uint32(c)) * 16777619
 	}
 	*b = append(*b, (h^h>>15)%blockBits)
@@ -64,11 +65,11 @@ func (b *bloomBits) addText(text []byte) {
 	}
 }
 
-// addExact appends four bits for a value that is only matched exactly. A single bit would too often be set by
-// chance.
-func (b *bloomBits) addExact(mark byte, piece []byte) {
+// addExact appends four Bloom filter bits for a value that is only matched exactly, such as a document type; a
+// single bit would too often be set by chance. namespace separates different kinds of value.
+func (b *bloomBits) addExact(namespace byte, value []byte) {
 	for i := range byte(4) {
-		b.add(mark^i<<5, piece)
+		b.add(namespace^i<<5, value)
 	}
 }
 
@@ -88,7 +89,8 @@ func rowBloomBits(r row) bloomBits {
 // nil bloomQuery means that the filters cannot rule out any block.
 type bloomQuery []bloomBits
 
-// mayMatch reports whether block has all bits of at least one alternative of w.
+// mayMatch reports whether a block of index rows may contain a match, that is, whether its Bloom filter has all
+// bits of at least one alternative of the query.
 func (w bloomQuery) mayMatch(block []byte) bool {
 	return slices.ContainsFunc(w, func(b bloomBits) bool { return b.allSetIn(block) })
 }
@@ -151,10 +153,10 @@ func (b bloomBits) setIn(block []byte) {
 	}
 }
 
-// addToBlock adds an encoded row to the Bloom filter of its block and splits the block if it is too large. The
-// flag fresh means that the row is new rather than updated.
-func (t *indexTx) addToBlock(key, line []byte, fresh bool) error {
-	r, err := decodeRow(line)
+// addToBlock adds an encoded index row to the Bloom filter that covers its block of consecutive rows, and splits
+// the block if it is too large. isNew is true if the row was inserted rather than updated.
+func (t *indexTx) addToBlock(key, encodedRow []byte, isNew bool) error {
+	r, err := decodeRow(encodedRow)
 	if err != nil {
 		return err
 	}
@@ -167,13 +169,13 @@ func (t *indexTx) addToBlock(key, line []byte, fresh bool) error {
 		start = firstBlock
 	}
 	b := rowBloomBits(r)
-	if !fresh && len(old) == blockSize && b.allSetIn(old) {
+	if !isNew && len(old) == blockSize && b.allSetIn(old) {
 		return nil
 	}
 	block := make([]byte, blockSize)
 	copy(block, old)
 	b.setIn(block)
-	if fresh {
+	if isNew {
 		binary.BigEndian.PutUint32(block, binary.BigEndian.Uint32(block)+1)
 	}
 	start = bytes.Clone(start)
@@ -183,7 +185,8 @@ func (t *indexTx) addToBlock(key, line []byte, fresh bool) error {
 	return t.splitBlock(start)
 }
 
-// splitBlock splits the block that begins at key start into two halves and rebuilds their filters.
+// splitBlock splits the block of index rows that begins at row key start into two halves and rebuilds their Bloom
+// filters.
 func (t *indexTx) splitBlock(start []byte) error {
 	next, _ := t.blocks.Cursor().Seek(append(bytes.Clone(start), 0))
 	next = bytes.Clone(next)
@@ -254,8 +257,9 @@ func prepareBlocks(tx *bbolt.Tx) error {
 	return errors.Join(err, put(), putUint(meta, keyBlocks, getUint(meta, keyApplied)))
 }
 
-// newestMatchingBlocks returns an iterator, newest first, over the rows of the blocks that may match b.
-func newestMatchingBlocks(tx *bbolt.Tx, b bloomQuery) rowIterator {
+// newestMatchingBlocks returns an iterator, newest first, over the index rows that may match query. It skips the
+// blocks of rows whose Bloom filter rules out a match.
+func newestMatchingBlocks(tx *bbolt.Tx, query bloomQuery) rowIterator {
 	blocks, rows := tx.Bucket(bucketBlocks).Cursor(), tx.Bucket(bucketRows).Cursor()
 	var start, end []byte // key range of the current block; nil start: none
 	var block []byte
@@ -277,7 +281,7 @@ func newestMatchingBlocks(tx *bbolt.Tx, b bloomQuery) rowIterator {
 			if first, block = next(); first == nil {
 				return nil, nil
 			}
-			if len(block) != blockSize || !b.mayMatch(block) {
+			if len(block) != blockSize || !query.mayMatch(block) {
 				end = first
 				continue
 			}

@@ -22,7 +22,7 @@ var (
 	keyByState    = []byte("bystate")
 )
 
-// prepareByState rebuilds the state index if it is missing or out of date.
+// prepareByState rebuilds the index of documents by state if it is missing or out of date.
 func prepareByState(tx *bbolt.Tx) error {
 	meta := tx.Bucket(bucketMeta)
 	if tx.Bucket(bucketByState) != nil && getUint(meta, keyByState) == getUint(meta, keyApplied) {
@@ -75,7 +75,8 @@ func newestRows(tx *bbolt.Tx, after []byte) rowIterator {
 	}
 }
 
-// newestRowsInState is like newestRows but returns only the rows in one state.
+// newestRowsInState returns an iterator, newest first, over the index rows of the documents in one state, given as
+// an index into doc.States. If after is not empty, it starts with the row before that key.
 func newestRowsInState(tx *bbolt.Tx, state byte, after []byte) rowIterator {
 	c, rows := tx.Bucket(bucketByState).Cursor(), tx.Bucket(bucketRows)
 	end := []byte{state + 1}

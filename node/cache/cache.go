@@ -117,7 +117,7 @@ func (d *DB) open() error {
 		return errors.Join(doc.Errorf(doc.Conflict, "the cache file %s is in use by another process", d.path), d.state.opened(unclean))
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
-		d.log.Warn("cache file is begun anew", "path", d.path, "error", err)
+		d.log.Warn("recreating cache file", "path", d.path, "error", err)
 	}
 	err = os.Remove(d.path)
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
@@ -216,7 +216,7 @@ func (d *DB) begin() error {
 	err := d.bolt.Close()
 	d.bolt = nil
 	if err != nil {
-		return fmt.Errorf("begin cache anew: %w", err)
+		return fmt.Errorf("recreate cache: %w", err)
 	}
 	return d.open() // its state says damaged
 }
@@ -243,9 +243,9 @@ func (d *DB) use(fn func(*bbolt.DB) error) error {
 	}
 	err := guarded(func() error { return fn(d.bolt) })
 	if errors.Is(err, ErrDamaged) && !d.damaged.Swap(true) {
-		d.log.Error("cache file is damaged and will be begun anew", "path", d.path, "error", err)
+		d.log.Error("cache file is damaged and will be recreated", "path", d.path, "error", err)
 		if err := d.state.damaged(); err != nil {
-			d.log.Error("cache file could not be marked", "path", d.path, "error", err)
+			d.log.Error("marking cache file as damaged failed", "path", d.path, "error", err)
 		}
 		select {
 		case d.found <- struct{}{}:
@@ -279,7 +279,7 @@ func (d *DB) GiveBack() error {
 		})
 	})
 	if err != nil {
-		return fmt.Errorf("give back memory of the cache: %w", err)
+		return fmt.Errorf("release cache memory: %w", err)
 	}
 	return nil
 }

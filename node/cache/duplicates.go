@@ -35,13 +35,14 @@ const (
 // documents may share a date and total, but few share a number.
 var maxDuplicateCandidates = map[byte]int{byNumber: 500, bySum: 100}
 
-// duplicateKeys returns the duplicate index keys of a document, or nil if it is not an invoice or has no facts.
-func duplicateKeys(rowKey []byte, kind string, f *doc.Facts) [][]byte {
-	if kind != doc.TypeBooked || f == nil {
+// duplicateKeys returns a document's keys in the index that finds duplicate invoices: one for its number, one for
+// its date and total. It returns nil if the document is not an invoice or facts is nil.
+func duplicateKeys(rowKey []byte, docType string, facts *doc.Facts) [][]byte {
+	if docType != doc.TypeBooked || facts == nil {
 		return nil
 	}
 	var out [][]byte
-	for _, p := range duplicateKeyPrefixes(*f) {
+	for _, p := range duplicateKeyPrefixes(*facts) {
 		out = append(out, append(p, complement(rowKey)...))
 	}
 	return out
@@ -62,14 +63,14 @@ func duplicateKeyPrefixes(f doc.Facts) [][]byte {
 	return out
 }
 
-// updateDuplicateKeys replaces a document's old keys (before) in the duplicate index with its new keys (now).
-func (t *indexTx) updateDuplicateKeys(before, now [][]byte) error {
-	for _, k := range before {
+// updateDuplicateKeys replaces a document's old keys in the duplicate index with its new keys.
+func (t *indexTx) updateDuplicateKeys(oldKeys, newKeys [][]byte) error {
+	for _, k := range oldKeys {
 		if err := t.history.Delete(k); err != nil {
 			return err
 		}
 	}
-	for _, k := range now {
+	for _, k := range newKeys {
 		if err := t.history.Put(k, nil); err != nil {
 			return err
 		}
@@ -98,12 +99,12 @@ func (x *Index) Alike(f doc.Facts) ([]doc.Summary, error) {
 			for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix) && n < maxDuplicateCandidates[prefix[0]]; k, _ = c.Next() {
 				n++
 				key := complement(k[len(prefix):])
-				line, id := rows.Get(key), doc.ID(key[8:])
-				if line == nil || seen[id] {
+				encodedRow, id := rows.Get(key), doc.ID(key[8:])
+				if encodedRow == nil || seen[id] {
 					continue // stale key, or already found under the other prefix
 				}
 				seen[id] = true
-				r, err := decodeRow(line)
+				r, err := decodeRow(encodedRow)
 				if err != nil {
 					return err
 				}
@@ -124,7 +125,7 @@ func (x *Index) Alike(f doc.Facts) ([]doc.Summary, error) {
 		return nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("documents alike: %w", err)
+		return nil, fmt.Errorf("find duplicate candidates: %w", err)
 	}
 	return out, nil
 }
@@ -153,10 +154,10 @@ func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 		if keys, from, err = nextDuplicateKeyBatch(b, d, from); err != nil {
 			break
 		}
-		for some := range slices.Chunk(keys, rebuildBatchKeys) {
+		for batch := range slices.Chunk(keys, rebuildBatchKeys) {
 			err = errors.Join(err, b.Update(func(tx *bbolt.Tx) error {
 				t := indexTx{history: tx.Bucket(bucketDuplicates)}
-				return t.updateDuplicateKeys(nil, some)
+				return t.updateDuplicateKeys(nil, batch)
 			}))
 		}
 	}

@@ -30,7 +30,8 @@ func (t *indexTx) dropValues(r doc.Record) error {
 // keyErasedValues marks a file that holds no cached values of erased documents.
 var keyErasedValues = []byte("erased_values")
 
-// dropErasedValues runs once for each file. Earlier versions dropped cached values only on the node that erased.
+// dropErasedValues deletes the cached OCR output, results and page images of all erased documents. It runs once
+// per cache file, because earlier versions deleted them only on the node that performed the erasure.
 func (d *DB) dropErasedValues(tx *bbolt.Tx) error {
 	meta, t := tx.Bucket(bucketMeta), newIndexTx(tx, d)
 	if meta.Get(keyErasedValues) != nil {
@@ -51,9 +52,9 @@ func (d *DB) dropErasedValues(tx *bbolt.Tx) error {
 
 var erasedState = byte(slices.Index(doc.States, doc.StateErased))
 
-// ofErasedDocument reports whether the key of a value starts with the digest of an erased document. Such a value comes
-// from work that began before the erasure.
-func (d *DB) ofErasedDocument(tx *bbolt.Tx, key string) bool {
+// belongsToErasedDocument reports whether the key of a cached value starts with the digest of an erased document.
+// Such a value comes from work that began before the erasure.
+func (d *DB) belongsToErasedDocument(tx *bbolt.Tx, key string) bool {
 	digest, _, _ := strings.Cut(key, "/")
 	id, err := doc.IDFromHex(digest)
 	if err != nil {
@@ -63,7 +64,8 @@ func (d *DB) ofErasedDocument(tx *bbolt.Tx, key string) bool {
 	return err == nil && r.State == doc.StateErased
 }
 
-// exclusive implements wipe.Exclusive.
+// exclusive calls fn with sole access to the database, and fails if the cache is closed or damaged. It implements
+// wipe.Exclusive.
 func (d *DB) exclusive(ctx context.Context, fn func(*bbolt.DB) error) error {
 	if err := wipe.Lock(ctx, &d.mu); err != nil {
 		return err

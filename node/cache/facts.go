@@ -29,7 +29,8 @@ type sortRange struct {
 // the rows are scanned newest first instead.
 const maxNarrowRange = 8192
 
-// sortRanges returns one sortRange for each of the supplier, date and amount conditions in f.
+// sortRanges returns, for each supplier, date and amount condition in f, the range of the corresponding sort index
+// that satisfies it.
 func (f filter) sortRanges() []sortRange {
 	var out []sortRange
 	none := math.Nextafter(sortLast, 0)
@@ -80,19 +81,21 @@ func (s sortRange) forEach(tx *bbolt.Tx, fn func(complement []byte) bool) {
 	}
 }
 
-// sortKeyPrefix returns the key prefix of the documents with the given numeric value in the sort index mark.
-func sortKeyPrefix(mark byte, number float64) []byte {
+// sortKeyPrefix returns the key prefix of the documents with the given numeric value in one sort index. indexID is
+// the byte that identifies the index, such as 'a' for amount.
+func sortKeyPrefix(indexID byte, number float64) []byte {
 	n := math.Float64bits(number)
 	if n>>63 == 1 { // make the byte order match the numeric order
 		n = ^n
 	} else {
 		n |= 1 << 63
 	}
-	return binary.BigEndian.AppendUint64([]byte{mark}, n)
+	return binary.BigEndian.AppendUint64([]byte{indexID}, n)
 }
 
-// narrowestRangeRows returns an iterator, newest first, over the rows of the smallest sortRange of f, or nil if no
-// range has at most maxNarrowRange documents.
+// narrowestRangeRows returns an iterator, newest first, over the rows that satisfy the most selective supplier,
+// date or amount condition of f. It returns nil if no such condition narrows the search to at most maxNarrowRange
+// documents.
 func (f filter) narrowestRangeRows(tx *bbolt.Tx) rowIterator {
 	var best [][]byte
 	found := false
@@ -158,8 +161,8 @@ func (s *scan) scanSingleRange(tx *bbolt.Tx) (bool, error) {
 
 var factsMark = []byte(`"facts":{`)
 
-// decodeFacts decodes only the facts from a JSON summary, and reports false if there are none. The marker cannot
-// occur inside a string, where quotes are escaped.
+// decodeFacts decodes only the "facts" object (supplier, number, date, amounts) from a document's JSON summary,
+// and reports false if there is none. Searching for the key is safe, because quotes inside a string are escaped.
 func decodeFacts(summary []byte) (f doc.Facts, ok bool) {
 	from := bytes.Index(summary, factsMark)
 	if from < 0 {

@@ -8,21 +8,21 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// withFullTextMatches merges the iterator values with the rows of the documents whose page text may match the
-// query. It yields each row once, newest first.
-func (f filter) withFullTextMatches(tx *bbolt.Tx, values rowIterator) rowIterator {
+// withFullTextMatches extends valueMatches, an iterator over the documents whose field values may match the query,
+// with the documents whose page text may match. It yields each row once, newest first.
+func (f filter) withFullTextMatches(tx *bbolt.Tx, valueMatches rowIterator) rowIterator {
 	if f.pages == nil {
-		return values
+		return valueMatches
 	}
 	rows := tx.Bucket(bucketRows)
-	k, v := values()
+	k, v := valueMatches()
 	page := f.pages.Next()
 	return func() (key, row []byte) {
 		for row == nil && (k != nil || page != nil) {
 			order := bytes.Compare(k, page)
 			if order >= 0 {
 				key, row = k, v
-				k, v = values()
+				k, v = valueMatches()
 			} else {
 				key, row = page, rows.Get(page) // nil if the document is not indexed yet
 			}

@@ -24,12 +24,14 @@ var (
 	keyHeads    = []byte("heads")
 )
 
-// encodeHead returns the heads index value for r: its state and revision.
+// encodeHead encodes the state and revision of r as a value of the heads index, which lists just these two for
+// every document.
 func encodeHead(r doc.Record) []byte {
 	return binary.AppendUvarint([]byte{byte(slices.Index(doc.States, r.State))}, r.Revision)
 }
 
-// prepareHeads rebuilds the heads index if it is missing or out of date.
+// prepareHeads rebuilds the heads index, which lists the state and revision of every document, if it is missing or
+// out of date.
 func prepareHeads(tx *bbolt.Tx, d *DB) error {
 	meta := tx.Bucket(bucketMeta)
 	if tx.Bucket(bucketHeads) != nil && getUint(meta, keyHeads) == getUint(meta, keyApplied) {
@@ -54,19 +56,19 @@ func prepareHeads(tx *bbolt.Tx, d *DB) error {
 	return errors.Join(err, putUint(meta, keyHeads, getUint(meta, keyApplied)))
 }
 
-// Heads returns, in ID order, up to limit documents whose ID follows id and begins with part. Only the ID,
-// revision and state of each record are set.
-func (x *Index) Heads(part string, id doc.ID, limit int) ([]doc.Record, error) {
+// Heads returns, in ID order, up to limit documents whose ID begins with prefix and sorts after the ID after. Only
+// the ID, revision and state of each record are set.
+func (x *Index) Heads(prefix string, after doc.ID, limit int) ([]doc.Record, error) {
 	var out []doc.Record
 	err := x.db.view(func(tx *bbolt.Tx) error {
 		c := tx.Bucket(bucketHeads).Cursor()
-		k, v := c.Seek([]byte(max(part, string(id))))
-		if string(k) == string(id) {
+		k, v := c.Seek([]byte(max(prefix, string(after))))
+		if string(k) == string(after) {
 			k, v = c.Next()
 		}
-		for ; k != nil && len(out) < limit && strings.HasPrefix(string(k), part); k, v = c.Next() {
+		for ; k != nil && len(out) < limit && strings.HasPrefix(string(k), prefix); k, v = c.Next() {
 			if len(v) < 2 || int(v[0]) >= len(doc.States) {
-				return fmt.Errorf("%w: short head", ErrDamaged)
+				return fmt.Errorf("%w: truncated heads entry", ErrDamaged)
 			}
 			r := doc.Record{State: doc.States[v[0]]}
 			r.ID = doc.ID(k)
@@ -76,7 +78,7 @@ func (x *Index) Heads(part string, id doc.ID, limit int) ([]doc.Record, error) {
 		return nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("heads of documents: %w", err)
+		return nil, fmt.Errorf("list document revisions: %w", err)
 	}
 	return out, nil
 }

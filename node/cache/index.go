@@ -206,7 +206,7 @@ func (x *Index) Swept() string {
 func (x *Index) SetSwept(day string) error {
 	err := x.db.update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keySwept, []byte(day)) })
 	if err != nil {
-		return fmt.Errorf("index: keep sweep: %w", err)
+		return fmt.Errorf("index: store date of last sweep: %w", err)
 	}
 	return nil
 }

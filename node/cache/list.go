@@ -47,7 +47,7 @@ func (x *Index) list(q doc.Query, f filter) (doc.List, error) {
 	}
 	after, err := base64.RawURLEncoding.DecodeString(q.Cursor)
 	if err != nil || len(after) != 0 && (len(after) < 9 || !doc.ID(after[8:]).Valid()) {
-		return doc.List{}, doc.Errorf(doc.Invalid, "not a cursor of this list: %q", q.Cursor)
+		return doc.List{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", q.Cursor)
 	}
 	s := scan{db: x.db, filter: f, after: after, limit: limitOf(q), countTo: q.CountTo, out: doc.List{Documents: []doc.Summary{}}}
 	if err := x.db.view(s.run); err != nil {

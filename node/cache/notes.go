@@ -14,8 +14,8 @@ type Notes struct {
 	bucket []byte
 }
 
-// Notes returns the key-value namespace of the component named part. The name is stored and must not change.
-func (d *DB) Notes(part string) *Notes { return &Notes{d, []byte("notes " + part)} }
+// Notes returns the key-value namespace of the named component. The name is stored and must not change.
+func (d *DB) Notes(component string) *Notes { return &Notes{d, []byte("notes " + component)} }
 
 // Get returns the values of keys, with nil for each missing key.
 func (n *Notes) Get(keys ...string) ([][]byte, error) {

@@ -66,7 +66,7 @@ func decodeRow(b []byte) (row, error) {
 		return row{}, fmt.Errorf("%w: empty row", ErrDamaged)
 	}
 	if sum := binary.BigEndian.Uint32(b); sum != crc32.Checksum(b[sumSize:], castagnoli) {
-		return row{}, fmt.Errorf("%w: a row is not what was written", ErrDamaged)
+		return row{}, fmt.Errorf("%w: row checksum mismatch", ErrDamaged)
 	}
 	b = b[sumSize:]
 	r := row{state: b[0]}

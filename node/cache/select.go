@@ -23,18 +23,18 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 	if q.State != "" && f.state < 0 {
 		return nil, "", doc.Errorf(doc.Invalid, "unknown state %q", q.State)
 	}
-	look := func(tx *bbolt.Tx) error {
+	scanRows := func(tx *bbolt.Tx) error {
 		docs, rows := tx.Bucket(bucketDocs), tx.Bucket(bucketRows)
 		c := docs.Cursor()
 		k, v := c.Seek([]byte(id))
 		if string(k) == string(id) {
 			k, v = c.Next()
 		}
-		for looked := 0; k != nil; k, v = c.Next() {
-			if len(found) == limit || looked == maxSelectRows {
+		for examined := 0; k != nil; k, v = c.Next() {
+			if len(found) == limit || examined == maxSelectRows {
 				return nil
 			}
-			looked++
+			examined++
 			last = doc.ID(k)
 			key := rowKeyOf(v, k)
 			r, err := decodeRow(rows.Get(key))
@@ -58,9 +58,9 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 		last = ""
 		return nil
 	}
-	err = x.db.pages.Find(f.query, func(on *pages.Found) error {
-		f.pages = on
-		return x.db.view(look)
+	err = x.db.pages.Find(f.query, func(textMatches *pages.Found) error {
+		f.pages = textMatches
+		return x.db.view(scanRows)
 	})
 	if err != nil {
 		return nil, "", fmt.Errorf("select documents: %w", err)

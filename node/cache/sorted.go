@@ -16,8 +16,8 @@ import (
 // nonBucketChannels lists the common channels whose documents never come from a bucket.
 var nonBucketChannels = []string{"http", "folder", "cli"}
 
-// matchesDetails reports whether a row satisfies the filter's bucket, tag and fact conditions. It decodes only as
-// much of the row as necessary.
+// matchesDetails reports whether a row satisfies the filter's conditions on bucket, tag, supplier, date and
+// amount. It decodes only as much of the row as necessary.
 func (f filter) matchesDetails(tx *bbolt.Tx, db *DB, r row) (bool, error) {
 	if f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag) == 0 {
 		return true, nil
@@ -32,7 +32,8 @@ func (f filter) matchesDetails(tx *bbolt.Tx, db *DB, r row) (bool, error) {
 	return f.matchesSummary(tx, db, s)
 }
 
-// matchesSummary reports whether a decoded summary satisfies the filter's bucket, tag and fact conditions.
+// matchesSummary reports whether a decoded summary satisfies the filter's conditions on bucket, tag, supplier,
+// date and amount.
 func (f filter) matchesSummary(tx *bbolt.Tx, db *DB, s doc.Summary) (bool, error) {
 	if len(f.tag) > 0 && !slices.ContainsFunc(s.Tags, func(tag string) bool { return strings.ToLower(tag) == string(f.tag) }) {
 		return false, nil
@@ -47,7 +48,8 @@ func (f filter) matchesSummary(tx *bbolt.Tx, db *DB, s doc.Summary) (bool, error
 	return (f.bucket == "" || f.bucket == s.Bucket) && (f.facts == (doc.ByFacts{}) || s.Facts != nil && f.facts.Match(*s.Facts)), nil
 }
 
-// decodeSummary decodes the summary of a row. If the row has no facts, it takes them from the document's record.
+// decodeSummary decodes the document summary stored in an index row. If the row lacks the key values (supplier,
+// number, date, amounts), it takes them from the document's record.
 func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
 	var s doc.Summary
 	if err := json.Unmarshal(r.summary, &s); err != nil {
@@ -74,8 +76,8 @@ type sortEntry struct {
 const sortLast = 1e300
 
 // dayNumber converts an ISO date to a sortable number: 20261123 for 2026-11-23.
-func dayNumber(day string) float64 {
-	n, _ := strconv.Atoi(strings.ReplaceAll(day, "-", ""))
+func dayNumber(date string) float64 {
+	n, _ := strconv.Atoi(strings.ReplaceAll(date, "-", ""))
 	return float64(n)
 }
 
@@ -119,14 +121,14 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 	if !slices.Contains(doc.Orders, q.Order) {
 		return out, doc.Errorf(doc.Invalid, "unknown order %q", q.Order)
 	}
-	from, err := strconv.Atoi(cmp.Or(q.Cursor, "0"))
-	if err != nil || from < 0 {
-		return out, doc.Errorf(doc.Invalid, "not a cursor of this list: %q", q.Cursor)
+	offset, err := strconv.Atoi(cmp.Or(q.Cursor, "0"))
+	if err != nil || offset < 0 {
+		return out, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", q.Cursor)
 	}
 	err = x.db.view(func(tx *bbolt.Tx) (err error) {
 		few := (&scan{filter: f}).few(tx.Bucket(bucketCounts))
 		if f.counted() && !few {
-			out, _, err = f.pageFromSortIndex(tx, x.db, q.Order, from, limitOf(q))
+			out, _, err = f.pageFromSortIndex(tx, x.db, q.Order, offset, limitOf(q))
 			return err
 		}
 		var all []sortEntry
@@ -137,8 +139,8 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 		if few {
 			next = newestRowsInState(tx, byte(f.state), nil)
 		}
-		if some := f.narrowestRangeRows(tx); some != nil {
-			next = some
+		if rangeRows := f.narrowestRangeRows(tx); rangeRows != nil {
+			next = rangeRows
 		}
 		for k, v := next(); k != nil && string(k) >= f.since; k, v = next() {
 			r, err := decodeRow(v)
@@ -166,11 +168,11 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 			return cmp.Or(cmp.Compare(a.number, b.number), strings.Compare(a.text, b.text))
 		})
 		out.Matched = len(all)
-		to := min(len(all), from+limitOf(q))
+		to := min(len(all), offset+limitOf(q))
 		if to < len(all) {
 			out.Next = strconv.Itoa(to)
 		}
-		return f.addRows(tx, x.db, all[min(from, to):to], &out)
+		return f.addRows(tx, x.db, all[min(offset, to):to], &out)
 	})
 	if err != nil {
 		return out, fmt.Errorf("list documents: %w", err)

@@ -37,10 +37,11 @@ const (
 	rebuildBatchKeys = 20_000 // keys written per transaction
 )
 
-// sortKey returns the index key of a document for one sort order, from its row key and summary.
-func sortKey(order doc.Order, mark byte, key []byte, s doc.Summary) []byte {
+// sortKey returns a document's key in the sort index for order, from its row key and summary. indexID is the byte
+// that identifies that index.
+func sortKey(order doc.Order, indexID byte, key []byte, s doc.Summary) []byte {
 	r := newSortEntry(order, key, s)
-	b := append(sortKeyPrefix(mark, r.number), r.text[:min(len(r.text), maxSortText)]...)
+	b := append(sortKeyPrefix(indexID, r.number), r.text[:min(len(r.text), maxSortText)]...)
 	b = append(b, 0)
 	return append(b, complement(key)...)
 }
@@ -71,15 +72,14 @@ func (t *indexTx) sortKeysOfRow(key []byte) ([][]byte, error) {
 	return out, nil
 }
 
-// updateSortKeys replaces a document's old sort index keys (before, nil for a new document) with its new keys
-// (now).
-func (t *indexTx) updateSortKeys(before, now [][]byte) error {
-	for i, k := range now {
-		if before != nil {
-			if bytes.Equal(before[i], k) {
+// updateSortKeys replaces a document's old sort index keys, which are nil for a new document, with its new keys.
+func (t *indexTx) updateSortKeys(oldKeys, newKeys [][]byte) error {
+	for i, k := range newKeys {
+		if oldKeys != nil {
+			if bytes.Equal(oldKeys[i], k) {
 				continue
 			}
-			if err := t.places.Delete(before[i]); err != nil {
+			if err := t.places.Delete(oldKeys[i]); err != nil {
 				return err
 			}
 		}
@@ -118,11 +118,11 @@ func prepareSortIndexes(b *bbolt.DB, d *DB) error {
 		if keys, from, err = nextSortKeyBatch(b, d, from); err != nil {
 			return err
 		}
-		for some := range slices.Chunk(keys, rebuildBatchKeys) {
+		for batch := range slices.Chunk(keys, rebuildBatchKeys) {
 			err := b.Update(func(tx *bbolt.Tx) error {
-				places := tx.Bucket(bucketSortKeys)
-				for _, k := range some {
-					if err := places.Put(k, nil); err != nil {
+				bucket := tx.Bucket(bucketSortKeys)
+				for _, k := range batch {
+					if err := bucket.Put(k, nil); err != nil {
 						return err
 					}
 				}
@@ -144,11 +144,11 @@ func nextSortKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []by
 		c := t.rows.Cursor()
 		k, _ := c.Seek(from)
 		for ; k != nil && len(keys) < 20*rebuildBatchKeys; k, _ = c.Next() {
-			some, err := t.sortKeysOfRow(k)
+			rowKeys, err := t.sortKeysOfRow(k)
 			if err != nil {
 				return err
 			}
-			keys = append(keys, some...)
+			keys = append(keys, rowKeys...)
 		}
 		next = bytes.Clone(k)
 		return nil
@@ -188,35 +188,36 @@ func rowsInOrder(tx *bbolt.Tx, order doc.Order) rowIterator {
 	}
 }
 
-// pageFromSortIndex reads one page of a sorted list directly from the sort index, for a filter whose total is
-// known from the state counters. It also returns the number of rows examined.
-func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, from, limit int) (out doc.List, looked int, err error) {
+// pageFromSortIndex reads one page of a sorted list directly from the sort index, skipping the first offset
+// matches. It is for filters on state alone, whose total is known from the state counters. It also returns the
+// number of rows examined.
+func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, offset, limit int) (out doc.List, examined int, err error) {
 	out = doc.List{Documents: []doc.Summary{}, Matched: (&scan{}).count(tx.Bucket(bucketCounts), f.state)}
 	next := rowsInOrder(tx, order)
 	for passed := 0; len(out.Documents) < limit; {
 		k, v := next()
 		if k == nil {
-			return out, looked, nil
+			return out, examined, nil
 		}
-		looked++
+		examined++
 		r, err := decodeRow(v)
 		if err != nil {
-			return out, looked, err
+			return out, examined, err
 		}
 		if !f.matches(k, r) {
 			continue
 		}
-		if passed++; passed <= from {
+		if passed++; passed <= offset {
 			continue
 		}
 		s, err := decodeSummary(tx, db, r)
 		if err != nil {
-			return out, looked, err
+			return out, examined, err
 		}
 		out.Documents = append(out.Documents, s)
 	}
-	if to := from + limit; to < out.Matched {
+	if to := offset + limit; to < out.Matched {
 		out.Next = strconv.Itoa(to)
 	}
-	return out, looked, nil
+	return out, examined, nil
 }

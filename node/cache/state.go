@@ -63,7 +63,7 @@ func (s state) trust() (unclean int, err error) {
 	}
 	b, err := os.ReadFile(s.path + ".state")
 	if errors.Is(err, fs.ErrNotExist) {
-		return 0, fmt.Errorf("%w: nothing says how it was left", ErrDamaged)
+		return 0, fmt.Errorf("%w: its state file is missing", ErrDamaged)
 	}
 	if err != nil {
 		return 0, err

@@ -98,7 +98,7 @@ func (v *Values) Put(kind Kind, key string, value []byte) error {
 	err := v.db.update(func(tx *bbolt.Tx) error {
 		meta, values, order := tx.Bucket(bucketMeta), tx.Bucket(bucketValues), tx.Bucket(bucketOrder)
 		t := &valueTx{values: values, order: order, bytes: int64(getUint(meta, keyBytes)), count: int64(getUint(meta, keyCount))}
-		if size, count = t.bytes, t.count; v.db.ofErasedDocument(tx, key) {
+		if size, count = t.bytes, t.count; v.db.belongsToErasedDocument(tx, key) {
 			return nil
 		}
 		seq, err := order.NextSequence()
@@ -161,7 +161,7 @@ func (t *valueTx) evict(room int64) error {
 // Forget removes all values of a kind whose key starts with prefix. Their bytes are overwritten shortly afterwards.
 func (v *Values) Forget(kind Kind, prefix string) error {
 	if err := v.db.update(func(tx *bbolt.Tx) error { return v.forget(tx, kind, prefix) }); err != nil {
-		return fmt.Errorf("forget %s: %w", kind, err)
+		return fmt.Errorf("delete cached %s: %w", kind, err)
 	}
 	v.db.wiper.Request()
 	return nil

@@ -22,10 +22,11 @@ type View struct {
 // For returns a View of the index that is restricted to access scope s.
 func (x *Index) For(s sight.Sight) View { return View{x, s} }
 
-// List is View.List without an access scope, for the node's own use.
+// List returns a page of the documents that match q, regardless of access scope. It is for the node's own use.
 func (x *Index) List(q doc.Query) (doc.List, error) { return x.For(sight.Sight{}).List(q) }
 
-// Select is View.Select without an access scope, for the node's own use.
+// Select returns, in ID order, up to limit documents that match q and follow id, and the last ID examined. Unlike
+// View.Select it applies no access scope; it is for the node's own use.
 func (x *Index) Select(q doc.Query, id doc.ID, limit int) ([]doc.Record, doc.ID, error) {
 	return x.For(sight.Sight{}).Select(q, id, limit)
 }
@@ -39,7 +40,7 @@ func (f filter) matchesInScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, e
 	if !f.matches(key, r) || !f.inTimeRange(key) {
 		return false, nil
 	}
-	if seen, err := f.inScope(tx, db, key, r); !seen || err != nil {
+	if visible, err := f.inScope(tx, db, key, r); !visible || err != nil {
 		return false, err
 	}
 	if len(f.query) == 0 {
@@ -73,7 +74,8 @@ func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	return err == nil && f.sight.SeesRecord(rec, recordLookup(tx, db)), err
 }
 
-// maskedName returns the name to show for a row if that differs from the stored name.
+// maskedName returns a substitute name for a document that was split from a batch scan, if its stored name would
+// reveal a file outside the caller's access scope. masked is false if the stored name can be shown.
 func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string, masked bool) {
 	if !f.sight.Limited() || string(r.channel) != sight.BatchChannel {
 		return "", false
@@ -95,13 +97,14 @@ func recordLookup(tx *bbolt.Tx, db *DB) sight.Lookup {
 	}
 }
 
-// jsonStringAfter returns the JSON string that follows mark in a summary, without decoding the rest.
-func jsonStringAfter(summary, mark []byte) (text string, ok bool) {
-	at := bytes.Index(summary, mark)
+// jsonStringAfter returns the JSON string that follows marker, such as `"sender":`, in a JSON summary, without
+// decoding the rest. ok is false if there is none.
+func jsonStringAfter(summary, marker []byte) (text string, ok bool) {
+	at := bytes.Index(summary, marker)
 	if at < 0 {
 		return "", false
 	}
-	body, escaped := summary[at+len(mark):], false
+	body, escaped := summary[at+len(marker):], false
 	for i := 1; i < len(body); i++ {
 		switch body[i] {
 		case '\\':
@@ -156,14 +159,14 @@ func (v View) Overview(now time.Time) (doc.Overview, error) {
 // scanOverview computes the overview for the view's access scope by scanning all rows.
 func (v View) scanOverview(now time.Time) (doc.Overview, error) {
 	o := doc.Overview{ByState: map[doc.State]int{}}
-	f, hour, day := filter{sight: v.sight}, now.Unix()/3600, now.UTC().Truncate(24*time.Hour)
+	f, hour, today := filter{sight: v.sight}, now.Unix()/3600, now.UTC().Truncate(24*time.Hour)
 	err := v.x.db.view(func(tx *bbolt.Tx) error {
-		return tx.Bucket(bucketRows).ForEach(func(k, line []byte) error {
-			r, err := decodeRow(line)
+		return tx.Bucket(bucketRows).ForEach(func(k, encodedRow []byte) error {
+			r, err := decodeRow(encodedRow)
 			if err != nil {
 				return err
 			}
-			if seen, err := f.inScope(tx, v.x.db, k, r); !seen || err != nil {
+			if visible, err := f.inScope(tx, v.x.db, k, r); !visible || err != nil {
 				return err
 			}
 			state := doc.States[r.state]
@@ -173,7 +176,7 @@ func (v View) scanOverview(now time.Time) (doc.Overview, error) {
 			if ago := hour - received.Unix()/3600; ago >= 0 && ago < int64(len(o.PerHour)) {
 				o.PerHour[len(o.PerHour)-1-int(ago)]++
 			}
-			if !received.Before(day) {
+			if !received.Before(today) {
 				o.Today++
 			}
 			if text, ok := jsonStringAfter(r.summary, updatedMark); ok && state.Settled() {

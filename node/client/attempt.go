@@ -66,7 +66,7 @@ func throttled(err error) bool {
 }
 
 // errSilent is why an attempt is given up for the next member.
-var errSilent = errors.New("it does not answer in time")
+var errSilent = errors.New("no response within the timeout")
 
 // attempt sends r to one member. sent says whether the member may have begun to
 // act on it. With more to ask, a member that is silent for long is given up.

@@ -11,7 +11,7 @@ import (
 
 // Deeds returns audit log events, newest first, and reports whether there are older ones. The filters are those of
 // GET /api/v1/audit.
-func (c *Client) Deeds(ctx context.Context, filters url.Values) (deeds []doc.Deed, more bool, err error) {
+func (c *Client) Deeds(ctx context.Context, filters url.Values) (events []doc.Deed, more bool, err error) {
 	var out struct {
 		Deeds []doc.Deed `json:"deeds"`
 		More  bool       `json:"more"`

@@ -46,7 +46,7 @@ func (c *Client) BucketEvents(ctx context.Context, name string) (string, error) 
 	defer res.Body.Close()
 	b, err := io.ReadAll(res.Body)
 	if err != nil {
-		return "", fmt.Errorf("read the answer: %w", err)
+		return "", fmt.Errorf("read response: %w", err)
 	}
 	return string(b), nil
 }

@@ -140,7 +140,7 @@ func (t TLS) config() (*tls.Config, error) {
 		}
 		cfg.RootCAs = x509.NewCertPool()
 		if !cfg.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, doc.Errorf(doc.Invalid, "%s holds no certificate", t.CAFile)
+			return nil, doc.Errorf(doc.Invalid, "%s contains no certificate", t.CAFile)
 		}
 	}
 	if t.Fingerprint != "" {
@@ -152,7 +152,7 @@ func (t TLS) config() (*tls.Config, error) {
 		cfg.VerifyConnection = func(s tls.ConnectionState) error {
 			got := sha256.Sum256(s.PeerCertificates[0].RawSubjectPublicKeyInfo)
 			if !bytes.Equal(got[:], want) {
-				return fmt.Errorf("the node shows another key (sha256:%x): not the one that was pinned", got)
+				return fmt.Errorf("the node's key (sha256:%x) does not match the pinned fingerprint", got)
 			}
 			return nil
 		}
@@ -244,9 +244,9 @@ func failure(res *http.Response) error {
 	if json.Unmarshal(raw, &f) != nil || f.Error.Code == "" {
 		switch res.StatusCode {
 		case http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout: // of a proxy
-			return doc.Errorf(doc.Unavailable, "the node cannot be reached through the proxy before it: %s", res.Status)
+			return doc.Errorf(doc.Unavailable, "the proxy cannot reach the node: %s", res.Status)
 		}
-		return doc.Errorf(doc.Internal, "the node answered %s, and not as a Recto node does", res.Status)
+		return doc.Errorf(doc.Internal, "the server responded with %s and does not appear to be a Recto node", res.Status)
 	}
 	out := f.Error.Error
 	if out.Code == doc.Internal {
@@ -289,7 +289,7 @@ func (c *Client) call(ctx context.Context, r request, out any) error {
 		return err
 	}
 	if err := json.NewDecoder(res.Body).Decode(out); err != nil {
-		return fmt.Errorf("decode answer of %s %s: %w", r.method, r.path, err)
+		return fmt.Errorf("decode response to %s %s: %w", r.method, r.path, err)
 	}
 	return nil
 }

@@ -34,7 +34,8 @@ func (c *Client) SetCloudKey(ctx context.Context, provider, key string) error {
 	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/key", doc.CloudKey{Key: key}, nil)
 }
 
-// AskedShare returns the number of documents that needed an LLM request, by type and week.
+// AskedShare returns the number of documents that needed an LLM request, by document type and week, for the given
+// number of weeks up to and including this one.
 func (c *Client) AskedShare(ctx context.Context, weeks int) (doc.AskedShare, error) {
 	var out doc.AskedShare
 	err := c.get(ctx, cloudPath+"/asked", url.Values{"weeks": {strconv.Itoa(weeks)}}, &out)
@@ -54,16 +55,16 @@ func trialPath(provider string) string {
 }
 
 // PlanTrial returns the number of documents and the maximum cost of evaluating a model on reviewed documents.
-func (c *Client) PlanTrial(ctx context.Context, provider string, w doc.TrialWish) (doc.TrialPlan, error) {
+func (c *Client) PlanTrial(ctx context.Context, provider string, opts doc.TrialWish) (doc.TrialPlan, error) {
 	var out doc.TrialPlan
-	err := c.send(ctx, http.MethodPost, trialPath(provider)+"/plan", w, &out)
+	err := c.send(ctx, http.MethodPost, trialPath(provider)+"/plan", opts, &out)
 	return out, err
 }
 
 // StartTrial starts evaluating a model on reviewed documents. Cloud reports the progress.
-func (c *Client) StartTrial(ctx context.Context, provider string, w doc.TrialWish) (doc.ModelTrial, error) {
+func (c *Client) StartTrial(ctx context.Context, provider string, opts doc.TrialWish) (doc.ModelTrial, error) {
 	var out doc.ModelTrial
-	err := c.send(ctx, http.MethodPost, trialPath(provider), w, &out)
+	err := c.send(ctx, http.MethodPost, trialPath(provider), opts, &out)
 	return out, err
 }
 
@@ -78,7 +79,7 @@ func (c *Client) DropTrial(ctx context.Context, provider string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: trialPath(provider)}, nil)
 }
 
-// BackCloud rolls the models back to their state before the last approval.
+// BackCloud rolls the LLM settings back to their state before the last approval of a model.
 func (c *Client) BackCloud(ctx context.Context) error {
 	return c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/back"}, nil)
 }

@@ -114,7 +114,7 @@ func (c *Client) follow(ctx context.Context, id doc.ID, f func(doc.Event) error)
 		}
 	}
 	if err := lines.Err(); err != nil {
-		return &doc.Error{Code: doc.Unavailable, Message: "the event stream broke", Err: err}
+		return &doc.Error{Code: doc.Unavailable, Message: "the event stream was interrupted", Err: err}
 	}
 	return &doc.Error{Code: doc.Unavailable, Message: "the event stream ended", Err: io.EOF}
 }

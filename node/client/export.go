@@ -14,8 +14,8 @@ import (
 
 // Export returns the selected documents as a file in the requested format. The caller must close it. Reading a
 // truncated export ends with an error.
-func (c *Client) Export(ctx context.Context, ask doc.Export) (io.ReadCloser, error) {
-	res, err := c.open(ctx, request{method: http.MethodGet, path: prefix + "/export", query: exportQuery(ask)})
+func (c *Client) Export(ctx context.Context, req doc.Export) (io.ReadCloser, error) {
+	res, err := c.open(ctx, request{method: http.MethodGet, path: prefix + "/export", query: exportQuery(req)})
 	if err != nil {
 		return nil, err
 	}
@@ -23,13 +23,13 @@ func (c *Client) Export(ctx context.Context, ask doc.Export) (io.ReadCloser, err
 }
 
 // Datev returns the bookings of the selected invoices in DATEV format. The caller must close the result.
-func (c *Client) Datev(ctx context.Context, ask doc.Export, set doc.Datev) (io.ReadCloser, error) {
-	raw, err := json.Marshal(set)
+func (c *Client) Datev(ctx context.Context, req doc.Export, settings doc.Datev) (io.ReadCloser, error) {
+	raw, err := json.Marshal(settings)
 	if err != nil {
 		return nil, err
 	}
 	res, err := c.open(ctx, request{
-		method: http.MethodPost, path: prefix + "/export/datev", query: exportQuery(ask), again: true,
+		method: http.MethodPost, path: prefix + "/export/datev", query: exportQuery(req), again: true,
 		body: func() io.Reader { return bytes.NewReader(raw) }, size: int64(len(raw)), media: "application/json",
 	})
 	if err != nil {
@@ -39,30 +39,30 @@ func (c *Client) Datev(ctx context.Context, ask doc.Export, set doc.Datev) (io.R
 }
 
 // exportQuery encodes the document selection and format options of an export as URL query parameters.
-func exportQuery(ask doc.Export) url.Values {
+func exportQuery(req doc.Export) url.Values {
 	q := url.Values{}
 	for name, value := range map[string]string{
-		"format": string(ask.Format), "table": ask.Table, "after": string(ask.After), "language": ask.Language, "order": string(ask.Query.Order),
-		"q": ask.Query.Text, "state": string(ask.Query.State), "type": ask.Query.Type, "channel": ask.Query.Channel, "bucket": ask.Query.Bucket, "tag": ask.Query.Tag,
-		"vendor": ask.Query.Vendor, "issued_from": ask.Query.IssuedFrom, "issued_to": ask.Query.IssuedTo, "least": ask.Query.Least, "most": ask.Query.Most,
+		"format": string(req.Format), "table": req.Table, "after": string(req.After), "language": req.Language, "order": string(req.Query.Order),
+		"q": req.Query.Text, "state": string(req.Query.State), "type": req.Query.Type, "channel": req.Query.Channel, "bucket": req.Query.Bucket, "tag": req.Query.Tag,
+		"vendor": req.Query.Vendor, "issued_from": req.Query.IssuedFrom, "issued_to": req.Query.IssuedTo, "least": req.Query.Least, "most": req.Query.Most,
 	} {
 		if value != "" {
 			q.Set(name, value)
 		}
 	}
-	if ask.Sure {
+	if req.Sure {
 		q.Set("sure", "true")
 	}
-	if ask.Readable {
+	if req.Readable {
 		q.Set("readable", "true")
 	}
-	if ask.Query.Reviewed {
+	if req.Query.Reviewed {
 		q.Set("reviewed", "true")
 	}
-	if t := ask.Query.Since; !t.IsZero() {
+	if t := req.Query.Since; !t.IsZero() {
 		q.Set("from", t.Format(time.DateOnly))
 	}
-	if t := ask.Query.Until; !t.IsZero() {
+	if t := req.Query.Until; !t.IsZero() {
 		q.Set("to", t.AddDate(0, 0, -1).Format(time.DateOnly))
 	}
 	return q

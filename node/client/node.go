@@ -95,7 +95,7 @@ func (c *Client) Ready(ctx context.Context) ([]string, error) {
 		Missing []string `json:"missing"`
 	}
 	if err := json.NewDecoder(io.LimitReader(res.Body, maxError)).Decode(&out); err != nil {
-		return nil, doc.Errorf(doc.Internal, "the node answered %s, and not as a Recto node does", res.Status)
+		return nil, doc.Errorf(doc.Internal, "the server responded with %s and does not appear to be a Recto node", res.Status)
 	}
 	return out.Missing, nil
 }

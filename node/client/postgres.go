@@ -42,14 +42,14 @@ func (c *Client) PostgresOff(ctx context.Context) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: postgresPath}, nil)
 }
 
-// Reconcile compares the PostgreSQL copy with the documents, calls tell with the progress until the comparison
+// Reconcile compares the PostgreSQL copy with the documents, calls progress periodically until the comparison
 // ends, and returns the result.
-func (c *Client) Reconcile(ctx context.Context, how doc.ReconcileSetting, tell func(doc.Reconciled)) (doc.Reconciled, error) {
+func (c *Client) Reconcile(ctx context.Context, setting doc.ReconcileSetting, progress func(doc.Reconciled)) (doc.Reconciled, error) {
 	var out doc.Reconciled
-	if err := c.send(ctx, http.MethodPost, postgresPath+"/reconcile", how, &out); err != nil {
+	if err := c.send(ctx, http.MethodPost, postgresPath+"/reconcile", setting, &out); err != nil {
 		return out, err
 	}
-	for begun := out.At; out.Running; tell(out) {
+	for begun := out.At; out.Running; progress(out) {
 		select {
 		case <-ctx.Done():
 			return out, context.Cause(ctx)
@@ -60,7 +60,7 @@ func (c *Client) Reconcile(ctx context.Context, how doc.ReconcileSetting, tell f
 			return out, err
 		}
 		if !out.At.Equal(begun) {
-			return out, doc.Errorf(doc.Unavailable, "the node was started again meanwhile: begin anew")
+			return out, doc.Errorf(doc.Unavailable, "the node restarted during the reconciliation: start it again")
 		}
 	}
 	return out, nil

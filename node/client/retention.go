@@ -26,8 +26,8 @@ func (c *Client) Keeping(ctx context.Context) (Keeping, error) {
 }
 
 // SetKeeping changes the retention settings.
-func (c *Client) SetKeeping(ctx context.Context, k doc.Keeping) error {
-	return c.send(ctx, http.MethodPut, keepingPath, k, nil)
+func (c *Client) SetKeeping(ctx context.Context, settings doc.Keeping) error {
+	return c.send(ctx, http.MethodPut, keepingPath, settings, nil)
 }
 
 // Hold places a legal hold on a document, which keeps it beyond its retention period.

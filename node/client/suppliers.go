@@ -22,13 +22,14 @@ func (c *Client) Site(ctx context.Context) ([]doc.Company, error) {
 }
 
 // SetSite replaces the organisation's own companies and returns them as stored.
-func (c *Client) SetSite(ctx context.Context, all []doc.Company) ([]doc.Company, error) {
+func (c *Client) SetSite(ctx context.Context, companies []doc.Company) ([]doc.Company, error) {
 	var out companiesBody
-	err := c.send(ctx, http.MethodPut, "/api/v1/site", companiesBody{all}, &out)
+	err := c.send(ctx, http.MethodPut, "/api/v1/site", companiesBody{companies}, &out)
 	return out.Companies, err
 }
 
-// Suppliers returns the page of suppliers matching text that follows the cursor after.
+// Suppliers returns one page of the suppliers that match the search text. after is the cursor from the previous
+// page, or "" for the first page.
 func (c *Client) Suppliers(ctx context.Context, text, after string) (doc.SupplierPage, error) {
 	var out doc.SupplierPage
 	q := url.Values{}
@@ -48,7 +49,8 @@ func (c *Client) ImportSuppliers(ctx context.Context, name string, r io.Reader, 
 	return out, err
 }
 
-// UseSuppliers activates a supplier list that ImportSuppliers staged, or restores an earlier list.
+// UseSuppliers activates a supplier list that ImportSuppliers staged, or restores an earlier list. digest
+// identifies the list, and name is its file name.
 func (c *Client) UseSuppliers(ctx context.Context, digest, name string) error {
 	return c.send(ctx, http.MethodPost, "/api/v1/suppliers/use", map[string]string{"digest": digest, "name": name}, nil)
 }
@@ -79,16 +81,16 @@ func (c *Client) ForgetSupplier(ctx context.Context, id string) error {
 
 // AnswerBefore resolves a suspected duplicate: it records whether a document duplicates, corrects or differs from
 // an earlier document.
-func (c *Client) AnswerBefore(ctx context.Context, id doc.ID, a doc.TwinSaid) (doc.Record, error) {
+func (c *Client) AnswerBefore(ctx context.Context, id doc.ID, decision doc.TwinSaid) (doc.Record, error) {
 	var out doc.Record
-	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/before", a, &out)
+	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/before", decision, &out)
 	return out, err
 }
 
 // AnswerAccount records a reviewer's decision about a bank account on a document that differs from the supplier's
 // known accounts.
-func (c *Client) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply) (doc.Record, error) {
+func (c *Client) AnswerAccount(ctx context.Context, id doc.ID, decision doc.AccountReply) (doc.Record, error) {
 	var out doc.Record
-	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/account", a, &out)
+	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/account", decision, &out)
 	return out, err
 }

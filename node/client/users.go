@@ -70,10 +70,10 @@ func (c *Client) DeleteUser(ctx context.Context, name string) error {
 }
 
 // RequireSecond sets which users must use a second factor (MFA): "admins", "all", or "" for none.
-func (c *Client) RequireSecond(ctx context.Context, who string) error {
+func (c *Client) RequireSecond(ctx context.Context, policy string) error {
 	in := struct {
 		Required string `json:"required"`
-	}{who}
+	}{policy}
 	return c.send(ctx, http.MethodPut, prefix+"/second-factor", in, nil)
 }
 

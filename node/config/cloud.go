@@ -6,8 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Cloud holds LLM API keys for this node only, by provider name. Keys for all nodes are set with "recto cloud
-// key".
+// Cloud holds LLM API keys for this node only, by provider name. Keys for all nodes are set with "recto llm key".
 type Cloud struct {
 	// Keys can also be set in the environment instead, for example as RECTO_CLOUD_KEY_GPT_4O.
 	Keys map[string]string `toml:"keys"`

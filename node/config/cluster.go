@@ -43,21 +43,21 @@ func (c Cluster) validate() error {
 			host, _, err = members.SplitPort(c.Advertise)
 		}
 		if ip := net.ParseIP(host); err != nil || host == "" || strings.ContainsFunc(host, unicode.IsSpace) || (ip != nil && ip.IsUnspecified()) {
-			return fmt.Errorf("cluster.advertise: %q is not the host or host:port by which others reach this machine", c.Advertise)
+			return fmt.Errorf("cluster.advertise: %q is not a host or host:port at which other nodes can reach this node", c.Advertise)
 		}
 	}
 	if len(c.Name) > 63 || strings.ContainsFunc(c.Name, func(r rune) bool { return !unicode.IsGraphic(r) || r == '/' }) || strings.TrimSpace(c.Name) != c.Name {
-		return fmt.Errorf("cluster.name: %q is no name: use at most 63 letters, digits, points and hyphens", c.Name)
+		return fmt.Errorf("cluster.name: %q is not a valid name: use at most 63 letters, digits, dots and hyphens", c.Name)
 	}
 	if (c.Join == "") != (c.Token == "") {
-		return fmt.Errorf("cluster.join and cluster.token: give both or neither; recto token create, on a member, prints them")
+		return fmt.Errorf("cluster.join and cluster.token: give both or neither; recto token create, run on a cluster node, prints them")
 	}
 	if c.Join == "" {
 		return nil
 	}
 	for _, addr := range members.SplitJoin(c.Join) {
 		if host, port, err := members.SplitPort(addr); err != nil || host == "" || port == 0 {
-			return fmt.Errorf("cluster.join: %q is not host:port of a member (port 8421 unless you chose another)", addr)
+			return fmt.Errorf("cluster.join: %q is not the host:port of a node (port 8421 unless you chose another)", addr)
 		}
 	}
 	return nil

@@ -180,7 +180,7 @@ func (c Config) Validate() error {
 	host, _, err := net.SplitHostPort(c.Listen)
 	switch {
 	case c.Data == "":
-		return fmt.Errorf("data: name a folder")
+		return fmt.Errorf("data: specify a folder")
 	case err != nil:
 		return fmt.Errorf("listen: %q is not host:port", c.Listen)
 	case (c.TLSCert == "") != (c.TLSKey == ""):
@@ -190,7 +190,7 @@ func (c Config) Validate() error {
 	case !slices.Contains([]string{"text", "json"}, c.Log.Format):
 		return fmt.Errorf("log.format: %q is neither text nor json", c.Log.Format)
 	case !slices.Contains([]string{"debug", "info", "warn", "error"}, c.Log.Level):
-		return fmt.Errorf("log.level: %q is none of debug, info, warn, error", c.Log.Level)
+		return fmt.Errorf("log.level: %q is not one of debug, info, warn, error", c.Log.Level)
 	case c.Limits.MaxBytes <= 0 || c.Limits.MaxPages <= 0 || c.Limits.MaxPixels <= 0:
 		return fmt.Errorf("limits: max_bytes, max_pages and max_pixels must be positive")
 	case c.Limits.PageTimeout <= 0 || c.Limits.FileTimeout <= 0:
@@ -202,9 +202,9 @@ func (c Config) Validate() error {
 	case !slices.Contains([]string{"files", "s3", "azure"}, c.Blob.Kind):
 		return fmt.Errorf("blob.kind: %q is not files, s3 or azure", c.Blob.Kind)
 	case c.Blob.Kind == "azure" && c.Blob.Azure.URL == "":
-		return fmt.Errorf("blob.azure: url is needed")
+		return fmt.Errorf("blob.azure: url is required")
 	case c.Blob.Kind == "s3" && (c.Blob.S3.Endpoint == "" || c.Blob.S3.Bucket == ""):
-		return fmt.Errorf("blob.s3: endpoint and bucket are needed")
+		return fmt.Errorf("blob.s3: endpoint and bucket are required")
 	}
 	if err := errors.Join(c.Cluster.validate(), c.Station.Validate()); err != nil {
 		return err
@@ -214,7 +214,7 @@ func (c Config) Validate() error {
 			return fmt.Errorf("folder.path: %q is not absolute", f.Path)
 		}
 		if within, err := filepath.Rel(c.Data, f.Path); err == nil && within != ".." && !strings.HasPrefix(within, "../") && filepath.IsAbs(c.Data) {
-			return fmt.Errorf("folder.path: %q lies in the data folder", f.Path)
+			return fmt.Errorf("folder.path: %q is inside the data folder", f.Path)
 		}
 	}
 	if c.PlainHTTP && !loopback(host) && c.TLSCert != "" {

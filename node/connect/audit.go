@@ -13,7 +13,7 @@ import (
 // auditPollInterval is the minimum interval between reads of the audit log for one system.
 const auditPollInterval = 3 * time.Second
 
-// Deeds returns the audit events since the previous call, including those written while the system was
+// Deeds returns the audit events since the previous call, including those written while the external system was
 // unreachable, and a cursor to pass to AckAuditEvents. A newly added system starts at the time it was added. Calls
 // within auditPollInterval return nothing.
 func (t *Task) Deeds(ctx context.Context) ([]doc.Deed, audit.Cursor, error) {
@@ -35,16 +35,16 @@ func (t *Task) Deeds(ctx context.Context) ([]doc.Deed, audit.Cursor, error) {
 	return t.feed.Next(ctx)
 }
 
-// AckAuditEvents records that the system has received all audit events up to p. Later events are delivered again
-// after a failure.
-func (t *Task) AckAuditEvents(p audit.Cursor) { t.progress.Deeds, t.dirty = &p, true }
+// AckAuditEvents records that the external system has received all audit events up to cursor. Later events are
+// delivered again after a failure.
+func (t *Task) AckAuditEvents(cursor audit.Cursor) { t.progress.Deeds, t.dirty = &cursor, true }
 
 // Backup writes a full backup to w, or an incremental backup if after is not zero.
 func (t *Task) Backup(ctx context.Context, w io.Writer, after time.Time) error {
 	return t.site.Backup(ctx, w, after)
 }
 
-// Name returns the name that the administrator gave the system.
+// Name returns the name that the administrator gave the external system that this task serves.
 func (t *Task) Name() string { return t.name }
 
 // People returns the node's user and authentication service.

@@ -59,7 +59,7 @@ type Site struct {
 	Types  func(ctx context.Context) ([]doc.Type, error)
 	// OnDuty reports whether this node runs the leader task. The returned context is cancelled when leadership
 	// ends or done is called.
-	OnDuty func(ctx context.Context) (duty context.Context, done func(), yes bool)
+	OnDuty func(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool)
 	How    func() []doc.Connection // status of all connections, from the Monitor
 	Alarms func() []doc.Alarm      // node and disk alerts
 	// Waiting returns the numbers of documents that await review or have failed.

@@ -49,7 +49,7 @@ func (t *Task) Document(ctx context.Context, id doc.ID) (doc.Record, error) {
 	wait, cancel := context.WithTimeout(ctx, savePeriod)
 	defer cancel()
 	if err := t.site.Log.Wait(wait, t.read.Seq); err != nil {
-		return doc.Record{}, &doc.Error{Code: doc.Unavailable, Message: "this member's index of documents is behind", Err: err}
+		return doc.Record{}, &doc.Error{Code: doc.Unavailable, Message: "this node's document index is lagging behind", Err: err}
 	}
 	return t.site.Document(ctx, id)
 }
@@ -59,7 +59,8 @@ func (t *Task) Original(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 	return t.site.Original(ctx, id)
 }
 
-// Skipped logs that the item at where could not be imported and remains in the system.
-func (t *Task) Skipped(where string, err error) {
-	t.site.Logger.Warn("a document was not taken", "kind", t.kind, "name", t.name, "where", where, "error", err)
+// Skipped logs that the item at location, such as a file or a message, could not be imported and remains in the
+// external system.
+func (t *Task) Skipped(location string, err error) {
+	t.site.Logger.Warn("document not imported", "kind", t.kind, "name", t.name, "where", location, "error", err)
 }

@@ -6,14 +6,14 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// RunForEachSystem runs work in one goroutine per configured system of a kind, for as long as this node holds the
-// leader task; otherwise it returns at once. Each call receives the system's shared state entry and is restarted
-// when that entry changes. Its context is that of the leader task, and only writes made under that context are
-// accepted.
-func (s Site) RunForEachSystem(ctx context.Context, kind string, work func(ctx context.Context, name string, raw []byte)) {
-	ctx, done, mine := s.OnDuty(ctx)
+// RunForEachSystem runs work in one goroutine for each configured external system of a kind (each webhook, say),
+// for as long as this node is the leader; on other nodes it returns at once. work receives the system's name and
+// stored configuration, and is restarted when the configuration changes. Its context ends with the leadership, and
+// only writes made under that context are accepted.
+func (s Site) RunForEachSystem(ctx context.Context, kind string, work func(ctx context.Context, name string, config []byte)) {
+	ctx, done, isLeader := s.OnDuty(ctx)
 	defer done()
-	if !mine {
+	if !isLeader {
 		return
 	}
 	changed, stop := s.State.Watch(kind)
@@ -29,24 +29,24 @@ func (s Site) RunForEachSystem(ctx context.Context, kind string, work func(ctx c
 		}
 	}()
 	for {
-		set := s.State.List(kind)
+		entries := s.State.List(kind)
 		for name, r := range running {
-			if string(set[name]) != r.raw {
+			if string(entries[name]) != r.raw {
 				r.group.Stop()
 				delete(running, name)
 			}
 		}
-		for name, raw := range set {
+		for name, config := range entries {
 			if _, ok := running[name]; ok {
 				continue
 			}
-			r := runner{string(raw), background.New()}
+			r := runner{string(config), background.New()}
 			running[name] = r
-			r.group.Go(func(own context.Context) {
+			r.group.Go(func(runnerCtx context.Context) {
 				ctx, cancel := context.WithCancel(ctx)
 				defer cancel()
-				defer context.AfterFunc(own, cancel)()
-				work(ctx, name, raw)
+				defer context.AfterFunc(runnerCtx, cancel)()
+				work(ctx, name, config)
 			})
 		}
 		select {

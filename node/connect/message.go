@@ -17,7 +17,7 @@ const maxHeaderBytes = 256 << 10 // of an e-mail
 
 // PeekMessage reads the header of an e-mail and returns a file name derived from its subject, and a reader for the
 // entire unchanged message. It returns Invalid if r is not an e-mail.
-func PeekMessage(r io.Reader) (name string, whole io.Reader, err error) {
+func PeekMessage(r io.Reader) (name string, message io.Reader, err error) {
 	in := bufio.NewReaderSize(r, 32<<10)
 	var head []byte
 	for len(head) < maxHeaderBytes {
@@ -59,9 +59,9 @@ func ToUTF8(name string) string {
 // DecodeSubject decodes an e-mail header value, including RFC 2047 encoded words, to UTF-8.
 func DecodeSubject(subject string) string {
 	subject = ToUTF8(subject)
-	words := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) { return doc.FromCharset(name, r), nil }}
-	if said, err := words.DecodeHeader(subject); err == nil {
-		subject = said
+	decoder := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) { return doc.FromCharset(name, r), nil }}
+	if decoded, err := decoder.DecodeHeader(subject); err == nil {
+		subject = decoded
 	}
 	return subject
 }

@@ -53,18 +53,18 @@ type stateSince struct {
 }
 
 // NewMonitor returns a Monitor for the given status sources. It has no data until Start is called.
-func NewMonitor(members Members, parts ...StatusFunc) *Monitor {
-	return &Monitor{members: members, sources: parts, pollers: background.New(), own: make([][]doc.Connection, len(parts)), since: map[string]stateSince{}}
+func NewMonitor(members Members, sources ...StatusFunc) *Monitor {
+	return &Monitor{members: members, sources: sources, pollers: background.New(), own: make([][]doc.Connection, len(sources)), since: map[string]stateSince{}}
 }
 
 // Start polls the status sources and the other nodes in the background until Stop. A slow source does not delay
 // the others.
 func (b *Monitor) Start() {
-	for i, part := range b.sources {
+	for i, source := range b.sources {
 		b.pollers.Every(statusPollInterval, func(ctx context.Context) {
-			now := part(ctx)
+			status := source(ctx)
 			if ctx.Err() == nil {
-				b.applyUpdate(func() { b.own[i] = now })
+				b.applyUpdate(func() { b.own[i] = status })
 			}
 		})
 	}
@@ -78,31 +78,31 @@ func (b *Monitor) Stop() { b.pollers.Stop() }
 func (b *Monitor) pollPeers(ctx context.Context) {
 	var wg sync.WaitGroup
 	var mu sync.Mutex
-	heard := map[string][]doc.Connection{}
+	byNode := map[string][]doc.Connection{}
 	for _, id := range b.members.Up() {
 		wg.Go(func() {
 			ctx, cancel := context.WithTimeout(ctx, peerTimeout)
 			defer cancel()
-			var theirs []doc.Connection
-			if b.members.Get(ctx, id, Path, maxPeerResponse, &theirs) == nil { // older versions do not have this route
+			var status []doc.Connection
+			if b.members.Get(ctx, id, Path, maxPeerResponse, &status) == nil { // older versions do not have this route
 				mu.Lock()
-				heard[id] = theirs
+				byNode[id] = status
 				mu.Unlock()
 			}
 		})
 	}
 	wg.Wait()
 	if ctx.Err() == nil {
-		b.applyUpdate(func() { b.others = heard })
+		b.applyUpdate(func() { b.others = byNode })
 	}
 }
 
-// applyUpdate runs the function news under the lock and then records when each connection entered its current
+// applyUpdate runs update under the monitor's lock and then records when each connection entered its current
 // state.
-func (b *Monitor) applyUpdate(news func()) {
+func (b *Monitor) applyUpdate(update func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	news()
+	update()
 	since := map[string]stateSince{}
 	for _, c := range b.mergeReports() {
 		s := b.since[c.ID()]
@@ -182,8 +182,8 @@ func (b *Monitor) annotate(list []doc.Connection) []doc.Connection {
 	return list
 }
 
-// Figures returns the "up" and "waiting" gauges, each keyed by connection kind and name.
-func (b *Monitor) Figures() map[string]map[[2]string]float64 {
+// Gauges returns the "up" and "waiting" metrics of all connections, each keyed by connection kind and name.
+func (b *Monitor) Gauges() map[string]map[[2]string]float64 {
 	up, waiting := map[[2]string]float64{}, map[[2]string]float64{}
 	for _, c := range b.All() {
 		key := [2]string{c.Kind, c.Name}

@@ -89,7 +89,7 @@ func TestBoard_AllMembersSayTheSame(t *testing.T) {
 			if want := "the disk is full: make room; since " + c.Since.Format("2006-01-02 15:04:05") + " UTC; 3 changes wait"; c.Text != want {
 				t.Errorf("%s says %q, want %q", id, c.Text, want)
 			}
-			if f := b.Figures(); f["up"][[2]string{"postgres", "postgres"}] != 0 || f["up"][[2]string{"folder", "/scans"}] != 1 || f["waiting"][[2]string{"postgres", "postgres"}] != 3 {
+			if f := b.Gauges(); f["up"][[2]string{"postgres", "postgres"}] != 0 || f["up"][[2]string{"folder", "/scans"}] != 1 || f["waiting"][[2]string{"postgres", "postgres"}] != 3 {
 				t.Errorf("%s: metrics %v", id, f)
 			}
 		}

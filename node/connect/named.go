@@ -16,9 +16,10 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// Named defines a Kind whose systems each have a name and settings of type S and, by default, follow the document
-// log. It provides the API routes, page, command, connection test, pausing and metrics that all such kinds share.
-// One node serves all systems as a leader task.
+// Named defines a kind of connection, such as syslog, of which the administrator can configure several named
+// instances (systems), each with settings of type S. It provides the API routes, page, command, connection test,
+// pausing and metrics that all such kinds share. The leader runs all systems, which by default follow the document
+// log.
 type Named[S System] struct {
 	Name    string // such as syslog
 	Summary string // of the command
@@ -31,7 +32,7 @@ type Named[S System] struct {
 	// Figures holds the help texts of the kind's additional metrics. Measure computes them from the state that a
 	// system saved with Task.SaveState.
 	Figures map[string]string
-	Measure func(kept json.RawMessage) map[string]float64
+	Measure func(state json.RawMessage) map[string]float64
 }
 
 // System is the configuration of one external system, with the operations on it.
@@ -112,19 +113,20 @@ func (e systemEntry[S]) lastSaved() logTimestamp {
 	return e.Saved
 }
 
-// namedConnection implements Connection for a Named kind and manages all systems of that kind.
+// namedConnection implements Connection for a kind of connection that is defined with Named, and manages all its
+// configured external systems.
 type namedConnection[S System] struct {
 	Named[S]
 	site    Site
 	workers *background.Group
 }
 
-// Start implements Connection.
+// Start runs the configured external systems in the background whenever this node is the leader.
 func (s *namedConnection[S]) Start() {
 	s.workers.Every(time.Second, func(ctx context.Context) { s.site.RunForEachSystem(ctx, s.Name, s.runSystem) })
 }
 
-// Stop implements Connection.
+// Stop stops all running systems and waits for them to exit.
 func (s *namedConnection[S]) Stop() { s.workers.Stop() }
 
 // activeSettings returns the settings of the configured, unpaused systems by name.
@@ -138,7 +140,7 @@ func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version u
 		return e, 0, doc.Errorf(doc.NotFound, "there is no %s %q: recto %s ls shows them", s.Name, name, s.Name)
 	}
 	if err = json.Unmarshal(raw, &e); err != nil {
-		err = doc.Errorf(doc.Unavailable, "its setting cannot be read on this member: add it again")
+		err = doc.Errorf(doc.Unavailable, "its settings cannot be read on this node: add it again")
 	}
 	return e, version, err
 }
@@ -147,7 +149,7 @@ func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version u
 func (s *namedConnection[S]) saveEntry(ctx context.Context, name string, e systemEntry[S], version uint64) error {
 	raw, err := json.Marshal(e)
 	if err != nil {
-		return fmt.Errorf("keep %s %s: %w", s.Name, name, err)
+		return fmt.Errorf("store %s %s: %w", s.Name, name, err)
 	}
 	return s.site.State.Put(ctx, s.Name, name, raw, version)
 }
@@ -169,9 +171,9 @@ func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, b
 		e = systemEntry[S]{Made: time.Now().UTC(), From: end}
 	} else {
 		e.Saved = logTimestamp{time.Now().UTC(), e.lastSaved().End}
-		ask, cancel := context.WithTimeout(ctx, savePeriod)
+		endCtx, cancel := context.WithTimeout(ctx, savePeriod)
 		defer cancel()
-		if end, err := s.site.Log.End(ask); err == nil { // settings can be changed while the log is unavailable
+		if end, err := s.site.Log.End(endCtx); err == nil { // settings can be changed while the log is unavailable
 			e.Saved.End = end
 		}
 	}
@@ -187,7 +189,7 @@ func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, b
 
 // removeSystem deletes the named system and its saved progress. Errors: NotFound.
 func (s *namedConnection[S]) removeSystem(ctx context.Context, name string) error {
-	if _, _, there := s.site.State.Get(s.Name, name); !there {
+	if _, _, exists := s.site.State.Get(s.Name, name); !exists {
 		_, _, err := s.loadEntry(name)
 		return err
 	}
@@ -256,18 +258,18 @@ func (s *namedConnection[S]) listSystems() ([]Setup, error) {
 	return out, nil
 }
 
-// withSecrets returns the settings now with each empty secret filled in from the settings before.
-func (n Named[S]) withSecrets(now, before S) (out S, err error) {
-	setting, err := toJSONMap(now)
+// withSecrets returns the updated settings with each empty secret filled in from the stored settings.
+func (n Named[S]) withSecrets(updated, stored S) (out S, err error) {
+	setting, err := toJSONMap(updated)
 	if err != nil {
-		return now, err
+		return updated, err
 	}
-	old, err := toJSONMap(before)
+	old, err := toJSONMap(stored)
 	if err != nil {
-		return now, err
+		return updated, err
 	}
 	for _, f := range n.Fields {
-		if secret, there := old[f.Name]; f.Form == Secret && there && (setting[f.Name] == nil || setting[f.Name] == "") {
+		if secret, exists := old[f.Name]; f.Form == Secret && exists && (setting[f.Name] == nil || setting[f.Name] == "") {
 			setting[f.Name] = secret
 		}
 	}

@@ -11,7 +11,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Routes implements Connection.
+// Routes returns the API and page routes that list, add, change, remove, test, pause and resume the external
+// systems of this kind.
 func (s *namedConnection[S]) Routes() []api.Route {
 	all := "/api/v1/" + s.Name
 	one := all + "/:name"
@@ -28,11 +29,11 @@ func (s *namedConnection[S]) Routes() []api.Route {
 	pause := func(paused bool) func(*api.Request) error {
 		return named(func(r *api.Request, name string) error { return s.setPaused(r.Context(), name, paused) })
 	}
-	var besides []api.Route
+	var extra []api.Route
 	if s.Besides != nil {
-		besides = s.Besides(s.site, s.activeSettings)
+		extra = s.Besides(s.site, s.activeSettings)
 	}
-	return slices.Concat(besides, []api.Route{
+	return slices.Concat(extra, []api.Route{
 		{Method: "GET", Path: all, Perm: auth.Maintain, Summary: "the systems of this kind that are set", Answer: []Setup{}, Handle: func(r *api.Request) error {
 			list, err := s.listSystems()
 			if err != nil {
@@ -61,42 +62,42 @@ func (s *namedConnection[S]) Routes() []api.Route {
 // pageRoutes returns the routes of the kind's settings page and its form actions.
 func (s *namedConnection[S]) pageRoutes() []api.Route {
 	at, one := s.pagePath(), s.pagePath()+"/:name"
-	again := func(r *api.Request, typed url.Values, wrong string) error {
-		return s.renderPage(r, ui.Named{Error: wrong}, typed)
+	redisplay := func(r *api.Request, form url.Values, errMsg string) error {
+		return s.renderPage(r, ui.Named{Error: errMsg}, form)
 	}
 	pause := func(paused bool) FormHandler {
 		return func(r *api.Request, name string, _ url.Values) (string, error) {
 			return at, s.setPaused(r.Context(), name, paused)
 		}
 	}
-	try := func(r *api.Request, name string, typed url.Values) (string, error) {
+	test := func(r *api.Request, name string, form url.Values) (string, error) {
 		t, err := s.testSystem(r.Context(), name)
 		if err != nil {
 			return "", err
 		}
 		if t.Trouble == "" { // after a failure, keep the input so that it can be corrected
-			typed = nil
+			form = nil
 		}
-		return "", s.renderPage(r, ui.Named{Tried: name, Trouble: t.Trouble}, typed)
+		return "", s.renderPage(r, ui.Named{Tried: name, Trouble: t.Trouble}, form)
 	}
 	return []api.Route{
 		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: func(r *api.Request) error { return s.renderPage(r, ui.Named{}, nil) }},
-		forms.Form{Path: at, Action: s.Name + ".set", Summary: "add a system, or change it", Perm: auth.Maintain, Again: again, Do: func(r *api.Request, typed url.Values) (string, error) {
-			setting, err := s.parseSettings(typed)
+		forms.Form{Path: at, Action: s.Name + ".set", Summary: "add a system, or change it", Perm: auth.Maintain, Again: redisplay, Do: func(r *api.Request, form url.Values) (string, error) {
+			setting, err := s.parseSettings(form)
 			if err == nil {
-				err = s.setSystem(r.Context(), typed.Get("name"), setting, r.Who().String())
+				err = s.setSystem(r.Context(), form.Get("name"), setting, r.Who().String())
 			}
 			if err != nil {
 				return "", err
 			}
-			return try(r, typed.Get("name"), typed)
+			return test(r, form.Get("name"), form)
 		}}.Route(),
-		FormRoute(one+"/test", "name", s.Name+".test", "try a system", try, again),
-		FormRoute(one+"/pause", "name", s.Name+".pause", "tell it nothing for now", pause(true), again),
-		FormRoute(one+"/resume", "name", s.Name+".resume", "go on, beginning with what waits", pause(false), again),
+		FormRoute(one+"/test", "name", s.Name+".test", "try a system", test, redisplay),
+		FormRoute(one+"/pause", "name", s.Name+".pause", "tell it nothing for now", pause(true), redisplay),
+		FormRoute(one+"/resume", "name", s.Name+".resume", "go on, beginning with what waits", pause(false), redisplay),
 		FormRoute(one+"/remove", "name", s.Name+".remove", "remove a system", func(r *api.Request, name string, _ url.Values) (string, error) {
 			return at, s.removeSystem(r.Context(), name)
-		}, again),
+		}, redisplay),
 	}
 }
 
@@ -104,25 +105,25 @@ func (s *namedConnection[S]) pageRoutes() []api.Route {
 func (n Named[S]) parseSettings(v url.Values) (S, error) {
 	fields := map[string]any{}
 	for _, f := range n.Fields {
-		switch typed := v.Get(f.Name); {
-		case typed == "":
+		switch value := v.Get(f.Name); {
+		case value == "":
 		case f.Form == List:
-			fields[f.Name] = SplitList(typed)
+			fields[f.Name] = SplitList(value)
 		default:
-			fields[f.Name] = typed
+			fields[f.Name] = value
 		}
 	}
 	return n.settingsFromMap(fields)
 }
 
-// renderPage renders the kind's settings page with its systems, filling the form with the values in typed except
-// for secrets.
-func (s *namedConnection[S]) renderPage(r *api.Request, view ui.Named, typed url.Values) error {
-	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.pagePath(), typed.Get("name")
+// renderPage renders the settings page for this kind of connection with its configured systems. It fills the form
+// with the submitted values, except for secrets.
+func (s *namedConnection[S]) renderPage(r *api.Request, view ui.Named, submitted url.Values) error {
+	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.pagePath(), submitted.Get("name")
 	for _, f := range s.Fields {
 		field := ui.NamedField{Name: f.Name, Form: string(f.Form), Example: f.Example}
 		if f.Form != Secret {
-			field.Value = typed.Get(f.Name)
+			field.Value = submitted.Get(f.Name)
 		}
 		view.Fields = append(view.Fields, field)
 	}

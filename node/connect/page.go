@@ -20,35 +20,36 @@ const (
 
 // FormHandler handles a form submitted for the named system. It returns the URL to redirect to, or "" if it has
 // written the response.
-type FormHandler func(r *api.Request, name string, typed url.Values) (next string, err error)
+type FormHandler func(r *api.Request, name string, form url.Values) (next string, err error)
 
 // FormRedisplay renders a form's page again with the submitted values and an error message.
-type FormRedisplay func(r *api.Request, typed url.Values, wrong string) error
+type FormRedisplay func(r *api.Request, form url.Values, errMsg string) error
 
-// FormRoute returns the route of a form action on one system, whose name is taken from the path parameter param.
-func FormRoute(path, param, action, about string, do FormHandler, again FormRedisplay) api.Route {
+// FormRoute returns the route of a form action on one external system, whose name is taken from the path parameter
+// param. action is the audit action. handle processes the form, and redisplay shows it again after an error.
+func FormRoute(path, param, action, summary string, handle FormHandler, redisplay FormRedisplay) api.Route {
 	return forms.Form{
-		Path: path, Action: action, Summary: about, Perm: auth.Maintain, Again: again,
-		Do: func(r *api.Request, typed url.Values) (string, error) {
+		Path: path, Action: action, Summary: summary, Perm: auth.Maintain, Again: redisplay,
+		Do: func(r *api.Request, form url.Values) (string, error) {
 			name, err := r.Param(param)
 			if err != nil {
 				return "", err
 			}
-			return do(r, name, typed)
+			return handle(r, name, form)
 		},
 	}.Route()
 }
 
-// Line returns the status row of a system for its settings page. The argument paused overrides the polled status,
-// which may be a few seconds old.
-func (s Site) Line(kind, name, at string, paused bool) ui.Connection {
+// Line returns the status of one external system for display on its settings page. paused overrides the polled
+// status, which may be a few seconds old.
+func (s Site) Line(kind, name, address string, paused bool) ui.Connection {
 	out := ui.Connection{Kind: kind, Name: name, State: string(doc.ConnectionStarting)}
 	for _, c := range s.How() {
 		if c.Kind == kind && c.Name == name && (c.State == doc.ConnectionPaused) == paused {
 			out = api.ConnectionView(c)
 		}
 	}
-	if out.At = at; paused {
+	if out.At = address; paused {
 		out.State = string(doc.ConnectionPaused)
 	}
 	return out
@@ -69,17 +70,17 @@ func (s Site) TypeOptions(ctx context.Context, selected string) ([]ui.Option, er
 }
 
 // NormaliseURL trims a URL that a user entered and adds https:// if it has no scheme.
-func NormaliseURL(typed string) string {
-	typed = strings.TrimSpace(typed)
-	if typed != "" && !strings.Contains(typed, "://") {
-		typed = "https://" + typed
+func NormaliseURL(input string) string {
+	input = strings.TrimSpace(input)
+	if input != "" && !strings.Contains(input, "://") {
+		input = "https://" + input
 	}
-	return typed
+	return input
 }
 
 // SplitList splits a list whose items are separated by commas or spaces.
-func SplitList(typed string) []string {
-	return strings.FieldsFunc(typed, func(c rune) bool { return c == ',' || c == ' ' })
+func SplitList(input string) []string {
+	return strings.FieldsFunc(input, func(c rune) bool { return c == ',' || c == ' ' })
 }
 
 // Engines converts connections to the component entries of the node status. It omits folders and models, which

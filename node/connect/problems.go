@@ -32,7 +32,8 @@ type ReviewBacklog struct {
 	Oldest         time.Time // arrival time of the oldest document in review
 }
 
-// CountReviewBacklog computes the Waiting from the document index.
+// CountReviewBacklog counts the documents in review and the failed documents in the index, and finds the arrival
+// time of the oldest in review.
 func CountReviewBacklog(index interface {
 	Overview(now time.Time) (doc.Overview, error)
 	List(q doc.Query) (doc.List, error)

@@ -36,7 +36,7 @@ func PostgresStatus(p doc.Postgres) []doc.Connection {
 		c.State, c.Cause = doc.ConnectionTrouble, causeFromText(p.Detail)
 	case p.Refused > 0:
 		c.State = doc.ConnectionTrouble
-		c.Cause = doc.NewCause("documents_refused", "documents that Postgres refuses: %[1]s", "recto doctor names them, and why", strconv.Itoa(p.Refused))
+		c.Cause = doc.NewCause("documents_refused", "documents that Postgres rejects: %[1]s", "recto doctor lists them with the reasons", strconv.Itoa(p.Refused))
 	case p.Behind < 0:
 		c.State = doc.ConnectionStarting
 	}
@@ -64,7 +64,7 @@ func BucketStatus(b doc.Bucket) doc.Connection {
 			}
 		}
 	case b.Refused+b.Stuck > 0: // only a warning: the other files are still imported
-		c.Cause = doc.NewCause("files_skipped", "files that cannot be read: %[1]s", "recto bucket ls %[2]s names them, and why", strconv.Itoa(b.Refused+b.Stuck), b.Name)
+		c.Cause = doc.NewCause("files_skipped", "files that cannot be read: %[1]s", "recto bucket ls %[2]s lists them with the reasons", strconv.Itoa(b.Refused+b.Stuck), b.Name)
 	}
 	if b.Waiting > 0 {
 		c.Waits = &doc.Backlog{Count: int64(b.Waiting), Of: "files"}
@@ -72,13 +72,13 @@ func BucketStatus(b doc.Bucket) doc.Connection {
 	return c
 }
 
-// FolderStatus returns the connection status of a watched folder on one node. If wrong is not empty, it explains
-// why not all files are imported.
-func FolderStatus(path, member string, starting bool, wrong string) doc.Connection {
-	c := doc.Connection{Kind: doc.KindFolder, Name: path, Member: member, At: path, State: doc.ConnectionOK}
+// FolderStatus returns the connection status of a watched folder on one node. problem, if not empty, explains why
+// not all files are imported.
+func FolderStatus(path, node string, starting bool, problem string) doc.Connection {
+	c := doc.Connection{Kind: doc.KindFolder, Name: path, Member: node, At: path, State: doc.ConnectionOK}
 	switch {
-	case wrong != "":
-		c.State, c.Cause = doc.ConnectionTrouble, causeFromText(wrong)
+	case problem != "":
+		c.State, c.Cause = doc.ConnectionTrouble, causeFromText(problem)
 	case starting:
 		c.State = doc.ConnectionStarting
 	}

@@ -51,13 +51,13 @@ type Task struct {
 	dirty         bool
 }
 
-// loadCheckpoint returns the saved progress of a system. If there is none for a system added at the time made, it
-// returns a new checkpoint at position from.
-func (s Site) loadCheckpoint(kind, name string, made time.Time, from record.Position) checkpoint {
+// loadCheckpoint returns the saved delivery progress of the named external system. If there is none for a system
+// added at addedAt, it returns a new checkpoint at log position from.
+func (s Site) loadCheckpoint(kind, name string, addedAt time.Time, from record.Position) checkpoint {
 	var p checkpoint
 	raw, _, ok := s.State.Get(kind+progressSuffix, name)
-	if !ok || json.Unmarshal(raw, &p) != nil || !p.Of.Equal(made) {
-		return checkpoint{Of: made, At: from, Seen: made}
+	if !ok || json.Unmarshal(raw, &p) != nil || !p.Of.Equal(addedAt) {
+		return checkpoint{Of: addedAt, At: from, Seen: addedAt}
 	}
 	return p
 }
@@ -70,22 +70,22 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 		return // Now reports this
 	}
 	t := &Task{site: s.site, kind: s.Name, name: name, settingsSaved: e.lastSaved(), progress: s.site.loadCheckpoint(s.Name, name, e.Made, e.From)}
-	_, _, before := s.site.State.Get(s.Name+progressSuffix, name)
-	t.first = !before
+	_, _, ranBefore := s.site.State.Get(s.Name+progressSuffix, name)
+	t.first = !ranBefore
 	defer func() { t.saveCheckpoint(ctx, true) }()
-	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, maxRetryDelay) {
+	for backoff := time.Second; ctx.Err() == nil; backoff = min(2*backoff, maxRetryDelay) {
 		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
 		err := e.Setting.Run(ctx, t)
 		if ctx.Err() != nil {
 			return
 		}
 		if time.Since(t.began) > stableAfter {
-			pause = time.Second
+			backoff = time.Second
 		}
 		if !errors.Is(err, errLogReset) {
 			t.recordFailure(ctx, err)
 		}
-		background.Pause(ctx, pause)
+		background.Pause(ctx, backoff)
 	}
 }
 
@@ -100,17 +100,17 @@ func (t *Task) recordFailure(ctx context.Context, err error) {
 		cause = causeFromText(err.Error())
 	}
 	if t.progress.Cause == nil {
-		t.site.Logger.Warn("a connection does not work", slog.String("kind", t.kind), slog.String("name", t.name), slog.Any("error", err))
+		t.site.Logger.Warn("connection failed", slog.String("kind", t.kind), slog.String("name", t.name), slog.Any("error", err))
 	}
 	t.progress.Cause, t.dirty = cause, true
 	t.saveCheckpoint(ctx, true)
 }
 
-var errLogReset = errors.New("the document log is another one: the work begins again")
+var errLogReset = errors.New("the document log was recreated: restarting")
 
-// Next returns the next revision from the document log for the system; some is false if none was available, in
-// which case Next waits up to atMost. After an error, Run should return so that it is restarted.
-func (t *Task) Next(ctx context.Context, atMost time.Duration) (rev record.Revision, some bool, err error) {
+// Next returns the next revision from the document log for the external system. If none is available, it waits up
+// to timeout and returns with ok false. After an error, Run should return so that it is restarted.
+func (t *Task) Next(ctx context.Context, timeout time.Duration) (rev record.Revision, ok bool, err error) {
 	t.Works(ctx)
 	for {
 		if len(t.ahead) == 0 {
@@ -123,7 +123,7 @@ func (t *Task) Next(ctx context.Context, atMost time.Duration) (rev record.Revis
 				return rev, false, errLogReset
 			}
 			if t.ahead = revs; len(revs) == 0 {
-				return rev, false, t.waitForRevision(ctx, atMost)
+				return rev, false, t.waitForRevision(ctx, timeout)
 			}
 		}
 		rev, t.ahead = t.ahead[0], t.ahead[1:]
@@ -137,9 +137,10 @@ func (t *Task) Next(ctx context.Context, atMost time.Duration) (rev record.Revis
 	}
 }
 
-// waitForRevision blocks until the log has a new revision or atMost has elapsed. The timeout is not an error.
-func (t *Task) waitForRevision(ctx context.Context, atMost time.Duration) error {
-	wait, cancel := context.WithTimeout(ctx, atMost)
+// waitForRevision blocks until the document log has a new revision or timeout has elapsed. The timeout is not an
+// error.
+func (t *Task) waitForRevision(ctx context.Context, timeout time.Duration) error {
+	wait, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := t.site.Log.Wait(wait, t.read.Seq+1); err != nil && wait.Err() == nil {
 		return err
@@ -169,11 +170,11 @@ func (t *Task) SkipToSettingsChange() time.Time {
 	return t.settingsSaved.At
 }
 
-// Again makes Next return again all revisions that have not been acknowledged with Ack.
+// Again makes Next deliver again all revisions that have not been acknowledged with Ack.
 func (t *Task) Again() { t.read, t.ahead = t.progress.At, nil }
 
-// Told records that the system has received all revisions up to seq. Later revisions are delivered again after a
-// failure.
+// Told records that the external system has received all revisions up to seq. Later revisions are delivered again
+// after a failure.
 func (t *Task) Told(seq uint64) { t.progress.At.Seq, t.dirty = seq, true }
 
 // PostgresPosition returns the sequence number up to which all revisions have been copied to PostgreSQL, and since
@@ -188,10 +189,10 @@ func (t *Task) PostgresPosition(ctx context.Context) (seq uint64, since time.Tim
 	return at.Seq, since, on
 }
 
-// Kept decodes the value last passed to SaveState into the pointer into, which is left unchanged if there is none.
-func (t *Task) Kept(into any) {
-	if len(t.progress.Note) > 0 && json.Unmarshal(t.progress.Note, into) != nil {
-		t.site.Logger.Warn("what a connection kept cannot be read: it begins anew", "kind", t.kind, "name", t.name)
+// Kept decodes the value last passed to SaveState into the pointer v, which is left unchanged if there is none.
+func (t *Task) Kept(v any) {
+	if len(t.progress.Note) > 0 && json.Unmarshal(t.progress.Note, v) != nil {
+		t.site.Logger.Warn("cannot read saved connection state; starting afresh", "kind", t.kind, "name", t.name)
 	}
 }
 
@@ -200,7 +201,7 @@ func (t *Task) Kept(into any) {
 func (t *Task) SaveState(ctx context.Context, v any) bool {
 	raw, err := json.Marshal(v)
 	if err != nil {
-		t.site.Logger.Error("what a connection keeps cannot be written", "kind", t.kind, "name", t.name, "error", err)
+		t.site.Logger.Error("cannot encode connection state", "kind", t.kind, "name", t.name, "error", err)
 		return false
 	}
 	t.progress.Note, t.dirty = raw, true
@@ -208,8 +209,8 @@ func (t *Task) SaveState(ctx context.Context, v any) bool {
 	return !t.dirty
 }
 
-// Works signals that the system is working: it clears the system's error once the current run has lasted for
-// stableAfter, and saves the progress periodically. Next calls it; systems that do not call Next must do so
+// Works signals that the external system is working: it clears the system's error once the current run has lasted
+// for stableAfter, and saves the progress periodically. Next calls it; systems that do not call Next must do so
 // themselves.
 func (t *Task) Works(ctx context.Context) {
 	if t.progress.Cause != nil && time.Since(t.began) > stableAfter {
@@ -238,10 +239,10 @@ func (t *Task) Degraded(ctx context.Context, cause *doc.Cause) {
 // Edited reports whether the system's setting was changed after the system was added.
 func (t *Task) Edited() bool { return !t.settingsSaved.At.Equal(t.progress.Of) }
 
-// saveCheckpoint writes changed progress to the shared state: immediately if now is set, and otherwise at most
-// once per savePeriod.
-func (t *Task) saveCheckpoint(ctx context.Context, now bool) {
-	if !t.dirty || !now && time.Since(t.saved) < savePeriod {
+// saveCheckpoint writes changed delivery progress to the shared state: immediately if force is set, and otherwise
+// at most once per savePeriod.
+func (t *Task) saveCheckpoint(ctx context.Context, force bool) {
+	if !t.dirty || !force && time.Since(t.saved) < savePeriod {
 		return
 	}
 	raw, err := json.Marshal(t.progress)
@@ -253,13 +254,14 @@ func (t *Task) saveCheckpoint(ctx context.Context, now bool) {
 	}
 	t.saved = time.Now()
 	if err != nil {
-		t.site.Logger.Debug("how far a connection is was not kept: it may be told something twice", "kind", t.kind, "name", t.name, "error", err)
+		t.site.Logger.Debug("saving connection progress failed; events may be delivered twice", "kind", t.kind, "name", t.name, "error", err)
 		return
 	}
 	t.dirty = false
 }
 
-// Now implements Connection.
+// Now returns the last known status of each configured external system, without contacting any. It implements
+// Connection.
 func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 	var out []doc.Connection
 	for name := range s.site.State.List(s.Name) {
@@ -288,14 +290,15 @@ func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 	return out
 }
 
-// Values implements Connection.
+// Values returns the metrics of the configured external systems, by metric name and system name. Only the leader
+// reports values. It implements Connection.
 func (s *namedConnection[S]) Values() map[string]map[string]float64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
-	_, done, mine := s.site.OnDuty(ctx)
+	_, done, isLeader := s.site.OnDuty(ctx)
 	defer done()
 	out := map[string]map[string]float64{"behind": {}}
-	if !mine {
+	if !isLeader {
 		return out
 	}
 	for _, c := range s.Now(ctx) {
@@ -303,11 +306,11 @@ func (s *namedConnection[S]) Values() map[string]map[string]float64 {
 			out["behind"][c.Name] = float64(c.Waits.Count)
 		}
 		if e, _, err := s.loadEntry(c.Name); err == nil && s.Measure != nil {
-			for figure, v := range s.Measure(s.site.loadCheckpoint(s.Name, c.Name, e.Made, e.From).Note) {
-				if out[figure] == nil {
-					out[figure] = map[string]float64{}
+			for metric, v := range s.Measure(s.site.loadCheckpoint(s.Name, c.Name, e.Made, e.From).Note) {
+				if out[metric] == nil {
+					out[metric] = map[string]float64{}
 				}
-				out[figure][c.Name] = v
+				out[metric][c.Name] = v
 			}
 		}
 	}

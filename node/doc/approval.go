@@ -16,8 +16,8 @@ func (t Type) Needs(field string) bool {
 	return len(t.Needed) == 0 || slices.Contains(t.Needed, field)
 }
 
-// Wants reports whether a document that lacks the field must be reviewed: the field is required, or it is listed
-// in Needed and is not optional.
+// Wants reports whether a document must be reviewed if the field s is missing from it. That is so if the field is
+// required, or if it is not optional and the type lists it in Needed, the fields required for automatic approval.
 func (t Type) Wants(s FieldSpec) bool {
 	return s.Required || !s.Optional && slices.Contains(t.Needed, s.Name)
 }
@@ -57,9 +57,10 @@ func (t Type) OpenFields(fs []Field, labels map[string]string) []ReviewReason {
 	return reasons
 }
 
-// AcceptTables marks a table as accepted if one of its columns adds up to an accepted amount of the document,
-// which shows that no row is missing or spurious. The cells of that column are accepted too; other cells are
-// unchanged. If the type has no Needed list, tables are left for review.
+// AcceptTables marks each table in fs as accepted if one of its columns adds up to an accepted amount of the
+// document, which shows that no row is missing or spurious. The cells of that column are accepted too; other cells
+// are unchanged. If the type does not list the fields required for automatic approval (Needed), tables are left
+// for review.
 func (t Type) AcceptTables(fs []Field) {
 	if len(t.Needed) == 0 {
 		return
@@ -119,14 +120,15 @@ type Look struct {
 	Values string    `json:"values"` // digest of the approved values; a change voids the approval
 }
 
-// ByTwo reports whether a document needs two-person approval, because its total reaches TwoFrom or is unknown.
+// ByTwo reports whether a document with the result r needs two-person approval: the type sets a threshold amount
+// (TwoFrom), and the document's total reaches it or is unknown.
 func (t Type) ByTwo(r Result) bool {
-	from, ok := new(big.Rat).SetString(t.TwoFrom)
+	threshold, ok := new(big.Rat).SetString(t.TwoFrom)
 	if t.TwoFrom == "" || !ok {
 		return false
 	}
 	amount, ok := new(big.Rat).SetString(r.Facts().Gross)
-	return !ok || amount.Abs(amount).Cmp(from) >= 0 // a missing amount could be of any size
+	return !ok || amount.Abs(amount).Cmp(threshold) >= 0 // a missing amount could be of any size
 }
 
 // Looked records this revision as an approval if it is a person's review, and returns how many people have
@@ -177,7 +179,7 @@ func (r *Result) valuesDigest() string {
 	}
 	raw, err := json.Marshal([]any{r.Type, values(r.Fields)})
 	if err != nil {
-		panic("texts can always be written: " + err.Error())
+		panic("doc: cannot marshal field values: " + err.Error())
 	}
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:8])

@@ -45,11 +45,11 @@ type DeedQuery struct {
 	Limit    int       // maximum number of events
 }
 
-// Matches reports whether the audit event d passes the filter q.
-func (q DeedQuery) Matches(d Deed) bool {
-	kind := len(d.Action) > len(q.Action) && d.Action[:len(q.Action)] == q.Action && d.Action[len(q.Action)] == '.'
-	return (q.Name == "" || q.Name == d.Name) && (q.Document == "" || q.Document == d.Document || strings.Contains(d.Detail, string(q.Document))) && (q.About == "" || q.About == d.About) && (q.Action == "" || q.Action == d.Action || kind) &&
-		!d.At.Before(q.From) && (q.To.IsZero() || d.At.Before(q.To))
+// Matches reports whether an audit event passes the filter q.
+func (q DeedQuery) Matches(event Deed) bool {
+	hasActionPrefix := len(event.Action) > len(q.Action) && event.Action[:len(q.Action)] == q.Action && event.Action[len(q.Action)] == '.'
+	return (q.Name == "" || q.Name == event.Name) && (q.Document == "" || q.Document == event.Document || strings.Contains(event.Detail, string(q.Document))) && (q.About == "" || q.About == event.About) && (q.Action == "" || q.Action == event.Action || hasActionPrefix) &&
+		!event.At.Before(q.From) && (q.To.IsZero() || event.At.Before(q.To))
 }
 
 // JournalCheck is the result of verifying the integrity of the audit log.

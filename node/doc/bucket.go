@@ -110,15 +110,15 @@ type Bucket struct {
 func (b Bucket) String() string {
 	switch {
 	case b.Setting.Paused:
-		return "is paused: nothing is taken"
+		return "is paused: nothing is imported"
 	case b.Away != "":
 		return b.Away
 	case b.ListedAt == nil:
-		return "is being looked at"
+		return "is being listed"
 	case b.Waiting > 0:
-		return fmt.Sprintf("%d of %d objects wait to be taken", b.Waiting, b.Objects)
+		return fmt.Sprintf("%d of %d objects are waiting to be imported", b.Waiting, b.Objects)
 	case b.Refused > 0:
-		return fmt.Sprintf("%d of %d objects cannot be taken: see recto bucket ls %s", b.Refused, b.Objects, b.Name)
+		return fmt.Sprintf("%d of %d objects cannot be imported: see recto bucket ls %s", b.Refused, b.Objects, b.Name)
 	}
-	return fmt.Sprintf("all %d objects are taken", b.Objects)
+	return fmt.Sprintf("all %d objects are imported", b.Objects)
 }

@@ -21,13 +21,14 @@ const (
 // CloudForms lists all disclosure levels, the most restrictive first.
 var CloudForms = []CloudForm{CloudNever, CloudText, CloudMasked, CloudCrop, CloudPage}
 
-// Within reports whether f discloses no more than most. It returns false if either level is unknown.
-func (f CloudForm) Within(most CloudForm) bool {
-	if !slices.Contains(CloudForms, f) || !slices.Contains(CloudForms, most) {
+// Within reports whether the disclosure level f reveals no more of a document to an LLM provider than limit does.
+// It returns false if either level is unknown.
+func (f CloudForm) Within(limit CloudForm) bool {
+	if !slices.Contains(CloudForms, f) || !slices.Contains(CloudForms, limit) {
 		return false
 	}
 	// CloudMasked and CloudCrop are not comparable: neither includes the other.
-	return f == CloudNever || f == most || most == CloudPage || f == CloudText && most != CloudNever
+	return f == CloudNever || f == limit || limit == CloudPage || f == CloudText && limit != CloudNever
 }
 
 // ProviderKind identifies the API protocol of an LLM provider.
@@ -103,20 +104,20 @@ type CloudPolicy struct {
 // Allows returns the highest disclosure level allowed for a field. The strictest matching rule wins, so "never"
 // overrides all others. An unknown level counts as "never".
 func (p CloudPolicy) Allows(docType, field, source string) CloudForm {
-	most := CloudForm("")
+	allowed := CloudForm("")
 	for _, r := range p.Rules {
 		hit := (r.Type == "" || r.Type == docType) && (r.Field == "" || r.Field == field) && (r.Source == "" || r.Source == source)
 		switch {
 		case !hit:
 		case !slices.Contains(CloudForms, r.Allow):
 			return CloudNever
-		case most == "" || r.Allow.Within(most):
-			most = r.Allow
-		case !most.Within(r.Allow):
-			most = CloudText // the level that both rules allow
+		case allowed == "" || r.Allow.Within(allowed):
+			allowed = r.Allow
+		case !allowed.Within(r.Allow):
+			allowed = CloudText // the level that both rules allow
 		}
 	}
-	return cmp.Or(most, CloudNever)
+	return cmp.Or(allowed, CloudNever)
 }
 
 // CloudCap is a cluster-wide spending limit for LLM requests. Every limit that matches a request applies.

@@ -41,7 +41,7 @@ type WorkerMachine struct {
 func (v ClusterView) Unsettled() string {
 	switch {
 	case v.Leader == "":
-		return "the members choose who leads"
+		return "the nodes are electing a leader"
 	case len(v.Steps) > 0:
 		return v.Steps[0].Text
 	}
@@ -54,7 +54,7 @@ func (v ClusterView) Unsettled() string {
 	case !v.Log.Works:
 		return "the document log cannot be written"
 	case v.Log.Replicas < v.Log.Want:
-		return fmt.Sprintf("the document log has %d of %d copies", v.Log.Replicas, v.Log.Want)
+		return fmt.Sprintf("the document log has %d of %d replicas", v.Log.Replicas, v.Log.Want)
 	case !v.Copies.Whole:
 		return v.Copies.Progress()
 	}
@@ -81,7 +81,7 @@ func (m Member) unsettled() string {
 	case m.State == MemberLeaving:
 		return "leaves"
 	case !m.Up:
-		return "does not answer: start it, or remove it"
+		return "is unreachable: start it, or remove it"
 	case !m.Ready:
 		return "is not ready yet"
 	case m.Behind != "":
@@ -169,11 +169,11 @@ type CopiesView struct {
 func (v CopiesView) Progress() string {
 	switch {
 	case v.Copied < v.Bytes:
-		return fmt.Sprintf("files are copied to the other members: %s", share(v.Copied, v.Bytes))
+		return fmt.Sprintf("files are being copied to the other nodes: %s", share(v.Copied, v.Bytes))
 	case v.Due > 1 && v.Bytes > 0:
-		return fmt.Sprintf("files are copied to the other members: %d to go", v.Due)
+		return fmt.Sprintf("files are being copied to the other nodes: %d to go", v.Due)
 	}
-	return "files are compared with those of the other members"
+	return "files are being compared with those on the other nodes"
 }
 
 // share says how many of all bytes, in a unit that suits them.
@@ -232,7 +232,7 @@ func ParsePosition(s string) (Position, error) {
 	a, err := strconv.ParseUint(log, 10, 64)
 	b, err2 := strconv.ParseUint(control, 10, 64)
 	if !ok || err != nil || err2 != nil {
-		return Position{}, &Error{Code: Invalid, Message: fmt.Sprintf("position %.60q: use two numbers with a point between them, as an answer gave them", s)}
+		return Position{}, &Error{Code: Invalid, Message: fmt.Sprintf("position %.60q: use two numbers separated by a dot, as returned in a response", s)}
 	}
 	return Position{a, b}, nil
 }

@@ -52,10 +52,10 @@ type Cause struct {
 	Do   string   `json:"do,omitempty"`   // remedy in English; empty if no action is needed
 }
 
-// NewCause returns a Cause with the reason why and the remedy do. In both, %[1]s is replaced by the first of args,
-// and so on.
-func NewCause(code, why, do string, args ...string) *Cause {
-	return &Cause{Code: code, Args: args, Why: expandPlaceholders(why, args), Do: expandPlaceholders(do, args)}
+// NewCause returns a Cause, an error that states a reason and a remedy. In both texts, %[1]s is replaced by the
+// first of args, and so on.
+func NewCause(code, reason, remedy string, args ...string) *Cause {
+	return &Cause{Code: code, Args: args, Why: expandPlaceholders(reason, args), Do: expandPlaceholders(remedy, args)}
 }
 
 // expandPlaceholders replaces each %[n]s in text with the nth element of args.
@@ -86,11 +86,11 @@ type Backlog struct {
 func (b Backlog) String() string {
 	switch of := b.Of; b.Count {
 	case -1:
-		return "how many " + of + " wait is not known"
+		return "unknown number of " + of + " waiting"
 	case 1:
-		return "1 " + strings.TrimSuffix(of, "s") + " waits"
+		return "1 " + strings.TrimSuffix(of, "s") + " waiting"
 	default:
-		return fmt.Sprintf("%d %s wait", b.Count, of)
+		return fmt.Sprintf("%d %s waiting", b.Count, of)
 	}
 }
 
@@ -99,7 +99,8 @@ func (c Connection) Broken() bool {
 	return c.State == ConnectionTrouble || c.State == ConnectionOff
 }
 
-// Part returns the connection's component name in the node status.
+// Part returns the name under which the connection is listed among the components in the node status, such as
+// "webhook erp".
 func (c Connection) Part() string {
 	if c.Kind == KindPostgres {
 		return c.Kind
@@ -153,9 +154,9 @@ type Listen struct {
 
 // Validate returns an error for an invalid address or port range. The message starts with the configuration key.
 func (l Listen) Validate() error {
-	for _, way := range []struct{ name, at string }{{"smtp", l.SMTP}, {"sftp", l.SFTP}, {"ftps", l.FTPS}} {
-		if _, _, err := net.SplitHostPort(way.at); way.at != "" && err != nil {
-			return Errorf(Invalid, "station.%s: %q is not host:port", way.name, way.at)
+	for _, server := range []struct{ name, at string }{{"smtp", l.SMTP}, {"sftp", l.SFTP}, {"ftps", l.FTPS}} {
+		if _, _, err := net.SplitHostPort(server.at); server.at != "" && err != nil {
+			return Errorf(Invalid, "station.%s: %q is not host:port", server.name, server.at)
 		}
 	}
 	if from, _ := l.Passive(); from == 0 && l.PassivePorts != "" {

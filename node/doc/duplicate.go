@@ -115,8 +115,8 @@ func NumberKey(number string) string {
 	return strings.TrimLeft(b.String(), "0")
 }
 
-// SumKey returns the duplicate detection key made of the issue date and the absolute total, or "" if either is
-// missing or the total is zero.
+// SumKey returns a key for finding duplicate invoices, made of the issue date and the absolute total, such as
+// "2026-01-31 119.00". It returns "" if either is missing or the total is zero.
 func (f Facts) SumKey() string {
 	cents, ok := Cents(f.Gross)
 	if !ok || cents == 0 || f.Issued == "" {
@@ -125,7 +125,8 @@ func (f Facts) SumKey() string {
 	return f.Issued + " " + strings.TrimPrefix(f.Gross, "-")
 }
 
-// AccountQuestion asks a reviewer about a bank account on a document that is not a valid account of the supplier.
+// AccountQuestion holds what a reviewer needs to decide on a bank account that is printed on an invoice but is not
+// on file as a valid account of the supplier.
 type AccountQuestion struct {
 	Supplier string         `json:"supplier"`
 	Account  string         `json:"account"`           // as printed on the document

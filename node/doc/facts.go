@@ -40,8 +40,8 @@ var (
 	creditCodes = []string{"261", "262", "296", "308", "381", "396", "420", "458", "532"}
 )
 
-// FactFields returns the names of the fields that a fact can come from, in order of preference. fact is the fact's
-// JSON name.
+// FactFields returns the names of the extracted fields that can supply a key value of Facts, in order of
+// preference. fact is the value's JSON name: "vendor" yields seller_name, vendor_name and so on.
 func FactFields(fact string) []string {
 	return map[string][]string{
 		"vendor": vendorNames, "vendor_tax_id": taxIDNames, "number": numberNames, "issued_on": issuedNames, "due_on": dueNames,
@@ -49,8 +49,8 @@ func FactFields(fact string) []string {
 	}[fact]
 }
 
-// FactField returns the name of the field that supplies a fact in this result, or "" if there is none. fact is the
-// fact's JSON name.
+// FactField returns the name of the field of this result that supplies a key value of Facts, or "" if there is
+// none. fact is the value's JSON name, such as "vendor" or "gross".
 func (r *Result) FactField(fact string) string {
 	for _, n := range FactFields(fact) {
 		if f := r.Field(n); f != nil && f.Value != "" {
@@ -116,11 +116,11 @@ func IsDecimal(s string) bool {
 // Cents converts a canonical amount to hundredths. It returns false if s is not a decimal, has fractions of a cent
 // or is too large.
 func Cents(s string) (int64, bool) {
-	const most = 1e18
-	units, part, _ := strings.Cut(s, ".")
-	if len(strings.TrimRight(part, "0")) > 2 || !IsDecimal(s) {
+	const limit = 1e18
+	units, fraction, _ := strings.Cut(s, ".")
+	if len(strings.TrimRight(fraction, "0")) > 2 || !IsDecimal(s) {
 		return 0, false
 	}
-	n, err := strconv.ParseInt(units+(part + "00")[:2], 10, 64)
-	return n, err == nil && n < most && n > -most
+	n, err := strconv.ParseInt(units+(fraction + "00")[:2], 10, 64)
+	return n, err == nil && n < limit && n > -limit
 }

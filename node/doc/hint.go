@@ -17,10 +17,11 @@ var Hints = []string{
 // formerHints are obsolete hints that have no effect. They are still accepted so that existing types keep working.
 var formerHints = []string{"bottom", "first-line", "last", "company"}
 
-// checkHint returns an error unless hint is empty, current or obsolete.
+// checkHint validates the hint in a field definition, a keyword such as "top" that helps to locate the value. It
+// returns an Invalid error unless hint is empty or listed in Hints or formerHints.
 func checkHint(hint string) error {
 	if hint == "" || slices.Contains(Hints, hint) || slices.Contains(formerHints, hint) {
 		return nil
 	}
-	return Errorf(Invalid, "there is no hint %q; use one of these, or none: %s", hint, strings.Join(Hints, ", "))
+	return Errorf(Invalid, "unknown hint %q; use one of these, or none: %s", hint, strings.Join(Hints, ", "))
 }

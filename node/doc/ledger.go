@@ -22,7 +22,8 @@ type LedgerEntry struct {
 	Outcome *SendingOutcome `json:"outcome,omitempty"`
 }
 
-// Sent is an outbound LLM request as authorised by the egress gate.
+// Sent describes an outbound LLM request that passed the policy check (the egress gate): its purpose, its
+// destination and the hash and size of its body.
 type Sent struct {
 	Sending
 	To         string `json:"to"`          // host and port
@@ -39,11 +40,12 @@ type Departure struct {
 	Outcome *SendingOutcome `json:"outcome,omitempty"` // nil if in flight or the node died; charged at the maximum
 }
 
-// DepartureID returns the ID of an egress log entry from its node and number.
-func DepartureID(member string, number uint64) string { return fmt.Sprintf("%s-%d", member, number) }
+// DepartureID returns the ID of an entry in the log of outbound LLM requests, in the form NODE-NUMBER.
+func DepartureID(node string, number uint64) string { return fmt.Sprintf("%s-%d", node, number) }
 
-// ParseDeparture splits an ID made by DepartureID into node and entry number.
-func ParseDeparture(id string) (member string, number uint64, ok bool) {
+// ParseDeparture splits the ID of a logged LLM request, in the form NODE-NUMBER, into node and entry number. ok is
+// false if id is malformed.
+func ParseDeparture(id string) (node string, number uint64, ok bool) {
 	i := strings.LastIndexByte(id, '-')
 	if i <= 0 {
 		return "", 0, false
@@ -52,7 +54,8 @@ func ParseDeparture(id string) (member string, number uint64, ok bool) {
 	return id[:i], number, err == nil && number > 0
 }
 
-// LedgerCheck is the result of verifying the integrity of the egress log.
+// LedgerCheck is the result of verifying the integrity of the egress log, the hash-chained record of outbound LLM
+// requests.
 type LedgerCheck struct {
 	Entries  int      `json:"entries"`
 	Members  int      `json:"members"`

@@ -2,18 +2,19 @@ package doc
 
 import "time"
 
-// Merge reconciles two histories of a document, which can diverge after the log has been replaced. now is the
-// log's record and other is the record from another source. Merge returns the revision to append, or false if now
-// can stand. An erasure takes precedence, then the most recent review, then the higher revision.
-func Merge(now, other Record) (next Record, changed bool) {
-	highest := max(now.Revision, other.Revision)
+// Merge reconciles two versions of a document's record, which can diverge after the log has been replaced. current
+// is the record in the log, and other comes from another source. Merge returns the revision to append and true, or
+// current and false if nothing needs to change. An erasure takes precedence, then the most recent review, then the
+// higher revision.
+func Merge(current, other Record) (next Record, changed bool) {
+	highest := max(current.Revision, other.Revision)
 	switch {
-	case !takesPrecedence(other, now):
-		if other.Revision <= now.Revision {
-			return now, false
+	case !takesPrecedence(other, current):
+		if other.Revision <= current.Revision {
+			return current, false
 		}
-		next = now // renumbered above both, for readers that saw the other history
-	case other.Revision > now.Revision:
+		next = current // renumbered above both, for readers that saw the other history
+	case other.Revision > current.Revision:
 		return other, true
 	default:
 		next = other
@@ -22,7 +23,8 @@ func Merge(now, other Record) (next Record, changed bool) {
 	return next, true
 }
 
-// takesPrecedence reports whether Merge prefers record a to record b.
+// takesPrecedence reports whether a wins over b when two versions of a document's record conflict. An erased
+// record wins, then the more recently reviewed one, then the higher revision.
 func takesPrecedence(a, b Record) bool {
 	if erased := a.State == StateErased; erased != (b.State == StateErased) {
 		return erased

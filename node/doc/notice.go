@@ -31,8 +31,8 @@ var questionPrefixes = []string{"no document type fits this document", "the docu
 // rescanSuffix ends every warning that requests a new scan.
 const rescanSuffix = "scan the page again"
 
-// Asking returns the phrases by which warnings are classified. A test checks them against the warnings that
-// extraction produces.
+// Asking returns the phrases that identify extraction warnings on which a reviewer must act. A test checks them
+// against the warnings that extraction produces.
 func Asking() []string { return slices.Concat(actionPhrases, questionPrefixes) }
 
 // Notices returns the result's warnings, classified.
@@ -57,6 +57,6 @@ func (r Result) NoTypeFits(t Type) bool {
 	return r.TypeInDoubt() && (t.OpenKeys || r.Guess != nil && r.Guess.Type == "")
 }
 
-func hasAnyPrefix(s string, with []string) bool {
-	return slices.ContainsFunc(with, func(begin string) bool { return strings.HasPrefix(s, begin) })
+func hasAnyPrefix(s string, prefixes []string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(s, prefix) })
 }

@@ -84,12 +84,12 @@ type PostgresSetting struct {
 
 // String summarises the replication lag and any errors.
 func (p Postgres) String() string {
-	out := "has everything"
+	out := "up to date"
 	switch {
 	case !p.On:
 		return "not set"
 	case p.Behind < 0:
-		out = "how much is missing there is not known"
+		out = "replication lag unknown"
 	case p.Behind > 0:
 		out = fmt.Sprintf("%d revisions behind", p.Behind)
 		if p.Behind == 1 {
@@ -100,7 +100,7 @@ func (p Postgres) String() string {
 		}
 	}
 	if p.Refused > 0 {
-		out += fmt.Sprintf("; refused and retried: %d", p.Refused)
+		out += fmt.Sprintf("; rejected and being retried: %d", p.Refused)
 	}
 	if p.Detail != "" {
 		out += "; " + p.Detail

@@ -83,12 +83,12 @@ type ByFacts struct {
 func (q ByFacts) Validate() error {
 	for _, day := range []string{q.IssuedFrom, q.IssuedTo} {
 		if _, err := time.Parse(time.DateOnly, day); day != "" && err != nil {
-			return Errorf(Invalid, "%q is no day: write it as 2026-11-23", day)
+			return Errorf(Invalid, "%q is not a valid date: use the format 2026-11-23", day)
 		}
 	}
 	for _, amount := range []string{q.Least, q.Most} {
 		if amount != "" && !IsDecimal(amount) {
-			return Errorf(Invalid, "%q is no amount: write it as 1234.50", amount)
+			return Errorf(Invalid, "%q is not a valid amount: use the format 1234.50", amount)
 		}
 	}
 	return nil

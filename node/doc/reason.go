@@ -65,8 +65,8 @@ func (r Record) HasReason(code ReasonCode) bool {
 	return slices.ContainsFunc(r.ReviewReasons, func(x ReviewReason) bool { return x.Code == code })
 }
 
-// Safeguards is what the approval decision remembers about a document, so that a correction, reprocessing
-// or a change of type cannot switch off a control.
+// Safeguards holds a document's earlier totals, earlier types and acknowledged findings. Approval checks use them
+// so that a correction, reprocessing or a change of type cannot bypass a payment control.
 type Safeguards struct {
 	// LargestAmount is the largest total of any earlier revision, if it exceeds the current total.
 	LargestAmount string `json:"largest_amount,omitempty"`
@@ -82,7 +82,8 @@ type FormerType struct {
 	Findings []ReviewReason `json:"findings,omitempty"`
 }
 
-// Acknowledgement records that a reviewer accepted a document despite a finding.
+// Acknowledgement records that a reviewer accepted a document despite a reason for review, such as a blocked
+// supplier.
 type Acknowledgement struct {
 	Code  ReasonCode `json:"code"`
 	Value string     `json:"value,omitempty"` // the finding's value; a finding with another value is open again

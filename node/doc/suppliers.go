@@ -119,7 +119,8 @@ type ImportNote struct {
 	Row    bool   `json:"row"`    // the whole row was left out
 }
 
-// AccountChange is a supplier whose accounts differ in a new list.
+// AccountChange describes a supplier whose bank accounts in a newly imported supplier list differ from those on
+// file.
 type AccountChange struct {
 	Supplier string   `json:"supplier"`
 	Before   []string `json:"before"`

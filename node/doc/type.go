@@ -71,7 +71,7 @@ func (t Type) Validate() error {
 		return Errorf(Invalid, "type %s: \"two_people_from\" is %q; write an amount, such as 5000", t.Name, t.TwoFrom)
 	}
 	if t.Needed != nil && len(t.Needed) == 0 {
-		return Errorf(Invalid, "type %s: \"needed\" names no field; leave it out, and every value must be sure", t.Name)
+		return Errorf(Invalid, "type %s: \"needed\" lists no field; omit it to require every value for automatic approval", t.Name)
 	}
 	for _, name := range t.Needed {
 		if _, ok := t.Field(name); !ok {
@@ -89,11 +89,11 @@ func validateFields(where string, specs []FieldSpec, tables bool) error {
 		case !nameForm.MatchString(f.Name):
 			return Errorf(Invalid, "%s: field name %q: use lower-case letters, digits and _, starting with a letter", where, f.Name)
 		case seen[f.Name]:
-			return Errorf(Invalid, "%s: named twice", at)
+			return Errorf(Invalid, "%s: duplicate name", at)
 		case !slices.Contains(fieldTypes, f.Type):
 			return Errorf(Invalid, "%s: unknown field type %q", at, f.Type)
 		case f.Type == Table && (!tables || len(f.Columns) == 0):
-			return Errorf(Invalid, "%s: a table needs columns and cannot stand in a table", at)
+			return Errorf(Invalid, "%s: a table needs columns and cannot be nested in another table", at)
 		case f.Required && f.Optional:
 			return Errorf(Invalid, "%s: a field cannot be both required and optional", at)
 		case f.Repeated && (f.Type == Table || f.Type == Currency || !tables):

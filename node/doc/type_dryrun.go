@@ -11,7 +11,8 @@ type TypeChange struct {
 	Type    Type      `json:"type"`
 }
 
-// Verdict is the effect that a changed document type has on a value or a document.
+// Verdict rates how a change to a document type's definition affects the extraction of a value or a document:
+// same, better, worse or different.
 type Verdict string
 
 // The verdicts.

@@ -17,7 +17,8 @@ const (
 	maxAllPatternSize = 50_000 // of all patterns of a type
 )
 
-// checkLimits returns an Invalid error if t exceeds a limit. It compiles no pattern, so it is quick for any input.
+// checkLimits returns an Invalid error if the type has too many fields or keywords, or a text or pattern that is
+// too long or too complex. It compiles no pattern, so it is quick for any input.
 func (t Type) checkLimits() error {
 	specs := slices.Clone(t.Fields)
 	for _, f := range t.Fields {

@@ -39,8 +39,8 @@ func (r Result) Sure() Result {
 	return r
 }
 
-// isUnverified reports whether the field has a value that no person supplied and that is either not accepted or
-// marked as Passed.
+// isUnverified reports whether the field has an extracted value that has been neither accepted on its own evidence
+// nor supplied by a person. A value marked as Passed counts as unverified.
 func (f Field) isUnverified() bool {
 	return (!f.Accepted || f.Passed) && f.Source != FromPerson && (f.Value != "" || len(f.Rows) > 0)
 }

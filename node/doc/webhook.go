@@ -49,23 +49,23 @@ type WebhookDelivery struct {
 
 // String returns a short summary of the delivery status.
 func (w Webhook) String() string {
-	late := ""
+	oldest := ""
 	if w.Oldest != nil {
-		late = fmt.Sprintf(", the oldest since %s", w.Oldest.UTC().Format("2006-01-02 15:04 UTC"))
+		oldest = fmt.Sprintf(", the oldest since %s", w.Oldest.UTC().Format("2006-01-02 15:04 UTC"))
 	}
 	switch {
 	case w.Paused:
-		return "is paused: nothing is sent"
+		return "paused: nothing is sent"
 	case w.Off != "":
-		return "switched off: " + w.Off
+		return "disabled: " + w.Off
 	case w.Waiting > 0:
-		return fmt.Sprintf("%d messages wait%s: %s", w.Waiting, late, w.Trouble)
+		return fmt.Sprintf("%d messages pending%s: %s", w.Waiting, oldest, w.Trouble)
 	case w.Trouble != "":
 		return w.Trouble
 	case w.GivenUp > 0:
-		return fmt.Sprintf("%d messages were refused for three days and given up", w.GivenUp)
+		return fmt.Sprintf("%d messages were dropped after three days of failed deliveries", w.GivenUp)
 	}
-	return "all messages are taken"
+	return "all messages delivered"
 }
 
 // WebhookReplay is a request to resend webhook messages.

@@ -90,8 +90,9 @@ func (c *Catalogue) Get(ctx context.Context, name string) (doc.Type, error) {
 	return types.Find(all, name)
 }
 
-// Put validates a document type, adds or replaces it, and records the change in the type's history.
-func (c *Catalogue) Put(ctx context.Context, t doc.Type, by string) error {
+// Put validates a document type, adds or replaces it, and records the change and the user who made it in the
+// type's history.
+func (c *Catalogue) Put(ctx context.Context, t doc.Type, user string) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
@@ -108,13 +109,13 @@ func (c *Catalogue) Put(ctx context.Context, t doc.Type, by string) error {
 	if err := c.state.Put(ctx, typeKind, t.Name, raw, version); err != nil {
 		return err
 	}
-	c.recordChange(ctx, doc.TypeChange{By: by, Type: t})
+	c.recordChange(ctx, doc.TypeChange{By: user, Type: t})
 	return nil
 }
 
 // Delete removes a custom type. A built-in type of the same name becomes active again. Built-in types cannot be
 // deleted.
-func (c *Catalogue) Delete(ctx context.Context, name, by string) error {
+func (c *Catalogue) Delete(ctx context.Context, name, user string) error {
 	if raw, _, ok := c.state.Get(typeKind, name); ok {
 		old, err := c.parseCached(name, raw)
 		if err != nil {
@@ -123,13 +124,13 @@ func (c *Catalogue) Delete(ctx context.Context, name, by string) error {
 		if err := c.state.Delete(ctx, typeKind, name); err != nil {
 			return err
 		}
-		c.recordChange(ctx, doc.TypeChange{By: by, Removed: true, Type: old})
+		c.recordChange(ctx, doc.TypeChange{By: user, Removed: true, Type: old})
 		return nil
 	}
 	if _, err := types.Find(types.Shipped(), name); err != nil {
 		return err
 	}
-	return doc.Errorf(doc.Conflict, "document type %s is shipped with Recto and cannot be removed; put one of the same name over it", name)
+	return doc.Errorf(doc.Conflict, "document type %s is built in and cannot be removed; to override it, save a type with the same name", name)
 }
 
 // Has reports whether a document type with this name exists.

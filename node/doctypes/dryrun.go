@@ -29,18 +29,18 @@ type DryRunner struct {
 	Through func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error)
 	// Drafts completes a described type from an example document. It may be nil.
 	Drafts func(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
-	// Again reprocesses the waiting documents that may be of a stored type, except those in but, and returns their
-	// number. It may be nil.
-	Again func(ctx context.Context, typeName, by string, but ...doc.ID) (int, error)
+	// Again reprocesses the waiting documents that may be of a stored type, other than those in except, and
+	// returns their number. It may be nil.
+	Again func(ctx context.Context, typeName, user string, except ...doc.ID) (int, error)
 }
 
-// ReadAgain reprocesses the waiting documents that may be of a newly stored type, except those in but, and returns
-// their number.
-func (t DryRunner) ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error) {
+// ReadAgain reprocesses, on behalf of user, the waiting documents that may be of the newly saved type typeName. It
+// skips the documents in except and returns the number reprocessed.
+func (t DryRunner) ReadAgain(ctx context.Context, typeName, user string, except ...doc.ID) (int, error) {
 	if t.Again == nil {
 		return 0, nil
 	}
-	return t.Again(ctx, typeName, by, but...)
+	return t.Again(ctx, typeName, user, except...)
 }
 
 // Draft completes a type described by a user with the labels and value types found on an example document.
@@ -54,33 +54,34 @@ func (t DryRunner) Draft(ctx context.Context, described doc.Type, example doc.ID
 // MaxTried is the maximum number of documents in a dry run.
 const MaxTried = 50
 
-// Try extracts the type's latest documents with both the current definition and draft, and compares the results.
-// If ctx ends, it returns the results so far. A new type is tested on documents of the type like, or of any type
-// if like is empty. A new type with examples is only extracted, without a comparison.
-func (t DryRunner) Try(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeTrial, error) {
+// Try dry-runs a draft document type: it extracts the type's latest documents with both the current definition and
+// draft, and compares the results. If ctx ends, it returns the results so far. A new type is tested on documents
+// of similarType, or of any type if similarType is empty. A new type with examples is only extracted, without a
+// comparison.
+func (t DryRunner) Try(ctx context.Context, draft doc.Type, similarType string, examples ...doc.ID) (doc.TypeTrial, error) {
 	out := doc.TypeTrial{Changed: []doc.TriedDocument{}}
 	if err := draft.Validate(); err != nil {
 		return out, err
 	}
-	now, err := t.Types.Get(ctx, draft.Name)
-	fresh := doc.CodeOf(err) == doc.NotFound
-	if fresh {
-		now, err = doc.Type{Name: draft.Name, OpenKeys: true}, nil
+	current, err := t.Types.Get(ctx, draft.Name)
+	isNew := doc.CodeOf(err) == doc.NotFound
+	if isNew {
+		current, err = doc.Type{Name: draft.Name, OpenKeys: true}, nil
 	} else if err == nil {
-		like = draft.Name
+		similarType = draft.Name
 	}
 	if err != nil {
 		return out, err
 	}
-	list, err := t.Documents.List(ctx, doc.Query{Type: like, Limit: MaxTried})
+	list, err := t.Documents.List(ctx, doc.Query{Type: similarType, Limit: MaxTried})
 	if err != nil {
 		return out, err
 	}
-	if out.Read = t.extractSamples(ctx, draft, examples, list.Documents); fresh && len(examples) > 0 {
+	if out.Read = t.extractSamples(ctx, draft, examples, list.Documents); isNew && len(examples) > 0 {
 		out.Documents, out.Of = len(out.Read), len(out.Read)
 		return out, nil
 	}
-	if !fresh && t.Through != nil {
+	if !isNew && t.Through != nil {
 		through, err := t.Through(ctx, draft)
 		if err != nil {
 			return out, err
@@ -89,7 +90,7 @@ func (t DryRunner) Try(ctx context.Context, draft doc.Type, like string, example
 	}
 	out.Of = min(list.Matched, MaxTried)
 	for _, row := range list.Documents {
-		tried, ok, err := t.compareDocument(ctx, row, now, draft)
+		tried, ok, err := t.compareDocument(ctx, row, current, draft)
 		if ctx.Err() != nil {
 			break
 		}
@@ -119,17 +120,17 @@ func verdictRank(v doc.Verdict) int {
 	return slices.Index([]doc.Verdict{doc.Worse, doc.Different, doc.Better, doc.SameAsBefore}, v)
 }
 
-// compareDocument extracts one document with the types now and draft and returns the differences. It returns false
-// if the document has no result or was split into parts.
-func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, now, draft doc.Type) (doc.TriedDocument, bool, error) {
+// compareDocument extracts one document with the current and the draft definition of a type and returns the
+// differences. It returns false if the document has no result or was split into parts.
+func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, current, draft doc.Type) (doc.TriedDocument, bool, error) {
 	out := doc.TriedDocument{ID: row.ID, Name: cmp.Or(row.Headline, row.Name), Verdict: doc.SameAsBefore}
 	r, err := t.Documents.Get(ctx, row.ID)
 	if err != nil || r.Result == nil || len(r.Children) > 0 {
 		return out, false, err
 	}
 	before := doc.Result{}
-	if len(now.Fields) > 0 {
-		if before, err = t.Reader.AnswerAs(ctx, r, now); err != nil {
+	if len(current.Fields) > 0 {
+		if before, err = t.Reader.AnswerAs(ctx, r, current); err != nil {
 			return out, false, err
 		}
 	}
@@ -150,8 +151,8 @@ func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, now, dr
 	return out, true, nil
 }
 
-// diffFields returns the fields whose value or acceptance differs between two results, each with a verdict. Tables
-// are skipped.
+// diffFields returns the fields whose value or acceptance differs between two extraction results, each rated
+// better, worse or different. labels holds the reviewer's correct values by field name. Tables are skipped.
 func diffFields(before, after doc.Result, labels map[string]string) []doc.TriedField {
 	var out []doc.TriedField
 	seen := map[string]bool{}
@@ -160,44 +161,44 @@ func diffFields(before, after doc.Result, labels map[string]string) []doc.TriedF
 			continue
 		}
 		seen[f.Name] = true
-		was, is := doc.JoinValues(before.Values(f.Name)), doc.JoinValues(after.Values(f.Name))
-		sureBefore, sureNow := isAccepted(before, f.Name), isAccepted(after, f.Name)
-		if was == is && sureBefore == sureNow {
+		oldValue, newValue := doc.JoinValues(before.Values(f.Name)), doc.JoinValues(after.Values(f.Name))
+		acceptedBefore, acceptedNow := isAccepted(before, f.Name), isAccepted(after, f.Name)
+		if oldValue == newValue && acceptedBefore == acceptedNow {
 			continue
 		}
-		d := doc.TriedField{Name: f.Name, Before: was, Now: is}
+		d := doc.TriedField{Name: f.Name, Before: oldValue, Now: newValue}
 		if label, ok := labels[f.Name]; ok {
 			d.Label = &label
 		}
-		if d.Verdict = verdictFor(d, sureBefore, sureNow); d.Verdict != doc.SameAsBefore {
+		if d.Verdict = verdictFor(d, acceptedBefore, acceptedNow); d.Verdict != doc.SameAsBefore {
 			out = append(out, d)
 		}
 	}
 	return out
 }
 
-// verdictFor rates the change of a field. The value that matches the reviewer's label is better; otherwise the
-// accepted value is.
-func verdictFor(d doc.TriedField, sureBefore, sureNow bool) doc.Verdict {
-	if d.Label != nil {
-		switch right, was := d.Now == *d.Label, d.Before == *d.Label; {
-		case right && !was:
+// verdictFor rates whether a field's new extracted value is better or worse than the old one. The value that
+// matches the reviewer's value is better; otherwise the one that was accepted automatically is.
+func verdictFor(field doc.TriedField, acceptedBefore, acceptedNow bool) doc.Verdict {
+	if field.Label != nil {
+		switch correctNow, correctBefore := field.Now == *field.Label, field.Before == *field.Label; {
+		case correctNow && !correctBefore:
 			return doc.Better
-		case was && !right:
+		case correctBefore && !correctNow:
 			return doc.Worse
-		case !right: // both are wrong: an accepted wrong value is worse
-			sureBefore, sureNow = sureNow, sureBefore
-			if sureBefore == sureNow {
+		case !correctNow: // both are wrong: an accepted wrong value is worse
+			acceptedBefore, acceptedNow = acceptedNow, acceptedBefore
+			if acceptedBefore == acceptedNow {
 				return doc.SameAsBefore
 			}
 		}
 	}
 	switch {
-	case sureNow && !sureBefore, d.Before == "" && !sureBefore && d.Now != "":
+	case acceptedNow && !acceptedBefore, field.Before == "" && !acceptedBefore && field.Now != "":
 		return doc.Better
-	case sureBefore && !sureNow, d.Now == "" && d.Before != "":
+	case acceptedBefore && !acceptedNow, field.Now == "" && field.Before != "":
 		return doc.Worse
-	case d.Before != d.Now:
+	case field.Before != field.Now:
 		return doc.Different
 	}
 	return doc.SameAsBefore

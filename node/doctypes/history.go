@@ -68,17 +68,17 @@ func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, e
 }
 
 // PutBack reverts a type to the version in its history that has the given digest.
-func (c *Catalogue) PutBack(ctx context.Context, name, digest, by string) error {
+func (c *Catalogue) PutBack(ctx context.Context, name, digest, user string) error {
 	all, err := c.Changes(ctx, name)
 	if err != nil {
 		return err
 	}
 	i := slices.IndexFunc(all, func(x doc.TypeChange) bool { return x.Digest == digest && !x.Removed })
 	if i < 0 {
-		return doc.Errorf(doc.NotFound, "document type %s never was %s", name, digest)
+		return doc.Errorf(doc.NotFound, "document type %s has no version %s", name, digest)
 	}
 	if all[i].At.IsZero() { // the built-in version: drop the override so that upgrades apply
-		return c.Delete(ctx, name, by)
+		return c.Delete(ctx, name, user)
 	}
-	return c.Put(ctx, all[i].Type, by)
+	return c.Put(ctx, all[i].Type, user)
 }

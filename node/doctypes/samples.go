@@ -11,13 +11,13 @@ import (
 // maxSamples is the number of documents for which a dry run shows all extracted values.
 const maxSamples = 5
 
-// extractSamples returns all values that draft extracts from up to maxSamples documents: first the examples, then
-// those in more on which it finds at least half of its fields. The threshold is needed because no documents are
-// assigned to a new type yet.
-func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples []doc.ID, more []doc.Summary) []doc.TriedDocument {
+// extractSamples returns all values that the draft type extracts from up to maxSamples documents: first the
+// examples, then those candidates on which it finds at least half of its fields. The threshold is needed because
+// no documents are assigned to a new type yet.
+func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples []doc.ID, candidates []doc.Summary) []doc.TriedDocument {
 	var out []doc.TriedDocument
 	seen := map[doc.ID]bool{}
-	add := func(id doc.ID, least int) {
+	add := func(id doc.ID, minFound int) {
 		if seen[id] || len(out) == maxSamples || ctx.Err() != nil {
 			return
 		}
@@ -45,14 +45,14 @@ func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples 
 			}
 			d.Fields = append(d.Fields, f)
 		}
-		if found >= least {
+		if found >= minFound {
 			out = append(out, d)
 		}
 	}
 	for _, id := range examples {
 		add(id, 0)
 	}
-	for _, row := range more {
+	for _, row := range candidates {
 		add(row.ID, (len(draft.Fields)+1)/2)
 	}
 	return out

@@ -23,20 +23,20 @@ type Types interface {
 	List(ctx context.Context) ([]doc.Type, error)
 }
 
-// Open prepares the export file that ask describes. say translates the headings of a readable file. Errors:
-// Invalid, NotFound (no such type).
+// Open prepares the export file that req describes, for machines or, if req.Readable is set, for human readers.
+// translate translates the headings of the latter. Errors: Invalid, NotFound (no such type).
 func Open(ctx context.Context, docs interface {
 	Documents
 	Lists
-}, types Types, ask doc.Export, say Translator) (f *File, err error) {
+}, types Types, req doc.Export, translate Translator) (f *File, err error) {
 	var typ doc.Type
-	if ask.Query.Type != "" {
-		if typ, err = types.Get(ctx, ask.Query.Type); err != nil {
+	if req.Query.Type != "" {
+		if typ, err = types.Get(ctx, req.Query.Type); err != nil {
 			return nil, err
 		}
 	}
-	if !ask.Readable {
-		return New(docs, ask, typ)
+	if !req.Readable {
+		return New(docs, req, typ)
 	}
 	all, err := types.List(ctx)
 	if err != nil {
@@ -46,11 +46,11 @@ func Open(ctx context.Context, docs interface {
 	for _, t := range all {
 		titles[t.Name] = t.Title
 	}
-	return Readable(docs, ask, typ, func(group, word string) string {
+	return Readable(docs, req, typ, func(group, word string) string {
 		if title := titles[word]; group == "type" && title != "" {
-			return say("title", title)
+			return translate("title", title)
 		}
-		return say(group, word)
+		return translate(group, word)
 	})
 }
 
@@ -71,51 +71,50 @@ type File struct {
 	doc.File
 	request doc.Export
 	tables  []table
-	// next returns the page of documents at the cursor place, "" for the first, and the next cursor, "" at the
-	// end.
-	next  func(ctx context.Context, place string) (found []doc.Record, end string, err error)
+	// next returns the page of documents at cursor ("" for the first page) and the next cursor ("" at the end).
+	next  func(ctx context.Context, cursor string) (found []doc.Record, nextCursor string, err error)
 	style workbookStyle // for Excel files
 }
 
 // New prepares a machine-readable export with one column per field of typ. If typ is the zero value, documents of
-// any type are exported, with one column per fact instead.
-func New(docs Documents, ask doc.Export, typ doc.Type) (*File, error) {
-	if err := ask.Query.Validate(); err != nil {
+// any type are exported, with columns for their key values (vendor, number, dates, amounts).
+func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
+	if err := req.Query.Validate(); err != nil {
 		return nil, err
 	}
-	f := &File{request: ask, style: machineStyle, next: func(ctx context.Context, place string) ([]doc.Record, string, error) {
-		found, last, err := docs.Select(ctx, ask.Query, doc.ID(place), pageSize)
+	f := &File{request: req, style: machineStyle, next: func(ctx context.Context, cursor string) ([]doc.Record, string, error) {
+		found, last, err := docs.Select(ctx, req.Query, doc.ID(cursor), pageSize)
 		return found, string(last), err
 	}}
-	what := "documents"
+	baseName := "documents"
 	if typ.Name != "" {
-		what = typ.Name
+		baseName = typ.Name
 	}
 	all := tablesOf(typ)
 	switch {
-	case ask.Table != "":
+	case req.Table != "":
 		for _, t := range all[1:] {
-			if t.name == ask.Table {
+			if t.name == req.Table {
 				f.tables = []table{t}
 			}
 		}
 		if f.tables == nil && typ.Name == "" {
-			return nil, doc.Errorf(doc.Invalid, "say which document type the table %q belongs to", ask.Table)
+			return nil, doc.Errorf(doc.Invalid, "specify the document type that the table %q belongs to", req.Table)
 		}
 		if f.tables == nil {
-			return nil, doc.Errorf(doc.Invalid, "documents of type %s have no table %q", typ.Name, ask.Table)
+			return nil, doc.Errorf(doc.Invalid, "documents of type %s have no table %q", typ.Name, req.Table)
 		}
-		what += "-" + ask.Table
-	case ask.Format == doc.ExportCSV, ask.Format == doc.ExportParquet:
+		baseName += "-" + req.Table
+	case req.Format == doc.ExportCSV, req.Format == doc.ExportParquet:
 		f.tables = all[:1]
 	default:
 		f.tables = all
 	}
-	media, ok := mediaTypes[ask.Format]
+	media, ok := mediaTypes[req.Format]
 	if !ok {
-		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use csv, xlsx, jsonl or parquet", ask.Format)
+		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use csv, xlsx, jsonl or parquet", req.Format)
 	}
-	f.File = doc.File{Name: what + "." + string(ask.Format), Media: media}
+	f.File = doc.File{Name: baseName + "." + string(req.Format), Media: media}
 	return f, nil
 }
 
@@ -132,11 +131,11 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	for place, more := string(f.request.After), true; more; more = place != "" {
+	for cursor, more := string(f.request.After), true; more; more = cursor != "" {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		found, end, err := f.next(ctx, place)
+		found, nextCursor, err := f.next(ctx, cursor)
 		if err != nil {
 			return err
 		}
@@ -145,7 +144,7 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 				return err
 			}
 		}
-		place = end
+		cursor = nextCursor
 	}
 	return out.close()
 }
@@ -153,13 +152,13 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 // writeDocument writes a document's rows to all tables. If only verified values are requested, it skips a table
 // that may lack rows.
 func (f *File) writeDocument(out formatWriter, r doc.Record) error {
-	doubts := unverifiedNames(r)
+	unverified := unverifiedNames(r)
 	for i, t := range f.tables {
-		if f.request.Sure && doubts[t.name] && t.nested {
+		if f.request.Sure && unverified[t.name] && t.nested {
 			continue
 		}
-		for _, row := range t.rows(r, doubts) {
-			if f.request.Table != "" && doubts[t.name] {
+		for _, row := range t.rows(r, unverified) {
+			if f.request.Table != "" && unverified[t.name] {
 				row.unverifiedTables = []string{t.name} // the file has no document row that would show this
 			}
 			row.finishRow(t.columns, f.request.Sure)

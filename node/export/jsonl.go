@@ -23,8 +23,10 @@ func newJSONLWriter(w io.Writer, tables []table) *jsonlWriter {
 	return &jsonlWriter{out: bufio.NewWriterSize(w, 1<<16), tables: tables}
 }
 
-func (l *jsonlWriter) writeRow(i int, r row) error {
-	if i == 0 {
+// writeRow writes a row of the table with the given index. A row of table 0 starts a new document's JSON object;
+// other rows are appended to an array within that object.
+func (l *jsonlWriter) writeRow(tableIndex int, r row) error {
+	if tableIndex == 0 {
 		if err := l.flushObject(); err != nil {
 			return err
 		}
@@ -32,17 +34,17 @@ func (l *jsonlWriter) writeRow(i int, r row) error {
 		return l.writeMembers(l.tables[0].columns, r.values)
 	}
 	switch {
-	case l.inner == i:
+	case l.inner == tableIndex:
 		l.buf.WriteByte(',')
 	case l.inner != 0:
 		l.buf.WriteByte(']')
 		fallthrough
 	default:
-		l.buf.WriteString(`,"` + uniqueColumnName(l.tables[i].name, commonColumns) + `":[`) // table names need no escaping
-		l.inner = i
+		l.buf.WriteString(`,"` + uniqueColumnName(l.tables[tableIndex].name, commonColumns) + `":[`) // table names need no escaping
+		l.inner = tableIndex
 	}
 	l.buf.WriteByte('{')
-	err := l.writeMembers(l.tables[i].columns[1:], r.values[1:]) // omit the document ID: the enclosing object has it
+	err := l.writeMembers(l.tables[tableIndex].columns[1:], r.values[1:]) // omit the document ID: the enclosing object has it
 	l.buf.WriteByte('}')
 	return err
 }

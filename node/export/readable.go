@@ -24,26 +24,26 @@ type Translator func(group, word string) string
 
 // Readable prepares an Excel file for human readers, with translated headings. Supplier, number, dates and amounts
 // come first and Recto's metadata last. Line items repeat their document's supplier and number. Documents are in
-// list order, or in the order of ask.IDs.
-func Readable(docs Lists, ask doc.Export, typ doc.Type, say Translator) (*File, error) {
+// list order, or in the order of req.IDs.
+func Readable(docs Lists, req doc.Export, typ doc.Type, translate Translator) (*File, error) {
 	switch {
-	case ask.Format != doc.ExportXLSX:
-		return nil, doc.Errorf(doc.Invalid, "only Excel files can be readable: use the format xlsx")
-	case ask.Table != "" || ask.After != "":
-		return nil, doc.Errorf(doc.Invalid, "a readable file has all tables, from the first document on: leave out table and after")
+	case req.Format != doc.ExportXLSX:
+		return nil, doc.Errorf(doc.Invalid, "the readable option requires the format xlsx")
+	case req.Table != "" || req.After != "":
+		return nil, doc.Errorf(doc.Invalid, "a readable export always includes all tables and starts at the first document: omit table and after")
 	}
-	if err := ask.Query.Validate(); err != nil {
+	if err := req.Query.Validate(); err != nil {
 		return nil, err
 	}
-	name := say("excel", "documents")
+	name := translate("excel", "documents")
 	if typ.Name != "" {
-		name = say("title", typ.Title)
+		name = translate("title", typ.Title)
 	}
-	f := &File{request: ask, tables: readableTables(name, typ, say), next: pagerForQuery(docs, ask.Query)}
-	if len(ask.IDs) > 0 {
-		f.next = pagerForIDs(docs, ask.IDs)
+	f := &File{request: req, tables: readableTables(name, typ, translate), next: pagerForQuery(docs, req.Query)}
+	if len(req.IDs) > 0 {
+		f.next = pagerForIDs(docs, req.IDs)
 	}
-	f.style = workbookStyle{styles: localDateStyles, note: say("excel", "note"), autoFilter: true}
+	f.style = workbookStyle{styles: localDateStyles, note: translate("excel", "note"), autoFilter: true}
 	f.File = doc.File{Name: name + ".xlsx", Media: mediaTypes[doc.ExportXLSX]}
 	return f, nil
 }
@@ -51,11 +51,12 @@ func Readable(docs Lists, ask doc.Export, typ doc.Type, say Translator) (*File, 
 // localDateStyles is the style sheet that formats dates and times in the reader's locale.
 var localDateStyles = strings.NewReplacer(`<xf numFmtId="164"`, `<xf numFmtId="14"`, `<xf numFmtId="165"`, `<xf numFmtId="22"`).Replace(styleSheet)
 
-// pagerForQuery returns a function that fetches the documents matching q page by page, in list order.
+// pagerForQuery returns a function that fetches the documents matching q page by page, in list order. The function
+// takes a cursor ("" for the first page) and returns a page and the next cursor ("" at the end).
 func pagerForQuery(docs Lists, q doc.Query) func(context.Context, string) ([]doc.Record, string, error) {
-	return func(ctx context.Context, place string) ([]doc.Record, string, error) {
+	return func(ctx context.Context, cursor string) ([]doc.Record, string, error) {
 		q := q
-		q.Cursor, q.Limit, q.CountTo = place, pageSize, 1
+		q.Cursor, q.Limit, q.CountTo = cursor, pageSize, 1
 		list, err := docs.List(ctx, q)
 		if err != nil {
 			return nil, "", err
@@ -93,10 +94,11 @@ func getRecords(ctx context.Context, docs Lists, ids []doc.ID) ([]doc.Record, er
 	return out, nil
 }
 
-// cellFunc returns a column's value for a document and whether that value is unverified.
-type cellFunc func(r doc.Record, doubts map[string]bool) (string, bool)
+// cellFunc returns a column's value for a document and whether that value is unverified. unverified is the set of
+// the names of the document's unverified values.
+type cellFunc func(r doc.Record, unverified map[string]bool) (string, bool)
 
-// readableColumn is a column of a readable export with the function that computes its cells.
+// readableColumn is a column of an Excel export for human readers, with the function that computes its cells.
 type readableColumn struct {
 	column
 	cell cellFunc
@@ -107,47 +109,50 @@ var leadingFacts = []column{
 	{"vendor", kindText}, {"number", kindText}, {"issued_on", kindDate}, {"due_on", kindDate}, {"net", kindMoney}, {"tax", kindMoney}, {"gross", kindMoney}, {"currency", kindText},
 }
 
-// readableTables returns the tables of a readable export: the documents, followed by one table per table field of
-// t.
-func readableTables(name string, t doc.Type, say Translator) []table {
-	columns := factColumns(say)
+// readableTables returns the tables of an Excel export for human readers: the documents, under the given title,
+// followed by one table per table field of t, such as line items.
+func readableTables(title string, t doc.Type, translate Translator) []table {
+	columns := factColumns(translate)
 	if t.Name != "" {
-		columns = fieldColumns(t, say)
+		columns = fieldColumns(t, translate)
 	}
-	head := factColumns(say)[:2] // vendor and number identify a row's document
+	head := factColumns(translate)[:2] // vendor and number identify a row's document
 	if t.Name == "" {
-		columns = append(columns, readableColumn{column{say("excel", "type"), kindText}, func(r doc.Record, _ map[string]bool) (string, bool) { return say("type", documentTypeOf(r)), false }})
+		columns = append(columns, readableColumn{column{translate("excel", "type"), kindText}, func(r doc.Record, _ map[string]bool) (string, bool) {
+			return translate("type", documentTypeOf(r)), false
+		}})
 	}
-	columns = append(columns, metadataColumns(say)...)
-	out := []table{readableTable(name, columns, t, say)}
+	columns = append(columns, metadataColumns(translate)...)
+	out := []table{readableTable(title, columns, t, translate)}
 	for _, f := range t.Fields {
 		if f.Type != doc.Table {
 			continue
 		}
-		out = append(out, readableNestedTable(f, head, say))
+		out = append(out, readableNestedTable(f, head, translate))
 	}
 	return out
 }
 
-// factColumns returns the columns for leadingFacts, which apply to documents of any type.
-func factColumns(say Translator) []readableColumn {
+// factColumns returns the export columns that apply to documents of any type: vendor, number, dates, amounts and
+// currency.
+func factColumns(translate Translator) []readableColumn {
 	values := []func(doc.Facts) string{
 		func(f doc.Facts) string { return f.Vendor }, func(f doc.Facts) string { return f.Number }, func(f doc.Facts) string { return f.Issued }, func(f doc.Facts) string { return f.Due },
 		func(f doc.Facts) string { return f.Net }, func(f doc.Facts) string { return f.Tax }, func(f doc.Facts) string { return f.Gross }, func(f doc.Facts) string { return f.Currency },
 	}
 	var out []readableColumn
 	for i, c := range leadingFacts {
-		out = append(out, readableColumn{column{say("excel", c.name), c.kind}, func(r doc.Record, doubts map[string]bool) (string, bool) {
+		out = append(out, readableColumn{column{translate("excel", c.name), c.kind}, func(r doc.Record, unverified map[string]bool) (string, bool) {
 			v := values[i](r.Result.Facts())
-			return v, v != "" && len(doubts) > 0 && doubts[r.Result.FactField(c.name)]
+			return v, v != "" && len(unverified) > 0 && unverified[r.Result.FactField(c.name)]
 		}})
 	}
 	return out
 }
 
-// fieldColumns returns a column for each field of t that is not a table, starting with the fields that supply
-// leadingFacts.
-func fieldColumns(t doc.Type, say Translator) []readableColumn {
+// fieldColumns returns an export column for each field of t that is not a table. Vendor, number, dates and amounts
+// come first.
+func fieldColumns(t doc.Type, translate Translator) []readableColumn {
 	var names []string
 	for _, c := range leadingFacts {
 		for _, n := range doc.FactFields(c.name) {
@@ -169,37 +174,39 @@ func fieldColumns(t doc.Type, say Translator) []readableColumn {
 		if f.Repeated {
 			k = kindText
 		}
-		out = append(out, readableColumn{column{fieldTitle(f, say), k}, func(r doc.Record, doubts map[string]bool) (string, bool) { return fieldValue(r.Result, n), doubts[n] }})
+		out = append(out, readableColumn{column{fieldTitle(f, translate), k}, func(r doc.Record, unverified map[string]bool) (string, bool) {
+			return fieldValue(r.Result, n), unverified[n]
+		}})
 	}
 	if _, known := t.Field("currency"); !known {
-		out = append(out, readableColumn{column{say("excel", "currency"), kindText}, func(r doc.Record, _ map[string]bool) (string, bool) { return r.Result.Facts().Currency, false }})
+		out = append(out, readableColumn{column{translate("excel", "currency"), kindText}, func(r doc.Record, _ map[string]bool) (string, bool) { return r.Result.Facts().Currency, false }})
 	}
 	if t.OpenKeys {
-		out = append(out, readableColumn{column{say("excel", "other_values"), kindText}, func(r doc.Record, doubts map[string]bool) (string, bool) {
-			return undeclaredValues(r.Result, t, doubts)
+		out = append(out, readableColumn{column{translate("excel", "other_values"), kindText}, func(r doc.Record, unverified map[string]bool) (string, bool) {
+			return undeclaredValues(r.Result, t, unverified)
 		}})
 	}
 	return out
 }
 
 // metadataColumns returns the columns for a document's state, reviewer, tags, file name, arrival time and ID.
-func metadataColumns(say Translator) []readableColumn {
-	about := func(name string, k columnKind, value func(r doc.Record) string) readableColumn {
-		return readableColumn{column{say("excel", name), k}, func(r doc.Record, _ map[string]bool) (string, bool) { return value(r), false }}
+func metadataColumns(translate Translator) []readableColumn {
+	newColumn := func(name string, k columnKind, value func(r doc.Record) string) readableColumn {
+		return readableColumn{column{translate("excel", name), k}, func(r doc.Record, _ map[string]bool) (string, bool) { return value(r), false }}
 	}
 	return []readableColumn{
-		about("state", kindText, func(r doc.Record) string { return say("state", string(r.Listed())) }),
-		about("reviewed_by", kindText, func(r doc.Record) string {
+		newColumn("state", kindText, func(r doc.Record) string { return translate("state", string(r.Listed())) }),
+		newColumn("reviewed_by", kindText, func(r doc.Record) string {
 			if r.Review == nil {
 				return ""
 			}
 			_, name, _ := strings.Cut(r.Review.By, ":")
 			return name
 		}),
-		about("tags", kindText, func(r doc.Record) string { return strings.Join(r.Tags, ", ") }),
-		about("file", kindText, func(r doc.Record) string { return r.Name }),
-		about("received", kindTimestamp, func(r doc.Record) string { return wallClock(r.ReceivedAt) }),
-		about("document", kindText, func(r doc.Record) string { return string(r.ID) }),
+		newColumn("tags", kindText, func(r doc.Record) string { return strings.Join(r.Tags, ", ") }),
+		newColumn("file", kindText, func(r doc.Record) string { return r.Name }),
+		newColumn("received", kindTimestamp, func(r doc.Record) string { return wallClock(r.ReceivedAt) }),
+		newColumn("document", kindText, func(r doc.Record) string { return string(r.ID) }),
 	}
 }
 
@@ -215,60 +222,60 @@ func documentTypeOf(r doc.Record) string {
 }
 
 // fieldTitle returns the translated heading of a field.
-func fieldTitle(f doc.FieldSpec, say Translator) string {
+func fieldTitle(f doc.FieldSpec, translate Translator) string {
 	if f.Title != "" {
-		return say("title", f.Title)
+		return translate("title", f.Title)
 	}
-	return say("field", f.Name)
+	return translate("field", f.Name)
 }
 
-// readableTable returns the main table of a readable export, with one row per document and a last column that
-// lists the unverified values.
-func readableTable(name string, columns []readableColumn, t doc.Type, say Translator) table {
-	out := table{name: "documents", title: name}
+// readableTable returns the main table of an Excel export for human readers, with one row per document and a last
+// column that lists the unverified values.
+func readableTable(sheetTitle string, columns []readableColumn, t doc.Type, translate Translator) table {
+	out := table{name: "documents", title: sheetTitle}
 	for _, c := range columns {
 		out.columns = append(out.columns, c.column)
 	}
-	out.columns = append(out.columns, column{say("excel", "in_doubt"), kindNameList})
-	out.rows = func(r doc.Record, doubts map[string]bool) []row {
-		var now row
+	out.columns = append(out.columns, column{translate("excel", "in_doubt"), kindNameList})
+	out.rows = func(r doc.Record, unverified map[string]bool) []row {
+		var docRow row
 		for _, c := range columns {
-			now.add(c.cell(r, doubts))
+			docRow.add(c.cell(r, unverified))
 		}
 		for _, f := range t.Fields {
-			if f.Type == doc.Table && (doubts[f.Name] || doubts[f.Name+"["]) {
-				now.unverifiedTables = append(now.unverifiedTables, fieldTitle(f, say))
+			if f.Type == doc.Table && (unverified[f.Name] || unverified[f.Name+"["]) {
+				docRow.unverifiedTables = append(docRow.unverifiedTables, fieldTitle(f, translate))
 			}
 		}
-		return []row{now}
+		return []row{docRow}
 	}
 	return out
 }
 
-// readableNestedTable returns the table for a table field in a readable export. Each row starts with the head
-// columns, which identify its document.
-func readableNestedTable(spec doc.FieldSpec, head []readableColumn, say Translator) table {
+// readableNestedTable returns the table for a table field, such as line items, in an Excel export for human
+// readers. Each row starts with keyColumns, which identify its document.
+func readableNestedTable(spec doc.FieldSpec, keyColumns []readableColumn, translate Translator) table {
 	inner := nestedTable(spec)
 	rows := inner.rows
-	inner.title, inner.columns = fieldTitle(spec, say), nil
-	for _, c := range head {
+	inner.title, inner.columns = fieldTitle(spec, translate), nil
+	for _, c := range keyColumns {
 		inner.columns = append(inner.columns, c.column)
 	}
-	inner.columns = append(inner.columns, column{say("excel", "row"), kindInteger})
+	inner.columns = append(inner.columns, column{translate("excel", "row"), kindInteger})
 	for _, c := range spec.Columns {
-		inner.columns = append(inner.columns, column{fieldTitle(c, say), kindOf(c.Type)})
+		inner.columns = append(inner.columns, column{fieldTitle(c, translate), kindOf(c.Type)})
 	}
-	inner.columns = append(inner.columns, column{say("excel", "in_doubt"), kindNameList})
-	inner.rows = func(r doc.Record, doubts map[string]bool) []row {
-		var whose row
-		for _, c := range head {
-			whose.add(c.cell(r, doubts))
+	inner.columns = append(inner.columns, column{translate("excel", "in_doubt"), kindNameList})
+	inner.rows = func(r doc.Record, unverified map[string]bool) []row {
+		var key row
+		for _, c := range keyColumns {
+			key.add(c.cell(r, unverified))
 		}
-		out := rows(r, doubts)
+		out := rows(r, unverified)
 		for i := range out {
-			out[i].values = slices.Concat(whose.values, []string{strconv.Itoa(i + 1)}, out[i].values[len(rowKeyColumns):])
+			out[i].values = slices.Concat(key.values, []string{strconv.Itoa(i + 1)}, out[i].values[len(rowKeyColumns):])
 			for k := range out[i].unverified {
-				out[i].unverified[k] += len(head) + 1 - len(rowKeyColumns)
+				out[i].unverified[k] += len(keyColumns) + 1 - len(rowKeyColumns)
 			}
 		}
 		return out

@@ -32,10 +32,10 @@ type column struct {
 // table defines one table of an export: its columns and how a document yields its rows.
 type table struct {
 	name    string
-	title   string                                           // display name; defaults to name
-	nested  bool                                             // a table field, not the table of documents
-	columns []column                                         // the last one lists unverified values
-	rows    func(r doc.Record, doubts map[string]bool) []row // the rows for one document
+	title   string                                               // display name; defaults to name
+	nested  bool                                                 // a table field, not the table of documents
+	columns []column                                             // the last one lists unverified values
+	rows    func(r doc.Record, unverified map[string]bool) []row // the rows for one document
 }
 
 // row holds the values of a table row, "" for a missing one. The last column is added by finishRow.
@@ -45,9 +45,9 @@ type row struct {
 	unverifiedTables []string // nested tables that contain unverified values
 }
 
-// add appends a value. If doubt is set, a non-empty value is marked as unverified.
-func (r *row) add(value string, doubt bool) {
-	if doubt && value != "" {
+// add appends a value to the row. If isUnverified is set, a non-empty value is marked as unverified.
+func (r *row) add(value string, isUnverified bool) {
+	if isUnverified && value != "" {
 		r.unverified = append(r.unverified, len(r.values))
 	}
 	r.values = append(r.values, value)
@@ -55,37 +55,37 @@ func (r *row) add(value string, doubt bool) {
 
 const nameSeparator = ", "
 
-// finishRow appends the last column, which lists the unverified values by name. If sure is set, it also blanks
-// those values.
-func (r *row) finishRow(columns []column, sure bool) {
+// finishRow appends the row's last column, which lists the unverified values by name. If omitUnverified is set, it
+// also blanks those values.
+func (r *row) finishRow(columns []column, omitUnverified bool) {
 	var all []string
 	for _, i := range r.unverified {
 		all = append(all, columns[i].name)
-		if sure {
+		if omitUnverified {
 			r.values[i] = ""
 		}
 	}
-	if sure {
+	if omitUnverified {
 		r.unverified = nil
 	}
 	r.values = append(r.values, strings.Join(append(all, r.unverifiedTables...), nameSeparator))
 }
 
-// unverifiedColumn returns the last column of a table: "in_doubt", or "values_in_doubt" if a column in before has
-// that name.
-func unverifiedColumn(before []column) column {
+// unverifiedColumn returns the last column of a table, which lists a row's unverified values. It is named
+// "in_doubt", or "values_in_doubt" if an existing column has that name.
+func unverifiedColumn(existing []column) column {
 	name := "in_doubt"
-	if slices.ContainsFunc(before, func(c column) bool { return c.name == name }) {
+	if slices.ContainsFunc(existing, func(c column) bool { return c.name == name }) {
 		name = "values_in_doubt"
 	}
 	return column{name, kindNameList}
 }
 
-// tagsColumn returns the column for a document's tags: "tags", or "document_tags" if a column in before has that
+// tagsColumn returns the column for a document's tags: "tags", or "document_tags" if an existing column has that
 // name.
-func tagsColumn(before []column) []column {
+func tagsColumn(existing []column) []column {
 	name := "tags"
-	if slices.ContainsFunc(before, func(c column) bool { return c.name == name }) {
+	if slices.ContainsFunc(existing, func(c column) bool { return c.name == name }) {
 		name = "document_tags"
 	}
 	return []column{{name, kindText}}
@@ -110,19 +110,19 @@ var commonColumns = []column{
 	{"pages", kindInteger}, {"confidence", kindNumber}, {"reviewed_by", kindText},
 }
 
-// commonValues returns a document's values for commonColumns.
+// commonValues returns a document's metadata (ID, file name, state, type and so on) in the order of commonColumns.
 func commonValues(r doc.Record) []string {
-	typ, pages, least, by := r.Type, "", "", ""
+	typ, pages, confidence, reviewer := r.Type, "", "", ""
 	if r.Result != nil {
 		typ, pages = r.Result.Type, strconv.Itoa(r.Result.Pages)
 		if c, ok := minConfidence(r.Result.Fields); ok {
-			least = strconv.FormatFloat(c, 'f', 3, 64)
+			confidence = strconv.FormatFloat(c, 'f', 3, 64)
 		}
 	}
 	if r.Review != nil {
-		by = r.Review.By
+		reviewer = r.Review.By
 	}
-	return []string{string(r.ID), r.Name, string(r.State), typ, formatTimestamp(r.ReceivedAt), formatTimestamp(r.UpdatedAt), pages, least, by}
+	return []string{string(r.ID), r.Name, string(r.State), typ, formatTimestamp(r.ReceivedAt), formatTimestamp(r.UpdatedAt), pages, confidence, reviewer}
 }
 
 // formatTimestamp formats t as RFC 3339 in UTC, truncated to milliseconds.
@@ -131,14 +131,14 @@ func formatTimestamp(t time.Time) string {
 }
 
 // minConfidence returns the lowest confidence among the non-empty fields, and false if there are none.
-func minConfidence(fields []doc.Field) (least float64, found bool) {
-	least = 1
+func minConfidence(fields []doc.Field) (lowest float64, found bool) {
+	lowest = 1
 	for _, f := range fields {
 		if f.Value != "" || len(f.Rows) > 0 {
-			least, found = min(least, f.Confidence), true
+			lowest, found = min(lowest, f.Confidence), true
 		}
 	}
-	return least, found
+	return lowest, found
 }
 
 // factTableColumns are the value columns of an export that covers documents of any type.
@@ -176,20 +176,20 @@ func tablesOf(t doc.Type) []table {
 	}
 	docs.columns = append(docs.columns, tagsColumn(docs.columns)...)
 	docs.columns = append(docs.columns, unverifiedColumn(docs.columns))
-	docs.rows = func(r doc.Record, doubts map[string]bool) []row {
+	docs.rows = func(r doc.Record, unverified map[string]bool) []row {
 		out := row{values: commonValues(r)}
 		for _, name := range single {
-			out.add(fieldValue(r.Result, name), doubts[name])
+			out.add(fieldValue(r.Result, name), unverified[name])
 		}
 		if !hasCurrency {
 			out.add(r.Result.Facts().Currency, false)
 		}
 		if t.OpenKeys {
-			out.add(undeclaredValues(r.Result, t, doubts))
+			out.add(undeclaredValues(r.Result, t, unverified))
 		}
 		out.add(strings.Join(r.Tags, ", "), false)
 		for _, in := range inner {
-			if doubts[in.name] || doubts[in.name+"["] {
+			if unverified[in.name] || unverified[in.name+"["] {
 				out.unverifiedTables = append(out.unverifiedTables, in.name)
 			}
 		}
@@ -198,18 +198,19 @@ func tablesOf(t doc.Type) []table {
 	return append([]table{docs}, inner...)
 }
 
-// factRows returns the single row of a document in an export that covers any type.
-func factRows(r doc.Record, doubts map[string]bool) []row {
+// factRows returns a document's single row, with its metadata and key values, in an export of documents of any
+// type. unverified is the set of the names of its unverified values.
+func factRows(r doc.Record, unverified map[string]bool) []row {
 	f, out := r.Result.Facts(), row{values: commonValues(r)}
 	for i, v := range []string{f.Vendor, f.TaxID, f.Number, f.Issued, f.Due, f.Currency, f.Net, f.Tax, f.Gross} {
-		out.add(v, v != "" && len(doubts) > 0 && doubts[r.Result.FactField(factTableColumns[i].name)])
+		out.add(v, v != "" && len(unverified) > 0 && unverified[r.Result.FactField(factTableColumns[i].name)])
 	}
 	out.add(strings.Join(r.Tags, ", "), false)
 	return []row{out}
 }
 
-// unverifiedNames returns the set of a document's unverified values, named as in doc.Result.InDoubt. A key such as
-// "items[" means that some cell of that table is unverified.
+// unverifiedNames returns the set of the names of a document's unverified values, such as "gross_total" or
+// "items[2].unit_price". A key such as "items[" means that some cell of that table is unverified.
 func unverifiedNames(r doc.Record) map[string]bool {
 	if r.Result == nil {
 		return nil
@@ -234,17 +235,17 @@ func fieldValue(r *doc.Result, name string) string {
 
 // undeclaredValues returns the values that belong to no field of t, as "key: value" lines, and whether any of them
 // is unverified.
-func undeclaredValues(r *doc.Result, t doc.Type, doubts map[string]bool) (values string, doubt bool) {
+func undeclaredValues(r *doc.Result, t doc.Type, unverified map[string]bool) (values string, anyUnverified bool) {
 	if r == nil {
 		return "", false
 	}
 	var out []string
 	for _, f := range r.Fields {
 		if _, known := t.Field(f.Name); !known && f.Value != "" {
-			out, doubt = append(out, f.Name+": "+f.Value), doubt || doubts[f.Name]
+			out, anyUnverified = append(out, f.Name+": "+f.Value), anyUnverified || unverified[f.Name]
 		}
 	}
-	return strings.Join(out, "\n"), doubt
+	return strings.Join(out, "\n"), anyUnverified
 }
 
 // rowKeyColumns are the columns that identify a row of a nested table: its document and row number.
@@ -257,7 +258,7 @@ func nestedTable(spec doc.FieldSpec) table {
 		t.columns = append(t.columns, column{uniqueColumnName(c.Name, rowKeyColumns), kindOf(c.Type)})
 	}
 	t.columns = append(t.columns, unverifiedColumn(t.columns))
-	t.rows = func(r doc.Record, doubts map[string]bool) []row {
+	t.rows = func(r doc.Record, unverified map[string]bool) []row {
 		if r.Result == nil {
 			return nil
 		}
@@ -267,15 +268,15 @@ func nestedTable(spec doc.FieldSpec) table {
 				continue
 			}
 			for _, cells := range f.Rows {
-				now := row{values: []string{string(r.ID), strconv.Itoa(len(out) + 1)}}
+				tableRow := row{values: []string{string(r.ID), strconv.Itoa(len(out) + 1)}}
 				for _, c := range spec.Columns {
 					value := ""
 					if i := slices.IndexFunc(cells, func(f doc.Field) bool { return f.Name == c.Name }); i >= 0 {
 						value = cells[i].Value
 					}
-					now.add(value, len(doubts) > 0 && doubts[fmt.Sprintf("%s[%d].%s", f.Name, len(out), c.Name)])
+					tableRow.add(value, len(unverified) > 0 && unverified[fmt.Sprintf("%s[%d].%s", f.Name, len(out), c.Name)])
 				}
-				out = append(out, now)
+				out = append(out, tableRow)
 			}
 		}
 		return out
@@ -283,9 +284,9 @@ func nestedTable(spec doc.FieldSpec) table {
 	return t
 }
 
-// uniqueColumnName returns name, prefixed with "field_" if a column in before has that name.
-func uniqueColumnName(name string, before []column) string {
-	if slices.ContainsFunc(before, func(c column) bool { return c.name == name }) {
+// uniqueColumnName returns name, prefixed with "field_" if an existing column has that name.
+func uniqueColumnName(name string, existing []column) string {
+	if slices.ContainsFunc(existing, func(c column) bool { return c.name == name }) {
 		return "field_" + name
 	}
 	return name

@@ -40,7 +40,7 @@ type workbookStyle struct {
 	autoFilter bool   // add filter and sort buttons
 }
 
-var machineStyle = workbookStyle{styles: styleSheet, note: "In doubt: compare this value with the document."}
+var machineStyle = workbookStyle{styles: styleSheet, note: "Unverified: compare this value with the document."}
 
 // tableSheets writes the worksheets of one table, starting a new sheet whenever one is full.
 type tableSheets struct {
@@ -90,15 +90,15 @@ const (
 )
 
 // newXLSXWriter starts a workbook on w and creates a temporary file for each table but the first.
-func newXLSXWriter(w io.Writer, tables []table, l workbookStyle) (*xlsxWriter, error) {
-	s := &xlsxWriter{out: zip.NewWriter(w), style: l}
-	for _, f := range [][2]string{{"_rels/.rels", rootRelations}, {"xl/styles.xml", l.styles}} {
+func newXLSXWriter(w io.Writer, tables []table, presentation workbookStyle) (*xlsxWriter, error) {
+	s := &xlsxWriter{out: zip.NewWriter(w), style: presentation}
+	for _, f := range [][2]string{{"_rels/.rels", rootRelations}, {"xl/styles.xml", presentation.styles}} {
 		if err := s.writeZipEntry(f[0], f[1]); err != nil {
 			return nil, err
 		}
 	}
 	for i, t := range tables {
-		p := &tableSheets{table: t, no: i + 1, zip: s.out, rowLimit: maxRows, autoFilter: l.autoFilter}
+		p := &tableSheets{table: t, no: i + 1, zip: s.out, rowLimit: maxRows, autoFilter: presentation.autoFilter}
 		if i > 0 {
 			var err error
 			if p.tempFile, err = os.CreateTemp("", "recto-export-"); err == nil {
@@ -123,7 +123,8 @@ func (s *xlsxWriter) writeZipEntry(name, content string) error {
 	return err
 }
 
-func (s *xlsxWriter) writeRow(i int, r row) error { return s.parts[i].appendRow(r) }
+// writeRow appends r to the worksheet of the table with the given index.
+func (s *xlsxWriter) writeRow(tableIndex int, r row) error { return s.parts[tableIndex].appendRow(r) }
 
 // sheetFileName returns the base name of a sheet's file. It is unique regardless of the tables' names.
 func (p *tableSheets) sheetFileName(sheet int) string { return fmt.Sprintf("sheet%d-%d", p.no, sheet) }
@@ -187,35 +188,36 @@ func (p *tableSheets) appendRow(r row) error {
 	return err
 }
 
-// writeCell writes v in column i as a date, number or text, according to k. extra is added to the style index.
-func (p *tableSheets) writeCell(i int, k columnKind, extra int, v string) {
+// writeCell writes v to column col of the current row as a date, number or text, according to kind. styleOffset is
+// added to the style index, to highlight an unverified value.
+func (p *tableSheets) writeCell(col int, kind columnKind, styleOffset int, v string) {
 	style := 0
-	switch k {
+	switch kind {
 	case kindDate, kindTimestamp:
 		layout := time.DateOnly
 		style = styleDate
-		if k == kindTimestamp {
+		if kind == kindTimestamp {
 			layout, style = time.RFC3339, styleTimestamp
 		}
 		t, err := time.Parse(layout, v)
 		if err != nil || t.Year() < 1901 { // Excel's calendar starts in 1900 and wrongly has a leap day then
-			p.writeTextCell(i, extra, v)
+			p.writeTextCell(col, styleOffset, v)
 			return
 		}
 		v = strconv.FormatFloat(float64(t.UnixMilli())/86_400_000+25569, 'f', -1, 64)
 	case kindInteger, kindNumber, kindMoney:
 		if !doc.IsDecimal(v) || len(v) > maxDigits {
-			p.writeTextCell(i, extra, v)
+			p.writeTextCell(col, styleOffset, v)
 			return
 		}
-		if k == kindMoney {
+		if kind == kindMoney {
 			style = styleMoney
 		}
 	default:
-		p.writeTextCell(i, extra, v)
+		p.writeTextCell(col, styleOffset, v)
 		return
 	}
-	fmt.Fprintf(p.buf, `<c r="%s%d" s="%d"><v>%s</v></c>`, columnLetters(i), p.rows, style+extra, v)
+	fmt.Fprintf(p.buf, `<c r="%s%d" s="%d"><v>%s</v></c>`, columnLetters(col), p.rows, style+styleOffset, v)
 }
 
 // excelEscape matches Excel's _xHHHH_ character escapes, which must themselves be escaped in literal text.
@@ -223,11 +225,11 @@ var excelEscape = regexp.MustCompile(`_(x[0-9A-Fa-f]{4}_)`)
 
 // writeTextCell writes v as an inline string, which Excel never evaluates as a formula. Long text is truncated to
 // maxChars.
-func (p *tableSheets) writeTextCell(i, style int, v string) {
+func (p *tableSheets) writeTextCell(col, style int, v string) {
 	if r := []rune(v); len(r) > maxChars {
 		v = string(r[:maxChars])
 	}
-	fmt.Fprintf(p.buf, `<c r="%s%d" s="%d" t="inlineStr"><is><t xml:space="preserve">`, columnLetters(i), p.rows, style)
+	fmt.Fprintf(p.buf, `<c r="%s%d" s="%d" t="inlineStr"><is><t xml:space="preserve">`, columnLetters(col), p.rows, style)
 	_ = xml.EscapeText(p.buf, []byte(excelEscape.ReplaceAllString(v, "_x005F_$1"))) // a write error resurfaces on Flush
 	_, _ = p.buf.WriteString(`</t></is></c>`)
 }

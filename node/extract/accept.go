@@ -12,17 +12,17 @@ import (
 // an extra review.
 const exactAccept = 0.99
 
-// markAccepted sets Accepted on the values that need no review: values from exact sources that pass all checks,
-// values picked from words whose confidence meets the type's accuracy target, and values confirmed by these, such
-// as tables that add up and the rest of an identity document.
-func markAccepted(t doc.Type, fs []doc.Field, k lesson.Knowledge) {
-	acceptValues(fs, k)
-	for i := range fs { // values that the page confirms need no threshold, whoever the sender is
-		fs[i].Accepted = fs[i].Accepted || ConfirmedByPage(t, fs[i])
+// markAccepted sets Accepted on the values that need no review. These are values from exact sources (XML, barcode,
+// machine-readable zone) that pass all checks, values whose calibrated confidence meets the type's accuracy
+// target, and values that those confirm, such as tables that add up and the rest of an identity document.
+func markAccepted(t doc.Type, values []doc.Field, knowledge lesson.Knowledge) {
+	acceptValues(values, knowledge)
+	for i := range values { // values that the page confirms need no threshold, whoever the sender is
+		values[i].Accepted = values[i].Accepted || ConfirmedByPage(t, values[i])
 	}
-	t.AcceptTables(fs)
+	t.AcceptTables(values)
 	if len(t.Needed) > 0 {
-		acceptMRZ(fs)
+		acceptMRZ(values)
 	}
 }
 
@@ -32,12 +32,13 @@ func ConfirmedByPage(t doc.Type, f doc.Field) bool {
 	return len(t.Needed) > 0 && isPageConfirmed(f) && len(f.FailedChecks) == 0
 }
 
-// acceptValues accepts, by confidence alone, the values from exact sources and those that k accepts.
-func acceptValues(fs []doc.Field, k lesson.Knowledge) {
+// acceptValues sets Accepted, by confidence alone, on values from exact sources (XML, barcode, machine-readable
+// zone) that failed no check, and on values that reach the thresholds learned from reviews.
+func acceptValues(fs []doc.Field, knowledge lesson.Knowledge) {
 	for i := range fs {
 		f := &fs[i]
 		exact := f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode
-		f.Accepted = exact && f.Confidence >= exactAccept && len(f.FailedChecks) == 0 || k.Accepts(*f)
+		f.Accepted = exact && f.Confidence >= exactAccept && len(f.FailedChecks) == 0 || knowledge.Accepts(*f)
 		for _, row := range f.Rows {
 			acceptValues(row, lesson.Knowledge{}) // cells picked from words are not accepted one by one
 		}

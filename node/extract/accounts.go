@@ -22,9 +22,9 @@ const (
 // maxAccounts bounds the accounts that are recorded for one invoice.
 const maxAccounts = 50
 
-// otherAccounts returns the bank accounts on an invoice besides the one in its iban field, except for accounts that
-// are debited or belong to the site. The result is nil only if the document is no invoice.
-func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, at *site.Site) []string {
+// otherAccounts returns the bank accounts on an invoice besides the one in its iban field, except for accounts
+// that are debited or belong to your organisation. The result is nil only if the document is not an invoice.
+func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, masterData *site.Site) []string {
 	if t.Name != typeInvoice {
 		return nil
 	}
@@ -50,7 +50,7 @@ func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, at *site.Sit
 	const skipped = 2
 	out := []string{iban.Value, fieldOrZero(fs, debitedField).Value}
 	for _, account := range append(found, site.DomesticAccounts(lines)...) {
-		if len(out) < skipped+maxAccounts && !at.OwnsAccount(account) && !slices.ContainsFunc(out, func(o string) bool { return site.SameAccount(o, account) }) {
+		if len(out) < skipped+maxAccounts && !masterData.OwnsAccount(account) && !slices.ContainsFunc(out, func(o string) bool { return site.SameAccount(o, account) }) {
 			out = append(out, account)
 		}
 	}

@@ -11,12 +11,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// companyOnPage returns the name of the organisation's company that an invoice is for although another text was
-// extracted as its buyer, or "". The upper part of the first page has to show the company's name and one of its
-// numbers. The name alone is enough if the extracted buyer has no legal form and there is no delivery address.
-func companyOnPage(at *site.Site, fs []doc.Field, pages []doc.Page) string {
+// companyOnPage returns the name of your organisation's company that an invoice is addressed to when a different
+// text was extracted as the buyer, or "" if there is none. The upper part of the first page must show the
+// company's name and one of its VAT or registration numbers. The name alone is enough if the extracted buyer has
+// no legal form and there is no delivery address.
+func companyOnPage(masterData *site.Site, fs []doc.Field, pages []doc.Page) string {
 	buyer := findField(fs, "buyer_name")
-	if buyer == nil || buyer.Source == doc.FromXML || len(pages) == 0 || len(at.Companies()) == 0 {
+	if buyer == nil || buyer.Source == doc.FromXML || len(pages) == 0 || len(masterData.Companies()) == 0 {
 		return ""
 	}
 	var upper strings.Builder
@@ -36,7 +37,7 @@ func companyOnPage(at *site.Site, fs []doc.Field, pages []doc.Page) string {
 		digits := strings.TrimFunc(value.Squash(number), func(r rune) bool { return !value.IsDigit(r) })
 		return len(digits) >= site.LeastDigits && strings.Contains(upper.String(), digits)
 	}
-	for _, c := range at.Companies() {
+	for _, c := range masterData.Companies() {
 		if (nameIsEnough || slices.ContainsFunc(slices.Concat(c.VAT, c.Numbers), printed)) && slices.ContainsFunc(cells, c.Called) {
 			return c.Name
 		}

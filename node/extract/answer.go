@@ -166,7 +166,7 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Si
 		return fs, crossCheckEInvoice(t, fs, pages), senderFromFields(at, t, fs)
 	case f.answer(t):
 		if len(f.mrz) == 0 {
-			return nil, []string{"no machine-readable zone was found: is the lower edge of the page on the picture?"}, sender
+			return nil, []string{"no machine-readable zone was found: does the image include the lower edge of the page?"}, sender
 		}
 		fs, warnings = completeMRZ(t, f.mrz, pages)
 		return fs, warnings, sender

@@ -20,7 +20,8 @@ func fieldOrZero(fs []doc.Field, name string) doc.Field {
 	return *cmp.Or(findField(fs, name), &doc.Field{})
 }
 
-// isPageConfirmed reports whether the field has passed the check page.Proven.
+// isPageConfirmed reports whether other evidence on the page, such as amounts that add up, confirms the field's
+// value. This is recorded as the check page.Proven.
 func isPageConfirmed(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
 
 // withCheck returns checks with check added, unless it is present. It never modifies checks, which copies of a

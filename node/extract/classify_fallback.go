@@ -24,51 +24,52 @@ const (
 	labelOnlyConfidence = 0.5 // for a type supported only by labels
 )
 
-// classifyByFields classifies a short document of the generic type as a receipt or an invoice if its values fit: a
-// paid total with a date, or a numbered invoice whose taxes add up. Otherwise it returns v.
-func classifyByFields(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+// classifyByFields reclassifies a short document of the generic type as a receipt or an invoice if its values fit:
+// a paid total with a date, or a numbered invoice whose taxes add up. Otherwise it returns verdict, the
+// classifier's result, unchanged.
+func classifyByFields(verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	words := 0
 	for _, p := range pages {
 		words += len(p.Words)
 	}
-	if v.Type != typeGeneric || len(pages) > maxFallbackPages || words == 0 || words > maxFallbackWords {
-		return v
+	if verdict.Type != typeGeneric || len(pages) > maxFallbackPages || words == 0 || words > maxFallbackWords {
+		return verdict
 	}
 	reading, _ := layout.Straight(doc.Reading{Pages: pages})
 	rows := layout.Of(reading).Rows
-	said := func(matches func(string) bool) bool {
+	anyRow := func(matches func(string) bool) bool {
 		return slices.ContainsFunc(rows, func(r *layout.Row) bool { return matches(r.Text) })
 	}
-	if said(kind.HeadsOther) {
-		return v
+	if anyRow(kind.HeadsOther) {
+		return verdict
 	}
-	headed := said(func(s string) bool { return locale.Has("invoices", s) })
+	headed := anyRow(func(s string) bool { return locale.Has("invoices", s) })
 	invoice, receipt := lazyFieldsAs(reading, types, typeInvoice, headed), lazyFieldsAs(reading, types, typeReceipt, words <= maxReceiptWords)
-	timed := func() bool { return said(value.TimeOfDay.MatchString) }
-	captioned := func(total, other doc.Field) bool {
+	timed := func() bool { return anyRow(value.TimeOfDay.MatchString) }
+	labelled := func(total, other doc.Field) bool {
 		return (total.Method == "label" || total.Method == "sum") && other.Method == "label"
 	}
 	switch {
 	case invoice("invoice_number").Value != "" && invoice("invoice_date").Value != "" && slices.Contains(invoice("gross_total").Checks, "sum"):
-		v.Type, v.Confidence = typeInvoice, unverifiedConfidence
+		verdict.Type, verdict.Confidence = typeInvoice, unverifiedConfidence
 	case receipt("date").Value != "" && receipt("total").Value != "" &&
-		(receipt("payment_method").Value != "" || receipt("paid").Value != "" || said(taxes.Served) || appearsOnTwoRows(receipt("total").Raw, rows)),
+		(receipt("payment_method").Value != "" || receipt("paid").Value != "" || anyRow(taxes.Served) || appearsOnTwoRows(receipt("total").Raw, rows)),
 		isPageConfirmed(receipt("total")) && (isPageConfirmed(receipt("date")) && !headed || receipt("date").Value != "" && timed()):
-		v.Type, v.Confidence = typeReceipt, unverifiedConfidence
-	case captioned(invoice("gross_total"), invoice("invoice_date")), captioned(invoice("gross_total"), invoice("invoice_number")):
-		v.Type, v.Confidence = typeInvoice, labelOnlyConfidence
-	case captioned(receipt("total"), receipt("date")):
-		v.Type, v.Confidence = typeReceipt, labelOnlyConfidence
+		verdict.Type, verdict.Confidence = typeReceipt, unverifiedConfidence
+	case labelled(invoice("gross_total"), invoice("invoice_date")), labelled(invoice("gross_total"), invoice("invoice_number")):
+		verdict.Type, verdict.Confidence = typeInvoice, labelOnlyConfidence
+	case labelled(receipt("total"), receipt("date")):
+		verdict.Type, verdict.Confidence = typeReceipt, labelOnlyConfidence
 	}
-	return v
+	return verdict
 }
 
 // lazyFieldsAs returns a function that looks up a field of the document as extracted with the named type. The
-// fields are empty if may is false or the type does not exist. Extraction is expensive, so it runs only on the
+// fields are empty if enabled is false or the type does not exist. Extraction is expensive, so it runs only on the
 // first lookup.
-func lazyFieldsAs(reading doc.Reading, types []doc.Type, name string, may bool) func(field string) doc.Field {
+func lazyFieldsAs(reading doc.Reading, types []doc.Type, typeName string, enabled bool) func(field string) doc.Field {
 	read := sync.OnceValue(func() []doc.Field {
-		if t, ok := findType(types, name); ok && may {
+		if t, ok := findType(types, typeName); ok && enabled {
 			return fields.Pick(reading, t)
 		}
 		return nil
@@ -83,17 +84,17 @@ func appearsOnTwoRows(raw string, rows []*layout.Row) bool {
 	return len(raw) > 1 && len(slices.DeleteFunc(slices.Clone(rows), func(r *layout.Row) bool { return !strings.Contains(r.Text, raw) })) > 1
 }
 
-// fieldsConfirmType reports whether page-confirmed values show that a document is of type t. An invoice needs its
-// total and number; a receipt needs its total, its date and a payment or time of day. The heading of another kind
-// of document rules out both.
+// fieldsConfirmType reports whether the extracted values that the page itself confirms show that a document is of
+// type t. An invoice needs its total and number; a receipt needs its total, its date and a payment or time of day.
+// The heading of another kind of document rules out both.
 func fieldsConfirmType(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
-	day := fieldOrZero(fs, "date")
+	date := fieldOrZero(fs, "date")
 	timed := func(r *layout.Row) bool {
-		return day.Raw != "" && strings.Contains(r.Text, day.Raw) && value.TimeOfDay.MatchString(r.Text)
+		return date.Raw != "" && strings.Contains(r.Text, date.Raw) && value.TimeOfDay.MatchString(r.Text)
 	}
 	switch {
 	case t.Name == typeInvoice && isPageConfirmed(fieldOrZero(fs, "gross_total")) && isPageConfirmed(fieldOrZero(fs, "invoice_number")):
-	case t.Name == typeReceipt && isPageConfirmed(fieldOrZero(fs, "total")) && isPageConfirmed(day) &&
+	case t.Name == typeReceipt && isPageConfirmed(fieldOrZero(fs, "total")) && isPageConfirmed(date) &&
 		(fieldOrZero(fs, "payment_method").Value != "" || fieldOrZero(fs, "paid").Value != "" || slices.ContainsFunc(layout.Of(pages).Rows, timed)):
 	default:
 		return false

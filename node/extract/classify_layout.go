@@ -11,10 +11,11 @@ import (
 const layoutMatchConfidence = 0.95
 
 // classifyByLayout assigns a document of uncertain type to the custom type whose reviewed documents have the most
-// similar layout. It never chooses invoice, because a reminder closely resembles the invoice that it refers to.
-func classifyByLayout(q Question, v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
-	if v.Type != typeGeneric && v.Confidence >= kind.Sure {
-		return v
+// similar layout. If verdict is already confident or no layout matches best, it returns verdict. It never chooses
+// invoice, because a reminder closely resembles the invoice that it refers to.
+func classifyByLayout(q Question, verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+	if verdict.Type != typeGeneric && verdict.Confidence >= kind.Sure {
+		return verdict
 	}
 	reading, _ := layout.Straight(doc.Reading{Pages: pages})
 	text := layout.Of(reading)
@@ -24,15 +25,15 @@ func classifyByLayout(q Question, v kind.Verdict, types []doc.Type, pages []doc.
 		if t.Name == typeGeneric || kind.Trained(t.Name) || kind.Files(t) {
 			continue
 		}
-		switch _, like := q.knowledge().Of(t.Name).Memory.FormOf(text); {
-		case like > best:
-			best, next, name = like, best, t.Name
-		case like > next:
-			next = like
+		switch _, similarity := q.knowledge().Of(t.Name).Memory.FormOf(text); {
+		case similarity > best:
+			best, next, name = similarity, best, t.Name
+		case similarity > next:
+			next = similarity
 		}
 	}
 	if name == "" || best == next {
-		return v
+		return verdict
 	}
 	return kind.Verdict{Type: name, Confidence: layoutMatchConfidence, Closest: name, Closeness: layoutMatchConfidence}
 }

@@ -38,10 +38,10 @@ func crossCheckEInvoice(t doc.Type, data []doc.Field, pages []doc.Page) (warning
 	return warnings
 }
 
-// conflictingDueAmount returns the amount due that the pages show, or a zero Field if they show the amount in the
-// data. It substitutes for the total on pages without a clear one.
-func conflictingDueAmount(data, seen []doc.Field) doc.Field {
-	due, shown := fieldOrZero(data, "due_total"), fieldOrZero(seen, "due_total")
+// conflictingDueAmount returns the amount due printed on an e-invoice's pages, or a zero Field if the pages show
+// the amount in its XML data. The amount due substitutes for the total on pages without a clear total.
+func conflictingDueAmount(xmlFields, pageFields []doc.Field) doc.Field {
+	due, shown := fieldOrZero(xmlFields, "due_total"), fieldOrZero(pageFields, "due_total")
 	if due.Page > 0 || due.Value == shown.Value {
 		return doc.Field{}
 	}

@@ -11,7 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// flagsOf returns the findings that hold an invoice, receipt or notice for review. xml are the fields of its e-invoice.
+// flagsOf returns the reasons to hold an invoice, receipt or notice for review, such as a cancellation stamp or a
+// request for advance payment. fs are its extracted fields, and xml the fields of its e-invoice data.
 func flagsOf(t doc.Type, fs, xml []doc.Field, pages []doc.Page) []doc.ReviewReason {
 	if t.Name != typeInvoice && t.Name != typeReceipt && t.Name != kind.Notice {
 		return nil
@@ -23,9 +24,10 @@ func requestsAdvance(flags []doc.ReviewReason) bool {
 	return slices.ContainsFunc(flags, func(f doc.ReviewReason) bool { return f.Code == doc.ReasonAdvancePayment })
 }
 
-// withPaymentDetails completes the fields of a notice that requests an advance payment. The notice is not posted,
-// because an invoice follows, but it has to be paid: the amount and the account are extracted as on an invoice.
-// Other notices get no account: the one on a statement or a proof of payment is not to be paid.
+// withPaymentDetails adds the amount and the bank account, extracted as on an invoice, to the fields of a notice
+// (an invoice-like document that is only filed) if advance reports that it requests an advance payment. Such a
+// notice is not posted, because an invoice follows, but it has to be paid. Other notices get no account: the one
+// on a statement or a proof of payment is not to be paid.
 func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pages []doc.Page) []doc.Field {
 	invoice, ok := findType(q.Types, typeInvoice)
 	if !ok || !kind.Files(t) {

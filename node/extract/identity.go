@@ -45,13 +45,13 @@ func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field
 		for _, i := range others {
 			fs[i].FailedChecks = withCheck(fs[i].FailedChecks, page.FoundOnPage)
 		}
-		warnings = append(warnings, "The machine-readable zone names another person than the page beside it.")
+		warnings = append(warnings, "The machine-readable zone names a different person from the printed text.")
 	}
 	if mrz.Holders(zones(pages)) > 1 {
 		for i := range fs {
 			fs[i].FailedChecks = withCheck(fs[i].FailedChecks, "one-person")
 		}
-		warnings = append(warnings, "There are papers of several people on the pages, and only one of them was read: scan each by itself.")
+		warnings = append(warnings, "The pages contain the documents of several people, and only one was read: scan each document separately.")
 	}
 	return fs, warnings
 }
@@ -59,15 +59,15 @@ func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field
 // licenceField matches a numbered line of a European driving licence. The numbering is the same in all countries.
 var licenceField = pattern.New(`^\W{0,2}([123])\s?[.,]\s?(\S.*)$`)
 
-// addLicenceField adds a value from a numbered line of a French driving licence that the MRZ lacks: the full names
-// or the date of birth.
-func addLicenceField(fs []doc.Field, rw *layout.Row, in doc.Reading) []doc.Field {
-	m := licenceField.FindStringSubmatch(rw.Text)
+// addLicenceField adds the full names or the date of birth to fs from a numbered line of a French driving licence,
+// whose machine-readable zone lacks them. It returns fs unchanged for any other row.
+func addLicenceField(fs []doc.Field, row *layout.Row, reading doc.Reading) []doc.Field {
+	m := licenceField.FindStringSubmatch(row.Text)
 	if m == nil || fieldOrZero(fs, "mrz_format").Value != "FRA-DL" {
 		return fs
 	}
-	box := rw.Box
-	f := doc.Field{Raw: m[2], Value: value.Tidy(m[2]), Type: doc.Name, Page: in.Pages[rw.Page].Number, Box: &box, Source: layout.SourceOf(in.Pages[rw.Page]),
+	box := row.Box
+	f := doc.Field{Raw: m[2], Value: value.Tidy(m[2]), Type: doc.Name, Page: reading.Pages[row.Page].Number, Box: &box, Source: layout.SourceOf(reading.Pages[row.Page]),
 		Method: "label", Confidence: unverifiedConfidence, Checks: []string{page.FoundOnPage}}
 	f.Name = map[string]string{"1": "surname", "2": "given_names", "3": "birth_date"}[m[1]]
 	if short := findField(fs, f.Name); short != nil {
@@ -77,27 +77,28 @@ func addLicenceField(fs []doc.Field, rw *layout.Row, in doc.Reading) []doc.Field
 		return fs
 	}
 	if f.Name == "birth_date" {
-		days := value.FindDates(m[2], value.Hints{})
-		if len(days) == 0 {
+		dates := value.FindDates(m[2], value.Hints{})
+		if len(dates) == 0 {
 			return fs
 		}
-		f.Type, f.Value = doc.Date, days[0].Value
+		f.Type, f.Value = doc.Date, dates[0].Value
 	}
 	return append(fs, f)
 }
 
-// resolveBirthCentury corrects the century of a date of birth from the printed dates. If the date is not printed
-// and the holder could be either a child or a centenarian, it lowers the confidence.
+// resolveBirthCentury corrects the century of a date of birth from a machine-readable zone, using the dates
+// printed in rows. If the date is not printed and, given the expiry date, the holder could be either a child or a
+// centenarian, it lowers the confidence.
 func resolveBirthCentury(f *doc.Field, expiry string, rows []string) {
-	const day = len("2006-01-02")
-	if len(f.Value) != day || len(expiry) < 4 {
+	const dateLen = len("2006-01-02")
+	if len(f.Value) != dateLen || len(expiry) < 4 {
 		return
 	}
 	year := value.Int(f.Value[:4])
 	before := strconv.Itoa(year-100) + f.Value[4:]
-	switch said := datesInRows(rows); {
-	case said[f.Value]:
-	case said[before]:
+	switch printed := datesInRows(rows); {
+	case printed[f.Value]:
+	case printed[before]:
 		f.Value = before
 	case value.Int(expiry[:4])-(year-100) <= maxHolderAge:
 		f.Confidence = min(f.Confidence, unverifiedConfidence)
@@ -139,10 +140,10 @@ func resolveAmbiguousName(f *doc.Field, rows []string) {
 
 // mismatchedMRZFields returns the indexes of the MRZ fields that differ from the labelled values on the page. It
 // returns nil unless the surname differs together with the number or the date of birth.
-func mismatchedMRZFields(zone, seen []doc.Field) []int {
+func mismatchedMRZFields(zone, printed []doc.Field) []int {
 	var out []int
 	for _, name := range []string{"surname", "number", "birth_date"} {
-		i, shown := slices.IndexFunc(zone, func(f doc.Field) bool { return f.Name == name && f.Value != "" }), fieldOrZero(seen, name)
+		i, shown := slices.IndexFunc(zone, func(f doc.Field) bool { return f.Name == name && f.Value != "" }), fieldOrZero(printed, name)
 		if i >= 0 && shown.Confidence >= minConflictConfidence && differsBeyondOCRError(zone[i], shown) {
 			out = append(out, i)
 		} else if name == "surname" {

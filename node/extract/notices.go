@@ -16,20 +16,21 @@ const noticeKindField = "paper"
 // headingConfidence is the confidence of a classification by the document's heading.
 const headingConfidence = 0.97
 
-// reclassifyAsNotice changes the type of an invoice or generic document to notice if its heading shows it to be a
-// reminder, statement, delivery note or the like.
-func reclassifyAsNotice(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
-	if v.Type != typeInvoice && v.Type != typeGeneric || !slices.ContainsFunc(types, kind.Files) {
-		return v
+// reclassifyAsNotice changes the type of an invoice or generic document to notice (filed but not booked) if its
+// heading shows it to be a reminder, statement, delivery note or the like. Otherwise it returns verdict.
+func reclassifyAsNotice(verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, kind.Files) {
+		return verdict
 	}
 	if _, ok := kind.PaperOf(pages); ok {
 		return kind.Verdict{Type: kind.Notice, Confidence: headingConfidence, Closest: kind.Notice, Closeness: headingConfidence}
 	}
-	return v
+	return verdict
 }
 
-// withNoticeKind returns the fields of a notice with its kind, taken from the heading, in front. Fields of other
-// types are returned unchanged.
+// withNoticeKind prepends a field with the kind of notice (reminder, statement and so on), taken from the heading,
+// to fs. If advance is set, the document requests an advance payment, and a reminder counts as a pro forma
+// invoice. Fields of other document types are returned unchanged.
 func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc.Field {
 	if !kind.Files(t) {
 		return fs
@@ -46,26 +47,26 @@ func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) 
 }
 
 // bookingWarnings returns warnings that a document extracted as an invoice may not be one, or may be a copy.
-func bookingWarnings(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (why []string) {
+func bookingWarnings(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []string) {
 	if t.Name != typeInvoice {
 		return nil
 	}
 	if q.Type == typeInvoice { // otherwise it would have been classified as a notice
 		if p, ok := kind.PaperOf(pages); ok {
-			why = append(why, "this paper calls itself a "+p.Name+": reject it if it is not an invoice")
+			warnings = append(warnings, "this document calls itself a "+p.Name+": reject it if it is not an invoice")
 		}
 	}
 	if _, ok := kind.CopyOf(pages); ok {
-		return append(why, "this invoice calls itself a copy: reject it if the first one was booked")
+		return append(warnings, "this invoice calls itself a copy: reject it if the first one was booked")
 	}
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
-		return why
+		return warnings
 	}
 	heading, other := kind.OtherHeading(pages, t, subjectAreaTop(fs), subjectAreaBottom(fs))
 	if kind.Disclaims(pages) || other && !mentionsParty(fs, heading) {
-		return append(why, "this paper may not be an invoice: check its heading and notes, and reject it if it is not one")
+		return append(warnings, "this document may not be an invoice: check its heading and notes, and reject it if it is not one")
 	}
-	return why
+	return warnings
 }
 
 // minNameLetters is the minimum number of letters in a word that identifies a name.

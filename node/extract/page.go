@@ -82,7 +82,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	for _, place := range places {
 		if err := r.findCodes(ctx, img, place, &out); err != nil {
 			// The words are worth having without the codes.
-			out.Warnings = append(out.Warnings, "codes on the page could not be looked for: "+err.Error())
+			out.Warnings = append(out.Warnings, "barcode detection failed on this page: "+err.Error())
 			break
 		}
 	}
@@ -203,7 +203,7 @@ const (
 func (r *Reader) lookCloser(ctx context.Context, upright image.Image, out *doc.Page) (err error) {
 	if band, ok := mrz.Band(*out); ok && band.W() <= smallZone {
 		if out.Zone, err = r.ocrRegion(ctx, upright, around(band, 0, 0), closer); err != nil {
-			return fmt.Errorf("look closer at the zone of page %d: %w", out.Number, err)
+			return fmt.Errorf("recognise the machine-readable zone of page %d at higher resolution: %w", out.Number, err)
 		}
 	}
 	return nil

@@ -15,17 +15,17 @@ import (
 // with bills.
 func isFromPaymentCode(f doc.Field) bool { return f.Method == "epc-qr" || f.Method == "swiss-qr-bill" }
 
-// usableCodeFields filters the fields from barcodes against the fields seen on the page. A payment code linked to
-// the document by amount, number or name is used. An unrelated one only supplies values that the page lacks, with
-// a confidence that leads to review.
-func usableCodeFields(codes, seen []doc.Field) []doc.Field {
+// usableCodeFields returns those fields decoded from barcodes that may be used, given the fields extracted from
+// the page text. A payment QR code linked to the document by amount, number or name is used. An unrelated code
+// only supplies values that the page lacks, with a confidence that leads to review.
+func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 	var out []doc.Field
 	for _, f := range codes {
-		shown, stranger, payee := findField(seen, f.Name), isFromUnrelatedCode(f, codes, seen), isFromPaymentCode(f) && f.Name == "seller_name"
+		shown, unrelated, payee := findField(pageFields, f.Name), isFromUnrelatedCode(f, codes, pageFields), isFromPaymentCode(f) && f.Name == "seller_name"
 		switch {
-		case shown != nil && (stranger || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier)):
+		case shown != nil && (unrelated || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier)):
 			continue
-		case stranger, payee && shown == nil:
+		case unrelated, payee && shown == nil:
 			f.Confidence = min(f.Confidence, unverifiedConfidence)
 		}
 		out = append(out, f)
@@ -33,15 +33,15 @@ func usableCodeFields(codes, seen []doc.Field) []doc.Field {
 	return out
 }
 
-// unconfirmUnrelatedPayee removes the page confirmation from a seller name or IBAN in seen that belongs to a
-// payment code unrelated to the document.
-func unconfirmUnrelatedPayee(codes, seen []doc.Field) {
+// unconfirmUnrelatedPayee marks a seller name or IBAN in pageFields as unconfirmed if it belongs to a payment QR
+// code that is unrelated to the document, such as a donation slip. codes are the fields decoded from barcodes.
+func unconfirmUnrelatedPayee(codes, pageFields []doc.Field) {
 	for _, f := range codes {
-		if f.Name != "seller_name" && f.Name != "iban" || !isFromUnrelatedCode(f, codes, seen) {
+		if f.Name != "seller_name" && f.Name != "iban" || !isFromUnrelatedCode(f, codes, pageFields) {
 			continue
 		}
-		for i := range seen {
-			if s := &seen[i]; s.Name == f.Name && sameName(s.Value, f.Value) {
+		for i := range pageFields {
+			if s := &pageFields[i]; s.Name == f.Name && sameName(s.Value, f.Value) {
 				s.Checks = append(withoutChecks(s.Checks, page.Proven, page.FoundOnPage), "derived")
 			}
 		}
@@ -55,34 +55,35 @@ const slipCodeMM, slipAboveCodeMM = 46, 17
 // withoutUnrelatedSlip returns the reading without the words of a Swiss payment slip for a donation or another
 // bill, and reports whether a page was cropped. Such a slip names its payee more often than the letter above it
 // names its sender.
-func withoutUnrelatedSlip(reading doc.Reading, codes, seen []doc.Field) (doc.Reading, bool) {
-	out, left := doc.Reading{Pages: slices.Clone(reading.Pages)}, false
+func withoutUnrelatedSlip(reading doc.Reading, codes, pageFields []doc.Field) (doc.Reading, bool) {
+	out, cropped := doc.Reading{Pages: slices.Clone(reading.Pages)}, false
 	for _, f := range codes {
-		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil || !isFromUnrelatedCode(f, codes, seen) {
+		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil || !isFromUnrelatedCode(f, codes, pageFields) {
 			continue
 		}
 		top := f.Box[1] - f.Box.H()*slipAboveCodeMM/slipCodeMM
 		for i := range out.Pages {
 			if p := &out.Pages[i]; p.Number == f.Page {
 				above := slices.DeleteFunc(slices.Clone(p.Words), func(w doc.Word) bool { return w.Box[1] >= top })
-				left = left || len(above) > 0 && len(above) < len(p.Words)
+				cropped = cropped || len(above) > 0 && len(above) < len(p.Words)
 				p.Words = above
 			}
 		}
 	}
-	return out, left
+	return out, cropped
 }
 
-// isFromUnrelatedCode reports whether f comes from a payment code that nothing links to the document.
-func isFromUnrelatedCode(f doc.Field, codes, seen []doc.Field) bool {
+// isFromUnrelatedCode reports whether f comes from a payment QR code that shares no amount, invoice number or
+// payee with the document. codes are all fields decoded from barcodes, and pageFields those from the page text.
+func isFromUnrelatedCode(f doc.Field, codes, pageFields []doc.Field) bool {
 	other := func(o doc.Field) bool { return o.Method != f.Method || o.Page != f.Page || *o.Box != *f.Box }
-	return isFromPaymentCode(f) && !codeMatchesDocument(slices.DeleteFunc(slices.Clone(codes), other), seen)
+	return isFromPaymentCode(f) && !codeMatchesDocument(slices.DeleteFunc(slices.Clone(codes), other), pageFields)
 }
 
 // codeMatchesDocument reports whether a payment code has one of the document's amounts, its invoice number, or its
 // sender as payee.
-func codeMatchesDocument(code, seen []doc.Field) bool {
-	return slices.ContainsFunc(seen, func(s doc.Field) bool {
+func codeMatchesDocument(code, pageFields []doc.Field) bool {
+	return slices.ContainsFunc(pageFields, func(s doc.Field) bool {
 		return slices.ContainsFunc(code, func(f doc.Field) bool {
 			switch {
 			case f.Type == doc.Money:

@@ -32,7 +32,7 @@ func (r *Reader) Picture(ctx context.Context, in Input, n, turned, width int) ([
 
 func pagePicture(ctx context.Context, f *decode.File, n int) (image.Image, error) {
 	if f.NumPages == 0 {
-		return nil, doc.Errorf(doc.NotFound, "this document has no pages to show: its data is all there is")
+		return nil, doc.Errorf(doc.NotFound, "this document has no pages to show: it contains only structured data")
 	}
 	p, err := f.Page(ctx, n)
 	if err != nil {

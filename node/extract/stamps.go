@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/stamp"
 )
 
-// readStamps adds the text of marks to the overlays of a page.
+// readStamps runs OCR on stamp-like regions of a page and appends each line of their text to out.Overlays.
 func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Page) error {
 	for _, m := range marks {
 		words, _, err := r.cfg.OCR.Read(ctx, m.Image())
@@ -28,7 +28,8 @@ func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Pa
 	return nil
 }
 
-// scannedStamps returns the marks on a scanned page that OCR did not read as ordinary text.
+// scannedStamps returns the regions of a scanned page that look like stamps and that OCR did not read as ordinary
+// text.
 func scannedStamps(upright image.Image, words []doc.Word) []stamp.Mark {
 	const certain = 0.9
 	if len(words) == 0 {

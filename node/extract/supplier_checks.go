@@ -49,51 +49,51 @@ func senderFromFields(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 	return party.Sender{Sender: s.Sender(marks), For: buyerOurs}
 }
 
-// AtSite checks a finished result against the master data. It sets the supplier and the receiving company, and
-// routes the document to review if it is your organisation's own, has a new bank account or is from a blocked
-// supplier. The account is checked whatever its source.
-func AtSite(t doc.Type, out *doc.Result, at *site.Site, s party.Sender) {
-	if s.For != nil {
-		out.Company = s.For.Name
+// AtSite checks a finished result against your organisation's master data. It sets the supplier and the receiving
+// company from sender. It routes the document to review if your organisation issued it, its bank account is new or
+// the supplier is blocked. The account is checked whatever its source.
+func AtSite(t doc.Type, out *doc.Result, masterData *site.Site, sender party.Sender) {
+	if sender.For != nil {
+		out.Company = sender.For.Name
 	}
-	if s.Own != nil {
-		out.Company, out.Route = s.Own.Name, doc.RouteReview
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%s wrote this document itself: it is not an invoice to pay", s.Own.Name))
+	if sender.Own != nil {
+		out.Company, out.Route = sender.Own.Name, doc.RouteReview
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%s issued this document itself: it is not an invoice to pay", sender.Own.Name))
 		return
 	}
-	if s.Supplier == nil || !s.Proven {
-		CheckAccounts(out, at, nil)
+	if sender.Supplier == nil || !sender.Proven {
+		CheckAccounts(out, masterData, nil)
 		return
 	}
-	name := s.Supplier.Name
+	name := sender.Supplier.Name
 	for _, f := range out.Fields {
 		if spec, _ := t.Field(f.Name); f.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top") {
 			name = f.Value // match the name in the document's facts
 		}
 	}
-	out.Supplier = &doc.Supplier{Number: s.Number, Name: name}
-	if CheckAccounts(out, at, s.Supplier) {
-		out.Warnings = append(out.Warnings, changedAccountWarning(s.Supplier))
-	} else if paysOtherAccount(out, s.Supplier) {
-		out.Route, out.Warnings = doc.RouteReview, append(out.Warnings, changedAccountWarning(s.Supplier))
+	out.Supplier = &doc.Supplier{Number: sender.Number, Name: name}
+	if CheckAccounts(out, masterData, sender.Supplier) {
+		out.Warnings = append(out.Warnings, changedAccountWarning(sender.Supplier))
+	} else if paysOtherAccount(out, sender.Supplier) {
+		out.Route, out.Warnings = doc.RouteReview, append(out.Warnings, changedAccountWarning(sender.Supplier))
 	}
-	if s.IsBlocked() && t.Name == typeInvoice {
+	if sender.IsBlocked() && t.Name == typeInvoice {
 		out.Route = doc.RouteReview
-		out.Warnings = append(out.Warnings, s.Supplier.Name+site.BlockedWarning)
+		out.Warnings = append(out.Warnings, sender.Supplier.Name+site.BlockedWarning)
 	}
 }
 
-// CheckAccounts checks the result's bank accounts against the supplier s, which may be nil, and reports whether
-// any fails. An account that is new for the supplier or belongs to your organisation fails and is not accepted.
-// Call it again after modifying a result.
-func CheckAccounts(out *doc.Result, at *site.Site, s *site.Supplier) (changed bool) {
+// CheckAccounts checks the result's bank accounts against supplier, which may be nil, and reports whether any
+// fails. An account that is new for the supplier or belongs to your organisation fails and is not accepted. Call
+// CheckAccounts again after modifying a result.
+func CheckAccounts(out *doc.Result, masterData *site.Site, supplier *site.Supplier) (changed bool) {
 	for i := range out.Fields {
 		f := &out.Fields[i]
 		if f.Type != doc.IBAN || f.Value == "" || f.Value == fieldOrZero(out.Fields, debitedField).Value {
 			continue
 		}
-		trusted, other := s.Pays(f.Value)
-		other = other || at.Ours(site.Mark{Kind: site.ByAccount, Value: f.Value}) != nil
+		trusted, other := supplier.Pays(f.Value)
+		other = other || masterData.Ours(site.Mark{Kind: site.ByAccount, Value: f.Value}) != nil
 		f.FailedChecks = withoutChecks(f.FailedChecks, site.AccountChanged)
 		switch {
 		case other:
@@ -106,28 +106,29 @@ func CheckAccounts(out *doc.Result, at *site.Site, s *site.Supplier) (changed bo
 	return changed
 }
 
-// Completed repeats the bank account check of AtSite after an LLM has completed a result. An account from the LLM
-// is checked like an extracted one, whatever sender name the LLM returned.
-func Completed(out *doc.Result, at *site.Site) {
+// Completed checks a result's bank accounts against the master data again after an LLM has filled in values, and
+// routes the document to review if an account is new. An account from the LLM is checked like an extracted one,
+// whatever sender name the LLM returned.
+func Completed(out *doc.Result, masterData *site.Site) {
 	f := out.Facts()
-	var s *site.Supplier
+	var supplier *site.Supplier
 	if out.Supplier != nil {
-		s = at.Supplier(out.Supplier.Number, out.Supplier.Name)
+		supplier = masterData.Supplier(out.Supplier.Number, out.Supplier.Name)
 		out.Supplier = &doc.Supplier{Number: out.Supplier.Number, Name: f.Vendor} // keep the confirmed supplier, with the current name
 	}
-	if s == nil {
-		s = at.Sender([]site.Mark{{Kind: site.ByVAT, Value: f.TaxID, Captioned: true}, {Kind: site.ByName, Value: f.Vendor}}).Supplier
+	if supplier == nil {
+		supplier = masterData.Sender([]site.Mark{{Kind: site.ByVAT, Value: f.TaxID, Captioned: true}, {Kind: site.ByName, Value: f.Vendor}}).Supplier
 	}
-	if s == nil && out.Supplier != nil {
+	if supplier == nil && out.Supplier != nil {
 		return // the supplier has been removed: keep the earlier findings
 	}
 	out.Fields = slices.Clone(out.Fields)
-	if !CheckAccounts(out, at, s) {
+	if !CheckAccounts(out, masterData, supplier) {
 		return
 	}
 	out.Route = doc.RouteReview
-	if s != nil {
-		out.Warnings = withCheck(out.Warnings, changedAccountWarning(s))
+	if supplier != nil {
+		out.Warnings = withCheck(out.Warnings, changedAccountWarning(supplier))
 	}
 }
 
@@ -135,7 +136,7 @@ func Completed(out *doc.Result, at *site.Site) {
 // before paying.
 func changedAccountWarning(s *site.Supplier) string {
 	if len(s.Phones) == 0 {
-		return fmt.Sprintf("the account is not one that %s had before: ask them before you pay, by a way that you know from elsewhere", s.Name)
+		return fmt.Sprintf("the account is not one that %s had before: confirm it with them through a contact that you already know before you pay", s.Name)
 	}
 	return fmt.Sprintf("the account is not one that %s had before: call them on %s before you pay", s.Name, s.Phones[0])
 }

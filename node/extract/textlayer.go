@@ -22,27 +22,27 @@ const (
 	minExtraConfidence = 0.6 // for a word outside the text layer
 )
 
-// verifyTextLayer uses OCR on a page that has a usable text layer, to verify suspicious words and to add text that
-// the layer lacks. If the layer contradicts the image, believe is false and the caller must read the page from the
-// image alone.
-func (r *Reader) verifyTextLayer(ctx context.Context, in Input, img image.Image, page *decode.Page, out *doc.Page, sw *stopwatch) (believe bool, err error) {
+// verifyTextLayer uses OCR on a PDF page that has a usable text layer, to verify suspicious words and to add text
+// that the layer lacks. If the layer contradicts the image, trusted is false and the caller must read the page
+// from the image alone.
+func (r *Reader) verifyTextLayer(ctx context.Context, in Input, img image.Image, page *decode.Page, out *doc.Page, sw *stopwatch) (trusted bool, err error) {
 	if (len(page.Rest) == 0 || in.exact) && len(page.Doubts) == 0 {
 		return true, nil
 	}
 	defer sw.stage("ocr")()
 	wrong, err := r.imageContradictsText(ctx, img, page)
 	if err != nil {
-		return true, fmt.Errorf("compare the text of page %d: %w", page.Number, err)
+		return true, fmt.Errorf("verify the text layer of page %d: %w", page.Number, err)
 	}
 	if wrong {
-		out.Warnings = append(out.Warnings, "the text in the file says something else than the page shows; the page was read")
+		out.Warnings = append(out.Warnings, "the file's text layer differs from what the page shows; the page image was read instead")
 		return false, nil
 	}
 	if in.exact {
 		return true, nil
 	}
 	if err := r.addUncoveredText(ctx, img, page, out); err != nil {
-		return true, fmt.Errorf("read beside the text of page %d: %w", page.Number, err)
+		return true, fmt.Errorf("read text outside the text layer of page %d: %w", page.Number, err)
 	}
 	return true, nil
 }
@@ -56,8 +56,8 @@ func (r *Reader) imageContradictsText(ctx context.Context, img image.Image, page
 		if err != nil {
 			return false, err
 		}
-		said, shown := digitsAt(page.Words, b), digitsAt(words, b)
-		if shown != "" && said != shown && strings.ContainsFunc(shown, unicode.IsDigit) {
+		inLayer, shown := digitsAt(page.Words, b), digitsAt(words, b)
+		if shown != "" && inLayer != shown && strings.ContainsFunc(shown, unicode.IsDigit) {
 			return true, nil
 		}
 	}
@@ -65,11 +65,11 @@ func (r *Reader) imageContradictsText(ctx context.Context, img image.Image, page
 }
 
 // digitsAt returns the digits and decimal separators of the words that touch a box.
-func digitsAt(words []doc.Word, at doc.Box) string {
-	reach := at.H() / 2
+func digitsAt(words []doc.Word, box doc.Box) string {
+	reach := box.H() / 2
 	var b strings.Builder
 	for _, w := range words {
-		if w.Box[0] > at[2]+reach || w.Box[2] < at[0]-reach || (w.Box[1]+w.Box[3])/2 < at[1]-reach/2 || (w.Box[1]+w.Box[3])/2 > at[3]+reach/2 {
+		if w.Box[0] > box[2]+reach || w.Box[2] < box[0]-reach || (w.Box[1]+w.Box[3])/2 < box[1]-reach/2 || (w.Box[1]+w.Box[3])/2 > box[3]+reach/2 {
 			continue
 		}
 		for _, c := range w.Text {
@@ -81,25 +81,25 @@ func digitsAt(words []doc.Word, at doc.Box) string {
 	return strings.Trim(b.String(), ".,")
 }
 
-// ocrRegion runs OCR on a region of an upright image, enlarged by the factor times. The words' boxes are in the
+// ocrRegion runs OCR on a region of an upright image, enlarged by the factor scale. The words' boxes are in the
 // coordinates of the whole image.
-func (r *Reader) ocrRegion(ctx context.Context, img image.Image, at image.Rectangle, times int) ([]doc.Word, error) {
-	from := at.Add(img.Bounds().Min).Intersect(img.Bounds())
+func (r *Reader) ocrRegion(ctx context.Context, img image.Image, region image.Rectangle, scale int) ([]doc.Word, error) {
+	from := region.Add(img.Bounds().Min).Intersect(img.Bounds())
 	if from.Dx() < 8 || from.Dy() < 8 {
 		return nil, nil
 	}
-	part := image.NewRGBA(image.Rectangle{Max: from.Size().Mul(times)})
-	if times == 1 {
+	part := image.NewRGBA(image.Rectangle{Max: from.Size().Mul(scale)})
+	if scale == 1 {
 		draw.Draw(part, part.Rect, img, from.Min, draw.Src)
 	} else {
 		draw.CatmullRom.Scale(part, part.Rect, img, from, draw.Src, nil)
 	}
-	words, turned, err := r.cfg.OCR.Read(ctx, part)
-	if err != nil || turned != 0 { // orientation detection is unreliable on so little text
+	words, rotation, err := r.cfg.OCR.Read(ctx, part)
+	if err != nil || rotation != 0 { // orientation detection is unreliable on so little text
 		return nil, err
 	}
 	for i := range words {
-		words[i].Box = placed(words[i].Box, times, from.Min.Sub(img.Bounds().Min))
+		words[i].Box = placed(words[i].Box, scale, from.Min.Sub(img.Bounds().Min))
 	}
 	return words, nil
 }
@@ -156,7 +156,7 @@ func mergeIntoLines(words, found []doc.Word) []doc.Word {
 		own := row{float64(w.Box[1]+w.Box[3]) / 2, float64(w.Box.H())}
 		near := own
 		for _, r := range rows {
-			if away := math.Abs(r.middle - own.middle); away < sameRowTolerance*min(max(r.high, own.high), 2*own.high) && (near == own || away < math.Abs(near.middle-own.middle)) {
+			if distance := math.Abs(r.middle - own.middle); distance < sameRowTolerance*min(max(r.high, own.high), 2*own.high) && (near == own || distance < math.Abs(near.middle-own.middle)) {
 				near = r
 			}
 		}

@@ -88,11 +88,12 @@ func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *
 	return nil
 }
 
-// Alone reports whether the file consists only of pages, without parts, e-invoice data or warnings, so that the
-// pages describe it completely.
+// Alone reports whether the file consists only of pages, without nested files, e-invoice data or warnings, so that
+// the pages describe it completely.
 func (w Words) Alone() bool { return len(w.Parts)+len(w.invoice)+len(w.warnings) == 0 && !w.unpacked }
 
-// PagesAlone returns the Words of a single-document file that consists only of the given pages.
+// PagesAlone returns the raw content of a single-document file that consists only of the given pages, without
+// nested files or e-invoice data.
 func PagesAlone(pages doc.Reading) Words { return Words{Reading: pages, pages: len(pages.Pages)} }
 
 // isBatch reports whether the file holds several documents, which are in Parts.

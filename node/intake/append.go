@@ -24,16 +24,16 @@ type pendingAppends struct {
 	ids     sync.Map // documents in flight, each with an *atomic.Bool: already reported as new to a sender
 }
 
-// appendArrival appends a to the log, or queues it under load, and returns the document's state and whether it is
-// a duplicate. Cancelling ctx does not interrupt the append. If the append fails or times out, the document stays
-// in the received state for the sweeper.
+// appendArrival appends the uploaded document a to the log, or queues the append under load, and returns the
+// document's state and whether it is a duplicate. Cancelling ctx does not interrupt the append. If the append
+// fails or times out, the document stays in the received state until the background sweep appends it.
 func (in *Intake) appendArrival(ctx context.Context, a doc.Arrival) (state doc.State, duplicate bool) {
 	t := &in.telling
 	entry, duplicate := t.ids.LoadOrStore(a.ID, new(atomic.Bool))
-	told, _ := entry.(*atomic.Bool) // a second upload may reach the log before the queued first one
-	now := t.waiting.Add(1) <= maxSyncAppends
+	reported, _ := entry.(*atomic.Bool) // a second upload may reach the log before the queued first one
+	synchronous := t.waiting.Add(1) <= maxSyncAppends
 	defer t.waiting.Add(-1)
-	if !now && t.running.Load() {
+	if !synchronous && t.running.Load() {
 		if first, known := in.cfg.Log.Known(a.ID); known { // an earlier upload has already been appended
 			if !duplicate {
 				t.ids.Delete(a.ID)
@@ -46,7 +46,7 @@ func (in *Intake) appendArrival(ctx context.Context, a doc.Arrival) (state doc.S
 		select {
 		case t.queue <- a:
 			in.counts.late.Add(1)
-			return doc.StateReceived, told.Swap(true)
+			return doc.StateReceived, reported.Swap(true)
 		default: // the queue is full, so append synchronously
 		}
 	}
@@ -58,7 +58,7 @@ func (in *Intake) appendArrival(ctx context.Context, a doc.Arrival) (state doc.S
 	_, err := in.cfg.Log.Append(ctx, doc.First(a))
 	switch {
 	case err == nil:
-		return doc.StateQueued, told.Swap(true)
+		return doc.StateQueued, reported.Swap(true)
 	case doc.CodeOf(err) == doc.Conflict:
 		if first, ok := in.cfg.Log.Known(a.ID); ok {
 			return first.State, true
@@ -67,13 +67,14 @@ func (in *Intake) appendArrival(ctx context.Context, a doc.Arrival) (state doc.S
 	}
 	in.counts.late.Add(1)
 	in.deferToSweeper(a, err)
-	return doc.StateReceived, told.Swap(true)
+	return doc.StateReceived, reported.Swap(true)
 }
 
-// deferToSweeper schedules a sweep for a document whose append failed, and logs the error.
+// deferToSweeper logs that the log append of an uploaded document failed with err, and schedules a background
+// sweep to append it later.
 func (in *Intake) deferToSweeper(a doc.Arrival, err error) {
 	in.sweep.pending.Store(true)
-	in.cfg.Logger.Warn("document is accepted, the log will hear of it later", "id", a.ID, "error", err)
+	in.cfg.Logger.Warn("document accepted; log append deferred", "id", a.ID, "error", err)
 }
 
 // RunAppender appends queued arrivals to the log in batches until ctx ends. The sweep at the next start picks up

@@ -99,7 +99,7 @@ const (
 // NewFolder makes the channel; Run works it. Invalid: Dir is not a folder.
 func NewFolder(cfg FolderConfig, door Submitter) (*Folder, error) {
 	if info, err := os.Stat(cfg.Dir); err != nil || !info.IsDir() {
-		return nil, &doc.Error{Code: doc.Invalid, Err: err, Message: fmt.Sprintf("watched folder %s is not there or not a folder: make it, or check folder.path", cfg.Dir)}
+		return nil, &doc.Error{Code: doc.Invalid, Err: err, Message: fmt.Sprintf("watched folder %s does not exist or is not a folder: create it, or check folder.path", cfg.Dir)}
 	}
 	setDefault(&cfg.Quiet, 2*time.Second)
 	setDefault(&cfg.MaxAge, time.Hour)
@@ -143,7 +143,7 @@ func (f *Folder) Run(ctx context.Context) {
 			case <-events:
 				waiting = false
 			case err := <-errs: // too many at once, or the folder went away: looking tells
-				f.cfg.Logger.Warn("events of a folder were lost", "folder", f.cfg.Dir, "error", err)
+				f.cfg.Logger.Warn("folder change events were lost", "folder", f.cfg.Dir, "error", err)
 				waiting = false
 			case e, ok := <-changes:
 				if f.handleOutcome(ctx, e); !ok {
@@ -179,7 +179,7 @@ func (f *Folder) watch() *fsnotify.Watcher {
 		}
 		err = errors.Join(err, w.Close())
 	}
-	f.cfg.Logger.Warn("folder is only polled: the system sends no events", "folder", f.cfg.Dir, "every", f.cfg.Poll, "error", err)
+	f.cfg.Logger.Warn("file system events unavailable; polling folder", "folder", f.cfg.Dir, "every", f.cfg.Poll, "error", err)
 	return nil
 }
 
@@ -204,7 +204,7 @@ func (f *Folder) Scan(ctx context.Context) time.Duration {
 	names, err := f.list()
 	if err != nil {
 		f.trouble.folders = []string{"the folder: " + describeFileError(err)}
-		f.cfg.Logger.Warn("watched folder cannot be read, will be tried again", "folder", f.cfg.Dir, "error", err)
+		f.cfg.Logger.Warn("cannot read watched folder; retrying", "folder", f.cfg.Dir, "error", err)
 		return next
 	}
 	if err := syscall.Access(f.cfg.Dir, mayWrite); err != nil { // said before a file comes, which would stay
@@ -304,7 +304,7 @@ func (f *Folder) look(ctx context.Context, name string) time.Duration {
 	if f.detectRewrittenFile(name, a.stamp) {
 		quiet = f.quietPeriod()
 		a.retry = now.Add(quiet)
-		return f.note(a, "it is written page by page", quiet)
+		return f.note(a, "it is being written page by page", quiet)
 	}
 	piece := f.readContentSample(name, a.stamp)
 	err = f.take(ctx, name, a.stamp)
@@ -334,7 +334,7 @@ func (f *Folder) look(ctx context.Context, name string) time.Duration {
 	}
 	a.wait = min(max(2*a.wait, firstWait), longWait)
 	a.retry = now.Add(a.wait)
-	f.cfg.Logger.Warn("file cannot be taken yet, will be tried again", "folder", f.cfg.Dir, "in", a.wait, "error", err)
+	f.cfg.Logger.Warn("cannot import file yet; retrying", "folder", f.cfg.Dir, "in", a.wait, "error", err)
 	f.mu.Lock()
 	a.trouble = describeFileError(err)
 	f.mu.Unlock()

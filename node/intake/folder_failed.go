@@ -14,7 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Outcomes gives an intake channel access to the processing state of documents.
+// Outcomes provides the processing state of documents to an intake channel, such as a watched folder.
 type Outcomes interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 	// Subscribe returns the changes of the document id, or of all documents if id is empty, until ctx ends.
@@ -32,7 +32,7 @@ func (f *Folder) subscribeOutcomes(ctx context.Context) <-chan doc.Event {
 	}
 	changes, err := f.cfg.Outcomes.Subscribe(ctx, "")
 	if err != nil {
-		f.cfg.Logger.Warn("files that cannot be read stay in done", "folder", f.cfg.Dir, "error", err)
+		f.cfg.Logger.Warn("subscription failed; unreadable files will stay in done", "folder", f.cfg.Dir, "error", err)
 	}
 	return changes
 }
@@ -45,12 +45,12 @@ func (f *Folder) handleOutcome(ctx context.Context, e doc.Event) {
 	}
 }
 
-// moveToFailed moves the files of an unreadable document from done/ to failed/ and writes the reason next to them.
-// Files are matched by content, so no state needs to survive a restart. If ours is set, it acts only on a document
-// that came from this folder.
-func (f *Folder) moveToFailed(ctx context.Context, id doc.ID, ours bool) {
+// moveToFailed moves the files of an unreadable document from the watched folder's done/ to failed/ and writes the
+// reason next to them. Files are matched by content, so no state needs to survive a restart. If onlyFromFolder is
+// set, it acts only on a document that came from this folder.
+func (f *Folder) moveToFailed(ctx context.Context, id doc.ID, onlyFromFolder bool) {
 	r, err := f.cfg.Outcomes.Get(ctx, id)
-	if err != nil || !isFailedOrHeld(r.State) || r.Reason == nil || r.Reason.Answering() || ours && r.Sender != f.senderID() {
+	if err != nil || !isFailedOrHeld(r.State) || r.Reason == nil || r.Reason.Answering() || onlyFromFolder && r.Sender != f.senderID() {
 		return
 	}
 	entries, err := os.ReadDir(filepath.Join(f.cfg.Dir, doneDir))
@@ -64,15 +64,15 @@ func (f *Folder) moveToFailed(ctx context.Context, id doc.ID, ours bool) {
 		}
 		moved, err := f.move(name, failedDir)
 		if err != nil {
-			f.cfg.Logger.Warn("file that cannot be read stays in done", "folder", f.cfg.Dir, "id", id, "error", err)
+			f.cfg.Logger.Warn("cannot move unreadable file from done to failed", "folder", f.cfg.Dir, "id", id, "error", err)
 			continue
 		}
 		f.writeReasonFile(moved, fmt.Sprintf("%s could not be read:\n%s\n\nRecto keeps it as document %s.\n", e.Name(), r.Reason.Message, id))
 	}
 }
 
-// fileHasDigest reports whether the file name has the hexadecimal SHA-256 digest sum.
-func (f *Folder) fileHasDigest(name, sum string) bool {
+// fileHasDigest reports whether the named file in the watched folder has the given hexadecimal SHA-256 digest.
+func (f *Folder) fileHasDigest(name, digest string) bool {
 	file, err := os.Open(filepath.Join(f.cfg.Dir, name))
 	if err != nil {
 		return false
@@ -80,13 +80,13 @@ func (f *Folder) fileHasDigest(name, sum string) bool {
 	defer file.Close()
 	h := sha256.New()
 	_, err = io.Copy(h, file)
-	return err == nil && hex.EncodeToString(h.Sum(nil)) == sum
+	return err == nil && hex.EncodeToString(h.Sum(nil)) == digest
 }
 
 // writeReasonFile writes text, the reason for a failure, to a .reason.txt file next to file.
 func (f *Folder) writeReasonFile(file, text string) {
 	if err := durable.WriteFile(file+".reason.txt", strings.NewReader(text)); err != nil {
-		f.cfg.Logger.Warn("reason cannot be written", "folder", f.cfg.Dir, "error", err)
+		f.cfg.Logger.Warn("cannot write reason file", "folder", f.cfg.Dir, "error", err)
 	}
 }
 

@@ -74,10 +74,10 @@ func (f *Folder) reportProblems() {
 // describeFileError returns a message for the administrator that explains why a file or folder cannot be read.
 func describeFileError(err error) string {
 	if errors.Is(err, syscall.EROFS) {
-		return "it is read-only for Recto, which moves files to done/ and failed/: where Recto is a service of systemd, name the folder under ReadWritePaths= of the unit"
+		return "it is read-only for Recto, which moves files to done/ and failed/: if Recto runs as a systemd service, add the folder to ReadWritePaths= in the unit"
 	}
 	if errors.Is(err, fs.ErrPermission) {
-		return "this user may not read or move it: let the user that runs Recto read and write the folder and its files"
+		return "permission denied: give the user that runs Recto read and write access to the folder and its files"
 	}
 	return err.Error()
 }
@@ -91,7 +91,7 @@ func (f *Folder) noteIgnoredSubfolder(name string) {
 		return
 	}
 	if slices.ContainsFunc(entries, func(e os.DirEntry) bool { return !Temporary(e.Name()) }) {
-		f.trouble.folders = append(f.trouble.folders, name+"/ is not read: put its files into the folder itself, or call it like a document type")
+		f.trouble.folders = append(f.trouble.folders, name+"/ is not imported: move its files into the folder itself, or name it after a document type")
 	}
 }
 
@@ -103,22 +103,23 @@ func (f *Folder) readContentSample(name string, s stamp) []byte {
 		return nil
 	}
 	defer file.Close()
-	piece := make([]byte, min(contentSampleSize, s.size-s.size/4))
-	if n, _ := file.ReadAt(piece, s.size/4); n < len(piece) {
+	sample := make([]byte, min(contentSampleSize, s.size-s.size/4))
+	if n, _ := file.ReadAt(sample, s.size/4); n < len(sample) {
 		return nil
 	}
-	return piece
+	return sample
 }
 
-// rememberImport records an imported file, so that it is recognised if it reappears with more pages.
-func (f *Folder) rememberImport(name string, s stamp, piece []byte) {
+// rememberImport records an imported file with its size and time s and a sample of its content, so that it is
+// recognised if it reappears with more pages.
+func (f *Folder) rememberImport(name string, s stamp, sample []byte) {
 	f.trouble.mu.Lock()
 	defer f.trouble.mu.Unlock()
 	if f.trouble.taken == nil {
 		f.trouble.taken = map[string]recentImport{}
 	}
-	if len(piece) > 0 {
-		f.trouble.taken[name] = recentImport{s, f.cfg.Now(), piece}
+	if len(sample) > 0 {
+		f.trouble.taken[name] = recentImport{s, f.cfg.Now(), sample}
 	}
 }
 
@@ -153,7 +154,7 @@ func (f *Folder) detectRewrittenFile(name string, s stamp) bool {
 	delete(f.trouble.taken, name)
 	f.cfg.Quiet = min(max(f.cfg.Quiet, 2*s.mtime.Sub(t.mtime)), maxQuietPeriod)
 	f.trouble.since = f.cfg.Now()
-	f.trouble.outdated = fmt.Sprintf("%s was taken before its last page was written, and came again: its first document is outdated. Files are now taken when they have not changed for %s", name, f.cfg.Quiet)
-	f.cfg.Logger.Warn("a file came again with more pages; the folder waits longer from now on", "folder", f.cfg.Dir, "quiet", f.cfg.Quiet)
+	f.trouble.outdated = fmt.Sprintf("%s was imported before its last page was written, and then reappeared: its first document is outdated. Files are now imported once they have not changed for %s", name, f.cfg.Quiet)
+	f.cfg.Logger.Warn("file reappeared with more pages; quiet period increased", "folder", f.cfg.Dir, "quiet", f.cfg.Quiet)
 	return true
 }

@@ -73,7 +73,7 @@ func (r *steadyReader) Read(b []byte) (int, error) {
 			return n, statErr
 		}
 		if info.Size() != r.seen.size || !info.ModTime().Equal(r.seen.mtime) {
-			return n, notYet{"it changed while it was read"}
+			return n, notYet{"it changed while it was being read"}
 		}
 	}
 	return n, err
@@ -157,5 +157,5 @@ func reason(err error) string {
 	if errors.As(err, &coded) {
 		return coded.Message
 	}
-	return "internal error; the log of the node says more"
+	return "internal error; see the node's log for details"
 }

@@ -191,7 +191,7 @@ func (in *Intake) ingest(ctx context.Context, r io.Reader) (sum [sha256.Size]byt
 
 func (in *Intake) full(cause error) error {
 	return &doc.Error{Code: doc.Full, Err: cause,
-		Message: fmt.Sprintf("not enough room on the disk (%d MiB and places for %d files are kept free): nothing was kept; make room and repeat",
+		Message: fmt.Sprintf("not enough disk space (%d MiB and inodes for %d files are reserved): nothing was stored; free some space and try again",
 			in.cfg.MinFree>>20, in.cfg.MinFree/durable.BytesPerInode)}
 }
 
@@ -229,11 +229,11 @@ func (in *Intake) checkDelivery(d doc.Delivery) (doc.Delivery, error) {
 	}
 	switch {
 	case d.Channel == "":
-		return d, doc.Errorf(doc.Invalid, "the delivery names no channel")
+		return d, doc.Errorf(doc.Invalid, "the upload has no channel")
 	case !slices.Contains(doc.Priorities, d.Priority):
 		return d, doc.Errorf(doc.Invalid, "unknown priority %q: use one of %v", d.Priority, doc.Priorities)
 	case d.Split != "" && d.Split != doc.SplitNever:
-		return d, doc.Errorf(doc.Invalid, "split %q: say %q, or leave it out", d.Split, doc.SplitNever)
+		return d, doc.Errorf(doc.Invalid, "split %q: use %q, or omit it", d.Split, doc.SplitNever)
 	case d.Parent != "" && !d.Parent.Valid():
 		return d, doc.Errorf(doc.Invalid, "not a document ID: %q", d.Parent)
 	case d.Type != "" && in.cfg.KnownType != nil && !in.cfg.KnownType(d.Type):

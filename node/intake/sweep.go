@@ -99,7 +99,7 @@ func (in *Intake) Forget() error {
 		return nil
 	}
 	if err := in.cfg.Marks.SetSwept(""); err != nil {
-		return fmt.Errorf("forget sweep: %w", err)
+		return fmt.Errorf("reset sweep marker: %w", err)
 	}
 	return nil
 }

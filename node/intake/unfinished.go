@@ -22,15 +22,15 @@ func Unfinished(r io.ReaderAt, size int64) string {
 	case bytes.Contains(head, []byte("%PDF-")):
 		ok, what = wholePDF(r, size, head), "the end of the PDF is missing"
 	case has("\xff\xd8\xff"):
-		ok, what = wholeJPEG(r, size), "the end of the JPEG picture is missing"
+		ok, what = wholeJPEG(r, size), "the end of the JPEG image is missing"
 	case has("\x89PNG\r\n\x1a\n"):
-		ok, what = wholePNG(r, size), "the end of the PNG picture is missing"
+		ok, what = wholePNG(r, size), "the end of the PNG image is missing"
 	case has("II*\x00"):
-		ok, what = wholeTIFF(r, size, binary.LittleEndian), "pages of the TIFF picture are missing"
+		ok, what = wholeTIFF(r, size, binary.LittleEndian), "pages of the TIFF image are missing"
 	case has("MM\x00*"):
-		ok, what = wholeTIFF(r, size, binary.BigEndian), "pages of the TIFF picture are missing"
+		ok, what = wholeTIFF(r, size, binary.BigEndian), "pages of the TIFF image are missing"
 	case has("RIFF") && len(head) >= 12 && string(head[8:12]) == "WEBP":
-		ok, what = int64(binary.LittleEndian.Uint32(head[4:]))+8 <= size, "the end of the WebP picture is missing"
+		ok, what = int64(binary.LittleEndian.Uint32(head[4:]))+8 <= size, "the end of the WebP image is missing"
 	case has("PK\x03\x04"):
 		ok, what = wholeZIP(tail(r, size, 22+65535), size), "the directory at the end of the ZIP file is missing"
 	case has("<?xml") || has("\xef\xbb\xbf<?xml"):

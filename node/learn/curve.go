@@ -61,25 +61,26 @@ func (m Models) Through(ctx context.Context, draft doc.Type, index Index) (doc.T
 	}, nil
 }
 
-// straightThroughAtTarget returns the number of straight-through documents at the curve's current precision
-// target.
+// straightThroughAtTarget returns how many documents in the simulation c would be processed without review at the
+// precision target that is currently set.
 func straightThroughAtTarget(c doc.TargetCurve) int {
 	i := slices.IndexFunc(c.Steps, func(s doc.TargetStep) bool { return s.Precision == c.Precision })
 	return c.Steps[i].Through // the target is among the steps
 }
 
-// computeCurve simulates each of curveSteps, and the current precision target, on the documents latest of type t.
-func (l *Learner) computeCurve(t doc.Type, latest []doc.Record) doc.TargetCurve {
+// computeCurve simulates several precision targets, including the current one, on recent documents of type t. For
+// each target it counts the documents that would need no review and the accepted values that were wrong.
+func (l *Learner) computeCurve(t doc.Type, recent []doc.Record) doc.TargetCurve {
 	l.mu.Lock()
 	s := l.stateOf(t.Name)
 	live, verdicts := s.live, maps.Clone(s.verdicts)
-	targets, here := l.targetsOf(t.Name), l.madeHere(t.Name, s.live)
+	targets, trainedHere := l.targetsOf(t.Name), l.madeHere(t.Name, s.live)
 	l.mu.Unlock()
 	e := evidenceOf(live, verdicts)
 	k := lesson.Knowledge{Model: live, Site: e.strangers.moved, SiteKnown: e.known.moved}
-	out := doc.TargetCurve{Type: t.Name, Precision: targets.Default.Precision, Documents: len(latest)}
-	read := make([][]doc.Field, len(latest))
-	for i, r := range latest {
+	out := doc.TargetCurve{Type: t.Name, Precision: targets.Default.Precision, Documents: len(recent)}
+	read := make([][]doc.Field, len(recent))
+	for i, r := range recent {
 		read[i] = fieldsBeforeReview(r, k)
 		for _, f := range read[i] {
 			if t.Needs(f.Name) {
@@ -93,11 +94,11 @@ func (l *Learner) computeCurve(t doc.Type, latest []doc.Record) doc.TargetCurve 
 		slices.Sort(steps)
 	}
 	for _, precision := range steps {
-		asked := targets
-		asked.Default.Precision = precision
+		simulated := targets
+		simulated.Default.Precision = precision
 		step := doc.TargetStep{Precision: precision}
 		k.Accept, k.AcceptKnown = map[string]float64{}, map[string]float64{}
-		for _, p := range e.promises(asked, here) {
+		for _, p := range e.promises(simulated, trainedHere) {
 			k.Accept[p.Field], k.AcceptKnown[p.Field] = p.New.Promise.Threshold, p.Known.Promise.Threshold
 			if p.Field == "" {
 				step.Accepted, step.Wrong = p.New.Promise.Accepted+p.Known.Promise.Accepted, p.New.Promise.Wrong+p.Known.Promise.Wrong
@@ -105,9 +106,9 @@ func (l *Learner) computeCurve(t doc.Type, latest []doc.Record) doc.TargetCurve 
 			}
 		}
 		for _, fields := range read {
-			looks, open := simulateReview(t, fields, k)
-			step.Looks += looks
-			if !open {
+			toReview, needsReview := simulateReview(t, fields, k)
+			step.Looks += toReview
+			if !needsReview {
 				step.Through++
 			}
 		}
@@ -149,9 +150,9 @@ func fieldsBeforeReview(r doc.Record, k lesson.Knowledge) []doc.Field {
 	return out
 }
 
-// simulateReview returns the number of required values that k would not accept, and whether the document would
-// need review.
-func simulateReview(t doc.Type, fields []doc.Field, k lesson.Knowledge) (looks int, open bool) {
+// simulateReview returns the number of values required for automatic approval that the thresholds in k would not
+// accept, and whether the document would need review.
+func simulateReview(t doc.Type, fields []doc.Field, k lesson.Knowledge) (unaccepted int, needsReview bool) {
 	fields = slices.Clone(fields)
 	for i := range fields {
 		switch f := &fields[i]; {
@@ -164,8 +165,8 @@ func simulateReview(t doc.Type, fields []doc.Field, k lesson.Knowledge) (looks i
 	t.AcceptTables(fields)
 	for _, f := range fields {
 		if t.Needs(f.Name) && !f.Accepted {
-			looks++
+			unaccepted++
 		}
 	}
-	return looks, t.Open(fields, nil)
+	return unaccepted, t.Open(fields, nil)
 }

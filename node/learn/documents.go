@@ -14,7 +14,7 @@ type Index interface {
 	Overview(now time.Time) (doc.Overview, error)
 }
 
-// Indexed gives the Learner access to documents through this node's index.
+// Indexed provides documents, their recognised words and their types to the Learner, from this node's index.
 type Indexed struct {
 	Index Index
 	Words func(ctx context.Context, r doc.Record) (doc.Reading, error)

@@ -30,7 +30,7 @@ func (l *Learner) judge(ctx context.Context, m *lesson.Model, set string, g doc.
 	if err := l.keep(ctx, m, e, ids); err != nil {
 		return err
 	}
-	l.log.Info("a model was made", "type", m.Type, "model", short(bare(m.Digest())), "documents", len(lessons), "gain", g.Mean, "low", g.Low, "live", better)
+	l.log.Info("model trained", "type", m.Type, "model", short(bare(m.Digest())), "documents", len(lessons), "gain", g.Mean, "low", g.Low, "live", better)
 	if better {
 		if err := l.activate(ctx, m.Type, bare(m.Digest()), "training", why); err != nil {
 			return err
@@ -71,16 +71,16 @@ func (l *Learner) liveTrainedOn(ctx context.Context, name string) ([]string, err
 // nil for the rules; gone is how many documents the live one was trained on and
 // must not be any more.
 func goesLive(g doc.Gain, live *lesson.Model, gone int) (bool, string) {
-	figures := fmt.Sprintf("on %d documents of %d vendors it reads %.3f more fields right a document (90 %% interval %.3f to %.3f)", g.Documents, g.Vendors, g.Mean, g.Low, g.High)
+	figures := fmt.Sprintf("on %d documents from %d vendors it extracts %.3f more correct fields per document (90 %% interval %.3f to %.3f)", g.Documents, g.Vendors, g.Mean, g.Low, g.High)
 	switch {
 	case g.Low > 0:
 		return true, "better: " + figures
 	case live == nil && g.Low >= 0 && g.Vendors > 0:
-		return true, "not worse than the rules, which cannot say how sure they are: " + figures
+		return true, "not worse than the rules, which provide no confidence: " + figures
 	case gone > 0 && g.High >= 0 && g.Vendors > 0:
-		return true, fmt.Sprintf("not proven worse, and the model before was trained on %d documents that are erased: %s", gone, figures)
+		return true, fmt.Sprintf("not significantly worse, and the previous model was trained on %d documents that have been erased: %s", gone, figures)
 	}
-	return false, "kept aside, not proven better: " + figures
+	return false, "not activated, not significantly better: " + figures
 }
 
 func (l *Learner) liveOf(name string) *lesson.Model {

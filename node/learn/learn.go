@@ -165,8 +165,8 @@ func (l *Learner) load(ctx context.Context, name string) {
 		m, err := l.fetch(ctx, name, c.Live)
 		retry = doc.CodeOf(err) == doc.Unavailable
 		if err != nil {
-			warning = "the live model " + short(c.Live) + " cannot be used, the shipped one reads instead: " + err.Error()
-			l.log.Error("cannot use the live model; the shipped one reads instead", "type", name, "model", short(c.Live), "error", err)
+			warning = "the live model " + short(c.Live) + " cannot be used, so the shipped model is used instead: " + err.Error()
+			l.log.Error("cannot use the live model; falling back to the shipped model", "type", name, "model", short(c.Live), "error", err)
 		} else {
 			live = m
 		}
@@ -317,7 +317,7 @@ func (l *Learner) AskFor(ctx context.Context, r doc.Record, model string) (doc.R
 		r.Type = r.Result.Type
 	}
 	if r.Type == "" {
-		return r, doc.Errorf(doc.Invalid, "a model reads one type of documents: say which type this one is")
+		return r, doc.Errorf(doc.Invalid, "a model applies to one document type: specify this document's type")
 	}
 	_, err := l.With(ctx, r.Type, model, true)
 	return r, err
@@ -375,7 +375,7 @@ func (l *Learner) activate(ctx context.Context, typeName, hex, by, why string) e
 		var err error
 		if m, err = l.fetch(ctx, typeName, hex); err != nil {
 			if doc.CodeOf(err) == doc.NotFound {
-				err = doc.Errorf(doc.Invalid, "the file of model %s is gone: it cannot be used", short(hex))
+				err = doc.Errorf(doc.Invalid, "the file of model %s is missing: it cannot be used", short(hex))
 			}
 			return err
 		}
@@ -405,4 +405,4 @@ func (l *Learner) names() []string {
 }
 
 // errNothingNew says that a training would make the model there is already.
-var errNothingNew = errors.New("nothing was reviewed since the newest model was made")
+var errNothingNew = errors.New("nothing has been reviewed since the latest model was trained")

@@ -158,7 +158,7 @@ func (l *Learner) storeChanged(ctx context.Context, name string) {
 		}
 	}
 	if err != nil {
-		l.log.Warn("cannot store the vendor memory; it will be made again at the next start", "type", name, "error", err)
+		l.log.Warn("cannot store the vendor memory; it will be rebuilt at the next start", "type", name, "error", err)
 	}
 }
 
@@ -207,7 +207,7 @@ func (l *Learner) loadMemory(ctx context.Context, name string) *remembered {
 		}
 	}
 	if err != nil {
-		l.log.Warn("cannot read the vendor memory; making it again from the reviews", "type", name, "error", err)
+		l.log.Warn("cannot read the vendor memory; rebuilding it from the reviews", "type", name, "error", err)
 	}
 	return &remembered{}
 }
@@ -226,7 +226,7 @@ func readMemory(ctx context.Context, o Objects, key string) (*remembered, error)
 		return nil, fmt.Errorf("read memory: %w", err)
 	}
 	if m.Format != memoryFormat || m.Memory == nil {
-		return nil, doc.Errorf(doc.Invalid, "the vendor memory is of another version of Recto")
+		return nil, doc.Errorf(doc.Invalid, "the vendor memory was written by another version of Recto")
 	}
 	return m, nil
 }

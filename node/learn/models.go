@@ -9,9 +9,9 @@ import (
 // Models implements the API for the models and accuracy targets of document types.
 type Models struct {
 	Learner *Learner
-	// AskTrainer forwards a request to the node that trains for the cluster. elsewhere is false, and nothing is
+	// AskTrainer forwards a request to the node that trains for the cluster. forwarded is false, and nothing is
 	// sent, if that is this node or there is no leader.
-	AskTrainer func(ctx context.Context, q TrainerRequest) (answer doc.ModelList, elsewhere bool, err error)
+	AskTrainer func(ctx context.Context, q TrainerRequest) (response doc.ModelList, forwarded bool, err error)
 }
 
 // TrainerRequest requests the training status of a document type or, if Train is set, a training run.
@@ -36,14 +36,15 @@ func (m Models) queryTrainer(ctx context.Context, q TrainerRequest) (doc.ModelLi
 	if _, err := m.lookUpType(ctx, q.Type); err != nil {
 		return doc.ModelList{}, err
 	}
-	answer, elsewhere, err := m.AskTrainer(ctx, q)
-	if !elsewhere || err != nil && !q.Train {
+	response, forwarded, err := m.AskTrainer(ctx, q)
+	if !forwarded || err != nil && !q.Train {
 		return m.Answer(ctx, q)
 	}
-	return answer, err
+	return response, err
 }
 
-// Answer handles q on this node, regardless of which node trains.
+// Answer handles the training request q on this node, regardless of which node trains for the cluster, and returns
+// the document type's models and training status.
 func (m Models) Answer(ctx context.Context, q TrainerRequest) (doc.ModelList, error) {
 	t, err := m.lookUpType(ctx, q.Type)
 	if err != nil {
@@ -57,12 +58,13 @@ func (m Models) Answer(ctx context.Context, q TrainerRequest) (doc.ModelList, er
 	return out, nil
 }
 
-// Activate makes a model the live one.
-func (m Models) Activate(ctx context.Context, typeName, model, by string) (doc.ModelList, error) {
+// Activate makes the given model the one used for a document type, on behalf of user, and returns the type's
+// updated list of models.
+func (m Models) Activate(ctx context.Context, typeName, model, user string) (doc.ModelList, error) {
 	if _, err := m.lookUpType(ctx, typeName); err != nil {
 		return doc.ModelList{}, err
 	}
-	return m.Learner.Activate(ctx, typeName, model, by)
+	return m.Learner.Activate(ctx, typeName, model, user)
 }
 
 // Targets returns the accuracy targets of a document type and their effects.
@@ -94,7 +96,7 @@ func (l *Learner) listModels(typeName string) doc.ModelList {
 	out := doc.ModelList{Type: typeName, Live: digestOf(s.live), Models: []doc.ModelInfo{}, Reviewed: len(s.verdicts), Training: s.training, Warning: s.warning}
 	l.mu.Unlock()
 	c := l.chosen(typeName)
-	shipped := doc.ModelInfo{Digest: digestOf(l.cfg.Shipped[typeName]), State: doc.ModelShipped, Why: "the rules, which need no training"}
+	shipped := doc.ModelInfo{Digest: digestOf(l.cfg.Shipped[typeName]), State: doc.ModelShipped, Why: "built-in rules, which need no training"}
 	if m := l.cfg.Shipped[typeName]; m != nil {
 		shipped.Why = "came with Recto"
 		shipped.MadeAt, shipped.Documents, shipped.Vendors, shipped.Labels = m.Card.MadeAt, m.Card.Documents, m.Card.Vendors, m.Card.Labels

@@ -14,8 +14,8 @@ import (
 func (l *Learner) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	strangers, known := siteSamples(model, l.stateOf(typeName).verdicts)
-	return slices.Concat(strangers, known), l.targetsOf(typeName)
+	newVendors, knownVendors := siteSamples(model, l.stateOf(typeName).verdicts)
+	return slices.Concat(newVendors, knownVendors), l.targetsOf(typeName)
 }
 
 // Said returns, for each reviewed document of a type, the extracted and the confirmed value of a field. It omits

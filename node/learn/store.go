@@ -101,14 +101,14 @@ func (l *Learner) keep(ctx context.Context, m *lesson.Model, e entry, documents 
 	}
 	list, err := json.Marshal(documents)
 	if err != nil {
-		return fmt.Errorf("keep model: %w", err)
+		return fmt.Errorf("store model: %w", err)
 	}
 	err = errors.Join(l.cfg.Objects.Put(ctx, modelKey(m.Type, hex), body), l.cfg.Objects.Put(ctx, documentsKey(m.Type, hex), list))
 	if err == nil {
 		err = l.write(ctx, kindModel, m.Type+"/"+hex, e)
 	}
 	if err != nil {
-		return fmt.Errorf("keep model: %w", err)
+		return fmt.Errorf("store model: %w", err)
 	}
 	return nil
 }
@@ -121,7 +121,7 @@ func (l *Learner) fetch(ctx context.Context, typeName, hex string) (*lesson.Mode
 		body, err = l.cfg.Objects.Get(ctx, earlierKey(typeName, hex))
 	}
 	if doc.DetailOf(err) == doc.DetailDamaged { // seen by the store, and nobody has a good copy
-		return nil, doc.Errorf(doc.Invalid, "the file of model %s is cut or damaged: it cannot be used", short(hex))
+		return nil, doc.Errorf(doc.Invalid, "the file of model %s is truncated or damaged: it cannot be used", short(hex))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("model %s: %w", short(hex), err)
@@ -131,7 +131,7 @@ func (l *Learner) fetch(ctx context.Context, typeName, hex string) (*lesson.Mode
 		return nil, err
 	}
 	if bare(m.Digest()) != hex || m.Type != typeName {
-		return nil, doc.Errorf(doc.Invalid, "the file of model %s for %s holds another one: it is damaged", short(hex), typeName)
+		return nil, doc.Errorf(doc.Invalid, "the file of model %s for %s is damaged: it contains a different model", short(hex), typeName)
 	}
 	return m, nil
 }
@@ -210,7 +210,7 @@ func (l *Learner) find(typeName, name string) (hex string, err error) {
 	case want == "" || len(found) == 0:
 		return "", doc.Errorf(doc.NotFound, "there is no model %q of type %s", name, typeName)
 	case len(found) > 1:
-		return "", doc.Errorf(doc.Invalid, "%q may be one of %d models of type %s: give more digits", name, len(found), typeName)
+		return "", doc.Errorf(doc.Invalid, "%q matches %d models of type %s: give more digits", name, len(found), typeName)
 	}
 	return found[0], nil
 }

@@ -49,7 +49,7 @@ func (l *Learner) targetsOf(typeName string) doc.Targets {
 	}
 	var t doc.Targets
 	if err := json.Unmarshal(raw, &t); err != nil {
-		l.log.Error("cannot read the targets; the usual ones apply", "type", typeName, "error", err)
+		l.log.Error("cannot read the targets; using the defaults", "type", typeName, "error", err)
 		return usual
 	}
 	return t
@@ -261,7 +261,7 @@ func (l *Learner) PutTargets(ctx context.Context, t doc.Type, targets doc.Target
 		}
 		if !(x.Precision > 0 && x.Precision < 1) || !(x.Delta >= 0 && x.Delta < 1) || x.MinGroups < 0 {
 			return doc.TargetReport{}, doc.Errorf(doc.Invalid,
-				"%s: a precision lies between 0 and 1, as 0.99 for 1 wrong in 100; a delta too, as 0.1; min_groups is not negative", where)
+				"%s: precision must be between 0 and 1, such as 0.99 for 1 wrong in 100; so must delta, such as 0.1; min_groups must not be negative", where)
 		}
 	}
 	l.writing.Lock()

@@ -102,7 +102,7 @@ func (l *Learner) training(ctx context.Context, name string) {
 	if errors.Is(err, errNothingNew) {
 		return
 	}
-	l.log.Warn("the training made no model; the live one stays", "type", name, "code", doc.CodeOf(err))
+	l.log.Warn("training produced no model; keeping the live model", "type", name, "code", doc.CodeOf(err))
 }
 
 func message(err error) string {

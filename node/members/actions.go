@@ -16,12 +16,14 @@ import (
 // administration API and the replicas.
 type actions struct{ m *Members }
 
-// Leads implements plan.Cluster.
+// Leads reports whether this node is the leader of the control plane and its state is current. It implements
+// plan.Cluster.
 func (a actions) Leads(ctx context.Context) bool {
 	return a.m.control.Leads() && a.m.control.Barrier(ctx) == nil
 }
 
-// Facts implements plan.Cluster.
+// Facts returns a snapshot of the nodes, their votes and the log's replicas, from which the next membership change
+// is planned. It implements plan.Cluster.
 func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 	m := a.m
 	votes, log := m.votes(), m.replicationStatus(ctx)
@@ -71,7 +73,8 @@ func (m *Members) leavingNodeIDs() []string {
 	return out
 }
 
-// Do implements plan.Cluster.
+// Do carries out one step of a membership change, such as adding a voter or resetting a replica. It implements
+// plan.Cluster.
 func (a actions) Do(ctx context.Context, next plan.Action) error {
 	m := a.m
 	switch next.Kind {
@@ -121,9 +124,9 @@ func (a actions) Do(ctx context.Context, next plan.Action) error {
 // markRemoved marks the node id as removed. If only one node remains, that node becomes the founder, because from
 // then on it may hold data that no other node has.
 func (m *Members) markRemoved(ctx context.Context, id string) error {
-	left := slices.DeleteFunc(m.control.Members(), func(o cluster.Member) bool { return o.State == cluster.Removed || o.ID == id })
-	if len(left) == 1 {
-		if err := m.control.Update(ctx, left[0].ID, func(o *cluster.Member) error { o.Founder = true; return nil }); err != nil {
+	remaining := slices.DeleteFunc(m.control.Members(), func(o cluster.Member) bool { return o.State == cluster.Removed || o.ID == id })
+	if len(remaining) == 1 {
+		if err := m.control.Update(ctx, remaining[0].ID, func(o *cluster.Member) error { o.Founder = true; return nil }); err != nil {
 			return err
 		}
 	}
@@ -153,7 +156,7 @@ func (m *Members) resetReplica(ctx context.Context, id string) error {
 // serveReset handles the leader's request to reset this node's replica of the log.
 func (m *Members) serveReset(w http.ResponseWriter, r *http.Request) {
 	if leader := m.control.Status().Leader; cluster.Caller(r) != leader {
-		Refuse(w, doc.Errorf(doc.Conflict, "only the member that leads may ask for this"))
+		Refuse(w, doc.Errorf(doc.Conflict, "only the leader may request a replica reset"))
 		return
 	}
 	if err := m.resetOwnReplica(r.Context()); err != nil {
@@ -169,10 +172,10 @@ func (m *Members) resetOwnReplica(ctx context.Context) error {
 	if b == nil {
 		return errNotUp
 	}
-	m.log.Warn("the copy of the document log here is damaged: replacing it by a new copy")
-	var aside string
-	if err := m.runOrExit(func() (err error) { aside, err = b.Reset(ctx, m.brokerNames()); return err }); err != nil {
+	m.log.Warn("local replica of the document log is damaged; replacing it")
+	var oldDir string
+	if err := m.runOrExit(func() (err error) { oldDir, err = b.Reset(ctx, m.brokerNames()); return err }); err != nil {
 		return err
 	}
-	return os.RemoveAll(aside)
+	return os.RemoveAll(oldDir)
 }

@@ -101,7 +101,7 @@ func (a Address) availablePeerAddr() string {
 func nextPortAddr(peer string) (string, error) {
 	host, port, err := SplitPort(peer)
 	if err != nil || port > 65534 {
-		return "", fmt.Errorf("cluster.listen: no port after that of %q", peer)
+		return "", fmt.Errorf("cluster.listen: there is no port after that of %q for the broker", peer)
 	}
 	if port != 0 {
 		port++
@@ -115,7 +115,7 @@ const routeFile = "route.json"
 
 // routeAddress returns the address on which this node's broker listens for other brokers. A system-assigned port
 // is saved in the data directory. The port of api is never chosen, although the API is not yet listening on it.
-func routeAddress(data, peer, api string) (string, error) {
+func routeAddress(dataDir, peer, api string) (string, error) {
 	route, err := nextPortAddr(peer)
 	if err != nil {
 		return "", err
@@ -124,17 +124,17 @@ func routeAddress(data, peer, api string) (string, error) {
 	if err != nil || port != 0 {
 		return route, err
 	}
-	path := filepath.Join(data, routeFile)
+	path := filepath.Join(dataDir, routeFile)
 	raw, err := os.ReadFile(path)
 	if err == nil {
-		var kept string
-		return kept, json.Unmarshal(raw, &kept)
+		var saved string
+		return saved, json.Unmarshal(raw, &saved)
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
-		return "", fmt.Errorf("port of the broker: %w", err)
+		return "", fmt.Errorf("choose broker port: %w", err)
 	}
 	if route, err = freeAddrExcept(host, api); err != nil {
-		return "", fmt.Errorf("port of the broker: %w", err)
+		return "", fmt.Errorf("choose broker port: %w", err)
 	}
 	return route, writeJSON(path, route)
 }
@@ -147,7 +147,7 @@ func freeAddrExcept(host, other string) (string, error) {
 	}
 	free := l.Addr().String()
 	_, port, err := SplitPort(free)
-	if _, taken, bad := SplitPort(other); bad == nil && port == taken {
+	if _, taken, otherErr := SplitPort(other); otherErr == nil && port == taken {
 		free, err = freeAddrExcept(host, other) // l is still open, so the port differs
 	}
 	return free, errors.Join(err, l.Close())

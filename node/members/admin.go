@@ -15,21 +15,22 @@ func (m *Members) Token(ctx context.Context, ttl time.Duration, by string) (doc.
 	self, _ := m.control.Member(m.cfg.Node)
 	host, _, err := net.SplitHostPort(self.Peer)
 	if err == nil && isLoopback(host) && m.cfg.Address.Peer == "" {
-		return doc.JoinToken{}, doc.Errorf(doc.Conflict, "other machines cannot reach this one: it listens on %s only. Start it with --listen and the address of this machine, for example recto up --listen 192.0.2.10:8420, and repeat", host)
+		return doc.JoinToken{}, doc.Errorf(doc.Conflict, "other machines cannot reach this node: it listens on %s only. Start it with --listen and the address of this machine, for example recto up --listen 192.0.2.10:8420, and try again", host)
 	}
 	token, until, err := m.control.Token(ctx, ttl)
 	if err != nil {
-		return doc.JoinToken{}, Coded("make a token", err)
+		return doc.JoinToken{}, Coded("create join token", err)
 	}
-	m.log.Info("join token made", "by", by, "until", until)
+	m.log.Info("join token created", "by", by, "until", until)
 	t := doc.JoinToken{Token: token, Expires: until, Command: m.cfg.Address.joinCommand(self.Peer, token)}
 	if isLoopback(host) {
-		t.Note = "Only another node on this very machine can join: for members this one listens on " + host + ". For other machines start it with --listen :8420 and --peer-listen :8421."
+		t.Note = "Only a node on the same machine can join, because this node listens for other nodes on " + host + ". To let other machines join, start it with --listen :8420 and --peer-listen :8421."
 	}
 	return t, nil
 }
 
-// Drain makes a node finish its current work and accept no more. If on is false, the node accepts work again.
+// Drain makes the node id finish its current work and accept no more. If on is false, the node accepts work again.
+// by names the requesting user, for the log.
 func (m *Members) Drain(ctx context.Context, id string, on bool, by string) error {
 	from, to := doc.MemberActive, doc.MemberDraining
 	if !on {
@@ -46,11 +47,12 @@ func (m *Members) Drain(ctx context.Context, id string, on bool, by string) erro
 	if err != nil {
 		return Coded("change "+id, err)
 	}
-	m.log.Info("a member was drained or put back to work", "member", id, "drain", on, "by", by)
+	m.log.Info("node drain state changed", "member", id, "drain", on, "by", by)
 	return nil
 }
 
-// Leave starts the permanent removal of a node. With force, data that only that node holds is abandoned.
+// Leave starts the permanent removal of the node id. With force, data that only that node holds is abandoned. by
+// names the requesting user, for the log.
 func (m *Members) Leave(ctx context.Context, id string, force bool, by string) error {
 	if err := m.checkRemovable(id, force); err != nil {
 		return err
@@ -65,7 +67,7 @@ func (m *Members) Leave(ctx context.Context, id string, force bool, by string) e
 	if err != nil {
 		return Coded("remove "+id, err)
 	}
-	m.log.Info("a member leaves", "member", id, "by", by)
+	m.log.Info("node leaving", "member", id, "by", by)
 	return nil
 }
 
@@ -74,31 +76,32 @@ func (m *Members) Leave(ctx context.Context, id string, force bool, by string) e
 func (m *Members) checkRemovable(id string, force bool) error {
 	target, ok := m.control.Member(id)
 	if !ok {
-		return doc.Errorf(doc.NotFound, "there is no member %s", id)
+		return doc.Errorf(doc.NotFound, "there is no node %s", id)
 	}
-	stay, up := 0, 0
+	remaining, up := 0, 0
 	for _, o := range m.control.Members() {
 		state := doc.MemberState(o.State)
 		if o.ID == id || (state != doc.MemberActive && state != doc.MemberDraining) {
 			continue
 		}
-		stay++
+		remaining++
 		if m.isUp(o.ID) {
 			up++
 		}
 	}
 	switch {
-	case stay == 0:
-		return doc.Errorf(doc.Conflict, "%s is the only member: stop it instead, or add another one first", target.Name)
-	case up*2 <= stay:
-		return doc.Errorf(doc.Conflict, "only %d of the %d other members answer: start them first; if they are gone for good, see recto recover", up, stay)
+	case remaining == 0:
+		return doc.Errorf(doc.Conflict, "%s is the only node: stop it instead, or add another node first", target.Name)
+	case up*2 <= remaining:
+		return doc.Errorf(doc.Conflict, "only %d of the %d other nodes are reachable: start them first; if they are permanently lost, see recto recover", up, remaining)
 	case m.isUp(id) && force:
-		return doc.Errorf(doc.Conflict, "%s answers: remove it without --force, so that what only it keeps is copied first", target.Name)
+		return doc.Errorf(doc.Conflict, "%s is reachable: remove it without --force, so that data that only it holds is copied first", target.Name)
 	}
 	return nil
 }
 
-// Finalise completes an upgrade by irreversibly raising the cluster's feature level.
+// Finalise completes an upgrade by irreversibly raising the cluster's feature level. by names the requesting user,
+// for the log.
 func (m *Members) Finalise(ctx context.Context, by string) error {
 	if err := m.control.RaiseLevel(ctx); err != nil {
 		return Coded("finalise the upgrade", err)

@@ -27,10 +27,10 @@ func (m *Members) StartBroker(ctx context.Context) (stop func() error, err error
 	}
 	b, err := broker.Open(ctx, cfg)
 	if err != nil && ctx.Err() == nil && !errors.Is(err, broker.ErrRoute) {
-		aside := dir + ".damaged-" + time.Now().UTC().Format("20060102T150405")
-		m.log.Error("the broker cannot start on its files: they are put aside", "error", err, "aside", aside)
-		if err := os.Rename(dir, aside); err != nil {
-			return nil, fmt.Errorf("put damaged files aside: %w", err)
+		damagedDir := dir + ".damaged-" + time.Now().UTC().Format("20060102T150405")
+		m.log.Error("broker cannot start with its files; moving them aside", "error", err, "aside", damagedDir)
+		if err := os.Rename(dir, damagedDir); err != nil {
+			return nil, fmt.Errorf("move damaged broker files aside: %w", err)
 		}
 		b, err = broker.Open(ctx, cfg)
 	}
@@ -76,11 +76,11 @@ func (m *Members) currentBroker() *broker.Broker {
 // OpenLog opens the document log on this node's broker.
 func (m *Members) OpenLog(ctx context.Context, cfg queue.Config) (*queue.Queue, error) {
 	b := m.currentBroker()
-	room, err := b.Storage()
+	storage, err := b.Storage()
 	if err != nil {
 		return nil, err
 	}
-	cfg.Broker, cfg.Name, cfg.MaxBytes = b, m.cfg.Node, int64(room.Max)
+	cfg.Broker, cfg.Name, cfg.MaxBytes = b, m.cfg.Node, int64(storage.Max)
 	cfg.First, cfg.Full = m.isFirstLog, m.DiskLow
 	return queue.Open(ctx, cfg)
 }
@@ -143,7 +143,7 @@ func (m *Members) propagateMembership() {
 		return
 	}
 	if err := m.broker.SetPeers(peers); err != nil {
-		m.log.Warn("the broker does not know the members yet; retrying", "error", err)
+		m.log.Warn("cannot update broker peers; retrying", "error", err)
 		return
 	}
 	m.routed = peers

@@ -20,7 +20,7 @@ type brokerHealth struct {
 // broker if necessary. It is called every few seconds from a single goroutine.
 func (m *Members) Check(ctx context.Context) {
 	if m.control.Hangs() {
-		m.cfg.End(errors.New("leadership handover is stuck: this member accepts no changes"))
+		m.cfg.End(errors.New("leadership handover is stuck: this node accepts no changes"))
 	}
 	b := m.currentBroker()
 	health := b.Health()
@@ -35,7 +35,7 @@ func (m *Members) Check(ctx context.Context) {
 		text := health.Error()
 		m.behind.Store(&text)
 		if m.appliance.Ready.Set(PartBroker, partBehind, text) {
-			m.log.Info("a part of this member is behind", "part", PartBroker, "detail", health)
+			m.log.Info("node component is lagging", "part", PartBroker, "detail", health)
 		}
 	} else {
 		m.setPartHealth(ctx, PartBroker, health)
@@ -57,7 +57,7 @@ func (m *Members) setPartHealth(ctx context.Context, part string, err error) {
 		m.behind.Store(nil)
 	}
 	if m.appliance.Ready.Set(part, state, detail) {
-		m.log.Warn("a part of this member changed", "part", part, "state", state, "error", err)
+		m.log.Warn("node component health changed", "part", part, "state", state, "error", err)
 	}
 }
 
@@ -79,11 +79,12 @@ func isShuttingDown(ctx context.Context) bool { return errors.Is(context.Cause(c
 // without this node, so only the local broker shows the failure.
 const failuresToRestart = 3
 
-// restartIfFailed restarts the in-process broker after repeated failures, if a restart may help and the disk has
-// space. A restart does not help when other nodes are unreachable, and would only disrupt leader election.
-func (m *Members) restartIfFailed(ctx context.Context, err error) {
-	curable := !m.currentBroker().Enabled() || errors.Is(err, queue.ErrRestart) || err != nil && m.Alone()
-	if !curable || isShuttingDown(ctx) {
+// restartIfFailed restarts the in-process broker after repeated failed health checks, if a restart may help and
+// the disk has space. logErr is the result of the latest check of the document log. A restart does not help when
+// other nodes are unreachable, and would only disrupt leader election.
+func (m *Members) restartIfFailed(ctx context.Context, logErr error) {
+	restartMayHelp := !m.currentBroker().Enabled() || errors.Is(logErr, queue.ErrRestart) || logErr != nil && m.Alone()
+	if !restartMayHelp || isShuttingDown(ctx) {
 		m.health.failures = 0
 		return
 	}
@@ -91,7 +92,7 @@ func (m *Members) restartIfFailed(ctx context.Context, err error) {
 		return
 	}
 	m.health.failures = 0
-	m.log.Warn("the broker does not work: restarting it", "error", err)
+	m.log.Warn("broker failed; restarting", "error", logErr)
 	m.restartBroker(ctx)
 }
 
@@ -104,10 +105,11 @@ const behindToRestart = 12
 // messages arrive continuously.
 const replicaLagTolerance = 1000
 
-// restartIfBehind restarts a broker that keeps reporting lag although its log replica is complete and the log
-// works. While it reports lag, no other node may be stopped.
-func (m *Members) restartIfBehind(ctx context.Context, health, logErr error) {
-	if health == nil {
+// restartIfBehind restarts a broker that keeps reporting lag although its replica of the document log is complete
+// and the log works. While it reports lag, no other node may be stopped. brokerErr and logErr are the results of
+// the latest health checks.
+func (m *Members) restartIfBehind(ctx context.Context, brokerErr, logErr error) {
+	if brokerErr == nil {
 		m.health.behind, m.health.restarts = 0, 0
 		return
 	}
@@ -121,7 +123,7 @@ func (m *Members) restartIfBehind(ctx context.Context, health, logErr error) {
 	}
 	m.health.behind = 0
 	m.health.restarts++
-	m.log.Warn("the broker stays behind although the log works: restarting it", "error", health)
+	m.log.Warn("broker keeps lagging although the log is healthy; restarting", "error", brokerErr)
 	m.restartBroker(ctx)
 }
 
@@ -130,7 +132,7 @@ func (m *Members) restartBroker(ctx context.Context) {
 	defer cancel()
 	err := m.runOrExit(func() error { return m.currentBroker().Restart(restart) })
 	if err != nil && !errors.Is(err, errBrokerHangs) { // a hang ends the process and is logged there
-		m.log.Error("the broker did not restart; retrying", "error", err)
+		m.log.Error("broker restart failed; retrying", "error", err)
 	}
 }
 

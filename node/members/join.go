@@ -49,21 +49,21 @@ func joinTargets(join, self string) (peers []string, first bool) {
 // joined, now or earlier. If it does not and the error is nil, the node is its cluster's founder.
 func (m *Members) joinCluster(ctx context.Context, cfg cluster.Config) (joined bool, err error) {
 	peers, first := joinTargets(m.cfg.Join, m.cfg.Address.Advertise)
-	token, unreadable := m.joinToken()
+	token, readErr := m.joinToken()
 	result, err := joinAny(ctx, cfg, peers, token)
 	switch {
 	case err == nil:
-		m.log.Info("let into the cluster: it says joined when this machine counts as a member", "cluster", result.ClusterID, "members", len(result.Members))
+		m.log.Info("admitted to the cluster; waiting to become an active node", "cluster", result.ClusterID, "members", len(result.Members))
 		return true, nil
 	case errors.Is(err, cluster.ErrMember):
-		m.log.Info("this machine is a member already: --join is ignored")
+		m.log.Info("node is already in a cluster; ignoring --join")
 		return true, nil
 	case first && errors.Is(err, cluster.ErrNotEmpty):
 		return false, nil // the founder starts again
-	case first && errors.Is(err, cluster.ErrToken) && m.lacksToken(token, unreadable):
+	case first && errors.Is(err, cluster.ErrToken) && m.lacksToken(token, readErr):
 		return false, m.checkNoCluster(ctx, cfg, peers)
-	case unreadable != nil && errors.Is(err, cluster.ErrToken):
-		return false, fmt.Errorf("join %s: %w; recto token create, on a member, prints a token", m.cfg.Join, unreadable)
+	case readErr != nil && errors.Is(err, cluster.ErrToken):
+		return false, fmt.Errorf("join %s: %w; run recto token create on a node of the cluster to get a token", m.cfg.Join, readErr)
 	case first && errors.Is(err, cluster.ErrUnreachable):
 		return false, fmt.Errorf("join %s: %w\nA node that has a join token does not found a cluster. Name the other nodes in --join or, for a new installation, delete the token", m.cfg.Join, err)
 	}
@@ -114,10 +114,10 @@ func (m *Members) lacksToken(token string, readErr error) bool {
 // checkNoCluster returns an error if there is evidence of a cluster that this node, whose data
 // folder is empty, should join instead of founding a second one.
 func (m *Members) checkNoCluster(ctx context.Context, cfg cluster.Config, peers []string) error {
-	answers := make([]bool, len(peers))
+	reachable := make([]bool, len(peers))
 	var probes sync.WaitGroup
 	for i, addr := range peers {
-		probes.Go(func() { answers[i] = cluster.MemberAnswers(ctx, cfg, addr) })
+		probes.Go(func() { reachable[i] = cluster.MemberAnswers(ctx, cfg, addr) })
 	}
 	probes.Wait()
 	if err := context.Cause(ctx); err != nil {
@@ -125,8 +125,8 @@ func (m *Members) checkNoCluster(ctx context.Context, cfg cluster.Config, peers 
 	}
 	const refusal = "this node has an empty data folder and no join token, and does not found a second cluster"
 	remedy := fmt.Sprintf("On another node, run recto remove %s and recto token create, and give this node the token (--token)", cfg.Name)
-	if i := slices.Index(answers, true); i >= 0 {
-		return fmt.Errorf("%s: a node answers at %s. %s", refusal, peers[i], remedy)
+	if i := slices.Index(reachable, true); i >= 0 {
+		return fmt.Errorf("%s: a node is running at %s. %s", refusal, peers[i], remedy)
 	}
 	if file := siblingToken(m.cfg.Token); file != "" {
 		return fmt.Errorf("%s: the join token in %s shows that a cluster exists. %s. For a new installation, delete the old tokens", refusal, file, remedy)

@@ -27,17 +27,17 @@ const leaderCheckPeriod = time.Second
 // OnDuty reports whether this node is the leader and so should run leader tasks. The returned context is cancelled
 // when leadership is lost, and writes to the shared state under it are then rejected. Calling done cancels it
 // earlier.
-func (m *Members) OnDuty(ctx context.Context) (duty context.Context, done func(), yes bool) {
+func (m *Members) OnDuty(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool) {
 	if !m.control.Leads() {
 		return ctx, func() {}, false
 	}
 	epoch := m.control.Epoch()
-	duty, cancel := context.WithCancel(context.WithValue(ctx, epochKey{}, epoch))
+	leaderCtx, cancel := context.WithCancel(context.WithValue(ctx, epochKey{}, epoch))
 	watch := background.New()
 	watch.Every(leaderCheckPeriod, func(context.Context) {
 		if !m.control.Leads() || m.control.Epoch() != epoch {
 			cancel()
 		}
 	})
-	return duty, func() { cancel(); watch.Stop() }, true
+	return leaderCtx, func() { cancel(); watch.Stop() }, true
 }

@@ -66,7 +66,7 @@ func (m *Members) replicationStatus(ctx context.Context) logReplication {
 		servers, err = admin.Replicas(ctx)
 	}
 	if err != nil {
-		m.log.Debug("the brokers do not answer", "error", err)
+		m.log.Debug("brokers unreachable", "error", err)
 		return logReplication{}
 	}
 	s := logReplication{peers: map[string]bool{}, holds: map[string]bool{}, copies: map[string]queue.ReplicaState{}, bad: map[string]string{}, at: time.Now()}
@@ -146,10 +146,10 @@ func hasLeaderlessConsumer(servers []queue.ServerState) bool {
 
 // messagesToReplicate returns the number of messages still to be copied until the log has want complete replicas.
 func (s logReplication) messagesToReplicate(want int) int {
-	most := s.copies[s.leader].Messages
-	n := uint64(want) * most
+	leaderMessages := s.copies[s.leader].Messages
+	n := uint64(want) * leaderMessages
 	for _, c := range s.copies {
-		n -= min(n, c.Messages, most)
+		n -= min(n, c.Messages, leaderMessages)
 	}
 	return int(n)
 }

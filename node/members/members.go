@@ -40,9 +40,9 @@ type Config struct {
 	HolderPatience time.Duration
 
 	// End terminates the process after a failure that only a restart can fix.
-	End func(why error)
+	End func(reason error)
 	// Removed is called when the cluster has removed this node.
-	Removed func(why error)
+	Removed func(reason error)
 	// Changed is called when this node's membership state may have changed.
 	Changed func()
 	Logger  *slog.Logger
@@ -88,8 +88,8 @@ const (
 
 // Appliance holds the components of this node whose state is reported to other nodes.
 type Appliance struct {
-	Copies *copies.Copies                   // replication of originals and records across the nodes' disks
-	Bucket func() (waiting int, why string) // objects awaiting upload, and why the bucket is unavailable; nil without a bucket
+	Copies *copies.Copies                      // replication of originals and records across the nodes' disks
+	Bucket func() (waiting int, reason string) // objects awaiting upload, and why the bucket is unavailable; nil without a bucket
 	Log    Log
 	Work   Work
 	Ready  Readiness
@@ -149,7 +149,7 @@ func (m *Members) Close(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, handOverTimeout)
 		defer cancel()
 		if err := m.control.HandOver(ctx); err != nil {
-			m.log.Warn("no other member took over the lead", "error", err)
+			m.log.Warn("leadership transfer failed", "error", err)
 		}
 	}
 	return m.control.Close()
@@ -159,9 +159,9 @@ func (m *Members) Close(ctx context.Context) error {
 func (m *Members) Meet(a Appliance) (stop func()) {
 	m.appliance = a
 	m.registerPeerRoutes()
-	asking := background.New()
-	asking.Every(pollPeriod, m.pollPeers)
-	return asking.Stop
+	poller := background.New()
+	poller.Every(pollPeriod, m.pollPeers)
+	return poller.Stop
 }
 
 // Start watches membership changes and, while this node leads, reconciles the cluster, until stop is called. It
@@ -196,7 +196,7 @@ func (m *Members) watchControlPlane(ctx context.Context) {
 	defer cancel()
 	tick := time.NewTicker(pollPeriod)
 	defer tick.Stop()
-	removed, joins := m.control.Removed(), m.Standing() == doc.MemberJoining
+	removed, joining := m.control.Removed(), m.Standing() == doc.MemberJoining
 	for {
 		m.rejoinBrokers(ctx)
 		m.propagateMembership()
@@ -204,8 +204,8 @@ func (m *Members) watchControlPlane(ctx context.Context) {
 		case m.stateChanged <- struct{}{}:
 		default: // a notification is already pending
 		}
-		if joins && m.joinComplete(ctx) {
-			joins = false
+		if joining && m.joinComplete(ctx) {
+			joining = false
 			m.log.Info("joined", "cluster", m.ClusterID(), "members", len(m.otherNodes())+1)
 		}
 		select {
@@ -228,13 +228,13 @@ func (m *Members) joinComplete(ctx context.Context) bool {
 	}
 	ctx, cancel := context.WithTimeout(ctx, pollPeriod)
 	defer cancel()
-	log, stay := m.replicationStatus(ctx), 0
+	log, activeNodes := m.replicationStatus(ctx), 0
 	for _, o := range m.control.Members() {
 		if o.State == cluster.Active || o.State == cluster.Draining {
-			stay++
+			activeNodes++
 		}
 	}
-	want := plan.WantReplicas(stay)
+	want := plan.WantReplicas(activeNodes)
 	return want == 1 || log.replicas == want && log.settled
 }
 

@@ -43,17 +43,17 @@ func (m *Members) fileReplicationOf(id string) copies.Extent {
 	return h.Extent
 }
 
-// addFileReplication fills in v the progress of file replication across the current nodes, taken from the node
-// with the most bytes left. A node that is unreachable or sees a different membership may lack any file.
+// addFileReplication fills in the cluster-wide progress of file replication in v, using the figures of the node
+// with the most bytes left to copy. A node that is unreachable or sees a different membership may lack any file.
 // Replication counts as complete only when every node has also recorded that the other nodes are complete.
 func (m *Members) addFileReplication(v *doc.ClusterView) {
-	var keep []string
+	var activeIDs []string
 	for _, x := range v.Members {
 		if x.State == doc.MemberActive || x.State == doc.MemberDraining {
-			keep = append(keep, x.ID)
+			activeIDs = append(activeIDs, x.ID)
 		}
 	}
-	set, all := copies.SetOf(keep), &v.Copies
+	set, all := copies.SetOf(activeIDs), &v.Copies
 	all.Whole, all.Due = true, 0
 	counted := true
 	var unconfirmed []string
@@ -68,15 +68,15 @@ func (m *Members) addFileReplication(v *doc.ClusterView) {
 		all.Whole = all.Whole && e.Whole && e.Set == set && len(e.Unconfirmed) == 0
 		unconfirmed = append(unconfirmed, e.Unconfirmed...)
 		counted = counted && (e.Whole || e.Bytes > 0)
-		if left, most := e.Bytes-e.Copied, all.Bytes-all.Copied; left > most || left == most && e.Bytes > all.Bytes {
+		if left, maxLeft := e.Bytes-e.Copied, all.Bytes-all.Copied; left > maxLeft || left == maxLeft && e.Bytes > all.Bytes {
 			all.Bytes, all.Copied = e.Bytes, e.Copied
 		}
-		if o, _ := m.control.Member(x.ID); len(keep) > 1 && m.appliance.Bucket == nil && !m.filesReplicated(o, e) {
+		if o, _ := m.control.Member(x.ID); len(activeIDs) > 1 && m.appliance.Bucket == nil && !m.filesReplicated(o, e) {
 			x.Needed = "files are"
 		}
 	}
 	for i := range v.Members {
-		if x := &v.Members[i]; len(keep) > 1 && m.appliance.Bucket == nil && slices.Contains(unconfirmed, x.ID) {
+		if x := &v.Members[i]; len(activeIDs) > 1 && m.appliance.Bucket == nil && slices.Contains(unconfirmed, x.ID) {
 			x.Needed = "files are"
 		}
 	}
@@ -88,9 +88,10 @@ func (m *Members) addFileReplication(v *doc.ClusterView) {
 	}
 }
 
-// filesReplicated reports whether every file on node o is known to be on another node too.
-func (m *Members) filesReplicated(o cluster.Member, e copies.Extent) bool {
-	return e.Spare || m.appliance.Copies.Placed(o.ID) && (!o.Founder || e.Set == "")
+// filesReplicated reports whether every file on node is known to be on another node too. progress is the
+// replication progress that the node last reported.
+func (m *Members) filesReplicated(node cluster.Member, progress copies.Extent) bool {
+	return progress.Spare || m.appliance.Copies.Placed(node.ID) && (!node.Founder || progress.Set == "")
 }
 
 // maxFileReplicas is the number of replicas of an object, given enough nodes.
@@ -111,7 +112,7 @@ func (m *Members) copiesView() doc.CopiesView {
 
 // drainProgress returns the fraction of a node's files that other nodes also hold and, while that is below 1, a
 // description of what is missing.
-func (m *Members) drainProgress(ctx context.Context, id string) (share float64, why string) {
+func (m *Members) drainProgress(ctx context.Context, id string) (fraction float64, missing string) {
 	d, err := m.appliance.Copies.Drained(ctx, id)
 	switch {
 	case err != nil:

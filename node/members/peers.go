@@ -109,11 +109,11 @@ func (m *Members) Idle() []string {
 	})
 }
 
-// reachableNodes returns the IDs of the other nodes that are up and satisfy ok.
-func (m *Members) reachableNodes(ok func(cluster.Member, peerStatus) bool) []string {
+// reachableNodes returns the IDs of the other nodes that are up and for which match returns true.
+func (m *Members) reachableNodes(match func(cluster.Member, peerStatus) bool) []string {
 	var out []string
 	for _, o := range m.otherNodes() {
-		if h, up := m.peerStatuses.get(o.ID); up && ok(o, h) {
+		if h, up := m.peerStatuses.get(o.ID); up && match(o, h) {
 			out = append(out, o.ID)
 		}
 	}
@@ -123,9 +123,9 @@ func (m *Members) reachableNodes(ok func(cluster.Member, peerStatus) bool) []str
 // Reading returns a function that reports whether any node is processing a document. While a node whose version
 // does not report its documents is busy, the function returns true for every document.
 func (m *Members) Reading() func(doc.ID) bool {
-	reads, unknown := map[doc.ID]bool{}, false
+	inProgress, unknown := map[doc.ID]bool{}, false
 	for _, id := range m.appliance.Work.Reading() {
-		reads[id] = true
+		inProgress[id] = true
 	}
 	for _, o := range m.otherNodes() {
 		h, up := m.peerStatuses.get(o.ID)
@@ -134,10 +134,10 @@ func (m *Members) Reading() func(doc.ID) bool {
 		}
 		unknown = unknown || h.Reading == nil && h.Busy > 0
 		for _, id := range h.Reading {
-			reads[id] = true
+			inProgress[id] = true
 		}
 	}
-	return func(id doc.ID) bool { return unknown || reads[id] }
+	return func(id doc.ID) bool { return unknown || inProgress[id] }
 }
 
 // pollPeers fetches the status of all other nodes concurrently, and then updates file replication and the broker's
@@ -150,7 +150,7 @@ func (m *Members) pollPeers(ctx context.Context) {
 		wg.Go(func() {
 			h, err := m.fetchVitals(ctx, o.ID)
 			if err != nil {
-				m.log.Debug("a member does not answer", "member", o.Name, "error", err)
+				m.log.Debug("node unreachable", "member", o.Name, "error", err)
 				return
 			}
 			m.peerStatuses.set(o.ID, h)

@@ -33,12 +33,12 @@ func (m *Members) logHolderTimeout() time.Duration {
 // highestAppliedSeq returns the highest log sequence number that any node has reported as applied, including nodes
 // that are now unreachable.
 func (m *Members) highestAppliedSeq() uint64 {
-	heard := m.appliance.Log.Applied()
+	highest := m.appliance.Log.Applied()
 	for _, o := range m.otherNodes() {
 		h, _ := m.peerStatuses.get(o.ID)
-		heard = max(heard, h.IndexSeq)
+		highest = max(highest, h.IndexSeq)
 	}
-	return heard
+	return highest
 }
 
 // isBrokerExcluded reports whether the other brokers refuse connections with the broker of node id.
@@ -62,19 +62,19 @@ func (m *Members) recreateLog(ctx context.Context) error {
 			continue
 		}
 		if err := m.setBrokerState(ctx, o.ID, cluster.BrokerOut); err != nil {
-			return fmt.Errorf("keep out the broker of %s: %w", o.Name, err)
+			return fmt.Errorf("exclude the broker of %s: %w", o.Name, err)
 		}
 	}
 	m.propagateMembership()
-	heard := m.highestAppliedSeq()
-	m.log.Warn("no member that answers has the document log: making a new one from the files", "heard", heard)
-	return m.createLogStreams(ctx, heard)
+	lastSeq := m.highestAppliedSeq()
+	m.log.Warn("no reachable node has the document log; rebuilding it from the files", "heard", lastSeq)
+	return m.createLogStreams(ctx, lastSeq)
 }
 
-// createLogStreams recreates the log's lost streams and consumers on the local broker. heard is the highest
-// sequence number known from a lost log, or 0.
-func (m *Members) createLogStreams(ctx context.Context, heard uint64) error {
-	return queue.Renew(ctx, queue.RenewConfig{Broker: m.currentBroker(), Heard: heard, MaxBytes: m.minLogCapacity(), Logger: m.cfg.Logger.With("component", "queue")})
+// createLogStreams recreates the document log's lost streams and consumers on the local broker. lastSeq is the
+// highest sequence number known from a lost log, or 0.
+func (m *Members) createLogStreams(ctx context.Context, lastSeq uint64) error {
+	return queue.Renew(ctx, queue.RenewConfig{Broker: m.currentBroker(), Heard: lastSeq, MaxBytes: m.minLogCapacity(), Logger: m.cfg.Logger.With("component", "queue")})
 }
 
 // rejoinBrokers resets the local broker and reconnects it to the other brokers if it was excluded while the log
@@ -84,13 +84,13 @@ func (m *Members) rejoinBrokers(ctx context.Context) {
 	if !ok || self.Broker != cluster.BrokerRenews {
 		return
 	}
-	m.log.Warn("a new document log was made while this member was away: putting the old one aside, and bringing the new one what only this member knows")
+	m.log.Warn("document log was recreated while this node was unreachable; moving the old log aside and adding the records that only this node has")
 	err := m.runOrExit(func() error { _, err := m.currentBroker().Reset(ctx, m.brokerNames()); return err })
 	if err == nil {
 		err = m.setBrokerState(ctx, m.cfg.Node, cluster.BrokerMeets)
 	}
 	if err != nil {
-		m.log.Warn("the broker has not begun anew yet; retrying", "error", err)
+		m.log.Warn("broker reset failed; retrying", "error", err)
 	}
 }
 

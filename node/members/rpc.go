@@ -29,16 +29,16 @@ func Refuse(w http.ResponseWriter, err error) {
 	_ = json.NewEncoder(w).Encode(reason)
 }
 
-// Answering adapts answer to an HTTP handler that decodes a JSON request from another node and encodes the result
+// Answering adapts handle to an HTTP handler that decodes a JSON request from another node and encodes the result
 // or error.
-func Answering[Q, A any](answer func(context.Context, Q) (A, error)) http.Handler {
+func Answering[Q, A any](handle func(context.Context, Q) (A, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var q Q
 		if err := json.NewDecoder(io.LimitReader(r.Body, 1<<20)).Decode(&q); err != nil {
-			Refuse(w, doc.Errorf(doc.Invalid, "not a request that this member understands: %w", err))
+			Refuse(w, doc.Errorf(doc.Invalid, "this node cannot parse the request: %w", err))
 			return
 		}
-		a, err := answer(r.Context(), q)
+		a, err := handle(r.Context(), q)
 		if err != nil {
 			Refuse(w, err)
 			return
@@ -47,52 +47,52 @@ func Answering[Q, A any](answer func(context.Context, Q) (A, error)) http.Handle
 	})
 }
 
-// Post sends body as JSON to the node id and decodes the response, of at most limit bytes, into into unless that
-// is nil.
-func (m *Members) Post(ctx context.Context, id, path string, body any, limit int64, into any) error {
+// Post sends body as JSON to path on the node id, and decodes the response, of at most limit bytes, into result
+// unless that is nil.
+func (m *Members) Post(ctx context.Context, id, path string, body any, limit int64, result any) error {
 	raw, err := json.Marshal(body)
 	if err != nil {
-		return fmt.Errorf("ask %s: %w", path, err)
+		return fmt.Errorf("request %s: %w", path, err)
 	}
-	return m.callNode(ctx, http.MethodPost, id, path, bytes.NewReader(raw), limit, into)
+	return m.callNode(ctx, http.MethodPost, id, path, bytes.NewReader(raw), limit, result)
 }
 
-// Get fetches JSON of at most limit bytes from the node id and decodes it into into.
-func (m *Members) Get(ctx context.Context, id, path string, limit int64, into any) error {
-	return m.callNode(ctx, http.MethodGet, id, path, nil, limit, into)
+// Get fetches JSON of at most limit bytes from path on the node id and decodes it into result.
+func (m *Members) Get(ctx context.Context, id, path string, limit int64, result any) error {
+	return m.callNode(ctx, http.MethodGet, id, path, nil, limit, result)
 }
 
-// callNode sends an HTTP request to the node id and decodes the JSON response, of at most limit bytes, into into
+// callNode sends an HTTP request to the node id and decodes the JSON response, of at most limit bytes, into result
 // unless that is nil. An error response is returned as a *doc.Error.
-func (m *Members) callNode(ctx context.Context, method, id, path string, body io.Reader, limit int64, into any) error {
+func (m *Members) callNode(ctx context.Context, method, id, path string, body io.Reader, limit int64, result any) error {
 	req, err := http.NewRequestWithContext(ctx, method, "https://"+id+path, body)
 	if err != nil {
-		return fmt.Errorf("ask %s: %w", path, err)
+		return fmt.Errorf("request %s: %w", path, err)
 	}
 	resp, err := m.control.HTTP().Do(req)
 	if err != nil {
-		return fmt.Errorf("ask another member: %w", err)
+		return fmt.Errorf("call another node: %w", err)
 	}
 	defer resp.Body.Close()
 	raw, err := io.ReadAll(io.LimitReader(resp.Body, limit+1))
 	if err != nil {
-		return fmt.Errorf("ask another member: %w", err)
+		return fmt.Errorf("call another node: %w", err)
 	}
 	if int64(len(raw)) > limit {
-		return doc.Errorf(doc.TooLarge, "another member answered more than %d bytes", limit)
+		return doc.Errorf(doc.TooLarge, "the response from another node exceeds %d bytes", limit)
 	}
 	if resp.StatusCode >= 300 {
 		var e doc.Error
 		if json.Unmarshal(raw, &e) != nil || e.Code == "" {
-			e = doc.Error{Code: doc.Unavailable, Message: "another member answered " + resp.Status}
+			e = doc.Error{Code: doc.Unavailable, Message: "another node returned " + resp.Status}
 		}
 		return &e
 	}
-	if into == nil {
+	if result == nil {
 		return nil
 	}
-	if err := json.Unmarshal(raw, into); err != nil {
-		return fmt.Errorf("read the answer of another member: %w", err)
+	if err := json.Unmarshal(raw, result); err != nil {
+		return fmt.Errorf("decode response from another node: %w", err)
 	}
 	return nil
 }

@@ -56,9 +56,9 @@ func (s State) propose(ctx context.Context, cmd cluster.Command) error {
 	return nil
 }
 
-// Coded converts a control plane error to a doc.Error with the matching code, prefixed with what. It returns a
-// doc.Error unchanged.
-func Coded(what string, err error) error {
+// Coded converts a control plane error to a doc.Error with the matching code, prefixed with the name of the failed
+// operation. It returns a doc.Error unchanged.
+func Coded(operation string, err error) error {
 	var e *doc.Error
 	if errors.As(err, &e) {
 		return err
@@ -72,5 +72,5 @@ func Coded(what string, err error) error {
 	case errors.Is(err, cluster.ErrNoMember):
 		code = doc.NotFound
 	}
-	return doc.Errorf(code, "%s: %w", what, err)
+	return doc.Errorf(code, "%s: %w", operation, err)
 }

@@ -21,13 +21,13 @@ func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
 		Log: doc.LogView{Replicas: log.replicas, Leader: log.leader, LastSeq: log.last, Works: m.appliance.Ready.Works(PartLog), Away: log.leaderless.Seconds()},
 	}
 	votes := m.votes()
-	stay := 0
+	activeNodes := 0
 	for _, o := range m.control.Members() {
 		x := m.memberView(o, log)
 		x.Role = roleName(o.ID, status.Leader, votes[o.ID])
 		v.Members = append(v.Members, x)
 		if x.State == doc.MemberActive || x.State == doc.MemberDraining {
-			stay++
+			activeNodes++
 		}
 		if x.State != doc.MemberRemoved {
 			if v.LevelUp == 0 || o.Levels[1] < v.LevelUp {
@@ -39,7 +39,7 @@ func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
 	v.Workers = m.remoteWorkers()
 	m.sumCopiesViews(&v.Copies)
 	m.addFileReplication(&v)
-	v.Log.Want = plan.WantReplicas(stay)
+	v.Log.Want = plan.WantReplicas(activeNodes)
 	v.Goal, v.Steps = m.leaderGoal(status.Leader)
 	m.markLogSources(v, log)
 	now := time.Now()

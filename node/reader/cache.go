@@ -14,9 +14,9 @@ import (
 
 // Read returns the extraction result for a file, from the cache if possible.
 func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, error) {
-	keeps := r.cache != nil && r.saved == nil && in.SHA256 != "" && !in.PictureOnly
+	cacheable := r.cache != nil && r.saved == nil && in.SHA256 != "" && !in.PictureOnly
 	key := ""
-	if keeps {
+	if cacheable {
 		key = r.resultKey(in)
 		if result, ok := r.cache.Result(key); ok {
 			result.Cached = true
@@ -34,9 +34,9 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	if len(out.Parts) == 0 && in.Progress != nil {
 		in.Progress("fields", out.Result.Pages, out.Result.Pages)
 	}
-	if keeps && in.Password == "" && len(out.Parts) == 0 { // not if split: the parts must be returned each time
+	if cacheable && in.Password == "" && len(out.Parts) == 0 { // not if split: the parts must be returned each time
 		if err := r.cache.PutResult(key, out.Result); err != nil {
-			r.log.Warn("answer not cached; it would have to be found again", "error", err)
+			r.log.Warn("cannot cache extraction result; it will be recomputed", "error", err)
 		}
 	}
 	return out, nil
@@ -48,7 +48,7 @@ func (r *Reader) Answer(words extract.Words, q extract.Question) (extract.Output
 }
 
 // Words returns the text of a file's pages and caches it. Cached pages are not read again, but the file is still
-// opened for its exact sources of values.
+// opened for structured data such as embedded XML.
 func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, error) {
 	if r.saved != nil && in.SHA256 != "" {
 		return r.loadOrSaveWords(ctx, in)
@@ -57,8 +57,8 @@ func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, er
 		return r.engine.Words(ctx, in)
 	}
 	if in.Reading == nil {
-		if before, ok := r.Remembered(in.SHA256); ok {
-			in.Reading = &before
+		if cached, ok := r.Remembered(in.SHA256); ok {
+			in.Reading = &cached
 		}
 	}
 	words, err := r.engine.Words(ctx, in)
@@ -73,8 +73,8 @@ func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, er
 }
 
 // Remembered returns the cached pages of the file with the given SHA-256, and whether there are any.
-func (r *Reader) Remembered(sum string) (doc.Reading, bool) {
-	key := r.WordsKey(sum)
+func (r *Reader) Remembered(digest string) (doc.Reading, bool) {
+	key := r.WordsKey(digest)
 	if r.cache != nil {
 		if pages, ok := r.cache.Reading(key); ok {
 			return pages, true
@@ -83,32 +83,32 @@ func (r *Reader) Remembered(sum string) (doc.Reading, bool) {
 	return r.decrypted.get(key)
 }
 
-// AnyWords returns a file's pages from the disk cache, whichever model read them. Pages of password-protected
-// files are not included.
-func (r *Reader) AnyWords(sum string) (pages doc.Reading, known bool) {
+// AnyWords returns the cached page text of the file with the given SHA-256 from disk, whichever OCR model read it,
+// and whether there is any. Pages of password-protected files are not included.
+func (r *Reader) AnyWords(digest string) (pages doc.Reading, found bool) {
 	if r.cache == nil {
 		return pages, false
 	}
-	raw, known := r.cache.Any(cache.Readings, sum+"/")
-	return pages, known && json.Unmarshal(raw, &pages) == nil
+	raw, found := r.cache.Any(cache.Readings, digest+"/")
+	return pages, found && json.Unmarshal(raw, &pages) == nil
 }
 
 // Remember caches pages under the given SHA-256. It is used for pages that were read elsewhere, or before they
 // were split into a file of their own.
-func (r *Reader) Remember(sum string, pages doc.Reading) {
+func (r *Reader) Remember(digest string, pages doc.Reading) {
 	if r.cache == nil {
 		return
 	}
-	if err := r.cache.PutReading(r.WordsKey(sum), pages); err != nil {
-		r.log.Warn("words not cached; they will be read again", "error", err)
+	if err := r.cache.PutReading(r.WordsKey(digest), pages); err != nil {
+		r.log.Warn("cannot cache page text; it will be read again", "error", err)
 	}
 }
 
-// Forget drops the in-memory pages of a password-protected file.
-func (r *Reader) Forget(sum string) { r.decrypted.deletePrefix(sum + "/") }
+// Forget drops the in-memory page text of the password-protected file with the given SHA-256.
+func (r *Reader) Forget(digest string) { r.decrypted.deletePrefix(digest + "/") }
 
 // WordsKey returns the cache key for the pages of the file with the given SHA-256.
-func (r *Reader) WordsKey(sum string) string { return r.cacheKey(sum, "") }
+func (r *Reader) WordsKey(digest string) string { return r.cacheKey(digest, "") }
 
 // resultKey returns the cache key for a file's extraction result. Unless the input names a type, the key covers
 // all document types, because classification depends on all of them.
@@ -136,8 +136,8 @@ func (r *Reader) resultKey(in extract.Input) string {
 	return r.cacheKey(in.SHA256, strings.Join(revisions, ","))
 }
 
-// cacheKey returns a cache key for the file with SHA-256 sum and the variant how. The key begins with sum, so that
-// all entries of a file can be deleted together.
-func (r *Reader) cacheKey(sum, how string) string {
-	return sum + "/" + cache.Key(sum, r.settingsKey+how, r.engine.Models()...)
+// cacheKey returns the cache key for one variant of the data derived from the file with the given SHA-256. The key
+// begins with the digest, so that all entries of a file can be deleted together.
+func (r *Reader) cacheKey(digest, variant string) string {
+	return digest + "/" + cache.Key(digest, r.settingsKey+variant, r.engine.Models()...)
 }

@@ -61,10 +61,10 @@ func (s *decryptedPageCache) deletePrefix(prefix string) {
 	s.deleteFuncLocked(func(e decryptedEntry) bool { return strings.HasPrefix(e.key, prefix) })
 }
 
-// deleteFuncLocked removes the entries that match which. The caller must hold s.mu.
-func (s *decryptedPageCache) deleteFuncLocked(which func(decryptedEntry) bool) {
+// deleteFuncLocked removes the entries for which match returns true. The caller must hold s.mu.
+func (s *decryptedPageCache) deleteFuncLocked(match func(decryptedEntry) bool) {
 	s.entries = slices.DeleteFunc(s.entries, func(e decryptedEntry) bool {
-		if !which(e) {
+		if !match(e) {
 			return false
 		}
 		s.size -= len(e.packed)

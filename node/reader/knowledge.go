@@ -62,7 +62,8 @@ type lazyModel struct {
 	load   func() lesson.Knowledge
 }
 
-// Of implements extract.Knowledge.
+// Of returns the extraction model for a document type, loading it on first use, or the zero value if the type has
+// none. It implements extract.Knowledge.
 func (m modelSet) Of(typeName string) lesson.Knowledge {
 	if one, ok := m[typeName]; ok {
 		return one.load()
@@ -70,7 +71,8 @@ func (m modelSet) Of(typeName string) lesson.Knowledge {
 	return lesson.Knowledge{}
 }
 
-// Models implements extract.Knowledge.
+// Models returns the digest of the extraction model for a document type without loading it, or nil if the type has
+// none. It implements extract.Knowledge.
 func (m modelSet) Models(typeName string) []string {
 	if one, ok := m[typeName]; ok {
 		return []string{one.digest}

@@ -15,7 +15,8 @@ type photoReader struct {
 	engine *heic.Engine
 }
 
-// DecodeHEIC implements decode.Photographs.
+// DecodeHEIC decodes a HEIC photo. allow receives its dimensions in pixels and can reject it by returning an
+// error. DecodeHEIC implements decode.Photographs.
 func (p *photoReader) DecodeHEIC(ctx context.Context, file []byte, allow func(w, h int) error) (image.Image, error) {
 	engine, err := p.loadEngine()
 	if err != nil {

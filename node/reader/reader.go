@@ -154,9 +154,10 @@ func languagesKey(languages []string) string {
 	return "languages " + strings.Join(slices.Compact(sorted), ",") + ";"
 }
 
-// Picture renders page n (1-based) as JPEG; see extract.Reader.Picture.
-func (r *Reader) Picture(ctx context.Context, in extract.Input, n, turned, width int) ([]byte, error) {
-	return r.engine.Picture(ctx, in, n, turned, width)
+// Picture renders page n (1-based) as JPEG, with the given rotation and width in pixels; see
+// extract.Reader.Picture.
+func (r *Reader) Picture(ctx context.Context, in extract.Input, n, rotation, width int) ([]byte, error) {
+	return r.engine.Picture(ctx, in, n, rotation, width)
 }
 
 // SomePages reads the pages of a file with the given numbers; see extract.Reader.Pages.

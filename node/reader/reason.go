@@ -14,7 +14,7 @@ func Reason(err error) *doc.Error {
 		return &doc.Error{Code: e.Code, Detail: e.Detail, Message: e.Message}
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return doc.Unreadable(doc.DetailTimeout, "reading took longer than this node allows (limits.file_timeout); retry, or raise the limit", nil)
+		return doc.Unreadable(doc.DetailTimeout, "processing exceeded this node's time limit (limits.file_timeout); retry, or raise the limit", nil)
 	}
-	return &doc.Error{Code: doc.Internal, Message: "an internal error, not the file, kept Recto from reading it: " + err.Error()}
+	return &doc.Error{Code: doc.Internal, Message: "Recto could not process the file because of an internal error; the file is not at fault: " + err.Error()}
 }

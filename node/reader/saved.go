@@ -28,7 +28,7 @@ type savedWords struct{ dir string }
 
 func openSavedWords(dir string) (*savedWords, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return nil, fmt.Errorf("save words: %w", err)
+		return nil, fmt.Errorf("save page text: %w", err)
 	}
 	return &savedWords{dir}, nil
 }
@@ -52,7 +52,7 @@ func (s *savedWords) get(key string) (*savedReading, bool) {
 func (s *savedWords) put(key string, r savedReading) error {
 	b, err := marshalCompressed(r)
 	if err != nil {
-		return fmt.Errorf("save words: %w", err)
+		return fmt.Errorf("save page text: %w", err)
 	}
 	return durable.WriteFile(filepath.Join(s.dir, key), bytes.NewReader(b))
 }
@@ -75,14 +75,14 @@ func marshalCompressed(v any) ([]byte, error) {
 	return enc.EncodeAll(b, nil), nil
 }
 
-// unmarshalCompressed decodes zstd-compressed JSON into into.
-func unmarshalCompressed(b []byte, into any) error {
+// unmarshalCompressed decodes the zstd-compressed JSON in b into v.
+func unmarshalCompressed(b []byte, v any) error {
 	dec, err := zstdDecoder()
 	if err == nil {
 		b, err = dec.DecodeAll(b, nil)
 	}
 	if err == nil {
-		err = json.Unmarshal(b, into)
+		err = json.Unmarshal(b, v)
 	}
 	if err != nil {
 		return fmt.Errorf("unpack: %w", err)
@@ -93,20 +93,20 @@ func unmarshalCompressed(b []byte, into any) error {
 // loadOrSaveWords returns a file's text using its saved pages, or reads and saves them. A file known to contain
 // nothing but its pages is not reopened, since opening takes longer than extracting its fields.
 func (r *Reader) loadOrSaveWords(ctx context.Context, in extract.Input) (extract.Words, error) {
-	how := "as sent"
+	variant := "as sent"
 	if in.PictureOnly && isPDF(in) { // other formats contain only images
-		how = "pictures"
+		variant = "pictures"
 	}
-	key := cache.Key(in.SHA256, r.settingsKey+how, r.engine.Recognisers()...)
-	before, ok := r.saved.get(key)
+	key := cache.Key(in.SHA256, r.settingsKey+variant, r.engine.Recognisers()...)
+	saved, ok := r.saved.get(key)
 	if ok {
-		if before.Alone && in.Whole {
-			return extract.PagesAlone(before.Reading), nil
+		if saved.Alone && in.Whole {
+			return extract.PagesAlone(saved.Reading), nil
 		}
-		in.Reading = &before.Reading
+		in.Reading = &saved.Reading
 	}
 	words, err := r.engine.Words(ctx, in)
-	if err == nil && len(words.Parts) == 0 && (!ok || words.Alone() && !before.Alone) {
+	if err == nil && len(words.Parts) == 0 && (!ok || words.Alone() && !saved.Alone) {
 		err = r.saved.put(key, savedReading{words.Reading, words.Alone()})
 	}
 	return words, err

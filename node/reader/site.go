@@ -26,10 +26,10 @@ func (f SiteFiles) Open(note func(string)) (*site.Site, error) {
 	if f.Site != "" {
 		b, err := os.ReadFile(f.Site)
 		if err != nil {
-			return nil, doc.Errorf(doc.NotFound, "open the site's details: %w", err)
+			return nil, doc.Errorf(doc.NotFound, "open the organisation file: %w", err)
 		}
 		if err := json.Unmarshal(b, &about); err != nil {
-			return nil, doc.Errorf(doc.Invalid, `%s does not say who the site is: use {"companies": [{"name": "…", "vat_ids": ["…"], "country": "DE"}]}: %w`, f.Site, err)
+			return nil, doc.Errorf(doc.Invalid, `%s is not a valid organisation file: use {"companies": [{"name": "…", "vat_ids": ["…"], "country": "DE"}]}: %w`, f.Site, err)
 		}
 		for i, c := range about.Companies {
 			if about.Companies[i], err = c.Clean(); err != nil {
@@ -48,7 +48,7 @@ func (f SiteFiles) Open(note func(string)) (*site.Site, error) {
 			return nil, err
 		}
 		if suppliers = r.Suppliers; note != nil {
-			note(fmt.Sprintf("%d suppliers from %d rows; %d rows were left out, and %d values are in doubt", len(suppliers), r.Rows, len(r.Skipped), len(r.Doubts)))
+			note(fmt.Sprintf("%d suppliers from %d rows; %d rows were skipped, and %d values are unverified", len(suppliers), r.Rows, len(r.Skipped), len(r.Doubts)))
 		}
 	}
 	if len(about.Companies)+len(suppliers) == 0 {

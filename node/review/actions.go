@@ -31,8 +31,8 @@ const maxNote = 1000
 
 // Reject marks a document as failed, with one of Reasons and an optional note. Errors: NotFound, Conflict,
 // Invalid.
-func (s *Service) Reject(ctx context.Context, id doc.ID, m ActionRequest, reason, note string) (doc.Record, error) {
-	why, ok := Reasons[reason]
+func (s *Service) Reject(ctx context.Context, id doc.ID, req ActionRequest, reason, note string) (doc.Record, error) {
+	message, ok := Reasons[reason]
 	if !ok {
 		return doc.Record{}, doc.Errorf(doc.Invalid, "reason %q: use unreadable, incomplete, duplicate, not_ours or other", reason)
 	}
@@ -40,30 +40,30 @@ func (s *Service) Reject(ctx context.Context, id doc.ID, m ActionRequest, reason
 		return doc.Record{}, doc.Errorf(doc.Invalid, "the note is longer than %d bytes", maxNote)
 	}
 	if note != "" {
-		why += ": " + note
+		message += ": " + note
 	}
-	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
-		next, err := now.Next(doc.StateFailed, m.By, time.Now().UTC())
-		next.Reason = &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: why}
+	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+		next, err := current.Next(doc.StateFailed, req.By, time.Now().UTC())
+		next.Reason = &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: message}
 		return next, err
 	})
 }
 
-// Assign assigns a document in review to a user or role, with a note. An empty to removes the assignment. Errors:
-// NotFound, Conflict (the document is not in review), Invalid.
-func (s *Service) Assign(ctx context.Context, id doc.ID, m ActionRequest, to, note string) (doc.Record, error) {
-	to, note = strings.TrimSpace(to), strings.TrimSpace(note)
-	if len(to) > 63 || len(note) > maxNote {
-		return doc.Record{}, doc.Errorf(doc.Invalid, "a name has at most 63 bytes, a note %d", maxNote)
+// Assign assigns a document in review to a user or role, with a note. An empty assignee removes the assignment.
+// Errors: NotFound, Conflict (the document is not in review), Invalid.
+func (s *Service) Assign(ctx context.Context, id doc.ID, req ActionRequest, assignee, note string) (doc.Record, error) {
+	assignee, note = strings.TrimSpace(assignee), strings.TrimSpace(note)
+	if len(assignee) > 63 || len(note) > maxNote {
+		return doc.Record{}, doc.Errorf(doc.Invalid, "a name is limited to 63 bytes and a note to %d bytes", maxNote)
 	}
-	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
-		if now.State != doc.StateReview {
-			return now, doc.Errorf(doc.Conflict, "document %s is %s: only one that waits for a look can be handed on", id, now.State)
+	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+		if current.State != doc.StateReview {
+			return current, doc.Errorf(doc.Conflict, "document %s is %s: only a document awaiting review can be assigned", id, current.State)
 		}
-		next, err := now.Next(doc.StateReview, m.By, time.Now().UTC())
+		next, err := current.Next(doc.StateReview, req.By, time.Now().UTC())
 		next.Assigned = nil
-		if to != "" {
-			next.Assigned = &doc.Assignment{To: to, Note: note, By: m.By, At: next.UpdatedAt}
+		if assignee != "" {
+			next.Assigned = &doc.Assignment{To: assignee, Note: note, By: req.By, At: next.UpdatedAt}
 		}
 		return next, err
 	})
@@ -72,23 +72,23 @@ func (s *Service) Assign(ctx context.Context, id doc.ID, m ActionRequest, to, no
 // Reopen undoes the last reviewer decision: it restores the document's previous values, rows and state, and
 // discards what was learned from the decision. A document with no reviewer decision goes to review unchanged.
 // Errors: NotFound, Conflict.
-func (s *Service) Reopen(ctx context.Context, id doc.ID, m ActionRequest) (doc.Record, error) {
+func (s *Service) Reopen(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
 	var before doc.Record
-	next, err := s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
-		if now.Result == nil {
-			return now, notProcessedError(now)
+	next, err := s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+		if current.Result == nil {
+			return current, notProcessedError(current)
 		}
-		before = now
+		before = current
 		revisions, err := s.Records.Revisions(ctx, id)
 		if err != nil {
-			return now, err
+			return current, err
 		}
-		next, err := now.Next(doc.StateReview, m.By, time.Now().UTC())
+		next, err := current.Next(doc.StateReview, req.By, time.Now().UTC())
 		if err != nil {
-			return now, err
+			return current, err
 		}
 		clearDecisions(&next)
-		old := revisionBeforeDecision(revisions, now)
+		old := revisionBeforeDecision(revisions, current)
 		if old != nil {
 			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
 			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards
@@ -108,27 +108,27 @@ func (s *Service) Reopen(ctx context.Context, id doc.ID, m ActionRequest) (doc.R
 
 // revisionBeforeDecision returns the revision that preceded the last reviewer decision. It returns nil if there
 // was no decision, or if the document has been processed again since.
-func revisionBeforeDecision(revisions []doc.Record, now doc.Record) *doc.Record {
+func revisionBeforeDecision(revisions []doc.Record, current doc.Record) *doc.Record {
 	first := len(revisions)
 	for first > 0 && revisions[first-1].Result != nil && revisions[first-1].State.Settled() {
 		first--
 	}
 	// The revisions since the document was last processed, oldest first.
-	since := slices.DeleteFunc(slices.Clone(revisions[first:]), func(r doc.Record) bool { return r.Revision >= now.Revision })
-	if now.State != doc.StateFailed {
+	since := slices.DeleteFunc(slices.Clone(revisions[first:]), func(r doc.Record) bool { return r.Revision >= current.Revision })
+	if current.State != doc.StateFailed {
 		since = slices.DeleteFunc(since, func(r doc.Record) bool { return r.State == doc.StateFailed })
 	}
 	i := len(since)
 	switch {
-	case now.State == doc.StateFailed:
+	case current.State == doc.StateFailed:
 		for i > 0 && since[i-1].State == doc.StateFailed {
 			i--
 		}
-	case now.Assigned != nil && now.Assigned.At.Equal(now.UpdatedAt): // the last action was an assignment
-	case now.Review == nil:
+	case current.Assigned != nil && current.Assigned.At.Equal(current.UpdatedAt): // the last action was an assignment
+	case current.Review == nil:
 		return nil
 	default: // this review may already have been restored after a later one was undone
-		i = slices.IndexFunc(since, func(r doc.Record) bool { return sameReview(r.Review, now.Review) })
+		i = slices.IndexFunc(since, func(r doc.Record) bool { return sameReview(r.Review, current.Review) })
 		if i < 0 {
 			i = len(since)
 		}
@@ -149,20 +149,20 @@ func sameReview(a, b *doc.Review) bool {
 
 // applyAction appends the revision that next builds from the current one, and waits until this node has indexed
 // it. A repeated request returns the revision that it created the first time.
-func (s *Service) applyAction(ctx context.Context, id doc.ID, m ActionRequest, next func(doc.Record) (doc.Record, error)) (doc.Record, error) {
-	now, first, err := s.loadForUpdate(ctx, id, m.Revision, m.Once)
-	if err != nil || first != nil {
-		return recordOrZero(first), err
+func (s *Service) applyAction(ctx context.Context, id doc.ID, req ActionRequest, next func(doc.Record) (doc.Record, error)) (doc.Record, error) {
+	current, replayed, err := s.loadForUpdate(ctx, id, req.Revision, req.Once)
+	if err != nil || replayed != nil {
+		return recordOrZero(replayed), err
 	}
-	rec, err := next(now)
+	rec, err := next(current)
 	if err != nil {
 		return doc.Record{}, err
 	}
-	rec.Once = m.Once
+	rec.Once = req.Once
 	defer s.Learner.Reviewing(id)()
 	seq, err := s.Records.Append(ctx, rec)
 	if err != nil {
-		return s.resolveAppendConflict(ctx, id, m.Once, err)
+		return s.resolveAppendConflict(ctx, id, req.Once, err)
 	}
 	return rec, s.Records.Wait(ctx, seq)
 }

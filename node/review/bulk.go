@@ -15,7 +15,7 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 		return doc.Record{}, err
 	}
 	if rec.State != doc.StateReview || rec.Result == nil {
-		return doc.Record{}, doc.Errorf(doc.Conflict, "it does not wait for a look")
+		return doc.Record{}, doc.Errorf(doc.Conflict, "the document is not awaiting review")
 	}
 	t, err := s.Types.Get(ctx, rec.Result.Type)
 	if err != nil {
@@ -27,11 +27,11 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 	}
 	switch {
 	case rec.Doubled():
-		return doc.Record{}, doc.Errorf(doc.Conflict, "it may have come before: open it to answer")
+		return doc.Record{}, doc.Errorf(doc.Conflict, "the document may be a duplicate: open it to decide")
 	case id.Sampled() && rec.Review == nil: // spot checks measure accuracy
-		return doc.Record{}, doc.Errorf(doc.Conflict, "it is a sample: check its values one by one")
+		return doc.Record{}, doc.Errorf(doc.Conflict, "the document is a spot check: check its values one by one")
 	case t.Open(rec.Result.Fields, labels):
-		return doc.Record{}, doc.Errorf(doc.Conflict, "values are in doubt: open it to check them")
+		return doc.Record{}, doc.Errorf(doc.Conflict, "some values are unverified: open the document to check them")
 	}
 	approval := doc.Correction{Approve: true, Revision: rec.Revision, Seen: []string{}, Acknowledge: []doc.ReasonCode{}}
 	return s.review(ctx, id, approval, by, func(next doc.Record) error {
@@ -39,7 +39,7 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 		case next.State == doc.StateDone:
 			return nil
 		case len(next.ReviewReasons) != 1 || !next.HasReason(doc.ReasonSecondApproval):
-			return doc.Errorf(doc.Conflict, "a question about it is open: open it to answer")
+			return doc.Errorf(doc.Conflict, "the document has an unresolved finding: open it to resolve it")
 		case rec.ApprovedBy(by) || !next.ApprovedBy(by):
 			return doc.Errorf(doc.Conflict, "the document needs two approvals: another signed-in person has to approve it")
 		}

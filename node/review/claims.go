@@ -36,19 +36,19 @@ type Claim struct {
 }
 
 // Next claims for a reviewer up to n of the next documents in the queue that no other reviewer has claimed.
-func (d *Dispatcher) Next(ctx context.Context, who Reviewer, w QueueFilter, n int) ([]Claim, error) {
-	first := w
-	first.Skip, first.Later = slices.Concat(w.Skip, w.Later), nil
-	out, err := d.claimFromQueue(ctx, who, first, n)
-	if err != nil || len(out) > 0 || len(w.Later) == 0 {
+func (d *Dispatcher) Next(ctx context.Context, reviewer Reviewer, filter QueueFilter, n int) ([]Claim, error) {
+	first := filter
+	first.Skip, first.Later = slices.Concat(filter.Skip, filter.Later), nil
+	out, err := d.claimFromQueue(ctx, reviewer, first, n)
+	if err != nil || len(out) > 0 || len(filter.Later) == 0 {
 		return out, err
 	}
-	return d.claimFromQueue(ctx, who, w, n) // only postponed documents are left
+	return d.claimFromQueue(ctx, reviewer, filter, n) // only postponed documents are left
 }
 
-// claimFromQueue claims up to n unclaimed documents that match w, in queue order.
-func (d *Dispatcher) claimFromQueue(ctx context.Context, who Reviewer, w QueueFilter, n int) ([]Claim, error) {
-	q, err := d.queueWithMaxAge(ctx, who, w, queueMaxAge)
+// claimFromQueue claims for a reviewer up to n unclaimed documents that match filter, in queue order.
+func (d *Dispatcher) claimFromQueue(ctx context.Context, reviewer Reviewer, filter QueueFilter, n int) ([]Claim, error) {
+	q, err := d.queueWithMaxAge(ctx, reviewer, filter, queueMaxAge)
 	if err != nil {
 		return nil, err
 	}
@@ -58,18 +58,18 @@ func (d *Dispatcher) claimFromQueue(ctx context.Context, who Reviewer, w QueueFi
 		if len(out) == n {
 			break
 		}
-		now, err := d.Records.Get(ctx, s.ID)
-		if err != nil || !w.stillPending(now) {
+		current, err := d.Records.Get(ctx, s.ID)
+		if err != nil || !filter.stillPending(current) {
 			continue // another reviewer was faster
 		}
-		c, err := d.ClaimDocument(ctx, s.ID, who)
+		c, err := d.ClaimDocument(ctx, s.ID, reviewer)
 		if doc.CodeOf(err) == doc.Conflict {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		c.Revision = now.Revision
+		c.Revision = current.Revision
 		out = append(out, c)
 	}
 	return out, nil
@@ -96,13 +96,13 @@ func (d *Dispatcher) pruneClaims(ctx context.Context) {
 
 // ClaimDocument claims a document for a reviewer, or extends the claim. It returns Conflict, naming the holder, if
 // another reviewer has it.
-func (d *Dispatcher) ClaimDocument(ctx context.Context, id doc.ID, who Reviewer) (Claim, error) {
+func (d *Dispatcher) ClaimDocument(ctx context.Context, id doc.ID, reviewer Reviewer) (Claim, error) {
 	held, version := d.storedClaim(id)
-	if held.By != "" && held.By != who.By && held.Until.After(time.Now()) {
-		return held, &doc.Error{Code: doc.Conflict, Detail: "claimed", Message: held.By + " works on this document until " + held.Until.Format(time.RFC3339)}
+	if held.By != "" && held.By != reviewer.By && held.Until.After(time.Now()) {
+		return held, &doc.Error{Code: doc.Conflict, Detail: "claimed", Message: held.By + " is reviewing this document until " + held.Until.Format(time.RFC3339)}
 	}
-	next := Claim{ID: id, By: who.By, Until: time.Now().UTC().Add(ClaimTTL).Truncate(time.Second)}
-	if held.By == who.By && next.Until.Sub(held.Until) < ClaimTTL/10 {
+	next := Claim{ID: id, By: reviewer.By, Until: time.Now().UTC().Add(ClaimTTL).Truncate(time.Second)}
+	if held.By == reviewer.By && next.Until.Sub(held.Until) < ClaimTTL/10 {
 		return held, nil // renewed only a moment ago
 	}
 	raw, err := json.Marshal(next)
@@ -112,8 +112,8 @@ func (d *Dispatcher) ClaimDocument(ctx context.Context, id doc.ID, who Reviewer)
 	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
 	if err := d.State.Put(ctx, kindClaim, string(id), raw, version); doc.CodeOf(err) == doc.Conflict {
-		if now, _ := d.storedClaim(id); now.By != who.By {
-			return now, err
+		if current, _ := d.storedClaim(id); current.By != reviewer.By {
+			return current, err
 		}
 	}
 	return next, nil
@@ -138,11 +138,11 @@ func (d *Dispatcher) storedClaim(id doc.ID) (c Claim, version uint64) {
 }
 
 // Free releases a reviewer's claim on a document.
-func (d *Dispatcher) Free(ctx context.Context, id doc.ID, who Reviewer) {
+func (d *Dispatcher) Free(ctx context.Context, id doc.ID, reviewer Reviewer) {
 	d.updateCachedLists(ctx, id)
 	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
-	if c, _ := d.storedClaim(id); c.By == who.By {
+	if c, _ := d.storedClaim(id); c.By == reviewer.By {
 		_ = d.State.Delete(ctx, kindClaim, string(id)) // on failure, the claim expires anyway
 	}
 }

@@ -13,36 +13,36 @@ const maxCompared = 8
 // Compare extracts a document with each of models and returns the results without storing them. Supplier memory is
 // not used, because it may contain this very document.
 func (s *Service) Compare(ctx context.Context, id doc.ID, models []string) (doc.Comparison, error) {
-	now, err := s.Records.Get(ctx, id)
+	record, err := s.Records.Get(ctx, id)
 	if err != nil {
 		return doc.Comparison{}, err
 	}
-	if now.Result == nil {
-		return doc.Comparison{}, doc.Errorf(doc.Conflict, "document %s has not been read yet (%s)", id, now.State)
+	if record.Result == nil {
+		return doc.Comparison{}, doc.Errorf(doc.Conflict, "document %s has not been processed yet (%s)", id, record.State)
 	}
 	if len(models) == 0 || len(models) > maxCompared {
-		return doc.Comparison{}, doc.Errorf(doc.Invalid, "name 1 to %d models", maxCompared)
+		return doc.Comparison{}, doc.Errorf(doc.Invalid, "specify 1 to %d models", maxCompared)
 	}
-	out := doc.Comparison{ID: id, Type: now.Result.Type, Fields: []doc.ComparedField{}}
-	now.Type, now.Model = out.Type, ""
-	words, err := s.Reader.Words(ctx, now)
+	out := doc.Comparison{ID: id, Type: record.Result.Type, Fields: []doc.ComparedField{}}
+	record.Type, record.Model = out.Type, ""
+	words, err := s.Reader.Words(ctx, record)
 	if err != nil {
 		return out, err
 	}
-	var known []lesson.Knowledge
+	var knowledge []lesson.Knowledge
 	for _, name := range models {
 		k, err := s.Learner.With(ctx, out.Type, name, false)
 		if err != nil {
 			return out, err
 		}
-		known = append(known, k)
+		knowledge = append(knowledge, k)
 		out.Models = append(out.Models, modelName(k.Model))
 	}
-	results, err := s.Reader.Answers(ctx, now, words, known)
+	results, err := s.Reader.Answers(ctx, record, words, knowledge)
 	if err != nil {
 		return out, err
 	}
-	out.Fields = groupByField(results, now.Review)
+	out.Fields = groupByField(results, record.Review)
 	return out, nil
 }
 

@@ -6,56 +6,58 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// loadForUpdate returns a document's latest revision for a change by a caller who saw revision seen (0: any). If a
-// request with the idempotency key once was already applied, first is the revision that it created. Errors:
+// loadForUpdate returns a document's latest revision for a change by a caller who saw the revision expected (0:
+// any). If a request with idempotencyKey was already applied, replayed is the revision that it created. Errors:
 // NotFound, Conflict (the document has changed).
-func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, seen uint64, once string) (now doc.Record, first *doc.Record, err error) {
-	now, err = s.Records.Get(ctx, id)
+func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64, idempotencyKey string) (current doc.Record, replayed *doc.Record, err error) {
+	current, err = s.Records.Get(ctx, id)
 	if err != nil {
-		return now, nil, err
+		return current, nil, err
 	}
-	if once != "" && (now.Once == once || seen != now.Revision) {
-		if first, err = s.revisionByKey(ctx, now, once); first != nil || err != nil {
-			return now, first, err
+	if idempotencyKey != "" && (current.Once == idempotencyKey || expected != current.Revision) {
+		if replayed, err = s.revisionByKey(ctx, current, idempotencyKey); replayed != nil || err != nil {
+			return current, replayed, err
 		}
 	}
-	if seen != 0 && seen != now.Revision {
-		return now, nil, doc.Errorf(doc.Conflict, "document %s was changed meanwhile by %s (it is at revision %d now): reload it", id, now.By, now.Revision)
+	if expected != 0 && expected != current.Revision {
+		return current, nil, doc.Errorf(doc.Conflict, "document %s has been changed by %s (it is now at revision %d): reload it", id, current.By, current.Revision)
 	}
-	return now, nil, nil
+	return current, nil, nil
 }
 
-// revisionByKey returns the revision created by the request with the idempotency key once, or nil.
-func (s *Service) revisionByKey(ctx context.Context, now doc.Record, once string) (*doc.Record, error) {
-	if now.Once == once {
-		return &now, nil
+// revisionByKey returns the revision of a document that the request with idempotencyKey created, or nil if there
+// is none. current is the document's latest revision.
+func (s *Service) revisionByKey(ctx context.Context, current doc.Record, idempotencyKey string) (*doc.Record, error) {
+	if current.Once == idempotencyKey {
+		return &current, nil
 	}
-	revisions, err := s.Records.Revisions(ctx, now.ID)
+	revisions, err := s.Records.Revisions(ctx, current.ID)
 	if err != nil {
 		return nil, err
 	}
 	for i := len(revisions) - 1; i >= 0; i-- {
-		if revisions[i].Once == once {
+		if revisions[i].Once == idempotencyKey {
 			return &revisions[i], nil
 		}
 	}
 	return nil, nil
 }
 
-// resolveAppendConflict handles a failed append. If a concurrent request with the same idempotency key succeeded,
-// it returns that request's revision; otherwise it returns failed.
-func (s *Service) resolveAppendConflict(ctx context.Context, id doc.ID, once string, failed error) (doc.Record, error) {
-	if once == "" || doc.CodeOf(failed) != doc.Conflict {
-		return doc.Record{}, failed
+// resolveAppendConflict handles the error appendErr from storing a new revision of a document. If a concurrent
+// request with the same idempotency key succeeded, it returns that request's revision; otherwise it returns
+// appendErr.
+func (s *Service) resolveAppendConflict(ctx context.Context, id doc.ID, idempotencyKey string, appendErr error) (doc.Record, error) {
+	if idempotencyKey == "" || doc.CodeOf(appendErr) != doc.Conflict {
+		return doc.Record{}, appendErr
 	}
-	now, err := s.Records.Get(ctx, id)
+	current, err := s.Records.Get(ctx, id)
 	if err != nil {
-		return doc.Record{}, failed
+		return doc.Record{}, appendErr
 	}
-	if r, err := s.revisionByKey(ctx, now, once); err == nil && r != nil {
+	if r, err := s.revisionByKey(ctx, current, idempotencyKey); err == nil && r != nil {
 		return *r, nil
 	}
-	return doc.Record{}, failed
+	return doc.Record{}, appendErr
 }
 
 // recordOrZero returns *r, or the zero record if r is nil.

@@ -136,11 +136,11 @@ func specOf(r doc.Result, t doc.Type, name string) (doc.FieldSpec, error) {
 
 // forms says how a value of each type is written, for who wrote it otherwise.
 var forms = map[doc.FieldType]string{
-	doc.Money: "an amount, as 1234.56", doc.Number: "a number, as 12.5", doc.Percent: "a percentage, as 19 or 7.5",
-	doc.Date: "a date, as 2026-11-23", doc.Identifier: "a number or code", doc.IBAN: "an IBAN, as DE89370400440532013000",
-	doc.VATID: "a VAT number with its country, as DE123456789", doc.Currency: "a currency, as EUR", doc.Country: "a country, as DE",
+	doc.Money: "an amount, such as 1234.56", doc.Number: "a number, such as 12.5", doc.Percent: "a percentage, such as 19 or 7.5",
+	doc.Date: "a date, such as 2026-11-23", doc.Identifier: "a number or code", doc.IBAN: "an IBAN, such as DE89370400440532013000",
+	doc.VATID: "a VAT number with its country, such as DE123456789", doc.Currency: "a currency, such as EUR", doc.Country: "a country, such as DE",
 	doc.Email: "an e-mail address", doc.Phone: "a phone number",
-	doc.Duration: "a span of time, as 18 months",
+	doc.Duration: "a duration, such as 18 months",
 }
 
 func canonical(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
@@ -150,11 +150,11 @@ func canonical(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 	}
 	value, ok := value.Canonical(spec.Type, v, h)
 	if !ok {
-		return "", doc.Errorf(doc.Invalid, "%s: the value is not what the field holds: %s; use null when the document has none", spec.Name, form)
+		return "", doc.Errorf(doc.Invalid, "%s: invalid value, expected %s; use null when the document has none", spec.Name, form)
 	}
 	if spec.Pattern != "" {
 		if re, err := regexp.Compile(spec.Pattern); err == nil && !re.MatchString(value) {
-			return "", doc.Errorf(doc.Invalid, "%s: the value does not have the form that its type asks for: %s", spec.Name, spec.Pattern)
+			return "", doc.Errorf(doc.Invalid, "%s: the value does not match the pattern required by its type: %s", spec.Name, spec.Pattern)
 		}
 	}
 	return value, nil

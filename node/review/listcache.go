@@ -22,27 +22,27 @@ type listCache struct {
 // listPatch updates a cached list for a change to one document. It returns false if it cannot.
 type listPatch func([]doc.Summary) ([]doc.Summary, bool)
 
-// get returns the list, rebuilding it with find if it is older than age. applied returns the applied log sequence
-// number, and the list stays valid while that is unchanged. If applied is nil, only age counts.
-func (l *listCache) get(ctx context.Context, age time.Duration, applied func() uint64, find func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
-	asked := time.Now()
+// get returns the cached list, rebuilding it with build if it is older than maxAge. applied returns the applied
+// log sequence number, and the list stays valid while that is unchanged. If applied is nil, only maxAge counts.
+func (l *listCache) get(ctx context.Context, maxAge time.Duration, applied func() uint64, build func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
+	calledAt := time.Now()
 	for {
-		var at uint64
+		var seq uint64
 		if applied != nil {
-			at = applied()
+			seq = applied()
 		}
 		l.mu.Lock()
 		all, busy := l.all, l.busy
 		// A list whose build began after this call is fresh, whatever has happened since.
-		fresh := asked.Sub(l.begun) < age || applied != nil && at == l.at
-		if !l.begun.IsZero() && (fresh || busy != nil && age > 0) {
+		fresh := calledAt.Sub(l.begun) < maxAge || applied != nil && seq == l.at
+		if !l.begun.IsZero() && (fresh || busy != nil && maxAge > 0) {
 			l.mu.Unlock()
 			return all, nil
 		}
 		if busy == nil {
 			l.busy, l.since = make(chan struct{}), nil
 			l.mu.Unlock()
-			return l.rebuild(ctx, at, find)
+			return l.rebuild(ctx, seq, build)
 		}
 		l.mu.Unlock()
 		select {
@@ -53,33 +53,34 @@ func (l *listCache) get(ctx context.Context, age time.Duration, applied func() u
 	}
 }
 
-// rebuild builds the list with find and applies the patches made in the meantime. The caller must have set l.busy.
-func (l *listCache) rebuild(ctx context.Context, at uint64, find func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
+// rebuild builds the list with build, applies the patches made in the meantime and caches the result as of the log
+// sequence number seq. The caller must have set l.busy.
+func (l *listCache) rebuild(ctx context.Context, seq uint64, build func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
 	begun := time.Now()
-	all, err := find(ctx)
+	all, err := build(ctx)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, amend := range l.since {
-		if next, ok := amend(all); ok {
+	for _, patch := range l.since {
+		if next, ok := patch(all); ok {
 			all = next
 		}
 	}
 	if err == nil {
-		l.all, l.begun, l.at = all, begun, at
+		l.all, l.begun, l.at = all, begun, seq
 	}
 	close(l.busy)
 	l.busy = nil
 	return all, err
 }
 
-// patch applies how to the cached list. If that fails, the list is rebuilt on the next request.
-func (l *listCache) patch(how listPatch) {
+// patch applies update to the cached list. If that fails, the list is rebuilt on the next request.
+func (l *listCache) patch(update listPatch) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.busy != nil {
-		l.since = append(l.since, how)
+		l.since = append(l.since, update)
 	}
-	if next, ok := how(l.all); ok {
+	if next, ok := update(l.all); ok {
 		l.all = next
 	} else {
 		l.begun = time.Time{}

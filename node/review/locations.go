@@ -36,16 +36,16 @@ func applyLocations(fs []doc.Field, reading doc.Reading, places map[string][]doc
 	}
 }
 
-// mergeLocations returns the selected locations of the values in the review now: those in places, plus those of
-// the previous review for fields that were not corrected again.
-func mergeLocations(before *doc.Review, now doc.Review, named map[string]string, places map[string][]doc.Place) map[string][]doc.Place {
+// mergeLocations returns, by field name, the page locations that reviewers selected for the values of the current
+// review: those in places, plus those of the previous review for the fields that are not in corrected.
+func mergeLocations(previous *doc.Review, current doc.Review, corrected map[string]string, places map[string][]doc.Place) map[string][]doc.Place {
 	out := map[string][]doc.Place{}
-	if before != nil && before.Type == now.Type {
-		maps.Copy(out, before.Places)
-		maps.DeleteFunc(out, func(name string, _ []doc.Place) bool { _, again := named[name]; return again })
+	if previous != nil && previous.Type == current.Type {
+		maps.Copy(out, previous.Places)
+		maps.DeleteFunc(out, func(name string, _ []doc.Place) bool { _, again := corrected[name]; return again })
 	}
 	maps.Copy(out, places)
-	maps.DeleteFunc(out, func(name string, at []doc.Place) bool { return now.Labels[name] == "" || len(at) == 0 })
+	maps.DeleteFunc(out, func(name string, at []doc.Place) bool { return current.Labels[name] == "" || len(at) == 0 })
 	if len(out) == 0 {
 		return nil
 	}

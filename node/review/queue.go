@@ -50,44 +50,45 @@ type Dispatcher struct {
 const queueMaxAge = 2 * time.Second
 
 // Queue returns the documents that await a reviewer, in working order.
-func (d *Dispatcher) Queue(ctx context.Context, who Reviewer, w QueueFilter) (Queue, error) {
-	return d.queueWithMaxAge(ctx, who, w, 0)
+func (d *Dispatcher) Queue(ctx context.Context, reviewer Reviewer, filter QueueFilter) (Queue, error) {
+	return d.queueWithMaxAge(ctx, reviewer, filter, 0)
 }
 
 // Left returns the number of documents that await a reviewer. It may be slightly out of date.
-func (d *Dispatcher) Left(ctx context.Context, who Reviewer, w QueueFilter) (int, error) {
-	q, err := d.queueWithMaxAge(ctx, who, w, queueMaxAge)
+func (d *Dispatcher) Left(ctx context.Context, reviewer Reviewer, filter QueueFilter) (int, error) {
+	q, err := d.queueWithMaxAge(ctx, reviewer, filter, queueMaxAge)
 	return len(q.Waiting), err
 }
 
-// queueWithMaxAge is like Queue but accepts a cached list up to age old.
-func (d *Dispatcher) queueWithMaxAge(ctx context.Context, who Reviewer, w QueueFilter, age time.Duration) (Queue, error) {
+// queueWithMaxAge returns the documents that await a reviewer, in working order, from a cached list that may be up
+// to maxAge old.
+func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, filter QueueFilter, maxAge time.Duration) (Queue, error) {
 	var all []doc.Summary
 	var err error
 	switch {
-	case w.Sample:
+	case filter.Sample:
 		all, err = d.Samples(ctx)
 	case sight.Of(ctx).Limited(): // the cached list is only for unrestricted access scopes
 		all, err = d.listWaiting(ctx)
 	default:
-		all, err = d.waiting.get(ctx, age, d.Records.Applied, d.listWaiting)
+		all, err = d.waiting.get(ctx, maxAge, d.Records.Applied, d.listWaiting)
 	}
 	if err != nil {
 		return Queue{}, err
 	}
 	var q Queue
 	for _, s := range all {
-		mine := s.Assigned != "" && (strings.EqualFold(s.Assigned, who.Name) || s.Assigned == who.Role)
+		assignedToReviewer := s.Assigned != "" && (strings.EqualFold(s.Assigned, reviewer.Name) || s.Assigned == reviewer.Role)
 		switch {
-		case w.Type != "" && s.Type != w.Type || slices.Contains(w.Skip, s.ID):
-		case slices.Contains(s.Looks, who.By): // needs approval by a second person
+		case filter.Type != "" && s.Type != filter.Type || slices.Contains(filter.Skip, s.ID):
+		case slices.Contains(s.Looks, reviewer.By): // needs approval by a second person
 			q.Others++
-		case mine:
+		case assignedToReviewer:
 			q.Waiting = slices.Insert(q.Waiting, q.Mine, s)
 			q.Mine++
 		case s.Assigned != "":
 			q.Others++
-		case !w.Mine:
+		case !filter.Mine:
 			q.Waiting = append(q.Waiting, s)
 		}
 	}
@@ -133,19 +134,19 @@ func priorityRank(s doc.Summary) int {
 // updateCachedLists patches the cached lists after a reviewer on this node has acted on a document, so that the
 // next request need not wait for a rebuild.
 func (d *Dispatcher) updateCachedLists(ctx context.Context, id doc.ID) {
-	now, err := d.Records.Get(sight.Whole(ctx), id)
+	current, err := d.Records.Get(sight.Whole(ctx), id)
 	d.waiting.patch(func(all []doc.Summary) ([]doc.Summary, bool) {
 		i := slices.IndexFunc(all, func(s doc.Summary) bool { return s.ID == id })
-		waits := err != nil || now.State == doc.StateReview
+		awaitsReview := err != nil || current.State == doc.StateReview
 		switch {
 		case i < 0:
-			return all, !waits
-		case waits:
-			return all, now.Revision == all[i].Revision
+			return all, !awaitsReview
+		case awaitsReview:
+			return all, current.Revision == all[i].Revision
 		}
 		return slices.Delete(slices.Clone(all), i, i+1), true
 	})
-	if err == nil && now.Review != nil {
+	if err == nil && current.Review != nil {
 		d.samples.patch(func(all []doc.Summary) ([]doc.Summary, bool) {
 			return slices.DeleteFunc(slices.Clone(all), func(s doc.Summary) bool { return s.ID == id }), true
 		})

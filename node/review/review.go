@@ -53,7 +53,7 @@ type Learner interface {
 	// Reviewing marks a document as under review on this node until done is called.
 	Reviewing(id doc.ID) (done func())
 	// Reviewed learns from a completed review and returns what was learned.
-	Reviewed(ctx context.Context, before, now doc.Record, t doc.Type, words doc.Reading) lesson.Learned
+	Reviewed(ctx context.Context, before, after doc.Record, t doc.Type, words doc.Reading) lesson.Learned
 	// TakenBack discards what was learned from a review that has been undone.
 	TakenBack(before doc.Record)
 	// With returns the knowledge for extracting documents of a type with another model. remember selects whether
@@ -83,42 +83,44 @@ func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	return s.review(ctx, id, c, by, nil)
 }
 
-// review implements Review. If refuse is not nil and returns an error for the decided revision, nothing is stored.
-func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, refuse func(next doc.Record) error) (doc.Record, error) {
-	now, first, err := s.loadForUpdate(ctx, id, c.Revision, c.Once)
-	if err != nil || first != nil {
-		return recordOrZero(first), err
+// review applies a reviewer's correction or approval on behalf of the user by, and returns the new revision. If
+// validate is not nil, it receives that revision once its state is decided; if it returns an error, nothing is
+// stored.
+func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, validate func(next doc.Record) error) (doc.Record, error) {
+	current, replayed, err := s.loadForUpdate(ctx, id, c.Revision, c.Once)
+	if err != nil || replayed != nil {
+		return recordOrZero(replayed), err
 	}
-	if now.Result == nil {
-		return doc.Record{}, notProcessedError(now)
+	if current.Result == nil {
+		return doc.Record{}, notProcessedError(current)
 	}
-	t, err := s.reviewedType(ctx, now, c.Type)
+	t, err := s.reviewedType(ctx, current, c.Type)
 	if err != nil {
 		return doc.Record{}, err
 	}
-	words, err := s.Reader.Words(ctx, now)
+	words, err := s.Reader.Words(ctx, current)
 	if err != nil && doc.DetailOf(err) != doc.DetailPassword { // encrypted and the password is no longer known: values get no location
 		return doc.Record{}, err
 	}
-	prev := now
-	if t.Name != now.Result.Type {
-		now.Type = t.Name
-		result, err := s.Reader.Answer(ctx, now)
+	prev := current
+	if t.Name != current.Result.Type {
+		current.Type = t.Name
+		result, err := s.Reader.Answer(ctx, current)
 		if err != nil {
 			return doc.Record{}, err
 		}
-		now.Result = &result
+		current.Result = &result
 		c.Approve = false // the reviewer has not yet seen the values for the new type
 	}
-	next, err := Correct(now, t, words, c, by, time.Now().UTC())
+	next, err := Correct(current, t, words, c, by, time.Now().UTC())
 	if err != nil {
 		return doc.Record{}, err
 	}
 	if err := s.Decider.Decide(ctx, prev, &next, decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge}); err != nil {
 		return doc.Record{}, err
 	}
-	if refuse != nil {
-		if err := refuse(next); err != nil {
+	if validate != nil {
+		if err := validate(next); err != nil {
 			return doc.Record{}, err
 		}
 	}
@@ -129,13 +131,13 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	}
 	// Index first: code that compares the index with what was learned must not miss this revision.
 	err = s.Records.Wait(ctx, seq)
-	s.learned.put(id, s.Learner.Reviewed(context.WithoutCancel(ctx), now, next, t, words))
+	s.learned.put(id, s.Learner.Reviewed(context.WithoutCancel(ctx), current, next, t, words))
 	return next, err
 }
 
 // notProcessedError returns the Conflict error for a document that has not been processed yet.
 func notProcessedError(r doc.Record) error {
-	return doc.Errorf(doc.Conflict, "document %s is %s: it can be reviewed once it has been read", r.ID, r.State)
+	return doc.Errorf(doc.Conflict, "document %s is %s: it can be reviewed once it has been processed", r.ID, r.State)
 }
 
 // reviewedType returns the document type that a reviewer named, or the document's current type if name is empty.

@@ -9,16 +9,17 @@ import (
 
 // Books is the register of earlier documents, for duplicate detection, and of verified bank accounts.
 type Books interface {
-	// TakenBack is called when a reviewer's decision is revoked. now is the revision that follows before.
-	TakenBack(ctx context.Context, before, now doc.Record) error
+	// TakenBack is called when a reviewer's decision is revoked, with the revisions before and after.
+	TakenBack(ctx context.Context, before, after doc.Record) error
 }
 
-// notifyRevoked calls Books.TakenBack if Books is set.
-func (s *Service) notifyRevoked(ctx context.Context, before, now doc.Record) error {
+// notifyRevoked notifies the register of duplicates and bank accounts, if there is one, that a reviewer's decision
+// was revoked between the revisions before and after.
+func (s *Service) notifyRevoked(ctx context.Context, before, after doc.Record) error {
 	if s.Books == nil {
 		return nil
 	}
-	return s.Books.TakenBack(ctx, before, now)
+	return s.Books.TakenBack(ctx, before, after)
 }
 
 // clearDecisions removes a reviewer's document-level decisions from r (payment account, approvals, acknowledged

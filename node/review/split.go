@@ -28,64 +28,64 @@ func isReplaced(r doc.Record) bool {
 // document; a part with all pages is the file itself. Parts of an earlier split that no longer apply are kept as
 // replaced. A single document that is confirmed as one is not processed again. Errors: NotFound, Conflict,
 // Invalid.
-func (s *Service) Cut(ctx context.Context, id doc.ID, m ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
+func (s *Service) Cut(ctx context.Context, id doc.ID, req ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
 	if len(documents) == 1 && documents[0].Type == "" {
-		if whole, err := s.confirmSingle(ctx, id, m, documents); whole.ID != "" || err != nil {
-			return whole, err
+		if single, err := s.confirmSingle(ctx, id, req, documents); single.ID != "" || err != nil {
+			return single, err
 		}
 	}
-	return s.applySplit(ctx, id, m, func(now doc.Record) (*doc.Cut, error) {
+	return s.applySplit(ctx, id, req, func(current doc.Record) (*doc.Cut, error) {
 		for _, d := range documents {
 			if d.Type != "" {
-				if _, err := s.reviewedType(ctx, now, d.Type); err != nil {
+				if _, err := s.reviewedType(ctx, current, d.Type); err != nil {
 					return nil, err
 				}
 			}
 		}
-		return &doc.Cut{Documents: documents, By: m.By}, validateSplit(now, documents)
+		return &doc.Cut{Documents: documents, By: req.By}, validateSplit(current, documents)
 	})
 }
 
 // UndoSplit reverts a file to how it was split before its last manual split. Errors: NotFound, Conflict.
-func (s *Service) UndoSplit(ctx context.Context, id doc.ID, m ActionRequest) (doc.Record, error) {
+func (s *Service) UndoSplit(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
 	if err := s.waitUntilProcessed(ctx, id); err != nil {
 		return doc.Record{}, err
 	}
-	return s.applySplit(ctx, id, m, func(now doc.Record) (*doc.Cut, error) {
+	return s.applySplit(ctx, id, req, func(current doc.Record) (*doc.Cut, error) {
 		revisions, err := s.Records.Revisions(ctx, id)
 		if err != nil {
 			return nil, err
 		}
 		for _, r := range slices.Backward(revisions) {
-			if r.Result == nil || sameSplit(r.Cut, now.Cut) {
+			if r.Result == nil || sameSplit(r.Cut, current.Cut) {
 				continue
 			}
 			if r.Cut == nil && r.Result.Split != nil && len(r.Result.Split.Documents) > 0 {
-				return &doc.Cut{Documents: r.Result.Split.Documents, By: m.By}, nil
+				return &doc.Cut{Documents: r.Result.Split.Documents, By: req.By}, nil
 			}
 			return r.Cut, nil
 		}
-		return nil, doc.Errorf(doc.Conflict, "document %s was not cut by a person", id)
+		return nil, doc.Errorf(doc.Conflict, "document %s was not split manually", id)
 	})
 }
 
 // confirmSingle records that a file with a proposed split is a single document, without processing it again. It
 // returns a zero record if the file needs a real split.
-func (s *Service) confirmSingle(ctx context.Context, id doc.ID, m ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
-	now, err := s.Records.Get(ctx, id)
-	if err != nil || now.Result == nil || now.Result.Split == nil || len(now.Result.Split.Proposed) == 0 || now.State != doc.StateReview && now.State != doc.StateDone {
+func (s *Service) confirmSingle(ctx context.Context, id doc.ID, req ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
+	current, err := s.Records.Get(ctx, id)
+	if err != nil || current.Result == nil || current.Result.Split == nil || len(current.Result.Split.Proposed) == 0 || current.State != doc.StateReview && current.State != doc.StateDone {
 		return doc.Record{}, err
 	}
-	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
-		if err := validateSplit(now, documents); err != nil {
-			return now, err
+	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+		if err := validateSplit(current, documents); err != nil {
+			return current, err
 		}
-		next, err := now.Next(now.State, m.By, time.Now().UTC())
+		next, err := current.Next(current.State, req.By, time.Now().UTC())
 		if err != nil {
-			return now, err
+			return current, err
 		}
-		markSingleDocument(&next, m.By)
-		err = s.Decider.Decide(ctx, now, &next, decision.Request{Reopen: true})
+		markSingleDocument(&next, req.By)
+		err = s.Decider.Decide(ctx, current, &next, decision.Request{Reopen: true})
 		return next, err
 	})
 }
@@ -128,13 +128,13 @@ func (s *Service) waitUntilProcessed(ctx context.Context, id doc.ID) error {
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		now, err := s.Records.Get(ctx, id)
-		if err != nil || now.State.Settled() {
+		current, err := s.Records.Get(ctx, id)
+		if err != nil || current.State.Settled() {
 			return err
 		}
 		select {
 		case <-ctx.Done():
-			return notProcessedError(now)
+			return notProcessedError(current)
 		case <-tick.C:
 		}
 	}
@@ -142,86 +142,88 @@ func (s *Service) waitUntilProcessed(ctx context.Context, id doc.ID) error {
 
 // validateSplit returns an error unless documents is a valid split of the file: every page except separator sheets
 // is in exactly one document.
-func validateSplit(now doc.Record, documents []doc.SplitDocument) error {
-	if now.Result == nil || now.Result.Pages < 2 {
-		return doc.Errorf(doc.Conflict, "document %s has no pages that could be cut apart", now.ID)
+func validateSplit(file doc.Record, documents []doc.SplitDocument) error {
+	if file.Result == nil || file.Result.Pages < 2 {
+		return doc.Errorf(doc.Conflict, "document %s has no pages that could be split", file.ID)
 	}
-	in := map[int]bool{}
-	if now.Result.Split != nil {
-		for _, n := range now.Result.Split.Sheets {
-			in[n] = true
+	covered := map[int]bool{}
+	if file.Result.Split != nil {
+		for _, n := range file.Result.Split.Sheets {
+			covered[n] = true
 		}
 	}
 	seen := map[int]bool{}
 	for i, d := range documents {
 		if len(d.Pages) == 0 || !slices.IsSorted(d.Pages) {
-			return doc.Errorf(doc.Invalid, "document %d: name its pages in their order", i+1)
+			return doc.Errorf(doc.Invalid, "document %d: list its pages in ascending order", i+1)
 		}
 		for _, n := range d.Pages {
-			if n < 1 || n > now.Result.Pages || seen[n] {
+			if n < 1 || n > file.Result.Pages || seen[n] {
 				return doc.Errorf(doc.Invalid, "document %d: page %d is in another document, or not in the file", i+1, n)
 			}
-			in[n], seen[n] = true, true
+			covered[n], seen[n] = true, true
 		}
 	}
-	for n := 1; n <= now.Result.Pages; n++ {
-		if !in[n] {
-			return doc.Errorf(doc.Invalid, "page %d is in no document: only separator sheets may be left out", n)
+	for n := 1; n <= file.Result.Pages; n++ {
+		if !covered[n] {
+			return doc.Errorf(doc.Invalid, "page %d is not in any document: only separator sheets may be left out", n)
 		}
 	}
 	return nil
 }
 
-// applySplit queues a file for processing with the split that how returns, and updates its earlier parts. A
-// repeated request completes what the first one began.
-func (s *Service) applySplit(ctx context.Context, id doc.ID, m ActionRequest, how func(now doc.Record) (*doc.Cut, error)) (doc.Record, error) {
-	now, first, err := s.loadForUpdate(ctx, id, m.Revision, m.Once)
+// applySplit queues a file for processing with the split that makeSplit returns for its current revision, and
+// updates the documents that were split from it earlier. A repeated request completes what the first one began.
+func (s *Service) applySplit(ctx context.Context, id doc.ID, req ActionRequest, makeSplit func(current doc.Record) (*doc.Cut, error)) (doc.Record, error) {
+	current, replayed, err := s.loadForUpdate(ctx, id, req.Revision, req.Once)
 	if err != nil {
 		return doc.Record{}, err
 	}
-	if first != nil {
-		return *first, s.syncParts(ctx, *first)
+	if replayed != nil {
+		return *replayed, s.syncParts(ctx, *replayed)
 	}
-	if !now.State.Settled() {
-		return doc.Record{}, notProcessedError(now)
+	if !current.State.Settled() {
+		return doc.Record{}, notProcessedError(current)
 	}
-	cut, err := how(now)
+	cut, err := makeSplit(current)
 	if err != nil {
 		return doc.Record{}, err
 	}
-	next, err := now.Next(doc.StateQueued, m.By, time.Now().UTC())
+	next, err := current.Next(doc.StateQueued, req.By, time.Now().UTC())
 	if err != nil {
 		return doc.Record{}, err
 	}
-	next.Cut, next.Attempts, next.Once = cut, 0, m.Once
+	next.Cut, next.Attempts, next.Once = cut, 0, req.Once
 	if err := s.checkRemovals(ctx, next); err != nil {
 		return doc.Record{}, err
 	}
 	seq, err := s.Records.Append(ctx, next)
 	if err != nil {
-		return s.resolveAppendConflict(ctx, id, m.Once, err)
+		return s.resolveAppendConflict(ctx, id, req.Once, err)
 	}
 	return next, errors.Join(s.syncParts(ctx, next), s.Records.Wait(ctx, seq))
 }
 
-// syncParts marks the parts that the new split no longer includes as replaced, and restores those that it includes
-// again. made has the new split, but still the previous result and children.
-func (s *Service) syncParts(ctx context.Context, made doc.Record) error {
+// syncParts updates the documents that were split from file earlier: it marks those that the new split no longer
+// includes as replaced, and restores those that it includes again. file has the new split, but still the previous
+// result and children.
+func (s *Service) syncParts(ctx context.Context, file doc.Record) error {
 	ctx = sight.Whole(ctx) // parts may be of types outside the caller's access scope
-	parts, err := s.partsOf(ctx, made)
+	parts, err := s.partsOf(ctx, file)
 	if err != nil {
 		return err
 	}
 	var errs []error
 	for id, wanted := range parts {
-		errs = append(errs, s.syncPart(ctx, id, made, wanted))
+		errs = append(errs, s.syncPart(ctx, id, file, wanted))
 	}
 	return errors.Join(errs...)
 }
 
-// partsOf returns every part that was ever split from a file, and whether the cut of made includes it.
-func (s *Service) partsOf(ctx context.Context, made doc.Record) (map[doc.ID]bool, error) {
-	revisions, err := s.Records.Revisions(ctx, made.ID)
+// partsOf returns the ID of every document that was ever split from file, and for each whether the file's new
+// split includes it.
+func (s *Service) partsOf(ctx context.Context, file doc.Record) (map[doc.ID]bool, error) {
+	revisions, err := s.Records.Revisions(ctx, file.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -235,8 +237,8 @@ func (s *Service) partsOf(ctx context.Context, made doc.Record) (map[doc.ID]bool
 		}
 	}
 	var wanted []string
-	if made.Cut != nil {
-		for _, d := range made.Cut.Documents {
+	if file.Cut != nil {
+		for _, d := range file.Cut.Documents {
 			wanted = append(wanted, fmt.Sprint(d.Pages))
 		}
 	}
@@ -247,10 +249,11 @@ func (s *Service) partsOf(ctx context.Context, made doc.Record) (map[doc.ID]bool
 	return parts, nil
 }
 
-// checkRemovals refuses a cut that would remove a part that is under legal hold or outside the caller's scope.
-func (s *Service) checkRemovals(ctx context.Context, made doc.Record) error {
+// checkRemovals returns an error if the new split of file would remove a part that is under legal hold or outside
+// the caller's access scope.
+func (s *Service) checkRemovals(ctx context.Context, file doc.Record) error {
 	unlimited := sight.Whole(ctx)
-	parts, err := s.partsOf(unlimited, made)
+	parts, err := s.partsOf(unlimited, file)
 	if err != nil {
 		return err
 	}
@@ -261,7 +264,7 @@ func (s *Service) checkRemovals(ctx context.Context, made doc.Record) error {
 			continue
 		case err != nil:
 			return err
-		case parts[id] || !changesPart(part, made, false):
+		case parts[id] || !changesPart(part, file, false):
 			continue
 		}
 		if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) == doc.NotFound {
@@ -283,29 +286,30 @@ func (s *Service) checkHold(id doc.ID) error {
 	return s.CheckHold(id)
 }
 
-// changesPart reports whether a part has to be restored (wanted) or removed (not wanted) after a cut of parent.
+// changesPart reports whether a document that was split from parent has to change after a new split: to be
+// restored if wanted is true, or to be marked as replaced if it is false.
 func changesPart(part, parent doc.Record, wanted bool) bool {
-	gone := isReplaced(part)
-	return part.State != doc.StateErased && gone == wanted && part.Parent == parent.ID && (part.State != doc.StateFailed || gone)
+	replaced := isReplaced(part)
+	return part.State != doc.StateErased && replaced == wanted && part.Parent == parent.ID && (part.State != doc.StateFailed || replaced)
 }
 
 // syncPart restores a part of parent if wanted is true, and otherwise marks it as replaced.
 func (s *Service) syncPart(ctx context.Context, id doc.ID, parent doc.Record, wanted bool) error {
-	now, err := s.Records.Get(ctx, id)
+	part, err := s.Records.Get(ctx, id)
 	if err != nil {
 		if doc.CodeOf(err) == doc.NotFound {
 			return nil
 		}
 		return err
 	}
-	if !changesPart(now, parent, wanted) {
+	if !changesPart(part, parent, wanted) {
 		return nil
 	}
 	var next doc.Record
 	if wanted {
-		next, err = s.restorePart(ctx, now, parent.By)
+		next, err = s.restorePart(ctx, part, parent.By)
 	} else if err = s.checkHold(id); err == nil { // a hold may have been placed since checkRemovals
-		next, err = now.Next(doc.StateFailed, parent.By, time.Now().UTC())
+		next, err = part.Next(doc.StateFailed, parent.By, time.Now().UTC())
 		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replacedMessage}
 	}
 	if err != nil {
@@ -320,20 +324,20 @@ func (s *Service) syncPart(ctx context.Context, id doc.ID, parent doc.Record, wa
 
 // restorePart returns the revision that restores a replaced part. The part is done again only if it was done
 // before it was replaced and still qualifies for approval.
-func (s *Service) restorePart(ctx context.Context, now doc.Record, by string) (doc.Record, error) {
-	if now.Result == nil {
-		return now.Next(doc.StateQueued, by, time.Now().UTC())
+func (s *Service) restorePart(ctx context.Context, part doc.Record, by string) (doc.Record, error) {
+	if part.Result == nil {
+		return part.Next(doc.StateQueued, by, time.Now().UTC())
 	}
-	revisions, err := s.Records.Revisions(ctx, now.ID)
+	revisions, err := s.Records.Revisions(ctx, part.ID)
 	if err != nil {
-		return now, err
+		return part, err
 	}
 	revisions = slices.DeleteFunc(slices.Clone(revisions), isReplaced)
 	wasDone := len(revisions) > 0 && revisions[len(revisions)-1].State == doc.StateDone
-	next, err := now.Next(doc.StateReview, by, time.Now().UTC())
+	next, err := part.Next(doc.StateReview, by, time.Now().UTC())
 	if err != nil {
-		return now, err
+		return part, err
 	}
-	err = s.Decider.Decide(ctx, now, &next, decision.Request{Reopen: !wasDone})
+	err = s.Decider.Decide(ctx, part, &next, decision.Request{Reopen: !wasDone})
 	return next, err
 }

@@ -34,8 +34,8 @@ func Sums(t doc.Type, r doc.Result) []Sum {
 		if !ok {
 			continue
 		}
-		now, found := check.EvaluateSum(t, c, r.Fields)
-		sum := Sum{Wrong: found && !now.Holds() && !now.Open, Cash: now.Cash, Comes: big.NewRat(now.Left, 100).FloatString(2)}
+		result, found := check.EvaluateSum(t, c, r.Fields)
+		sum := Sum{Wrong: found && !result.Holds() && !result.Open, Cash: result.Cash, Comes: big.NewRat(result.Left, 100).FloatString(2)}
 		for _, x := range terms {
 			term := Term{Field: t.Fields[x.Field], Minus: x.Sign < 0, Optional: x.Optional}
 			if f := r.Field(term.Field.Name); f != nil {

@@ -20,17 +20,17 @@ const (
 const maxRequestTags = 200
 
 // Tag adds and removes tags on a processed document. Errors: NotFound, Conflict, Invalid.
-func (s *Service) Tag(ctx context.Context, id doc.ID, m ActionRequest, add, remove []string) (doc.Record, error) {
-	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
-		if now.State != doc.StateReview && now.State != doc.StateDone {
-			return now, doc.Errorf(doc.Conflict, "document %s is %s: it can be tagged once it was read", id, now.State)
+func (s *Service) Tag(ctx context.Context, id doc.ID, req ActionRequest, add, remove []string) (doc.Record, error) {
+	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
+		if current.State != doc.StateReview && current.State != doc.StateDone {
+			return current, doc.Errorf(doc.Conflict, "document %s is %s: it can be tagged once it has been processed", id, current.State)
 		}
-		tags, err := editTags(now.Tags, add, remove)
+		tags, err := editTags(current.Tags, add, remove)
 		if err != nil {
-			return now, err
+			return current, err
 		}
-		assigned := now.Assigned
-		next, err := now.Next(now.State, m.By, time.Now().UTC())
+		assigned := current.Assigned
+		next, err := current.Next(current.State, req.By, time.Now().UTC())
 		next.Tags, next.Assigned = tags, assigned
 		return next, err
 	})
@@ -50,7 +50,7 @@ func editTags(tags, add, remove []string) ([]string, error) {
 		case tag == "" || slices.ContainsFunc(remove, same(tag)) || slices.ContainsFunc(out, same(tag)):
 			continue
 		case len([]rune(tag)) > maxTagLength || strings.ContainsFunc(tag, func(r rune) bool { return r == ',' || !unicode.IsPrint(r) }):
-			return nil, doc.Errorf(doc.Invalid, "%q is not a valid tag: use up to %d letters, without a comma", tag, maxTagLength)
+			return nil, doc.Errorf(doc.Invalid, "%q is not a valid tag: use up to %d characters, without a comma", tag, maxTagLength)
 		}
 		out = append(out, tag)
 	}

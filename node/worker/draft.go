@@ -37,16 +37,16 @@ const interactiveLLMTimeout = 20 * time.Second
 
 // errInteractiveTimeout is the cause of an interactiveLLMTimeout. It marks the timeout as no fault of the
 // provider.
-var errInteractiveTimeout = errors.New("nobody waits any longer")
+var errInteractiveTimeout = errors.New("timed out waiting for the model")
 
-// completeInteractively asks an LLM for the uncertain fields of a document whose type a user chose, waiting at
-// most interactiveLLMTimeout.
-func (w *Worker) completeInteractively(ctx context.Context, r doc.Record, read doc.Result) doc.Result {
-	if _, encrypted := w.passwords.Load(r.ID); encrypted || w.cfg.Asker == nil || read.Route != doc.RouteReview {
-		return read
+// completeInteractively sends an LLM request for the unverified fields in extracted, after a user has chosen the
+// document's type, and returns the updated result. It waits at most interactiveLLMTimeout.
+func (w *Worker) completeInteractively(ctx context.Context, r doc.Record, extracted doc.Result) doc.Result {
+	if _, encrypted := w.passwords.Load(r.ID); encrypted || w.cfg.Asker == nil || extracted.Route != doc.RouteReview {
+		return extracted
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, interactiveLLMTimeout, errInteractiveTimeout)
 	defer cancel()
-	out, _ := w.cfg.Asker.Complete(ctx, r, read, func(ctx context.Context) (doc.Reading, error) { return w.Words(ctx, r) }, nil)
+	out, _ := w.cfg.Asker.Complete(ctx, r, extracted, func(ctx context.Context) (doc.Reading, error) { return w.Words(ctx, r) }, nil)
 	return out
 }

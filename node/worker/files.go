@@ -35,15 +35,15 @@ type openOriginal struct {
 	used  time.Time
 }
 
-// acquire returns the original with SHA-256 sum, whose bytes were verified when it was opened. Calling done
-// releases it.
-func (f *openFileCache) acquire(ctx context.Context, sum string) (file blob.File, done func(), err error) {
-	key, err := blob.OriginalKeyHex(sum)
+// acquire returns the original file with the given SHA-256, whose bytes were verified when it was opened. Calling
+// done releases it.
+func (f *openFileCache) acquire(ctx context.Context, digest string) (file blob.File, done func(), err error) {
+	key, err := blob.OriginalKeyHex(digest)
 	if err != nil {
 		return nil, nil, err
 	}
 	f.mu.Lock()
-	i := slices.IndexFunc(f.open, func(o *openOriginal) bool { return o.sum == sum && !o.gone })
+	i := slices.IndexFunc(f.open, func(o *openOriginal) bool { return o.sum == digest && !o.gone })
 	if i >= 0 {
 		o := f.open[i]
 		o.users++
@@ -58,9 +58,9 @@ func (f *openFileCache) acquire(ctx context.Context, sum string) (file blob.File
 			return o.file, sync.OnceFunc(func() { f.release(o) }), nil
 		}
 		f.release(o) // the opener may have been cancelled: try again
-		return f.acquire(ctx, sum)
+		return f.acquire(ctx, digest)
 	}
-	o := &openOriginal{sum: sum, ready: make(chan struct{}), users: 1}
+	o := &openOriginal{sum: digest, ready: make(chan struct{}), users: 1}
 	f.open = append(f.open, o)
 	f.mu.Unlock()
 	o.file, o.err = f.store.Open(ctx, key)
@@ -87,9 +87,9 @@ func (f *openFileCache) release(o *openOriginal) {
 	_ = closeAll(unneeded) // opened read-only
 }
 
-// evictLocked removes and returns the unused originals that are expired, erased or in excess of most. The caller
-// must hold f.mu and close them.
-func (f *openFileCache) evictLocked(now time.Time, most int) []*openOriginal {
+// evictLocked removes and returns the unused original files that are expired, erased or in excess of limit. The
+// caller must hold f.mu and close them.
+func (f *openFileCache) evictLocked(now time.Time, limit int) []*openOriginal {
 	unused := 0
 	for _, o := range f.open {
 		if o.users == 0 {
@@ -99,7 +99,7 @@ func (f *openFileCache) evictLocked(now time.Time, most int) []*openOriginal {
 	slices.SortStableFunc(f.open, func(a, b *openOriginal) int { return a.used.Compare(b.used) })
 	var out []*openOriginal
 	f.open = slices.DeleteFunc(f.open, func(o *openOriginal) bool {
-		if o.users > 0 || !o.gone && unused <= most && now.Sub(o.used) < keepOpen {
+		if o.users > 0 || !o.gone && unused <= limit && now.Sub(o.used) < keepOpen {
 			return false
 		}
 		unused--
@@ -109,11 +109,11 @@ func (f *openFileCache) evictLocked(now time.Time, most int) []*openOriginal {
 	return out
 }
 
-// invalidate closes an erased original as soon as it is no longer in use.
-func (f *openFileCache) invalidate(sum string) {
+// invalidate closes the erased original file with the given SHA-256 as soon as it is no longer in use.
+func (f *openFileCache) invalidate(digest string) {
 	f.mu.Lock()
 	for _, o := range f.open {
-		o.gone = o.gone || o.sum == sum
+		o.gone = o.gone || o.sum == digest
 	}
 	unneeded := f.evictLocked(time.Now(), maxUnused)
 	f.mu.Unlock()
@@ -136,9 +136,9 @@ func (f *openFileCache) close() error {
 	return closeAll(unneeded)
 }
 
-func closeAll(os []*openOriginal) error {
+func closeAll(originals []*openOriginal) error {
 	var errs []error
-	for _, o := range os {
+	for _, o := range originals {
 		if o.file != nil {
 			errs = append(errs, o.file.Close())
 		}

@@ -135,8 +135,8 @@ func (w *Worker) extractDocument(ctx context.Context, rec doc.Record) (out extra
 }
 
 // outcomeRevision builds the revision that ends a job from the extraction output or error. It returns an error if
-// the job should be retried.
-func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extract.Output, err error, last bool) (doc.Record, error) {
+// the job should be retried; if lastAttempt is set, a transient extraction error fails the document instead.
+func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extract.Output, err error, lastAttempt bool) (doc.Record, error) {
 	now := time.Now().UTC()
 	if err == nil && len(out.Parts) > 0 {
 		return w.unpackParts(ctx, rec, out)
@@ -153,11 +153,11 @@ func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extrac
 	switch {
 	case reason.Detail == doc.DetailPassword:
 		to = doc.StateHeld
-	case !isPermanent(reason.Code) && !last:
-		w.log.Warn("cannot read the document; trying again", "id", rec.ID, "attempt", rec.Attempts, "error", err)
+	case !isPermanent(reason.Code) && !lastAttempt:
+		w.log.Warn("document processing failed; retrying", "id", rec.ID, "attempt", rec.Attempts, "error", err)
 		return doc.Record{}, err
 	}
-	w.log.Warn("the document cannot be read", "id", rec.ID, "state", to, "code", reason.Code, "detail", reason.Detail)
+	w.log.Warn("document processing failed", "id", rec.ID, "state", to, "code", reason.Code, "detail", reason.Detail)
 	next, err := rec.Next(to, byWorker, now)
 	next.Reason = reason
 	return next, err
@@ -193,7 +193,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent,
 		})
 		if code := doc.CodeOf(err); code == doc.Full || code == doc.Unavailable {
-			w.log.Warn("cannot store what the document holds; trying again later", "id", rec.ID, "error", err)
+			w.log.Warn("cannot store the document's parts; will retry", "id", rec.ID, "error", err)
 			return doc.Record{}, queue.Snooze(storePause)
 		}
 		if isPermanent(doc.CodeOf(err)) { // the other files are still submitted

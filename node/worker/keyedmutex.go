@@ -13,25 +13,25 @@ type keyedMutex struct {
 
 func newKeyedMutex() *keyedMutex { return &keyedMutex{done: map[string]chan struct{}{}} }
 
-// lock acquires the lock for name, or fails when ctx is done. Calling end releases it.
-func (f *keyedMutex) lock(ctx context.Context, name string) (end func(), err error) {
+// lock acquires the lock for name, or fails when ctx is done. Calling unlock releases it.
+func (f *keyedMutex) lock(ctx context.Context, name string) (unlock func(), err error) {
 	for {
 		f.mu.Lock()
-		before, busy := f.done[name]
+		held, busy := f.done[name]
 		if !busy {
-			mine := make(chan struct{})
-			f.done[name] = mine
+			released := make(chan struct{})
+			f.done[name] = released
 			f.mu.Unlock()
 			return func() {
 				f.mu.Lock()
 				delete(f.done, name)
 				f.mu.Unlock()
-				close(mine)
+				close(released)
 			}, nil
 		}
 		f.mu.Unlock()
 		select {
-		case <-before:
+		case <-held:
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
 		}

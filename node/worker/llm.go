@@ -16,36 +16,36 @@ const stageAsking = "asking"
 // kept in memory.
 const maxAwaitingLLM = 200
 
-// completeWithLLM asks an LLM for the fields that extraction left uncertain. A non-nil error states why and until
-// when the document must wait for the response. Password-protected documents are never sent. free releases the
-// slot so that another document can be processed in the meantime.
-func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, read doc.Result, free func()) (doc.Result, *doc.Error) {
-	if _, encrypted := w.passwords.Load(rec.ID); encrypted || w.cfg.Asker == nil || read.Route != doc.RouteReview {
-		return read, nil
+// completeWithLLM sends an LLM request for the unverified fields in extracted and returns the updated result. A
+// non-nil error states why and until when the document must wait for the response. Password-protected documents
+// are never sent. releaseSlot frees the worker slot so that another document can be processed in the meantime.
+func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted doc.Result, releaseSlot func()) (doc.Result, *doc.Error) {
+	if _, encrypted := w.passwords.Load(rec.ID); encrypted || w.cfg.Asker == nil || extracted.Route != doc.RouteReview {
+		return extracted, nil
 	}
-	rested := false
-	rest := func() {
+	released := false
+	beforeWait := func() {
 		select {
 		case w.awaitingLLM <- struct{}{}:
-			rested = true
+			released = true
 			w.load.add(-1)
-			if free != nil {
-				free()
+			if releaseSlot != nil {
+				releaseSlot()
 			}
 		default: // too many are waiting: keep the slot until the response arrives
 		}
 	}
 	defer func() {
-		if rested {
+		if released {
 			w.load.add(1)
 			<-w.awaitingLLM
 		}
 	}()
 	start := time.Now()
-	out, wait := w.cfg.Asker.Complete(ctx, rec, read, func(ctx context.Context) (doc.Reading, error) {
-		w.cfg.Log.Progress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stageAsking, Page: read.Pages, Pages: read.Pages, At: time.Now().UTC()})
+	out, wait := w.cfg.Asker.Complete(ctx, rec, extracted, func(ctx context.Context) (doc.Reading, error) {
+		w.cfg.Log.Progress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stageAsking, Page: extracted.Pages, Pages: extracted.Pages, At: time.Now().UTC()})
 		return w.Words(ctx, rec)
-	}, rest)
+	}, beforeWait)
 	extract.Completed(&out, w.cfg.Books.Site())
 	if len(out.Flags) > 0 { // an LLM response settles values, not findings
 		out.Route = doc.RouteReview

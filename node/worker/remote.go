@@ -13,19 +13,19 @@ func (w *Worker) handleRemoteJob(ctx context.Context, job queue.Job) error {
 	return w.processJob(ctx, job, func(ctx context.Context, rec doc.Record) error { return w.readPagesRemotely(ctx, rec, job.Rest) })
 }
 
-// readPagesRemotely has a remote worker read a document's pages, and caches them. A file that cannot be read
-// remotely is then read locally, which yields the reason.
-func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, begun func()) error {
+// readPagesRemotely has a remote worker read a document's pages, and caches them. It calls onStart when the worker
+// begins. A file that cannot be read remotely is then read locally, which yields the reason.
+func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, onStart func()) error {
 	if _, encrypted := w.passwords.Load(rec.ID); encrypted {
 		return nil
 	}
-	if _, known := w.cfg.Reader.Remembered(rec.SHA256); known {
+	if _, cached := w.cfg.Reader.Remembered(rec.SHA256); cached {
 		return nil
 	}
 	w.load.add(-1) // free the local slot in the meantime
 	defer w.load.add(1)
-	ask := PagesRequest{SHA256: rec.SHA256, Name: rec.Name, Whole: rec.Channel == fromBatch || rec.Split == doc.SplitNever}
-	read, err := w.cfg.Away.Read(ctx, ask, begun)
+	req := PagesRequest{SHA256: rec.SHA256, Name: rec.Name, Whole: rec.Channel == fromBatch || rec.Split == doc.SplitNever}
+	pages, err := w.cfg.Away.Read(ctx, req, onStart)
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
@@ -33,8 +33,8 @@ func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, begun fu
 		return queue.Snooze(0)
 	case err != nil:
 		return err // the document may be the cause, so the attempt counts
-	case len(read.Pages) > 0:
-		w.cfg.Reader.Remember(rec.SHA256, read)
+	case len(pages.Pages) > 0:
+		w.cfg.Reader.Remember(rec.SHA256, pages)
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ const (
 	PathPassword = "/secret"
 )
 
-// PagesRequest asks another member to read some pages.
+// PagesRequest is a request to another node or a remote worker to read the text of some pages of a file.
 type PagesRequest struct {
 	SHA256 string `json:"sha256"`
 	Name   string `json:"name"`
@@ -46,23 +46,23 @@ func (w *Worker) idlePeerReaders(in extract.Input, pages int) []extract.Helper {
 }
 
 // PagesFor reads pages on behalf of another node. It returns Unavailable if no slot is free.
-func (w *Worker) PagesFor(ctx context.Context, ask PagesRequest) ([]doc.Page, error) {
-	if len(ask.Pages) > maxPagesPerRequest {
-		return nil, doc.Errorf(doc.Invalid, "%d pages are more than the %d that may be asked for at once", len(ask.Pages), maxPagesPerRequest)
+func (w *Worker) PagesFor(ctx context.Context, req PagesRequest) ([]doc.Page, error) {
+	if len(req.Pages) > maxPagesPerRequest {
+		return nil, doc.Errorf(doc.Invalid, "%d pages were requested, but the limit is %d per request", len(req.Pages), maxPagesPerRequest)
 	}
-	end, ok := w.load.tryAcquire()
+	release, ok := w.load.tryAcquire()
 	if !ok {
 		return nil, doc.Errorf(doc.Unavailable, "no worker is free")
 	}
-	defer end()
+	defer release()
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
-	f, done, err := w.files.acquire(ctx, ask.SHA256)
+	f, done, err := w.files.acquire(ctx, req.SHA256)
 	if err != nil {
 		return nil, err
 	}
 	defer done()
-	return w.cfg.Reader.SomePages(ctx, extract.Input{Name: ask.Name, R: f, Size: f.Size(), SHA256: ask.SHA256, Whole: ask.Whole}, ask.Pages)
+	return w.cfg.Reader.SomePages(ctx, extract.Input{Name: req.Name, R: f, Size: f.Size(), SHA256: req.SHA256, Whole: req.Whole}, req.Pages)
 }
 
 // fetchWordsFromPeers returns a document's page text from another node's cache.
@@ -88,7 +88,7 @@ func (w *Worker) SetPassword(ctx context.Context, p Password) {
 	w.passwords.Store(p.ID, p.Password)
 	for _, id := range w.cfg.Members.Up() {
 		if err := w.cfg.Members.Post(ctx, id, PathPassword, p, 1<<16, nil); err != nil {
-			w.log.Warn("a member was not told the password of a document; if it reads the document, it asks for it again", "member", id, "id", p.ID, "error", err)
+			w.log.Warn("cannot send document password to node; it will prompt again if it processes the document", "member", id, "id", p.ID, "error", err)
 		}
 	}
 }
@@ -96,7 +96,7 @@ func (w *Worker) SetPassword(ctx context.Context, p Password) {
 // ReceivePassword stores a password sent by another node.
 func (w *Worker) ReceivePassword(p Password) error {
 	if !p.ID.Valid() {
-		return doc.Errorf(doc.Invalid, "not a password of a document")
+		return doc.Errorf(doc.Invalid, "invalid document ID in password message")
 	}
 	w.passwords.Store(p.ID, p.Password)
 	return nil

@@ -16,14 +16,14 @@ func (w *Worker) Start() {
 
 // SetConsuming starts or stops consuming jobs from the log, and reports whether the state changed. Stopping waits
 // for the documents in progress.
-func (w *Worker) SetConsuming(yes bool) (changed bool) {
+func (w *Worker) SetConsuming(enabled bool) (changed bool) {
 	t := &w.taking
 	t.Lock()
 	defer t.Unlock()
-	if !t.open || yes == (t.jobs != nil) {
+	if !t.open || enabled == (t.jobs != nil) {
 		return false
 	}
-	if !yes {
+	if !enabled {
 		t.jobs.Stop()
 		t.jobs = nil
 		return true
@@ -43,7 +43,7 @@ func (w *Worker) startConsumer(c queue.WorkConfig, handle func(context.Context, 
 	w.taking.jobs.Retry(func(ctx context.Context) error {
 		return w.cfg.Log.Work(ctx, c, handle)
 	}, func(err error) {
-		w.log.Error("cannot take documents from the log; trying again in a second", "error", err)
+		w.log.Error("cannot consume documents from the log; retrying in a second", "error", err)
 	})
 }
 

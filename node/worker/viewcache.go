@@ -24,10 +24,10 @@ type viewCacheEntry struct {
 	at    time.Time
 }
 
-func (s *viewCache) get(sum string) (doc.Reading, bool) {
+func (s *viewCache) get(digest string) (doc.Reading, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	i := s.index(sum)
+	i := s.index(digest)
 	if i < 0 {
 		return doc.Reading{}, false
 	}
@@ -37,15 +37,15 @@ func (s *viewCache) get(sum string) (doc.Reading, bool) {
 	return found.words, true
 }
 
-// put caches words and evicts the least recently used documents while there are too many pages. The newest
-// document is kept whatever its size.
-func (s *viewCache) put(sum string, words doc.Reading) {
+// put caches the page text of the file with the given SHA-256, and evicts the least recently used documents while
+// there are too many pages. The newest document is kept whatever its size.
+func (s *viewCache) put(digest string, words doc.Reading) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if i := s.index(sum); i >= 0 {
+	if i := s.index(digest); i >= 0 {
 		s.entries = slices.Delete(s.entries, i, i+1)
 	}
-	s.entries = append(s.entries, viewCacheEntry{sum, words, time.Now()})
+	s.entries = append(s.entries, viewCacheEntry{digest, words, time.Now()})
 	pages := 0
 	for i := len(s.entries) - 1; i >= 0; i-- {
 		if pages += len(s.entries[i].words.Pages); pages > maxViewCachePages && i < len(s.entries)-1 {
@@ -55,10 +55,10 @@ func (s *viewCache) put(sum string, words doc.Reading) {
 	}
 }
 
-func (s *viewCache) remove(sum string) {
+func (s *viewCache) remove(digest string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.entries = slices.DeleteFunc(s.entries, func(l viewCacheEntry) bool { return l.sum == sum })
+	s.entries = slices.DeleteFunc(s.entries, func(l viewCacheEntry) bool { return l.sum == digest })
 }
 
 // expire evicts the entries that were last used before since.
@@ -68,6 +68,7 @@ func (s *viewCache) expire(since time.Time) {
 	s.entries = slices.DeleteFunc(s.entries, func(l viewCacheEntry) bool { return l.at.Before(since) })
 }
 
-func (s *viewCache) index(sum string) int {
-	return slices.IndexFunc(s.entries, func(l viewCacheEntry) bool { return l.sum == sum })
+// index returns the position of the entry for the file with the given SHA-256, or -1. The caller must hold s.mu.
+func (s *viewCache) index(digest string) int {
+	return slices.IndexFunc(s.entries, func(l viewCacheEntry) bool { return l.sum == digest })
 }

@@ -93,8 +93,9 @@ func (w *Worker) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
 	return w.completeInteractively(ctx, r, out.Result), nil
 }
 
-// Answers extracts fields from words as r's type, once with each of known.
-func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error) {
+// Answers extracts fields from the page text words as r's type, once with each set of learned models in knowledge,
+// and returns the results in the same order.
+func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, knowledge []lesson.Knowledge) ([]doc.Result, error) {
 	in, done, err := w.extractionInput(ctx, r)
 	if err != nil {
 		return nil, err
@@ -106,13 +107,13 @@ func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, k
 		return nil, err
 	}
 	var out []doc.Result
-	for _, k := range known {
+	for _, k := range knowledge {
 		in.Knowledge = extract.Known{r.Type: k}
-		answer, err := w.cfg.Reader.Answer(read, in.Question)
+		output, err := w.cfg.Reader.Answer(read, in.Question)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, answer.Result)
+		out = append(out, output.Result)
 	}
 	return out, nil
 }
@@ -127,11 +128,11 @@ func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]
 			return b, nil
 		}
 	}
-	turn := 0
+	rotation := 0
 	if r.Result != nil {
 		words, err := w.Words(ctx, r)
 		if err == nil && page >= 1 && page <= len(words.Pages) {
-			turn = words.Pages[page-1].Turned
+			rotation = words.Pages[page-1].Turned
 		}
 	}
 	in, done, err := w.openInput(ctx, r)
@@ -139,10 +140,10 @@ func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]
 		return nil, err
 	}
 	defer done()
-	b, err := w.cfg.Reader.Picture(ctx, in, page, turn, width)
+	b, err := w.cfg.Reader.Picture(ctx, in, page, rotation, width)
 	if err == nil && !encrypted {
 		if err := w.cfg.Pictures.Put(cache.Renders, key, b); err != nil {
-			w.log.Warn("picture of a page not cached; it will be painted again", "error", err)
+			w.log.Warn("cannot cache page image; it will be rendered again", "error", err)
 		}
 	}
 	return b, err

@@ -76,10 +76,10 @@ type Books interface {
 
 // Completer fills in uncertain fields by means of LLM requests.
 type Completer interface {
-	// Complete returns the result read, completed with LLM responses, or unchanged if no LLM is available. words
-	// returns the document's page text, and rest is called before any waiting. An error states why and until when
-	// the document must wait for a response.
-	Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (doc.Result, *doc.Error)
+	// Complete returns the extracted result, completed with LLM responses, or unchanged if no LLM is available.
+	// words returns the document's page text, and beforeWait is called before any waiting. An error states why and
+	// until when the document must wait for a response.
+	Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (doc.Result, *doc.Error)
 }
 
 // Members provides access to the other nodes.
@@ -87,19 +87,19 @@ type Members interface {
 	Up() []string   // IDs of the reachable nodes
 	Idle() []string // IDs of the nodes with a worker free to read pages
 	// Post sends body as JSON to the node id and decodes a response of at most limit bytes.
-	Post(ctx context.Context, id, path string, body any, limit int64, into any) error
+	Post(ctx context.Context, id, path string, body any, limit int64, result any) error
 	// Get fetches JSON of at most limit bytes from the node id.
-	Get(ctx context.Context, id, path string, limit int64, into any) error
+	Get(ctx context.Context, id, path string, limit int64, result any) error
 }
 
 // RemoteWorkers is a pool of machines that only read pages and are not cluster nodes.
 type RemoteWorkers interface {
 	// Slot waits until a remote worker is idle or ctx is done. Calling free releases the slot.
 	Slot(ctx context.Context) (free func())
-	// Read has a remote worker read a whole file, and calls begun when it starts. A result without pages means
+	// Read has a remote worker read a whole file, and calls onStart when it starts. A result without pages means
 	// that the worker cannot read the file. Errors: Unavailable if no worker started or the worker returned the
 	// file; others if the worker was lost while reading it.
-	Read(ctx context.Context, ask PagesRequest, begun func()) (doc.Reading, error)
+	Read(ctx context.Context, req PagesRequest, onStart func()) (doc.Reading, error)
 }
 
 // Metrics records processing times and outcomes.

@@ -42,13 +42,13 @@ const fileSize = 5700
 
 func main() {
 	var o options
-	flag.StringVar(&o.bin, "bin", "bin/recto", "the program to measure")
+	flag.StringVar(&o.bin, "bin", "bin/recto", "the binary to measure")
 	flag.StringVar(&o.dir, "dir", "/var/tmp/growth-queue", "for data; removed at the end")
 	flag.StringVar(&o.python, "python", "python3", "a Python that has celery[redis]")
-	flag.StringVar(&o.redis, "redis", "redis-server", "the program of Redis")
-	flag.IntVar(&o.turns, "turns", 3, "how often each is measured")
-	flag.IntVar(&o.producers, "producers", 8, "that send at the same time")
-	flag.IntVar(&o.each, "each", 100, "files of one producer")
+	flag.StringVar(&o.redis, "redis", "redis-server", "the Redis server binary")
+	flag.IntVar(&o.turns, "turns", 3, "number of measurements of each system")
+	flag.IntVar(&o.producers, "producers", 8, "number of concurrent producers")
+	flag.IntVar(&o.each, "each", 100, "number of files per producer")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 	defer stop()
@@ -76,7 +76,7 @@ func run(ctx context.Context, o options) error {
 				return err
 			}
 		}
-		fmt.Printf("turn %d: Recto accepted %.0f and did %.0f a second, Celery %.0f and %.0f\n", turn+1,
+		fmt.Printf("turn %d: Recto accepted %.0f and completed %.0f per second, Celery %.0f and %.0f\n", turn+1,
 			recto[turn].accepted, recto[turn].done, peer[turn].accepted, peer[turn].done)
 	}
 	median := func(all []rates, of func(rates) float64) float64 {

@@ -104,7 +104,7 @@ func Until(ctx context.Context, what string, ok func() bool) error {
 	for !ok() {
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("waited in vain until %s: %w", what, ctx.Err())
+			return fmt.Errorf("timed out waiting until %s: %w", what, ctx.Err())
 		case <-time.After(20 * time.Millisecond):
 		}
 	}
@@ -143,7 +143,7 @@ func (n *Node) Memory(name string) (float64, error) {
 			return float64(kb) / 1024, err
 		}
 	}
-	return 0, fmt.Errorf("the system says nothing of %s", name)
+	return 0, fmt.Errorf("the process status has no field %s", name)
 }
 
 // Settled returns the number of documents whose automatic processing has ended.

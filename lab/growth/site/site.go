@@ -27,7 +27,7 @@ const (
 	RareVendor = "Quandel und Zwirner" // issues one document in 20,000
 )
 
-// New returns a Generator for the given number of documents, spread over the three years before now. Their
+// New returns a Site that generates the given number of documents, spread over the three years before now. Their
 // extraction results are modelled on sample.
 func New(sample doc.Record, documents int, now time.Time) Site {
 	r := rand.New(rand.NewPCG(7, 7))

@@ -25,8 +25,8 @@ import (
 
 func main() {
 	part := flag.String("part", "look", "look or last")
-	model := flag.String("model", reader.RulesOnly, "file of a model that has not learned from these vendors")
-	first := flag.Bool("first", false, "only vendors of whom the folder has no picture either")
+	model := flag.String("model", reader.RulesOnly, "model file that was not trained on these suppliers")
+	first := flag.Bool("first", false, "only suppliers that have no image in the folder either")
 	flag.Parse()
 	if err := run(os.Stdout, flag.Arg(0), *part, *model, *first); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -34,8 +34,10 @@ func main() {
 	}
 }
 
-// run scores the extraction of one part of the receipts in dir and writes the accuracy to w.
-func run(w io.Writer, dir, part, model string, first bool) error {
+// run scores the extraction of the receipts in dir with the given model file and writes the accuracy to w. part is
+// "look" (the development set) or "last" (the held-out set). If unseenOnly is set, suppliers that have any image
+// in dir are omitted.
+func run(w io.Writer, dir, part, model string, unseenOnly bool) error {
 	all, err := eval.Load(dir)
 	if err != nil {
 		return err
@@ -44,12 +46,12 @@ func run(w io.Writer, dir, part, model string, first bool) error {
 	if err != nil {
 		return err
 	}
-	known, err := reader.Knowledge(model)
+	knowledge, err := reader.Knowledge(model)
 	if err != nil {
 		return err
 	}
-	cases := selectCases(all, part, first)
-	outcomes, err := extractTranscripts(cases, receipt, known)
+	cases := selectCases(all, part, unseenOnly)
+	outcomes, err := extractTranscripts(cases, receipt, knowledge)
 	if err != nil {
 		return err
 	}
@@ -65,17 +67,17 @@ func run(w io.Writer, dir, part, model string, first bool) error {
 	return nil
 }
 
-// selectCases returns the cases of the named part that have a transcript and no document. If first is set, it
-// omits vendors of which the folder has any image.
-func selectCases(all []eval.Case, part string, first bool) []eval.Case {
-	pictured := map[string]bool{}
+// selectCases returns the cases that have a transcript and no document, from the part "look" (the development set)
+// or "last" (the held-out set). If unseenOnly is set, it omits suppliers that have any image in the folder.
+func selectCases(all []eval.Case, part string, unseenOnly bool) []eval.Case {
+	hasImage := map[string]bool{}
 	for _, c := range all {
-		pictured[c.Vendor] = pictured[c.Vendor] || c.Path != ""
+		hasImage[c.Vendor] = hasImage[c.Vendor] || c.Path != ""
 	}
 	var out []eval.Case
 	for _, c := range all {
-		last := sha256.Sum256([]byte(c.Vendor))[0]%2 == 1
-		if c.Path == "" && c.Boxes != "" && last == (part == "last") && !(first && pictured[c.Vendor]) {
+		heldOut := sha256.Sum256([]byte(c.Vendor))[0]%2 == 1
+		if c.Path == "" && c.Boxes != "" && heldOut == (part == "last") && !(unseenOnly && hasImage[c.Vendor]) {
 			out = append(out, c)
 		}
 	}

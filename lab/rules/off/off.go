@@ -14,18 +14,18 @@ var (
 	stepLimit = 1 << 62 // most steps that one document may take
 )
 
-// SetDisabled disables the rules numbered first to last, inclusive, or enables them if out is false.
-func SetDisabled(first, last int, out bool) {
+// SetDisabled disables the rules numbered first to last, inclusive, or enables them if disable is false.
+func SetDisabled(first, last int, disable bool) {
 	for n := first; n <= last; n++ {
-		disabled[n] = out
+		disabled[n] = disable
 	}
 }
 
-// LimitSteps resets the step counter and makes extraction panic after most steps; 0 means no limit. It returns the
-// number of steps taken before the reset.
-func LimitSteps(most int) int {
+// LimitSteps resets the step counter and makes extraction panic after limit rule evaluations; 0 means no limit. It
+// returns the number of evaluations before the reset.
+func LimitSteps(limit int) int {
 	before := steps
-	if steps, stepLimit = 0, most; most == 0 {
+	if steps, stepLimit = 0, limit; limit == 0 {
 		stepLimit = 1 << 62
 	}
 	return before
@@ -38,28 +38,29 @@ func Goes(n int) bool {
 		return true
 	}
 	if steps++; steps > stepLimit {
-		panic("it goes on for ever")
+		panic("step limit exceeded")
 	}
 	reached[n] = true
 	return !disabled[n]
 }
 
-// Without reports whether condition n is disabled, and records that it was reached, which means that the document
-// does not meet it.
+// Without reports whether the condition with rule number n is disabled, and records that it was reached. The
+// instrumented code calls it only when the condition is false for the document.
 func Without(n int) bool { return !Goes(n) }
 
 // SetWeights overrides the rules' weights with values, indexed by rule number. nil restores the product's weights.
 func SetWeights(values []float64) { weights = values }
 
-// Weight returns the current value of weight n: 0 if it is disabled, else its override if there is one, else is.
-func Weight(n int, is float64) float64 {
+// Weight returns the current value of the weight with rule number n: 0 if it is disabled, its override from
+// SetWeights if there is one, and otherwise original.
+func Weight(n int, original float64) float64 {
 	switch {
 	case !Goes(n):
 		return 0
 	case weights != nil:
 		return weights[n]
 	}
-	return is
+	return original
 }
 
 // Reached returns the numbers of the rules reached since the previous call, in ascending order.

@@ -89,7 +89,7 @@ func parseQuery(r *api.Request, limit int) (doc.DeedQuery, error) {
 		q.Document, q.About = id, ""
 	}
 	if q.Document != "" && !q.Document.Valid() {
-		return q, doc.Errorf(doc.Invalid, "%q is no id of a document", string(q.Document))
+		return q, doc.Errorf(doc.Invalid, "%q is not a valid document ID", string(q.Document))
 	}
 	for _, day := range []struct {
 		name string
@@ -102,7 +102,7 @@ func parseQuery(r *api.Request, limit int) (doc.DeedQuery, error) {
 		}
 		at, err := time.Parse(time.DateOnly, text)
 		if err != nil {
-			return q, doc.Errorf(doc.Invalid, "%q is no day: write it as 2026-11-23", text)
+			return q, doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", text)
 		}
 		*day.into = at.AddDate(0, 0, day.add)
 	}
@@ -168,7 +168,7 @@ func (p handlers) listJSON(r *api.Request) error {
 	if text := r.Query("limit"); text != "" {
 		var err error
 		if limit, err = strconv.Atoi(text); err != nil {
-			return doc.Errorf(doc.Invalid, "limit: %q is no number", text)
+			return doc.Errorf(doc.Invalid, "limit: %q is not a number", text)
 		}
 	}
 	q, err := parseQuery(r, limit)

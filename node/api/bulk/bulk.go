@@ -66,7 +66,7 @@ func selectedDocuments(r *api.Request) (ids []doc.ID, value func(name string) st
 	seen := map[string]bool{}
 	for _, s := range v["id"] {
 		if !doc.ID(s).Valid() {
-			return nil, nil, doc.Errorf(doc.Invalid, "%q is no id of a document", s)
+			return nil, nil, doc.Errorf(doc.Invalid, "%q is not a valid document ID", s)
 		}
 		if !seen[s] {
 			seen[s] = true

@@ -108,7 +108,7 @@ func (p handlers) dryRunJSON(r *api.Request) error {
 	}
 	in := r.Input().(*TrialRequest)
 	if in.Type.Name != name {
-		return doc.Errorf(doc.Invalid, "the body says type %q, the address %q", in.Type.Name, name)
+		return doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", in.Type.Name, name)
 	}
 	if len(in.Examples) > maxExamplesPerType || slices.ContainsFunc(in.Examples, func(id doc.ID) bool { return !id.Valid() }) {
 		return doc.Errorf(doc.Invalid, "give at most %d examples, each the ID of a document", maxExamplesPerType)

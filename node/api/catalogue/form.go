@@ -178,7 +178,7 @@ func validateSumChecks(t doc.Type) error {
 		for _, name := range append(strings.FieldsFunc(left, func(r rune) bool { return r == '+' || r == '-' }), right) {
 			m := checkTermPattern.FindStringSubmatch(name)
 			if m == nil {
-				return doc.Errorf(doc.Invalid, "check %q: %q is no name of a field", c, name)
+				return doc.Errorf(doc.Invalid, "check %q: %q is not a valid field name", c, name)
 			}
 			if f, ok := t.Field(m[1]); !ok || f.Type != doc.Money {
 				return doc.Errorf(doc.Invalid, "check %q: there is no amount called %q", c, m[1])

@@ -67,7 +67,7 @@ func Open(f Files, host string) (*Certificates, error) {
 	c := &Certificates{certFile: f.Cert, keyFile: f.Key, host: host, log: f.Logger, now: time.Now}
 	if c.certFile == "" {
 		if f.Dir == "" {
-			return nil, fmt.Errorf("listen on %s: needs a certificate, a folder to make one in, or plain HTTP asked for", f.Addr)
+			return nil, fmt.Errorf("listen on %s: configure a certificate, a folder for a self-signed certificate, or plain HTTP", f.Addr)
 		}
 		if err := durable.MkdirAll(f.Dir); err != nil {
 			return nil, fmt.Errorf("make certificate folder: %w", err)
@@ -102,7 +102,7 @@ func (c *Certificates) current() *tls.Certificate {
 	c.checked = now
 	if c.stamp != c.stamps() || (c.self && c.stale(c.cert)) {
 		if err := c.load(); err != nil {
-			c.log.Error("certificate not replaced, the old one stays", slog.String("error", err.Error()))
+			c.log.Error("certificate reload failed; keeping the old certificate", slog.String("error", err.Error()))
 			c.stamp = c.stamps() // one log line a change
 		}
 	}
@@ -125,7 +125,7 @@ func (c *Certificates) load() error {
 	cert, err := tls.LoadX509KeyPair(c.certFile, c.keyFile)
 	if c.self && (err != nil || c.stale(&cert)) {
 		if err := c.make(); err != nil {
-			return fmt.Errorf("make certificate: %w", err)
+			return fmt.Errorf("create certificate: %w", err)
 		}
 		stamp = c.stamps()
 		cert, err = tls.LoadX509KeyPair(c.certFile, c.keyFile)
@@ -173,7 +173,7 @@ func (c *Certificates) make() error {
 	}
 	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 120))
 	if err != nil {
-		return fmt.Errorf("make serial number: %w", err)
+		return fmt.Errorf("generate serial number: %w", err)
 	}
 	now := c.now()
 	names := c.names()
@@ -222,11 +222,11 @@ func (c *Certificates) key() (*ecdsa.PrivateKey, error) {
 				}
 			}
 		}
-		c.log.Warn("the self-made key is damaged: making a new one")
+		c.log.Warn("key of the self-signed certificate is corrupt; generating a new key")
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return nil, fmt.Errorf("make key: %w", err)
+		return nil, fmt.Errorf("generate key: %w", err)
 	}
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {

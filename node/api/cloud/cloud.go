@@ -161,7 +161,7 @@ func (h handlers) getUsage(r *api.Request) error {
 	if s := r.Query("weeks"); s != "" {
 		n, err := strconv.Atoi(s)
 		if err != nil || n < 1 || n > maxUsageWeeks {
-			return doc.Errorf(doc.Invalid, "weeks: %q is no number from 1 to %d", s, maxUsageWeeks)
+			return doc.Errorf(doc.Invalid, "weeks: %q is not a number from 1 to %d", s, maxUsageWeeks)
 		}
 		weeks = n
 	}
@@ -187,12 +187,12 @@ func (h handlers) listLedgerEntries(r *api.Request) error {
 	if s := r.Query("limit"); s != "" {
 		n, err := strconv.Atoi(s)
 		if err != nil || n < 1 || n > maxLedgerEntries {
-			return doc.Errorf(doc.Invalid, "limit: %q is no number from 1 to %d", s, maxLedgerEntries)
+			return doc.Errorf(doc.Invalid, "limit: %q is not a number from 1 to %d", s, maxLedgerEntries)
 		}
 		limit = n
 	}
 	if id != "" && !id.Valid() {
-		return doc.Errorf(doc.Invalid, "document: %q is no ID of a document", id)
+		return doc.Errorf(doc.Invalid, "document: %q is not a valid document ID", id)
 	}
 	out, err := h.Departures(r.Context(), id, limit)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 func (h handlers) forecastFromQuery(r *api.Request) (doc.ModelForecast, error) {
 	n, err := strconv.Atoi(r.Query("documents"))
 	if err != nil {
-		return doc.ModelForecast{}, doc.Errorf(doc.Invalid, "%q is no number of documents", r.Query("documents"))
+		return doc.ModelForecast{}, doc.Errorf(doc.Invalid, "%q is not a valid number of documents", r.Query("documents"))
 	}
 	return h.Forecast(r.Context(), r.Query("type"), n)
 }

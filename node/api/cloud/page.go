@@ -189,7 +189,7 @@ func (h handlers) setEgressRule(r *api.Request, v url.Values) error {
 func (h handlers) setMonthlyLimit(r *api.Request, v url.Values) error {
 	amount, err := strconv.ParseFloat(strings.Replace(v.Get("month"), ",", ".", 1), 64)
 	if err != nil || amount < 0 || amount > 1e9 || math.IsNaN(amount) {
-		return doc.Errorf(doc.Invalid, "%q is no amount like 10.00", v.Get("month"))
+		return doc.Errorf(doc.Invalid, "%q is not a valid amount: use the format 10.00", v.Get("month"))
 	}
 	return h.updateSettings(r, func(s *doc.CloudSettings) error {
 		s.Caps = slices.DeleteFunc(s.Caps, func(o doc.CloudCap) bool { return o.Per == doc.CapMonth && o.Type == "" && o.Source == "" })

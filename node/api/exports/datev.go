@@ -44,7 +44,7 @@ func (b DatevPages) monthSelection(r *api.Request) (month time.Time, q doc.Query
 	month = time.Date(now.Year(), now.Month()-1, 1, 0, 0, 0, 0, time.UTC)
 	if said := r.Query("month"); said != "" {
 		if month, err = time.Parse(monthLayout, said); err != nil {
-			return month, q, set, doc.Errorf(doc.Invalid, "%q is no month: write it as 2026-11", said)
+			return month, q, set, doc.Errorf(doc.Invalid, "%q is not a valid month: use the format 2026-11", said)
 		}
 	}
 	q.IssuedFrom, q.IssuedTo = month.Format(time.DateOnly), month.AddDate(0, 1, -1).Format(time.DateOnly)

@@ -65,7 +65,7 @@ func (p handlers) setLanguage(r *api.Request) error {
 	}
 	language := v.Get("language")
 	if language != "" && !ui.Speaks(language) {
-		return doc.Errorf(doc.Invalid, "the pages do not speak %q", language)
+		return doc.Errorf(doc.Invalid, "the language %q is not supported", language)
 	}
 	if err := p.auth.SetLanguage(r.Context(), r.Who().ID, language); err != nil {
 		return err

@@ -65,7 +65,7 @@ func (p handlers) renderKeysWithError(r *api.Request, typed url.Values, wrong st
 func (p handlers) createKey(r *api.Request, typed url.Values) (string, error) {
 	n, err := strconv.Atoi(typed.Get("days"))
 	if err != nil || !slices.Contains(keyLifetimeDays, n) {
-		return "", doc.Errorf(doc.Invalid, "choose how long the key is good")
+		return "", doc.Errorf(doc.Invalid, "choose how long the key is valid")
 	}
 	var expires time.Time
 	if n > 0 {

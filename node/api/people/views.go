@@ -24,7 +24,7 @@ func (p handlers) saveView(r *api.Request) error {
 	}
 	asked, err := url.ParseQuery(v.Get("query"))
 	if err != nil {
-		return doc.Errorf(doc.Invalid, "these are no filters of a list: %v", err)
+		return doc.Errorf(doc.Invalid, "invalid list filters: %v", err)
 	}
 	asked.Del("cursor")
 	view := auth.View{Name: v.Get("name"), Query: asked.Encode()}

@@ -21,17 +21,17 @@ const (
 
 // pageRoutes returns the routes of the Postgres page and its forms.
 func (h handlers) pageRoutes() []api.Route {
-	form := func(path, action, about string, do func(*api.Request, url.Values) (ui.Postgres, error)) api.Route {
-		return api.Route{Method: "POST", Path: pagePath + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Handle: func(r *api.Request) error {
+	form := func(path, action, summary string, do func(*api.Request, url.Values) (ui.Postgres, error)) api.Route {
+		return api.Route{Method: "POST", Path: pagePath + path, Perm: auth.Maintain, Page: true, Action: action, Summary: summary, Handle: func(r *api.Request) error {
 			v, err := r.Form()
 			if err != nil {
 				return err
 			}
 			view, err := do(r, v)
-			var known *doc.Error
+			var docErr *doc.Error
 			switch {
-			case errors.As(err, &known):
-				view.Error = known.Message
+			case errors.As(err, &docErr):
+				view.Error = docErr.Message
 			case err != nil:
 				return err
 			case view.Tried == "":

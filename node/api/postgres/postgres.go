@@ -26,15 +26,15 @@ type Replica interface {
 	SQL() string
 	// Reconcile starts comparing the replica with the documents. Errors: Invalid if no database is configured;
 	// Conflict if a reconciliation is already running.
-	Reconcile(ctx context.Context, how doc.ReconcileSetting) (doc.Reconciled, error)
+	Reconcile(ctx context.Context, setting doc.ReconcileSetting) (doc.Reconciled, error)
 	// Reconciled returns this node's running or most recent reconciliation. Errors: NotFound.
 	Reconciled() (doc.Reconciled, error)
 }
 
 // Routes returns the API routes and the page for the Postgres replica.
-func Routes(c Replica) []api.Route {
+func Routes(replica Replica) []api.Route {
 	const base = "/api/v1/postgres"
-	h := handlers{c}
+	h := handlers{replica}
 	return append([]api.Route{
 		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "how the copy of documents in Postgres is", Answer: doc.Postgres{}},
 		{Method: "PUT", Path: base, Perm: auth.Maintain, Action: "postgres.set", Handle: h.setDatabase, Summary: "copy documents to a Postgres database, after a trial", Body: doc.PostgresSetting{}, Answer: doc.Postgres{}},
@@ -56,7 +56,7 @@ func (h handlers) getStatus(r *api.Request) error { return r.JSON(h.replica.Stat
 func (h handlers) setDatabase(r *api.Request) error {
 	in := r.Input().(*doc.PostgresSetting)
 	if in.DSN == "" {
-		return doc.Errorf(doc.Invalid, "name a database: {\"dsn\": \"postgres://user:password@host:5432/database\"}")
+		return doc.Errorf(doc.Invalid, "specify a database: {\"dsn\": \"postgres://user:password@host:5432/database\"}")
 	}
 	out, err := h.replica.Set(r.Context(), in.DSN, in.Anyway, r.Who().String())
 	if err != nil {

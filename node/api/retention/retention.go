@@ -157,7 +157,7 @@ func (p Pages) setRuleForm(r *api.Request, typed url.Values) error {
 	if years := typed.Get("years"); years != "" {
 		var err error
 		if rule.Years, err = strconv.Atoi(years); err != nil {
-			return doc.Errorf(doc.Invalid, "%q is no number of years", years)
+			return doc.Errorf(doc.Invalid, "%q is not a valid number of years", years)
 		}
 	}
 	return p.updateRules(r, func(s *doc.Keeping) { replaceRule(s, rule) })
@@ -243,7 +243,7 @@ func (p Pages) exportErasures(r *api.Request) error {
 		}
 		when, err := time.Parse(time.DateOnly, text)
 		if err != nil {
-			return doc.Errorf(doc.Invalid, "%q is no day: write it as 2026-11-23", text)
+			return doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", text)
 		}
 		*day.into = when.AddDate(0, 0, day.add)
 	}
@@ -252,7 +252,7 @@ func (p Pages) exportErasures(r *api.Request) error {
 	if err := w.Write([]string{"document", "sha256", "bytes", "received", "erased", "by", "person"}); err != nil {
 		return err
 	}
-	err := p.Keeper.Erased(r.Context(), from, to, func(e doc.Erased) error {
+	err := p.Keeper.ForEachErased(r.Context(), from, to, func(e doc.Erased) error {
 		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(p.Named(e.By))})
 	})
 	if err != nil {

@@ -255,7 +255,7 @@ func (p handlers) mergeSupplierForm(r *api.Request, id string, typed values) (st
 	}
 	others := slices.DeleteFunc(found.Suppliers, func(s doc.SupplierLine) bool { return s.ID == id })
 	if len(others) != 1 {
-		return "", doc.Errorf(doc.Invalid, "%d suppliers match %q: type the number or the VAT number of the one that is meant", len(others), typed.Get("as"))
+		return "", doc.Errorf(doc.Invalid, "%d suppliers match %q: enter the supplier number or VAT number to select one", len(others), typed.Get("as"))
 	}
 	return "/suppliers/" + others[0].ID, p.books.SameSupplier(r.Context(), id, others[0].ID)
 }

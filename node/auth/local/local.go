@@ -38,16 +38,17 @@ func Local(dir string) (Access, error) {
 	return a, nil
 }
 
-// Grant writes the access file for the node whose data directory is dir. It reuses the file's API key if that is
-// still valid, and otherwise creates an admin key named after who.
-func Grant(ctx context.Context, keys *auth.Auth, dir, who, url, cert string) error {
+// Grant writes the file in the data directory dir that gives local programs the node's URL, its certificate
+// fingerprint and an API key. It reuses the file's key if that is still valid, and otherwise creates an admin key
+// called keyName.
+func Grant(ctx context.Context, keys *auth.Auth, dir, keyName, url, cert string) error {
 	path := filepath.Join(dir, accessFileName)
 	a, err := Local(dir)
 	if err == nil {
 		_, err = keys.CheckKey(a.Key)
 	}
 	if err != nil {
-		_, secret, err := keys.CreateKey(ctx, "node", who, auth.Admin, time.Time{})
+		_, secret, err := keys.CreateKey(ctx, "node", keyName, auth.Admin, time.Time{})
 		if err != nil {
 			return fmt.Errorf("local key: %w", err)
 		}

@@ -79,27 +79,29 @@ func (h userRecord) WebAuthnCredentials() []webauthn.Credential {
 	return out
 }
 
-// load returns the user's passkey record, set up for the host site, and its version. The record is empty if none
-// is stored or it is unreadable.
-func (k Keys) load(user, site string) (h userRecord, version uint64) {
+// load returns the user's stored passkeys and the record's version. host is the host name at which the browser
+// reaches Recto; the record offers only the credentials created for it. The record is empty if none is stored or
+// it is unreadable.
+func (k Keys) load(user, host string) (record userRecord, version uint64) {
 	raw, version, ok := k.Store.Get(auth.KindPasskey, user)
-	if !ok || json.Unmarshal(raw, &h) != nil {
-		h = userRecord{}
+	if !ok || json.Unmarshal(raw, &record) != nil {
+		record = userRecord{}
 	}
-	h.name, h.site = user, site
-	return h, version
+	record.name, record.site = user, host
+	return record, version
 }
 
-// save stores h at the given version, or deletes the record if it has no passkeys left.
-func (k Keys) save(ctx context.Context, h userRecord, version uint64) error {
-	if len(h.Keys) == 0 {
-		return k.Store.Delete(ctx, auth.KindPasskey, h.name)
+// save stores a user's passkey record if the stored version still equals version, or deletes the record if it has
+// no passkeys left.
+func (k Keys) save(ctx context.Context, record userRecord, version uint64) error {
+	if len(record.Keys) == 0 {
+		return k.Store.Delete(ctx, auth.KindPasskey, record.name)
 	}
-	raw, err := json.Marshal(h)
+	raw, err := json.Marshal(record)
 	if err != nil {
 		return err
 	}
-	return k.Store.Put(ctx, auth.KindPasskey, h.name, raw, version)
+	return k.Store.Put(ctx, auth.KindPasskey, record.name, raw, version)
 }
 
 // relyingParty returns the WebAuthn relying party and host name for the origin at which the browser reaches Recto.
@@ -111,7 +113,7 @@ func relyingParty(origin string) (*webauthn.WebAuthn, string, error) {
 	}
 	host := u.Hostname()
 	if _, err := netip.ParseAddr(host); err == nil || u.Scheme != "https" && host != "localhost" {
-		return nil, "", doc.Errorf(doc.Invalid, "passkeys need https and a name: open Recto as https://recto.example, not under an IP address")
+		return nil, "", doc.Errorf(doc.Invalid, "passkeys require https and a host name: open Recto at an address like https://recto.example, not at an IP address")
 	}
 	w, err := webauthn.New(&webauthn.Config{RPID: host, RPDisplayName: "Recto", RPOrigins: []string{origin}, AttestationPreference: protocol.PreferNoAttestation, AuthenticatorSelection: protocol.AuthenticatorSelection{
 		ResidentKey: protocol.ResidentKeyRequirementRequired, UserVerification: protocol.VerificationRequired,
@@ -148,17 +150,19 @@ type ceremonyState struct {
 	Session webauthn.SessionData `json:"session"`
 }
 
-// newOffer returns an Offer with the JSON-encoded WebAuthn options and a ticket that carries b.
-func (k Keys) newOffer(ctx context.Context, purpose string, options any, b ceremonyState) (Offer, error) {
+// newOffer returns the challenge for the browser: the JSON-encoded WebAuthn options and a signed ticket that
+// carries state and is valid only for purpose.
+func (k Keys) newOffer(ctx context.Context, purpose string, options any, state ceremonyState) (Offer, error) {
 	raw, err := json.Marshal(options)
 	if err != nil {
 		return Offer{}, err
 	}
-	ticket, err := k.Auth.IssueTicket(ctx, purpose, b)
+	ticket, err := k.Auth.IssueTicket(ctx, purpose, state)
 	return Offer{Ticket: ticket, Options: string(raw)}, err
 }
 
-// Begin starts adding a passkey for a signed-in local user and returns the challenge for the browser.
+// Begin starts adding a passkey for a signed-in local user and returns the challenge for the browser. origin is
+// the URL at which the browser reaches Recto.
 func (k Keys) Begin(ctx context.Context, user, origin string) (Offer, error) {
 	w, host, err := relyingParty(origin)
 	if err != nil {
@@ -186,25 +190,25 @@ func (k Keys) Begin(ctx context.Context, user, origin string) (Offer, error) {
 
 var errPasskeyRejected = doc.Errorf(doc.Invalid, "this passkey was not accepted: try again")
 
-// Add verifies the browser's response (answer) to the challenge from Begin and stores the new passkey under the
-// given name.
-func (k Keys) Add(ctx context.Context, user, origin, ticket, answer, name string) error {
+// Add verifies the browser's response to the challenge from Begin, whose ticket it must return, and stores the new
+// passkey under the given name.
+func (k Keys) Add(ctx context.Context, user, origin, ticket, response, name string) error {
 	w, host, err := relyingParty(origin)
 	if err != nil {
 		return err
 	}
-	var b ceremonyState
-	use, err := k.Auth.RedeemTicket(purposeRegister, ticket, &b)
-	if err != nil || b.User != user {
+	var state ceremonyState
+	use, err := k.Auth.RedeemTicket(purposeRegister, ticket, &state)
+	if err != nil || state.User != user {
 		return errPasskeyRejected
 	}
-	parsed, err := protocol.ParseCredentialCreationResponseBytes([]byte(answer))
+	parsed, err := protocol.ParseCredentialCreationResponseBytes([]byte(response))
 	if err != nil {
 		return errPasskeyRejected
 	}
 	h, version := k.load(user, host)
-	h.ID = b.ID
-	made, err := w.CreateCredential(h, b.Session, parsed)
+	h.ID = state.ID
+	credential, err := w.CreateCredential(h, state.Session, parsed)
 	if err != nil {
 		return errPasskeyRejected
 	}
@@ -214,8 +218,8 @@ func (k Keys) Add(ctx context.Context, user, origin, ticket, answer, name string
 	if name = strings.TrimSpace(name); name == "" || len(name) > maxNameLength {
 		name = host
 	}
-	made.Attestation = webauthn.CredentialAttestation{} // not needed again
-	h.Keys = append(h.Keys, storedPasskey{Name: name, AddedAt: time.Now().UTC(), Site: host, Credential: *made})
+	credential.Attestation = webauthn.CredentialAttestation{} // not needed again
+	h.Keys = append(h.Keys, storedPasskey{Name: name, AddedAt: time.Now().UTC(), Site: host, Credential: *credential})
 	return k.save(ctx, h, version)
 }
 
@@ -250,42 +254,42 @@ func (k Keys) Ask(ctx context.Context, origin string) (Offer, error) {
 	return k.newOffer(ctx, purposeLogin, options.Response, ceremonyState{Session: *session})
 }
 
-var errUnknown = &doc.Error{Code: doc.Unauthorized, Message: "this passkey is not known here: sign in another way"}
+var errUnknown = &doc.Error{Code: doc.Unauthorized, Message: "unknown passkey: sign in another way"}
 
-// FinishLogin verifies the browser's response (answer) to the challenge from Ask and opens a session for the
-// passkey's owner. Errors: Unauthorized.
-func (k Keys) FinishLogin(ctx context.Context, origin, ticket, answer string) (auth.Session, error) {
+// FinishLogin verifies the browser's response to the challenge from Ask and opens a session for the passkey's
+// owner. Errors: Unauthorized.
+func (k Keys) FinishLogin(ctx context.Context, origin, ticket, response string) (auth.Session, error) {
 	w, host, err := relyingParty(origin)
 	if err != nil {
 		return auth.Session{}, err
 	}
-	var b ceremonyState
-	use, err := k.Auth.RedeemTicket(purposeLogin, ticket, &b)
+	var state ceremonyState
+	use, err := k.Auth.RedeemTicket(purposeLogin, ticket, &state)
 	if err != nil {
 		return auth.Session{}, err
 	}
-	parsed, err := protocol.ParseCredentialRequestResponseBytes([]byte(answer))
+	parsed, err := protocol.ParseCredentialRequestResponseBytes([]byte(response))
 	if err != nil {
 		return auth.Session{}, errUnknown
 	}
 	var h userRecord
 	var version uint64
-	_, proven, err := w.ValidatePasskeyLogin(func(_, handle []byte) (webauthn.User, error) {
+	_, credential, err := w.ValidatePasskeyLogin(func(_, handle []byte) (webauthn.User, error) {
 		for user := range k.Store.List(auth.KindPasskey) {
 			if h, version = k.load(user, host); len(handle) > 0 && bytes.Equal(h.ID, handle) {
 				return h, nil
 			}
 		}
 		return nil, errUnknown
-	}, b.Session, parsed)
-	if err != nil || proven.Authenticator.CloneWarning {
+	}, state.Session, parsed)
+	if err != nil || credential.Authenticator.CloneWarning {
 		return auth.Session{}, errUnknown
 	}
 	if err := use(ctx); err != nil {
 		return auth.Session{}, err
 	}
-	if at := slices.IndexFunc(h.Keys, func(x storedPasskey) bool { return bytes.Equal(x.Credential.ID, proven.ID) }); at >= 0 && h.Keys[at].Credential.Authenticator.SignCount != proven.Authenticator.SignCount {
-		h.Keys[at].Credential = *proven // store the signature counter, which exposes cloned devices
+	if at := slices.IndexFunc(h.Keys, func(x storedPasskey) bool { return bytes.Equal(x.Credential.ID, credential.ID) }); at >= 0 && h.Keys[at].Credential.Authenticator.SignCount != credential.Authenticator.SignCount {
+		h.Keys[at].Credential = *credential // store the signature counter, which exposes cloned devices
 		if err := k.save(ctx, h, version); err != nil && doc.CodeOf(err) != doc.Conflict {
 			return auth.Session{}, err
 		}

@@ -77,9 +77,9 @@ type Box struct {
 
 // Open loads this node's keys from the data directory dir, and fetches missing keys from other nodes in the
 // background until Close is called.
-func Open(dir string, state State, others Peers, log *slog.Logger) (*Box, error) {
+func Open(dir string, state State, peers Peers, log *slog.Logger) (*Box, error) {
 	b := &Box{
-		path: filepath.Join(dir, keyFile), state: state, others: others, log: log, tasks: background.New(),
+		path: filepath.Join(dir, keyFile), state: state, others: peers, log: log, tasks: background.New(),
 		keys: map[string][]byte{}, missing: map[string]bool{}, wake: make(chan struct{}, 1), watchers: map[chan struct{}]struct{}{},
 	}
 	raw, err := os.ReadFile(b.path)
@@ -87,7 +87,7 @@ func Open(dir string, state State, others Peers, log *slog.Logger) (*Box, error)
 		err = json.Unmarshal(raw, &b.keys)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("read the key that secrets are sealed with: %w", err)
+		return nil, fmt.Errorf("read encryption key for secrets: %w", err)
 	}
 	b.tasks.Go(b.fetchMissingKeys)
 	return b, nil
@@ -102,18 +102,18 @@ func keyFingerprint(key []byte) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// Answer is the response to another node's request for a key.
+// Answer is the response to another node's request for an encryption key.
 type Answer struct {
 	Key []byte `json:"key"`
 }
 
-// Key returns the named key for another node, or NotFound.
+// Key returns the encryption key with the given fingerprint so that it can be sent to another node, or NotFound.
 func (b *Box) Key(name string) (Answer, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	key, ok := b.keys[name]
 	if !ok {
-		return Answer{}, doc.Errorf(doc.NotFound, "this member has no such key")
+		return Answer{}, doc.Errorf(doc.NotFound, "this node has no such key")
 	}
 	return Answer{key}, nil
 }
@@ -129,7 +129,7 @@ func (b *Box) saveKey(key []byte) error {
 		err = durable.WriteFile(b.path, bytes.NewReader(raw))
 	}
 	if err != nil {
-		return fmt.Errorf("keep the key that secrets are sealed with: %w", err)
+		return fmt.Errorf("store encryption key for secrets: %w", err)
 	}
 	b.keys = keys
 	delete(b.missing, keyFingerprint(key))
@@ -142,7 +142,7 @@ func (b *Box) fetchKey(ctx context.Context, name string) error {
 	if _, err := b.Key(name); err == nil {
 		return nil
 	}
-	var away []error
+	var errs []error
 	for _, id := range b.others.Others() {
 		var a Answer
 		err := b.others.Get(ctx, id, Path+name, maxKeyResponse, &a)
@@ -150,13 +150,13 @@ func (b *Box) fetchKey(ctx context.Context, name string) error {
 			return b.saveKey(a.Key)
 		}
 		if doc.CodeOf(err) != doc.NotFound {
-			away = append(away, err)
+			errs = append(errs, err)
 		}
 	}
-	if len(away) > 0 {
-		return doc.Errorf(doc.Unavailable, "the key that secrets are sealed with is on a member that does not answer: %w", errors.Join(away...))
+	if len(errs) > 0 {
+		return doc.Errorf(doc.Unavailable, "the encryption key for secrets is on an unreachable node: %w", errors.Join(errs...))
 	}
-	return doc.Errorf(doc.NotFound, "no member has the key that this was sealed with")
+	return doc.Errorf(doc.NotFound, "no node has the key that this value was encrypted with")
 }
 
 // currentKey returns the key for new encryptions, generating one if no node has it.
@@ -165,7 +165,7 @@ func (b *Box) currentKey(ctx context.Context) (name string, key []byte, err erro
 		raw, version, ok := b.state.Get(keyEntryKind, currentKeyEntry)
 		if ok {
 			err = b.fetchKey(ctx, string(raw))
-			if a, here := b.Key(string(raw)); here == nil {
+			if a, keyErr := b.Key(string(raw)); keyErr == nil {
 				return string(raw), a.Key, nil
 			}
 			if doc.CodeOf(err) != doc.NotFound {
@@ -197,33 +197,35 @@ func newAEAD(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// encrypt encrypts plain with the current key, binding it to place as additional data.
-func (b *Box) encrypt(ctx context.Context, place string, plain []byte) ([]byte, error) {
+// encrypt encrypts plain with the current key. aad is the additional authenticated data, which binds the value to
+// its settings entry.
+func (b *Box) encrypt(ctx context.Context, aad string, plain []byte) ([]byte, error) {
 	name, key, err := b.currentKey(ctx)
 	if err != nil {
 		return nil, err
 	}
 	a, err := newAEAD(key)
 	if err != nil {
-		return nil, fmt.Errorf("seal: %w", err)
+		return nil, fmt.Errorf("encrypt: %w", err)
 	}
-	return []byte(encryptedPrefix + name + ":" + base64.StdEncoding.EncodeToString(a.Seal(nil, nil, plain, []byte(place)))), nil
+	return []byte(encryptedPrefix + name + ":" + base64.StdEncoding.EncodeToString(a.Seal(nil, nil, plain, []byte(aad)))), nil
 }
 
 // errKeyMissing means that a value cannot be decrypted on this node, or not yet.
-var errKeyMissing = errors.New("it is sealed with a key that this member does not have")
+var errKeyMissing = errors.New("it is encrypted with a key that this node does not have")
 
-// decrypt decrypts the value bound to place; an unencrypted value is returned unchanged. It makes no network
-// calls: a missing key is fetched in the background, and watchers are notified when it arrives.
-func (b *Box) decrypt(place string, value []byte) ([]byte, error) {
-	rest, sealed := strings.CutPrefix(string(value), encryptedPrefix)
-	if !sealed {
+// decrypt decrypts a stored value, given the additional authenticated data that binds it to its settings entry. An
+// unencrypted value is returned unchanged. It makes no network calls: a missing key is fetched in the background,
+// and watchers are notified when it arrives.
+func (b *Box) decrypt(aad string, value []byte) ([]byte, error) {
+	rest, encrypted := strings.CutPrefix(string(value), encryptedPrefix)
+	if !encrypted {
 		return value, nil
 	}
 	name, text, _ := strings.Cut(rest, ":")
 	body, err := base64.StdEncoding.DecodeString(text)
 	if err != nil {
-		return nil, fmt.Errorf("open a sealed value: %w", err)
+		return nil, fmt.Errorf("decrypt value: %w", err)
 	}
 	b.mu.Lock()
 	key, ok := b.keys[name]
@@ -240,11 +242,11 @@ func (b *Box) decrypt(place string, value []byte) ([]byte, error) {
 	}
 	a, err := newAEAD(key)
 	if err != nil {
-		return nil, fmt.Errorf("open a sealed value: %w", err)
+		return nil, fmt.Errorf("decrypt value: %w", err)
 	}
-	plain, err := a.Open(nil, nil, body, []byte(place))
+	plain, err := a.Open(nil, nil, body, []byte(aad))
 	if err != nil {
-		return nil, fmt.Errorf("open a sealed value: %w", err)
+		return nil, fmt.Errorf("decrypt value: %w", err)
 	}
 	return plain, nil
 }

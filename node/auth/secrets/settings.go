@@ -19,12 +19,12 @@ func (b *Box) fetchMissingKeys(ctx context.Context) {
 	for {
 		found := false
 		for _, name := range b.missingKeys() {
-			ask, cancel := context.WithTimeout(ctx, fetchTimeout)
-			err := b.fetchKey(ask, name)
+			fetchCtx, cancel := context.WithTimeout(ctx, fetchTimeout)
+			err := b.fetchKey(fetchCtx, name)
 			cancel()
 			found = found || err == nil
 			if err != nil {
-				b.log.Debug("a sealed setting cannot be opened yet", "error", err)
+				b.log.Debug("cannot decrypt setting yet", "error", err)
 			}
 		}
 		if found {
@@ -90,14 +90,14 @@ func (s Settings) Get(kind, key string) (value []byte, version uint64, ok bool) 
 func (s Settings) decryptOrRaw(kind, key string, raw []byte) []byte {
 	plain, err := s.b.decrypt(associatedData(kind, key), raw)
 	if err != nil {
-		s.b.log.Warn("a setting cannot be opened on this member", "setting", kind+" "+key, "error", err)
+		s.b.log.Warn("cannot decrypt setting on this node", "setting", kind+" "+key, "error", err)
 		return raw
 	}
 	return plain
 }
 
-// CanDecrypt reports whether a stored value can be decrypted, if necessary with
-// a key that it fetches from another member.
+// CanDecrypt reports whether a stored value can be decrypted, if necessary with a key that it fetches from another
+// node.
 func (s Settings) CanDecrypt(ctx context.Context, kind, key string) bool {
 	raw, _, _ := s.b.state.Get(kind, key)
 	_, err := s.b.decrypt(associatedData(kind, key), raw)
@@ -125,11 +125,11 @@ func (s Settings) List(kind string) map[string][]byte {
 
 // Put encrypts and writes a value if its current version equals expect (0: the key must not exist).
 func (s Settings) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
-	sealed, err := s.b.encrypt(ctx, associatedData(kind, key), value)
+	encrypted, err := s.b.encrypt(ctx, associatedData(kind, key), value)
 	if err != nil {
 		return err
 	}
-	return s.b.state.Put(ctx, kind, key, sealed, expect)
+	return s.b.state.Put(ctx, kind, key, encrypted, expect)
 }
 
 // Delete removes a value.

@@ -14,12 +14,12 @@ import (
 	"github.com/recto-edge/recto/node/store/hashchain"
 )
 
-// findLaterEntry returns this node's last entry in the store if it is newer than behind, the last entry on the
-// node's disk, and nil otherwise.
+// findLaterEntry returns this node's last audit entry in the blob store if it is newer than onDisk, the last entry
+// recorded on the node's disk, and nil otherwise.
 //
 // It tolerates unreachable nodes, because otherwise a dead node could never be removed: each entry that this node
 // wrote is on its own disk or on two others.
-func (j *Log) findLaterEntry(ctx context.Context, behind hashchain.Last) (*hashchain.Last, error) {
+func (j *Log) findLaterEntry(ctx context.Context, onDisk hashchain.Last) (*hashchain.Last, error) {
 	ctx, _ = blob.AllowGaps(ctx)
 	days, err := j.listDays(ctx)
 	if err != nil {
@@ -30,15 +30,15 @@ func (j *Log) findLaterEntry(ctx context.Context, behind hashchain.Last) (*hashc
 		if err != nil {
 			continue
 		}
-		lines, err := j.entriesOfDay(ctx, at, j.cfg.Member)
+		entries, err := j.entriesOfDay(ctx, at, j.cfg.Member)
 		if err != nil {
 			return nil, err
 		}
-		if len(lines) == 0 {
+		if len(entries) == 0 {
 			continue
 		}
-		last := slices.MaxFunc(lines, func(a, b storedEntry) int { return cmp.Compare(a.Number, b.Number) })
-		if last.Number <= behind.Number { // also if there are only unchained events
+		last := slices.MaxFunc(entries, func(a, b storedEntry) int { return cmp.Compare(a.Number, b.Number) })
+		if last.Number <= onDisk.Number { // also if there are only unchained events
 			return nil, nil
 		}
 		return &hashchain.Last{Number: last.Number, Key: j.objectKey(last.Deeds[0].At, last.raw), Entry: last.raw}, nil
@@ -53,20 +53,20 @@ func (j *Log) Check(ctx context.Context) (doc.JournalCheck, error) {
 	if err := j.chain.Settle(ctx); err != nil {
 		return out, err
 	}
-	told, err := ends.Of(j.cfg.State)
+	published, err := ends.Of(j.cfg.State)
 	if err != nil {
 		return out, err
 	}
 	if own := j.chain.End(); own.Number > 0 {
-		told[j.cfg.Member] = own
+		published[j.cfg.Member] = own
 	}
 	days, err := j.listDays(ctx)
 	if err != nil {
 		return out, err
 	}
-	c := checker{chainEnds: told, out: &out, byNode: map[string]*chainVerifier{}}
-	for member := range told {
-		c.verifierFor(member)
+	c := checker{chainEnds: published, out: &out, byNode: map[string]*chainVerifier{}}
+	for node := range published {
+		c.verifierFor(node)
 	}
 	for _, day := range days {
 		at, err := time.Parse(time.DateOnly, day)
@@ -105,72 +105,73 @@ type entrySummary struct {
 }
 
 // verifierFor returns the chainVerifier of a node, creating it if necessary.
-func (c *checker) verifierFor(member string) *chainVerifier {
-	r := c.byNode[member]
-	if r == nil {
-		r = &chainVerifier{Verifier: hashchain.Verifier{Member: member, Told: c.chainEnds[member]}}
-		c.byNode[member] = r
+func (c *checker) verifierFor(node string) *chainVerifier {
+	verifier := c.byNode[node]
+	if verifier == nil {
+		verifier = &chainVerifier{Verifier: hashchain.Verifier{Member: node, Told: c.chainEnds[node]}}
+		c.byNode[node] = verifier
 	}
-	return r
+	return verifier
 }
 
-// checkDay reads and verifies the objects of one day. It starts again if an object disappears because of
-// concurrent compaction.
-func (c *checker) checkDay(ctx context.Context, j *Log, at time.Time) error {
-	keys, err := j.listKeys(ctx, at, "")
+// checkDay reads the audit log objects of one day and verifies their hash chains. It starts again if an object
+// disappears because of concurrent compaction.
+func (c *checker) checkDay(ctx context.Context, j *Log, day time.Time) error {
+	keys, err := j.listKeys(ctx, day, "")
 	if err != nil {
 		return err
 	}
-	var lines []storedEntry
+	var entries []storedEntry
 	var changed []string
 	for _, key := range keys {
 		raw, err := blob.ReadAll(ctx, j.cfg.Store, key, maxObject)
 		if doc.CodeOf(err) == doc.NotFound {
-			return c.checkDay(ctx, j, at)
+			return c.checkDay(ctx, j, day)
 		}
 		if err != nil && !errors.Is(err, blob.ErrDamaged) {
 			return err
 		}
-		some, bad := parseEntries(key, raw)
-		if err != nil || bad != nil {
+		parsed, parseErr := parseEntries(key, raw)
+		if err != nil || parseErr != nil {
 			changed = append(changed, "changed: "+path.Base(key))
 		}
-		lines = append(lines, some...)
+		entries = append(entries, parsed...)
 	}
 	c.out.Problems = append(c.out.Problems, changed...)
-	for _, l := range lines {
-		c.addEntry(l, at)
+	for _, l := range entries {
+		c.addEntry(l, day)
 	}
 	for _, r := range c.byNode {
-		r.verifyPending(at.AddDate(0, 0, -1), c.out)
+		r.verifyPending(day.AddDate(0, 0, -1), c.out)
 	}
 	return nil
 }
 
-// addEntry queues a chained entry for verification. It counts an unchained event, and reports it as inserted if
-// its node has already written chained entries.
-func (c *checker) addEntry(l storedEntry, day time.Time) {
-	if l.Number > 0 {
-		r := c.verifierFor(l.Member)
-		r.pending, r.chained = append(r.pending, entrySummary{l.Link, hashchain.Digest(l.raw), day, countOutcomes(l.Deeds)}), true
+// addEntry queues an audit entry for hash chain verification. An event in the legacy format, which has no chain,
+// is only counted, and is reported as inserted if its node has already written chained entries.
+func (c *checker) addEntry(e storedEntry, day time.Time) {
+	if e.Number > 0 {
+		r := c.verifierFor(e.Member)
+		r.pending, r.chained = append(r.pending, entrySummary{e.Link, hashchain.Digest(e.raw), day, countOutcomes(e.Deeds)}), true
 		return
 	}
-	c.out.Unchained += len(l.Deeds)
-	for member, r := range c.byNode {
-		if r.chained && strings.Contains(l.key, "-"+member+"-") {
-			c.out.Problems = append(c.out.Problems, "slipped in: "+path.Base(l.key))
+	c.out.Unchained += len(e.Deeds)
+	for node, r := range c.byNode {
+		if r.chained && strings.Contains(e.key, "-"+node+"-") {
+			c.out.Problems = append(c.out.Problems, "inserted: "+path.Base(e.key))
 		}
 	}
 }
 
-// verifyPending verifies the pending entries that are next in sequence and, despite any gap, those of the day old
-// or earlier. An entry that is stored in two objects counts once.
-func (r *chainVerifier) verifyPending(old time.Time, out *doc.JournalCheck) {
+// verifyPending verifies the queued entries that come next in the node's hash chain and adds them to the counts in
+// out. Entries from the day cutoff or earlier are verified even if there is a gap before them. An entry that is
+// stored in two objects counts once.
+func (r *chainVerifier) verifyPending(cutoff time.Time, out *doc.JournalCheck) {
 	slices.SortStableFunc(r.pending, func(a, b entrySummary) int {
 		return cmp.Or(cmp.Compare(a.Number, b.Number), cmp.Compare(a.digest, b.digest))
 	})
 	r.pending = slices.CompactFunc(r.pending, func(a, b entrySummary) bool { return a.Number == b.Number && a.digest == b.digest })
-	for len(r.pending) > 0 && (r.Expects(r.pending[0].Number) || !r.pending[0].day.After(old)) {
+	for len(r.pending) > 0 && (r.Expects(r.pending[0].Number) || !r.pending[0].day.After(cutoff)) {
 		r.AddDigest(r.pending[0].Link, r.pending[0].digest)
 		out.Entries++
 		out.Deeds += r.pending[0].events

@@ -23,16 +23,16 @@ type Feed struct {
 	pending map[string][]storedEntry // entries read but not yet delivered, by node
 }
 
-// Follow returns a Feed of the events after p. The zero Cursor starts at the current time.
-func (j *Log) Follow(p Cursor) *Feed {
-	if p.Since.IsZero() {
-		p.Since = time.Now().UTC()
+// Follow returns a Feed of the audit events after cursor. The zero Cursor starts at the current time.
+func (j *Log) Follow(cursor Cursor) *Feed {
+	if cursor.Since.IsZero() {
+		cursor.Since = time.Now().UTC()
 	}
-	told := map[string]uint64{}
-	for member, n := range p.Told {
-		told[member] = n
+	delivered := map[string]uint64{}
+	for node, n := range cursor.Told {
+		delivered[node] = n
 	}
-	return &Feed{j: j, cursor: Cursor{p.Since, told}, seen: map[string]time.Time{}, pending: map[string][]storedEntry{}}
+	return &Feed{j: j, cursor: Cursor{cursor.Since, delivered}, seen: map[string]time.Time{}, pending: map[string][]storedEntry{}}
 }
 
 const (
@@ -40,8 +40,8 @@ const (
 	maxActionDuration = 24 * time.Hour  // an action is stored under the day on which it began
 )
 
-// Next returns the new events and the cursor after them. An intent event is included only if its outcome event is
-// not.
+// Next returns the new audit events and the cursor after them. A change is logged before it is made (the intent)
+// and afterwards (the outcome); if both events are new, only the outcome is returned.
 func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
 	now := time.Now().UTC()
 	days, err := f.j.listDays(ctx)
@@ -59,28 +59,28 @@ func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
 		}
 	}
 	var out []doc.Deed
-	for member, lines := range f.pending {
-		slices.SortFunc(lines, func(a, b storedEntry) int { return cmp.Compare(a.Number, b.Number) })
-		for len(lines) > 0 {
-			l, told := lines[0], f.cursor.Told[member]
-			if told > 0 && l.Number > told+1 && now.Sub(l.At) < maxGapWait {
+	for node, entries := range f.pending {
+		slices.SortFunc(entries, func(a, b storedEntry) int { return cmp.Compare(a.Number, b.Number) })
+		for len(entries) > 0 {
+			l, delivered := entries[0], f.cursor.Told[node]
+			if delivered > 0 && l.Number > delivered+1 && now.Sub(l.At) < maxGapWait {
 				break // wait for the preceding entry
 			}
-			if lines = lines[1:]; l.Number > told {
-				f.cursor.Told[member] = l.Number
+			if entries = entries[1:]; l.Number > delivered {
+				f.cursor.Told[node] = l.Number
 				out = append(out, l.Deeds...)
 			}
 		}
-		f.pending[member] = lines
+		f.pending[node] = entries
 	}
 	f.advanceWindow(now)
 	out = dropCompletedIntents(out)
 	slices.SortStableFunc(out, func(a, b doc.Deed) int { return a.At.Compare(b.At) })
-	told := map[string]uint64{}
-	for member, n := range f.cursor.Told {
-		told[member] = n
+	delivered := map[string]uint64{}
+	for node, n := range f.cursor.Told {
+		delivered[node] = n
 	}
-	return out, Cursor{f.cursor.Since, told}, nil
+	return out, Cursor{f.cursor.Since, delivered}, nil
 }
 
 // advanceWindow moves the cursor's start time forward and forgets old objects, provided that no entries are

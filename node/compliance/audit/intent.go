@@ -7,32 +7,40 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A change is logged twice: as an intent before it is made, and with its outcome afterwards. Readers get one event. An
-// intent remains only while the change is in progress, or if the node stopped before the outcome was written.
+// isIntent reports whether an audit event announces a change whose outcome is not yet known.
+//
+// A change is logged twice: as an intent before it is made, and with its outcome afterwards. Readers get one
+// event. An intent remains only while the change is in progress, or if the node stopped before the outcome was
+// written.
 
-func isIntent(d doc.Deed) bool { return d.Status == http.StatusProcessing }
+func isIntent(event doc.Deed) bool { return event.Status == http.StatusProcessing }
 
-// changeKey is what an intent and its outcome have in common.
+// changeKey identifies one change. It is the same in the audit event written before the change (the intent) and in
+// the one written afterwards (the outcome).
 type changeKey struct {
 	at       int64
 	from     string
 	document doc.ID
 }
 
-func keyOf(d doc.Deed) changeKey { return changeKey{d.At.UnixNano(), d.From, d.Document} }
+// changeKeyOf returns the key that pairs the audit events written before and after one change.
+func changeKeyOf(event doc.Deed) changeKey {
+	return changeKey{event.At.UnixNano(), event.From, event.Document}
+}
 
-// dropCompletedIntents removes the intents whose outcome is among the events.
+// dropCompletedIntents removes each audit event that announces a change (an intent) if events also contains the
+// outcome of that change.
 func dropCompletedIntents(events []doc.Deed) []doc.Deed {
 	completed := map[changeKey]bool{}
 	for _, d := range events {
 		if !isIntent(d) {
-			completed[keyOf(d)] = true
+			completed[changeKeyOf(d)] = true
 		}
 	}
-	return slices.DeleteFunc(events, func(d doc.Deed) bool { return isIntent(d) && completed[keyOf(d)] })
+	return slices.DeleteFunc(events, func(d doc.Deed) bool { return isIntent(d) && completed[changeKeyOf(d)] })
 }
 
-// countOutcomes returns the number of events that are not intents.
+// countOutcomes returns the number of audit events, not counting those that only announce a change (intents).
 func countOutcomes(events []doc.Deed) (n int) {
 	for _, d := range events {
 		if !isIntent(d) {

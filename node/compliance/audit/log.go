@@ -67,7 +67,7 @@ const (
 func Open(cfg Config) *Log {
 	j := &Log{cfg: cfg, group: background.New()}
 	j.chain = hashchain.New(hashchain.Config{
-		Member: cfg.Member, File: cfg.File, Store: cfg.Store, State: cfg.State, Ends: ends, Name: "the journal", Later: j.findLaterEntry, Logger: cfg.Logger,
+		Member: cfg.Member, File: cfg.File, Store: cfg.Store, State: cfg.State, Ends: ends, Name: "the audit log", Later: j.findLaterEntry, Logger: cfg.Logger,
 	})
 	j.group.Every(compactInterval, j.compactPastDays)
 	j.group.Every(publishEndInterval, j.chain.PublishEnd)
@@ -95,7 +95,7 @@ func (j *Log) Ready(ctx context.Context) error {
 		return nil
 	}
 	if err := j.chain.Settle(ctx); err != nil {
-		return doc.Errorf(doc.Unavailable, "who does what cannot be written down now, so nothing can be changed: %w", err)
+		return doc.Errorf(doc.Unavailable, "the audit log is unavailable, so changes are disabled: %w", err)
 	}
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -111,13 +111,13 @@ func dayPrefix(day time.Time) string { return prefix + day.UTC().Format(time.Dat
 
 // Write stores an audit event and returns once it is durable. Events that arrive during a write are committed
 // together in the next batch.
-func (j *Log) Write(ctx context.Context, d doc.Deed) error {
+func (j *Log) Write(ctx context.Context, event doc.Deed) error {
 	j.mu.Lock()
 	if j.next == nil {
 		j.next = &batch{done: make(chan struct{})}
 	}
 	b := j.next
-	b.events = append(b.events, d)
+	b.events = append(b.events, event)
 	if !j.writing {
 		j.writing = true
 		j.group.Go(func(context.Context) { j.flushBatches() })
@@ -155,13 +155,13 @@ func (j *Log) flushBatches() {
 }
 
 // appendEntry appends the events to this node's hash chain as one entry, stored in an object of its own.
-func (j *Log) appendEntry(ctx context.Context, deeds []doc.Deed) error {
+func (j *Log) appendEntry(ctx context.Context, events []doc.Deed) error {
 	_, err := j.chain.Append(ctx, func(l hashchain.Link) (string, []byte, error) {
-		raw, err := json.Marshal(entry{l, deeds})
-		return j.objectKey(deeds[0].At, raw), raw, err
+		raw, err := json.Marshal(entry{l, events})
+		return j.objectKey(events[0].At, raw), raw, err
 	})
 	if err != nil {
-		return fmt.Errorf("write down who did what: %w", err)
+		return fmt.Errorf("write audit log: %w", err)
 	}
 	return nil
 }

@@ -19,17 +19,17 @@ import (
 const maxObject = 256 << 20
 
 // Read returns up to q.Limit events that match q, newest first, and reports whether there are more.
-func (j *Log) Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
+func (j *Log) Read(ctx context.Context, q doc.DeedQuery) (events []doc.Deed, more bool, err error) {
 	for d, err := range j.All(ctx, q) {
 		if err != nil {
 			return nil, false, err
 		}
-		if len(deeds) == q.Limit {
-			return deeds, true, nil
+		if len(events) == q.Limit {
+			return events, true, nil
 		}
-		deeds = append(deeds, d)
+		events = append(events, d)
 	}
-	return deeds, false, nil
+	return events, false, nil
 }
 
 // All iterates over all events that match q, newest first, holding one day in memory at a time. The iteration ends
@@ -70,7 +70,7 @@ func (j *Log) listDays(ctx context.Context) ([]string, error) {
 			return blob.Stop
 		})
 		if err != nil {
-			return nil, fmt.Errorf("read who did what: %w", err)
+			return nil, fmt.Errorf("read audit log: %w", err)
 		}
 		if next == "" {
 			return out, nil
@@ -82,13 +82,13 @@ func (j *Log) listDays(ctx context.Context) ([]string, error) {
 
 // eventsOfDay returns the events of all nodes for one day, oldest first. An event that is stored twice because
 // compaction is incomplete is returned once.
-func (j *Log) eventsOfDay(ctx context.Context, at time.Time) ([]doc.Deed, error) {
-	lines, err := j.entriesOfDay(ctx, at, "")
+func (j *Log) eventsOfDay(ctx context.Context, day time.Time) ([]doc.Deed, error) {
+	entries, err := j.entriesOfDay(ctx, day, "")
 	if err != nil {
 		return nil, err
 	}
 	var out []doc.Deed
-	for _, l := range lines {
+	for _, l := range entries {
 		out = append(out, l.Deeds...)
 	}
 	slices.SortStableFunc(out, func(a, b doc.Deed) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.By, b.By)) })
@@ -102,22 +102,22 @@ type storedEntry struct {
 	key string
 }
 
-// entriesOfDay returns the entries that a node wrote for one day, or those of all nodes if member is empty.
-func (j *Log) entriesOfDay(ctx context.Context, at time.Time, member string) ([]storedEntry, error) {
-	keys, err := j.listKeys(ctx, at, member)
+// entriesOfDay returns the audit entries that a node wrote for one day, or those of all nodes if node is empty.
+func (j *Log) entriesOfDay(ctx context.Context, day time.Time, node string) ([]storedEntry, error) {
+	keys, err := j.listKeys(ctx, day, node)
 	if err != nil {
 		return nil, err
 	}
 	var out []storedEntry
 	for _, key := range keys {
-		some, err := j.readObject(ctx, key)
+		entries, err := j.readObject(ctx, key)
 		if doc.CodeOf(err) == doc.NotFound {
-			return j.entriesOfDay(ctx, at, member) // compacted meanwhile
+			return j.entriesOfDay(ctx, day, node) // compacted meanwhile
 		}
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, some...)
+		out = append(out, entries...)
 	}
 	return out, nil
 }
@@ -126,7 +126,7 @@ func (j *Log) entriesOfDay(ctx context.Context, at time.Time, member string) ([]
 func (j *Log) readObject(ctx context.Context, key string) ([]storedEntry, error) {
 	raw, err := blob.ReadAll(ctx, j.cfg.Store, key, maxObject)
 	if err != nil {
-		return nil, fmt.Errorf("read who did what: %w", err)
+		return nil, fmt.Errorf("read audit log: %w", err)
 	}
 	return parseEntries(key, raw)
 }
@@ -142,24 +142,24 @@ func parseEntries(key string, raw []byte) ([]storedEntry, error) {
 			err = json.Unmarshal(l.raw, &l.Deeds[0])
 		}
 		if err != nil {
-			return nil, fmt.Errorf("read who did what, in %s: %w", key, err)
+			return nil, fmt.Errorf("read audit log object %s: %w", key, err)
 		}
 		out = append(out, l)
 	}
 	return out, nil
 }
 
-// listKeys returns the keys of a node's audit objects for one day, or those of all nodes if member is empty.
-func (j *Log) listKeys(ctx context.Context, at time.Time, member string) ([]string, error) {
+// listKeys returns the keys of a node's audit objects for one day, or those of all nodes if node is empty.
+func (j *Log) listKeys(ctx context.Context, day time.Time, node string) ([]string, error) {
 	var keys []string
-	err := j.cfg.Store.List(ctx, dayPrefix(at), "", func(i blob.Info) error {
-		if member == "" || strings.Contains(i.Key, "-"+member+"-") {
+	err := j.cfg.Store.List(ctx, dayPrefix(day), "", func(i blob.Info) error {
+		if node == "" || strings.Contains(i.Key, "-"+node+"-") {
 			keys = append(keys, i.Key)
 		}
 		return nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("read who did what: %w", err)
+		return nil, fmt.Errorf("read audit log: %w", err)
 	}
 	return keys, nil
 }
@@ -169,14 +169,14 @@ func (j *Log) compactPastDays(ctx context.Context) {
 	days, err := j.listDays(ctx)
 	today := time.Now().UTC().Format(time.DateOnly)
 	for _, day := range days {
-		at, bad := time.Parse(time.DateOnly, day)
-		if err != nil || bad != nil || day >= today {
+		at, parseErr := time.Parse(time.DateOnly, day)
+		if err != nil || parseErr != nil || day >= today {
 			continue
 		}
 		err = j.compactDay(ctx, at)
 	}
 	if err != nil && ctx.Err() == nil {
-		j.cfg.Logger.Warn("the journal of past days is not tidied up; it is complete all the same", "error", err)
+		j.cfg.Logger.Warn("audit log compaction failed; no events are lost", "error", err)
 	}
 }
 
@@ -186,28 +186,28 @@ func (j *Log) compactDay(ctx context.Context, day time.Time) error {
 	if err != nil || len(keys) < 2 {
 		return err
 	}
-	lines, err := j.entriesOfDay(ctx, day, j.cfg.Member)
-	if err != nil || len(lines) == 0 {
+	entries, err := j.entriesOfDay(ctx, day, j.cfg.Member)
+	if err != nil || len(entries) == 0 {
 		return err
 	}
-	slices.SortStableFunc(lines, func(a, b storedEntry) int {
+	slices.SortStableFunc(entries, func(a, b storedEntry) int {
 		return cmp.Or(cmp.Compare(a.Number, b.Number), bytes.Compare(a.raw, b.raw))
 	})
-	lines = slices.CompactFunc(lines, func(a, b storedEntry) bool { return bytes.Equal(a.raw, b.raw) })
+	entries = slices.CompactFunc(entries, func(a, b storedEntry) bool { return bytes.Equal(a.raw, b.raw) })
 	var body bytes.Buffer
-	for _, l := range lines {
+	for _, l := range entries {
 		body.Write(append(l.raw, '\n'))
 	}
-	joined := j.objectKey(lines[0].Deeds[0].At, body.Bytes())
-	if err := j.cfg.Store.Put(ctx, joined, bytes.NewReader(body.Bytes()), int64(body.Len())); err != nil {
-		return fmt.Errorf("bring together who did what: %w", err)
+	mergedKey := j.objectKey(entries[0].Deeds[0].At, body.Bytes())
+	if err := j.cfg.Store.Put(ctx, mergedKey, bytes.NewReader(body.Bytes()), int64(body.Len())); err != nil {
+		return fmt.Errorf("compact audit log: %w", err)
 	}
 	for _, key := range keys {
-		if key == joined {
+		if key == mergedKey {
 			continue
 		}
 		if err := j.cfg.Store.Delete(ctx, key); err != nil {
-			return fmt.Errorf("remove what was brought together: %w", err)
+			return fmt.Errorf("delete compacted audit object: %w", err)
 		}
 	}
 	return nil

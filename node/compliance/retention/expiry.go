@@ -28,7 +28,8 @@ func (k *Manager) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
 	return k.outlookAt(ctx, time.Now())
 }
 
-// outlookAt is Outlook at the time now.
+// outlookAt returns, for each retention rule and as of now, how many documents have expired, how many expire at
+// the end of the year, and when the next automatic erasure is due.
 func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
 	s, _, err := k.loadRules()
 	if err != nil {
@@ -53,8 +54,9 @@ func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlo
 	return out, nil
 }
 
-// nextErasure returns when a rule that has applied since the given time next erases documents: a notice period
-// after it was set, if documents are due, or else a notice period after the end of a year.
+// nextErasure returns when a retention rule next erases documents automatically. since is when the rule took
+// effect, and due is true if documents have already expired under it. The result is 30 days after since, if
+// documents are due and that is still ahead, or else 30 days after the end of a year.
 func nextErasure(since time.Time, due bool, now time.Time) time.Time {
 	first, year := since.Add(noticePeriod), time.Date(now.UTC().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
 	if due && first.After(now) {
@@ -68,10 +70,10 @@ func nextErasure(since time.Time, due bool, now time.Time) time.Time {
 
 // countDocuments returns the number of documents that arrived in [since, until) and fall under the rule for typ.
 // The default rule covers the types without a rule of their own.
-func (k *Manager) countDocuments(ctx context.Context, s doc.Keeping, typ string, since, until time.Time) (n int, err error) {
+func (k *Manager) countDocuments(ctx context.Context, settings doc.Keeping, typ string, since, until time.Time) (n int, err error) {
 	matched := func(typ string, state doc.State) int {
-		list, failed := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
-		err = cmp.Or(err, failed)
+		list, listErr := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
+		err = cmp.Or(err, listErr)
 		return list.Matched
 	}
 	if typ != defaultRuleType {
@@ -79,7 +81,7 @@ func (k *Manager) countDocuments(ctx context.Context, s doc.Keeping, typ string,
 		return n, err
 	}
 	n = matched("", "") - matched("", doc.StateErased) // erased documents no longer have a type
-	for _, r := range s.Rules {
+	for _, r := range settings.Rules {
 		if r.Type != defaultRuleType {
 			n -= matched(r.Type, "")
 		}
@@ -90,26 +92,26 @@ func (k *Manager) countDocuments(ctx context.Context, s doc.Keeping, typ string,
 // sweepExpired erases the expired documents of all rules with automatic erasure. It does nothing unless this node
 // runs the leader tasks.
 func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
-	duty, done, yes := k.cfg.OnDuty(ctx)
+	leaderCtx, done, isLeader := k.cfg.OnDuty(ctx)
 	defer done()
-	if !yes {
+	if !isLeader {
 		return
 	}
 	s, _, err := k.loadRules()
 	for _, r := range s.Rules {
 		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(noticePeriod)) {
-			err = k.eraseExpiredByRule(duty, s.Keeping, r, now)
+			err = k.eraseExpiredByRule(leaderCtx, s.Keeping, r, now)
 		}
 	}
 	if err != nil && ctx.Err() == nil {
-		k.cfg.Logger.Warn("documents whose time is over are erased later", "error", err)
+		k.cfg.Logger.Warn("erasing expired documents failed; retrying later", "error", err)
 	}
 }
 
 const listPageSize = 200
 
 // eraseExpiredByRule erases the documents under the rule r whose retention period ended at least noticePeriod ago.
-func (k *Manager) eraseExpiredByRule(ctx context.Context, s doc.Keeping, r doc.KeepRule, now time.Time) error {
+func (k *Manager) eraseExpiredByRule(ctx context.Context, settings doc.Keeping, r doc.KeepRule, now time.Time) error {
 	q := doc.Query{Until: expiryCutoff(r, now.Add(-noticePeriod)), Limit: listPageSize}
 	if r.Type != defaultRuleType {
 		q.Type = r.Type
@@ -120,7 +122,7 @@ func (k *Manager) eraseExpiredByRule(ctx context.Context, s doc.Keeping, r doc.K
 			return err
 		}
 		for _, d := range list.Documents {
-			if own, _ := ruleForType(s, d.Type); own != r || d.State == doc.StateErased {
+			if own, _ := ruleForType(settings, d.Type); own != r || d.State == doc.StateErased {
 				continue
 			}
 			if err := k.eraseAndAudit(ctx, d.ID, now); err != nil {
@@ -156,8 +158,9 @@ func (k *Manager) eraseAndAudit(ctx context.Context, id doc.ID, now time.Time) e
 	return errors.Join(err, k.cfg.Tell(ctx, event))
 }
 
-// Erased calls each with the tombstone of every document erased in [from, to). A zero to means no upper limit.
-func (k *Manager) Erased(ctx context.Context, from, to time.Time, each func(doc.Erased) error) error {
+// ForEachErased calls fn with the tombstone of every document erased in [from, to). A zero to means no upper
+// limit.
+func (k *Manager) ForEachErased(ctx context.Context, from, to time.Time, fn func(doc.Erased) error) error {
 	q := doc.Query{State: doc.StateErased, Limit: listPageSize}
 	for {
 		list, err := k.cfg.Documents.List(ctx, q)
@@ -172,7 +175,7 @@ func (k *Manager) Erased(ctx context.Context, from, to time.Time, each func(doc.
 			if err != nil {
 				return err
 			}
-			if err := each(doc.Erased{Document: r.ID, SHA256: r.SHA256, Size: r.Size, ReceivedAt: r.ReceivedAt, ErasedAt: r.UpdatedAt, By: r.By}); err != nil {
+			if err := fn(doc.Erased{Document: r.ID, SHA256: r.SHA256, Size: r.Size, ReceivedAt: r.ReceivedAt, ErasedAt: r.UpdatedAt, By: r.By}); err != nil {
 				return err
 			}
 		}

@@ -51,7 +51,7 @@ type Config struct {
 	State     State
 	Documents Documents
 	// OnDuty reports whether this node currently runs the leader tasks.
-	OnDuty func(context.Context) (duty context.Context, done func(), yes bool)
+	OnDuty func(context.Context) (leaderCtx context.Context, done func(), isLeader bool)
 	// Tell writes an audit event for an automatic erasure.
 	Tell   func(context.Context, doc.Deed) error
 	Logger *slog.Logger
@@ -98,7 +98,7 @@ func (k *Manager) loadRules() (s storedRules, version uint64, err error) {
 	raw, version, ok := k.cfg.State.Get(kindKeeping, keyRules)
 	if ok {
 		if err := json.Unmarshal(raw, &s); err != nil {
-			return s, version, fmt.Errorf("read how long documents stay: %w", err)
+			return s, version, fmt.Errorf("read retention rules: %w", err)
 		}
 	}
 	return s, version, nil
@@ -118,13 +118,13 @@ func (k *Manager) Set(ctx context.Context, s doc.Keeping) error {
 	return k.setRulesAt(ctx, s, time.Now())
 }
 
-// setRulesAt is Set at the time now. It restarts the notice period of each erasing rule that now covers more
-// documents.
+// setRulesAt validates and stores the retention settings, taking now as the current time. It restarts the 30-day
+// notice period of each automatically erasing rule that covers more documents than before.
 func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) error {
 	seen := map[string]bool{}
 	for _, r := range s.Rules {
 		if r.Type == "" || seen[r.Type] {
-			return doc.Errorf(doc.Invalid, "each type has one time: %q has none or several", r.Type)
+			return doc.Errorf(doc.Invalid, "each document type needs exactly one retention period: %q has none or several", r.Type)
 		}
 		if r.Years < 0 || r.Years > maxRetentionYears || r.Erase && r.Years == 0 {
 			return doc.Errorf(doc.Invalid, "%s: use a number of years from 1 to %d", r.Type, maxRetentionYears)
@@ -142,8 +142,8 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) 
 		if !r.Erase {
 			continue
 		}
-		was, _ := ruleForType(old.Keeping, r.Type)
-		if next.Since[r.Type] = old.Since[was.Type]; !was.Erase || r.Years < was.Years || r.Type == defaultRuleType && dropped {
+		oldRule, _ := ruleForType(old.Keeping, r.Type)
+		if next.Since[r.Type] = old.Since[oldRule.Type]; !oldRule.Erase || r.Years < oldRule.Years || r.Type == defaultRuleType && dropped {
 			next.Since[r.Type] = now.UTC()
 		}
 	}
@@ -166,7 +166,7 @@ var countries []byte
 func Countries() (map[string][]doc.KeepRule, error) {
 	var years map[string]map[string]int
 	if err := json.Unmarshal(countries, &years); err != nil {
-		return nil, fmt.Errorf("read the times of countries: %w", err)
+		return nil, fmt.Errorf("read statutory retention periods: %w", err)
 	}
 	out := map[string][]doc.KeepRule{}
 	for country, types := range years {
@@ -210,7 +210,7 @@ func (k *Manager) CheckHold(id doc.ID) error {
 
 // checkProtection returns a Conflict if a document is under legal hold or within a retention period. It also reports
 // whether erasing the document needs two people.
-func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (two bool, err error) {
+func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
 	if err := k.CheckHold(r.ID); err != nil {
 		return false, err
 	}
@@ -218,20 +218,22 @@ func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Ti
 	if err != nil {
 		return false, err
 	}
-	if last, kept := retainedUntil(s.Keeping, r, now); kept {
+	if last, retained := retainedUntil(s.Keeping, r, now); retained {
 		return false, doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
 	}
-	doubt, err := k.checkEarlierTypes(ctx, s.Keeping, r, now)
-	return s.Two || doubt, err
+	typeUncertain, err := k.checkEarlierTypes(ctx, s.Keeping, r, now)
+	return s.Two || typeUncertain, err
 }
 
-// authoriseErasureAt is May at the time now. Automatic erasure needs no second approval.
+// authoriseErasureAt returns nil if the user by may erase document r at the time now, and otherwise a Conflict:
+// the document is under legal hold, within its retention period, or awaiting two-person approval. Automatic
+// erasure needs no second approval.
 func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by string, now time.Time) error {
 	if r.State == doc.StateErased {
 		return nil
 	}
-	two, err := k.checkProtection(ctx, r, now)
-	if err != nil || by == automaticActor || !two {
+	needsTwoPeople, err := k.checkProtection(ctx, r, now)
+	if err != nil || by == automaticActor || !needsTwoPeople {
 		return err
 	}
 	return k.requireSecondApproval(ctx, r.ID, by, now)
@@ -239,35 +241,35 @@ func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by strin
 
 // retainedUntil returns the last day of the retention period for the type of the revision r, and whether the
 // period is still running.
-func retainedUntil(s doc.Keeping, r doc.Record, now time.Time) (last string, kept bool) {
-	rule, _ := ruleForType(s, r.Kind())
+func retainedUntil(settings doc.Keeping, r doc.Record, now time.Time) (lastDay string, retained bool) {
+	rule, _ := ruleForType(settings, r.Kind())
 	end := retentionEnd(rule, r.ReceivedAt)
 	return end.AddDate(0, 0, -1).Format(time.DateOnly), rule.Years > 0 && now.Before(end)
 }
 
-// checkEarlierTypes prevents a change of type from shortening a document's retention period. If the document was
-// completed under an earlier type whose period is still running, other systems may have booked it, so the result
-// is a Conflict. If it had such a type only before completion, the type may have been misread, and doubt reports
-// that erasure needs two-person approval.
-func (k *Manager) checkEarlierTypes(ctx context.Context, s doc.Keeping, r doc.Record, now time.Time) (doubt bool, err error) {
-	if len(s.Rules) == 0 {
+// checkEarlierTypes prevents a change of document type from shortening a document's retention period. It returns a
+// Conflict if the document was completed under an earlier type whose period is still running, because other
+// systems may have booked it. If the document had such a type only before completion, the type may have been
+// misread, and erasure needs two-person approval.
+func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Keeping, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
+	if len(settings.Rules) == 0 {
 		return false, nil
 	}
 	revisions, err := k.cfg.Documents.Revisions(ctx, r.ID)
 	if err != nil {
 		return false, err
 	}
-	for _, was := range revisions {
-		last, kept := retainedUntil(s, was, now)
-		if !kept || was.Kind() == "" {
+	for _, rev := range revisions {
+		last, retained := retainedUntil(settings, rev, now)
+		if !retained || rev.Kind() == "" {
 			continue
 		}
-		if was.State == doc.StateDone {
-			return false, doc.Errorf(doc.Conflict, "%s was done as %s, and so must be kept until %s", r.ID, was.Kind(), last)
+		if rev.State == doc.StateDone {
+			return false, doc.Errorf(doc.Conflict, "%s was completed as %s, and so must be kept until %s", r.ID, rev.Kind(), last)
 		}
-		doubt = true
+		needsTwoPeople = true
 	}
-	return doubt, nil
+	return needsTwoPeople, nil
 }
 
 // erasureRequest is the first request to erase a document, stored until a second user approves.
@@ -281,8 +283,8 @@ const erasureRequestTTL = 30 * 24 * time.Hour // after which an unapproved reque
 // authenticatedIdentity returns by without the user name that an API client adds after its key. That name is
 // unverified, so one key counts as one person.
 func authenticatedIdentity(by string) string {
-	who, _, _ := strings.Cut(by, "/")
-	return who
+	identity, _, _ := strings.Cut(by, "/")
+	return identity
 }
 
 // requireSecondApproval returns nil if a different user has already requested the erasure, and consumes that
@@ -296,7 +298,7 @@ func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by strin
 	if err := k.putJSON(ctx, kindErasing, string(id), erasureRequest{By: by, At: now.UTC()}, version); err != nil {
 		return err
 	}
-	return doc.Errorf(doc.Conflict, "noted: %s is erased when a second person erases it, too", id)
+	return doc.Errorf(doc.Conflict, "request recorded: %s will be erased when a second person also erases it", id)
 }
 
 // Waiting returns the erasure requests that await a second approval, newest first.
@@ -328,7 +330,7 @@ func (k *Manager) loadHold(id doc.ID) (h doc.Hold, ok bool) {
 // NotFound.
 func (k *Manager) Hold(ctx context.Context, id doc.ID, reason, by string) error {
 	if reason = strings.TrimSpace(reason); reason == "" {
-		return doc.Errorf(doc.Invalid, "say why: somebody will want to know in ten years")
+		return doc.Errorf(doc.Invalid, "give a reason for the legal hold")
 	}
 	if utf8.RuneCountInString(reason) > maxHoldReason {
 		return doc.Errorf(doc.Invalid, "the reason is longer than %d characters: shorten it", maxHoldReason)

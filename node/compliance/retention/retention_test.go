@@ -180,7 +180,7 @@ func TestWhatIsOverGoesByItself(t *testing.T) {
 		t.Errorf("%+v", *told)
 	}
 	var proof []doc.Erased
-	if err := k.Erased(t.Context(), time.Time{}, time.Time{}, func(e doc.Erased) error { proof = append(proof, e); return nil }); err != nil || len(proof) != 2 {
+	if err := k.ForEachErased(t.Context(), time.Time{}, time.Time{}, func(e doc.Erased) error { proof = append(proof, e); return nil }); err != nil || len(proof) != 2 {
 		t.Errorf("%+v, %v", proof, err)
 	}
 }

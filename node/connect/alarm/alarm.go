@@ -33,7 +33,7 @@ var Kind = connect.Named[Recipients]{
 		{Name: "user", Example: "recto", Form: connect.Text},
 		{Name: "password", Form: connect.Secret},
 		{Name: "daily", Example: "08:00", Form: connect.Text},
-		{Name: "answer", Example: "invoices, smtp", Form: connect.List, About: "mailboxes whose senders get an answer when something cannot be read, with commas between; smtp for email that was delivered to Recto"},
+		{Name: "answer", Example: "invoices, smtp", Form: connect.List, About: "comma-separated mailboxes whose senders get a reply when a file cannot be read; smtp for email that was delivered to Recto"},
 		{Name: "language", Example: "en", Form: connect.Text, About: "language of the messages: en, de or fr"},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File},
@@ -60,7 +60,8 @@ type Recipients struct {
 	Trust    string   `json:"trust,omitempty"`
 }
 
-// At implements connect.System. It omits the path of a chat webhook URL, which is a secret.
+// At returns the display address of the alert channel: its mail recipients, or else the server's scheme and host.
+// It omits the path of a chat webhook URL, which is a secret.
 func (a Recipients) At() string {
 	u, err := url.Parse(a.Address)
 	if err != nil {
@@ -72,7 +73,8 @@ func (a Recipients) At() string {
 	return u.Scheme + "://" + u.Host
 }
 
-// Check implements connect.System.
+// Check returns Invalid if the alert channel's address, recipients, summary time, language or network settings are
+// invalid.
 func (a Recipients) Check() error {
 	u, err := url.Parse(a.Address)
 	if err != nil || u.Hostname() == "" || u.User != nil || !slices.Contains([]string{"smtp", "smtps", "https"}, u.Scheme) || u.Scheme != "https" && u.Port() == "" {
@@ -91,17 +93,18 @@ func (a Recipients) Check() error {
 		return dial.Target{Private: a.Private, CA: a.Trust}.Check()
 	}
 	if len(a.To)+len(a.Answer) == 0 {
-		return doc.Errorf(doc.Invalid, "enter who gets the mail")
+		return doc.Errorf(doc.Invalid, "enter at least one recipient")
 	}
-	for _, who := range append([]string{a.From}, a.To...) {
-		if _, err := mail.ParseAddress(who); err != nil {
-			return doc.Errorf(doc.Invalid, "%q is not a mail address", who)
+	for _, addr := range append([]string{a.From}, a.To...) {
+		if _, err := mail.ParseAddress(addr); err != nil {
+			return doc.Errorf(doc.Invalid, "%q is not a mail address", addr)
 		}
 	}
 	return dial.Target{Private: a.Private, CA: a.Trust}.Check()
 }
 
-// Test implements connect.System.
+// Test sends a test alert. For a channel that only sends auto-replies, it checks the mail server without sending
+// mail.
 func (a Recipients) Test(ctx context.Context) error {
 	if strings.HasPrefix(a.Address, "smtp") && len(a.To) == 0 { // configured for auto-replies only
 		return a.probeMailServer(ctx)
@@ -122,34 +125,35 @@ type alertState struct {
 	replyHistory
 }
 
-// Run implements connect.System.
+// Run sends alerts about new and resolved problems, the daily summary and auto-replies until ctx ends or sending
+// fails.
 func (a Recipients) Run(ctx context.Context, t *connect.Task) error {
-	var known alertState
-	t.Kept(&known)
+	var state alertState
+	t.Kept(&state)
 	in := translator{t.In(a.Language)}
-	w := problemTracker{in: in, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
+	tracker := problemTracker{in: in, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
 	for ctx.Err() == nil {
-		if err := a.pollAutoReplies(ctx, t, &known); err != nil {
+		if err := a.pollAutoReplies(ctx, t, &state); err != nil {
 			return err
 		}
 		if t.Works(ctx); strings.HasPrefix(a.Address, "smtp") && len(a.To) == 0 {
 			continue // configured for auto-replies only
 		}
 		now := time.Now()
-		news, next := w.diffProblems(in.localiseProblems(t.Problems()), known.Told, now)
-		if len(news.lines) > 0 {
-			if err := a.sendNotification(ctx, news); err != nil {
+		alert, next := tracker.diffProblems(in.localiseProblems(t.Problems()), state.Told, now)
+		if len(alert.lines) > 0 {
+			if err := a.sendNotification(ctx, alert); err != nil {
 				return err
 			}
-			known.Told = next
-			t.SaveState(ctx, known)
+			state.Told = next
+			t.SaveState(ctx, state)
 		}
-		if today := now.Format(time.DateOnly); a.Daily != "" && known.Daily != today && now.Format("15:04") >= a.Daily {
+		if today := now.Format(time.DateOnly); a.Daily != "" && state.Daily != today && now.Format("15:04") >= a.Daily {
 			if err := a.sendDailySummary(ctx, t, in, now); err != nil {
 				return err
 			}
-			known.Daily = today
-			t.SaveState(ctx, known)
+			state.Daily = today
+			t.SaveState(ctx, state)
 		}
 	}
 	return ctx.Err()
@@ -161,18 +165,19 @@ type problemTracker struct {
 	since, quiet map[string]time.Time
 }
 
-// diffProblems compares the current problems (now) with those already reported (told). It returns a message about
-// new and resolved problems, which has no lines if there are none, and the updated set of reported problems.
-func (w problemTracker) diffProblems(now []connect.Problem, told map[string]string, at time.Time) (message, map[string]string) {
-	next := maps.Clone(told)
+// diffProblems compares the current problems with those already reported, whose names are keyed by problem ID. It
+// returns a message about new and resolved problems, which has no lines if there are none, and the updated set of
+// reported problems.
+func (w problemTracker) diffProblems(current []connect.Problem, reported map[string]string, at time.Time) (message, map[string]string) {
+	next := maps.Clone(reported)
 	if next == nil {
 		next = map[string]string{}
 	}
 	var out message
-	var worse, better []string
-	there := map[string]bool{}
-	for _, x := range now {
-		there[x.ID] = true
+	var started, resolved []string
+	active := map[string]bool{}
+	for _, x := range current {
+		active[x.ID] = true
 		delete(w.quiet, x.ID)
 		if w.since[x.ID].IsZero() {
 			w.since[x.ID] = at
@@ -180,15 +185,15 @@ func (w problemTracker) diffProblems(now []connect.Problem, told map[string]stri
 		if !x.Since.IsZero() && x.Since.Before(w.since[x.ID]) {
 			w.since[x.ID] = x.Since
 		}
-		if _, known := told[x.ID]; !known && at.Sub(w.since[x.ID]) >= alertAfter {
+		if _, known := reported[x.ID]; !known && at.Sub(w.since[x.ID]) >= alertAfter {
 			next[x.ID] = x.Name
-			worse = append(worse, x.Name)
+			started = append(started, x.Name)
 			out.lines = append(out.lines, fmt.Sprintf("%s: %s", x.Name, x.Text))
 		}
 	}
-	maps.DeleteFunc(w.since, func(id string, _ time.Time) bool { return !there[id] })
-	for _, id := range slices.Sorted(maps.Keys(told)) {
-		if there[id] {
+	maps.DeleteFunc(w.since, func(id string, _ time.Time) bool { return !active[id] })
+	for _, id := range slices.Sorted(maps.Keys(reported)) {
+		if active[id] {
 			continue
 		}
 		if w.quiet[id].IsZero() {
@@ -197,30 +202,30 @@ func (w problemTracker) diffProblems(now []connect.Problem, told map[string]stri
 		if at.Sub(w.quiet[id]) >= recoveryAfter {
 			delete(w.quiet, id)
 			delete(next, id)
-			better = append(better, told[id])
-			out.lines = append(out.lines, w.in.format("works", told[id]))
+			resolved = append(resolved, reported[id])
+			out.lines = append(out.lines, w.in.format("works", reported[id]))
 		}
 	}
 	switch {
-	case len(worse) == 1:
-		out.subject = w.in.format("trouble", worse[0])
-	case len(worse) > 1:
-		out.subject = w.in.format("troubles", len(worse))
-	case len(better) == 1:
-		out.subject = w.in.format("works", better[0])
-	case len(better) > 1:
-		out.subject = w.in.format("solved", len(better))
+	case len(started) == 1:
+		out.subject = w.in.format("trouble", started[0])
+	case len(started) > 1:
+		out.subject = w.in.format("troubles", len(started))
+	case len(resolved) == 1:
+		out.subject = w.in.format("works", resolved[0])
+	case len(resolved) > 1:
+		out.subject = w.in.format("solved", len(resolved))
 	}
 	return out, next
 }
 
 // sendDailySummary sends a summary of the review backlog and current problems, unless there is nothing to report.
-func (a Recipients) sendDailySummary(ctx context.Context, t *connect.Task, in translator, now time.Time) error {
-	waits, err := t.Waiting(ctx)
+func (a Recipients) sendDailySummary(ctx context.Context, t *connect.Task, tr translator, now time.Time) error {
+	backlog, err := t.Waiting(ctx)
 	if err != nil {
 		return err
 	}
-	m := in.composeSummary(waits, in.localiseProblems(t.Problems()), now.Location())
+	m := tr.composeSummary(backlog, tr.localiseProblems(t.Problems()), now.Location())
 	if len(m.lines) == 0 {
 		return nil
 	}

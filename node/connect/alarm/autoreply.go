@@ -36,32 +36,32 @@ type replyHistory struct {
 
 // pollAutoReplies follows the document log for one pollInterval and replies to the senders of e-mails with
 // unreadable files. If auto-replies are off, it only waits.
-func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, known *alertState) error {
+func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, state *alertState) error {
 	if len(a.Answer) == 0 {
-		if !known.Since.IsZero() { // mail that arrives while replies are off never gets one
-			known.replyHistory = replyHistory{}
-			t.SaveState(ctx, *known)
+		if !state.Since.IsZero() { // mail that arrives while replies are off never gets one
+			state.replyHistory = replyHistory{}
+			t.SaveState(ctx, *state)
 		}
 		background.Pause(ctx, pollInterval)
 		return nil
 	}
-	if known.Since.IsZero() { // mail from before replies were enabled gets none
-		known.Since = t.SkipToSettingsChange()
-		t.SaveState(ctx, *known)
+	if state.Since.IsZero() { // mail from before replies were enabled gets none
+		state.Since = t.SkipToSettingsChange()
+		t.SaveState(ctx, *state)
 	}
 	until := time.Now().Add(pollInterval)
 	for left := pollInterval; left > 0 && ctx.Err() == nil; left = time.Until(until) {
-		rev, some, err := t.Next(ctx, left)
+		rev, ok, err := t.Next(ctx, left)
 		switch {
 		case connect.IsLogReset(err):
 			return err
 		case err != nil: // alerts must keep working without the document log
 			background.Pause(ctx, left)
 			return nil
-		case !some:
+		case !ok:
 			continue
 		}
-		err = a.replyIfUnreadable(ctx, t, known, rev.Record)
+		err = a.replyIfUnreadable(ctx, t, state, rev.Record)
 		if doc.CodeOf(err) == doc.Unavailable { // a node problem, which the alerts must go on to report
 			t.Again()
 			background.Pause(ctx, time.Until(until))
@@ -75,50 +75,51 @@ func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, known 
 	return nil
 }
 
-// replyIfUnreadable tells the sender of the e-mail that contains r which of its files could not be read. It waits
-// until all files are processed, and replies at most once per e-mail and once per minReplyInterval per sender.
-func (a Recipients) replyIfUnreadable(ctx context.Context, t *connect.Task, known *alertState, r doc.Record) error {
+// replyIfUnreadable notifies the sender of the e-mail that contains r which of its files could not be read. It
+// waits until all files are processed, and replies at most once per e-mail and once per minReplyInterval per
+// sender.
+func (a Recipients) replyIfUnreadable(ctx context.Context, t *connect.Task, state *alertState, r doc.Record) error {
 	if !r.State.Settled() {
 		return nil
 	}
 	for depth := 0; r.Parent != "" && depth < 5; depth++ {
-		above, err := t.Document(ctx, r.Parent)
+		parent, err := t.Document(ctx, r.Parent)
 		if err != nil {
 			return ignoreCode(err, doc.NotFound)
 		}
-		r = above
+		r = parent
 	}
 	now := time.Now().UTC()
-	if _, done := known.Answered[r.ID]; done || !a.repliesEnabledFor(r) || r.ReceivedAt.Before(known.Since) || now.Sub(r.ReceivedAt) > maxReplyAge {
+	if _, done := state.Answered[r.ID]; done || !a.repliesEnabledFor(r) || r.ReceivedAt.Before(state.Since) || now.Sub(r.ReceivedAt) > maxReplyAge {
 		return nil
 	}
 	left := maxInspectedFiles
-	wrong, settled, err := findUnreadableFiles(ctx, t, r, &left)
-	if err != nil || !settled || len(wrong) == 0 {
+	unreadable, settled, err := findUnreadableFiles(ctx, t, r, &left)
+	if err != nil || !settled || len(unreadable) == 0 {
 		return err
 	}
-	head, err := readMailHeader(ctx, t, r.ID)
+	header, err := readMailHeader(ctx, t, r.ID)
 	if err != nil {
 		return ignoreCode(err, doc.NotFound)
 	}
-	to := a.replyAddress(r, head)
-	before := known.replyHistory
-	known.replyHistory = before.withReply(r.ID, to, now)
+	to := a.replyAddress(r, header)
+	before := state.replyHistory
+	state.replyHistory = before.withReply(r.ID, to, now)
 	if to == nil || now.Sub(before.Senders[strings.ToLower(to.Address)]) < minReplyInterval {
-		t.SaveState(ctx, *known)
+		t.SaveState(ctx, *state)
 		return nil
 	}
-	if !t.SaveState(ctx, *known) { // save first, so that a crash cannot cause a second reply
-		known.replyHistory = before
+	if !t.SaveState(ctx, *state) { // save first, so that a crash cannot cause a second reply
+		state.replyHistory = before
 		return doc.Errorf(doc.Unavailable, "the shared settings cannot be written at the moment")
 	}
-	err = a.sendAutoReply(ctx, to, head, wrong)
+	err = a.sendAutoReply(ctx, to, header, unreadable)
 	if errors.As(err, new(recipientRejectedError)) { // the return address does not exist
 		return nil
 	}
 	if err != nil {
-		known.replyHistory = before
-		t.SaveState(ctx, *known)
+		state.replyHistory = before
+		t.SaveState(ctx, *state)
 	}
 	return err
 }
@@ -241,7 +242,7 @@ func (a Recipients) replyAddress(r doc.Record, h mail.Header) *mail.Address {
 		word, _, _ := strings.Cut(h.Get(key), ";")
 		return strings.ToLower(strings.TrimSpace(word))
 	}
-	is := func(others []string) bool {
+	listedIn := func(others []string) bool {
 		return slices.ContainsFunc(others, func(other string) bool {
 			all, err := mail.ParseAddressList(other)
 			return err == nil && slices.ContainsFunc(all, func(x *mail.Address) bool { return strings.EqualFold(x.Address, to.Address) })
@@ -256,7 +257,7 @@ func (a Recipients) replyAddress(r doc.Record, h mail.Header) *mail.Address {
 	}
 	program := slices.Contains([]string{"mailer-daemon", "postmaster", "listserv", "majordomo", "noreply", "no-reply", "donotreply", "do-not-reply"}, name) ||
 		strings.HasPrefix(name, "owner-") || strings.HasSuffix(name, "-request")
-	if automatic || program || !strings.Contains(domain, ".") || is([]string{a.From}) || is(h["To"]) || is(h["Delivered-To"]) {
+	if automatic || program || !strings.Contains(domain, ".") || listedIn([]string{a.From}) || listedIn(h["To"]) || listedIn(h["Delivered-To"]) {
 		return nil
 	}
 	return to
@@ -264,7 +265,7 @@ func (a Recipients) replyAddress(r doc.Record, h mail.Header) *mail.Address {
 
 // sendAutoReply sends the reply about unreadable files. It uses an empty envelope sender, so that a bounce cannot
 // cause a mail loop.
-func (a Recipients) sendAutoReply(ctx context.Context, to *mail.Address, h mail.Header, wrong []unreadableFile) error {
+func (a Recipients) sendAutoReply(ctx context.Context, to *mail.Address, h mail.Header, unreadable []unreadableFile) error {
 	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
 	u, err := url.Parse(a.Address)
@@ -275,15 +276,15 @@ func (a Recipients) sendAutoReply(ctx context.Context, to *mail.Address, h mail.
 	if err != nil {
 		return err
 	}
-	m, err := composeAutoReply(a.Language, shortSubject(h), wrong)
+	m, err := composeAutoReply(a.Language, shortSubject(h), unreadable)
 	if err != nil {
 		return err
 	}
-	more := [][2]string{{"Auto-Submitted", "auto-replied"}}
+	headers := [][2]string{{"Auto-Submitted", "auto-replied"}}
 	if id := h.Get("Message-Id"); isSafeMessageID(id) {
-		more = append(more, [2]string{"In-Reply-To", id}, [2]string{"References", id})
+		headers = append(headers, [2]string{"In-Reply-To", id}, [2]string{"References", id})
 	}
-	return a.sendSMTP(ctx, u, envelope{to: []*mail.Address{to}, text: formatMail(from, []*mail.Address{to}, m, time.Now(), more...)})
+	return a.sendSMTP(ctx, u, envelope{to: []*mail.Address{to}, text: formatMail(from, []*mail.Address{to}, m, time.Now(), headers...)})
 }
 
 // isSafeMessageID reports whether id is a well-formed Message-ID that can be copied into a header unchanged.
@@ -293,9 +294,9 @@ func isSafeMessageID(id string) bool {
 
 // shortSubject returns the decoded subject of an e-mail as one line, truncated to maxSubjectRunes.
 func shortSubject(h mail.Header) string {
-	said := []rune(strings.Join(strings.Fields(connect.DecodeSubject(h.Get("Subject"))), " "))
-	if len(said) > maxSubjectRunes {
-		said = append(said[:maxSubjectRunes], '…')
+	subject := []rune(strings.Join(strings.Fields(connect.DecodeSubject(h.Get("Subject"))), " "))
+	if len(subject) > maxSubjectRunes {
+		subject = append(subject[:maxSubjectRunes], '…')
 	}
-	return string(said)
+	return string(subject)
 }

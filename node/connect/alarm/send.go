@@ -47,17 +47,17 @@ func (a Recipients) sendNotification(ctx context.Context, m message) error {
 	if err != nil {
 		return err
 	}
-	l := envelope{from: from.Address}
-	for _, who := range a.To {
-		x, err := mail.ParseAddress(who)
+	env := envelope{from: from.Address}
+	for _, recipient := range a.To {
+		x, err := mail.ParseAddress(recipient)
 		if err != nil {
 			return err
 		}
-		l.to = append(l.to, x)
+		env.to = append(env.to, x)
 	}
 	m.subject = "Recto: " + m.subject
-	l.text = formatMail(from, l.to, m, time.Now(), [2]string{"Auto-Submitted", "auto-generated"})
-	return a.sendSMTP(ctx, u, l)
+	env.text = formatMail(from, env.to, m, time.Now(), [2]string{"Auto-Submitted", "auto-generated"})
+	return a.sendSMTP(ctx, u, env)
 }
 
 // envelope is an e-mail with its SMTP sender and recipients.
@@ -87,7 +87,7 @@ func (a Recipients) probeMailServer(ctx context.Context) error {
 func (a Recipients) postToChat(ctx context.Context, m message) error {
 	body, err := json.Marshal(map[string]string{"text": m.subject + "\n" + strings.Join(m.lines, "\n")})
 	if err != nil {
-		return fmt.Errorf("write a message: %w", err)
+		return fmt.Errorf("encode chat message: %w", err)
 	}
 	client, err := dial.Target{Private: a.Private, CA: a.Trust}.Client(1)
 	if err != nil {
@@ -105,15 +105,15 @@ func (a Recipients) postToChat(ctx context.Context, m message) error {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode/100 != 2 {
-		return doc.NewCause("refused", "the chat answers %[1]s", "check its address there", resp.Status)
+		return doc.NewCause("refused", "the chat server responded with %[1]s", "check the webhook address in the chat service", resp.Status)
 	}
 	return nil
 }
 
-// sendSMTP delivers l to the mail server at u. It allows an unencrypted connection only to a local server whose
-// address the settings list, and never with a password.
-func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, l envelope) error {
-	conn, encrypted, plain, err := a.dialSMTP(ctx, u)
+// sendSMTP delivers an e-mail to the mail server at u. It allows an unencrypted connection only to a local server
+// whose address the settings list, and never with a password.
+func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, env envelope) error {
+	conn, tlsConfig, allowPlain, err := a.dialSMTP(ctx, u)
 	if err != nil {
 		return err
 	}
@@ -127,11 +127,11 @@ func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, l envelope) error 
 	if err != nil {
 		return explainSMTPError(err)
 	}
-	if starts, _ := c.Extension("STARTTLS"); starts && encrypted != nil {
-		if err := c.StartTLS(encrypted); err != nil {
+	if hasStartTLS, _ := c.Extension("STARTTLS"); hasStartTLS && tlsConfig != nil {
+		if err := c.StartTLS(tlsConfig); err != nil {
 			return dial.Explain(err)
 		}
-	} else if encrypted != nil && (!plain || a.Password != "") {
+	} else if tlsConfig != nil && (!allowPlain || a.Password != "") {
 		return doc.NewCause("not_encrypted", "the mail server does not offer encryption", "use one that does, or within your network enter its IP address and no password")
 	}
 	if a.User != "" {
@@ -139,12 +139,12 @@ func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, l envelope) error 
 			return explainSMTPError(err)
 		}
 	}
-	return explainSMTPError(runMailTransaction(c, l))
+	return explainSMTPError(runMailTransaction(c, env))
 }
 
-// dialSMTP connects to the mail server. It returns the TLS configuration for STARTTLS in encrypted, which is nil
-// if the connection already uses TLS, and whether plain text is allowed.
-func (a Recipients) dialSMTP(ctx context.Context, u *url.URL) (conn net.Conn, encrypted *tls.Config, plain bool, err error) {
+// dialSMTP connects to the mail server at u. tlsConfig is the configuration for STARTTLS, or nil if the connection
+// already uses TLS. allowPlain reports whether an unencrypted connection is acceptable.
+func (a Recipients) dialSMTP(ctx context.Context, u *url.URL) (conn net.Conn, tlsConfig *tls.Config, allowPlain bool, err error) {
 	to := dial.Target{Private: a.Private, CA: a.Trust}
 	if u.Scheme == "smtps" {
 		conn, err = to.Dial(ctx, "tcp", u.Host)
@@ -159,28 +159,28 @@ type recipientRejectedError struct{ error }
 // Unwrap returns the underlying error.
 func (n recipientRejectedError) Unwrap() error { return n.error }
 
-// runMailTransaction sends the MAIL, RCPT and DATA commands for l. If l has no text, it resets the transaction
-// after the recipients.
-func runMailTransaction(c *smtp.Client, l envelope) error {
-	if err := c.Mail(l.from); err != nil {
+// runMailTransaction sends the SMTP commands MAIL, RCPT and DATA for env. If env has no text, it resets the
+// transaction after the recipients.
+func runMailTransaction(c *smtp.Client, env envelope) error {
+	if err := c.Mail(env.from); err != nil {
 		return err
 	}
-	for _, who := range l.to {
-		var said *textproto.Error
-		if err := c.Rcpt(who.Address); errors.As(err, &said) && said.Code/100 == 5 {
+	for _, recipient := range env.to {
+		var smtpErr *textproto.Error
+		if err := c.Rcpt(recipient.Address); errors.As(err, &smtpErr) && smtpErr.Code/100 == 5 {
 			return recipientRejectedError{err}
 		} else if err != nil {
 			return err
 		}
 	}
-	if l.text == nil {
+	if env.text == nil {
 		return c.Reset()
 	}
 	w, err := c.Data()
 	if err != nil {
 		return err
 	}
-	if _, err := w.Write(l.text); err != nil {
+	if _, err := w.Write(env.text); err != nil {
 		return err
 	}
 	if err := w.Close(); err != nil { // the server has now accepted the mail
@@ -190,22 +190,22 @@ func runMailTransaction(c *smtp.Client, l envelope) error {
 	return nil
 }
 
-// formatMail returns m as a MIME message with the additional headers in more. The subject and body may contain
+// formatMail returns m as a MIME message with the given extra headers. The subject and body may contain
 // user-supplied connection names, so they are encoded to prevent header injection.
-func formatMail(from *mail.Address, to []*mail.Address, m message, at time.Time, more ...[2]string) []byte {
+func formatMail(from *mail.Address, to []*mail.Address, m message, at time.Time, extraHeaders ...[2]string) []byte {
 	id := make([]byte, 12)
 	_, _ = rand.Read(id) // never fails
 	_, host, _ := strings.Cut(from.Address, "@")
 	var all []string
-	for _, who := range to {
-		all = append(all, who.String())
+	for _, recipient := range to {
+		all = append(all, recipient.String())
 	}
 	var b bytes.Buffer
 	for _, h := range append([][2]string{
 		{"From", from.String()}, {"To", strings.Join(all, ", ")}, {"Subject", mime.QEncoding.Encode("utf-8", m.subject)},
 		{"Date", at.Format(time.RFC1123Z)}, {"Message-ID", "<" + hex.EncodeToString(id) + "@" + host + ">"},
 		{"MIME-Version", "1.0"}, {"Content-Type", "text/plain; charset=utf-8"}, {"Content-Transfer-Encoding", "quoted-printable"},
-	}, more...) {
+	}, extraHeaders...) {
 		fmt.Fprintf(&b, "%s: %s\r\n", h[0], h[1])
 	}
 	b.WriteString("\r\n")
@@ -225,7 +225,7 @@ func explainSMTPError(err error) error {
 	if errors.As(err, &network) {
 		return dial.Explain(err)
 	}
-	cause := doc.NewCause("refused", "the mail server answers: %[1]s", "correct the setting, or allow it there", err.Error())
+	cause := doc.NewCause("refused", "the mail server responded: %[1]s", "correct the setting, or allow the request on the mail server", err.Error())
 	if errors.As(err, new(recipientRejectedError)) {
 		return recipientRejectedError{cause}
 	}

@@ -45,30 +45,30 @@ func (in translator) localiseProblems(all []connect.Problem) []connect.Problem {
 
 // composeSummary builds the daily summary of the review backlog and current problems. The message has no lines if
 // there is nothing to report.
-func (in translator) composeSummary(waits connect.ReviewBacklog, trouble []connect.Problem, here *time.Location) message {
+func (in translator) composeSummary(backlog connect.ReviewBacklog, problems []connect.Problem, loc *time.Location) message {
 	var m message
-	if waits.Review > 0 {
-		m.subject = in.plural("review", waits.Review)
+	if backlog.Review > 0 {
+		m.subject = in.plural("review", backlog.Review)
 		line := m.subject + "."
-		if !waits.Oldest.IsZero() {
-			line += " " + in.format("oldest", in.Day(waits.Oldest.In(here)))
+		if !backlog.Oldest.IsZero() {
+			line += " " + in.format("oldest", in.Day(backlog.Oldest.In(loc)))
 		}
 		m.lines = append(m.lines, line)
 	}
-	if waits.Failed > 0 {
-		m.lines = append(m.lines, in.plural("failed", waits.Failed))
+	if backlog.Failed > 0 {
+		m.lines = append(m.lines, in.plural("failed", backlog.Failed))
 	}
-	for _, x := range trouble {
+	for _, x := range problems {
 		m.lines = append(m.lines, fmt.Sprintf("%s: %s", x.Name, x.Text))
 	}
 	switch {
 	case m.subject != "":
-	case len(trouble) == 1:
-		m.subject = in.format("trouble", trouble[0].Name)
-	case len(trouble) > 1:
-		m.subject = in.format("troubles", len(trouble))
+	case len(problems) == 1:
+		m.subject = in.format("trouble", problems[0].Name)
+	case len(problems) > 1:
+		m.subject = in.format("troubles", len(problems))
 	default:
-		m.subject = strings.TrimSuffix(in.plural("failed", waits.Failed), ".")
+		m.subject = strings.TrimSuffix(in.plural("failed", backlog.Failed), ".")
 	}
 	return m
 }

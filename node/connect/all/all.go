@@ -50,7 +50,7 @@ var loadUI = sync.OnceValues(func() (*ui.UI, error) { return ui.New(Sections()..
 func Translations(language string) connect.Language {
 	all, err := loadUI()
 	if err != nil {
-		panic("connect: the texts of the pages: " + err.Error()) // the texts are embedded in the binary
+		panic("connect: load UI translations: " + err.Error()) // the texts are embedded in the binary
 	}
 	return all.In(language)
 }

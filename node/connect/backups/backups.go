@@ -36,17 +36,17 @@ var Kind = connect.Named[Schedule]{
 		{Name: "address", Example: "/mnt/backup", Form: connect.Text},
 		{Name: "time", Example: "02:00", Form: connect.Text, About: "when to back up each day, on the node's clock (default 02:00)"},
 		{Name: "keep", Example: "14", Form: connect.Text, About: "how many backups to keep (default 14)"},
-		{Name: "full", Example: "7", Form: connect.Text, About: "every how many backups one is complete; the others hold what is new (default 7)"},
+		{Name: "full", Example: "7", Form: connect.Text, About: "make every Nth backup a full one; the others are incremental (default 7)"},
 		{Name: "to", Example: "age1…", Form: connect.Text, About: "encrypt them to this key: recto backup --new-key FILE creates one"},
 		{Name: "access_key", Example: "recto", Form: connect.Text, About: "access key of the bucket"},
 		{Name: "secret", Form: connect.Secret, About: "secret of the access key"},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "IP address of the bucket's server, if it is in your own network"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's certificate"},
 	},
 	Figures: map[string]string{"age_seconds": "Age of the last backup that can be restored; -1: there is none."},
-	Measure: func(kept json.RawMessage) map[string]float64 {
+	Measure: func(state json.RawMessage) map[string]float64 {
 		var m scheduleState
-		if json.Unmarshal(kept, &m) != nil || m.Good.IsZero() {
+		if json.Unmarshal(state, &m) != nil || m.Good.IsZero() {
 			return map[string]float64{"age_seconds": -1}
 		}
 		return map[string]float64{"age_seconds": time.Since(m.Good).Seconds()}
@@ -72,10 +72,11 @@ type Schedule struct {
 	Trust     string   `json:"trust,omitempty"`
 }
 
-// At implements connect.System.
+// At returns the folder or bucket URL to which backups are written. It implements connect.System.
 func (s Schedule) At() string { return s.Address }
 
-// Check implements connect.System.
+// Check returns Invalid if the destination, time of day, backup counts, encryption key or network settings are
+// invalid.
 func (s Schedule) Check() error {
 	u, err := url.Parse(s.Address)
 	bucket := err == nil && (u.Scheme == "https" || u.Scheme == "http")
@@ -94,7 +95,7 @@ func (s Schedule) Check() error {
 		}
 	}
 	if _, err := s.recipients(); err != nil {
-		return doc.Errorf(doc.Invalid, "this is not a key to encrypt backups with: recto backup --new-key FILE creates one")
+		return doc.Errorf(doc.Invalid, "this is not a valid backup encryption key: recto backup --new-key FILE creates one")
 	}
 	return dial.Target{Private: s.Private, CA: s.Trust}.Check()
 }
@@ -109,19 +110,19 @@ func (s Schedule) digest() string {
 // timeOfDay returns the daily backup time as HH:MM, by default 02:00.
 func (s Schedule) timeOfDay() string { return stringOrDefault(s.Time, "02:00") }
 
-func stringOrDefault(typed, otherwise string) string {
-	if typed == "" {
-		return otherwise
+func stringOrDefault(value, fallback string) string {
+	if value == "" {
+		return fallback
 	}
-	return typed
+	return value
 }
 
-// intOrDefault parses typed as an integer, or returns otherwise if it is not one.
-func intOrDefault(typed string, otherwise int) int {
-	if n, err := strconv.Atoi(typed); err == nil {
+// intOrDefault parses value as an integer, or returns fallback if it is not one.
+func intOrDefault(value string, fallback int) int {
+	if n, err := strconv.Atoi(value); err == nil {
 		return n
 	}
-	return otherwise
+	return fallback
 }
 
 // recipients parses the comma-separated age public keys that backups are encrypted to. It returns nil if none is
@@ -179,10 +180,10 @@ func (m scheduleState) forSettings(s Schedule) scheduleState {
 	return m
 }
 
-// due reports whether a backup should start now. The first backup is due at once, later ones daily at the time at
-// (HH:MM).
-func (m scheduleState) due(at string, now time.Time) bool {
-	clock, err := time.Parse("15:04", at)
+// due reports whether a backup should start now. The first backup is due at once, later ones daily at timeOfDay
+// (HH:MM). After a failure it waits for retryDelay.
+func (m scheduleState) due(timeOfDay string, now time.Time) bool {
+	clock, err := time.Parse("15:04", timeOfDay)
 	if err != nil {
 		return false // Check rejects such a time
 	}
@@ -193,31 +194,31 @@ func (m scheduleState) due(at string, now time.Time) bool {
 	return m.Good.Before(last) && now.Sub(m.Tried) >= retryDelay
 }
 
-// Run implements connect.System.
+// Run makes a backup whenever one is due, until ctx ends or a backup fails. It implements connect.System.
 func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
-	var known scheduleState
-	t.Kept(&known)
-	known = known.forSettings(s)
+	var state scheduleState
+	t.Kept(&state)
+	state = state.forSettings(s)
 	for ; ctx.Err() == nil; background.Pause(ctx, pollInterval) {
-		known = known.resetIfReachable(ctx, s)
+		state = state.resetIfReachable(ctx, s)
 		now := time.Now()
-		if !known.due(s.timeOfDay(), now) {
-			if known.Tried.IsZero() {
+		if !state.due(s.timeOfDay(), now) {
+			if state.Tried.IsZero() {
 				t.Works(ctx)
 			}
 			continue
 		}
-		err := s.createBackup(ctx, t.Backup, known.Good, now)
+		err := s.createBackup(ctx, t.Backup, state.Good, now)
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		if err != nil {
-			known.Tried, known.Away = now, s.Test(ctx) != nil
-			t.SaveState(ctx, known)
-			return known.describeFailure(err)
+			state.Tried, state.Away = now, s.Test(ctx) != nil
+			t.SaveState(ctx, state)
+			return state.describeFailure(err)
 		}
-		known.Good, known.Tried = now, time.Time{}
-		t.SaveState(ctx, known)
+		state.Good, state.Tried = now, time.Time{}
+		t.SaveState(ctx, state)
 	}
 	return ctx.Err()
 }
@@ -240,19 +241,20 @@ const (
 	timestampLayout   = "20060102-150405"
 )
 
-func isFull(name string) bool { return strings.Contains(name, fullSuffix) }
+// isFullBackup reports whether name is the file name of a full rather than an incremental backup.
+func isFullBackup(name string) bool { return strings.Contains(name, fullSuffix) }
 
-// nextBackupName returns the file name of the next backup and whether it must be a full one. there lists the
-// existing backups, oldest first; good is the start time of the last successful one.
-func (s Schedule) nextBackupName(there []string, good, now time.Time) (name string, full bool) {
+// nextBackupName returns the file name of the next backup and whether it must be a full one. existing lists the
+// stored backups, oldest first; lastSuccess is the start time of the last successful one.
+func (s Schedule) nextBackupName(existing []string, lastSuccess, now time.Time) (name string, full bool) {
 	since := 0 // backups since the last full one, inclusive
-	for i, n := range slices.Backward(there) {
-		if isFull(n) {
-			since = len(there) - i
+	for i, n := range slices.Backward(existing) {
+		if isFullBackup(n) {
+			since = len(existing) - i
 			break
 		}
 	}
-	hasBase := slices.ContainsFunc(there, func(n string) bool { return strings.HasPrefix(n, namePrefix+good.UTC().Format(timestampLayout)) })
+	hasBase := slices.ContainsFunc(existing, func(n string) bool { return strings.HasPrefix(n, namePrefix+lastSuccess.UTC().Format(timestampLayout)) })
 	full = !hasBase || since == 0 || since >= intOrDefault(s.Full, 7)
 	name = namePrefix + now.UTC().Format(timestampLayout) + map[bool]string{true: fullSuffix, false: incrementalSuffix}[full]
 	if s.To != "" {
@@ -262,10 +264,10 @@ func (s Schedule) nextBackupName(there []string, good, now time.Time) (name stri
 }
 
 // expiredBackups returns the backups that can be deleted: all that precede the full backup on which the oldest
-// retained backup depends. there is sorted oldest first.
-func (s Schedule) expiredBackups(there []string) []string {
-	first := len(there) - intOrDefault(s.Keep, 14)
-	for ; first > 0 && !isFull(there[first]); first-- {
+// retained backup depends. existing is sorted oldest first.
+func (s Schedule) expiredBackups(existing []string) []string {
+	first := len(existing) - intOrDefault(s.Keep, 14)
+	for ; first > 0 && !isFullBackup(existing[first]); first-- {
 	}
-	return there[:max(0, first)]
+	return existing[:max(0, first)]
 }

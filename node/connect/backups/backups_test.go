@@ -88,7 +88,7 @@ func keepsAndRestores(t *testing.T, s Schedule) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(names) != 4 || !isFull(names[0]) || isFull(names[1]) { // of 14 the 11th is complete
+	if len(names) != 4 || !isFullBackup(names[0]) || isFullBackup(names[1]) { // of 14 the 11th is complete
 		t.Errorf("kept are %q", names)
 	}
 	back, err := blob.OpenFiles(t.TempDir())

@@ -49,11 +49,11 @@ func (s Schedule) openDestination() (destination, error) {
 	if err != nil {
 		return nil, err
 	}
-	name, before, _ := strings.Cut(strings.Trim(u.Path, "/"), "/")
-	if before != "" {
-		before += "/"
+	name, keyPrefix, _ := strings.Cut(strings.Trim(u.Path, "/"), "/")
+	if keyPrefix != "" {
+		keyPrefix += "/"
 	}
-	return bucketDestination{server, name, before}, nil
+	return bucketDestination{server, name, keyPrefix}, nil
 }
 
 // sortedBackupNames removes the names that are not backups and sorts the rest, oldest first.
@@ -71,9 +71,9 @@ type folderDestination string
 
 // explain converts a file system error to a doc.Cause with advice for the administrator.
 func (f folderDestination) explain(err error) error {
-	var at *fs.PathError
-	if errors.As(err, &at) {
-		err = at.Err
+	var pathErr *fs.PathError
+	if errors.As(err, &pathErr) {
+		err = pathErr.Err
 	}
 	if errors.As(err, new(*doc.Cause)) {
 		return err
@@ -81,6 +81,7 @@ func (f folderDestination) explain(err error) error {
 	return doc.NewCause("folder_not_written", "%[1]s cannot be used (%[2]s)", "check that the folder exists on every node and that the service may write to it", string(f), err.Error())
 }
 
+// put writes the contents of r atomically to the named file in the backup folder, which must exist.
 func (f folderDestination) put(_ context.Context, name string, r io.Reader) error {
 	if _, err := os.Stat(string(f)); err != nil {
 		return f.explain(err)
@@ -91,6 +92,7 @@ func (f folderDestination) put(_ context.Context, name string, r io.Reader) erro
 	return nil
 }
 
+// open opens the named backup file for reading.
 func (f folderDestination) open(_ context.Context, name string) (io.ReadCloser, error) {
 	file, err := os.Open(filepath.Join(string(f), name))
 	if err != nil {
@@ -99,6 +101,7 @@ func (f folderDestination) open(_ context.Context, name string) (io.ReadCloser, 
 	return file, nil
 }
 
+// list returns the names of the backups in the folder, oldest first.
 func (f folderDestination) list(context.Context) ([]string, error) {
 	all, err := os.ReadDir(string(f))
 	if err != nil {
@@ -111,6 +114,7 @@ func (f folderDestination) list(context.Context) ([]string, error) {
 	return sortedBackupNames(names), nil
 }
 
+// remove deletes the named backup file. A missing file is not an error.
 func (f folderDestination) remove(_ context.Context, name string) error {
 	if err := os.Remove(filepath.Join(string(f), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return f.explain(err)
@@ -132,12 +136,13 @@ func (b bucketDestination) explain(err error) error {
 	if errors.As(err, new(*doc.Cause)) {
 		return err
 	}
-	if answer := minio.ToErrorResponse(err); answer.StatusCode > 0 {
-		return doc.NewCause("bucket_refuses", "the bucket answers %[1]s", "check its address, and what the access key may do", answer.Code)
+	if resp := minio.ToErrorResponse(err); resp.StatusCode > 0 {
+		return doc.NewCause("bucket_refuses", "the bucket responded with %[1]s", "check its address and the permissions of the access key", resp.Code)
 	}
 	return dial.Explain(err)
 }
 
+// put uploads the contents of r to the bucket as the named backup.
 func (b bucketDestination) put(ctx context.Context, name string, r io.Reader) error {
 	if _, err := b.c.PutObject(ctx, b.name, b.keyPrefix+name, r, -1, minio.PutObjectOptions{PartSize: partSize, ContentType: "application/octet-stream"}); err != nil {
 		return b.explain(err)
@@ -145,6 +150,7 @@ func (b bucketDestination) put(ctx context.Context, name string, r io.Reader) er
 	return nil
 }
 
+// open returns a reader for the named backup in the bucket.
 func (b bucketDestination) open(ctx context.Context, name string) (io.ReadCloser, error) {
 	o, err := b.c.GetObject(ctx, b.name, b.keyPrefix+name, minio.GetObjectOptions{})
 	if err != nil {
@@ -153,6 +159,7 @@ func (b bucketDestination) open(ctx context.Context, name string) (io.ReadCloser
 	return o, nil
 }
 
+// list returns the names of the backups in the bucket, oldest first.
 func (b bucketDestination) list(ctx context.Context) ([]string, error) {
 	var names []string
 	for o := range b.c.ListObjects(ctx, b.name, minio.ListObjectsOptions{Prefix: b.keyPrefix + namePrefix}) {
@@ -164,6 +171,7 @@ func (b bucketDestination) list(ctx context.Context) ([]string, error) {
 	return sortedBackupNames(names), nil
 }
 
+// remove deletes the named backup from the bucket.
 func (b bucketDestination) remove(ctx context.Context, name string) error {
 	if err := b.c.RemoveObject(ctx, b.name, b.keyPrefix+name, minio.RemoveObjectOptions{}); err != nil {
 		return b.explain(err)

@@ -58,7 +58,8 @@ func newAzure(a address, s doc.BucketSetting) (*azure, error) {
 	return &azure{c, a}, nil
 }
 
-// List implements Source.
+// List calls fn with each page of the blobs whose name has the prefix. Azure cannot start after a given key, so a
+// non-empty after returns errUnsupported.
 func (z *azure) List(ctx context.Context, prefix, after string, fn func([]Object) error) error {
 	if after != "" {
 		return errUnsupported
@@ -86,6 +87,7 @@ func (z *azure) List(ctx context.Context, prefix, after string, fn func([]Object
 	return nil
 }
 
+// deref returns *p, or the zero value if p is nil.
 func deref[T any](p *T) (v T) {
 	if p != nil {
 		v = *p
@@ -116,7 +118,8 @@ func ifMatchCondition(o Object) *blob.AccessConditions {
 	return &blob.AccessConditions{ModifiedAccessConditions: &blob.ModifiedAccessConditions{IfMatch: &tag}}
 }
 
-// Open implements Source.
+// Open starts downloading a blob, provided that it is unchanged since it was listed, and returns its content and
+// version ID.
 func (z *azure) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	res, err := z.c.NewBlobClient(o.Key).DownloadStream(ctx, &blob.DownloadStreamOptions{AccessConditions: ifMatchCondition(o)})
@@ -127,25 +130,26 @@ func (z *azure) Open(ctx context.Context, o Object) (io.ReadCloser, string, erro
 	return withStallTimeout(res.Body, cancel), deref(res.VersionID), nil
 }
 
-// Write implements Source.
+// Write stores body as a JSON blob under key.
 func (z *azure) Write(ctx context.Context, key string, body []byte) error {
 	media := "application/json"
 	_, err := z.c.NewBlockBlobClient(key).UploadBuffer(ctx, body, &blockblob.UploadBufferOptions{HTTPHeaders: &blob.HTTPHeaders{BlobContentType: &media}})
 	return z.translateError("write", err)
 }
 
-// Tag implements Source. Setting tags does not change the ETag.
-func (z *azure) Tag(ctx context.Context, o Object, _ string, more map[string]string) error {
+// Tag merges updates into the tags of a blob; an empty value removes that tag. Setting tags does not change the
+// ETag.
+func (z *azure) Tag(ctx context.Context, o Object, _ string, updates map[string]string) error {
 	b := z.c.NewBlobClient(o.Key)
-	now, err := b.GetTags(ctx, nil)
+	current, err := b.GetTags(ctx, nil)
 	if err != nil {
 		return z.translateError("tag", err)
 	}
 	before := map[string]string{}
-	for _, t := range now.BlobTagSet {
+	for _, t := range current.BlobTagSet {
 		before[deref(t.Key)] = deref(t.Value)
 	}
-	all, err := mergeTags(before, more)
+	all, err := mergeTags(before, updates)
 	if err != nil || maps.Equal(before, all) {
 		return err
 	}
@@ -153,7 +157,8 @@ func (z *azure) Tag(ctx context.Context, o Object, _ string, more map[string]str
 	return z.translateError("tag", err)
 }
 
-// Copy implements Source.
+// Copy copies a blob to the key to, provided that it is unchanged since it was listed, and waits for the copy to
+// finish.
 func (z *azure) Copy(ctx context.Context, o Object, _, to string) error {
 	from, dest := z.c.NewBlobClient(o.Key), z.c.NewBlobClient(to)
 	res, err := dest.StartCopyFromURL(ctx, from.URL(), &blob.StartCopyFromURLOptions{SourceModifiedAccessConditions: sourceIfMatchCondition(o)})
@@ -171,16 +176,17 @@ func (z *azure) Copy(ctx context.Context, o Object, _, to string) error {
 			return ctx.Err()
 		case <-t.C:
 		}
-		now, err := dest.GetProperties(ctx, nil)
+		props, err := dest.GetProperties(ctx, nil)
 		if err != nil {
 			return z.translateError("copy", err)
 		}
-		state = deref(now.CopyStatus)
+		state = deref(props.CopyStatus)
 	}
 	return nil
 }
 
-// sourceIfMatchCondition is like ifMatchCondition for the source of a copy.
+// sourceIfMatchCondition returns the condition that the source blob of a copy still has the ETag it was listed
+// with, or nil if o has none.
 func sourceIfMatchCondition(o Object) *blob.SourceModifiedAccessConditions {
 	if o.Mark == "" {
 		return nil
@@ -189,7 +195,7 @@ func sourceIfMatchCondition(o Object) *blob.SourceModifiedAccessConditions {
 	return &blob.SourceModifiedAccessConditions{SourceIfMatch: &tag}
 }
 
-// Remove implements Source.
+// Remove deletes a blob, provided that it is unchanged since it was listed.
 func (z *azure) Remove(ctx context.Context, o Object) error {
 	_, err := z.c.NewBlobClient(o.Key).Delete(ctx, &blob.DeleteOptions{AccessConditions: ifMatchCondition(o)})
 	return z.translateError("remove", err)
@@ -198,23 +204,23 @@ func (z *azure) Remove(ctx context.Context, o Object) error {
 // Listen implements Source. It is unsupported, because Azure sends events through a separate service, Event Grid.
 func (z *azure) Listen(context.Context, func(string)) error { return errUnsupported }
 
-// Abilities implements Source.
-func (z *azure) Abilities(ctx context.Context, set doc.BucketSetting) []doc.Ability {
+// Abilities probes which operations the credentials permit on the container and returns one result for each.
+func (z *azure) Abilities(ctx context.Context, setting doc.BucketSetting) []doc.Ability {
 	out := probeReadAccess(ctx, z, z.a)
 	if !out[0].OK {
 		return out
 	}
-	out = append(out, probeWriteAccess(ctx, z, z.a, set)...)
+	out = append(out, probeWriteAccess(ctx, z, z.a, setting)...)
 	return append(out, doc.Ability{Name: "events", Text: textNoEvents})
 }
 
-// translateError converts an Azure error from the operation doing into a sentinel error or a message for the
-// administrator.
-func (z *azure) translateError(doing string, err error) error {
+// translateError converts an Azure error into a sentinel error or a message for the administrator. op names the
+// failed operation, such as "list".
+func (z *azure) translateError(op string, err error) error {
 	if err == nil || errors.Is(err, context.Canceled) {
 		return err
 	}
-	say := func(format string, args ...any) error {
+	unavailable := func(format string, args ...any) error {
 		return &doc.Error{Code: doc.Unavailable, Message: fmt.Sprintf(format, args...), Err: err}
 	}
 	var res *azcore.ResponseError
@@ -229,20 +235,20 @@ func (z *azure) translateError(doing string, err error) error {
 	case code == bloberror.BlobNotFound, code == bloberror.ConditionNotMet, code == bloberror.SourceConditionNotMet, res.StatusCode == http.StatusPreconditionFailed:
 		return errGone
 	case code == bloberror.BlobArchived, code == bloberror.BlobBeingRehydrated:
-		return say("the blob lies in the archive tier: set it to hot or cool at %s, and Recto takes it", z.a.host)
+		return unavailable("the blob is in the archive tier: move it to the hot or cool tier at %s, and Recto will import it", z.a.host)
 	case code == bloberror.ContainerNotFound:
-		return say("there is no container %q at %s: make it, or correct the address", z.a.bucket, z.a.host)
+		return unavailable("there is no container %q at %s: create it, or correct the address", z.a.bucket, z.a.host)
 	case code == bloberror.AuthenticationFailed, code == bloberror.NoAuthenticationInformation, code == bloberror.InvalidAuthenticationInfo:
-		return say("%s does not accept the key of account %q: set the bucket again", z.a.host, z.a.account)
+		return unavailable("%s does not accept the key of account %q: configure the bucket again", z.a.host, z.a.account)
 	case res.StatusCode == http.StatusForbidden, code == bloberror.BlobImmutableDueToPolicy:
 		err = fmt.Errorf("%w: %w", errDenied, err)
-		return say("%s does not let Recto %s objects in container %q: check the secret and its rights, and whether objects are locked", z.a.host, doing, z.a.bucket)
+		return unavailable("%s does not allow Recto to %s objects in container %q: check the secret and its permissions, and whether objects are locked", z.a.host, op, z.a.bucket)
 	case res.StatusCode == http.StatusNotImplemented, code == bloberror.UnsupportedHeader, code == "FeatureNotSupportedForAccount", code == "BlobTagsNotSupportedForAccountType":
 		return fmt.Errorf("%w: %w", errUnsupported, err)
 	case res.StatusCode == http.StatusNotFound: // from a proxy in front of the service
 		return unreachableError(z.a, err)
 	}
-	return say("%s cannot %s an object right now (%d %s)", z.a.host, doing, res.StatusCode, res.ErrorCode)
+	return unavailable("%s cannot %s an object right now (%d %s)", z.a.host, op, res.StatusCode, res.ErrorCode)
 }
 
 // withoutQuery unwraps a *url.Error, so that the message does not reveal the signature in the URL.

@@ -124,13 +124,13 @@ func (b *Buckets) Stop() { b.readers.Stop() }
 
 func (b *Buckets) stopAll() { b.stopWatchers(func(string, *watcher) bool { return true }) }
 
-// stopWatchers stops the watchers that which selects. It does not hold b.mu while waiting for them, because their
-// last imports call Changed, which must not block.
-func (b *Buckets) stopWatchers(which func(string, *watcher) bool) {
+// stopWatchers stops the bucket watchers for which selected returns true. It does not hold b.mu while waiting for
+// them, because their last imports call Changed, which must not block.
+func (b *Buckets) stopWatchers(selected func(string, *watcher) bool) {
 	b.mu.Lock()
 	old := map[string]*watcher{}
 	for name, w := range b.open {
-		if which(name, w) {
+		if selected(name, w) {
 			old[name] = w
 			delete(b.open, name)
 		}
@@ -143,43 +143,43 @@ func (b *Buckets) stopWatchers(which func(string, *watcher) bool) {
 
 // applySettings starts, restarts and stops watchers to match the stored settings.
 func (b *Buckets) applySettings() {
-	now := b.cfg.State.List(settingKind)
-	var gone []string
+	settings := b.cfg.State.List(settingKind)
+	var removed []string
 	b.stopWatchers(func(name string, w *watcher) bool {
-		raw, ok := now[name]
+		raw, ok := settings[name]
 		if !ok {
-			gone = append(gone, name)
+			removed = append(removed, name)
 		}
 		return !ok || string(raw) != w.raw
 	})
-	for _, name := range gone {
+	for _, name := range removed {
 		b.cfg.Report(doc.Bucket{Name: name}, true)
-		b.cfg.Logger.Info("no documents are taken from this bucket any more", "bucket", name)
+		b.cfg.Logger.Info("bucket removed; import stopped", "bucket", name)
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for name, raw := range now {
+	for name, raw := range settings {
 		if b.open[name] == nil {
 			b.open[name] = b.startWatcher(name, raw)
 		}
 	}
 }
 
-// HandlePeerMessage records the imports that another node reports in n or, if there are none, triggers a listing
+// HandlePeerMessage records the imports that another node reports in msg or, if there are none, triggers a listing
 // of the bucket.
-func (b *Buckets) HandlePeerMessage(_ context.Context, n PeerMessage) (struct{}, error) {
-	for _, t := range n.Taken {
+func (b *Buckets) HandlePeerMessage(_ context.Context, msg PeerMessage) (struct{}, error) {
+	for _, t := range msg.Taken {
 		if err := b.index.recordImport(t.Place, t.Key, t.objectRecord, false); err != nil {
 			return struct{}{}, err
 		}
 	}
 	b.mu.Lock()
-	w := b.open[n.Name]
+	w := b.open[msg.Name]
 	b.mu.Unlock()
 	if w == nil {
-		return struct{}{}, bucketNotFoundError(n.Name)
+		return struct{}{}, bucketNotFoundError(msg.Name)
 	}
-	if len(n.Taken) == 0 {
+	if len(msg.Taken) == 0 {
 		w.triggerListing()
 	}
 	return struct{}{}, nil
@@ -195,32 +195,32 @@ func (b *Buckets) ScanNow(ctx context.Context, name string) error {
 	return nil
 }
 
-// Changed must be called for every revision of every document, in log order. It records the imports of other nodes
-// and schedules results to be written back.
-func (b *Buckets) Changed(now doc.Record) {
+// Changed processes a new document revision: it records objects that other nodes imported and schedules results to
+// be written back to their buckets. It must be called for every revision of every document, in log order.
+func (b *Buckets) Changed(rec doc.Record) {
 	var err error
-	if o := now.Origin; o != nil { // another node may have imported it
-		err = b.index.recordImport(o.Bucket, o.Key, objectRecord{Mark: o.Mark, Version: o.Version, Doc: now.ID, At: now.ReceivedAt}, false)
+	if o := rec.Origin; o != nil { // another node may have imported it
+		err = b.index.recordImport(o.Bucket, o.Key, objectRecord{Mark: o.Mark, Version: o.Version, Doc: rec.ID, At: rec.ReceivedAt}, false)
 	}
-	places := map[string]bool{}
+	bucketURLs := map[string]bool{}
 	// A document extracted from a container file is part of that file's result.
-	for id, depth := now.ID, 0; err == nil && now.State.Settled() && id != "" && depth < maxNestingDepth; depth++ {
+	for id, depth := rec.ID, 0; err == nil && rec.State.Settled() && id != "" && depth < maxNestingDepth; depth++ {
 		var more map[string]bool
 		if more, err = b.index.markDocumentPending(id); err == nil {
-			maps.Copy(places, more)
-			id = b.parentOf(now, id)
+			maps.Copy(bucketURLs, more)
+			id = b.parentOf(rec, id)
 		}
 	}
 	if err != nil {
-		b.cfg.Logger.Warn("what was taken from a bucket cannot be noted: it may be taken again", "id", now.ID, "error", err)
+		b.cfg.Logger.Warn("recording bucket import failed; the object may be imported again", "id", rec.ID, "error", err)
 	}
-	if len(places) == 0 {
+	if len(bucketURLs) == 0 {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, w := range b.open {
-		if places[w.addr.bucketURL()] {
+		if bucketURLs[w.addr.bucketURL()] {
 			w.triggerWriteBack()
 		}
 	}
@@ -230,10 +230,10 @@ func (b *Buckets) Changed(now doc.Record) {
 const maxNestingDepth = 5
 
 // parentOf returns the ID of the file that the document id was extracted from, or "" if there is none. It avoids a
-// lookup if now is that document's record.
-func (b *Buckets) parentOf(now doc.Record, id doc.ID) doc.ID {
-	if id == now.ID {
-		return now.Parent
+// lookup if current is that document's record.
+func (b *Buckets) parentOf(current doc.Record, id doc.ID) doc.ID {
+	if id == current.ID {
+		return current.Parent
 	}
 	r, err := b.cfg.Documents.Get(context.Background(), id)
 	if err != nil {

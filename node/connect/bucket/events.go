@@ -19,7 +19,7 @@ func (b *Buckets) loadSetting(name string) (s storedSetting, version uint64, err
 		return s, 0, bucketNotFoundError(name)
 	}
 	if json.Unmarshal(raw, &s) != nil {
-		return s, 0, doc.Errorf(doc.Unavailable, "the setting cannot be opened on this member: set the bucket again, with its secret")
+		return s, 0, doc.Errorf(doc.Unavailable, "the settings cannot be decrypted on this node: configure the bucket again, with its secret")
 	}
 	return s, version, nil
 }
@@ -31,7 +31,7 @@ func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvent
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
-	by, err := b.Events(name)
+	instructions, err := b.Events(name)
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
@@ -41,7 +41,7 @@ func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvent
 	}
 	server, ok := src.(*s3)
 	if !ok {
-		return doc.BucketEvents{Text: "Azure tells by a service apart, Event Grid, which this key cannot set.\n\n" + by}, nil
+		return doc.BucketEvents{Text: "Azure sends notifications through a separate service, Event Grid, which this key cannot configure.\n\n" + instructions}, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, connectionTestTimeout)
 	defer cancel()
@@ -49,13 +49,13 @@ func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvent
 	where := a.bucket + "/" + a.prefix
 	switch {
 	case err == nil && changed:
-		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("%s now sends a message to its webhook target %q whenever something is put into %s.\n", a.host, webhookTarget, where)}, nil
+		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("%s now notifies its webhook target %q whenever an object is added to %s.\n", a.host, webhookTarget, where)}, nil
 	case err == nil:
-		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("Nothing was to be done: %s sends a message to its webhook target %q whenever something is put into %s.\n", a.host, webhookTarget, where)}, nil
+		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("No change was needed: %s already notifies its webhook target %q whenever an object is added to %s.\n", a.host, webhookTarget, where)}, nil
 	case errors.Is(err, errNoTarget):
-		return doc.BucketEvents{Text: fmt.Sprintf("%s has no webhook target %q yet. Who runs it makes one, once, and starts it anew:\n\n%s\nThen run this again. Where \"recto bucket test %s\" says that the server tells by itself, none of it is needed.\n", a.host, webhookTarget, targetCommands(b.eventsURL(name)), name)}, nil
+		return doc.BucketEvents{Text: fmt.Sprintf("%s has no webhook target %q yet. Its administrator must create one and restart the server:\n\n%s\nThen run this command again. None of this is needed if \"recto bucket test %s\" reports that the server sends notifications directly.\n", a.host, webhookTarget, targetCommands(b.eventsURL(name)), name)}, nil
 	}
-	return doc.BucketEvents{Text: fmt.Sprintf("Nothing was set: %s.\n\n%s", messageOf(err), by)}, nil
+	return doc.BucketEvents{Text: fmt.Sprintf("Nothing was changed: %s.\n\n%s", messageOf(err), instructions)}, nil
 }
 
 // eventsURL returns the API endpoint that receives a bucket's notifications.
@@ -63,11 +63,11 @@ func (b *Buckets) eventsURL(name string) string {
 	return b.cfg.URL() + "/api/v1/buckets/" + name + "/events"
 }
 
-// targetCommands returns the mc commands that create a MinIO webhook target for the URL to.
-func targetCommands(to string) string {
+// targetCommands returns the MinIO client (mc) commands that create a webhook target for the endpoint URL.
+func targetCommands(endpoint string) string {
 	return fmt.Sprintf(`  mc admin config set SERVER notify_webhook:%s endpoint=%q auth_token="Bearer KEY"
   mc admin service restart SERVER
-`, webhookTarget, to)
+`, webhookTarget, endpoint)
 }
 
 // Events returns instructions for configuring the bucket's server to notify the API of new objects.

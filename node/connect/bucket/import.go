@@ -19,15 +19,15 @@ const (
 
 // importObjects imports objects concurrently. It returns an error only if no objects can be imported at the
 // moment. An object that the server refuses does not block the others.
-func (w *watcher) importObjects(ctx context.Context, chosen []Object) error {
+func (w *watcher) importObjects(ctx context.Context, objects []Object) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	next := make(chan Object)
 	var wg sync.WaitGroup
 	var mu sync.Mutex
-	silent, denials, taken := 0, 0, 0
+	consecutiveFailures, denials, imported := 0, 0, 0
 	var denied error
-	for range min(importConcurrency, len(chosen)) {
+	for range min(importConcurrency, len(objects)) {
 		wg.Go(func() {
 			for o := range next {
 				err := w.importObject(ctx, o)
@@ -37,22 +37,22 @@ func (w *watcher) importObjects(ctx context.Context, chosen []Object) error {
 				mu.Lock()
 				switch {
 				case err == nil:
-					silent, taken = 0, taken+1
+					consecutiveFailures, imported = 0, imported+1
 				case errors.Is(err, errDenied):
-					silent, denials, denied = 0, denials+1, err
+					consecutiveFailures, denials, denied = 0, denials+1, err
 				case errors.Is(err, errRefused):
-					silent = 0
+					consecutiveFailures = 0
 				default:
-					silent++
+					consecutiveFailures++
 				}
-				if stop := errors.Is(err, errNotAccepting); stop || silent >= maxConsecutiveFailures {
+				if stop := errors.Is(err, errNotAccepting); stop || consecutiveFailures >= maxConsecutiveFailures {
 					cancel(err)
 				}
 				mu.Unlock()
 			}
 		})
 	}
-	for _, o := range chosen {
+	for _, o := range objects {
 		select {
 		case next <- o:
 		case <-ctx.Done():
@@ -64,14 +64,14 @@ func (w *watcher) importObjects(ctx context.Context, chosen []Object) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	if taken == 0 && denials >= maxConsecutiveFailures {
+	if imported == 0 && denials >= maxConsecutiveFailures {
 		return denied // the key lacks permission for all objects
 	}
 	return nil
 }
 
 // errNotAccepting means that Recto itself cannot accept documents at the moment.
-var errNotAccepting = errors.New("no documents are taken now")
+var errNotAccepting = errors.New("documents are not being accepted")
 
 // errorRecordingReader records the error of the underlying reader, to distinguish a failed download from a failure
 // in Recto.
@@ -125,7 +125,7 @@ func (w *watcher) importObject(ctx context.Context, o Object) error {
 		return errors.Join(errNotAccepting, err) // the type was deleted
 	case code == doc.Invalid, code == doc.TooLarge:
 		e.Why = messageOf(err)
-		w.b.cfg.Logger.Warn("an object cannot be taken", "bucket", w.name, "error", err)
+		w.b.cfg.Logger.Warn("cannot import object", "bucket", w.name, "error", err)
 	default:
 		return errors.Join(errNotAccepting, err)
 	}
@@ -143,20 +143,20 @@ func (w *watcher) importObject(ctx context.Context, o Object) error {
 	return nil
 }
 
-// announceImport queues t, an import that the log does not show, for broadcast to the other nodes. It sends the
-// queue when that is full or t is the zero value.
-func (w *watcher) announceImport(ctx context.Context, t ImportedObject) {
+// announceImport queues obj for broadcast to the other nodes. It is for imports that the document log does not
+// show, such as duplicates. It sends the queue when that is full or obj is the zero value.
+func (w *watcher) announceImport(ctx context.Context, obj ImportedObject) {
 	w.mu.Lock()
-	if t.Key != "" {
-		w.unannounced = append(w.unannounced, t)
+	if obj.Key != "" {
+		w.unannounced = append(w.unannounced, obj)
 	}
-	var now []ImportedObject
-	if len(w.unannounced) >= maxObjectsPerMessage || t.Key == "" {
-		now, w.unannounced = w.unannounced, nil
+	var batch []ImportedObject
+	if len(w.unannounced) >= maxObjectsPerMessage || obj.Key == "" {
+		batch, w.unannounced = w.unannounced, nil
 	}
 	w.mu.Unlock()
-	if len(now) > 0 {
-		w.b.cfg.Members.Broadcast(ctx, PeerMessage{Name: w.name, Taken: now})
+	if len(batch) > 0 {
+		w.b.cfg.Members.Broadcast(ctx, PeerMessage{Name: w.name, Taken: batch})
 	}
 }
 

@@ -38,21 +38,21 @@ type objectRecord struct {
 const nul = "\x00"
 
 // objectRecordKey returns the index key of an object's record.
-func objectRecordKey(place, key string) string { return "o" + nul + place + nul + key }
+func objectRecordKey(bucketURL, key string) string { return "o" + nul + bucketURL + nul + key }
 
 // pendingKey returns the index key that marks an object as having pending work.
-func pendingKey(place, key string) string { return "w" + nul + place + nul + key }
+func pendingKey(bucketURL, key string) string { return "w" + nul + bucketURL + nul + key }
 
 // documentLinkKey returns the index key that links a document to an object it was imported from.
-func documentLinkKey(id doc.ID, place, key string) string {
-	return "d" + nul + string(id) + nul + place + nul + key
+func documentLinkKey(id doc.ID, bucketURL, key string) string {
+	return "d" + nul + string(id) + nul + bucketURL + nul + key
 }
 
-// getRecords returns the record of each object, or the zero record for an object that is new.
-func (b objectIndex) getRecords(place string, objects []Object) ([]objectRecord, error) {
+// getRecords returns the import record of each object in a bucket, or the zero record for an object that is new.
+func (b objectIndex) getRecords(bucketURL string, objects []Object) ([]objectRecord, error) {
 	keys := make([]string, len(objects))
 	for i, o := range objects {
-		keys[i] = objectRecordKey(place, o.Key)
+		keys[i] = objectRecordKey(bucketURL, o.Key)
 	}
 	raw, err := b.notes.Get(keys...)
 	if err != nil {
@@ -67,27 +67,28 @@ func (b objectIndex) getRecords(place string, objects []Object) ([]objectRecord,
 	return out, nil
 }
 
-// getRecord returns the record of one object, or the zero record if the object is new.
-func (b objectIndex) getRecord(place, key string) (objectRecord, error) {
-	e, err := b.getRecords(place, []Object{{Key: key}})
+// getRecord returns the import record of one object in a bucket, or the zero record if the object is new.
+func (b objectIndex) getRecord(bucketURL, key string) (objectRecord, error) {
+	e, err := b.getRecords(bucketURL, []Object{{Key: key}})
 	if err != nil {
 		return objectRecord{}, err
 	}
 	return e[0], nil
 }
 
-// putRecord stores an object's record and sets or clears its pending mark according to due.
-func (b objectIndex) putRecord(place, key string, e objectRecord, due bool) error {
-	raw, err := json.Marshal(e)
+// putRecord stores an object's import record. pending sets or clears the mark that the object's result must still
+// be written back to the bucket.
+func (b objectIndex) putRecord(bucketURL, key string, rec objectRecord, pending bool) error {
+	raw, err := json.Marshal(rec)
 	if err != nil {
-		return fmt.Errorf("note an object: %w", err)
+		return fmt.Errorf("encode import record: %w", err)
 	}
-	notes := map[string][]byte{objectRecordKey(place, key): raw, pendingKey(place, key): nil}
-	if e.Doc != "" {
-		notes[documentLinkKey(e.Doc, place, key)] = []byte{1}
+	notes := map[string][]byte{objectRecordKey(bucketURL, key): raw, pendingKey(bucketURL, key): nil}
+	if rec.Doc != "" {
+		notes[documentLinkKey(rec.Doc, bucketURL, key)] = []byte{1}
 	}
-	if due {
-		notes[pendingKey(place, key)] = nowTimestamp()
+	if pending {
+		notes[pendingKey(bucketURL, key)] = nowTimestamp()
 	}
 	return b.notes.Put(notes)
 }
@@ -96,77 +97,78 @@ func (b objectIndex) putRecord(place, key string, e objectRecord, due bool) erro
 func nowTimestamp() []byte { return []byte(time.Now().UTC().Format(time.RFC3339)) }
 
 // recordImport records that an object was imported, unless that is already recorded or newer content was imported
-// since. If due is set, it also marks the object as pending, because a result may need to be written.
-func (b objectIndex) recordImport(place, key string, e objectRecord, due bool) error {
+// since. If pending is set, it also marks the object for having its result written back to the bucket.
+func (b objectIndex) recordImport(bucketURL, key string, rec objectRecord, pending bool) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	old, err := b.getRecord(place, key)
+	old, err := b.getRecord(bucketURL, key)
 	switch {
 	case err != nil:
 		return err
-	case old.Mark == e.Mark && old.Doc == e.Doc:
-		if !due {
+	case old.Mark == rec.Mark && old.Doc == rec.Doc:
+		if !pending {
 			return nil
 		}
-		e = old
-	case old.At.After(e.At):
+		rec = old
+	case old.At.After(rec.At):
 		return nil
 	}
-	return b.putRecord(place, key, e, due && e.Doc != "")
+	return b.putRecord(bucketURL, key, rec, pending && rec.Doc != "")
 }
 
-// markDocumentPending marks as pending the objects that the document id was imported from, and returns the set of
-// their buckets.
+// markDocumentPending marks the objects that the document id was imported from for having their result written
+// back, and returns the set of their bucket URLs.
 func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {
 	prefix := "d" + nul + string(id) + nul
 	found, err := b.notes.After(prefix, "", 1000)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
-	places, due := map[string]bool{}, map[string][]byte{}
+	bucketURLs, marks := map[string]bool{}, map[string][]byte{}
 	for _, k := range found {
-		place, key, _ := strings.Cut(strings.TrimPrefix(k, prefix), nul)
-		places[place], due[pendingKey(place, key)] = true, nowTimestamp()
+		bucketURL, key, _ := strings.Cut(strings.TrimPrefix(k, prefix), nul)
+		bucketURLs[bucketURL], marks[pendingKey(bucketURL, key)] = true, nowTimestamp()
 	}
-	return places, b.notes.Put(due)
+	return bucketURLs, b.notes.Put(marks)
 }
 
-// listPending returns, in order, up to n keys of pending objects that have the prefix and sort after the key
-// after.
-func (b objectIndex) listPending(place, prefix, after string, n int) ([]string, error) {
+// listPending returns, in order, up to n keys of the objects in a bucket whose result must still be written back.
+// Only keys that have the prefix and sort after the key after are returned.
+func (b objectIndex) listPending(bucketURL, prefix, after string, n int) ([]string, error) {
 	if after != "" {
-		after = pendingKey(place, after)
+		after = pendingKey(bucketURL, after)
 	}
-	found, err := b.notes.After(pendingKey(place, prefix), after, n)
+	found, err := b.notes.After(pendingKey(bucketURL, prefix), after, n)
 	for i, k := range found {
-		found[i] = strings.TrimPrefix(k, pendingKey(place, ""))
+		found[i] = strings.TrimPrefix(k, pendingKey(bucketURL, ""))
 	}
 	return found, err
 }
 
-// recordProgress stores the updated record e of an object, unless other content has replaced the object. The
-// object stays pending if e.Owed is set.
-func (b objectIndex) recordProgress(place, key string, e objectRecord) error {
+// recordProgress stores an object's updated import record, unless other content has replaced the object. The
+// object stays marked for write-back if rec.Owed is set.
+func (b objectIndex) recordProgress(bucketURL, key string, rec objectRecord) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	now, err := b.getRecord(place, key)
+	stored, err := b.getRecord(bucketURL, key)
 	if err != nil {
 		return err
 	}
-	if now.Mark != e.Mark || now.Doc != e.Doc {
+	if stored.Mark != rec.Mark || stored.Doc != rec.Doc {
 		return nil
 	}
-	return b.putRecord(place, key, e, e.Owed)
+	return b.putRecord(bucketURL, key, rec, rec.Owed)
 }
 
-// clearPending removes an object's pending mark.
-func (b objectIndex) clearPending(place, key string) error {
-	return b.notes.Put(map[string][]byte{pendingKey(place, key): nil})
+// clearPending removes the mark that an object's result must still be written back to the bucket.
+func (b objectIndex) clearPending(bucketURL, key string) error {
+	return b.notes.Put(map[string][]byte{pendingKey(bucketURL, key): nil})
 }
 
-// pendingFor returns how long an object has been pending, or 0 if it is not.
-func (b objectIndex) pendingFor(place, key string) time.Duration {
-	raw, err := b.notes.Get(pendingKey(place, key))
+// pendingFor returns how long an object has been waiting for its result to be written back, or 0 if it is not
+// waiting.
+func (b objectIndex) pendingFor(bucketURL, key string) time.Duration {
+	raw, err := b.notes.Get(pendingKey(bucketURL, key))
 	if err != nil || raw[0] == nil {
 		return 0
 	}
@@ -179,29 +181,29 @@ func (b objectIndex) pendingFor(place, key string) time.Duration {
 
 // pruneRecords deletes the records of objects that were imported before the given time and no longer exist, so
 // that a busy bucket does not fill the disk.
-func (b objectIndex) pruneRecords(place, prefix string, there func(key string) bool, before time.Time) error {
+func (b objectIndex) pruneRecords(bucketURL, prefix string, exists func(key string) bool, before time.Time) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for after := ""; ; {
-		found, err := b.notes.After(objectRecordKey(place, prefix), after, 1000)
+		found, err := b.notes.After(objectRecordKey(bucketURL, prefix), after, 1000)
 		if err != nil || len(found) == 0 {
 			return err
 		}
 		after = found[len(found)-1]
 		var gone []Object
 		for _, k := range found {
-			if key := strings.TrimPrefix(k, objectRecordKey(place, "")); !there(key) {
+			if key := strings.TrimPrefix(k, objectRecordKey(bucketURL, "")); !exists(key) {
 				gone = append(gone, Object{Key: key})
 			}
 		}
-		known, err := b.getRecords(place, gone)
+		records, err := b.getRecords(bucketURL, gone)
 		if err != nil {
 			return err
 		}
 		drop := map[string][]byte{}
-		for i, e := range known {
+		for i, e := range records {
 			if key := gone[i].Key; e.At.Before(before) {
-				drop[objectRecordKey(place, key)], drop[documentLinkKey(e.Doc, place, key)], drop[pendingKey(place, key)] = nil, nil, nil
+				drop[objectRecordKey(bucketURL, key)], drop[documentLinkKey(e.Doc, bucketURL, key)], drop[pendingKey(bucketURL, key)] = nil, nil, nil
 			}
 		}
 		if err := b.notes.Put(drop); err != nil {

@@ -24,15 +24,16 @@ type listing struct {
 	stopped    error         // a local error, not the server's, that ended the listing
 }
 
+// newListing returns the initial state for one scan of the watcher's bucket.
 func (w *watcher) newListing() *listing {
 	at := time.Now().UTC()
 	return &listing{w: w, at: at, nodes: w.b.cfg.Members.AcceptingNodes(), backedOff: w.objectsInBackoff(at)}
 }
 
 // recordRejected counts an object that can never be imported and lists it in the status with the reason.
-func (l *listing) recordRejected(key, why string) {
+func (l *listing) recordRejected(key, reason string) {
 	if l.status.Refused++; len(l.status.Unread) < maxListedFailures {
-		l.status.Unread = append(l.status.Unread, doc.Unread{Key: key, Why: why, At: l.at})
+		l.status.Unread = append(l.status.Unread, doc.Unread{Key: key, Why: reason, At: l.at})
 	}
 }
 
@@ -57,8 +58,8 @@ func (l *listing) importChosen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	known, err := l.w.b.index.getRecords(l.w.addr.bucketURL(), chosen)
-	for i, e := range known {
+	records, err := l.w.b.index.getRecords(l.w.addr.bucketURL(), chosen)
+	for i, e := range records {
 		if e.Mark == chosen[i].Mark {
 			l.status.Waiting--
 		}
@@ -74,15 +75,15 @@ func (l *listing) classifyObjects(page []Object) error {
 			l.existing[o.Key] = true
 		}
 	}
-	w, place := l.w, l.w.addr.bucketURL()
+	w, bucketURL := l.w, l.w.addr.bucketURL()
 	page = w.filterObjects(page)
-	known, err := w.b.index.getRecords(place, page)
+	records, err := w.b.index.getRecords(bucketURL, page)
 	if err != nil {
 		return err
 	}
 	l.status.Objects += len(page)
 	for i, o := range page {
-		switch e := known[i]; {
+		switch e := records[i]; {
 		case o.Size == 0:
 			l.recordRejected(o.Key, "the object is empty")
 		case w.b.cfg.MaxBytes > 0 && o.Size > w.b.cfg.MaxBytes:
@@ -138,16 +139,16 @@ func (w *watcher) scanBucket(ctx context.Context) (took time.Duration, err error
 // listAll lists the bucket to its end. It resumes an interrupted listing, because a large bucket on a slow server
 // would otherwise never be listed completely.
 func (l *listing) listAll(ctx context.Context) error {
-	for broken := error(nil); ; {
+	for lastErr := error(nil); ; {
 		from := l.last
 		err := l.w.src.List(ctx, l.w.addr.prefix, from, func(page []Object) error { return l.page(ctx, page) })
-		if errors.Is(err, errUnsupported) && broken != nil {
-			return broken
+		if errors.Is(err, errUnsupported) && lastErr != nil {
+			return lastErr
 		}
 		if err == nil || l.stopped != nil || l.last == from || ctx.Err() != nil {
 			return err
 		}
-		broken = err
+		lastErr = err
 	}
 }
 

@@ -16,15 +16,15 @@ const eventQueueSize = 5_000
 
 // assignedNode returns the node responsible for an object, by rendezvous hashing. All nodes compute the same
 // result, and adding or removing a node reassigns few objects.
-func assignedNode(members []string, place, key string) string {
-	var who string
-	var most [sha256.Size]byte
-	for _, m := range members {
-		if s := sha256.Sum256([]byte(place + nul + key + nul + m)); who == "" || bytes.Compare(s[:], most[:]) > 0 {
-			who, most = m, s
+func assignedNode(nodes []string, bucketURL, key string) string {
+	var best string
+	var bestHash [sha256.Size]byte
+	for _, m := range nodes {
+		if s := sha256.Sum256([]byte(bucketURL + nul + key + nul + m)); best == "" || bytes.Compare(s[:], bestHash[:]) > 0 {
+			best, bestHash = m, s
 		}
 	}
-	return who
+	return best
 }
 
 // listenForEvents receives the server's notifications of new objects, reconnecting until ctx ends.
@@ -121,7 +121,7 @@ func (w *watcher) claimKey(key string) bool {
 	return true
 }
 
-// releaseKey undoes claimKey.
+// releaseKey marks an object as no longer being imported on this node.
 func (w *watcher) releaseKey(key string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

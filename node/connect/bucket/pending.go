@@ -19,7 +19,7 @@ const pendingPageSize = 100 // pending objects fetched per query
 const (
 	notWritten = doc.ResultsWait
 	notTagged  = "objects are not tagged: "
-	notMoved   = "objects stay where they are: "
+	notMoved   = "objects are not moved or deleted: "
 )
 
 // runWriteBack writes results back and tags, moves or deletes imported objects as configured, until ctx ends.
@@ -44,11 +44,11 @@ func (w *watcher) runWriteBack(ctx context.Context) {
 	}
 }
 
-// processPending runs the write-back for all pending objects and returns one of the errors, if any. A failing
-// object does not block the others and is retried after them in later rounds. The round ends early only if many
-// objects in a row get no response.
+// processPending writes back the results of all objects that are waiting for it, and returns one of the errors, if
+// any. A failing object does not block the others and is retried after them in later rounds. The round ends early
+// only if many objects in a row get no response.
 func (w *watcher) processPending(ctx context.Context) (failure error) {
-	silent := 0
+	consecutiveFailures := 0
 	for after := ""; ; {
 		keys, err := w.b.index.listPending(w.addr.bucketURL(), w.addr.prefix, after, pendingPageSize)
 		if err != nil {
@@ -58,15 +58,15 @@ func (w *watcher) processPending(ctx context.Context) (failure error) {
 			return cmp.Or(w.retryFailedWriteBacks(ctx), failure)
 		}
 		for _, key := range keys {
-			if _, again := w.failedWriteBacks[key]; again {
+			if _, failedBefore := w.failedWriteBacks[key]; failedBefore {
 				continue
 			}
 			err := w.tryWriteBack(ctx, key)
 			failure = cmp.Or(err, failure)
-			if silent++; err == nil || errors.Is(err, errRefused) {
-				silent = 0
+			if consecutiveFailures++; err == nil || errors.Is(err, errRefused) {
+				consecutiveFailures = 0
 			}
-			if silent >= maxConsecutiveFailures || ctx.Err() != nil {
+			if consecutiveFailures >= maxConsecutiveFailures || ctx.Err() != nil {
 				return failure
 			}
 		}
@@ -101,7 +101,8 @@ type writeBackFailure struct {
 	err error
 }
 
-// tryWriteBack runs writeBack for one object and records or clears its failure.
+// tryWriteBack writes one object's result back to the bucket, and records or clears the object's failure for later
+// retries.
 func (w *watcher) tryWriteBack(ctx context.Context, key string) error {
 	err := w.writeBack(ctx, key)
 	if err == nil {
@@ -112,19 +113,19 @@ func (w *watcher) tryWriteBack(ctx context.Context, key string) error {
 	return err
 }
 
-// setStatusNote sets the bucket's status note with the prefix what to the reason why. An empty reason removes the
-// note.
-func (w *watcher) setStatusNote(what, why string) {
+// setStatusNote sets the bucket's status note that begins with prefix to prefix + reason. An empty reason removes
+// the note.
+func (w *watcher) setStatusNote(prefix, reason string) {
 	w.mu.Lock()
-	same := why == "" && !slices.ContainsFunc(w.status.Notes, func(n string) bool { return strings.HasPrefix(n, what) }) || slices.Contains(w.status.Notes, what+why)
+	same := reason == "" && !slices.ContainsFunc(w.status.Notes, func(n string) bool { return strings.HasPrefix(n, prefix) }) || slices.Contains(w.status.Notes, prefix+reason)
 	w.mu.Unlock()
 	if same {
 		return
 	}
 	w.updateStatus(func(s *doc.Bucket) {
-		s.Notes = slices.DeleteFunc(slices.Clone(s.Notes), func(n string) bool { return strings.HasPrefix(n, what) })
-		if why != "" {
-			s.Notes = append(s.Notes, what+why)
+		s.Notes = slices.DeleteFunc(slices.Clone(s.Notes), func(n string) bool { return strings.HasPrefix(n, prefix) })
+		if reason != "" {
+			s.Notes = append(s.Notes, prefix+reason)
 		}
 	})
 }

@@ -39,6 +39,7 @@ const (
 	maxCopyBytes = 5 << 30 // limit of a single copy request
 )
 
+// newS3 returns a Source for the S3 bucket at a, using the credentials, region and certificate authority in s.
 func newS3(a address, s doc.BucketSetting) (*s3, error) {
 	tr, err := newTransport(a, s)
 	if err != nil {
@@ -48,7 +49,7 @@ func newS3(a address, s doc.BucketSetting) (*s3, error) {
 		Creds: credentials.NewStaticV4(s.Key, s.Secret, ""), Secure: a.scheme == "https", Region: s.Region, Transport: s3err.WrapTransport(tr), MaxRetries: maxAttempts,
 	})
 	if err != nil {
-		return nil, doc.Errorf(doc.Invalid, "this is not the address of a bucket: %w", err)
+		return nil, doc.Errorf(doc.Invalid, "invalid bucket address: %w", err)
 	}
 	return &s3{c, a, s}, nil
 }
@@ -70,7 +71,7 @@ func newTransport(a address, s doc.BucketSetting) (*http.Transport, error) {
 		pool = x509.NewCertPool()
 	}
 	if !pool.AppendCertsFromPEM([]byte(s.CA)) {
-		return nil, doc.Errorf(doc.Invalid, "the file of certificates holds no PEM certificate")
+		return nil, doc.Errorf(doc.Invalid, "the certificate file contains no PEM certificate")
 	}
 	if tr.TLSClientConfig == nil {
 		tr.TLSClientConfig = &tls.Config{MinVersion: tls.VersionTLS12}
@@ -79,7 +80,7 @@ func newTransport(a address, s doc.BucketSetting) (*http.Transport, error) {
 	return tr, nil
 }
 
-// List implements Source.
+// List calls fn with each page of the objects whose key has the prefix and sorts after the key after.
 func (s *s3) List(ctx context.Context, prefix, after string, fn func([]Object) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // stops the client's listing if fn fails
@@ -103,7 +104,8 @@ func (s *s3) List(ctx context.Context, prefix, after string, fn func([]Object) e
 	return fn(page)
 }
 
-// Open implements Source.
+// Open starts downloading an object, provided that it is unchanged since it was listed, and returns its content
+// and version ID.
 func (s *s3) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) {
 	var opts minio.GetObjectOptions
 	if o.Mark != "" {
@@ -120,23 +122,23 @@ func (s *s3) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) 
 	return withStallTimeout(body, cancel), info.VersionID, nil
 }
 
-// Write implements Source.
+// Write stores body as a JSON object under key.
 func (s *s3) Write(ctx context.Context, key string, body []byte) error {
 	// Buckets with Object Lock require a checksum.
 	_, err := s.c.PutObject(ctx, s.a.bucket, key, bytes.NewReader(body), int64(len(body)), minio.PutObjectOptions{ContentType: "application/json", SendContentMd5: true})
 	return s.translateError("write", err)
 }
 
-// Tag implements Source.
-func (s *s3) Tag(ctx context.Context, o Object, version string, more map[string]string) error {
-	now, err := s.c.GetObjectTagging(ctx, s.a.bucket, o.Key, minio.GetObjectTaggingOptions{VersionID: version})
+// Tag merges updates into the tags of the given version of an object; an empty value removes that tag.
+func (s *s3) Tag(ctx context.Context, o Object, version string, updates map[string]string) error {
+	current, err := s.c.GetObjectTagging(ctx, s.a.bucket, o.Key, minio.GetObjectTaggingOptions{VersionID: version})
 	before := map[string]string{}
 	if err == nil {
-		before = now.ToMap()
+		before = current.ToMap()
 	} else if minio.ToErrorResponse(err).Code != "NoSuchTagSet" {
 		return s.translateError("tag", err)
 	}
-	all, err := mergeTags(before, more)
+	all, err := mergeTags(before, updates)
 	if err != nil || maps.Equal(before, all) {
 		return err
 	}
@@ -147,32 +149,32 @@ func (s *s3) Tag(ctx context.Context, o Object, version string, more map[string]
 	return s.translateError("tag", s.c.PutObjectTagging(ctx, s.a.bucket, o.Key, set, minio.PutObjectTaggingOptions{VersionID: version}))
 }
 
-// mergeTags returns the tags before updated with more. An empty value in more removes that tag. It fails if the
-// result exceeds maxTags.
-func mergeTags(before, more map[string]string) (map[string]string, error) {
-	all := maps.Clone(before)
-	maps.Copy(all, more)
-	for k := range more {
+// mergeTags returns the existing tags with updates applied. An empty value in updates removes that tag. It fails
+// if the result exceeds maxTags.
+func mergeTags(existing, updates map[string]string) (map[string]string, error) {
+	all := maps.Clone(existing)
+	maps.Copy(all, updates)
+	for k := range updates {
 		if all[k] == "" {
 			delete(all, k)
 		}
 	}
 	if len(all) > maxTags {
-		return nil, doc.Errorf(doc.Conflict, "the object has %d tags already, and may have %d", len(before), maxTags)
+		return nil, doc.Errorf(doc.Conflict, "the object already has %d tags, and the limit is %d", len(existing), maxTags)
 	}
 	return all, nil
 }
 
-// Copy implements Source. It also copies the tags and content type, except for an object that needs a multipart
-// copy.
+// Copy copies the given version of an object to the key to. It also copies the tags and content type, except for
+// an object that needs a multipart copy.
 func (s *s3) Copy(ctx context.Context, o Object, version, to string) error {
-	now, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{VersionID: version})
+	info, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{VersionID: version})
 	if err != nil {
 		return s.translateError("copy", err)
 	}
 	dest := minio.CopyDestOptions{Bucket: s.a.bucket, Object: to}
 	src := minio.CopySrcOptions{Bucket: s.a.bucket, Object: o.Key, VersionID: version, MatchETag: o.Mark}
-	if now.Size > maxCopyBytes {
+	if info.Size > maxCopyBytes {
 		_, err = s.c.ComposeObject(ctx, dest, src)
 		return s.translateError("copy", err)
 	}
@@ -184,29 +186,29 @@ func (s *s3) Copy(ctx context.Context, o Object, version, to string) error {
 	return s.translateError("copy", err)
 }
 
-// Remove implements Source. It names no version, so a versioned bucket gets a delete marker, which Object Lock
-// allows.
+// Remove deletes an object, provided that it is unchanged since it was listed. It names no version, so a versioned
+// bucket gets a delete marker, which Object Lock allows.
 func (s *s3) Remove(ctx context.Context, o Object) error {
 	if o.Mark != "" {
-		now, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{})
+		info, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{})
 		if err != nil {
 			return s.translateError("remove", err)
 		}
-		if now.ETag != o.Mark {
+		if info.ETag != o.Mark {
 			return errGone
 		}
 	}
 	return s.translateError("remove", s.c.RemoveObject(ctx, s.a.bucket, o.Key, minio.RemoveObjectOptions{}))
 }
 
-// translateError converts a server or network error from the operation doing into a sentinel error or a message
-// for the administrator. The result never contains the secret.
-func (s *s3) translateError(doing string, err error) error {
+// translateError converts a server or network error into a sentinel error or a message for the administrator. op
+// names the failed operation, such as "list". The result never contains the secret.
+func (s *s3) translateError(op string, err error) error {
 	var coded *doc.Error
 	if err == nil || errors.As(err, &coded) || errors.Is(err, context.Canceled) {
 		return err
 	}
-	say := func(format string, args ...any) error {
+	unavailable := func(format string, args ...any) error {
 		return &doc.Error{Code: doc.Unavailable, Message: fmt.Sprintf(format, args...), Err: err}
 	}
 	resp := minio.ErrorResponse{}
@@ -220,18 +222,18 @@ func (s *s3) translateError(doing string, err error) error {
 	case minio.NoSuchKey, minio.NoSuchVersion, minio.PreconditionFailed:
 		return errGone
 	case "InvalidObjectState":
-		return say("the object lies in an archive (storage class Glacier or the like): restore it at %s, and Recto takes it", s.a.host)
+		return unavailable("the object is archived (storage class Glacier or similar): restore it at %s, and Recto will import it", s.a.host)
 	case minio.NoSuchBucket:
-		return say("there is no bucket %q at %s: make it, or correct the address", s.a.bucket, s.a.host)
+		return unavailable("there is no bucket %q at %s: create it, or correct the address", s.a.bucket, s.a.host)
 	case minio.InvalidAccessKeyID:
-		return say("%s does not know the key %q", s.a.host, s.setting.Key)
+		return unavailable("%s does not recognise the access key %q", s.a.host, s.setting.Key)
 	case minio.SignatureDoesNotMatch:
-		return say("%s does not accept the secret of key %q: set the bucket again", s.a.host, s.setting.Key)
+		return unavailable("%s does not accept the secret of key %q: configure the bucket again", s.a.host, s.setting.Key)
 	case minio.AccessDenied, minio.AllAccessDisabled:
 		err = fmt.Errorf("%w: %w", errDenied, err)
-		return say("%s does not let key %q %s objects in bucket %q: give it that right", s.a.host, s.setting.Key, doing, s.a.bucket)
+		return unavailable("%s does not allow key %q to %s objects in bucket %q: grant that permission", s.a.host, s.setting.Key, op, s.a.bucket)
 	case minio.RequestTimeTooSkewed:
-		return say("the clocks of this machine and of %s differ too much: set them", s.a.host)
+		return unavailable("the clocks of this node and of %s differ too much: synchronise them", s.a.host)
 	case minio.NotImplemented, minio.MethodNotAllowed, "UnsupportedOperation":
 		return fmt.Errorf("%w: %w", errUnsupported, err)
 	}
@@ -243,9 +245,9 @@ func (s *s3) translateError(doing string, err error) error {
 	case resp.StatusCode == http.StatusNotImplemented, resp.StatusCode == http.StatusMethodNotAllowed:
 		return fmt.Errorf("%w: %w", errUnsupported, err)
 	case resp.StatusCode == http.StatusForbidden:
-		return say("%s refuses key %q: check its rights on bucket %q", s.a.host, s.setting.Key, s.a.bucket)
+		return unavailable("%s rejects key %q: check its permissions on bucket %q", s.a.host, s.setting.Key, s.a.bucket)
 	}
-	return say("%s cannot %s an object right now (%s)", s.a.host, doing, strings.TrimSpace(resp.Code+" "+resp.Message))
+	return unavailable("%s cannot %s an object right now (%s)", s.a.host, op, strings.TrimSpace(resp.Code+" "+resp.Message))
 }
 
 // isPermanentStatus reports whether an HTTP status is an error that retrying will not fix.
@@ -259,9 +261,9 @@ func unreachableError(a address, err error) error {
 	var unknown x509.UnknownAuthorityError
 	var host x509.HostnameError
 	var invalid x509.CertificateInvalidError
-	message := fmt.Sprintf("%s does not answer: check that it runs, the address, and whether it speaks %s", a.host, a.scheme)
+	message := fmt.Sprintf("%s is unreachable: check that it is running, that the address is correct, and that it supports %s", a.host, a.scheme)
 	if errors.As(err, &unknown) || errors.As(err, &host) || errors.As(err, &invalid) {
-		message = a.host + " shows a certificate that is not trusted: add the certificate of its authority (--trust)"
+		message = a.host + " presents an untrusted certificate: add the certificate of its authority (--trust)"
 	}
 	return &doc.Error{Code: doc.Unavailable, Message: message, Err: err}
 }

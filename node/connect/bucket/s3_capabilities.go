@@ -15,7 +15,7 @@ import (
 
 const (
 	objectCreatedEvent = "s3:ObjectCreated:*"
-	textNoEvents       = "the server does not tell by itself: new objects are found by looking, at least once a minute, or see recto bucket events"
+	textNoEvents       = "the server does not stream notifications: new objects are found by polling at least once a minute, or see recto bucket events"
 )
 
 // Listen implements Source using the notification stream of MinIO and compatible servers.
@@ -27,7 +27,7 @@ func (s *s3) Listen(ctx context.Context, fn func(key string)) error {
 			return errUnsupported // servers without this API respond with a listing
 		}
 		if e.Err != nil {
-			err := s.translateError("tell of", e.Err)
+			err := s.translateError("receive notifications of", e.Err)
 			if doc.CodeOf(err) == doc.Unavailable && minio.ToErrorResponse(e.Err).StatusCode == 0 {
 				return err
 			}
@@ -61,7 +61,7 @@ func firstObject(ctx context.Context, s Source, a address) (o Object, err error)
 // probeReadAccess tests whether objects can be listed and read. Both are required.
 func probeReadAccess(ctx context.Context, s Source, a address) []doc.Ability {
 	o, err := firstObject(ctx, s, a)
-	list := probeResult("list", "Recto sees which objects are there", err)
+	list := probeResult("list", "Recto can list objects", err)
 	list.Need = true
 	out := []doc.Ability{list}
 	if err != nil || o.Key == "" {
@@ -80,11 +80,11 @@ func probeReadAccess(ctx context.Context, s Source, a address) []doc.Ability {
 	return append(out, read)
 }
 
-// probeResult returns the result of the probe called name: the text good if err is nil, and otherwise the error's
-// message.
-func probeResult(name, good string, err error) doc.Ability {
+// probeResult returns the result of the capability check called name: successText if err is nil, and otherwise the
+// error's message.
+func probeResult(name, successText string, err error) doc.Ability {
 	if err == nil {
-		return doc.Ability{Name: name, OK: true, Text: good}
+		return doc.Ability{Name: name, OK: true, Text: successText}
 	}
 	text := err.Error()
 	if e := (*doc.Error)(nil); errors.As(err, &e) {
@@ -95,38 +95,38 @@ func probeResult(name, good string, err error) doc.Ability {
 	return doc.Ability{Name: name, Text: text}
 }
 
-// Abilities implements Source.
-func (s *s3) Abilities(ctx context.Context, set doc.BucketSetting) []doc.Ability {
+// Abilities probes which features the S3 server and the access key support, and returns one result for each.
+func (s *s3) Abilities(ctx context.Context, setting doc.BucketSetting) []doc.Ability {
 	out := probeReadAccess(ctx, s, s.a)
 	if !out[0].OK {
 		return out
 	}
-	out = append(out, probeWriteAccess(ctx, s, s.a, set)...)
+	out = append(out, probeWriteAccess(ctx, s, s.a, setting)...)
 	return append(out, s.probeVersioning(ctx), s.probeObjectLock(ctx), s.probeEvents(ctx))
 }
 
 // probeWriteAccess tests writing, tagging and deleting with one small object in the place where results go. It
 // does nothing if the setting needs no write access.
-func probeWriteAccess(ctx context.Context, s Source, a address, set doc.BucketSetting) []doc.Ability {
-	if set.Results == doc.ResultsNone && (set.After == "" || set.After == doc.ObjectStays) {
+func probeWriteAccess(ctx context.Context, s Source, a address, setting doc.BucketSetting) []doc.Ability {
+	if setting.Results == doc.ResultsNone && (setting.After == "" || setting.After == doc.ObjectStays) {
 		return nil
 	}
-	probe := Object{Key: resultKey(a, set, a.prefix+"recto-test")}
+	probe := Object{Key: resultKey(a, setting, a.prefix+"recto-test")}
 	err := s.Write(ctx, probe.Key, []byte("{}\n"))
 	write := probeResult("write", "results are written beside the objects", err)
-	write.Need = set.Results != doc.ResultsNone
-	if write.OK && set.Results != "" && set.Results != doc.ResultsBeside {
-		write.Text = "results are written to " + set.Results
+	write.Need = setting.Results != doc.ResultsNone
+	if write.OK && setting.Results != "" && setting.Results != doc.ResultsBeside {
+		write.Text = "results are written to " + setting.Results
 	}
 	if err != nil {
 		return []doc.Ability{write}
 	}
 	out := []doc.Ability{write}
-	if !set.NoTags {
+	if !setting.NoTags {
 		out = append(out, probeResult("tags", "objects are tagged with document, state and type", s.Tag(ctx, probe, "", map[string]string{tagState: "test"})))
 	}
 	remove := probeResult("delete", "objects can be removed", s.Remove(ctx, probe))
-	remove.Need = set.After == doc.ObjectMoves || set.After == doc.ObjectDeleted
+	remove.Need = setting.After == doc.ObjectMoves || setting.After == doc.ObjectDeleted
 	if !remove.OK {
 		remove.Text += "; " + probe.Key + " stays in the bucket"
 	}
@@ -136,9 +136,9 @@ func probeWriteAccess(ctx context.Context, s Source, a address, set doc.BucketSe
 // probeVersioning tests whether the bucket has versioning enabled.
 func (s *s3) probeVersioning(ctx context.Context) doc.Ability {
 	v, err := s.c.GetBucketVersioning(ctx, s.a.bucket)
-	out := doc.Ability{Name: "versions", OK: err == nil && v.Enabled(), Text: "earlier versions are kept: what Recto replaces or removes can be brought back"}
+	out := doc.Ability{Name: "versions", OK: err == nil && v.Enabled(), Text: "versioning is enabled: objects that Recto replaces or removes can be restored"}
 	if !out.OK {
-		out.Text = absentOrUnknownText(err, "earlier versions are not kept: what is replaced or removed is gone")
+		out.Text = absentOrUnknownText(err, "versioning is disabled: replaced or removed objects cannot be restored")
 	}
 	return out
 }
@@ -149,9 +149,9 @@ func (s *s3) probeObjectLock(ctx context.Context) doc.Ability {
 	if err != nil || state != "Enabled" {
 		return doc.Ability{Name: "locks", Text: absentOrUnknownText(err, "objects are not locked")}
 	}
-	text := "objects may be locked one by one"
+	text := "objects can be locked individually"
 	if mode != nil {
-		text = "new objects are locked (" + strings.ToLower(mode.String()) + "): results stay as long, too"
+		text = "new objects are locked (" + strings.ToLower(mode.String()) + "): results are locked for the same period"
 	}
 	return doc.Ability{Name: "locks", OK: true, Text: text}
 }
@@ -163,9 +163,9 @@ func absentOrUnknownText(err error, text string) string {
 	case err == nil, code == minio.NotImplemented, code == minio.MethodNotAllowed, code == "ObjectLockConfigurationNotFoundError":
 		return text
 	case code == minio.AccessDenied:
-		return "not known: the key may not ask; Recto works without"
+		return "unknown: the key is not permitted to check; Recto does not need this"
 	}
-	return "not known: the server did not say; Recto works without"
+	return "unknown: the server did not report it; Recto does not need this"
 }
 
 // probeEvents tests whether the server streams notifications of new objects.
@@ -174,7 +174,7 @@ func (s *s3) probeEvents(ctx context.Context) doc.Ability {
 	defer cancel()
 	err := s.Listen(ctx, func(string) {})
 	if ctx.Err() != nil { // the stream stayed open
-		return doc.Ability{Name: "events", OK: true, Text: "the server tells Recto of new objects; nothing is to be set up"}
+		return doc.Ability{Name: "events", OK: true, Text: "the server notifies Recto of new objects; no setup is needed"}
 	}
 	out := probeResult("events", "", err)
 	out.OK, out.Text = false, textNoEvents

@@ -26,17 +26,17 @@ func (s *s3) enableNotifications(ctx context.Context) (changed bool, err error) 
 		return false, s.translateError("set notifications of", err)
 	}
 	to := webhookARN(s.setting.Region)
-	own := notification.NewConfig(to)
-	own.AddEvents(objectCreatedEvent)
+	rule := notification.NewConfig(to)
+	rule.AddEvents(objectCreatedEvent)
 	if s.a.prefix != "" {
-		own.AddFilterPrefix(s.a.prefix)
+		rule.AddFilterPrefix(s.a.prefix)
 	}
 	for _, q := range all.QueueConfigs {
-		if q.Queue == to.String() && q.Equal(own.Events, s.a.prefix, "") {
+		if q.Queue == to.String() && q.Equal(rule.Events, s.a.prefix, "") {
 			return false, nil
 		}
 	}
-	all.AddQueue(own)
+	all.AddQueue(rule)
 	err = s.c.SetBucketNotification(ctx, s.a.bucket, all)
 	if res := minio.ToErrorResponse(err); err != nil && res.StatusCode == http.StatusBadRequest && strings.Contains(res.Message, "ARN") {
 		return false, errors.Join(errNoTarget, err)

@@ -25,8 +25,9 @@ type storedSetting struct {
 
 var validName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
+// bucketNotFoundError returns the NotFound error for a bucket name that is not configured.
 func bucketNotFoundError(name string) error {
-	return doc.Errorf(doc.NotFound, "no bucket is called %q: see recto bucket ls", name)
+	return doc.Errorf(doc.NotFound, "there is no bucket named %q: see recto bucket ls", name)
 }
 
 // redactSetting returns s without its secret and the Anyway flag, for display.
@@ -51,11 +52,11 @@ func (b *Buckets) validateSetting(s doc.BucketSetting) (doc.BucketSetting, error
 	}
 	switch {
 	case !slices.Contains([]string{doc.ObjectStays, doc.ObjectMoves, doc.ObjectDeleted}, s.After):
-		return s, doc.Errorf(doc.Invalid, "after %q: say keep, move or delete", s.After)
+		return s, doc.Errorf(doc.Invalid, "after %q: use keep, move or delete", s.After)
 	case s.After == doc.ObjectMoves && s.MoveTo == "":
-		return s, doc.Errorf(doc.Invalid, "say where objects are to be moved: a prefix in the same bucket")
+		return s, doc.Errorf(doc.Invalid, "specify where objects are to be moved: a prefix in the same bucket")
 	case s.After == doc.ObjectMoves && strings.HasPrefix(a.prefix, s.MoveTo):
-		return s, doc.Errorf(doc.Invalid, "objects cannot be moved to %q: documents are taken from there", s.MoveTo)
+		return s, doc.Errorf(doc.Invalid, "objects cannot be moved to %q: documents are imported from there", s.MoveTo)
 	case s.Type != "" && !b.cfg.KnownType(s.Type):
 		return s, doc.Errorf(doc.Invalid, "there is no document type %q", s.Type)
 	}
@@ -77,7 +78,7 @@ func normalisePrefix(s string) string {
 func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTrial, error) {
 	var out doc.BucketTrial
 	if !validName.MatchString(name) {
-		return out, doc.Errorf(doc.Invalid, "a bucket cannot be called %q: use small letters, digits and hyphens", name)
+		return out, doc.Errorf(doc.Invalid, "invalid bucket name %q: use lower-case letters, digits and hyphens", name)
 	}
 	raw, version, ok := b.cfg.State.Get(settingKind, name)
 	var old storedSetting

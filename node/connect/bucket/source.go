@@ -43,11 +43,11 @@ type Source interface {
 }
 
 var (
-	errGone        = errors.New("the object is not there any more, or was replaced")
-	errUnsupported = errors.New("this server cannot do that")
+	errGone        = errors.New("the object no longer exists, or was replaced")
+	errUnsupported = errors.New("the server does not support this operation")
 	// errRefused marks an error response that retrying will not change.
-	errRefused = errors.New("the server refuses that")
-	errDenied  = fmt.Errorf("the key may not do that: %w", errRefused)
+	errRefused = errors.New("the server rejected the request")
+	errDenied  = fmt.Errorf("the key lacks permission: %w", errRefused)
 )
 
 const (
@@ -71,17 +71,17 @@ func (a address) billsPerRequest() bool {
 
 // parseAddress parses and validates the bucket URL in s.
 func parseAddress(s doc.BucketSetting) (address, error) {
-	wrong := func(why string) (address, error) {
-		return address{}, doc.Errorf(doc.Invalid, "%s: name a bucket like https://minio.example:9000/inbox/scans/", why)
+	invalid := func(reason string) (address, error) {
+		return address{}, doc.Errorf(doc.Invalid, "%s: use a bucket address like https://minio.example:9000/inbox/scans/", reason)
 	}
 	u, err := url.Parse(s.URL)
 	switch {
 	case err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https":
-		return wrong("this is not the address of a bucket")
+		return invalid("invalid bucket address")
 	case u.User != nil:
-		return wrong("a key does not belong into the address")
+		return invalid("the address must not contain a key")
 	case u.RawQuery != "" || u.Fragment != "":
-		return wrong("the address ends with the prefix (write ? and # as %3F and %23)")
+		return invalid("the address must end with the prefix (write ? and # as %3F and %23)")
 	}
 	a := address{kind: s.Kind, scheme: u.Scheme, host: u.Host}
 	if a.kind == "" {
@@ -102,9 +102,9 @@ func parseAddress(s doc.BucketSetting) (address, error) {
 	a.bucket, a.prefix, _ = strings.Cut(path, "/")
 	switch {
 	case a.kind != kindS3 && a.kind != kindAzure:
-		return address{}, doc.Errorf(doc.Invalid, "kind %q: say s3 or azure, or leave it out", a.kind)
+		return address{}, doc.Errorf(doc.Invalid, "kind %q: use s3 or azure, or omit it", a.kind)
 	case a.bucket == "":
-		return wrong("the address names no bucket")
+		return invalid("the address contains no bucket name")
 	}
 	return a, nil
 }
@@ -143,9 +143,10 @@ type stallTimeoutReader struct {
 
 const stallTimeout = time.Minute
 
-// withStallTimeout wraps body so that end is called on Close or if no read completes for stallTimeout.
-func withStallTimeout(body io.ReadCloser, end context.CancelFunc) io.ReadCloser {
-	return &stallTimeoutReader{body, end, time.AfterFunc(stallTimeout, end)}
+// withStallTimeout wraps a download's body so that cancel is called on Close or if no read completes for
+// stallTimeout.
+func withStallTimeout(body io.ReadCloser, cancel context.CancelFunc) io.ReadCloser {
+	return &stallTimeoutReader{body, cancel, time.AfterFunc(stallTimeout, cancel)}
 }
 
 // Read implements io.Reader.

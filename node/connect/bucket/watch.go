@@ -67,7 +67,7 @@ func (b *Buckets) startWatcher(name string, raw []byte) *watcher {
 	var s storedSetting
 	err := json.Unmarshal(raw, &s)
 	if err != nil {
-		err = doc.Errorf(doc.Unavailable, "its setting cannot be opened on this member: set the bucket again, with its secret")
+		err = doc.Errorf(doc.Unavailable, "its settings cannot be decrypted on this node: configure the bucket again, with its secret")
 	} else {
 		w.setting, w.status.Setting = s.BucketSetting, redactSetting(s.BucketSetting)
 		w.src, w.addr, err = newSource(s.BucketSetting)
@@ -87,7 +87,7 @@ func (b *Buckets) startWatcher(name string, raw []byte) *watcher {
 	w.readers.Go(w.runScans)
 	w.readers.Go(w.listenForEvents)
 	w.readers.Go(w.importNotifiedObjects)
-	b.cfg.Logger.Info("documents are taken from a bucket", "bucket", name, "set_by", s.By)
+	b.cfg.Logger.Info("importing from bucket", "bucket", name, "set_by", s.By)
 	return w
 }
 
@@ -96,7 +96,7 @@ func (w *watcher) stop() { w.readers.Stop() }
 // triggerListing requests an early listing of the bucket.
 func (w *watcher) triggerListing() { signalNonBlocking(w.woken) }
 
-// triggerWriteBack requests an immediate write-back round.
+// triggerWriteBack requests that pending results be written back to the bucket now.
 func (w *watcher) triggerWriteBack() { signalNonBlocking(w.writeBackDue) }
 
 // signalNonBlocking sends on c unless a signal is already pending.
@@ -118,7 +118,7 @@ func (w *watcher) updateStatus(change func(*doc.Bucket)) {
 
 // runScans repeatedly lists the bucket and imports new objects until ctx ends, backing off after errors.
 func (w *watcher) runScans(ctx context.Context) {
-	pause, said := initialBackoff, ""
+	backoff, lastErrText := initialBackoff, ""
 	for {
 		for !w.b.cfg.Ready() { // otherwise old objects would be imported again
 			if !background.Pause(ctx, time.Second) {
@@ -129,21 +129,21 @@ func (w *watcher) runScans(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		wait, woken := max(w.nextListingDelay(), listingWaitFactor*took), max(initialBackoff/2, notifiedWaitFactor*took)
+		wait, minWait := max(w.nextListingDelay(), listingWaitFactor*took), max(initialBackoff/2, notifiedWaitFactor*took)
 		text := ""
 		if err != nil {
 			text = messageOf(err)
-			wait, pause = pause, min(2*pause, w.pollInterval())
-			woken = wait
+			wait, backoff = backoff, min(2*backoff, w.pollInterval())
+			minWait = wait
 		} else {
-			pause = initialBackoff
+			backoff = initialBackoff
 		}
 		w.updateStatus(func(s *doc.Bucket) { s.Away = text })
-		if text != said && text != "" {
-			w.b.cfg.Logger.Warn("a bucket cannot be used now; nothing is lost, and it is tried again", "bucket", w.name, "error", err)
+		if text != lastErrText && text != "" {
+			w.b.cfg.Logger.Warn("bucket unavailable; retrying", "bucket", w.name, "error", err)
 		}
-		said = text
-		if !w.waitForNextScan(ctx, wait, woken) {
+		lastErrText = text
+		if !w.waitForNextScan(ctx, wait, minWait) {
 			return
 		}
 	}
@@ -164,13 +164,14 @@ func (w *watcher) nextListingDelay() time.Duration {
 	return max(min(pages*w.pollInterval(), w.b.cfg.Look), pages*w.b.cfg.Look/pagesPerInterval)
 }
 
-// waitForNextScan waits for the duration wait, or only for woken if a listing is triggered, and reports whether
-// ctx is still active. During a long wait it polls the end of the bucket with scanTail.
-func (w *watcher) waitForNextScan(ctx context.Context, wait, woken time.Duration) bool {
-	if !background.Pause(ctx, min(wait, woken)) {
+// waitForNextScan waits until the next full listing of the bucket is due: for wait, or only for minWait if a
+// listing is triggered. It reports whether ctx is still active. During a long wait it polls for keys added at the
+// end of the bucket.
+func (w *watcher) waitForNextScan(ctx context.Context, wait, minWait time.Duration) bool {
+	if !background.Pause(ctx, min(wait, minWait)) {
 		return false
 	}
-	end, tick := time.NewTimer(wait-min(wait, woken)), time.NewTicker(w.pollInterval())
+	end, tick := time.NewTimer(wait-min(wait, minWait)), time.NewTicker(w.pollInterval())
 	defer end.Stop()
 	defer tick.Stop()
 	for {

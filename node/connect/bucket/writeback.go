@@ -42,40 +42,40 @@ func resultKey(a address, s doc.BucketSetting, key string) string {
 // writeBack does the pending work for one object: it writes the result, then tags, moves or deletes the object as
 // configured. Completed steps are recorded, so that a later failure does not repeat them.
 func (w *watcher) writeBack(ctx context.Context, key string) error {
-	place := w.addr.bucketURL()
-	e, err := w.b.index.getRecord(place, key)
+	bucketURL := w.addr.bucketURL()
+	e, err := w.b.index.getRecord(bucketURL, key)
 	if err != nil {
 		return err
 	}
 	if e.Doc == "" {
-		return w.b.index.clearPending(place, key)
+		return w.b.index.clearPending(bucketURL, key)
 	}
-	if assignedNode(w.b.cfg.Members.AcceptingNodes(), place, key) != w.b.cfg.Self {
-		if w.b.index.pendingFor(place, key) > peerWriteBackTimeout {
-			return w.b.index.clearPending(place, key)
+	if assignedNode(w.b.cfg.Members.AcceptingNodes(), bucketURL, key) != w.b.cfg.Self {
+		if w.b.index.pendingFor(bucketURL, key) > peerWriteBackTimeout {
+			return w.b.index.clearPending(bucketURL, key)
 		}
 		return nil
 	}
-	result, told, err := w.loadResult(ctx, e.Doc)
+	result, revisions, err := w.loadResult(ctx, e.Doc)
 	if err != nil {
 		return nil //nolint:nilerr // the log does not know the document yet; it is looked for again
 	}
-	if told != "" && told != e.Told {
+	if revisions != "" && revisions != e.Told {
 		if err := w.writeResult(ctx, key, &e, result); err != nil {
 			return err
 		}
-		e.Told, e.Owed = told, true
+		e.Told, e.Owed = revisions, true
 	}
 	var failure error
-	if told != "" && e.Owed {
+	if revisions != "" && e.Owed {
 		failure = w.applyAfterActions(ctx, key, &e, result)
 		e.Owed = failure != nil
 	}
-	if err := w.b.index.recordProgress(place, key, e); err != nil {
+	if err := w.b.index.recordProgress(bucketURL, key, e); err != nil {
 		return err
 	}
 	// The document may have changed between loading the result and recording it.
-	if _, now, err := w.loadResult(ctx, e.Doc); err == nil && now != "" && now != told {
+	if _, current, err := w.loadResult(ctx, e.Doc); err == nil && current != "" && current != revisions {
 		_, err := w.b.index.markDocumentPending(e.Doc)
 		w.triggerWriteBack()
 		return err
@@ -83,14 +83,15 @@ func (w *watcher) writeBack(ctx context.Context, key string) error {
 	return failure
 }
 
-// loadResult returns the result of a document and, as told, the list of revisions that the result contains. told
-// is "" while any of the documents is still being processed.
-func (w *watcher) loadResult(ctx context.Context, id doc.ID) (out Result, told string, err error) {
+// loadResult returns the result to write back for a document, and a string of the revision numbers in it, which
+// changes whenever the result does. revisions is "" while the document or one extracted from it is still being
+// processed.
+func (w *watcher) loadResult(ctx context.Context, id doc.ID) (out Result, revisions string, err error) {
 	out.Record, err = w.b.cfg.Documents.Get(ctx, id)
 	if err != nil || !out.State.Settled() {
 		return out, "", err
 	}
-	told = fmt.Sprint(out.Revision)
+	revisions = fmt.Sprint(out.Revision)
 	for next := slices.Clone(out.Children); len(next) > 0 && len(out.Documents) < maxResultDocuments; next = next[1:] {
 		r, err := w.b.cfg.Documents.Get(ctx, next[0])
 		if err != nil || !r.State.Settled() {
@@ -98,9 +99,9 @@ func (w *watcher) loadResult(ctx context.Context, id doc.ID) (out Result, told s
 		}
 		out.Documents = append(out.Documents, r)
 		next = append(next, r.Children...)
-		told += fmt.Sprintf(",%d", r.Revision)
+		revisions += fmt.Sprintf(",%d", r.Revision)
 	}
-	return out, told, nil
+	return out, revisions, nil
 }
 
 // writeResult writes r to the bucket, or removes the written result if the document was erased. It updates
@@ -136,16 +137,16 @@ func (w *watcher) applyAfterActions(ctx context.Context, key string, e *objectRe
 	if r.State == doc.StateErased {
 		return w.untag(ctx, key, e)
 	}
-	var untagged error
+	var tagErr error
 	if o, version, ok := e.currentLocation(key); ok && !w.setting.NoTags {
 		tags := map[string]string{tagState: string(r.State), tagDocument: string(r.ID), tagType: ""}
 		if r.Result != nil {
 			tags[tagType] = r.Result.Type
 		}
-		untagged = w.handleActionError(notTagged, w.src.Tag(ctx, o, version, tags))
+		tagErr = w.handleActionError(notTagged, w.src.Tag(ctx, o, version, tags))
 	}
 	if e.Gone || r.State != doc.StateDone && r.State != doc.StateReview {
-		return untagged // leave a failed object for its sender to inspect
+		return tagErr // leave a failed object for its sender to inspect
 	}
 	if err := w.moveOrDelete(ctx, Object{Key: key, Mark: e.Mark}, e); err != nil {
 		return err
@@ -153,10 +154,11 @@ func (w *watcher) applyAfterActions(ctx context.Context, key string, e *objectRe
 	if e.Gone {
 		return nil
 	}
-	return untagged
+	return tagErr
 }
 
-// currentLocation returns the object's current key and version. ok is false if the object was deleted.
+// currentLocation returns the current key and version of the object that was imported from key, which may have
+// been moved since. ok is false if the object was deleted.
 func (e objectRecord) currentLocation(key string) (o Object, version string, ok bool) {
 	if e.Moved != "" {
 		return Object{Key: e.Moved}, "", true
@@ -203,15 +205,16 @@ func (w *watcher) moveOrDelete(ctx context.Context, o Object, e *objectRecord) e
 	return w.handleActionError(notMoved, err)
 }
 
-// handleActionError returns err if a retry may help. It shows a permanent refusal as a status note instead, until
-// the same action succeeds for another object.
-func (w *watcher) handleActionError(what string, err error) error {
+// handleActionError classifies the outcome of tagging, moving or deleting an object. It returns err if a retry may
+// help. A permanent refusal is shown instead as a status note beginning with notePrefix, until the same action
+// succeeds for another object.
+func (w *watcher) handleActionError(notePrefix string, err error) error {
 	switch {
 	case errors.Is(err, errGone):
 	case errors.Is(err, errUnsupported):
-		w.setStatusNote(what, errUnsupported.Error())
+		w.setStatusNote(notePrefix, errUnsupported.Error())
 	case err == nil, errors.Is(err, errRefused), doc.CodeOf(err) == doc.Conflict:
-		w.setStatusNote(what, messageOf(err))
+		w.setStatusNote(notePrefix, messageOf(err))
 	default:
 		return err
 	}

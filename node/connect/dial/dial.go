@@ -65,27 +65,29 @@ func (t Target) dialer() (*net.Dialer, error) {
 	}}, err
 }
 
+// tlsConfig returns a client TLS configuration that trusts the target's CA, or the system roots if it has none.
 func (t Target) tlsConfig() (*tls.Config, error) {
 	roots, err := parseCertPool(t.CA)
 	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots}, err
 }
 
-// Client returns an HTTP client that enforces the policy and keeps up to atOnce idle connections per host. It
-// follows no redirects and uses no proxy, because the dialled address must be that of the target.
-func (t Target) Client(atOnce int) (*http.Client, error) {
+// Client returns an HTTP client that enforces the target's address and TLS policy and keeps up to maxIdle idle
+// connections per host. It follows no redirects and uses no proxy, because the dialled address must be that of the
+// target.
+func (t Target) Client(maxIdle int) (*http.Client, error) {
 	dialer, err := t.dialer()
 	if err != nil {
 		return nil, err
 	}
-	encrypted, err := t.tlsConfig()
+	tlsCfg, err := t.tlsConfig()
 	if err != nil {
 		return nil, err
 	}
 	return &http.Client{
 		Timeout: RequestTimeout,
 		Transport: &http.Transport{
-			DialContext: dialer.DialContext, TLSHandshakeTimeout: dialTimeout, IdleConnTimeout: idleTimeout, MaxIdleConnsPerHost: atOnce,
-			TLSClientConfig: encrypted, MaxResponseHeaderBytes: 1 << 16,
+			DialContext: dialer.DialContext, TLSHandshakeTimeout: dialTimeout, IdleConnTimeout: idleTimeout, MaxIdleConnsPerHost: maxIdle,
+			TLSClientConfig: tlsCfg, MaxResponseHeaderBytes: 1 << 16,
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}, nil
@@ -103,38 +105,38 @@ func (t Target) Dial(ctx context.Context, network, address string) (net.Conn, er
 		c, err := dialer.DialContext(ctx, network, address)
 		return c, Explain(err)
 	}
-	encrypted, err := t.tlsConfig()
+	tlsCfg, err := t.tlsConfig()
 	if err != nil {
 		return nil, err
 	}
-	c, err := (&tls.Dialer{NetDialer: dialer, Config: encrypted}).DialContext(ctx, network, address)
+	c, err := (&tls.Dialer{NetDialer: dialer, Config: tlsCfg}).DialContext(ctx, network, address)
 	return c, Explain(err)
 }
 
 // DialStartTLS opens an unencrypted TCP connection for a protocol that upgrades with STARTTLS, and returns the TLS
 // configuration for the upgrade. plain reports whether the caller may continue unencrypted, because the peer's
 // address is listed in Private.
-func (t Target) DialStartTLS(ctx context.Context, address string) (c net.Conn, encrypted *tls.Config, plain bool, err error) {
+func (t Target) DialStartTLS(ctx context.Context, address string) (c net.Conn, tlsCfg *tls.Config, plain bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	dialer, err := t.dialer()
 	if err != nil {
 		return nil, nil, false, err
 	}
-	if encrypted, err = t.tlsConfig(); err != nil {
+	if tlsCfg, err = t.tlsConfig(); err != nil {
 		return nil, nil, false, err
 	}
-	if encrypted.ServerName, _, err = net.SplitHostPort(address); err != nil {
+	if tlsCfg.ServerName, _, err = net.SplitHostPort(address); err != nil {
 		return nil, nil, false, err
 	}
 	if c, err = dialer.DialContext(ctx, "tcp", address); err != nil {
 		return nil, nil, false, Explain(err)
 	}
 	private, err := parsePrefixes(t.Private)
-	if at, wrong := netip.ParseAddrPort(c.RemoteAddr().String()); err == nil && wrong == nil {
+	if at, parseErr := netip.ParseAddrPort(c.RemoteAddr().String()); err == nil && parseErr == nil {
 		plain = checkAddress(at.Addr(), private, true) == nil
 	}
-	return c, encrypted, plain, err
+	return c, tlsCfg, plain, err
 }
 
 // parseCertPool parses PEM-encoded CA certificates. If pem is empty it returns nil, which selects the system
@@ -145,7 +147,7 @@ func parseCertPool(pem string) (*x509.CertPool, error) {
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM([]byte(pem)) {
-		return nil, doc.Errorf(doc.Invalid, "there is no certificate in the file of the authority")
+		return nil, doc.Errorf(doc.Invalid, "the certificate authority file contains no certificate")
 	}
 	return pool, nil
 }
@@ -153,9 +155,9 @@ func parseCertPool(pem string) (*x509.CertPool, error) {
 // Explain converts a network or TLS error to a doc.Cause with advice for the administrator. It removes the URL,
 // which may contain a token.
 func Explain(err error) error {
-	var known *doc.Cause
+	var cause *doc.Cause
 	var name *net.DNSError
-	var slow interface{ Timeout() bool }
+	var timeout interface{ Timeout() bool }
 	var authority x509.UnknownAuthorityError
 	var host x509.HostnameError
 	var invalid x509.CertificateInvalidError
@@ -164,24 +166,24 @@ func Explain(err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case errors.As(err, &known): // from checkAddress
-		return known
+	case errors.As(err, &cause): // from checkAddress
+		return cause
 	case errors.As(err, &name) && name.IsNotFound:
-		return doc.NewCause("unknown_host", "no host is called %[1]s", "correct the address", name.Name)
+		return doc.NewCause("unknown_host", "unknown host %[1]s", "correct the address", name.Name)
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return doc.NewCause("connection_refused", "connection refused", "check the port and that the server is running")
 	case errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
 		return doc.NewCause("unreachable", "no route to the server", "check the address and the network")
-	case errors.As(err, &slow) && slow.Timeout():
-		return doc.NewCause("no_answer", "no answer within %[1]s s", "check the server and the network between", strconv.Itoa(int(RequestTimeout.Seconds())))
+	case errors.As(err, &timeout) && timeout.Timeout():
+		return doc.NewCause("no_answer", "no response within %[1]s s", "check the server and the network", strconv.Itoa(int(RequestTimeout.Seconds())))
 	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
 		return doc.NewCause("certificate_expired", "the server's certificate is not valid at this time", "renew it there, and compare the clocks")
 	case errors.As(err, &authority):
-		return doc.NewCause("certificate_unknown", "the server's certificate is signed by an authority that this machine does not trust", "add the certificate of that authority")
+		return doc.NewCause("certificate_unknown", "the server's certificate is signed by an authority that this node does not trust", "add the certificate of that authority")
 	case errors.As(err, &host):
 		return doc.NewCause("certificate_name", "the server's certificate is for another name", "correct the address")
 	case errors.As(err, &plain):
-		return doc.NewCause("no_tls", "the server does not speak TLS at this address", "correct the address")
+		return doc.NewCause("no_tls", "the server does not support TLS at this address", "correct the address")
 	case errors.As(err, &u):
 		return u.Err
 	}

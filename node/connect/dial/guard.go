@@ -22,18 +22,18 @@ func mustParsePrefixes(list ...string) []netip.Prefix {
 	return out
 }
 
-// checkAddress returns an error if connecting to a is not allowed. A non-public address must be listed in private.
-// An unencrypted (plain) connection is allowed only to a listed address.
-func checkAddress(a netip.Addr, private []netip.Prefix, plain bool) error {
-	a = a.WithZone("").Unmap()
-	within := func(p netip.Prefix) bool { return p.Contains(a) }
+// checkAddress returns an error if connecting to addr is not allowed. A non-public address must be in one of the
+// allowed networks. An unencrypted (plain) connection is permitted only to those networks.
+func checkAddress(addr netip.Addr, allowed []netip.Prefix, plain bool) error {
+	addr = addr.WithZone("").Unmap()
+	within := func(p netip.Prefix) bool { return p.Contains(addr) }
 	switch {
-	case slices.ContainsFunc(private, within):
+	case slices.ContainsFunc(allowed, within):
 		return nil
-	case !isPublic(a):
-		return doc.NewCause("address_not_allowed", "%[1]s is no public address, and the setting does not name it", "if it is meant, set the connection again, with the address %[1]s", a.String())
+	case !isPublic(addr):
+		return doc.NewCause("address_not_allowed", "%[1]s is not a public address, and the settings do not allow it", "if this is intended, configure the connection again and allow the address %[1]s", addr.String())
 	case plain:
-		return doc.NewCause("not_encrypted", "%[1]s is a public address", "what documents say goes there over https only", a.String())
+		return doc.NewCause("not_encrypted", "%[1]s is a public address", "document data may be sent there only over https", addr.String())
 	}
 	return nil
 }
@@ -49,11 +49,11 @@ func parsePrefixes(list []string) ([]netip.Prefix, error) {
 	var out []netip.Prefix
 	for _, s := range list {
 		p, err := netip.ParsePrefix(s)
-		if a, single := netip.ParseAddr(s); single == nil {
+		if a, addrErr := netip.ParseAddr(s); addrErr == nil {
 			p, err = netip.PrefixFrom(a, a.BitLen()), nil
 		}
 		if err != nil {
-			return nil, doc.Errorf(doc.Invalid, "%q is no address: write 10.0.0.5 or 10.0.0.0/24", s)
+			return nil, doc.Errorf(doc.Invalid, "%q is not a valid address: use the form 10.0.0.5 or 10.0.0.0/24", s)
 		}
 		out = append(out, p.Masked())
 	}

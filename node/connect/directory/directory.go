@@ -28,21 +28,21 @@ const kindName = "ldap"
 
 // Kind is the connection kind for LDAP directories.
 var Kind = connect.Named[Directory]{
-	Name: kindName, Summary: "let people sign in with their account of a directory (LDAP, Active Directory)", Texts: texts, Apart: true,
+	Name: kindName, Summary: "let users sign in with their directory account (LDAP, Active Directory)", Texts: texts, Apart: true,
 	Fields: []connect.Field{
 		{Name: "address", Example: "ldaps://dc.site.example:636", Form: connect.Text},
-		{Name: "user", Example: "cn=recto,ou=services,dc=site,dc=example", Form: connect.Text, About: "account that looks people up"},
+		{Name: "user", Example: "cn=recto,ou=services,dc=site,dc=example", Form: connect.Text, About: "service account used to look up users"},
 		{Name: "password", Form: connect.Secret, About: "its password"},
-		{Name: "base", Example: "dc=site,dc=example", Form: connect.Text, About: "where people are"},
-		{Name: "group_base", Example: "ou=groups,dc=site,dc=example", Form: connect.Text, About: "where groups are (default: the whole directory)"},
-		{Name: "admins", Example: "Recto Admins", Form: connect.Text, About: "groups whose members are admins, with semicolons between; * is everybody"},
+		{Name: "base", Example: "dc=site,dc=example", Form: connect.Text, About: "base DN under which users are searched"},
+		{Name: "group_base", Example: "ou=groups,dc=site,dc=example", Form: connect.Text, About: "base DN under which groups are searched (default: the whole directory)"},
+		{Name: "admins", Example: "Recto Admins", Form: connect.Text, About: "semicolon-separated groups whose members are admins; * matches all users"},
 		{Name: "operators", Form: connect.Text, About: "groups of operators"},
 		{Name: "reviewers", Example: "Accounting; Mail room", Form: connect.Text, About: "groups of reviewers"},
 		{Name: "auditors", Form: connect.Text, About: "groups of auditors"},
 		{Name: "readers", Form: connect.Text, About: "groups of readers"},
 		{Name: "sees", Example: "Personnel = contract, identity", Form: connect.Text, About: "groups that see only some documents: types, and sources such as key:ID"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private addresses that it may connect to"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's certificate"},
 	},
 	Besides: registerPasswordSignIn,
 }.Kind()
@@ -65,20 +65,20 @@ type Directory struct {
 	Trust   string   `json:"trust,omitempty"`
 }
 
-// At implements connect.System.
+// At returns the URL of the LDAP server. It implements connect.System.
 func (d Directory) At() string { return d.Address }
 
 // dialTarget returns the allowed private addresses and the trusted CA for connecting to the server.
 func (d Directory) dialTarget() dial.Target { return dial.Target{Private: d.Private, CA: d.Trust} }
 
-// Check implements connect.System.
+// Check returns Invalid if the LDAP address, base DNs, group mapping or network settings are malformed.
 func (d Directory) Check() error {
 	u, err := url.Parse(d.Address)
 	if err != nil || u.Hostname() == "" || u.Port() == "" || u.User != nil || u.Scheme != "ldap" && u.Scheme != "ldaps" {
 		return doc.Errorf(doc.Invalid, "invalid address: use the form ldaps://dc.site.example:636")
 	}
 	if _, err := ldap.ParseDN(d.Base); err != nil || d.Base == "" {
-		return doc.Errorf(doc.Invalid, "say where people are, in the form dc=site,dc=example")
+		return doc.Errorf(doc.Invalid, "enter the base DN for users, in the form dc=site,dc=example")
 	}
 	if _, err := ldap.ParseDN(d.GroupBase); err != nil {
 		return doc.Errorf(doc.Invalid, "invalid group base: use the form ou=groups,dc=site,dc=example")
@@ -89,7 +89,7 @@ func (d Directory) Check() error {
 	return d.dialTarget().Check()
 }
 
-// Test implements connect.System.
+// Test binds to the LDAP server and checks that it can find at least one user and the configured groups.
 func (d Directory) Test(ctx context.Context) error {
 	c, err := d.dialAndBind(ctx)
 	if err != nil {
@@ -101,7 +101,7 @@ func (d Directory) Test(ctx context.Context) error {
 		return explainError(err)
 	}
 	if err == nil && len(found.Entries) == 0 {
-		return doc.NewCause("nobody_found", "the directory shows nobody", "check where people are, and what the account may read")
+		return doc.NewCause("nobody_found", "no users were found in the directory", "check the base DN for users, and the account's read permissions")
 	}
 	return d.checkGroups(c)
 }
@@ -111,11 +111,11 @@ func (d Directory) Test(ctx context.Context) error {
 func (d Directory) Run(ctx context.Context, t *connect.Task) error {
 	from := kindName + ":" + t.Name()
 	for {
-		guests, err := t.People().ExternalUsers(from)
+		users, err := t.People().ExternalUsers(from)
 		if err != nil {
 			return err
 		}
-		if err := d.recheckUsers(ctx, t.People(), guests); err != nil {
+		if err := d.recheckUsers(ctx, t.People(), users); err != nil {
 			return err
 		}
 		t.MarkHealthy(ctx)
@@ -127,78 +127,79 @@ func (d Directory) Run(ctx context.Context, t *connect.Task) error {
 
 // recheckUsers looks up each user in the directory and signs out those who were removed, locked or given other
 // rights. It checks all users and returns the first error.
-func (d Directory) recheckUsers(ctx context.Context, people *auth.Auth, guests []auth.User) error {
+func (d Directory) recheckUsers(ctx context.Context, accounts *auth.Auth, users []auth.User) error {
 	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	var trouble error
-	for _, u := range guests { // an error about one user must not keep the others signed in
-		valid, err := d.stillValid(ctx, c, people, u)
+	var firstErr error
+	for _, u := range users { // an error about one user must not keep the others signed in
+		valid, err := d.stillValid(ctx, c, accounts, u)
 		if doc.CodeOf(err) == doc.NotFound || err == nil && !valid {
-			err = people.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}) // a user with other rights can sign in again at once
+			err = accounts.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}) // a user with other rights can sign in again at once
 		}
-		trouble = cmp.Or(trouble, err)
+		firstErr = cmp.Or(firstErr, err)
 	}
-	return trouble
+	return firstErr
 }
 
-// stillValid reports whether the directory has a user with the same identity, role and scope as at sign-in.
-func (d Directory) stillValid(ctx context.Context, c *ldap.Conn, people *auth.Auth, u auth.User) (bool, error) {
-	login, _ := people.ExternalLogin(u.Name)
-	who, err := d.findUser(c, login)
-	if err != nil || hasLockTime(who) { // the sign-in removed any earlier lock time
+// stillValid reports whether u is still in the LDAP directory, unlocked, with the same identity, role and access
+// scope as at sign-in.
+func (d Directory) stillValid(ctx context.Context, c *ldap.Conn, accounts *auth.Auth, u auth.User) (bool, error) {
+	login, _ := accounts.ExternalLogin(u.Name)
+	entry, err := d.findUser(c, login)
+	if err != nil || hasLockTime(entry) { // the sign-in removed any earlier lock time
 		return false, err
 	}
-	g, err := d.externalUser(c, who, login)
+	ext, err := d.externalUser(c, entry, login)
 	if err != nil {
 		return false, err
 	}
-	return people.Reconfirm(ctx, u, g)
+	return accounts.Reconfirm(ctx, u, ext)
 }
 
-// authenticate verifies a user's password with an LDAP bind and returns the user. which is the name of the
-// connection.
-func (d Directory) authenticate(ctx context.Context, which, person, password string) (auth.ExternalUser, error) {
+// authenticate verifies a user's password with an LDAP bind and returns the user. connection is the name of this
+// LDAP connection.
+func (d Directory) authenticate(ctx context.Context, connection, login, password string) (auth.ExternalUser, error) {
 	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		return auth.ExternalUser{}, wrapUnavailable(err)
 	}
 	defer c.Close()
-	who, err := d.findUser(c, person)
+	entry, err := d.findUser(c, login)
 	if err != nil {
 		return auth.ExternalUser{}, wrapUnavailable(err)
 	}
-	g, err := d.externalUser(c, who, person)
+	ext, err := d.externalUser(c, entry, login)
 	if err != nil {
 		return auth.ExternalUser{}, wrapUnavailable(err)
 	}
-	if err := c.Bind(who.DN, password); err != nil { // Bind rejects an empty password, which would bind anonymously
+	if err := c.Bind(entry.DN, password); err != nil { // Bind rejects an empty password, which would bind anonymously
 		if ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.ErrorEmptyPassword, ldap.LDAPResultUnwillingToPerform, ldap.LDAPResultInappropriateAuthentication) {
 			return auth.ExternalUser{}, doc.Errorf(doc.Unauthorized, "user name or password is wrong")
 		}
 		return auth.ExternalUser{}, wrapUnavailable(explainError(err))
 	}
-	if hasLockTime(who) {
-		if err := d.checkUnlocked(ctx, person); err != nil {
+	if hasLockTime(entry) {
+		if err := d.checkUnlocked(ctx, login); err != nil {
 			return auth.ExternalUser{}, wrapUnavailable(err)
 		}
 	}
-	g.From = kindName + ":" + which
-	return g, nil
+	ext.From = kindName + ":" + connection
+	return ext, nil
 }
 
 // checkUnlocked returns NotFound if an account still has a lock time after a
 // successful bind, as on a server that records locks without enforcing them.
-func (d Directory) checkUnlocked(ctx context.Context, person string) error {
+func (d Directory) checkUnlocked(ctx context.Context, login string) error {
 	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	who, err := d.findUser(c, person)
-	if err == nil && hasLockTime(who) {
+	entry, err := d.findUser(c, login)
+	if err == nil && hasLockTime(entry) {
 		return doc.Errorf(doc.NotFound, "the account is locked in the directory")
 	}
 	return err
@@ -209,7 +210,7 @@ func wrapUnavailable(err error) error {
 	if doc.CodeOf(err) == doc.NotFound {
 		return err
 	}
-	return doc.Errorf(doc.Unavailable, "the directory does not answer, so only users with a password of this site can sign in: %w", err)
+	return doc.Errorf(doc.Unavailable, "the directory is unavailable, so only users with a local password can sign in: %w", err)
 }
 
 // dialAndBind connects with TLS or STARTTLS and binds as the service account, if one is configured.
@@ -220,22 +221,22 @@ func (d Directory) dialAndBind(ctx context.Context) (*ldap.Conn, error) {
 	}
 	var c *ldap.Conn
 	if u.Scheme == "ldaps" {
-		line, err := d.dialTarget().Dial(ctx, "tcp", u.Host)
+		conn, err := d.dialTarget().Dial(ctx, "tcp", u.Host)
 		if err != nil {
 			return nil, err
 		}
-		c = ldap.NewConn(line, true)
+		c = ldap.NewConn(conn, true)
 		c.SetTimeout(requestTimeout)
 		c.Start()
 	} else {
-		line, encrypted, _, err := d.dialTarget().DialStartTLS(ctx, u.Host)
+		conn, tlsCfg, _, err := d.dialTarget().DialStartTLS(ctx, u.Host)
 		if err != nil {
 			return nil, err
 		}
-		c = ldap.NewConn(line, false)
+		c = ldap.NewConn(conn, false)
 		c.SetTimeout(requestTimeout)
 		c.Start()
-		if err := c.StartTLS(encrypted); err != nil {
+		if err := c.StartTLS(tlsCfg); err != nil {
 			return nil, errors.Join(explainError(err), c.Close())
 		}
 	}
@@ -250,19 +251,19 @@ func (d Directory) dialAndBind(ctx context.Context) (*ldap.Conn, error) {
 
 // explainError converts an LDAP or network error to a doc.Cause with advice for the administrator.
 func explainError(err error) error {
-	var answer *ldap.Error
-	if !errors.As(err, &answer) {
+	var ldapErr *ldap.Error
+	if !errors.As(err, &ldapErr) {
 		return dial.Explain(err)
 	}
-	switch answer.ResultCode {
+	switch ldapErr.ResultCode {
 	case ldap.LDAPResultInvalidCredentials, ldap.ErrorEmptyPassword:
-		return doc.NewCause("account_refused", "the directory refuses the account that looks people up", "enter its name and password again")
+		return doc.NewCause("account_refused", "the directory rejects the service account", "enter its name and password again")
 	case ldap.LDAPResultNoSuchObject:
-		return doc.NewCause("no_such_place", "the directory has no such place", "correct where people are")
+		return doc.NewCause("no_such_place", "the base DN does not exist in the directory", "correct the base DN for users")
 	case ldap.LDAPResultInsufficientAccessRights, ldap.LDAPResultOperationsError:
-		return doc.NewCause("may_not_look", "the directory does not let this account look people up", "enter an account that may")
+		return doc.NewCause("may_not_look", "the directory does not allow this account to search for users", "enter an account with that permission")
 	case ldap.ErrorNetwork:
-		return dial.Explain(answer.Err)
+		return dial.Explain(ldapErr.Err)
 	}
-	return doc.NewCause("directory_error", "the directory answers: %[1]s", "see its own log", ldap.LDAPResultCodeMap[answer.ResultCode])
+	return doc.NewCause("directory_error", "the directory responded: %[1]s", "see the directory server's log", ldap.LDAPResultCodeMap[ldapErr.ResultCode])
 }

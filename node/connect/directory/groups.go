@@ -44,7 +44,7 @@ var noAttributes = []string{"1.1"}
 const groupsPerFilter = 50
 
 // groupsOf returns the DNs of all groups of a user: direct, primary and nested.
-func (d Directory) groupsOf(c *ldap.Conn, who *ldap.Entry) ([]string, error) {
+func (d Directory) groupsOf(c *ldap.Conn, user *ldap.Entry) ([]string, error) {
 	base, err := d.groupBase(c)
 	if err != nil {
 		return nil, err
@@ -58,9 +58,9 @@ func (d Directory) groupsOf(c *ldap.Conn, who *ldap.Entry) ([]string, error) {
 			}
 		}
 	}
-	add(who.GetEqualFoldAttributeValues("memberOf")...)
-	filter := memberFilter(who.DN) + primaryGroupFilter(who)
-	if uid := canonicalUserName(who, ""); uid != "" {
+	add(user.GetEqualFoldAttributeValues("memberOf")...)
+	filter := memberFilter(user.DN) + primaryGroupFilter(user)
+	if uid := canonicalUserName(user, ""); uid != "" {
 		filter += "(memberUid=" + ldap.EscapeFilter(uid) + ")"
 	}
 	for searched := 0; filter != ""; {
@@ -90,18 +90,18 @@ func memberFilter(dns ...string) string {
 // primaryGroupFilter returns filter terms for a user's primary group, which
 // does not list its members. In Active Directory its SID is the user's, with
 // primaryGroupID as the last part.
-func primaryGroupFilter(who *ldap.Entry) string {
+func primaryGroupFilter(user *ldap.Entry) string {
 	const ridSize, minSIDSize = 4, 12
 	var terms string
-	sid := who.GetEqualFoldRawAttributeValue("objectSid")
-	if rid, err := strconv.ParseUint(who.GetEqualFoldAttributeValue("primaryGroupID"), 10, 32); err == nil && len(sid) >= minSIDSize {
+	sid := user.GetEqualFoldRawAttributeValue("objectSid")
+	if rid, err := strconv.ParseUint(user.GetEqualFoldAttributeValue("primaryGroupID"), 10, 32); err == nil && len(sid) >= minSIDSize {
 		terms = "(objectSid="
 		for _, b := range binary.LittleEndian.AppendUint32(slices.Clone(sid[:len(sid)-ridSize]), uint32(rid)) {
 			terms += fmt.Sprintf(`\%02x`, b)
 		}
 		terms += ")"
 	}
-	if gid := who.GetEqualFoldAttributeValue("gidNumber"); gid != "" {
+	if gid := user.GetEqualFoldAttributeValue("gidNumber"); gid != "" {
 		terms += "(&(objectClass=posixGroup)(gidNumber=" + ldap.EscapeFilter(gid) + "))"
 	}
 	return terms

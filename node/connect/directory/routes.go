@@ -14,13 +14,13 @@ import (
 // registerPasswordSignIn registers a password check with package auth that tries each configured directory in name
 // order. It adds no routes.
 func registerPasswordSignIn(site connect.Site, get func() map[string]Directory) []api.Route {
-	site.Deliver.Auth.Ask(auth.ExternalAuthenticator{Password: func(ctx context.Context, person, password string) (auth.ExternalUser, error) {
-		set := get()
-		err := doc.Errorf(doc.NotFound, "no directory knows this name")
-		for _, which := range slices.Sorted(maps.Keys(set)) {
-			g, wrong := set[which].authenticate(ctx, which, person, password)
-			if doc.CodeOf(wrong) != doc.NotFound {
-				return g, wrong
+	site.Deliver.Auth.Ask(auth.ExternalAuthenticator{Password: func(ctx context.Context, login, password string) (auth.ExternalUser, error) {
+		directories := get()
+		err := doc.Errorf(doc.NotFound, "the user was not found in any directory")
+		for _, name := range slices.Sorted(maps.Keys(directories)) {
+			ext, authErr := directories[name].authenticate(ctx, name, login, password)
+			if doc.CodeOf(authErr) != doc.NotFound {
+				return ext, authErr
 			}
 		}
 		return auth.ExternalUser{}, err

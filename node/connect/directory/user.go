@@ -31,16 +31,16 @@ var userAttributes = append([]string{
 
 // findUser returns the only entry that matches a login name. Errors: NotFound, also for an ambiguous name or a
 // disabled account.
-func (d Directory) findUser(c *ldap.Conn, person string) (*ldap.Entry, error) {
-	unknown := doc.Errorf(doc.NotFound, "the directory does not know this name")
-	if person == "" {
+func (d Directory) findUser(c *ldap.Conn, login string) (*ldap.Entry, error) {
+	unknown := doc.Errorf(doc.NotFound, "the user was not found in the directory")
+	if login == "" {
 		return nil, unknown
 	}
-	found, err := searchSubtree(c, d.Base, fmt.Sprintf(userFilter, ldap.EscapeFilter(person)), userAttributes)
+	found, err := searchSubtree(c, d.Base, fmt.Sprintf(userFilter, ldap.EscapeFilter(login)), userAttributes)
 	if err != nil {
 		return nil, err
 	}
-	if len(found) != 1 || disabled(found[0], time.Now()) {
+	if len(found) != 1 || isDisabled(found[0], time.Now()) {
 		return nil, unknown
 	}
 	return found[0], nil
@@ -66,28 +66,28 @@ const (
 	secondsTill1970 = 11_644_473_600
 )
 
-// disabled reports whether an account is disabled or expired in Active Directory, OpenLDAP, 389 or eDirectory.
-func disabled(who *ldap.Entry, now time.Time) bool {
-	if control, err := strconv.ParseInt(who.GetEqualFoldAttributeValue("userAccountControl"), 10, 64); err == nil && control&accountDisable != 0 {
+// isDisabled reports whether an account is disabled or expired in Active Directory, OpenLDAP, 389 or eDirectory.
+func isDisabled(entry *ldap.Entry, now time.Time) bool {
+	if control, err := strconv.ParseInt(entry.GetEqualFoldAttributeValue("userAccountControl"), 10, 64); err == nil && control&accountDisable != 0 {
 		return true
 	}
-	if expires, err := strconv.ParseInt(who.GetEqualFoldAttributeValue("accountExpires"), 10, 64); err == nil && expires > 0 && expires/ticksPerSecond-secondsTill1970 <= now.Unix() {
+	if expires, err := strconv.ParseInt(entry.GetEqualFoldAttributeValue("accountExpires"), 10, 64); err == nil && expires > 0 && expires/ticksPerSecond-secondsTill1970 <= now.Unix() {
 		return true
 	}
-	return who.GetEqualFoldAttributeValue("pwdAccountLockedTime") == permanentLock ||
-		strings.EqualFold(who.GetEqualFoldAttributeValue("nsAccountLock"), "true") || strings.EqualFold(who.GetEqualFoldAttributeValue("loginDisabled"), "true")
+	return entry.GetEqualFoldAttributeValue("pwdAccountLockedTime") == permanentLock ||
+		strings.EqualFold(entry.GetEqualFoldAttributeValue("nsAccountLock"), "true") || strings.EqualFold(entry.GetEqualFoldAttributeValue("loginDisabled"), "true")
 }
 
 // hasLockTime reports whether OpenLDAP has locked an account. The lock may have
 // ended: the server removes the attribute only at the next successful bind.
-func hasLockTime(who *ldap.Entry) bool {
-	return who.GetEqualFoldAttributeValue("pwdAccountLockedTime") != ""
+func hasLockTime(entry *ldap.Entry) bool {
+	return entry.GetEqualFoldAttributeValue("pwdAccountLockedTime") != ""
 }
 
 // subjectOf returns the permanent identifier of an entry, or "" if the directory shows none.
-func subjectOf(who *ldap.Entry) string {
+func subjectOf(entry *ldap.Entry) string {
 	for _, attribute := range idAttributes {
-		if id := who.GetEqualFoldRawAttributeValue(attribute); len(id) > 0 {
+		if id := entry.GetEqualFoldRawAttributeValue(attribute); len(id) > 0 {
 			return hex.EncodeToString(id)
 		}
 	}
@@ -95,26 +95,26 @@ func subjectOf(who *ldap.Entry) string {
 }
 
 // canonicalUserName returns the entry's sAMAccountName or uid, or the name typed at sign-in if it has neither.
-func canonicalUserName(who *ldap.Entry, typed string) string {
+func canonicalUserName(entry *ldap.Entry, login string) string {
 	for _, attribute := range []string{"sAMAccountName", "uid"} {
-		if name := who.GetAttributeValue(attribute); name != "" {
+		if name := entry.GetAttributeValue(attribute); name != "" {
 			return name
 		}
 	}
-	return typed
+	return login
 }
 
-// externalUser returns a user with the role and scope that the user's groups grant. Errors: NotFound if no group
-// grants a role.
-func (d Directory) externalUser(c *ldap.Conn, who *ldap.Entry, typed string) (auth.ExternalUser, error) {
-	groups, err := d.groupsOf(c, who)
+// externalUser converts a user's LDAP entry to an ExternalUser with the role and access scope that the user's
+// groups grant. login is the name entered at sign-in. Errors: NotFound if no group grants a role.
+func (d Directory) externalUser(c *ldap.Conn, entry *ldap.Entry, login string) (auth.ExternalUser, error) {
+	groups, err := d.groupsOf(c, entry)
 	if err != nil {
 		return auth.ExternalUser{}, err
 	}
 	role, ok := d.Role(groups)
 	if !ok {
-		return auth.ExternalUser{}, doc.Errorf(doc.NotFound, "no group of this person has a role here")
+		return auth.ExternalUser{}, doc.Errorf(doc.NotFound, "none of this user's groups has a role in Recto")
 	}
 	// The identifiers are globally unique, so the issuer need not name the server, whose address may change.
-	return auth.ExternalUser{Name: canonicalUserName(who, typed), Role: role, Sees: d.AccessScope(groups), Issuer: kindName, Subject: subjectOf(who)}, nil
+	return auth.ExternalUser{Name: canonicalUserName(entry, login), Role: role, Sees: d.AccessScope(groups), Issuer: kindName, Subject: subjectOf(entry)}, nil
 }

@@ -35,9 +35,10 @@ type graphFolder struct {
 	from, to string // folder IDs; to is empty if messages stay
 }
 
-// followGraph imports messages through Microsoft Graph until ctx is cancelled or an error occurs.
-func (m Mailbox) followGraph(ctx context.Context, t *connect.Task, at *place) error {
-	g, err := m.newGraphClient(at)
+// followGraph imports mail through Microsoft Graph until ctx is cancelled or an error occurs. progress is the
+// mailbox's saved import state.
+func (m Mailbox) followGraph(ctx context.Context, t *connect.Task, progress *importState) error {
+	g, err := m.newGraphClient(progress)
 	if err != nil {
 		return err
 	}
@@ -50,13 +51,15 @@ func (m Mailbox) followGraph(ctx context.Context, t *connect.Task, at *place) er
 	if err != nil {
 		return cmp.Or(ctx.Err(), g.explainGraphError(err))
 	}
-	return (&importer{task: t, state: at, source: f}).run(ctx)
+	return (&importer{task: t, state: progress, source: f}).run(ctx)
 }
 
+// folderURL returns the Microsoft Graph URL of the mail folder that is imported.
 func (g *graphFolder) folderURL() string {
 	return g.userURL() + "/mailFolders/" + url.PathEscape(g.from)
 }
 
+// messageURL returns the Microsoft Graph URL of the message with the given ID.
 func (g *graphFolder) messageURL(id string) string {
 	return g.userURL() + "/messages/" + url.PathEscape(id)
 }
@@ -169,7 +172,8 @@ func (g *graphFolder) importAndMark(ctx context.Context, msg *message) error {
 	return g.doJSON(ctx, http.MethodPost, g.messageURL(msg.ID)+"/move", map[string]string{"destinationId": g.to}, nil)
 }
 
-// clearTaken removes id from the persisted list of messages that are imported but not yet marked.
+// clearTaken removes a message ID from the persisted list of messages that are imported but not yet marked as such
+// in the mailbox.
 func (g *graphFolder) clearTaken(ctx context.Context, id string) {
 	if i := slices.Index(g.progress.Taken, id); i >= 0 {
 		g.progress.Taken = slices.Delete(g.progress.Taken, i, i+1)
@@ -177,7 +181,8 @@ func (g *graphFolder) clearTaken(ctx context.Context, id string) {
 	}
 }
 
-// markTaken adds importedCategory to a message and sets the given properties.
+// markTaken marks a message in the mailbox as processed by adding the Outlook category "Recto", and sets the given
+// Graph properties.
 func (g *graphFolder) markTaken(ctx context.Context, id string, properties map[string]any) error {
 	var x messageChange
 	if err := g.doJSON(ctx, http.MethodGet, g.messageURL(id)+"?$select=categories", nil, &x); err != nil {

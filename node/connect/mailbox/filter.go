@@ -18,9 +18,9 @@ func (m Mailbox) filterKey() string {
 
 // checkFilter returns an error if an entry of From is neither an e-mail address nor a domain.
 func (m Mailbox) checkFilter() error {
-	for _, who := range m.From {
-		if domain := who[strings.LastIndexByte(who, '@')+1:]; domain == "" || strings.ContainsAny(who, "*<> ") {
-			return doc.Errorf(doc.Invalid, "%q is not a sender: use the form anna@supplier.example, or supplier.example for everybody there", who)
+	for _, sender := range m.From {
+		if domain := sender[strings.LastIndexByte(sender, '@')+1:]; domain == "" || strings.ContainsAny(sender, "*<> ") {
+			return doc.Errorf(doc.Invalid, "%q is not a valid sender: use the form anna@supplier.example, or supplier.example for the whole domain", sender)
 		}
 	}
 	return nil
@@ -29,15 +29,15 @@ func (m Mailbox) checkFilter() error {
 // matchesFilter reports whether a message with this sender address and subject should be imported.
 func (m Mailbox) matchesFilter(from, subject string) bool {
 	from = strings.ToLower(from)
-	known := slices.ContainsFunc(m.From, func(who string) bool {
-		who = strings.TrimPrefix(strings.ToLower(who), "@")
-		if strings.Contains(who, "@") {
-			return from == who
+	senderMatches := slices.ContainsFunc(m.From, func(sender string) bool {
+		sender = strings.TrimPrefix(strings.ToLower(sender), "@")
+		if strings.Contains(sender, "@") {
+			return from == sender
 		}
-		return strings.HasSuffix(from, "@"+who) || strings.HasSuffix(from, "."+who)
+		return strings.HasSuffix(from, "@"+sender) || strings.HasSuffix(from, "."+sender)
 	})
-	words := func(text string) string { return strings.Join(strings.Fields(strings.ToLower(text)), " ") }
-	return (known || len(m.From) == 0) && strings.Contains(words(subject), words(m.Subject))
+	normalise := func(text string) string { return strings.Join(strings.Fields(strings.ToLower(text)), " ") }
+	return (senderMatches || len(m.From) == 0) && strings.Contains(normalise(subject), normalise(m.Subject))
 }
 
 // senderAddress extracts the e-mail address from a From header, ignoring any display name or comment.

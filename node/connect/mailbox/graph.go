@@ -30,7 +30,7 @@ const (
 // graphClient is a Microsoft Graph client for one mailbox.
 type graphClient struct {
 	m        Mailbox
-	progress *place
+	progress *importState
 	base     string // https://graph.microsoft.com/v1.0
 	client   *http.Client
 	token    string
@@ -39,15 +39,18 @@ type graphClient struct {
 // usesGraph reports whether the mailbox is accessed through Microsoft Graph rather than IMAP.
 func (m Mailbox) usesGraph() bool { return strings.HasPrefix(m.Address, "https://") }
 
-func (m Mailbox) newGraphClient(at *place) (*graphClient, error) {
+// newGraphClient returns a Microsoft Graph client for the mailbox. It reads and updates the OAuth refresh token in
+// state.
+func (m Mailbox) newGraphClient(state *importState) (*graphClient, error) {
 	client, err := m.dialTarget().Client(1)
 	if err != nil {
 		return nil, err
 	}
 	base := strings.TrimSuffix(strings.TrimSuffix(m.Address, "/"), "/v1.0") + "/v1.0"
-	return &graphClient{m: m, progress: at, base: base, client: client}, nil
+	return &graphClient{m: m, progress: state, base: base, client: client}, nil
 }
 
+// userURL returns the Microsoft Graph URL of the mailbox's user.
 func (g *graphClient) userURL() string { return g.base + "/users/" + url.PathEscape(g.m.User) }
 
 // graphError is an error response from Microsoft Graph.
@@ -70,16 +73,16 @@ func hasStatus(err error, status ...int) bool {
 // close the response body.
 func (g *graphClient) doWithRetry(ctx context.Context, method, address string, body any) (*http.Response, error) {
 	if !strings.HasPrefix(address, g.base+"/") { // a link from a response: never send the token to another server
-		return nil, doc.NewCause("refused", "the mail server answers: %[1]s", "check the settings of this mailbox", "a link to another server")
+		return nil, doc.NewCause("refused", "the mail server responded: %[1]s", "check the settings of this mailbox", "a link to another server")
 	}
 	raw, err := json.Marshal(body)
 	if err != nil {
-		return nil, fmt.Errorf("write a request: %w", err)
+		return nil, fmt.Errorf("encode request: %w", err)
 	}
 	if body == nil {
 		raw = nil
 	}
-	renewed, waited, pause := g.token == "", time.Duration(0), 5*time.Second
+	renewed, waited, backoff := g.token == "", time.Duration(0), 5*time.Second
 	for ctx.Err() == nil {
 		if g.token == "" {
 			if g.token, err = g.m.accessToken(ctx, g.progress); err != nil {
@@ -87,17 +90,17 @@ func (g *graphClient) doWithRetry(ctx context.Context, method, address string, b
 			}
 		}
 		resp, err := g.doOnce(ctx, method, address, raw)
-		var busy *throttledError
+		var throttled *throttledError
 		switch {
 		case hasStatus(err, http.StatusUnauthorized) && !renewed: // tokens expire after about an hour
 			g.token, renewed = "", true
-		case errors.As(err, &busy):
-			rest := cmp.Or(busy.after, pause)
-			if waited += rest; waited > maxThrottleWait {
-				return nil, doc.NewCause("throttled", "Microsoft asks to wait: too many requests", "it is tried again; other programs may use this mailbox too much")
+		case errors.As(err, &throttled):
+			delay := cmp.Or(throttled.after, backoff)
+			if waited += delay; waited > maxThrottleWait {
+				return nil, doc.NewCause("throttled", "Microsoft is throttling requests", "Recto will retry; other programs may be using this mailbox heavily")
 			}
-			pause *= 2
-			background.Pause(ctx, rest)
+			backoff *= 2
+			background.Pause(ctx, delay)
 		default:
 			return resp, err
 		}
@@ -136,29 +139,29 @@ func (g *graphClient) doOnce(ctx context.Context, method, address string, body [
 		return resp, nil
 	}
 	defer resp.Body.Close()
-	said := struct {
+	errResp := struct {
 		Error graphError `json:"error"`
 	}{graphError{Message: resp.Status}}
-	_ = json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&said) // a proxy's response may not be JSON
-	said.Error.status = resp.StatusCode
+	_ = json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&errResp) // a proxy's response may not be JSON
+	errResp.Error.status = resp.StatusCode
 	if slices.Contains([]int{http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusGatewayTimeout, 509}, resp.StatusCode) {
 		seconds, _ := strconv.ParseFloat(resp.Header.Get("Retry-After"), 64) // 0 if absent
-		return nil, &throttledError{said.Error, time.Duration(seconds * float64(time.Second))}
+		return nil, &throttledError{errResp.Error, time.Duration(seconds * float64(time.Second))}
 	}
-	return nil, &said.Error
+	return nil, &errResp.Error
 }
 
-// doJSON sends a Graph request and decodes the JSON response into into, unless into is nil.
-func (g *graphClient) doJSON(ctx context.Context, method, address string, body, into any) error {
+// doJSON sends a Graph request and decodes the JSON response into out, unless out is nil.
+func (g *graphClient) doJSON(ctx context.Context, method, address string, body, out any) error {
 	resp, err := g.doWithRetry(ctx, method, address, body)
 	if err != nil {
 		return err
 	}
 	defer resp.Body.Close()
-	if into == nil {
+	if out == nil {
 		return nil
 	}
-	if err := json.NewDecoder(io.LimitReader(resp.Body, maxResponseBytes)).Decode(into); err != nil {
+	if err := json.NewDecoder(io.LimitReader(resp.Body, maxResponseBytes)).Decode(out); err != nil {
 		return dial.Explain(err)
 	}
 	return nil
@@ -170,26 +173,26 @@ var wellKnownFolders = []string{"inbox", "archive", "deleteditems", "junkemail",
 // resolveFolder returns the ID of the folder at a path such as Inbox/Invoices. If create is set, it creates
 // missing folders.
 func (g *graphClient) resolveFolder(ctx context.Context, name string, create bool) (id string, err error) {
-	in := g.userURL() + "/mailFolders"
+	collectionURL := g.userURL() + "/mailFolders"
 	for part := range strings.SplitSeq(name, "/") {
 		if known := strings.ToLower(part); id == "" && slices.Contains(wellKnownFolders, known) {
 			id = known
-		} else if id, err = g.resolveChildFolder(ctx, in, part, create); err != nil {
+		} else if id, err = g.resolveChildFolder(ctx, collectionURL, part, create); err != nil {
 			return "", err
 		}
-		in = g.userURL() + "/mailFolders/" + url.PathEscape(id) + "/childFolders"
+		collectionURL = g.userURL() + "/mailFolders/" + url.PathEscape(id) + "/childFolders"
 	}
 	return id, nil
 }
 
-// resolveChildFolder returns the ID of the named folder in the collection at the URL in. If create is set, it
-// creates a missing folder.
-func (g *graphClient) resolveChildFolder(ctx context.Context, in, name string, create bool) (string, error) {
+// resolveChildFolder returns the ID of the named mail folder among those listed at collectionURL. If create is
+// set, it creates a missing folder.
+func (g *graphClient) resolveChildFolder(ctx context.Context, collectionURL, name string, create bool) (string, error) {
 	type folder struct {
 		ID   string `json:"id"`
 		Name string `json:"displayName"`
 	}
-	for link := in; link != ""; {
+	for link := collectionURL; link != ""; {
 		var page struct {
 			Value []folder `json:"value"`
 			Next  string   `json:"@odata.nextLink"`
@@ -207,9 +210,9 @@ func (g *graphClient) resolveChildFolder(ctx context.Context, in, name string, c
 	if !create {
 		return "", doc.NewCause("no_folder", "there is no folder %[1]s in this mailbox", "correct its name; a folder inside another is written Inbox/Invoices", name)
 	}
-	var made folder
-	err := g.doJSON(ctx, http.MethodPost, in, map[string]string{"displayName": name}, &made)
-	return made.ID, err
+	var created folder
+	err := g.doJSON(ctx, http.MethodPost, collectionURL, map[string]string{"displayName": name}, &created)
+	return created.ID, err
 }
 
 // explainGraphError converts a Graph error response to a doc.Cause with advice for the administrator. It returns
@@ -220,9 +223,9 @@ func (g *graphClient) explainGraphError(err error) error {
 	case !errors.As(err, &f):
 		return err
 	case f.status == http.StatusUnauthorized || f.status == http.StatusForbidden:
-		return doc.NewCause("no_permission", "Microsoft does not let this application use the mailbox %[1]s", "give it the permission Mail.ReadWrite, with an admin's consent", g.m.User)
+		return doc.NewCause("no_permission", "Microsoft does not allow this application to use the mailbox %[1]s", "give it the permission Mail.ReadWrite, with an admin's consent", g.m.User)
 	case f.status == http.StatusNotFound:
 		return doc.NewCause("no_mailbox", "there is no mailbox %[1]s at Microsoft 365", "correct the user name", g.m.User)
 	}
-	return doc.NewCause("refused", "the mail server answers: %[1]s", "check the settings of this mailbox", cmp.Or(f.Message, f.Code))
+	return doc.NewCause("refused", "the mail server responded: %[1]s", "check the settings of this mailbox", cmp.Or(f.Message, f.Code))
 }

@@ -338,7 +338,7 @@ func TestGraph_GoesOnBetweenTakingAndMarking(t *testing.T) {
 	s.put("inbox", 0, "Blue")
 	kept := state{authtest.New()}
 	m := s.setting()
-	note, err := json.Marshal(map[string]any{"of": "1970-01-01T00:00:01Z", "note": place{Taken: []string{"AAkALg/0+x=", "AAkALg/9+x="}}})
+	note, err := json.Marshal(map[string]any{"of": "1970-01-01T00:00:01Z", "note": importState{Taken: []string{"AAkALg/0+x=", "AAkALg/9+x="}}})
 	if err != nil {
 		t.Fatal(err)
 	}

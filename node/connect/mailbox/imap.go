@@ -16,11 +16,11 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 )
 
-// imapFolder is a source that is reached by IMAP.
+// imapFolder is a mail folder from which messages are imported over IMAP.
 type imapFolder struct {
 	m     Mailbox
 	task  *connect.Task
-	state *place
+	state *importState
 
 	client     *imapclient.Client
 	disconnect func()
@@ -30,7 +30,7 @@ type imapFolder struct {
 var errNoContent = errors.New("the server sent no content")
 
 // followIMAP imports the mailbox's messages until ctx ends or the mailbox fails.
-func (m Mailbox) followIMAP(ctx context.Context, t *connect.Task, state *place) error {
+func (m Mailbox) followIMAP(ctx context.Context, t *connect.Task, state *importState) error {
 	f := &imapFolder{m: m, task: t, state: state, disconnect: func() {}}
 	defer func() { f.disconnect() }()
 	if err := f.connect(ctx); err != nil {
@@ -58,6 +58,8 @@ func (f *imapFolder) connect(ctx context.Context) error {
 	return nil
 }
 
+// check returns an error if the IMAP folder cannot be selected, even after reconnecting, or if the server has
+// renumbered its messages.
 func (f *imapFolder) check(ctx context.Context) error {
 	box, err := f.client.Select(f.m.folderName(), nil).Wait()
 	if err != nil { // some servers drop the connection when a message is unreadable
@@ -72,21 +74,24 @@ func (f *imapFolder) check(ctx context.Context) error {
 	return err
 }
 
+// explain converts an IMAP error to a doc.Cause with advice for the administrator.
 func (f *imapFolder) explain(err error) error { return explainIMAPError(err) }
 
+// listNew calls handle for each message that has arrived in the IMAP folder since the last processed UID, and
+// saves the new position.
 func (f *imapFolder) listNew(ctx context.Context, handle func(message) error) error {
-	at := f.state
-	box, err := f.client.Select(f.m.folderName(), nil).Wait()
+	progress := f.state
+	selected, err := f.client.Select(f.m.folderName(), nil).Wait()
 	if err != nil {
 		return err
 	}
 	// A position at or after UIDNEXT belongs to another folder with the same UIDVALIDITY.
-	if box.UIDValidity != at.Validity || box.UIDNext != 0 && max(at.Last, at.Recheck) >= box.UIDNext {
-		at.Validity = box.UIDValidity
-		at.rewind()
+	if selected.UIDValidity != progress.Validity || selected.UIDNext != 0 && max(progress.Last, progress.Recheck) >= selected.UIDNext {
+		progress.Validity = selected.UIDValidity
+		progress.rewind()
 	}
 	var uids, handled []imap.UID
-	if box.NumMessages > 0 {
+	if selected.NumMessages > 0 {
 		if uids, handled, err = f.searchNew(); err != nil {
 			return err
 		}
@@ -97,32 +102,32 @@ func (f *imapFolder) listNew(ctx context.Context, handle func(message) error) er
 				return err
 			}
 		}
-		if at.Last = uid; n%checkpointEvery == checkpointEvery-1 {
-			f.task.SaveState(ctx, *at)
+		if progress.Last = uid; n%checkpointEvery == checkpointEvery-1 {
+			f.task.SaveState(ctx, *progress)
 		}
 	}
-	if len(uids) > 0 || at.Recheck != 0 {
-		at.Recheck = 0
-		f.task.SaveState(ctx, *at)
+	if len(uids) > 0 || progress.Recheck != 0 {
+		progress.Recheck = 0
+		f.task.SaveState(ctx, *progress)
 	}
 	return nil
 }
 
-// searchNew returns the UIDs after the position, and those of them that an earlier release has
-// handled already. Both are sorted.
+// searchNew returns the sorted UIDs of the messages after the last processed one. handled is the subset to skip,
+// because an earlier release has already marked them as read or flagged.
 func (f *imapFolder) searchNew() (uids, handled []imap.UID, err error) {
-	at := f.state
-	found, err := f.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{{imap.UIDRange{Start: at.Last + 1}}}}, nil).Wait()
+	progress := f.state
+	found, err := f.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{{imap.UIDRange{Start: progress.Last + 1}}}}, nil).Wait()
 	if err != nil {
 		return nil, nil, err
 	}
-	uids = slices.DeleteFunc(found.AllUIDs(), func(id imap.UID) bool { return id <= at.Last }) // n:* gives the last one in any case
+	uids = slices.DeleteFunc(found.AllUIDs(), func(id imap.UID) bool { return id <= progress.Last }) // n:* gives the last one in any case
 	slices.Sort(uids)
-	if at.Recheck <= at.Last {
+	if progress.Recheck <= progress.Last {
 		return uids, nil, nil
 	}
 	found, err = f.client.UIDSearch(&imap.SearchCriteria{
-		UID: []imap.UIDSet{{imap.UIDRange{Start: at.Last + 1, Stop: at.Recheck}}},
+		UID: []imap.UIDSet{{imap.UIDRange{Start: progress.Last + 1, Stop: progress.Recheck}}},
 		Or:  [][2]imap.SearchCriteria{{{Flag: []imap.Flag{imap.FlagSeen}}, {Flag: []imap.Flag{imap.FlagFlagged}}}},
 	}, nil).Wait()
 	if err != nil {
@@ -131,6 +136,7 @@ func (f *imapFolder) searchNew() (uids, handled []imap.UID, err error) {
 	return uids, slices.Sorted(slices.Values(found.AllUIDs())), nil
 }
 
+// uidSet parses a decimal IMAP UID and returns a set that contains only that UID.
 func uidSet(id string) (imap.UIDSet, error) {
 	uid, err := strconv.ParseUint(id, 10, 32)
 	if err != nil {
@@ -139,18 +145,20 @@ func uidSet(id string) (imap.UIDSet, error) {
 	return imap.UIDSetNum(imap.UID(uid)), nil
 }
 
+// take imports a message unless it is already imported, and then marks or moves it. A message that no longer
+// exists is not an error.
 func (f *imapFolder) take(ctx context.Context, msg *message) error {
-	one, err := uidSet(msg.ID)
+	uid, err := uidSet(msg.ID)
 	if err != nil {
 		return err
 	}
-	if err = f.importAndMark(ctx, one, msg); err == nil {
+	if err = f.importAndMark(ctx, uid, msg); err == nil {
 		return nil
 	}
 	if errors.As(err, new(intakeError)) {
 		return err
 	}
-	if found, failed := f.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{one}}, nil).Wait(); failed == nil && len(found.AllUIDs()) == 0 {
+	if found, searchErr := f.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{uid}}, nil).Wait(); searchErr == nil && len(found.AllUIDs()) == 0 {
 		return nil // the message was deleted or moved
 	}
 	return err
@@ -158,55 +166,58 @@ func (f *imapFolder) take(ctx context.Context, msg *message) error {
 
 // importAndMark imports a message, and then moves or marks it. A message that can never be
 // imported is flagged and stays.
-func (f *imapFolder) importAndMark(ctx context.Context, one imap.UIDSet, msg *message) error {
+func (f *imapFolder) importAndMark(ctx context.Context, uid imap.UIDSet, msg *message) error {
 	if !msg.Imported {
 		if f.m.filterKey() != "" { // servers search too differently to leave the filter to them
-			if sender, subject, err := f.header(one); err != nil || !f.m.matchesFilter(sender, subject) {
+			if sender, subject, err := f.header(uid); err != nil || !f.m.matchesFilter(sender, subject) {
 				return err
 			}
 		}
-		rejected, err := f.download(ctx, one)
+		rejected, err := f.download(ctx, uid)
 		if err != nil {
 			return err
 		}
 		if rejected {
-			return f.addFlag(one, imap.FlagFlagged)
+			return f.addFlag(uid, imap.FlagFlagged)
 		}
 		msg.Imported = true
 	}
 	c := f.client
 	switch {
 	case f.m.Move == "":
-		return f.addFlag(one, imap.FlagSeen)
+		return f.addFlag(uid, imap.FlagSeen)
 	case c.Caps().Has(imap.CapMove):
-		_, err := c.Move(one, f.m.Move).Wait()
+		_, err := c.Move(uid, f.m.Move).Wait()
 		return err
 	}
-	if _, err := c.Copy(one, f.m.Move).Wait(); err != nil { // only then may it go
+	if _, err := c.Copy(uid, f.m.Move).Wait(); err != nil { // only then may it go
 		return err
 	}
-	if err := f.addFlag(one, imap.FlagDeleted); err != nil || !c.Caps().Has(imap.CapUIDPlus) {
+	if err := f.addFlag(uid, imap.FlagDeleted); err != nil || !c.Caps().Has(imap.CapUIDPlus) {
 		return err
 	}
-	return c.UIDExpunge(one).Close()
+	return c.UIDExpunge(uid).Close()
 }
 
-func (f *imapFolder) addFlag(one imap.UIDSet, flag imap.Flag) error {
-	return f.client.Store(one, &imap.StoreFlags{Op: imap.StoreFlagsAdd, Silent: true, Flags: []imap.Flag{flag}}, nil).Close()
+// addFlag sets an IMAP flag, such as \Seen, on the message with the given UID.
+func (f *imapFolder) addFlag(uid imap.UIDSet, flag imap.Flag) error {
+	return f.client.Store(uid, &imap.StoreFlags{Op: imap.StoreFlagsAdd, Silent: true, Flags: []imap.Flag{flag}}, nil).Close()
 }
 
+// flag sets the IMAP flag \Flagged on a message, so that people who read the mailbox notice it.
 func (f *imapFolder) flag(_ context.Context, id string) error {
-	one, err := uidSet(id)
+	uid, err := uidSet(id)
 	if err != nil {
 		return err
 	}
-	return f.addFlag(one, imap.FlagFlagged)
+	return f.addFlag(uid, imap.FlagFlagged)
 }
 
+// describe returns a display name for a message: its sender and subject, if they can be fetched, and its UID.
 func (f *imapFolder) describe(_ context.Context, id string) string {
 	name := "UID " + id
-	if one, err := uidSet(id); err == nil {
-		if sender, subject, err := f.header(one); err == nil {
+	if uid, err := uidSet(id); err == nil {
+		if sender, subject, err := f.header(uid); err == nil {
 			name = messageName(messageName(subject, sender), name)
 		}
 	}
@@ -215,9 +226,9 @@ func (f *imapFolder) describe(_ context.Context, id string) string {
 
 // header returns the sender's address and the subject of a message. Both are empty if the header
 // cannot be parsed.
-func (f *imapFolder) header(one imap.UIDSet) (sender, subject string, err error) {
+func (f *imapFolder) header(uid imap.UIDSet) (sender, subject string, err error) {
 	part := &imap.FetchItemBodySection{Specifier: imap.PartSpecifierHeader, HeaderFields: []string{"From", "Subject"}, Peek: true}
-	all, err := f.client.Fetch(one, &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{part}}).Collect()
+	all, err := f.client.Fetch(uid, &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{part}}).Collect()
 	if err != nil {
 		return "", "", err
 	}
@@ -235,31 +246,33 @@ func (f *imapFolder) header(one imap.UIDSet) (sender, subject string, err error)
 	return "", "", errNoContent
 }
 
-// download imports a message as the server sends it, without holding it in memory.
-func (f *imapFolder) download(ctx context.Context, one imap.UIDSet) (rejected bool, err error) {
-	fetch := f.client.Fetch(one, &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{{Peek: true}}})
+// download streams a message from the IMAP server and submits it as a document, without holding it in memory.
+// rejected reports that the message can never be imported, for example because it is too large.
+func (f *imapFolder) download(ctx context.Context, uid imap.UIDSet) (rejected bool, err error) {
+	fetch := f.client.Fetch(uid, &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{{Peek: true}}})
 	err = errNoContent
 	for fetched := fetch.Next(); fetched != nil; fetched = fetch.Next() {
 		for item := fetched.Next(); item != nil; item = fetched.Next() {
 			if body, ok := item.(imapclient.FetchItemDataBodySection); ok && body.Literal != nil && errors.Is(err, errNoContent) {
-				rejected, err = f.m.submit(ctx, f.task, &exact{body.Literal, body.Literal.Size()})
+				rejected, err = f.m.submit(ctx, f.task, &exactLengthReader{body.Literal, body.Literal.Size()})
 			}
 		}
 	}
-	if ended := fetch.Close(); ended != nil {
-		return false, ended // whatever else went wrong, the line is the reason
+	if closeErr := fetch.Close(); closeErr != nil {
+		return false, closeErr // a connection error takes precedence
 	}
 	return rejected, err
 }
 
-// exact ends with an error when fewer bytes come than were announced: the end of the connection is no end of a message.
-type exact struct {
+// exactLengthReader returns io.ErrUnexpectedEOF if the underlying reader ends before the announced number of
+// bytes, so that a dropped connection is not mistaken for the end of a message.
+type exactLengthReader struct {
 	io.Reader
 	left int64
 }
 
 // Read implements io.Reader.
-func (e *exact) Read(p []byte) (int, error) {
+func (e *exactLengthReader) Read(p []byte) (int, error) {
 	n, err := e.Reader.Read(p)
 	if e.left -= int64(n); errors.Is(err, io.EOF) && e.left > 0 {
 		err = io.ErrUnexpectedEOF

@@ -70,7 +70,7 @@ var errRoundOver = errors.New("too many messages failed")
 // there until it is imported or leaves the folder.
 type importer struct {
 	task   *connect.Task
-	state  *place
+	state  *importState
 	source source
 
 	failures int // in a row, in this part of the round
@@ -79,7 +79,7 @@ type importer struct {
 // run imports messages until ctx ends or the whole mailbox fails.
 func (im *importer) run(ctx context.Context) error {
 	for ; ctx.Err() == nil; background.Pause(ctx, pollInterval) {
-		if err := im.round(ctx); err != nil {
+		if err := im.pollOnce(ctx); err != nil {
 			return cmp.Or(ctx.Err(), im.source.explain(err))
 		}
 		if cause := im.status(); cause != nil {
@@ -91,8 +91,8 @@ func (im *importer) run(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// round imports the new messages, and then retries the failed messages that are due.
-func (im *importer) round(ctx context.Context) error {
+// pollOnce imports the new messages, and then retries the failed messages that are due.
+func (im *importer) pollOnce(ctx context.Context) error {
 	im.failures = 0
 	err := im.source.listNew(ctx, func(msg message) error {
 		if im.state.failedIndex(msg.ID) >= 0 {
@@ -121,8 +121,8 @@ func (im *importer) round(ctx context.Context) error {
 	return nil
 }
 
-// process makes one attempt at a message. It blames the message for a failure only if the
-// server is available afterwards.
+// process imports one message, trying twice if it has not failed before. After a failure, it adds the message to
+// the retry list if the mail server is still available, and otherwise returns the server's error.
 func (im *importer) process(ctx context.Context, msg message) error {
 	for repeat := msg.Attempts == 0; ; repeat = false {
 		err := im.source.take(ctx, &msg)
@@ -142,6 +142,8 @@ func (im *importer) process(ctx context.Context, msg message) error {
 	}
 }
 
+// recordSuccess removes a processed message from the retry list. If the message was imported, the server is
+// evidently working, so the messages that failed since the last success become due for a retry at once.
 func (im *importer) recordSuccess(ctx context.Context, msg message) {
 	changed := im.state.forget(msg.ID)
 	if msg.Imported {
@@ -157,12 +159,15 @@ func (im *importer) recordSuccess(ctx context.Context, msg message) {
 	}
 }
 
+// recordFailure puts a message on the retry list with exponential backoff, and flags it in the mailbox after
+// repeated failures. It returns errRoundOver if too many messages have failed in a row, or the server's error if
+// the server is now unavailable.
 func (im *importer) recordFailure(ctx context.Context, msg message, cause error) error {
 	msg.Attempts++
-	msg.Cause = clip(cause.Error())
+	msg.Cause = sanitiseText(cause.Error())
 	msg.retryAt = time.Now().Add(min(pollInterval<<min(msg.Attempts-1, 10), maxRetryDelay))
 	if msg.Attempts == 1 {
-		msg.Name = clip(cmp.Or(im.source.describe(ctx, msg.ID), "ID "+msg.ID))
+		msg.Name = sanitiseText(cmp.Or(im.source.describe(ctx, msg.ID), "ID "+msg.ID))
 		im.task.Skipped("message "+msg.ID, cause)
 	}
 	if msg.Attempts >= flagAfter && !msg.Flagged && !msg.Imported && !im.suspectsOutage() {
@@ -217,12 +222,13 @@ func (im *importer) status() *doc.Cause {
 	return doc.NewCause("messages_failed", "some messages cannot be fetched or moved, %[1]s in all: %[2]s", "Recto keeps retrying; or upload their attachments and move them out of the folder", count, list)
 }
 
-func (p *place) failedIndex(id string) int {
+// failedIndex returns the index of a message in the retry list, or -1 if it is not listed.
+func (p *importState) failedIndex(id string) int {
 	return slices.IndexFunc(p.Failed, func(msg message) bool { return msg.ID == id })
 }
 
 // forget removes a message from the retry list, and reports whether it was there.
-func (p *place) forget(id string) bool {
+func (p *importState) forget(id string) bool {
 	i := p.failedIndex(id)
 	if i >= 0 {
 		p.Failed = slices.Delete(p.Failed, i, i+1)
@@ -230,9 +236,9 @@ func (p *place) forget(id string) bool {
 	return i >= 0
 }
 
-// clip makes text from a server or a sender safe to store and to print. It also replaces the
-// characters that JSON would escape, so that the size of the retry list is bounded.
-func clip(text string) string {
+// sanitiseText makes text from a server or a sender safe to store and to print, and truncates it to maxText bytes.
+// It also replaces the characters that JSON would escape, so that the size of the retry list is bounded.
+func sanitiseText(text string) string {
 	text = strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) || strings.ContainsRune(`<>&"\`, r) {
 			return ' '
@@ -245,7 +251,7 @@ func clip(text string) string {
 	return text
 }
 
-// messageName returns how a message is named in the connection's state.
+// messageName returns "sender, subject" for naming a message in the connection status, omitting an empty part.
 func messageName(subject, sender string) string {
 	if subject == "" || sender == "" {
 		return subject + sender
@@ -257,9 +263,9 @@ func messageName(subject, sender string) string {
 // can never be imported, for example because it is too large.
 func (m Mailbox) submit(ctx context.Context, t *connect.Task, body io.Reader) (rejected bool, err error) {
 	in := &errorRecorder{Reader: body}
-	name, whole, err := connect.PeekMessage(in)
+	name, content, err := connect.PeekMessage(in)
 	if err == nil {
-		_, err = t.Submit(ctx, whole, doc.Delivery{Name: name, Channel: "email", Type: m.Type})
+		_, err = t.Submit(ctx, content, doc.Delivery{Name: name, Channel: "email", Type: m.Type})
 	}
 	switch code := doc.CodeOf(err); {
 	case err == nil:

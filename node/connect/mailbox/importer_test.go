@@ -49,8 +49,8 @@ func (f *fixture) runUntil(m Mailbox, what string, done func(problem string) boo
 
 func (f *fixture) imported() int { return len(f.intake.all()) }
 
-func (f *fixture) stored() place {
-	var progress struct{ Note place }
+func (f *fixture) stored() importState {
+	var progress struct{ Note importState }
 	if raw, _, ok := f.state.Get("mailbox-progress", "in"); ok {
 		if err := json.Unmarshal(raw, &progress); err != nil {
 			f.t.Fatal(err)
@@ -173,7 +173,7 @@ func twinMailboxes(t *testing.T) (anna, ben Mailbox) {
 		if err := errors.Join(os.WriteFile(list, []byte("3 V14 N1\n"), 0o666), os.Chmod(list, 0o666)); err != nil {
 			t.Fatal(err)
 		}
-		c, err := m.dialIMAP(t.Context(), &place{})
+		c, err := m.dialIMAP(t.Context(), &importState{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -209,7 +209,7 @@ func TestIMAP_StateOfEarlierRelease(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			_, ben := twinMailboxes(t)
-			c, err := ben.dialIMAP(t.Context(), &place{})
+			c, err := ben.dialIMAP(t.Context(), &importState{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -249,7 +249,7 @@ func TestPlace_Adapt(t *testing.T) {
 		"refresh token": {func(m *Mailbox) { m.RefreshToken = "new" }, true, false},
 		"token issuer":  {func(m *Mailbox) { m.TokenURL = "https://other.example/token" }, true, false},
 	} {
-		p, m := place{Last: 7, Delta: "link", Refresh: "r2", Failed: []message{{ID: "3"}}}, base
+		p, m := importState{Last: 7, Delta: "link", Refresh: "r2", Failed: []message{{ID: "3"}}}, base
 		p.adapt(m, false)
 		x.change(&m)
 		p.adapt(m, true)
@@ -272,7 +272,7 @@ func TestToken_RevokedStoredTokenFallsBackToTheSetting(t *testing.T) {
 	t.Cleanup(issuer.Close)
 	m := Mailbox{TokenURL: issuer.URL, RefreshToken: "entered", Private: []string{"127.0.0.1"}}
 	m.Trust = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: issuer.Certificate().Raw}))
-	p := place{Refresh: "revoked"}
+	p := importState{Refresh: "revoked"}
 	if token, err := m.accessToken(t.Context(), &p); token != "good" || err != nil || p.Refresh != "" {
 		t.Errorf("token %q, %v; stored refresh token %q", token, err, p.Refresh)
 	}

@@ -29,17 +29,17 @@ var Kind = connect.Named[Mailbox]{
 		{Name: "address", Example: "imaps://mail.example:993", Form: connect.Text},
 		{Name: "user", Example: "invoices@site.example", Form: connect.Text, About: "user name"},
 		{Name: "password", Form: connect.Secret, About: "password"},
-		{Name: "folder", Example: "INBOX", Form: connect.Text, About: "folder of which messages are taken (default INBOX)"},
-		{Name: "from", Example: "supplier.example, anna@other.example", Form: connect.List, About: "take only messages of these senders or domains, with commas between"},
-		{Name: "subject", Example: "Invoice", Form: connect.Text, About: "take only messages with this text in their subject"},
+		{Name: "folder", Example: "INBOX", Form: connect.Text, About: "folder from which messages are imported (default INBOX)"},
+		{Name: "from", Example: "supplier.example, anna@other.example", Form: connect.List, About: "import only messages from these comma-separated senders or domains"},
+		{Name: "subject", Example: "Invoice", Form: connect.Text, About: "import only messages with this text in their subject"},
 		{Name: "move", Example: "Recto", Form: connect.Text, About: "folder that they are moved to afterwards (default: they stay, marked as read)"},
 		{Name: "type", Example: "invoice", Form: connect.Text, About: "document type of what arrives (default: detected)"},
 		{Name: "token_url", Example: "https://login.microsoftonline.com/TENANT/oauth2/v2.0/token", Form: connect.Text, About: "OAuth 2: where tokens are issued"},
 		{Name: "client", Form: connect.Text, About: "OAuth 2: client ID"},
 		{Name: "client_secret", Form: connect.Secret, About: "client secret of OAuth 2"},
 		{Name: "refresh_token", Form: connect.Secret, About: "refresh token of OAuth 2; without one, the client itself must have access"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private addresses that it may connect to"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's certificate"},
 	},
 }.Kind()
 
@@ -66,39 +66,40 @@ type Mailbox struct {
 	Trust        string   `json:"trust,omitempty"`
 }
 
-// At implements connect.System.
+// At returns the mailbox's user and folder for display. It implements connect.System.
 func (m Mailbox) At() string { return m.User + ", " + m.folderName() }
 
+// folderName returns the name of the mail folder to import from, by default INBOX.
 func (m Mailbox) folderName() string { return cmp.Or(m.Folder, "INBOX") }
 
 // dialTarget returns the allowed private addresses and the trusted CA for connecting to the server.
 func (m Mailbox) dialTarget() dial.Target { return dial.Target{Private: m.Private, CA: m.Trust} }
 
-// Check implements connect.System.
+// Check returns Invalid if the mailbox's address, credentials, folders, filter or network settings are invalid.
 func (m Mailbox) Check() error {
 	u, err := url.Parse(m.Address)
 	if err != nil || u.Hostname() == "" || u.Port() == "" && !m.usesGraph() || u.User != nil || !slices.Contains([]string{"imap", "imaps", "https"}, u.Scheme) {
 		return doc.Errorf(doc.Invalid, "invalid address: use the form imaps://mail.example:993, or https://graph.microsoft.com")
 	}
 	if m.usesGraph() && m.TokenURL == "" {
-		return doc.Errorf(doc.Invalid, "Microsoft Graph knows no passwords: enter the settings of OAuth 2")
+		return doc.Errorf(doc.Invalid, "Microsoft Graph does not support passwords: enter the OAuth 2 settings")
 	}
 	if t, err := url.Parse(m.TokenURL); m.TokenURL != "" && (err != nil || t.Scheme != "https" || t.Host == "") {
-		return doc.Errorf(doc.Invalid, "invalid address for tokens: it begins with https://")
+		return doc.Errorf(doc.Invalid, "invalid token URL: it must begin with https://")
 	}
 	if m.User == "" || m.Password == "" && m.TokenURL == "" {
 		return doc.Errorf(doc.Invalid, "enter a user name, and a password or the settings of OAuth 2")
 	}
 	if m.Move != "" && m.Move == m.folderName() {
-		return doc.Errorf(doc.Invalid, "messages cannot be moved to the folder that they are taken from")
+		return doc.Errorf(doc.Invalid, "messages cannot be moved to the folder that they are imported from")
 	}
 	return cmp.Or(m.checkFilter(), m.dialTarget().Check())
 }
 
-// Test implements connect.System.
+// Test signs in to the mail server and checks that the folder exists, without importing anything.
 func (m Mailbox) Test(ctx context.Context) error {
 	if m.usesGraph() {
-		g, err := m.newGraphClient(&place{})
+		g, err := m.newGraphClient(&importState{})
 		if err != nil {
 			return err
 		}
@@ -109,7 +110,7 @@ func (m Mailbox) Test(ctx context.Context) error {
 		}
 		return g.explainGraphError(err)
 	}
-	c, err := m.dialIMAP(ctx, &place{})
+	c, err := m.dialIMAP(ctx, &importState{})
 	if err != nil {
 		return err
 	}
@@ -118,15 +119,16 @@ func (m Mailbox) Test(ctx context.Context) error {
 	return explainIMAPError(err)
 }
 
-// Run implements connect.System.
+// Run imports mail over IMAP or Microsoft Graph, resuming from the saved state, until ctx ends or the mailbox
+// fails.
 func (m Mailbox) Run(ctx context.Context, t *connect.Task) error {
-	var at place
-	t.Kept(&at)
-	if at.adapt(m, t.Edited()) {
-		t.SaveState(ctx, at)
+	var state importState
+	t.Kept(&state)
+	if state.adapt(m, t.Edited()) {
+		t.SaveState(ctx, state)
 	}
 	if m.usesGraph() {
-		return m.followGraph(ctx, t, &at)
+		return m.followGraph(ctx, t, &state)
 	}
-	return m.followIMAP(ctx, t, &at)
+	return m.followIMAP(ctx, t, &state)
 }

@@ -170,7 +170,7 @@ func (s *server) setting() Mailbox {
 
 func (s *server) client() *imapclient.Client {
 	s.t.Helper()
-	c, err := s.setting().dialIMAP(s.t.Context(), &place{})
+	c, err := s.setting().dialIMAP(s.t.Context(), &importState{})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -338,7 +338,7 @@ func TestMailbox_SignsInWithATokenAndSaysWhatIsWrong(t *testing.T) {
 	m := s.setting()
 	m.Password, m.TokenURL, m.Client, m.ClientSecret, m.RefreshToken = "", tokens.URL, "recto", "good", "r1"
 	m.Trust += string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: tokens.Certificate().Raw}))
-	at := place{}
+	at := importState{}
 	c, err := m.dialIMAP(t.Context(), &at)
 	if err != nil || at.Refresh != "r2" {
 		t.Fatalf("%v, the next token is %q", err, at.Refresh)

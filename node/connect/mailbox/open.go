@@ -19,29 +19,29 @@ import (
 )
 
 // dialIMAP connects to the IMAP server and signs in. Credentials are sent only after TLS is established.
-func (m Mailbox) dialIMAP(ctx context.Context, at *place) (*imapclient.Client, error) {
+func (m Mailbox) dialIMAP(ctx context.Context, state *importState) (*imapclient.Client, error) {
 	u, err := url.Parse(m.Address)
 	if err != nil {
 		return nil, err
 	}
 	var c *imapclient.Client
 	if u.Scheme == "imaps" {
-		line, err := m.dialTarget().Dial(ctx, "tcp", u.Host)
+		conn, err := m.dialTarget().Dial(ctx, "tcp", u.Host)
 		if err != nil {
 			return nil, err
 		}
-		c = imapclient.New(line, nil)
+		c = imapclient.New(conn, nil)
 	} else {
-		line, encrypted, _, err := m.dialTarget().DialStartTLS(ctx, u.Host)
+		conn, tlsCfg, _, err := m.dialTarget().DialStartTLS(ctx, u.Host)
 		if err != nil {
 			return nil, err
 		}
-		if c, err = imapclient.NewStartTLS(line, &imapclient.Options{TLSConfig: encrypted}); err != nil {
+		if c, err = imapclient.NewStartTLS(conn, &imapclient.Options{TLSConfig: tlsCfg}); err != nil {
 			return nil, explainIMAPError(err)
 		}
 	}
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
-	if err := m.signIn(ctx, c, at); err != nil {
+	if err := m.signIn(ctx, c, state); err != nil {
 		_ = c.Close() // the sign-in error takes precedence
 		return nil, explainIMAPError(err)
 	}
@@ -49,11 +49,11 @@ func (m Mailbox) dialIMAP(ctx context.Context, at *place) (*imapclient.Client, e
 }
 
 // signIn authenticates an IMAP connection with the password, or with OAuth 2 if a token URL is configured.
-func (m Mailbox) signIn(ctx context.Context, c *imapclient.Client, at *place) error {
+func (m Mailbox) signIn(ctx context.Context, c *imapclient.Client, state *importState) error {
 	if m.TokenURL == "" {
 		return c.Login(m.User, m.Password).Wait()
 	}
-	token, err := m.accessToken(ctx, at)
+	token, err := m.accessToken(ctx, state)
 	if err != nil {
 		return err
 	}
@@ -71,33 +71,33 @@ func (b *xoauth2Client) Start() (mech string, first []byte, err error) {
 // Next implements sasl.Client. The server sends a challenge only to reject the token.
 func (b *xoauth2Client) Next([]byte) ([]byte, error) { return nil, errSignIn }
 
-var errSignIn = doc.NewCause("sign_in_refused", "the mail server refuses the sign-in", "check user name and password; some providers want an app password, or OAuth 2")
+var errSignIn = doc.NewCause("sign_in_refused", "the mail server rejected the sign-in", "check the user name and password; some providers require an app password or OAuth 2")
 
 const maxTokenResponseBytes = 64 << 10 // of a token or error response
 
 // accessToken requests an OAuth 2 access token, which is valid for about an hour. If the stored refresh token is
 // refused, it tries the configured one.
-func (m Mailbox) accessToken(ctx context.Context, at *place) (string, error) {
-	token, err := m.requestToken(ctx, at, cmp.Or(at.Refresh, m.RefreshToken))
+func (m Mailbox) accessToken(ctx context.Context, state *importState) (string, error) {
+	token, err := m.requestToken(ctx, state, cmp.Or(state.Refresh, m.RefreshToken))
 	var cause *doc.Cause
-	if errors.As(err, &cause) && cause.Code == codeNoToken && at.Refresh != "" && at.Refresh != m.RefreshToken {
-		return m.requestToken(ctx, at, m.RefreshToken) // the stored token may be older than the settings
+	if errors.As(err, &cause) && cause.Code == codeNoToken && state.Refresh != "" && state.Refresh != m.RefreshToken {
+		return m.requestToken(ctx, state, m.RefreshToken) // the stored token may be older than the settings
 	}
 	return token, err
 }
 
 const codeNoToken = "no_token"
 
-// requestToken requests an access token with a refresh token or, if that is empty, with the
-// client's credentials. It stores the refresh token to use next in at.
-func (m Mailbox) requestToken(ctx context.Context, at *place, refresh string) (string, error) {
+// requestToken requests an OAuth 2 access token with refreshToken or, if that is empty, with the client's
+// credentials. It stores the refresh token to use next in state.
+func (m Mailbox) requestToken(ctx context.Context, state *importState, refreshToken string) (string, error) {
 	form := url.Values{"client_id": {m.Client}}
 	if m.ClientSecret != "" {
 		form.Set("client_secret", m.ClientSecret)
 	}
-	if refresh != "" {
+	if refreshToken != "" {
 		form.Set("grant_type", "refresh_token")
-		form.Set("refresh_token", refresh)
+		form.Set("refresh_token", refreshToken)
 	} else {
 		form.Set("grant_type", "client_credentials")
 		form.Set("scope", "https://outlook.office365.com/.default") // only Microsoft has this for mailboxes
@@ -120,33 +120,33 @@ func (m Mailbox) requestToken(ctx context.Context, at *place, refresh string) (s
 		return "", dial.Explain(err)
 	}
 	defer resp.Body.Close()
-	var answer struct {
+	var tokenResp struct {
 		AccessToken  string `json:"access_token"`
 		RefreshToken string `json:"refresh_token"`
 		Error        string `json:"error"`
 		Description  string `json:"error_description"`
 	}
-	if err := json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&answer); err != nil || answer.AccessToken == "" {
-		why, _, _ := strings.Cut(cmp.Or(answer.Description, answer.Error, resp.Status), "\n")
-		return "", doc.NewCause(codeNoToken, "no token was issued: %[1]s", "check the settings of OAuth 2", why)
+	if err := json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&tokenResp); err != nil || tokenResp.AccessToken == "" {
+		reason, _, _ := strings.Cut(cmp.Or(tokenResp.Description, tokenResp.Error, resp.Status), "\n")
+		return "", doc.NewCause(codeNoToken, "no token was issued: %[1]s", "check the settings of OAuth 2", reason)
 	}
-	if answer.RefreshToken != "" || refresh != at.Refresh {
-		at.Refresh = answer.RefreshToken
+	if tokenResp.RefreshToken != "" || refreshToken != state.Refresh {
+		state.Refresh = tokenResp.RefreshToken
 	}
-	return answer.AccessToken, nil
+	return tokenResp.AccessToken, nil
 }
 
 // explainIMAPError converts an IMAP or network error to a doc.Cause with advice for the administrator.
 func explainIMAPError(err error) error {
-	var said *imap.Error
-	var known *doc.Cause
+	var imapErr *imap.Error
+	var cause *doc.Cause
 	switch {
-	case err == nil || errors.As(err, &known):
+	case err == nil || errors.As(err, &cause):
 		return err
-	case !errors.As(err, &said):
+	case !errors.As(err, &imapErr):
 		return dial.Explain(err)
-	case said.Code == imap.ResponseCodeAuthenticationFailed || said.Code == imap.ResponseCodeAuthorizationFailed:
+	case imapErr.Code == imap.ResponseCodeAuthenticationFailed || imapErr.Code == imap.ResponseCodeAuthorizationFailed:
 		return errSignIn
 	}
-	return doc.NewCause("refused", "the mail server answers: %[1]s", "check the settings of this mailbox", said.Text)
+	return doc.NewCause("refused", "the mail server responded: %[1]s", "check the settings of this mailbox", imapErr.Text)
 }

@@ -8,14 +8,15 @@ import (
 	"github.com/emersion/go-imap/v2"
 )
 
-// place is how far a folder was taken. It is kept for the member that takes over.
-type place struct {
-	Validity uint32   `json:"validity"` // of the numbers: with another one they begin anew
+// importState records how far a mail folder has been imported. It is saved in the shared state, so that another
+// node can take over.
+type importState struct {
+	Validity uint32   `json:"validity"` // IMAP UIDVALIDITY; if it changes, the import starts again
 	Last     imap.UID `json:"last"`
-	Filter   string   `json:"filter,omitempty"`  // by which messages were passed over
-	Refresh  string   `json:"refresh,omitempty"` // the refresh token that came last
-	// Of Microsoft Graph: the folder, a link to what changes in it from now on, and messages that are durable here and have no
-	// mark there yet.
+	Filter   string   `json:"filter,omitempty"`  // the sender and subject filter that was applied
+	Refresh  string   `json:"refresh,omitempty"` // the most recently issued refresh token
+	// For Microsoft Graph: the folder, the delta link for its later changes, and the messages that are imported
+	// but not yet marked in the mailbox.
 	Folder string   `json:"folder,omitempty"`
 	Delta  string   `json:"delta,omitempty"`
 	Taken  []string `json:"taken,omitempty"`
@@ -30,14 +31,15 @@ type place struct {
 	Failed []message `json:"failed,omitempty"`
 }
 
+// digest returns a 128-bit hash of parts in hexadecimal.
 func digest(parts ...string) string {
 	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
 	return hex.EncodeToString(sum[:16])
 }
 
-// adapt discards the state that does not apply to the settings m, and reports whether it
-// changed anything. edited reports whether the mailbox was ever edited after it was added.
-func (p *place) adapt(m Mailbox, edited bool) bool {
+// adapt discards the parts of the saved import state that do not apply to the mailbox settings m, and reports
+// whether it changed anything. edited is true if the mailbox was ever edited after it was added.
+func (p *importState) adapt(m Mailbox, edited bool) bool {
 	folder := m.folderName()
 	if strings.EqualFold(folder, "INBOX") { // the only IMAP folder whose name ignores case
 		folder = "INBOX"
@@ -65,5 +67,5 @@ func (p *place) adapt(m Mailbox, edited bool) bool {
 	return true
 }
 
-// rewind makes the next round list the whole folder, and with it the failed messages.
-func (p *place) rewind() { p.Last, p.Recheck, p.Delta, p.Failed = 0, 0, "", nil }
+// rewind resets the import position and the retry list, so that the next poll lists the whole mail folder again.
+func (p *importState) rewind() { p.Last, p.Recheck, p.Delta, p.Failed = 0, 0, "", nil }

@@ -14,9 +14,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// claims are those of an ID token or a UserInfo response.
+// claims holds the claims of an ID token or a UserInfo response, by name.
 type claims map[string]any
 
+// text returns the named claim if it is a string, and "" otherwise.
 func (c claims) text(name string) string {
 	s, _ := c[name].(string)
 	return s
@@ -36,9 +37,9 @@ func (c claims) userName() string {
 	return cmp.Or(c.text("preferred_username"), c.text("email"))
 }
 
-// overage reports whether the provider left out the groups because there are
-// too many, as Entra does above 200.
-func (c claims) overage(groupsClaim string) bool {
+// hasGroupOverage reports whether the provider left out the user's groups because there are too many, as Entra
+// does above 200.
+func (c claims) hasGroupOverage(groupsClaim string) bool {
 	elsewhere, _ := c["_claim_names"].(map[string]any)
 	return c[groupsClaim] == nil && (elsewhere[groupsClaim] != nil || groupsClaim == "groups" && c.flag("hasgroups"))
 }
@@ -52,19 +53,21 @@ var publicIssuers = []string{
 	"www.linkedin.com", "www.facebook.com", "api.login.yahoo.com", "slack.com", "login.salesforce.com", "orcid.org",
 }
 
-// isAt reports whether the issuer is at or below a host and path.
-func (p Provider) isAt(place string) bool {
+// issuerIsUnder reports whether the provider's issuer URL is at or below hostPath, such as "accounts.google.com".
+func (p Provider) issuerIsUnder(hostPath string) bool {
 	u, err := url.Parse(strings.ToLower(p.Address))
-	return err == nil && strings.HasPrefix(u.Hostname()+u.Path+"/", place+"/")
+	return err == nil && strings.HasPrefix(u.Hostname()+u.Path+"/", hostPath+"/")
 }
 
+// domains returns the lower-case domains whose accounts may sign in. An empty list allows all domains.
 func (p Provider) domains() []string {
 	return strings.FieldsFunc(strings.ToLower(p.Domains), func(r rune) bool { return strings.ContainsRune(",; @", r) })
 }
 
-// checkWildcard returns an error if the wildcard would admit anybody on the Internet.
+// checkWildcard returns an error if the group wildcard * would give a role to anybody on the Internet: that is, at
+// a public provider such as Google with no domain restriction.
 func (p Provider) checkWildcard() error {
-	if p.HasWildcard() && len(p.domains()) == 0 && slices.ContainsFunc(publicIssuers, p.isAt) {
+	if p.HasWildcard() && len(p.domains()) == 0 && slices.ContainsFunc(publicIssuers, p.issuerIsUnder) {
 		return doc.Errorf(doc.Invalid, "anybody can create an account at this provider, so * needs a restriction: an admin has to enter the allowed domains (--domains)")
 	}
 	return nil
@@ -74,40 +77,42 @@ func (p Provider) checkWildcard() error {
 // Google only the claim hd counts, since private accounts can have any address.
 func (p Provider) allowsDomain(c claims) bool {
 	domain := c.text("hd")
-	if email := c.text("email"); domain == "" && !p.isAt(googleHost) && c.flag("email_verified") {
+	if email := c.text("email"); domain == "" && !p.issuerIsUnder(googleHost) && c.flag("email_verified") {
 		domain = email[strings.LastIndex(email, "@")+1:]
 	}
 	return len(p.domains()) == 0 || slices.Contains(p.domains(), strings.ToLower(domain))
 }
 
+// groupsClaim returns the name of the claim that lists a user's groups, by default "groups".
 func (p Provider) groupsClaim() string { return cmp.Or(p.Claim, "groups") }
 
+// usesGroups reports whether any role or access scope depends on a named group.
 func (p Provider) usesGroups() bool { return len(p.RoleGroups())+len(p.ScopeGroups()) > 0 }
 
 // authorize sets the role and scope that the claims grant. It fails closed: a
 // user whose groups are unknown is refused unless no group could restrict the user.
-func (p Provider) authorize(g *auth.ExternalUser, c claims) error {
+func (p Provider) authorize(user *auth.ExternalUser, c claims) error {
 	if !p.allowsDomain(c) {
-		return signInRefused("wrong_domain", g.Name+" is not in an allowed domain: sign in with the account of your organisation", nil)
+		return signInRefused("wrong_domain", user.Name+" is not in an allowed domain: sign in with the account of your organisation", nil)
 	}
-	if p.usesGroups() && c.overage(p.groupsClaim()) {
-		return signInRefused("group_overage", g.Name+" is in too many groups for the provider to send (group overage): an admin has to send only the groups assigned to Recto, or use app roles", nil)
+	if p.usesGroups() && c.hasGroupOverage(p.groupsClaim()) {
+		return signInRefused("group_overage", user.Name+" is in too many groups for the provider to send (group overage): an admin has to send only the groups assigned to Recto, or use app roles", nil)
 	}
-	rules, unrestricted := p.Groups, p.checkWildcard()
-	if unrestricted != nil {
+	rules, wildcardErr := p.Groups, p.checkWildcard()
+	if wildcardErr != nil {
 		rules = rules.WithoutWildcard()
 	}
-	groups := words(c[p.groupsClaim()])
+	groups := groupsFromClaim(c[p.groupsClaim()])
 	role, ok := rules.Role(groups)
 	switch {
-	case !ok && unrestricted != nil:
-		return signInRefused("domain_required", unrestricted.Error(), nil)
+	case !ok && wildcardErr != nil:
+		return signInRefused("domain_required", wildcardErr.Error(), nil)
 	case groups == nil && (!ok || role != auth.Admin && len(p.ScopeGroups()) > 0):
-		return signInRefused("groups_missing", "the provider sent no groups for "+g.Name+": an admin has to add you to a group, or have the provider send the claim "+p.groupsClaim(), nil)
+		return signInRefused("groups_missing", "the provider sent no groups for "+user.Name+": an admin has to add you to a group, or have the provider send the claim "+p.groupsClaim(), nil)
 	case !ok:
-		return signInRefused("no_role", g.Name+" has no role here: an admin has to add one of your groups", nil)
+		return signInRefused("no_role", user.Name+" has no role here: an admin has to add one of your groups", nil)
 	}
-	g.Role, g.Sees = role, rules.AccessScope(groups)
+	user.Role, user.Sees = role, rules.AccessScope(groups)
 	return nil
 }
 
@@ -115,7 +120,7 @@ func (p Provider) authorize(g *auth.ExternalUser, c claims) error {
 // if the token lacks a claim that is needed. The token's own claims take precedence.
 func (c client) addUserInfo(ctx context.Context, t *oauth2.Token, token claims) (claims, error) {
 	complete := token.userName() != "" && c.allowsDomain(token) && (token[c.groupsClaim()] != nil || !c.usesGroups())
-	if complete || token.overage(c.groupsClaim()) || c.discovered.UserInfoEndpoint() == "" {
+	if complete || token.hasGroupOverage(c.groupsClaim()) || c.discovered.UserInfoEndpoint() == "" {
 		return token, nil
 	}
 	var all claims
@@ -124,10 +129,10 @@ func (c client) addUserInfo(ctx context.Context, t *oauth2.Token, token claims) 
 		err = info.Claims(&all)
 	}
 	if err != nil {
-		return token, &doc.Error{Code: doc.Unavailable, Detail: "userinfo_failed", Err: err, Message: "the provider's UserInfo endpoint does not answer: try again, or have an admin check the provider"}
+		return token, &doc.Error{Code: doc.Unavailable, Detail: "userinfo_failed", Err: err, Message: "the provider's UserInfo endpoint is not responding: try again, or have an admin check the provider"}
 	}
 	if info.Subject != token.text("sub") {
-		return token, signInRefused("wrong_subject", "the provider's answer belongs to another sign-in: try again", nil)
+		return token, signInRefused("wrong_subject", "the provider's response belongs to another sign-in: try again", nil)
 	}
 	if email := token.text("email"); email != "" && email != all.text("email") {
 		delete(all, "email_verified") // it is about another address
@@ -136,9 +141,9 @@ func (c client) addUserInfo(ctx context.Context, t *oauth2.Token, token claims) 
 	return all, nil
 }
 
-// words returns the groups of a claim, which is a list or a single group. It
-// returns nil, as opposed to an empty list, if the claim is missing or malformed.
-func words(claim any) []string {
+// groupsFromClaim returns the group names in a claim, which is a list or a single string. It returns nil, as
+// opposed to an empty list, if the claim is missing or malformed.
+func groupsFromClaim(claim any) []string {
 	switch v := claim.(type) {
 	case string:
 		return []string{v}

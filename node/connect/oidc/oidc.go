@@ -30,22 +30,22 @@ const kindName = "oidc"
 
 // Kind is the connection kind for OpenID Connect providers.
 var Kind = connect.Named[Provider]{
-	Name: kindName, Summary: "let people sign in with the account of their house (OpenID Connect: Entra, Keycloak, Google)", Texts: texts, Apart: true,
+	Name: kindName, Summary: "let users sign in with their organisation's account (OpenID Connect: Entra, Keycloak, Google)", Texts: texts, Apart: true,
 	Fields: []connect.Field{
 		{Name: "address", Example: "https://login.example/realms/site", Form: connect.Text},
 		{Name: "client", Example: "recto", Form: connect.Text, About: "client ID"},
 		{Name: "client_secret", Form: connect.Secret, About: "client secret"},
-		{Name: "admins", Example: "recto-admins", Form: connect.Text, About: "groups whose members are admins, with semicolons between; * is everybody"},
+		{Name: "admins", Example: "recto-admins", Form: connect.Text, About: "semicolon-separated groups whose members are admins; * matches all users"},
 		{Name: "operators", Form: connect.Text, About: "groups of operators"},
 		{Name: "reviewers", Example: "accounting; mail-room", Form: connect.Text, About: "groups of reviewers"},
 		{Name: "auditors", Form: connect.Text, About: "groups of auditors"},
 		{Name: "readers", Form: connect.Text, About: "groups of readers"},
 		{Name: "sees", Example: "personnel = contract, identity", Form: connect.Text, About: "groups that see only some documents: types, and sources such as key:ID"},
-		{Name: "domains", Example: "site.example", Form: connect.Text, About: "domains whose accounts may sign in, with commas between; required for * at a public provider such as Google"},
-		{Name: "claim", Example: "groups", Form: connect.Text, About: "claim that has the groups (default groups)"},
-		{Name: "scopes", Example: "email profile", Form: connect.Text, About: "what is asked for (default: name, email, and to be asked later)"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "domains", Example: "site.example", Form: connect.Text, About: "comma-separated domains whose accounts may sign in; required for * at a public provider such as Google"},
+		{Name: "claim", Example: "groups", Form: connect.Text, About: "claim that lists the groups (default groups)"},
+		{Name: "scopes", Example: "email profile", Form: connect.Text, About: "scopes to request (default: profile, email and offline access)"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private addresses that it may connect to"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's certificate"},
 	},
 	Besides: routes,
 }.Kind()
@@ -63,19 +63,19 @@ type Provider struct {
 	Trust   string   `json:"trust,omitempty"`
 }
 
-// At implements connect.System.
+// At returns the provider's issuer URL. It implements connect.System.
 func (p Provider) At() string { return p.Address }
 
 func (p Provider) usesPlainHTTP() bool { return strings.HasPrefix(p.Address, "http:") }
 
-// Check implements connect.System.
+// Check returns Invalid if the provider's issuer URL, client ID, group mapping or network settings are invalid.
 func (p Provider) Check() error {
 	u, err := url.Parse(p.Address)
 	if err != nil || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Scheme != "https" && (u.Scheme != "http" || len(p.Private) == 0) {
 		return doc.Errorf(doc.Invalid, "invalid address: use the form https://login.example/realms/site")
 	}
 	if p.Client == "" {
-		return doc.Errorf(doc.Invalid, "enter the client ID that the provider gave this site")
+		return doc.Errorf(doc.Invalid, "enter the client ID that the provider issued for Recto")
 	}
 	if err := cmp.Or(p.Groups.Check(), p.checkWildcard()); err != nil {
 		return err
@@ -83,7 +83,7 @@ func (p Provider) Check() error {
 	return dial.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Check()
 }
 
-// Test implements connect.System.
+// Test checks that the settings do not admit everybody at a public provider and that OIDC discovery succeeds.
 func (p Provider) Test(ctx context.Context) error {
 	if err := p.checkWildcard(); err != nil {
 		return err
@@ -92,26 +92,26 @@ func (p Provider) Test(ctx context.Context) error {
 	return err
 }
 
-// discover performs OIDC discovery and returns a client with the redirect URL back. The returned context carries
-// the restricted HTTP client for requests to the provider.
-func (p Provider) discover(ctx context.Context, back string) (context.Context, client, error) {
-	way, err := dial.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Client(1)
+// discover performs OIDC discovery and returns a client that uses redirectURL. The returned context carries the
+// restricted HTTP client for requests to the provider.
+func (p Provider) discover(ctx context.Context, redirectURL string) (context.Context, client, error) {
+	httpClient, err := dial.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Client(1)
 	if err != nil {
 		return ctx, client{}, err
 	}
-	ctx = oidc.ClientContext(ctx, way)
+	ctx = oidc.ClientContext(ctx, httpClient)
 	found, err := oidc.NewProvider(ctx, p.Address)
 	if err != nil {
 		return ctx, client{}, explainError(err)
 	}
 	scopes := append([]string{oidc.ScopeOpenID}, strings.Fields(cmp.Or(p.Scopes, "email profile"))...)
-	var can struct {
+	var metadata struct {
 		Scopes []string `json:"scopes_supported"`
 	}
-	if err := found.Claims(&can); err == nil && p.Scopes == "" && slices.Contains(can.Scopes, oidc.ScopeOfflineAccess) {
+	if err := found.Claims(&metadata); err == nil && p.Scopes == "" && slices.Contains(metadata.Scopes, oidc.ScopeOfflineAccess) {
 		scopes = append(scopes, oidc.ScopeOfflineAccess) // a refresh token allows rechecking the user later
 	}
-	return ctx, client{Provider: p, discovered: found, Config: oauth2.Config{ClientID: p.Client, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: back, Scopes: scopes}}, nil
+	return ctx, client{Provider: p, discovered: found, Config: oauth2.Config{ClientID: p.Client, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: redirectURL, Scopes: scopes}}, nil
 }
 
 // client talks to a provider after OIDC discovery.
@@ -122,41 +122,41 @@ type client struct {
 	rejected error // set once the provider has refused the client ID or secret
 }
 
-// userFromToken verifies the ID token in t and returns the user that it identifies, with role and scope. nonce is
-// empty for a token obtained by a refresh.
+// userFromToken verifies the ID token in t and returns the user that it identifies, with role and access scope.
+// nonce is empty for a token obtained by a refresh. from names the connection, such as "oidc:entra".
 func (c client) userFromToken(ctx context.Context, t *oauth2.Token, nonce, from string) (auth.ExternalUser, error) {
 	raw, ok := t.Extra("id_token").(string)
 	if !ok {
-		return auth.ExternalUser{}, signInRefused("no_token", "the provider did not say who signed in", nil)
+		return auth.ExternalUser{}, signInRefused("no_token", "the provider did not identify the user", nil)
 	}
 	id, err := c.discovered.Verifier(&oidc.Config{ClientID: c.Provider.Client}).Verify(ctx, raw)
 	if err != nil {
 		return auth.ExternalUser{}, c.diagnoseTokenError(ctx, raw, err)
 	}
 	if nonce != "" && id.Nonce != nonce {
-		return auth.ExternalUser{}, signInRefused("wrong_nonce", "the provider's answer belongs to another sign-in: try again", nil)
+		return auth.ExternalUser{}, signInRefused("wrong_nonce", "the provider's response belongs to another sign-in: try again", nil)
 	}
 	var token claims
 	if err := id.Claims(&token); err != nil || id.Subject == "" {
-		return auth.ExternalUser{}, signInRefused("no_token", "the provider did not say who signed in", err)
+		return auth.ExternalUser{}, signInRefused("no_token", "the provider did not identify the user", err)
 	}
 	all, infoErr := c.addUserInfo(ctx, t, token)
 	// The configured issuer, because Google spells the claim in two ways.
-	g := auth.ExternalUser{Name: cmp.Or(all.userName(), id.Subject), LegacyName: cmp.Or(token.userName(), id.Subject), From: from, Issuer: c.Address, Subject: id.Subject}
-	if err := c.authorize(&g, all); err != nil {
-		return g, cmp.Or(infoErr, err)
+	user := auth.ExternalUser{Name: cmp.Or(all.userName(), id.Subject), LegacyName: cmp.Or(token.userName(), id.Subject), From: from, Issuer: c.Address, Subject: id.Subject}
+	if err := c.authorize(&user, all); err != nil {
+		return user, cmp.Or(infoErr, err)
 	}
 	if doc.CodeOf(infoErr) == doc.Forbidden {
-		return g, infoErr
+		return user, infoErr
 	}
-	return g, nil // if UserInfo is unreachable, the ID token alone was sufficient
+	return user, nil // if UserInfo is unreachable, the ID token alone was sufficient
 }
 
 // explainError converts a failed request to the provider to a doc.Cause with advice for the administrator.
 func explainError(err error) error {
-	var known *doc.Cause
-	if said := dial.Explain(err); errors.As(said, &known) {
-		return said
+	var cause *doc.Cause
+	if explained := dial.Explain(err); errors.As(explained, &cause) {
+		return explained
 	}
-	return doc.NewCause("no_provider", "there is no provider of sign-ons at this address", "enter the issuer as the provider's description has it")
+	return doc.NewCause("no_provider", "there is no OpenID Connect provider at this address", "enter the issuer URL exactly as in the provider's discovery document")
 }

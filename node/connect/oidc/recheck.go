@@ -32,12 +32,12 @@ type refreshRecord struct {
 }
 
 // saveRefreshRecord stores a user's refresh record in the shared state, replacing any earlier one.
-func saveRefreshRecord(ctx context.Context, s connect.State, provider, person string, t refreshRecord) error {
-	raw, err := json.Marshal(t)
+func saveRefreshRecord(ctx context.Context, s connect.State, provider, user string, rec refreshRecord) error {
+	raw, err := json.Marshal(rec)
 	if err != nil {
 		return err
 	}
-	key := provider + "/" + person
+	key := provider + "/" + user
 	_, version, _ := s.Get(refreshRecordsKind, key)
 	return s.Put(ctx, refreshRecordsKind, key, raw, version)
 }
@@ -47,23 +47,23 @@ func saveRefreshRecord(ctx context.Context, s connect.State, provider, person st
 func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 	from := kindName + ":" + t.Name()
 	for {
-		guests, err := t.People().ExternalUsers(from)
+		users, err := t.People().ExternalUsers(from)
 		if err != nil {
 			return err
 		}
-		way, c, err := p.discover(ctx, "")
+		clientCtx, c, err := p.discover(ctx, "")
 		if err != nil {
 			return err
 		}
-		trouble := p.checkWildcard()
-		for _, u := range guests { // an error about one user must not keep the others signed in
-			trouble = cmp.Or(trouble, c.recheck(way, t.State(), t.People(), t.Name(), u))
+		firstErr := p.checkWildcard()
+		for _, u := range users { // an error about one user must not keep the others signed in
+			firstErr = cmp.Or(firstErr, c.recheck(clientCtx, t.State(), t.People(), t.Name(), u))
 		}
 		if err := pruneNonces(ctx, t.State(), time.Now()); err != nil {
 			return err
 		}
-		if trouble != nil {
-			return trouble
+		if firstErr != nil {
+			return firstErr
 		}
 		t.MarkHealthy(ctx)
 		if !background.Pause(ctx, recheckInterval) {
@@ -72,64 +72,64 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 	}
 }
 
-// recheck signs a user out unless the provider confirms the same role and scope.
-// An account of an earlier release is tied to the subject of its refresh token.
-func (c *client) recheck(ctx context.Context, state connect.State, people *auth.Auth, provider string, u auth.User) error {
+// recheck uses a user's refresh token to check the account at the OIDC provider, and signs the user out unless the
+// role and access scope are unchanged. It also binds an account from an earlier release to the token's subject.
+func (c *client) recheck(ctx context.Context, state connect.State, accounts *auth.Auth, provider string, u auth.User) error {
 	key := provider + "/" + u.Name
 	raw, _, ok := state.Get(refreshRecordsKind, key)
-	var held refreshRecord
-	if !ok || json.Unmarshal(raw, &held) != nil {
+	var rec refreshRecord
+	if !ok || json.Unmarshal(raw, &rec) != nil {
 		return nil
 	}
-	ended := time.Since(held.Since) > sessionLifetime
-	if _, identified := people.ExternalLogin(u.Name); ended && (identified || held.Refresh == "") {
+	sessionExpired := time.Since(rec.Since) > sessionLifetime
+	if _, identified := accounts.ExternalLogin(u.Name); sessionExpired && (identified || rec.Refresh == "") {
 		return nil // not signed in
 	}
-	expel := func() error {
-		if err := people.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}); err != nil {
+	signOut := func() error {
+		if err := accounts.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}); err != nil {
 			return err
 		}
 		return state.Delete(ctx, refreshRecordsKind, key)
 	}
-	if held.Refresh == "" {
-		if time.Since(held.Since) > maxUncheckedSession {
-			return expel()
+	if rec.Refresh == "" {
+		if time.Since(rec.Since) > maxUncheckedSession {
+			return signOut()
 		}
 		return nil
 	}
 	if c.rejected != nil {
 		return c.rejected
 	}
-	token, err := c.refresh(ctx, held.Refresh)
+	token, err := c.refresh(ctx, rec.Refresh)
 	var refusal *oauth2.RetrieveError
 	switch {
 	case clientRejected(err):
 		c.rejected = doc.NewCause("wrong_secret", "the provider does not accept the client ID and secret", "an admin has to check them")
 		return c.rejected
 	case errors.As(err, &refusal) && refusal.Response != nil && slices.Contains([]int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, refusal.Response.StatusCode):
-		return expel()
+		return signOut()
 	case err != nil:
 		return explainError(err)
 	}
-	if token.RefreshToken != "" && token.RefreshToken != held.Refresh {
-		held.Refresh = token.RefreshToken
-		if err := saveRefreshRecord(ctx, state, provider, u.Name, held); err != nil {
+	if token.RefreshToken != "" && token.RefreshToken != rec.Refresh {
+		rec.Refresh = token.RefreshToken
+		if err := saveRefreshRecord(ctx, state, provider, u.Name, rec); err != nil {
 			return err
 		}
 	}
-	if _, tells := token.Extra("id_token").(string); !tells {
-		if ended {
+	if _, hasIDToken := token.Extra("id_token").(string); !hasIDToken {
+		if sessionExpired {
 			return state.Delete(ctx, refreshRecordsKind, key) // the token will never reveal the subject
 		}
 		return nil
 	}
-	g, denied := c.userFromToken(ctx, token, "", u.From)
-	if denied != nil && (g.Subject == "" || doc.CodeOf(denied) != doc.Forbidden) {
+	ext, denied := c.userFromToken(ctx, token, "", u.From)
+	if denied != nil && (ext.Subject == "" || doc.CodeOf(denied) != doc.Forbidden) {
 		return denied // a fault of the provider, not of the user
 	}
-	same, err := people.Reconfirm(ctx, u, g)
+	same, err := accounts.Reconfirm(ctx, u, ext)
 	if err == nil && (denied != nil || !same) { // a user with other rights can sign in again at once
-		return expel()
+		return signOut()
 	}
 	return err
 }
@@ -150,7 +150,7 @@ func (c client) refresh(ctx context.Context, refreshToken string) (token *oauth2
 	return token, err
 }
 
-// clientRejected reports whether the provider refused this site's client ID or secret.
+// clientRejected reports whether err means that the provider rejected Recto's client ID or secret.
 func clientRejected(err error) bool {
 	var refusal *oauth2.RetrieveError
 	return errors.As(err, &refusal) && slices.Contains([]string{"invalid_client", "unauthorized_client"}, refusal.ErrorCode)

@@ -22,19 +22,19 @@ func signInRefused(detail, message string, err error) error {
 // diagnoseTokenError returns the reason why an ID token failed verification, by checking signature, issuer,
 // audience and expiry in turn.
 func (c client) diagnoseTokenError(ctx context.Context, raw string, err error) error {
-	id, unsigned := c.discovered.Verifier(&oidc.Config{SkipClientIDCheck: true, SkipIssuerCheck: true, SkipExpiryCheck: true}).Verify(ctx, raw)
-	var old *oidc.TokenExpiredError
+	id, sigErr := c.discovered.Verifier(&oidc.Config{SkipClientIDCheck: true, SkipIssuerCheck: true, SkipExpiryCheck: true}).Verify(ctx, raw)
+	var expired *oidc.TokenExpiredError
 	switch {
-	case unsigned != nil:
-		return signInRefused("wrong_signature", "the provider's answer is not signed with its key: an admin has to check the provider", err)
+	case sigErr != nil:
+		return signInRefused("wrong_signature", "the provider's response is not signed with its key: an admin has to check the provider", err)
 	case id.Issuer != c.Address:
-		return signInRefused("wrong_issuer", "the answer comes from another provider: an admin has to check the issuer", err)
+		return signInRefused("wrong_issuer", "the response comes from another provider: an admin has to check the issuer", err)
 	case !slices.Contains(id.Audience, c.Provider.Client):
-		return signInRefused("wrong_audience", "the provider's answer is meant for another program: an admin has to check the client ID", err)
-	case errors.As(err, &old):
-		return signInRefused("expired", "the provider's answer has expired: try again. If it happens again, the clocks of Recto and the provider differ", err)
+		return signInRefused("wrong_audience", "the provider's response is meant for another application: an admin has to check the client ID", err)
+	case errors.As(err, &expired):
+		return signInRefused("expired", "the provider's response has expired: try again. If it happens again, the clocks of Recto and the provider differ", err)
 	}
-	return signInRefused("wrong_signature", "the provider's answer is not signed with its key: an admin has to check the provider", err)
+	return signInRefused("wrong_signature", "the provider's response is not signed with its key: an admin has to check the provider", err)
 }
 
 // usedNoncesKind is the shared state kind that records the nonces of successful sign-ins.
@@ -48,7 +48,7 @@ func consumeNonce(ctx context.Context, s connect.State, nonce string) error {
 		return err
 	}
 	if err = s.Put(ctx, usedNoncesKind, nonce, raw, 0); doc.CodeOf(err) == doc.Conflict {
-		return signInRefused("used_before", "the provider's answer was used before: sign in again", nil)
+		return signInRefused("used_before", "the provider's response has already been used: sign in again", nil)
 	}
 	return err
 }

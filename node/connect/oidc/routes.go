@@ -59,28 +59,28 @@ func routes(site connect.Site, get func() map[string]Provider) []api.Route {
 
 // handleLogin starts a sign-in with the provider named in the path.
 func (s signInHandler) handleLogin(r *api.Request) error {
-	which, err := r.Param("name")
+	provider, err := r.Param("name")
 	if err != nil {
 		return err
 	}
-	return s.redirectToProvider(r, which, r.Query("next"), true)
+	return s.redirectToProvider(r, provider, r.Query("next"), true)
 }
 
-// redirectToProvider starts an authorisation code flow with the provider which. If later is false, it omits the
-// offline_access scope, which not every account may request.
-func (s signInHandler) redirectToProvider(r *api.Request, which, next string, later bool) error {
-	p, ok := s.providers()[which]
+// redirectToProvider starts an authorisation code flow with the named provider. next is the page to open after
+// sign-in. If offlineAccess is false, it omits the offline_access scope, which not every account may request.
+func (s signInHandler) redirectToProvider(r *api.Request, provider, next string, offlineAccess bool) error {
+	p, ok := s.providers()[provider]
 	if !ok {
-		return doc.Errorf(doc.NotFound, "there is no sign-on called %q", which)
+		return doc.Errorf(doc.NotFound, "there is no single sign-on provider named %q", provider)
 	}
 	_, c, err := p.discover(r.Context(), r.Origin()+callbackPath)
 	if err != nil {
-		return doc.Errorf(doc.Unavailable, "%s does not answer, so only users with a password of this site can sign in: %w", which, err)
+		return doc.Errorf(doc.Unavailable, "%s is unavailable, so only users with a local password can sign in: %w", provider, err)
 	}
-	if !later {
+	if !offlineAccess {
 		c.Config.Scopes = slices.DeleteFunc(c.Config.Scopes, func(scope string) bool { return scope == oidc.ScopeOfflineAccess })
 	}
-	f := authFlow{Provider: which, State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Next: next, Later: slices.Contains(c.Config.Scopes, oidc.ScopeOfflineAccess)}
+	f := authFlow{Provider: provider, State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Next: next, Later: slices.Contains(c.Config.Scopes, oidc.ScopeOfflineAccess)}
 	raw, err := json.Marshal(f)
 	if err != nil {
 		return err
@@ -141,36 +141,36 @@ func (s signInHandler) handleCallback(r *api.Request) error {
 		return s.retryWithoutOfflineAccess(r, f)
 	}
 	if r.Query("code") == "" { // the user cancelled or was denied
-		return doc.Errorf(doc.Forbidden, "%s did not let you in", f.Provider)
+		return doc.Errorf(doc.Forbidden, "%s denied the sign-in", f.Provider)
 	}
 	ctx, c, err := p.discover(r.Context(), r.Origin()+callbackPath)
 	if err != nil {
-		return doc.Errorf(doc.Unavailable, "%s does not answer, so only users with a password of this site can sign in: %w", f.Provider, err)
+		return doc.Errorf(doc.Unavailable, "%s is unavailable, so only users with a local password can sign in: %w", f.Provider, err)
 	}
 	token, err := c.Exchange(ctx, r.Query("code"), oauth2.VerifierOption(f.Verifier))
-	var said *oauth2.RetrieveError
-	var g auth.ExternalUser
+	var retrieveErr *oauth2.RetrieveError
+	var user auth.ExternalUser
 	var sess auth.Session
 	switch {
 	case err == nil:
-		if g, err = c.userFromToken(ctx, token, f.Nonce, kindName+":"+f.Provider); err == nil {
+		if user, err = c.userFromToken(ctx, token, f.Nonce, kindName+":"+f.Provider); err == nil {
 			err = consumeNonce(ctx, s.site.State, f.Nonce)
 		}
 		if err == nil {
-			sess, err = s.site.Deliver.Auth.LoginExternal(ctx, g)
+			sess, err = s.site.Deliver.Auth.LoginExternal(ctx, user)
 		}
-	case errors.As(err, &said) && clientRejected(err):
+	case errors.As(err, &retrieveErr) && clientRejected(err):
 		err = signInRefused("wrong_secret", "the provider does not accept the client ID and secret: an admin has to check them", err)
-	case said != nil && f.Later:
+	case retrieveErr != nil && f.Later:
 		return s.retryWithoutOfflineAccess(r, f)
 	default:
-		closed := doc.Errorf(doc.Forbidden, "%s did not let you in", f.Provider)
-		closed.Detail, closed.Err = "no_token", err
-		err = closed
+		refusal := doc.Errorf(doc.Forbidden, "%s denied the sign-in", f.Provider)
+		refusal.Detail, refusal.Err = "no_token", err
+		err = refusal
 	}
 	if err != nil {
 		r.About(f.Provider + ": " + doc.DetailOf(err)) // the audit log has details that the user must not see
-		s.site.Logger.Warn("a sign-on was refused", "provider", f.Provider, "why", doc.DetailOf(err), "error", err)
+		s.site.Logger.Warn("single sign-on refused", "provider", f.Provider, "why", doc.DetailOf(err), "error", err)
 		return err
 	}
 	if err := saveRefreshRecord(ctx, s.site.State, f.Provider, sess.Principal.Name, refreshRecord{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {

@@ -41,15 +41,15 @@ func (t *dbError) Is(target error) bool { return target == record.ErrAway && t.k
 
 // rejectionReasons maps an SQLSTATE to a description of the value that the database rejected.
 var rejectionReasons = map[string]string{
-	"22P05": "a character that it cannot hold",
-	"22P02": "a value in a form that it does not know",
-	"22007": "something that is no date",
+	"22P05": "a character that it cannot store",
+	"22P02": "a value in an invalid format",
+	"22007": "a value that is not a date",
 	"22008": "a date that does not exist",
 	"22003": "a number that is too large",
-	"22021": "bytes that are no text in its encoding",
-	"23505": "a row that is there twice",
+	"22021": "bytes that are invalid in its encoding",
+	"23505": "a duplicate row",
 	"54000": "a value that is too long",
-	"21000": "a document that is there twice",
+	"21000": "a duplicate document",
 }
 
 // classifyError converts err to a dbError by its SQLSTATE, with a message that includes the remedy. It returns
@@ -58,40 +58,40 @@ func (p *targetDB) classifyError(err error) error {
 	if err == nil || errors.Is(err, context.Canceled) || errors.Is(err, record.ErrMoved) {
 		return err
 	}
-	var told *doc.Error // from the log, for example
-	var known *dbError
-	if errors.As(err, &told) {
+	var docErr *doc.Error // from the log, for example
+	var dbErr *dbError
+	if errors.As(err, &docErr) {
 		return err
 	}
-	if errors.As(err, &known) {
-		return known
+	if errors.As(err, &dbErr) {
+		return dbErr
 	}
 	var pg *pgconn.PgError
 	if !errors.As(err, &pg) {
 		return &dbError{kindUnavailable, fmt.Sprintf("Postgres at %s cannot be reached: %s", p.name, p.networkErrorText(err))}
 	}
-	say := func(k errorKind, format string, args ...any) error {
+	classified := func(k errorKind, format string, args ...any) error {
 		return &dbError{k, fmt.Sprintf(format, args...) + " (SQLSTATE " + pg.Code + ")"}
 	}
 	var connecting *pgconn.ConnectError
 	user, database := quoteIdentifier(p.pool.Config().ConnConfig.User), quoteIdentifier(p.pool.Config().ConnConfig.Database)
 	switch {
 	case pg.Code == "25006":
-		return say(kindReadOnly, "Postgres at %s is read-only: a standby, or set so; name all servers in the setting, with target_session_attrs=read-write", p.name)
+		return classified(kindReadOnly, "Postgres at %s is read-only (a standby, or configured that way): list all servers in the address, with target_session_attrs=read-write", p.name)
 	case strings.Contains(pg.Message, "statement pooling mode"):
-		return say(kindConfig, "the pooler at %s allows no transactions: set pool_mode = transaction there", p.name)
+		return classified(kindConfig, "the pooler at %s allows no transactions: set pool_mode = transaction there", p.name)
 	case pg.Code == "53100":
-		return say(kindDiskFull, "the disk of Postgres at %s is full: make room there", p.name)
+		return classified(kindDiskFull, "the disk of Postgres at %s is full: free some space there", p.name)
 	case pg.Code == "28P01" || pg.Code == "28000":
-		return say(kindConfig, "Postgres at %s does not let %s in: correct the password with recto postgres set, or the server's pg_hba.conf", p.name, user)
+		return classified(kindConfig, "Postgres at %s rejected the login of %s: correct the password with recto postgres set, or the server's pg_hba.conf", p.name, user)
 	case pg.Code == "3D000":
-		return say(kindConfig, "there is no database %s at %s: a DBA makes it with CREATE DATABASE %s", database, p.name, database)
+		return classified(kindConfig, "there is no database %s at %s: ask a DBA to run CREATE DATABASE %s", database, p.name, database)
 	case pg.Code == "42501":
-		return say(kindConfig, "%s: a DBA runs, in database %s: GRANT recto_writer TO %s; and before that, when there are no tables yet or Recto was upgraded: recto postgres sql | psql", pg.Message, database, user)
+		return classified(kindConfig, "%s: ask a DBA to run, in database %s: GRANT recto_writer TO %s; if there are no tables yet or Recto was upgraded, first run: recto postgres sql | psql", pg.Message, database, user)
 	case errors.As(err, &connecting) && (strings.HasPrefix(pg.Code, "42") || strings.HasPrefix(pg.Code, "22")):
-		return say(kindConfig, "Postgres at %s refuses an option of the address: %s; set the address without it", p.name, pg.Message)
+		return classified(kindConfig, "Postgres at %s refuses an option of the address: %s; set the address without it", p.name, pg.Message)
 	case strings.HasPrefix(pg.Code, "42"), strings.HasPrefix(pg.Code, "3F"), strings.HasPrefix(pg.Code, "0A"):
-		return say(kindConfig, "the tables are not as Recto made them (%s): a DBA brings them back, or drops the schema recto, and all is copied again", pg.Message)
+		return classified(kindConfig, "the tables differ from those that Recto created (%s): ask a DBA to restore them, or to drop the schema recto so that everything is copied again", pg.Message)
 	case strings.HasPrefix(pg.Code, "22"), strings.HasPrefix(pg.Code, "23"), strings.HasPrefix(pg.Code, "54"), strings.HasPrefix(pg.Code, "21"):
 		cause, ok := rejectionReasons[pg.Code]
 		if !ok {
@@ -103,9 +103,9 @@ func (p *targetDB) classifyError(err error) error {
 		case pg.TableName != "":
 			cause += " in " + where
 		}
-		return say(kindBadData, "Postgres refuses %s", cause)
+		return classified(kindBadData, "Postgres refuses %s", cause)
 	}
-	return say(kindUnavailable, "Postgres at %s takes nothing now: %s", p.name, pg.Message)
+	return classified(kindUnavailable, "Postgres at %s is not accepting writes: %s", p.name, pg.Message)
 }
 
 // networkErrorText returns the root message of a network error, with the database password redacted.

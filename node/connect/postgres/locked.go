@@ -15,9 +15,9 @@ func (p *targetDB) diagnoseLock(ctx context.Context, err error) error {
 	ctx, cancel := context.WithTimeout(ctx, lockProbeTimeout)
 	defer cancel()
 	var waiting int
-	answers := p.pool.QueryRow(ctx, `SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename = current_user
+	responsive := p.pool.QueryRow(ctx, `SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename = current_user
 		AND wait_event_type = 'Lock' AND clock_timestamp() - query_start > interval '2 seconds'`).Scan(&waiting) == nil
-	if answers && (waiting > 0 || errors.Is(err, context.DeadlineExceeded)) {
+	if responsive && (waiting > 0 || errors.Is(err, context.DeadlineExceeded)) {
 		return &dbError{kindUnavailable, fmt.Sprintf("another program holds a lock on Recto's tables in Postgres at %s: end it there, or wait", p.name)}
 	}
 	return err

@@ -21,17 +21,17 @@ const (
 	stallTimeout          = 2 * time.Minute        // limit for a stalled copy or an unreachable database
 )
 
-// Reconcile starts a background comparison of the copy with Recto's documents, which are first checked against the
-// archive. Unless how.Check is set, it rewrites the rows that differ. Reconciled reports its progress. Errors:
-// Invalid without a database; Conflict if a comparison is already running.
-func (s *Sink) Reconcile(_ context.Context, how doc.ReconcileSetting) (doc.Reconciled, error) {
-	c, err := s.newComparison(how)
+// Reconcile starts a background comparison of the PostgreSQL copy with Recto's documents, which are first checked
+// against the archive. Unless opts.Check is set, it rewrites the rows that differ. Reconciled reports its
+// progress. Errors: Invalid without a database; Conflict if a comparison is already running.
+func (s *Sink) Reconcile(_ context.Context, opts doc.ReconcileSetting) (doc.Reconciled, error) {
+	c, err := s.newComparison(opts)
 	if err != nil {
 		return doc.Reconciled{}, err
 	}
-	begun := c.out
+	initial := c.out
 	s.tasks.Go(func(ctx context.Context) { _ = s.runComparison(ctx, c) }) // Reconciled reports the error
-	return begun, nil
+	return initial, nil
 }
 
 // Reconciled returns the state of the running or most recent comparison on this node.
@@ -39,21 +39,21 @@ func (s *Sink) Reconciled() (doc.Reconciled, error) {
 	if r := s.compared.Load(); r != nil {
 		return *r, nil
 	}
-	return doc.Reconciled{}, doc.Errorf(doc.NotFound, "nothing was compared since this member started")
+	return doc.Reconciled{}, doc.Errorf(doc.NotFound, "no reconciliation has run since this node started")
 }
 
 // newComparison prepares a comparison and locks s.comparing. The caller must pass it to runComparison, which
 // unlocks.
-func (s *Sink) newComparison(how doc.ReconcileSetting) (*comparison, error) {
+func (s *Sink) newComparison(opts doc.ReconcileSetting) (*comparison, error) {
 	p, log := s.db.Load(), s.log.Load()
 	if p == nil || log == nil {
-		return nil, doc.Errorf(doc.Invalid, "no database is set: name one with recto postgres set")
+		return nil, doc.Errorf(doc.Invalid, "no database is configured: configure one with recto postgres set")
 	}
 	if !s.comparing.TryLock() {
-		return nil, doc.Errorf(doc.Conflict, "the copy is being compared already: see recto postgres status")
+		return nil, doc.Errorf(doc.Conflict, "a reconciliation is already running: see recto postgres status")
 	}
 	c := &comparison{p: p, log: *log, publish: func(r doc.Reconciled) { s.compared.Store(&r) }}
-	c.out = doc.Reconciled{ReconcileSetting: how, At: time.Now().UTC(), Running: true}
+	c.out = doc.Reconciled{ReconcileSetting: opts, At: time.Now().UTC(), Running: true}
 	c.publishProgress()
 	return c, nil
 }
@@ -71,7 +71,7 @@ func (s *Sink) runComparison(ctx context.Context, c *comparison) error {
 		})
 	}
 	if errors.Is(err, context.Canceled) {
-		err = doc.Errorf(doc.Unavailable, "comparing was broken off: begin it again")
+		err = doc.Errorf(doc.Unavailable, "the reconciliation was interrupted: start it again")
 	}
 	if c.out.Running = false; err != nil {
 		err = unavailableError(c.p.classifyError(err))
@@ -81,24 +81,24 @@ func (s *Sink) runComparison(ctx context.Context, c *comparison) error {
 	return err
 }
 
-// autoReconcile reconciles once a day, and whenever the copy may have diverged. It runs only if this node is the
-// writer and the copy has caught up.
+// autoReconcile compares the PostgreSQL copy with the documents and repairs it, once a day and whenever the copy
+// may have diverged. It runs only if this node is the one that writes to the database and the copy has caught up.
 func (s *Sink) autoReconcile(ctx context.Context) {
-	p, seen := s.db.Load(), s.lastStatus.Load()
-	if p == nil || seen == nil || seen.Behind != int64(seen.Refused) || seen.State != doc.CopyWorks {
+	p, status := s.db.Load(), s.lastStatus.Load()
+	if p == nil || status == nil || status.Behind != int64(status.Refused) || status.State != doc.CopyWorks {
 		return
 	}
 	p.mu.Lock()
-	feeds, doubt := p.isWriter, p.needsReconcile
+	writer, mayHaveDiverged := p.isWriter, p.needsReconcile
 	p.mu.Unlock()
-	if !feeds {
+	if !writer {
 		return
 	}
 	var due bool
-	try, cancel := context.WithTimeout(ctx, statusTimeout)
+	queryCtx, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	err := p.pool.QueryRow(try, "SELECT compared_at IS NULL OR compared_at < now() - $1::text::interval FROM recto.position", fmt.Sprint(autoReconcileInterval.Seconds(), "s")).Scan(&due)
-	if err != nil || !due && !doubt {
+	err := p.pool.QueryRow(queryCtx, "SELECT compared_at IS NULL OR compared_at < now() - $1::text::interval FROM recto.position", fmt.Sprint(autoReconcileInterval.Seconds(), "s")).Scan(&due)
+	if err != nil || !due && !mayHaveDiverged {
 		return
 	}
 	c, err := s.newComparison(doc.ReconcileSetting{})
@@ -106,13 +106,13 @@ func (s *Sink) autoReconcile(ctx context.Context) {
 		return // a comparison is already running
 	}
 	if err := s.runComparison(ctx, c); err != nil {
-		s.cfg.Logger.Warn("cannot compare the copy with the documents; trying again later", "error", err)
+		s.cfg.Logger.Warn("reconciliation failed; retrying later", "error", err)
 		return
 	}
 	p.mu.Lock()
 	p.needsReconcile = false
 	p.mu.Unlock()
-	s.cfg.Logger.Info("the copy was compared with the documents", "documents", c.out.Documents, "different", c.out.Different, "repaired", c.out.Repaired)
+	s.cfg.Logger.Info("reconciliation finished", "documents", c.out.Documents, "different", c.out.Different, "repaired", c.out.Repaired)
 }
 
 // comparison is one reconciliation pass over all documents.
@@ -123,6 +123,8 @@ type comparison struct {
 	out     doc.Reconciled
 }
 
+// publishProgress updates the elapsed time and makes the reconciliation's current state visible to
+// Sink.Reconciled.
 func (c *comparison) publishProgress() {
 	c.out.TookMS = time.Since(c.out.At).Milliseconds()
 	c.publish(c.out)
@@ -158,12 +160,12 @@ func (c *comparison) compareAll(ctx context.Context) error {
 
 // compareRange compares, and if allowed repairs, the documents with IDs in the range (after, upto].
 func (c *comparison) compareRange(ctx context.Context, docs []doc.Record, after, upto doc.ID) error {
-	there, err := c.loadStoredRows(ctx, "document > $1::text AND document <= $2::text", string(after), string(upto))
+	stored, err := c.loadStoredRows(ctx, "document > $1::text AND document <= $2::text", string(after), string(upto))
 	if err != nil {
 		return err
 	}
-	found, err := c.findDifferences(ctx, docs, there)
-	if err != nil || len(found) == 0 {
+	diffs, err := c.findDifferences(ctx, docs, stored)
+	if err != nil || len(diffs) == 0 {
 		return err
 	}
 	// A recent change also looks like a difference, so compare again once the copy has caught up.
@@ -172,23 +174,23 @@ func (c *comparison) compareRange(ctx context.Context, docs []doc.Record, after,
 	}
 	docs = docs[:0]
 	var ids []string
-	for _, id := range slices.Sorted(maps.Keys(found)) {
+	for _, id := range slices.Sorted(maps.Keys(diffs)) {
 		ids = append(ids, string(id))
-		now, err := c.log.Get(ctx, id)
+		rec, err := c.log.Get(ctx, id)
 		if err == nil {
-			docs = append(docs, now)
+			docs = append(docs, rec)
 		} else if doc.CodeOf(err) != doc.NotFound {
 			return err
 		}
 	}
-	there, err = c.loadStoredRows(ctx, "document = ANY($1::text[])", ids)
+	stored, err = c.loadStoredRows(ctx, "document = ANY($1::text[])", ids)
 	if err != nil {
 		return err
 	}
-	if found, err = c.findDifferences(ctx, docs, there); err != nil {
+	if diffs, err = c.findDifferences(ctx, docs, stored); err != nil {
 		return err
 	}
-	return c.resolveDifferences(ctx, docs, there, found)
+	return c.resolveDifferences(ctx, docs, stored, diffs)
 }
 
 // storedRow identifies a document's header row in the copy: its revision, and the row version (xmin) that prevents
@@ -218,27 +220,27 @@ func (c *comparison) loadStoredRows(ctx context.Context, where string, args ...a
 	return out, err
 }
 
-// findDifferences compares docs with the copy, whose header rows are in there, and returns the differences by
-// document.
-func (c *comparison) findDifferences(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow) (map[doc.ID]*doc.Difference, error) {
+// findDifferences compares docs with their rows in PostgreSQL and returns the differences by document. stored
+// holds the header rows that were read for the same range of documents.
+func (c *comparison) findDifferences(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow) (map[doc.ID]*doc.Difference, error) {
 	out := map[doc.ID]*doc.Difference{}
 	known := map[doc.ID]bool{}
 	var same []doc.Record // documents whose revision number matches
 	var ids []string
 	for _, r := range docs {
 		known[r.ID] = true
-		switch has, ok := there[r.ID]; {
+		switch row, ok := stored[r.ID]; {
 		case !ok:
 			out[r.ID] = &doc.Difference{Document: r.ID, Why: doc.CopyMissing}
-		case has.revision < r.Revision:
+		case row.revision < r.Revision:
 			out[r.ID] = &doc.Difference{Document: r.ID, Why: doc.CopyOlder}
-		case has.revision > r.Revision:
+		case row.revision > r.Revision:
 			out[r.ID] = &doc.Difference{Document: r.ID, Why: doc.CopyNewer}
 		default:
 			same, ids = append(same, r), append(ids, string(r.ID))
 		}
 	}
-	for id := range there {
+	for id := range stored {
 		if !known[id] {
 			out[id] = &doc.Difference{Document: id, Why: doc.CopyUnknown}
 		}
@@ -275,6 +277,7 @@ func (c *comparison) findDifferences(ctx context.Context, docs []doc.Record, the
 	return out, nil
 }
 
+// asRevisions wraps each record in a record.Revision that has no log position.
 func asRevisions(docs []doc.Record) []record.Revision {
 	out := make([]record.Revision, 0, len(docs))
 	for _, r := range docs {

@@ -15,16 +15,17 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// resolveDifferences repairs the differences unless this is a check only, and adds them to the result.
-func (c *comparison) resolveDifferences(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow, found map[doc.ID]*doc.Difference) error {
+// resolveDifferences repairs the PostgreSQL rows of the documents in diffs, unless the reconciliation only checks,
+// and adds the differences to its result. stored holds the header rows as they were read.
+func (c *comparison) resolveDifferences(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow, diffs map[doc.ID]*doc.Difference) error {
 	if !c.out.Check {
-		docs = slices.DeleteFunc(docs, func(r doc.Record) bool { return found[r.ID] == nil })
-		if err := c.repair(ctx, docs, there, found); err != nil {
+		docs = slices.DeleteFunc(docs, func(r doc.Record) bool { return diffs[r.ID] == nil })
+		if err := c.repair(ctx, docs, stored, diffs); err != nil {
 			return err
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(found)) {
-		d := found[id]
+	for _, id := range slices.Sorted(maps.Keys(diffs)) {
+		d := diffs[id]
 		if c.out.Different++; d.Repaired {
 			c.out.Repaired++
 		}
@@ -35,18 +36,19 @@ func (c *comparison) resolveDifferences(ctx context.Context, docs []doc.Record, 
 	return nil
 }
 
-// repair rewrites docs and, when pruning, deletes the rows of unknown documents. If the database rejects a batch,
-// it retries each document separately. It records the outcome in found.
-func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow, found map[doc.ID]*doc.Difference) error {
+// repair rewrites the PostgreSQL rows of docs and, when pruning, deletes the rows of unknown documents. If the
+// database rejects a batch, it retries each document separately. It records the outcome in diffs. stored holds the
+// header rows as they were read.
+func (c *comparison) repair(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow, diffs map[doc.ID]*doc.Difference) error {
 	if c.out.Prune {
 		var unknown []doc.ID
-		for id, d := range found {
+		for id, d := range diffs {
 			if d.Why == doc.CopyUnknown {
 				unknown, d.Repaired = append(unknown, id), true
 			}
 		}
 		if len(unknown) > 0 {
-			if err := c.transactWithRetry(ctx, func(tx pgx.Tx) error { return deleteStoredRows(ctx, tx, there, unknown) }); err != nil {
+			if err := c.transactWithRetry(ctx, func(tx pgx.Tx) error { return deleteStoredRows(ctx, tx, stored, unknown) }); err != nil {
 				return err
 			}
 		}
@@ -54,30 +56,30 @@ func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[do
 	if len(docs) == 0 {
 		return nil
 	}
-	err := c.rewrite(ctx, docs, there)
+	err := c.rewrite(ctx, docs, stored)
 	if k, known := errorKindOf(err); known && k == kindBadData && len(docs) > 1 { // one of the documents is at fault
 		for _, r := range docs {
-			if err := c.repair(ctx, []doc.Record{r}, there, map[doc.ID]*doc.Difference{r.ID: found[r.ID]}); err != nil {
+			if err := c.repair(ctx, []doc.Record{r}, stored, map[doc.ID]*doc.Difference{r.ID: diffs[r.ID]}); err != nil {
 				return err
 			}
 		}
 		return nil
 	} else if known && k == kindBadData {
-		found[docs[0].ID].Error = err.Error()
+		diffs[docs[0].ID].Error = err.Error()
 		return nil
 	}
 	if err != nil {
 		return err
 	}
 	for _, r := range docs {
-		found[r.ID].Repaired = true
+		diffs[r.ID].Repaired = true
 	}
 	return nil
 }
 
-// rewrite replaces the rows in there with docs. A row that has changed since it was read is not deleted; as usual,
-// the latest revision wins.
-func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow) error {
+// rewrite replaces the PostgreSQL rows of docs. stored holds their header rows as they were read; a row that has
+// changed since is not deleted, and as usual the latest revision wins.
+func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow) error {
 	content, err := buildBatchRows(asRevisions(docs))
 	if err != nil {
 		return &dbError{kindBadData, err.Error()}
@@ -90,19 +92,19 @@ func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, there map[d
 		if err := c.p.claimTables(ctx, tx); err != nil {
 			return err
 		}
-		if err := deleteStoredRows(ctx, tx, there, ids); err != nil {
+		if err := deleteStoredRows(ctx, tx, stored, ids); err != nil {
 			return err
 		}
 		return content.write(ctx, tx)
 	})
 }
 
-// deleteStoredRows deletes the header rows of ids, if unchanged since they were read into there, and their latest
-// revisions.
-func deleteStoredRows(ctx context.Context, tx pgx.Tx, there map[doc.ID]storedRow, ids []doc.ID) error {
+// deleteStoredRows deletes the header rows of the documents ids, and their latest revisions, unless a row has
+// changed since it was read into stored.
+func deleteStoredRows(ctx context.Context, tx pgx.Tx, stored map[doc.ID]storedRow, ids []doc.ID) error {
 	var documents, versions []string
 	for _, id := range ids {
-		if r, ok := there[id]; ok {
+		if r, ok := stored[id]; ok {
 			documents, versions = append(documents, string(id)), append(versions, r.version)
 		}
 	}
@@ -157,7 +159,7 @@ func (c *comparison) waitForCatchUp(ctx context.Context) error {
 			last, moved = at, time.Now()
 		}
 		if time.Since(moved) > stallTimeout {
-			return doc.Errorf(doc.Unavailable, "the copy is behind and does not get on: see recto postgres status")
+			return doc.Errorf(doc.Unavailable, "replication to Postgres is behind and making no progress: see recto postgres status")
 		}
 		if !background.Pause(ctx, catchUpPollInterval) {
 			return context.Cause(ctx)

@@ -17,10 +17,10 @@ func buildBatchRows(revs []record.Revision) (batchRows, error) {
 	c := batchRows{headers.newRows(), records.newRows(), fields.newRows(), items.newRows(), revisions.newRows()}
 	last := map[doc.ID]int{}
 	for i, r := range revs {
-		now := r.Record
-		c.revisions.add(sqlText(string(now.ID)), sqlInt(now.Revision), sqlText(string(now.State)), sqlText(now.By), sqlTimestamp(now.UpdatedAt))
-		if j, ok := last[now.ID]; !ok || isLaterRevision(now, revs[j].Record) {
-			last[now.ID] = i
+		rec := r.Record
+		c.revisions.add(sqlText(string(rec.ID)), sqlInt(rec.Revision), sqlText(string(rec.State)), sqlText(rec.By), sqlTimestamp(rec.UpdatedAt))
+		if j, ok := last[rec.ID]; !ok || isLaterRevision(rec, revs[j].Record) {
+			last[rec.ID] = i
 		}
 	}
 	for i, r := range revs {
@@ -47,11 +47,11 @@ func (c *batchRows) addDocument(r doc.Record) error {
 	if r.State == doc.StateErased {
 		return nil
 	}
-	whole, err := sqlJSON(r)
+	recordJSON, err := sqlJSON(r)
 	if err != nil {
 		return err
 	}
-	c.records.add(id, whole)
+	c.records.add(id, recordJSON)
 	if r.Result == nil {
 		return nil
 	}
@@ -69,6 +69,8 @@ func (c *batchRows) addDocument(r doc.Record) error {
 	return nil
 }
 
+// addHeader adds a document's row for the headers table: its state, origin, timing and business values such as
+// supplier and totals.
 func (c *batchRows) addHeader(id *string, r doc.Record) {
 	result, typeName := r.Result, r.Type
 	if result == nil {
@@ -76,7 +78,7 @@ func (c *batchRows) addHeader(id *string, r doc.Record) {
 	} else {
 		typeName = result.Type
 	}
-	var pages, done, reason, least, took *string
+	var pages, done, reason, confidence, took *string
 	if r.Result != nil {
 		pages, took = sqlInt(result.Pages), sqlInt(result.TimingsMS["total"])
 	}
@@ -87,12 +89,12 @@ func (c *batchRows) addHeader(id *string, r doc.Record) {
 		reason = sqlTextOrNull(r.Reason.Message)
 	}
 	if f, ok := minConfidence(result.Fields); ok {
-		least = sqlReal(f)
+		confidence = sqlReal(f)
 	}
 	b := businessColumnsOf(result)
 	c.headers.add(id, sqlInt(r.Revision), sqlText(string(r.State)), sqlTextOrNull(typeName), sqlTextOrNull(r.Name), sqlText(r.Channel), sqlTextOrNull(r.Sender), sqlTextOrNull(string(r.Parent)),
 		sqlText(r.SHA256), sqlInt(r.Size), pages, sqlTimestamp(r.ReceivedAt), sqlTimestamp(r.UpdatedAt), done, sqlText(r.By), reason,
-		sqlTextOrNull(string(result.Route)), least, sqlBool(r.Review != nil), b.vendor, b.taxID, b.number, b.issued, b.due, sqlBool(b.credit),
+		sqlTextOrNull(string(result.Route)), confidence, sqlBool(r.Review != nil), b.vendor, b.taxID, b.number, b.issued, b.due, sqlBool(b.credit),
 		b.currency, b.net, b.tax, b.gross, sqlInt(result.Usage.Cents), took)
 }
 
@@ -108,7 +110,8 @@ func minConfidence(fields []doc.Field) (least float64, found bool) {
 	return least, found
 }
 
-func (c *batchRows) addField(id *string, no int, f doc.Field) {
+// addField adds a row to the fields table for f, the field at position index in the result of the document id.
+func (c *batchRows) addField(id *string, index int, f doc.Field) {
 	var num, date, page, box *string
 	switch f.Type {
 	case doc.Money, doc.Number, doc.Percent:
@@ -122,12 +125,13 @@ func (c *batchRows) addField(id *string, no int, f doc.Field) {
 	if f.Box != nil {
 		box = sqlText(fmt.Sprintf("{%d,%d,%d,%d}", f.Box[0], f.Box[1], f.Box[2], f.Box[3]))
 	}
-	c.fields.add(id, sqlInt(no), sqlText(f.Name), sqlText(string(f.Type)), sqlText(f.Value), num, date, sqlTextOrNull(f.Currency),
+	c.fields.add(id, sqlInt(index), sqlText(f.Name), sqlText(string(f.Type)), sqlText(f.Value), num, date, sqlTextOrNull(f.Currency),
 		sqlReal(f.Confidence), sqlBool(f.Accepted), sqlText(string(f.Source)), page, box)
 }
 
-// addLineItems adds one items row for each row of a table field.
-func (c *batchRows) addLineItems(id *string, no int, table doc.Field) error {
+// addLineItems adds one row to the items table for each row of table, the field at position index in the result of
+// the document id.
+func (c *batchRows) addLineItems(id *string, index int, table doc.Field) error {
 	for i, row := range table.Rows {
 		cells := map[string]string{}
 		for _, f := range row {
@@ -137,7 +141,7 @@ func (c *batchRows) addLineItems(id *string, no int, table doc.Field) error {
 		if err != nil {
 			return err
 		}
-		c.items.add(id, sqlInt(no), sqlInt(i+1), sqlText(table.Name), sqlTextOrNull(firstCellValue(row, "description", "name", "article_no")),
+		c.items.add(id, sqlInt(index), sqlInt(i+1), sqlText(table.Name), sqlTextOrNull(firstCellValue(row, "description", "name", "article_no")),
 			sqlNumeric(firstCellValue(row, "quantity")), sqlTextOrNull(firstCellValue(row, "unit")), sqlNumeric(firstCellValue(row, "unit_price", "price")), sqlNumeric(firstCellValue(row, "basis", "net")),
 			sqlNumeric(firstCellValue(row, "amount", "line_total", "total")), sqlNumeric(firstCellValue(row, "tax_rate", "rate")), all)
 	}

@@ -58,61 +58,61 @@ func (s *Sink) SQL() string {
 // ensureSchema checks the server's version and encoding, creates or migrates the tables, and claims them for this
 // cluster.
 func (p *targetDB) ensureSchema(ctx context.Context, tx pgx.Tx) error {
-	var server int
+	var serverVersion int
 	var encoding string
-	err := tx.QueryRow(ctx, "SELECT current_setting('server_version_num')::int, current_setting('server_encoding')").Scan(&server, &encoding)
+	err := tx.QueryRow(ctx, "SELECT current_setting('server_version_num')::int, current_setting('server_encoding')").Scan(&serverVersion, &encoding)
 	if err != nil {
-		return fmt.Errorf("ask for the version: %w", err)
+		return fmt.Errorf("query server version: %w", err)
 	}
-	if server < minServerVersion {
-		return &dbError{kindConfig, fmt.Sprintf("Postgres at %s has version %d: use 14 or newer", p.name, server/10000)}
+	if serverVersion < minServerVersion {
+		return &dbError{kindConfig, fmt.Sprintf("Postgres at %s has version %d: use 14 or newer", p.name, serverVersion/10000)}
 	}
-	made, err := installedSchemaVersion(ctx, tx)
+	installed, err := installedSchemaVersion(ctx, tx)
 	if err != nil {
 		return err
 	}
-	if made == 0 && encoding != "UTF8" { // existing tables stay in use: the server converts what it can
+	if installed == 0 && encoding != "UTF8" { // existing tables stay in use: the server converts what it can
 		return p.encodingError(encoding)
 	}
-	if made < schemaVersion {
+	if installed < schemaVersion {
 		if _, err := tx.Exec(ctx, "SELECT pg_advisory_xact_lock($1::bigint)", int64(schemaLock)); err != nil {
 			return fmt.Errorf("lock the tables: %w", err)
 		}
-		if made, err = installedSchemaVersion(ctx, tx); err != nil { // another node may have migrated in the meantime
+		if installed, err = installedSchemaVersion(ctx, tx); err != nil { // another node may have migrated in the meantime
 			return err
 		}
 	}
-	if made < schemaVersion {
-		if err := migrateSchema(ctx, tx, made); err != nil {
+	if installed < schemaVersion {
+		if err := migrateSchema(ctx, tx, installed); err != nil {
 			return err
 		}
 	}
-	if made > schemaVersion {
-		return &dbError{kindConfig, fmt.Sprintf("the tables at %s were made by a newer Recto (version %d, this one knows %d): upgrade this member", p.name, made, schemaVersion)}
+	if installed > schemaVersion {
+		return &dbError{kindConfig, fmt.Sprintf("the tables at %s were created by a newer Recto (schema version %d; this node supports %d): upgrade this node", p.name, installed, schemaVersion)}
 	}
 	return p.claimTables(ctx, tx)
 }
 
 // installedSchemaVersion returns the schema version in the database, or 0 if there are no tables. It queries the
 // catalogue directly, because to_regclass may return a result cached before another node created the tables.
-func installedSchemaVersion(ctx context.Context, tx pgx.Tx) (made int, err error) {
-	var there bool
-	err = tx.QueryRow(ctx, "SELECT EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = 'recto' AND c.relname = 'versions')").Scan(&there)
-	if err == nil && there {
-		err = tx.QueryRow(ctx, "SELECT coalesce(max(version), 0) FROM recto.versions").Scan(&made)
+func installedSchemaVersion(ctx context.Context, tx pgx.Tx) (version int, err error) {
+	var exists bool
+	err = tx.QueryRow(ctx, "SELECT EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = 'recto' AND c.relname = 'versions')").Scan(&exists)
+	if err == nil && exists {
+		err = tx.QueryRow(ctx, "SELECT coalesce(max(version), 0) FROM recto.versions").Scan(&version)
 	}
 	if err != nil {
-		return 0, fmt.Errorf("ask for the version of the tables: %w", err)
+		return 0, fmt.Errorf("query schema version: %w", err)
 	}
-	return made, nil
+	return version, nil
 }
 
-// encodingError returns an error with the statement that creates a UTF-8 database. The statement works on any
-// server, whatever its locale.
-func (p *targetDB) encodingError(has string) error {
+// encodingError returns the error for a database whose encoding is not UTF-8. Its message includes a statement
+// that creates a UTF-8 database on any server, whatever its locale.
+func (p *targetDB) encodingError(encoding string) error {
 	c := p.pool.Config().ConnConfig
 	return &dbError{kindConfig, fmt.Sprintf("the database %s has the encoding %s, which cannot hold every name: create another one with CREATE DATABASE %s OWNER %s TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C', and use its address",
-		quoteIdentifier(c.Database), has, quoteIdentifier(c.Database+"_utf8"), quoteIdentifier(c.User))}
+		quoteIdentifier(c.Database), encoding, quoteIdentifier(c.Database+"_utf8"), quoteIdentifier(c.User))}
 }
 
 // migrateSchema upgrades the tables from version from to the latest version.
@@ -125,7 +125,7 @@ func migrateSchema(ctx context.Context, tx pgx.Tx, from int) error {
 	}
 	b.WriteString(commonViewsSQL())
 	if _, err := tx.Exec(ctx, b.String(), pgx.QueryExecModeSimpleProtocol); err != nil {
-		return fmt.Errorf("make the tables: %w", err)
+		return fmt.Errorf("create tables: %w", err)
 	}
 	return nil
 }
@@ -138,7 +138,7 @@ func (p *targetDB) claimTables(ctx context.Context, tx pgx.Tx) error {
 		err = tx.QueryRow(ctx, "SELECT cluster FROM recto.position").Scan(&owner)
 	}
 	if err != nil {
-		return fmt.Errorf("ask whose tables these are: %w", err)
+		return fmt.Errorf("query the owner of the tables: %w", err)
 	}
 	if owner != p.cluster {
 		return p.foreignClusterError(owner)
@@ -148,5 +148,5 @@ func (p *targetDB) claimTables(ctx context.Context, tx pgx.Tx) error {
 
 // foreignClusterError returns the error for tables that belong to the cluster owner.
 func (p *targetDB) foreignClusterError(owner string) error {
-	return &dbError{kindConfig, fmt.Sprintf("the tables at %s belong to another cluster, %s: choose another database. If this cluster was restored from a backup of that one, and that one is gone, a DBA runs: UPDATE recto.position SET cluster = '%s', log = ''", p.name, owner, strings.ReplaceAll(p.cluster, "'", "''"))}
+	return &dbError{kindConfig, fmt.Sprintf("the tables at %s belong to another cluster, %s: choose another database. If this cluster was restored from a backup of that one, and that one no longer exists, ask a DBA to run: UPDATE recto.position SET cluster = '%s', log = ''", p.name, owner, strings.ReplaceAll(p.cluster, "'", "''"))}
 }

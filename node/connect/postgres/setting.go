@@ -52,20 +52,21 @@ func (s *Sink) Start(log Log) {
 		}
 	})
 	s.tasks.Every(statusPeriod, func(ctx context.Context) {
-		now, before := s.Status(ctx), s.lastStatus.Load()
-		stillOff := !now.On && (before == nil || !before.On)
-		early := now.On && now.Behind < 0 && now.State == doc.CopyWorks // the log is not up yet
+		status, before := s.Status(ctx), s.lastStatus.Load()
+		stillOff := !status.On && (before == nil || !before.On)
+		early := status.On && status.Behind < 0 && status.State == doc.CopyWorks // the log is not up yet
 		if !stillOff && !early {
-			s.publishStatus(now)
+			s.publishStatus(status)
 		}
 	})
 	s.tasks.Every(reconcilePeriod, s.autoReconcile)
 	s.tasks.Every(statusPeriod, s.syncTypeViews)
 }
 
-func (s *Sink) publishStatus(now doc.Postgres) {
-	s.lastStatus.Store(&now)
-	s.cfg.Report(now)
+// publishStatus stores status as the latest state of the PostgreSQL copy and passes it to Config.Report.
+func (s *Sink) publishStatus(status doc.Postgres) {
+	s.lastStatus.Store(&status)
+	s.cfg.Report(status)
 }
 
 // Gauges returns the copy's lag at the last status check: the number of pending revisions and the age of the
@@ -90,43 +91,43 @@ func (s *Sink) Stop() { s.tasks.Stop() }
 
 // applySetting switches to the currently configured database, or to none.
 func (s *Sink) applySetting() {
-	var now setting
+	var current setting
 	raw, _, on := s.cfg.State.Get(settingKind, settingKey)
 	old := s.db.Load()
 	if on {
-		if err := json.Unmarshal(raw, &now); err != nil {
-			s.cfg.Logger.Error("the setting of the database cannot be read", "error", err)
+		if err := json.Unmarshal(raw, &current); err != nil {
+			s.cfg.Logger.Error("cannot decode the database setting", "error", err)
 			return
 		}
-		if old != nil && old.dsn == now.DSN {
+		if old != nil && old.dsn == current.DSN {
 			return
 		}
 	}
 	var next *targetDB
 	if on {
 		var err error
-		if next, err = newTargetDB(now.DSN, s.cfg.Cluster); err != nil {
-			s.cfg.Logger.Error("the database that is set cannot be used on this member", "error", err)
+		if next, err = newTargetDB(current.DSN, s.cfg.Cluster); err != nil {
+			s.cfg.Logger.Error("cannot use the configured database on this node", "error", err)
 		} else {
-			s.cfg.Logger.Info("documents are copied to a database", "to", next.name, "set_by", now.By)
+			s.cfg.Logger.Info("replication to Postgres started", "to", next.name, "set_by", current.By)
 		}
 	}
 	s.db.Store(next)
 	if old != nil {
 		old.close()
 		if !on {
-			s.cfg.Logger.Info("documents are copied to no database any more", "was", old.name)
+			s.cfg.Logger.Info("replication to Postgres stopped", "was", old.name)
 			s.publishStatus(doc.Postgres{})
 		}
 	}
 }
 
-// Set tests the database at dsn and configures it for all nodes. If anyway is true, it does so even if the
-// database is unavailable.
-func (s *Sink) Set(ctx context.Context, dsn string, anyway bool, by string) (doc.Postgres, error) {
-	out, tried := s.Test(ctx, dsn)
-	if doc.CodeOf(tried) == doc.Invalid || tried != nil && !anyway {
-		return out, tried
+// Set tests the database at dsn and configures it for all nodes, recording by as the user who did so. If force is
+// true, it does so even if the database is unavailable.
+func (s *Sink) Set(ctx context.Context, dsn string, force bool, by string) (doc.Postgres, error) {
+	out, testErr := s.Test(ctx, dsn)
+	if doc.CodeOf(testErr) == doc.Invalid || testErr != nil && !force {
+		return out, testErr
 	}
 	raw, err := json.Marshal(setting{DSN: dsn, By: by, At: time.Now().UTC()})
 	if err != nil {
@@ -137,7 +138,7 @@ func (s *Sink) Set(ctx context.Context, dsn string, anyway bool, by string) (doc
 		return out, err
 	}
 	out.On = true
-	if tried == nil {
+	if testErr == nil {
 		s.createTables(ctx, dsn)
 	}
 	return out, nil
@@ -152,7 +153,7 @@ func (s *Sink) createTables(ctx context.Context, dsn string) {
 	}
 	defer p.close()
 	if err := p.transact(ctx, func(tx pgx.Tx) error { return p.ensureSchema(ctx, tx) }); err != nil {
-		s.cfg.Logger.Warn("cannot make the tables now; trying again", "at", p.name, "error", p.classifyError(err))
+		s.cfg.Logger.Warn("creating tables failed; retrying", "at", p.name, "error", p.classifyError(err))
 	}
 }
 
@@ -161,7 +162,7 @@ func (s *Sink) Off(ctx context.Context) error {
 	return s.cfg.State.Delete(ctx, settingKind, settingKey)
 }
 
-var errRollback = errors.New("only a trial")
+var errRollback = errors.New("connection test rolled back")
 
 // Test checks a database by creating the tables and writing a document in a transaction that it rolls back. With
 // an empty dsn it tests the configured database.
@@ -169,7 +170,7 @@ func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
 	if dsn == "" {
 		p := s.db.Load()
 		if p == nil {
-			return doc.Postgres{}, doc.Errorf(doc.Invalid, "no database is set: name one with recto postgres set")
+			return doc.Postgres{}, doc.Errorf(doc.Invalid, "no database is configured: configure one with recto postgres set")
 		}
 		dsn = p.dsn
 	}
@@ -206,7 +207,7 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	p := s.db.Load()
 	if p == nil {
 		if _, _, on := s.cfg.State.Get(settingKind, settingKey); on && s.log.Load() != nil {
-			return doc.Postgres{On: true, State: doc.CopyAway, Behind: -1, Detail: "this member cannot use the address that is set: see that the files which it names are here, too; after a backup was restored, set it again"}
+			return doc.Postgres{On: true, State: doc.CopyAway, Behind: -1, Detail: "this node cannot use the configured address: check that any files it refers to exist on this node too; after restoring a backup, set the address again"}
 		}
 		return doc.Postgres{}
 	}
@@ -234,24 +235,24 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	p.mu.Lock()
 	at, written, last := p.seen, p.written, p.last
 	if p.views.err != nil {
-		out.Detail = "the views of document types are not up to date: a DBA runs recto postgres sql | psql"
+		out.Detail = "the views of document types are out of date: ask a DBA to run recto postgres sql | psql"
 	}
 	p.mu.Unlock()
-	try, cancel := context.WithTimeout(ctx, statusTimeout)
+	queryCtx, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	now, copied, err := readPosition(try, p.pool)
-	if err != nil && p.lacksTables(try) {
+	stored, copied, err := readPosition(queryCtx, p.pool)
+	if err != nil && p.lacksTables(queryCtx) {
 		if written != (record.Position{}) {
 			p.restartSession() // the tables were dropped: recreate them and copy everything
 		}
 		return out
 	}
 	if err == nil {
-		at, out.CopiedAt = now, &copied
+		at, out.CopiedAt = stored, &copied
 		p.mu.Lock()
-		p.seen = now
+		p.seen = stored
 		p.mu.Unlock()
-		if written != (record.Position{}) && (now.Log != written.Log || now.Seq < written.Seq) {
+		if written != (record.Position{}) && (stored.Log != written.Log || stored.Seq < written.Seq) {
 			p.restartSession() // restored from a backup, or restarted without its last commits
 			p.mu.Lock()
 			p.needsReconcile = true

@@ -79,12 +79,13 @@ var (
 // New returns a sink that is switched off until Start is called.
 func New(cfg Config) *Sink { return &Sink{cfg: cfg, tasks: background.New()} }
 
-var errOff = errors.New("no database is set")
+var errOff = errors.New("no database is configured")
 
 // Name implements record.Sink.
 func (s *Sink) Name() string { return Name }
 
-// On implements record.Switched.
+// On reports whether a database is configured. If so, it returns a child of ctx that is cancelled when the setting
+// changes or copying must restart, and a function that releases it. It implements record.Switched.
 func (s *Sink) On(ctx context.Context) (context.Context, func(), bool) {
 	p := s.db.Load()
 	if p == nil {
@@ -94,7 +95,8 @@ func (s *Sink) On(ctx context.Context) (context.Context, func(), bool) {
 	return on, done, true
 }
 
-// Position implements record.Positioned. It creates the tables if they do not exist.
+// Position returns the log position up to which documents have been written to the database, creating the tables
+// if they do not exist. It implements record.Positioned.
 func (s *Sink) Position(ctx context.Context) (record.Position, error) {
 	p := s.db.Load()
 	if p == nil {
@@ -115,6 +117,7 @@ func (s *Sink) Position(ctx context.Context) (record.Position, error) {
 	return at, p.recordAttempt(err, true)
 }
 
+// querier runs a single-row query. Both a connection pool and a transaction implement it.
 type querier interface {
 	QueryRow(ctx context.Context, sql string, args ...any) pgx.Row
 }
@@ -138,13 +141,14 @@ func readPosition(ctx context.Context, q querier) (at record.Position, written t
 	var seq int64
 	err = q.QueryRow(ctx, "SELECT log, sequence, written_at FROM recto.position").Scan(&at.Log, &seq, &written)
 	if err != nil {
-		return at, written, fmt.Errorf("ask for the position: %w", err)
+		return at, written, fmt.Errorf("query log position: %w", err)
 	}
 	at.Seq = uint64(seq)
 	return at, written, nil
 }
 
-// Write implements record.Sink.
+// Write stores a batch of revisions in the database and advances the stored log position. It implements
+// record.Sink.
 func (s *Sink) Write(ctx context.Context, b record.Batch) error {
 	p := s.db.Load()
 	if p == nil {
@@ -179,7 +183,8 @@ func (s *Sink) Check(ctx context.Context) error {
 	}))
 }
 
-// Held implements record.Sink.
+// Held returns the latest revision number that the database has for a document, or 0 if it has none. It implements
+// record.Sink.
 func (s *Sink) Held(ctx context.Context, id doc.ID) (record.Held, error) {
 	p := s.db.Load()
 	if p == nil {
@@ -196,8 +201,9 @@ func (s *Sink) Held(ctx context.Context, id doc.ID) (record.Held, error) {
 // callback runs.
 const eachPageSize = 5000
 
-// Each implements record.Sink.
-func (s *Sink) Each(ctx context.Context, part string, fn func(record.Held) error) error {
+// Each calls fn, in ID order, with the ID and latest revision number of every document in the database whose ID
+// begins with prefix. It implements record.Sink.
+func (s *Sink) Each(ctx context.Context, prefix string, fn func(record.Held) error) error {
 	p := s.db.Load()
 	if p == nil {
 		return errOff
@@ -205,9 +211,9 @@ func (s *Sink) Each(ctx context.Context, part string, fn func(record.Held) error
 	for last := ""; ; {
 		var page []record.Held
 		err := p.transact(ctx, func(tx pgx.Tx) error {
-			found, err := tx.Query(ctx, "SELECT document, revision FROM recto.headers WHERE document > $1::text AND starts_with(document, $2::text) ORDER BY document LIMIT $3::int", last, part, eachPageSize)
+			found, err := tx.Query(ctx, "SELECT document, revision FROM recto.headers WHERE document > $1::text AND starts_with(document, $2::text) ORDER BY document LIMIT $3::int", last, prefix, eachPageSize)
 			if err != nil {
-				return fmt.Errorf("ask what is there: %w", err)
+				return fmt.Errorf("list stored documents: %w", err)
 			}
 			page, err = pgx.CollectRows(found, func(r pgx.CollectableRow) (h record.Held, err error) {
 				var revision int64

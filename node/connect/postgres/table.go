@@ -11,6 +11,7 @@ type table struct {
 	compareFilter string // SQL condition that selects the rows to compare, for tables that keep history
 }
 
+// column is the name and SQL type of a table column.
 type column struct{ name, kind string }
 
 // parseColumns parses a list of the form "name type, name type".
@@ -83,14 +84,17 @@ type tableRows struct {
 	cells [][]*string
 }
 
+// newRows returns an empty set of rows for the table.
 func (t table) newRows() *tableRows { return &tableRows{t, make([][]*string, len(t.columns))} }
 
+// add appends one row, given as one value per column in table order. A nil value is NULL.
 func (r *tableRows) add(values ...*string) {
 	for i, v := range values {
 		r.cells[i] = append(r.cells[i], v)
 	}
 }
 
+// len returns the number of rows.
 func (r *tableRows) len() int { return len(r.cells[0]) }
 
 // args returns the parameters for the statement from insertSQL.

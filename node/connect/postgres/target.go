@@ -62,7 +62,7 @@ type attemptResult struct {
 func newTargetDB(dsn, cluster string) (*targetDB, error) {
 	cfg, err := pgxpool.ParseConfig(strings.TrimSpace(dsn))
 	if err != nil { // the error text may contain the password
-		return nil, doc.Errorf(doc.Invalid, "this is no address of a database: write postgres://USER:PASSWORD@HOST:5432/DATABASE, with %%40 for an @ in the password, and files that it names on each member")
+		return nil, doc.Errorf(doc.Invalid, "invalid database address: use the form postgres://USER:PASSWORD@HOST:5432/DATABASE, with %%40 for an @ in the password; any files it refers to must exist on every node")
 	}
 	c := cfg.ConnConfig
 	cfg.MaxConns, cfg.MinConns, cfg.MinIdleConns, cfg.MaxConnIdleTime = maxConns, 0, 0, maxConnIdle
@@ -77,7 +77,7 @@ func newTargetDB(dsn, cluster string) (*targetDB, error) {
 	}
 	pool, err := pgxpool.NewWithConfig(context.Background(), cfg)
 	if err != nil {
-		return nil, doc.Errorf(doc.Invalid, "this address of a database cannot be used")
+		return nil, doc.Errorf(doc.Invalid, "this database address cannot be used")
 	}
 	p := &targetDB{name: displayAddress(c), dsn: dsn, pool: pool, cluster: cluster}
 	p.session, p.endSession = context.WithCancel(context.Background())
@@ -112,7 +112,8 @@ func (p *targetDB) close() {
 	p.pool.Close()
 }
 
-// restartSession cancels the current session, so that the feeder re-reads the position.
+// restartSession cancels the work in progress on the database, so that replication re-reads the stored log
+// position and resumes from there.
 func (p *targetDB) restartSession() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -122,7 +123,8 @@ func (p *targetDB) restartSession() {
 	p.written = record.Position{}
 }
 
-// sessionContext returns a child of ctx that is also cancelled when the current session ends.
+// sessionContext returns a child of ctx that is also cancelled when replication to this database is restarted or
+// stopped, and a function that releases it.
 func (p *targetDB) sessionContext(ctx context.Context) (context.Context, func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -142,9 +144,9 @@ func (p *targetDB) waitBackoff(ctx context.Context) error {
 	return nil
 }
 
-// recordAttempt records the result of a write or, if asking is true, of a position query, and updates the backoff.
-// It returns err with a user-facing message.
-func (p *targetDB) recordAttempt(err error, asking bool) error {
+// recordAttempt records the result of a write or, if isPositionQuery is true, of reading the stored log position,
+// and updates the backoff. It returns err with a user-facing message.
+func (p *targetDB) recordAttempt(err error, isPositionQuery bool) error {
 	err = p.classifyError(err)
 	k, known := errorKindOf(err)
 	if k == kindReadOnly && known {
@@ -152,14 +154,14 @@ func (p *targetDB) recordAttempt(err error, asking bool) error {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.isWriter = p.isWriter || asking
-	if err == nil && asking && !p.last.positionQuery {
+	p.isWriter = p.isWriter || isPositionQuery
+	if err == nil && isPositionQuery && !p.last.positionQuery {
 		if k, known := errorKindOf(p.last.err); known && k == kindUnavailable {
 			p.failed = 0 // reachable again: a growing backoff would stall the copy
 		}
 		return nil // a successful read says nothing about writes
 	}
-	p.last = attemptResult{err, time.Now(), asking}
+	p.last = attemptResult{err, time.Now(), isPositionQuery}
 	if !known || k == kindBadData {
 		p.failed, p.next = 0, time.Time{}
 		return err

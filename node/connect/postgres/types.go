@@ -35,18 +35,18 @@ type typeColumn struct {
 
 // viewColumnFor returns the view column for a field of a document type.
 func viewColumnFor(f doc.FieldSpec) typeColumn {
-	about := cmp.Or(f.Title, strings.ReplaceAll(f.Name, "_", " "))
+	comment := cmp.Or(f.Title, strings.ReplaceAll(f.Name, "_", " "))
 	switch {
 	case f.Type == doc.Table:
-		return typeColumn{f.Name, "jsonb", "rows", about + ": a list of rows."}
+		return typeColumn{f.Name, "jsonb", "rows", comment + ": a list of rows."}
 	case f.Repeated:
-		return typeColumn{f.Name, "text", "all", about + ": one value a line."}
+		return typeColumn{f.Name, "text", "all", comment + ": one value a line."}
 	case f.Type == doc.Money || f.Type == doc.Number || f.Type == doc.Percent:
-		return typeColumn{f.Name, "numeric", "number", about + "."}
+		return typeColumn{f.Name, "numeric", "number", comment + "."}
 	case f.Type == doc.Date:
-		return typeColumn{f.Name, "date", "day", about + "."}
+		return typeColumn{f.Name, "date", "day", comment + "."}
 	}
-	return typeColumn{f.Name, "text", "value", about + "."}
+	return typeColumn{f.Name, "text", "value", comment + "."}
 }
 
 // typeViewsSQL returns the SQL that creates all views, including one per document type, and its digest, which the
@@ -95,25 +95,27 @@ func (s *Sink) syncTypeViews(ctx context.Context) {
 	}
 	sql, digest, err := typeViewsSQL(types)
 	if err != nil {
-		s.cfg.Logger.Error("cannot make the views of document types", "error", err)
+		s.cfg.Logger.Error("cannot build the views of document types", "error", err)
 		return
 	}
 	p.mu.Lock()
-	feeds, last := p.isWriter, p.views
+	writer, last := p.isWriter, p.views
 	p.mu.Unlock()
-	if !feeds {
+	if !writer {
 		return
 	}
 	names := make([]string, 0, len(types))
 	for _, t := range types {
 		names = append(names, t.Name)
 	}
-	var tables, made bool
-	err = p.transact(ctx, func(tx pgx.Tx) error { return tx.QueryRow(ctx, viewsCurrentSQL, digest, names).Scan(&tables, &made) })
-	if err != nil || !tables {
+	var hasTables, upToDate bool
+	err = p.transact(ctx, func(tx pgx.Tx) error {
+		return tx.QueryRow(ctx, viewsCurrentSQL, digest, names).Scan(&hasTables, &upToDate)
+	})
+	if err != nil || !hasTables {
 		return // reported elsewhere, and must be fixed first
 	}
-	if !made {
+	if !upToDate {
 		if last.digest == digest && last.err != nil && time.Since(last.at) < viewRetryInterval {
 			return
 		}
@@ -126,7 +128,7 @@ func (s *Sink) syncTypeViews(ctx context.Context) {
 		return // unavailable: reported elsewhere and retried soon
 	}
 	if err != nil && !errors.Is(err, context.Canceled) {
-		s.cfg.Logger.Warn("the views of document types are not up to date: a DBA runs recto postgres sql | psql", "error", err)
+		s.cfg.Logger.Warn("the views of document types are out of date: ask a DBA to run recto postgres sql | psql", "error", err)
 	}
 	p.mu.Lock()
 	p.views.digest, p.views.at, p.views.err = digest, time.Now(), err

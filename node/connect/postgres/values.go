@@ -54,11 +54,13 @@ func sqlTimestamp(t time.Time) *string {
 	return &s
 }
 
+// sqlInt formats n as the text value of an SQL parameter.
 func sqlInt[T ~int | ~int64 | ~uint64](n T) *string {
 	s := fmt.Sprint(n)
 	return &s
 }
 
+// sqlBool formats b as the text value of an SQL parameter.
 func sqlBool(b bool) *string {
 	s := strconv.FormatBool(b)
 	return &s

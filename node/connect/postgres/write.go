@@ -57,14 +57,15 @@ func (p *targetDB) writeBatch(ctx context.Context, b record.Batch) error {
 	return p.transact(ctx, func(tx pgx.Tx) error { return p.advancePosition(ctx, tx, b) })
 }
 
-// writePart writes revs in one transaction, calling first at its start.
-func (p *targetDB) writePart(ctx context.Context, revs []record.Revision, first func(pgx.Tx) error) error {
+// writePart writes revs in one transaction. It first calls prepare in that transaction, to lock or advance the
+// stored log position.
+func (p *targetDB) writePart(ctx context.Context, revs []record.Revision, prepare func(pgx.Tx) error) error {
 	c, err := buildBatchRows(revs)
 	if err != nil {
 		return &dbError{kindBadData, err.Error()}
 	}
 	return p.transact(ctx, func(tx pgx.Tx) error {
-		if err := first(tx); err != nil {
+		if err := prepare(tx); err != nil {
 			return err
 		}
 		return c.write(ctx, tx)
@@ -95,7 +96,7 @@ func (p *targetDB) lockPosition(ctx context.Context, tx pgx.Tx, b record.Batch) 
 	}
 	tag, err := tx.Exec(ctx, "SELECT FROM recto.position WHERE cluster = $1::text AND log = $2::text AND sequence = $3::bigint FOR SHARE", p.cluster, b.From.Log, int64(b.From.Seq))
 	if err != nil {
-		return fmt.Errorf("hold the position: %w", err)
+		return fmt.Errorf("lock log position: %w", err)
 	}
 	if tag.RowsAffected() == 0 {
 		return record.ErrMoved
@@ -116,7 +117,7 @@ func (p *targetDB) advancePosition(ctx context.Context, tx pgx.Tx, b record.Batc
 	tag, err := tx.Exec(ctx, `UPDATE recto.position SET log = $1::text, sequence = $2::bigint, revised_at = coalesce($3::text::timestamptz, revised_at, (SELECT max(updated_at) FROM recto.headers)), written_at = now()
 		WHERE cluster = $4::text AND log = $5::text AND sequence = $6::bigint`, b.To.Log, int64(b.To.Seq), revised, p.cluster, b.From.Log, int64(b.From.Seq))
 	if err != nil {
-		return fmt.Errorf("move the position: %w", err)
+		return fmt.Errorf("advance log position: %w", err)
 	}
 	if tag.RowsAffected() == 0 {
 		return record.ErrMoved

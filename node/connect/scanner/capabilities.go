@@ -54,15 +54,15 @@ func (f *lenientInt) UnmarshalText(text []byte) error {
 
 // decodeXML decodes a scanner's XML response. It ignores the declared character set, because all relevant values
 // are ASCII.
-func decodeXML(r io.Reader, into any) error {
+func decodeXML(r io.Reader, v any) error {
 	d := xml.NewDecoder(io.LimitReader(r, 1<<20))
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil }
-	return d.Decode(into)
+	return d.Decode(v)
 }
 
 // sourceCaps returns the capabilities of the named paper source, or nil if the scanner lacks that source.
-func (c *capabilities) sourceCaps(from string) *inputCaps {
-	return map[string]*inputCaps{sourceGlass: c.Glass, sourceFeeder: c.Single, sourceDuplex: c.Double}[from]
+func (c *capabilities) sourceCaps(source string) *inputCaps {
+	return map[string]*inputCaps{sourceGlass: c.Glass, sourceFeeder: c.Single, sourceDuplex: c.Double}[source]
 }
 
 // sourceNames returns the names of the scanner's paper sources, the most commonly used first.
@@ -87,16 +87,16 @@ func (c *capabilities) firstSource(matches func(*inputCaps) bool) *inputCaps {
 }
 
 // resolutions returns the selectable resolutions of a paper source, in dots per inch.
-func (c *capabilities) resolutions(from string) (out []int) {
+func (c *capabilities) resolutions(source string) (out []int) {
 	offers := func(in *inputCaps) bool { return in != nil && len(in.Steps)+len(in.Least) > 0 }
-	in := c.sourceCaps(from)
+	in := c.sourceCaps(source)
 	if !offers(in) {
 		in = c.firstSource(offers)
 	}
-	most := c.quirk().maxDPI
+	maxDPI := c.quirk().maxDPI
 	for _, dpi := range []int{75, 100, 150, 200, 300, 400, 600} {
 		ranged := len(in.Least) > 0 && len(in.Most) > 0 && int(in.Least[0]) <= dpi && dpi <= int(in.Most[0])
-		if (most == 0 || dpi <= most) && (slices.Contains(in.Steps, lenientInt(dpi)) || ranged) {
+		if (maxDPI == 0 || dpi <= maxDPI) && (slices.Contains(in.Steps, lenientInt(dpi)) || ranged) {
 			out = append(out, dpi)
 		}
 	}
@@ -111,18 +111,19 @@ func (c *capabilities) resolutions(from string) (out []int) {
 	return out
 }
 
-// nearestResolution returns the supported resolution that is closest to wanted.
-func (c *capabilities) nearestResolution(from string, wanted int) int {
-	return slices.MinFunc(c.resolutions(from), func(a, b int) int { return absDiff(a, wanted) - absDiff(b, wanted) })
+// nearestResolution returns the resolution, in dots per inch, that the paper source supports and that is closest
+// to wanted.
+func (c *capabilities) nearestResolution(source string, wanted int) int {
+	return slices.MinFunc(c.resolutions(source), func(a, b int) int { return absDiff(a, wanted) - absDiff(b, wanted) })
 }
 
 func absDiff(a, b int) int { return max(a-b, b-a) }
 
 // colourMode returns the eSCL colour mode for a colour or greyscale scan, or the other mode if the requested one
 // is not supported.
-func (c *capabilities) colourMode(from string, colour bool) string {
+func (c *capabilities) colourMode(source string, colour bool) string {
 	offers := func(in *inputCaps) bool { return in != nil && len(in.Modes) > 0 }
-	in := c.sourceCaps(from)
+	in := c.sourceCaps(source)
 	if !offers(in) {
 		in = c.firstSource(offers)
 	}

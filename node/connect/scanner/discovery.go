@@ -44,6 +44,7 @@ type mdnsSearch struct {
 	asked map[string]bool
 }
 
+// newMDNSSearch returns an empty mDNS search that sends its queries to the address to.
 func newMDNSSearch(to net.Addr) *mdnsSearch {
 	return &mdnsSearch{to: to, names: map[string]string{}, srv: map[string]*dns.SRV{}, txt: map[string]*dns.TXT{}, from: map[string]netip.Addr{}, asked: map[string]bool{}}
 }
@@ -55,32 +56,32 @@ func discoverScanners(ctx context.Context) ([]Found, error) {
 		return nil, err
 	}
 	s := newMDNSSearch(&net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353})
-	var all sync.WaitGroup
-	heard := false
+	var wg sync.WaitGroup
+	sent := false
 	for _, n := range networks {
 		if n.Flags&(net.FlagUp|net.FlagMulticast) != net.FlagUp|net.FlagMulticast || n.Flags&net.FlagLoopback != 0 {
 			continue
 		}
-		line, err := net.ListenUDP("udp4", nil)
+		conn, err := net.ListenUDP("udp4", nil)
 		if err != nil {
 			continue
 		}
-		p := ipv4.NewPacketConn(line)
-		if p.SetMulticastInterface(&n) != nil || p.SetMulticastTTL(255) != nil || s.sendQueries(line, serviceTypes...) != nil {
-			_ = line.Close() // multicast does not work on this interface
+		p := ipv4.NewPacketConn(conn)
+		if p.SetMulticastInterface(&n) != nil || p.SetMulticastTTL(255) != nil || s.sendQueries(conn, serviceTypes...) != nil {
+			_ = conn.Close() // multicast does not work on this interface
 			continue
 		}
-		heard = true
-		all.Go(func() { s.readResponses(ctx, line) })
+		sent = true
+		wg.Go(func() { s.readResponses(ctx, conn) })
 	}
-	if all.Wait(); !heard {
-		return nil, doc.Errorf(doc.Unavailable, "this machine cannot search its network: enter the address of the scanner")
+	if wg.Wait(); !sent {
+		return nil, doc.Errorf(doc.Unavailable, "this node cannot search its network: enter the address of the scanner")
 	}
 	return s.results(), nil
 }
 
 // sendQueries sends one mDNS query per name: PTR for a service type, ANY for an instance.
-func (s *mdnsSearch) sendQueries(line net.PacketConn, names ...string) error {
+func (s *mdnsSearch) sendQueries(conn net.PacketConn, names ...string) error {
 	for _, name := range names {
 		kind := dns.TypePTR
 		if !slices.Contains(serviceTypes, name) {
@@ -92,7 +93,7 @@ func (s *mdnsSearch) sendQueries(line net.PacketConn, names ...string) error {
 		if err != nil {
 			return err
 		}
-		if _, err := line.WriteTo(raw, s.to); err != nil {
+		if _, err := conn.WriteTo(raw, s.to); err != nil {
 			return err
 		}
 	}
@@ -101,34 +102,34 @@ func (s *mdnsSearch) sendQueries(line net.PacketConn, names ...string) error {
 
 // readResponses processes mDNS responses until discoveryTimeout passes or ctx is cancelled, and then closes the
 // socket.
-func (s *mdnsSearch) readResponses(ctx context.Context, line net.PacketConn) {
-	defer line.Close()
-	defer context.AfterFunc(ctx, func() { _ = line.Close() })()
-	defer time.AfterFunc(discoveryTimeout/3, func() { _ = s.sendQueries(line, serviceTypes...) }).Stop() // the first query may be lost
-	_ = line.SetReadDeadline(time.Now().Add(discoveryTimeout))                                           // a closed socket also ends the loop
+func (s *mdnsSearch) readResponses(ctx context.Context, conn net.PacketConn) {
+	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+	defer time.AfterFunc(discoveryTimeout/3, func() { _ = s.sendQueries(conn, serviceTypes...) }).Stop() // the first query may be lost
+	_ = conn.SetReadDeadline(time.Now().Add(discoveryTimeout))                                           // a closed socket also ends the loop
 	buf := make([]byte, 9000)
 	for {
-		n, from, err := line.ReadFrom(buf)
+		n, from, err := conn.ReadFrom(buf)
 		if err != nil {
 			return
 		}
 		at, err := netip.ParseAddrPort(from.String())
-		answer := new(dns.Msg)
-		if err != nil || answer.Unpack(buf[:n]) != nil {
+		resp := new(dns.Msg)
+		if err != nil || resp.Unpack(buf[:n]) != nil {
 			continue
 		}
-		if more := s.recordResponse(answer, at.Addr().Unmap()); len(more) > 0 {
-			_ = s.sendQueries(line, more...) // on failure the device is omitted
+		if more := s.recordResponse(resp, at.Addr().Unmap()); len(more) > 0 {
+			_ = s.sendQueries(conn, more...) // on failure the device is omitted
 		}
 	}
 }
 
 // recordResponse stores the records of an mDNS response. It returns the instances whose SRV or TXT record must
 // still be queried.
-func (s *mdnsSearch) recordResponse(answer *dns.Msg, from netip.Addr) (more []string) {
+func (s *mdnsSearch) recordResponse(resp *dns.Msg, from netip.Addr) (incomplete []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, r := range slices.Concat(answer.Answer, answer.Ns, answer.Extra) {
+	for _, r := range slices.Concat(resp.Answer, resp.Ns, resp.Extra) {
 		name := strings.ToLower(r.Header().Name)
 		switch r := r.(type) {
 		case *dns.PTR:
@@ -144,10 +145,10 @@ func (s *mdnsSearch) recordResponse(answer *dns.Msg, from netip.Addr) (more []st
 	for name := range s.names {
 		if (s.srv[name] == nil || s.txt[name] == nil) && !s.asked[name] {
 			s.asked[name] = true
-			more = append(more, name)
+			incomplete = append(incomplete, name)
 		}
 	}
-	return more
+	return incomplete
 }
 
 var invalidNameChars = regexp.MustCompile(`[^a-z0-9]+`)
@@ -166,30 +167,30 @@ func (s *mdnsSearch) results() []Found {
 	})
 	for _, name := range devices {
 		srv, txt := s.srv[name], s.txt[name]
-		own, _, _ := strings.Cut(name, "._uscan")
-		if srv == nil || txt == nil || seen[own] {
+		instance, _, _ := strings.Cut(name, "._uscan")
+		if srv == nil || txt == nil || seen[instance] {
 			continue
 		}
-		seen[own] = true
-		says := map[string]string{}
+		seen[instance] = true
+		txtValues := map[string]string{}
 		for _, entry := range txt.Txt {
 			key, value, _ := strings.Cut(unescapeDNS(entry), "=")
-			says[strings.ToLower(key)] = value
+			txtValues[strings.ToLower(key)] = value
 		}
-		scheme, usual := "http", 80
+		scheme, defaultPort := "http", 80
 		if s.names[name] == serviceTypes[1] {
-			scheme, usual = "https", 443
+			scheme, defaultPort = "https", 443
 		}
-		host, at := s.from[name].String(), strings.Trim(cmp.Or(says["rs"], "eSCL"), "/")
+		host, at := s.from[name].String(), strings.Trim(cmp.Or(txtValues["rs"], "eSCL"), "/")
 		address := host
-		if port := int(srv.Port); scheme == "https" || port != usual || at != "eSCL" {
+		if port := int(srv.Port); scheme == "https" || port != defaultPort || at != "eSCL" {
 			address = scheme + "://" + host
-			if port != usual {
+			if port != defaultPort {
 				address += ":" + strconv.Itoa(port)
 			}
 			address += "/" + at
 		}
-		model := cmp.Or(says["ty"], unescapeDNS(own))
+		model := cmp.Or(txtValues["ty"], unescapeDNS(instance))
 		short := strings.Trim(invalidNameChars.ReplaceAllString(strings.ToLower(model), "-"), "-")
 		out = append(out, Found{Name: cmp.Or(short[:min(len(short), 40)], "scanner"), Model: model, Address: address})
 	}

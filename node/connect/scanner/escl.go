@@ -29,8 +29,8 @@ const (
 var (
 	errNoScanner = doc.NewCause("no_scanner", "there is no scanner at this address", "switch on AirPrint, AirScan or eSCL in the device, and compare the address")
 	errBusy      = doc.NewCause("busy", "the scanner is busy", "wait until it is idle, and try again")
-	errEmpty     = doc.NewCause("empty", "there is no paper in the feeder", "put it in until the scanner takes hold of it, and try again")
-	errJam       = doc.NewCause("jam", "paper is jammed in the scanner", "remove it; the pages shown here have arrived, scan the others")
+	errEmpty     = doc.NewCause("empty", "there is no paper in the feeder", "insert the paper until the feeder grips it, and try again")
+	errJam       = doc.NewCause("jam", "paper is jammed in the scanner", "clear the jam; the pages shown here were received, so scan only the others")
 	errCoverOpen = doc.NewCause("open", "the cover of the scanner is open", "close it, and scan the pages that are missing here")
 	errStopped   = doc.NewCause("stopped", "the scanner stopped before the feeder was empty", "scan the pages that are missing here")
 )
@@ -81,8 +81,8 @@ func (d *esclClient) close() { d.client.CloseIdleConnections() }
 
 // doRequest sends an eSCL request, adjusting the Host header for the model's quirks. The caller must close the
 // response body.
-func (d *esclClient) doRequest(ctx context.Context, method string, at *url.URL, body string) (*http.Response, error) {
-	q, err := http.NewRequestWithContext(ctx, method, at.String(), strings.NewReader(body))
+func (d *esclClient) doRequest(ctx context.Context, method string, target *url.URL, body string) (*http.Response, error) {
+	q, err := http.NewRequestWithContext(ctx, method, target.String(), strings.NewReader(body))
 	if err != nil {
 		return nil, err
 	}
@@ -92,8 +92,8 @@ func (d *esclClient) doRequest(ctx context.Context, method string, at *url.URL, 
 	switch quirk := d.quirk(); {
 	case quirk.localhost && method == http.MethodPost:
 		q.Host = "localhost"
-	case quirk.port && at.Port() == "":
-		q.Host = net.JoinHostPort(at.Hostname(), map[string]string{"http": "80", "https": "443"}[at.Scheme])
+	case quirk.port && target.Port() == "":
+		q.Host = net.JoinHostPort(target.Hostname(), map[string]string{"http": "80", "https": "443"}[target.Scheme])
 	}
 	resp, err := d.client.Do(q)
 	return resp, dial.Explain(err)
@@ -135,6 +135,7 @@ func (s scannerStatus) feederError() error {
 	return nil
 }
 
+// feederEmpty reports whether the scanner's document feeder has no paper.
 func (s scannerStatus) feederEmpty() bool { return s.Feeder == "ScannerAdfEmpty" }
 
 // jobAborted reports whether the scanner aborted or cancelled the job with paper still in the feeder.
@@ -149,7 +150,7 @@ func (s scannerStatus) jobAborted(job *url.URL) bool {
 
 // pathOf returns the path of a job URL. The scheme and host are ignored because scanners report unreliable ones.
 func pathOf(address string) string {
-	if _, rest, far := strings.Cut(address, "://"); far {
+	if _, rest, absolute := strings.Cut(address, "://"); absolute {
 		_, address, _ = strings.Cut(rest, "/")
 	}
 	return "/" + strings.TrimLeft(address, "/")
@@ -158,7 +159,7 @@ func pathOf(address string) string {
 // createJob starts a scan job and returns its URL.
 func (d *esclClient) createJob(ctx context.Context, o scanOptions) (*url.URL, error) {
 	if d.sourceCaps(o.From) == nil { // some scanners hang until unplugged if asked for a missing source
-		return nil, doc.Errorf(doc.Invalid, "this scanner cannot take paper in this way: choose another one")
+		return nil, doc.Errorf(doc.Invalid, "this scanner does not support that paper source: choose another one")
 	}
 	if o.From != sourceGlass { // some scanners report an empty feeder as a jam
 		s := d.fetchStatus(ctx)
@@ -196,7 +197,7 @@ func (d *esclClient) createJob(ctx context.Context, o scanOptions) (*url.URL, er
 
 // httpStatusError returns the error shown for an unexpected HTTP status from the scanner.
 func httpStatusError(code int) error {
-	return doc.NewCause("refused", "the scanner answers: HTTP %[1]s", "choose another resolution, or switch it off and on", strconv.Itoa(code))
+	return doc.NewCause("refused", "the scanner responded with HTTP %[1]s", "choose another resolution, or switch it off and on", strconv.Itoa(code))
 }
 
 // scanSettingsXML returns the eSCL ScanSettings document for a job.
@@ -247,8 +248,9 @@ func (d *esclClient) scanSettingsXML(o scanOptions) string {
 // errNoMorePages signals that a job has delivered all its pages.
 var errNoMorePages = errors.New("no more pages")
 
-// nextPage returns the image of a job's next page, or errNoMorePages. had is the number of pages received so far.
-func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, had int) (io.ReadCloser, error) {
+// nextPage returns the image of a scan job's next page, or errNoMorePages. received is the number of pages
+// received so far.
+func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, received int) (io.ReadCloser, error) {
 	for try := 1; ; try++ {
 		resp, err := d.doRequest(ctx, http.MethodGet, job.JoinPath("NextDocument"), "")
 		if err != nil {
@@ -258,22 +260,22 @@ func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, 
 			return resp.Body, nil
 		}
 		_ = resp.Body.Close() // only the status matters
-		if o.From == sourceGlass && had > 0 {
+		if o.From == sourceGlass && received > 0 {
 			return nil, errNoMorePages
 		}
 		code, s := resp.StatusCode, d.fetchStatus(ctx)
 		gone := code == http.StatusNotFound || code == http.StatusGone
-		later := code == http.StatusServiceUnavailable || gone && d.quirk().notFoundWhileBusy && !(s.State == "Idle" && s.feederEmpty())
+		notReady := code == http.StatusServiceUnavailable || gone && d.quirk().notFoundWhileBusy && !(s.State == "Idle" && s.feederEmpty())
 		switch {
 		case s.feederError() != nil:
 			return nil, s.feederError()
-		case later && try < maxPageAttempts:
+		case notReady && try < maxPageAttempts:
 			if !background.Pause(ctx, retryDelay) {
 				return nil, ctx.Err()
 			}
 		case s.jobAborted(job):
 			return nil, errStopped
-		case (gone || code == http.StatusConflict) && had > 0: // some scanners signal the end with 409
+		case (gone || code == http.StatusConflict) && received > 0: // some scanners signal the end with 409
 			return nil, errNoMorePages
 		case s.feederEmpty():
 			return nil, errEmpty
@@ -285,9 +287,10 @@ func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, 
 	}
 }
 
-// deleteJob deletes a job to free the scanner for other users. over indicates that the job ran to completion.
-func (d *esclClient) deleteJob(ctx context.Context, job *url.URL, over bool) {
-	if over && d.quirk().keepJob {
+// deleteJob deletes a scan job to free the scanner for other users. completed indicates that the job delivered all
+// its pages.
+func (d *esclClient) deleteJob(ctx context.Context, job *url.URL, completed bool) {
+	if completed && d.quirk().keepJob {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), controlTimeout)

@@ -53,28 +53,29 @@ type pageView struct {
 	Found    []Found
 }
 
-// Routes implements connect.Connection.
+// Routes returns the routes for managing scanners, for the scan page and its actions, and for discovering scanners
+// on the network.
 func (d *scanService) Routes() []api.Route {
-	again := func(r *api.Request, typed url.Values, wrong string) error {
-		return d.render(r, pageView{Error: wrong, Name: typed.Get("name"), Scanner: typed.Get("scanner")})
+	redisplay := func(r *api.Request, values url.Values, errMsg string) error {
+		return d.render(r, pageView{Error: errMsg, Name: values.Get("name"), Scanner: values.Get("scanner")})
 	}
-	form := func(path, about string, do func(r *api.Request, typed url.Values) error) api.Route {
-		return forms.Form{Path: scanPath + path, Action: auditAction, Summary: about, Perm: auth.Submit, Again: again, Do: func(r *api.Request, typed url.Values) (string, error) {
-			return scanPath, do(r, typed)
+	form := func(path, summary string, do func(r *api.Request, values url.Values) error) api.Route {
+		return forms.Form{Path: scanPath + path, Action: auditAction, Summary: summary, Perm: auth.Submit, Again: redisplay, Do: func(r *api.Request, values url.Values) (string, error) {
+			return scanPath, do(r, values)
 		}}.Route()
 	}
-	change := func(what, about string) api.Route {
-		return form("/sheets/:sheet/"+what, about, func(r *api.Request, _ url.Values) error {
+	change := func(action, summary string) api.Route {
+		return form("/sheets/:sheet/"+action, summary, func(r *api.Request, _ url.Values) error {
 			id, err := r.Param("sheet")
 			if err != nil {
 				return err
 			}
-			return d.trayFor(r.Who().String()).editPage(id, what)
+			return d.trayFor(r.Who().String()).editPage(id, action)
 		})
 	}
-	send := forms.Form{Path: scanPath + "/send", Action: auditAction, Summary: "make a document of the pages that were scanned", Perm: auth.Submit, Again: again, Do: d.handleSubmit}.Route()
+	send := forms.Form{Path: scanPath + "/send", Action: auditAction, Summary: "make a document of the pages that were scanned", Perm: auth.Submit, Again: redisplay, Do: d.handleSubmit}.Route()
 	send.Long = true
-	search := forms.Form{Path: scanPath + "/find", Action: "scanner.find", Summary: "search the network for scanners", Perm: auth.Maintain, Again: again, Do: func(r *api.Request, _ url.Values) (string, error) {
+	search := forms.Form{Path: scanPath + "/find", Action: "scanner.find", Summary: "search the network for scanners", Perm: auth.Maintain, Again: redisplay, Do: func(r *api.Request, _ url.Values) (string, error) {
 		found, err := d.discoverNew(r.Context())
 		if err != nil {
 			return "", err
@@ -102,7 +103,7 @@ func (d *scanService) Routes() []api.Route {
 	)
 }
 
-// handleScan parses the scan form and starts a pass. The pressed button selects a preview, back sides, or where
+// handleScan parses the scan form and starts a scan. The pressed button selects a preview, back sides, or where
 // the pages are inserted.
 func (d *scanService) handleScan(r *api.Request, v url.Values) error {
 	dpi, err := strconv.Atoi(cmp.Or(v.Get("dpi"), "300"))
@@ -156,7 +157,8 @@ func (d *scanService) handleImage(r *api.Request) error {
 	return r.Send("image/jpeg", raw)
 }
 
-// render renders the scan page with the user's tray and the options of the selected scanner.
+// render renders the scan page with the user's scanned but unsubmitted pages and the options of the selected
+// scanner.
 func (d *scanService) render(r *api.Request, v pageView) error {
 	v.Frame = r.Frame("overview")
 	all := namedKind.Settings(d.site)

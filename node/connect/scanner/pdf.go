@@ -42,35 +42,35 @@ func (s *scannedPage) readImageHeader() error {
 
 // buildPDF returns a PDF that embeds the pages' JPEG images unchanged. The PDF is streamed, so at most one page is
 // in memory.
-func buildPDF(sheets []*scannedPage) io.Reader {
+func buildPDF(pages []*scannedPage) io.Reader {
 	var parts []io.Reader
 	var offsets []int64
-	at := int64(0)
+	pos := int64(0)
 	text := func(format string, values ...any) {
 		s := fmt.Sprintf(format, values...)
-		parts, at = append(parts, strings.NewReader(s)), at+int64(len(s))
+		parts, pos = append(parts, strings.NewReader(s)), pos+int64(len(s))
 	}
 	object := func(format string, values ...any) {
-		offsets = append(offsets, at)
+		offsets = append(offsets, pos)
 		text("%d 0 obj\n"+format, append([]any{len(offsets)}, values...)...)
 	}
 	text("%%PDF-1.7\n")
 	var kids strings.Builder
-	for n := range sheets {
+	for n := range pages {
 		fmt.Fprintf(&kids, " %d 0 R", 3+3*n)
 	}
 	object("<</Type /Catalog /Pages 2 0 R>>\nendobj\n")
-	object("<</Type /Pages /Kids [%s] /Count %d>>\nendobj\n", kids.String(), len(sheets))
-	for n, s := range sheets {
+	object("<</Type /Pages /Kids [%s] /Count %d>>\nendobj\n", kids.String(), len(pages))
+	for n, s := range pages {
 		w, h := float64(s.width)*72/float64(s.dpi), float64(s.height)*72/float64(s.dpi)
 		draw := fmt.Sprintf("%.2f 0 0 %.2f 0 0 cm /I Do", w, h)
 		object("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</I %d 0 R>>>>>>\nendobj\n", w, h, 4+3*n, 5+3*n)
 		object("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(draw), draw)
 		object("<</Type /XObject /Subtype /Image /Width %d /Height %d /ColorSpace %s /BitsPerComponent 8 /Filter /DCTDecode /Length %d>>\nstream\n", s.width, s.height, s.colours, s.size)
-		parts, at = append(parts, io.NewSectionReader(s.file, 0, s.size)), at+s.size
+		parts, pos = append(parts, io.NewSectionReader(s.file, 0, s.size)), pos+s.size
 		text("\nendstream\nendobj\n")
 	}
-	table := at
+	table := pos
 	text("xref\n0 %d\n0000000000 65535 f \n", len(offsets)+1)
 	for _, offset := range offsets {
 		text("%010d 00000 n \n", offset)

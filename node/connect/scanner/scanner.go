@@ -48,36 +48,36 @@ type Scanner struct {
 	Trust   string `json:"trust,omitempty"`
 }
 
-// At implements connect.System.
+// At returns the scanner's address as entered. It implements connect.System.
 func (s Scanner) At() string { return s.Address }
 
-// Check implements connect.System.
+// Check returns Invalid if the scanner's address or certificate is malformed.
 func (s Scanner) Check() error {
-	_, to, err := s.endpoint()
+	_, target, err := s.endpoint()
 	if err != nil {
 		return err
 	}
-	return to.Check()
+	return target.Check()
 }
 
 // endpoint returns the URL of the scanner's eSCL service and a connection policy that allows the configured IP
 // address.
 func (s Scanner) endpoint() (*url.URL, dial.Target, error) {
-	wrong := doc.Errorf(doc.Invalid, "enter the IP address of the scanner: 10.0.0.20")
-	typed := strings.TrimSpace(s.Address)
-	if ip, err := netip.ParseAddr(typed); err == nil && ip.Is6() {
-		typed = "[" + strings.ReplaceAll(typed, "%", "%25") + "]"
+	errInvalid := doc.Errorf(doc.Invalid, "enter the IP address of the scanner: 10.0.0.20")
+	address := strings.TrimSpace(s.Address)
+	if ip, err := netip.ParseAddr(address); err == nil && ip.Is6() {
+		address = "[" + strings.ReplaceAll(address, "%", "%25") + "]"
 	}
-	if !strings.Contains(typed, "://") {
-		typed = "http://" + typed
+	if !strings.Contains(address, "://") {
+		address = "http://" + address
 	}
-	u, err := url.Parse(typed)
+	u, err := url.Parse(address)
 	if err != nil || u.User != nil || u.RawQuery != "" || u.Scheme != "http" && u.Scheme != "https" {
-		return nil, dial.Target{}, wrong
+		return nil, dial.Target{}, errInvalid
 	}
 	ip, err := netip.ParseAddr(u.Hostname())
 	if err != nil {
-		return nil, dial.Target{}, wrong
+		return nil, dial.Target{}, errInvalid
 	}
 	if strings.Trim(u.Path, "/") == "" {
 		u.Path = "/eSCL"
@@ -85,7 +85,7 @@ func (s Scanner) endpoint() (*url.URL, dial.Target, error) {
 	return u, dial.Target{Private: []string{ip.WithZone("").String()}, CA: s.Trust, Plain: u.Scheme == "http"}, nil
 }
 
-// Test implements connect.System.
+// Test checks that an eSCL scanner responds at the address, by fetching its capabilities.
 func (s Scanner) Test(ctx context.Context) error {
 	_, err := s.openClient(ctx)
 	return err

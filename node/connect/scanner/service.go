@@ -44,23 +44,26 @@ type probeResult struct {
 	err      error
 }
 
-func newScanService(s connect.Site, set connect.Connection) *scanService {
-	return &scanService{Connection: set, site: s, work: background.New(), trays: map[string]*tray{}, probes: map[string]*probeResult{}}
+// newScanService returns a scanService that extends conn, the connection that manages the configured scanners,
+// with scanning from the browser.
+func newScanService(s connect.Site, conn connect.Connection) *scanService {
+	return &scanService{Connection: conn, site: s, work: background.New(), trays: map[string]*tray{}, probes: map[string]*probeResult{}}
 }
 
-// Start implements connect.Connection.
+// Start starts the scanner connections and a periodic task that discards the scanned pages of users who have been
+// idle for 12 hours.
 func (d *scanService) Start() {
 	d.Connection.Start()
 	d.work.Every(cleanupInterval, func(context.Context) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		for who, t := range d.trays {
+		for user, t := range d.trays {
 			t.mu.Lock()
-			left := t.stop == nil && time.Since(t.used) > trayLifetime
+			abandoned := t.stop == nil && time.Since(t.used) > trayLifetime
 			t.mu.Unlock()
-			if left {
+			if abandoned {
 				t.clear()
-				delete(d.trays, who)
+				delete(d.trays, user)
 			}
 		}
 	})
@@ -78,14 +81,14 @@ func (d *scanService) Stop() {
 	d.Connection.Stop()
 }
 
-// trayFor returns a user's tray, creating it if necessary.
-func (d *scanService) trayFor(who string) *tray {
+// trayFor returns the tray that holds a user's scanned but unsubmitted pages, creating it if necessary.
+func (d *scanService) trayFor(user string) *tray {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	t := d.trays[who]
+	t := d.trays[user]
 	if t == nil {
 		t = &tray{used: time.Now(), lastOptions: scanOptions{DPI: 300, Colour: true}}
-		d.trays[who] = t
+		d.trays[user] = t
 	}
 	return t
 }
@@ -100,7 +103,7 @@ func (d *scanService) cachedProbe(name string, s Scanner) probeResult {
 		k = &probeResult{scanner: s}
 		d.probes[name] = k
 	}
-	if old := time.Since(k.at); !k.inFlight && (old > capabilitiesTTL || k.err != nil && old > 5*time.Second) {
+	if age := time.Since(k.at); !k.inFlight && (age > capabilitiesTTL || k.err != nil && age > 5*time.Second) {
 		k.inFlight = true
 		d.work.Go(func(ctx context.Context) {
 			device, err := s.openClient(ctx)
@@ -116,51 +119,53 @@ func (d *scanService) cachedProbe(name string, s Scanner) probeResult {
 	return *k
 }
 
-// startScan starts a scan pass in the background. Its pages appear in the user's tray as they arrive.
-func (d *scanService) startScan(who, name string, o scanOptions, p *scanPass) error {
+// startScan starts a scan on the named scanner in the background. The pages are added to the user's unsubmitted
+// pages as they arrive, at the position that pass specifies.
+func (d *scanService) startScan(user, name string, opts scanOptions, pass *scanPass) error {
 	s, ok := namedKind.Settings(d.site)[name]
 	if !ok {
 		return doc.Errorf(doc.NotFound, "there is no scanner %s: an admin may have removed it", name)
 	}
-	t := d.trayFor(who)
+	t := d.trayFor(user)
 	ctx, stop := context.WithCancel(context.Background())
-	if err := t.beginPass(stop, name, o, p); err != nil {
+	if err := t.beginPass(stop, name, opts, pass); err != nil {
 		stop()
 		return err
 	}
-	d.work.Go(func(own context.Context) {
-		defer context.AfterFunc(own, stop)()
-		err := d.fetchPages(ctx, t, s, o, p)
-		cut := err != nil
+	d.work.Go(func(workerCtx context.Context) {
+		defer context.AfterFunc(workerCtx, stop)()
+		err := d.fetchPages(ctx, t, s, opts, pass)
+		interrupted := err != nil
 		if ctx.Err() != nil { // cancelled
 			err = nil
 		}
 		if err != nil {
 			d.site.Logger.Warn("a scan ended early", "scanner", name, "error", err)
 		}
-		t.endPass(p, cut, err)
+		t.endPass(pass, interrupted, err)
 	})
 	return nil
 }
 
-// fetchPages runs a scan job and adds each page to the tray.
-func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, o scanOptions, p *scanPass) error {
+// fetchPages runs a scan job on scanner s and adds each page to t, the user's unsubmitted pages, at the position
+// that pass specifies.
+func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, opts scanOptions, pass *scanPass) error {
 	device, err := s.openClient(ctx)
 	if err != nil {
 		return err
 	}
 	defer device.close()
-	job, err := device.createJob(ctx, o)
+	job, err := device.createJob(ctx, opts)
 	if err != nil {
 		return err
 	}
-	over := false
-	defer func() { device.deleteJob(ctx, job, over) }()
-	for had := 0; ; had++ {
+	completed := false
+	defer func() { device.deleteJob(ctx, job, completed) }()
+	for received := 0; ; received++ {
 		began := time.Now()
-		page, err := device.nextPage(ctx, job, o, had)
+		page, err := device.nextPage(ctx, job, opts, received)
 		if errors.Is(err, errNoMorePages) {
-			over = true
+			completed = true
 			return nil
 		}
 		if err != nil {
@@ -173,9 +178,9 @@ func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, o scan
 		if err != nil {
 			return err
 		}
-		sheet.dpi = device.nearestResolution(o.From, o.DPI)
-		t.insertPage(sheet, o, p)
-		if device.quirk().slow && o.From != sourceGlass && !background.Pause(ctx, min(retryDelay, time.Since(began)/2)) {
+		sheet.dpi = device.nearestResolution(opts.From, opts.DPI)
+		t.insertPage(sheet, opts, pass)
+		if device.quirk().slow && opts.From != sourceGlass && !background.Pause(ctx, min(retryDelay, time.Since(began)/2)) {
 			return ctx.Err()
 		}
 	}
@@ -185,27 +190,27 @@ func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, o scan
 // limits.
 func (d *scanService) spoolPage(page io.ReadCloser, t *tray) (*scannedPage, error) {
 	defer page.Close()
-	room, err := d.site.Deliver.Room()
-	if err == nil && room <= 0 {
+	free, err := d.site.Deliver.Room()
+	if err == nil && free <= 0 {
 		err = syscall.ENOSPC
 	}
 	if err != nil {
 		return nil, mapDiskFull(err)
 	}
-	most := min(room, d.site.Deliver.MaxBytes-t.size())
+	limit := min(free, d.site.Deliver.MaxBytes-t.size())
 	file, err := d.site.Deliver.Spool()
 	if err != nil {
 		return nil, mapDiskFull(err)
 	}
 	s := &scannedPage{file: file}
-	s.size, err = io.Copy(io.NewOffsetWriter(file, 0), io.LimitReader(page, most+1))
+	s.size, err = io.Copy(io.NewOffsetWriter(file, 0), io.LimitReader(page, limit+1))
 	switch {
 	case errors.Is(mapDiskFull(err), errDiskFull):
 		err = errDiskFull
 	case err != nil: // connection lost, or scanner switched off
 		err = errIncompleteImage
-	case s.size > most:
-		err = doc.NewCause("too_large", "there is no room for more pages", "send those that are here, then scan the others")
+	case s.size > limit:
+		err = doc.NewCause("too_large", "there is no space for more pages", "send the pages scanned so far, then scan the others")
 	case d.site.Deliver.Unfinished(file, s.size) != "":
 		err = errIncompleteImage
 	default:
@@ -218,7 +223,7 @@ func (d *scanService) spoolPage(page io.ReadCloser, t *tray) (*scannedPage, erro
 	return s, nil
 }
 
-var errDiskFull = doc.NewCause("full", "the disk of Recto is full", "make room, and scan this page again")
+var errDiskFull = doc.NewCause("full", "Recto's disk is full", "free some space, and scan this page again")
 
 // mapDiskFull returns errDiskFull if err means that disk space or quota is exhausted, and err otherwise.
 func mapDiskFull(err error) error {
@@ -228,14 +233,15 @@ func mapDiskFull(err error) error {
 	return err
 }
 
-// submitTray submits all pages in a user's tray as one PDF. It returns once the document is stored durably.
-func (d *scanService) submitTray(ctx context.Context, who string, delivery doc.Delivery) (doc.Receipt, error) {
-	t := d.trayFor(who)
+// submitTray submits all the pages that a user has scanned as one PDF. It returns once the document is stored
+// durably.
+func (d *scanService) submitTray(ctx context.Context, user string, delivery doc.Delivery) (doc.Receipt, error) {
+	t := d.trayFor(user)
 	all, err := t.takePages()
 	if err != nil {
 		return doc.Receipt{}, err
 	}
-	delivery.Channel, delivery.Sender = "station", who
+	delivery.Channel, delivery.Sender = "station", user
 	sent, err := d.site.Deliver.Submit(ctx, buildPDF(all), delivery)
 	t.finishSubmit(all, sent, err)
 	return sent, err
@@ -248,15 +254,15 @@ func (d *scanService) discoverNew(ctx context.Context) ([]Found, error) {
 	for name := range d.site.State.List(kindName) {
 		taken[name] = true
 	}
-	set := slices.Collect(maps.Values(namedKind.Settings(d.site)))
+	configured := slices.Collect(maps.Values(namedKind.Settings(d.site)))
 	out := []Found{}
 	for _, f := range all {
-		if slices.ContainsFunc(set, func(s Scanner) bool { return s.Address == f.Address }) {
+		if slices.ContainsFunc(configured, func(s Scanner) bool { return s.Address == f.Address }) {
 			continue
 		}
-		own := f.Name
+		baseName := f.Name
 		for n := 2; taken[f.Name]; n++ {
-			f.Name = own + "-" + strconv.Itoa(n)
+			f.Name = baseName + "-" + strconv.Itoa(n)
 		}
 		taken[f.Name] = true
 		out = append(out, f)

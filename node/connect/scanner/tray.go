@@ -38,41 +38,42 @@ type scanPass struct {
 	back    bool   // the back sides of the last pass, in reverse order
 }
 
-// beginPass reserves the tray for a pass. It fails if a pass is running or p refers to pages that are not in the
-// tray.
-func (t *tray) beginPass(stop context.CancelFunc, device string, o scanOptions, p *scanPass) error {
+// beginPass marks a scan as running for this user; stop cancels that scan. It fails if a scan is already running
+// or pass refers to pages that are not in the tray.
+func (t *tray) beginPass(stop context.CancelFunc, device string, opts scanOptions, pass *scanPass) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.stop != nil {
 		return doc.Errorf(doc.Conflict, "a scan is still running: wait until it is over")
 	}
-	if p.back && len(t.fronts) == 0 {
+	if pass.back && len(t.fronts) == 0 {
 		return doc.Errorf(doc.Conflict, "scan the front sides first")
 	}
-	for _, id := range []string{p.replace, p.after} {
+	for _, id := range []string{pass.replace, pass.after} {
 		if id != "" && t.indexOf(id) < 0 {
 			return errPageNotFound
 		}
 	}
-	if o.From == sourceFeeder && *p == (scanPass{}) && (!t.interrupted || t.backs > 0) {
+	if opts.From == sourceFeeder && *pass == (scanPass{}) && (!t.interrupted || t.backs > 0) {
 		t.fronts, t.backs = nil, 0
 	}
 	t.stop, t.lastErr, t.uneven, t.sent, t.device = stop, nil, [2]int{}, doc.Receipt{}, device
-	if !o.preview {
-		t.lastOptions = o
+	if !opts.preview {
+		t.lastOptions = opts
 	}
 	return nil
 }
 
 var errPageNotFound = doc.Errorf(doc.NotFound, "this page is no longer there")
 
-// endPass releases the tray and records the outcome of a pass. cut indicates that the pass ended early.
-func (t *tray) endPass(p *scanPass, cut bool, err error) {
+// endPass marks the user's scan as finished and records its outcome. endedEarly indicates that the scan ended
+// early, and err is the error to show, if any.
+func (t *tray) endPass(pass *scanPass, endedEarly bool, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.stop()
-	t.stop, t.interrupted, t.lastErr, t.used = nil, cut, err, time.Now()
-	if p.back && !cut {
+	t.stop, t.interrupted, t.lastErr, t.used = nil, endedEarly, err, time.Now()
+	if pass.back && !endedEarly {
 		if t.backs != len(t.fronts) {
 			t.uneven = [2]int{len(t.fronts), t.backs}
 		}
@@ -123,13 +124,13 @@ func (t *tray) indexOf(id string) int {
 }
 
 // size returns the total size of the tray's pages in bytes.
-func (t *tray) size() (all int64) {
+func (t *tray) size() (total int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, s := range t.pages {
-		all += s.size
+		total += s.size
 	}
-	return all
+	return total
 }
 
 // pageByID returns the page or preview with the given ID.
@@ -145,8 +146,8 @@ func (t *tray) pageByID(id string) (*scannedPage, error) {
 	return nil, errPageNotFound
 }
 
-// editPage removes a page if what is "remove", and otherwise swaps the page with the preceding one.
-func (t *tray) editPage(id, what string) error {
+// editPage removes a scanned page if action is "remove", and otherwise swaps the page with the preceding one.
+func (t *tray) editPage(id, action string) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.used = time.Now()
@@ -154,7 +155,7 @@ func (t *tray) editPage(id, what string) error {
 	switch {
 	case n < 0:
 		return errPageNotFound
-	case what == "remove":
+	case action == "remove":
 		t.pages[n].discard()
 		t.pages = slices.Delete(t.pages, n, n+1)
 		t.fronts = slices.DeleteFunc(t.fronts, func(f string) bool { return f == id })
@@ -181,18 +182,18 @@ func (t *tray) takePages() ([]*scannedPage, error) {
 
 // finishSubmit discards the pages from takePages after a successful submission, or puts them back in the tray if
 // err is not nil.
-func (t *tray) finishSubmit(all []*scannedPage, sent doc.Receipt, err error) {
+func (t *tray) finishSubmit(pages []*scannedPage, receipt doc.Receipt, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if err != nil {
-		t.pages = append(all, t.pages...)
+		t.pages = append(pages, t.pages...)
 		return
 	}
-	for _, s := range all {
+	for _, s := range pages {
 		s.discard()
 	}
 	t.preview.discard()
-	t.preview, t.fronts, t.backs, t.sent = nil, nil, 0, sent
+	t.preview, t.fronts, t.backs, t.sent = nil, nil, 0, receipt
 }
 
 // cancelScan cancels a running scan. Pages already received are kept.

@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-var errNoCommonCipher = &doc.Error{Code: doc.Forbidden, Message: "the device knows no encryption that Recto offers: update its firmware, or set old_ciphers = true in Recto"}
+var errNoCommonCipher = &doc.Error{Code: doc.Forbidden, Message: "the device supports none of the ciphers that Recto offers: update its firmware, or set old_ciphers = true in Recto"}
 
 // serverTLSConfig returns the TLS configuration for a listener, with legacy versions and ciphers if OldCiphers is
 // set. A handshake without a common cipher is recorded as a refused delivery, because no error message can reach
@@ -27,8 +27,8 @@ func (s *Stations) serverTLSConfig(ctx context.Context, w *protocolServer) (*tls
 	if err != nil {
 		return nil, err
 	}
-	old := s.site.Deliver.Listen.OldCiphers
-	if old {
+	legacy := s.site.Deliver.Listen.OldCiphers
+	if legacy {
 		c.MinVersion = tls.VersionTLS10
 		for _, suite := range append(tls.CipherSuites(), tls.InsecureCipherSuites()...) {
 			c.CipherSuites = append(c.CipherSuites, suite.ID)
@@ -38,7 +38,7 @@ func (s *Stations) serverTLSConfig(ctx context.Context, w *protocolServer) (*tls
 		if clientSupports(c, hello) {
 			return c, nil
 		}
-		if old {
+		if legacy {
 			other, err := s.withRSA(ctx, c)
 			if err != nil || clientSupports(other, hello) {
 				return other, err
@@ -58,8 +58,8 @@ func clientSupports(c *tls.Config, hello *tls.ClientHelloInfo) bool {
 	if c.GetCertificate == nil {
 		return len(c.Certificates) > 0 && nameless.SupportsCertificate(&c.Certificates[0]) == nil
 	}
-	own, err := c.GetCertificate(hello)
-	return err != nil || own == nil || nameless.SupportsCertificate(own) == nil
+	cert, err := c.GetCertificate(hello)
+	return err != nil || cert == nil || nameless.SupportsCertificate(cert) == nil
 }
 
 // withRSA returns a copy of c with a self-signed RSA certificate that all nodes share, for devices without
@@ -72,11 +72,11 @@ func (s *Stations) withRSA(ctx context.Context, c *tls.Config) (*tls.Config, err
 		if err != nil {
 			return nil, err
 		}
-		says := &x509.Certificate{
+		template := &x509.Certificate{
 			Subject: pkix.Name{CommonName: "Recto"}, NotBefore: time.Unix(0, 0), NotAfter: time.Now().AddDate(10, 0, 0), // device clocks are often unset
 			KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageKeyEncipherment, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		}
-		der, err := x509.CreateCertificate(rand.Reader, says, says, key.Public(), key)
+		der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 		if err != nil {
 			return nil, err
 		}
@@ -106,17 +106,18 @@ func (s *Stations) sharedHostKey(ctx context.Context, name string, generate func
 	}
 	raw, err := generate()
 	if err != nil {
-		return nil, fmt.Errorf("make host key: %w", err)
+		return nil, fmt.Errorf("generate host key: %w", err)
 	}
 	err = s.site.State.Put(ctx, hostKeysKind, name, raw, version)
 	if doc.CodeOf(err) == doc.Conflict { // another node stored one first
 		raw, _, _ = s.site.State.Get(hostKeysKind, name)
 	} else if err != nil {
-		return nil, fmt.Errorf("keep host key: %w", err)
+		return nil, fmt.Errorf("store host key: %w", err)
 	}
 	return raw, nil
 }
 
+// encodePrivateKeyPEM encodes a private key as PKCS #8 in PEM format.
 func encodePrivateKeyPEM(key any) ([]byte, error) {
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), err

@@ -21,11 +21,11 @@ import (
 
 // serveFTP serves FTPS on l until l is closed. Plain FTP is accepted only from peers that may send plaintext.
 func (s *Stations) serveFTP(ctx context.Context, l *connListener) error {
-	encrypted, err := s.serverTLSConfig(ctx, s.serverFor("ftp"))
+	tlsCfg, err := s.serverTLSConfig(ctx, s.serverFor("ftp"))
 	if err != nil {
 		return err
 	}
-	d := &ftpDriver{s: s, w: s.serverFor("ftp"), ctx: ctx, l: l, tls: encrypted}
+	d := &ftpDriver{s: s, w: s.serverFor("ftp"), ctx: ctx, l: l, tls: tlsCfg}
 	server := ftp.NewFtpServer(d)
 	if err := server.Listen(); err != nil {
 		return err
@@ -51,11 +51,12 @@ type ftpDriver struct {
 	filesystems map[uint32]*uploadFS
 }
 
-// GetSettings implements ftp.MainDriver.
+// GetSettings returns the FTP server's settings: passive mode only, with the configured public host and port
+// range.
 func (d *ftpDriver) GetSettings() (*ftp.Settings, error) {
 	listen := d.s.site.Deliver.Listen
 	out := &ftp.Settings{
-		Listener: d.l, Banner: "Recto takes documents", DefaultTransferType: ftp.TransferTypeBinary, IdleTimeout: int(idleTimeout.Seconds()),
+		Listener: d.l, Banner: "Recto document upload", DefaultTransferType: ftp.TransferTypeBinary, IdleTimeout: int(idleTimeout.Seconds()),
 		DisableActiveMode: true, // the server never dials out
 	}
 	if ip := net.ParseIP(listen.Host); ip != nil && ip.To4() != nil {
@@ -70,16 +71,18 @@ func (d *ftpDriver) GetSettings() (*ftp.Settings, error) {
 // GetTLSConfig implements ftp.MainDriver.
 func (d *ftpDriver) GetTLSConfig() (*tls.Config, error) { return d.tls, nil }
 
-// ClientConnected implements ftp.MainDriver.
+// ClientConnected returns the greeting for a new FTP client, and requires TLS unless the client's address may use
+// plain text.
 func (d *ftpDriver) ClientConnected(c ftp.ClientContext) (string, error) {
 	d.open.Add(1)
 	if !d.s.allowsPlaintext(c.RemoteAddr()) {
-		return "Recto takes documents", c.SetTLSRequirement(ftp.MandatoryEncryption)
+		return "Recto document upload", c.SetTLSRequirement(ftp.MandatoryEncryption)
 	}
-	return "Recto takes documents", nil
+	return "Recto document upload", nil
 }
 
-// ClientDisconnected implements ftp.MainDriver.
+// ClientDisconnected ends an FTP client's upload session. If its last command requested active mode, it records a
+// refused upload for troubleshooting.
 func (d *ftpDriver) ClientDisconnected(c ftp.ClientContext) {
 	d.mu.Lock()
 	t := d.filesystems[c.ID()]
@@ -94,9 +97,10 @@ func (d *ftpDriver) ClientDisconnected(c ftp.ClientContext) {
 	d.open.Done()
 }
 
-var errActiveFTP = &doc.Error{Code: doc.Invalid, Message: "active FTP is not possible: switch on passive mode (PASV) in the device"}
+var errActiveFTP = &doc.Error{Code: doc.Invalid, Message: "active FTP is not supported: switch on passive mode (PASV) in the device"}
 
-// PreAuthUser implements ftp.MainDriverExtensionUserVerifier.
+// PreAuthUser rejects an FTP sign-in before the password is sent, if the connection is unencrypted and the
+// client's address may not use plain text.
 func (d *ftpDriver) PreAuthUser(c ftp.ClientContext, _ string) error {
 	if c.HasTLSForControl() || d.s.allowsPlaintext(c.RemoteAddr()) {
 		return nil
@@ -104,9 +108,10 @@ func (d *ftpDriver) PreAuthUser(c ftp.ClientContext, _ string) error {
 	return toDeviceError(d.s.recordRefusalFrom(d.w, c.RemoteAddr(), errTLSRequired))
 }
 
-// AuthUser implements ftp.MainDriver.
+// AuthUser authenticates a scanner or copier by user name and password, and returns the virtual file system to
+// which it uploads.
 func (d *ftpDriver) AuthUser(c ftp.ClientContext, name, password string) (ftp.ClientDriver, error) {
-	who, err := d.s.signIn(d.ctx, d.w, name, password, c.RemoteAddr())
+	principal, err := d.s.signIn(d.ctx, d.w, name, password, c.RemoteAddr())
 	if err != nil {
 		return nil, toDeviceError(err)
 	}
@@ -115,7 +120,7 @@ func (d *ftpDriver) AuthUser(c ftp.ClientContext, name, password string) (ftp.Cl
 		return nil, net.ErrClosed
 	}
 	l.markAuthenticated()
-	t := d.s.newUploadFS(d.ctx, d.w, who, l)
+	t := d.s.newUploadFS(d.ctx, d.w, principal, l)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.filesystems == nil {
@@ -187,10 +192,11 @@ type storageExceededError struct{ text string }
 func (e storageExceededError) Error() string        { return e.text }
 func (e storageExceededError) Is(target error) bool { return target == ftp.ErrStorageExceeded }
 
-// GetHandle implements ftp.ClientDriverExtentionFileTransfer.
+// GetHandle opens the named file for an FTP upload, resuming it if flags or offset request that. Downloads are
+// refused.
 func (t ftpFS) GetHandle(name string, flags int, offset int64) (ftp.FileTransfer, error) {
 	if flags&os.O_WRONLY == 0 {
-		return nil, errors.New("files can be delivered here, not fetched")
+		return nil, errors.New("files can only be uploaded here, not downloaded")
 	}
 	f, err := t.create(name, flags&os.O_APPEND != 0 || offset > 0)
 	if err != nil {
@@ -213,15 +219,15 @@ func (f ftpFile) Write(b []byte) (int, error) {
 	return n, toFTPError(err)
 }
 
-// Read implements io.Reader.
+// Read always returns io.EOF, because uploads cannot be read back.
 func (ftpFile) Read([]byte) (int, error) { return 0, io.EOF }
 
-// Seek implements io.Seeker.
+// Seek sets the offset at which an FTP upload resumes. It fails if the offset is beyond the data received so far.
 func (f ftpFile) Seek(to int64, _ int) (int64, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if to > f.size {
-		return 0, errors.New("nothing was kept of this file: send it from its beginning")
+		return 0, errors.New("this upload cannot be resumed: send the file from the beginning")
 	}
 	f.offset = to
 	return to, nil
@@ -240,12 +246,12 @@ func (f ftpFile) Close() error {
 	return toFTPError(f.upload.Close())
 }
 
-// ReadDir implements ftp.ClientDriverExtensionFileList.
+// ReadDir lists a folder of the virtual upload file system for an FTP client.
 func (t ftpFS) ReadDir(name string) ([]os.FileInfo, error) { return t.list(name), nil }
 
-// AllocateSpace implements ftp.ClientDriverExtensionAllocate.
+// AllocateSpace handles the FTP command ALLO: it returns an error if fewer than size bytes are free.
 func (t ftpFS) AllocateSpace(size int) error {
-	if room, err := t.s.site.Deliver.Room(); err == nil && room < int64(size) {
+	if free, err := t.s.site.Deliver.Room(); err == nil && free < int64(size) {
 		return storageExceededError{"the disk of Recto is full"}
 	}
 	return nil
@@ -267,4 +273,4 @@ func (ftpFS) Open(string) (afero.File, error)                       { return nil
 func (ftpFS) OpenFile(string, int, os.FileMode) (afero.File, error) { return nil, errUnused }
 
 // errUnused is returned by methods that the library never calls because GetHandle and ReadDir are implemented.
-var errUnused = errors.New("not possible here")
+var errUnused = errors.New("operation not supported")

@@ -22,35 +22,36 @@ var errTLSRequired = &doc.Error{Code: doc.Forbidden, Message: "encryption (TLS) 
 
 // submitFile submits a file from a device and records the outcome in the counters, the log and the recent
 // arrivals. It fails if the station has been removed.
-func (s *Stations) submitFile(ctx context.Context, w *protocolServer, who auth.Principal, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
-	if !s.site.Deliver.Auth.KeyStillValid(who) {
-		return doc.Receipt{}, s.recordRefusal(w, who, d.Name, errStationRemoved)
+func (s *Stations) submitFile(ctx context.Context, w *protocolServer, principal auth.Principal, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
+	if !s.site.Deliver.Auth.KeyStillValid(principal) {
+		return doc.Receipt{}, s.recordRefusal(w, principal, d.Name, errStationRemoved)
 	}
-	d.Sender = who.String()
+	d.Sender = principal.String()
 	receipt, err := s.site.Deliver.Submit(ctx, r, d)
 	if err != nil {
-		return receipt, s.recordRefusal(w, who, d.Name, err)
+		return receipt, s.recordRefusal(w, principal, d.Name, err)
 	}
 	w.mu.Lock()
 	w.received++
 	w.mu.Unlock()
-	s.site.Logger.Info("a device delivered", "way", w.name, "station", who.Name, "id", receipt.ID, "duplicate", receipt.Duplicate)
-	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: who.Name, Key: who.ID, Name: d.Name, Document: receipt.ID})
+	s.site.Logger.Info("file received from device", "way", w.name, "station", principal.Name, "id", receipt.ID, "duplicate", receipt.Duplicate)
+	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: principal.Name, Key: principal.ID, Name: d.Name, Document: receipt.ID})
 	return receipt, nil
 }
 
 // recordRefusal counts and logs a refused delivery, adds it to the recent arrivals for troubleshooting, and
 // returns err.
-func (s *Stations) recordRefusal(w *protocolServer, who auth.Principal, name string, err error) error {
+func (s *Stations) recordRefusal(w *protocolServer, principal auth.Principal, name string, err error) error {
 	w.mu.Lock()
 	w.refused++
 	w.mu.Unlock()
-	s.site.Logger.Warn("a delivery was refused", "way", w.name, "station", who.Name, "error", err)
-	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: who.Name, Key: who.ID, Name: name, Refused: panelMessage(err)})
+	s.site.Logger.Warn("upload from device refused", "way", w.name, "station", principal.Name, "error", err)
+	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: principal.Name, Key: principal.ID, Name: name, Refused: panelMessage(err)})
 	return err
 }
 
-// recordRefusalFrom is like recordRefusal for an unauthenticated device, identified by its address.
+// recordRefusalFrom counts and logs a refused upload from an unauthenticated device, identified by its address,
+// and returns err.
 func (s *Stations) recordRefusalFrom(w *protocolServer, from net.Addr, err error) error {
 	return s.recordRefusal(w, auth.Principal{Name: peerHost(from)}, "", err)
 }
@@ -58,28 +59,28 @@ func (s *Stations) recordRefusalFrom(w *protocolServer, from net.Addr, err error
 // signIn authenticates a device with its station's user name and password, and checks that it may submit
 // documents.
 func (s *Stations) signIn(ctx context.Context, w *protocolServer, name, password string, from net.Addr) (auth.Principal, error) {
-	who, err := s.site.Deliver.Auth.CheckStation(ctx, name, password, peerHost(from))
-	if err == nil && !who.May(auth.Submit) {
-		err = doc.Errorf(doc.Forbidden, "this sign-in may not deliver documents")
+	principal, err := s.site.Deliver.Auth.CheckStation(ctx, name, password, peerHost(from))
+	if err == nil && !principal.May(auth.Submit) {
+		err = doc.Errorf(doc.Forbidden, "this account may not upload documents")
 	}
 	if err != nil {
 		return auth.Principal{}, s.recordRefusalFrom(w, from, err)
 	}
-	return who, nil
+	return principal, nil
 }
 
 // panelMessage formats err as one line of ASCII for a device's display. It hides the details of internal errors.
 func panelMessage(err error) string {
-	var known *doc.Error
-	if !errors.As(err, &known) || known.Code == doc.Internal {
-		return "Recto cannot take files at the moment: try again later"
+	var docErr *doc.Error
+	if !errors.As(err, &docErr) || docErr.Code == doc.Internal {
+		return "Recto cannot accept files at the moment: try again later"
 	}
 	return strings.Map(func(c rune) rune {
 		if c < ' ' || c > '~' {
 			return ' '
 		}
 		return c
-	}, strings.ReplaceAll(known.Message, "…", "..."))
+	}, strings.ReplaceAll(docErr.Message, "…", "..."))
 }
 
 // isRetryable reports whether a delivery that failed with err may succeed if repeated.
@@ -122,10 +123,10 @@ var priorities = map[string]doc.Priority{"": "", "first": doc.High, "last": doc.
 // parseTarget parses a folder or mailbox name such as "invoice" or "invoices", with an optional priority suffix
 // "+first" or "+last".
 func (s *Stations) parseTarget(ctx context.Context, name string) (p deliveryTarget, err error) {
-	name, when, _ := strings.Cut(strings.ToLower(strings.TrimSpace(name)), "+")
-	p.priority = priorities[when]
-	if _, ok := priorities[when]; !ok {
-		return p, doc.Errorf(doc.Invalid, "+%s is not known: use +first or +last", when)
+	name, suffix, _ := strings.Cut(strings.ToLower(strings.TrimSpace(name)), "+")
+	p.priority = priorities[suffix]
+	if _, ok := priorities[suffix]; !ok {
+		return p, doc.Errorf(doc.Invalid, "unknown suffix +%s: use +first or +last", suffix)
 	}
 	if slices.Contains(genericTargetNames, name) {
 		return p, nil
@@ -150,8 +151,8 @@ func (s *Stations) isLocalDomain(domain string) bool {
 	domain = strings.ToLower(strings.Trim(domain, "[]"))
 	first, _, _ := strings.Cut(domain, ".")
 	self, _ := os.Hostname() // empty on error
-	_, noIP := netip.ParseAddr(strings.TrimPrefix(domain, "ipv6:"))
-	return noIP == nil || slices.Contains([]string{"", "recto", "localhost"}, first) || self != "" && strings.EqualFold(domain, self) ||
+	_, parseErr := netip.ParseAddr(strings.TrimPrefix(domain, "ipv6:"))
+	return parseErr == nil || slices.Contains([]string{"", "recto", "localhost"}, first) || self != "" && strings.EqualFold(domain, self) ||
 		s.site.Deliver.Listen.Host != "" && strings.EqualFold(domain, s.site.Deliver.Listen.Host)
 }
 
@@ -174,6 +175,7 @@ type recentArrivals struct {
 
 const maxRecentArrivals = 100
 
+// add records an upload attempt as the newest, dropping the oldest beyond maxRecentArrivals.
 func (l *recentArrivals) add(a Arrival) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -190,6 +192,7 @@ func (l *recentArrivals) find(matches func(Arrival) bool) *Arrival {
 	return nil
 }
 
+// all returns a copy of the recent upload attempts, newest first.
 func (l *recentArrivals) all() []Arrival {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -66,7 +66,7 @@ func (l *connListener) count() int {
 // shutdown closes the listener and all connections. It waits up to grace for transfers in progress.
 func (l *connListener) shutdown(grace time.Duration) {
 	_ = l.Listener.Close() // it may be closed already
-	over := time.Now().Add(grace)
+	deadline := time.Now().Add(grace)
 	defer time.AfterFunc(grace, l.idle.Broadcast).Stop()
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -74,7 +74,7 @@ func (l *connListener) shutdown(grace time.Duration) {
 	for {
 		busy := 0
 		for c := range l.open {
-			if c.busy > 0 && time.Now().Before(over) {
+			if c.busy > 0 && time.Now().Before(deadline) {
 				busy++
 				continue
 			}
@@ -93,7 +93,7 @@ type deviceConn struct {
 	listener *connListener
 	once     sync.Once
 
-	// Guarded by of.mu.
+	// Guarded by listener.mu.
 	timeout      time.Duration
 	busy         int  // transfers in progress
 	disconnected bool // a read failed: the device has disconnected
@@ -103,11 +103,11 @@ type deviceConn struct {
 func (c *deviceConn) markAuthenticated() { c.setIdleTimeout(idleTimeout) }
 
 // setIdleTimeout changes the idle timeout, including for a read that is already blocked.
-func (c *deviceConn) setIdleTimeout(patience time.Duration) {
+func (c *deviceConn) setIdleTimeout(d time.Duration) {
 	c.listener.mu.Lock()
 	defer c.listener.mu.Unlock()
-	c.timeout = patience
-	_ = c.SetReadDeadline(time.Now().Add(patience)) // fails only on a closed connection
+	c.timeout = d
+	_ = c.SetReadDeadline(time.Now().Add(d)) // fails only on a closed connection
 }
 
 // beginTransfer marks a transfer as in progress, which delays shutdown. The caller calls done once the response

@@ -67,16 +67,16 @@ type setupField struct{ Label, Text string }
 
 // pageRoutes returns the routes of the setup page and of the page with today's scans.
 func (s *Stations) pageRoutes() []api.Route {
-	again := func(r *api.Request, typed url.Values, wrong string) error {
-		return s.render(r, pageView{Error: wrong, Name: typed.Get("name")})
+	redisplay := func(r *api.Request, form url.Values, errMsg string) error {
+		return s.render(r, pageView{Error: errMsg, Name: form.Get("name")})
 	}
-	act := func(path, action, about string, do connect.FormHandler) api.Route {
-		route := connect.FormRoute(setupPath+"/:key/"+path, "key", action, about, do, again)
+	act := func(path, action, summary string, do connect.FormHandler) api.Route {
+		route := connect.FormRoute(setupPath+"/:key/"+path, "key", action, summary, do, redisplay)
 		route.Perm = auth.Keys
 		return route
 	}
-	add := forms.Form{Path: setupPath, Action: "station.add", Summary: "let a scanner or copier deliver by itself", Perm: auth.Keys, Again: again, Do: s.handleAdd}.Route()
-	test := forms.Form{Path: setupPath + "/test", Action: "station.test", Summary: "look whether a device has delivered yet", Perm: auth.Maintain, Again: again, Do: s.handleTest}.Route()
+	add := forms.Form{Path: setupPath, Action: "station.add", Summary: "let a scanner or copier deliver by itself", Perm: auth.Keys, Again: redisplay, Do: s.handleAdd}.Route()
+	test := forms.Form{Path: setupPath + "/test", Action: "station.test", Summary: "look whether a device has delivered yet", Perm: auth.Maintain, Again: redisplay, Do: s.handleTest}.Route()
 	return []api.Route{
 		{Method: "GET", Path: setupPath, Perm: auth.Maintain, Page: true, Summary: "scanners and copiers that deliver by themselves", Handle: func(r *api.Request) error { return s.render(r, pageView{}) }},
 		{Method: "GET", Path: setupPath + "/test", Perm: auth.Maintain, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return s.render(r, pageView{}) }},
@@ -84,8 +84,8 @@ func (s *Stations) pageRoutes() []api.Route {
 		{Method: "GET", Path: todayPath, Perm: auth.Submit, Page: true, Summary: "what became of today's scans of a device", Handle: func(r *api.Request) error {
 			return s.renderToday(r, r.Query("key"), "")
 		}},
-		forms.Form{Path: todayPath + "/password", Action: "document.retry", Summary: "open a file with its password", Perm: auth.Submit, Again: func(r *api.Request, typed url.Values, wrong string) error {
-			return s.renderToday(r, typed.Get("key"), wrong)
+		forms.Form{Path: todayPath + "/password", Action: "document.retry", Summary: "open a file with its password", Perm: auth.Submit, Again: func(r *api.Request, form url.Values, errMsg string) error {
+			return s.renderToday(r, form.Get("key"), errMsg)
 		}, Do: func(r *api.Request, v url.Values) (string, error) {
 			key := v.Get("key")
 			if r.Who().Role == auth.Station {
@@ -107,18 +107,18 @@ func (s *Stations) pageRoutes() []api.Route {
 	}
 }
 
-// renderToday renders today's scans of the station with the given key. A signed-in device sees only its own scans.
-// wrong is an error message to show, if any.
-func (s *Stations) renderToday(r *api.Request, key, wrong string) error {
-	v := todayView{Frame: r.Frame("overview"), Error: wrong}
+// renderToday renders the page with today's scans of the station (scanner or copier) with the given API key ID. A
+// signed-in device sees only its own scans. errMsg is an error message to show, if any.
+func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
+	v := todayView{Frame: r.Frame("overview"), Error: errMsg}
 	all, err := s.site.Deliver.Auth.Stations()
 	if err != nil {
 		return err
 	}
-	if who := r.Who(); who.Role == auth.Station {
-		all = slices.DeleteFunc(all, func(x auth.StationView) bool { return x.Key != who.ID })
+	if principal := r.Who(); principal.Role == auth.Station {
+		all = slices.DeleteFunc(all, func(x auth.StationView) bool { return x.Key != principal.ID })
 	}
-	chosen := max(0, slices.IndexFunc(all, func(x auth.StationView) bool { return x.Key == key }))
+	chosen := max(0, slices.IndexFunc(all, func(x auth.StationView) bool { return x.Key == keyID }))
 	for i, x := range all {
 		v.Devices = append(v.Devices, ui.Option{Value: x.Key, Text: x.Name, Selected: i == chosen})
 	}
@@ -129,8 +129,8 @@ func (s *Stations) renderToday(r *api.Request, key, wrong string) error {
 		}
 	}
 	for _, p := range v.Papers {
-		for i, why := range p.Why {
-			p.Why[i] = r.Said(why) // translated on its own
+		for i, reason := range p.Why {
+			p.Why[i] = r.Said(reason) // translated on its own
 		}
 	}
 	return r.Render(todayTemplate, v)
@@ -166,10 +166,10 @@ func (s *Stations) handleTest(r *api.Request, v url.Values) (string, error) {
 	return "", s.render(r, pageView{New: n})
 }
 
-// buildSetup completes n with the settings to enter into a device for the chosen protocol, in the order that most
-// devices use.
-func (s *Stations) buildSetup(r *api.Request, n deviceSetup) *deviceSetup {
-	w := s.serverFor(n.Way)
+// buildSetup completes setup with the settings to enter into a scanner or copier for the chosen protocol, in the
+// order that most devices use.
+func (s *Stations) buildSetup(r *api.Request, setup deviceSetup) *deviceSetup {
+	w := s.serverFor(setup.Way)
 	host := s.site.Deliver.Listen.Host
 	if u, err := url.Parse(r.Origin()); host == "" && err == nil {
 		host = u.Hostname()
@@ -181,37 +181,37 @@ func (s *Stations) buildSetup(r *api.Request, n deviceSetup) *deviceSetup {
 			host = cmp.Or(firstPrivateIPv4(), host)
 		}
 	}
-	add := func(label, text string) { n.Values = append(n.Values, setupField{label, text}) }
+	add := func(label, text string) { setup.Values = append(setup.Values, setupField{label, text}) }
 	add("server", host)
-	switch n.Way {
+	switch setup.Way {
 	case "smtp":
 		add("port", strconv.Itoa(w.port()))
 		add("security", "STARTTLS")
-		add("user", n.Login)
-		add("password", n.Password)
-		to := n.Type
+		add("user", setup.Login)
+		add("password", setup.Password)
+		to := setup.Type
 		if to == "" {
 			to = "scan"
 		}
 		add("recipient", to+"@recto")
-		add("sender", n.Login+"@recto")
+		add("sender", setup.Login+"@recto")
 	case "sftp", "ftp":
 		add("port", strconv.Itoa(w.port()))
-		if n.Way == "ftp" {
+		if setup.Way == "ftp" {
 			add("security", "TLS (FTPS, explicit)")
 			add("mode", "PASV")
 		}
-		add("user", n.Login)
-		add("password", n.Password)
-		add("folder", "/"+n.Type)
+		add("user", setup.Login)
+		add("password", setup.Password)
+		add("folder", "/"+setup.Type)
 	default:
-		n.Values = nil
+		setup.Values = nil
 		add("address", r.Origin()+"/api/v1/documents/")
-		add("user", n.Login)
-		add("password", n.Password)
+		add("user", setup.Login)
+		add("password", setup.Password)
 	}
-	n.Local = n.Way != "https" && isLoopbackHost(host)
-	return &n
+	setup.Local = setup.Way != "https" && isLoopbackHost(host)
+	return &setup
 }
 
 func isLoopbackHost(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
@@ -227,34 +227,35 @@ func firstPrivateIPv4() string {
 	return ""
 }
 
-// latestArrival returns a station's latest delivery, including those over HTTPS or to another node. If there is
-// none, it returns the latest recent attempt over the protocol way that was refused before sign-in, or nil.
-func (s *Stations) latestArrival(ctx context.Context, key, way string) (*Arrival, error) {
-	here := s.latest.find(func(a Arrival) bool { return a.Key == key && key != "" })
-	papers, err := s.todaysScans(ctx, key)
+// latestArrival returns the latest upload by the device with the given API key ID, including those over HTTPS or
+// to another node. If there is none, it returns the latest recent attempt over protocol that was refused before
+// sign-in, or nil.
+func (s *Stations) latestArrival(ctx context.Context, keyID, protocol string) (*Arrival, error) {
+	local := s.latest.find(func(a Arrival) bool { return a.Key == keyID && keyID != "" })
+	scans, err := s.todaysScans(ctx, keyID)
 	if err != nil && doc.CodeOf(err) != doc.Unavailable {
 		return nil, err
 	}
-	if len(papers) > 0 && papers[0].ID != "" && key != "" && (here == nil || papers[0].At.After(here.At)) {
-		return &Arrival{Key: key, Name: papers[0].Name, Document: papers[0].ID}, nil
+	if len(scans) > 0 && scans[0].ID != "" && keyID != "" && (local == nil || scans[0].At.After(local.At)) {
+		return &Arrival{Key: keyID, Name: scans[0].Name, Document: scans[0].ID}, nil
 	}
-	if here != nil {
-		return here, nil
+	if local != nil {
+		return local, nil
 	}
-	return s.latest.find(func(a Arrival) bool { return a.Key == "" && a.Way == way && time.Since(a.At) < setupWindow }), nil
+	return s.latest.find(func(a Arrival) bool { return a.Key == "" && a.Way == protocol && time.Since(a.At) < setupWindow }), nil
 }
 
 // render renders the setup page with the current protocols, stations and recent deliveries.
 func (s *Stations) render(r *api.Request, v pageView) error {
-	now, err := s.view()
+	current, err := s.view()
 	if err != nil {
 		return err
 	}
 	v.Frame, v.Today = r.Frame(connect.Menu), r.Origin()+todayPath
 	listen := s.site.Deliver.Listen
-	v.Weak = len(now.Ways) > 0 && (listen.Plain || listen.OldCiphers)
-	v.Ways, v.List, v.Latest, v.Off = now.Ways, now.Stations, now.Latest[:min(len(now.Latest), maxArrivalsShown)], len(now.Ways) == 0
-	for _, w := range now.Ways {
+	v.Weak = len(current.Ways) > 0 && (listen.Plain || listen.OldCiphers)
+	v.Ways, v.List, v.Latest, v.Off = current.Ways, current.Stations, current.Latest[:min(len(current.Latest), maxArrivalsShown)], len(current.Ways) == 0
+	for _, w := range current.Ways {
 		v.Choices = append(v.Choices, ui.Option{Value: w.Name})
 	}
 	v.Choices = append(v.Choices, ui.Option{Value: "https"})

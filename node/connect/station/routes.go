@@ -24,7 +24,7 @@ type NewPassword struct {
 	Password string `json:"password"`
 }
 
-// Routes implements connect.Connection.
+// Routes returns the pages and API routes for setting up scanners and copiers and for checking their uploads.
 func (s *Stations) Routes() []api.Route {
 	const base = "/api/v1/stations"
 	return append(s.pageRoutes(), []api.Route{

@@ -35,7 +35,7 @@ func (s *Stations) serveSFTP(ctx context.Context, l *connListener) error {
 		open.Go(func() {
 			defer c.Close()
 			if err := s.serveSSHConn(ctx, *config, unwrapConn(c)); err != nil && !errors.Is(err, io.EOF) {
-				s.site.Logger.Debug("a device ended its connection", "way", "sftp", "from", peerHost(c.RemoteAddr()), "error", err)
+				s.site.Logger.Debug("device connection ended with an error", "way", "sftp", "from", peerHost(c.RemoteAddr()), "error", err)
 			}
 		})
 	}
@@ -56,8 +56,8 @@ func (s *Stations) sshConfig(ctx context.Context) (*ssh.ServerConfig, error) {
 		c.AddHostKey(signer)
 	}
 	if s.site.Deliver.Listen.OldCiphers {
-		now, old := ssh.SupportedAlgorithms(), ssh.InsecureAlgorithms()
-		c.KeyExchanges, c.Ciphers, c.MACs = slices.Concat(now.KeyExchanges, old.KeyExchanges), slices.Concat(now.Ciphers, old.Ciphers), slices.Concat(now.MACs, old.MACs)
+		supported, legacy := ssh.SupportedAlgorithms(), ssh.InsecureAlgorithms()
+		c.KeyExchanges, c.Ciphers, c.MACs = slices.Concat(supported.KeyExchanges, legacy.KeyExchanges), slices.Concat(supported.Ciphers, legacy.Ciphers), slices.Concat(supported.MACs, legacy.MACs)
 	}
 	return c, nil
 }
@@ -81,7 +81,7 @@ func (s *Stations) hostKey(ctx context.Context, name string, generate func() (an
 // requests.
 func (s *Stations) serveSSHConn(ctx context.Context, config ssh.ServerConfig, l *deviceConn) error {
 	w := s.serverFor("sftp")
-	var who auth.Principal
+	var principal auth.Principal
 	check := func(c ssh.ConnMetadata, password string) (*ssh.Permissions, error) {
 		l.setIdleTimeout(idleTimeout) // password checks are queued, so the device may have to wait
 		p, err := s.signIn(ctx, w, c.User(), password, c.RemoteAddr())
@@ -89,7 +89,7 @@ func (s *Stations) serveSSHConn(ctx context.Context, config ssh.ServerConfig, l 
 			l.setIdleTimeout(preAuthTimeout)
 			return nil, err
 		}
-		who = p
+		principal = p
 		return nil, nil
 	}
 	config.PasswordCallback = func(c ssh.ConnMetadata, password []byte) (*ssh.Permissions, error) { return check(c, string(password)) }
@@ -114,23 +114,23 @@ func (s *Stations) serveSSHConn(ctx context.Context, config ssh.ServerConfig, l 
 	open.Go(func() { ssh.DiscardRequests(requests) })
 	for offered := range channels {
 		if offered.ChannelType() != "session" {
-			_ = offered.Reject(ssh.UnknownChannelType, "Recto takes files by SFTP and nothing else")
+			_ = offered.Reject(ssh.UnknownChannelType, "Recto accepts only SFTP uploads")
 			continue
 		}
-		channel, asked, err := offered.Accept()
+		channel, channelReqs, err := offered.Accept()
 		if err != nil {
 			return err
 		}
 		open.Go(func() {
 			defer channel.Close()
-			for r := range asked {
-				files := r.Type == "subsystem" && len(r.Payload) > 4 && string(r.Payload[4:]) == "sftp"
-				if err := r.Reply(files, nil); err != nil {
+			for r := range channelReqs {
+				isSFTP := r.Type == "subsystem" && len(r.Payload) > 4 && string(r.Payload[4:]) == "sftp"
+				if err := r.Reply(isSFTP, nil); err != nil {
 					return
 				}
-				if files {
-					open.Go(func() { ssh.DiscardRequests(asked) })
-					s.serveSFTPChannel(ctx, w, who, l, channel)
+				if isSFTP {
+					open.Go(func() { ssh.DiscardRequests(channelReqs) })
+					s.serveSFTPChannel(ctx, w, principal, l, channel)
 					return
 				}
 			}
@@ -140,8 +140,8 @@ func (s *Stations) serveSSHConn(ctx context.Context, config ssh.ServerConfig, l 
 }
 
 // serveSFTPChannel runs the SFTP protocol on an SSH channel until the client ends it.
-func (s *Stations) serveSFTPChannel(ctx context.Context, w *protocolServer, who auth.Principal, l *deviceConn, channel ssh.Channel) {
-	t := s.newUploadFS(ctx, w, who, l)
+func (s *Stations) serveSFTPChannel(ctx context.Context, w *protocolServer, principal auth.Principal, l *deviceConn, channel ssh.Channel) {
+	t := s.newUploadFS(ctx, w, principal, l)
 	defer t.closeSession()
 	h := sftpFS{t}
 	err := sftp.NewRequestServer(channel, sftp.Handlers{FileGet: h, FilePut: h, FileCmd: h, FileList: h}).Serve()
@@ -168,15 +168,15 @@ func toDeviceError(err error) error {
 type sftpFile struct{ *upload }
 
 // WriteAt implements io.WriterAt.
-func (f sftpFile) WriteAt(b []byte, at int64) (int, error) {
-	n, err := f.upload.WriteAt(b, at)
+func (f sftpFile) WriteAt(b []byte, off int64) (int, error) {
+	n, err := f.upload.WriteAt(b, off)
 	return n, toDeviceError(err)
 }
 
 // Close implements io.Closer.
 func (f sftpFile) Close() error { return toDeviceError(f.upload.Close()) }
 
-// Filewrite implements sftp.FileWriter.
+// Filewrite opens a file for an SFTP upload, resuming an unfinished one unless the client requests truncation.
 func (t sftpFS) Filewrite(r *sftp.Request) (io.WriterAt, error) {
 	f, err := t.create(r.Filepath, !r.Pflags().Trunc)
 	if err != nil {
@@ -185,12 +185,13 @@ func (t sftpFS) Filewrite(r *sftp.Request) (io.WriterAt, error) {
 	return sftpFile{f}, nil
 }
 
-// Fileread implements sftp.FileReader.
+// Fileread refuses all SFTP downloads.
 func (sftpFS) Fileread(*sftp.Request) (io.ReaderAt, error) {
 	return nil, sftp.ErrSSHFxPermissionDenied
 }
 
-// Filecmd implements sftp.FileCmder.
+// Filecmd handles the SFTP commands that rename and remove files and create folders. It ignores Setstat and Rmdir,
+// and rejects all others.
 func (t sftpFS) Filecmd(r *sftp.Request) error {
 	switch r.Method {
 	case "Rename", "PosixRename":
@@ -206,7 +207,7 @@ func (t sftpFS) Filecmd(r *sftp.Request) error {
 	return sftp.ErrSSHFxOpUnsupported
 }
 
-// Filelist implements sftp.FileLister.
+// Filelist answers an SFTP request to list a folder or to stat a file.
 func (t sftpFS) Filelist(r *sftp.Request) (sftp.ListerAt, error) {
 	if r.Method == "List" {
 		return fileList(t.list(r.Filepath)), nil
@@ -218,16 +219,17 @@ func (t sftpFS) Filelist(r *sftp.Request) (sftp.ListerAt, error) {
 	return fileList{one}, nil
 }
 
-// fileList implements sftp.ListerAt.
+// fileList is the result of an SFTP listing or stat request. It implements sftp.ListerAt.
 type fileList []os.FileInfo
 
-// ListAt implements sftp.ListerAt.
-func (e fileList) ListAt(to []os.FileInfo, from int64) (int, error) {
-	if from >= int64(len(e)) {
+// ListAt copies the entries from index offset onwards into dst and returns their number, with io.EOF if they do
+// not fill dst.
+func (e fileList) ListAt(dst []os.FileInfo, offset int64) (int, error) {
+	if offset >= int64(len(e)) {
 		return 0, io.EOF
 	}
-	n := copy(to, e[from:])
-	if n < len(to) {
+	n := copy(dst, e[offset:])
+	if n < len(dst) {
 		return n, io.EOF
 	}
 	return n, nil

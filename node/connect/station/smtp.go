@@ -39,19 +39,19 @@ func (s *Stations) serveSMTP(ctx context.Context, l *connListener) error {
 	server := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) {
 		return &smtpSession{s: s, w: w, ctx: ctx, conn: c, line: unwrapConn(c.Conn())}, nil
 	}))
-	encrypted, err := s.serverTLSConfig(ctx, w)
+	tlsCfg, err := s.serverTLSConfig(ctx, w)
 	if err != nil {
 		return err
 	}
-	server.TLSConfig = encrypted
+	server.TLSConfig = tlsCfg
 	server.Domain, _ = os.Hostname() // used only in the greeting
 	server.MaxMessageBytes, server.MaxLineLength, server.MaxRecipients = s.site.Deliver.MaxBytes, maxLineLength, maxRecipients
 	server.AllowInsecureAuth = true // smtpSession enforces TLS itself
 	server.ErrorLog = smtpLogger{s.site.Logger}
 	err = server.Serve(l)
-	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownGrace+responseGrace)
+	shutdownCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownGrace+responseGrace)
 	defer cancel()
-	_ = server.Shutdown(last) // waits for open sessions
+	_ = server.Shutdown(shutdownCtx) // waits for open sessions
 	return err
 }
 
@@ -97,11 +97,11 @@ func smtpReply(code int, class, subject, detail int, text string) *smtp.SMTPErro
 
 // toSMTPError converts err to an SMTP reply with the matching status codes.
 func toSMTPError(err error) error {
-	var said *smtp.SMTPError
+	var smtpErr *smtp.SMTPError
 	text := panelMessage(err)
 	switch code := doc.CodeOf(err); {
-	case errors.As(err, &said):
-		return said
+	case errors.As(err, &smtpErr):
+		return smtpErr
 	case code == doc.Full:
 		return smtpReply(452, 4, 3, 1, text)
 	case code == doc.TooLarge:
@@ -123,7 +123,8 @@ func (l *smtpSession) isSecure() bool {
 	return encrypted || l.s.allowsPlaintext(l.line.RemoteAddr())
 }
 
-// AuthMechanisms implements smtp.AuthSession.
+// AuthMechanisms returns the SASL mechanisms offered to the SMTP client: PLAIN and LOGIN, or none on an insecure
+// connection.
 func (l *smtpSession) AuthMechanisms() []string {
 	if !l.isSecure() {
 		return nil
@@ -131,17 +132,18 @@ func (l *smtpSession) AuthMechanisms() []string {
 	return []string{sasl.Plain, sasl.Login}
 }
 
-// Auth implements smtp.AuthSession.
+// Auth returns a SASL server for mech that checks a scanner's or copier's user name and password. It refuses
+// insecure connections.
 func (l *smtpSession) Auth(mech string) (sasl.Server, error) {
 	if !l.isSecure() {
 		return nil, toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errTLSRequired))
 	}
 	check := func(name, password string) error {
-		who, err := l.s.signIn(l.ctx, l.w, name, password, l.line.RemoteAddr())
+		principal, err := l.s.signIn(l.ctx, l.w, name, password, l.line.RemoteAddr())
 		if err != nil {
 			return toSMTPError(err)
 		}
-		l.who = who
+		l.who = principal
 		l.line.markAuthenticated()
 		return nil
 	}
@@ -162,7 +164,8 @@ type loginServer struct {
 	name  string
 }
 
-// Next implements sasl.Server.
+// Next performs one step of the SASL LOGIN exchange: it prompts for the user name, then for the password, and then
+// checks them.
 func (l *loginServer) Next(response []byte) (challenge []byte, done bool, err error) {
 	if l.asked == 0 && response == nil {
 		l.asked = 1
@@ -175,20 +178,21 @@ func (l *loginServer) Next(response []byte) (challenge []byte, done bool, err er
 	return nil, true, l.check(l.name, string(response))
 }
 
-// Mail implements smtp.Session.
+// Mail handles the SMTP command MAIL FROM. It requires a secure connection, free disk space, and a device that has
+// signed in or is allowed by its IP address.
 func (l *smtpSession) Mail(from string, o *smtp.MailOptions) error {
 	if !l.isSecure() {
 		return toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errTLSRequired))
 	}
 	if l.who.Kind == auth.Anonymous {
-		who, known := l.s.site.Deliver.Auth.StationAt(peerHost(l.line.RemoteAddr()))
+		principal, known := l.s.site.Deliver.Auth.StationAt(peerHost(l.line.RemoteAddr()))
 		if !known {
 			return toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errSignIn))
 		}
-		l.who = who
+		l.who = principal
 		l.line.markAuthenticated()
 	}
-	if room, err := l.s.site.Deliver.Room(); err == nil && room < max(1, o.Size) {
+	if free, err := l.s.site.Deliver.Room(); err == nil && free < max(1, o.Size) {
 		return toSMTPError(l.s.recordRefusal(l.w, l.who, "", mapDiskFull(syscall.ENOSPC)))
 	}
 	l.mu.Lock()
@@ -197,7 +201,8 @@ func (l *smtpSession) Mail(from string, o *smtp.MailOptions) error {
 	return nil
 }
 
-// Rcpt implements smtp.Session.
+// Rcpt handles the SMTP command RCPT TO. The local part of the address selects the document type and priority;
+// addresses at other domains are refused.
 func (l *smtpSession) Rcpt(to string, _ *smtp.RcptOptions) error {
 	name, domain := to, ""
 	if i := strings.LastIndexByte(to, '@'); i >= 0 {
@@ -216,14 +221,14 @@ func (l *smtpSession) Rcpt(to string, _ *smtp.RcptOptions) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.hasRecipient && p != l.to {
-		return smtpReply(452, 4, 5, 3, "one address a message: send it once more to this one")
+		return smtpReply(452, 4, 5, 3, "only one address per message: send the message again to this address")
 	}
 	l.to, l.hasRecipient = p, true
 	return nil
 }
 
-// Data implements smtp.Session. On success it returns an SMTPError with code 250, the library's only way to
-// customise the reply text.
+// Data submits the message read from r as a document. On success it returns an SMTPError with code 250, the
+// library's only way to customise the reply text.
 func (l *smtpSession) Data(r io.Reader) error {
 	l.mu.Lock()
 	to, from := l.to, l.from
@@ -242,7 +247,8 @@ func (l *smtpSession) Data(r io.Reader) error {
 	return smtpReply(250, 2, 0, 0, fmt.Sprintf("received as document %s", receipt.ID))
 }
 
-// Reset implements smtp.Session. The library calls it after replying to a message.
+// Reset clears the recipient and marks the transfer as finished. The SMTP library calls it after replying to a
+// message.
 func (l *smtpSession) Reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -253,7 +259,7 @@ func (l *smtpSession) Reset() {
 	}
 }
 
-// Logout implements smtp.Session.
+// Logout releases the SMTP session's transfer when the connection ends.
 func (l *smtpSession) Logout() error {
 	l.Reset()
 	return nil
@@ -269,7 +275,7 @@ func (c smtpLogger) Printf(format string, v ...any) {
 	if strings.HasPrefix(format, "panic") {
 		level = slog.LevelError
 	}
-	c.log.Log(context.Background(), level, "mail from a device", "said", fmt.Sprintf(format, v...))
+	c.log.Log(context.Background(), level, "SMTP server log", "said", fmt.Sprintf(format, v...))
 }
 
 // Println implements smtp.Logger.

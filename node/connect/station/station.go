@@ -69,21 +69,22 @@ func New(site connect.Site) *Stations {
 	return s
 }
 
-// Start implements connect.Connection.
+// Start starts the SMTP, SFTP and FTP servers in the background. A server that cannot listen is retried every
+// second.
 func (s *Stations) Start() {
 	for _, w := range s.servers {
-		said := ""
+		lastErr := ""
 		s.readers.Retry(func(ctx context.Context) error { return s.listenAndServe(ctx, w) }, func(err error) {
-			if err.Error() != said {
-				said = err.Error()
-				s.site.Logger.Warn("devices cannot deliver this way; tried again each second", "way", w.name, "address", w.addr, "error", err)
+			if err.Error() != lastErr {
+				lastErr = err.Error()
+				s.site.Logger.Warn("device server cannot listen; retrying every second", "way", w.name, "address", w.addr, "error", err)
 			}
 		})
 	}
 }
 
-// Stop implements connect.Connection. It waits up to shutdownGrace for deliveries in progress and may be called
-// more than once.
+// Stop stops the SMTP, SFTP and FTP servers. It waits up to shutdownGrace for uploads in progress and may be
+// called more than once.
 func (s *Stations) Stop() {
 	var ends sync.WaitGroup
 	for _, w := range s.servers {
@@ -108,12 +109,12 @@ func (s *Stations) listenAndServe(ctx context.Context, w *protocolServer) error 
 		w.setState(nil, explainListenError(err, w.addr))
 		return err
 	}
-	on := newConnListener(l)
-	defer on.shutdown(0)
-	defer context.AfterFunc(ctx, func() { on.shutdown(0) })()
-	w.setState(on, nil)
-	s.site.Logger.Info("devices can deliver", "way", w.name, "address", l.Addr().String())
-	err = w.serve(ctx, on)
+	listener := newConnListener(l)
+	defer listener.shutdown(0)
+	defer context.AfterFunc(ctx, func() { listener.shutdown(0) })()
+	w.setState(listener, nil)
+	s.site.Logger.Info("device server listening", "way", w.name, "address", l.Addr().String())
+	err = w.serve(ctx, listener)
 	if ctx.Err() != nil || errors.Is(err, net.ErrClosed) {
 		return nil
 	}
@@ -122,25 +123,24 @@ func (s *Stations) listenAndServe(ctx context.Context, w *protocolServer) error 
 }
 
 // setState records the server's listener, or the reason why it is not listening.
-func (w *protocolServer) setState(l *connListener, trouble *doc.Cause) {
+func (w *protocolServer) setState(l *connListener, cause *doc.Cause) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.listener, w.listenErr = l, trouble
+	w.listener, w.listenErr = l, cause
 }
 
-// explainListenError converts a failure to listen on the address at to a doc.Cause with advice for the
-// administrator.
-func explainListenError(err error, at string) *doc.Cause {
-	_, port, _ := net.SplitHostPort(at)
+// explainListenError converts a failure to listen on addr to a doc.Cause with advice for the administrator.
+func explainListenError(err error, addr string) *doc.Cause {
+	_, port, _ := net.SplitHostPort(addr)
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
 		return doc.NewCause("port_taken", "another program uses port %[1]s", "stop it, or choose another port", port)
 	case errors.Is(err, syscall.EACCES):
 		return doc.NewCause("port_forbidden", "the system does not let Recto use port %[1]s", "allow it with: sysctl net.ipv4.ip_unprivileged_port_start=%[1]s", port)
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		return doc.NewCause("no_such_address", "this machine does not have the address %[1]s", "correct it, or use 0.0.0.0 for all", at)
+		return doc.NewCause("no_such_address", "this node does not have the address %[1]s", "correct it, or use 0.0.0.0 for all", addr)
 	case err == nil:
-		return doc.NewCause("ended", "the server for devices ended", "")
+		return doc.NewCause("ended", "the server for devices stopped", "")
 	}
 	return doc.NewCause("cannot_listen", "%[1]s", "", err.Error())
 }
@@ -158,7 +158,8 @@ func (w *protocolServer) port() int {
 	return n
 }
 
-// Now implements connect.Connection.
+// Now returns the status of each enabled upload server (SMTP, SFTP, FTP) on this node. It implements
+// connect.Connection.
 func (s *Stations) Now(context.Context) (out []doc.Connection) {
 	for _, w := range s.servers {
 		w.mu.Lock()
@@ -175,7 +176,8 @@ func (s *Stations) Now(context.Context) (out []doc.Connection) {
 	return out
 }
 
-// Values implements connect.Connection.
+// Values returns the numbers of open connections, received files and refused files, by metric name and protocol.
+// It implements connect.Connection.
 func (s *Stations) Values() map[string]map[string]float64 {
 	out := map[string]map[string]float64{"open": {}, "received": {}, "refused": {}}
 	for _, w := range s.servers {

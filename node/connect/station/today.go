@@ -45,44 +45,44 @@ type todayIndex struct {
 	byStation map[string][]doc.ID // by station key
 }
 
-// documentsOf indexes the documents that arrived since the last call and returns the IDs of those that the station
-// key delivered today, oldest first.
-func (t *todayIndex) documentsOf(ctx context.Context, s *Stations, key string, now time.Time) ([]doc.ID, error) {
+// documentsOf returns, oldest first, the IDs of the documents that the device with the given API key ID uploaded
+// today. It first indexes the documents that arrived since the last call.
+func (t *todayIndex) documentsOf(ctx context.Context, s *Stations, keyID string, now time.Time) ([]doc.ID, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if day := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location()); !day.Equal(t.day) {
 		t.day, t.upTo, t.seen, t.byStation = day, day, map[doc.ID]bool{}, map[string][]doc.ID{}
 	}
-	var news []doc.ID // newest first, as listed
+	var added []doc.ID // newest first, as listed
 	from := map[doc.ID]string{}
-	whole := sight.Whole(ctx) // the index is shared by all users and never shown unfiltered
+	unscoped := sight.Whole(ctx) // the index is shared by all users and never shown unfiltered
 	for q := (doc.Query{Since: t.upTo, Limit: 500, CountTo: 1}); ; {
-		list, err := s.site.Documents(whole, q)
+		list, err := s.site.Documents(unscoped, q)
 		if err != nil {
 			return nil, err
 		}
 		for _, d := range list.Documents {
-			if _, asked := from[d.ID]; asked || t.seen[d.ID] {
+			if _, fetched := from[d.ID]; fetched || t.seen[d.ID] {
 				continue
 			}
-			rec, err := s.site.Document(whole, d.ID)
+			rec, err := s.site.Document(unscoped, d.ID)
 			if err != nil && doc.CodeOf(err) != doc.NotFound {
 				return nil, err
 			}
-			news, from[d.ID] = append(news, d.ID), stationOf(rec)
+			added, from[d.ID] = append(added, d.ID), stationOf(rec)
 		}
 		if q.Cursor = list.Next; q.Cursor == "" {
 			break
 		}
 	}
-	for _, id := range slices.Backward(news) {
+	for _, id := range slices.Backward(added) {
 		t.seen[id] = true
 		t.byStation[from[id]] = append(t.byStation[from[id]], id)
 	}
 	if late := now.Add(-maxListingDelay); late.After(t.day) {
 		t.upTo = late
 	}
-	return slices.Clone(t.byStation[key]), nil
+	return slices.Clone(t.byStation[keyID]), nil
 }
 
 // stationOf returns the ID of the API key that delivered a document, or "" if no key did.
@@ -95,10 +95,11 @@ func stationOf(r doc.Record) string {
 	return key
 }
 
-// todaysScans returns the status of a station's accepted and refused deliveries of today, newest first.
-func (s *Stations) todaysScans(ctx context.Context, key string) ([]ScanStatus, error) {
+// todaysScans returns the status of today's accepted and refused uploads by the device with the given API key ID,
+// newest first.
+func (s *Stations) todaysScans(ctx context.Context, keyID string) ([]ScanStatus, error) {
 	now := time.Now()
-	ids, err := s.today.documentsOf(ctx, s, key, now)
+	ids, err := s.today.documentsOf(ctx, s, keyID, now)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +121,7 @@ func (s *Stations) todaysScans(ctx context.Context, key string) ([]ScanStatus, e
 		return nil
 	}
 	for _, a := range s.latest.all() {
-		if a.Key != key || a.At.Local().Format(time.DateOnly) != now.Format(time.DateOnly) {
+		if a.Key != keyID || a.At.Local().Format(time.DateOnly) != now.Format(time.DateOnly) {
 			continue
 		}
 		if a.Document == "" {
@@ -177,8 +178,9 @@ func scanStatusOf(r doc.Record) (ScanStatus, bool) {
 	return p, true
 }
 
-// unlockDocument supplies the password for a protected file, after checking that the station key delivered it.
-func (s *Stations) unlockDocument(ctx context.Context, key string, id doc.ID, password, by string) error {
+// unlockDocument supplies the password for a protected file on behalf of the user by, after checking that the
+// device with the given API key ID uploaded the file.
+func (s *Stations) unlockDocument(ctx context.Context, keyID string, id doc.ID, password, by string) error {
 	if !id.Valid() || password == "" {
 		return doc.Errorf(doc.Invalid, "enter the password of the file")
 	}
@@ -186,7 +188,7 @@ func (s *Stations) unlockDocument(ctx context.Context, key string, id doc.ID, pa
 	if err != nil {
 		return err
 	}
-	if stationOf(rec) != key {
+	if stationOf(rec) != keyID {
 		return doc.Errorf(doc.NotFound, "there is no document %s", id)
 	}
 	return s.site.Unlock(ctx, id, password, by)

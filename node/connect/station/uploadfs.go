@@ -56,11 +56,12 @@ func (p *uploadedFile) discard() {
 	}
 }
 
-func (s *Stations) newUploadFS(ctx context.Context, w *protocolServer, who auth.Principal, l *deviceConn) *uploadFS {
-	return &uploadFS{s: s, w: w, ctx: ctx, who: who, line: l, files: map[string]*uploadedFile{}, folders: map[string]bool{}}
+// newUploadFS returns an empty virtual file system for the SFTP or FTP session of a signed-in device on conn.
+func (s *Stations) newUploadFS(ctx context.Context, w *protocolServer, principal auth.Principal, conn *deviceConn) *uploadFS {
+	return &uploadFS{s: s, w: w, ctx: ctx, who: principal, line: conn, files: map[string]*uploadedFile{}, folders: map[string]bool{}}
 }
 
-var errTempName = &doc.Error{Code: doc.Invalid, Message: "the file kept a temporary name and was not taken: give it a name such as scan.pdf"}
+var errTempName = &doc.Error{Code: doc.Invalid, Message: "the file still has a temporary name and was not imported: give it a name such as scan.pdf"}
 
 // closeSession discards the files that still have a temporary name and records them as refused, because the device
 // received no error.
@@ -76,19 +77,20 @@ func (t *uploadFS) closeSession() {
 	clear(t.files)
 }
 
-// create starts an upload. If goOn is set and an unsubmitted file of that name exists, it resumes that file.
-func (t *uploadFS) create(name string, goOn bool) (*upload, error) {
+// create starts the upload of the named file. If resume is set and an unsubmitted file of that name exists, it
+// continues that file.
+func (t *uploadFS) create(name string, resume bool) (*upload, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	f := &upload{tray: t, name: path.Clean("/" + name), done: t.line.beginTransfer()}
-	if p := t.files[f.name]; goOn && p != nil && p.spool != nil {
+	if p := t.files[f.name]; resume && p != nil && p.spool != nil {
 		f.file, f.size, f.written = p.spool, p.size, p.size
 		f.offset = f.size
 		delete(t.files, f.name)
 		return f, nil
 	}
-	room, err := t.s.site.Deliver.Room()
-	if err == nil && room <= 0 {
+	free, err := t.s.site.Deliver.Room()
+	if err == nil && free <= 0 {
 		err = syscall.ENOSPC
 	}
 	var file connect.Spool
@@ -109,7 +111,7 @@ func displayName(name string) string { return connect.ToUTF8(path.Base(name)) }
 // mapDiskFull returns a doc.Full error if err means that disk space or quota is exhausted, and err otherwise.
 func mapDiskFull(err error) error {
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return &doc.Error{Code: doc.Full, Message: "the disk of Recto is full: nothing was kept, try again later", Err: err}
+		return &doc.Error{Code: doc.Full, Message: "Recto's disk is full: nothing was stored, try again later", Err: err}
 	}
 	return err
 }
@@ -129,14 +131,14 @@ func (t *uploadFS) commitFile(name string, p *uploadedFile) error {
 			}
 		}
 		if waiting >= maxTempFiles {
-			return t.s.recordRefusal(t.w, t.who, base, doc.Errorf(doc.TooLarge, "too many files that are not finished: give them their final names first"))
+			return t.s.recordRefusal(t.w, t.who, base, doc.Errorf(doc.TooLarge, "too many unfinished files: give them their final names first"))
 		}
 	case t.isSidecar(name, p):
-		t.s.site.Logger.Info("a file that describes a scan was not taken", "way", t.w.name, "station", t.who.Name)
+		t.s.site.Logger.Info("scan metadata file ignored", "way", t.w.name, "station", t.who.Name)
 		p.discard()
 	default:
-		if why := t.s.site.Deliver.Unfinished(p.spool, p.size); why != "" {
-			return t.s.recordRefusal(t.w, t.who, base, doc.Errorf(doc.Invalid, "the file is not whole (%s): send it again", why))
+		if missing := t.s.site.Deliver.Unfinished(p.spool, p.size); missing != "" {
+			return t.s.recordRefusal(t.w, t.who, base, doc.Errorf(doc.Invalid, "the file is incomplete (%s): send it again", missing))
 		}
 		if err := t.s.site.Deliver.Foreign(p.spool, p.size); err != nil {
 			return t.s.recordRefusal(t.w, t.who, base, err)
@@ -176,19 +178,19 @@ func (t *uploadFS) targetOf(dir string) deliveryTarget {
 // isSidecar reports whether a file only holds metadata for a scan already delivered under the same base name, as
 // some devices write. An XML e-invoice is never a sidecar.
 func (t *uploadFS) isSidecar(name string, p *uploadedFile) bool {
-	ending := path.Ext(name)
-	if !slices.Contains([]string{".xml", ".txt", ".csv", ".hps"}, strings.ToLower(ending)) || p.size > 1<<20 {
+	ext := path.Ext(name)
+	if !slices.Contains([]string{".xml", ".txt", ".csv", ".hps"}, strings.ToLower(ext)) || p.size > 1<<20 {
 		return false
 	}
-	beside := false
+	hasScan := false
 	for _, scan := range []string{".pdf", ".tif", ".tiff", ".jpg", ".jpeg", ".PDF", ".TIF", ".JPG"} {
-		scan = strings.TrimSuffix(name, ending) + scan
+		scan = strings.TrimSuffix(name, ext) + scan
 		other := t.files[scan]
-		beside = beside || other != nil && other.spool == nil || t.s.latest.find(func(a Arrival) bool { // some devices reconnect for each file
+		hasScan = hasScan || other != nil && other.spool == nil || t.s.latest.find(func(a Arrival) bool { // some devices reconnect for each file
 			return a.Key == t.who.ID && a.Document != "" && a.Name == displayName(scan) && time.Since(a.At) < sidecarWindow
 		}) != nil
 	}
-	if !beside {
+	if !hasScan {
 		return false
 	}
 	text := make([]byte, p.size) // an invoice may begin with pages of comments
@@ -319,21 +321,21 @@ type upload struct {
 }
 
 // WriteAt implements io.WriterAt.
-func (f *upload) WriteAt(b []byte, at int64) (int, error) {
+func (f *upload) WriteAt(b []byte, off int64) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.write(b, at)
+	return f.write(b, off)
 }
 
-// write writes b at offset at, enforcing the size limit and checking free disk space. After an error all further
+// write writes b at offset off, enforcing the size limit and checking free disk space. After an error all further
 // writes fail. The caller must hold f.mu.
-func (f *upload) write(b []byte, at int64) (int, error) {
-	most := f.tray.s.site.Deliver.MaxBytes
+func (f *upload) write(b []byte, off int64) (int, error) {
+	limit := f.tray.s.site.Deliver.MaxBytes
 	switch n := int64(len(b)); {
 	case f.err != nil:
 		return 0, f.err
-	case at < 0 || at+n > most:
-		f.err = doc.Errorf(doc.TooLarge, "the file is larger than %d MB, the limit of this server", most>>20)
+	case off < 0 || off+n > limit:
+		f.err = doc.Errorf(doc.TooLarge, "the file is larger than %d MB, the limit of this server", limit>>20)
 		return 0, f.err
 	case f.room < n:
 		room, err := f.tray.s.site.Deliver.Room()
@@ -343,8 +345,8 @@ func (f *upload) write(b []byte, at int64) (int, error) {
 		}
 		f.room = max(n, min(room, diskCheckBytes))
 	}
-	n, err := f.file.WriteAt(b, at)
-	f.written, f.room, f.size = f.written+int64(n), f.room-int64(n), max(f.size, at+int64(n))
+	n, err := f.file.WriteAt(b, off)
+	f.written, f.room, f.size = f.written+int64(n), f.room-int64(n), max(f.size, off+int64(n))
 	if err != nil {
 		f.err = mapDiskFull(err)
 	}
@@ -367,7 +369,7 @@ func (f *upload) Close() error {
 	defer f.mu.Unlock()
 	t := f.tray
 	if f.err == nil && f.written < f.size {
-		f.err = doc.Errorf(doc.Invalid, "the file is not whole (parts of it were not sent): send it again from its beginning")
+		f.err = doc.Errorf(doc.Invalid, "the file is incomplete (parts of it were not sent): send it again from the beginning")
 	}
 	if f.err != nil {
 		_ = f.file.Close() // the file is unlinked, so closing deletes it

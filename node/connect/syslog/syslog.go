@@ -34,8 +34,8 @@ var Kind = connect.Named[Syslog]{
 	Name: "syslog", Summary: "send document events and the audit log to log servers", Texts: texts,
 	Fields: []connect.Field{
 		{Name: "address", Example: "tls://logs.example:6514", Form: connect.Text},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between: 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private addresses that it may connect to: 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's certificate"},
 	},
 }.Kind()
 
@@ -60,10 +60,11 @@ type Syslog struct {
 	Trust   string   `json:"trust,omitempty"`   // PEM of the trusted CA
 }
 
-// At implements connect.System.
+// At returns the address of the syslog server. It implements connect.System.
 func (s Syslog) At() string { return s.Address }
 
-// Check implements connect.System.
+// Check returns Invalid if the syslog address or network settings are malformed, or if an unencrypted protocol is
+// used without listing the server's private address.
 func (s Syslog) Check() error {
 	u, err := url.Parse(s.Address)
 	if err != nil || u.Hostname() == "" || u.Port() == "" || u.User != nil || !slices.Contains([]string{"tls", "tcp", "udp"}, u.Scheme) {
@@ -75,6 +76,7 @@ func (s Syslog) Check() error {
 	return dial.Target{Private: s.Private, CA: s.Trust}.Check()
 }
 
+// dial connects to the syslog server over TLS, TCP or UDP, as its address specifies.
 func (s Syslog) dial(ctx context.Context) (*syslogConn, error) {
 	u, err := url.Parse(s.Address)
 	if err != nil {
@@ -95,7 +97,7 @@ func (s Syslog) dial(ctx context.Context) (*syslogConn, error) {
 	return &syslogConn{Conn: c, host: host, framed: network == "tcp"}, nil
 }
 
-// Test implements connect.System.
+// Test sends a test message to the syslog server and checks that the server does not disconnect.
 func (s Syslog) Test(ctx context.Context) error {
 	c, err := s.dial(ctx)
 	if err != nil {
@@ -115,7 +117,8 @@ func (s Syslog) Test(ctx context.Context) error {
 	return nil
 }
 
-// Run implements connect.System.
+// Run forwards audit events and document state changes to the syslog server until ctx ends or the connection
+// fails.
 func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 	c, err := s.dial(ctx)
 	if err != nil {
@@ -134,29 +137,29 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 		confirm func()
 		at      time.Time
 	}
-	var open []sent // may be lost if this connection fails
+	var unconfirmed []sent // may be lost if this connection fails
 	for {
-		deeds, place, err := t.Deeds(ctx)
+		events, cursor, err := t.Deeds(ctx)
 		if err != nil {
 			return err
 		}
-		for _, d := range deeds {
+		for _, d := range events {
 			if err := c.writeAuditEvent(d); err != nil {
 				return dial.Explain(err)
 			}
 		}
-		if len(deeds) > 0 {
-			open = append(open, sent{func() { t.AckAuditEvents(place) }, time.Now()})
+		if len(events) > 0 {
+			unconfirmed = append(unconfirmed, sent{func() { t.AckAuditEvents(cursor) }, time.Now()})
 		}
-		rev, some, err := t.Next(ctx, time.Second)
+		rev, ok, err := t.Next(ctx, time.Second)
 		if err != nil {
 			return cmp.Or(context.Cause(ctx), err)
 		}
-		for len(open) > 0 && time.Since(open[0].at) > confirmDelay {
-			open[0].confirm()
-			open = open[1:]
+		for len(unconfirmed) > 0 && time.Since(unconfirmed[0].at) > confirmDelay {
+			unconfirmed[0].confirm()
+			unconfirmed = unconfirmed[1:]
 		}
-		if !some {
+		if !ok {
 			continue
 		}
 		if r := rev.Record; slices.Contains(reportedStates, r.State) {
@@ -164,7 +167,7 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 				return dial.Explain(err)
 			}
 		}
-		open = append(open, sent{func() { t.Told(rev.Seq) }, time.Now()})
+		unconfirmed = append(unconfirmed, sent{func() { t.Told(rev.Seq) }, time.Now()})
 	}
 }
 
@@ -198,25 +201,25 @@ func formatDocumentEvent(r doc.Record) string {
 const maxMsgIDLen = 32
 
 // writeAuditEvent sends an audit event as a syslog message.
-func (l *syslogConn) writeAuditEvent(d doc.Deed) error {
-	severity, id := severityInfo, "audit."+d.Action
-	if d.Status >= 400 {
+func (l *syslogConn) writeAuditEvent(event doc.Deed) error {
+	severity, id := severityInfo, "audit."+event.Action
+	if event.Status >= 400 {
 		severity = severityWarning
 	}
-	text := fmt.Sprintf("name=%+q by=%+q status=%d from=%+q", d.Name, d.By, d.Status, d.From)
-	if d.Status == http.StatusProcessing { // not under the action's own ID, which receivers count as done
-		id, text = "audit.started", "action="+d.Action+" "+text
+	text := fmt.Sprintf("name=%+q by=%+q status=%d from=%+q", event.Name, event.By, event.Status, event.From)
+	if event.Status == http.StatusProcessing { // not under the action's own ID, which receivers count as done
+		id, text = "audit.started", "action="+event.Action+" "+text
 	}
-	if d.Document != "" {
-		text += " document=" + string(d.Document)
+	if event.Document != "" {
+		text += " document=" + string(event.Document)
 	}
-	if d.About != "" {
-		text += fmt.Sprintf(" about=%+q", d.About)
+	if event.About != "" {
+		text += fmt.Sprintf(" about=%+q", event.About)
 	}
-	if d.Detail != "" {
-		text += fmt.Sprintf(" detail=%+q", d.Detail)
+	if event.Detail != "" {
+		text += fmt.Sprintf(" detail=%+q", event.Detail)
 	}
-	return l.writeMessage(d.At, severity, id[:min(len(id), maxMsgIDLen)], text)
+	return l.writeMessage(event.At, severity, id[:min(len(id), maxMsgIDLen)], text)
 }
 
 // syslogConn is a connection to a syslog server.

@@ -20,12 +20,12 @@ type pendingCopy struct {
 
 // add starts the "copy" span of a revision. If the list is full, it drops the oldest entry.
 func (c *pendingCopies) add(seq uint64, r doc.Record) {
-	id, arrival, _ := traceIDs(r)
+	id, arrivalSpan, _ := traceIDs(r)
 	if len(*c) == maxTracked {
 		*c = (*c)[1:]
 	}
 	*c = append(*c, pendingCopy{seq, &trace.Span{
-		TraceId: id, SpanId: deriveID(string(r.ID), "copy", r.Revision)[:8], ParentSpanId: arrival, Name: "copy", Kind: trace.Span_SPAN_KIND_CLIENT,
+		TraceId: id, SpanId: deriveID(string(r.ID), "copy", r.Revision)[:8], ParentSpanId: arrivalSpan, Name: "copy", Kind: trace.Span_SPAN_KIND_CLIENT,
 		StartTimeUnixNano: unixNanos(r.UpdatedAt), Attributes: revisionAttributes(r),
 	}})
 }
@@ -48,8 +48,9 @@ func (c *pendingCopies) takeFinished(ctx context.Context, task *connect.Task) (o
 	return out
 }
 
-// checkpoint returns the log position that can be acknowledged as exported: last, or the position before the first
-// pending revision, so that pending revisions are traced again after a failure.
+// checkpoint returns the log position that can be acknowledged as exported to the tracing system: last, or the
+// position before the first revision whose Postgres span is still open, so that such revisions are traced again
+// after a failure.
 func (c pendingCopies) checkpoint(last uint64) uint64 {
 	if len(c) > 0 {
 		return min(last, c[0].seq-1)

@@ -34,12 +34,12 @@ var texts embed.FS
 
 // Kind is the connection kind for tracing systems.
 var Kind = connect.Named[Traces]{
-	Name: "traces", Summary: "show the way of each document to a tracing system (OpenTelemetry)", Texts: texts,
+	Name: "traces", Summary: "export a trace of each document to a tracing system (OpenTelemetry)", Texts: texts,
 	Fields: []connect.Field{
 		{Name: "address", Example: "https://traces.example:4318/v1/traces", Form: connect.Text},
-		{Name: "header", Form: connect.Secret, About: "header that the system wants, such as Authorization: Bearer …"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between: 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "header", Form: connect.Secret, About: "header that the system requires, such as Authorization: Bearer …"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private addresses that it may connect to: 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's certificate"},
 	},
 }.Kind()
 
@@ -57,7 +57,7 @@ type Traces struct {
 	Trust   string   `json:"trust,omitempty"`
 }
 
-// At implements connect.System.
+// At returns the URL of the OTLP collector. It implements connect.System.
 func (t Traces) At() string { return t.Address }
 
 // dialTarget returns the connection policy for the collector.
@@ -65,7 +65,7 @@ func (t Traces) dialTarget() dial.Target {
 	return dial.Target{Private: t.Private, CA: t.Trust, Plain: strings.HasPrefix(t.Address, "http:")}
 }
 
-// Check implements connect.System.
+// Check returns Invalid if the collector's URL, header or network settings are malformed.
 func (t Traces) Check() error {
 	u, err := url.Parse(t.Address)
 	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && (u.Scheme != "http" || len(t.Private) == 0) {
@@ -77,7 +77,7 @@ func (t Traces) Check() error {
 	return t.dialTarget().Check()
 }
 
-// Test implements connect.System.
+// Test checks that the collector accepts an empty export request.
 func (t Traces) Test(ctx context.Context) error {
 	c, err := t.dialTarget().Client(1)
 	if err != nil {
@@ -86,90 +86,91 @@ func (t Traces) Test(ctx context.Context) error {
 	return t.exportSpans(ctx, c, nil)
 }
 
-// Run implements connect.System.
+// Run follows the document log and exports each document's processing steps as spans until ctx ends or an export
+// fails.
 func (t Traces) Run(ctx context.Context, task *connect.Task) error {
 	c, err := t.dialTarget().Client(1)
 	if err != nil {
 		return err
 	}
-	before := map[doc.ID]time.Time{} // when the last step of a document ended
-	var later pendingCopies
-	for known, told := uint64(0), uint64(0); ; {
+	lastStepEnd := map[doc.ID]time.Time{} // when the last step of a document ended
+	var pending pendingCopies
+	for lastSeq, acked := uint64(0), uint64(0); ; {
 		var spans []*trace.Span
 		last := uint64(0)
 		for len(spans) < batchSize {
-			rev, some, err := task.Next(ctx, batchWait)
+			rev, ok, err := task.Next(ctx, batchWait)
 			if err != nil {
 				return err
 			}
-			if !some {
+			if !ok {
 				break
 			}
-			shown := spansForRevision(rev.Record, before[rev.Record.ID])
-			if len(shown) > 0 {
-				later.add(rev.Seq, rev.Record)
+			revSpans := spansForRevision(rev.Record, lastStepEnd[rev.Record.ID])
+			if len(revSpans) > 0 {
+				pending.add(rev.Seq, rev.Record)
 			}
-			spans, last = append(spans, shown...), rev.Seq
-			if len(before) >= maxTracked {
-				clear(before)
+			spans, last = append(spans, revSpans...), rev.Seq
+			if len(lastStepEnd) >= maxTracked {
+				clear(lastStepEnd)
 			}
-			before[rev.Record.ID] = rev.Record.UpdatedAt
+			lastStepEnd[rev.Record.ID] = rev.Record.UpdatedAt
 		}
-		known = max(known, last)
-		if spans = append(spans, later.takeFinished(ctx, task)...); len(spans) > 0 {
+		lastSeq = max(lastSeq, last)
+		if spans = append(spans, pending.takeFinished(ctx, task)...); len(spans) > 0 {
 			if err := t.exportSpans(ctx, c, spans); err != nil {
 				return err
 			}
 		}
-		if at := later.checkpoint(known); at != told {
+		if at := pending.checkpoint(lastSeq); at != acked {
 			task.Told(at)
-			told = at
+			acked = at
 		}
 	}
 }
 
-// spansForRevision returns the arrival span of a document and the spans for what happened between before and the
-// revision r. Span IDs are deterministic, so a repeated export yields the same spans.
-func spansForRevision(r doc.Record, before time.Time) []*trace.Span {
+// spansForRevision returns a document's arrival span and the spans for what happened between prevEnd, the end of
+// its previous step, and the revision r. Span IDs are deterministic, so a repeated export yields the same spans.
+func spansForRevision(r doc.Record, prevEnd time.Time) []*trace.Span {
 	if r.State == doc.StateQueued || r.State == doc.StateReading || r.State == doc.StateReceived {
 		return nil // covered by the spans of a later revision
 	}
-	id, arrival, outside := traceIDs(r)
+	id, arrival, parent := traceIDs(r)
 	root := &trace.Span{
-		TraceId: id, SpanId: arrival, ParentSpanId: outside, Name: "arrive", Kind: trace.Span_SPAN_KIND_SERVER, StartTimeUnixNano: unixNanos(r.ReceivedAt), EndTimeUnixNano: unixNanos(r.ReceivedAt),
+		TraceId: id, SpanId: arrival, ParentSpanId: parent, Name: "arrive", Kind: trace.Span_SPAN_KIND_SERVER, StartTimeUnixNano: unixNanos(r.ReceivedAt), EndTimeUnixNano: unixNanos(r.ReceivedAt),
 		Attributes: []*common.KeyValue{stringAttribute("recto.document", string(r.ID)), stringAttribute("recto.channel", r.Channel), intAttribute("recto.bytes", r.Size)},
 	}
 	end, name := r.UpdatedAt, string(r.State)
-	if before.IsZero() || before.After(end) {
-		before = r.ReceivedAt
+	if prevEnd.IsZero() || prevEnd.After(end) {
+		prevEnd = r.ReceivedAt
 	}
-	step := func(name string, from, to time.Time, with ...*common.KeyValue) *trace.Span {
+	step := func(name string, from, to time.Time, attrs ...*common.KeyValue) *trace.Span {
 		return &trace.Span{
 			TraceId: id, SpanId: deriveID(string(r.ID), name, r.Revision)[:8], ParentSpanId: arrival, Name: name, Kind: trace.Span_SPAN_KIND_INTERNAL,
-			StartTimeUnixNano: unixNanos(from), EndTimeUnixNano: unixNanos(to), Attributes: append(with, revisionAttributes(r)...),
+			StartTimeUnixNano: unixNanos(from), EndTimeUnixNano: unixNanos(to), Attributes: append(attrs, revisionAttributes(r)...),
 		}
 	}
 	if r.By != "worker" || r.Result == nil {
 		if r.Review != nil && r.Review.By == r.By {
 			name = "review"
 		}
-		out := step(name, before, end)
+		out := step(name, prevEnd, end)
 		if r.State == doc.StateFailed && r.Reason != nil {
 			out.Status = &trace.Status{Code: trace.Status_STATUS_CODE_ERROR, Message: string(r.Reason.Code)}
 		}
 		return []*trace.Span{root, out}
 	}
 	began := end.Add(-time.Duration(r.Result.TimingsMS["total"]) * time.Millisecond)
-	if began.Before(before) {
-		began = before
+	if began.Before(prevEnd) {
+		began = prevEnd
 	}
-	with := []*common.KeyValue{stringAttribute("recto.type", r.Result.Type), intAttribute("recto.pages", int64(r.Result.Pages)), intAttribute("recto.models_asked", int64(len(r.Result.Asked)))}
+	attrs := []*common.KeyValue{stringAttribute("recto.type", r.Result.Type), intAttribute("recto.pages", int64(r.Result.Pages)), intAttribute("recto.models_asked", int64(len(r.Result.Asked)))}
 	for _, stage := range slices.Sorted(maps.Keys(r.Result.TimingsMS)) {
-		with = append(with, intAttribute("recto.ms."+stage, int64(r.Result.TimingsMS[stage])))
+		attrs = append(attrs, intAttribute("recto.ms."+stage, int64(r.Result.TimingsMS[stage])))
 	}
-	spans := []*trace.Span{root, step("wait", before, began), step("read", began, end, with...)}
-	if asking := time.Duration(r.Result.TimingsMS["asking"]) * time.Millisecond; asking > 0 { // the LLM request is the last stage
-		ask := step("ask", end.Add(-min(asking, end.Sub(began))), end)
+	spans := []*trace.Span{root, step("wait", prevEnd, began), step("read", began, end, attrs...)}
+	if llmTime := time.Duration(r.Result.TimingsMS["asking"]) * time.Millisecond; llmTime > 0 { // the LLM request is the last stage
+		ask := step("ask", end.Add(-min(llmTime, end.Sub(began))), end)
 		ask.ParentSpanId, ask.Kind = spans[2].SpanId, trace.Span_SPAN_KIND_CLIENT
 		spans = append(spans, ask)
 	}
@@ -182,15 +183,15 @@ func revisionAttributes(r doc.Record) []*common.KeyValue {
 }
 
 // traceIDs returns a document's trace ID and the ID of its arrival span. If the document arrived with a valid
-// traceparent, the trace is the caller's and outside is the caller's span ID.
-func traceIDs(r doc.Record) (id, arrival, outside []byte) {
+// traceparent, the trace is the caller's and parent is the caller's span ID.
+func traceIDs(r doc.Record) (id, arrival, parent []byte) {
 	sum := deriveID(string(r.ID), "trace", 0)
 	id, arrival = sum[:16], deriveID(string(r.ID), "arrive", 0)[:8]
 	if parts := strings.Split(r.Traceparent, "-"); len(parts) == 4 {
-		theirs, err1 := hex.DecodeString(parts[1])
+		callerTrace, err1 := hex.DecodeString(parts[1])
 		span, err2 := hex.DecodeString(parts[2])
-		if err1 == nil && err2 == nil && len(theirs) == 16 && len(span) == 8 {
-			return theirs, arrival, span
+		if err1 == nil && err2 == nil && len(callerTrace) == 16 && len(span) == 8 {
+			return callerTrace, arrival, span
 		}
 	}
 	return id, arrival, nil
@@ -235,7 +236,7 @@ func (t Traces) exportSpans(ctx context.Context, c *http.Client, spans []*trace.
 	defer res.Body.Close()
 	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // allow connection reuse
 	if res.StatusCode < 200 || res.StatusCode > 299 {
-		return doc.NewCause("refused_traces", "the tracing system answers %[1]s", "check its address and the header", res.Status)
+		return doc.NewCause("refused_traces", "the tracing system responded with %[1]s", "check its address and the header", res.Status)
 	}
 	return nil
 }

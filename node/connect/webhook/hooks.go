@@ -39,13 +39,13 @@ type Hooks struct {
 	statuses map[string]doc.Webhook // webhooks served by this node, by name
 }
 
-// New returns a Hooks that sends nothing until Start is called. again is the retry backoff; nil selects the
-// default of seconds to hours, and tests pass a shorter one.
-func New(site connect.Site, again func(tries int) time.Duration) *Hooks {
-	if again == nil {
-		again = defaultBackoff
+// New returns a Hooks that sends nothing until Start is called. retryDelay returns the delay before a retry; nil
+// selects the default of seconds to hours, and tests pass a shorter one.
+func New(site connect.Site, retryDelay func(tries int) time.Duration) *Hooks {
+	if retryDelay == nil {
+		retryDelay = defaultBackoff
 	}
-	return &Hooks{site: site, backoff: again, readers: background.New(), statuses: map[string]doc.Webhook{}}
+	return &Hooks{site: site, backoff: retryDelay, readers: background.New(), statuses: map[string]doc.Webhook{}}
 }
 
 // Start begins delivering messages in the background.
@@ -59,7 +59,7 @@ func (h *Hooks) deliverAll(ctx context.Context) {
 	h.site.RunForEachSystem(ctx, settingKind, func(ctx context.Context, name string, raw []byte) {
 		s, err := decodeSetting(raw)
 		if err != nil {
-			h.site.Logger.Error("the setting of a webhook cannot be read", "webhook", name, "error", err)
+			h.site.Logger.Error("cannot decode webhook settings", "webhook", name, "error", err)
 			return
 		}
 		h.deliver(ctx, s)
@@ -74,27 +74,28 @@ func (h *Hooks) deliver(ctx context.Context, s setting) {
 		<-ctx.Done()
 		return
 	}
-	said := ""
+	lastErr := ""
 	for ctx.Err() == nil {
 		err := newDispatcher(h, s).run(ctx)
-		if err != nil && ctx.Err() == nil && err.Error() != said {
-			said = err.Error()
-			h.site.Logger.Warn("a webhook waits for the document log", "webhook", s.Name, "error", err)
+		if err != nil && ctx.Err() == nil && err.Error() != lastErr {
+			lastErr = err.Error()
+			h.site.Logger.Warn("webhook delivery is waiting for the document log", "webhook", s.Name, "error", err)
 		}
 		background.Pause(ctx, time.Second)
 	}
 }
 
-// setStatus records a webhook's status for the metrics, or removes it if gone is set.
-func (h *Hooks) setStatus(w doc.Webhook, gone bool) {
+// setStatus records a webhook's status for the metrics, or deletes it if remove is set.
+func (h *Hooks) setStatus(w doc.Webhook, remove bool) {
 	h.mu.Lock()
-	if h.statuses[w.Name] = w; gone {
+	if h.statuses[w.Name] = w; remove {
 		delete(h.statuses, w.Name)
 	}
 	h.mu.Unlock()
 }
 
-// Values implements connect.Connection.
+// Values returns the number of waiting messages, the number of abandoned messages and the age of the oldest
+// waiting message, by metric name and webhook. It implements connect.Connection.
 func (h *Hooks) Values() map[string]map[string]float64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -40,55 +40,56 @@ type documentEvent struct {
 	InDoubt []string `json:"in_doubt"`
 }
 
-// buildMessage returns the deterministic JSON body for a revision, dropping tables, then fields, then facts to fit
-// the size limit. If sure is set, unverified values are listed by name but omitted.
-func buildMessage(r doc.Record, sure bool) ([]byte, error) {
-	n := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
+// buildMessage returns the deterministic JSON body of the webhook message for a revision, dropping tables, then
+// fields, then facts to fit the size limit. If acceptedOnly is set, unverified values are listed by name but
+// omitted.
+func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
+	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	if r.Reason != nil {
-		n.Reason = r.Reason.Message
+		event.Reason = r.Reason.Message
 	}
 	if r.Result != nil {
 		result := *r.Result
-		if n.InDoubt = result.InDoubt(); sure {
+		if event.InDoubt = result.InDoubt(); acceptedOnly {
 			result = result.Sure()
 		}
-		n.Type = result.Type
+		event.Type = result.Type
 		facts := result.Facts()
-		n.Facts, n.Fields, n.Tables = &facts, map[string]string{}, map[string][]map[string]string{}
+		event.Facts, event.Fields, event.Tables = &facts, map[string]string{}, map[string][]map[string]string{}
 		for _, f := range result.Fields {
 			if len(f.Rows) == 0 && f.Value != "" {
-				n.Fields[f.Name] = doc.JoinValues(result.Values(f.Name))
+				event.Fields[f.Name] = doc.JoinValues(result.Values(f.Name))
 			}
 			for _, row := range f.Rows {
 				cells := map[string]string{}
 				for _, c := range row {
 					cells[c.Name] = c.Value
 				}
-				n.Tables[f.Name] = append(n.Tables[f.Name], cells)
+				event.Tables[f.Name] = append(event.Tables[f.Name], cells)
 			}
 		}
 	}
-	for _, smaller := range []func(){
+	for _, shrink := range []func(){
 		func() {
-			n.Tables = nil
-			n.InDoubt = slices.DeleteFunc(n.InDoubt, func(name string) bool { return strings.Contains(name, "[") })
+			event.Tables = nil
+			event.InDoubt = slices.DeleteFunc(event.InDoubt, func(name string) bool { return strings.Contains(name, "[") })
 		},
-		func() { n.Fields, n.InDoubt = nil, []string{} },
-		func() { n.Reason, n.Facts = "", nil },
+		func() { event.Fields, event.InDoubt = nil, []string{} },
+		func() { event.Reason, event.Facts = "", nil },
 	} {
-		raw, err := encodeEvent(r, n)
+		raw, err := encodeEvent(r, event)
 		if err != nil || len(raw) <= maxMessageBytes {
 			return raw, err
 		}
-		n.Complete = false
-		smaller()
+		event.Complete = false
+		shrink()
 	}
-	return encodeEvent(r, n)
+	return encodeEvent(r, event)
 }
 
 // encodeEvent wraps a document event in its envelope and encodes it as JSON.
-func encodeEvent(r doc.Record, n documentEvent) ([]byte, error) {
-	raw, err := json.Marshal(envelope{Type: "document." + string(r.State), Timestamp: r.UpdatedAt.UTC(), Data: n})
+func encodeEvent(r doc.Record, event documentEvent) ([]byte, error) {
+	raw, err := json.Marshal(envelope{Type: "document." + string(r.State), Timestamp: r.UpdatedAt.UTC(), Data: event})
 	if err != nil {
 		return nil, fmt.Errorf("encode message: %w", err)
 	}

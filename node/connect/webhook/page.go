@@ -58,8 +58,8 @@ type deliveryRow struct {
 // pageRoutes returns the routes of the webhooks page and its forms.
 func (h *Hooks) pageRoutes() []api.Route {
 	const one, param = pagePath + "/:webhook", "webhook"
-	again := func(r *api.Request, _ url.Values, wrong string) error {
-		return h.render(r, pageView{Error: wrong})
+	redisplay := func(r *api.Request, _ url.Values, errMsg string) error {
+		return h.render(r, pageView{Error: errMsg})
 	}
 	pause := func(paused bool) connect.FormHandler {
 		return func(r *api.Request, name string, _ url.Values) (string, error) {
@@ -70,8 +70,8 @@ func (h *Hooks) pageRoutes() []api.Route {
 		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "systems that are told of documents", Handle: func(r *api.Request) error { return h.render(r, pageView{}) }},
 		forms.Form{
 			Path: pagePath, Action: "webhook.add", Summary: "tell another system what becomes of documents", Perm: auth.Maintain, Do: h.handleAdd,
-			Again: func(r *api.Request, v url.Values, wrong string) error {
-				return h.render(r, pageView{Error: wrong, Typed: formValues{Name: v.Get("name"), URL: v.Get("url"), Private: v.Get("private"), CA: v.Get("ca")}})
+			Again: func(r *api.Request, v url.Values, errMsg string) error {
+				return h.render(r, pageView{Error: errMsg, Typed: formValues{Name: v.Get("name"), URL: v.Get("url"), Private: v.Get("private"), CA: v.Get("ca")}})
 			},
 		}.Route(),
 		connect.FormRoute(one+"/test", param, "webhook.test", "send a test message", func(r *api.Request, name string, _ url.Values) (string, error) {
@@ -80,33 +80,33 @@ func (h *Hooks) pageRoutes() []api.Route {
 				return "", err
 			}
 			return "", h.render(r, pageView{Trial: rowFromTest(name, t)})
-		}, again),
+		}, redisplay),
 		connect.FormRoute(one+"/documents/:id", param, "webhook.send", "send what a document says once more", func(r *api.Request, name string, _ url.Values) (string, error) {
 			d, err := h.Send(r.Context(), name, r.Document())
 			if err != nil {
 				return "", err
 			}
 			return "", h.render(r, pageView{Trial: rowFromDelivery(name, d)})
-		}, again),
-		connect.FormRoute(one+"/pause", param, "webhook.pause", "send nothing for now", pause(true), again),
-		connect.FormRoute(one+"/resume", param, "webhook.resume", "send again, beginning with what waits", pause(false), again),
+		}, redisplay),
+		connect.FormRoute(one+"/pause", param, "webhook.pause", "send nothing for now", pause(true), redisplay),
+		connect.FormRoute(one+"/resume", param, "webhook.resume", "send again, beginning with what waits", pause(false), redisplay),
 		connect.FormRoute(one+"/replay", param, "webhook.replay", "send again what changed since a day", func(r *api.Request, name string, v url.Values) (string, error) {
 			since, err := time.Parse(time.DateOnly, v.Get("since"))
 			if err != nil {
-				return "", doc.Errorf(doc.Invalid, "%q is no day: write it as 2026-11-23", v.Get("since"))
+				return "", doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", v.Get("since"))
 			}
 			return pagePath, h.Replay(r.Context(), name, doc.WebhookReplay{Since: &since})
-		}, again),
+		}, redisplay),
 		connect.FormRoute(one+"/secret", param, "webhook.rotate", "make a new secret", func(r *api.Request, name string, _ url.Values) (string, error) {
 			w, err := h.Rotate(r.Context(), name)
 			if err != nil {
 				return "", err
 			}
 			return "", h.render(r, pageView{New: &shownSecret{Name: name, Secret: w.Secret, Rotated: true}})
-		}, again),
+		}, redisplay),
 		connect.FormRoute(one+"/remove", param, "webhook.remove", "tell a system nothing more", func(r *api.Request, name string, _ url.Values) (string, error) {
 			return pagePath, h.Remove(r.Context(), name)
-		}, again),
+		}, redisplay),
 	}
 }
 
@@ -131,12 +131,14 @@ func (h *Hooks) handleAdd(r *api.Request, v url.Values) (string, error) {
 	return "", h.render(r, out)
 }
 
+// rowFromTest converts the result of a test message to the named webhook into a row of the page's delivery table.
 func rowFromTest(name string, t doc.WebhookTrial) *deliveryRow {
 	return &deliveryRow{To: name, Status: t.Status, TookMS: int(t.TookMS), Why: t.Trouble}
 }
 
-func rowFromDelivery(to string, d doc.WebhookDelivery) *deliveryRow {
-	return &deliveryRow{To: to, Document: string(d.Document), State: string(d.State), Why: d.Trouble, Status: d.Status, TookMS: int(d.TookMS), At: d.At}
+// rowFromDelivery converts a delivery attempt to the named webhook into a row of the page's delivery table.
+func rowFromDelivery(name string, d doc.WebhookDelivery) *deliveryRow {
+	return &deliveryRow{To: name, Document: string(d.Document), State: string(d.State), Why: d.Trouble, Status: d.Status, TookMS: int(d.TookMS), At: d.At}
 }
 
 // render renders the webhooks page with all webhooks and their latest deliveries.

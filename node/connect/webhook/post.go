@@ -51,15 +51,15 @@ func postSigned(ctx context.Context, c *http.Client, s setting, id string, body 
 	case res.StatusCode >= 200 && res.StatusCode < 300:
 		return res.StatusCode, nil
 	case res.StatusCode >= 300 && res.StatusCode < 400:
-		return res.StatusCode, doc.NewCause("redirected", "the receiver answers %[1]s, which is not followed", "correct its address", res.Status)
+		return res.StatusCode, doc.NewCause("redirected", "the receiver responded with %[1]s, and redirects are not followed", "correct its address", res.Status)
 	}
-	return res.StatusCode, doc.NewCause("refused_message", "the receiver answers %[1]s", "see its log", res.Status)
+	return res.StatusCode, doc.NewCause("refused_message", "the receiver responded with %[1]s", "see its log", res.Status)
 }
 
-// messageID returns the Webhook-Id for a revision. A manual resend passes a non-empty anew to get a different ID,
-// because receivers discard IDs that they have seen.
-func messageID(rec doc.Record, anew string) string {
-	return strings.TrimSuffix(fmt.Sprintf("%s-%d-%s", rec.ID, rec.Revision, anew), "-")
+// messageID returns the Webhook-Id for a revision. A manual resend passes a non-empty suffix to get a different
+// ID, because receivers discard IDs that they have seen.
+func messageID(rec doc.Record, suffix string) string {
+	return strings.TrimSuffix(fmt.Sprintf("%s-%d-%s", rec.ID, rec.Revision, suffix), "-")
 }
 
 // sendRevision builds and posts the message for a revision and returns the outcome.
@@ -135,7 +135,7 @@ func (h *Hooks) Test(ctx context.Context, name string) (doc.WebhookTrial, error)
 	}
 	if p := readDeliveryState(h.site.State, s); (p.Cause != nil || p.Off != "") && !s.Paused { // the receiver has recovered: retry at once
 		if err := h.Replay(ctx, name, doc.WebhookReplay{}); err != nil {
-			h.site.Logger.Info("a webhook works again, and goes on by itself in a moment", "webhook", name, "error", err)
+			h.site.Logger.Info("webhook recovered; delivery resumes at the next scheduled retry", "webhook", name, "error", err)
 		}
 	}
 	return out, nil

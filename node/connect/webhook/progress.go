@@ -48,14 +48,14 @@ type pendingMessage struct {
 // loadState loads the stored delivery state, or starts a new one, and applies any pending replay request.
 func (r *dispatcher) loadState() {
 	r.state = readDeliveryState(r.site.State, r.set)
-	if again := r.set.Again; again.At.After(r.state.Replay) {
-		r.state.Replay, r.state.Off, r.state.Refused = again.At, "", nil
+	if replay := r.set.Again; replay.At.After(r.state.Replay) {
+		r.state.Replay, r.state.Off, r.state.Refused = replay.At, "", nil
 		for i := range r.state.Waiting {
-			r.state.Waiting[i].Next, r.state.Waiting[i].Since = time.Time{}, again.At
+			r.state.Waiting[i].Next, r.state.Waiting[i].Since = time.Time{}, replay.At
 		}
-		if again.Since != nil {
-			r.state.Anew = again.At
-			r.state.At, r.state.Since, r.state.Waiting, r.state.Cause, r.state.GivenUp = record.Position{}, *again.Since, nil, nil, 0
+		if replay.Since != nil {
+			r.state.Anew = replay.At
+			r.state.At, r.state.Since, r.state.Waiting, r.state.Cause, r.state.GivenUp = record.Position{}, *replay.Since, nil, nil, 0
 		}
 		r.dirty = true
 	}
@@ -71,10 +71,10 @@ func readDeliveryState(state connect.State, s setting) deliveryState {
 	return p
 }
 
-// saveState persists the delivery state if it has changed: at most once per savePeriod, or immediately if now is
-// set.
-func (r *dispatcher) saveState(ctx context.Context, now bool) {
-	if !r.dirty || !now && time.Since(r.saved) < savePeriod {
+// saveState persists the webhook's delivery state if it has changed: at most once per savePeriod, or immediately
+// if force is set.
+func (r *dispatcher) saveState(ctx context.Context, force bool) {
+	if !r.dirty || !force && time.Since(r.saved) < savePeriod {
 		return
 	}
 	raw, err := json.Marshal(r.state)
@@ -86,7 +86,7 @@ func (r *dispatcher) saveState(ctx context.Context, now bool) {
 	}
 	r.saved = time.Now()
 	if err != nil {
-		r.site.Logger.Debug("how far a webhook is was not kept: messages may come twice", "webhook", r.set.Name, "error", err)
+		r.site.Logger.Debug("saving webhook progress failed; messages may be delivered twice", "webhook", r.set.Name, "error", err)
 		return
 	}
 	r.dirty = false

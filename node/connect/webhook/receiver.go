@@ -35,7 +35,7 @@ type dispatcher struct {
 	site      connect.Site
 	backoff   func(tries int) time.Duration
 	set       setting
-	setStatus func(w doc.Webhook, gone bool)
+	setStatus func(w doc.Webhook, remove bool)
 	http      *http.Client
 	state     deliveryState
 	saved     time.Time
@@ -70,11 +70,11 @@ func (r *dispatcher) run(ctx context.Context) (err error) {
 	r.loadState()
 	r.publishStatus()
 	defer func() { r.saveState(ctx, true) }()
-	post, cancel := context.WithCancel(ctx)
+	sendCtx, cancel := context.WithCancel(ctx)
 	defer func() { cancel(); r.drainResults() }()
 	for ctx.Err() == nil && r.state.Off == "" {
 		r.saveState(ctx, false)
-		if err := r.startDeliveries(ctx, post); err != nil {
+		if err := r.startDeliveries(ctx, sendCtx); err != nil {
 			return err
 		}
 		if len(r.inFlight) == 0 {
@@ -88,19 +88,19 @@ func (r *dispatcher) run(ctx context.Context) (err error) {
 	return nil
 }
 
-// startDeliveries starts all deliveries that may run now. It alternates between retries and new messages so that a
-// backlog does not starve new ones.
-func (r *dispatcher) startDeliveries(ctx, post context.Context) error {
+// startDeliveries starts all webhook deliveries that may run now. It alternates between retries and new messages
+// so that a backlog does not starve new ones. sendCtx governs the HTTP requests, which outlive the call.
+func (r *dispatcher) startDeliveries(ctx, sendCtx context.Context) error {
 	for busy := true; busy; {
 		busy = false
 		if i, at := r.nextRetry(); i >= 0 && r.hasCapacity() && !at.After(time.Now()) {
-			if err := r.retryPending(ctx, post, i); err != nil {
+			if err := r.retryPending(ctx, sendCtx, i); err != nil {
 				return err
 			}
 			busy = true
 		}
 		if r.canSendNew() {
-			more, err := r.consumeRevision(ctx, post)
+			more, err := r.consumeRevision(ctx, sendCtx)
 			if err != nil {
 				return err
 			}
@@ -137,11 +137,11 @@ func (r *dispatcher) nextRetry() (first int, at time.Time) {
 	return first, at
 }
 
-// retryPending reads the revision of pending message i from the log and sends it. It drops the message if the
-// revision has been superseded.
-func (r *dispatcher) retryPending(ctx, post context.Context, i int) error {
-	w := r.state.Waiting[i]
-	at := record.Position{Log: r.state.At.Log, Seq: w.Seq - 1}
+// retryPending reads the revision of the queued message at index i from the document log and starts sending it
+// under sendCtx. It drops the message if the revision has been superseded.
+func (r *dispatcher) retryPending(ctx, sendCtx context.Context, i int) error {
+	msg := r.state.Waiting[i]
+	at := record.Position{Log: r.state.At.Log, Seq: msg.Seq - 1}
 	revs, from, err := r.site.Log.Behind(ctx, at)
 	if err != nil {
 		return err
@@ -150,17 +150,18 @@ func (r *dispatcher) retryPending(ctx, post context.Context, i int) error {
 		r.switchLog(from)
 		return nil
 	}
-	if len(revs) == 0 || revs[0].Seq != w.Seq { // superseded by a later revision
+	if len(revs) == 0 || revs[0].Seq != msg.Seq { // superseded by a later revision
 		r.state.Waiting, r.dirty = slices.Delete(r.state.Waiting, i, i+1), true
 		return nil
 	}
-	r.startSend(post, w, revs[0].Record)
+	r.startSend(sendCtx, msg, revs[0].Record)
 	return nil
 }
 
-// consumeRevision processes the next revision in the log, and returns false at the end of the log. A message stays
-// in the pending list while in flight, so it is not lost if this node fails.
-func (r *dispatcher) consumeRevision(ctx, post context.Context) (bool, error) {
+// consumeRevision takes the next revision from the document log and, if it matches the webhook's filter, queues a
+// message and starts sending it under sendCtx. It returns false at the end of the log. A message stays queued
+// while in flight, so it is not lost if this node fails.
+func (r *dispatcher) consumeRevision(ctx, sendCtx context.Context) (bool, error) {
 	if len(r.ahead) == 0 {
 		revs, from, err := r.site.Log.Behind(ctx, r.state.At)
 		if err != nil {
@@ -176,11 +177,11 @@ func (r *dispatcher) consumeRevision(ctx, post context.Context) (bool, error) {
 	rev := r.ahead[0]
 	r.ahead = r.ahead[1:]
 	if r.matchesFilter(rev.Record) {
-		w := pendingMessage{ID: rev.Record.ID, Seq: rev.Seq, Made: rev.Record.UpdatedAt, Since: time.Now().UTC()}
-		if !slices.ContainsFunc(r.state.Waiting, func(x pendingMessage) bool { return x.ID == w.ID }) {
-			r.startSend(post, w, rev.Record)
+		msg := pendingMessage{ID: rev.Record.ID, Seq: rev.Seq, Made: rev.Record.UpdatedAt, Since: time.Now().UTC()}
+		if !slices.ContainsFunc(r.state.Waiting, func(x pendingMessage) bool { return x.ID == msg.ID }) {
+			r.startSend(sendCtx, msg, rev.Record)
 		}
-		r.state.Waiting = append(r.state.Waiting, w)
+		r.state.Waiting = append(r.state.Waiting, msg)
 	}
 	r.state.At.Seq, r.dirty = rev.Seq, true
 	if rev.Record.UpdatedAt.After(r.state.Seen) {
@@ -190,15 +191,15 @@ func (r *dispatcher) consumeRevision(ctx, post context.Context) (bool, error) {
 }
 
 // startSend sends a message in a new goroutine. The outcome arrives on r.results, for handleResult.
-func (r *dispatcher) startSend(post context.Context, w pendingMessage, rec doc.Record) {
-	r.inFlight[w.Seq] = true
-	anew := ""
+func (r *dispatcher) startSend(sendCtx context.Context, msg pendingMessage, rec doc.Record) {
+	r.inFlight[msg.Seq] = true
+	idSuffix := ""
 	if rec.UpdatedAt.Before(r.state.Anew) {
-		anew = strconv.FormatInt(r.state.Anew.Unix(), 36)
+		idSuffix = strconv.FormatInt(r.state.Anew.Unix(), 36)
 	}
 	go func() { // drainResults waits for this goroutine
-		d, err := sendRevision(post, r.http, r.set, rec, messageID(rec, anew))
-		r.results <- deliveryResult{d, err, w.Seq, post.Err() != nil && err != nil}
+		d, err := sendRevision(sendCtx, r.http, r.set, rec, messageID(rec, idSuffix))
+		r.results <- deliveryResult{d, err, msg.Seq, sendCtx.Err() != nil && err != nil}
 	}()
 }
 
@@ -211,18 +212,18 @@ func (r *dispatcher) drainResults() {
 
 // handleResult updates the delivery state after an attempt. On failure it schedules a retry, gives up the message
 // or disables the webhook.
-func (r *dispatcher) handleResult(a deliveryResult) {
-	delete(r.inFlight, a.seq)
-	i := slices.IndexFunc(r.state.Waiting, func(w pendingMessage) bool { return w.Seq == a.seq })
-	if a.unknown || i < 0 {
+func (r *dispatcher) handleResult(result deliveryResult) {
+	delete(r.inFlight, result.seq)
+	i := slices.IndexFunc(r.state.Waiting, func(w pendingMessage) bool { return w.Seq == result.seq })
+	if result.unknown || i < 0 {
 		return
 	}
 	r.dirty = true
 	defer r.publishStatus()
-	r.state.Latest = slices.Insert(r.state.Latest, 0, a.WebhookDelivery)
+	r.state.Latest = slices.Insert(r.state.Latest, 0, result.WebhookDelivery)
 	r.state.Latest = r.state.Latest[:min(len(r.state.Latest), maxRecentDeliveries)]
 	w := r.state.Waiting[i]
-	if a.Trouble == "" {
+	if result.Trouble == "" {
 		r.state.Refused, r.state.Trouble, r.state.TakenAt = nil, "", time.Now().UTC()
 		r.state.Waiting = slices.Delete(r.state.Waiting, i, i+1)
 		for j := range r.state.Waiting {
@@ -235,9 +236,9 @@ func (r *dispatcher) handleResult(a deliveryResult) {
 		}
 		return
 	}
-	r.state.Trouble = a.Trouble
-	if !errors.As(a.err, &r.state.Cause) {
-		r.state.Cause = doc.NewCause("not_sent", "%[1]s", "", a.Trouble)
+	r.state.Trouble = result.Trouble
+	if !errors.As(result.err, &r.state.Cause) {
+		r.state.Cause = doc.NewCause("not_sent", "%[1]s", "", result.Trouble)
 	}
 	if !r.isUnreachable() && !slices.Contains(r.state.Refused, w.ID) {
 		r.state.Refused = append(r.state.Refused, w.ID)
@@ -246,29 +247,29 @@ func (r *dispatcher) handleResult(a deliveryResult) {
 		r.probe = time.Now().Add(min(r.backoff(len(r.state.Waiting)), maxProbeInterval))
 	}
 	switch {
-	case a.Status == http.StatusGone:
+	case result.Status == http.StatusGone:
 		r.state.Waiting[i] = r.scheduleRetry(w)
-		r.disable("the receiver says that it is gone for good (410)")
+		r.disable("the receiver reports that the endpoint is permanently gone (410)")
 	case time.Since(w.Since) < retryWindow:
 		r.state.Waiting[i] = r.scheduleRetry(w)
 	case r.isUnreachable():
-		r.disable("it has taken nothing for three days; send on with: recto webhook replay " + r.set.Name)
+		r.disable("the receiver has accepted no message for three days; resume with: recto webhook replay " + r.set.Name)
 	default:
 		r.state.GivenUp++
 		r.state.Waiting = slices.Delete(r.state.Waiting, i, i+1)
-		r.site.Logger.Error("a message was refused for three days and is given up", "webhook", r.set.Name, "document", w.ID, "error", r.state.Trouble)
+		r.site.Logger.Error("message abandoned after three days of failures", "webhook", r.set.Name, "document", w.ID, "error", r.state.Trouble)
 	}
 }
 
-// scheduleRetry returns w with its attempt count incremented and the time of its next attempt set.
-func (r *dispatcher) scheduleRetry(w pendingMessage) pendingMessage {
-	w.Tries++
-	wait := r.backoff(w.Tries)
-	if r.isUnreachable() || r.state.TakenAt.Before(w.Since) { // the receiver may be down: detect recovery quickly
+// scheduleRetry returns msg with its attempt count incremented and the time of its next attempt set.
+func (r *dispatcher) scheduleRetry(msg pendingMessage) pendingMessage {
+	msg.Tries++
+	wait := r.backoff(msg.Tries)
+	if r.isUnreachable() || r.state.TakenAt.Before(msg.Since) { // the receiver may be down: detect recovery quickly
 		wait = min(wait, maxProbeInterval)
 	}
-	w.Next = time.Now().Add(wait)
-	return w
+	msg.Next = time.Now().Add(wait)
+	return msg
 }
 
 // switchLog continues at from in a rebuilt document log, which holds the latest revision of each document in no
@@ -316,12 +317,12 @@ func (r *dispatcher) waitForWork(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, max(idle, minWait))
 	defer cancel()
-	var news chan struct{} // nil if not waiting for revisions
+	var newRevision chan struct{} // nil if not waiting for revisions
 	if r.canSendNew() {
-		news = make(chan struct{})
+		newRevision = make(chan struct{})
 		seq := r.state.At.Seq + 1
 		go func() { // ends with ctx
-			defer close(news)
+			defer close(newRevision)
 			begun := time.Now()
 			_ = r.site.Log.Wait(ctx, seq)    // check the log whatever the result
 			if time.Since(begun) < minWait { // this node is ahead of the replica that was read
@@ -332,11 +333,11 @@ func (r *dispatcher) waitForWork(ctx context.Context) {
 	select {
 	case a := <-r.results:
 		r.handleResult(a)
-	case <-news:
+	case <-newRevision:
 	case <-ctx.Done():
 	}
-	if cancel(); news != nil {
-		<-news
+	if cancel(); newRevision != nil {
+		<-newRevision
 	}
 }
 
@@ -344,7 +345,7 @@ func (r *dispatcher) waitForWork(ctx context.Context) {
 func (r *dispatcher) publishStatus() { r.setStatus(webhookView(r.set, r.state), false) }
 
 // disable stops delivery for the given reason and logs it.
-func (r *dispatcher) disable(why string) {
-	r.state.Off = why
-	r.site.Logger.Error("a webhook is switched off", "webhook", r.set.Name, "why", why)
+func (r *dispatcher) disable(reason string) {
+	r.state.Off = reason
+	r.site.Logger.Error("webhook disabled", "webhook", r.set.Name, "why", reason)
 }

@@ -18,7 +18,7 @@ func (n namedHandler) handle(r *api.Request) error {
 	return n(r, name)
 }
 
-// Routes implements connect.Connection.
+// Routes returns the page and API routes for listing, adding, testing, pausing, replaying and removing webhooks.
 func (h *Hooks) Routes() []api.Route {
 	const base, one = "/api/v1/webhooks", "/api/v1/webhooks/:webhook"
 	const noContent = 204

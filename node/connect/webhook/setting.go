@@ -47,12 +47,14 @@ type replayRequest struct {
 	Since *time.Time `json:"since,omitempty"`
 }
 
+// decodeSetting decodes a webhook's stored JSON configuration.
 func decodeSetting(raw []byte) (setting, error) {
 	var s setting
 	err := json.Unmarshal(raw, &s)
 	return s, err
 }
 
+// newSecret generates a random key for signing webhook messages.
 func newSecret() signingSecret {
 	key := make([]byte, secretBytes)
 	_, _ = rand.Read(key) // documented never to fail
@@ -66,16 +68,18 @@ func (s signingSecret) encoded() string {
 
 var namePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
 
+// validateSetting returns Invalid if a webhook's name, URL, states or network settings are invalid, or if it uses
+// plain HTTP without listing a private address.
 func validateSetting(in doc.WebhookSetting) error {
 	if !namePattern.MatchString(in.Name) {
 		return doc.Errorf(doc.Invalid, "name %q: use lower-case letters, digits, - and _", in.Name)
 	}
 	u, err := url.Parse(in.URL)
 	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && u.Scheme != "http" {
-		return doc.Errorf(doc.Invalid, "this is no address to send to: write it as https://erp.example/recto, without a name and password")
+		return doc.Errorf(doc.Invalid, "invalid webhook URL: use the form https://erp.example/recto, without a user name and password")
 	}
 	if u.Scheme == "http" && len(in.Private) == 0 {
-		return doc.Errorf(doc.Invalid, "what documents say leaves the site over https only; plain http is for receivers within it: name their IP address as well")
+		return doc.Errorf(doc.Invalid, "document data may leave your network only over https; to use plain http with an internal receiver, also enter its IP address")
 	}
 	for _, s := range in.States {
 		if !slices.Contains(doc.States, s) {
@@ -90,7 +94,7 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 	if err := validateSetting(in); err != nil {
 		return doc.Webhook{}, err
 	}
-	if _, _, there := h.site.State.Get(settingKind, in.Name); there {
+	if _, _, exists := h.site.State.Get(settingKind, in.Name); exists {
 		return doc.Webhook{}, doc.Errorf(doc.Conflict, "there is a webhook %s already: remove it first, or choose another name", in.Name)
 	}
 	end, err := h.site.Log.End(ctx)
@@ -108,7 +112,7 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 func (h *Hooks) putSetting(ctx context.Context, s setting, version uint64) error {
 	raw, err := json.Marshal(s)
 	if err != nil {
-		return fmt.Errorf("keep webhook %s: %w", s.Name, err)
+		return fmt.Errorf("store webhook %s: %w", s.Name, err)
 	}
 	return h.site.State.Put(ctx, settingKind, s.Name, raw, version)
 }
@@ -175,7 +179,7 @@ func (h *Hooks) List(ctx context.Context) ([]doc.Webhook, error) {
 	for name, raw := range h.site.State.List(settingKind) {
 		s, err := decodeSetting(raw)
 		if err != nil {
-			out = append(out, doc.Webhook{WebhookSetting: doc.WebhookSetting{Name: name}, Behind: -1, Off: "its setting cannot be read on this member"})
+			out = append(out, doc.Webhook{WebhookSetting: doc.WebhookSetting{Name: name}, Behind: -1, Off: "its settings cannot be read on this node"})
 			continue
 		}
 		p := readDeliveryState(h.site.State, s)

@@ -17,7 +17,7 @@ func (h *Hooks) Now(context.Context) []doc.Connection {
 		if err != nil {
 			out = append(out, doc.Connection{
 				Kind: settingKind, Name: name, State: doc.ConnectionTrouble,
-				Cause: doc.NewCause("setting_unreadable", "its setting cannot be read on this member", "remove the webhook, and add it again"),
+				Cause: doc.NewCause("setting_unreadable", "its settings cannot be read on this node", "remove the webhook, and add it again"),
 			})
 			continue
 		}
@@ -30,38 +30,38 @@ func (h *Hooks) Now(context.Context) []doc.Connection {
 const slowThreshold = 6 * time.Second
 
 // connectionStatus derives a webhook's connection status and backlog from its settings and delivery state.
-func connectionStatus(s setting, p deliveryState) doc.Connection {
+func connectionStatus(s setting, state deliveryState) doc.Connection {
 	c := doc.Connection{Kind: settingKind, Name: s.Name, At: urlOrigin(s.URL), State: doc.ConnectionOK}
 	switch {
 	case s.Paused:
 		c.State = doc.ConnectionPaused
-	case p.Off != "":
-		c.State, c.Cause = doc.ConnectionOff, doc.NewCause("given_up", "%[1]s", "", p.Off)
-	case p.Cause != nil:
-		c.State, c.Cause = doc.ConnectionTrouble, p.Cause
-	case p.GivenUp > 0:
+	case state.Off != "":
+		c.State, c.Cause = doc.ConnectionOff, doc.NewCause("given_up", "%[1]s", "", state.Off)
+	case state.Cause != nil:
+		c.State, c.Cause = doc.ConnectionTrouble, state.Cause
+	case state.GivenUp > 0:
 		c.State = doc.ConnectionTrouble
-		c.Cause = doc.NewCause("messages_given_up", "messages that were refused for three days and given up: %[1]s", "send them again with recto webhook replay %[2]s --since DAY", strconv.Itoa(p.GivenUp), s.Name)
+		c.Cause = doc.NewCause("messages_given_up", "messages abandoned after three days of failures: %[1]s", "send them again with recto webhook replay %[2]s --since DAY", strconv.Itoa(state.GivenUp), s.Name)
 	}
-	waits := doc.Backlog{Of: "messages"}
-	for _, w := range p.Waiting {
+	backlog := doc.Backlog{Of: "messages"}
+	for _, w := range state.Waiting {
 		if w.Tries == 0 && !s.Paused && time.Since(w.Since) < slowThreshold {
 			continue // still in flight
 		}
-		if waits.Count++; waits.Oldest == nil || w.Since.Before(*waits.Oldest) {
-			waits.Oldest = &w.Since
+		if backlog.Count++; backlog.Oldest == nil || w.Since.Before(*backlog.Oldest) {
+			backlog.Oldest = &w.Since
 		}
 	}
-	if waits.Count > 0 {
-		c.Waits = &waits
+	if backlog.Count > 0 {
+		c.Waits = &backlog
 		if c.State == doc.ConnectionOK {
-			c.State, c.Cause = doc.ConnectionTrouble, doc.NewCause("slow", "the receiver takes long to answer", "check it, and the network between")
-			if p.Trouble != "" { // stored by an earlier version
-				c.Cause = &doc.Cause{Code: "not_sent", Why: p.Trouble}
+			c.State, c.Cause = doc.ConnectionTrouble, doc.NewCause("slow", "the receiver is slow to respond", "check the receiver and the network")
+			if state.Trouble != "" { // stored by an earlier version
+				c.Cause = &doc.Cause{Code: "not_sent", Why: state.Trouble}
 			}
 		}
 		if c.State == doc.ConnectionTrouble {
-			c.Since = waits.Oldest
+			c.Since = backlog.Oldest
 		}
 	}
 	return c

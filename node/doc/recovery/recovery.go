@@ -88,6 +88,7 @@ func (r RestoreReport) Summary() string {
 	return strings.Join(parts, "; ")
 }
 
+// abbreviate joins items with commas. Items beyond maxSummaryItems are replaced by "and N more".
 func abbreviate(items []string) string {
 	if len(items) <= maxSummaryItems {
 		return strings.Join(items, ", ")

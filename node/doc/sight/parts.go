@@ -15,8 +15,8 @@ const BatchChannel = "batch"
 // maxDepth bounds the nesting of containers. Anything deeper is outside every limited scope.
 const maxDepth = 16
 
-// Covers reports whether the scope includes every document of a type.
-func (s Sight) Covers(kind string) bool { return s.Sees(kind, "") }
+// Covers reports whether the access scope includes every document of the given type, regardless of its sender.
+func (s Sight) Covers(docType string) bool { return s.Sees(docType, "") }
 
 // SeesRecord reports whether a document is in the scope. A container (archive, e-mail or batch) consists of its parts, so
 // it is in the scope only if all of its parts are.
@@ -33,6 +33,8 @@ func isContainer(r doc.Record) bool {
 // classified have no type, so only the source of r makes them visible.
 func (s Sight) SeesParts(r doc.Record, lookup Lookup) bool { return s.seesParts(r, lookup, maxDepth) }
 
+// seesParts reports whether the access scope includes every document nested in r. It reports false if a part
+// cannot be looked up or is nested more than depth levels deep.
 func (s Sight) seesParts(r doc.Record, lookup Lookup, depth int) bool {
 	if s.Sees("", r.Sender) {
 		return true

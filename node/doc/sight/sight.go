@@ -25,9 +25,9 @@ func (s Sight) Limited() bool { return len(s.Types)+len(s.Sources) > 0 }
 
 // Sees reports whether the scope allows a document with the given type and sender. A document without a known type
 // is matched by its sender only.
-func (s Sight) Sees(kind, sender string) bool {
-	return !s.Limited() || kind != "" && slices.Contains(s.Types, kind) || sender != "" && slices.ContainsFunc(s.Sources, func(from string) bool {
-		rest, ok := strings.CutPrefix(sender, from)
+func (s Sight) Sees(docType, sender string) bool {
+	return !s.Limited() || docType != "" && slices.Contains(s.Types, docType) || sender != "" && slices.ContainsFunc(s.Sources, func(source string) bool {
+		rest, ok := strings.CutPrefix(sender, source)
 		return ok && (rest == "" || rest[0] == '/') // a shared key appends the person's name after a slash
 	})
 }

@@ -63,7 +63,7 @@ func New(t *testing.T, change func(*config.Config)) *Site {
 			m.Stop()
 		}
 		if t.Failed() {
-			t.Logf("end of the members' logs:\n%s", s.logs.tail(12000))
+			t.Logf("end of the nodes' logs:\n%s", s.logs.tail(12000))
 		}
 		if err := os.RemoveAll(dir); err != nil {
 			t.Error(err)
@@ -240,7 +240,7 @@ func (s *Site) Until(what string, ok func(ctx context.Context) bool) {
 	for !ok(ctx) {
 		select {
 		case <-ctx.Done():
-			s.t.Fatalf("waited in vain until %s", what)
+			s.t.Fatalf("timed out waiting until %s", what)
 		case <-tick.C:
 		}
 	}
@@ -257,7 +257,7 @@ func (s *Site) Settle() {
 			s.t.Logf("at the end: %q", last)
 		}
 	}()
-	s.Until(fmt.Sprintf("%d members are at their goal", want), func(ctx context.Context) bool {
+	s.Until(fmt.Sprintf("%d nodes have reached their target state", want), func(ctx context.Context) bool {
 		for _, m := range s.Running() {
 			v, err := m.Cluster(ctx)
 			if err == nil {

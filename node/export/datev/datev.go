@@ -29,27 +29,27 @@ const (
 )
 
 // Batch returns the DATEV file with the bookings of the invoices that match q within the financial year. It fails
-// if an invoice cannot be booked, unless set.Skip is set.
-func Batch(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) ([]byte, error) {
-	b, err := buildBatch(ctx, docs, q, set)
+// if an invoice cannot be booked, unless settings.Skip is set.
+func Batch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) ([]byte, error) {
+	b, err := buildBatch(ctx, docs, q, settings)
 	if err != nil {
 		return nil, err
 	}
-	if len(b.skipped) > 0 && !set.Skip {
-		var what []string
+	if len(b.skipped) > 0 && !settings.Skip {
+		var reasons []string
 		for _, l := range b.skipped {
-			what = append(what, l.String())
+			reasons = append(reasons, l.String())
 		}
-		slices.Sort(what)
-		what = slices.Compact(what)
-		return nil, doc.Errorf(doc.Invalid, "%d cannot be booked: %s. Add what is missing, or leave them out with \"skip\": true", len(b.skipped), strings.Join(what[:min(maxReported, len(what))], "; "))
+		slices.Sort(reasons)
+		reasons = slices.Compact(reasons)
+		return nil, doc.Errorf(doc.Invalid, "%d cannot be booked: %s. Add the missing data, or omit them with \"skip\": true", len(b.skipped), strings.Join(reasons[:min(maxReported, len(reasons))], "; "))
 	}
 	return b.out.Bytes(), nil
 }
 
 // Preview returns the number of bookings that a batch would contain and the invoices that would be skipped.
-func Preview(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (bookings int, left []Skipped, err error) {
-	b, err := buildBatch(ctx, docs, q, set)
+func Preview(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) (bookings int, skipped []Skipped, err error) {
+	b, err := buildBatch(ctx, docs, q, settings)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -57,8 +57,8 @@ func Preview(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (b
 }
 
 // buildBatch books all invoices that match q and collects those that cannot be booked.
-func buildBatch(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (*batch, error) {
-	b := &batch{set: set}
+func buildBatch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) (*batch, error) {
+	b := &batch{set: settings}
 	if err := b.prepare(&q); err != nil {
 		return nil, err
 	}
@@ -71,12 +71,12 @@ func buildBatch(ctx context.Context, docs Documents, q doc.Query, set doc.Datev)
 			return nil, err
 		}
 		for _, r := range found {
-			rows, why := b.bookingsFor(r)
-			if why != nil {
-				b.skipped = append(b.skipped, *why)
+			rows, skipped := b.bookingsFor(r)
+			if skipped != nil {
+				b.skipped = append(b.skipped, *skipped)
 			}
 			if b.rows += len(rows); b.rows > maxBookings {
-				return nil, doc.Errorf(doc.TooLarge, "a batch has %d bookings at most: ask for a shorter time with issued_from and issued_to", maxBookings)
+				return nil, doc.Errorf(doc.TooLarge, "a batch holds at most %d bookings: choose a shorter period with issued_from and issued_to", maxBookings)
 			}
 			for _, row := range rows {
 				b.writeBooking(row)
@@ -110,13 +110,13 @@ type Skipped struct {
 func (l Skipped) String() string {
 	switch l.Why {
 	case SuspectedDuplicate:
-		return "perhaps the same invoice as another: answer the question on " + string(l.Document)
+		return "suspected duplicate invoice: review " + string(l.Document)
 	case NoAccount:
 		return "no account for " + l.Vendor
 	case NoExpense:
 		return "no expense account for " + l.Vendor
 	case NoRate:
-		return "no rate for " + l.Currency + " on " + string(l.Document)
+		return "no exchange rate for " + l.Currency + " on " + string(l.Document)
 	}
 	return "no gross amount on " + string(l.Document)
 }
@@ -134,7 +134,7 @@ type batch struct {
 func (b *batch) prepare(q *doc.Query) error {
 	year, err := time.Parse(time.DateOnly, b.set.Year)
 	if err != nil || b.set.Consultant < 1 || b.set.Client < 1 {
-		return doc.Errorf(doc.Invalid, "say consultant, client and year (its first day, as 2026-01-01)")
+		return doc.Errorf(doc.Invalid, "specify consultant, client and year (the first day of the financial year, such as 2026-01-01)")
 	}
 	if b.set.Digits == 0 {
 		b.set.Digits = defaultDigits
@@ -145,7 +145,7 @@ func (b *batch) prepare(q *doc.Query) error {
 	}
 	for _, a := range accounts {
 		if strings.Trim(a, "0123456789") != "" || len(a) > 9 {
-			return doc.Errorf(doc.Invalid, "%q is no account: it has digits only", a)
+			return doc.Errorf(doc.Invalid, "%q is not an account number: use up to 9 digits", a)
 		}
 	}
 	if b.set.Keys == nil {
@@ -162,7 +162,7 @@ func (b *batch) prepare(q *doc.Query) error {
 	if end := year.AddDate(1, 0, -1).Format(time.DateOnly); q.IssuedTo == "" || q.IssuedTo > end {
 		q.IssuedTo = end
 	}
-	compact := func(day string) string { return strings.ReplaceAll(day, "-", "") }
+	compact := func(date string) string { return strings.ReplaceAll(date, "-", "") }
 	// Use the last requested date as the creation time, so that the same request yields the same file.
 	fmt.Fprintf(&b.out, `"EXTF";700;21;"Buchungsstapel";13;%s000000000;;"RE";"";"";%d;%d;%s;%d;%s;%s;"Recto";"";1;0;0;"EUR";;"";;;"";;;"";""`+"\r\n",
 		compact(q.IssuedTo), b.set.Consultant, b.set.Client, compact(b.set.Year), b.set.Digits, compact(q.IssuedFrom), compact(q.IssuedTo))
@@ -182,8 +182,8 @@ type booking struct {
 // bookingsFor returns an invoice's bookings, one per tax rate, or the reason why it cannot be booked.
 func (b *batch) bookingsFor(r doc.Record) ([]booking, *Skipped) {
 	f := r.Result.Facts()
-	left := func(why Reason) ([]booking, *Skipped) {
-		return nil, &Skipped{Document: r.ID, Why: why, Vendor: f.Vendor, TaxID: f.TaxID, Currency: f.Currency}
+	skip := func(reason Reason) ([]booking, *Skipped) {
+		return nil, &Skipped{Document: r.ID, Why: reason, Vendor: f.Vendor, TaxID: f.TaxID, Currency: f.Currency}
 	}
 	i := slices.IndexFunc(b.set.Vendors, func(v doc.DatevVendor) bool {
 		return v.TaxID != "" && strings.EqualFold(v.TaxID, f.TaxID) || v.Name != "" && strings.EqualFold(v.Name, f.Vendor)
@@ -195,20 +195,20 @@ func (b *batch) bookingsFor(r doc.Record) ([]booking, *Skipped) {
 	gross, ok := doc.Cents(f.Gross)
 	switch {
 	case r.Doubled():
-		return left(SuspectedDuplicate)
+		return skip(SuspectedDuplicate)
 	case v.Account == "":
-		return left(NoAccount)
+		return skip(NoAccount)
 	case !ok:
-		return left(NoAmount)
+		return skip(NoAmount)
 	case f.Currency != "" && f.Currency != "EUR":
-		return left(NoRate)
+		return skip(NoRate)
 	}
 	row := booking{account: v.Account, expense: v.Expense, day: f.Issued, number: f.Number, vendor: f.Vendor, vendID: f.TaxID, due: f.Due, document: r.ID}
 	if row.expense == "" {
 		row.expense = b.set.Expense
 	}
 	if row.expense == "" {
-		return left(NoExpense)
+		return skip(NoExpense)
 	}
 	if d := r.Result.Field("delivery_date"); d != nil {
 		row.delivered = d.Value
@@ -218,13 +218,13 @@ func (b *batch) bookingsFor(r doc.Record) ([]booking, *Skipped) {
 		sign = -1
 	}
 	var out []booking
-	var sum int64
+	var total int64
 	for _, part := range totalsByRate(r.Result) {
 		row.cents, row.key = sign*part.cents, b.set.Keys[part.rate]
-		sum += part.cents
+		total += part.cents
 		out = append(out, row)
 	}
-	if sum != gross { // the tax table is incomplete
+	if total != gross { // the tax table is incomplete
 		row.cents, row.key = sign*gross, b.set.Keys[impliedTaxRate(f)]
 		out = []booking{row}
 	}

@@ -62,8 +62,8 @@ func (b *batch) writeBooking(r booking) {
 }
 
 // formatDate converts a YYYY-MM-DD date to layout. It returns "" for an invalid date.
-func formatDate(day, layout string) string {
-	t, err := time.Parse(time.DateOnly, day)
+func formatDate(date, layout string) string {
+	t, err := time.Parse(time.DateOnly, date)
 	if err != nil {
 		return ""
 	}
@@ -85,15 +85,15 @@ func sanitiseReference(s string) string {
 // formulaStarts are the characters with which a spreadsheet formula begins.
 const formulaStarts = "=+-@"
 
-// quoted returns a text cell of at most the given length. Control characters become spaces, and a text that a
-// spreadsheet would evaluate gets a leading apostrophe.
-func quoted(s string, most int) string {
+// quoted returns s as a quoted DATEV text cell of at most maxLen characters. Control characters become spaces, and
+// a text that a spreadsheet would evaluate gets a leading apostrophe.
+func quoted(s string, maxLen int) string {
 	s = strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
 	if s != "" && strings.ContainsAny(s[:1], formulaStarts) {
 		s = "'" + s
 	}
-	if r := []rune(s); len(r) > most {
-		s = string(r[:most])
+	if r := []rune(s); len(r) > maxLen {
+		s = string(r[:maxLen])
 	}
 	return `"` + strings.ReplaceAll(toWindows1252(s), `"`, `""`) + `"`
 }

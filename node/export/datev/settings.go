@@ -29,19 +29,19 @@ type Settings struct{ State State }
 
 // Load returns the stored settings, or the zero value if there are none.
 func (s Settings) Load() (doc.Datev, error) {
-	set, _, err := s.loadWithVersion()
-	return set, err
+	settings, _, err := s.loadWithVersion()
+	return settings, err
 }
 
 // loadWithVersion returns the stored settings and their version.
-func (s Settings) loadWithVersion() (set doc.Datev, version uint64, err error) {
+func (s Settings) loadWithVersion() (settings doc.Datev, version uint64, err error) {
 	raw, version, ok := s.State.Get(stateKind, stateKey)
 	if ok {
-		if err := json.Unmarshal(raw, &set); err != nil {
-			return set, version, fmt.Errorf("read the settings of bookings: %w", err)
+		if err := json.Unmarshal(raw, &settings); err != nil {
+			return settings, version, fmt.Errorf("read DATEV settings: %w", err)
 		}
 	}
-	return set, version, nil
+	return settings, version, nil
 }
 
 // Change applies change to the settings, validates the result and stores it. Errors: Invalid, Conflict (concurrent
@@ -58,31 +58,31 @@ func (s Settings) Change(ctx context.Context, change func(set *doc.Datev)) error
 	}
 	raw, err := json.Marshal(set)
 	if err != nil {
-		return fmt.Errorf("write the settings of bookings: %w", err)
+		return fmt.Errorf("write DATEV settings: %w", err)
 	}
 	return s.State.Put(ctx, stateKind, stateKey, raw, version)
 }
 
-// SetVendor replaces a vendor's accounts in set. An empty Account removes the vendor.
-func SetVendor(set *doc.Datev, v doc.DatevVendor) {
-	set.Vendors = slices.DeleteFunc(set.Vendors, func(old doc.DatevVendor) bool {
+// SetVendor replaces a vendor's accounts in settings. An empty Account removes the vendor.
+func SetVendor(settings *doc.Datev, v doc.DatevVendor) {
+	settings.Vendors = slices.DeleteFunc(settings.Vendors, func(old doc.DatevVendor) bool {
 		return v.TaxID != "" && strings.EqualFold(old.TaxID, v.TaxID) || v.TaxID == "" && strings.EqualFold(old.Name, v.Name)
 	})
 	if v.Account != "" {
-		set.Vendors = append(set.Vendors, v)
+		settings.Vendors = append(settings.Vendors, v)
 	}
 }
 
-// ForFinancialYear returns a copy of set whose Year is the start of the financial year that contains day.
-func ForFinancialYear(set doc.Datev, day time.Time) doc.Datev {
-	begin, err := time.Parse(time.DateOnly, set.Year)
+// ForFinancialYear returns a copy of settings whose Year is the start of the financial year that contains date.
+func ForFinancialYear(settings doc.Datev, date time.Time) doc.Datev {
+	begin, err := time.Parse(time.DateOnly, settings.Year)
 	if err != nil {
-		return set
+		return settings
 	}
-	now := time.Date(day.Year(), begin.Month(), begin.Day(), 0, 0, 0, 0, time.UTC)
-	if now.After(day) {
-		now = now.AddDate(-1, 0, 0)
+	start := time.Date(date.Year(), begin.Month(), begin.Day(), 0, 0, 0, 0, time.UTC)
+	if start.After(date) {
+		start = start.AddDate(-1, 0, 0)
 	}
-	set.Year = now.Format(time.DateOnly)
-	return set
+	settings.Year = start.Format(time.DateOnly)
+	return settings
 }

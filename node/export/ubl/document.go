@@ -114,13 +114,14 @@ func taxSchemeElement(id string) xmlElement {
 	return parentElement("cac:TaxScheme", textElement("cbc:ID", id))
 }
 
-// partyElement returns the cac:Party element for who, which is "seller" or "buyer".
-func (b *invoiceBuilder) partyElement(who, country string) xmlElement {
-	vat, taxNo, id := b.fieldValue(who+"_vat_id"), "", ""
+// partyElement returns the cac:Party element for role, which is "seller" or "buyer". country is that party's ISO
+// country code.
+func (b *invoiceBuilder) partyElement(role, country string) xmlElement {
+	vat, taxNo, id := b.fieldValue(role+"_vat_id"), "", ""
 	if b.taxes[0].category == "O" { // category O forbids a VAT number
 		vat = ""
 	}
-	if who == "seller" {
+	if role == "seller" {
 		taxNo = b.fieldValue("seller_tax_no")
 		if vat == "" { // the standard requires an identifier: fall back to the name
 			if id = taxNo; id == "" {
@@ -132,7 +133,7 @@ func (b *invoiceBuilder) partyElement(who, country string) xmlElement {
 		vat = country + vat
 	}
 	out := parentElement("cac:Party", parentElement("cac:PartyIdentification", textElement("cbc:ID", id)),
-		parentElement("cac:PostalAddress", textElement("cbc:StreetName", b.fieldValue(who+"_street")), textElement("cbc:CityName", b.fieldValue(who+"_city")), textElement("cbc:PostalZone", b.fieldValue(who+"_postcode")),
+		parentElement("cac:PostalAddress", textElement("cbc:StreetName", b.fieldValue(role+"_street")), textElement("cbc:CityName", b.fieldValue(role+"_city")), textElement("cbc:PostalZone", b.fieldValue(role+"_postcode")),
 			parentElement("cac:Country", textElement("cbc:IdentificationCode", country))))
 	if vat != "" {
 		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", vat), taxSchemeElement("VAT")))
@@ -140,7 +141,7 @@ func (b *invoiceBuilder) partyElement(who, country string) xmlElement {
 	if taxNo != "" && b.taxes[0].category != "O" {
 		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", taxNo), taxSchemeElement("FC")))
 	}
-	out.children = append(out.children, parentElement("cac:PartyLegalEntity", textElement("cbc:RegistrationName", b.fieldValue(who+"_name"))))
+	out.children = append(out.children, parentElement("cac:PartyLegalEntity", textElement("cbc:RegistrationName", b.fieldValue(role+"_name"))))
 	return out
 }
 
@@ -178,13 +179,14 @@ func (b *invoiceBuilder) paymentMeansElement(due string) xmlElement {
 		parentElement("cac:PayeeFinancialAccount", textElement("cbc:ID", iban), parentElement("cac:FinancialInstitutionBranch", textElement("cbc:ID", b.fieldValue("bic")))))
 }
 
-// taxCategoryElement returns an element with the category and rate of g and, if why is set, the exemption reason.
-func (b *invoiceBuilder) taxCategoryElement(name string, g taxGroup, why bool) xmlElement {
+// taxCategoryElement returns an XML element with the given name that holds the tax category and rate of g and, if
+// withReason is set, the exemption reason.
+func (b *invoiceBuilder) taxCategoryElement(name string, g taxGroup, withReason bool) xmlElement {
 	out := parentElement(name, textElement("cbc:ID", g.category))
 	if g.category != "O" {
 		out.children = append(out.children, textElement("cbc:Percent", g.rate))
 	}
-	if why {
+	if withReason {
 		out.children = append(out.children, textElement("cbc:TaxExemptionReasonCode", exemptionReasons[g.category][0]), textElement("cbc:TaxExemptionReason", exemptionReasons[g.category][1]))
 	}
 	out.children = append(out.children, taxSchemeElement("VAT"))

@@ -39,7 +39,7 @@ func (b *invoiceBuilder) groupTaxes() error {
 		}
 	}
 	if b.taxes == nil {
-		return doc.Errorf(doc.Invalid, "it is not clear which tax rates make the tax of %s: correct the table taxes", formatCents(b.sums.tax))
+		return doc.Errorf(doc.Invalid, "cannot determine which tax rates make up the tax of %s: correct the taxes table", formatCents(b.sums.tax))
 	}
 	registered := b.fieldValue("seller_vat_id") != "" || b.fieldValue("seller_tax_no") != ""
 	for _, g := range b.taxes {
@@ -120,22 +120,23 @@ func mergeTaxGroup(groups []taxGroup, g taxGroup) []taxGroup {
 }
 
 // categoryCode returns the UNTDID 5305 tax category. A non-zero rate is standard-rated (S). A zero rate uses the
-// extracted category said if that is valid; otherwise it is exempt (E), or not subject to VAT (O) if the seller
-// has no tax number.
-func (b *invoiceBuilder) categoryCode(said, rate string) string {
-	_, known := exemptionReasons[said]
+// extracted category if that is valid; otherwise it is exempt (E), or not subject to VAT (O) if the seller has no
+// tax number.
+func (b *invoiceBuilder) categoryCode(extracted, rate string) string {
+	_, known := exemptionReasons[extracted]
 	switch {
 	case rate != "0":
 		return "S"
-	case known && said != "O", said == "Z":
-		return said
+	case known && extracted != "O", extracted == "Z":
+		return extracted
 	case b.fieldValue("seller_vat_id") == "" && b.fieldValue("seller_tax_no") == "" && b.sums.tax == 0:
 		return "O"
 	}
 	return "E"
 }
 
-// normaliseRate parses a tax rate and returns it in its shortest form, such as 19 or 5.5.
+// normaliseRate parses a tax rate and returns it in its shortest form, such as 19 or 5.5. It returns false unless
+// s is a percentage from 0 to below 100.
 func normaliseRate(s string) (string, bool) {
 	f, err := strconv.ParseFloat(strings.TrimSuffix(s, "%"), 64)
 	if err != nil || f < 0 || f >= 100 {

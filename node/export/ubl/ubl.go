@@ -23,10 +23,10 @@ var invoiceCodes = []string{"71", "80", "82", "84", "102", "130", "202", "203", 
 // (not yet processed).
 func Write(r doc.Record) ([]byte, error) {
 	if r.Result == nil {
-		return nil, doc.Errorf(doc.Conflict, "document %s has not been read", r.ID)
+		return nil, doc.Errorf(doc.Conflict, "document %s has not been processed", r.ID)
 	}
 	if r.Result.Type != "invoice" {
-		return nil, doc.Errorf(doc.Invalid, "an e-invoice is made of invoices only, and this is a document of type %s", r.Result.Type)
+		return nil, doc.Errorf(doc.Invalid, "only invoices can be exported as e-invoices, and this document is of type %s", r.Result.Type)
 	}
 	v := extractedValues{r.Result}
 	for _, name := range []string{"invoice_number", "invoice_date", "seller_name", "buyer_name"} {
@@ -110,7 +110,7 @@ func (v extractedValues) readTotals() (s invoiceTotals, err error) {
 		tax = gross - net
 	}
 	if net+tax != gross {
-		return s, doc.Errorf(doc.Invalid, "net_total %s and tax_total %s do not make gross_total %s: correct the one that was misread", formatCents(net), formatCents(tax), formatCents(gross))
+		return s, doc.Errorf(doc.Invalid, "net_total %s and tax_total %s do not add up to gross_total %s: correct the value that was misread", formatCents(net), formatCents(tax), formatCents(gross))
 	}
 	s = invoiceTotals{net: net, tax: tax, gross: gross, due: gross}
 	s.prepaid, _ = doc.Cents(v.fieldValue("prepaid_total"))
@@ -137,7 +137,7 @@ func formatCents(cents int64) string {
 // countries returns the country codes of seller and buyer, from the address, the VAT number or, for the seller,
 // the IBAN. If only one is known, the invoice is assumed to be domestic.
 func (v extractedValues) countries() (seller, buyer string, err error) {
-	of := func(party string) string {
+	countryOf := func(party string) string {
 		if c := v.fieldValue(party + "_country"); len(c) == 2 {
 			return c
 		}
@@ -149,7 +149,7 @@ func (v extractedValues) countries() (seller, buyer string, err error) {
 		}
 		return ""
 	}
-	seller, buyer = of("seller"), of("buyer")
+	seller, buyer = countryOf("seller"), countryOf("buyer")
 	if iban := v.fieldValue("iban"); seller == "" && len(iban) > 2 {
 		seller = iban[:2]
 	}

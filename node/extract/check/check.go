@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Fields runs the checks of t on fs, whatever their source, and returns a copy with the passed and failed checks
-// recorded on each field. Because the wrong value is seldom known, a failed check divides the odds of every value
-// involved by failedOdds, and none of them is accepted, whatever its confidence. Fields changes no value and is
+// Fields runs the validation checks of the document type t on fs, whatever their source, and returns a copy with
+// the passed and failed checks recorded on each field. Because the wrong value is seldom known, a failed check
+// lowers the confidence of every value involved, and none of them is accepted. Fields changes no value and is
 // idempotent.
 func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	out := slices.Clone(fs)
@@ -69,11 +69,11 @@ func ResetSumChecks(fs []doc.Field) {
 
 // recordCheck records a check as passed or failed on f, unless it is already recorded. A failure lowers the
 // confidence.
-func recordCheck(f *doc.Field, name string, holds bool) {
+func recordCheck(f *doc.Field, name string, passed bool) {
 	if slices.Contains(f.Checks, name) || slices.Contains(f.FailedChecks, name) {
 		return
 	}
-	if holds {
+	if passed {
 		f.Checks = append(f.Checks, name)
 		return
 	}
@@ -81,8 +81,8 @@ func recordCheck(f *doc.Field, name string, holds bool) {
 	f.Confidence = value.Rounded(f.Confidence / (f.Confidence + failedOdds*(1-f.Confidence)))
 }
 
-// checkSum records the result of a sum check on all its terms, unless a term is missing or the check is
-// inconclusive.
+// checkSum evaluates an equation between amount fields, such as net plus tax equals gross, and records the outcome
+// on each field involved. It records nothing if a term is missing or the check is inconclusive.
 func checkSum(t doc.Type, check string, fs []doc.Field) {
 	sum, ok := EvaluateSum(t, check, fs)
 	if !ok || sum.Open {

@@ -20,7 +20,8 @@ func isCashRounding(left, right int64) bool {
 	return value.Abs(left-right) <= cashOff && (left%cashStep == 0 || right%cashStep == 0)
 }
 
-// SumResult is a sum check evaluated on a document's fields. Amounts are in hundredths.
+// SumResult is the outcome of evaluating an equation between amount fields, such as "net+tax=total", on a
+// document. Amounts are in hundredths.
 type SumResult struct {
 	Terms  []Term // the terms found; the last is the expected total
 	Fields []int  // field index of each term
@@ -31,37 +32,38 @@ type SumResult struct {
 	Open bool
 }
 
-// Holds reports whether both sides are equal.
+// Holds reports whether the extracted amounts satisfy the equation, that is, whether both sides are equal.
 func (a SumResult) Holds() bool { return a.Left == a.Right }
 
-// EvaluateSum evaluates a sum check of t on the fields fs. It returns false if the check is not a sum or a
-// required term is missing. For a cash check ("~="), a rounding difference is inconclusive, and signs are ignored
-// because some tills print the amount tendered as negative.
-func EvaluateSum(t doc.Type, check string, fs []doc.Field) (a SumResult, ok bool) {
+// EvaluateSum evaluates check, an equation between amount fields of t such as "net+tax=total", on the values in
+// fs. It returns false if check is not such an equation or a required term is missing. For a cash check ("~="), a
+// rounding difference is inconclusive, and signs are ignored because some tills print the amount tendered as
+// negative.
+func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok bool) {
 	terms, ok := ParseSum(t, check)
 	if !ok {
-		return a, false
+		return result, false
 	}
-	a.Cash = strings.Contains(check, "~=")
+	result.Cash = strings.Contains(check, "~=")
 	for _, x := range terms {
 		i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == t.Fields[x.Field].Name })
 		if i < 0 {
 			if x.Optional {
 				continue
 			}
-			return a, false
+			return result, false
 		}
 		n, ok := value.Minor(fs[i].Value)
 		if !ok {
-			return a, false
+			return result, false
 		}
-		if a.Cash {
+		if result.Cash {
 			n = value.Abs(n)
 		}
-		a.Left, a.Right = a.Left+x.Sign*n, n
-		a.Terms, a.Fields = append(a.Terms, x), append(a.Fields, i)
+		result.Left, result.Right = result.Left+x.Sign*n, n
+		result.Terms, result.Fields = append(result.Terms, x), append(result.Fields, i)
 	}
-	a.Left += a.Right // the loop subtracted the last term
-	a.Open = a.Cash && !a.Holds() && isCashRounding(a.Left, a.Right)
-	return a, len(a.Fields) > 1
+	result.Left += result.Right // the loop subtracted the last term
+	result.Open = result.Cash && !result.Holds() && isCashRounding(result.Left, result.Right)
+	return result, len(result.Fields) > 1
 }

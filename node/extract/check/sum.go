@@ -7,7 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Term is a field of a sum check with its sign.
+// Term is one signed amount field in an equation such as "net+tax=total".
 type Term struct {
 	Field    int // index in the type
 	Sign     int64
@@ -35,8 +35,9 @@ func ParseSum(t doc.Type, check string) (terms []Term, ok bool) {
 	return terms, true
 }
 
-// Sums holds a type's sum checks and the fields whose role follows from the shape of a check. Each field is an
-// index into the type's fields, or -1 if the type has no such check.
+// Sums holds a document type's equations between amounts, such as "net+tax=gross", and the fields whose role
+// follows from the shape of an equation. Each field is an index into the type's fields, or -1 if the type has no
+// such equation.
 type Sums struct {
 	All [][]Term
 
@@ -45,7 +46,8 @@ type Sums struct {
 	Base, Taken, Added, Adjusted int // base-taken?+added?=adjusted
 }
 
-// SumsOf parses the sum checks of t. If several have the same shape, the first is used.
+// SumsOf parses the equations between amounts in t.Checks and identifies the net, tax, gross and other fields from
+// their shape. If several equations have the same shape, the first is used.
 func SumsOf(t doc.Type) Sums {
 	var s Sums
 	for _, c := range t.Checks {
@@ -68,14 +70,16 @@ func SumsOf(t doc.Type) Sums {
 }
 
 // IsNetTaxGross reports whether the terms have the shape net+tax=gross.
-func IsNetTaxGross(x []Term) bool {
-	return len(x) == 3 && !x[0].Optional && !x[1].Optional && x[1].Sign > 0
+func IsNetTaxGross(terms []Term) bool {
+	return len(terms) == 3 && !terms[0].Optional && !terms[1].Optional && terms[1].Sign > 0
 }
 
 // IsTotalPaidDue reports whether the terms have the shape total-paid?=due.
-func IsTotalPaidDue(x []Term) bool { return len(x) == 3 && x[1].Optional && x[1].Sign < 0 }
+func IsTotalPaidDue(terms []Term) bool {
+	return len(terms) == 3 && terms[1].Optional && terms[1].Sign < 0
+}
 
 // isAdjustedNet reports whether the terms have the shape lines-allowances?+charges?=net.
-func isAdjustedNet(x []Term) bool {
-	return len(x) == 4 && !x[0].Optional && x[1].Optional && x[1].Sign < 0 && x[2].Optional && x[2].Sign > 0
+func isAdjustedNet(terms []Term) bool {
+	return len(terms) == 4 && !terms[0].Optional && terms[1].Optional && terms[1].Sign < 0 && terms[2].Optional && terms[2].Sign > 0
 }

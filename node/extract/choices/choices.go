@@ -38,56 +38,58 @@ func New(p *page.Page) *Reader {
 		memo: map[int][]page.Scored{}, supports: map[int]map[int64]float64{}}
 }
 
-// Of returns the ranked candidates of field i. The caller must not modify them.
-func (r *Reader) Of(i int) []page.Scored {
-	list, ok := r.memo[i]
+// Of returns the candidate values for the field at the given index of the document type, best first. The result is
+// cached, so the caller must not modify it.
+func (r *Reader) Of(field int) []page.Scored {
+	list, ok := r.memo[field]
 	if !ok {
-		list = r.candidatesFor(i, r.Page.Fields[i])
-		r.memo[i] = list
+		list = r.candidatesFor(field, r.Page.Fields[field])
+		r.memo[field] = list
 	}
 	return list
 }
 
-// candidatesFor ranks the candidates of one field with the finder that its type and hint select. The default is to
-// rank by labels.
-func (r *Reader) candidatesFor(i int, spec doc.FieldSpec) []page.Scored {
+// candidatesFor returns the ranked candidate values of a field, given its index and definition. The field's type
+// and hint select the search strategy; the default ranks values by the labels next to them.
+func (r *Reader) candidatesFor(field int, spec doc.FieldSpec) []page.Scored {
 	if spec.Type == doc.Table || spec.Type == doc.Currency && len(spec.Labels) == 0 || spec.Hint == "code" {
 		return nil // found elsewhere: a table, the document's currency, a barcode
 	}
 	role, part, isParty := strings.Cut(spec.Hint, " ")
 	switch {
 	case isParty && (role == "seller" || role == "buyer"):
-		return r.Party.Part(i, spec, role, part)
+		return r.Party.Part(field, spec, role, part)
 	case forms.Handles(spec):
-		return forms.Reader{Page: r.Page}.Find(i, spec)
+		return forms.Reader{Page: r.Page}.Find(field, spec)
 	case spec.Hint == "prose":
-		return r.prose.Find(i, spec)
+		return r.prose.Find(field, spec)
 	case spec.Hint == "customer":
-		return r.customerCandidates(i, spec)
+		return r.customerCandidates(field, spec)
 	case spec.Hint == "bank code":
-		return r.Page.BankCodes(i, spec)
+		return r.Page.BankCodes(field, spec)
 	case spec.Type == doc.IBAN:
-		return r.Page.Accounts(i)
+		return r.Page.Accounts(field)
 	case spec.Hint == "payable":
-		return r.rankDueDates(i, spec)
+		return r.rankDueDates(field, spec)
 	case spec.Hint == "payment":
-		return r.Page.BestOfEach(append(r.Page.Rank(i), r.rankPaymentMethods(spec)...))
+		return r.Page.BestOfEach(append(r.Page.Rank(field), r.rankPaymentMethods(spec)...))
 	case spec.Hint == "document kind":
-		return r.documentKindCandidates(i, spec)
+		return r.documentKindCandidates(field, spec)
 	case spec.Hint == "top" && (spec.Type == doc.Name || spec.Type == doc.Address):
-		return r.letterheadCandidates(i, spec)
+		return r.letterheadCandidates(field, spec)
 	}
-	return r.Page.Rank(i)
+	return r.Page.Rank(field)
 }
 
-// letterheadCandidates returns the names or addresses at the top of the page that the rules find. For a trained
-// ranker (Page.Wide) it adds every line that could be one.
-func (r *Reader) letterheadCandidates(i int, spec doc.FieldSpec) []page.Scored {
+// letterheadCandidates returns the ranked names or addresses at the top of the page as candidates for the field at
+// the given index. If a trained model does the ranking (Page.Wide), it adds every line that could be a name or
+// address.
+func (r *Reader) letterheadCandidates(field int, spec doc.FieldSpec) []page.Scored {
 	find := r.Party.HeadNames
 	if spec.Type == doc.Address {
 		find = r.Party.HeadAddress
 	}
-	out := r.Page.BestOfEach(append(r.Page.Rank(i), find(spec)...))
+	out := r.Page.BestOfEach(append(r.Page.Rank(field), find(spec)...))
 	if r.Page.Wide {
 		out = r.Page.BestOfEach(append(out, r.Party.HeadRuns(spec)...))
 	}
@@ -96,10 +98,10 @@ func (r *Reader) letterheadCandidates(i int, spec doc.FieldSpec) []page.Scored {
 
 // customerCandidates returns the candidates for the customer: names next to labels, a party that a contract
 // defines (Ash Motors (the “Advertiser”)), or else the addressee.
-func (r *Reader) customerCandidates(i int, spec doc.FieldSpec) []page.Scored {
-	out, terms := r.Page.Rank(i), spec
+func (r *Reader) customerCandidates(field int, spec doc.FieldSpec) []page.Scored {
+	out, terms := r.Page.Rank(field), spec
 	terms.Labels = slices.DeleteFunc(slices.Clone(spec.Labels), func(l string) bool { return !page.IsTerm(l) })
-	for _, a := range r.prose.FindLabels(i, terms) {
+	for _, a := range r.prose.FindLabels(field, terms) {
 		out = append(out, r.prose.NameAt(spec, a)...)
 	}
 	if len(out) == 0 {

@@ -32,8 +32,8 @@ const (
 
 // documentKindCandidates ranks the candidates for the document's type code: the code printed in brackets after the
 // heading, or else the code that the heading implies.
-func (r *Reader) documentKindCandidates(i int, spec doc.FieldSpec) []page.Scored {
-	out := r.Page.Rank(i)
+func (r *Reader) documentKindCandidates(field int, spec doc.FieldSpec) []page.Scored {
+	out := r.Page.Rank(field)
 	for n, rw := range r.Page.Layout.Rows {
 		if n >= kindRows || rw.Page > 0 {
 			break

@@ -14,11 +14,11 @@ var (
 	discountTerms = locale.NewPattern(`(?i)^[^.;\d]{0,25}\d{1,2}(?:[.,]\d+)?\s?%[^.;\d]{0,12}(?:{discounts}|{cash discounts})`)
 )
 
-// rankDueDates ranks the due date candidates for field i by their labels and by the text that follows them. Cash
-// discount deadlines are ranked down.
-func (r *Reader) rankDueDates(i int, spec doc.FieldSpec) []page.Scored {
-	out := r.Page.Rank(i)
-	behind := func(c page.Candidate) string {
+// rankDueDates ranks the dates on the page as candidates for the due date field at the given index, by their
+// labels and by the text that follows them. Cash discount deadlines are ranked down.
+func (r *Reader) rankDueDates(field int, spec doc.FieldSpec) []page.Scored {
+	out := r.Page.Rank(field)
+	textAfter := func(c page.Candidate) string {
 		rw := r.Page.Layout.Rows[c.Row]
 		cell := rw.Cells[rw.Tokens[c.At.From].Cell]
 		if k := rw.Tokens[c.At.From].Cell + 1; c.At.To == cell.To && k < len(rw.Cells) {
@@ -31,12 +31,12 @@ func (r *Reader) rankDueDates(i int, spec doc.FieldSpec) []page.Scored {
 		return text
 	}
 	for k := range out {
-		if discountTerms.MatchString(behind(out[k].Candidate)) {
+		if discountTerms.MatchString(textAfter(out[k].Candidate)) {
 			out[k].Score = page.MinScore / 2
 		}
 	}
 	for _, c := range r.Page.Candidates {
-		if c.Type == doc.Date && netDueTerms.MatchString(behind(c)) {
+		if c.Type == doc.Date && netDueTerms.MatchString(textAfter(c)) {
 			s := r.Page.Score(spec, c, r.Page.FeaturesOf(c))
 			s.Score, s.Method = weight.LastToPay, "label"
 			out = append(out, s)

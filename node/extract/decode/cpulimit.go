@@ -14,7 +14,7 @@ const wallClockFactor = 10
 // cpuLimitError is the cancellation cause when a cpuBudget is exhausted.
 type cpuLimitError struct{}
 
-func (cpuLimitError) Error() string { return "it takes more work than it may" }
+func (cpuLimitError) Error() string { return "CPU time limit exceeded" }
 
 // Reason classifies the error in the same way as engine errors.
 func (cpuLimitError) Reason() string { return "timeout" }

@@ -182,7 +182,7 @@ func (f *File) Page(ctx context.Context, n int) (*Page, error) {
 	}
 	if f.lost >= f.limits.FileTimeout {
 		return nil, doc.Unreadable(doc.DetailTimeout,
-			fmt.Sprintf("page %d was not read: earlier pages took too much work", n), nil)
+			fmt.Sprintf("page %d was not read: earlier pages used up the processing limit", n), nil)
 	}
 	pctx, budget := withCPULimit(ctx, f.limits.PageTimeout)
 	var p *Page

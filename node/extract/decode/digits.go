@@ -98,15 +98,15 @@ func bilinearGray(img *image.Gray, x, y float64) float64 {
 
 // distanceTo returns the distance, from 0 to 1, between s and digit in the closest reference typeface.
 func (s digitShape) distanceTo(digit int) float64 {
-	least := 1.0
+	best := 1.0
 	for _, t := range referenceDigits()[digit] {
 		sum := 0
 		for i, v := range s.ink {
 			sum += max(int(v)-int(t.ink[i]), int(t.ink[i])-int(v))
 		}
-		least = math.Min(least, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
+		best = math.Min(best, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
 	}
-	return least
+	return best
 }
 
 // resemblesOtherDigit reports whether s, which should show digit, clearly looks like a different digit.
@@ -119,7 +119,7 @@ func (s digitShape) resemblesOtherDigit(digit int) bool {
 		if d == digit {
 			continue
 		}
-		if far := s.distanceTo(d); far <= maxMatchDistance && far < maxDistanceRatio*own {
+		if distance := s.distanceTo(d); distance <= maxMatchDistance && distance < maxDistanceRatio*own {
 			return true
 		}
 	}

@@ -35,7 +35,7 @@ func tooManyPages(have, limit int) error {
 
 func tooManyPixels(w, h, limit int) error {
 	return doc.Unreadable(doc.DetailTooManyPx,
-		fmt.Sprintf("the picture has %d x %d pixels, the limit is %d million; scan it at 300 dpi, or raise the limit",
+		fmt.Sprintf("the image has %d x %d pixels, the limit is %d million; scan it at 300 dpi, or raise the limit",
 			w, h, limit/1_000_000), nil)
 }
 
@@ -56,7 +56,7 @@ func explain(ctx context.Context, err error) error {
 	case reason == "memory":
 		return doc.Unreadable(doc.DetailDamaged, "reading needs more memory than one file may use; save it as a simpler file, or scan it", err)
 	case reason == "timeout" || errors.Is(context.Cause(ctx), cpuLimitError{}):
-		return doc.Unreadable(doc.DetailTimeout, "reading takes more work than one file may cost; save it as a simpler file, or raise limits.page_timeout and retry", err)
+		return doc.Unreadable(doc.DetailTimeout, "the file exceeds the processing time limit; save it as a simpler file, or raise limits.page_timeout and retry", err)
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case reason == "closed":

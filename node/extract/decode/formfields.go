@@ -40,20 +40,19 @@ func (v *view) formFieldWords(fields []PDFField) (words []PDFWord) {
 	return words
 }
 
-// spreadWords splits line into words and distributes them across the rectangle at, assuming equal character
-// widths.
-func spreadWords(line string, at PDFRect) (words []PDFWord) {
-	letter := (at.X1 - at.X0) / float64(utf8.RuneCountInString(line))
-	x := at.X0
+// spreadWords splits line into words and distributes them across rect, assuming equal character widths.
+func spreadWords(line string, rect PDFRect) (words []PDFWord) {
+	charWidth := (rect.X1 - rect.X0) / float64(utf8.RuneCountInString(line))
+	x := rect.X0
 	for i, text := range strings.Split(line, " ") {
 		if i > 0 {
-			x += letter
+			x += charWidth
 		}
-		wide := letter * float64(utf8.RuneCountInString(text))
+		width := charWidth * float64(utf8.RuneCountInString(text))
 		if text != "" {
-			words = append(words, PDFWord{Text: text, Box: PDFRect{x, at.Y0, x + wide, at.Y1}, Baseline: at.Y1, Size: at.Y1 - at.Y0})
+			words = append(words, PDFWord{Text: text, Box: PDFRect{x, rect.Y0, x + width, rect.Y1}, Baseline: rect.Y1, Size: rect.Y1 - rect.Y0})
 		}
-		x += wide
+		x += width
 	}
 	return words
 }

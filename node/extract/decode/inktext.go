@@ -85,10 +85,11 @@ const (
 	logoWide = 6  // maximum ratio of width to height
 )
 
-// withoutLogo removes from lines the large, isolated text that is probably a logo. high is the page height.
-func withoutLogo(lines []image.Rectangle, high int) []image.Rectangle {
+// withoutLogo removes from lines, the bounding boxes of text lines, the large isolated text at the top of the page
+// that is probably a logo.
+func withoutLogo(lines []image.Rectangle, pageHeight int) []image.Rectangle {
 	for _, place := range mergeNearbyBoxes(slices.Clone(lines)) {
-		if logoHead*place.Max.Y > high || place.Dy() < logoHigh || place.Dy() > maxInkLineHeight || place.Dx() > logoWide*place.Dy() {
+		if logoHead*place.Max.Y > pageHeight || place.Dy() < logoHigh || place.Dy() > maxInkLineHeight || place.Dx() > logoWide*place.Dy() {
 			continue
 		}
 		in := func(l image.Rectangle) bool { return l.In(place) }

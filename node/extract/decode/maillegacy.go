@@ -62,20 +62,21 @@ func uudecodeLine(row []byte) []byte {
 	return out[:min(n, len(out))]
 }
 
-// unpackSMIME unpacks a message that is wrapped in its S/MIME signature. Encryption is an error at the top level;
-// a nested encrypted or damaged part is omitted with a warning.
+// unpackSMIME unpacks an e-mail that is wrapped in its S/MIME signature. folder prefixes the names of its files;
+// depth is the nesting of containers and level that of MIME parts. Encryption is an error at the top level; a
+// nested encrypted or damaged part is omitted with a warning.
 func (u *unpacker) unpackSMIME(b []byte, name, folder string, depth, level int) error {
 	content, encrypted := signedContent(b)
 	switch {
 	case encrypted && level == 0:
-		return doc.Unreadable(doc.DetailPassword, "the e-mail is encrypted (S/MIME): save the files in it and send them", nil)
+		return doc.Unreadable(doc.DetailPassword, "the e-mail is encrypted (S/MIME): save its attachments and upload them", nil)
 	case content == nil || level >= maxMultipart:
 		u.omit("%s was left out: it is encrypted, or damaged", name)
 		return nil
 	}
 	m, err := mail.ReadMessage(bytes.NewReader(content))
 	if err != nil {
-		u.omit("%s was left out: what is signed in it is no e-mail", name)
+		u.omit("%s was left out: its signed content is not an e-mail", name)
 		return nil
 	}
 	return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, level+1)
@@ -193,7 +194,8 @@ const (
 	tnefData      = 0x0006800f
 )
 
-// unpackTNEF extracts the attachments from a winmail.dat file, which Outlook sends to external recipients.
+// unpackTNEF extracts the attachments from a winmail.dat file, which Outlook sends to external recipients. folder
+// prefixes their names, and depth is the current nesting of containers.
 func (u *unpacker) unpackTNEF(b []byte, folder string, depth int) error {
 	if len(b) < 6 || binary.LittleEndian.Uint32(b) != tnefSignature {
 		u.omit("winmail.dat was left out: it is damaged")

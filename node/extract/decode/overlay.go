@@ -18,8 +18,9 @@ const (
 	letterfoot = 0.1
 )
 
-// overlays returns the texts of the page's annotations and its runs of slanted or large words. If the text layer is
-// not used, the page is read by OCR and all visible words count: they were added to a scan.
+// overlays returns the texts on a PDF page that may be stamps or watermarks: its annotations and its runs of
+// slanted or large words. If the text layer l is not used, the page is read by OCR and all visible words count,
+// because they were added to a scan.
 func overlays(src *PDFPage, l layer) []string {
 	var out []string
 	for _, a := range src.Annotations {
@@ -44,7 +45,8 @@ func sameRun(a, b PDFWord) bool {
 	return a.Slanted == b.Slanted && a.Angle == b.Angle && math.Abs(a.Size-b.Size) < 0.01 && gap < 2*a.Size
 }
 
-// stamps returns the marks on a page with a text layer that no word explains: stamps that are images or drawings.
+// stamps returns the regions of a rendered PDF page that have ink but no words in the text layer, and so may be
+// stamps in the form of images or drawings.
 func (v *view) stamps(src *PDFPage, words []PDFWord) []stamp.Mark {
 	var known, added []image.Rectangle
 	for _, w := range words {

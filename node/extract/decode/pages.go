@@ -27,7 +27,7 @@ func PagesOf(in Input, kind Kind, limits Limits, engine PDF, name string, pages 
 		ctx, budget := withCPULimit(context.Background(), limits.FileTimeout)
 		defer budget.stop()
 		var b []byte
-		err := guard("take pages of "+in.Name, func() (err error) {
+		err := guard("extract pages of "+in.Name, func() (err error) {
 			if kind == KindPDF {
 				b, err = copyPages(ctx, in, limits, engine, pages)
 			} else {
@@ -49,7 +49,7 @@ func copyPages(ctx context.Context, in Input, limits Limits, engine PDF, pages [
 	}
 	copier, ok := d.(PageCopier)
 	if !ok {
-		return nil, errors.Join(doc.Errorf(doc.Unavailable, "this PDF engine cannot take pages out of a file"), d.Close())
+		return nil, errors.Join(doc.Errorf(doc.Unavailable, "this PDF engine cannot extract pages from a file"), d.Close())
 	}
 	zeroBased := make([]int, len(pages))
 	for i, n := range pages {

@@ -32,14 +32,14 @@ type pdfPages struct {
 
 func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	if engine == nil {
-		return &doc.Error{Code: doc.Unavailable, Message: "there is no PDF engine here"}
+		return &doc.Error{Code: doc.Unavailable, Message: "no PDF engine is available"}
 	}
 	d, mended, err := openDocument(ctx, in, engine)
 	if err != nil {
 		return err
 	}
 	if mended {
-		f.Warnings = append(f.Warnings, "the PDF is damaged; the pages that are whole were read, others may be missing")
+		f.Warnings = append(f.Warnings, "the PDF is damaged; the intact pages were read, others may be missing")
 	}
 	f.pages = &pdfPages{d: d, limits: f.limits}
 	f.NumPages = d.NumPages()
@@ -77,7 +77,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	dpi, gray := p.resolution(src, pg)
 	if dpi < minDPI {
 		return nil, doc.Unreadable(doc.DetailTooManyPx, fmt.Sprintf(
-			"the page is %.0f x %.0f cm large, which is too large to be read", src.Width/72*2.54, src.Height/72*2.54), nil)
+			"the page measures %.0f x %.0f cm, which is too large to be read", src.Width/72*2.54, src.Height/72*2.54), nil)
 	}
 	width, height := pixels(src.Width, dpi), pixels(src.Height, dpi)
 	pg.DPI = dpi

@@ -20,8 +20,8 @@ import (
 const maxRepairPDFBytes = 64 << 20
 
 // openDocument opens a PDF. If PDFium rejects the file because its header, page tree or trailer is missing, the
-// PDF is rebuilt from its intact objects and mended is true.
-func openDocument(ctx context.Context, in Input, engine PDF) (d PDFDocument, mended bool, err error) {
+// PDF is rebuilt from its intact objects and repaired is true.
+func openDocument(ctx context.Context, in Input, engine PDF) (d PDFDocument, repaired bool, err error) {
 	d, err = engine.Open(ctx, in.R, in.Size, in.Password)
 	if err == nil && d.NumPages() > 0 || ctx.Err() != nil || in.Size > maxRepairPDFBytes {
 		return d, false, err
@@ -33,19 +33,19 @@ func openDocument(ctx context.Context, in Input, engine PDF) (d PDFDocument, men
 	if n, readErr := in.R.ReadAt(b, 0); n < len(b) {
 		return d, false, errors.Join(err, readErr)
 	}
-	whole, found := repairPDF(b)
+	rebuilt, found := repairPDF(b)
 	if !found {
 		return d, false, err
 	}
-	again, failed := engine.Open(ctx, bytes.NewReader(whole), int64(len(whole)), in.Password)
-	if failed != nil {
-		return d, false, cmp.Or(err, failed)
+	reopened, openErr := engine.Open(ctx, bytes.NewReader(rebuilt), int64(len(rebuilt)), in.Password)
+	if openErr != nil {
+		return d, false, cmp.Or(err, openErr)
 	}
 	if err == nil { // the original opened, but had no pages
 		err = d.Close()
-		return again, true, err
+		return reopened, true, err
 	}
-	return again, true, nil
+	return reopened, true, nil
 }
 
 var (
@@ -68,9 +68,9 @@ type pdfObject struct {
 
 // repairPDF rebuilds a PDF from the page objects that remain in b. It scans the file sequentially and ignores the
 // cross-reference tables. found is false if no page remains.
-func repairPDF(b []byte) (whole []byte, found bool) {
+func repairPDF(b []byte) (rebuilt []byte, found bool) {
 	objects := map[int]pdfObject{}
-	room := int64(maxRepairPDFBytes) // total budget for decompressed bytes
+	budget := int64(maxRepairPDFBytes) // total budget for decompressed bytes
 	heads := objectHead.FindAllSubmatchIndex(b, -1)
 	for i, h := range heads {
 		end := len(b)
@@ -85,7 +85,7 @@ func repairPDF(b []byte) (whole []byte, found bool) {
 			body = append(bytes.Clone(body), "\nendstream"...)
 		}
 		if dict := beforeStream(body); isObjects.Match(dict) {
-			for _, o := range parseObjectStream(dict, body, &room) {
+			for _, o := range parseObjectStream(dict, body, &budget) {
 				if _, known := objects[o.number]; !known {
 					objects[o.number] = o
 				}
@@ -109,9 +109,9 @@ func beforeStream(body []byte) []byte {
 	return body
 }
 
-// parseObjectStream returns the objects in a compressed object stream, as far as the stream can be decompressed.
-// It reads at most *room bytes and subtracts them from *room.
-func parseObjectStream(dict, body []byte, room *int64) (out []pdfObject) {
+// parseObjectStream returns the objects in a compressed PDF object stream, as far as the stream can be
+// decompressed. It reads at most *budget bytes and subtracts them from *budget.
+func parseObjectStream(dict, body []byte, budget *int64) (out []pdfObject) {
 	m := firstObject.FindSubmatch(dict)
 	start := bytes.Index(body, []byte("stream"))
 	if m == nil || start < 0 {
@@ -121,8 +121,8 @@ func parseObjectStream(dict, body []byte, room *int64) (out []pdfObject) {
 	if err != nil {
 		return nil
 	}
-	raw, _ := io.ReadAll(io.LimitReader(z, *room)) // partial data is still useful
-	*room -= int64(len(raw))
+	raw, _ := io.ReadAll(io.LimitReader(z, *budget)) // partial data is still useful
+	*budget -= int64(len(raw))
 	first, _ := strconv.Atoi(string(m[1]))
 	if first > len(raw) {
 		return nil

@@ -38,7 +38,7 @@ func (p *picture) page(ctx context.Context, _ int) (*Page, error) {
 			return nil, errors.Join(err, again)
 		}
 		if p.kind == KindJPEG {
-			pg.Warnings = append(pg.Warnings, "the JPEG is not quite in order; parts of the picture may be missing")
+			pg.Warnings = append(pg.Warnings, "the JPEG is damaged; parts of the image may be missing")
 		}
 	}
 	if err != nil && p.kind == KindPNG && doc.DetailOf(err) == "" && ctx.Err() == nil {
@@ -150,7 +150,7 @@ func (l Limits) checkPixels(w, h int) error {
 // throughPDF lets PDFium decode what Go refuses, by wrapping it into a page.
 func (p *picture) throughPDF(ctx context.Context, a about) (image.Image, error) {
 	if a.width == 0 {
-		return nil, errors.New("no second decoder")
+		return nil, errors.New("no fallback decoder")
 	}
 	if err := p.limits.checkPixels(a.width, a.height); err != nil {
 		return nil, err
@@ -161,7 +161,7 @@ func (p *picture) throughPDF(ctx context.Context, a about) (image.Image, error) 
 // paint lets a PDF engine decode packed pixels. dict says in PDF how they are packed.
 func paint(ctx context.Context, engine PDF, in Input, dict string, width, height int, gray bool) (image.Image, error) {
 	if engine == nil {
-		return nil, errors.New("no second decoder")
+		return nil, errors.New("no fallback decoder")
 	}
 	r, size := wrap(in, dict, width, height)
 	d, err := engine.Open(ctx, r, size, "")
@@ -174,7 +174,7 @@ func paint(ctx context.Context, engine PDF, in Input, dict string, width, height
 		return nil, err
 	}
 	if len(page.Pictures) == 0 || page.Pictures[0].Width == 0 {
-		return nil, fmt.Errorf("second decoder finds no picture")
+		return nil, fmt.Errorf("fallback decoder found no image")
 	}
 	return d.Render(ctx, 0, width, height, gray)
 }

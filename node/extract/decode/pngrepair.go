@@ -13,7 +13,7 @@ import (
 
 // repairPNG decodes a PNG that is truncated or has wrong checksums. Missing rows are filled with white, and
 // missing reports whether there were any.
-func repairPNG(r io.Reader, l Limits) (img image.Image, missing bool, err error) {
+func repairPNG(r io.Reader, limits Limits) (img image.Image, missing bool, err error) {
 	b, err := io.ReadAll(r)
 	if len(b) < 8 || err != nil {
 		return nil, false, errors.Join(io.ErrUnexpectedEOF, err)
@@ -36,7 +36,7 @@ func repairPNG(r io.Reader, l Limits) (img image.Image, missing bool, err error)
 			pixels.Write(body)
 		}
 	}
-	size, err := pngDataBytes(header, l)
+	size, err := pngDataBytes(header, limits)
 	if err != nil {
 		return nil, false, err
 	}
@@ -69,10 +69,10 @@ const maxRepairPNGBytes = 96 << 20
 
 // writePNGChunk writes a PNG chunk with its length and CRC to out.
 func writePNGChunk(out *bytes.Buffer, kind string, body []byte) {
-	whole := append([]byte(kind), body...)
+	chunk := append([]byte(kind), body...)
 	_ = binary.Write(out, binary.BigEndian, uint32(len(body))) // writing to a buffer cannot fail
-	out.Write(whole)
-	_ = binary.Write(out, binary.BigEndian, crc32.ChecksumIEEE(whole))
+	out.Write(chunk)
+	_ = binary.Write(out, binary.BigEndian, crc32.ChecksumIEEE(chunk))
 }
 
 // pngRowBytes returns the size of a row of pixels, excluding the filter byte, for an IHDR header.
@@ -83,29 +83,29 @@ func pngRowBytes(header []byte) int {
 
 // pngDataBytes returns the decompressed size of the image data for an IHDR header. It fails if the image is
 // interlaced or exceeds the limits.
-func pngDataBytes(header []byte, l Limits) (int, error) {
+func pngDataBytes(header []byte, limits Limits) (int, error) {
 	if len(header) < 13 || header[12] != 0 { // interlaced images can only be read when complete
 		return 0, errors.New("no usable png header")
 	}
 	w, h := int(binary.BigEndian.Uint32(header)), int(binary.BigEndian.Uint32(header[4:]))
-	if err := l.checkPixels(w, h); err != nil {
+	if err := limits.checkPixels(w, h); err != nil {
 		return 0, err
 	}
 	n := h * (1 + pngRowBytes(header))
 	if n > maxRepairPNGBytes {
-		return 0, errors.New("the png is too large to be mended")
+		return 0, errors.New("the png is too large to be repaired")
 	}
 	return n, nil
 }
 
-// blankMissingRows fills the first incomplete row and all later rows with white. got is the number of bytes that
-// were decoded.
-func blankMissingRows(lines []byte, got int, header []byte) {
+// blankMissingRows fills the first incomplete row of a truncated PNG's pixel data, and all later rows, with white.
+// decoded is the number of valid bytes in lines, and header is the IHDR chunk.
+func blankMissingRows(lines []byte, decoded int, header []byte) {
 	row, white := 1+pngRowBytes(header), byte(0xff)
 	if header[9] == 3 {
 		white = 0 // the first colour of a palette
 	}
-	for at := got / row * row; at < len(lines); at += row {
+	for at := decoded / row * row; at < len(lines); at += row {
 		lines[at] = 0 // no filter
 		for i := at + 1; i < at+row; i++ {
 			lines[i] = white

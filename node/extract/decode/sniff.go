@@ -72,9 +72,9 @@ func describe(head []byte) string {
 		return "this is a web page: print it to a PDF"
 	}
 	if isText(head) {
-		return "this is a plain text: print it to a PDF"
+		return "this is a plain text file: print it to a PDF"
 	}
-	return "the file has no format that is known here"
+	return "the file format is not recognised"
 }
 
 // isText says whether a file begins with words and nothing else, in whatever code page.
@@ -99,10 +99,10 @@ var foreign = []struct {
 	{0, "\xfd7zXZ\x00", "this is an xz file: send the files in it, or a ZIP"},
 	{257, "ustar", "this is a tar archive: send the files in it, or a ZIP"},
 	{0, "\xd0\xcf\x11\xe0", "this is an Outlook message (.msg) or an old Office file (.doc, .xls): save the message as .eml, or the file as PDF"},
-	{0, `{\rtf`, "this is an RTF text: save it as PDF"},
+	{0, `{\rtf`, "this is an RTF document: save it as PDF"},
 	{0, "%!PS", "this is a PostScript file: save it as PDF"},
-	{4, "ftypavif", "this is an AVIF picture: save it as JPEG"},
-	{4, "ftyp", "this is a film or a sound"},
+	{4, "ftypavif", "this is an AVIF image: save it as JPEG"},
+	{4, "ftyp", "this is a video or audio file"},
 	{0, "MZ", "this is a Windows program"},
 	{0, "\x7fELF", "this is a program"},
 	{0, "BEGIN:VC", "this is a calendar entry or an address card"},

@@ -34,6 +34,7 @@ func (f *File) paginate(blocks []flow.Block) error {
 
 func (p *textPages) close() error { return nil }
 
+// page returns the 1-based page n with its words and a function that renders it.
 func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	from := p.all[n-1]
 	words := make([]PDFWord, 0, len(from.Words))
@@ -76,7 +77,7 @@ func officeError(err error) error {
 	case errors.Is(err, flow.ErrLocked):
 		return doc.Unreadable(doc.DetailPassword, "the document is protected by a password: save it without one, or as PDF", err)
 	case errors.Is(err, flow.ErrLarge):
-		return &doc.Error{Code: doc.TooLarge, Message: "the document holds more text than one may have: save it as PDF, or in parts", Err: err}
+		return &doc.Error{Code: doc.TooLarge, Message: "the document exceeds the text size limit: save it as PDF, or split it into parts", Err: err}
 	}
 	return doc.Unreadable(doc.DetailDamaged, "the Office document is damaged and cannot be read: open and save it again, or save it as PDF", err)
 }
@@ -86,24 +87,24 @@ var amountPattern = regexp.MustCompile(`\d[.,]\d{2}(?:\D|$)`)
 
 // openMailBody lays out the body of an e-mail as the pages of f if the body contains an amount, and reports
 // whether it does.
-func (f *File) openMailBody(l letter) (is bool, err error) {
-	if !amountPattern.Match(l.plain) && !amountPattern.Match(l.html) {
+func (f *File) openMailBody(message letter) (hasAmount bool, err error) {
+	if !amountPattern.Match(message.plain) && !amountPattern.Match(message.html) {
 		return false, nil
 	}
-	said, err := flow.HTML(string(l.html))
-	if errors.Is(err, flow.ErrLarge) && !amountPattern.Match(l.plain) {
+	blocks, err := flow.HTML(string(message.html))
+	if errors.Is(err, flow.ErrLarge) && !amountPattern.Match(message.plain) {
 		return true, officeError(err)
 	}
-	if err != nil || flow.Empty(said) || !amountPattern.Match(l.html) {
-		said = flow.Plain(string(bytes.TrimSpace(l.plain)))
+	if err != nil || flow.Empty(blocks) || !amountPattern.Match(message.html) {
+		blocks = flow.Plain(string(bytes.TrimSpace(message.plain)))
 	}
-	said = append(said, flow.Block{})
+	blocks = append(blocks, flow.Block{})
 	for _, name := range []string{"From", "Date", "Subject"} { // appended, because the body has its own letterhead
-		if v := decoded(l.header.Get(name)); v != "" {
-			said = append(said, flow.Block{Text: name + ": " + v})
+		if v := decoded(message.header.Get(name)); v != "" {
+			blocks = append(blocks, flow.Block{Text: name + ": " + v})
 		}
 	}
-	return true, f.paginate(said)
+	return true, f.paginate(blocks)
 }
 
 // openContainer opens an archive, an e-mail or an Office document (which is a ZIP archive).
@@ -129,15 +130,15 @@ func (f *File) openContainer(ctx context.Context, in Input) error {
 	if len(f.Parts) > 0 {
 		return nil
 	}
-	if is, err := f.openMailBody(u.letter); is || err != nil {
+	if hasAmount, err := f.openMailBody(u.letter); hasAmount || err != nil {
 		return err
 	}
 	if f.Parts = u.ornaments; len(f.Parts) > 0 { // fall back to the small decorative images
 		return nil
 	}
-	says := "there is no file in it that Recto reads"
+	message := "it contains no file that Recto can read"
 	if len(u.warnings) > 0 {
-		says += "; " + u.warnings[0]
+		message += "; " + u.warnings[0]
 	}
-	return doc.Unreadable(doc.DetailNoPages, says, nil)
+	return doc.Unreadable(doc.DetailNoPages, message, nil)
 }

@@ -13,7 +13,7 @@ import (
 // ones as they are. It is meant for showing pages, not for keeping them.
 func EncodeJPEG(w io.Writer, img image.Image, maxWidth int) error {
 	if err := jpeg.Encode(w, Thumb(img, maxWidth), &jpeg.Options{Quality: 80}); err != nil {
-		return fmt.Errorf("encode page picture: %w", err)
+		return fmt.Errorf("encode page image: %w", err)
 	}
 	return nil
 }

@@ -119,7 +119,7 @@ func (t *tiffFile) pages(limit int) (offsets []uint32, warning string) {
 	var small []uint32
 	for off := t.first; off != 0; {
 		if seen[off] {
-			return offsets, "the list of pages runs in a circle; it was cut there"
+			return offsets, "the list of pages contains a loop and was truncated there"
 		}
 		seen[off] = true
 		d, next, err := t.dir(off)

@@ -18,7 +18,7 @@ func (p *tiffPages) decodeFax(ctx context.Context, d directory, w, h int) (image
 	var packed []byte
 	for i, off := range offsets {
 		if int64(len(packed))+int64(counts[i]) > p.t.size {
-			return nil, fmt.Errorf("%w: strips that lie over each other", errTIFF)
+			return nil, fmt.Errorf("%w: overlapping strips", errTIFF)
 		}
 		b, err := p.block(off, counts[i])
 		if err != nil {

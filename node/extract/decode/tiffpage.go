@@ -216,7 +216,7 @@ func decodeBlock(ctx context.Context, b []byte, w, h int) (image.Image, error) {
 		return nil, err
 	}
 	if c.Width > w+64 || c.Height > h+64 {
-		return nil, fmt.Errorf("%w: block of %d x %d in a place of %d x %d", errTIFF, c.Width, c.Height, w, h)
+		return nil, fmt.Errorf("%w: block of %d x %d exceeds the expected %d x %d", errTIFF, c.Width, c.Height, w, h)
 	}
 	return jpeg.Decode(within{ctx, bytes.NewReader(b)})
 }

@@ -22,8 +22,8 @@ const (
 // a separate greyscale page, and interleaved CMYK is decoded as if it were RGBA.
 func (p *tiffPages) decodePlanarOrCMYK(ctx context.Context, d directory, w, h int) (image.Image, error) {
 	samples, bits := int(d.uint(tagSamples)), d.uints(tagBits)
-	inks := d.uint(tagPhotometric) == photometricCMYK
-	if samples < 1 || samples > 8 || len(bits) == 0 || inks && samples != 4 {
+	isCMYK := d.uint(tagPhotometric) == photometricCMYK
+	if samples < 1 || samples > 8 || len(bits) == 0 || isCMYK && samples != 4 {
 		return nil, tiff.UnsupportedError(fmt.Sprintf("%d colours", samples))
 	}
 	if d.uint(tagPlanar) != 2 { // interleaved CMYK
@@ -33,48 +33,48 @@ func (p *tiffPages) decodePlanarOrCMYK(ctx context.Context, d directory, w, h in
 		}
 		raw, ok := img.(*image.NRGBA)
 		if !ok {
-			return nil, tiff.UnsupportedError("inks of more than 8 bits")
+			return nil, tiff.UnsupportedError("CMYK samples of more than 8 bits")
 		}
 		return imageFromCMYK(w, h, func(x, y int) color.CMYK { c := raw.NRGBAAt(x, y); return color.CMYK{C: c.R, M: c.G, Y: c.B, K: c.A} }), nil
 	}
-	shown := make([]*image.Gray, min(samples, 4))
-	for i := range shown {
-		of := map[uint16][]uint32{tagPhotometric: {photometricBlack}, tagSamples: {1}, tagPlanar: {1}, tagBits: {bits[min(i, len(bits)-1)]}, tagExtraSamples: nil}
+	planes := make([]*image.Gray, min(samples, 4))
+	for i := range planes {
+		tags := map[uint16][]uint32{tagPhotometric: {photometricBlack}, tagSamples: {1}, tagPlanar: {1}, tagBits: {bits[min(i, len(bits)-1)]}, tagExtraSamples: nil}
 		for _, tag := range []uint16{tagStripOffsets, tagStripCounts, tagTileOffsets, tagTileCounts} {
 			if all := d.uints(tag); len(all) > 0 {
 				part := len(all) / samples
-				of[tag] = all[i*part : (i+1)*part]
+				tags[tag] = all[i*part : (i+1)*part]
 			}
 		}
-		img, err := p.decodeWithTags(ctx, d, of)
+		img, err := p.decodeWithTags(ctx, d, tags)
 		if err != nil {
 			return nil, err
 		}
-		shown[i] = plainGray(img)
+		planes[i] = plainGray(img)
 	}
 	switch {
-	case len(shown) < 3:
-		return shown[0], nil
-	case inks:
+	case len(planes) < 3:
+		return planes[0], nil
+	case isCMYK:
 		return imageFromCMYK(w, h, func(x, y int) color.CMYK {
-			return color.CMYK{C: shown[0].GrayAt(x, y).Y, M: shown[1].GrayAt(x, y).Y, Y: shown[2].GrayAt(x, y).Y, K: shown[3].GrayAt(x, y).Y}
+			return color.CMYK{C: planes[0].GrayAt(x, y).Y, M: planes[1].GrayAt(x, y).Y, Y: planes[2].GrayAt(x, y).Y, K: planes[3].GrayAt(x, y).Y}
 		}), nil
 	}
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	for y := range h {
 		for x := range w {
-			out.SetRGBA(x, y, color.RGBA{shown[0].GrayAt(x, y).Y, shown[1].GrayAt(x, y).Y, shown[2].GrayAt(x, y).Y, 0xff})
+			out.SetRGBA(x, y, color.RGBA{planes[0].GrayAt(x, y).Y, planes[1].GrayAt(x, y).Y, planes[2].GrayAt(x, y).Y, 0xff})
 		}
 	}
 	return out, nil
 }
 
-// imageFromCMYK returns a w×h RGBA image of the CMYK pixels that at returns.
-func imageFromCMYK(w, h int, at func(x, y int) color.CMYK) image.Image {
+// imageFromCMYK returns a w×h RGBA image of the CMYK pixels that pixelAt returns.
+func imageFromCMYK(w, h int, pixelAt func(x, y int) color.CMYK) image.Image {
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	for y := range h {
 		for x := range w {
-			c := at(x, y)
+			c := pixelAt(x, y)
 			r, g, b := color.CMYKToRGB(c.C, c.M, c.Y, c.K)
 			out.SetRGBA(x, y, color.RGBA{r, g, b, 0xff})
 		}

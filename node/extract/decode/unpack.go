@@ -62,7 +62,7 @@ func (u *unpacker) take(n int64) error {
 		return err
 	}
 	if u.files++; u.files > u.limits.MaxParts {
-		return &doc.Error{Code: doc.TooLarge, Message: fmt.Sprintf("it holds more than %d files: send it in several parts", u.limits.MaxParts)}
+		return &doc.Error{Code: doc.TooLarge, Message: fmt.Sprintf("it contains more than %d files: send it in several parts", u.limits.MaxParts)}
 	}
 	if u.left -= n; u.left < 0 || n < 0 {
 		return &doc.Error{Code: doc.TooLarge, Message: fmt.Sprintf("unpacked it would be larger than %d MB: send it in several parts", u.limits.MaxUnpacked>>20)}

@@ -22,8 +22,9 @@ const (
 	minAddedTotalConfidence = 0.6 // for a total that the amounts above it add up to
 )
 
-// confirmFields cross-checks the extracted fields against the page. It adds page.Proven to confirmed fields,
-// clears sum failures that the page explains, and marks doubtful values as page.Derived.
+// confirmFields cross-checks the extracted fields against other evidence on the page and returns fs, updated in
+// place. It adds the check page.Proven to confirmed fields, clears sum failures that the page explains, and marks
+// doubtful values as page.Derived.
 func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 	if len(t.Needed) == 0 {
 		return fs
@@ -49,7 +50,8 @@ func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 	return fs
 }
 
-// extractedField returns the value extracted for field i, or a zero Field if there is none or i is -1.
+// extractedField returns the value extracted for the field at index i of the document type, or a zero Field if
+// there is none or i is -1.
 func (r *reader) extractedField(i int) doc.Field {
 	for _, f := range r.found {
 		if i >= 0 && f.Name == r.page.Fields[i].Name {
@@ -59,11 +61,13 @@ func (r *reader) extractedField(i int) doc.Field {
 	return doc.Field{}
 }
 
-// fieldWithHint returns the value extracted for the field with the given hint, or a zero Field.
+// fieldWithHint returns the value extracted for the field whose definition has the given hint, such as "largest"
+// or "seller name", or a zero Field if there is none.
 func (r *reader) fieldWithHint(hint string) doc.Field {
 	return r.extractedField(r.page.FieldHinted(hint))
 }
 
+// specOf returns the definition of f in the document type.
 func (r *reader) specOf(f doc.Field) doc.FieldSpec {
 	spec, _ := r.page.Type.Field(f.Name)
 	return spec
@@ -111,8 +115,8 @@ func (r *reader) pageConfirms(f doc.Field) bool {
 	case f.Type == doc.IBAN:
 		return slices.Contains(f.Checks, "iban") && r.ibanConfirmed(f.Value)
 	case isDay(spec):
-		proven, _ := r.confirmDate(r.page.Type, r.found, f)
-		return proven && isUnambiguousDate(f.Raw)
+		confirmed, _ := r.confirmDate(r.page.Type, r.found, f)
+		return confirmed && isUnambiguousDate(f.Raw)
 	case isNumber(spec):
 		return f.Confidence >= minNumberConfidence && !isVAT(f.Value) && r.isInHeader(f) && r.isLabelledNumber(f) && !r.maybeMisread(f)
 	case spec.Hint == "seller name":
@@ -173,22 +177,23 @@ func (r *reader) fieldIndex(name string) int {
 	return slices.IndexFunc(r.page.Fields, func(s doc.FieldSpec) bool { return s.Name == name })
 }
 
-// findAtLabel returns the candidate where v appears at a label specific to field i, or nil. others reports whether
-// a different value accepted by fits is labelled too. A value below its label does not compete with a value beside
-// its label, and neither does a value at a much weaker label.
-func (r *reader) findAtLabel(i int, v string, fits func(string) bool) (own *page.Scored, others bool) {
-	var at []page.Scored
-	for _, c := range r.choices.Of(i) {
+// findAtLabel returns the occurrence of the value want next to a label that is specific to the field at the given
+// index, or nil. conflict reports whether a different value for which plausible returns true has such a label too.
+// A value below its label does not conflict with a value beside its label, and neither does a value at a much
+// weaker label.
+func (r *reader) findAtLabel(field int, want string, plausible func(string) bool) (match *page.Scored, conflict bool) {
+	var labelled []page.Scored
+	for _, c := range r.choices.Of(field) {
 		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactLabelMatch || c.Strength < specificLabelStrength ||
-			locale.Begins("less", r.text(c.Candidate)) || c.Value != v && r.refersBack(c.Candidate) { // "less part invoice 4711"
+			locale.Begins("less", r.text(c.Candidate)) || c.Value != want && r.refersBack(c.Candidate) { // "less part invoice 4711"
 			continue
 		}
-		if c.Value == v && (own == nil || c.Relation < own.Relation) {
-			own = &c
+		if c.Value == want && (match == nil || c.Relation < match.Relation) {
+			match = &c
 		}
-		at = append(at, c)
+		labelled = append(labelled, c)
 	}
-	return own, own != nil && slices.ContainsFunc(at, func(c page.Scored) bool {
-		return c.Value != v && fits(c.Value) && c.Relation <= own.Relation && c.Strength > own.Strength-labelStrengthMargin && (c.Strength >= genericLabelStrength || own.Strength < genericLabelStrength)
+	return match, match != nil && slices.ContainsFunc(labelled, func(c page.Scored) bool {
+		return c.Value != want && plausible(c.Value) && c.Relation <= match.Relation && c.Strength > match.Strength-labelStrengthMargin && (c.Strength >= genericLabelStrength || match.Strength < genericLabelStrength)
 	})
 }

@@ -29,14 +29,14 @@ type totalEvidence struct {
 
 // count returns the number of cross-checks that support the total.
 func (p totalEvidence) count() int {
-	return len(slices.DeleteFunc([]bool{p.labelled, p.taxed, p.added, p.tendered, p.repeated, p.largest}, func(is bool) bool { return !is }))
+	return len(slices.DeleteFunc([]bool{p.labelled, p.taxed, p.added, p.tendered, p.repeated, p.largest}, func(passed bool) bool { return !passed }))
 }
 
 // minTotalChecks is the number of cross-checks that a total must pass.
 const minTotalChecks = 2
 
-// totalConfirmed reports whether the total f passes at least minTotalChecks cross-checks and nothing on the page
-// contradicts it.
+// totalConfirmed reports whether the extracted total f passes at least minTotalChecks cross-checks, such as net
+// plus tax adding up to it, and nothing on the page contradicts it.
 func (r *reader) totalConfirmed(f doc.Field) bool {
 	p := r.crossCheckTotal(f)
 	cashBack := slices.ContainsFunc(r.amountsAbove(f), func(c page.Candidate) bool { // cash back makes the total exceed the purchase
@@ -45,61 +45,62 @@ func (r *reader) totalConfirmed(f doc.Field) bool {
 	return p.count() >= minTotalChecks && !p.rival && !cashBack && !r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow)
 }
 
-// crossCheckTotal runs all cross-checks on the total f.
-func (r *reader) crossCheckTotal(f doc.Field) (p totalEvidence) {
+// crossCheckTotal collects the evidence on the page for and against f being the document's total: its label, sums
+// that add up to it, repetitions and competing amounts.
+func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 	i := r.fieldIndex(f.Name)
 	n, ok := value.Minor(f.Value)
 	if i < 0 || !ok || f.Box == nil {
-		return p
+		return evidence
 	}
 	own, _ := r.labelledAmount(i, f)
-	if p.labelled = own.Value != "" && own.Between == 0; !p.labelled {
+	if evidence.labelled = own.Value != "" && own.Between == 0; !evidence.labelled {
 		own = page.Scored{}
 	}
-	cents, invoice, totals := r.amountDecimals(f), r.isInvoice(), r.page.Totals()
-	amount := func(c page.Candidate) bool { return c.Decimals == 2 || c.Decimals == cents }
+	decimals, invoice, totals := r.amountDecimals(f), r.isInvoice(), r.page.Totals()
+	amount := func(c page.Candidate) bool { return c.Decimals == 2 || c.Decimals == decimals }
 	larger := func(c page.Candidate) bool { return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 }
 	for _, c := range r.choices.Of(i) {
 		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactLabelMatch && c.Between == 0 && amount(c.Candidate) {
-			p.totalAbove = p.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
-			p.rival = p.rival || p.labelled && r.isSecondReceiptTotal(own, c) || c.Strength >= own.Strength && larger(c.Candidate)
+			evidence.totalAbove = evidence.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
+			evidence.rival = evidence.rival || evidence.labelled && r.isSecondReceiptTotal(own, c) || c.Strength >= own.Strength && larger(c.Candidate)
 		}
 	}
-	p.largerBelow = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && isBelow(c, f) })
-	p.taxed = r.inValidTaxSum(f.Name)
-	if due, there := r.labelledAmount(r.checks.Due, f); there && due.Between == 0 && (p.taxed || r.isTaxFree()) {
-		p.labelled = true // without a prepayment, many invoices only print "To pay"
+	evidence.largerBelow = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && isBelow(c, f) })
+	evidence.taxed = r.inValidTaxSum(f.Name)
+	if due, samePosition := r.labelledAmount(r.checks.Due, f); samePosition && due.Between == 0 && (evidence.taxed || r.isTaxFree()) {
+		evidence.labelled = true // without a prepayment, many invoices only print "To pay"
 	}
-	_, there := r.labelledAmount(i, f)
-	p.added = (p.labelled || there) && r.columnAddsUp(f)
-	p.tendered = r.page.Tender[n] == 1
+	_, samePosition := r.labelledAmount(i, f)
+	evidence.added = (evidence.labelled || samePosition) && r.columnAddsUp(f)
+	evidence.tendered = r.page.Tender[n] == 1
 	unexplained := (r.extractedField(r.checks.Net).Name != "" || r.extractedField(r.checks.Tax).Name != "") && !r.isTaxFree() // net or tax must account for the total
-	p.largest = (p.taxed || !unexplained && (p.tendered || len(r.amountsAbove(f)) < 2)) && !r.anyAmount(larger)
-	p.repeated = r.anyAmount(func(c page.Candidate) bool {
+	evidence.largest = (evidence.taxed || !unexplained && (evidence.tendered || len(r.amountsAbove(f)) < 2)) && !r.anyAmount(larger)
+	evidence.repeated = r.anyAmount(func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && locale.Begins("payment methods", r.text(c))
 	}) || slices.ContainsFunc(totals, func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page != f.Page-1 || c.Box[1] > f.Box[3] || c.Box[3] < f.Box[1])
 	})
-	return p
+	return evidence
 }
 
-// labelledAmount returns the candidate where the amount of f appears at a label of field i, if any, and reports
-// whether f was read from that position.
-func (r *reader) labelledAmount(i int, f doc.Field) (at page.Scored, there bool) {
-	if i < 0 || f.Box == nil {
-		return at, false
+// labelledAmount returns an occurrence of the amount of f next to a label of the field at the given index, or a
+// zero value if there is none. samePosition reports whether f was read from that occurrence.
+func (r *reader) labelledAmount(field int, f doc.Field) (match page.Scored, samePosition bool) {
+	if field < 0 || f.Box == nil {
+		return match, false
 	}
-	for _, c := range r.choices.Of(i) {
+	for _, c := range r.choices.Of(field) {
 		if c.Value == f.Value && c.Relation != page.NoLabel && c.Label >= nearLabelMatch {
 			return c, c.Box == *f.Box
 		}
 	}
-	return at, false
+	return match, false
 }
 
-// anyAmount reports whether any amount candidate in the document satisfies is.
-func (r *reader) anyAmount(is func(page.Candidate) bool) bool {
-	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && is(c) })
+// anyAmount reports whether match returns true for any amount found in the document.
+func (r *reader) anyAmount(match func(page.Candidate) bool) bool {
+	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && match(c) })
 }
 
 // isBelow reports whether c is below f on the same page.
@@ -107,7 +108,8 @@ func isBelow(c page.Candidate, f doc.Field) bool {
 	return f.Box != nil && c.Page == f.Page-1 && c.Box[1] >= f.Box[3]
 }
 
-// sourceAmount returns the amount candidate that f was read from.
+// sourceAmount returns the amount on the page that the extracted field f was read from, or false if there is none
+// at its position.
 func (r *reader) sourceAmount(f doc.Field) (page.Candidate, bool) {
 	for _, c := range r.page.Candidates {
 		if f.Box != nil && c.Type == doc.Money && c.Page == f.Page-1 && c.Box == *f.Box {
@@ -130,16 +132,16 @@ func (r *reader) amountDecimals(f doc.Field) int {
 // side on one sheet.
 const minReceiptGap = 8
 
-// isSecondReceiptTotal reports whether c is the total of a second receipt on the same sheet as own: it has the
-// same label, or is in another column.
-func (r *reader) isSecondReceiptTotal(own, c page.Scored) bool {
-	rw := r.page.Layout.Rows[c.Row]
-	last := c.At.To == len(rw.Tokens) || value.HasLetters(rw.Tokens[c.At.To].Text, 2) // totals per tax rate have more amounts on their row
-	if !last || c.Relation != page.RightOf || own.Relation != page.RightOf || c.Minor() <= page.MaxTwin {
+// isSecondReceiptTotal reports whether the amount other is the total of a second receipt scanned on the same sheet
+// as the receipt with the given total: it has the same label, or is in another column.
+func (r *reader) isSecondReceiptTotal(total, other page.Scored) bool {
+	rw := r.page.Layout.Rows[other.Row]
+	last := other.At.To == len(rw.Tokens) || value.HasLetters(rw.Tokens[other.At.To].Text, 2) // totals per tax rate have more amounts on their row
+	if !last || other.Relation != page.RightOf || total.Relation != page.RightOf || other.Minor() <= page.MaxTwin {
 		return false
 	}
-	aside := value.Abs(c.Box[2]-own.Box[2]) > minReceiptGap*r.page.Layout.Heights[c.Page]
-	return c.Strength == own.Strength && c.LabelLen == own.LabelLen && r.page.AmountsOn(rw) == 1 || aside && !r.isInvoice() && c.Strength >= specificLabelStrength
+	aside := value.Abs(other.Box[2]-total.Box[2]) > minReceiptGap*r.page.Layout.Heights[other.Page]
+	return other.Strength == total.Strength && other.LabelLen == total.LabelLen && r.page.AmountsOn(rw) == 1 || aside && !r.isInvoice() && other.Strength >= specificLabelStrength
 }
 
 // maxAddends limits how many amounts above a total are summed, because long columns match by chance.
@@ -148,8 +150,8 @@ const maxAddends = 25
 // columnAddsUp reports whether the amounts directly above the total f, in its column, add up to f. They may be
 // line items, or a net amount with tax, tips and fees.
 func (r *reader) columnAddsUp(f doc.Field) bool {
-	over, sum := r.amountsAbove(f), int64(0)
-	for k, c := range over[:min(len(over), maxAddends)] {
+	above, sum := r.amountsAbove(f), int64(0)
+	for k, c := range above[:min(len(above), maxAddends)] {
 		if sum += c.Minor(); sum == minorUnits(f) {
 			return k > 0 && sum > 0
 		}
@@ -159,11 +161,11 @@ func (r *reader) columnAddsUp(f doc.Field) bool {
 
 // amountsAbove returns the amounts above f that are right-aligned with f, nearest first.
 func (r *reader) amountsAbove(f doc.Field) []page.Candidate {
-	on := f.Page - 1
-	if f.Box == nil || on < 0 || on >= len(r.page.Layout.Heights) {
+	pageIndex := f.Page - 1
+	if f.Box == nil || pageIndex < 0 || pageIndex >= len(r.page.Layout.Heights) {
 		return nil
 	}
-	slack, cents, end := r.page.Layout.Heights[on], r.amountDecimals(f), f.Box[2]
+	slack, decimals, end := r.page.Layout.Heights[pageIndex], r.amountDecimals(f), f.Box[2]
 	cell := func(c page.Candidate) int { // right edge including the currency: "12.00 EUR"
 		return r.page.Layout.Rows[c.Row].BoxOf(r.cellOf(c))[2]
 	}
@@ -171,7 +173,7 @@ func (r *reader) amountsAbove(f doc.Field) []page.Candidate {
 		end = cell(c)
 	}
 	out := slices.DeleteFunc(slices.Clone(r.page.Candidates), func(c page.Candidate) bool {
-		return c.Type != doc.Money || c.Decimals != cents || c.Page != on || c.Box[3] > f.Box[1]+slack/2 ||
+		return c.Type != doc.Money || c.Decimals != decimals || c.Page != pageIndex || c.Box[3] > f.Box[1]+slack/2 ||
 			min(value.Abs(c.Box[2]-f.Box[2]), value.Abs(cell(c)-end)) > slack
 	})
 	slices.SortFunc(out, func(a, b page.Candidate) int { return cmp.Compare(b.Box[1], a.Box[1]) })
@@ -188,12 +190,12 @@ func (r *reader) sumMismatchExplained(f doc.Field) bool {
 	if r.specOf(f).Hint != "largest" {
 		return f.Type == doc.Money && r.isRemainder(r.fieldWithHint("largest"), f)
 	}
-	_, said := r.labelledAmount(r.fieldIndex(f.Name), f) // require a label: amounts also add up by chance
-	return f.Confidence >= minAddedTotalConfidence && said && r.columnAddsUp(f)
+	_, labelled := r.labelledAmount(r.fieldIndex(f.Name), f) // require a label: amounts also add up by chance
+	return f.Confidence >= minAddedTotalConfidence && labelled && r.columnAddsUp(f)
 }
 
-// amountConfirmed reports whether f, an amount other than the total, is confirmed by its relation to a confirmed
-// total or by a sum check.
+// amountConfirmed reports whether f, an amount other than the total, is confirmed by arithmetic: by its relation
+// to a confirmed total, or by another equation of the document type that holds.
 func (r *reader) amountConfirmed(f doc.Field) bool {
 	if net, tax, gross := r.netTaxGross(); f.Name == net.Name || f.Name == tax.Name {
 		return isConfirmed(gross) && (r.inValidTaxSum(f.Name) || r.isTaxFree() || f.Name == tax.Name && r.isIncludedTax(tax, gross))
@@ -207,22 +209,23 @@ func (r *reader) amountConfirmed(f doc.Field) bool {
 	})
 }
 
-// sumConfirms reports whether a sum that includes field i holds with at least three non-negligible amounts, which
-// are either printed at separate positions or, apart from i, all confirmed. A discount or charge must be on a line
-// that names one, because subtotals add up too.
-func (r *reader) sumConfirms(i int, terms []check.Term) bool {
-	sum, printed, proven, parts := int64(0), map[doc.Box]bool{}, true, 0
+// sumConfirms reports whether the equation given by terms confirms the amount of the field at the given index. The
+// equation must hold with at least three non-negligible amounts, which are either printed at separate positions
+// or, apart from that field, all confirmed. A discount or charge must be on a line that names one, because
+// subtotals add up too.
+func (r *reader) sumConfirms(field int, terms []check.Term) bool {
+	sum, printed, othersConfirmed, parts := int64(0), map[doc.Box]bool{}, true, 0
 	for _, x := range terms {
 		f := r.extractedField(x.Field)
 		if f.Name == "" && x.Optional {
 			continue
 		}
 		n, ok := value.Minor(f.Value)
-		c, there := r.sourceAmount(f)
-		if !ok || len(f.FailedChecks) > 0 || x.Optional && there && !taxes.Adjusts(r.text(c)) && !taxes.Carriage(r.text(c)) {
+		c, found := r.sourceAmount(f)
+		if !ok || len(f.FailedChecks) > 0 || x.Optional && found && !taxes.Adjusts(r.text(c)) && !taxes.Carriage(r.text(c)) {
 			return false
 		}
-		sum, proven = sum+x.Sign*n, proven && (x.Field == i || isConfirmed(f))
+		sum, othersConfirmed = sum+x.Sign*n, othersConfirmed && (x.Field == field || isConfirmed(f))
 		if value.Abs(n) > page.MaxTwin {
 			parts++
 		}
@@ -230,7 +233,7 @@ func (r *reader) sumConfirms(i int, terms []check.Term) bool {
 			printed[*f.Box] = true
 		}
 	}
-	return sum == 0 && parts > 2 && (len(printed) > 2 || proven)
+	return sum == 0 && parts > 2 && (len(printed) > 2 || othersConfirmed)
 }
 
 // amountDueConfirmed reports whether due equals the confirmed total less prepayments or deductions. If due is the

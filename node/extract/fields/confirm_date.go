@@ -26,20 +26,20 @@ const (
 	dateLabelled                         // at a label specific to this field
 )
 
-// evidenceByDate returns the strongest evidence for each date, and each date-like string, being the value of field
-// i. Dates on line item rows are skipped.
-func (r *reader) evidenceByDate(i int) map[string]dateEvidence {
+// evidenceByDate maps each date in the document, and each date-like string, to the strongest evidence that it is
+// the value of the field at the given index. Dates on line item rows are skipped.
+func (r *reader) evidenceByDate(field int) map[string]dateEvidence {
 	out, items := map[string]dateEvidence{}, r.itemDays()
 	for _, c := range r.page.Candidates {
 		if c.Type == doc.Date && !items[c.Row] {
-			out[c.Value] = max(out[c.Value], r.gradeDate(i, c))
+			out[c.Value] = max(out[c.Value], r.gradeDate(field, c))
 		}
 	}
 	for _, rw := range r.page.Layout.Rows {
 		for _, m := range datePattern.FindAllStringIndex(rw.Text, -1) {
 			at := rw.SpanAt(m[0], m[1])
 			if c := (page.Candidate{Type: doc.Date, Page: rw.Page, Row: rw.Index, At: at, Box: rw.BoxOf(at), Raw: rw.Text[m[0]:m[1]]}); !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)) {
-				out[c.Raw] = max(out[c.Raw], r.gradeDate(i, c))
+				out[c.Raw] = max(out[c.Raw], r.gradeDate(field, c))
 			}
 		}
 	}
@@ -50,32 +50,32 @@ func (r *reader) evidenceByDate(i int) map[string]dateEvidence {
 // that another date is not confirmed in its place.
 var datePattern = pattern.New(`\b\d{1,2}([./-])\d{1,2}[./-](?:\d{4}|\d{2,3})\b`)
 
-// gradeDate returns the evidence that the date candidate c is the value of field i, judged by its label and
-// position.
-func (r *reader) gradeDate(i int, c page.Candidate) dateEvidence {
+// gradeDate rates, from its label and position, how likely the date c is to be the value of the field at the given
+// index.
+func (r *reader) gradeDate(field int, c page.Candidate) dateEvidence {
 	if c.Range > 0 || r.refersBack(c) {
 		return dateUnrelated // a billing period, or the date of another invoice
 	}
 	rw, at := r.dateLabelSpan(c)
-	own, others, otherDays := false, false, false
-	said := rw.TextOf(at)
+	own, others, otherDateLabel := false, false, false
+	labelText := rw.TextOf(at)
 	for _, m := range r.page.OnLabels(rw) {
 		if m.At.Overlaps(at) {
-			own = own || m.Field == i && len(m.Form) > maxPrepositionLen && r.isUnqualifiedLabel(rw, at, m)
+			own = own || m.Field == field && len(m.Form) > maxPrepositionLen && r.isUnqualifiedLabel(rw, at, m)
 			ft := r.page.Fields[m.Field].Type
-			otherDays = otherDays || m.Field != i && ft == doc.Date
-			others = others || m.Field != i && ft == doc.Identifier && !value.HasDigit(said) // "Invoice no. 12/02/2026"
+			otherDateLabel = otherDateLabel || m.Field != field && ft == doc.Date
+			others = others || m.Field != field && ft == doc.Identifier && !value.HasDigit(labelText) // "Invoice no. 12/02/2026"
 		}
 	}
-	_, letters := value.Counts(said)
+	_, letters := value.Counts(labelText)
 	f := r.page.FeaturesOf(c)
-	otherDays = otherDays || r.isInvoice() && r.page.NoCaption(said)
+	otherDateLabel = otherDateLabel || r.isInvoice() && r.page.NoCaption(labelText)
 	switch {
-	case own && locale.Is("tax points", said):
+	case own && locale.Is("tax points", labelText):
 		return dateTaxPoint
-	case own, f.BesideID && !otherDays: // "Rechnung      Zahlbar bis 15.12.2026"
+	case own, f.BesideID && !otherDateLabel: // "Rechnung      Zahlbar bis 15.12.2026"
 		return dateLabelled
-	case others || otherDays || otherDay.MatchString(said) || locale.Has("prizes", r.text(c)):
+	case others || otherDateLabel || otherDay.MatchString(labelText) || locale.Has("prizes", r.text(c)):
 		return dateUnrelated
 	case f.Clock && value.TimeOfDay.MatchString(r.text(c)):
 		return dateWithTime
@@ -85,7 +85,7 @@ func (r *reader) gradeDate(i int, c page.Candidate) dateEvidence {
 		return dateInUsualPlace
 	case rw.Index == c.Row && r.continuesSentence(rw):
 		return dateUnrelated
-	case letters <= 2 || locale.Is("before days", said) || locale.Is("weekdays", said) || endsInNumber.MatchString(said) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words belong to the number
+	case letters <= 2 || locale.Is("before days", labelText) || locale.Is("weekdays", labelText) || endsInNumber.MatchString(labelText) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words belong to the number
 		return dateUnlabelled
 	}
 	return dateUnrelated
@@ -108,25 +108,26 @@ func (r *reader) continuesSentence(rw *layout.Row) bool {
 // maxGenericDateLabel is the maximum length of a generic date label such as "date", "datum" or "fecha".
 const maxGenericDateLabel = 5
 
-// isUnqualifiedLabel reports whether the label m is specific, or is a generic date label without other words in
-// the span at that assign the date to something else, as in "Fecha de pedido" or "Delivery note 12 dated".
-func (r *reader) isUnqualifiedLabel(rw *layout.Row, at layout.Span, m page.LabelMatch) bool {
-	if utf8.RuneCountInString(m.Form) > maxGenericDateLabel {
+// isUnqualifiedLabel reports whether a date label within a span of row refers to the document's own date. That is
+// so if the label is specific, or is generic ("Date") without other words in the span that assign the date to
+// something else, as in "Fecha de pedido" or "Delivery note 12 dated".
+func (r *reader) isUnqualifiedLabel(row *layout.Row, span layout.Span, label page.LabelMatch) bool {
+	if utf8.RuneCountInString(label.Form) > maxGenericDateLabel {
 		return true
 	}
-	before, rest := rw.TextOf(layout.Span{From: at.From, To: max(at.From, m.At.From)}), ""
-	for k := at.From; k < at.To; k++ { // collect the words other than the label, in any language
-		word := rw.Tokens[k].Text
-		if (k < m.At.From || k >= m.At.To) && !slices.Contains(r.page.Fields[m.Field].Labels, value.Squash(word)) {
+	before, rest := row.TextOf(layout.Span{From: span.From, To: max(span.From, label.At.From)}), ""
+	for k := span.From; k < span.To; k++ { // collect the words other than the label, in any language
+		word := row.Tokens[k].Text
+		if (k < label.At.From || k >= label.At.To) && !slices.Contains(r.page.Fields[label.Field].Labels, value.Squash(word)) {
 			rest += " " + word
 		}
 	}
 	issuing := locale.Has("invoices", rest) || locale.Has("issued", rest) // these words denote the document's own date, or add the time
-	if caption := rw.TextOf(m.At); documentInitials.MatchString(rest) && caption != strings.ToUpper(caption) && !issuing {
+	if labelText := row.TextOf(label.At); documentInitials.MatchString(rest) && labelText != strings.ToUpper(labelText) && !issuing {
 		return false
 	}
 	_, letters := value.Counts(rest)
-	return m.Edge && (value.HasDigit(before) || !value.HasLetters(before, maxPrepositionLen+1)) || letters <= maxPrepositionLen || issuing // "Bill 4711 Date: …"
+	return label.Edge && (value.HasDigit(before) || !value.HasLetters(before, maxPrepositionLen+1)) || letters <= maxPrepositionLen || issuing // "Bill 4711 Date: …"
 }
 
 // documentInitials matches an abbreviation beside a date label that names another document: "PO date", "Data DDT".
@@ -156,17 +157,17 @@ func (r *reader) dateLabelSpan(c page.Candidate) (*layout.Row, layout.Span) {
 	return rw, layout.Span{From: c.At.From, To: c.At.From}
 }
 
-// labelAboveApplies reports whether above is the label of the date in cell k, although there is text to its left,
-// such as the document title or an address. That is so if the text to the left is not a date label and the row is
-// not a table row.
-func (r *reader) labelAboveApplies(above *layout.Piece, rw *layout.Row, k int) bool {
-	ofDay := func(on *layout.Row, at layout.Span) bool {
+// labelAboveApplies reports whether above is the label of the date in the given cell of row, although there is
+// text to the date's left, such as the document title or an address. That is so if the text to the left is not a
+// date label and the row is not a table row.
+func (r *reader) labelAboveApplies(above *layout.Piece, row *layout.Row, cell int) bool {
+	isDateLabel := func(on *layout.Row, at layout.Span) bool {
 		return slices.ContainsFunc(r.page.OnLabels(on), func(m page.LabelMatch) bool {
 			return m.Sim == 1 && m.At.From >= at.From && m.At.To == at.To && r.page.Fields[m.Field].Type == doc.Date
 		})
 	}
-	return above != nil && r.page.AmountsOn(rw) == 0 && ofDay(above.Row, above.At) && !ofDay(rw, rw.Cells[k-1]) &&
-		value.Abs(above.Row.BoxOf(above.At)[0]-rw.BoxOf(rw.Cells[k])[0]) < r.page.Layout.Heights[rw.Page]
+	return above != nil && r.page.AmountsOn(row) == 0 && isDateLabel(above.Row, above.At) && !isDateLabel(row, row.Cells[cell-1]) &&
+		value.Abs(above.Row.BoxOf(above.At)[0]-row.BoxOf(row.Cells[cell])[0]) < r.page.Layout.Heights[row.Page]
 }
 
 // numberBeforeDate matches a number that precedes a date under a shared label: "Invoice no. / date" above "4711 /
@@ -181,17 +182,17 @@ const (
 
 // labelAbove returns the text that labels cell c from above: a known label, a table heading or the words of a
 // stamp. It returns nil if there is none.
-func (r *reader) labelAbove(rw *layout.Row, c layout.Span) *layout.Piece {
-	b := rw.BoxOf(c)
-	for i := rw.Index - 1; i >= max(0, rw.Index-maxLabelRowsAbove) && r.page.Layout.Rows[i].Page == rw.Page; i-- {
+func (r *reader) labelAbove(row *layout.Row, c layout.Span) *layout.Piece {
+	b := row.BoxOf(c)
+	for i := row.Index - 1; i >= max(0, row.Index-maxLabelRowsAbove) && r.page.Layout.Rows[i].Page == row.Page; i-- {
 		above := r.page.Layout.Rows[i]
 		for _, o := range above.Cells {
 			x, text := above.BoxOf(o), above.TextOf(o)
 			if !layout.InColumn(x, b) || value.HasDigit(text) {
 				continue
 			}
-			stamp := r.isInvoice() && o.To-o.From <= stampWords && b[1]-x[3] < r.page.Layout.Heights[rw.Page] && !isInvoiceTitle(text)
-			near := i == rw.Index-1 && (len(rw.Cells) > 1 || stamp)
+			stamp := r.isInvoice() && o.To-o.From <= stampWords && b[1]-x[3] < r.page.Layout.Heights[row.Page] && !isInvoiceTitle(text)
+			near := i == row.Index-1 && (len(row.Cells) > 1 || stamp)
 			if near || slices.ContainsFunc(r.page.OnLabels(above), func(m page.LabelMatch) bool { return m.At.From >= o.From && m.At.To == o.To }) {
 				return &layout.Piece{Row: above, At: o, Text: text}
 			}
@@ -205,18 +206,18 @@ func isInvoiceTitle(text string) bool {
 	return locale.Has("invoices", text) || locale.Has("credit notes", text)
 }
 
-// confirmDate cross-checks the date f. proven is true if its context marks it as the document's own date and no
-// other date has equal evidence. doubted is true if its context or a competing date speaks against it. Both can be
-// false.
-func (r *reader) confirmDate(t doc.Type, fs []doc.Field, f doc.Field) (proven, doubted bool) {
+// confirmDate cross-checks the extracted date f; fs are all extracted fields. confirmed is true if the date's
+// context marks it as the document's own date and no other date has equal evidence. doubtful is true if its
+// context or a competing date speaks against it. Both can be false.
+func (r *reader) confirmDate(t doc.Type, fs []doc.Field, f doc.Field) (confirmed, doubtful bool) {
 	i := r.fieldIndex(f.Name)
 	if i < 0 {
 		return false, false
 	}
 	all := r.evidenceByDate(i)
 	own := all[f.Value]
-	for day, s := range all {
-		if day != f.Value && s >= own && !(s <= dateInUsualPlace && len(day) == len(f.Value) && day > f.Value && isDueDate(t, fs, day)) {
+	for date, s := range all {
+		if date != f.Value && s >= own && !(s <= dateInUsualPlace && len(date) == len(f.Value) && date > f.Value && isDueDate(t, fs, date)) {
 			return false, own <= dateInUsualPlace || s > own
 		}
 	}
@@ -238,10 +239,10 @@ func isUnambiguousDate(raw string) bool {
 	return value.HasLetters(raw, 3) || slices.Equal(marks, []int{0, 0, 2})
 }
 
-// isDueDate reports whether day is the due date extracted in fs.
-func isDueDate(t doc.Type, fs []doc.Field, day string) bool {
+// isDueDate reports whether date is the due date among the extracted fields fs.
+func isDueDate(t doc.Type, fs []doc.Field, date string) bool {
 	return slices.ContainsFunc(fs, func(f doc.Field) bool {
 		spec, _ := t.Field(f.Name)
-		return spec.Hint == "payable" && f.Value == day
+		return spec.Hint == "payable" && f.Value == date
 	})
 }

@@ -21,27 +21,27 @@ func (r *reader) isInHeader(f doc.Field) bool {
 	})
 }
 
-// isAboveTotal reports whether box, on the zero-based page on, precedes the document's total. A total that opens
-// the document and is repeated later is ignored.
-func (r *reader) isAboveTotal(on int, box doc.Box) bool {
+// isAboveTotal reports whether box, on the page with the zero-based pageIndex, precedes the document's total. A
+// total that opens the document and is repeated later is ignored.
+func (r *reader) isAboveTotal(pageIndex int, box doc.Box) bool {
 	return !slices.ContainsFunc(r.found, func(o doc.Field) bool {
 		if r.specOf(o).Hint != "largest" {
 			return false
 		}
 		above, below, others := false, false, false
 		for _, c := range r.page.Candidates {
-			is, over := c.Value == o.Value, c.Page < on || c.Page == on && c.Box[1] < box[1]
+			isSame, precedes := c.Value == o.Value, c.Page < pageIndex || c.Page == pageIndex && c.Box[1] < box[1]
 			if c.Type == doc.Money {
-				above, below, others = above || is && over, below || is && !over, others || !is && over && c.Decimals == 2
+				above, below, others = above || isSame && precedes, below || isSame && !precedes, others || !isSame && precedes && c.Decimals == 2
 			}
 		}
 		return above && (others || !below) // many bills begin with their total
 	})
 }
 
-// belongsToOtherInvoice reports whether f belongs to a second invoice in the same file: a different number appears
-// at the invoice number's label after the last page with the invoice's own number, and no later than the page of
-// f.
+// belongsToOtherInvoice reports whether the extracted value f belongs to a second invoice in the same file. That
+// is so if a different invoice number appears after the last page with this invoice's number, and no later than
+// the page of f.
 func (r *reader) belongsToOtherInvoice(f doc.Field) bool {
 	i := slices.IndexFunc(r.page.Fields, isNumber)
 	if i < 0 || !r.isInvoice() {
@@ -65,8 +65,8 @@ func (r *reader) belongsToOtherInvoice(f doc.Field) bool {
 
 // isVAT reports whether number is a VAT ID with a country prefix and valid check digits.
 func isVAT(number string) bool {
-	holds, known := value.CheckVAT(value.Compact(number))
-	return holds && known && value.HasLetters(number[:min(2, len(number))], 2)
+	valid, known := value.CheckVAT(value.Compact(number))
+	return valid && known && value.HasLetters(number[:min(2, len(number))], 2)
 }
 
 // isLabelledNumber reports whether f is a complete number, and the only one, directly beside or below a label
@@ -86,15 +86,15 @@ func hasEnoughDigits(s string) bool {
 	return digits >= minNumberDigits
 }
 
-// hasInterveningLabel reports whether words between the label of field i and the value c make c the value of
-// something else: "Number KSeF: …", or "Cust. No.: 4711" below "Invoice 08.26".
-func (r *reader) hasInterveningLabel(i int, c page.Scored) bool {
+// hasInterveningLabel reports whether words between a label of the field at the given index and the value c make c
+// the value of something else: "Number KSeF: …", or "Cust. No.: 4711" below "Invoice 08.26".
+func (r *reader) hasInterveningLabel(field int, c page.Scored) bool {
 	if c.Relation != page.RightOf {
 		return c.Relation == page.Below && c.At.From > r.cellOf(c.Candidate).From
 	}
 	rw, end := r.page.Layout.Rows[c.Row], -1
 	for _, m := range r.page.OnLabels(rw) {
-		if m.Field == i && m.At.To <= c.At.From {
+		if m.Field == field && m.At.To <= c.At.From {
 			end = max(end, m.At.To)
 		}
 	}
@@ -135,27 +135,27 @@ func (r *reader) timesPrinted(number string) int {
 	return n
 }
 
-// isCompleteNumber reports whether the number in the span at really ends there. It is false if digits, a single
-// letter or a suffix code follow in the same cell.
-func isCompleteNumber(rw *layout.Row, at layout.Span) bool {
-	if at.To == len(rw.Tokens) || rw.Tokens[at.To].Cell != rw.Tokens[at.To-1].Cell {
+// isCompleteNumber reports whether the document number in a span of row really ends there. It is false if digits,
+// a single letter or a suffix code follow in the same cell.
+func isCompleteNumber(row *layout.Row, span layout.Span) bool {
+	if span.To == len(row.Tokens) || row.Tokens[span.To].Cell != row.Tokens[span.To-1].Cell {
 		return true
 	}
-	next := at.To
-	if !value.HasAlnum(rw.Tokens[next].Text) && next+1 < len(rw.Tokens) {
+	next := span.To
+	if !value.HasAlnum(row.Tokens[next].Text) && next+1 < len(row.Tokens) {
 		next++ // skip a separating dash: "4711 - Page 1"
-		if page.BeginsWithDay(rw.TextOf(layout.Span{From: next, To: len(rw.Tokens)})) {
+		if page.BeginsWithDay(row.TextOf(layout.Span{From: next, To: len(row.Tokens)})) {
 			return true
 		}
 	}
-	digits, letters := value.Counts(rw.Tokens[next].Text)
-	return digits == 0 && letters > 1 && !numberSuffix.MatchString(restOfCell(rw, at))
+	digits, letters := value.Counts(row.Tokens[next].Text)
+	return digits == 0 && letters > 1 && !numberSuffix.MatchString(restOfCell(row, span))
 }
 
 // numberSuffix matches a branch or series code that follows a number and ends the cell: "0418 A", "12/2026 / KR".
 var numberSuffix = pattern.New(`^(?:[/-] ?)?[A-Z]{1,3}\d?$`)
 
-// restOfCell returns the text from the end of the span at to the end of its cell.
-func restOfCell(rw *layout.Row, at layout.Span) string {
-	return rw.TextOf(layout.Span{From: at.To, To: rw.CellOf(at.To - 1).To})
+// restOfCell returns the text of row from the end of span to the end of its cell.
+func restOfCell(row *layout.Row, span layout.Span) string {
+	return row.TextOf(layout.Span{From: span.To, To: row.CellOf(span.To - 1).To})
 }

@@ -58,9 +58,9 @@ func (r *reader) isTotalTax(f doc.Field) bool {
 	})
 }
 
-// isSmallerAmount reports whether c is a positive amount with two decimals that is below than, in hundredths.
-func isSmallerAmount(c page.Candidate, than int64) bool {
-	return c.Decimals == 2 && c.Minor() > 0 && c.Minor() < than
+// isSmallerAmount reports whether c is a positive amount with two decimals that is less than limit, in hundredths.
+func isSmallerAmount(c page.Candidate, limit int64) bool {
+	return c.Decimals == 2 && c.Minor() > 0 && c.Minor() < limit
 }
 
 // endsTaxColumn reports whether c lies between a net amount and a total in a table's totals row, in a column with
@@ -110,18 +110,18 @@ func (r *reader) isIncludedTax(tax, total doc.Field) bool {
 // isTaxFree reports whether the document charges no tax: it states an exemption, prints only a zero rate or shows
 // no tax amount, and the net amount equals the total.
 func (r *reader) isTaxFree() bool {
-	held := func(f doc.Field) string { // the value, unless a check failed
+	validValue := func(f doc.Field) string { // the value, unless a check failed
 		if len(f.FailedChecks) > 0 {
 			return ""
 		}
 		return f.Value
 	}
 	net, tax, gross := r.netTaxGross()
-	if r.checks.Tax < 0 || tax.Name != "" && tax.Value != "0.00" || held(net) != held(gross) {
+	if r.checks.Tax < 0 || tax.Name != "" && tax.Value != "0.00" || validValue(net) != validValue(gross) {
 		return false
 	}
-	total, _ := value.Minor(held(gross))
-	none := held(tax) == "" // provided that no row charges a tax
+	total, _ := value.Minor(validValue(gross))
+	none := validValue(tax) == "" // provided that no row charges a tax
 	for _, rw := range r.page.Layout.Rows {
 		named, exempt := r.taxes.Near(rw.Index, 0), taxes.Exempt.MatchString(rw.Text) && !taxes.Denied(rw.Text)
 		if !named && !exempt {
@@ -131,7 +131,7 @@ func (r *reader) isTaxFree() bool {
 		charges := amounts == 1 && !exempt && slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
 			return c.At.To == len(rw.Tokens) && isSmallerAmount(c, total*taxes.MaxRate/taxes.Whole)
 		})
-		if charges || named && amounts > 0 && held(tax) == "" || slices.ContainsFunc(rates, func(p page.Candidate) bool { return value.Hundredths(p.Value) != 0 }) {
+		if charges || named && amounts > 0 && validValue(tax) == "" || slices.ContainsFunc(rates, func(p page.Candidate) bool { return value.Hundredths(p.Value) != 0 }) {
 			return false
 		}
 		none = none || exempt || len(rates) > 0

@@ -23,25 +23,26 @@ const BySupplier = "supplier"
 // knownSenderConfidence is the confidence in the name of a sender that an identifier on the page confirms.
 const knownSenderConfidence = 0.99
 
-// PickAt is like PickWith but also uses the organisation's master data s. It additionally returns the sender, if s
+// PickAt extracts the fields of the document type t from a document's pages, using what was learned from reviews
+// and the organisation's master data (companies and suppliers). It also returns the sender, if the master data
 // identifies one.
-func PickAt(reading doc.Reading, t doc.Type, k lesson.Knowledge, s *site.Site) ([]doc.Field, party.Sender) {
-	reading, turned := layout.Straight(reading)
-	r := newReader(lesson.NewTaught(reading, t, k.WordingOf, k.Model != nil).At(s))
-	if vendor := k.Memory.VendorOf(r.lesson); vendor != nil {
+func PickAt(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.Site) ([]doc.Field, party.Sender) {
+	reading, rotation := layout.Straight(reading)
+	r := newReader(lesson.NewTaught(reading, t, knowledge.WordingOf, knowledge.Model != nil).At(masterData))
+	if vendor := knowledge.Memory.VendorOf(r.lesson); vendor != nil {
 		if !r.page.Wide { // vendor memory also covers positions without a label
 			r = newReader(r.lesson.Widened())
 		}
 		r = newReader(r.lesson.As(vendor))
 	}
 	r = newReader(r.lesson.AsKnown())
-	fs := r.confirmFields(t, r.applyMasterData(t, r.pick(t, k)))
-	k.Memory.AsConfirmed(r.page.Layout, fs)
-	return turned.Back(k.AtSite(fs)), r.party.Sender()
+	fs := r.confirmFields(t, r.applyMasterData(t, r.pick(t, knowledge)))
+	knowledge.Memory.AsConfirmed(r.page.Layout, fs)
+	return rotation.Back(knowledge.AtSite(fs)), r.party.Sender()
 }
 
-// applyMasterData returns fs with the sender's name taken from the supplier list and, if the page has no seller
-// country, with the country from senderCountry.
+// applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller
+// country, it adds the supplier's country, or else the organisation's own.
 func (r *reader) applyMasterData(t doc.Type, fs []doc.Field) []doc.Field {
 	if r.page.Site == nil {
 		return fs
@@ -93,9 +94,9 @@ func setField(t doc.Type, fs []doc.Field, f doc.Field) []doc.Field {
 
 // senderCountry returns the country of a confirmed supplier. Otherwise it returns the country of the
 // organisation's first company, because domestic documents do not state a country.
-func (r *reader) senderCountry(s party.Sender) string {
-	if s.Supplier != nil && s.Proven {
-		return s.Country
+func (r *reader) senderCountry(sender party.Sender) string {
+	if sender.Supplier != nil && sender.Proven {
+		return sender.Country
 	}
 	if len(r.page.Site.Companies()) > 0 {
 		return r.page.Site.Companies()[0].Country

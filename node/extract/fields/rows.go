@@ -19,18 +19,18 @@ func dropSharedRows(fs []doc.Field) {
 		}
 		return place{row[0].Page, *row[0].Box}, true
 	}
-	most := map[place]int{}
+	maxCells := map[place]int{}
 	for _, f := range fs {
 		for _, row := range f.Rows {
 			if p, ok := at(row); ok {
-				most[p] = max(most[p], len(row))
+				maxCells[p] = max(maxCells[p], len(row))
 			}
 		}
 	}
 	for i := range fs {
 		fs[i].Rows = slices.DeleteFunc(fs[i].Rows, func(row []doc.Field) bool {
 			p, ok := at(row)
-			return ok && len(row) < most[p]
+			return ok && len(row) < maxCells[p]
 		})
 	}
 }

@@ -40,9 +40,11 @@ func (d document) advanceRequest() string {
 	return evidence
 }
 
+// advanceEvidence returns the heading, payment terms or line item by which the document requests an advance
+// payment, or "". It does not check whether the advance has been paid already.
 func (d document) advanceEvidence() string {
-	title := d.title()
-	switch paper, _ := kind.PaperOf(d.Pages); {
+	title := d.advanceTitle()
+	switch heading, _ := kind.PaperOf(d.Pages); {
 	case title != "" && !locale.Begins("payment requests", title):
 		return title
 	case title != "":
@@ -50,16 +52,16 @@ func (d document) advanceEvidence() string {
 			return title
 		}
 		return ""
-	case paper.Name == kind.Proforma:
-		if d.mentions("no payment due") == "" && (d.mentions("payment terms") != "" || d.namesAccount()) {
-			return paper.Raw
+	case heading.Name == kind.Proforma:
+		if d.mentions("no payment due") == "" && (d.mentions("payment terms") != "" || d.hasBankAccount()) {
+			return heading.Raw
 		}
 		return ""
-	case paper.Name == kind.OrderConfirmation:
-		if terms := d.mentions("advance terms"); terms != "" && d.namesAccount() {
+	case heading.Name == kind.OrderConfirmation:
+		if terms := d.mentions("advance terms"); terms != "" && d.hasBankAccount() {
 			return terms
 		}
-	case paper.Name != "":
+	case heading.Name != "":
 		return ""
 	}
 	if demand := d.mentions("advance demands"); demand != "" {
@@ -68,9 +70,10 @@ func (d document) advanceEvidence() string {
 	return d.soleAdvanceItem()
 }
 
-// title returns the document's heading if it is that of an advance invoice or a payment request. A final invoice that
-// refers to its advance invoice has a heading of its own, which is larger or comes first.
-func (d document) title() string {
+// advanceTitle returns the document's heading if it is that of an advance invoice or a payment request, and ""
+// otherwise. A final invoice that refers to its advance invoice has a heading of its own, which is larger or comes
+// first.
+func (d document) advanceTitle() string {
 	best, largest := "", 0.0
 	for _, r := range d.firstPage() {
 		if height := d.Pages[0].Height; height > 0 && 4*r.Box[1] > 3*height {
@@ -98,6 +101,8 @@ func (d document) title() string {
 	return best
 }
 
+// isAdvanceTitle reports whether a cell of row r is the heading of an advance invoice or a payment request. large
+// reports whether the cell is in larger type than the body text.
 func isAdvanceTitle(r *layout.Row, cell layout.Span, large bool) bool {
 	text := r.TextOf(cell)
 	if !large && (hasAmount(r) || cell.From > 0 && strings.HasSuffix(r.Tokens[cell.From-1].Text, ":")) {
@@ -110,7 +115,9 @@ func isAdvanceTitle(r *layout.Row, cell layout.Span, large bool) bool {
 // deducts reports whether the document deducts an earlier payment from its total.
 func (d document) deducts() bool { return value.Hundredths(d.field("prepaid_total")) != 0 }
 
-func (d document) namesAccount() bool {
+// hasBankAccount reports whether the document's text contains something shaped like an IBAN or a domestic bank
+// account.
+func (d document) hasBankAccount() bool {
 	return slices.ContainsFunc(d.Rows, func(r *layout.Row) bool { return account.MatchString(r.Text) })
 }
 

@@ -21,9 +21,11 @@ const (
 	lettersPerSlip = 8  // OCR may misread one in this many letters of a stamp
 )
 
-// vocabulary is a set of words and phrases in the form of value.Squash.
+// vocabulary is a set of words and phrases, normalised by value.Squash so that case, spaces and punctuation do not
+// matter.
 type vocabulary map[string]bool
 
+// add inserts words into v, also with umlauts spelled as ae, oe and ue, and returns v.
 func (v vocabulary) add(words []string) vocabulary {
 	for _, w := range words {
 		v[value.Squash(w)] = true
@@ -34,8 +36,8 @@ func (v vocabulary) add(words []string) vocabulary {
 
 var umlauts = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue")
 
-// longest returns how many of the leading words form the longest entry of v. The words are joined, so that
-// letter-spaced text matches too.
+// longest returns how many of the leading words form the longest entry of v, or 0 if none do. The words are
+// joined, so that letter-spaced text matches too.
 func (v vocabulary) longest(words []string) (n int) {
 	joined := ""
 	for i, w := range words {
@@ -58,7 +60,8 @@ var companions = sync.OnceValue(func() vocabulary {
 	return v
 })
 
-// stampReader recognises the text of a cancellation stamp or note on one document.
+// stampReader recognises the text of a cancellation stamp or note on one document. markers holds the words for
+// "cancelled".
 type stampReader struct {
 	markers vocabulary
 	number  string // of the document, squashed
@@ -90,7 +93,8 @@ func (d document) cancellation() string {
 	return ""
 }
 
-// cancellingText returns the part of a row that cancels the document, or "".
+// cancellingText returns the text in row r that marks the document as cancelled, such as a large "VOID", or "" if
+// there is none.
 func (d document) cancellingText(r *layout.Row, s stampReader) string {
 	for from := 0; from < len(r.Tokens); from++ { // large text counts wherever it is, even across a table
 		to := from
@@ -158,8 +162,9 @@ var (
 	numberDot = locale.NewPattern(`(?i){numbers}\.\s`)
 )
 
-// cancels reports whether text has a clause that declares this document cancelled and nothing else. A condition
-// before the clause makes it a term of business. With stamped, the text is not body text and may be misread.
+// cancels reports whether text has a clause that declares this document cancelled and nothing else. A conditional
+// clause ("cancelled if unpaid") does not count. If stamped is set, the text is from a stamp rather than the body,
+// and OCR errors are tolerated.
 func (s stampReader) cancels(text string, stamped bool) bool {
 	if !stamped && !s.mayCancel(text) {
 		return false
@@ -167,17 +172,18 @@ func (s stampReader) cancels(text string, stamped bool) bool {
 	text = date.ReplaceAllString(numberDot.ReplaceAllString(text, " "), " ")
 	clauses := clauseEnd.Split(text, maxClauseWords)
 	for i, clause := range clauses {
-		if !s.declares(clause, stamped) {
+		if !s.isCancellationClause(clause, stamped) {
 			continue
 		}
 		// "Toner, cancelled" is about the toner, and "cancelled, if unpaid" is a condition.
-		subject := i == 0 || stamped || locale.Has("invoices", clause) || s.declares(strings.Join(clauses[:i+1], " "), false)
+		subject := i == 0 || stamped || locale.Has("invoices", clause) || s.isCancellationClause(strings.Join(clauses[:i+1], " "), false)
 		return subject && !slices.ContainsFunc(clauses[:min(i+2, len(clauses))], func(c string) bool { return locale.Has("provisos", c) })
 	}
 	return false
 }
 
-// mayCancel is a quick test that rules out most body text.
+// mayCancel reports whether text contains a word for "cancelled". It is a quick test that rules out most body
+// text.
 func (s stampReader) mayCancel(text string) bool {
 	words := squashedWords(text)
 	for i := range words {
@@ -188,6 +194,7 @@ func (s stampReader) mayCancel(text string) bool {
 	return false
 }
 
+// squashedWords splits text into words, normalises each with value.Squash and drops those that become empty.
 func squashedWords(text string) (words []string) {
 	for w := range strings.FieldsSeq(text) {
 		if w = value.Squash(w); w != "" {
@@ -197,17 +204,18 @@ func squashedWords(text string) (words []string) {
 	return words
 }
 
-// declares reports whether a clause consists of a word for "cancelled" and its companions.
-func (s stampReader) declares(clause string, stamped bool) bool {
+// isCancellationClause reports whether a clause consists only of a word for "cancelled" and words that may
+// accompany it, such as "invoice" or the document's number. If stamped is set, OCR errors are tolerated.
+func (s stampReader) isCancellationClause(clause string, stamped bool) bool {
 	words, marked := squashedWords(clause), false
 	for len(words) > 0 && len(words) <= maxClauseWords {
 		marker, companion := s.markers.longest(words), companions().longest(words)
 		switch {
 		case marker > companion:
 			words, marked = words[marker:], true
-		case stamped && companion == 0 && s.misread(words[0]):
+		case stamped && companion == 0 && s.isMisreadMarker(words[0]):
 			words, marked = words[1:], true
-		case stamped && !marked && s.misread(strings.Join(words, "")):
+		case stamped && !marked && s.isMisreadMarker(strings.Join(words, "")):
 			return true
 		case companion > 0:
 			words = words[companion:]
@@ -220,8 +228,8 @@ func (s stampReader) declares(clause string, stamped bool) bool {
 	return marked
 }
 
-// misread reports whether a word is a long word for "cancelled" with one wrong letter.
-func (s stampReader) misread(word string) bool {
+// isMisreadMarker reports whether word is a long word for "cancelled" with one wrong letter.
+func (s stampReader) isMisreadMarker(word string) bool {
 	for marker := range s.markers {
 		if len(marker) >= lettersPerSlip && value.Distance(word, marker, 1) <= 1 {
 			return !similarCompanion(word)
@@ -230,8 +238,8 @@ func (s stampReader) misread(word string) bool {
 	return false
 }
 
-// similarCompanion reports whether a word is as close to a companion: the Czech "neplaťte" (do not pay, as it is paid)
-// differs from "neplatné" (void) by one letter.
+// similarCompanion reports whether word is within one letter of a harmless word that may appear on a stamp: the
+// Czech "neplaťte" (do not pay, as it is paid) differs from "neplatné" (void) by one letter.
 func similarCompanion(word string) bool {
 	for companion := range companions() {
 		if value.Distance(word, companion, 1) <= 1 {

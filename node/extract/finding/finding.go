@@ -21,7 +21,8 @@ type document struct {
 	result *doc.Result
 }
 
-// Find returns the findings of a document with the given pages and fields.
+// Find returns the reasons to hold a document for review whatever its values are: a cancellation stamp or note,
+// and a request for an advance payment. Each reason quotes the text that shows it.
 func Find(pages []doc.Page, fields []doc.Field) []doc.ReviewReason {
 	d := document{layout.Of(doc.Reading{Pages: pages}), &doc.Result{Fields: fields}}
 	var out []doc.ReviewReason
@@ -53,7 +54,7 @@ func (d document) firstPage() []*layout.Row {
 	return d.Rows
 }
 
-// mentions returns the first row of the first page that has a word of the given kind, or "".
+// mentions returns the text of the first row of the first page that has a word from the locale word list k, or "".
 func (d document) mentions(k locale.Kind) string {
 	for _, r := range d.firstPage() {
 		if locale.Has(k, r.Text) {

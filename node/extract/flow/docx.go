@@ -49,8 +49,8 @@ func readHeaderFooterParts(p *officePackage, links []relation, kind string) (out
 		blocks := wordBlocks(t.First("*"))
 		var all strings.Builder
 		walkText(blocks, func(s string) { all.WriteString(s) })
-		if said := strings.TrimSpace(all.String()); said != "" && !seen[said] {
-			seen[said] = true
+		if text := strings.TrimSpace(all.String()); text != "" && !seen[text] {
+			seen[text] = true
 			out = append(out, blocks...)
 		}
 	}

@@ -84,7 +84,8 @@ var (
 	errText    = &LimitError{fmt.Sprintf("the message has more than %d MB of text: send the document as an attachment", maxText>>20)}
 )
 
-// overLimit returns the placeholder for content that is over a limit. Pages refuses a document that has a placeholder.
+// overLimit returns a placeholder block for content that exceeds a size limit. Pages fails with err for a document
+// that contains the placeholder.
 func overLimit(err *LimitError) Block { return Block{Text: err.message, exceeded: err} }
 
 // walkText calls add with the text of each block, in order, including the blocks in table cells.

@@ -61,10 +61,10 @@ type layout struct {
 	exceeded *LimitError
 }
 
-// placeBlocks lays out blocks between the x positions from and to, starting at y, and returns the y position below
-// them.
-func (l *layout) placeBlocks(placeBlocks []Block, from, to, y float64, depth int) float64 {
-	for _, b := range placeBlocks {
+// placeBlocks lays out blocks between the x positions left and right, starting at y, and returns the y position
+// below them. depth is the number of enclosing tables.
+func (l *layout) placeBlocks(blocks []Block, left, right, y float64, depth int) float64 {
+	for _, b := range blocks {
 		switch {
 		case len(l.words) >= maxWords || l.exceeded != nil:
 			return y
@@ -73,9 +73,9 @@ func (l *layout) placeBlocks(placeBlocks []Block, from, to, y float64, depth int
 		case len(b.Rows) > 0 && depth >= maxDepth:
 			l.exceeded = errNesting
 		case len(b.Rows) > 0:
-			y = l.placeTable(b, from, to, y, depth)
+			y = l.placeTable(b, left, right, y, depth)
 		default:
-			y = l.placeParagraph(b, from, to, y)
+			y = l.placeParagraph(b, left, right, y)
 		}
 		if depth == 0 {
 			l.breaks = append(l.breaks, y)
@@ -84,17 +84,18 @@ func (l *layout) placeBlocks(placeBlocks []Block, from, to, y float64, depth int
 	return y
 }
 
-// placeTable lays out table t like placeBlocks and returns the y position below it.
-func (l *layout) placeTable(t Block, from, to, y float64, depth int) float64 {
-	widths := fitColumns(t, to-from)
+// placeTable lays out the table t between the x positions left and right, starting at y, and returns the y
+// position below it. depth is the number of enclosing tables.
+func (l *layout) placeTable(t Block, left, right, y float64, depth int) float64 {
+	widths := fitColumns(t, right-left)
 	for _, row := range t.Rows {
-		bottom, x, col := y+textSize*leading/2, from, 0
+		bottom, x, col := y+textSize*leading/2, left, 0
 		for _, c := range row {
 			end := col + c.columnSpan(col)
-			wide := sum(widths[col:end])
+			width := sum(widths[col:end])
 			col = end
-			bottom = max(bottom, l.placeBlocks(c.Blocks, x, max(x+wide-gutter, x+10), y, depth+1))
-			x += wide
+			bottom = max(bottom, l.placeBlocks(c.Blocks, x, max(x+width-gutter, x+10), y, depth+1))
+			x += width
 		}
 		y = bottom + 2
 		if depth == 0 {
@@ -110,9 +111,9 @@ const maxSpannedColumn = 1000
 // columnSpan returns the number of columns that c occupies if it starts in column col.
 func (c Cell) columnSpan(col int) int { return max(1, min(c.Span, maxSpannedColumn-col)) }
 
-// fitColumns returns the column widths of table t, scaled to the available width room. It uses the declared
-// widths, or else each column's longest text.
-func fitColumns(t Block, room float64) []float64 {
+// fitColumns returns the column widths of the table t, scaled to the available width in points. It uses the
+// declared widths, or else each column's longest text.
+func fitColumns(t Block, available float64) []float64 {
 	var need []float64
 	for _, row := range t.Rows {
 		col := 0
@@ -132,7 +133,7 @@ func fitColumns(t Block, room float64) []float64 {
 	if total == 0 {
 		return need
 	}
-	scale := room / total
+	scale := available / total
 	if len(t.Widths) == 0 {
 		scale = min(scale, maxTableStretch)
 	}
@@ -151,87 +152,90 @@ func sum(widths []float64) (total float64) {
 
 // preferredWidth returns the preferred column width for blocks, in points. The width is capped, because long text
 // can wrap.
-func preferredWidth(blocks []Block) (wide float64) {
-	const least, most = 12, 220
+func preferredWidth(blocks []Block) (width float64) {
+	const minWidth, maxWidth = 12, 220
 	for _, b := range blocks {
 		for line := range strings.SplitSeq(b.Text, "\n") {
-			wide = max(wide, float64(utf8.RuneCountInString(line))*fontSize(b)*meanWidth)
+			width = max(width, float64(utf8.RuneCountInString(line))*fontSize(b)*meanWidth)
 		}
 		if len(b.Rows) > 0 {
-			wide = max(wide, sum(fitColumns(Block{Rows: b.Rows}, math.Inf(1)))/maxTableStretch)
+			width = max(width, sum(fitColumns(Block{Rows: b.Rows}, math.Inf(1)))/maxTableStretch)
 		}
 	}
-	return min(max(wide, least), most) + gutter
+	return min(max(width, minWidth), maxWidth) + gutter
 }
 
 // fontSize returns the font size of b in points, clamped to 6..28.
 func fontSize(b Block) float64 { return min(max(cmp.Or(b.Size, textSize), 6), 28) }
 
-// placeParagraph lays out paragraph b and returns the y position below it.
-func (l *layout) placeParagraph(b Block, from, to, y float64) float64 {
+// placeParagraph lays out the paragraph b between the x positions left and right, starting at y, and returns the y
+// position below it.
+func (l *layout) placeParagraph(b Block, left, right, y float64) float64 {
 	s := fontSize(b)
 	if strings.TrimSpace(b.Text) == "" {
 		return y + s*leading/2
 	}
 	for line := range strings.SplitSeq(b.Text, "\n") {
-		y = l.placeLine(b, s, line, from, to, y)
+		y = l.placeLine(b, s, line, left, right, y)
 	}
 	return y
 }
 
-// placeLine lays out one line of b at font size s, wrapping it if necessary, and returns the y position below it.
-func (l *layout) placeLine(b Block, s float64, placeLine string, from, to, y float64) float64 {
+// placeLine lays out one line of the paragraph b at the given font size between the x positions left and right,
+// starting at y. It wraps the line if necessary and returns the y position below it.
+func (l *layout) placeLine(b Block, size float64, line string, left, right, y float64) float64 {
 	f := faceOf(b.Fixed)
-	first, x := len(l.words), from
-	base := y + s
+	first, x := len(l.words), left
+	base := y + size
 	next := func() {
-		l.alignLine(b.Align, first, x, to)
-		first, x, base = len(l.words), from, base+s*leading
+		l.alignLine(b.Align, first, x, right)
+		first, x, base = len(l.words), left, base+size*leading
 	}
 	stop := 0
-	for i, piece := range strings.Split(placeLine, "\t") {
+	for i, piece := range strings.Split(line, "\t") {
 		if i > 0 {
-			x = b.advanceTab(&stop, f, s, piece, from, x, to)
+			x = b.advanceTab(&stop, f, size, piece, left, x, right)
 		}
 		for k, word := range strings.Split(piece, " ") {
 			if k > 0 {
-				x += f.width(" ", s)
+				x += f.width(" ", size)
 			}
 			if word == "" {
 				continue
 			}
-			wide := f.width(word, s)
-			if x+wide > to+1 && len(l.words) > first {
+			width := f.width(word, size)
+			if x+width > right+1 && len(l.words) > first {
 				next()
 			}
-			l.words = append(l.words, Word{Text: word, X: x, Y: base, Width: wide, Size: s, Fixed: b.Fixed, Ascent: ascent * s, Bottom: descent * s})
-			x += wide
+			l.words = append(l.words, Word{Text: word, X: x, Y: base, Width: width, Size: size, Fixed: b.Fixed, Ascent: ascent * size, Bottom: descent * size})
+			x += width
 		}
 	}
-	l.alignLine(b.Align, first, x, to)
-	return base + s*(leading-1)
+	l.alignLine(b.Align, first, x, right)
+	return base + size*(leading-1)
 }
 
-// advanceTab returns the x position of the text after a tab. *next is the index of the next unused tab stop and is
-// advanced.
-func (b Block) advanceTab(next *int, f face, s float64, text string, from, x, to float64) float64 {
+// advanceTab returns the x position at which text starts after a tab at x, in a paragraph between the margins left
+// and right. *next is the index of the next unused tab stop and is advanced.
+func (b Block) advanceTab(next *int, f face, size float64, text string, left, x, right float64) float64 {
 	for ; *next < len(b.Stops); *next++ {
 		stop := b.Stops[*next]
-		at := min(from+stop.At, to)
+		at := min(left+stop.At, right)
 		if stop.Right {
-			at -= f.width(text, s)
+			at -= f.width(text, size)
 		}
 		if at > x {
 			*next++
 			return at
 		}
 	}
-	return from + (math.Floor((x-from+2)/defaultTab)+1)*defaultTab
+	return left + (math.Floor((x-left+2)/defaultTab)+1)*defaultTab
 }
 
-// alignLine applies alignment a to the line that starts with word first and ends at x. to is the right margin.
-func (l *layout) alignLine(a Align, first int, x, to float64) {
-	move := max(to-x, 0)
+// alignLine applies the alignment a to the line that starts with the word at index first and ends at x. right is
+// the right margin.
+func (l *layout) alignLine(a Align, first int, x, right float64) {
+	move := max(right-x, 0)
 	switch a {
 	case Left:
 		return

@@ -165,16 +165,16 @@ func isEmptyRow(row Row) bool { return Empty([]Block{{Rows: []Row{row}}}) }
 
 // applyCellAlignment sets the alignment of the paragraphs in blocks to that of the HTML cell, and returns blocks.
 func applyCellAlignment(blocks []Block, cell *html.Node) []Block {
-	to := map[string]Align{"right": Right, "center": Centre}[attr(cell, "align")]
+	align := map[string]Align{"right": Right, "center": Centre}[attr(cell, "align")]
 	switch style := attr(cell, "style"); {
 	case strings.Contains(style, "text-align:right"):
-		to = Right
+		align = Right
 	case strings.Contains(style, "text-align:center"):
-		to = Centre
+		align = Centre
 	}
 	for i := range blocks {
 		if len(blocks[i].Rows) == 0 {
-			blocks[i].Align = to
+			blocks[i].Align = align
 		}
 	}
 	return blocks

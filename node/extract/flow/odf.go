@@ -35,10 +35,10 @@ func odfBlocks(n *markup.Node) (out []Block) {
 	for k := range n.At("*") {
 		switch k.Name {
 		case "p", "h":
-			var said strings.Builder
+			var text strings.Builder
 			var boxes []Block
-			appendODFText(k, &said, &boxes)
-			out = append(append(out, boxes...), Block{Text: said.String()})
+			appendODFText(k, &text, &boxes)
+			out = append(append(out, boxes...), Block{Text: text.String()})
 		case "table":
 			if k.Attr("display") != "false" {
 				out = append(out, odfTable(k))
@@ -51,24 +51,24 @@ func odfBlocks(n *markup.Node) (out []Block) {
 	return out
 }
 
-// appendODFText writes the text of the OpenDocument element n to said and appends its text boxes to boxes.
-func appendODFText(n *markup.Node, said *strings.Builder, boxes *[]Block) {
-	said.WriteString(odfSpaces.Replace(n.Text))
+// appendODFText writes the text of the OpenDocument element n to text and appends its text boxes to boxes.
+func appendODFText(n *markup.Node, text *strings.Builder, boxes *[]Block) {
+	text.WriteString(odfSpaces.Replace(n.Text))
 	for _, k := range n.Kids {
 		switch k.Name {
 		case "tab":
-			said.WriteByte('\t')
+			text.WriteByte('\t')
 		case "line-break":
-			said.WriteByte('\n')
+			text.WriteByte('\n')
 		case "s":
-			said.WriteString(strings.Repeat(" ", min(max(k.Int("c"), 1), 200)))
+			text.WriteString(strings.Repeat(" ", min(max(k.Int("c"), 1), 200)))
 		case "text-box":
 			*boxes = append(*boxes, odfBlocks(k)...)
 		case "annotation", "note", "title", "desc":
 		default:
-			appendODFText(k, said, boxes)
+			appendODFText(k, text, boxes)
 		}
-		said.WriteString(odfSpaces.Replace(k.Tail))
+		text.WriteString(odfSpaces.Replace(k.Tail))
 	}
 }
 
@@ -76,8 +76,8 @@ func appendODFText(n *markup.Node, said *strings.Builder, boxes *[]Block) {
 // elements.
 var odfSpaces = strings.NewReplacer("\n", " ", "\t", " ")
 
-// odfTable converts an OpenDocument table to a table block, or to an overLimit placeholder if the table is too
-// large.
+// odfTable converts an OpenDocument table to a table block. If the table is too large, it returns a placeholder
+// block that makes Pages fail.
 func odfTable(n *markup.Node) (t Block) {
 	for _, r := range childrenNamed(n, "table-row", "table-header-rows|table-rows|table-row-group") {
 		row, fits := odfRow(r)
@@ -88,7 +88,7 @@ func odfTable(n *markup.Node) (t Block) {
 			return overLimit(errColumns)
 		case repeated > maxRows-len(t.Rows):
 			return overLimit(errRows)
-		case repeated > 1 && slices.ContainsFunc(row, hasTable): // nested repetitions would multiply
+		case repeated > 1 && slices.ContainsFunc(row, hasNestedTable): // nested repetitions would multiply
 			return overLimit(errNesting)
 		default:
 			t.Rows = append(t.Rows, slices.Repeat([]Row{row}, repeated)...)
@@ -97,7 +97,7 @@ func odfTable(n *markup.Node) (t Block) {
 	return t
 }
 
-func hasTable(c Cell) bool {
+func hasNestedTable(c Cell) bool {
 	return slices.ContainsFunc(c.Blocks, func(b Block) bool { return len(b.Rows) > 0 })
 }
 

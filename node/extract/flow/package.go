@@ -70,10 +70,11 @@ func (p *officePackage) parsePart(name string) (*markup.Node, error) {
 	return p.streamPart(name, "", nil)
 }
 
-// streamPart is like parsePart, but passes each element named element to see instead of keeping it in the tree.
-func (p *officePackage) streamPart(name, element string, see func(*markup.Node) error) (rest *markup.Node, err error) {
+// streamPart parses the named XML part of the package and calls visit for each element with the given name,
+// instead of keeping it in memory. It returns the remaining XML tree, or nil if the part is missing.
+func (p *officePackage) streamPart(name, element string, visit func(*markup.Node) error) (rest *markup.Node, err error) {
 	err = p.decodePart(name, func(d *xml.Decoder) (err error) {
-		rest, err = markup.Stream(d, p.limits, element, see)
+		rest, err = markup.Stream(d, p.limits, element, visit)
 		return err
 	})
 	return rest, err
@@ -96,9 +97,10 @@ func (p *officePackage) rootElement(name string) (root string) {
 // relation is an Office package relationship: a typed link from one part to another.
 type relation struct{ id, kind, target string }
 
-// relations returns the internal relationships of the part from, in order. An empty name means the package itself.
-func (p *officePackage) relations(from string) (out []relation, err error) {
-	dir, name := path.Split(from)
+// relations returns the internal relationships of the named part of an Office package, in order. An empty name
+// means the package itself.
+func (p *officePackage) relations(part string) (out []relation, err error) {
+	dir, name := path.Split(part)
 	t, err := p.parsePart(dir + "_rels/" + name + ".rels")
 	for r := range t.At("Relationships/Relationship") {
 		target := strings.ReplaceAll(r.Attr("Target"), `\`, "/")
@@ -115,27 +117,26 @@ func (p *officePackage) relations(from string) (out []relation, err error) {
 	return out, err
 }
 
-// relatedPart returns the target of the first relationship of the given kind, or the default name usual if there
-// is none.
-func relatedPart(all []relation, kind, usual string) string {
+// relatedPart returns the target of the first relationship of the given kind, or fallback if there is none.
+func relatedPart(all []relation, kind, fallback string) string {
 	for _, r := range all {
 		if r.kind == kind {
 			return r.target
 		}
 	}
-	return usual
+	return fallback
 }
 
-// mainPart returns the name of the package's main document part, or usual if the package declares none.
-func (p *officePackage) mainPart(usual string) string {
+// mainPart returns the name of the package's main document part, or fallback if the package declares none.
+func (p *officePackage) mainPart(fallback string) string {
 	all, _ := p.relations("") // damaged relationships are ignored
-	return relatedPart(all, "officeDocument", usual)
+	return relatedPart(all, "officeDocument", fallback)
 }
 
-// readMainPart parses the main document part and returns it with its relationships. usual is the part's default
-// name.
-func (p *officePackage) readMainPart(usual string) (*markup.Node, []relation, error) {
-	main := p.mainPart(usual)
+// readMainPart parses the main document part and returns it with its relationships. fallback is the part's name if
+// the package declares none.
+func (p *officePackage) readMainPart(fallback string) (*markup.Node, []relation, error) {
+	main := p.mainPart(fallback)
 	body, err := p.parsePart(main)
 	if err != nil {
 		return nil, nil, err

@@ -21,7 +21,7 @@ var faces = sync.OnceValue(func() [2]face {
 	for i, ttf := range [][]byte{goregular.TTF, gomono.TTF} {
 		f, err := opentype.Parse(ttf)
 		if err != nil {
-			panic("flow: a font that comes with the program: " + err.Error()) // a broken build, found by the tests
+			panic("flow: parse embedded font: " + err.Error()) // a broken build, found by the tests
 		}
 		out[i] = face{f}
 	}

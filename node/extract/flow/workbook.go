@@ -106,9 +106,9 @@ var builtinFormats = map[string]string{
 	"45": "hh:mm", "46": "hh:mm", "47": "hh:mm",
 }
 
-// Lines calls see for each row of sheet s, stopping at the first error. It returns the rest of the sheet's XML as
-// a tree.
-func (b *Workbook) Lines(s Sheet, see func(Line) error) (*markup.Node, error) {
+// Lines calls visit for each row of the sheet s, stopping at the first error. It returns the rest of the sheet's
+// XML as a tree.
+func (b *Workbook) Lines(s Sheet, visit func(Line) error) (*markup.Node, error) {
 	number := 0
 	return b.p.streamPart(s.part, "row", func(row *markup.Node) error {
 		number = cmp.Or(max(row.Int("r"), 0), number+1)
@@ -118,7 +118,7 @@ func (b *Workbook) Lines(s Sheet, see func(Line) error) (*markup.Node, error) {
 			v.Column = columnIndex(c.Attr("r"), next)
 			line.Values, next = append(line.Values, v), v.Column+1
 		}
-		return see(line)
+		return visit(line)
 	})
 }
 

@@ -108,12 +108,12 @@ func columnWidths(cols []*markup.Node) (widths []float64, hidden []bool) {
 	widths, hidden = slices.Repeat([]float64{defaultColumnWidth}, maxColumns), make([]bool, lastColumn+1)
 	next := 1 // ranges of columns are in ascending order
 	for _, c := range cols {
-		wide, err := strconv.ParseFloat(c.Attr("width"), 64)
+		width, err := strconv.ParseFloat(c.Attr("width"), 64)
 		if err != nil || isTrue(c.Attr("hidden")) {
-			wide = hiddenWidth
+			width = hiddenWidth
 		}
 		for i := max(c.Int("min"), 1); i <= min(c.Int("max"), maxColumns); i++ {
-			widths[i-1], hidden[i-1] = min(wide, maxColumnWidth), isTrue(c.Attr("hidden"))
+			widths[i-1], hidden[i-1] = min(width, maxColumnWidth), isTrue(c.Attr("hidden"))
 		}
 		for next = max(next, c.Int("min")); next <= min(c.Int("max"), lastColumn); next++ {
 			hidden[next-1] = isTrue(c.Attr("hidden"))
@@ -147,8 +147,8 @@ func (b *Workbook) formatNumber(x float64, code string) string {
 		x *= 100
 	}
 	out := strconv.FormatFloat(x, 'f', -1, 64)
-	if _, behind, _ := strings.Cut(plain, "."); strings.ContainsAny(plain, "0#") || strings.HasPrefix(behind, "?") {
-		out = strconv.FormatFloat(x, 'f', min(len(behind)-len(strings.TrimLeft(behind, "0#?")), 10), 64)
+	if _, decimals, _ := strings.Cut(plain, "."); strings.ContainsAny(plain, "0#") || strings.HasPrefix(decimals, "?") {
+		out = strconv.FormatFloat(x, 'f', min(len(decimals)-len(strings.TrimLeft(decimals, "0#?")), 10), 64)
 	} else if len(out) > 12 { // round off floating-point noise
 		out = strconv.FormatFloat(math.Round(x*1e6)/1e6, 'f', -1, 64)
 	}

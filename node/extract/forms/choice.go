@@ -24,12 +24,12 @@ const (
 	extraTickPenalty = 0.15 // penalty per extra ticked box in a single-choice field
 )
 
-// tickedChoices returns the ticked options of the label m. If the label has no checkboxes, it returns the written
-// value for a choice field, and nil for a text field, which is then read elsewhere.
-func (r Reader) tickedChoices(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
-	options, relation := r.findOptions(m)
+// tickedChoices returns the ticked checkbox options that belong to a form label. If the label has no checkboxes,
+// it returns the written value for a choice field, and nil for a text field, which is then read elsewhere.
+func (r Reader) tickedChoices(label page.LabelMatch, spec doc.FieldSpec) []labelledValue {
+	options, relation := r.findOptions(label)
 	if len(options) == 0 {
-		if first, relation, ok := r.firstValueLine(m); ok && spec.Type == doc.Choice && !isCheckbox(first.row, first.at.From) {
+		if first, relation, ok := r.firstValueLine(label); ok && spec.Type == doc.Choice && !isCheckbox(first.row, first.at.From) {
 			return r.valueFromLines(spec, []line{first}, relation)
 		}
 		return nil
@@ -51,7 +51,7 @@ func (r Reader) tickedChoices(m page.LabelMatch, spec doc.FieldSpec) []labelledV
 // readYesNo returns the yes/no value for the label m, from a pair of checkboxes, the label's own checkbox or a
 // written word.
 func (r Reader) readYesNo(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
-	answer := func(l line, yes bool, relation page.Relation) []labelledValue {
+	result := func(l line, yes bool, relation page.Relation) []labelledValue {
 		c := candidateFromLines(spec.Type, l)
 		c.Value = yesOrNo(yes)
 		return []labelledValue{{Candidate: c, relation: relation}}
@@ -60,9 +60,9 @@ func (r Reader) readYesNo(m page.LabelMatch, spec doc.FieldSpec) []labelledValue
 	var empty []labelledValue
 	for _, o := range options {
 		if v, ok := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); ok && o.on {
-			return answer(o.line, v == "yes", relation)
+			return result(o.line, v == "yes", relation)
 		} else if ok {
-			empty = append(empty, answer(o.line, v != "yes", relation)...) // "[ ] yes"
+			empty = append(empty, result(o.line, v != "yes", relation)...) // "[ ] yes"
 		}
 	}
 	switch next := skipBrackets(m.Row, m.At.To); {
@@ -71,14 +71,14 @@ func (r Reader) readYesNo(m page.LabelMatch, spec doc.FieldSpec) []labelledValue
 	case len(empty) == 1:
 		return empty
 	case followsCheckbox(m):
-		return answer(lineOf(m.Row, m.At.From-1, m.At.From), isChecked(m.Row, m.At.From-1), page.RightOf)
+		return result(lineOf(m.Row, m.At.From-1, m.At.From), isChecked(m.Row, m.At.From-1), page.RightOf)
 	case next < len(m.Row.Tokens) && isCheckbox(m.Row, next) && m.Row.CellOf(next).To == next+1:
-		return answer(lineOf(m.Row, next, next+1), isChecked(m.Row, next), page.RightOf)
+		return result(lineOf(m.Row, next, next+1), isChecked(m.Row, next), page.RightOf)
 	}
 	if first, relation, ok := r.firstValueLine(m); ok {
 		word, _, _ := strings.Cut(first.text(), ",")
 		if v, ok := value.Canonical(doc.YesNo, word, r.Page.Hints); ok {
-			return answer(first, v == "yes", relation)
+			return result(first, v == "yes", relation)
 		}
 	}
 	return nil
@@ -127,8 +127,8 @@ func (r Reader) findOptions(m page.LabelMatch) ([]option, page.Relation) {
 	return out, relation
 }
 
-// optionSpan returns the run of checkboxes and their words that starts at token from, and reports whether the run
-// contains a checkbox.
+// optionSpan returns the run of checkboxes and their words that starts at token index from of row, and reports
+// whether the run contains a checkbox.
 func (r Reader) optionSpan(row *layout.Row, from int) (line, bool) {
 	from = skipPunctuation(row, from)
 	h, to, boxes := r.Page.Layout.Heights[row.Page], from, false
@@ -173,12 +173,12 @@ func splitOptions(l line) []option {
 	return out
 }
 
-// Answer returns the text of the ticked options in the value span v, and the span of the whole option group, which
-// may extend beyond v. ok is false if v contains no checkbox.
-func (r Reader) Answer(row *layout.Row, v layout.Span) (ticked string, at layout.Span, ok bool) {
-	l, ok := r.optionSpan(row, v.From)
-	if !ok || !hasCheckbox(row, v) {
-		return "", v, false
+// Answer returns the text of the ticked checkbox options in a span of row, and the span of the whole option group,
+// which may be longer. ok is false if span contains no checkbox.
+func (r Reader) Answer(row *layout.Row, span layout.Span) (ticked string, group layout.Span, ok bool) {
+	l, ok := r.optionSpan(row, span.From)
+	if !ok || !hasCheckbox(row, span) {
+		return "", span, false
 	}
 	return tickedText(l), l.at, true
 }

@@ -25,15 +25,15 @@ var quotes = pattern.New(`\(([^()]+)\)|"([^"]+)"|“([^”]+)”|„([^“”]+)
 // boxReference matches a reference to a form box: "box 2", "Feld 16a".
 var boxReference = locale.NewPattern(`(?i){boxes}\s+(\d{1,2}[a-z]?|[a-z])\b`)
 
-// namesBox reports whether the description names the box number of label c and shares a word with it. A box may
-// have two numbers: "e/f".
-func (d fieldDescription) namesBox(c printedLabel) bool {
-	return d.box != "" && slices.Contains(strings.Split(strings.ToLower(c.box), "/"), d.box) && d.wordOverlap(c.text) > 0
+// namesBox reports whether the field's description refers to the numbered form box of a printed label, as in "box
+// 2", and shares a word with the label. A box may have two numbers: "e/f".
+func (d fieldDescription) namesBox(label printedLabel) bool {
+	return d.box != "" && slices.Contains(strings.Split(strings.ToLower(label.box), "/"), d.box) && d.wordOverlap(label.text) > 0
 }
 
 // wordOverlap returns the fraction of the label's words that occur in the description.
-func (d fieldDescription) wordOverlap(caption string) float64 {
-	words := significantWords(caption)
+func (d fieldDescription) wordOverlap(label string) float64 {
+	words := significantWords(label)
 	return float64(countMatching(words, d.words, sameStem)) / float64(max(1, len(words)))
 }
 
@@ -60,11 +60,11 @@ func parseDescription(f doc.FieldSpec) fieldDescription {
 // skipped.
 func quotedPhrases(text string) (out []string) {
 	for _, m := range quotes.FindAllStringSubmatch(text, -1) {
-		said := strings.Join(m[1:], "")
-		if locale.Begins("examples", said) {
+		phrase := strings.Join(m[1:], "")
+		if locale.Begins("examples", phrase) {
 			continue
 		}
-		for _, part := range strings.FieldsFunc(said, func(r rune) bool { return r == ',' || r == ';' }) {
+		for _, part := range strings.FieldsFunc(phrase, func(r rune) bool { return r == ',' || r == ';' }) {
 			if part = strings.TrimSpace(part); longEnoughForLabel(part) && len(strings.Fields(part)) <= maxLabelWords {
 				out = append(out, part)
 			}
@@ -87,9 +87,9 @@ func labelsWithQuoted(f doc.FieldSpec) []string {
 
 // labelCoversTitle reports whether a label contains all words of a field's title. For example, "Name and address"
 // covers both "Name" and "Address".
-func labelCoversTitle(caption, title string) bool {
+func labelCoversTitle(label, title string) bool {
 	words := significantWords(title)
-	return len(words) > 0 && countMatching(words, significantWords(caption), differsByAffix) == len(words)
+	return len(words) > 0 && countMatching(words, significantWords(label), differsByAffix) == len(words)
 }
 
 // addressOwnerLabel returns, for the address field i, the first label of the party that the address belongs to,
@@ -100,14 +100,14 @@ func addressOwnerLabel(fields []doc.FieldSpec, i int) []string {
 		return nil
 	}
 	for k, f := range fields {
-		if whose := significantWords(f.Title); k != i && isTextType(f.Type) && len(whose) > 0 && sameStem(whose[0], words[0]) && len(f.Labels) > 0 {
+		if owner := significantWords(f.Title); k != i && isTextType(f.Type) && len(owner) > 0 && sameStem(owner[0], words[0]) && len(f.Labels) > 0 {
 			return f.Labels[:1]
 		}
 	}
 	return nil
 }
 
-// markDateRanges gives the hints "range-start" and "range-end" to two date fields that share a label. It modifies
+// markDateRanges sets the hints "range-start" and "range-end" on two date fields that share a label. It modifies
 // and returns fields.
 func markDateRanges(fields []doc.FieldSpec) []doc.FieldSpec {
 	first := map[string]int{}
@@ -142,17 +142,18 @@ const (
 	maxBonusLength   = 50
 )
 
-// scoreLabel returns how strongly the description refers to a label, by quoting it or by containing its words
-// consecutively. The score is 0 if it does neither.
-func (d fieldDescription) scoreLabel(caption string) (much float64, quoted bool) {
-	words := normalisedWords(caption)
+// scoreLabel returns how strongly the field's description refers to a printed label, by quoting it or by
+// containing its words consecutively. The score is 0 if it does neither. quoted reports whether the description
+// quotes the label.
+func (d fieldDescription) scoreLabel(label string) (score float64, quoted bool) {
+	words := normalisedWords(label)
 	form := strings.Join(words, "")
 	if len(d.words) == 0 || form == "" {
 		return 0, false
 	}
 	shared := countMatching(d.title, words, sameStem)
 	extra := titleWordBonus*float64(shared)/float64(max(1, len(d.title))) + lengthBonus*float64(min(maxBonusLength, utf8.RuneCountInString(form)))
-	if hasLabel(d.quoted, caption) {
+	if hasLabel(d.quoted, label) {
 		return quotedLabelScore + extra, true
 	}
 	if len(words) == 1 && shared == 0 || !containsPhrase(d.words, form) {
@@ -161,10 +162,10 @@ func (d fieldDescription) scoreLabel(caption string) (much float64, quoted bool)
 	return phraseLabelScore + extra, false
 }
 
-// containsPhrase reports whether some consecutive words, concatenated, equal form.
-func containsPhrase(words []string, form string) bool {
+// containsPhrase reports whether some consecutive words, concatenated without spaces, equal phrase.
+func containsPhrase(words []string, phrase string) bool {
 	for i := range words {
-		rest, ok := form, true
+		rest, ok := phrase, true
 		for k := i; ok && rest != "" && k < len(words); k++ {
 			rest, ok = strings.CutPrefix(rest, words[k])
 		}

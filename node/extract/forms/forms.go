@@ -22,7 +22,8 @@ import (
 // Reader extracts form values from a page.
 type Reader struct{ Page *page.Page }
 
-// Handles reports whether this package extracts the field spec.
+// Handles reports whether the field is one that is read as a form value beside or below its label: a choice, a
+// yes/no field, or a text or number without a hint.
 func Handles(spec doc.FieldSpec) bool {
 	return IsCheckboxField(spec) || (spec.Type == doc.Text || spec.Type == doc.Number) && spec.Hint == ""
 }
@@ -68,11 +69,12 @@ type labelledValue struct {
 	penalty  float64
 }
 
-// Find returns the candidates for field i, best first.
-func (r Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
+// Find returns the values beside or below the labels of a field, best first, given the field's index in the
+// document type and its definition.
+func (r Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, m := range r.Page.Matches {
-		if m.Field != i || m.At.From > m.Row.CellOf(m.At.From).From && !m.Edge && !followsCheckbox(m) && !followsValue(m) {
+		if m.Field != field || m.At.From > m.Row.CellOf(m.At.From).From && !m.Edge && !followsCheckbox(m) && !followsValue(m) {
 			continue // a word in running text
 		}
 		for _, f := range r.valuesAt(m, spec) {
@@ -125,30 +127,30 @@ func (r Reader) readText(m page.LabelMatch, spec doc.FieldSpec) []labelledValue 
 // address" the first line is the name and the rest is the address. Lines are assigned in the field order of the
 // document type.
 func (r Reader) linesForField(m page.LabelMatch, lines []line) []line {
-	before, behind := 0, 0
+	before, after := 0, 0
 	for _, o := range r.Page.OnLabels(m.Row) {
 		switch {
 		case o.At != m.At || r.Page.Fields[o.Field].Type != doc.Text:
 		case o.Field < m.Field:
 			before++
 		case o.Field > m.Field:
-			behind++
+			after++
 		}
 	}
 	switch {
-	case before+behind == 0 && len(lines) > 1 && wantsNameOnly(m.Row.TextOf(m.Row.CellOf(m.At.From)), r.Page.Fields[m.Field].Title):
+	case before+after == 0 && len(lines) > 1 && wantsNameOnly(m.Row.TextOf(m.Row.CellOf(m.At.From)), r.Page.Fields[m.Field].Title):
 		return lines[:1]
-	case len(lines) <= before+behind:
+	case len(lines) <= before+after:
 		return lines
-	case behind > 0:
+	case after > 0:
 		return lines[before : before+1]
 	}
 	return lines[before:]
 }
 
 // wantsNameOnly reports whether a label covers an address while the field's title asks only for a name.
-func wantsNameOnly(caption, title string) bool {
-	return locale.Has("addresses", caption) && !locale.Has("addresses", title) && locale.Has("names", title)
+func wantsNameOnly(label, title string) bool {
+	return locale.Has("addresses", label) && !locale.Has("addresses", title) && locale.Has("names", title)
 }
 
 // runOnPenalty is the score penalty for words that follow a label without a colon or gap. They may be part of the
@@ -175,17 +177,18 @@ const (
 	maxInlineLabelWords = 5 // words in an inline label, counting a separate colon
 )
 
-// collectTextLines returns first and its continuation lines: those that are left-aligned with first or, if first
-// shares the label's cell and wraps, with the label.
+// collectTextLines returns first, the first line of the value of the label m, and its continuation lines. These
+// are the lines below that are left-aligned with first or, if first shares the label's cell and wraps, with the
+// label.
 func (r Reader) collectTextLines(m page.LabelMatch, first line) []line {
 	out := []line{first}
 	last, h := first.box(), float64(max(r.Page.Layout.Heights[first.row.Page], first.box().H()*3/4))
-	caption := m.Row.BoxOf(m.At)
+	labelBox := m.Row.BoxOf(m.At)
 	inline := sameCell(m, first)
 	for _, row := range r.Page.Layout.Below(first.row, maxTextLines) {
 		left := first.box()[0]
 		if inline && r.reachesRightEdge(last, first.row.Page) {
-			left = caption[0]
+			left = labelBox[0]
 		}
 		i := slices.IndexFunc(row.Cells, func(c layout.Span) bool { return float64(value.Abs(row.BoxOf(c)[0]-left)) < maxIndentDiff*h })
 		if float64(row.Box[1]-last[3]) > lineGap*h {
@@ -198,7 +201,7 @@ func (r Reader) collectTextLines(m page.LabelMatch, first line) []line {
 			continue // the row belongs to another column
 		}
 		next, ok := r.textUpToLabel(row, row.Cells[i].From)
-		own := first.row == m.Row && !inline && slices.ContainsFunc(row.Cells[:i], func(c layout.Span) bool { return row.BoxOf(c)[2] > caption[0] })
+		own := first.row == m.Row && !inline && slices.ContainsFunc(row.Cells[:i], func(c layout.Span) bool { return row.BoxOf(c)[2] > labelBox[0] })
 		if !ok || own || startsWithLabel(next) || isCheckbox(row, next.at.From) || float64(next.box()[1]-last[3]) > lineGap*h || maxTokenHeight(next) > headingSize*maxTokenHeight(first) {
 			break
 		}
@@ -264,11 +267,12 @@ func (r Reader) numberInLine(m page.LabelMatch, spec doc.FieldSpec, l line, rela
 	return labelledValue{Candidate: c, relation: relation}, true
 }
 
-// amountAfterRate replaces a percentage with the last amount that follows it, unless the field asks for a
-// percentage. For "VAT 21 % of 66.90   14.05" it returns the tax.
+// amountAfterRate returns the last amount that follows the percentage rate in line l, unless the field asks for a
+// percentage. For "VAT 21 % of 66.90 14.05" it returns the tax. If rate is not a percentage or no amount follows,
+// it returns rate.
 func (r Reader) amountAfterRate(spec doc.FieldSpec, rate labelledValue, l line) labelledValue {
-	said := spec.Title + " " + spec.Description + " " + strings.Join(spec.Labels, " ")
-	if !strings.HasSuffix(rate.Raw, "%") || strings.Contains(said, "%") || locale.Has("shares", said) {
+	fieldText := spec.Title + " " + spec.Description + " " + strings.Join(spec.Labels, " ")
+	if !strings.HasSuffix(rate.Raw, "%") || strings.Contains(fieldText, "%") || locale.Has("shares", fieldText) {
 		return rate
 	}
 	for ok := true; ok; l, ok = r.textUpToLabel(l.row, l.at.To) {
@@ -290,9 +294,9 @@ func isCheckbox(row *layout.Row, i int) bool {
 	return ok
 }
 
-// hasCheckbox reports whether the span at of row contains a checkbox.
-func hasCheckbox(row *layout.Row, at layout.Span) bool {
-	return at.From < at.To && slices.ContainsFunc(row.Tokens[at.From:at.To], func(t layout.Token) bool { _, ok := ticks.ParseBox(t.Text); return ok })
+// hasCheckbox reports whether a span of row contains a checkbox.
+func hasCheckbox(row *layout.Row, span layout.Span) bool {
+	return span.From < span.To && slices.ContainsFunc(row.Tokens[span.From:span.To], func(t layout.Token) bool { _, ok := ticks.ParseBox(t.Text); return ok })
 }
 
 // skipPunctuation returns the index of the first word or checkbox at or after token from.

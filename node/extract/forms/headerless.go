@@ -56,20 +56,20 @@ func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
 	return rows
 }
 
-// leadingValue finds a value of another column at the start of the text in column k: a labelled value ("Bill No. 3
-// Concrete works"), or a quantity whose column precedes k ("2 Large Fry"). It returns the value's column, or -1,
-// and its token index.
-func leadingValue(spec doc.FieldSpec, x *page.LabelIndex, l line, k int) (column, word int) {
-	if !isTextType(spec.Columns[k].Type) || l.at.To-l.at.From < 2 {
+// leadingValue detects a table cell whose text, assigned to the column at index textColumn, starts with the value
+// of another column: a labelled value ("Bill No. 3 Concrete works") or a quantity ("2 Large Fry"). It returns that
+// other column and the value's token index, or -1 and 0.
+func leadingValue(spec doc.FieldSpec, labels *page.LabelIndex, l line, textColumn int) (column, word int) {
+	if !isTextType(spec.Columns[textColumn].Type) || l.at.To-l.at.From < 2 {
 		return -1, 0
 	}
-	for _, m := range x.InCells(l.row) {
-		if m.At.From == l.at.From && m.At.To < l.at.To && m.Field != k {
+	for _, m := range labels.InCells(l.row) {
+		if m.At.From == l.at.From && m.At.To < l.at.To && m.Field != textColumn {
 			return m.Field, m.At.To
 		}
 	}
-	if d, letters := value.Counts(l.row.Tokens[l.at.From].Text); k > 0 && spec.Columns[k-1].Type == doc.Number && letters == 0 && d > 0 && d <= maxQuantityDigits {
-		return k - 1, l.at.From
+	if d, letters := value.Counts(l.row.Tokens[l.at.From].Text); textColumn > 0 && spec.Columns[textColumn-1].Type == doc.Number && letters == 0 && d > 0 && d <= maxQuantityDigits {
+		return textColumn - 1, l.at.From
 	}
 	return -1, 0
 }

@@ -12,15 +12,15 @@ import (
 func Heading(reading doc.Reading, title string) string {
 	reading, _ = layout.Straight(reading)
 	text := layout.Of(reading)
-	called, best, high := significantWords(title), "", 0
+	titleWords, best, maxHeight := significantWords(title), "", 0
 	for _, rw := range text.Rows {
 		if rw.Page != text.Rows[0].Page || rw.Box[1] > text.Pages[rw.Page].Height/2 {
 			break
 		}
 		for _, cell := range rw.Cells {
-			said := rw.TextOf(cell)
-			if h := rw.BoxOf(cell).H(); h > high && countMatching(significantWords(said), called, sameStem) > 0 && cell.To-cell.From <= maxLabelWords && !value.HasDigit(said) {
-				best, high = said, h
+			cellText := rw.TextOf(cell)
+			if h := rw.BoxOf(cell).H(); h > maxHeight && countMatching(significantWords(cellText), titleWords, sameStem) > 0 && cell.To-cell.From <= maxLabelWords && !value.HasDigit(cellText) {
+				best, maxHeight = cellText, h
 			}
 		}
 	}

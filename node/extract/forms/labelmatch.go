@@ -21,9 +21,9 @@ func AdaptLabels(reading doc.Reading, t doc.Type) doc.Type {
 	return t
 }
 
-// assignLabels returns a copy of fields in which each field has gained its best-matching printed label. If fields
-// are table columns, table is the table's title.
-func assignLabels(captions []printedLabel, fields []doc.FieldSpec, table string) []doc.FieldSpec {
+// assignLabels returns a copy of fields in which each field has gained its best match among the labels printed on
+// an example document. If fields are table columns, table is the table's title.
+func assignLabels(printed []printedLabel, fields []doc.FieldSpec, table string) []doc.FieldSpec {
 	out := slices.Clone(fields)
 	taken := map[string]bool{} // labels already assigned to a field
 	for _, f := range out {
@@ -40,8 +40,8 @@ func assignLabels(captions []printedLabel, fields []doc.FieldSpec, table string)
 	var all []told
 	columns := map[string]bool{} // labels that more likely belong to a column
 	for i, f := range out {
-		out[i].Columns = assignLabels(captions, f.Columns, f.Title)
-		for _, c := range captions {
+		out[i].Columns = assignLabels(printed, f.Columns, f.Title)
+		for _, c := range printed {
 			if slices.ContainsFunc(out[i].Columns, func(o doc.FieldSpec) bool { return slices.Contains(o.Labels, c.text) }) {
 				columns[c.text] = true
 				taken[value.Squash(c.text)] = taken[value.Squash(c.text)] || c.multiline
@@ -50,29 +50,29 @@ func assignLabels(captions []printedLabel, fields []doc.FieldSpec, table string)
 	}
 	done := map[int]bool{} // fields that already have a printed label
 	for i, f := range out {
-		done[i] = f.Type == doc.Table || slices.ContainsFunc(captions, func(c printedLabel) bool { return hasLabel(f.Labels, c.text) })
+		done[i] = f.Type == doc.Table || slices.ContainsFunc(printed, func(c printedLabel) bool { return hasLabel(f.Labels, c.text) })
 		if done[i] {
 			continue
 		}
 		d := parseDescription(f)
 		first := table != "" && isTextType(f.Type) && !slices.ContainsFunc(fields[:i], func(o doc.FieldSpec) bool { return isTextType(o.Type) })
-		for _, c := range captions {
-			much, quoted := d.scoreLabel(c.withoutNote())
-			much = max(much, labelSimilarity(f, c.withoutNote()))
+		for _, c := range printed {
+			score, quoted := d.scoreLabel(c.withoutNote())
+			score = max(score, labelSimilarity(f, c.withoutNote()))
 			if short := withoutDateWords(f); c.beforeDate && short.Title != "" {
-				much = max(much, labelSimilarity(short, c.withoutNote())-inflectionPenalty)
+				score = max(score, labelSimilarity(short, c.withoutNote())-inflectionPenalty)
 			}
 			if d.namesBox(c) {
-				much = max(much, d.wordOverlap(c.withoutNote())) + boxNumberBonus
+				score = max(score, d.wordOverlap(c.withoutNote())) + boxNumberBonus
 			}
 			if first { // "Materials | Hours | Rate" heads a table titled "Materials"
-				much = max(much, labelSimilarity(doc.FieldSpec{Title: table}, c.withoutNote())-tableTitlePenalty)
+				score = max(score, labelSimilarity(doc.FieldSpec{Title: table}, c.withoutNote())-tableTitlePenalty)
 			}
 			if columns[c.text] {
-				much -= columnLabelPenalty
+				score -= columnLabelPenalty
 			}
-			if much > minLabelScore {
-				all = append(all, told{i, c, much, quoted})
+			if score > minLabelScore {
+				all = append(all, told{i, c, score, quoted})
 			}
 		}
 	}
@@ -110,21 +110,21 @@ const (
 
 // labelSimilarity scores how well a printed label matches the title or any label of f, allowing for inflection and
 // synonyms. A full match scores about 1.
-func labelSimilarity(f doc.FieldSpec, caption string) float64 {
+func labelSimilarity(f doc.FieldSpec, label string) float64 {
 	best := 0.0
 	for _, name := range append([]string{f.Title}, f.Labels...) {
-		words, there := significantWords(name), significantWords(caption)
-		stems := countMatching(words, there, sameStem)
-		n := countMatching(words, there, func(a, b string) bool { return sameStem(a, b) || areSynonyms(a, b) })
+		words, labelWords := significantWords(name), significantWords(label)
+		stems := countMatching(words, labelWords, sameStem)
+		n := countMatching(words, labelWords, func(a, b string) bool { return sameStem(a, b) || areSynonyms(a, b) })
 		if n == 0 {
 			continue
 		}
-		less := inflectionPenalty*float64(stems-countMatching(words, there, differsByAffix)) + synonymPenalty*float64(n-stems) // "insurer" is not "insured"
-		much := float64(n)/float64(len(words)) - extraWordPenalty*float64(max(0, len(there)-n)) - less
-		if hasNumberWord(name) && hasNumberWord(caption) {
-			much += extraWordPenalty / 2 // prefer "Invoice no." to "Invoice"
+		penalty := inflectionPenalty*float64(stems-countMatching(words, labelWords, differsByAffix)) + synonymPenalty*float64(n-stems) // "insurer" is not "insured"
+		score := float64(n)/float64(len(words)) - extraWordPenalty*float64(max(0, len(labelWords)-n)) - penalty
+		if hasNumberWord(name) && hasNumberWord(label) {
+			score += extraWordPenalty / 2 // prefer "Invoice no." to "Invoice"
 		}
-		best = max(best, much)
+		best = max(best, score)
 	}
 	return best
 }

@@ -35,8 +35,8 @@ func (c printedLabel) withoutNote() string {
 // searchForms returns the texts to search for to find this label again. A column heading is also returned without
 // its note, which may differ in the next table.
 func (c printedLabel) searchForms() []string {
-	if said := c.withoutNote(); c.multiline && said != c.text {
-		return []string{c.text, said}
+	if short := c.withoutNote(); c.multiline && short != c.text {
+		return []string{c.text, short}
 	}
 	return []string{c.text}
 }
@@ -82,14 +82,14 @@ func findPrintedLabels(text *layout.Text) []printedLabel {
 				for to < cell.To && !value.HasDigit(rw.Tokens[to].Text) && (to == from || !strings.HasSuffix(rw.Tokens[to-1].Text, ":")) {
 					to++
 				}
-				behind := layout.Span{From: to, To: cell.To}
+				after := layout.Span{From: to, To: cell.To}
 				if to == cell.To && k+1 < len(rw.Cells) {
-					behind = rw.Cells[k+1]
+					after = rw.Cells[k+1]
 				}
-				leads := behind.To > behind.From || hasTextBelow(text, rw, rw.BoxOf(cell))
-				said := strings.TrimRight(rw.TextOf(layout.Span{From: from, To: max(from, to)}), " .:#")
-				if leads && to > from && to-from <= maxLabelWords && longEnoughForLabel(said) {
-					add(printedLabel{text: said, box: box, beforeDate: len(value.FindDates(rw.TextOf(behind), value.Hints{})) > 0})
+				leads := after.To > after.From || hasTextBelow(text, rw, rw.BoxOf(cell))
+				label := strings.TrimRight(rw.TextOf(layout.Span{From: from, To: max(from, to)}), " .:#")
+				if leads && to > from && to-from <= maxLabelWords && longEnoughForLabel(label) {
+					add(printedLabel{text: label, box: box, beforeDate: len(value.FindDates(rw.TextOf(after), value.Hints{})) > 0})
 				}
 			}
 			for _, c := range stackedLabels(text, rw, cell) {
@@ -111,8 +111,8 @@ func boxNumberInCell(rw *layout.Row, cell layout.Span) string {
 // stackedLabels returns the multi-line labels, such as column headings, that start in cell and continue in the
 // cells directly below it.
 func stackedLabels(text *layout.Text, rw *layout.Row, cell layout.Span) []printedLabel {
-	box, said, words := rw.BoxOf(cell), rw.TextOf(cell), cell.To-cell.From
-	if value.HasDigit(said) || !longEnoughForLabel(said) || words > maxLabelWords {
+	box, label, words := rw.BoxOf(cell), rw.TextOf(cell), cell.To-cell.From
+	if value.HasDigit(label) || !longEnoughForLabel(label) || words > maxLabelWords {
 		return nil
 	}
 	var out []printedLabel
@@ -131,8 +131,8 @@ func stackedLabels(text *layout.Text, rw *layout.Row, cell layout.Span) []printe
 		if len(below) > 1 || !centred(at, box) || float64(at[1]-box[3]) > maxStackedGap*h || value.HasDigit(more) || words > maxStackedWords {
 			break
 		}
-		said, box = said+" "+more, box.Union(at)
-		out = append(out, printedLabel{text: said, multiline: true})
+		label, box = label+" "+more, box.Union(at)
+		out = append(out, printedLabel{text: label, multiline: true})
 	}
 	return out
 }

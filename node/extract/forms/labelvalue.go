@@ -14,6 +14,7 @@ import (
 const maxLabelGap = 25
 
 // textRightOf returns the text that follows the label m on its row, up to the end of the cell or the next label.
+// It returns false if there is no such text close enough to be the label's value.
 func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 	row := m.Row
 	from := skipPunctuation(row, skipBrackets(row, m.At.To))
@@ -21,11 +22,11 @@ func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 		return line{}, false
 	}
 	if row.Tokens[from].Cell != row.Tokens[m.At.To-1].Cell {
-		most := maxLabelGap * r.Page.Layout.Heights[row.Page]
+		maxGap := maxLabelGap * r.Page.Layout.Heights[row.Page]
 		if w, _ := r.Page.Extent(r.Page.Layout.Pages[row.Page]); m.Edge {
-			most = max(most, w*9/20)
+			maxGap = max(maxGap, w*9/20)
 		}
-		if row.Tokens[from].Box[0]-row.Tokens[from-1].Box[2] > most {
+		if row.Tokens[from].Box[0]-row.Tokens[from-1].Box[2] > maxGap {
 			return line{}, false
 		}
 	}
@@ -82,7 +83,8 @@ func skipBrackets(row *layout.Row, from int) int {
 	return from
 }
 
-// endBeforeLabel returns the end of the span [from, to), shortened to where another field's label begins.
+// endBeforeLabel returns the end of the token range [from, to) of row, shortened to where another field's label
+// begins.
 func (r Reader) endBeforeLabel(row *layout.Row, from, to int) int {
 	if r.hasOnlyLabels(row, from, to) {
 		return from
@@ -102,15 +104,15 @@ func (r Reader) endBeforeLabel(row *layout.Row, from, to int) int {
 // maxInlineValueWords is the maximum number of words in a value that follows its label without a colon or gap.
 const maxInlineValueWords = 3
 
-// textBelow returns the first line of text below the label m, in its column.
+// textBelow returns the first line of text below the label m, in its column, or false if there is none nearby.
 func (r Reader) textBelow(m page.LabelMatch) (line, bool) {
-	caption, h := m.Row.BoxOf(m.At), r.Page.Layout.Heights[m.Row.Page]
+	labelBox, h := m.Row.BoxOf(m.At), r.Page.Layout.Heights[m.Row.Page]
 	for _, b := range r.Page.Layout.Below(m.Row, 4) {
-		if b.Box[1]-caption[3] > page.Reach*h {
+		if b.Box[1]-labelBox[3] > page.Reach*h {
 			break
 		}
-		for _, c := range cellsUnder(b, caption) {
-			if box := b.BoxOf(c); box[0] >= caption[0]-4*h && box[1] >= caption[1]+h/2 && !isLabelNote(b.TextOf(c)) {
+		for _, c := range cellsUnder(b, labelBox) {
+			if box := b.BoxOf(c); box[0] >= labelBox[0]-4*h && box[1] >= labelBox[1]+h/2 && !isLabelNote(b.TextOf(c)) {
 				return r.textUpToLabel(b, c.From)
 			}
 		}
@@ -143,22 +145,22 @@ const filledInRatio = 1.2
 
 // valueIsBelow reports whether text sizes indicate that the value of label m is below it: the text beside is as
 // small as the label, and the text below is larger.
-func valueIsBelow(m page.LabelMatch, beside, under line) bool {
-	caption := maxTokenHeight(line{m.Row, m.At})
-	return maxTokenHeight(beside) < filledInRatio*caption && maxTokenHeight(under) >= filledInRatio*caption
+func valueIsBelow(m page.LabelMatch, beside, below line) bool {
+	labelHeight := maxTokenHeight(line{m.Row, m.At})
+	return maxTokenHeight(beside) < filledInRatio*labelHeight && maxTokenHeight(below) >= filledInRatio*labelHeight
 }
 
 // maxTokenHeight returns the height of the tallest token in l, at least 1.
 func maxTokenHeight(l line) float64 {
-	high := 1
+	height := 1
 	for _, t := range l.row.Tokens[l.at.From:l.at.To] {
-		high = max(high, t.Box.H())
+		height = max(height, t.Box.H())
 	}
-	return float64(high)
+	return float64(height)
 }
 
-// firstValueLine returns the first line of the value for label m and whether that line is to the right of or below
-// the label.
+// firstValueLine returns the first line of the value for the label m and whether that line is to the right of or
+// below the label. It returns false if the label has no value.
 func (r Reader) firstValueLine(m page.LabelMatch) (line, page.Relation, bool) {
 	beside, isBeside := r.textRightOf(m)
 	under, isUnder := r.textBelow(m)

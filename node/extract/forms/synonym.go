@@ -33,7 +33,8 @@ var synonymIndex = sync.OnceValue(func() map[string][]int {
 // maxEndingLen is the number of trailing letters that may be dropped to look up a word: "fees", "Mieters".
 const maxEndingLen = 2
 
-// synonymGroups returns the synonym groups of word, or of the final part of a German compound.
+// synonymGroups returns the indexes of the synonym groups in words.json that contain word, or the final part of a
+// German compound. It returns nil for an unknown word.
 func synonymGroups(word string) []int {
 	known := synonymIndex()
 	for cut := 0; cut <= maxEndingLen && len(word)-cut >= minStemLen; cut++ {

@@ -26,15 +26,17 @@ func newColumn(l line) column {
 	return column{box: l.box(), spec: -1, unit: value.UnitSaid(l.text()), lines: []string{l.text()}}
 }
 
-// isFigureColumn reports whether c is mapped to a column of spec that is not a text column.
+// isFigureColumn reports whether the printed column c is mapped to a non-text column, such as an amount or date,
+// of the table definition spec.
 func (c column) isFigureColumn(spec doc.FieldSpec) bool {
 	return c.spec >= 0 && !isTextType(spec.Columns[c.spec].Type)
 }
 
-// anyFilledColumn reports whether is returns true for any non-empty column of parts.
-func anyFilledColumn(parts [][]line, is func(c int) bool) bool {
+// anyFilledColumn reports whether match returns true for the index of any non-empty column. parts holds the text
+// of a table row, by column.
+func anyFilledColumn(parts [][]line, match func(c int) bool) bool {
 	for c := range parts {
-		if len(parts[c]) > 0 && is(c) {
+		if len(parts[c]) > 0 && match(c) {
 			return true
 		}
 	}
@@ -62,14 +64,14 @@ func startsWithTotalWord(row *layout.Row) bool {
 var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0,30}$`)
 
 // Table extracts the table field spec by its column headings, reading the rows below every best-matching header.
-// If there is no header, it looks for a table without one.
+// If there is no header, it looks for a table without one. It returns false if it finds no rows.
 func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
-	x := page.IndexLabels(page.LabelsOf(spec.Columns))
+	labels := page.IndexLabels(page.LabelsOf(spec.Columns))
 	var all [][]doc.Field
 	best := min(2, len(spec.Columns)) // columns that a header must match
 	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < maxTableRows; i++ {
-		columns, under := r.headerAt(x, i)
-		pair, both := r.twoRowHeaderAt(x, i)
+		columns, under := r.headerAt(labels, i)
+		pair, both := r.twoRowHeaderAt(labels, i)
 		n := max(countMapped(columns), both)
 		if n < best {
 			continue
@@ -96,21 +98,21 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	return check.Table(spec, all, "table", check.CellSure)
 }
 
-// readTableRows reads the rows below the header that ends at row i. next is the index of the first row after the
-// table.
-func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, i int) (out [][]doc.Field, next int) {
-	head := r.Page.Layout.Rows[i]
+// readTableRows reads the table rows below the header whose last line has the row index headerEnd. next is the
+// index of the first row after the table.
+func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, headerEnd int) (out [][]doc.Field, next int) {
+	head := r.Page.Layout.Rows[headerEnd]
 	h := float64(r.Page.Layout.Heights[head.Page])
 	last := head.Box
-	var cells [][]line   // the current table row, by column
-	most, over := 0, 0.0 // most cells in a row so far; gap above the current row
+	var cells [][]line           // the current table row, by column
+	maxCells, gapAbove := 0, 0.0 // most cells in a row so far; gap above the current row
 	flush := func() {
 		if row := r.parseRowCells(spec, columns, cells); len(row) > 0 {
-			out, most = append(out, row), max(most, len(row))
+			out, maxCells = append(out, row), max(maxCells, len(row))
 		}
 		cells = nil
 	}
-	for next = i + 1; next < len(r.Page.Layout.Rows); next++ {
+	for next = headerEnd + 1; next < len(r.Page.Layout.Rows); next++ {
 		row := r.Page.Layout.Rows[next]
 		gap := float64(row.Box[1] - last[3])
 		parts := splitIntoColumns(row, columns)
@@ -120,8 +122,8 @@ func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, i int) (out 
 		if !r.isCloseBelow(head, last, row, maxRowGap) {
 			break
 		}
-		ends := r.endsTable(spec, columns, row, most)
-		if ends && !r.tableContinues(spec, columns, next, max(most, countFilledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
+		ends := r.endsTable(spec, columns, row, maxCells)
+		if ends && !r.tableContinues(spec, columns, next, max(maxCells, countFilledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
 			break
 		}
 		// Two lines with figures in the same column are separate rows. Otherwise a line continues the row above if
@@ -131,16 +133,16 @@ func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, i int) (out 
 		switch {
 		case ends:
 			flush() // a subtotal or section title ends the current row
-		case cells == nil && len(out) == 0 && gap < lineGap*h/3 && !value.HasDigit(row.Text) && next-i <= maxHeaderLines && countFilledCells(parts) < len(columns):
+		case cells == nil && len(out) == 0 && gap < lineGap*h/3 && !value.HasDigit(row.Text) && next-headerEnd <= maxHeaderLines && countFilledCells(parts) < len(columns):
 			widenColumns(columns, parts) // the header continues
-		case cells != nil && gap < lineGap*h && gap < innerGapRatio*over && r.cellStartsAbove(spec, columns, cells, parts, next),
+		case cells != nil && gap < lineGap*h && gap < innerGapRatio*gapAbove && r.cellStartsAbove(spec, columns, cells, parts, next),
 			cells != nil && !twice && (gap < lineGap*h && shorter || gap < -minLineOverlap*h):
 			for c := range parts {
 				cells[c] = append(cells[c], parts[c]...)
 			}
 		default:
 			flush()
-			cells, over = parts, gap
+			cells, gapAbove = parts, gap
 		}
 		last = row.Box
 	}
@@ -157,30 +159,30 @@ func isLabelledLine(row *layout.Row) bool {
 
 func isTextType(t doc.FieldType) bool { return t == doc.Text || t == doc.Name || t == doc.Address }
 
-// tableContinues reports whether the table continues below the subtotal or section title in row i: one of the next
-// rows has at least two thirds of most cells.
-func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, i, most int) bool {
-	if most < 2 {
+// tableContinues reports whether a table continues below the subtotal or section title at rowIndex. That is so if
+// one of the next rows has at least two thirds of maxCells, the largest number of cells in a row so far.
+func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, rowIndex, maxCells int) bool {
+	if maxCells < 2 {
 		return false
 	}
-	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[i], maxHeaderLines) {
+	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[rowIndex], maxHeaderLines) {
 		if len(next.Cells) > 2 && !value.HasDigit(next.Text) {
 			return false // the header of another table
 		}
-		if !r.endsTable(spec, columns, next, most) && len(r.parseRowCells(spec, columns, splitIntoColumns(next, columns))) >= max(2, most*2/3) {
+		if !r.endsTable(spec, columns, next, maxCells) && len(r.parseRowCells(spec, columns, splitIntoColumns(next, columns))) >= max(2, maxCells*2/3) {
 			return true
 		}
 	}
 	return false
 }
 
-// endsTable reports whether row is not a table row: it is a form label, a total or running text. most is the
+// endsTable reports whether row is not a table row: it is a form label, a total or running text. maxCells is the
 // largest number of cells in a row so far.
-func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row, most int) bool {
+func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row, maxCells int) bool {
 	first := row.Cells[0]
-	sum := startsWithTotalWord(row) && len(row.Cells) < len(columns) ||
-		len(row.Cells) < most && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(c)) })
-	if sum || strings.HasSuffix(row.TextOf(first), ":") {
+	isTotal := startsWithTotalWord(row) && len(row.Cells) < len(columns) ||
+		len(row.Cells) < maxCells && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(c)) })
+	if isTotal || strings.HasSuffix(row.TextOf(first), ":") {
 		return true
 	}
 	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].box[2]) {
@@ -192,22 +194,24 @@ func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row,
 	})
 }
 
-// countFilledCells returns the number of non-empty columns in parts.
+// countFilledCells returns the number of non-empty columns in parts, which holds the text of a table row by
+// column.
 func countFilledCells(parts [][]line) int {
 	return count(parts, func(p []line) bool { return len(p) > 0 })
 }
 
-// count returns the number of elements of list that satisfy is.
-func count[T any](list []T, is func(T) bool) (n int) {
+// count returns the number of elements of list for which match returns true.
+func count[T any](list []T, match func(T) bool) (n int) {
 	for _, x := range list {
-		if is(x) {
+		if match(x) {
 			n++
 		}
 	}
 	return n
 }
 
-// widenColumns extends the boxes and units of columns with a further header line.
+// widenColumns extends the boxes and units of a table's columns with parts, the text of a further header line by
+// column.
 func widenColumns(columns []column, parts [][]line) {
 	for c := range parts {
 		for _, l := range parts[c] {
@@ -247,14 +251,14 @@ func splitIntoColumns(row *layout.Row, columns []column) [][]line {
 
 // nearestColumn returns the index of the column whose heading is closest to b by left edge, right edge or centre.
 func nearestColumn(b doc.Box, columns []column) int {
-	best, least := 0, 1<<30
+	best, minOffset := 0, 1<<30
 	for i, c := range columns {
 		off := min(value.Abs(b[0]-c.box[0]), value.Abs(b[2]-c.box[2]), value.Abs((b[0]+b[2])/2-(c.box[0]+c.box[2])/2))
 		if !layout.InColumn(b, c.box) {
 			off = 2*off + 1
 		}
-		if off < least {
-			best, least = i, off
+		if off < minOffset {
+			best, minOffset = i, off
 		}
 	}
 	return best
@@ -270,7 +274,8 @@ func (r Reader) parseRowCells(spec doc.FieldSpec, columns []column, parts [][]li
 	return check.SortCells(spec, out)
 }
 
-// parseCell parses parts as one value of column col. It returns nil if they are not a valid value.
+// parseCell parses the text in parts as one table cell of the column col. unit is the default for a number without
+// one. It returns a slice with that cell, or nil if the text is not a valid value.
 func (r Reader) parseCell(col doc.FieldSpec, unit string, parts ...line) []doc.Field {
 	c, l := candidateFromLines(col.Type, parts...), parts[0]
 	if hasCheckbox(l.row, l.at) {

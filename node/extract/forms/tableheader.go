@@ -18,33 +18,34 @@ func countMapped(columns []column) int {
 	return count(columns, func(c column) bool { return c.spec >= 0 })
 }
 
-// headerAt interprets row i as a table header. It returns the columns from left to right and the index of the
-// header's last row, since headings may span several lines.
-func (r Reader) headerAt(x *page.LabelIndex, i int) ([]column, int) {
+// headerAt interprets the row at index i as a table header, matching its cells against the column labels. It
+// returns the columns from left to right and the index of the header's last row, since headings may span several
+// lines.
+func (r Reader) headerAt(labels *page.LabelIndex, i int) ([]column, int) {
 	row := r.Page.Layout.Rows[i]
 	if len(row.Text) > maxRowChars {
 		return nil, i
 	}
-	columns := headerColumns(row, x.InCells(row))
+	columns := headerColumns(row, labels.InCells(row))
 	if len(columns) < 2 && countMapped(columns) == 0 {
 		return nil, i
 	}
 	columns, last := r.extendHeader(columns, i)
-	name := func(c *column, text string) {
-		for _, l := range x.Exact[value.Squash(text)] {
+	mapByHeading := func(c *column, text string) {
+		for _, l := range labels.Exact[value.Squash(text)] {
 			if !hasColumn(columns, l.Field) {
 				c.spec = l.Field
 			}
 		}
 	}
 	for k := range columns { // a heading may be broken across lines
-		name(&columns[k], strings.Join(columns[k].lines, " "))
+		mapByHeading(&columns[k], strings.Join(columns[k].lines, " "))
 	}
 	for k := range columns { // or be below a shared heading, or above its unit
 		lines := columns[k].lines
 		for n := len(lines) - 1; n > 0; n-- {
 			for from := 0; from+n <= len(lines) && columns[k].spec < 0; from++ {
-				name(&columns[k], strings.Join(lines[from:from+n], " "))
+				mapByHeading(&columns[k], strings.Join(lines[from:from+n], " "))
 			}
 		}
 	}
@@ -67,22 +68,22 @@ func (r Reader) extendHeader(columns []column, i int) ([]column, int) {
 	return columns, last
 }
 
-// mergeHeaderRow merges row k, which is adjacent to row from, into the header columns, and reports whether row k
-// belongs to the header. One-line headings are often centred between the lines of two-line headings, so a row that
-// overlaps its neighbour may add columns.
-func (r Reader) mergeHeaderRow(columns []column, k, from int) ([]column, bool) {
-	if k < 0 || k >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[k].Page != r.Page.Layout.Rows[from].Page {
+// mergeHeaderRow merges the row at rowIndex into the columns of a table header, and reports whether that row
+// belongs to the header. neighbour is the index of the adjacent header row. One-line headings are often centred
+// between the lines of two-line headings, so a row that overlaps its neighbour may add columns.
+func (r Reader) mergeHeaderRow(columns []column, rowIndex, neighbour int) ([]column, bool) {
+	if rowIndex < 0 || rowIndex >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[rowIndex].Page != r.Page.Layout.Rows[neighbour].Page {
 		return nil, false
 	}
-	o, edge := r.Page.Layout.Rows[k], r.Page.Layout.Rows[from]
+	o, edge := r.Page.Layout.Rows[rowIndex], r.Page.Layout.Rows[neighbour]
 	h := r.Page.Layout.Heights[o.Page]
 	gap := max(o.Box[1]-edge.Box[3], edge.Box[1]-o.Box[3])
 	half := gap < -h/6
-	if gap > h/2 || value.HasDigit(o.Text) || !half && (len(o.Cells) > len(columns) || k > from && len(o.Cells) == len(columns)) {
+	if gap > h/2 || value.HasDigit(o.Text) || !half && (len(o.Cells) > len(columns) || rowIndex > neighbour && len(o.Cells) == len(columns)) {
 		return nil, false
 	}
 	out := slices.Clone(columns)
-	if half && k > from {
+	if half && rowIndex > neighbour {
 		out = slices.DeleteFunc(out, func(c column) bool { return len(c.lines) < 2 && isGroupHeading(c.box, o) })
 	}
 	for _, cell := range o.Cells {
@@ -99,7 +100,7 @@ func (r Reader) mergeHeaderRow(columns []column, k, from int) ([]column, bool) {
 		switch {
 		case several || under >= 0 && !centred(b, out[under].box):
 			// The cell spans several columns, some of which have no heading of their own.
-		case under >= 0 && k > from:
+		case under >= 0 && rowIndex > neighbour:
 			out[under].box, out[under].lines = out[under].box.Union(b), append(slices.Clone(out[under].lines), o.TextOf(cell))
 		case under >= 0:
 			out[under].box, out[under].lines = out[under].box.Union(b), append([]string{o.TextOf(cell)}, out[under].lines...)
@@ -113,10 +114,11 @@ func (r Reader) mergeHeaderRow(columns []column, k, from int) ([]column, bool) {
 	return out, true
 }
 
-// isGroupHeading reports whether a heading spans several columns whose own headings are in row, the row below.
-func isGroupHeading(caption doc.Box, row *layout.Row) bool {
-	under := cellsUnder(row, caption)
-	return len(under) > 1 || len(under) == 1 && !centred(caption, row.BoxOf(under[0]))
+// isGroupHeading reports whether the table heading with the given box spans several columns whose own headings are
+// in row, the row below.
+func isGroupHeading(heading doc.Box, row *layout.Row) bool {
+	under := cellsUnder(row, heading)
+	return len(under) > 1 || len(under) == 1 && !centred(heading, row.BoxOf(under[0]))
 }
 
 // cellsUnder returns the cells of row that overlap box horizontally.
@@ -130,14 +132,15 @@ func centred(a, b doc.Box) bool {
 	return x >= b[0] && x <= b[2] || y >= a[0] && y <= a[2]
 }
 
-// headerColumns returns a column for each heading in row, mapped to the best unused label match in ms.
-func headerColumns(row *layout.Row, ms []page.LabelMatch) (out []column) {
-	for _, at := range SplitHeadings(row, ms) {
+// headerColumns returns a table column for each heading in row, mapped to the best of the label matches that no
+// earlier column uses.
+func headerColumns(row *layout.Row, matches []page.LabelMatch) (out []column) {
+	for _, at := range SplitHeadings(row, matches) {
 		if isCheckbox(row, at.From) && at.To-at.From == 1 {
 			continue // a frame corner misread as a checkbox
 		}
 		c, best := newColumn(line{row, at}), 0.0
-		for _, m := range ms {
+		for _, m := range matches {
 			if m.At.Within(at) && m.Weight() > best && !hasColumn(out, m.Field) {
 				best, c.spec = m.Weight(), m.Field
 			}
@@ -147,14 +150,14 @@ func headerColumns(row *layout.Row, ms []page.LabelMatch) (out []column) {
 	return out
 }
 
-// SplitHeadings splits a header row with the label matches ms into column headings. Headings can be close enough
-// to share a cell, so each label that follows another label in a cell starts a new heading.
-func SplitHeadings(row *layout.Row, ms []page.LabelMatch) (out []layout.Span) {
+// SplitHeadings splits a table's header row into column headings, given the column labels found in it. Headings
+// can be close enough to share a cell, so each label that follows another label in a cell starts a new heading.
+func SplitHeadings(row *layout.Row, matches []page.LabelMatch) (out []layout.Span) {
 	for _, cell := range row.Cells {
 		from := cell.From
 		for k := from + 1; k < cell.To; k++ {
-			if slices.ContainsFunc(ms, func(m page.LabelMatch) bool { return m.At.From == k }) &&
-				slices.ContainsFunc(ms, func(m page.LabelMatch) bool { return m.At.From >= cell.From && m.At.To <= k }) {
+			if slices.ContainsFunc(matches, func(m page.LabelMatch) bool { return m.At.From == k }) &&
+				slices.ContainsFunc(matches, func(m page.LabelMatch) bool { return m.At.From >= cell.From && m.At.To <= k }) {
 				out, from = append(out, layout.Span{From: from, To: k}), k
 			}
 		}
@@ -163,7 +166,8 @@ func SplitHeadings(row *layout.Row, ms []page.LabelMatch) (out []layout.Span) {
 	return out
 }
 
-// hasColumn reports whether one of columns is mapped to column k of the document type.
-func hasColumn(columns []column, k int) bool {
-	return slices.ContainsFunc(columns, func(c column) bool { return c.spec == k })
+// hasColumn reports whether one of the printed columns is mapped to the column at specIndex of the table's
+// definition.
+func hasColumn(columns []column, specIndex int) bool {
+	return slices.ContainsFunc(columns, func(c column) bool { return c.spec == specIndex })
 }

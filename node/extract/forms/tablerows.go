@@ -16,10 +16,10 @@ import (
 // maxHeaderRowGap is the maximum gap between the rows of a two-row header, in word heights.
 const maxHeaderRowGap = 1.2
 
-// twoRowHeaderAt interprets rows i and i+1 as a header for two-row entries, where headings above each other are
-// separate columns. It returns the columns of each row and their total number, which is 0 if the rows are not such
-// a header.
-func (r Reader) twoRowHeaderAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
+// twoRowHeaderAt interprets rows i and i+1 as the header of a table with two rows per entry, where headings above
+// each other are separate columns. It returns the columns of each row and their total number, which is 0 if the
+// rows are not such a header.
+func (r Reader) twoRowHeaderAt(labels *page.LabelIndex, i int) (pair [2][]column, total int) {
 	rows := r.Page.Layout.Rows
 	if i+1 >= len(rows) || !r.isCloseBelow(rows[i], rows[i].Box, rows[i+1], maxHeaderRowGap) {
 		return pair, 0
@@ -30,11 +30,11 @@ func (r Reader) twoRowHeaderAt(x *page.LabelIndex, i int) (pair [2][]column, bot
 		if len(row.Text) > maxRowChars || value.HasDigit(row.Text) {
 			return pair, 0
 		}
-		pair[k] = headerColumns(row, x.InCells(row))
+		pair[k] = headerColumns(row, labels.InCells(row))
 		if n := countMapped(pair[k]); n == 0 || n < len(pair[k]) {
 			return pair, 0
 		}
-		both += len(pair[k])
+		total += len(pair[k])
 	}
 	for _, a := range pair[0] {
 		for _, b := range pair[1] {
@@ -47,7 +47,7 @@ func (r Reader) twoRowHeaderAt(x *page.LabelIndex, i int) (pair [2][]column, bot
 	if !under {
 		return pair, 0
 	}
-	return pair, both
+	return pair, total
 }
 
 // readTwoRowEntries reads the entries below a two-row header that ends at row i. next is the index of the first
@@ -65,8 +65,9 @@ func (r Reader) readTwoRowEntries(spec doc.FieldSpec, pair [2][]column, i int) (
 	return out, next
 }
 
-// cellStartsAbove reports whether above is the start of a text cell that continues beside or below the vertically
-// centred figures of row i. A section title, by contrast, has no continuation.
+// cellStartsAbove reports whether above, the previous line of a table by column, is the start of a wrapped text
+// cell rather than a section title. That is so if the text continues beside or below the vertically centred
+// figures in parts, the row at index i.
 func (r Reader) cellStartsAbove(spec doc.FieldSpec, columns []column, above, parts [][]line, i int) bool {
 	return countFilledCells(above) == 1 && anyFilledColumn(parts, func(c int) bool { return columns[c].isFigureColumn(spec) }) && anyFilledColumn(above, func(c int) bool {
 		return columns[c].spec >= 0 && !columns[c].isFigureColumn(spec) && (len(parts[c]) == 0 || r.hasOnlyWordsBelow(i, columns[c]))
@@ -84,29 +85,30 @@ func (r Reader) hasOnlyWordsBelow(i int, c column) bool {
 // mapRemainingColumns maps columns whose headings match no label: the leftmost column to a text column of spec, as
 // in "Materials | Hours | Rate", and a single remaining column to the single remaining column of spec.
 func mapRemainingColumns(spec doc.FieldSpec, columns []column) {
-	var open []int // unmapped columns of spec
+	var unmapped []int // unmapped columns of spec
 	for k := range spec.Columns {
 		if !hasColumn(columns, k) {
-			open = append(open, k)
+			unmapped = append(unmapped, k)
 		}
 	}
-	if i := bestTextColumn(spec, open, strings.Join(columns[0].lines, " ")); i >= 0 && columns[0].spec < 0 {
-		columns[0].spec = open[i]
-		open = slices.Delete(open, i, i+1)
+	if i := bestTextColumn(spec, unmapped, strings.Join(columns[0].lines, " ")); i >= 0 && columns[0].spec < 0 {
+		columns[0].spec = unmapped[i]
+		unmapped = slices.Delete(unmapped, i, i+1)
 	}
-	if len(open) == 1 && countMapped(columns) == len(columns)-1 {
-		columns[slices.IndexFunc(columns, func(c column) bool { return c.spec < 0 })].spec = open[0]
+	if len(unmapped) == 1 && countMapped(columns) == len(columns)-1 {
+		columns[slices.IndexFunc(columns, func(c column) bool { return c.spec < 0 })].spec = unmapped[0]
 	}
 }
 
-// bestTextColumn returns the index in open of the text column whose title and description share the most words
-// with a heading. Ties go to the first column. It returns -1 if open has no text column.
-func bestTextColumn(spec doc.FieldSpec, open []int, caption string) int {
-	best, most := -1, -1
-	for i, k := range open {
+// bestTextColumn chooses, among the unmapped column indexes of the table spec, the text column whose title and
+// description share the most words with heading. It returns the position in unmapped, the first on a tie, or -1 if
+// there is no text column.
+func bestTextColumn(spec doc.FieldSpec, unmapped []int, heading string) int {
+	best, maxShared := -1, -1
+	for i, k := range unmapped {
 		col := spec.Columns[k]
-		if n := countMatching(significantWords(caption), significantWords(col.Title+" "+col.Description), sameStem); n > most && isTextType(col.Type) {
-			best, most = i, n
+		if n := countMatching(significantWords(heading), significantWords(col.Title+" "+col.Description), sameStem); n > maxShared && isTextType(col.Type) {
+			best, maxShared = i, n
 		}
 	}
 	return best

@@ -19,17 +19,17 @@ type tableLine struct {
 	cells [][]layout.Piece // by column
 }
 
-// piecesIn returns the content of column c, or nil if c is -1.
-func (l tableLine) piecesIn(c int) []layout.Piece {
-	if c < 0 {
+// piecesIn returns the text pieces of this table row in the column at index col, or nil if col is -1.
+func (l tableLine) piecesIn(col int) []layout.Piece {
+	if col < 0 {
 		return nil
 	}
-	return l.cells[c]
+	return l.cells[col]
 }
 
-// anyPiece reports whether any piece in column c satisfies is.
-func (l tableLine) anyPiece(c int, is func(layout.Piece) bool) bool {
-	return slices.ContainsFunc(l.piecesIn(c), is)
+// anyPiece reports whether match returns true for any text piece of this table row in the column at index col.
+func (l tableLine) anyPiece(col int, match func(layout.Piece) bool) bool {
+	return slices.ContainsFunc(l.piecesIn(col), match)
 }
 
 var (
@@ -43,10 +43,10 @@ var (
 	figureForm = pattern.New(`^[\p{Sc}(+=±–−-]*\d[\d.,'’]*[)%\p{Sc}–−-]*$`)
 )
 
-// piece returns the tokens [from, to) of rw.
-func piece(rw *layout.Row, from, to int) layout.Piece {
+// piece returns the tokens [from, to) of row, with their joined text.
+func piece(row *layout.Row, from, to int) layout.Piece {
 	at := layout.Span{From: from, To: to}
-	return layout.Piece{Row: rw, At: at, Text: rw.TextOf(at)}
+	return layout.Piece{Row: row, At: at, Text: row.TextOf(at)}
 }
 
 // isFigure reports whether s is a number, optionally with a sign, brackets, a currency symbol or a percent sign.
@@ -90,8 +90,8 @@ func (r *Reader) allAmountsInColumn(col column, rw *layout.Row) bool {
 	return under > 0 && under == r.page.AmountsOn(rw)
 }
 
-// continuesOnPage reports whether the table of h continues on the page that starts with top: one of the first rows
-// has figures in the columns of h. If the header is repeated, Table treats it as another table.
+// continuesOnPage reports whether the table with the header h continues on the page whose first row is top: one of
+// the first rows has figures in the table's columns. If the header is repeated, Table treats it as another table.
 func (r *Reader) continuesOnPage(h *tableHeader, top *layout.Row) bool {
 	if top.Page > h.page+maxTablePages {
 		return false
@@ -113,7 +113,8 @@ const (
 	maxLetterheadRows = 14 // rows on a later page before the table continues
 )
 
-// tableEnds is a cached startsTotals. The cache matters because every amount below a row may trigger the check.
+// tableEnds reports whether the line items end at rw because the totals or the tax table begin there. The result
+// is cached, because every amount below a row may trigger the check.
 func (r *Reader) tableEnds(rw *layout.Row) bool {
 	ends, known := r.ends[rw]
 	if !known {
@@ -153,10 +154,10 @@ func (r *Reader) isTotalsHeader(rw *layout.Row) bool {
 		return false
 	}
 	return !slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
-		sum := slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
+		isTotal := slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
 			return m.At.From == c.From && m.Sim == 1 && r.page.Fields[m.Field].Type == doc.Money
 		})
-		return !sum && !taxes.Named(rw.TextOf(c))
+		return !isTotal && !taxes.Named(rw.TextOf(c))
 	})
 }
 
@@ -173,22 +174,22 @@ func (h *tableHeader) isOtherHeader(rw *layout.Row) bool {
 // maxSectionWords is the maximum number of words in a section title: "Labour", "Spare parts".
 const maxSectionWords = 4
 
-// dropSectionTitles removes section titles such as "Labour" and "Material" from rows. Titles are detectable only
-// if most items have one line: a title is then a short text that is closer to the item below than to the row
-// above. anchored marks the rows with an item's amount.
-func (r *Reader) dropSectionTitles(rows []*layout.Row, anchored map[*layout.Row]bool) []*layout.Row {
+// dropSectionTitles removes section titles such as "Labour" and "Material" from the rows of a line item table.
+// hasAmount marks the rows with an item's amount. Titles are detectable only if most items have one line: a title
+// is then a short text that is closer to the item below than to the row above.
+func (r *Reader) dropSectionTitles(rows []*layout.Row, hasAmount map[*layout.Row]bool) []*layout.Row {
 	follow := 0
 	for i := 1; i < len(rows); i++ {
-		if anchored[rows[i]] && anchored[rows[i-1]] {
+		if hasAmount[rows[i]] && hasAmount[rows[i-1]] {
 			follow++
 		}
 	}
-	if 2*follow < len(anchored) {
+	if 2*follow < len(hasAmount) {
 		return rows
 	}
 	var out []*layout.Row
 	for i, rw := range rows {
-		if i+1 == len(rows) || anchored[rw] || !anchored[rows[i+1]] || !r.looksLikeSectionTitle(rw, rows[i+1]) ||
+		if i+1 == len(rows) || hasAmount[rw] || !hasAmount[rows[i+1]] || !r.looksLikeSectionTitle(rw, rows[i+1]) ||
 			i > 0 && rows[i-1].Page == rw.Page && rw.Box[1]-rows[i-1].Box[3] <= rows[i+1].Box[1]-rw.Box[3] {
 			out = append(out, rw)
 		}
@@ -215,20 +216,20 @@ func (r *Reader) isParentPosition(rw *layout.Row) bool {
 	return isPosition(first) && isPosition(next) && strings.HasPrefix(next, strings.TrimRight(first, ".")+".")
 }
 
-// isSubtotal reports whether the table continues below the row sum: one of the next rows has a text and three
-// figures, the last aligned with the sum.
-func (r *Reader) isSubtotal(sum *layout.Row) bool {
-	if r.page.AmountsOn(sum) == 0 {
+// isSubtotal reports whether totalRow is only a subtotal because line items continue below it: one of the next
+// rows has a text and three figures, the last aligned with the total.
+func (r *Reader) isSubtotal(totalRow *layout.Row) bool {
+	if r.page.AmountsOn(totalRow) == 0 {
 		return false // only labels of totals
 	}
-	height := r.page.Layout.Heights[sum.Page]
-	bottom := sum.Box[3]
-	for _, rw := range r.page.Layout.Below(sum, 5) {
+	height := r.page.Layout.Heights[totalRow.Page]
+	bottom := totalRow.Box[3]
+	for _, rw := range r.page.Layout.Below(totalRow, 5) {
 		if rw.Box[1]-bottom > 4*height || r.tableEnds(rw) || taxes.Named(rw.Text) {
 			return false
 		}
 		bottom = rw.Box[3]
-		if value.HasLetters(rw.Text, 4) && countFigures(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && value.Abs(rw.Box[2]-sum.Box[2]) < height {
+		if value.HasLetters(rw.Text, 4) && countFigures(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && value.Abs(rw.Box[2]-totalRow.Box[2]) < height {
 			return true
 		}
 	}

@@ -38,19 +38,19 @@ func (r *Reader) addUnheadedColumns(h *tableHeader, rows []*layout.Row) {
 	}
 }
 
-// headingsLeftAligned reports whether headings sit at the left of wide columns, so that a right-aligned figure may
-// be closer to the next heading than to its own. That is so if, in at least half of the rows selected by counts,
-// each cell lies between the left edges of its own heading and the next.
-func (h *tableHeader) headingsLeftAligned(rows []*layout.Row, counts func(*layout.Row) bool, slack int) bool {
+// headingsLeftAligned reports whether a table's headings sit at the left of wide columns, so that a right-aligned
+// figure may be closer to the next heading than to its own. That is so if, in at least half of the rows for which
+// isItem returns true, each cell lies between the left edges of its own heading and the next, within slack pixels.
+func (h *tableHeader) headingsLeftAligned(rows []*layout.Row, isItem func(*layout.Row) bool, slack int) bool {
 	full := count(rows, func(rw *layout.Row) bool {
-		between := counts(rw) && len(rw.Cells) == len(h.columns)
+		between := isItem(rw) && len(rw.Cells) == len(h.columns)
 		for k := 0; between && k < len(h.columns); k++ {
 			b := rw.BoxOf(rw.Cells[k])
 			between = b[0] >= h.columns[k].x0-slack && (k+1 == len(h.columns) || b[2] <= h.columns[k+1].x0+slack)
 		}
 		return between
 	})
-	return full > 0 && 2*full >= count(rows, counts)
+	return full > 0 && 2*full >= count(rows, isItem)
 }
 
 // maxBandRows limits the number of rows used to find column edges.
@@ -59,16 +59,16 @@ const maxBandRows = 400
 // itemRowWeight is the weight of a definite item row relative to other rows, which therefore only break ties.
 const itemRowWeight = 50
 
-// splitBodyRows sets the column edges of h and splits rows into cells. The rows for which sure returns true
-// determine the edges.
-func (r *Reader) splitBodyRows(h *tableHeader, rows []*layout.Row, sure func(*layout.Row) bool) []tableLine {
-	shown := rows[:min(len(rows), maxBandRows)]
-	left := h.headingsLeftAligned(shown, sure, r.page.Layout.Heights[h.page]/2)
+// splitBodyRows sets the column edges of the table header h and splits rows into cells. The rows for which isItem
+// returns true determine the edges.
+func (r *Reader) splitBodyRows(h *tableHeader, rows []*layout.Row, isItem func(*layout.Row) bool) []tableLine {
+	sample := rows[:min(len(rows), maxBandRows)]
+	left := h.headingsLeftAligned(sample, isItem, r.page.Layout.Heights[h.page]/2)
 	h.columns[0].lo, h.columns[len(h.columns)-1].hi = math.MinInt, math.MaxInt
 	for k := 1; k < len(h.columns); k++ {
 		x := h.columns[k].x0
 		if !left {
-			x = h.findColumnEdge(k, shown, sure)
+			x = h.findColumnEdge(k, sample, isItem)
 		}
 		h.columns[k-1].hi, h.columns[k].lo = x, x
 	}
@@ -82,32 +82,33 @@ func (r *Reader) splitBodyRows(h *tableHeader, rows []*layout.Row, sure func(*la
 	return out
 }
 
-// findColumnEdge returns the left edge of column k: the x position between the centres of headings k-1 and k that
-// cuts the fewest words and keeps text that is below only one heading on that heading's side.
-func (h *tableHeader) findColumnEdge(k int, rows []*layout.Row, sure func(*layout.Row) bool) int {
+// findColumnEdge returns the left edge of table column k: the x position between the centres of headings k-1 and k
+// that cuts the fewest words in rows and keeps text that is below only one heading on that heading's side. Rows
+// for which isItem returns true weigh most.
+func (h *tableHeader) findColumnEdge(k int, rows []*layout.Row, isItem func(*layout.Row) bool) int {
 	a, b := h.columns[k-1], h.columns[k]
 	from := (a.x0 + a.x1) / 2
 	to := max((b.x0+b.x1)/2, from+1)
 	cost := make([]int, to-from) // cost of an edge at each x
 	for _, rw := range rows {
 		weight := 1
-		if sure(rw) {
+		if isItem(rw) {
 			weight = itemRowWeight
 		}
-		against := func(x0, x1 int) {
+		addCost := func(x0, x1 int) {
 			for x := max(x0, from); x < min(x1, to); x++ {
 				cost[x-from] += weight
 			}
 		}
 		side := func(box doc.Box) {
 			if h.isOnlyUnderColumn(box, k) {
-				against(box[0]+1, to)
+				addCost(box[0]+1, to)
 			} else if h.isOnlyUnderColumn(box, k-1) {
-				against(from, box[2])
+				addCost(from, box[2])
 			}
 		}
 		for _, t := range rw.Tokens {
-			if against(t.Box[0], t.Box[2]); t.Box[2] > a.x0 && t.Box[0] < b.x1 && isFigure(t.Text) {
+			if addCost(t.Box[0], t.Box[2]); t.Box[2] > a.x0 && t.Box[0] < b.x1 && isFigure(t.Text) {
 				side(t.Box)
 			}
 		}
@@ -124,24 +125,24 @@ func (h *tableHeader) isOnlyUnderColumn(b doc.Box, k int) bool {
 	return under(h.columns[k]) && count(h.columns, under) == 1
 }
 
-// cheapestCut returns the middle of the widest run of minimal cost. A run that reaches into the gap from a to b
-// counts three times.
-func cheapestCut(cost []int, a, b int) (at int) {
-	least, most := slices.Min(cost), 0
+// cheapestCut returns the index in the middle of the widest run of minimal values in cost. A run that overlaps the
+// range from gapStart to gapEnd counts three times.
+func cheapestCut(cost []int, gapStart, gapEnd int) (index int) {
+	minCost, bestWidth := slices.Min(cost), 0
 	for i := 0; i < len(cost); i++ {
 		from := i
-		for i < len(cost) && cost[i] == least {
+		for i < len(cost) && cost[i] == minCost {
 			i++
 		}
 		n := i - from
-		if i > a && from < b {
+		if i > gapStart && from < gapEnd {
 			n *= 3
 		}
-		if n > most {
-			at, most = (from+i)/2, n
+		if n > bestWidth {
+			index, bestWidth = (from+i)/2, n
 		}
 	}
-	return at
+	return index
 }
 
 // distributeCell adds the words of cell c to the columns of line that they lie in. Text that overflows into the

@@ -25,15 +25,15 @@ func (r *Reader) deriveCells(spec doc.FieldSpec, rows [][]doc.Field) {
 	r.applySingleTaxRate(spec, rows)
 }
 
-// withDerivedCell returns row with the additional cell name = v, if the table has that column. The new cell takes
-// its position from the cell from.
-func withDerivedCell(spec doc.FieldSpec, row []doc.Field, name, v string, from doc.Field) []doc.Field {
+// withDerivedCell returns a table row with an additional computed cell of the given column name and value, or row
+// unchanged if the table has no such column. The new cell takes its position on the page from source.
+func withDerivedCell(spec doc.FieldSpec, row []doc.Field, name, cellValue string, source doc.Field) []doc.Field {
 	k := check.Column(spec, name)
 	if k < 0 {
 		return row
 	}
-	return check.SortCells(spec, append(row, doc.Field{Name: name, Value: v, Raw: from.Raw, Type: spec.Columns[k].Type,
-		Confidence: check.CellDerived, Method: page.Derived, Page: from.Page, Source: from.Source, Box: from.Box}))
+	return check.SortCells(spec, append(row, doc.Field{Name: name, Value: cellValue, Raw: source.Raw, Type: spec.Columns[k].Type,
+		Confidence: check.CellDerived, Method: page.Derived, Page: source.Page, Source: source.Source, Box: source.Box}))
 }
 
 var leadingDate = pattern.New(`^(?:\d{1,2}[./]\d{1,2}[./]?(?:\d{2,4})?|\d{4}-\d{2}-\d{2})\s+`)
@@ -41,7 +41,7 @@ var leadingDate = pattern.New(`^(?:\d{1,2}[./]\d{1,2}[./]?(?:\d{2,4})?|\d{4}-\d{
 // trimDescriptionPrefixes removes a leading date or sequence number from the descriptions if all of them have one.
 // Such a prefix comes from a narrow column to the left.
 func trimDescriptionPrefixes(rows [][]doc.Field) {
-	day := func(_ int, text string) string { return leadingDate.FindString(text) }
+	date := func(_ int, text string) string { return leadingDate.FindString(text) }
 	number := func(i int, text string) string {
 		word, rest, _ := strings.Cut(text, " ")
 		if strings.TrimRight(word, ".)") != strconv.Itoa(i+1) || strings.IndexFunc(rest, unicode.IsLetter) != 0 || check.HasField(rows[i], "pos") {
@@ -49,28 +49,28 @@ func trimDescriptionPrefixes(rows [][]doc.Field) {
 		}
 		return word + " "
 	}
-	for _, before := range []func(int, string) string{day, number} {
+	for _, prefixOf := range []func(int, string) string{date, number} {
 		var texts []*doc.Field
 		for i, row := range rows {
-			if f := check.Cell(row, "description"); f != nil && before(i, f.Value) != "" {
+			if f := check.Cell(row, "description"); f != nil && prefixOf(i, f.Value) != "" {
 				texts = append(texts, f)
 			}
 		}
 		for i := 0; i < len(rows) && len(rows) > 1 && len(texts) == len(rows); i++ {
-			texts[i].Value = strings.TrimPrefix(texts[i].Value, before(i, texts[i].Value))
+			texts[i].Value = strings.TrimPrefix(texts[i].Value, prefixOf(i, texts[i].Value))
 		}
 	}
 }
 
 // rowFigures returns the quantity, unit price and line total of a row, or nil for each that is missing.
-func rowFigures(row []doc.Field) (q, p, t *big.Rat) {
-	of := func(name string) *big.Rat {
+func rowFigures(row []doc.Field) (quantity, price, total *big.Rat) {
+	figure := func(name string) *big.Rat {
 		if f := check.Cell(row, name); f != nil {
 			return parseRat(f.Value)
 		}
 		return nil
 	}
-	return of("quantity"), of("unit_price"), of("line_total")
+	return figure("quantity"), figure("unit_price"), figure("line_total")
 }
 
 // deriveMissingFigure computes a row's missing quantity or unit price from the other two figures, provided that
@@ -90,8 +90,8 @@ func (r *Reader) deriveMissingFigure(spec doc.FieldSpec, rows [][]doc.Field) {
 	}
 }
 
-// fillPositions fills in the position numbers that were not read or are not printed, counting from those that were
-// read.
+// fillPositions fills in the line item numbers (column "pos") that were not read or are not printed, counting from
+// those that were read.
 func fillPositions(spec doc.FieldSpec, rows [][]doc.Field) {
 	read, next := map[int]int{}, 1
 	for i, row := range slices.Backward(rows) {
@@ -140,8 +140,8 @@ func (r *Reader) unroundPrices(rows [][]doc.Field) {
 	}
 }
 
-// applySingleTaxRate gives every row the document's tax rate if there is only one rate and the table has no tax
-// rate column.
+// applySingleTaxRate sets the document's tax rate on every line item if there is only one rate and the table has
+// no tax rate column.
 func (r *Reader) applySingleTaxRate(spec doc.FieldSpec, rows [][]doc.Field) {
 	ts := r.taxes.Find()
 	if len(ts) == 0 || hasColumn(rows, "tax_rate") || slices.ContainsFunc(ts, func(t taxes.Row) bool { return t.Rate.Value != ts[0].Rate.Value }) {

@@ -34,7 +34,8 @@ func trailingUnit(s string) string {
 	return ""
 }
 
-// parseCellValue parses the text of a cell as a canonical value of type t.
+// parseCellValue parses the text of a table cell as a canonical value of type t. It returns false if s is not such
+// a value.
 func (r *Reader) parseCellValue(t doc.FieldType, s string) (string, bool) {
 	s, h := s[strings.LastIndex(s, "=")+1:], r.page.Hints
 	if t != doc.Number {
@@ -73,8 +74,10 @@ func parseRat(s string) *big.Rat {
 // formatRat formats v with up to six decimals and no trailing zeros.
 func formatRat(v *big.Rat) string { return value.TrimZeros(v.FloatString(6)) }
 
-// isProduct reports whether q times p equals t, rounded to two decimals.
-func isProduct(q, p, t *big.Rat) bool { return mulRat(q, p).FloatString(2) == t.FloatString(2) }
+// isProduct reports whether quantity times price equals total, rounded to two decimals.
+func isProduct(quantity, price, total *big.Rat) bool {
+	return mulRat(quantity, price).FloatString(2) == total.FloatString(2)
+}
 
 func mulRat(a, b *big.Rat) *big.Rat { return new(big.Rat).Mul(a, b) }
 func divRat(a, b *big.Rat) *big.Rat { return new(big.Rat).Quo(a, b) }
@@ -103,41 +106,41 @@ func (r *Reader) cellNumbers(ps []layout.Piece) (out []cellNumber) {
 	return out
 }
 
-// addFigures adds the quantity, unit price and line total cells. It prefers candidates whose product matches, and
-// otherwise takes the first of each.
-func (m *rowBuilder) addFigures(of map[string][]layout.Piece) {
-	ps, ts := m.r.cellNumbers(netPriceFirst(of["unit_price"])), m.r.cellNumbers(of["line_total"])
-	m.splitPackSize(of["quantity"], ps, ts)
-	qs := m.r.cellNumbers(of["quantity"])
-	if len(qs) > 0 && len(ts) > 0 { // a deduction below the price is not a price
-		ps = slices.DeleteFunc(ps, func(p cellNumber) bool { return p.v.Sign()*qs[0].v.Sign()*ts[0].v.Sign() < 0 })
+// addFigures adds the quantity, unit price and line total cells to the line item being built, from the item's text
+// by column name. It prefers numbers whose product matches, and otherwise takes the first of each column.
+func (m *rowBuilder) addFigures(byColumn map[string][]layout.Piece) {
+	prices, totals := m.r.cellNumbers(netPriceFirst(byColumn["unit_price"])), m.r.cellNumbers(byColumn["line_total"])
+	m.splitPackSize(byColumn["quantity"], prices, totals)
+	quantities := m.r.cellNumbers(byColumn["quantity"])
+	if len(quantities) > 0 && len(totals) > 0 { // a deduction below the price is not a price
+		prices = slices.DeleteFunc(prices, func(p cellNumber) bool { return p.v.Sign()*quantities[0].v.Sign()*totals[0].v.Sign() < 0 })
 	}
-	if len(ps) == 0 {
-		ps = m.labelledPrice()
+	if len(prices) == 0 {
+		prices = m.labelledPrice()
 	}
-	chosen, sure := m.findProduct(qs, ps, ts), check.CellProven
+	chosen, confidence := m.findProduct(quantities, prices, totals), check.CellProven
 	if chosen == nil {
-		chosen, sure = []cellNumber{firstOrZero(qs), firstOrZero(ps), firstOrZero(ts)}, check.CellSure
+		chosen, confidence = []cellNumber{firstOrZero(quantities), firstOrZero(prices), firstOrZero(totals)}, check.CellSure
 		if isMisreadOne(chosen[0], chosen[1], chosen[2]) {
 			chosen[0].v = big.NewRat(1, 1)
 		}
 	}
 	for i, name := range []string{"quantity", "unit_price"} {
 		if n := chosen[i]; n.v != nil {
-			m.addCell(name, formatRat(n.v), n.p, sure)
+			m.addCell(name, formatRat(n.v), n.p, confidence)
 		}
 	}
 	if t := chosen[2]; t.v != nil {
-		if c := m.addCell("line_total", t.v.FloatString(2), t.p, sure); sure == check.CellProven && !isProduct(chosen[0].v, chosen[1].v, t.v) {
+		if c := m.addCell("line_total", t.v.FloatString(2), t.p, confidence); confidence == check.CellProven && !isProduct(chosen[0].v, chosen[1].v, t.v) {
 			c.Checks = append(c.Checks, check.Product)
 		}
 	}
 }
 
-// isMisreadOne reports whether the quantity q is a low-confidence 7 while the price p equals the total t. OCR
+// isMisreadOne reports whether a line item's quantity is a low-confidence 7 while its price equals its total. OCR
 // tends to read 1 as 7.
-func isMisreadOne(q, p, t cellNumber) bool {
-	return q.v != nil && p.v != nil && t.v != nil && q.p.Text == "7" && q.p.Row.ConfOf(q.p.At) < value.CertainWord && p.v.Cmp(t.v) == 0
+func isMisreadOne(quantity, price, total cellNumber) bool {
+	return quantity.v != nil && price.v != nil && total.v != nil && quantity.p.Text == "7" && quantity.p.Row.ConfOf(quantity.p.At) < value.CertainWord && price.v.Cmp(total.v) == 0
 }
 
 func firstOrZero(ns []cellNumber) cellNumber {
@@ -149,24 +152,24 @@ func firstOrZero(ns []cellNumber) cellNumber {
 
 // findProduct returns a quantity, price and total from the candidates such that quantity times price gives the
 // total, or nil. It allows for discounts and for a missed decimal separator.
-func (m *rowBuilder) findProduct(qs, ps, ts []cellNumber) []cellNumber {
-	if len(qs) == 0 || len(ps) == 0 || len(ts) == 0 {
+func (m *rowBuilder) findProduct(quantities, prices, totals []cellNumber) []cellNumber {
+	if len(quantities) == 0 || len(prices) == 0 || len(totals) == 0 {
 		return nil
 	}
-	for _, q := range qs {
-		for _, p := range ps {
-			if k := slices.IndexFunc(ts, func(t cellNumber) bool { return isProduct(q.v, p.v, t.v) }); k >= 0 {
-				return []cellNumber{q, p, ts[k]}
+	for _, q := range quantities {
+		for _, p := range prices {
+			if k := slices.IndexFunc(totals, func(t cellNumber) bool { return isProduct(q.v, p.v, t.v) }); k >= 0 {
+				return []cellNumber{q, p, totals[k]}
 			}
 		}
 	}
-	for _, t := range ts { // the discount may be in the total's column
-		if m.isAdjustedProduct(qs[0].v, ps[0].v, t.v) {
-			return []cellNumber{qs[0], ps[0], t}
+	for _, t := range totals { // the discount may be in the total's column
+		if m.isAdjustedProduct(quantities[0].v, prices[0].v, t.v) {
+			return []cellNumber{quantities[0], prices[0], t}
 		}
 	}
 	for _, i := range []int{1, 0, 2} { // a missed decimal separator: 1250 for 12,50
-		x := []cellNumber{qs[0], ps[0], ts[0]}
+		x := []cellNumber{quantities[0], prices[0], totals[0]}
 		digits, _ := value.Counts(x[i].p.Text)
 		for n := 0; n < priceDigits && digits > 2 && !strings.ContainsAny(x[i].p.Text, ".,"); n++ {
 			if x[i].v = divRat(x[i].v, big.NewRat(10, 1)); isProduct(x[0].v, x[1].v, x[2].v) {
@@ -177,40 +180,40 @@ func (m *rowBuilder) findProduct(qs, ps, ts []cellNumber) []cellNumber {
 	return nil
 }
 
-// isAdjustedProduct reports whether q times p gives t once another figure on the item's line is applied: a
-// discount or tax percentage, or a price basis of 10, 100 or 1000 units.
-func (m *rowBuilder) isAdjustedProduct(q, p, t *big.Rat) bool {
+// isAdjustedProduct reports whether quantity times price equals total once another figure on the item's line is
+// applied: a discount or tax percentage, or a price basis of 10, 100 or 1000 units.
+func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 	hundred := big.NewRat(100, 1)
 	for _, tok := range m.it.anchorLine().row.Tokens {
-		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && isProduct(q, divRat(p, parseRat(tok.Text)), t) {
+		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && isProduct(quantity, divRat(price, parseRat(tok.Text)), total) {
 			return true
 		}
 		v, ok := value.CanonicalPercent(strings.Trim(tok.Text, "()[]-–−"), m.r.page.Hints)
 		percent := parseRat(v)
-		if !ok || !isFigure(tok.Text) || percent == nil || percent.Sign() <= 0 || percent.Cmp(hundred) >= 0 || percent.Cmp(q) == 0 && !strings.Contains(tok.Text, "%") {
+		if !ok || !isFigure(tok.Text) || percent == nil || percent.Sign() <= 0 || percent.Cmp(hundred) >= 0 || percent.Cmp(quantity) == 0 && !strings.Contains(tok.Text, "%") {
 			continue
 		}
-		part := mulRat(p, divRat(percent, hundred))
-		if isProduct(q, new(big.Rat).Sub(p, part), t) || isProduct(q, new(big.Rat).Add(p, part), t) {
+		part := mulRat(price, divRat(percent, hundred))
+		if isProduct(quantity, new(big.Rat).Sub(price, part), total) || isProduct(quantity, new(big.Rat).Add(price, part), total) {
 			return true
 		}
 	}
 	return false
 }
 
-// splitPackSize separates a quantity from the pack size that follows it ("8 12,5 l"), if the first number times
-// the price gives the total.
-func (m *rowBuilder) splitPackSize(qs []layout.Piece, ps, ts []cellNumber) {
-	if len(qs) == 0 || len(ps) == 0 || len(ts) == 0 {
+// splitPackSize separates the first quantity from a pack size that follows it ("8 12,5 l"), if the first number
+// times the price equals the total. It modifies quantities in place.
+func (m *rowBuilder) splitPackSize(quantities []layout.Piece, prices, totals []cellNumber) {
+	if len(quantities) == 0 || len(prices) == 0 || len(totals) == 0 {
 		return
 	}
-	count, size := splitPiece(qs[0], 1)
-	if q, s := m.r.parseFigure(count.Text), packSize.FindStringSubmatch(size.Text); q != nil && s != nil && (isProduct(q, ps[0].v, ts[0].v) || m.isAdjustedProduct(q, ps[0].v, ts[0].v)) {
+	count, size := splitPiece(quantities[0], 1)
+	if q, s := m.r.parseFigure(count.Text), packSize.FindStringSubmatch(size.Text); q != nil && s != nil && (isProduct(q, prices[0].v, totals[0].v) || m.isAdjustedProduct(q, prices[0].v, totals[0].v)) {
 		if s[2] == "1" {
 			s[2] = "l"
 		}
 		size.Text = s[1] + " " + s[2]
-		qs[0], m.pack = count, size
+		quantities[0], m.pack = count, size
 	}
 }
 
@@ -228,9 +231,9 @@ func (m *rowBuilder) labelledPrice() []cellNumber {
 
 // netPriceFirst strips the keys from prices such as "Gross: 65.00, Discount: 5.00, Net: 60.00" and reorders them.
 // The net price comes first, discounts are dropped, and a price basis ("3 pcs") comes last.
-func netPriceFirst(ps []layout.Piece) []layout.Piece {
+func netPriceFirst(prices []layout.Piece) []layout.Piece {
 	var net, rest, last []layout.Piece
-	for _, p := range ps {
+	for _, p := range prices {
 		key, text, ok := splitKey(strings.NewReplacer("(", "", ")", "").Replace(p.Text))
 		if ok {
 			p.Text = text

@@ -40,22 +40,23 @@ const (
 	laterLineWeight = 0.9 // weight of a label on a later header line, so the first line wins
 )
 
-// headerAt returns the table header that row i belongs to, if any.
-func (r *Reader) headerAt(spec doc.FieldSpec, x *page.LabelIndex, i int) (*tableHeader, bool) {
+// headerAt returns the header of the table spec that the row at index i belongs to, or false if the row is not
+// such a header. labels indexes the table's column labels.
+func (r *Reader) headerAt(spec doc.FieldSpec, labels *page.LabelIndex, i int) (*tableHeader, bool) {
 	rw := r.page.Layout.Rows[i]
 	if len(rw.Tokens) > maxHeaderWords || r.page.AmountsOn(rw) > 0 {
 		return nil, false
 	}
-	ms := reliableLabels(x, rw)
+	ms := reliableLabels(labels, rw)
 	if !matchesSeveralColumns(ms) {
 		return nil, false
 	}
 	h := &tableHeader{spec: spec, page: rw.Page, last: i}
 	h.mergeRow(rw, ms, true)
-	r.extendUp(h, x)
-	r.extendDown(h, x)
+	r.extendUp(h, labels)
+	r.extendDown(h, labels)
 	for _, c := range h.columns { // a label may be broken across lines
-		for _, l := range x.Exact[value.Squash(c.words)] {
+		for _, l := range labels.Exact[value.Squash(c.words)] {
 			h.recordMatch(c, page.LabelMatch{Label: l, Sim: 1, Edge: true})
 		}
 	}
@@ -64,13 +65,13 @@ func (r *Reader) headerAt(spec doc.FieldSpec, x *page.LabelIndex, i int) (*table
 }
 
 // reliableLabels returns the label matches in rw, except inexact matches of short labels.
-func reliableLabels(x *page.LabelIndex, rw *layout.Row) []page.LabelMatch {
-	return slices.DeleteFunc(x.InCells(rw), func(m page.LabelMatch) bool { return m.Sim < 1 && len(m.Form) < 7 })
+func reliableLabels(labels *page.LabelIndex, rw *layout.Row) []page.LabelMatch {
+	return slices.DeleteFunc(labels.InCells(rw), func(m page.LabelMatch) bool { return m.Sim < 1 && len(m.Form) < 7 })
 }
 
-// matchesSeveralColumns reports whether ms match more than one column.
-func matchesSeveralColumns(ms []page.LabelMatch) bool {
-	return slices.ContainsFunc(ms, func(m page.LabelMatch) bool { return m.Field != ms[0].Field })
+// matchesSeveralColumns reports whether the label matches in a header row refer to more than one table column.
+func matchesSeveralColumns(matches []page.LabelMatch) bool {
+	return slices.ContainsFunc(matches, func(m page.LabelMatch) bool { return m.Field != matches[0].Field })
 }
 
 // recordMatch records in c that its heading matches the label m, keeping the best score per column name.
@@ -89,22 +90,22 @@ func (h *tableHeader) sortColumns() {
 	slices.SortFunc(h.columns, func(a, b column) int { return a.x0 + a.x1 - b.x0 - b.x1 })
 }
 
-// mergeRow merges the headings in rw into the columns that they overlap. Any other heading becomes a new column if
-// it matches a label or first is true.
-func (h *tableHeader) mergeRow(rw *layout.Row, ms []page.LabelMatch, first bool) {
-	for _, at := range forms.SplitHeadings(rw, ms) {
+// mergeRow merges the headings in rw into the header columns that they overlap. matches are the column labels
+// found in rw. Any other heading becomes a new column if it matches a label or keepUnlabelled is true.
+func (h *tableHeader) mergeRow(rw *layout.Row, matches []page.LabelMatch, keepUnlabelled bool) {
+	for _, at := range forms.SplitHeadings(rw, matches) {
 		box := rw.BoxOf(at)
 		u := column{x0: box[0], x1: box[2], words: rw.TextOf(at), named: map[string]float64{}}
-		for _, m := range ms {
+		for _, m := range matches {
 			if m.At.From >= at.From && m.At.From < at.To {
 				h.recordMatch(u, m)
 			}
 		}
 		var best *column
-		most := minOverlap
+		bestOverlap := minOverlap
 		for i, c := range h.columns {
-			if o := float64(min(u.x1, c.x1)-max(u.x0, c.x0)) / float64(max(1, min(box.W(), c.x1-c.x0))); o > most {
-				best, most = &h.columns[i], o
+			if o := float64(min(u.x1, c.x1)-max(u.x0, c.x0)) / float64(max(1, min(box.W(), c.x1-c.x0))); o > bestOverlap {
+				best, bestOverlap = &h.columns[i], o
 			}
 		}
 		if best != nil {
@@ -112,7 +113,7 @@ func (h *tableHeader) mergeRow(rw *layout.Row, ms []page.LabelMatch, first bool)
 			for name, w := range u.named {
 				best.named[name] = max(best.named[name], w*laterLineWeight)
 			}
-		} else if first || len(u.named) > 0 {
+		} else if keepUnlabelled || len(u.named) > 0 {
 			h.columns = append(h.columns, u)
 		}
 	}
@@ -120,7 +121,7 @@ func (h *tableHeader) mergeRow(rw *layout.Row, ms []page.LabelMatch, first bool)
 
 // extendUp merges the words directly above the header into its columns. It adds columns only if the upper row
 // overlaps the header so much that both form one row.
-func (r *Reader) extendUp(h *tableHeader, x *page.LabelIndex) {
+func (r *Reader) extendUp(h *tableHeader, labels *page.LabelIndex) {
 	for i := h.last - 1; i >= max(0, h.last-2); i-- {
 		rw, under := r.page.Layout.Rows[i], r.page.Layout.Rows[i+1]
 		if rw.Page != h.page || value.HasDigit(rw.Text) || under.Box[1]-rw.Box[3] > r.page.Layout.Heights[h.page]/2 || len(rw.Cells) > len(h.columns) || len(rw.Tokens) > 8 || strings.Contains(rw.Text, ":") {
@@ -128,14 +129,14 @@ func (r *Reader) extendUp(h *tableHeader, x *page.LabelIndex) {
 		}
 		var ms []page.LabelMatch
 		if layout.Overlap(rw.Box, under.Box) > sameRow {
-			ms = reliableLabels(x, rw)
+			ms = reliableLabels(labels, rw)
 		}
 		h.mergeRow(rw, ms, false)
 	}
 }
 
 // extendDown merges the following rows of a multi-line header into h.
-func (r *Reader) extendDown(h *tableHeader, x *page.LabelIndex) {
+func (r *Reader) extendDown(h *tableHeader, labels *page.LabelIndex) {
 	height, first := r.page.Layout.Heights[h.page], r.page.Layout.Rows[h.last]
 	bottom := first.Box[3]
 	for _, b := range r.page.Layout.Below(first, maxHeaderRows) {
@@ -144,12 +145,12 @@ func (r *Reader) extendDown(h *tableHeader, x *page.LabelIndex) {
 		if gap > height*6/5 || r.page.AmountsOn(b) > 0 || d > 3 || len(b.Tokens) > maxHeaderWords {
 			return
 		}
-		ms := reliableLabels(x, b)
-		whole := count(ms, func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == b.CellOf(m.At.From) })
-		if gap > height*4/5 && whole < len(b.Cells) { // at this distance, only labels continue the header
+		ms := reliableLabels(labels, b)
+		fullMatches := count(ms, func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == b.CellOf(m.At.From) })
+		if gap > height*4/5 && fullMatches < len(b.Cells) { // at this distance, only labels continue the header
 			return
 		}
-		if whole == 0 && !matchesSeveralColumns(ms) {
+		if fullMatches == 0 && !matchesSeveralColumns(ms) {
 			ms = nil
 			if tight := gap <= -height/8 && len(b.Tokens) <= 3*len(b.Cells) && d == 0; !tight {
 				if b.Index > h.last+1 {

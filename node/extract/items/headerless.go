@@ -12,7 +12,7 @@ import (
 
 // readHeaderlessTable reads line items without a header: at least two aligned rows, each with a text and three
 // figures, two of which multiply to the third. The positions of the figures define the columns.
-func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, changes map[int]bool) [][]doc.Field {
+func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]bool) [][]doc.Field {
 	if !hasFigureColumns(spec) || check.Column(spec, "description") < 0 {
 		return nil
 	}
@@ -44,12 +44,12 @@ func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, changes map[int]bool) [
 		return nil
 	}
 	h.sortColumns()
-	rows, _ := r.readTableRows(h, changes)
+	rows, _ := r.readTableRows(h, adjustmentRows)
 	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return !check.HasField(row, "quantity") })
 }
 
-// alignsWithColumns reports whether the boxes from productRow align with the columns of h: figures at either edge,
-// and the text at its left edge.
+// alignsWithColumns reports whether the boxes of a row's quantity, unit price, total and text align with the
+// columns of h, within twice the text height: figures at either edge, and the text at its left edge.
 func (h *tableHeader) alignsWithColumns(boxes [4]doc.Box, height int) bool {
 	for i, b := range boxes {
 		if value.Abs(b[0]-h.columns[i].x0) > 2*height && (i == 3 || value.Abs(b[2]-h.columns[i].x1) > 2*height) {
@@ -59,8 +59,8 @@ func (h *tableHeader) alignsWithColumns(boxes [4]doc.Box, height int) bool {
 	return true
 }
 
-// productRow returns the boxes of a quantity, a unit price, their product and the longest text in rw. ok is false
-// if the row has no such product.
+// productRow returns the boxes of a quantity, a unit price, their product and the longest text in rw, in that
+// order. ok is false if the row has no three numbers that multiply in this way.
 func (r *Reader) productRow(rw *layout.Row) (boxes [4]doc.Box, ok bool) {
 	if len(rw.Tokens) > maxHeaderWords || countFigures(rw) < 3 || r.page.AmountsOn(rw) < 2 {
 		return boxes, false

@@ -47,23 +47,24 @@ func (r *Reader) Entries() [][]doc.Field {
 	return *r.entries
 }
 
-// Table extracts the table field spec: a tax table by its arithmetic, and any other table by its header. changes
-// holds the indexes of the rows with document-level discounts and charges, which are left out.
-func (r *Reader) Table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
+// Table extracts the table field spec: a tax table by its arithmetic, and any other table by its header.
+// adjustmentRows holds the indexes of the rows with document-level discounts and charges, which are left out. It
+// returns false if it finds no rows.
+func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Field, bool) {
 	if spec.Hint == "taxes" {
 		return r.taxes.Table(spec)
 	}
-	x := page.IndexLabels(page.LabelsOf(spec.Columns))
+	labels := page.IndexLabels(page.LabelsOf(spec.Columns))
 	var tables [][][]doc.Field
 	for i := 0; i < len(r.page.Layout.Rows); i++ {
-		if h, ok := r.headerAt(spec, x, i); ok {
-			rows, next := r.readTableRows(h, changes)
+		if h, ok := r.headerAt(spec, labels, i); ok {
+			rows, next := r.readTableRows(h, adjustmentRows)
 			tables, i = append(tables, rows), next-1
 		}
 	}
 	rows := dropSummaryTables(tables)
 	if len(rows) == 0 {
-		rows = r.readHeaderlessTable(spec, changes)
+		rows = r.readHeaderlessTable(spec, adjustmentRows)
 	}
 	if len(rows) == 0 {
 		rows = r.readSummedList(spec)
@@ -75,11 +76,13 @@ func (r *Reader) Table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, boo
 	return f, ok
 }
 
-// readTableRows reads the table below the header h. next is the row index at which to look for the next table.
-func (r *Reader) readTableRows(h *tableHeader, changes map[int]bool) (rows [][]doc.Field, next int) {
+// readTableRows reads the line items below the table header h, skipping the rows whose indexes are in
+// adjustmentRows (document-level discounts and charges). next is the row index at which to look for the next
+// table.
+func (r *Reader) readTableRows(h *tableHeader, adjustmentRows map[int]bool) (rows [][]doc.Field, next int) {
 	body, next := r.bodyRows(h)
 	for _, it := range r.parseItems(h, body) {
-		if cells := r.itemRow(h, it); len(cells) > 1 && !changes[it.anchorLine().row.Index] {
+		if cells := r.itemRow(h, it); len(cells) > 1 && !adjustmentRows[it.anchorLine().row.Index] {
 			rows = append(rows, cells)
 		}
 	}
@@ -121,15 +124,15 @@ type item struct {
 // anchorLine returns the line with the item's amount.
 func (it item) anchorLine() tableLine { return it.lines[it.anchor] }
 
-// columnPieces returns the content of column c, line by line. If anchored is true, the amount's line comes first
-// and other lines contribute only whole cells.
-func (it item) columnPieces(c int, anchored bool) (out []layout.Piece) {
-	if anchored {
-		out = slices.Clone(it.anchorLine().piecesIn(c))
+// columnPieces returns the line item's text in the column at index col, line by line. If amountLineFirst is true,
+// the line with the item's amount comes first and other lines contribute only whole cells.
+func (it item) columnPieces(col int, amountLineFirst bool) (out []layout.Piece) {
+	if amountLineFirst {
+		out = slices.Clone(it.anchorLine().piecesIn(col))
 	}
 	for i, l := range it.lines {
-		for _, p := range l.piecesIn(c) {
-			if !anchored || i != it.anchor && p.Whole() {
+		for _, p := range l.piecesIn(col) {
+			if !amountLineFirst || i != it.anchor && p.Whole() {
 				out = append(out, p)
 			}
 		}
@@ -151,62 +154,63 @@ func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row) []item {
 		return nil
 	}
 	lines = r.splitBodyRows(h, r.dropSectionTitles(rows, anchored), func(rw *layout.Row) bool { return anchored[rw] })
-	g := r.rolesFromHeader(h, lines)
-	its := r.splitIntoItems(lines, g)
-	if better := r.rolesFromArithmetic(h, its, g); better != g {
-		if again := r.splitIntoItems(lines, better); len(again) > 0 {
-			g, its = better, again
+	roles := r.rolesFromHeader(h, lines)
+	items := r.splitIntoItems(lines, roles)
+	if better := r.rolesFromArithmetic(h, items, roles); better != roles {
+		if resplit := r.splitIntoItems(lines, better); len(resplit) > 0 {
+			roles, items = better, resplit
 		}
 	}
-	its = r.dropNonItems(its, g)
-	r.assignRoles(h, its, g)
-	return its
+	items = r.dropNonItems(items, roles)
+	r.assignRoles(h, items, roles)
+	return items
 }
 
 // dropNonItems removes entries that have an amount but are not items, such as discounts. If most items have a
 // quantity or price, an entry with neither and without a position number is a surcharge or note, unless the items
 // add up to a total only with it.
-func (r *Reader) dropNonItems(its []item, g columnRoles) []item {
-	rest := slices.DeleteFunc(slices.Clone(its), func(it item) bool { return r.isAllowanceOrCharge(it.anchorLine(), g) })
-	if g.total < 0 || len(rest) == 0 {
-		return its
+func (r *Reader) dropNonItems(items []item, roles columnRoles) []item {
+	rest := slices.DeleteFunc(slices.Clone(items), func(it item) bool { return r.isAllowanceOrCharge(it.anchorLine(), roles) })
+	if roles.total < 0 || len(rest) == 0 {
+		return items
 	}
 	full := slices.DeleteFunc(slices.Clone(rest), func(it item) bool {
 		ls := it.lines[:it.anchor+1]
-		return !r.hasFigureIn(g.quantity, ls...) && !r.hasFigureIn(g.price, ls...) && !hasPositionNumber(g.pos, it.lines...)
+		return !r.hasFigureIn(roles.quantity, ls...) && !r.hasFigureIn(roles.price, ls...) && !hasPositionNumber(roles.pos, it.lines...)
 	})
-	if 2*len(full) < len(rest) || len(full) < len(rest) && r.addUpToTotal(rest, g) && !r.addUpToTotal(full, g) {
+	if 2*len(full) < len(rest) || len(full) < len(rest) && r.addUpToTotal(rest, roles) && !r.addUpToTotal(full, roles) {
 		return rest
 	}
 	return full
 }
 
-// isAllowanceOrCharge reports whether l is a discount or surcharge on the lines above: it is named as one outside
-// the price column, and lacks a price or quantity.
-func (r *Reader) isAllowanceOrCharge(l tableLine, g columnRoles) bool {
+// isAllowanceOrCharge reports whether the table line l is a discount or surcharge on the lines above: it is named
+// as one outside the price column, and lacks a price or quantity.
+func (r *Reader) isAllowanceOrCharge(l tableLine, roles columnRoles) bool {
 	for c := range l.cells {
-		if c != g.pos && c != g.price && len(l.cells[c]) > 0 && taxes.Adjusts(l.cells[c][0].Text) {
-			return !r.hasFigureIn(g.price, l) || !r.hasFigureIn(g.quantity, l)
+		if c != roles.pos && c != roles.price && len(l.cells[c]) > 0 && taxes.Adjusts(l.cells[c][0].Text) {
+			return !r.hasFigureIn(roles.price, l) || !r.hasFigureIn(roles.quantity, l)
 		}
 	}
 	return false
 }
 
-// addUpToTotal reports whether the amounts of its add up to an amount that is labelled as a total.
-func (r *Reader) addUpToTotal(its []item, g columnRoles) bool {
+// addUpToTotal reports whether the amounts of the line items add up to an amount that is labelled as a total on
+// the page.
+func (r *Reader) addUpToTotal(items []item, roles columnRoles) bool {
 	var sum int64
-	for _, it := range its {
-		if ns := r.cellNumbers(it.columnPieces(g.total, true)); len(ns) > 0 {
+	for _, it := range items {
+		if ns := r.cellNumbers(it.columnPieces(roles.total, true)); len(ns) > 0 {
 			sum += value.Hundredths(ns[0].v.FloatString(2))
 		}
 	}
 	return r.labelledTotals()[sum]
 }
 
-// count returns the number of elements of list that satisfy is.
-func count[T any](list []T, is func(T) bool) (n int) {
+// count returns the number of elements of list for which match returns true.
+func count[T any](list []T, match func(T) bool) (n int) {
 	for _, x := range list {
-		if is(x) {
+		if match(x) {
 			n++
 		}
 	}

@@ -19,20 +19,21 @@ type columnRoles struct {
 	pos, text, quantity, price, rate, total int
 }
 
-// rolesFromHeader assigns column roles by their headings. A figure column must also contain figures.
+// rolesFromHeader determines from the headings which table columns hold the position, description, quantity,
+// price, tax rate and total. A numeric column must also contain numbers in lines.
 func (r *Reader) rolesFromHeader(h *tableHeader, lines []tableLine) columnRoles {
 	lines = lines[:min(len(lines), maxBandRows)]
 	figures := func(c int) int { return count(lines, func(l tableLine) bool { return r.hasFigureIn(c, l) }) }
 	amounts := func(c int) int { return count(lines, func(l tableLine) bool { return r.hasAmount(l, c) }) }
 	taken := map[int]bool{}
 	best := func(name string, share func(c int) float64) int {
-		found, most := -1, 0.0
+		found, bestScore := -1, 0.0
 		for c, col := range h.columns {
 			if col.named[name] == 0 || taken[c] {
 				continue
 			}
-			if w := col.named[name] * share(c); w > 0 && w >= most {
-				found, most = c, w
+			if w := col.named[name] * share(c); w > 0 && w >= bestScore {
+				found, bestScore = c, w
 			}
 		}
 		taken[found] = true
@@ -40,21 +41,21 @@ func (r *Reader) rolesFromHeader(h *tableHeader, lines []tableLine) columnRoles 
 	}
 	all := func(int) float64 { return 1 }
 	some := func(c int) float64 { return float64(min(figures(c), 1)) }
-	g := columnRoles{pos: best("pos", all), text: best("description", all)}
-	g.total = best("line_total", func(c int) float64 { return float64(amounts(c)) }) // amounts in a second currency are on some rows only
-	g.price, g.quantity = best("unit_price", some), best("quantity", some)
-	g.rate = best("tax_rate", func(c int) float64 { // "VAT" can head rates or tax amounts
+	roles := columnRoles{pos: best("pos", all), text: best("description", all)}
+	roles.total = best("line_total", func(c int) float64 { return float64(amounts(c)) }) // amounts in a second currency are on some rows only
+	roles.price, roles.quantity = best("unit_price", some), best("quantity", some)
+	roles.rate = best("tax_rate", func(c int) float64 { // "VAT" can head rates or tax amounts
 		rates := count(lines, func(l tableLine) bool {
 			return hasPercentIn(l, c) || l.anyPiece(c, func(p layout.Piece) bool { return r.parseTaxRate(p.Text) != "" })
 		})
 		return float64(rates) / float64(max(figures(c), rates, 1))
 	})
-	for c := len(h.columns) - 1; g.total < 0 && c >= 0; c-- { // no heading for the totals: take the rightmost amounts
+	for c := len(h.columns) - 1; roles.total < 0 && c >= 0; c-- { // no heading for the totals: take the rightmost amounts
 		if !taken[c] && amounts(c) > 0 {
-			g.total = c
+			roles.total = c
 		}
 	}
-	return g
+	return roles
 }
 
 // Limits of the role search: the columns considered and the items sampled.
@@ -72,33 +73,34 @@ const (
 	leastFit     = 0.1  // score of a column with no valid value; its heading still counts
 )
 
-// rolesFromArithmetic tries all assignments of the quantity, price and total columns and returns the one that
-// scores best by matching products and headings.
-func (r *Reader) rolesFromArithmetic(h *tableHeader, its []item, g columnRoles) columnRoles {
+// rolesFromArithmetic determines which table columns hold the quantity, price and total. It tries all assignments,
+// starting from roles, and returns the one that scores best by matching headings and by quantity times price
+// equalling the total.
+func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnRoles) columnRoles {
 	if !hasFigureColumns(h.spec) {
-		return g
+		return roles
 	}
-	its = its[:min(len(its), maxSampledItems)]
+	items = items[:min(len(items), maxSampledItems)]
 	var columns []int
 	values := make([][][]float64, len(h.columns)) // by column and item
 	for c := range h.columns {
-		for _, it := range its {
+		for _, it := range items {
 			values[c] = append(values[c], toFloats(r.cellNumbers(it.columnPieces(c, true))))
 		}
 		n := count(values[c], func(v []float64) bool { return len(v) > 0 })
-		if n*3 >= len(its) && n > 0 && c != g.pos && c != g.text && c != g.rate && !isPercentColumn(its, c) && len(columns) < maxFigureColumns {
+		if n*3 >= len(items) && n > 0 && c != roles.pos && c != roles.text && c != roles.rate && !isPercentColumn(items, c) && len(columns) < maxFigureColumns {
 			columns = append(columns, c)
 		}
 	}
-	best, most := g, h.scoreRoles(values, g)+usualOrder
-	for _, g.quantity = range columns {
-		for _, g.price = range columns {
-			for _, g.total = range columns {
-				if g.quantity == g.price || g.price == g.total || g.quantity == g.total {
+	best, bestScore := roles, h.scoreRoles(values, roles)+usualOrder
+	for _, roles.quantity = range columns {
+		for _, roles.price = range columns {
+			for _, roles.total = range columns {
+				if roles.quantity == roles.price || roles.price == roles.total || roles.quantity == roles.total {
 					continue
 				}
-				if f := h.scoreRoles(values, g); f > most {
-					best, most = g, f
+				if f := h.scoreRoles(values, roles); f > bestScore {
+					best, bestScore = roles, f
 				}
 			}
 		}
@@ -113,9 +115,10 @@ func hasFigureColumns(spec doc.FieldSpec) bool {
 	return !slices.ContainsFunc(figureColumns, func(name string) bool { return check.Column(spec, name) < 0 })
 }
 
-// scoreRoles scores how well the headings and the arithmetic agree with the assignment g.
-func (h *tableHeader) scoreRoles(values [][][]float64, g columnRoles) (score float64) {
-	for i, c := range []int{g.quantity, g.price, g.total} {
+// scoreRoles scores how well a choice of quantity, price and total columns agrees with the table's headings and
+// arithmetic; higher is better. values holds the candidate numbers by column and item.
+func (h *tableHeader) scoreRoles(values [][][]float64, roles columnRoles) (score float64) {
+	for i, c := range []int{roles.quantity, roles.price, roles.total} {
 		if c < 0 {
 			continue
 		}
@@ -126,24 +129,24 @@ func (h *tableHeader) scoreRoles(values [][][]float64, g columnRoles) (score flo
 			score -= slices.Max(slices.Collect(maps.Values(named)))
 		}
 	}
-	if g.quantity < 0 || g.price < 0 || g.total < 0 {
+	if roles.quantity < 0 || roles.price < 0 || roles.total < 0 {
 		return score
 	}
-	if g.total > g.price && g.total > g.quantity {
+	if roles.total > roles.price && roles.total > roles.quantity {
 		score += amountLast
 	}
-	if g.quantity < g.price {
+	if roles.quantity < roles.price {
 		score += usualOrder
 	}
-	held, all := 0, 0
-	for i, ts := range values[g.total] {
-		if qs, ps := values[g.quantity][i], values[g.price][i]; anyProduct(qs, ps, ts) {
-			held, all = held+1, all+1
+	matching, all := 0, 0
+	for i, ts := range values[roles.total] {
+		if qs, ps := values[roles.quantity][i], values[roles.price][i]; anyProduct(qs, ps, ts) {
+			matching, all = matching+1, all+1
 		} else if len(qs)*len(ps)*len(ts) > 0 {
 			all++
 		}
 	}
-	return score + productsHold*float64(held)/float64(max(all, 1))
+	return score + productsHold*float64(matching)/float64(max(all, 1))
 }
 
 // toFloats converts ns to float64, so that many products can be tested quickly.
@@ -158,11 +161,11 @@ func toFloats(ns []cellNumber) (out []float64) {
 // halfCent is the tolerance between a product and its rounded amount, including floating-point error.
 const halfCent = 0.00501
 
-// anyProduct reports whether some quantity in qs times some price in ps equals a total in ts, within halfCent.
-func anyProduct(qs, ps, ts []float64) bool {
-	for _, q := range qs {
-		for _, p := range ps {
-			if slices.ContainsFunc(ts, func(t float64) bool { return math.Abs(q*p-t) < halfCent }) {
+// anyProduct reports whether some quantity times some price equals one of the totals, within half a cent.
+func anyProduct(quantities, prices, totals []float64) bool {
+	for _, q := range quantities {
+		for _, p := range prices {
+			if slices.ContainsFunc(totals, func(t float64) bool { return math.Abs(q*p-t) < halfCent }) {
 				return true
 			}
 		}
@@ -170,21 +173,21 @@ func anyProduct(qs, ps, ts []float64) bool {
 	return false
 }
 
-func hasPercentIn(l tableLine, c int) bool {
-	return l.anyPiece(c, func(p layout.Piece) bool { return strings.Contains(p.Text, "%") })
+func hasPercentIn(l tableLine, col int) bool {
+	return l.anyPiece(col, func(p layout.Piece) bool { return strings.Contains(p.Text, "%") })
 }
 
-// isPercentColumn reports whether at least half of the items have a percentage in column c.
-func isPercentColumn(its []item, c int) bool {
-	return 2*count(its, func(it item) bool { return hasPercentIn(it.anchorLine(), c) }) >= len(its)
+// isPercentColumn reports whether at least half of the line items have a percentage in the column at index col.
+func isPercentColumn(items []item, col int) bool {
+	return 2*count(items, func(it item) bool { return hasPercentIn(it.anchorLine(), col) }) >= len(items)
 }
 
-// assignRoles sets the role of each column in h: first the figure columns from g, then the others in order of how
-// well their heading and content match.
-func (r *Reader) assignRoles(h *tableHeader, its []item, g columnRoles) {
+// assignRoles records in each column of h which column of the document type it holds: first the numeric columns
+// from roles, then the others in order of how well their heading and content match.
+func (r *Reader) assignRoles(h *tableHeader, items []item, roles columnRoles) {
 	for c, col := range slices.Backward(h.columns) {
-		if g.rate < 0 && c != g.quantity && c != g.price && c != g.total && len(col.named) == 0 && isPercentColumn(its, c) && !discountKey.MatchString(col.words) {
-			g.rate = c
+		if roles.rate < 0 && c != roles.quantity && c != roles.price && c != roles.total && len(col.named) == 0 && isPercentColumn(items, c) && !discountKey.MatchString(col.words) {
+			roles.rate = c
 		}
 	}
 	type option struct {
@@ -196,24 +199,25 @@ func (r *Reader) assignRoles(h *tableHeader, its []item, g columnRoles) {
 	for c, col := range h.columns {
 		for _, spec := range h.spec.Columns {
 			if w := col.named[spec.Name]; w > 0 {
-				others = append(others, option{c, spec.Name, w * r.scoreContent(spec, its, c)})
+				others = append(others, option{c, spec.Name, w * r.scoreContent(spec, items, c)})
 			}
 		}
 	}
 	slices.SortStableFunc(others, func(a, b option) int { return cmp.Compare(b.fit, a.fit) })
 	given := map[string]bool{}
-	for _, o := range append([]option{{g.quantity, "quantity", 0}, {g.price, "unit_price", 0}, {g.total, "line_total", 0}, {g.rate, "tax_rate", 0}}, others...) {
+	for _, o := range append([]option{{roles.quantity, "quantity", 0}, {roles.price, "unit_price", 0}, {roles.total, "line_total", 0}, {roles.rate, "tax_rate", 0}}, others...) {
 		if o.column >= 0 && h.columns[o.column].role == "" && !given[o.role] && check.Column(h.spec, o.role) >= 0 {
 			h.columns[o.column].role, given[o.role] = o.role, true
 		}
 	}
 }
 
-// scoreContent scores, up to 1, how well the content of column c suits the column col of the document type.
-func (r *Reader) scoreContent(col doc.FieldSpec, its []item, c int) float64 {
+// scoreContent scores, up to 1, how well the line items' content in the printed column at index printedCol suits
+// the column definition col.
+func (r *Reader) scoreContent(col doc.FieldSpec, items []item, printedCol int) float64 {
 	var cells [][]layout.Piece
-	for _, it := range its[:min(len(its), maxSampledItems)] {
-		if ps := it.columnPieces(c, true); len(ps) > 0 {
+	for _, it := range items[:min(len(items), maxSampledItems)] {
+		if ps := it.columnPieces(printedCol, true); len(ps) > 0 {
 			cells = append(cells, ps)
 		}
 	}

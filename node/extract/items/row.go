@@ -39,16 +39,17 @@ type rowBuilder struct {
 	pack  layout.Piece // the pack size, if printed in place of a unit
 }
 
-// addCell adds a cell for the named column and returns it. If the row already has that cell, the table lacks the
-// column or v is empty, it returns a detached empty Field. A piece without a position takes the item's position.
-func (m *rowBuilder) addCell(name, v string, p layout.Piece, confidence float64) *doc.Field {
+// addCell adds a cell with the given column name and value to the line item, at the position of source, and
+// returns it. If the row already has that cell, the table lacks the column or the value is empty, it returns a
+// detached empty Field. A source without a position takes the item's position.
+func (m *rowBuilder) addCell(name, cellValue string, source layout.Piece, confidence float64) *doc.Field {
 	k := check.Column(m.spec, name)
-	if k < 0 || v == "" || check.HasField(m.out, name) {
+	if k < 0 || cellValue == "" || check.HasField(m.out, name) {
 		return &doc.Field{}
 	}
-	c, method := page.Candidate{Raw: p.Text, Value: v, Page: m.it.anchorLine().row.Page, Box: m.it.anchorLine().row.Box}, "table"
-	if p.Row != nil {
-		c.Page, c.Box = p.Row.Page, p.Row.BoxOf(p.At)
+	c, method := page.Candidate{Raw: source.Text, Value: cellValue, Page: m.it.anchorLine().row.Page, Box: m.it.anchorLine().row.Box}, "table"
+	if source.Row != nil {
+		c.Page, c.Box = source.Row.Page, source.Row.BoxOf(source.At)
 	}
 	if confidence == check.CellDerived {
 		method = page.Derived
@@ -60,32 +61,32 @@ func (m *rowBuilder) addCell(name, v string, p layout.Piece, confidence float64)
 // itemRow converts an item to the cells of a row, in the column order of the document type.
 func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 	m := &rowBuilder{r: r, spec: h.spec, it: it}
-	of, heads := map[string][]layout.Piece{}, map[string]column{}
+	byColumn, heads := map[string][]layout.Piece{}, map[string]column{}
 	for c, col := range h.columns {
 		if k := check.Column(h.spec, col.role); k >= 0 {
 			t := h.spec.Columns[k].Type
-			of[col.role], heads[col.role] = it.columnPieces(c, t == doc.Money || t == doc.Number || t == doc.Percent), col
+			byColumn[col.role], heads[col.role] = it.columnPieces(c, t == doc.Money || t == doc.Number || t == doc.Percent), col
 		}
 	}
-	if len(of["tax_rate"]) == 0 {
-		of["quantity"], of["tax_rate"] = splitRate(of["quantity"])
+	if len(byColumn["tax_rate"]) == 0 {
+		byColumn["quantity"], byColumn["tax_rate"] = splitRate(byColumn["quantity"])
 	}
-	if m.addFigures(of); len(m.out) == 0 {
+	if m.addFigures(byColumn); len(m.out) == 0 {
 		return nil
 	}
-	if k := slices.IndexFunc(of["quantity"], func(p layout.Piece) bool { return trailingUnit(p.Text) != "" }); k >= 0 {
-		m.units = of["quantity"][k]
+	if k := slices.IndexFunc(byColumn["quantity"], func(p layout.Piece) bool { return trailingUnit(p.Text) != "" }); k >= 0 {
+		m.units = byColumn["quantity"][k]
 	}
-	for _, p := range of["tax_rate"] {
+	for _, p := range byColumn["tax_rate"] {
 		m.addCell("tax_rate", r.parseTaxRate(p.Text), p, check.CellSure)
 	}
-	m.addPosition(of["pos"], h)
-	if ps := of["article_no"]; heads["article_no"].named["description"] > 0 && len(of["description"]) == 0 && len(ps) > 1 && ps[0].Row != ps[1].Row {
-		of["article_no"], of["description"] = ps[:1:1], ps[1:] // one heading names both
+	m.addPosition(byColumn["pos"], h)
+	if ps := byColumn["article_no"]; heads["article_no"].named["description"] > 0 && len(byColumn["description"]) == 0 && len(ps) > 1 && ps[0].Row != ps[1].Row {
+		byColumn["article_no"], byColumn["description"] = ps[:1:1], ps[1:] // one heading names both
 	}
-	splitArticle(of)
-	m.addArticleNumber(of["article_no"])
-	m.addDescription(of["description"])
+	splitArticle(byColumn)
+	m.addArticleNumber(byColumn["article_no"])
+	m.addDescription(byColumn["description"])
 	for c, col := range h.columns { // the description may be in another column, such as that of service dates
 		for _, p := range it.anchorLine().cells[c] {
 			if col.role == "" && value.HasLetters(p.Text, 4) && !check.HasField(m.out, "description") {
@@ -94,10 +95,10 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 		}
 	}
 	if check.HasField(m.out, "quantity") {
-		m.addUnit(slices.Concat(of["unit"], of["quantity"]), of["description"], heads["quantity"].words)
+		m.addUnit(slices.Concat(byColumn["unit"], byColumn["quantity"]), byColumn["description"], heads["quantity"].words)
 	}
 	for _, col := range h.spec.Columns { // additional columns of custom types
-		if ps := of[col.Name]; len(ps) > 0 && !slices.Contains(knownColumns, col.Name) {
+		if ps := byColumn[col.Name]; len(ps) > 0 && !slices.Contains(knownColumns, col.Name) {
 			if v, ok := r.parseCellValue(col.Type, ps[0].Text); ok {
 				m.addCell(col.Name, v, ps[0], check.CellSure)
 			}
@@ -125,9 +126,9 @@ func (m *rowBuilder) addPosition(ps []layout.Piece, h *tableHeader) {
 	}
 }
 
-// addUnit adds the unit of the quantity, found after the quantity, in its own column, in the heading over or in
-// the description. The default is pieces.
-func (m *rowBuilder) addUnit(units, description []layout.Piece, over string) {
+// addUnit adds the unit of the line item's quantity. It looks after the quantity, in the unit column (units), in
+// the quantity column's heading and in the description. The default is pieces.
+func (m *rowBuilder) addUnit(units, description []layout.Piece, heading string) {
 	put := func(printed string, p layout.Piece) {
 		if f := m.addCell("unit", value.UnitCode(printed), p, check.CellSure); f.Value == value.PieceCode {
 			f.Alternatives = []doc.Alternative{{Value: "H87", Confidence: check.CellDerived}} // the other code for pieces; the page does not distinguish them
@@ -145,8 +146,8 @@ func (m *rowBuilder) addUnit(units, description []layout.Piece, over string) {
 	if check.HasField(m.out, "unit") {
 		return
 	}
-	if code, ok := value.UnitIn(over); ok {
-		m.addCell("unit", code, layout.Piece{Text: over}, check.CellDerived)
+	if code, ok := value.UnitIn(heading); ok {
+		m.addCell("unit", code, layout.Piece{Text: heading}, check.CellDerived)
 	}
 	for _, p := range description {
 		if code, ok := value.UnitNamed(p.Text); ok {

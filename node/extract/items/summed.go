@@ -41,16 +41,16 @@ func (r *Reader) readSummedList(spec doc.FieldSpec) (rows [][]doc.Field) {
 	return rows
 }
 
-// findAddends returns the amounts before sum, nearest first, that are in its column and add up to it, or nil.
-// There must be at least two, each on a row with a text that is not the label of a total or tax.
-func (r *Reader) findAddends(sum page.Candidate, before []page.Candidate) (parts []page.Candidate) {
-	h, left, last := r.page.Layout.Heights[sum.Page], sum.Minor(), sum
+// findAddends returns the amounts from before, nearest first, that are in the column of total and add up to it, or
+// nil. There must be at least two, each on a row with a text that is not the label of a total or tax.
+func (r *Reader) findAddends(total page.Candidate, before []page.Candidate) (parts []page.Candidate) {
+	h, remainder, last := r.page.Layout.Heights[total.Page], total.Minor(), total
 	for _, c := range slices.Backward(before) {
-		if sum.Minor() <= 0 || len(parts) == maxSummedLines || c.Page != sum.Page || last.Box[1]-c.Box[3] > 6*h {
+		if total.Minor() <= 0 || len(parts) == maxSummedLines || c.Page != total.Page || last.Box[1]-c.Box[3] > 6*h {
 			break
 		}
 		rw := r.page.Layout.Rows[c.Row]
-		if c.Row == last.Row || min(value.Abs(c.Box[0]-sum.Box[0]), value.Abs(c.Box[2]-sum.Box[2])) > h && !endsTextLine(rw, c) {
+		if c.Row == last.Row || min(value.Abs(c.Box[0]-total.Box[0]), value.Abs(c.Box[2]-total.Box[2])) > h && !endsTextLine(rw, c) {
 			continue
 		}
 		if text, _ := leadingText(rw, c); r.tableEnds(rw) || !value.HasLetters(rw.TextOf(text), 4) || text.To > c.At.From {
@@ -60,7 +60,7 @@ func (r *Reader) findAddends(sum page.Candidate, before []page.Candidate) (parts
 		if taxes.Adjusts(rw.Text) {
 			n = -value.Abs(n)
 		}
-		if parts, left, last = append(parts, c), left-n, c; left == 0 && len(parts) > 1 {
+		if parts, remainder, last = append(parts, c), remainder-n, c; remainder == 0 && len(parts) > 1 {
 			return parts
 		}
 	}

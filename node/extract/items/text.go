@@ -30,17 +30,17 @@ func isArticleCode(s string) bool {
 }
 
 // splitArticle separates an article number from a description that was read as one piece with it: "1080-2 Shoulder
-// bag, grey".
-func splitArticle(of map[string][]layout.Piece) {
-	for i, p := range of["article_no"] {
+// bag, grey". It updates byColumn, a line item's text by column name, in place.
+func splitArticle(byColumn map[string][]layout.Piece) {
+	for i, p := range byColumn["article_no"] {
 		t := p.Row.Tokens[p.At.From]
-		beside := slices.ContainsFunc(of["description"], func(d layout.Piece) bool { return d.Row == p.Row })
+		beside := slices.ContainsFunc(byColumn["description"], func(d layout.Piece) bool { return d.Row == p.Row })
 		if p.At.To-p.At.From < 3 || !value.HasDigit(t.Text) && (beside || !isArticleCode(t.Text)) || keyThenValue.MatchString(p.Text) || locale.Has("trade numbers", p.Text) {
 			continue
 		}
 		first, rest := splitPiece(p, 1)
 		if value.HasLetters(rest.Text, 6) {
-			of["article_no"][i], of["description"] = first, append([]layout.Piece{rest}, of["description"]...)
+			byColumn["article_no"][i], byColumn["description"] = first, append([]layout.Piece{rest}, byColumn["description"]...)
 		}
 	}
 }
@@ -53,40 +53,40 @@ func splitPiece(p layout.Piece, n int) (first, rest layout.Piece) {
 
 // addArticleNumber adds the best article number in its column, preferring one marked as the seller's, then one
 // without a key, then others such as the customer's. GTINs are skipped.
-func (m *rowBuilder) addArticleNumber(ps []layout.Piece) {
+func (m *rowBuilder) addArticleNumber(pieces []layout.Piece) {
 	var best layout.Piece
-	val, most := "", 0
-	for i := 0; i < len(ps); i++ {
-		p, rank := ps[i], 2
+	val, bestRank := "", 0
+	for i := 0; i < len(pieces); i++ {
+		p, rank := pieces[i], 2
 		key, text, ok := splitKey(p.Text)
 		if ok {
 			rank = 1
 			if locale.Has("own codes", key) {
 				rank = 3
 			}
-			if text == "" && i+1 < len(ps) && !keyThenValue.MatchString(ps[i+1].Text) {
+			if text == "" && i+1 < len(pieces) && !keyThenValue.MatchString(pieces[i+1].Text) {
 				i++
-				p, text = ps[i], ps[i].Text
+				p, text = pieces[i], pieces[i].Text
 			}
 		}
-		if locale.Has("trade numbers", ps[i].Text) || i+1 < len(ps) && locale.Has("trade numbers", ps[i+1].Text) && strings.HasPrefix(ps[i+1].Text, "(") {
+		if locale.Has("trade numbers", pieces[i].Text) || i+1 < len(pieces) && locale.Has("trade numbers", pieces[i+1].Text) && strings.HasPrefix(pieces[i+1].Text, "(") {
 			continue
 		}
 		number := value.HasDigit(text) && len(text) > 1 || isArticleCode(text) && p.Row == m.it.anchorLine().row
-		if rank > most && number && strings.IndexFunc(text, value.IsAlnum) == 0 {
-			best, val, most = p, text, rank
+		if rank > bestRank && number && strings.IndexFunc(text, value.IsAlnum) == 0 {
+			best, val, bestRank = p, text, rank
 		}
 	}
-	if v, ok := value.CanonicalIdentifier(val); ok && most > 0 {
+	if v, ok := value.CanonicalIdentifier(val); ok && bestRank > 0 {
 		m.addCell("article_no", v, best, check.CellSure)
 	}
 }
 
 // addDescription joins consecutive lines into the description cell. A note with its own key, or one set apart, is
 // left out.
-func (m *rowBuilder) addDescription(ps []layout.Piece) {
-	ps = slices.DeleteFunc(slices.Clone(ps), func(p layout.Piece) bool { return !value.HasAlnum(p.Text) })
-	slices.SortStableFunc(ps, func(a, b layout.Piece) int {
+func (m *rowBuilder) addDescription(pieces []layout.Piece) {
+	pieces = slices.DeleteFunc(slices.Clone(pieces), func(p layout.Piece) bool { return !value.HasAlnum(p.Text) })
+	slices.SortStableFunc(pieces, func(a, b layout.Piece) int {
 		ba, bb := a.Row.BoxOf(a.At), b.Row.BoxOf(b.At)
 		if a.Row == b.Row || a.Row.Page != b.Row.Page {
 			return cmp.Or(cmp.Compare(a.Row.Page, b.Row.Page), cmp.Compare(ba[0], bb[0]))
@@ -94,7 +94,7 @@ func (m *rowBuilder) addDescription(ps []layout.Piece) {
 		return cmp.Compare(ba[1]+ba[3], bb[1]+bb[3])
 	})
 	var kept []layout.Piece
-	for _, p := range ps {
+	for _, p := range pieces {
 		if amount := m.it.anchorLine().row; len(kept) > 0 && !m.r.continuesText(kept, p, amount) {
 			if p.Row != amount || keyThenValue.MatchString(p.Text) {
 				break
@@ -122,23 +122,23 @@ func (m *rowBuilder) addDescription(ps []layout.Piece) {
 
 // extractCodeLine moves an article number that has its own line in the description to its cell, and returns the
 // remaining lines. The number must be the first line or be labelled.
-func (m *rowBuilder) extractCodeLine(kept []layout.Piece) []layout.Piece {
-	if check.HasField(m.out, "article_no") || len(kept) < 2 {
-		return kept
+func (m *rowBuilder) extractCodeLine(lines []layout.Piece) []layout.Piece {
+	if check.HasField(m.out, "article_no") || len(lines) < 2 {
+		return lines
 	}
-	for i, p := range kept {
+	for i, p := range lines {
 		code := ""
 		if k := keyedCode.FindStringSubmatch(p.Text); k != nil {
 			code = k[1]
-		} else if i == 0 && isArticleCode(p.Text) && value.HasDigit(p.Text[1:]) && len(p.Text) > 2 && kept[1].Row != p.Row {
+		} else if i == 0 && isArticleCode(p.Text) && value.HasDigit(p.Text[1:]) && len(p.Text) > 2 && lines[1].Row != p.Row {
 			code = p.Text
 		}
 		if v, ok := value.CanonicalIdentifier(code); ok && code != "" {
 			m.addCell("article_no", v, p, check.CellSure)
-			return slices.Delete(kept, i, i+1)
+			return slices.Delete(lines, i, i+1)
 		}
 	}
-	return kept
+	return lines
 }
 
 // isWordFragment reports whether s may be the end of a word that was broken across lines: two to four lower-case
@@ -149,12 +149,12 @@ func isWordFragment(s string) bool {
 		!slices.ContainsFunc([]locale.Kind{"short words", "articles", "conjunctions", "name links"}, func(k locale.Kind) bool { return locale.Is(k, s) })
 }
 
-// endsAtColumnEdge reports whether line i ends in a long word and reaches as far right as any line in ps, which
-// suggests that the word was broken.
-func endsAtColumnEdge(ps []layout.Piece, i int) bool {
-	p := ps[i]
+// endsAtColumnEdge reports whether lines[i] ends in a long word and reaches as far right as any other of the
+// lines, which suggests that the word was broken.
+func endsAtColumnEdge(lines []layout.Piece, i int) bool {
+	p := lines[i]
 	return utf8.RuneCountInString(p.Row.Tokens[p.At.To-1].Text) >= longWord &&
-		!slices.ContainsFunc(ps, func(o layout.Piece) bool { return o.Row.BoxOf(o.At)[2] > p.Row.BoxOf(p.At)[2] })
+		!slices.ContainsFunc(lines, func(o layout.Piece) bool { return o.Row.BoxOf(o.At)[2] > p.Row.BoxOf(p.At)[2] })
 }
 
 // trimPriceBasis removes from the description s a trailing bracketed price basis in the quantity's unit: "Nails (3
@@ -180,17 +180,17 @@ func (m *rowBuilder) trimPriceBasis(s string) string {
 	return strings.TrimSpace(s[:at])
 }
 
-// continuesText reports whether p is the next line of the text above it in its column, rather than a note with its
-// own key. The amount's row may lie between them.
-func (r *Reader) continuesText(above []layout.Piece, p layout.Piece, amount *layout.Row) bool {
+// continuesText reports whether p is the next line of the description above it in its column, rather than a note
+// with its own key. amountRow, the row with the line item's amount, may lie between them.
+func (r *Reader) continuesText(above []layout.Piece, p layout.Piece, amountRow *layout.Row) bool {
 	last := above[len(above)-1]
 	if last.Row.Page != p.Row.Page {
 		return true
 	}
 	height := r.page.Layout.Heights[p.Row.Page]
 	bottom := last.Row.BoxOf(last.At)[3]
-	if bottom <= amount.Box[1]+height/3 && amount.Page == p.Row.Page && amount.Index < p.Row.Index {
-		bottom = max(bottom, amount.Box[3])
+	if bottom <= amountRow.Box[1]+height/3 && amountRow.Page == p.Row.Page && amountRow.Index < p.Row.Index {
+		bottom = max(bottom, amountRow.Box[3])
 	}
 	k := p.Row.Tokens[p.At.From].Cell
 	cell := p.Row.TextOf(p.Row.Cells[k])
@@ -201,16 +201,16 @@ func (r *Reader) continuesText(above []layout.Piece, p layout.Piece, amount *lay
 }
 
 // joinCell joins lines of text, rejoining words that were broken at the end of a line.
-func joinCell(ps []layout.Piece) string {
+func joinCell(lines []layout.Piece) string {
 	s := ""
-	for i, p := range ps {
+	for i, p := range lines {
 		t := strings.TrimSpace(p.Text)
 		switch rest, cut := strings.CutSuffix(s, "-"); {
 		case i == 0:
 			s = t
-		case cut && t != "" && unicode.IsLower([]rune(t)[0]) && p.Row != ps[i-1].Row:
+		case cut && t != "" && unicode.IsLower([]rune(t)[0]) && p.Row != lines[i-1].Row:
 			s = rest + t
-		case i == len(ps)-1 && isWordFragment(t) && p.Row != ps[i-1].Row && endsAtColumnEdge(ps, i-1):
+		case i == len(lines)-1 && isWordFragment(t) && p.Row != lines[i-1].Row && endsAtColumnEdge(lines, i-1):
 			s += t
 		default:
 			s += " " + t

@@ -80,7 +80,8 @@ func isFeatureWord(w string) bool {
 	return len(w) >= 2 && strings.IndexFunc(w, func(r rune) bool { return !unicode.IsLetter(r) }) < 0
 }
 
-// normalisePhrase returns the words of s in the form used by features.text.
+// normalisePhrase returns the words of s normalised by value.Squash, each surrounded by single spaces, as in " net
+// total ". It returns "" if s has no words.
 func normalisePhrase(s string) string {
 	var b strings.Builder
 	for _, w := range strings.FieldsFunc(s, isWordSeparator) {

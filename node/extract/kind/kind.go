@@ -91,9 +91,9 @@ func (s *features) hasForeignInvoiceHeading() bool {
 }
 
 // probabilities returns the probability of each of types, and the probability that the document has none of them.
-func (m *Classes) probabilities(s *features, types []doc.Type) (p []float64, none float64) {
-	matches := m.keywordLogOdds(s, types)
-	learned := linear.LogOdds(m.Weights, m.describe(s, matches, types))
+func (m *Classes) probabilities(docFeatures *features, types []doc.Type) (p []float64, none float64) {
+	matches := m.keywordLogOdds(docFeatures, types)
+	learned := linear.LogOdds(m.Weights, m.describe(docFeatures, matches, types))
 	z := append(matches, learned[0]) // an untrained type is scored by its keywords and labels
 	for k, name := range m.Names {
 		if i := indexOf(types, name); i >= 0 {

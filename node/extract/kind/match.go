@@ -35,7 +35,8 @@ type cachedTypeWords struct {
 	words     []typeWords
 }
 
-// wordsOfTypes returns the weighted phrases of each type. The result is cached and must not be modified.
+// wordsOfTypes returns the keywords and labels of each document type, weighted by how specific they are to it. The
+// result is cached and must not be modified.
 func wordsOfTypes(types []doc.Type) []typeWords {
 	revisions := make([]string, len(types))
 	for i, t := range types {

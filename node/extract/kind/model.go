@@ -34,7 +34,7 @@ var classesJSON []byte
 var shippedClasses = sync.OnceValue(func() *Classes {
 	m, err := Parse(classesJSON)
 	if err != nil {
-		panic("kind: shipped model of document types: " + err.Error()) // a broken build, found by the package's tests
+		panic("kind: built-in document type model: " + err.Error()) // a broken build, found by the package's tests
 	}
 	return m
 })
@@ -46,14 +46,14 @@ func Parse(b []byte) (*Classes, error) {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&m); err != nil {
-		return nil, doc.Errorf(doc.Invalid, "model of document types: %w", err)
+		return nil, doc.Errorf(doc.Invalid, "document type model: %w", err)
 	}
 	if len(m.Match) != len(matchNames) || len(m.Weights) != len(m.Names) || !(m.Temperature > 0) {
-		return nil, doc.Errorf(doc.Invalid, "model of document types: it is of another version, or was cut")
+		return nil, doc.Errorf(doc.Invalid, "document type model: incompatible version or truncated file")
 	}
 	for i, w := range m.Weights {
 		if len(w) != m.inputs() {
-			return nil, doc.Errorf(doc.Invalid, "model of document types: %s has %d weights where %d belong", m.Names[i], len(w), m.inputs())
+			return nil, doc.Errorf(doc.Invalid, "document type model: %s has %d weights, want %d", m.Names[i], len(w), m.inputs())
 		}
 	}
 	return &m, nil

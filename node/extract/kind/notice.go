@@ -15,11 +15,12 @@ import (
 // booked.
 const Notice = "notice"
 
-// Files reports whether t is the built-in notice type, rather than a custom type of the same name.
+// Files reports whether t is the built-in notice type, whose documents (reminders, statements, quotes) are filed
+// rather than booked. It is false for a custom type of the same name.
 func Files(t doc.Type) bool {
-	_, paper := t.Field("paper")
-	_, about := t.Field("about_invoice")
-	return t.Name == Notice && paper && about
+	_, hasKind := t.Field("paper")
+	_, hasReference := t.Field("about_invoice")
+	return t.Name == Notice && hasKind && hasReference
 }
 
 // Paper is the kind of non-invoice document that a heading declares, with the heading's position and text.
@@ -76,19 +77,20 @@ type headingCell struct {
 	relHeight float64 // height relative to the body text; 1 if below minHeadingRatio
 }
 
-// firstPageCells returns the cells of the first page, or only of its top three quarters if upper is true.
-func firstPageCells(l *layout.Text, upper bool) (out []headingCell) {
+// firstPageCells returns the text cells of the first page as candidates for its heading. If upperOnly is true, it
+// omits the bottom quarter of the page.
+func firstPageCells(l *layout.Text, upperOnly bool) (out []headingCell) {
 	for _, r := range l.Rows {
 		if r.Page > 0 {
 			break
 		}
-		if height := l.Pages[0].Height; upper && height > 0 && 2*(r.Box[1]+r.Box[3]) > 3*height {
+		if height := l.Pages[0].Height; upperOnly && height > 0 && 2*(r.Box[1]+r.Box[3]) > 3*height {
 			continue
 		}
 		for _, span := range r.Cells {
 			c := headingCell{r, r.TextOf(span), r.BoxOf(span), 1}
-			if high := float64(c.box.H()) / float64(l.Heights[0]); high >= minHeadingRatio {
-				c.relHeight = high
+			if ratio := float64(c.box.H()) / float64(l.Heights[0]); ratio >= minHeadingRatio {
+				c.relHeight = ratio
 			}
 			out = append(out, c)
 		}
@@ -104,8 +106,8 @@ func CopyOf(pages []doc.Page) (string, bool) {
 		if at == nil || len(strings.Fields(text)) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) { // "Original / copy" is printed on forms that serve as both
 			continue
 		}
-		whole := at[0] == 0 && at[1] == len(text) || at[0] > 0 && !strings.Contains(text[:at[0]], " ") // "Rechnungskopie"
-		if whole && (len(c.row.Cells) == 1 || c.relHeight > 1) || invoiceHeading.MatchString(text) {
+		standalone := at[0] == 0 && at[1] == len(text) || at[0] > 0 && !strings.Contains(text[:at[0]], " ") // "Rechnungskopie"
+		if standalone && (len(c.row.Cells) == 1 || c.relHeight > 1) || invoiceHeading.MatchString(text) {
 			return text, true
 		}
 	}
@@ -124,23 +126,23 @@ func Disclaims(pages []doc.Page) bool {
 	return slices.ContainsFunc(layout.Of(doc.Reading{Pages: pages}).Rows, func(r *layout.Row) bool { return r.Page == 0 && locale.Has("disclaimers", r.Text) })
 }
 
-// OtherHeading returns large text in the position of a letter's subject, between the y positions from and to of
-// the first page, provided that no heading calls the document an invoice. Such text may mark a reminder or quote
-// in unlisted words.
-func OtherHeading(pages []doc.Page, t doc.Type, from, to int) (string, bool) {
+// OtherHeading returns large text in the position of a letter's subject, between the y positions top and bottom of
+// the first page. Such text may mark a reminder or quote in unlisted words. It returns false if there is none or
+// if a heading calls the document an invoice. Field labels of t are ignored.
+func OtherHeading(pages []doc.Page, t doc.Type, top, bottom int) (string, bool) {
 	l, other := layout.Of(doc.Reading{Pages: pages}), ""
 	for _, c := range firstPageCells(l, false) {
 		if c.relHeight > 1 && (namesInvoice(c.text) || locale.Has("bills", c.text)) || onlyInvoice.MatchString(c.text) {
 			return "", false
 		}
-		if c.relHeight > 1 && other == "" && len(c.row.Cells) == 1 && c.box[1] > from && c.box[3] < to && isSubject(c.text) && !isFieldLabel(t, c.text) {
+		if c.relHeight > 1 && other == "" && len(c.row.Cells) == 1 && c.box[1] > top && c.box[3] < bottom && isSubject(c.text) && !isFieldLabel(t, c.text) {
 			other = c.text
 		}
 	}
 	return other, other != "" && !isNarrowColumn(l)
 }
 
-// isSubject reports whether text is a few words without a digit or colon.
+// isSubject reports whether text could be a letter's subject line: a few words without a digit or colon.
 func isSubject(text string) bool {
 	return value.HasLetters(text, headingLetters) && len(strings.Fields(text)) <= subjectWords && !strings.ContainsAny(text, ":0123456789")
 }
@@ -162,24 +164,25 @@ func HeadsOther(line string) bool {
 // parseHeading returns the kind of non-invoice document whose heading starts text, or "". alone reports whether
 // the heading is the entire text.
 func parseHeading(text string) (name string, alone bool) {
-	bare, caption := strings.TrimRight(text, " .:-–#"), strings.HasSuffix(strings.TrimSpace(text), ":")
+	bare, isLabel := strings.TrimRight(text, " .:-–#"), strings.HasSuffix(strings.TrimSpace(text), ":")
 	if at := reminderHeading.FindStringIndex(text); at != nil {
-		return Reminder, at[1] >= len(bare) && !caption || strings.HasPrefix(text[at[1]:], ",") // "Deuxième relance, réf. client 4711"
+		return Reminder, at[1] >= len(bare) && !isLabel || strings.HasPrefix(text[at[1]:], ",") // "Deuxième relance, réf. client 4711"
 	}
 	if at := proformaHeading.FindStringIndex(text); at != nil {
-		return Proforma, at[1] >= len(bare) && !caption
+		return Proforma, at[1] >= len(bare) && !isLabel
 	}
 	for _, p := range nonInvoiceHeadings {
 		if locale.Begins(p.heading, text) && !(p.combined && namesInvoice(text)) {
 			last, _ := utf8.DecodeLastRuneInString(bare) // a fill-in line also makes it a label
-			return p.name, locale.Is(p.heading, bare) && value.IsAlnum(last) && !caption
+			return p.name, locale.Is(p.heading, bare) && value.IsAlnum(last) && !isLabel
 		}
 	}
 	return "", false
 }
 
-// PaperOf returns the kind of non-invoice document that the heading of the first page declares. Words in a
-// sentence or in a row of references are ignored, because invoices cite their delivery note and order.
+// PaperOf returns the kind of non-invoice document, such as a reminder or quote, that the heading of the first
+// page declares; found is false if there is no such heading. Words in a sentence or in a row of references are
+// ignored, because invoices cite their delivery note and order.
 func PaperOf(pages []doc.Page) (best Paper, found bool) {
 	var tallest float64 // height of the tallest heading so far
 	for _, c := range firstPageCells(layout.Of(doc.Reading{Pages: pages}), true) {
@@ -187,13 +190,13 @@ func PaperOf(pages []doc.Page) (best Paper, found bool) {
 			continue
 		}
 		name, alone := parseHeading(c.text)
-		switch paper := (Paper{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
+		switch heading := (Paper{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
 		case name == Proforma && alone && c.relHeight > 1: // stamped on an invoice form
-			return paper, true
+			return heading, true
 		case c.relHeight <= tallest, name == "" && !invoiceHeading.MatchString(c.text):
 		case name != "" && c.relHeight == 1 && (!alone || len(c.row.Cells) > 1 && !(name == Proforma && namesInvoice(c.text))): // may be a payment term
 		default:
-			best, tallest = paper, c.relHeight
+			best, tallest = heading, c.relHeight
 		}
 	}
 	return best, best.Name != ""

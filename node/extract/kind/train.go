@@ -38,7 +38,7 @@ const (
 // verdict from cross-validation over groups, on which the confidence is calibrated.
 func Train(samples []Sample, types []doc.Type, names []string) (*Classes, []Answer) {
 	prepared := prepareSamples(samples, types)
-	var held []linear.Example
+	var heldOut []linear.Example
 	models := make([]*Classes, classFolds)
 	for f := range models {
 		models[f] = fitClasses(slices.DeleteFunc(slices.Clone(prepared), func(p preparedSample) bool { return p.fold == f }), types, names)
@@ -46,10 +46,10 @@ func Train(samples []Sample, types []doc.Type, names []string) (*Classes, []Answ
 	for _, p := range prepared {
 		e := models[p.fold].trainingExample(p, types)
 		e.X = linear.LogOdds(models[p.fold].Weights, e.X)
-		held = append(held, e)
+		heldOut = append(heldOut, e)
 	}
 	m := fitClasses(prepared, types, names)
-	m.Temperature = linear.Temperature(held)
+	m.Temperature = linear.Temperature(heldOut)
 	linear.Round(append(m.Weights, m.Match)...)
 	var answers []Answer
 	for i, p := range prepared {
@@ -91,7 +91,7 @@ func prepareSamples(samples []Sample, types []doc.Type) []preparedSample {
 	return out
 }
 
-// fitClasses trains an uncalibrated model.
+// fitClasses trains a document type classifier for the types in names, without calibrating its confidence.
 func fitClasses(samples []preparedSample, types []doc.Type, names []string) *Classes {
 	m := &Classes{Names: names, Match: fitMatch(samples, types), Words: commonWords(samples)}
 	rows := make([]linear.Example, len(samples))
@@ -108,9 +108,9 @@ func (m *Classes) trainingExample(p preparedSample, types []doc.Type) linear.Exa
 }
 
 // commonWords returns, sorted, up to maxWords words that occur in the most groups, and in at least minWordGroups.
-func commonWords(in []preparedSample) []string {
+func commonWords(samples []preparedSample) []string {
 	groups := map[string]map[string]bool{}
-	for _, p := range in {
+	for _, p := range samples {
 		for w := range p.s.words {
 			if groups[w] == nil {
 				groups[w] = map[string]bool{}
@@ -128,14 +128,14 @@ func commonWords(in []preparedSample) []string {
 
 // fitMatch trains the keyword-match weights that all types share, on every pair of document and type. It also
 // trains on randomly thinned types, because custom types have fewer keywords and labels than built-in ones.
-func fitMatch(in []preparedSample, types []doc.Type) []float64 {
+func fitMatch(samples []preparedSample, types []doc.Type) []float64 {
 	rng := rand.New(rand.NewPCG(7, 11))
 	thin := make([][]doc.Type, 8)
 	for i := range thin {
 		thin[i] = thinTypes(types, rng)
 	}
 	var rows []linear.Example
-	for i, p := range in {
+	for i, p := range samples {
 		vectors := slices.Concat(p.vectors, matchVectors(p.s, thin[i%len(thin)]))
 		for k, x := range vectors {
 			if name := types[k%len(types)].Name; name != Generic {

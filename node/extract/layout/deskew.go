@@ -23,7 +23,8 @@ const (
 	skewOver   = 2     // minimum length of a measured line, in word heights
 )
 
-// Turn records how Straight transformed the pages of a reading.
+// Turn records how Straight deskewed and mirrored the pages of a document, so that positions can be mapped back to
+// the original pages.
 type Turn struct{ pages map[int]pageTransform } // by page number
 
 // pageTransform is the rotation and mirroring applied to one page.
@@ -39,24 +40,24 @@ func Straight(r doc.Reading) (doc.Reading, Turn) {
 	t := Turn{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
-		fall, mirrored := estimateSkew(p.Words), isRightToLeft(p.Words)
-		if SourceOf(p) == doc.FromText || math.Abs(fall) < minSkew || math.Abs(fall) > maxSkew {
-			fall = 0
+		skew, mirrored := estimateSkew(p.Words), isRightToLeft(p.Words)
+		if SourceOf(p) == doc.FromText || math.Abs(skew) < minSkew || math.Abs(skew) > maxSkew {
+			skew = 0
 		}
-		if fall == 0 && !mirrored {
+		if skew == 0 && !mirrored {
 			continue
 		}
-		angle := math.Atan(fall)
-		by := pageTransform{math.Sin(angle), math.Cos(angle), float64(p.Width) / 2, float64(p.Height) / 2, mirrored}
+		angle := math.Atan(skew)
+		transform := pageTransform{math.Sin(angle), math.Cos(angle), float64(p.Width) / 2, float64(p.Height) / 2, mirrored}
 		words := slices.Clone(p.Words)
 		for k := range words {
-			words[k].Box = by.toStraight(words[k].Box)
+			words[k].Box = transform.toStraight(words[k].Box)
 		}
 		ticks := slices.Clone(p.Ticks)
 		for k := range ticks {
-			ticks[k].Box = by.toStraight(ticks[k].Box)
+			ticks[k].Box = transform.toStraight(ticks[k].Box)
 		}
-		r.Pages[i].Words, r.Pages[i].Ticks, t.pages[p.Number] = words, ticks, by
+		r.Pages[i].Words, r.Pages[i].Ticks, t.pages[p.Number] = words, ticks, transform
 	}
 	return r, t
 }
@@ -64,8 +65,8 @@ func Straight(r doc.Reading) (doc.Reading, Turn) {
 // Back maps the boxes of fs from the straightened pages to the original pages. It modifies and returns fs.
 func (t Turn) Back(fs []doc.Field) []doc.Field {
 	for i := range fs {
-		if by, ok := t.pages[fs[i].Page]; ok && fs[i].Box != nil {
-			box := by.toOriginal(*fs[i].Box)
+		if transform, ok := t.pages[fs[i].Page]; ok && fs[i].Box != nil {
+			box := transform.toOriginal(*fs[i].Box)
 			fs[i].Box = &box
 		}
 		for _, row := range fs[i].Rows {
@@ -88,9 +89,9 @@ func estimateSkew(words []doc.Word) float64 {
 		all += l.long
 	}
 	at := func(share float64) float64 { // long lines weigh more than short ones
-		sum := 0.0
+		length := 0.0
 		for _, l := range lines {
-			if sum += l.long; sum >= share*all {
+			if length += l.long; length >= share*all {
 				return l.fall
 			}
 		}
@@ -108,11 +109,11 @@ func estimateSkew(words []doc.Word) float64 {
 func (t pageTransform) toStraight(b doc.Box) doc.Box {
 	s, c := math.Abs(t.sin), t.cos
 	w, h := float64(b.W()), float64(b.H())
-	least := min(w, h) / 3 // of small words rounding is a large part
-	wide, high := max(least, (w*c-h*s)/(c*c-s*s)), max(least, (h*c-w*s)/(c*c-s*s))
+	minSize := min(w, h) / 3 // of small words rounding is a large part
+	width, height := max(minSize, (w*c-h*s)/(c*c-s*s)), max(minSize, (h*c-w*s)/(c*c-s*s))
 	x, y := middle(b)
 	x, y = x-t.x, y-t.y
-	return t.mirror(boxAround(t.x+x*t.cos+y*t.sin, t.y+y*t.cos-x*t.sin, wide, high))
+	return t.mirror(boxAround(t.x+x*t.cos+y*t.sin, t.y+y*t.cos-x*t.sin, width, height))
 }
 
 // toOriginal returns the box on the original page that encloses box b of the straightened page.

@@ -86,11 +86,11 @@ func medianHeight(words []doc.Word) int {
 // Overlap returns the vertical overlap of two boxes as a fraction of the shorter box's height.
 func Overlap(a, b doc.Box) float64 {
 	common := min(a[3], b[3]) - max(a[1], b[1])
-	least := min(a.H(), b.H())
-	if common <= 0 || least <= 0 {
+	minHeight := min(a.H(), b.H())
+	if common <= 0 || minHeight <= 0 {
 		return 0
 	}
-	return float64(common) / float64(least)
+	return float64(common) / float64(minHeight)
 }
 
 // InColumn reports whether a and b overlap horizontally.
@@ -128,11 +128,11 @@ func (r *Row) BoxOf(s Span) doc.Box {
 
 // ConfOf returns the lowest OCR confidence among the tokens of s.
 func (r *Row) ConfOf(s Span) float64 {
-	least := 1.0
+	lowest := 1.0
 	for _, t := range r.Tokens[s.From:s.To] {
-		least = min(least, t.Conf)
+		lowest = min(lowest, t.Conf)
 	}
-	return least
+	return lowest
 }
 
 // CertainWords returns the set of normalised words in s whose confidence is at least value.CertainWord.

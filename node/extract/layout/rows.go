@@ -25,30 +25,30 @@ type segment struct {
 // sameLine reports whether s and o belong to the same source line.
 func (s segment) sameLine(o segment) bool { return s.words[0].Line == o.words[0].Line }
 
-// groupIntoRows groups words into rows. To follow the slope of a skewed page, each segment is compared with the
-// nearest segment of a row rather than with the whole row. h is the median word height. If lined is true, the
-// source's lines are reliable, as in a text layer, and are kept together; OCR lines are only fragments.
-func groupIntoRows(words []doc.Word, h int, lined bool) [][]doc.Word {
-	segs := splitIntoSegments(words, h)
+// groupIntoRows groups a page's words into rows of text. To follow the slope of a skewed page, each run of words
+// is compared with the nearest run of a row rather than with the whole row. If reliableLines is true, as for a
+// text layer, the words' source lines are kept together; OCR lines are only fragments.
+func groupIntoRows(words []doc.Word, wordHeight int, reliableLines bool) [][]doc.Word {
+	segs := splitIntoSegments(words, wordHeight)
 	slices.SortStableFunc(segs, func(a, b segment) int { return a.box[0] - b.box[0] })
-	page := slopesOf(words, func(s slope) bool { return s.long < float64(slopeOver*h) })
+	page := slopesOf(words, func(s slope) bool { return s.long < float64(slopeOver*wordHeight) })
 	var rows [][]segment
 	for _, s := range segs {
 		x, y := middle(s.box)
-		fall := page.at(y)
-		best, most, off, own := len(rows), rowOverlap, 0, false
+		skew := page.at(y)
+		best, bestOverlap, off, own := len(rows), rowOverlap, 0, false
 		for i, r := range rows {
 			last := r[len(r)-1]
-			if s.box[0] < last.box[2]-h {
+			if s.box[0] < last.box[2]-wordHeight {
 				continue
 			}
 			from, _ := middle(last.box)
-			beside := lowered(last.box, fall, x-from)
+			beside := lowered(last.box, skew, x-from)
 			o := Overlap(beside, s.box)
-			same := lined && o > rowOverlap && slices.ContainsFunc(r, s.sameLine)
+			same := reliableLines && o > rowOverlap && slices.ContainsFunc(r, s.sameLine)
 			d := value.Abs(beside[1] + beside[3] - s.box[1] - s.box[3])
-			if same && !own || same == own && (o > most || o == most && d < off) { // handwriting can span several rows
-				best, most, off, own = i, o, d, same
+			if same && !own || same == own && (o > bestOverlap || o == bestOverlap && d < off) { // handwriting can span several rows
+				best, bestOverlap, off, own = i, o, d, same
 			}
 		}
 		if best == len(rows) {
@@ -63,7 +63,7 @@ func groupIntoRows(words []doc.Word, h int, lined bool) [][]doc.Word {
 			out[i] = append(out[i], s.words...)
 		}
 	}
-	return mergeCentredRows(out, h)
+	return mergeCentredRows(out, wordHeight)
 }
 
 // groupBySourceLine groups words by their source line, in order of first appearance.
@@ -80,13 +80,14 @@ func groupBySourceLine(words []doc.Word) (lines [][]doc.Word) {
 
 func leftToRight(a, b doc.Word) int { return a.Box[0] - b.Box[0] }
 
-// splitIntoSegments splits the source lines at gaps wider than twice the word height h, and at vertical jumps.
-func splitIntoSegments(words []doc.Word, h int) []segment {
+// splitIntoSegments splits the source lines of words into runs, at gaps wider than twice wordHeight and at
+// vertical jumps.
+func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 	var out []segment
 	for _, line := range groupBySourceLine(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" })) {
 		slices.SortStableFunc(line, leftToRight)
 		for i, w := range line {
-			if i == 0 || w.Box[0]-out[len(out)-1].box[2] > 2*h || Overlap(line[i-1].Box, w.Box) < wordOverlap {
+			if i == 0 || w.Box[0]-out[len(out)-1].box[2] > 2*wordHeight || Overlap(line[i-1].Box, w.Box) < wordOverlap {
 				out = append(out, segment{})
 			}
 			s := &out[len(out)-1]
@@ -96,13 +97,14 @@ func splitIntoSegments(words []doc.Word, h int) []segment {
 	return out
 }
 
-// newRow builds a Row from words, splitting them into tokens and cells. h is the page's median word height.
-func newRow(page int, words []doc.Word, h int) *Row {
+// newRow builds a Row on the page with the given index from words, splitting them into tokens and cells.
+// wordHeight is the page's median.
+func newRow(page int, words []doc.Word, wordHeight int) *Row {
 	slices.SortStableFunc(words, leftToRight)
 	r := &Row{Page: page}
 	var b strings.Builder
 	for i, w := range words {
-		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(h, w.Box.H())*maxGapAfter(words[i-1].Text)/10
+		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(wordHeight, w.Box.H())*maxGapAfter(words[i-1].Text)/10
 		for j, t := range splitWord(w) {
 			switch {
 			case len(r.Tokens) == 0:

@@ -4,8 +4,9 @@ import (
 	"strings"
 )
 
-// SpellOut matches whole tokens of r, starting at from, against a prefix of the normalised text want. It returns
-// the index after the last matching token and the unmatched rest of want. A match cannot start at punctuation.
+// SpellOut matches whole tokens of the row r, starting at index from, against a prefix of want, a text normalised
+// by value.Squash. It returns the index after the last matching token and the unmatched rest of want. A match
+// cannot start at punctuation.
 func SpellOut(r *Row, from int, want string) (to int, rest string) {
 	if r.Tokens[from].Squash == "" {
 		return from, want

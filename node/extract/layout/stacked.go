@@ -9,10 +9,10 @@ import (
 
 // mergeCentredRows moves text that is centred beside two lines to the row of the upper line. Such text is the
 // value of a label printed in two languages, one above the other.
-func mergeCentredRows(rows [][]doc.Word, h int) [][]doc.Word {
+func mergeCentredRows(rows [][]doc.Word, wordHeight int) [][]doc.Word {
 	for i := 1; i+1 < len(rows); i++ {
 		upper, between, lower := boxOf(rows[i-1]), boxOf(rows[i]), boxOf(rows[i+1])
-		if between[0] > max(upper[2], lower[2]) && value.Abs(upper[0]-lower[0]) < h &&
+		if between[0] > max(upper[2], lower[2]) && value.Abs(upper[0]-lower[0]) < wordHeight &&
 			Overlap(upper, between) > 0 && Overlap(between, lower) > 0 && !hasDigits(rows[i-1]) && !hasDigits(rows[i+1]) {
 			rows[i-1] = append(rows[i-1], rows[i]...)
 			rows = slices.Delete(rows, i, i+1)

@@ -38,16 +38,16 @@ func Empty(pages []doc.Page) bool {
 // Defects returns a warning for each defect of an upright page image: too dark, or text cut off at the left or
 // right edge. words are the page's OCR result.
 func Defects(img image.Image, words []doc.Word) []string {
-	paper, mostlyDark := measureBrightness(img)
+	background, mostlyDark := measureBrightness(img)
 	if mostlyDark && isPoorlyRead(words) {
 		return []string{tooDark}
 	}
 	var out []string
 	b := img.Bounds()
-	if textCutOffAt(img, words, b.Min.X, paper, func(w doc.Word) bool { return w.Box[0] <= b.Dx()/200 }) {
+	if textCutOffAt(img, words, b.Min.X, background, func(w doc.Word) bool { return w.Box[0] <= b.Dx()/200 }) {
 		out = append(out, cutLeft)
 	}
-	if textCutOffAt(img, words, b.Max.X-edgeWidth, paper, func(w doc.Word) bool { return w.Box[2] >= b.Dx()-b.Dx()/200 }) {
+	if textCutOffAt(img, words, b.Max.X-edgeWidth, background, func(w doc.Word) bool { return w.Box[2] >= b.Dx()-b.Dx()/200 }) {
 		out = append(out, cutRight)
 	}
 	return out
@@ -62,8 +62,8 @@ func isPoorlyRead(words []doc.Word) bool {
 	return len(words) < minWords || sum/float64(len(words)) < minConfidence
 }
 
-// measureBrightness returns the grey level of the paper and whether most of the image is dark.
-func measureBrightness(img image.Image) (paper int, mostlyDark bool) {
+// measureBrightness returns the grey level (0..255) of a scan's background and whether most of the image is dark.
+func measureBrightness(img image.Image) (background int, mostlyDark bool) {
 	b := img.Bounds()
 	var seen [256]int
 	all, low := 0, 0
@@ -78,25 +78,26 @@ func measureBrightness(img image.Image) (paper int, mostlyDark bool) {
 		}
 	}
 	above := 0
-	for paper = 255; paper > 0 && above+seen[paper] < all/4; paper-- {
-		above += seen[paper]
+	for background = 255; background > 0 && above+seen[background] < all/4; background-- {
+		above += seen[background]
 	}
-	return paper, 2*low > all
+	return background, 2*low > all
 }
 
-// textCutOffAt reports whether text lines continue beyond the edge at x position edge: the outermost pixels show
-// ink with paper in between. The shadow of a scanner lid or a table is dark throughout and does not count.
-func textCutOffAt(img image.Image, words []doc.Word, edge, paper int, reaches func(doc.Word) bool) bool {
+// textCutOffAt reports whether text lines continue beyond the image edge at the x position edge: the outermost
+// pixels alternate between ink and the background grey level. atEdge selects the words that touch that edge. The
+// shadow of a scanner lid or a table is dark throughout and does not count.
+func textCutOffAt(img image.Image, words []doc.Word, edge, background int, atEdge func(doc.Word) bool) bool {
 	lines, cut := map[int]bool{}, map[int]bool{}
 	top := img.Bounds().Min.Y
 	for _, w := range words {
-		if lines[w.Line] = true; !reaches(w) || w.Confidence < minConfidence {
+		if lines[w.Line] = true; !atEdge(w) || w.Confidence < minConfidence {
 			continue
 		}
 		inked, all := 0, w.Box.H()
 		for y := w.Box[1]; y < w.Box[3]; y++ {
 			for x := edge; x < edge+edgeWidth; x++ {
-				if grey.At(img, x, top+y) < paper-minInkContrast {
+				if grey.At(img, x, top+y) < background-minInkContrast {
 					inked++
 					break
 				}

@@ -19,7 +19,8 @@ func learnsColumns(table doc.FieldSpec) bool { return table.Type == doc.Table &&
 // columnKey returns the Wording key of a table column.
 func columnKey(table, column string) string { return table + "." + column }
 
-// learnColumns records the column headings of the confirmed tables in l.
+// learnColumns records the column headings of the tables that a reviewer confirmed in the document l, so that they
+// identify the columns in later documents.
 func (w Wording) learnColumns(t doc.Type, l Lesson) {
 	for _, table := range l.Tables {
 		spec, ok := t.Field(table.Name)
@@ -113,11 +114,11 @@ func columnBoxes(table doc.Field, page int) map[string]doc.Box {
 	return out
 }
 
-// headingsInRow returns the heading that rw has above each of the columns in spans, joined with any lines directly
-// above it.
-func headingsInRow(text *layout.Text, rw *layout.Row, spans map[string]doc.Box) map[string]string {
+// headingsInRow returns, by column name, the heading that rw has above each of the column boxes, joined with any
+// lines directly above it.
+func headingsInRow(text *layout.Text, rw *layout.Row, columns map[string]doc.Box) map[string]string {
 	out := map[string]string{}
-	for name, s := range spans {
+	for name, s := range columns {
 		label, box := headingOver(rw, s)
 		if label == "" {
 			continue

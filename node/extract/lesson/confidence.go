@@ -36,8 +36,9 @@ type Answer struct {
 // value.
 const plausibleScore = 0.1
 
-// ConfidenceView returns the SureColumns features of ranked[0], the best candidate for field i.
-func (r *Reader) ConfidenceView(i int, ranked []page.Scored, sum bool) []float32 {
+// ConfidenceView returns the input of the confidence model, in the order of SureColumns, for ranked[0], the best
+// candidate for the field at the given index. inSum reports whether the value is part of a sum that adds up.
+func (r *Reader) ConfidenceView(field int, ranked []page.Scored, inSum bool) []float32 {
 	c := &ranked[0]
 	second, plausible, byRule := bestScore(ranked[1:]), 0, 0
 	for k := range ranked {
@@ -45,15 +46,15 @@ func (r *Reader) ConfidenceView(i int, ranked []page.Scored, sum bool) []float32
 		byRule += int(trees.Flag(ranked[k].Rule > c.Rule))
 	}
 	words := r.Page.Layout.Pages[c.Page].Words
-	letters, least, mean := ocrConfidence(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return !centreInside(w.Box, c.Box) }))
+	letters, minConf, mean := ocrConfidence(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return !centreInside(w.Box, c.Box) }))
 	d, l := value.Counts(c.Value)
 	n, _ := value.Minor(c.Value)
 	x := []float32{0, letters, float32(c.Score), float32(c.Score - second), float32(second), float32(c.Rule), trees.Flag(byRule == 0), float32(min(plausible, 9)),
-		least, mean, meanConfidence(words), trees.Flag(sum), trees.Flag(page.Respelled(*c)),
+		minConf, mean, meanConfidence(words), trees.Flag(inSum), trees.Flag(page.Respelled(*c)),
 		float32(c.Label), float32(c.Relation), float32(min(c.Repeats, 9)), float32(min(len(c.Value), 120)), float32(d) / float32(max(1, d+l))}
 	if c.Type == doc.Money {
 		f := r.Choices.Sums.Facts()
-		x = append(x, float32(f.Twin[n]), float32(f.Role[n]), float32(min(f.Sum[n], 9)), float32(r.Choices.Support(i)[n]), float32(r.Choices.OtherSupport(i, n)))
+		x = append(x, float32(f.Twin[n]), float32(f.Role[n]), float32(min(f.Sum[n], 9)), float32(r.Choices.Support(field)[n]), float32(r.Choices.OtherSupport(field, n)))
 	} else {
 		x = append(x, missingFeatures(5)...)
 	}
@@ -72,17 +73,17 @@ var kindNumber = map[doc.FieldType]int{doc.Money: 1, doc.Date: 2, doc.Name: 3, d
 // ocrConfidence returns the probability that the OCR engine read every character of words correctly, and the
 // lowest and mean word confidence. A word's confidence is the mean over its characters, which hides a single
 // doubtful character, although one is enough to make a date or amount wrong.
-func ocrConfidence(words []doc.Word) (letters, least, mean float32) {
+func ocrConfidence(words []doc.Word) (allCorrect, lowest, mean float32) {
 	if len(words) == 0 {
 		return trees.Missing, 0, 0
 	}
 	var logs float64
-	least = 1
+	lowest = 1
 	for _, w := range words {
 		logs += float64(utf8.RuneCountInString(w.Text)) * math.Log(max(w.Confidence, 1e-3))
-		least = min(least, float32(w.Confidence))
+		lowest = min(lowest, float32(w.Confidence))
 	}
-	return float32(math.Exp(logs)), least, meanConfidence(words)
+	return float32(math.Exp(logs)), lowest, meanConfidence(words)
 }
 
 func meanConfidence(words []doc.Word) float32 {
@@ -135,10 +136,10 @@ func knownWordRatio(s string) float32 {
 	return float32(known) / float32(all)
 }
 
-// confidencePrior returns the prior log-odds of the confidence model: the field's accuracy rate times the
-// probability that the characters were read correctly.
-func confidencePrior(rate float64, x []float32) float64 {
-	if read := float64(x[readColumn]); !math.IsNaN(read) {
+// confidencePrior returns the prior log-odds that an extracted value is correct: the field's accuracy rate times
+// the probability, taken from the feature vector, that OCR read its characters correctly.
+func confidencePrior(rate float64, features []float32) float64 {
+	if read := float64(features[readColumn]); !math.IsNaN(read) {
 		rate *= read
 	}
 	return trees.Logit(rate)
@@ -156,9 +157,9 @@ func (m *Model) Confidence(a Answer) (p float64, ok bool) {
 	}
 	x := slices.Clone(a.View)
 	x[rateColumn] = float32(rate)
-	by := m.stranger
+	calibration := m.stranger
 	if slices.Contains(a.Field.Checks, FromVendor) {
-		by = m.known
+		calibration = m.known
 	}
-	return by.Confidence(a.Field.Name, m.Sure.Probability(x, confidencePrior(rate, x))), true
+	return calibration.Confidence(a.Field.Name, m.Sure.Probability(x, confidencePrior(rate, x))), true
 }

@@ -16,22 +16,22 @@ const (
 	noteCurrencyPrefix = "money "   // followed by the currency code
 )
 
-// learnConventions records how the confirmed value label is printed: the order of day and month, the decimal
-// separator, or the currency.
-func (v *VendorMemory) learnConventions(r *Reader, spec doc.FieldSpec, label string) {
+// learnConventions records how this vendor prints a value that a reviewer confirmed: the order of day and month,
+// the decimal separator, or the currency.
+func (v *VendorMemory) learnConventions(r *Reader, spec doc.FieldSpec, confirmed string) {
 	note := ""
 	switch spec.Type {
 	case doc.Currency:
-		note = noteCurrencyPrefix + label
+		note = noteCurrencyPrefix + confirmed
 	case doc.Date, doc.Money:
 		for _, c := range r.Page.Candidates {
 			if c.Type != spec.Type || note != "" {
 				continue
 			}
-			if order := value.OrderOf(c.Raw, label); spec.Type == doc.Date && order != 0 {
+			if order := value.OrderOf(c.Raw, confirmed); spec.Type == doc.Date && order != 0 {
 				note = map[bool]string{true: noteDayFirst, false: noteMonthFirst}[order > 0]
 			}
-			if mark := value.DecimalOf(c.Raw, label); spec.Type == doc.Money && mark != 0 {
+			if mark := value.DecimalOf(c.Raw, confirmed); spec.Type == doc.Money && mark != 0 {
 				note = noteDecimalPrefix + string(rune(mark))
 			}
 		}
@@ -59,8 +59,8 @@ func (v *VendorMemory) applyConventions(h value.Hints) value.Hints {
 	}
 	best := 0
 	for note, n := range notes {
-		if money, ok := strings.CutPrefix(note, noteCurrencyPrefix); ok && h.Money < value.Seen && (n > best || n == best && money < h.Currency) {
-			h.Currency, best = money, n
+		if currency, ok := strings.CutPrefix(note, noteCurrencyPrefix); ok && h.Money < value.Seen && (n > best || n == best && currency < h.Currency) {
+			h.Currency, best = currency, n
 		}
 	}
 	if best > 0 {
@@ -69,5 +69,6 @@ func (v *VendorMemory) applyConventions(h value.Hints) value.Hints {
 	return h
 }
 
-// As returns a Reader that parses values by the conventions of vendor v, or r itself if that changes nothing.
+// As returns a Reader that parses values with the date order, decimal separator and currency learned for the
+// vendor v, or r itself if that changes nothing.
 func (r *Reader) As(v *VendorMemory) *Reader { return r.withHints(v.applyConventions(r.Page.Hints)) }

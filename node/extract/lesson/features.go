@@ -36,12 +36,13 @@ type fieldFeatures struct {
 	words [][]uint32
 }
 
-// featuresForField returns the candidates for field i with their features. The result is cached.
-func (r *Reader) featuresForField(i int) *fieldFeatures {
-	if o, ok := r.viewed[i]; ok {
+// featuresForField returns the candidate values for the field at the given index, each with its features for the
+// trained ranking model. The result is cached.
+func (r *Reader) featuresForField(field int) *fieldFeatures {
+	if o, ok := r.viewed[field]; ok {
 		return o
 	}
-	o := &fieldFeatures{list: r.Choices.Of(i)}
+	o := &fieldFeatures{list: r.Choices.Of(field)}
 	var dates []string
 	for _, c := range o.list {
 		if c.Type == doc.Date {
@@ -52,19 +53,20 @@ func (r *Reader) featuresForField(i int) *fieldFeatures {
 	dates = slices.Compact(dates)
 	for k := range o.list {
 		lines := missingFeatures(len(party.SpanColumns))
-		if isLetterheadType(r.Page.Fields[i].Type) {
+		if isLetterheadType(r.Page.Fields[field].Type) {
 			lines = r.Choices.Party.SpanView(&o.list[k])
 		}
-		o.views, o.words = append(o.views, append(r.candidateFeatures(i, o.list, k, dates), lines...)), append(o.words, r.wordsAround(&o.list[k]))
+		o.views, o.words = append(o.views, append(r.candidateFeatures(field, o.list, k, dates), lines...)), append(o.words, r.wordsAround(&o.list[k]))
 	}
-	r.viewed[i] = o
+	r.viewed[field] = o
 	return o
 }
 
 // isLetterheadType reports whether values of type ft are composed of letterhead lines: names and addresses.
 func isLetterheadType(ft doc.FieldType) bool { return ft == doc.Name || ft == doc.Address }
 
-// otherLabel returns the highest score with which a label of a field other than i points to the candidate c.
+// otherLabel returns the highest score with which a label of any field other than the one at index i marks the
+// candidate c as its value, or 0 if none does.
 func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 	if r.pointed == nil {
 		r.pointed = map[candidateKey]map[int]float64{}
@@ -93,9 +95,10 @@ type candidateKey struct {
 	kind      doc.FieldType
 }
 
-// candidateFeatures returns the viewColumns features of candidate k of field i. list is ranked by the rules, and
-// dates holds its distinct dates in order.
-func (r *Reader) candidateFeatures(i int, list []page.Scored, k int, dates []string) []float32 {
+// candidateFeatures returns the ranking model's feature vector, in the order of viewColumns, for list[k], a
+// candidate for the field at the given index. list is ranked by the rules, and dates holds its distinct dates in
+// order.
+func (r *Reader) candidateFeatures(field int, list []page.Scored, k int, dates []string) []float32 {
 	c := &list[k]
 	f := &c.Features
 	rw := r.Page.Layout.Rows[c.Row]
@@ -120,8 +123,8 @@ func (r *Reader) candidateFeatures(i int, list []page.Scored, k int, dates []str
 	put(float32(min(c.Row-first, 100)), float32(min(last-c.Row, 100)), float32(f.Height))
 	put(trees.Flag(f.Largest), trees.Flag(f.First), trees.Flag(f.Last), float32(min(f.Repeats, 20)), float32(f.WordConf), float32(f.Cents), trees.Flag(f.Clock), trees.Flag(f.BesideID), trees.Flag(f.Rounded))
 	put(r.moneyFeatures(c)...)
-	put(float32(r.otherLabel(i, c.Candidate)))
-	put(r.sumFeatures(i, c)...)
+	put(float32(r.otherLabel(field, c.Candidate)))
+	put(r.sumFeatures(field, c)...)
 	put(float32(len(rw.Cells)), float32(min(cellIndexOf(rw, c.At), 10)), float32(min(len(rw.Tokens), 40)))
 	put(textFeatures(c)...)
 	if year := yearOf(c); year >= 0 {
@@ -141,7 +144,7 @@ func yearOf(c *page.Scored) float32 {
 	return float32(c.Value[2]-'0')*10 + float32(c.Value[3]-'0')
 }
 
-// missingFeatures returns n features that do not apply.
+// missingFeatures returns n placeholder values (NaN) for model features that do not apply.
 func missingFeatures(n int) []float32 { return slices.Repeat([]float32{trees.Missing}, n) }
 
 // cellIndexOf returns the index of the cell in which s starts, or 0 if s is beyond the row.
@@ -152,7 +155,8 @@ func cellIndexOf(rw *layout.Row, s layout.Span) int {
 	return 0
 }
 
-// moneyFeatures returns the rounding, sign and tender features of an amount candidate.
+// moneyFeatures returns the ranking model's features for an amount candidate: whether it is a rounded form of
+// another amount, has a sign, and relates to the amount tendered.
 func (r *Reader) moneyFeatures(c *page.Scored) []float32 {
 	n, ok := value.Minor(c.Value)
 	if !ok || c.Type != doc.Money {
@@ -161,9 +165,9 @@ func (r *Reader) moneyFeatures(c *page.Scored) []float32 {
 	return []float32{float32(r.Choices.Sums.Facts().Twin[n]), trees.Flag(c.HasSign), float32(r.Page.TenderRounded[n])}
 }
 
-// sumFeatures returns the features that describe how an amount candidate for field i takes part in the document's
-// sums.
-func (r *Reader) sumFeatures(i int, c *page.Scored) []float32 {
+// sumFeatures returns the ranking model's features that describe how an amount candidate for the field at the
+// given index takes part in the document's sums.
+func (r *Reader) sumFeatures(field int, c *page.Scored) []float32 {
 	n, ok := value.Minor(c.Value)
 	if !ok || c.Type != doc.Money {
 		return missingFeatures(7)
@@ -173,7 +177,7 @@ func (r *Reader) sumFeatures(i int, c *page.Scored) []float32 {
 	if k, ok := f.Size[n]; ok {
 		size = float32(min(k, 30))
 	}
-	return []float32{size, float32(min(f.Sum[n], 9)), float32(min(f.Part[n], 9)), trees.Flag(f.Column[[2]int{c.Row, c.At.From}]), float32(f.Role[n]), float32(r.Choices.Support(i)[n]), float32(r.Choices.OtherSupport(i, n))}
+	return []float32{size, float32(min(f.Sum[n], 9)), float32(min(f.Part[n], 9)), trees.Flag(f.Column[[2]int{c.Row, c.At.From}]), float32(f.Role[n]), float32(r.Choices.Support(field)[n]), float32(r.Choices.OtherSupport(field, n))}
 }
 
 // textFeatures returns the length, character class and company or street word features of a text candidate.

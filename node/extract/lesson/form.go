@@ -67,28 +67,29 @@ func (f *Form) similarity(printed map[string]bool) float64 {
 }
 
 // FormOf returns the known form that best matches text, or nil, and its similarity.
-func (m *Memory) FormOf(text *layout.Text) (best *Form, like float64) {
+func (m *Memory) FormOf(text *layout.Text) (best *Form, similarity float64) {
 	if m == nil || len(m.Forms) == 0 {
 		return nil, 0
 	}
 	printed := printedLabels(text)
 	for _, f := range m.Forms {
-		if s := f.similarity(printed); s > like {
-			best, like = f, s
+		if s := f.similarity(printed); s > similarity {
+			best, similarity = f, s
 		}
 	}
-	return best, like
+	return best, similarity
 }
 
-// RememberForm records the form of a document whose type a reviewer approved without checking its values.
+// RememberForm learns the layout of the document l, whose type a reviewer approved without checking its values, so
+// that similar documents are recognised as type t.
 func (m *Memory) RememberForm(t doc.Type, l Lesson) {
 	l.Labels, l.Tables = nil, nil
 	m.key.Store(nil)
 	m.learnForm(New(l.Reading, t), t, l)
 }
 
-// learnForm records the form of a confirmed document and updates its per-field streaks. r must use everything
-// learned so far, including this document.
+// learnForm records the layout of the confirmed document l and updates, for each field, the number of consecutive
+// correct extractions on that layout. r must use everything learned so far, including this document.
 func (m *Memory) learnForm(r *Reader, t doc.Type, l Lesson) {
 	printed := printedLabels(r.Page.Layout)
 	if len(printed) < minSharedLabels {
@@ -114,9 +115,9 @@ func (m *Memory) learnForm(r *Reader, t doc.Type, l Lesson) {
 	m.Forms = m.Forms[max(0, len(m.Forms)-maxForms):]
 }
 
-// extractsCorrectly reports whether field i is extracted as confirmed in l. known is false if l has no confirmed
-// value for the field.
-func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (right, known bool) {
+// extractsCorrectly reports whether the field at index i is extracted with the value that a reviewer confirmed in
+// l. known is false if l has no confirmed value for the field.
+func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct, known bool) {
 	if spec.Type == doc.Table {
 		k := slices.IndexFunc(l.Tables, func(f doc.Field) bool { return f.Name == spec.Name })
 		if k < 0 || !learnsColumns(spec) {
@@ -125,16 +126,16 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (right, 
 		read, ok := (forms.Reader{Page: r.Page}).Table(r.Page.Fields[i])
 		return ok && sameRows(read, l.Tables[k]), true
 	}
-	label, known := l.Labels[spec.Name]
+	confirmed, known := l.Labels[spec.Name]
 	cs := r.Choices.Of(i)
 	if len(cs) == 0 || cs[0].Score < page.MinScore {
-		return label == "", known
+		return confirmed == "", known
 	}
-	return label != "" && value.Agrees(spec, cs[0].Value, label), known
+	return confirmed != "" && value.Agrees(spec, cs[0].Value, confirmed), known
 }
 
-// AsConfirmed adds the AsForm check to the fields in fs that were extracted correctly on the latest documents of
-// the same form and have no failed checks.
+// AsConfirmed adds the check AsForm to those fields in fs that have no failed checks and were extracted correctly
+// on the latest reviewed documents with the same layout as text.
 func (m *Memory) AsConfirmed(text *layout.Text, fs []doc.Field) {
 	form, _ := m.FormOf(text)
 	if form == nil {

@@ -57,7 +57,7 @@ func (k Knowledge) Key() string {
 func keyOf(v any, parts ...string) string {
 	b, err := json.Marshal(v)
 	if err != nil {
-		panic("lesson: what was learned does not marshal: " + err.Error()) // strings and numbers always do
+		panic("lesson: cannot marshal learned data: " + err.Error()) // strings and numbers always do
 	}
 	sum := sha256.Sum256(append(b, strings.Join(parts, "")...))
 	return hex.EncodeToString(sum[:8])

@@ -24,11 +24,11 @@ type LearnedLabel struct{ Field, Label string }
 
 // dayFirst reports whether the vendor writes the day before the month. It returns nil if that is unknown.
 func (v *VendorMemory) dayFirst() *bool {
-	day, month := v.Notes[conventionsField][noteDayFirst], v.Notes[conventionsField][noteMonthFirst]
-	if day == month {
+	dayFirstCount, monthFirstCount := v.Notes[conventionsField][noteDayFirst], v.Notes[conventionsField][noteMonthFirst]
+	if dayFirstCount == monthFirstCount {
 		return nil
 	}
-	first := day > month
+	first := dayFirstCount > monthFirstCount
 	return &first
 }
 
@@ -47,11 +47,11 @@ func (w Wording) activeLabels(t doc.Type) []LearnedLabel {
 	return out
 }
 
-// filterByPlaces returns the elements of all that lie in one of the places a reviewer pointed to, or all elements
-// if none does. where returns an element's zero-based page and its box.
-func filterByPlaces[T any](all []T, places []doc.Place, where func(T) (int, doc.Box)) []T {
+// filterByPlaces returns the elements of all that lie in one of the page regions that a reviewer pointed to, or
+// all elements if none does. locate returns an element's zero-based page and its box.
+func filterByPlaces[T any](all []T, places []doc.Place, locate func(T) (int, doc.Box)) []T {
 	own := slices.DeleteFunc(slices.Clone(all), func(x T) bool {
-		index, box := where(x)
+		index, box := locate(x)
 		return !slices.ContainsFunc(places, func(p doc.Place) bool { return p.Page == index+1 && centreInside(box, p.Box) })
 	})
 	if len(own) == 0 {

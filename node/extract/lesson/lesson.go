@@ -142,7 +142,7 @@ func checkLessons(t doc.Type, lessons []Lesson, vendors int) error {
 	named := false
 	for _, l := range lessons {
 		if !slices.ContainsFunc(l.Reading.Pages, func(p doc.Page) bool { return len(p.Words) > 0 }) {
-			return doc.Errorf(doc.Invalid, "document %s has no readable page: leave it out, or have it read again", l.ID)
+			return doc.Errorf(doc.Invalid, "document %s has no readable page: leave it out, or reprocess it", l.ID)
 		}
 		named = named || slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { _, ok := l.Labels[f.Name]; return ok })
 	}
@@ -150,7 +150,7 @@ func checkLessons(t doc.Type, lessons []Lesson, vendors int) error {
 		return doc.Errorf(doc.Invalid, "no label names a field of type %s", t.Name)
 	}
 	if vendors < 2 {
-		return doc.Errorf(doc.Invalid, "all %d documents are of one vendor: how well others would be read cannot be known; add documents of a second vendor", len(lessons))
+		return doc.Errorf(doc.Invalid, "all %d documents are from one vendor, so accuracy on other vendors cannot be estimated; add documents from a second vendor", len(lessons))
 	}
 	return nil
 }

@@ -32,7 +32,8 @@ func (m *Memory) Next() *Memory {
 	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Forms: m.Forms, own: map[*VendorMemory]bool{}}
 }
 
-// writableVendor returns v if m owns it, and otherwise replaces v in m with a copy and returns the copy.
+// writableVendor implements copy-on-write for vendor records. It returns v if m owns it; otherwise it replaces v
+// in m with a copy and returns the copy.
 func (m *Memory) writableVendor(v *VendorMemory) *VendorMemory {
 	if m.own == nil || m.own[v] {
 		return v
@@ -76,7 +77,8 @@ type habit struct {
 	X float64 `json:"x"` // mean centre as a fraction of the page width
 }
 
-// NewMemory returns a Memory built from lessons.
+// NewMemory returns what can be learned about vendors, labels and layouts from lessons, the reviewed documents of
+// type t.
 func NewMemory(t doc.Type, lessons []Lesson) *Memory {
 	m := &Memory{}
 	for _, l := range lessons {
@@ -113,15 +115,15 @@ func (m *Memory) Remember(t doc.Type, l Lesson) Learned {
 // rememberVendor finds or creates the vendor of the confirmed document l and records the document's identifiers,
 // values and positions.
 func (m *Memory) rememberVendor(r *Reader, t doc.Type, l Lesson) (out Learned) {
-	marks, name := r.vendorIdentifiers(), value.Fold(confirmedSellerName(t, l.Labels))
+	identifiers, name := r.vendorIdentifiers(), value.Fold(confirmedSellerName(t, l.Labels))
 	if name != "" {
-		marks = append(marks, "name "+name)
+		identifiers = append(identifiers, "name "+name)
 	}
-	if len(marks) == 0 {
+	if len(identifiers) == 0 {
 		return out
 	}
 	m.key.Store(nil)
-	v := m.matchVendor(marks, r, name)
+	v := m.matchVendor(identifiers, r, name)
 	if v == nil {
 		v, out.New = &VendorMemory{Marks: map[string]int{}}, true
 		m.Vendors = append(m.Vendors, v)
@@ -130,9 +132,9 @@ func (m *Memory) rememberVendor(r *Reader, t doc.Type, l Lesson) (out Learned) {
 		}
 	}
 	v = m.writableVendor(v)
-	wrote := v.dayFirst()
+	oldDayFirst := v.dayFirst()
 	v.Seen++
-	for _, k := range marks {
+	for _, k := range identifiers {
 		v.Marks[k]++
 	}
 	for i, spec := range t.Fields {
@@ -146,21 +148,22 @@ func (m *Memory) rememberVendor(r *Reader, t doc.Type, l Lesson) (out Learned) {
 		}
 	}
 	out.Vendor = confirmedSellerName(t, l.Labels)
-	if now := v.dayFirst(); now != nil && (wrote == nil || *wrote != *now) {
-		out.DayFirst = now
+	if newDayFirst := v.dayFirst(); newDayFirst != nil && (oldDayFirst == nil || *oldDayFirst != *newDayFirst) {
+		out.DayFirst = newDayFirst
 	}
 	return out
 }
 
-// learnField records label, the confirmed value of field i: the value itself if vendors repeat such values, and
-// its position on the page. If the reviewer pointed to places, equal values elsewhere are ignored.
-func (v *VendorMemory) learnField(r *Reader, i int, label string, places []doc.Place) {
-	spec := r.Page.Fields[i]
+// learnField records a reviewer's confirmed value for the field at the given index: the value itself if vendors
+// repeat such values, and its position on the page. If the reviewer pointed to places, equal values elsewhere are
+// ignored.
+func (v *VendorMemory) learnField(r *Reader, field int, confirmed string, places []doc.Place) {
+	spec := r.Page.Fields[field]
 	if isConstantPerVendor(spec.Type) {
-		value, _ := value.Canonical(spec.Type, label, r.Page.Hints)
+		value, _ := value.Canonical(spec.Type, confirmed, r.Page.Hints)
 		incrementCounts(&v.Lasts, spec.Name, value)
 	}
-	if amount, ok := value.Minor(label); ok && spec.Type == doc.Money {
+	if amount, ok := value.Minor(confirmed); ok && spec.Type == doc.Money {
 		switch r.Choices.Sums.Facts().Twin[amount] {
 		case 1:
 			incrementCounts(&v.Notes, spec.Name, noteRounded)
@@ -168,7 +171,7 @@ func (v *VendorMemory) learnField(r *Reader, i int, label string, places []doc.P
 			incrementCounts(&v.Notes, spec.Name, noteExact)
 		}
 	}
-	list, want := r.Choices.Of(i), value.CompareForm(spec.Type, label)
+	list, want := r.Choices.Of(field), value.CompareForm(spec.Type, confirmed)
 	same := func(c page.Scored) bool { return value.CompareForm(spec.Type, c.Value) == want }
 	if k := slices.IndexFunc(list, same); k >= 0 {
 		incrementCounts(&v.Notes, spec.Name, noteFound)
@@ -177,8 +180,8 @@ func (v *VendorMemory) learnField(r *Reader, i int, label string, places []doc.P
 		}
 		incrementCounts(&v.Lines, spec.Name, list[k].Lines...)
 		incrementCounts(&v.Notes, spec.Name, r.runMarks(&list[k])...)
-	} else if k := slices.IndexFunc(list, func(c page.Scored) bool { return value.MisreadOf(c.Value, label) }); k >= 0 {
-		incrementCounts(&v.Lines, spec.Name, value.LinesLike(list[k].Lines, label)...)
+	} else if k := slices.IndexFunc(list, func(c page.Scored) bool { return value.MisreadOf(c.Value, confirmed) }); k >= 0 {
+		incrementCounts(&v.Lines, spec.Name, value.LinesLike(list[k].Lines, confirmed)...)
 		incrementCounts(&v.Notes, spec.Name, r.runMarks(&list[k])...)
 	}
 	seen := map[string]bool{}
@@ -192,26 +195,27 @@ func (v *VendorMemory) learnField(r *Reader, i int, label string, places []doc.P
 	}
 }
 
-// incrementCounts increments the counter of each key in what for field, allocating maps as needed.
-func incrementCounts(by *map[string]map[string]int, field string, what ...string) {
-	for _, w := range what {
-		ensureFieldMap(by, field)[w]++
+// incrementCounts increments (*counts)[field][key] for each of keys, allocating maps as needed.
+func incrementCounts(counts *map[string]map[string]int, field string, keys ...string) {
+	for _, w := range keys {
+		ensureFieldMap(counts, field)[w]++
 	}
 }
 
-// ensureFieldMap returns the inner map of *by for field, allocating both maps as needed.
-func ensureFieldMap[M ~map[string]map[string]V, V any](by *M, field string) map[string]V {
-	if *by == nil {
-		*by = M{}
+// ensureFieldMap returns (*outer)[field], allocating both maps as needed.
+func ensureFieldMap[M ~map[string]map[string]V, V any](outer *M, field string) map[string]V {
+	if *outer == nil {
+		*outer = M{}
 	}
-	if (*by)[field] == nil {
-		(*by)[field] = map[string]V{}
+	if (*outer)[field] == nil {
+		(*outer)[field] = map[string]V{}
 	}
-	return (*by)[field]
+	return (*outer)[field]
 }
 
-// isMemorisable reports whether vendor memory applies to a field. Bank accounts are excluded: an account confirmed
-// once would validate itself from then on, even a fraudster's.
+// isMemorisable reports whether a field's values and positions may be learned per vendor. Tables, repeated fields
+// and bank accounts are excluded: an account confirmed once would validate itself from then on, even a
+// fraudster's.
 func isMemorisable(spec doc.FieldSpec) bool {
 	return spec.Type != doc.Table && spec.Type != doc.IBAN && !spec.Repeated
 }
@@ -225,11 +229,11 @@ func isConstantPerVendor(ft doc.FieldType) bool {
 	return true
 }
 
-// confirmedSellerName returns the vendor's name from the confirmed values in labels, or "".
-func confirmedSellerName(t doc.Type, labels map[string]string) string {
+// confirmedSellerName returns the vendor's name from a reviewer's confirmed values, keyed by field name, or "".
+func confirmedSellerName(t doc.Type, confirmed map[string]string) string {
 	for _, spec := range t.Fields {
 		if spec.Type == doc.Name && (spec.Hint == "top" || strings.HasPrefix(spec.Hint, "seller")) {
-			return labels[spec.Name]
+			return confirmed[spec.Name]
 		}
 	}
 	return ""

@@ -14,8 +14,8 @@ import (
 // misreadMargin is how far below the best score a candidate is still tested as a misreading of a confirmed value.
 const misreadMargin = 0.4
 
-// addCorrectedCandidates appends, for each likely candidate that may be a misreading of a confirmed value, a copy
-// with the confirmed value.
+// addCorrectedCandidates appends to list, for each likely candidate that may be an OCR misreading of a value
+// previously confirmed for this vendor, a copy with the confirmed value.
 func (v *VendorMemory) addCorrectedCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored) []page.Scored {
 	if len(v.Lasts[spec.Name]) == 0 {
 		return list
@@ -25,34 +25,36 @@ func (v *VendorMemory) addCorrectedCandidates(r *Reader, spec doc.FieldSpec, lis
 		forms[value.CompareForm(spec.Type, list[k].Value)] = true
 	}
 	for k := range len(list) {
-		last, near := v.correctMisreading(r, spec, &list[k], list[k].Score >= best-misreadMargin)
-		if form := value.CompareForm(spec.Type, last); near != page.NotNear && !forms[form] {
+		corrected, near := v.correctMisreading(r, spec, &list[k], list[k].Score >= best-misreadMargin)
+		if form := value.CompareForm(spec.Type, corrected); near != page.NotNear && !forms[form] {
 			forms[form] = true
 			c := list[k]
-			c.Value, c.Near = last, near
+			c.Value, c.Near = corrected, near
 			list = append(list, c)
 		}
 	}
 	return v.addTornCandidates(r, spec, list, forms)
 }
 
-// correctMisreading returns the value of which c may be a misreading: a confirmed value, or c with some confirmed
-// lines. An unlikely candidate is tested only if it lies between the same lines as the confirmed value did.
+// correctMisreading returns the previously confirmed value of which the candidate c may be an OCR misreading, and
+// whether all, part or none of c was corrected. likely reports whether c scores near the best candidate. An
+// unlikely candidate is tested only if it lies between the same lines as the confirmed value did.
 func (v *VendorMemory) correctMisreading(r *Reader, spec doc.FieldSpec, c *page.Scored, likely bool) (string, page.Nearness) {
-	lasts := v.Lasts[spec.Name]
+	confirmed := v.Lasts[spec.Name]
 	if likely {
-		if last, _, ok := value.Spell(c.Raw, r.wordConfidences(c)).Nearest(c.Value, spec.Type, lasts); ok {
-			return last, page.NearInAll
+		if corrected, _, ok := value.Spell(c.Raw, r.wordConfidences(c)).Nearest(c.Value, spec.Type, confirmed); ok {
+			return corrected, page.NearInAll
 		}
 	}
-	if lasts[c.Value] == 0 && (likely || r.fitOf(c, v.Notes[spec.Name]).ends > 0) {
+	if confirmed[c.Value] == 0 && (likely || r.fitOf(c, v.Notes[spec.Name]).ends > 0) {
 		return r.correctAddressLines(c, v.Lines[spec.Name])
 	}
 	return "", page.NotNear
 }
 
-// correctAddressLines returns the address c with each misread line replaced by the confirmed line. It works per
-// line because a vendor's branches may share all lines but the last.
+// correctAddressLines returns the address c with each line that OCR misread replaced by the matching one of the
+// confirmed lines, and whether any was replaced. It works per line because a vendor's branches may share all lines
+// but the last.
 func (r *Reader) correctAddressLines(c *page.Scored, lines map[string]int) (string, page.Nearness) {
 	parts, read := slices.Clone(c.Lines), strings.Split(c.Raw, "\n")
 	if len(parts) < 2 || len(parts) != len(read) {
@@ -65,9 +67,9 @@ func (r *Reader) correctAddressLines(c *page.Scored, lines map[string]int) (stri
 	}
 	for k, part := range parts {
 		mark := houseNumberPrefix.FindString(part)
-		last, numbered, ok := value.Spell(read[k][len(houseNumberPrefix.FindString(read[k])):], conf).Nearest(part[len(mark):], c.Type, unmarked)
-		if ok && (!numbered || numbersReadClearly(last, conf)) {
-			parts[k], near = mark+last, page.NearInPart
+		corrected, numbered, ok := value.Spell(read[k][len(houseNumberPrefix.FindString(read[k])):], conf).Nearest(part[len(mark):], c.Type, unmarked)
+		if ok && (!numbered || numbersReadClearly(corrected, conf)) {
+			parts[k], near = mark+corrected, page.NearInPart
 		}
 	}
 	return party.JoinLines(parts), near

@@ -88,9 +88,9 @@ const maxBases = 4
 func (s *Scorer) check(depth int) error {
 	switch {
 	case s == nil || s.Trees == nil || s.Words == nil || s.Trees.Columns != len(viewColumns)+len(party.SpanColumns) || len(s.Words.Words) != len(s.Words.Says):
-		return errors.New("it does not fit")
+		return errors.New("missing parts or mismatched dimensions")
 	case depth > maxBases:
-		return errors.New("it stands on too many others")
+		return errors.New("too many nested base models")
 	case s.Base != nil:
 		if err := s.Base.check(depth + 1); err != nil {
 			return err
@@ -136,14 +136,14 @@ const maxModel = 64 << 20
 func DecodeModel(b []byte) (*Model, error) {
 	z, err := gzip.NewReader(bytes.NewReader(b))
 	if err != nil {
-		return nil, doc.Errorf(doc.Invalid, "this is no model file: %w", err)
+		return nil, doc.Errorf(doc.Invalid, "not a model file: %w", err)
 	}
 	raw, err := io.ReadAll(io.LimitReader(z, maxModel+1))
 	if err != nil {
-		return nil, doc.Errorf(doc.Invalid, "the model file is cut or damaged: %w", err)
+		return nil, doc.Errorf(doc.Invalid, "the model file is truncated or damaged: %w", err)
 	}
 	if len(raw) > maxModel {
-		return nil, doc.Errorf(doc.Invalid, "the model file is larger than any model")
+		return nil, doc.Errorf(doc.Invalid, "the model file exceeds the size limit")
 	}
 	m := &Model{}
 	if err := json.Unmarshal(raw, m); err != nil {
@@ -159,12 +159,12 @@ func DecodeModel(b []byte) (*Model, error) {
 	}
 	if m.Sure != nil {
 		if err := m.Sure.Check(); err != nil || m.Sure.Columns != len(SureColumns) {
-			return nil, doc.Errorf(doc.Invalid, "the model's judge of confidence is damaged: %w", err)
+			return nil, doc.Errorf(doc.Invalid, "the model's confidence estimator is damaged: %w", err)
 		}
 	}
 	if m.Recall != nil {
 		if err := m.Recall.Check(); err != nil || m.Recall.Columns != len(recallColumns) {
-			return nil, doc.Errorf(doc.Invalid, "the model's judge of memory is damaged: %w", err)
+			return nil, doc.Errorf(doc.Invalid, "the model's vendor memory estimator is damaged: %w", err)
 		}
 	}
 	return m, m.finish(b)
@@ -193,7 +193,7 @@ func newScale(held []trust.Sample) (scale, error) {
 	}
 	c, err := trust.Fit(held)
 	if err != nil {
-		return scale{}, doc.Errorf(doc.Invalid, "the model's held-back predictions cannot be used: %w", err)
+		return scale{}, doc.Errorf(doc.Invalid, "the model's held-out predictions cannot be used: %w", err)
 	}
 	crossed, _ := trust.Cross(held, crossParts) // none with fewer groups than parts: nothing can be promised yet
 	return scale{c, crossed}, nil

@@ -34,17 +34,19 @@ func NewTaught(reading doc.Reading, t doc.Type, wordingOf func(field string) Wor
 	return newPageReader(page.New(reading, t, strength, wide))
 }
 
-// Widened returns a Reader for the same page with the wider candidate set (see NewTaught).
+// Widened returns a Reader for the same page that also generates the candidate values that the rules would skip,
+// for use with a trained ranking model.
 func (r *Reader) Widened() *Reader {
 	return newPageReader(r.Page.Widened())
 }
 
-// At returns a Reader that uses the organisation's master data s, or r itself if s is empty.
-func (r *Reader) At(s *site.Site) *Reader {
-	if s.Digest() == "" {
+// At returns a Reader that uses the organisation's master data (companies and suppliers), or r itself if the
+// master data is empty.
+func (r *Reader) At(masterData *site.Site) *Reader {
+	if masterData.Digest() == "" {
 		return r
 	}
-	return newPageReader(r.Page.At(s))
+	return newPageReader(r.Page.At(masterData))
 }
 
 // AsKnown returns a Reader that parses values by the conventions of the known sender, or else of the organisation.

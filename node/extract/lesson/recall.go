@@ -31,23 +31,23 @@ type memoryEvidence struct {
 	supports bool      // memory supports the candidate
 }
 
-// rescore adjusts the scores of the candidates for field i using vendor memory. Values that vary per document are
-// scored by model, or by fixed weights if model is nil.
+// rescore adjusts the scores of the candidates in list, for the field at index i, using what reviewers confirmed
+// on this vendor's earlier documents. Values that vary per document are scored by model, or by fixed weights if
+// model is nil.
 //
 // Values that a vendor repeats always use fixed weights: most known vendors print one plain address, so a trained
 // model would treat an unusual one as an error. A candidate that differs from a confirmed value only by OCR
-// confusions is also tried as that value, and marked accordingly. Memory only reorders candidates; it never
-// removes one.
+// confusions is also tried as that value, and marked accordingly. No candidate is removed.
 func (v *VendorMemory) rescore(r *Reader, i int, list []page.Scored, model *Model) []page.Scored {
-	spec, recollect := r.Page.Fields[i], v.positionEvidence
+	spec, evidenceFor := r.Page.Fields[i], v.positionEvidence
 	if !v.hasField(spec.Name) || !isMemorisable(spec) {
 		return list
 	}
 	if isConstantPerVendor(spec.Type) {
-		recollect = v.valueEvidence
+		evidenceFor = v.valueEvidence
 	}
 	list = v.addCorrectedCandidates(r, spec, list)
-	for k, m := range recollect(r, spec, list) {
+	for k, m := range evidenceFor(r, spec, list) {
 		c, odds := &list[k], m.prior
 		if model != nil && model.Recall != nil && m.x != nil {
 			odds = model.Recall.LogOdds(m.x, odds)
@@ -77,20 +77,21 @@ func (v *VendorMemory) defersToRules(spec doc.FieldSpec) bool {
 	return spec.Type == doc.Date && 2*v.Notes[spec.Name][noteMissed] <= v.Notes[spec.Name][noteFound]
 }
 
-// valueEvidence returns the memory evidence for each candidate of a field whose value the vendor repeats.
+// valueEvidence returns, for each candidate in list, how strongly the values confirmed on this vendor's earlier
+// documents support it. It is for fields that a vendor repeats, such as its name or address.
 func (v *VendorMemory) valueEvidence(r *Reader, spec doc.FieldSpec, list []page.Scored) []memoryEvidence {
-	lasts, notes := v.Lasts[spec.Name], v.Notes[spec.Name]
+	pastValues, notes := v.Lasts[spec.Name], v.Notes[spec.Name]
 	confirmed := 0
 	byForm := map[string]int{}
-	for val, n := range lasts {
+	for val, n := range pastValues {
 		byForm[value.CompareForm(spec.Type, val)] += n
 		confirmed += n
 	}
-	var whole float64
+	var bestFit float64
 	fits := make([]lineFit, len(list))
 	for k := range list {
 		fits[k] = r.fitOf(&list[k], notes)
-		whole = max(whole, fits[k].whole)
+		bestFit = max(bestFit, fits[k].whole)
 	}
 	out := make([]memoryEvidence, len(list))
 	for k := range list {
@@ -102,8 +103,8 @@ func (v *VendorMemory) valueEvidence(r *Reader, spec doc.FieldSpec, list []page.
 		case c.Near == page.NearInAll:
 			m.add, m.supports = weight.NearValue, true
 		case n > 0: // on unusual lines, weight the value by its frequency
-			m.add, m.supports = weight.SameValue*max(float64(n)/float64(confirmed), 1-whole+fits[k].whole), true
-		case len(lasts) == 1 && v.Seen > 1:
+			m.add, m.supports = weight.SameValue*max(float64(n)/float64(confirmed), 1-bestFit+fits[k].whole), true
+		case len(pastValues) == 1 && v.Seen > 1:
 			m.add = -weight.OtherValue
 		}
 		if fits[k].ends > 0 {
@@ -111,17 +112,17 @@ func (v *VendorMemory) valueEvidence(r *Reader, spec doc.FieldSpec, list []page.
 		} else if fits[k].known {
 			m.add -= weight.OtherRun
 		}
-		m.setPrior(c.Score, max(whole, ruleMissRate(notes)))
+		m.setPrior(c.Score, max(bestFit, ruleMissRate(notes)))
 	}
 	return out
 }
 
-// positionEvidence returns the memory evidence for each candidate of a field whose value varies per document,
-// based on remembered positions.
+// positionEvidence returns, for each candidate in list, how strongly its position matches where the field was on
+// this vendor's earlier documents. It is for fields whose value varies per document, such as a date or total.
 func (v *VendorMemory) positionEvidence(r *Reader, spec doc.FieldSpec, list []page.Scored) []memoryEvidence {
-	habits, notes := v.Habits[spec.Name], v.Notes[spec.Name]
+	positions, notes := v.Habits[spec.Name], v.Notes[spec.Name]
 	placed, best := 0, bestScore(list)
-	for _, h := range habits {
+	for _, h := range positions {
 		placed = max(placed, h.N)
 	}
 
@@ -129,7 +130,7 @@ func (v *VendorMemory) positionEvidence(r *Reader, spec doc.FieldSpec, list []pa
 	for k := range list {
 		c, m := &list[k], &out[k]
 		m.x = append(m.x, float32(kindNumber[spec.Type]), float32(min(v.Seen, 9)), float32(c.Score), float32(c.Score-best))
-		m.addPositionFeatures(r, c, habits, placed)
+		m.addPositionFeatures(r, c, positions, placed)
 		m.x = append(m.x, float32(ruleMissRate(notes)), trees.Flag(k == 0), r.moneyFeatures(c)[0], float32(notes[noteRounded]-notes[noteExact]))
 		m.setPrior(c.Score, ruleMissRate(notes))
 	}
@@ -143,10 +144,10 @@ func bestScore(list []page.Scored) (best float64) {
 	return best
 }
 
-// setPrior computes m.prior from the candidate's score and m.add. misled, in 0..1, is how often the rules were
-// wrong for this vendor and discounts the score.
-func (m *memoryEvidence) setPrior(score, misled float64) {
-	m.prior = (1-weight.Misleading*misled)*trees.Logit(max(score, minBaseScore)) + m.add
+// setPrior computes m.prior, the log-odds that a candidate is correct, from its rule-based score and m.add.
+// missRate, in 0..1, is how often the rules were wrong for this vendor and discounts the score.
+func (m *memoryEvidence) setPrior(score, missRate float64) {
+	m.prior = (1-weight.Misleading*missRate)*trees.Logit(max(score, minBaseScore)) + m.add
 }
 
 // ruleMissRate returns the fraction of a vendor's documents on which the rules did not choose the confirmed value.
@@ -154,19 +155,19 @@ func ruleMissRate(notes map[string]int) float64 {
 	return float64(notes[noteMissed]) / float64(max(1, notes[noteFound]))
 }
 
-// addPositionFeatures adds to m the features and log-odds of how well the position of c matches the remembered
-// positions.
-func (m *memoryEvidence) addPositionFeatures(r *Reader, c *page.Scored, habits map[string]habit, placed int) {
-	if placed == 0 {
+// addPositionFeatures adds to m the features and log-odds of how well the position of the candidate c matches the
+// positions seen on the vendor's earlier documents. maxCount is the count of the most frequent such position.
+func (m *memoryEvidence) addPositionFeatures(r *Reader, c *page.Scored, known map[string]habit, maxCount int) {
+	if maxCount == 0 {
 		m.x = append(m.x, trees.Missing, trees.Missing, trees.Missing)
 		return
 	}
 	var worded, bare float64
-	any := false
+	hasWords := false
 	for _, at := range r.positions(r.equalCandidates(c.Candidate)) {
-		any = any || at.words != ""
-		if h, ok := habits[at.words]; ok && math.Abs(at.x-h.X) < maxColumnShift {
-			share := float64(h.N) / float64(placed)
+		hasWords = hasWords || at.words != ""
+		if h, ok := known[at.words]; ok && math.Abs(at.x-h.X) < maxColumnShift {
+			share := float64(h.N) / float64(maxCount)
 			if at.words == "" {
 				bare = max(bare, share)
 			} else {
@@ -174,9 +175,9 @@ func (m *memoryEvidence) addPositionFeatures(r *Reader, c *page.Scored, habits m
 			}
 		}
 	}
-	m.x = append(m.x, float32(worded), float32(bare), trees.Flag(any))
-	if says := max(weight.SamePlace*worded, weight.BarePlace*bare); says > 0 {
-		m.add, m.supports = m.add+says, true
+	m.x = append(m.x, float32(worded), float32(bare), trees.Flag(hasWords))
+	if logOdds := max(weight.SamePlace*worded, weight.BarePlace*bare); logOdds > 0 {
+		m.add, m.supports = m.add+logOdds, true
 	} else {
 		m.add -= weight.OtherPlace
 	}

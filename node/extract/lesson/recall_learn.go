@@ -15,24 +15,24 @@ type heldOutMemories struct {
 	one, all *Memory
 }
 
-// buildHeldOutMemories returns the memories for each training document. No memory contains the document that it is
-// used for.
-func buildHeldOutMemories(t doc.Type, desks []*preparedLesson, folds int) []heldOutMemories {
-	parts := make([]int, len(desks)) // folds, assigned regardless of vendor
-	for i, d := range desks {
+// buildHeldOutMemories returns, for each training document, vendor memories built from other documents by
+// cross-validation over the given number of folds. No memory contains the document that it is used for.
+func buildHeldOutMemories(t doc.Type, lessons []*preparedLesson, folds int) []heldOutMemories {
+	parts := make([]int, len(lessons)) // folds, assigned regardless of vendor
+	for i, d := range lessons {
 		parts[i] = int(hash(d.ID) % uint64(folds))
 	}
-	out := make([]heldOutMemories, len(desks))
+	out := make([]heldOutMemories, len(lessons))
 	memories := make([]*Memory, folds) // each from all folds but one
 	for k := range memories {
 		memories[k] = &Memory{}
-		for _, d := range outside(desks, parts, k) {
+		for _, d := range outside(lessons, parts, k) {
 			memories[k].rememberVendor(d.r, t, d.Lesson)
 		}
 	}
-	for i := range desks {
+	for i := range lessons {
 		out[i].all = memories[parts[i]]
-		if other := pickSameVendorLesson(desks, i); other != nil {
+		if other := pickSameVendorLesson(lessons, i); other != nil {
 			out[i].one = &Memory{}
 			out[i].one.rememberVendor(other.r, t, other.Lesson)
 		}
@@ -40,19 +40,21 @@ func buildHeldOutMemories(t doc.Type, desks []*preparedLesson, folds int) []held
 	return out
 }
 
-// pickSameVendorLesson deterministically picks another document from the vendor of document i, or returns nil.
-func pickSameVendorLesson(desks []*preparedLesson, i int) *preparedLesson {
-	others := slices.DeleteFunc(slices.Clone(desks), func(d *preparedLesson) bool { return d == desks[i] || d.Vendor != desks[i].Vendor })
+// pickSameVendorLesson deterministically picks another training document from the vendor of lessons[i], or returns
+// nil if there is none.
+func pickSameVendorLesson(lessons []*preparedLesson, i int) *preparedLesson {
+	others := slices.DeleteFunc(slices.Clone(lessons), func(d *preparedLesson) bool { return d == lessons[i] || d.Vendor != lessons[i].Vendor })
 	if len(others) == 0 {
 		return nil
 	}
 	return slices.MinFunc(others, func(a, b *preparedLesson) int {
-		return cmp.Compare(hash(a.ID+desks[i].ID), hash(b.ID+desks[i].ID))
+		return cmp.Compare(hash(a.ID+lessons[i].ID), hash(b.ID+lessons[i].ID))
 	})
 }
 
-// recallExamples returns training examples for the vendor memory model from d, whose vendor m was not trained on:
-// each plausible candidate with its memory features.
+// recallExamples returns the training examples that the reviewed document d yields for the model that rescores
+// candidates from a vendor's earlier documents: each plausible candidate with its features from memory. The
+// ranking model m must not have been trained on the vendor of d.
 func (d *preparedLesson) recallExamples(t doc.Type, m *Model, memory *Memory) []trees.Example {
 	v := memory.VendorOf(d.r)
 	if v == nil {
@@ -60,11 +62,11 @@ func (d *preparedLesson) recallExamples(t doc.Type, m *Model, memory *Memory) []
 	}
 	var out []trees.Example
 	for i, spec := range t.Fields {
-		label := d.Labels[spec.Name]
-		if label == "" || spec.Type == doc.Table || isConstantPerVendor(spec.Type) || !v.hasField(spec.Name) {
+		confirmed := d.Labels[spec.Name]
+		if confirmed == "" || spec.Type == doc.Table || isConstantPerVendor(spec.Type) || !v.hasField(spec.Name) {
 			continue
 		}
-		want := value.CompareForm(spec.Type, label)
+		want := value.CompareForm(spec.Type, confirmed)
 		list := m.judged(d.r, i)
 		for k, r := range v.positionEvidence(d.r, spec, list) {
 			if list[k].Score < minRecalled && !r.supports {
@@ -84,7 +86,8 @@ const minRecalled = 0.05
 // used.
 const minRecallRows = 200
 
-// fitRecall trains the vendor memory model. It returns nil if there are too few examples.
+// fitRecall trains the model that rescores candidate values from a vendor's earlier documents. It returns nil if
+// there are too few examples.
 func fitRecall(rows []trees.Example) *trees.Forest {
 	if len(rows) < minRecallRows {
 		return nil

@@ -8,14 +8,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// addTornCandidates appends a candidate for each run of letterhead lines that equals a confirmed value with pieces
-// missing, as on torn paper. The candidate has the confirmed value.
-func (v *VendorMemory) addTornCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored, forms map[string]bool) []page.Scored {
+// addTornCandidates appends a candidate to list for each run of letterhead lines that equals a previously
+// confirmed value with pieces missing, as on torn paper. The candidate has the confirmed value. present is the set
+// of normalised values already in list and is updated.
+func (v *VendorMemory) addTornCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored, present map[string]bool) []page.Scored {
 	if spec.Hint != "top" {
 		return list
 	}
-	for last := range v.Lasts[spec.Name] {
-		if forms[value.CompareForm(spec.Type, last)] { // the value is printed intact
+	for confirmed := range v.Lasts[spec.Name] {
+		if present[value.CompareForm(spec.Type, confirmed)] { // the value is printed intact
 			return list
 		}
 	}
@@ -26,8 +27,8 @@ func (v *VendorMemory) addTornCandidates(r *Reader, spec doc.FieldSpec, list []p
 			if !ok {
 				continue
 			}
-			if last, ok := value.OnlyWhole(c.Raw, v.Lasts[spec.Name]); ok && !forms[value.CompareForm(spec.Type, last)] {
-				c.Value, c.Near, c.Score, forms[value.CompareForm(spec.Type, last)] = last, page.NearInAll, weight.Torn, true
+			if confirmed, ok := value.OnlyWhole(c.Raw, v.Lasts[spec.Name]); ok && !present[value.CompareForm(spec.Type, confirmed)] {
+				c.Value, c.Near, c.Score, present[value.CompareForm(spec.Type, confirmed)] = confirmed, page.NearInAll, weight.Torn, true
 				list = append(list, c)
 			}
 		}

@@ -42,9 +42,10 @@ func (r *Reader) vendorIdentifiers() []string {
 // identifierKinds maps the field types that identify a vendor to their site.Kind.
 var identifierKinds = map[doc.FieldType]site.Kind{doc.IBAN: site.ByAccount, doc.VATID: site.ByVAT, doc.Phone: site.ByPhone, doc.Email: site.ByDomain}
 
-// matchVendor returns the vendor that shares the most identifiers with the document, counting names in the
-// letterhead. It returns nil if there is no clear match. name is the confirmed vendor name, folded, or "".
-func (m *Memory) matchVendor(marks []string, r *Reader, name string) *VendorMemory {
+// matchVendor returns the known vendor that shares the most identifiers (VAT IDs, IBANs, phone numbers) with the
+// document, counting names in the letterhead. It returns nil if there is no clear match. name is the confirmed
+// vendor name, folded, or "".
+func (m *Memory) matchVendor(identifiers []string, r *Reader, name string) *VendorMemory {
 	if m == nil || len(m.Vendors) == 0 {
 		return nil
 	}
@@ -57,8 +58,8 @@ func (m *Memory) matchVendor(marks []string, r *Reader, name string) *VendorMemo
 	for _, l := range r.Choices.Party.HeadLines() {
 		text, _ := party.TrimName(l)
 		for _, k := range []string{"name " + value.Fold(value.RepairName(text)), "name " + value.Fold(text)} {
-			if !slices.Contains(marks, k) {
-				marks = append(slices.Clip(marks), k)
+			if !slices.Contains(identifiers, k) {
+				identifiers = append(slices.Clip(identifiers), k)
 			}
 		}
 	}
@@ -67,12 +68,12 @@ func (m *Memory) matchVendor(marks []string, r *Reader, name string) *VendorMemo
 	for _, v := range m.Vendors {
 		var s float64
 		named := false
-		for _, k := range marks {
+		for _, k := range identifiers {
 			if v.Marks[k] > 0 {
 				s, named = s+1/float64(spread[k]), named || strings.HasPrefix(k, "name ")
 			}
 		}
-		if !named && s <= v.mismatchScore(marks, name) {
+		if !named && s <= v.mismatchScore(identifiers, name) {
 			continue
 		}
 		if s > top {
@@ -102,14 +103,14 @@ const (
 // mismatchScore returns the evidence that a document is not from v despite shared identifiers: conflicting
 // identifiers of the same kind, or a different name. The shared identifiers then belong to the buyer, or to a bank
 // that collects for many vendors.
-func (v *VendorMemory) mismatchScore(marks []string, name string) (n float64) {
+func (v *VendorMemory) mismatchScore(identifiers []string, name string) (n float64) {
 	otherVAT := false
 	for ft, weight := range map[doc.FieldType]float64{doc.VATID: otherVATPenalty, doc.IBAN: otherContactPenalty, doc.Phone: otherContactPenalty, doc.Email: otherContactPenalty} {
 		own, others := false, false
 		for k := range v.Marks {
-			own = own || strings.HasPrefix(k, string(ft)+" ") && !slices.Contains(marks, k)
+			own = own || strings.HasPrefix(k, string(ft)+" ") && !slices.Contains(identifiers, k)
 		}
-		for _, k := range marks {
+		for _, k := range identifiers {
 			others = others || strings.HasPrefix(k, string(ft)+" ") && v.Marks[k] == 0
 		}
 		if own && others {

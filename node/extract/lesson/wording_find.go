@@ -35,11 +35,11 @@ func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []s
 			return // another field's label and value
 		}
 		printed := rw.TextOf(layout.Span{From: from, To: at.To})
-		least := minLabelLen
+		minLen := minLabelLen
 		if from < at.To && rw.Cells[rw.Tokens[from].Cell] == at && spec.Type != doc.Money && spec.Type != doc.Number {
-			least = minCellLabelLen // "On", "Nr"; here it cannot be a currency or unit
+			minLen = minCellLabelLen // "On", "Nr"; here it cannot be a currency or unit
 		}
-		if n := len(value.Squash(printed)); n >= least && n <= maxLabelLen && !slices.Contains(out, printed) {
+		if n := len(value.Squash(printed)); n >= minLen && n <= maxLabelLen && !slices.Contains(out, printed) {
 			out = append(out, printed)
 		}
 	}
@@ -59,33 +59,33 @@ func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []s
 
 func endsInColon(t layout.Token) bool { return strings.HasSuffix(t.Text, ":") }
 
-// isOtherFieldValue reports whether the span at is the value of a field other than spec, as confirmed in labels or
-// else as extracted.
-func (r *Reader) isOtherFieldValue(spec doc.FieldSpec, rw *layout.Row, at layout.Span, labels map[string]string) bool {
-	form := value.Squash(rw.TextOf(at))
+// isOtherFieldValue reports whether a span of row is the value of a field other than spec, according to the
+// reviewer's confirmed values by field name, or else as extracted.
+func (r *Reader) isOtherFieldValue(spec doc.FieldSpec, row *layout.Row, span layout.Span, confirmed map[string]string) bool {
+	form := value.Squash(row.TextOf(span))
 	for j, f := range r.Page.Fields {
 		if f.Name == spec.Name || f.Type == doc.Table || form == "" {
 			continue
 		}
-		if label, known := labels[f.Name]; known {
-			if strings.Contains(value.Squash(label), form) {
+		if confirmedValue, known := confirmed[f.Name]; known {
+			if strings.Contains(value.Squash(confirmedValue), form) {
 				return true
 			}
 			continue
 		}
-		if cs := r.Choices.Of(j); len(cs) > 0 && cs[0].Relation != page.NoLabel && cs[0].Row == rw.Index && cs[0].At.From < at.To && at.From < cs[0].At.To {
+		if cs := r.Choices.Of(j); len(cs) > 0 && cs[0].Relation != page.NoLabel && cs[0].Row == row.Index && cs[0].At.From < span.To && span.From < cs[0].At.To {
 			return true
 		}
 	}
 	return false
 }
 
-// trimTrailingNumbers returns at without its trailing numbers and punctuation.
-func trimTrailingNumbers(rw *layout.Row, at layout.Span) layout.Span {
-	for at.To > at.From && (rw.Tokens[at.To-1].Squash == "" || value.HasDigit(rw.Tokens[at.To-1].Squash)) {
-		at.To--
+// trimTrailingNumbers returns a span of row without its trailing numbers and punctuation.
+func trimTrailingNumbers(row *layout.Row, span layout.Span) layout.Span {
+	for span.To > span.From && (row.Tokens[span.To-1].Squash == "" || value.HasDigit(row.Tokens[span.To-1].Squash)) {
+		span.To--
 	}
-	return at
+	return span
 }
 
 // cellAbove returns the nearest cell above box, within page.Reach text heights.

@@ -106,17 +106,17 @@ func Fit(rows []Example, classes, steps int, decay float64) [][]float64 {
 
 // Temperature returns the softmax temperature that maximises the likelihood of the held-out examples. The X of
 // each example must be the output of LogOdds, from weights that were not trained on it.
-func Temperature(held []Example) (best float64) {
+func Temperature(heldOut []Example) (best float64) {
 	const lowest, highest, step = 30, 500, 5 // in percent
-	least := math.Inf(1)
+	minLoss := math.Inf(1)
 	for percent := lowest; percent <= highest; percent += step {
 		var loss float64
 		t := float64(percent) / 100
-		for _, h := range held {
+		for _, h := range heldOut {
 			loss -= h.Weight * math.Log(max(Softmax(h.X, t)[h.Class], 1e-9))
 		}
-		if loss < least {
-			best, least = t, loss
+		if loss < minLoss {
+			best, minLoss = t, loss
 		}
 	}
 	return best

@@ -9,7 +9,7 @@ import (
 
 // checkDigitRule reports whether the check digits of a number are valid. known is false if the rule for such
 // numbers is not published.
-type checkDigitRule func(digits []int) (holds, known bool)
+type checkDigitRule func(digits []int) (valid, known bool)
 
 // namedRules are the check digit rules that cannot be expressed as weights.
 var namedRules = map[string]checkDigitRule{
@@ -22,7 +22,7 @@ var namedRules = map[string]checkDigitRule{
 
 // Holds reports whether the check digits of a VAT number with its country prefix are valid. known is false if no
 // rule is defined for the number.
-func (v VAT) Holds(number string) (holds, known bool) {
+func (v VAT) Holds(number string) (valid, known bool) {
 	if v.Check == "" {
 		return false, false
 	}
@@ -42,13 +42,13 @@ func parseCheckRule(s string) (checkDigitRule, error) {
 	right, zero := strings.CutSuffix(right, " or 0")
 	mod, err := strconv.Atoi(right)
 	if !ok || err != nil || mod < 2 {
-		return nil, fmt.Errorf("%q is no rule for check digits", s)
+		return nil, fmt.Errorf("%q is not a check digit rule", s)
 	}
 	var weights []int
 	for _, w := range strings.Fields(left) {
 		n, err := strconv.Atoi(w)
 		if err != nil {
-			return nil, fmt.Errorf("%q is no rule for check digits: %w", s, err)
+			return nil, fmt.Errorf("%q is not a check digit rule: %w", s, err)
 		}
 		weights = append(weights, n)
 	}
@@ -115,7 +115,7 @@ func luhnSum(d []int) int {
 
 // checkFrenchVAT validates a French VAT number with a two-digit key. The rule for keys with letters is not
 // published.
-func checkFrenchVAT(d []int) (holds, known bool) {
+func checkFrenchVAT(d []int) (valid, known bool) {
 	if len(d) != 11 {
 		return false, false
 	}

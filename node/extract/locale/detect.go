@@ -48,9 +48,9 @@ func wordsPattern(words []string) *pattern.Pattern {
 	return pattern.New(`(?i)` + OneOf(words))
 }
 
-// matchesPattern reports whether form is non-nil and matches line.
-func matchesPattern(form *pattern.Pattern, line string) bool {
-	return form != nil && form.MatchString(line)
+// matchesPattern reports whether p is non-nil and matches line.
+func matchesPattern(p *pattern.Pattern, line string) bool {
+	return p != nil && p.MatchString(line)
 }
 
 // AccountPlaces returns the character class of each position in a country's IBANs: n for a digit, a for a letter,
@@ -130,8 +130,8 @@ var worldWordIndex = sync.OnceValue(func() (out struct{ shows, suggests map[stri
 	return out
 })
 
-// Shown returns the countries that line identifies by text unique to their documents (shown), and those that it
-// suggests by a common word.
+// Shown returns the countries that a line of a document points to. shown are those identified by text unique to
+// their documents, such as an IBAN or a tax name; suggested are those hinted at by a common word or a town.
 func Shown(line string) (shown, suggested []*Entry) {
 	for w := range strings.FieldsFuncSeq(line, noLetter) {
 		if e := worldWordIndex().shows[w]; e != nil {
@@ -174,7 +174,7 @@ func OwnMarks(line, currency string) []string {
 
 func noLetter(r rune) bool { return !unicode.IsLetter(r) }
 
-// Money returns the code of the country's current currency, or "" for a language.
+// Money returns the ISO 4217 code of the country's current currency, or "" if the entry is a language.
 func (e *Entry) Money() string {
 	if len(e.Currencies) == 0 {
 		return ""

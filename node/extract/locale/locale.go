@@ -176,15 +176,15 @@ var allCaptions = sync.OnceValue(func() []map[string]map[string][]string {
 	return out
 })
 
-// loadEntries parses the country and language files and world.json from in.
-func loadEntries(in fs.FS) ([]*Entry, error) {
-	names, err := fs.Glob(in, "*/*.json")
+// loadEntries parses the country and language files and world.json from fsys.
+func loadEntries(fsys fs.FS) ([]*Entry, error) {
+	names, err := fs.Glob(fsys, "*/*.json")
 	if err != nil {
 		return nil, err
 	}
 	out := make([]*Entry, 0, len(names))
 	for _, name := range names {
-		b, err := fs.ReadFile(in, name)
+		b, err := fs.ReadFile(fsys, name)
 		if err != nil {
 			return nil, err
 		}
@@ -194,7 +194,7 @@ func loadEntries(in fs.FS) ([]*Entry, error) {
 		}
 		out = append(out, &e)
 	}
-	b, err := fs.ReadFile(in, "world.json")
+	b, err := fs.ReadFile(fsys, "world.json")
 	if err != nil {
 		return nil, err
 	}

@@ -27,13 +27,14 @@ func NewPattern(expr string) *Pattern {
 	})}
 }
 
-// Has reports whether s contains a word of kind k.
+// Has reports whether s contains a word from the word list k, such as "taxes", in any language.
 func Has(k Kind, s string) bool { return matchersFor(k).has.MatchString(s) }
 
-// Begins reports whether s begins with a word of kind k, ignoring leading punctuation.
+// Begins reports whether s begins with a word from the word list k, such as "taxes", ignoring leading punctuation.
 func Begins(k Kind, s string) bool { return matchersFor(k).begins.MatchString(s) }
 
-// Is reports whether s is a word of kind k, ignoring surrounding punctuation.
+// Is reports whether s consists of one word from the word list k, such as "taxes", ignoring surrounding
+// punctuation.
 func Is(k Kind, s string) bool { return matchersFor(k).is.MatchString(s) }
 
 // Exactly reports whether word is in the list k, matching case-sensitively: "de" links the parts of a name,
@@ -63,11 +64,11 @@ var matchersByKind = sync.OnceValue(func() map[Kind]*kindMatchers {
 	return out
 })
 
-// matchersFor returns the matchers for k. It panics if k is unknown.
+// matchersFor returns the compiled matchers for the word list k. It panics if k is unknown.
 func matchersFor(k Kind) *kindMatchers {
 	l := matchersByKind()[k]
 	if l == nil {
-		panic("locale: there are no words of the kind " + string(k))
+		panic("locale: unknown word list " + string(k))
 	}
 	return l
 }
@@ -87,17 +88,17 @@ func Any(k Kind) string {
 	case k == "money letters":
 		return currencySymbolExpr(func(c Currency) []string { return slices.Concat(c.Signs, c.Shared) }, func(s string) string { return s })
 	}
-	name, goesOn := strings.CutSuffix(string(k), "-")
-	name, within := strings.CutPrefix(name, "-")
+	name, isPrefix := strings.CutSuffix(string(k), "-")
+	name, isSuffix := strings.CutPrefix(name, "-")
 	if Kinds[Kind(name)] == "" {
-		panic("locale: there are no words of the kind " + name)
+		panic("locale: unknown word list " + name)
 	}
 	words := Words(Kind(name))
 	for i, w := range words {
-		if within && w[0] != '/' {
+		if isSuffix && w[0] != '/' {
 			words[i] = "-" + strings.TrimPrefix(w, "-")
 		}
-		if goesOn && w[0] != '/' {
+		if isPrefix && w[0] != '/' {
 			words[i] = strings.TrimSuffix(words[i], "-") + "-"
 		}
 	}
@@ -108,9 +109,9 @@ func Any(k Kind) string {
 // text.
 const maxSymbolLen = 4
 
-// currencySymbolExpr returns a regular expression for the alphabetic symbols that of selects from each currency,
-// transformed by write. Symbols that are also units are left out.
-func currencySymbolExpr(of func(Currency) []string, write func(string) string) string {
+// currencySymbolExpr returns a regular expression for the alphabetic symbols that symbolsOf selects from each
+// currency, each passed through transform. Symbols that are also units are left out.
+func currencySymbolExpr(symbolsOf func(Currency) []string, transform func(string) string) string {
 	var out, units []string
 	for _, e := range All() {
 		for _, words := range e.Units {
@@ -119,12 +120,12 @@ func currencySymbolExpr(of func(Currency) []string, write func(string) string) s
 	}
 	for _, e := range All() {
 		for _, c := range e.Currencies {
-			for _, s := range of(c) {
+			for _, s := range symbolsOf(c) {
 				letters := strings.TrimSuffix(s, ".")
 				other := strings.ContainsFunc(letters, func(r rune) bool { return !unicode.IsLetter(r) }) || len(letters) > maxSymbolLen
 				mixed := letters != strings.ToUpper(letters) && letters != strings.ToLower(letters) // but "Ft" is forints
-				if !other && (!slices.Contains(units, strings.ToLower(letters)) || mixed && write(letters) == letters) {
-					out = append(out, write(letters)+`\.?`)
+				if !other && (!slices.Contains(units, strings.ToLower(letters)) || mixed && transform(letters) == letters) {
+					out = append(out, transform(letters)+`\.?`)
 				}
 			}
 		}
@@ -133,7 +134,7 @@ func currencySymbolExpr(of func(Currency) []string, write func(string) string) s
 	return `(?:` + strings.Join(slices.Compact(out), `|`) + `)`
 }
 
-// Words returns the words of kind k in all countries and languages.
+// Words returns the words in the word list k, such as "taxes", from all countries and languages.
 func Words(k Kind) []string { return slices.Clone(allWords()[k]) }
 
 var allWords = sync.OnceValue(func() map[Kind][]string {
@@ -189,9 +190,9 @@ func (p *Pattern) FindStringIndex(s string) []int {
 	return nil
 }
 
-// withinWord reports whether offset at in s lies between a non-ASCII letter and another letter.
-func withinWord(s string, at int) bool {
-	before, _ := utf8.DecodeLastRuneInString(s[:at])
-	next, _ := utf8.DecodeRuneInString(s[at:])
+// withinWord reports whether the byte offset in s lies between a non-ASCII letter and another letter.
+func withinWord(s string, offset int) bool {
+	before, _ := utf8.DecodeLastRuneInString(s[:offset])
+	next, _ := utf8.DecodeRuneInString(s[offset:])
 	return before >= utf8.RuneSelf && before != utf8.RuneError && unicode.IsLetter(before) && unicode.IsLetter(next)
 }

@@ -23,21 +23,22 @@ type wordExpr struct {
 	begins, ends bool // needs a word boundary at the start, at the end
 }
 
-// parseWord parses a word in the notation described in the package comment.
+// parseWord converts a word list entry to a regular expression. The entry is either a word, in which a leading or
+// trailing hyphen stands for the rest of a longer word, or an RE2 expression between slashes.
 func parseWord(word string) (wordExpr, error) {
 	if len(word) > 2 && word[0] == '/' && word[len(word)-1] == '/' {
 		expr := word[1 : len(word)-1]
 		if x, err := regexp.Compile(expr); err != nil || x.NumSubexp() > 0 {
-			return wordExpr{}, fmt.Errorf("%s: a regular expression without groups that capture is wanted", word)
+			return wordExpr{}, fmt.Errorf("%s: expected a valid regular expression without capturing groups", word)
 		}
 		return wordExpr{expr: expr}, nil
 	}
-	text, goesOn := strings.CutSuffix(word, "-")
-	text, within := strings.CutPrefix(text, "-")
+	text, isPrefix := strings.CutSuffix(word, "-")
+	text, isSuffix := strings.CutPrefix(text, "-")
 	text = strings.TrimSuffix(text, ".")
 	letters := []rune(text)
 	if len(letters) == 0 || strings.TrimSpace(text) != text || text[0] == '/' || strings.ContainsAny(text, `\|*+?[]{}()^$`) {
-		return wordExpr{}, fmt.Errorf("%q is no word", word)
+		return wordExpr{}, fmt.Errorf("%q is not a valid word", word)
 	}
 	var b strings.Builder
 	for i, r := range letters {
@@ -50,9 +51,9 @@ func parseWord(word string) (wordExpr, error) {
 			b.WriteString(`/?`)
 		case r == '\'':
 			b.WriteString(`['’]?`)
-		case bare != "" && i == 0 && !within:
+		case bare != "" && i == 0 && !isSuffix:
 			b.WriteString(`(?:` + string(r) + `|\b` + bare + `)`)
-		case bare != "" && i == len(letters)-1 && !goesOn:
+		case bare != "" && i == len(letters)-1 && !isPrefix:
 			b.WriteString(`(?:` + string(r) + `|` + bare + `\b)`)
 		case bare != "":
 			b.WriteString(`(?:` + string(r) + `|` + bare + `)`)
@@ -60,7 +61,7 @@ func parseWord(word string) (wordExpr, error) {
 			b.WriteString(regexp.QuoteMeta(string(r)))
 		}
 	}
-	return wordExpr{b.String(), !within && isASCIIAlnum(letters[0]), !goesOn && isASCIIAlnum(letters[len(letters)-1])}, nil
+	return wordExpr{b.String(), !isSuffix && isASCIIAlnum(letters[0]), !isPrefix && isASCIIAlnum(letters[len(letters)-1])}, nil
 }
 
 // isASCIIAlnum reports whether RE2 recognises a word boundary at r. Words that start or end with other characters
@@ -69,15 +70,15 @@ func isASCIIAlnum(r rune) bool { return r < 0x80 && (unicode.IsLetter(r) || unic
 
 // joinWordExprs combines words into one alternation. Words with the same boundaries are grouped for speed, and a
 // longer word precedes its prefixes.
-func joinWordExprs(shapes []wordExpr) string {
-	slices.SortFunc(shapes, func(a, b wordExpr) int { return cmp.Compare(b.expr, a.expr) })
+func joinWordExprs(words []wordExpr) string {
+	slices.SortFunc(words, func(a, b wordExpr) int { return cmp.Compare(b.expr, a.expr) })
 	var out []string
 	for _, edges := range []struct {
 		begins, ends bool
 		before, end  string
 	}{{true, true, `\b`, `\b`}, {true, false, `\b`, ``}, {false, true, ``, `\b`}, {false, false, ``, ``}} {
 		var same []string
-		for _, s := range shapes {
+		for _, s := range words {
 			if s.begins == edges.begins && s.ends == edges.ends {
 				same = append(same, s.expr)
 			}

@@ -38,11 +38,11 @@ type Node struct {
 }
 
 // Read parses an XML file and returns an unnamed node whose children are the file's top-level elements.
-func Read(d *xml.Decoder, l Limits) (*Node, error) { return Stream(d, l, "", nil) }
+func Read(d *xml.Decoder, limits Limits) (*Node, error) { return Stream(d, limits, "", nil) }
 
-// Stream is like Read, but passes each element with the given name to see as soon as it ends, and does not keep
-// it. It is meant for large files.
-func Stream(d *xml.Decoder, l Limits, name string, see func(*Node) error) (*Node, error) {
+// Stream parses an XML file like Read, but passes each element with the given name to visit as soon as it ends,
+// and does not keep it in the returned tree. It is meant for large files.
+func Stream(d *xml.Decoder, limits Limits, name string, visit func(*Node) error) (*Node, error) {
 	open, held := []*Node{{}}, []int{0} // held: elements in memory, up to and including each open element
 	var text []byte
 	for {
@@ -56,19 +56,19 @@ func Stream(d *xml.Decoder, l Limits, name string, see func(*Node) error) (*Node
 		last := len(open) - 1
 		switch n := open[last]; t := t.(type) {
 		case xml.CharData:
-			text, l.Text = append(text, t...), l.Text-len(t)
+			text, limits.Text = append(text, t...), limits.Text-len(t)
 		case xml.StartElement:
-			text, l.Elements = n.flushText(text), l.Elements-1
+			text, limits.Elements = n.flushText(text), limits.Elements-1
 			open, held = append(open, &Node{Name: t.Name.Local, Space: t.Name.Space, attrs: t.Attr}), append(held, held[last]+1)
 		case xml.EndElement:
 			if text = n.flushText(text); n.Name != name {
 				open[last-1].Kids, held[last-1] = append(open[last-1].Kids, n), held[last]
-			} else if err := see(n); err != nil {
+			} else if err := visit(n); err != nil {
 				return nil, err
 			}
 			open, held = open[:last], held[:last]
 		}
-		if l.Text < 0 || l.Elements < 0 || len(open)-1 > l.Depth || held[len(held)-1] > maxElementsInMemory {
+		if limits.Text < 0 || limits.Elements < 0 || len(open)-1 > limits.Depth || held[len(held)-1] > maxElementsInMemory {
 			return nil, ErrLimits
 		}
 	}

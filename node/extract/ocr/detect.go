@@ -26,7 +26,7 @@ func (e *Engine) findIn(ctx context.Context, r raster, piece image.Rectangle) ([
 		return nil, fmt.Errorf("detect text: %w", err)
 	}
 	if len(shape) != 4 || int(shape[2]) != th || int(shape[3]) != tw || len(out) != tw*th {
-		return nil, fmt.Errorf("detect text: net answers with shape %v to an image of %d×%d", shape, tw, th)
+		return nil, fmt.Errorf("detect text: the network returned shape %v for an image of %d×%d", shape, tw, th)
 	}
 	qs := quads(out, tw, th, float64(w)/float64(tw), float64(h)/float64(th))
 	for i := range qs {

@@ -54,7 +54,7 @@ func Languages() []string {
 func CheckLanguages(codes []string) error {
 	for _, c := range codes {
 		if _, ok := packs[c]; !ok {
-			return fmt.Errorf("language %q is not known; known are %s", c, strings.Join(Languages(), ", "))
+			return fmt.Errorf("unknown language %q; the supported languages are %s", c, strings.Join(Languages(), ", "))
 		}
 	}
 	return nil

@@ -63,7 +63,7 @@ type Engine struct {
 // cannot be read: all are mistakes of the program, not of its input.
 func New(cfg Config) *Engine {
 	if cfg.Detector == nil || cfg.Recogniser == nil {
-		panic("ocr: detector and recogniser are needed")
+		panic("ocr: detector and recogniser are required")
 	}
 	if r, _ := utf8.DecodeLastRuneInString(cfg.Charset); r != ' ' {
 		panic("ocr: charset must end in a space")
@@ -168,7 +168,7 @@ func (e *Engine) recognise(ctx context.Context, s strip) (chars []char, steps in
 		return nil, 0, fmt.Errorf("recognise line: %w", err)
 	}
 	if len(shape) != 3 || int(shape[2]) != len(e.charset)+1 || int(shape[1]*shape[2]) != len(post) || shape[1] == 0 {
-		return nil, 0, fmt.Errorf("recognise line: net answers with shape %v, charset has %d characters", shape, len(e.charset))
+		return nil, 0, fmt.Errorf("recognise line: the network returned shape %v, but the charset has %d characters", shape, len(e.charset))
 	}
 	return decode(post, int(shape[2]), e.charset, float64(s.w)/float64(shape[1])), int(shape[1]), nil
 }

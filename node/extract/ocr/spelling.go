@@ -64,7 +64,7 @@ func newSpelling(counted string) (*spelling, error) {
 		}
 		n, err := strconv.Atoi(rest)
 		if err != nil {
-			return nil, fmt.Errorf("line %d of the spelling: %w", i+1, err)
+			return nil, fmt.Errorf("line %d of the spelling model: %w", i+1, err)
 		}
 		for k := 1; k <= order; k++ {
 			part := g.last(k)

@@ -48,29 +48,30 @@ func (e *Engine) detectLines(ctx context.Context, r raster) ([]quad, error) {
 	var out []quad
 	var last image.Rectangle
 	from := 0 // index of the previous tile's first line
-	for _, piece := range splitIntoTiles(w, h, e.cfg.DetectorSide) {
-		found, err := e.findIn(ctx, r, piece)
+	for _, tile := range splitIntoTiles(w, h, e.cfg.DetectorSide) {
+		found, err := e.findIn(ctx, r, tile)
 		if err != nil {
 			return nil, err
 		}
 		next := len(out)
 		for _, q := range found {
-			again := false
-			for k := from; k < next && !again; k++ {
-				if again = out[k].isSameLine(q); again && distanceToTileEdge(q, piece) > distanceToTileEdge(out[k], last) {
+			duplicate := false
+			for k := from; k < next && !duplicate; k++ {
+				if duplicate = out[k].isSameLine(q); duplicate && distanceToTileEdge(q, tile) > distanceToTileEdge(out[k], last) {
 					out[k] = q
 				}
 			}
-			if !again {
+			if !duplicate {
 				out = append(out, q)
 			}
 		}
-		from, last = next, piece
+		from, last = next, tile
 	}
 	return out, nil
 }
 
-// isSameLine reports whether q and o are the same line detected twice: the centre of one lies in the other.
+// isSameLine reports whether the boxes q and o are the same text line detected twice: the centre of one lies in
+// the other.
 func (q quad) isSameLine(o quad) bool {
 	return q.containsPoint(o.cx, o.cy) || o.containsPoint(q.cx, q.cy)
 }
@@ -83,6 +84,6 @@ func (q quad) containsPoint(x, y float64) bool {
 
 // distanceToTileEdge returns the distance from the centre of q to the nearer of the top and bottom edges of its
 // tile.
-func distanceToTileEdge(q quad, piece image.Rectangle) float64 {
-	return min(q.cy-float64(piece.Min.Y), float64(piece.Max.Y)-q.cy)
+func distanceToTileEdge(q quad, tile image.Rectangle) float64 {
+	return min(q.cy-float64(tile.Min.Y), float64(tile.Max.Y)-q.cy)
 }

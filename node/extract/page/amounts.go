@@ -14,8 +14,8 @@ import (
 // findAmounts returns the amount candidates in row r that do not overlap dates.
 func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 	var out []Candidate
-	add := func(start, end int, meant string) {
-		a, ok := value.ParseMoney(meant, h)
+	add := func(start, end int, normalised string) {
+		a, ok := value.ParseMoney(normalised, h)
 		if parentheticalAmount.MatchString(r.Text[start:]) {
 			a.Value = strings.TrimPrefix(a.Value, "-")
 		}

@@ -13,10 +13,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// Accounts ranks the IBAN candidates for field i, excluding accounts that are not the payee's, such as a debited
-// account.
-func (r *Page) Accounts(i int) []Scored {
-	return slices.DeleteFunc(r.Rank(i), func(c Scored) bool { return !r.PaidTo(c.Candidate) })
+// Accounts returns the IBANs on the page as ranked candidates for the field at the given index. It excludes
+// accounts that are not the payee's, such as a debited account.
+func (r *Page) Accounts(field int) []Scored {
+	return slices.DeleteFunc(r.Rank(field), func(c Scored) bool { return !r.PaidTo(c.Candidate) })
 }
 
 // PaidTo reports whether the account c can be the one to pay: no text beside or above it marks it as debited or as
@@ -64,12 +64,13 @@ func findWrappedIBANs(l *layout.Text) []Candidate {
 	return out
 }
 
-// completeIBAN returns the valid IBAN formed by begun and the first words of cell, or nil.
-func completeIBAN(begun Candidate, rw *layout.Row, cell layout.Span) []Candidate {
+// completeIBAN joins prefix, the start of an IBAN that wraps onto the next line, with the first words of a cell of
+// rw. It returns the result as a single candidate if it is a valid IBAN, and otherwise nil.
+func completeIBAN(prefix Candidate, rw *layout.Row, cell layout.Span) []Candidate {
 	for to := cell.From + 1; to <= min(cell.To, cell.From+maxIBANGroups); to++ {
-		c := begun.joinedWith(" ", textAt(rw, layout.Span{From: cell.From, To: to}))
+		c := prefix.joinedWith(" ", textAt(rw, layout.Span{From: cell.From, To: to}))
 		c.Type, c.Value = doc.IBAN, value.Compact(c.Raw)
-		if value.IBANHolds(c.Value) && c.Value != value.Compact(begun.Raw) {
+		if value.IBANHolds(c.Value) && c.Value != value.Compact(prefix.Raw) {
 			return []Candidate{c}
 		}
 	}
@@ -82,10 +83,10 @@ const (
 	maxIBANGroups   = 8 // groups of characters per line
 )
 
-// BankCodes ranks the candidates for the BIC field i. BICs are often unlabelled, so it includes any BIC within two
-// rows of an IBAN from the same country.
-func (r *Page) BankCodes(i int, spec doc.FieldSpec) []Scored {
-	out := r.Rank(i)
+// BankCodes returns the ranked candidates for the BIC field at the given index. BICs are often unlabelled, so it
+// includes any BIC within two rows of an IBAN from the same country.
+func (r *Page) BankCodes(field int, spec doc.FieldSpec) []Scored {
+	out := r.Rank(field)
 	for _, a := range r.Candidates {
 		if a.Type != doc.IBAN {
 			continue

@@ -32,7 +32,8 @@ func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	return r.typedBeside(m, spec)
 }
 
-// typedBeside is Beside for dates, amounts and other values with a recognisable format.
+// typedBeside returns the scored candidates to the right of or below the label m, for a field with a recognisable
+// format such as a date or an amount.
 func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	if c, ok := r.dateBeforeLabel(m, spec); ok {
 		return []Scored{r.Score(spec, c, r.Labelled(m, c, RightOf, 0))}
@@ -146,21 +147,21 @@ func (r *Page) otherLabelBetween(m LabelMatch, c Candidate) bool {
 	})
 }
 
-// withRangeEnd appends the end of the date range that the last candidate in cs starts, which may be outside the
-// label's column or on the next line. For a range-end field ("10/13/20 - 10/19/20") it moves the second date to
-// the front.
-func (r *Page) withRangeEnd(spec doc.FieldSpec, cs []Candidate) []Candidate {
-	if n := len(cs); n > 0 && cs[n-1].Range == 1 {
-		last := cs[n-1]
+// withRangeEnd appends to dates the end of the date range that its last element starts, which may be outside the
+// label's column or on the next line. For a field with the hint "range-end" ("10/13/20 - 10/19/20") it moves the
+// second date to the front.
+func (r *Page) withRangeEnd(spec doc.FieldSpec, dates []Candidate) []Candidate {
+	if n := len(dates); n > 0 && dates[n-1].Range == 1 {
+		last := dates[n-1]
 		near := slices.Concat(r.ByRow[last.Row:min(last.Row+2, len(r.ByRow))]...)
 		if i := slices.IndexFunc(near, func(c Candidate) bool { return c.Range == 2 && (c.Row > last.Row || c.At.From >= last.At.To) }); i >= 0 {
-			cs = append(cs, near[i])
+			dates = append(dates, near[i])
 		}
 	}
-	if spec.Hint == "range-end" && len(cs) > 1 && (cs[0].Row == cs[1].Row || cs[1].Range == 2) {
-		cs[0], cs[1] = cs[1], cs[0]
+	if spec.Hint == "range-end" && len(dates) > 1 && (dates[0].Row == dates[1].Row || dates[1].Range == 2) {
+		dates[0], dates[1] = dates[1], dates[0]
 	}
-	return cs
+	return dates
 }
 
 // BareNumber matches an unlabelled phone number.

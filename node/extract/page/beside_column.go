@@ -20,7 +20,8 @@ func (r *Page) columnBelow(m LabelMatch, ft doc.FieldType) []Candidate {
 	return nil
 }
 
-// rowsInReach returns those of the next n rows that are within Reach of the label m.
+// rowsInReach returns those of the n rows below the label m that are close enough (Reach word heights) to hold its
+// value.
 func (r *Page) rowsInReach(m LabelMatch, n int) []*layout.Row {
 	rows, end := r.Layout.Below(m.Row, n), m.Row.BoxOf(m.At)[3]+Reach*r.Layout.Heights[m.Row.Page]
 	if i := slices.IndexFunc(rows, func(b *layout.Row) bool { return b.Box[1] > end }); i >= 0 {
@@ -37,9 +38,11 @@ func (r *Page) inColumn(rw *layout.Row, ft doc.FieldType, box doc.Box) []Candida
 // maxColumnRows is the number of rows for which a column is followed.
 const maxColumnRows = 40
 
-// findColumnTotal returns the total of the column of amounts below the heading m: the amount in a totals row or
-// else, since totals are often unlabelled, an amount that the ones above it roughly add up to.
-func (r *Page) findColumnTotal(m LabelMatch, spec doc.FieldSpec, first Candidate) (wordless []Candidate) {
+// findColumnTotal returns the total of the column of amounts that starts with first below the heading m, as a
+// slice of at most one element. The total is the amount in a totals row or else, since totals are often
+// unlabelled, an amount that the ones above it roughly add up to. It returns nil unless spec is the field for the
+// document's total.
+func (r *Page) findColumnTotal(m LabelMatch, spec doc.FieldSpec, first Candidate) (total []Candidate) {
 	if spec.Type != doc.Money || spec.Hint != "largest" {
 		return nil
 	}
@@ -52,12 +55,12 @@ func (r *Page) findColumnTotal(m LabelMatch, spec doc.FieldSpec, first Candidate
 			case locale.Begins("sums", b.Text):
 				return []Candidate{c}
 			case n >= minColumnAmounts && cents <= above && 100*cents >= minTotalPercent*above:
-				wordless = []Candidate{c}
+				total = []Candidate{c}
 			}
 			above, n = above+c.Minor(), n+1
 		}
 	}
-	return wordless
+	return total
 }
 
 // An unlabelled column total needs at least minColumnAmounts amounts above it, and must be at least
@@ -76,11 +79,11 @@ func (r *Page) extremeDateInColumn(spec doc.FieldSpec, first Candidate) (out []C
 		return nil
 	}
 	for _, b := range r.Layout.Below(r.Layout.Rows[first.Row], maxColumnRows) {
-		days := slices.DeleteFunc(r.inColumn(b, doc.Date, first.Box), func(c Candidate) bool { return c.Range != first.Range })
-		if len(days) == 0 {
+		dates := slices.DeleteFunc(r.inColumn(b, doc.Date, first.Box), func(c Candidate) bool { return c.Range != first.Range })
+		if len(dates) == 0 {
 			break
 		}
-		for _, c := range days {
+		for _, c := range dates {
 			if end == 1 && c.Value < best || end == 2 && c.Value > best {
 				out, best = []Candidate{c}, c.Value
 			}

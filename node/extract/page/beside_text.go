@@ -37,7 +37,8 @@ func (r *Page) textBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 // isNameOrText reports whether spec is a name or text field.
 func isNameOrText(spec doc.FieldSpec) bool { return spec.Type == doc.Name || spec.Type == doc.Text }
 
-// textRight returns the text after the label m as a candidate: the rest of its cell, or else the next cell.
+// textRight returns the text after the label m as a candidate value for the field spec: the rest of its cell, or
+// else the next cell. It returns false if there is no valid value.
 func (r *Page) textRight(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	row := m.Row
 	from := m.At.To
@@ -93,7 +94,8 @@ func (r *Page) endBeforeLabel(row *layout.Row, from, to int) int {
 	return to
 }
 
-// textBelow returns the cell below the label m as a candidate.
+// textBelow returns the cell below the label m as a candidate value for the field spec, or false if there is no
+// valid value.
 func (r *Page) textBelow(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	lb, h := m.Row.BoxOf(m.At), r.Layout.Heights[m.Row.Page]
 	for _, b := range r.rowsInReach(m, 3) {
@@ -111,7 +113,8 @@ func (r *Page) textBelow(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 // numberedLabel matches the label of a numbered form field: "4. Date written".
 var numberedLabel = pattern.New(`^\d{1,2}\.\s\p{Lu}[^\d]*$`)
 
-// textCandidate returns the tokens in s as a candidate, trimmed to the format of spec.
+// textCandidate returns the tokens in the span s of row as a candidate value, trimmed to the format of the field
+// spec. It returns false if they are not a valid value or look like a sentence.
 func (r *Page) textCandidate(row *layout.Row, s layout.Span, spec doc.FieldSpec) (Candidate, bool) {
 	for s.From < s.To && !value.HasAlnum(row.Tokens[s.From].Text) && !strings.HasPrefix(row.Tokens[s.From].Text, "(") {
 		s.From++

@@ -32,10 +32,10 @@ func (r *Page) isInLabelRow(m LabelMatch) bool {
 	return r.textStartingBelow(m.Row, m.At) != "" && r.textStartingBelow(m.Row, end) != ""
 }
 
-// textStartingBelow returns the cell in the next row that is left-aligned with the span at, or "".
-func (r *Page) textStartingBelow(rw *layout.Row, at layout.Span) string {
+// textStartingBelow returns the text of the cell in the row below rw that is left-aligned with span, or "".
+func (r *Page) textStartingBelow(rw *layout.Row, span layout.Span) string {
 	h := r.Layout.Heights[rw.Page]
-	if c := r.linesUnder(rw, rw.BoxOf(at)[0], h-1, 1); c != nil && r.Layout.Rows[c[0].Row].Box[1]-rw.Box[3] < Reach*h {
+	if c := r.linesUnder(rw, rw.BoxOf(span)[0], h-1, 1); c != nil && r.Layout.Rows[c[0].Row].Box[1]-rw.Box[3] < Reach*h {
 		return c[0].Raw
 	}
 	return ""

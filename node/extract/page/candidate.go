@@ -26,7 +26,8 @@ type Candidate struct {
 	At layout.Span
 }
 
-// findCandidates returns the typed candidates in all rows. The same text can be a candidate of several types.
+// findCandidates returns every date, amount, percentage, IBAN, VAT number, phone number and e-mail address in the
+// text, parsed with the conventions in h. The same text can be a candidate of several types.
 func findCandidates(l *layout.Text, h value.Hints) []Candidate {
 	var out []Candidate
 	for _, r := range l.Rows {
@@ -47,9 +48,9 @@ func findCandidates(l *layout.Text, h value.Hints) []Candidate {
 		}
 	}
 	markWrappedRanges(l, out)
-	for _, whole := range findWrappedIBANs(l) {
-		out = slices.DeleteFunc(out, func(c Candidate) bool { return c.Type == doc.IBAN && c.Row == whole.Row && c.At.Overlaps(whole.At) })
-		out = append(out, whole)
+	for _, wrapped := range findWrappedIBANs(l) {
+		out = slices.DeleteFunc(out, func(c Candidate) bool { return c.Type == doc.IBAN && c.Row == wrapped.Row && c.At.Overlaps(wrapped.At) })
+		out = append(out, wrapped)
 	}
 	return out
 }
@@ -86,9 +87,9 @@ func textAt(r *layout.Row, s layout.Span) Candidate {
 	return Candidate{Raw: r.TextOf(s), Page: r.Page, Row: r.Index, Box: r.BoxOf(s), Conf: r.ConfOf(s), At: s}
 }
 
-// joinedWith returns c extended by its continuation line, with between as the separator.
-func (c Candidate) joinedWith(between string, line Candidate) Candidate {
-	c.Raw, c.Box, c.Conf = c.Raw+between+line.Raw, c.Box.Union(line.Box), min(c.Conf, line.Conf)
+// joinedWith returns c extended by its continuation line, with sep between their texts.
+func (c Candidate) joinedWith(sep string, line Candidate) Candidate {
+	c.Raw, c.Box, c.Conf = c.Raw+sep+line.Raw, c.Box.Union(line.Box), min(c.Conf, line.Conf)
 	return c
 }
 
@@ -130,17 +131,18 @@ func findDatesInRow(r *layout.Row, h value.Hints) []Candidate {
 		out = append(out, c)
 	}
 	for i, t := range r.Tokens {
-		day, _, _ := strings.Cut(t.Text, "/") // 20180428/191204: the time follows
-		if v, ok := value.FlatDate(strings.Trim(day, ".,:;")); ok {
-			out = append(out, CandidateAt(r, doc.Date, r.Starts[i], r.Starts[i]+len(day), v))
+		datePart, _, _ := strings.Cut(t.Text, "/") // 20180428/191204: the time follows
+		if v, ok := value.FlatDate(strings.Trim(datePart, ".,:;")); ok {
+			out = append(out, CandidateAt(r, doc.Date, r.Starts[i], r.Starts[i]+len(datePart), v))
 		}
 	}
 	return out
 }
 
-// YearDigits returns the number of digits, 4 or 2, with which raw prints the year of the ISO date day.
-func YearDigits(raw, day string) int {
-	if strings.Contains(strings.Map(value.AsDigit, raw), day[:4]) {
+// YearDigits returns the number of digits, 4 or 2, with which the printed text raw shows the year of isoDate
+// (YYYY-MM-DD).
+func YearDigits(raw, isoDate string) int {
+	if strings.Contains(strings.Map(value.AsDigit, raw), isoDate[:4]) {
 		return 4
 	}
 	return 2

@@ -45,15 +45,16 @@ func joinCents(r doc.Reading) doc.Reading {
 	return r
 }
 
-// inferDecimalSeparator returns the decimal separator that the page uses or, judging by its thousands separator,
-// would use.
-func inferDecimalSeparator(printed, words []doc.Word, at []int) string {
+// inferDecimalSeparator returns the decimal separator that a page uses or, judging by its thousands separator,
+// would use. original holds the page's words as read, and amountIndexes the positions in words of the amounts
+// whose cents are printed apart.
+func inferDecimalSeparator(original, words []doc.Word, amountIndexes []int) string {
 	var n separatorCounts
-	for _, w := range printed {
+	for _, w := range original {
 		n.addText(w.Text)
 	}
 	points, commas := n.cents['.'], n.cents[',']
-	for _, k := range at {
+	for _, k := range amountIndexes {
 		points += strings.Count(words[k].Text, ",")
 		commas += strings.Count(words[k].Text, ".")
 	}
@@ -66,7 +67,7 @@ func inferDecimalSeparator(printed, words []doc.Word, at []int) string {
 // attachSuperscriptCents returns a copy of ws in which superscript cents directly follow their amount. Being
 // raised, they were read as a separate line.
 func attachSuperscriptCents(ws []doc.Word) []doc.Word {
-	behind, moved := map[int][]doc.Word{}, map[int]bool{}
+	centsAfter, moved := map[int][]doc.Word{}, map[int]bool{}
 	for i, b := range ws {
 		if !isCents(b) {
 			continue
@@ -75,15 +76,15 @@ func attachSuperscriptCents(ws []doc.Word) []doc.Word {
 			gap := b.Box[0] - a.Box[2]
 			return a.Line != b.Line && gap >= -1 && 2*gap <= a.Box.H() && isRaised(a, b) && b.Box[3] > a.Box[1] && wholePart.MatchString(a.Text)
 		})
-		if to >= 0 && behind[to] == nil && behind[i] == nil && !moved[to] {
+		if to >= 0 && centsAfter[to] == nil && centsAfter[i] == nil && !moved[to] {
 			b.Line = ws[to].Line
-			behind[to], moved[i] = []doc.Word{b}, true
+			centsAfter[to], moved[i] = []doc.Word{b}, true
 		}
 	}
 	out := make([]doc.Word, 0, len(ws))
 	for i, w := range ws {
 		if !moved[i] {
-			out = append(append(out, w), behind[i]...)
+			out = append(append(out, w), centsAfter[i]...)
 		}
 	}
 	return out
@@ -98,46 +99,47 @@ func isRaised(a, b doc.Word) bool {
 
 // findDetachedCents returns the indexes of the words that are followed by detached cents, and whether any of the
 // cents are superscripts.
-func findDetachedCents(ws []doc.Word) (at []int, raised bool) {
+func findDetachedCents(words []doc.Word) (indexes []int, raised bool) {
 	near := func(a, b doc.Word) bool {
 		gap := b.Box[0] - a.Box[2]
 		return a.Line == b.Line && gap >= -1 && gap <= centsGap*a.Box.H() && b.Box[1] < a.Box[3] && b.Box[3] > a.Box[1]
 	}
-	money := false
-	for i := 0; i+1 < len(ws); i++ {
-		a, b := ws[i], ws[i+1]
-		if !isCents(b) || !wholePart.MatchString(a.Text) || !near(a, b) || i > 0 && near(ws[i-1], a) && value.HasDigit(ws[i-1].Text) {
+	hasCurrency := false
+	for i := 0; i+1 < len(words); i++ {
+		a, b := words[i], words[i+1]
+		if !isCents(b) || !wholePart.MatchString(a.Text) || !near(a, b) || i > 0 && near(words[i-1], a) && value.HasDigit(words[i-1].Text) {
 			continue
 		}
-		sign := i+2 < len(ws) && near(b, ws[i+2])
-		if sign && !moneyPart.MatchString(ws[i+2].Text) {
+		sign := i+2 < len(words) && near(b, words[i+2])
+		if sign && !moneyPart.MatchString(words[i+2].Text) {
 			continue // a phone number, street or date
 		}
-		at, money, raised = append(at, i), money || sign, raised || isRaised(a, b)
+		indexes, hasCurrency, raised = append(indexes, i), hasCurrency || sign, raised || isRaised(a, b)
 	}
-	if !money && !raised && !isCentsColumn(ws, at) {
+	if !hasCurrency && !raised && !isCentsColumn(words, indexes) {
 		return nil, false
 	}
-	return at, raised
+	return indexes, raised
 }
 
-// isCentsColumn reports whether the two-digit words after the indexes at form a column of cents: they are aligned,
-// at least one has a leading zero (unlike a quantity), and two of the resulting amounts add up to a third.
-func isCentsColumn(ws []doc.Word, at []int) bool {
-	var sums []int64
+// isCentsColumn reports whether the two-digit words that follow the given indexes of words form a column of cents:
+// they are aligned, at least one has a leading zero (unlike a quantity), and two of the resulting amounts add up
+// to a third.
+func isCentsColumn(words []doc.Word, indexes []int) bool {
+	var amounts []int64
 	zero := false
-	for _, k := range at {
-		b := ws[k+1]
-		if 2*value.Abs(b.Box[2]-ws[at[0]+1].Box[2]) > b.Box.H() {
+	for _, k := range indexes {
+		b := words[k+1]
+		if 2*value.Abs(b.Box[2]-words[indexes[0]+1].Box[2]) > b.Box.H() {
 			return false
 		}
 		zero = zero || b.Text[0] == '0'
-		n, _ := strconv.ParseInt(value.Squash(ws[k].Text+b.Text), 10, 64)
-		sums = append(sums, n)
+		n, _ := strconv.ParseInt(value.Squash(words[k].Text+b.Text), 10, 64)
+		amounts = append(amounts, n)
 	}
-	for i, a := range sums {
-		for _, b := range sums[i+1:] {
-			if zero && a > 0 && b > 0 && slices.Contains(sums, a+b) {
+	for i, a := range amounts {
+		for _, b := range amounts[i+1:] {
+			if zero && a > 0 && b > 0 && slices.Contains(amounts, a+b) {
 				return true
 			}
 		}

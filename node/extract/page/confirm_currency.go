@@ -9,32 +9,33 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// MoneyProven reports whether the document confirms currency: by naming it in full, by an unambiguous symbol or
-// code, or by a net two kinds of evidence for its country. Those kinds are text unique to the country, the
-// sender's contact details, a valid tax number and common words.
+// MoneyProven reports whether the document confirms that its amounts are in currency, an ISO 4217 code. The
+// currency is confirmed by its full name, by an unambiguous symbol or code, or by two more kinds of evidence for
+// its country than against it. Those kinds are text unique to the country, the sender's contact details, a valid
+// tax number and common words.
 func (r *Page) MoneyProven(currency string) bool {
 	const kinds = 5
-	var own, against [kinds]bool
+	var supports, against [kinds]bool
 	shared := false            // a symbol shared with other currencies, such as "$"
 	marks := map[string]bool{} // country-specific text; two different markers corroborate
-	said := map[string]bool{}  // currencies named in full
+	named := map[string]bool{} // currencies named in full
 	for _, rw := range r.origin {
 		if rw.exchange != nil || rw.inMiddle || locale.Has("converted", rw.Text) {
 			continue
 		}
 		for _, s := range rw.signs {
 			if len(s.shared) == 0 {
-				own[0], against[0] = own[0] || s.Value == currency, against[0] || s.Value != currency
+				supports[0], against[0] = supports[0] || s.Value == currency, against[0] || s.Value != currency
 			}
 			shared = shared || len(s.shared) > 0 && s.mayMean(currency)
 		}
 		for _, c := range rw.named {
-			said[c.Value] = true
+			named[c.Value] = true
 		}
 		shown, suggested := rw.countries()
 		for k, countries := range [kinds][]*locale.Entry{1: shown, locale.Reached(rw.Text), value.TaxedIn(rw.Text), suggested} {
-			mine := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.Money() == currency })
-			own[k], against[k] = own[k] || mine, against[k] || !mine && len(countries) > 0
+			matches := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.Money() == currency })
+			supports[k], against[k] = supports[k] || matches, against[k] || !matches && len(countries) > 0
 		}
 		if len(shown) > 0 {
 			for _, m := range locale.OwnMarks(rw.Text, currency) {
@@ -42,40 +43,40 @@ func (r *Page) MoneyProven(currency string) bool {
 			}
 		}
 	}
-	if len(said) > 0 {
-		return len(said) == 1 && said[currency]
+	if len(named) > 0 {
+		return len(named) == 1 && named[currency]
 	}
 	n := 0
 	for k := range kinds {
 		switch {
-		case own[k]:
+		case supports[k]:
 			n++
 		case against[k] && k < kinds-1: // common words of other countries are weak evidence
 			n--
 		}
 	}
 	abroad := against[1] || against[2] || against[3]
-	return n > 1 || n > 0 && (own[0] || !abroad && (shared && !own[4] || len(marks) > 1))
+	return n > 1 || n > 0 && (supports[0] || !abroad && (shared && !supports[4] || len(marks) > 1))
 }
 
 // minSymbolRows is the number of rows that must have a currency symbol. A single symbol may be an OCR error.
 const minSymbolRows = 2
 
-// AmountsSay reports whether the document has enough unambiguous symbols or codes of currency, and no other
-// currency symbols.
+// AmountsSay reports whether the document has enough unambiguous symbols or codes of currency, an ISO 4217 code,
+// and no other currency symbols.
 func (r *Page) AmountsSay(currency string) bool {
-	said := 0
+	symbolRows := 0
 	for _, rw := range r.origin {
-		said += min(1, len(rw.signs))
+		symbolRows += min(1, len(rw.signs))
 		for _, s := range rw.signs {
 			if s.Value != currency || len(s.shared) > 0 {
 				return false
 			}
 			code := value.HasLetters(rw.Text[s.Start:s.End], 3) && rw.ConfOf(rw.SpanAt(s.Start, s.End)) >= value.CertainWord // a clearly read code outweighs a symbol
 			if code || layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromText {
-				said = minSymbolRows
+				symbolRows = minSymbolRows
 			}
 		}
 	}
-	return said >= minSymbolRows
+	return symbolRows >= minSymbolRows
 }

@@ -84,83 +84,85 @@ func LabelScore(f Features) float64 {
 	return s - min(weight.GapMost, weight.Gap*f.Gap) - weight.Between*float64(min(f.Between, mostCounted))
 }
 
-// moneyScore adjusts the label score s of an amount by its format, position and role in payment.
-func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
+// moneyScore returns the score of the amount c as the value of the field spec: score, which its label earned,
+// adjusted for its format, position and role in payment.
+func moneyScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float64 {
 	if f.Relation == NoLabel {
 		if spec.Hint != "largest" {
 			return 0
 		}
-		s = weight.AnyAmount
+		score = weight.AnyAmount
 		if f.Largest {
-			s += weight.LargestAlone
+			score += weight.LargestAlone
 		}
 	}
 	switch {
 	case c.Decimals == 2:
-		s += weight.Cents
+		score += weight.Cents
 	case !f.HasSign:
-		s -= weight.BareNumber
+		score -= weight.BareNumber
 	}
 	if f.HasSign {
-		s += weight.Currency
+		score += weight.Currency
 	}
 	if f.OnEntry {
-		s -= weight.OnEntry
+		score -= weight.OnEntry
 	}
-	s += weight.Again * f.extraOccurrences()
+	score += weight.Again * f.extraOccurrences()
 	if spec.Hint == "largest" {
-		s += weight.Low*f.Y + weight.Tall*(f.Height-1)
+		score += weight.Low*f.Y + weight.Tall*(f.Height-1)
 		if f.Largest {
-			s += weight.Largest
+			score += weight.Largest
 		}
 		if f.Rounded {
-			s = max(s, weight.Witnessed) + weight.Rounded
+			score = max(score, weight.Witnessed) + weight.Rounded
 		}
 		for _, paid := range []int{f.Tender, f.Settled} {
 			switch paid {
 			case 1:
-				s = max(s, weight.Witnessed) + weight.Paid
+				score = max(score, weight.Witnessed) + weight.Paid
 			case -1:
-				s -= weight.NotPaid
+				score -= weight.NotPaid
 			}
 		}
 		if c.Value == "0.00" || c.Value[0] == '-' {
-			s -= weight.NoTotal
+			score -= weight.NoTotal
 		}
 	}
-	return s
+	return score
 }
 
-// dateScore adjusts the label score s of a date by its format, position and place in a range.
-func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
+// dateScore returns the score of the date c as the value of the field spec: score, which its label earned,
+// adjusted for its format, position and place in a range.
+func dateScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float64 {
 	own, end := spec.Hint == "first", rangeEnd(spec)
 	switch {
 	case f.Relation != NoLabel:
 	case own && f.First:
-		s = weight.FirstDate
+		score = weight.FirstDate
 	case own, end != 0 && c.Range == end:
-		s = weight.AnyDate
+		score = weight.AnyDate
 	default:
 		return 0
 	}
 	switch {
 	case f.Cents < 2, f.Cents == 2 && (c.Value < "1995" || c.Value > "2035"):
-		s -= weight.DoubtfulDate
+		score -= weight.DoubtfulDate
 	case f.Cents == 4:
-		s += weight.FullYear
+		score += weight.FullYear
 	}
 	if f.Clock {
-		s += weight.Clock
+		score += weight.Clock
 	}
 	switch {
 	case own:
-		return documentDateScore(f, s)
+		return documentDateScore(f, score)
 	case end == 0 || c.Range == 0:
-		return s
+		return score
 	case c.Range == end:
-		return s + weight.RangeEnd
+		return score + weight.RangeEnd
 	}
-	return s - weight.RangeEnd
+	return score - weight.RangeEnd
 }
 
 // rangeEnd returns 1 if spec is the start of a date range, 2 if it is the end, and otherwise 0, as in
@@ -175,18 +177,19 @@ func rangeEnd(spec doc.FieldSpec) int {
 	return 0
 }
 
-// documentDateScore adjusts s by the evidence that a date is the document's own date.
-func documentDateScore(f Features, s float64) float64 {
+// documentDateScore returns a date candidate's score adjusted by the evidence in f that it is the document's own
+// date, such as a preceding place name or document number.
+func documentDateScore(f Features, score float64) float64 {
 	if f.Dated {
-		s = max(s, weight.Witnessed) + weight.Dated
+		score = max(score, weight.Witnessed) + weight.Dated
 	}
 	if f.BesideID {
-		s = max(s, weight.Witnessed) + weight.BesideID
+		score = max(score, weight.Witnessed) + weight.BesideID
 	}
 	if f.Entry != 0 && f.Relation == Below {
-		s = weight.AnyDate // a column heading applies to all entries
+		score = weight.AnyDate // a column heading applies to all entries
 	}
-	return s + weight.LastEntry*float64(f.Entry) + weight.Again*f.extraOccurrences()
+	return score + weight.LastEntry*float64(f.Entry) + weight.Again*f.extraOccurrences()
 }
 
 // mostCounted caps the number of repetitions of a value, and of values between it and its label, that affect a
@@ -196,7 +199,7 @@ const mostCounted = 3
 // extraOccurrences returns the number of other occurrences of the value, up to mostCounted.
 func (f Features) extraOccurrences() float64 { return float64(min(max(f.Repeats-1, 0), mostCounted)) }
 
-// AsRead reduces score according to the OCR confidence conf, and clamps it to 0..1.
+// AsRead returns score reduced according to the OCR confidence conf (0..1), and clamped to 0..1.
 func AsRead(score, conf float64) float64 {
 	return Clamp(score * (1 - weight.Legible + weight.Legible*conf))
 }

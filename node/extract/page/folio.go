@@ -22,7 +22,8 @@ type folio struct {
 	rows    map[int]bool   // rows that are entries
 }
 
-// findFolio detects a folio in the document. The result is empty if there is none.
+// findFolio detects whether the document is a folio: a running account of dated charges and payments, as hotels
+// issue. The result is empty if it is not.
 func (r *Page) findFolio(amounts []printedAmount) folio {
 	a := folio{days: map[string]int{}, rows: map[int]bool{}}
 	last := ""
@@ -50,13 +51,13 @@ func (r *Page) findFolio(amounts []printedAmount) folio {
 	return a
 }
 
-// classifyAmount returns 1 if n, in hundredths, is the amount charged and paid, -1 if n is another amount in a
-// folio, and 0 if that is unknown.
-func (a folio) classifyAmount(n int64) int {
+// classifyAmount returns 1 if amount, in hundredths, is what was charged and paid on the folio (a hotel-style
+// running account), -1 if it is another amount in a folio, and 0 if that is unknown.
+func (a folio) classifyAmount(amount int64) int {
 	switch {
 	case a.settled == 0:
 		return 0
-	case n == a.settled:
+	case amount == a.settled:
 		return 1
 	case len(a.days) > 0:
 		return -1
@@ -64,8 +65,8 @@ func (a folio) classifyAmount(n int64) int {
 	return 0
 }
 
-// settledTotalCandidates returns the folio's settled amount where it is printed as a negative payment, with the
-// sign removed.
+// settledTotalCandidates returns, as candidates for the total, the negative payments that settle a folio (a
+// hotel-style running account), with the sign removed.
 func (r *Page) settledTotalCandidates(spec doc.FieldSpec) []Scored {
 	var out []Scored
 	for _, c := range r.Candidates {

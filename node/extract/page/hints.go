@@ -59,11 +59,11 @@ func (o originEvidence) inferHints() value.Hints {
 			order += value.RangeOrder(r.Text, ds)
 		}
 	}
-	for y, days := range years {
-		if days > years[h.Year] || days == years[h.Year] && y > h.Year { // break ties by the later year, for determinism
+	for y, count := range years {
+		if count > years[h.Year] || count == years[h.Year] && y > h.Year { // break ties by the later year, for determinism
 			h.Year = y
 		}
-		if len(years) == 1 || days > 1 || years[y-1]+years[y+1] > 0 { // "04-25-77" with an isolated year is a bank sort code
+		if len(years) == 1 || count > 1 || years[y-1]+years[y+1] > 0 { // "04-25-77" with an isolated year is a bank sort code
 			order += short[y]
 		}
 	}
@@ -91,9 +91,9 @@ func (n *separatorCounts) decimalSeparator(currency string) byte {
 	return '.'
 }
 
-// dateOrderFromCountries infers the date order from the countries that the document indicates, or else from its
-// currency. by is the strength of the evidence.
-func (o originEvidence) dateOrderFromCountries(h value.Hints) (monthFirst bool, by value.Proof) {
+// dateOrderFromCountries infers whether dates are written month first from the countries that the document
+// indicates, or else from its currency. evidence is how strong the indication is.
+func (o originEvidence) dateOrderFromCountries(h value.Hints) (monthFirst bool, evidence value.Proof) {
 	dayFirst := h.Money != value.Guessed && locale.DayFirst(h.Currency)
 	for _, r := range o {
 		if !value.HasDigit(r.Text) {

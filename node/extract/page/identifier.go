@@ -11,7 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// identifierCandidate returns the identifier, such as an invoice number, that starts within s.
+// identifierCandidate returns the identifier, such as an invoice number, that starts within the span s of row. It
+// returns false if there is none that is valid for the field spec.
 func (r *Page) identifierCandidate(row *layout.Row, s layout.Span, spec doc.FieldSpec) (Candidate, bool) {
 	begin, first := s.From, row.Tokens[s.From].Text
 	if pageCount.MatchString(row.TextOf(s)) {
@@ -129,7 +130,7 @@ func (r *Page) isMonthlySequenceNumber(raw string) bool {
 	if strings.Count(raw, "/") != 2 || !value.DigitsOnly(strings.ReplaceAll(raw, "/", "")) {
 		return false
 	}
-	days := 0
+	dates := 0
 	for _, c := range r.Candidates {
 		if c.Type != doc.Date || strings.Contains(raw, c.Raw) {
 			continue
@@ -137,7 +138,7 @@ func (r *Page) isMonthlySequenceNumber(raw string) bool {
 		if strings.Contains(c.Raw, "/") {
 			return false
 		}
-		days++
+		dates++
 	}
-	return days > 0
+	return dates > 0
 }

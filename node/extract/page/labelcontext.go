@@ -50,8 +50,8 @@ func qualifiesPreviousLabel(m LabelMatch, all []LabelMatch) bool {
 	return m.followsInclExcl() && m.At.From-1 > m.cell().From && slices.ContainsFunc(all, func(o LabelMatch) bool { return o.Row == m.Row && o.At.To == m.At.From-1 })
 }
 
-// Captioned reports whether name appears after a label of the document type. That label then states the party's
-// role, such as the agency that a letter is addressed to.
+// Captioned reports whether name appears after a field label of the document type. That label then states the
+// party's role, such as the agency that a letter is addressed to.
 func (r *Page) Captioned(name string) bool {
 	name = value.Squash(name)
 	for _, rw := range r.Layout.Rows {
@@ -85,7 +85,8 @@ func (r *Page) endBeforeAttachedLabel(rw *layout.Row, from, to int) int {
 // isLabel reports whether text, once normalised, is exactly a label or negative label of the document type.
 func (r *Page) isLabel(text string) bool { return r.labels.Exact[value.Squash(text)] != nil }
 
-// NoCaption reports whether text is a phrase that contains a label but is declared not to be one: "Order date".
+// NoCaption reports whether text is a phrase that the document type excludes although it contains a label, as
+// "Order date" contains "date".
 func (r *Page) NoCaption(text string) bool {
 	return slices.ContainsFunc(r.labels.Exact[value.Squash(text)], func(l Label) bool { return l.Field < 0 })
 }

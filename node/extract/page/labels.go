@@ -73,10 +73,10 @@ func letterMask(form string) (set uint64) {
 	return set
 }
 
-// IndexLabels builds a LabelIndex for ls.
-func IndexLabels(ls []Label) *LabelIndex {
-	x := &LabelIndex{Exact: make(map[string][]Label, len(ls)), length: map[int][]fuzzyLabel{}}
-	for _, l := range ls {
+// IndexLabels returns an index for finding labels on a page, exactly or despite a few OCR errors.
+func IndexLabels(labels []Label) *LabelIndex {
+	x := &LabelIndex{Exact: make(map[string][]Label, len(labels)), length: map[int][]fuzzyLabel{}}
+	for _, l := range labels {
 		x.Exact[l.Form] = append(x.Exact[l.Form], l)
 		if len(l.Form) >= minFuzzyLen {
 			x.length[len(l.Form)] = append(x.length[len(l.Form)], fuzzyLabel{l, letterMask(l.Form)})
@@ -260,11 +260,12 @@ func (x *LabelIndex) bilingualLabels(text string) (out []Label) {
 	return out
 }
 
-// lastWordDiffers reports whether read starts like the label form but ends in a different word rather than a
-// misread one: "Advertiser Yes" for "Advertiser ref", "Umsatzsteuer 19" for "Umsatzsteuer-ID".
-func lastWordDiffers(form, read, last string) bool {
-	rest, begins := strings.CutPrefix(form, strings.TrimSuffix(read, last))
-	return begins && len(last) < len(read) && 2*value.Distance(last, rest, len(last)) > len(last)
+// lastWordDiffers reports whether the text read starts like label but ends in a different word, lastWord, rather
+// than a misread one: "Advertiser Yes" for "Advertiser ref", "Umsatzsteuer 19" for "Umsatzsteuer-ID". All three
+// are normalised.
+func lastWordDiffers(label, read, lastWord string) bool {
+	rest, begins := strings.CutPrefix(label, strings.TrimSuffix(read, lastWord))
+	return begins && len(lastWord) < len(read) && 2*value.Distance(lastWord, rest, len(lastWord)) > len(lastWord)
 }
 
 // maxAbbreviationLen is the maximum length of an abbreviation. A full stop after a longer word ends a sentence.
@@ -292,7 +293,7 @@ func endsLabel(r *layout.Row, j int) bool {
 		strings.HasPrefix(r.Tokens[j+1].Text, ":") || r.Tokens[j+1].Text == "#" || isLabelNote(r.TextOf(rest))
 }
 
-// OnLabels returns the label matches in rw.
+// OnLabels returns the field labels found in the row rw.
 func (r *Page) OnLabels(rw *layout.Row) []LabelMatch { return r.rowLabels[rw.Index] }
 
 // InCells returns the label matches within each cell of rw, for table headers, whose labels never cross a column

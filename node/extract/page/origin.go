@@ -58,7 +58,8 @@ func findOriginEvidence(l *layout.Text) originEvidence {
 	return o
 }
 
-// Shown returns the countries that rw identifies by text unique to their documents.
+// Shown returns the countries that the row rw identifies by text unique to their documents, such as an IBAN or a
+// tax name.
 func (r *Page) Shown(rw *layout.Row) []*locale.Entry {
 	shown, _ := r.origin[rw.Index].countries()
 	return shown
@@ -94,15 +95,15 @@ var unitRM = pattern.New(`\d\tRM\t|/RM\b`)
 // inferCurrency returns the document's currency, normally the one mentioned most often, and the strength of the
 // evidence.
 func (o originEvidence) inferCurrency() (string, value.Proof) {
-	said, named, seen := "", "", map[string]int{}
-	shared, sure := map[string][]string{}, map[string]bool{} // by currency: other meanings of its symbol; whether it also has an unambiguous one
+	mostFrequent, named, seen := "", "", map[string]int{}
+	shared, unambiguous := map[string][]string{}, map[string]bool{} // by currency: other meanings of its symbol; whether it also has an unambiguous one
 	for _, r := range o {
 		if r.exchange != nil || r.signs == nil {
 			continue
 		}
 		for _, s := range r.signs {
 			seen[s.Value]++
-			shared[s.Value], sure[s.Value] = s.shared, sure[s.Value] || len(s.shared) == 0
+			shared[s.Value], unambiguous[s.Value] = s.shared, unambiguous[s.Value] || len(s.shared) == 0
 		}
 		if len(r.named) == 1 && !locale.Has("converted", r.Text) {
 			named = r.named[0].Value
@@ -111,47 +112,48 @@ func (o originEvidence) inferCurrency() (string, value.Proof) {
 	}
 	delete(seen, "")
 	for _, c := range slices.Sorted(maps.Keys(seen)) { // sorted for determinism
-		if seen[c] > seen[said] {
-			said = c
+		if seen[c] > seen[mostFrequent] {
+			mostFrequent = c
 		}
 	}
-	if sure[said] {
-		return said, value.Seen
+	if unambiguous[mostFrequent] {
+		return mostFrequent, value.Seen
 	}
-	if slices.Contains(shared[said], named) { // "Amounts are in Canadian funds"
+	if slices.Contains(shared[mostFrequent], named) { // "Amounts are in Canadian funds"
 		return named, value.Seen
 	}
-	return o.currencyFromCountry(said, shared[said])
+	return o.currencyFromCountry(mostFrequent, shared[mostFrequent])
 }
 
 // currencyFromCountry infers the currency from the countries that the document indicates, for amounts with no
-// symbol or an ambiguous one. said is the symbol's default currency and shared are its other meanings.
-func (o originEvidence) currencyFromCountry(said string, shared []string) (string, value.Proof) {
+// symbol or an ambiguous one such as "$". fallback is the symbol's default currency and shared are its other
+// meanings. It also returns the strength of the evidence.
+func (o originEvidence) currencyFromCountry(fallback string, shared []string) (string, value.Proof) {
 	if len(shared) > 0 {
-		shared = append(slices.Clone(shared), said)
+		shared = append(slices.Clone(shared), fallback)
 	}
 	shown, suggested := map[string]int{}, map[string]int{}
 	for _, r := range o {
 		if r.inMiddle {
 			continue
 		}
-		if said == "USD" && strings.Contains(r.Text, "U.S.") {
-			return said, value.Shown
+		if fallback == "USD" && strings.Contains(r.Text, "U.S.") {
+			return fallback, value.Shown
 		}
-		sure, maybe := r.countries()
-		countCurrencies(shown, slices.Concat(sure, locale.Reached(r.Text)), shared)
-		countCurrencies(suggested, maybe, shared)
+		identified, hinted := r.countries()
+		countCurrencies(shown, slices.Concat(identified, locale.Reached(r.Text)), shared)
+		countCurrencies(suggested, hinted, shared)
 	}
-	if c := mostFrequentCurrency(shown); shown[c] > shown[said] {
+	if c := mostFrequentCurrency(shown); shown[c] > shown[fallback] {
 		return c, value.Shown
 	}
-	if c := mostFrequentCurrency(suggested); shown[said] == 0 && suggested[c] > suggested[said] && (len(shared) > 0 || leadsByTwo(suggested, c)) {
+	if c := mostFrequentCurrency(suggested); shown[fallback] == 0 && suggested[c] > suggested[fallback] && (len(shared) > 0 || leadsByTwo(suggested, c)) {
 		return c, value.Guessed
 	}
-	if shown[said] > 0 {
-		return said, value.Shown
+	if shown[fallback] > 0 {
+		return fallback, value.Shown
 	}
-	return said, value.Guessed
+	return fallback, value.Guessed
 }
 
 // leadsByTwo reports whether the count of currency in seen is at least two, and at least two more than any other

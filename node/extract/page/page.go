@@ -52,8 +52,9 @@ type Page struct {
 	strength  map[string]map[string]float64 // learned label strength by field and form; nil means by order
 }
 
-// New returns the Page of a reading for document type t, with its candidates and label matches. strength holds
-// learned label strengths, and wide sets Page.Wide.
+// New returns the Page of a document's text for the type t, with its candidate values and label matches. strength
+// holds the learned strength of each label, by field, and may be nil. If wide is true, candidates that the rules
+// would skip are included, for a trained ranking model.
 func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64, wide bool) *Page {
 	if usesCheckboxes(t) {
 		reading = ticks.MergeIntoWords(reading)
@@ -64,11 +65,11 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 	return r.Written(r.origin.inferHints())
 }
 
-// At returns a copy of r that uses the organisation's master data s.
-func (r *Page) At(s *site.Site) *Page {
-	at := *r
-	at.Site = s
-	return &at
+// At returns a copy of r that uses the organisation's master data (companies and suppliers).
+func (r *Page) At(masterData *site.Site) *Page {
+	clone := *r
+	clone.Site = masterData
+	return &clone
 }
 
 // Written returns a copy of r with its candidates parsed using the date and amount conventions h.
@@ -145,7 +146,8 @@ func compileFieldPatterns(t doc.Type) map[string]*pattern.Pattern {
 	return out
 }
 
-// Widened returns a copy of r with Wide set.
+// Widened returns a copy of r that also yields the candidates that the rules would skip, for a trained ranking
+// model.
 func (r *Page) Widened() *Page {
 	w := *r
 	w.Wide = true

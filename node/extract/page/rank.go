@@ -8,16 +8,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// Rank returns the candidates for field i, best first, with each value once.
-func (r *Page) Rank(i int) []Scored { return r.BestOfEach(r.Found(i)) }
+// Rank returns the candidate values for the field at the given index of the document type, best first, with each
+// value once.
+func (r *Page) Rank(field int) []Scored { return r.BestOfEach(r.Found(field)) }
 
-// Found returns the scored candidates for field i, unordered. A value appears once for each label or rule that
-// yields it.
-func (r *Page) Found(i int) []Scored {
-	spec := r.Fields[i]
+// Found returns the scored candidate values for the field at the given index of the document type, unordered. A
+// value appears once for each label or rule that yields it.
+func (r *Page) Found(field int) []Scored {
+	spec := r.Fields[field]
 	var out []Scored
 	for _, m := range r.Matches {
-		if m.Field == i {
+		if m.Field == field {
 			out = append(out, r.Beside(m, spec)...)
 		}
 	}

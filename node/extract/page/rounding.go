@@ -10,11 +10,12 @@ import (
 // maxRounding is the largest rounding on a till receipt, in hundredths.
 const maxRounding = 50
 
-// Roundings returns n followed by n minus and plus each printed rounding, whose sign may be omitted on the page.
-func (r *Page) Roundings(n int64) []int64 {
-	out := []int64{n}
-	for _, by := range r.RoundedBy {
-		out = append(out, n-by, n+by)
+// Roundings returns amount, in hundredths, followed by amount minus and plus each cash rounding printed on the
+// document. Both are returned because a rounding may be printed without its sign.
+func (r *Page) Roundings(amount int64) []int64 {
+	out := []int64{amount}
+	for _, rounding := range r.RoundedBy {
+		out = append(out, amount-rounding, amount+rounding)
 	}
 	return out
 }

@@ -70,31 +70,31 @@ func (r *Page) matchesFieldPattern(spec doc.FieldSpec, value string) bool {
 	return re == nil || re.MatchString(value)
 }
 
-// LineValue returns a candidate for text at the span at of rw, with score scaled by the OCR confidence. It repairs
-// OCR errors in names and addresses.
-func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, at layout.Span, text string, score float64) Scored {
+// LineValue returns text, found at a span of rw, as a candidate of type ft, with score scaled by the OCR
+// confidence. It repairs OCR errors in names and addresses.
+func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, span layout.Span, text string, score float64) Scored {
 	read := text
 	if layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromOCR {
 		switch ft {
 		case doc.Name:
 			read = value.RepairName(text)
 		case doc.Address:
-			read = value.RepairAddress(text, rw.CertainWords(at))
+			read = value.RepairAddress(text, rw.CertainWords(span))
 		}
 	}
-	c := textAt(rw, at)
+	c := textAt(rw, span)
 	c.Type, c.Raw = ft, text
 	c.Value, _ = value.Canonical(ft, read, r.Hints)
 	return Scored{Candidate: c, Features: r.FeaturesOf(c), Score: AsRead(score, c.Conf), Method: "layout"}
 }
 
-// BestOfEach sorts candidates by score and keeps the best for each value. Candidates with a zero score are kept
-// only on a wide Page.
-func (r *Page) BestOfEach(in []Scored) []Scored {
-	slices.SortStableFunc(in, func(a, b Scored) int { return cmp.Compare(b.Score, a.Score) })
+// BestOfEach sorts candidates by score, in place, and returns the best for each distinct value. Candidates with a
+// zero score are kept only if r.Wide is set.
+func (r *Page) BestOfEach(candidates []Scored) []Scored {
+	slices.SortStableFunc(candidates, func(a, b Scored) int { return cmp.Compare(b.Score, a.Score) })
 	var out []Scored
 	seen := map[string]bool{}
-	for _, c := range in {
+	for _, c := range candidates {
 		if (c.Score > 0 || r.Wide && !c.Unfit) && !seen[c.Value] {
 			seen[c.Value] = true
 			out = append(out, c)
@@ -185,8 +185,8 @@ const maxDateLineY = 0.6
 // clockPattern matches text that may be a time of day.
 var clockPattern = pattern.New(`\d\s?[:.]\s?\d{2}`)
 
-// Labelled returns the features of c as the value of the label m. between is the number of other candidates
-// between the two.
+// Labelled returns the scoring features of the candidate c as the value of the label m. rel is whether c is to the
+// right of or below the label, and between is the number of other candidates between the two.
 func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Features {
 	f := r.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Between = rel, m.Sim, len(m.Form), m.Edge, between

@@ -23,7 +23,7 @@ func dropSuggestedTips(all []Candidate) []Candidate {
 		}
 	}
 	for total, rates := range offers {
-		if row, there := printed[total]; there && row < rates[0].Row && rates[0].Value != rates[len(rates)-1].Value {
+		if row, found := printed[total]; found && row < rates[0].Row && rates[0].Value != rates[len(rates)-1].Value {
 			all = slices.DeleteFunc(all, func(c Candidate) bool {
 				return c.Type == doc.Money && slices.ContainsFunc(rates, func(rate Candidate) bool { return rate.Row == c.Row })
 			})

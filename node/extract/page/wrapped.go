@@ -12,12 +12,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// scoreVariants scores c and, for names and short texts, its variants: with continuation lines, and without a
-// trailing bracketed code.
+// scoreVariants scores c, the text at the label m, as a value of the field spec. For names and short texts it also
+// returns scored variants: with continuation lines, and without a trailing bracketed code.
 func (r *Page) scoreVariants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Features) (out []Scored) {
-	add := func(c Candidate, more float64) {
+	add := func(c Candidate, bonus float64) {
 		s := r.Score(spec, c, f)
-		s.Score = Clamp(s.Score + more)
+		s.Score = Clamp(s.Score + bonus)
 		out = append(out, s)
 	}
 	c.Value = trimSecondValue(m, spec, c.Value)
@@ -49,8 +49,8 @@ func trimSecondValue(m LabelMatch, spec doc.FieldSpec, value string) string {
 	if spec.Type == doc.Identifier {
 		second, cut = "revisions", len(value)-len(revisionSuffix.FindString(value))
 	}
-	caption, _, _ := strings.Cut(m.Row.TextOf(layout.Span{From: m.At.From, To: m.Row.CellOf(m.At.To - 1).To}), ":") // the value may be in the same cell
-	if cut > 0 && slices.ContainsFunc(strings.Split(caption, "/")[1:], func(half string) bool { return locale.Begins(second, half) }) {
+	label, _, _ := strings.Cut(m.Row.TextOf(layout.Span{From: m.At.From, To: m.Row.CellOf(m.At.To - 1).To}), ":") // the value may be in the same cell
+	if cut > 0 && slices.ContainsFunc(strings.Split(label, "/")[1:], func(half string) bool { return locale.Begins(second, half) }) {
 		return value[:cut]
 	}
 	return value
@@ -84,7 +84,7 @@ func (r *Page) withContinuationLines(m LabelMatch, spec doc.FieldSpec, c Candida
 	return c
 }
 
-// cellAt returns the cell of rw that starts within slack pixels of x.
+// cellAt returns the cell of rw that starts within slack pixels of the x position, or false if there is none.
 func cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
 	for _, c := range rw.Cells {
 		if value.Abs(rw.BoxOf(c)[0]-x) <= slack {
@@ -94,9 +94,9 @@ func cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
 	return layout.Span{}, false
 }
 
-// hasOwnLabel reports whether the span at is preceded in rw by a known label, or by a cell that is left-aligned
-// with the label m.
-func (r *Page) hasOwnLabel(m LabelMatch, rw *layout.Row, at layout.Span) bool {
+// hasOwnLabel reports whether span is preceded in rw by a known label, or by a cell that is left-aligned with the
+// label m. The text in span then does not continue the value of m.
+func (r *Page) hasOwnLabel(m LabelMatch, rw *layout.Row, span layout.Span) bool {
 	c, ok := cellAt(rw, m.Row.BoxOf(m.At)[0], m.Row.Box.H())
-	return ok && c.To <= at.From || slices.ContainsFunc(r.OnLabels(rw), func(o LabelMatch) bool { return o.At.To <= at.From })
+	return ok && c.To <= span.From || slices.ContainsFunc(r.OnLabels(rw), func(o LabelMatch) bool { return o.At.To <= span.From })
 }

@@ -70,7 +70,7 @@ func Type(t testing.TB, name string) doc.Type {
 	all := types.Shipped()
 	i := slices.IndexFunc(all, func(x doc.Type) bool { return x.Name == name })
 	if i < 0 {
-		t.Fatalf("there is no type %s", name)
+		t.Fatalf("unknown document type %s", name)
 	}
 	return all[i]
 }
@@ -101,6 +101,6 @@ func AssertOnPage(t testing.TB, r doc.Reading, f doc.Field) {
 	}
 	p, b := r.Pages[f.Page-1], *f.Box
 	if b.Empty() || b[0] < 0 || b[1] < 0 || b[2] > p.Width || b[3] > p.Height || !slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Box.Overlaps(b) }) {
-		t.Errorf("%s: no word stands at %v of page %d", f.Name, b, f.Page)
+		t.Errorf("%s: no word at %v on page %d", f.Name, b, f.Page)
 	}
 }

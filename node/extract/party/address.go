@@ -25,13 +25,13 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 			lines = lines[1:] // the first line names the branch by its town, which follows
 		}
 		lines = slices.DeleteFunc(lines, func(l Line) bool { return trimAddress(l.Text) == "" })
-		signs := 0
+		evidence := 0
 		for _, l := range lines {
-			signs += addressScore(l.Text)
+			evidence += addressScore(l.Text)
 		}
 		if c, ok := r.HeadRun(spec, lines); ok {
 			c.WordConf = lines[0].Row.ConfOf(lines[0].At) // as the built-in models were trained
-			c.Score = page.AsRead(weight.HeadAddress+min(weight.AddressSignsMost, weight.AddressSign*float64(signs))-weight.RowAbove*float64(i), c.Conf)
+			c.Score = page.AsRead(weight.HeadAddress+min(weight.AddressSignsMost, weight.AddressSign*float64(evidence))-weight.RowAbove*float64(i), c.Conf)
 			out = append(out, c)
 			i = last
 		}
@@ -39,15 +39,15 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 	return r.page.BestOfEach(out)
 }
 
-// collectAddressLines returns the lines of the address that starts at head[from] and the index at which it ends.
-// The address runs to the postcode line and any state or country below it, or else to the first line of another
-// kind.
+// collectAddressLines returns the lines of the address that starts at head[from], a line of the letterhead, and
+// the index at which it ends. The address runs to the postcode line and any state or country below it, or else to
+// the first line of another kind.
 func (r *Reader) collectAddressLines(head []Line, from int) (out []Line, last int) {
-	coded := false
+	afterPostcode := false
 	for i := from; i < len(head); i++ {
 		l := head[i]
 		switch {
-		case !l.mayBeName() && !isAddress(l), coded && (l.kind == companyLine || l.kind == plainLine && !continuesAddress(l.Text, head[i-1].Text)):
+		case !l.mayBeName() && !isAddress(l), afterPostcode && (l.kind == companyLine || l.kind == plainLine && !continuesAddress(l.Text, head[i-1].Text)):
 			return out, i
 		case l.kind == companyLine: // the name comes after these lines: start again below it
 			out = nil
@@ -56,9 +56,9 @@ func (r *Reader) collectAddressLines(head []Line, from int) (out []Line, last in
 			return out, i
 		}
 		out, last = append(out, l), i
-		coded = coded || hasPostcode(l.Text) || i > from && endsInPostcode(head[i-1].Text)
+		afterPostcode = afterPostcode || hasPostcode(l.Text) || i > from && endsInPostcode(head[i-1].Text)
 		if endsInPostcode(l.Text) && lineAt(head, i+1).kind == plainLine {
-			coded = false // the town is on the next line
+			afterPostcode = false // the town is on the next line
 		}
 	}
 	return out, last
@@ -73,15 +73,15 @@ func endsInPostcode(s string) bool {
 // branchLine matches a branch number and its location: "1245-Desa Sri".
 var branchLine = pattern.New(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
 
-// continuesAddress reports whether the line s below the postcode is still part of the address: a state, a branch,
-// or the rest of a line (before) that ended in a comma, if that rest is short or ends in a state.
-func continuesAddress(s, before string) bool {
+// continuesAddress reports whether the line s below the postcode is still part of the address. That is so for a
+// state or a branch, and for a short line or one ending in a state if the previous line ended in a comma.
+func continuesAddress(s, previous string) bool {
 	if beginsWithKeyword(s, "areas") || branchLine.MatchString(s) {
 		return true
 	}
 	words := strings.Fields(s)
 	return !value.HasDigit(s) && (strings.HasPrefix(s, "(") && strings.HasSuffix(s, ")") ||
-		endsInComma(before) && (len(words) <= 3 || beginsWithKeyword(strings.Join(words[len(words)-2:], " "), "areas")))
+		endsInComma(previous) && (len(words) <= 3 || beginsWithKeyword(strings.Join(words[len(words)-2:], " "), "areas")))
 }
 
 // trimAddress removes trailing contact details, such as a phone number, and a leading word for "branch" from an

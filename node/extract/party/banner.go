@@ -21,10 +21,12 @@ const (
 	signRows  = 2   // maximum rows between two lines of a logo with other text beside it
 )
 
-// isLarge reports whether text of height h is large enough for a banner.
-func (r *Reader) isLarge(h int) bool { return 100*h >= signSize*r.page.Layout.Heights[0] }
+// isLarge reports whether text of the given height in pixels is clearly larger than the first page's body text,
+// like a shop sign.
+func (r *Reader) isLarge(height int) bool { return 100*height >= signSize*r.page.Layout.Heights[0] }
 
-// isShort reports whether l has at most signWords words besides its legal form.
+// isShort reports whether the letterhead line l has at most signWords words besides its legal form, as a line of a
+// shop sign does.
 func isShort(l Line) bool { return len(strings.Fields(withoutLegalForm(l.Text))) <= signWords }
 
 // mayBeBannerLine reports whether l may be part of a name and is alone on its row.
@@ -32,8 +34,8 @@ func mayBeBannerLine(l Line) bool {
 	return l.mayBeName() && len(l.Row.Cells) == 1 && !strings.ContainsAny(l.Text, "!?0123456789") && !isNameAnnotation(l.Text)
 }
 
-// inSameBanner reports whether two consecutive lines may belong to one banner. A line that names a type of
-// business does not join a company name below it.
+// inSameBanner reports whether two consecutive letterhead lines may be parts of one name in large type, like a
+// shop sign. A line that names a type of business does not join a company name below it.
 func inSameBanner(a, b Line) bool {
 	x, y, h := a.Row.Box, b.Row.Box, b.Row.Box.H()
 	sameSize := 4*h >= 3*x.H() && 3*h <= 4*x.H()
@@ -41,19 +43,20 @@ func inSameBanner(a, b Line) bool {
 		slices.ContainsFunc(alignments, func(s alignment) bool { return s.aligns(x, y, h) })
 }
 
-// extendToBanner extends a name with the other lines of the banner that the name is part of.
+// extendToBanner returns the candidate name extended with the adjacent letterhead lines that share its large type,
+// as on a shop sign of several lines. It returns name unchanged if there are none.
 func (r *Reader) extendToBanner(name page.Scored) page.Scored {
 	ls := r.HeadLines()
 	first, last, ok := LinesOf(ls, &name)
 	if !ok || name.Page > 0 {
 		return name
 	}
-	one := func(i int) bool { return isShort(ls[i]) && isShort(ls[i+1]) && inSameBanner(ls[i], ls[i+1]) }
+	joined := func(i int) bool { return isShort(ls[i]) && isShort(ls[i+1]) && inSameBanner(ls[i], ls[i+1]) }
 	from, to := first, first
-	for from > 0 && one(from-1) {
+	for from > 0 && joined(from-1) {
 		from--
 	}
-	for to+1 < len(ls) && one(to) {
+	for to+1 < len(ls) && joined(to) {
 		to++
 	}
 	size := 0
@@ -64,11 +67,11 @@ func (r *Reader) extendToBanner(name page.Scored) page.Scored {
 	if !standsOut || to-from >= signLines || to < last || from == first && to == last {
 		return name
 	}
-	whole, ok := r.HeadRun(doc.FieldSpec{Type: name.Type}, ls[from:to+1])
-	if !ok || !containsNormalised(whole.Value, name.Value) {
+	full, ok := r.HeadRun(doc.FieldSpec{Type: name.Type}, ls[from:to+1])
+	if !ok || !containsNormalised(full.Value, name.Value) {
 		return name
 	}
-	return inheritScore(name, whole)
+	return inheritScore(name, full)
 }
 
 // The maximum number of words in a person's name and in a trading name.
@@ -77,8 +80,8 @@ const (
 	tradeWords  = 4
 )
 
-// preferTradingName replaces a person's name with a banner above it that shares a word with the name: "Studio
-// Marloes" above "Marloes Tuinstra".
+// preferTradingName replaces a candidate that is a person's name with a line in large type above it that shares a
+// word with the name: "Studio Marloes" above "Marloes Tuinstra". Otherwise it returns name unchanged.
 func (r *Reader) preferTradingName(name page.Scored) page.Scored {
 	own := strings.Fields(value.Fold(name.Value))
 	if len(own) < 2 || len(own) > personWords || hasLegalForm(name.Value) || value.HasDigit(name.Value) {
@@ -109,9 +112,9 @@ func (r *Reader) prependLineAbove(name page.Scored) page.Scored {
 				first, box := value.Squash(above.Text), above.box()
 				if rw.Page == name.Page && len(first) >= leastName && !isRoleLabel(above.Text) && inColumn(box, name.Box) && name.Box[1]-box[3] <= box.H() &&
 					slices.ContainsFunc(r.cells(), func(c piece) bool { return containsNormalised(c.Text, first) && coreName(c.Text) == first+own }) {
-					whole := r.replaceCandidate(name, r.pieceOf(name).withText(above.Text+" "+name.Value))
-					whole.Box = whole.Box.Union(box)
-					return whole
+					full := r.replaceCandidate(name, r.pieceOf(name).withText(above.Text+" "+name.Value))
+					full.Box = full.Box.Union(box)
+					return full
 				}
 			}
 		}

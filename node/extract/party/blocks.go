@@ -22,9 +22,9 @@ type alignment [2]int
 // alignments are left (the most common), right and centred.
 var alignments = []alignment{{0, 0}, {2, 2}, {0, 2}}
 
-// aligns reports whether boxes a and b have this alignment, within h pixels.
-func (s alignment) aligns(a, b doc.Box, h int) bool {
-	return value.Abs(a[s[0]]+a[s[1]]-b[s[0]]-b[s[1]]) <= 2*h
+// aligns reports whether the boxes a and b have this horizontal alignment, within tolerance pixels.
+func (s alignment) aligns(a, b doc.Box, tolerance int) bool {
+	return value.Abs(a[s[0]]+a[s[1]]-b[s[0]]-b[s[1]]) <= 2*tolerance
 }
 
 // Directions in which a column is followed.
@@ -33,36 +33,37 @@ const (
 	down = 1
 )
 
-// followColumn returns up to most cells above or below from (step is up or down) that are aligned with it, without
-// their labels, nearest first. It tries each alignment until one yields two lines.
-func (r *Reader) followColumn(from piece, step, most int) []piece {
+// followColumn returns up to limit cells that are aligned with from, without their labels, nearest first.
+// direction is up (-1) or down (1). It tries left, right and centred alignment until one yields two lines.
+func (r *Reader) followColumn(from piece, direction, limit int) []piece {
 	var best []piece
 	for _, s := range alignments {
-		if ps := r.followAlignment(from, step, most, s); len(ps) > len(best) {
+		if ps := r.followAlignment(from, direction, limit, s); len(ps) > len(best) {
 			best = ps
 		}
-		if len(best) >= min(most, 2) {
+		if len(best) >= min(limit, 2) {
 			break
 		}
 	}
 	return best
 }
 
-// followAlignment is followColumn for a single alignment.
-func (r *Reader) followAlignment(from piece, step, most int, s alignment) []piece {
+// followAlignment returns up to limit cells that have the given horizontal alignment with from, without their
+// labels, nearest first. direction is up (-1) or down (1).
+func (r *Reader) followAlignment(from piece, direction, limit int, align alignment) []piece {
 	rows, h := r.page.Layout.Rows, r.page.Layout.Heights[from.Row.Page]
 	first, last := from.box(), from.box()
 	var out []piece
-	for i := from.Row.Index + step; i >= 0 && i < len(rows) && rows[i].Page == from.Row.Page && len(out) < most; i += step {
+	for i := from.Row.Index + direction; i >= 0 && i < len(rows) && rows[i].Page == from.Row.Page && len(out) < limit; i += direction {
 		gap := last[1] - rows[i].Box[3]
-		if step == down {
+		if direction == down {
 			gap = rows[i].Box[1] - last[3]
 		}
 		if gap > max(blockGap*h, last.H()*7/2) { // large type has wider line spacing
 			break
 		}
 		for _, c := range rows[i].Cells {
-			if p := pieceAt(rows[i], c).afterLabel(); s.aligns(first, rows[i].BoxOf(c), h) || s.aligns(first, p.box(), h) {
+			if p := pieceAt(rows[i], c).afterLabel(); align.aligns(first, rows[i].BoxOf(c), h) || align.aligns(first, p.box(), h) {
 				out, last = append(out, p), p.box()
 				break
 			}
@@ -110,8 +111,8 @@ const paragraphGap = 3
 // or share capital.
 var careOf = locale.NewPattern(`(?i)^(?:{attention}|{owners}[.:]|{post boxes}\W*(?:\pL?\d|$)|(?:[\pL&]+ ){0,3}{departments}|(?:\S+\s){0,3}{capital}|\W*{former names})`)
 
-// isSupplementLine reports whether p is a supplementary line of an address: it matches careOf, or is labelled as a
-// contact person, tax number or registration number.
+// isSupplementLine reports whether p is a supplementary line of an address rather than its name, street or town:
+// an attention line, owner, PO box or department, or a labelled contact person, tax number or registration number.
 func (p piece) isSupplementLine() bool {
 	label := p.label()
 	return careOf.MatchString(p.Text) || hasKeyword(label, "contact persons") || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
@@ -151,23 +152,23 @@ func nameFromBlock(above []piece) piece {
 	}
 	// Slogans do not appear between a name and its street, so any line that starts with a linking word continues
 	// the name.
-	goes := func(a, b string) bool {
+	continues := func(a, b string) bool {
 		return nameContinues(a, b) || beginsWithConnector(b) || value.AllUpper(a+b) && beginsWithConnector(strings.ToLower(b))
 	}
-	for k := at - 1; k > 0 && (!above[k].isSupplementLine() && !above[k].isTradeDescription(name) && goes(name.Text, above[k].Text) || locale.Is("salutations", name.Text)); k-- {
+	for k := at - 1; k > 0 && (!above[k].isSupplementLine() && !above[k].isTradeDescription(name) && continues(name.Text, above[k].Text) || locale.Is("salutations", name.Text)); k-- {
 		name.Text += " " + above[k].Text
 	}
-	for k := at + 1; k < len(above) && canBeName(above[k].Text) && goes(above[k].Text, name.Text); k++ {
+	for k := at + 1; k < len(above) && canBeName(above[k].Text) && continues(above[k].Text, name.Text); k++ {
 		name = above[k].withText(above[k].Text + " " + name.Text)
 	}
 	return name
 }
 
-// findNameLine returns the index and text of the topmost name line of a block, or of the line with a legal form.
-// The index is -1 if the name is already complete, or if the line directly above the postcode line is used as a
-// fallback.
-func findNameLine(above []piece) (at int, best piece) {
-	at = -1
+// findNameLine finds the name among the lines above an address's postcode line, which are given nearest first. It
+// returns the index and text of the topmost name line, or of the line with a legal form. The index is -1 if the
+// returned name is already complete, or if the line directly above the postcode line is used as a fallback.
+func findNameLine(above []piece) (index int, best piece) {
+	index = -1
 	for i := 1; i < len(above); i++ {
 		a, gap := above[i], paragraphGap
 		if i+1 < len(above) {
@@ -177,23 +178,23 @@ func findNameLine(above []piece) (at int, best piece) {
 			continue
 		}
 		switch labelled := strings.Contains(a.label(), "name"); {
-		case !canBeName(a.Text), at >= 0 && strings.HasPrefix(a.Text, "("):
-		case labelled && at >= 0 && best.label() == "":
+		case !canBeName(a.Text), index >= 0 && strings.HasPrefix(a.Text, "("):
+		case labelled && index >= 0 && best.label() == "":
 			return -1, a.withText(a.Text + " " + best.Text) // the name takes two lines
 		case labelled && gap <= 0 && above[i+1].label() == "":
 			return -1, a.withText(above[i+1].Text + " " + a.Text) // the label is centred between two lines
 		case value.HasLetters(a.Text, 3) && containsNormalised(best.Text, a.Text) && !equalNormalised(best.Text, a.Text): // a logo above the name
 		default:
-			if at, best = i, a; !hasLegalForm(a.Text) && gap < paragraphGap {
+			if index, best = i, a; !hasLegalForm(a.Text) && gap < paragraphGap {
 				continue
 			}
 		}
 		break
 	}
-	if at < 0 && !looksLikeStreet(above[0].Text) {
+	if index < 0 && !looksLikeStreet(above[0].Text) {
 		best = above[0]
 	}
-	return at, best
+	return index, best
 }
 
 // maxHouseNumberGap is the maximum distance, in text heights, from a street to a house number in a separate cell.

@@ -31,23 +31,23 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 			s -= weight.NameGoesOn
 		}
 		// offer adds the name joined with the lines down to last, unless it is the start of a legal name.
-		offer := func(last int, more float64) bool {
-			whole := l.withText(joinNames(head[i : last+1])).name().Text
-			if last == i || i > first || isPrefixOfLegalName(head, whole) || isPrefixOfLegalName(head, name.Text) {
+		addJoined := func(last int, bonus float64) bool {
+			fullName := l.withText(joinNames(head[i : last+1])).name().Text
+			if last == i || i > first || isPrefixOfLegalName(head, fullName) || isPrefixOfLegalName(head, name.Text) {
 				return false
 			}
-			c := r.candidate(spec.Type, name.withText(whole), page.Clamp(s+more))
+			c := r.candidate(spec.Type, name.withText(fullName), page.Clamp(s+bonus))
 			c.Box = c.Box.Union(head[last].box())
 			out = append(out, c)
 			return true
 		}
-		if last := endOfName(head, i); offer(last, weight.NameJoined) {
+		if last := endOfName(head, i); addJoined(last, weight.NameJoined) {
 			joined = max(joined, last)
 		}
 		if last := r.endOfShopSign(head, i); isNameSuffix(head[last].name().Text) {
-			offer(last, weight.NameJoined)
+			addJoined(last, weight.NameJoined)
 		} else {
-			offer(last, weight.NameStacked)
+			addJoined(last, weight.NameStacked)
 		}
 		out = append(out, r.candidate(spec.Type, name, s))
 		for _, c := range l.Row.Cells {
@@ -63,8 +63,9 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 // line slightly taller.
 const largeTypeRatio = 1.3
 
-// scoreHeadName scores the name on line i of a letterhead whose address starts at line first.
-func (r *Reader) scoreHeadName(head []Line, i, first int, name piece) float64 {
+// scoreHeadName scores how likely name, on line i of the letterhead, is to be the issuing company's name.
+// addressStart is the index of the line on which the address begins.
+func (r *Reader) scoreHeadName(head []Line, i, addressStart int, name piece) float64 {
 	s, company := weight.HeadLine, head[i].kind == companyLine
 	switch {
 	case company:
@@ -73,9 +74,9 @@ func (r *Reader) scoreHeadName(head []Line, i, first int, name piece) float64 {
 		s += weight.Trade
 	}
 	switch {
-	case i > first:
+	case i > addressStart:
 		s -= weight.UnderAddress
-	case i == first-1:
+	case i == addressStart-1:
 		s += weight.OverAddress
 	}
 	if !company && (isNameAnnotation(name.Text) || isRepeatedInAddress(head[i+1:], name.Text)) {

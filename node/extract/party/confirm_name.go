@@ -17,8 +17,9 @@ const (
 	clearName = 0.9 // OCR confidence of each word of a name found only once
 )
 
-// Proven reports whether the document itself confirms name as its sender: either the name occurs in several kinds
-// of location, or one label marks the name as the seller and another label marks the buyer.
+// Proven reports whether the document itself confirms name as its sender. Either the name occurs in several kinds
+// of location (header, footer, account holder, web address), or one label marks the name as the seller and another
+// label marks the buyer. confidence is the name's extraction confidence, in 0..1.
 func (r *Reader) Proven(name string, confidence float64) bool {
 	legal := hasLegalForm(name)
 	if hasKeyword(name, "factors") || looksLikeStreet(name) || linked.MatchString(name) || r.hasLongerName(name) || r.addressedTwice(name) || !legal && !r.isCompleteName(name) {
@@ -36,8 +37,8 @@ func (r *Reader) Proven(name string, confidence float64) bool {
 func (r *Reader) hasLongerName(name string) bool {
 	legal, n := hasLegalForm(name), len(strings.Fields(name))
 	return slices.ContainsFunc(r.cells(), func(c piece) bool {
-		_, behind, found := strings.Cut(c.Text, name+" ")
-		next, _, _ := strings.Cut(behind, " ")
+		_, after, found := strings.Cut(c.Text, name+" ")
+		next, _, _ := strings.Cut(after, " ")
 		words := strings.Fields(c.Text)
 		oneMore := len(words) == n+1 && value.HasLetters(words[n], 3) && !value.HasDigit(c.Text) && equalNormalised(strings.Join(words[:n], " "), name)
 		return next == "&" || oneMore && (!legal || words[n][0] == '(') ||
@@ -87,8 +88,8 @@ func (r *Reader) isLabelledAsSeller(name string) bool {
 	if s == nil || b == nil || s.role != "seller" || b.role != "buyer" || s.name.Row == nil || !s.hasPlace() || !b.hasPlace() {
 		return false
 	}
-	said := s.name.name()
-	return (hasLegalForm(name) || s.nameFirst()) && equalNormalised(said.Text, name) && said.Row.ConfOf(said.At) >= clearName
+	printed := s.name.name()
+	return (hasLegalForm(name) || s.nameFirst()) && equalNormalised(printed.Text, name) && printed.Row.ConfOf(printed.At) >= clearName
 }
 
 // nameFirst reports whether only labels and their values appear above the name in the address.

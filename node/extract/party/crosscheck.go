@@ -30,39 +30,41 @@ const (
 	isSite                  // a domain equals the name exactly
 )
 
-// countNameLocations returns the number of different kinds of location in which the document has name.
+// countNameLocations returns the number of different kinds of location in which the document has name, such as
+// header, footer, account holder and web address.
 func (r *Reader) countNameLocations(name string) int {
-	own := coreName(name)
-	if len(own) < leastName {
+	core := coreName(name)
+	if len(core) < leastName {
 		return 0
 	}
-	said := map[nameLocation]bool{}
+	locations := map[nameLocation]bool{}
 	for _, domain := range r.domainNames() {
-		if eitherContainsOther(own, domain) {
-			said[inSite] = true
+		if eitherContainsOther(core, domain) {
+			locations[inSite] = true
 		}
-		if domain == own {
-			said[isSite] = true
+		if domain == core {
+			locations[isSite] = true
 		}
 	}
-	for _, rw := range r.rowsWith(own) {
-		if r.onlyInBuyerAddress(rw, own) {
+	for _, rw := range r.rowsWith(core) {
+		if r.onlyInBuyerAddress(rw, core) {
 			continue
 		}
-		if said[r.nameLocationOf(rw, own)] = true; r.inImprint(rw) {
-			said[inRegister] = true
+		if locations[r.nameLocationOf(rw, core)] = true; r.inImprint(rw) {
+			locations[inRegister] = true
 		}
 	}
-	return len(said)
+	return len(locations)
 }
 
-// nameLocationOf returns the kind of location of a row that contains the normalised name own.
-func (r *Reader) nameLocationOf(rw *layout.Row, own string) nameLocation {
+// nameLocationOf classifies where the row rw, which contains the normalised company name, is: at an account holder
+// label, in a return address, in the header or elsewhere.
+func (r *Reader) nameLocationOf(rw *layout.Row, name string) nameLocation {
 	switch {
 	case accountHolder.MatchString(rw.Text):
 		return ofAccount
 	case slices.ContainsFunc(r.parties().list, func(p *party) bool {
-		return p.oneLine && !p.footer && p.name.Row == rw && containsNormalised(p.name.Text, own)
+		return p.oneLine && !p.footer && p.name.Row == rw && containsNormalised(p.name.Text, name)
 	}):
 		return overWindow
 	case rw.Page == 0 && rw.Box[3] < r.yAtPercent(0, headTo):
@@ -71,14 +73,14 @@ func (r *Reader) nameLocationOf(rw *layout.Row, own string) nameLocation {
 	return atFoot
 }
 
-// rowsWith returns the rows whose normalised text contains the normalised name own.
-func (r *Reader) rowsWith(own string) []*layout.Row {
+// rowsWith returns the rows whose normalised text contains name, which must be normalised too.
+func (r *Reader) rowsWith(name string) []*layout.Row {
 	var out []*layout.Row
 	for i, rw := range r.page.Layout.Rows {
 		if i == len(r.forms) {
 			r.forms = append(r.forms, value.Squash(rw.Text))
 		}
-		if strings.Contains(r.forms[i], own) {
+		if strings.Contains(r.forms[i], name) {
 			out = append(out, rw)
 		}
 	}
@@ -94,14 +96,14 @@ func (r *Reader) onlyInBuyerAddress(rw *layout.Row, name string) bool {
 		})
 }
 
-// Vouched moves to the front of ranked the name that occurs in the most kinds of location, among the top
-// candidates, and refines that name to its full form.
+// Vouched moves to the front of ranked the top sender name candidate that occurs in the most kinds of location
+// (header, footer, account holder, web address), and refines that name to its full form.
 func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 	if len(ranked) == 0 {
 		return ranked
 	}
-	best, most := r.mostConfirmedName(ranked)
-	first := r.refineName(ranked[best], most, ranked)
+	best, locations := r.mostConfirmedName(ranked)
+	first := r.refineName(ranked[best], locations, ranked)
 	if first.Value == ranked[0].Value {
 		return ranked
 	}
@@ -109,11 +111,12 @@ func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 	return append([]page.Scored{first}, slices.DeleteFunc(slices.Clone(ranked), func(c page.Scored) bool { return c.Value == first.Value })...)
 }
 
-// mostConfirmedName returns the index of the top-ranked name that occurs in clearly more kinds of location than
-// the first name, and that count. It returns index 0 if no name does.
-func (r *Reader) mostConfirmedName(ranked []page.Scored) (best, most int) {
+// mostConfirmedName returns the index of the top-ranked name that occurs in clearly more kinds of location
+// (header, footer, account holder, web address) than ranked[0], and the number of those kinds. It returns index 0
+// if no name does.
+func (r *Reader) mostConfirmedName(ranked []page.Scored) (best, locations int) {
 	top := ranked[0]
-	most, topLegal := r.countNameLocations(top.Value), hasLegalForm(top.Value)
+	locations, topLegal := r.countNameLocations(top.Value), hasLegalForm(top.Value)
 	for k := 1; k < min(len(ranked), crossCheckedNames) && ranked[k].Score >= weight.OutvotedFrom*top.Score; k++ {
 		c, legal := ranked[k], hasLegalForm(ranked[k].Value)
 		// A bank's full name appears next to the account, and a brand occurs more often than the company behind
@@ -122,9 +125,9 @@ func (r *Reader) mostConfirmedName(ranked []page.Scored) (best, most int) {
 			continue
 		}
 		fuller := best == 0 && c.Score >= weight.VouchedFrom*top.Score && legal && !topLegal
-		if n := r.countNameLocations(c.Value); n > most+1 || fuller && n > max(most, 1) {
-			best, most = k, n
+		if n := r.countNameLocations(c.Value); n > locations+1 || fuller && n > max(locations, 1) {
+			best, locations = k, n
 		}
 	}
-	return best, most
+	return best, locations
 }

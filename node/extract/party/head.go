@@ -89,7 +89,7 @@ func (r *Reader) receiptHeader() []Line {
 // trimSideText removes from l the text beside its name or address: a logo, a boxed date, contact details or the
 // document title.
 func (r *Reader) trimSideText(l Line) Line {
-	rw, whole := l.Row, l.At
+	rw, original := l.Row, l.At
 	if t := rw.Tokens; isAddress(l) && len(t) > 2 && t[0].Box.H() > 2*t[1].Box.H() && !value.HasDigit(t[0].Text) {
 		l.piece = pieceAt(rw, layout.Span{From: 1, To: len(t)})
 	}
@@ -101,7 +101,7 @@ func (r *Reader) trimSideText(l Line) Line {
 			l = same[0]
 		}
 	}
-	if isAddress(l) || l.At != whole {
+	if isAddress(l) || l.At != original {
 		return l
 	}
 	first := r.classifyHeadLine(pieceAt(rw, rw.Cells[0]))

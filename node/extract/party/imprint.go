@@ -33,9 +33,9 @@ const (
 	formWords    = 4  // maximum words in a legal form: "GmbH & Co. KG"
 )
 
-// legalNameCandidates returns the company names with a legal form on the first and last page. Names in an imprint,
-// that is, near register words or after a word such as "operated by", are scored with imprint.
-func (r *Reader) legalNameCandidates(spec doc.FieldSpec, imprint float64) []page.Scored {
+// legalNameCandidates returns the company names with a legal form on the first and last page. Names in the legal
+// footer, that is, near company register details or after words such as "operated by", get imprintScore.
+func (r *Reader) legalNameCandidates(spec doc.FieldSpec, imprintScore float64) []page.Scored {
 	var cells, imprints []page.Scored
 	for _, c := range r.cells() {
 		if !r.isOuterPage(c.Row.Page, 1) || !hasLegalForm(c.Text) {
@@ -44,7 +44,7 @@ func (r *Reader) legalNameCandidates(spec doc.FieldSpec, imprint float64) []page
 		if name := c.name(); len(c.Text) <= longestName && value.HasLetters(name.Text, leastName) && len(cells) < maxCompanies {
 			cells = append(cells, r.candidate(spec.Type, name, weight.AnyCompany))
 		}
-		score := imprint
+		score := imprintScore
 		if m := operator.FindStringSubmatch(c.Text); m != nil {
 			c, score = c.narrowTo(m[1]), score+weight.Operator
 		} else if !r.inImprint(c.Row) || beginsWithKeyword(c.Text, "partners") {
@@ -57,8 +57,8 @@ func (r *Reader) legalNameCandidates(spec doc.FieldSpec, imprint float64) []page
 	return append(cells, imprints...)
 }
 
-// inImprint reports whether rw reaches into the lower part of its page, as vertical margin text also does, and has
-// a company register word on or near it.
+// inImprint reports whether rw is part of the legal company information in a page footer: it reaches into the
+// lower part of its page, as vertical margin text also does, and has a company register word on or near it.
 func (r *Reader) inImprint(rw *layout.Row) bool {
 	rows := r.page.Layout.Rows
 	near := rows[max(0, rw.Index-imprintRows):min(len(rows), rw.Index+imprintRows+1)]

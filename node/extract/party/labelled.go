@@ -18,17 +18,17 @@ func (p piece) position() cellPosition {
 // tableCells is the number of cells at which a row below a label without a value may be a table header.
 const tableCells = 5
 
-// readLabelledBlocks reads the block below each seller or buyer label into ps. An address that was found by its
-// postcode line takes its name from the block, and a block without a postcode line becomes a new address. Blocks
-// with only a name are returned instead, because they are too weak to rule out an unlabelled address.
+// readLabelledBlocks reads the block of lines below each seller or buyer label into ps. An address that was found
+// by its postcode line takes its name from the block, and a block without a postcode line becomes a new address.
+// Blocks with only a name are returned instead, because they are too weak to rule out an unlabelled address.
 //
 // A labelled block is read downwards. The name comes first, however many lines follow and whether or not the last
 // is a recognised postcode line.
-func (r *Reader) readLabelledBlocks(ps *parties) (bare []*party) {
-	placed, named, read := map[cellPosition]*party{}, map[cellPosition]*party{}, map[cellPosition]bool{}
+func (r *Reader) readLabelledBlocks(ps *parties) (nameOnly []*party) {
+	byCity, byName, read := map[cellPosition]*party{}, map[cellPosition]*party{}, map[cellPosition]bool{}
 	for _, p := range ps.list {
-		if placed[p.city.position()] = p; p.name.Row != nil {
-			named[p.name.position()] = p
+		if byCity[p.city.position()] = p; p.name.Row != nil {
+			byName[p.name.position()] = p
 		}
 	}
 	for _, m := range ps.marks {
@@ -37,22 +37,22 @@ func (r *Reader) readLabelledBlocks(ps *parties) (bare []*party) {
 			continue
 		}
 		read[block[0].position()] = true
-		if k := slices.IndexFunc(block, func(l piece) bool { return placed[l.position()] != nil }); k >= 0 {
-			placed[block[k].position()].takeNameFromBlock(block[:k+1])
+		if k := slices.IndexFunc(block, func(l piece) bool { return byCity[l.position()] != nil }); k >= 0 {
+			byCity[block[k].position()].takeNameFromBlock(block[:k+1])
 			continue
 		}
 		p := r.partyFromBlock(roles[m.Field], block)
-		sure := hasLegalForm(p.name.Text) || value.HasLetters(m.Form, leastLeading) // "from" and "to" also label the ends of a journey
-		switch known := named[p.name.position()]; {
+		reliable := hasLegalForm(p.name.Text) || value.HasLetters(m.Form, leastLeading) // "from" and "to" also label the ends of a journey
+		switch known := byName[p.name.position()]; {
 		case known != nil: // its postcode line is further down
 			known.labelled = true
-		case p.street.Row != nil && (sure || p.role != "seller"):
+		case p.street.Row != nil && (reliable || p.role != "seller"):
 			ps.list = append(ps.list, p)
-		case p.role == "buyer" && sure && (len(p.name.Row.Cells) < tableCells || p.name.Row == m.Row || hasLegalForm(p.name.Text)):
-			p.entry, bare = p.name.Row == m.Row, append(bare, p)
+		case p.role == "buyer" && reliable && (len(p.name.Row.Cells) < tableCells || p.name.Row == m.Row || hasLegalForm(p.name.Text)):
+			p.entry, nameOnly = p.name.Row == m.Row, append(nameOnly, p)
 		}
 	}
-	return bare
+	return nameOnly
 }
 
 // labelledBlock returns the lines that the label m heads, from the name down to the next label or paragraph. It
@@ -122,8 +122,8 @@ func (p piece) isSecondaryLine() bool {
 	return p.isSupplementLine() || careOf.MatchString(cell.Text) || cell.At != p.At && !strings.Contains(p.label(), "name")
 }
 
-// canStartBlock reports whether the first line below a label can be a name. "Billing Method" below "Billing
-// Information" is another label.
+// canStartBlock reports whether line, the first line below a seller or buyer label, can be a name. "Billing
+// Method" below "Billing Information" is another label.
 func (r *Reader) canStartBlock(line, label piece) bool {
 	s := line.Text
 	if !canBeName(s) || !value.HasLetters(s, 3) || r.isFieldLabel(line) || linked.MatchString(s) {
@@ -147,7 +147,8 @@ func (r *Reader) isFieldLabel(p piece) bool {
 	return slices.ContainsFunc(r.page.OnLabels(p.Row), func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == p.At })
 }
 
-// leadingName returns the name at the start of block and the number of lines that it takes.
+// leadingName returns the name at the start of block, the lines of an address from top to bottom, and the number
+// of lines that the name takes.
 func leadingName(block []piece) (name piece, lines int) {
 	name = block[0]
 	for lines = 1; lines < len(block) && !block[lines].isSupplementLine() && !value.HasDigit(block[lines].Text) && nameContinues(name.Text, block[lines].Text); lines++ {

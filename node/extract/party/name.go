@@ -84,8 +84,8 @@ var withoutBoxes = strings.NewReplacer(ticks.On+" ", "", ticks.Off+" ", "", " "+
 // coreName returns a name normalised for comparison and without its legal form. A short name keeps its legal form.
 func coreName(name string) string {
 	core := value.Squash(withoutLegalForm(name))
-	if whole := value.Squash(name); core != "" && len(core) < leastName && len(whole) > leastName {
-		return whole
+	if full := value.Squash(name); core != "" && len(core) < leastName && len(full) > leastName {
+		return full
 	}
 	return core
 }
@@ -134,7 +134,8 @@ var genericNameWords = sync.OnceValue(func() map[string]bool {
 	return value.WordSet(strings.Join(slices.Concat(locale.Words("company words"), locale.Words("shops"), locale.Words("wares")), " "))
 })
 
-// hasOnlyGenericWords reports whether s contains nothing but a legal form and genericNameWords.
+// hasOnlyGenericWords reports whether s contains nothing but a legal form and generic business words such as
+// "trading", and so is not a company name by itself.
 func hasOnlyGenericWords(s string) bool {
 	words := strings.FieldsFunc(withoutLegalForm(s), func(r rune) bool { return !value.IsAlnum(r) })
 	return !slices.ContainsFunc(words, func(w string) bool { return !genericNameWords()[value.Squash(w)] })

@@ -13,7 +13,7 @@ import (
 )
 
 // byRole returns the party with the given role ("seller" or "buyer") and the opposite party.
-func (ps *parties) byRole(role string) (mine, other *party) {
+func (ps *parties) byRole(role string) (own, other *party) {
 	if role == "buyer" {
 		return ps.buyer, ps.seller
 	}
@@ -30,24 +30,25 @@ func (p *party) component(part string) piece {
 		"country": cmp.Or(p.land, p.city).withText(p.country)}[part]
 }
 
-// Part returns ranked candidates for field i, which is one part (name, street, postcode, city, country or VAT
-// number) of the seller or buyer.
-func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Scored {
+// Part returns the ranked candidates for the field at the given index, which holds one part of the seller's or
+// buyer's details. role is "seller" or "buyer", and part is "name", "street", "postcode", "city", "country" or
+// "vat".
+func (r *Reader) Part(field int, spec doc.FieldSpec, role, part string) []page.Scored {
 	switch part {
 	case "vat":
-		return r.partyVAT(i, role)
+		return r.partyVAT(field, role)
 	case "name":
-		return slices.DeleteFunc(r.addressPart(i, spec, role, part), func(c page.Scored) bool { return r.isInvalidName(role, c) })
+		return slices.DeleteFunc(r.addressPart(field, spec, role, part), func(c page.Scored) bool { return r.isInvalidName(role, c) })
 	}
-	return r.addressPart(i, spec, role, part)
+	return r.addressPart(field, spec, role, part)
 }
 
-// isInvalidName reports whether c cannot be the name of the party because c is only labels, only a legal form, or
-// the party's street. For the seller it also rejects the name under a buyer label, and the buyer's name repeated
-// above two adjacent addresses.
+// isInvalidName reports whether c cannot be the name of the party with the given role ("seller" or "buyer")
+// because c is only labels, only a legal form, or the party's street. For the seller it also rejects the name
+// under a buyer label, and the buyer's name repeated above two adjacent addresses.
 func (r *Reader) isInvalidName(role string, c page.Scored) bool {
-	mine, other := r.parties().byRole(role)
-	if r.consistsOfLabels(c) || hasLegalForm(c.Value) && coreName(c.Value) == "" || equalNormalised(c.Value, mine.component("street").Text) && isStreet(c.Value) {
+	own, other := r.parties().byRole(role)
+	if r.consistsOfLabels(c) || hasLegalForm(c.Value) && coreName(c.Value) == "" || equalNormalised(c.Value, own.component("street").Text) && isStreet(c.Value) {
 		return true
 	}
 	if role != "seller" || other == nil {
@@ -61,19 +62,20 @@ func (r *Reader) isInvalidName(role string, c page.Scored) bool {
 // consistsOfLabels reports whether a name candidate consists only of field and address labels and matches no web
 // domain.
 func (r *Reader) consistsOfLabels(name page.Scored) bool {
-	rw, said := r.page.Layout.Rows[name.Row], ""
+	rw, labels := r.page.Layout.Rows[name.Row], ""
 	for _, c := range rw.Cells {
 		if cell := pieceAt(rw, c); c.Within(name.At) && (r.isFieldLabel(cell) || isRoleLabel(cell.Text)) {
-			said += cell.Text
+			labels += cell.Text
 		}
 	}
-	return said != "" && equalNormalised(said, name.Value) && !r.matchesDomain(name.Value)
+	return labels != "" && equalNormalised(labels, name.Value) && !r.matchesDomain(name.Value)
 }
 
-// addressPart returns ranked candidates for the name, street, postcode, city or country of a party.
-func (r *Reader) addressPart(i int, spec doc.FieldSpec, role, part string) []page.Scored {
+// addressPart returns the ranked candidates for the field at the given index, which holds one part ("name",
+// "street", "postcode", "city" or "country") of the address of role ("seller" or "buyer").
+func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) []page.Scored {
 	p, _ := r.parties().byRole(role)
-	own, ranked := p.component(part), append(r.page.Rank(i), r.otherValues(spec, role, part, p)...)
+	own, ranked := p.component(part), append(r.page.Rank(field), r.otherValues(spec, role, part, p)...)
 	if role == "seller" && part == "name" { // only the seller is printed with register details, though other parties may have a number
 		ranked = append(ranked, r.legalNameCandidates(spec, weight.ImprintOnLetter)...)
 		if own.Text = own.name().Text; own.Text == "" || looksLikeStreet(own.Text) { // the name is printed elsewhere
@@ -119,16 +121,16 @@ func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
 	return []page.Scored{r.candidate(spec.Type, name.name(), weight.Addressee)}
 }
 
-// otherValues returns alternative candidates for one address part of the party mine: the same part of all parties,
-// and other lines of mine's own block.
-func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party) []page.Scored {
+// otherValues returns lower-scored alternatives for one address part, such as "street", of the party own, which
+// has the given role: the same part of every address in the document, and other lines of the party's own address.
+func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, own *party) []page.Scored {
 	var out []page.Scored
 	for _, p := range r.parties().list {
-		if part == "country" || !r.isOuterPage(p.page, 2) || role == "seller" && part != "name" && p != mine && p.role != "" && p.role != role {
+		if part == "country" || !r.isOuterPage(p.page, 2) || role == "seller" && part != "name" && p != own && p.role != "" && p.role != role {
 			continue
 		}
 		pieces, score := []piece{p.component(part)}, weight.OtherBlock
-		if p == mine {
+		if p == own {
 			pieces, score = append(pieces, p.otherLines(part)...), weight.OwnBlock
 		}
 		for _, x := range pieces {
@@ -140,7 +142,7 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party)
 	return out
 }
 
-// otherLines returns alternative readings of the address lines as the name or the street.
+// otherLines returns the other ways to read the lines of the address p as part, which is "name" or "street".
 func (p *party) otherLines(part string) (out []piece) {
 	switch part {
 	case "name":
@@ -194,10 +196,10 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 	return ranked
 }
 
-// KeepApart removes candidates from ranked so that the seller and the buyer do not share a name, VAT number or
-// address line. A shared name goes to the seller unless the addresses show it to be the buyer's; a shared VAT
-// number goes to the party with the higher score. The organisation's own names and numbers are removed from the
-// seller's candidates.
+// KeepApart removes candidates from ranked, which is indexed by field, so that the seller and the buyer do not
+// share a name, VAT number or address line. A shared name goes to the seller unless the addresses show it to be
+// the buyer's; a shared VAT number goes to the party with the higher score. The organisation's own names and
+// numbers are removed from the seller's candidates.
 func (r *Reader) KeepApart(ranked [][]page.Scored) {
 	r.dropOwnCompanies(ranked)
 	for _, part := range []string{"street", "postcode", "city"} {

@@ -55,10 +55,10 @@ func (r *Reader) parties() *parties {
 		}
 	}
 	r.found.dropStreets()
-	bare := r.readLabelledBlocks(r.found)
+	nameOnly := r.readLabelledBlocks(r.found)
 	r.assignRoles(r.found)
-	if r.found.buyer == nil && len(bare) > 0 {
-		r.found.buyer = bare[0]
+	if r.found.buyer == nil && len(nameOnly) > 0 {
+		r.found.buyer = nameOnly[0]
 	}
 	return r.found
 }

@@ -47,8 +47,8 @@ func New(p *page.Page) *Reader { return &Reader{page: p} }
 // line.
 type piece layout.Piece
 
-// pieceAt returns the piece for the tokens of rw in the span at.
-func pieceAt(rw *layout.Row, at layout.Span) piece { return piece{rw, at, rw.TextOf(at)} }
+// pieceAt returns the tokens in a span of rw, with their joined text.
+func pieceAt(rw *layout.Row, span layout.Span) piece { return piece{rw, span, rw.TextOf(span)} }
 
 func wholeRow(rw *layout.Row) piece { return pieceAt(rw, layout.Span{To: len(rw.Tokens)}) }
 
@@ -100,10 +100,10 @@ const (
 	footerFrom   = 78
 )
 
-// yAtPercent returns the y coordinate at the given percentage of a page's height.
-func (r *Reader) yAtPercent(page, hundredths int) int {
+// yAtPercent returns the y coordinate at the given percentage of the height of the page with the given index.
+func (r *Reader) yAtPercent(page, percent int) int {
 	_, height := r.page.Extent(r.page.Layout.Pages[page])
-	return hundredths * height / 100
+	return percent * height / 100
 }
 
 // isWithinRowsAbove reports whether row a is one of the n rows above row b on the same page.

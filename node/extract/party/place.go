@@ -55,14 +55,14 @@ func anyCode(string) bool { return true }
 func digitsFirst(code string) bool  { return strings.HasPrefix(code, `\d`) }
 func lettersFirst(code string) bool { return !digitsFirst(code) }
 
-// newPlaceFormat builds the format for the countries that use one of the given line layouts and whose postcode
-// pattern satisfies kind. In expr, {code}, {region}, {country} and {known} expand to those countries' postcodes,
-// regions, names and known towns.
-func newPlaceFormat(expr string, kind func(code string) bool, lines ...string) placeFormat {
-	f := placeFormat{postcodeLast: strings.HasPrefix(lines[0], "town")}
+// newPlaceFormat builds the pattern for an address's postcode line in the countries that use one of the given
+// layouts, such as "postcode town", and whose postcode pattern satisfies include. In expr, {code}, {region},
+// {country} and {known} expand to those countries' postcodes, regions, names and known towns.
+func newPlaceFormat(expr string, include func(code string) bool, layouts ...string) placeFormat {
+	f := placeFormat{postcodeLast: strings.HasPrefix(layouts[0], "town")}
 	var codes, regions, names, known []string
 	for _, e := range locale.All() {
-		if !slices.ContainsFunc(e.Place.Lines, func(l string) bool { return slices.Contains(lines, l) }) || !kind(e.Place.Postcode) {
+		if !slices.ContainsFunc(e.Place.Lines, func(l string) bool { return slices.Contains(layouts, l) }) || !include(e.Place.Postcode) {
 			continue
 		}
 		f.countries = append(f.countries, placeCountry{e, pattern.New(`^(?:` + e.Place.Postcode + `)$`)})
@@ -146,14 +146,14 @@ func parsePlace(s string) (place, bool) {
 			p.postcode = strings.Replace(p.postcode, " O", " 0", 1) // OCR misreads 0 as O in British postcodes
 			return p, true
 		}
-		land := strings.Trim(part("land"), " -–")
-		if land == "" && endsInStreet(p.town) {
+		prefix := strings.Trim(part("land"), " -–")
+		if prefix == "" && endsInStreet(p.town) {
 			continue
 		}
-		if digits, letters, _ := strings.Cut(p.postcode, " "); land == "" && locale.Exactly("town articles", letters) && value.AllUpper(s) { // "2300 LA CHAUX-DE-FONDS"
+		if digits, letters, _ := strings.Cut(p.postcode, " "); prefix == "" && locale.Exactly("town articles", letters) && value.AllUpper(s) { // "2300 LA CHAUX-DE-FONDS"
 			p = place{digits, letters + " " + p.town, ""}
 		}
-		for _, name := range []string{land, part("tail")} {
+		for _, name := range []string{prefix, part("tail")} {
 			if name == "" {
 				continue
 			}
@@ -169,14 +169,15 @@ func parsePlace(s string) (place, bool) {
 	return place{}, false
 }
 
-// countryOf returns the country for a postcode prefix, which is a vehicle registration code or a country code.
-func countryOf(letters string) (string, bool) {
+// countryOf returns the ISO code of the country that a postcode prefix denotes, such as D in "D-10115", or false
+// if the prefix is neither a vehicle registration code nor a country code.
+func countryOf(prefix string) (string, bool) {
 	for _, e := range locale.All() {
-		if letters == e.Car {
+		if prefix == e.Car {
 			return e.Code, true
 		}
 	}
-	return value.CanonicalCountry(letters)
+	return value.CanonicalCountry(prefix)
 }
 
 var partSeparator = pattern.New(`\s*[·•●∙|◦■*]\s*|\s+[-–—:/]\s+|\s*,\s+|\s*;\s*`)

@@ -12,14 +12,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// refineName corrects the chosen seller name using the rest of the page. Each step returns the name unchanged if
-// the step does not apply.
-func (r *Reader) refineName(name page.Scored, witnesses int, others []page.Scored) page.Scored {
+// refineName corrects the chosen seller name using the rest of the page, for example by expanding it to the full
+// legal name. locations is the number of kinds of location (header, footer and so on) in which the name occurs,
+// and others are the competing candidates.
+func (r *Reader) refineName(name page.Scored, locations int, others []page.Scored) page.Scored {
 	// Decide which entity is meant.
 	name = r.trimBuyerColumn(name)
 	name = r.businessAboveOwner(name)
 	name = r.preferTradingName(name)
-	if witnesses < 2 {
+	if locations < 2 {
 		name = r.preferNameAboveAddress(name)
 	}
 	name = r.preferParentCompany(name, others)
@@ -33,19 +34,19 @@ func (r *Reader) refineName(name page.Scored, witnesses int, others []page.Score
 	return r.trimLogoCharacter(name)
 }
 
-// pieceOf returns the position and value of a candidate as a piece.
+// pieceOf returns the row, span and value of the candidate c.
 func (r *Reader) pieceOf(c page.Scored) piece { return piece{r.page.Layout.Rows[c.Row], c.At, c.Value} }
 
-// inheritScore returns c with the method, score and rule of the candidate that c replaces.
-func inheritScore(of, c page.Scored) page.Scored {
-	c.Method, c.Score, c.Rule = of.Method, of.Score, of.Rule
+// inheritScore returns c with the extraction method and scores of old, the candidate that c replaces.
+func inheritScore(old, c page.Scored) page.Scored {
+	c.Method, c.Score, c.Rule = old.Method, old.Score, old.Rule
 	return c
 }
 
-// replaceCandidate returns a candidate for p that has the type, method, score and rule of the candidate it
-// replaces.
-func (r *Reader) replaceCandidate(of page.Scored, p piece) page.Scored {
-	return inheritScore(of, r.candidate(of.Type, p, of.Score))
+// replaceCandidate returns a candidate for the text p with the type, extraction method and scores of old, the
+// candidate that it replaces.
+func (r *Reader) replaceCandidate(old page.Scored, p piece) page.Scored {
+	return inheritScore(old, r.candidate(old.Type, p, old.Score))
 }
 
 // captionWithin is the maximum number of rows between a buyer label and the buyer's name.
@@ -66,12 +67,12 @@ func (r *Reader) trimBuyerColumn(name page.Scored) page.Scored {
 
 // trimToFirstColumn removes from a name any text far to its right on the same row, such as the document title.
 func (r *Reader) trimToFirstColumn(name page.Scored) page.Scored {
-	whole := r.pieceOf(name)
-	if whole.At.To <= whole.cell().At.To || !equalNormalised(name.Value, whole.Row.TextOf(whole.At)) {
+	full := r.pieceOf(name)
+	if full.At.To <= full.cell().At.To || !equalNormalised(name.Value, full.Row.TextOf(full.At)) {
 		return name
 	}
-	parts := r.splitAtColumnGaps(Line{piece: whole})
-	if len(parts) < 2 || parts[1].At.From >= whole.At.To || !parts[0].mayBeName() || !value.HasLetters(parts[0].Text, leastName) ||
+	parts := r.splitAtColumnGaps(Line{piece: full})
+	if len(parts) < 2 || parts[1].At.From >= full.At.To || !parts[0].mayBeName() || !value.HasLetters(parts[0].Text, leastName) ||
 		hasLegalForm(name.Value) != hasLegalForm(parts[0].Text) {
 		return name
 	}
@@ -135,9 +136,9 @@ func (r *Reader) expandName(name page.Scored) page.Scored {
 		return name
 	}
 	best := name
-	take := func(p piece, box doc.Box, formed bool) {
+	take := func(p piece, box doc.Box, addsLegalForm bool) {
 		if len(p.Text) > len(best.Value) && containsNormalised(p.Text, name.Value) &&
-			(formed || r.matchesDomain(p.Text) && !value.HasDigit(p.Text) && !contact.MatchString(p.Text) && !bareSite.MatchString(p.Text)) {
+			(addsLegalForm || r.matchesDomain(p.Text) && !value.HasDigit(p.Text) && !contact.MatchString(p.Text) && !bareSite.MatchString(p.Text)) {
 			best = r.replaceCandidate(name, p)
 			best.Box = best.Box.Union(box)
 		}
@@ -151,9 +152,9 @@ func (r *Reader) expandName(name page.Scored) page.Scored {
 			take(c.narrowTo(strings.TrimSpace(text)), doc.Box{}, false)
 		}
 		for _, below := range r.followColumn(c, down, 1) {
-			formed := equalNormalised(c.Text, name.Value) && !hasLegalForm(c.Text) && hasLegalForm(below.Text) && coreName(below.Text) == ""
-			if formed || len(parts) == 1 && !r.matchesDomain(c.Text) && !isRoleLabel(c.Text) {
-				take(c.withText(c.Text+" "+below.Text), below.box(), formed)
+			addsLegalForm := equalNormalised(c.Text, name.Value) && !hasLegalForm(c.Text) && hasLegalForm(below.Text) && coreName(below.Text) == ""
+			if addsLegalForm || len(parts) == 1 && !r.matchesDomain(c.Text) && !isRoleLabel(c.Text) {
+				take(c.withText(c.Text+" "+below.Text), below.box(), addsLegalForm)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ const slipRows = 4
 // findRoleLabels returns the address labels that begin a cell. On a payment slip, which the buyer sends back, "to"
 // denotes the seller.
 func (r *Reader) findRoleLabels() []page.LabelMatch {
-	var marks []page.LabelMatch
+	var labels []page.LabelMatch
 	for _, m := range page.IndexLabels(roleLabels()).Matches(r.page.Layout.Rows) {
 		if m.Sim < 1 || !m.Edge || m.At.From != pieceAt(m.Row, m.At).cell().At.From {
 			continue
@@ -86,31 +86,31 @@ func (r *Reader) findRoleLabels() []page.LabelMatch {
 		}) {
 			m.Field = slices.Index(roles, "seller")
 		}
-		marks = append(marks, m)
+		labels = append(labels, m)
 	}
-	return marks
+	return labels
 }
 
 // assignRoles decides which address is the seller's and which is the buyer's: by the nearest label, then by the
 // organisation's own companies, then by position.
 func (r *Reader) assignRoles(ps *parties) {
-	far, marks, addresses := map[*party]int{}, map[int][]page.LabelMatch{}, map[int][]*party{} // the last two by page
+	distance, labels, addresses := map[*party]int{}, map[int][]page.LabelMatch{}, map[int][]*party{} // the last two by page
 	for _, m := range ps.marks {
-		marks[m.Row.Page] = append(marks[m.Row.Page], m)
+		labels[m.Row.Page] = append(labels[m.Row.Page], m)
 	}
 	for _, p := range ps.list {
 		addresses[p.page] = append(addresses[p.page], p)
 	}
 	for _, p := range ps.list {
 		if p.role == "" {
-			p.role, far[p] = r.nearestLabelRole(p, marks[p.page], addresses[p.page])
+			p.role, distance[p] = r.nearestLabelRole(p, labels[p.page], addresses[p.page])
 		} else if !p.hasPlace() {
-			far[p] = math.MaxInt
+			distance[p] = math.MaxInt
 		}
-		if p.role == "seller" && (ps.seller == nil || far[p] < far[ps.seller]) {
+		if p.role == "seller" && (ps.seller == nil || distance[p] < distance[ps.seller]) {
 			ps.seller = p
 		}
-		if p.role == "buyer" && (ps.buyer == nil || far[p] < far[ps.buyer]) {
+		if p.role == "buyer" && (ps.buyer == nil || distance[p] < distance[ps.buyer]) {
 			ps.buyer = p
 		}
 	}
@@ -122,13 +122,13 @@ func (r *Reader) assignRoles(ps *parties) {
 // labelWithin is the maximum distance of a label above its address, in character heights.
 const labelWithin = 9
 
-// nearestLabelRole returns the role of the nearest label above or left of the address p, and the label's distance.
-// A label to the left is ignored if its value follows in the same cell or another address is directly under the
-// label.
-func (r *Reader) nearestLabelRole(p *party, marks []page.LabelMatch, addresses []*party) (role string, best int) {
-	best = math.MaxInt
+// nearestLabelRole returns the role ("seller", "buyer" or "other") of the nearest of labels above or left of the
+// address p, and the label's distance in pixels. The role is "" if there is none. A label to the left is ignored
+// if its value follows in the same cell or another of addresses is directly under the label.
+func (r *Reader) nearestLabelRole(p *party, labels []page.LabelMatch, addresses []*party) (role string, distance int) {
+	distance = math.MaxInt
 	h := r.page.Layout.Heights[p.page]
-	for _, m := range marks {
+	for _, m := range labels {
 		b := m.Row.BoxOf(m.At)
 		dx, dy := max(0, p.box[0]-b[2]), max(0, p.box[1]-b[3])
 		if b[1] > p.box[3] || b[0] > p.box[2] || dy > labelWithin*h {
@@ -137,11 +137,11 @@ func (r *Reader) nearestLabelRole(p *party, marks []page.LabelMatch, addresses [
 		cell := pieceAt(m.Row, m.At).cell()
 		ownText := value.HasLetters(m.Row.TextOf(layout.Span{From: m.At.To, To: cell.At.To}), 3) && p.box[0] >= cell.box()[2]
 		heads := func(q *party) bool { return inColumn(q.box, b) && q.box[1] > b[1] && q.box[1]-b[3] < 2*h }
-		if d := dy + dx/3; d < best && (dx == 0 || !ownText && !slices.ContainsFunc(addresses, heads)) {
-			best, role = d, roles[m.Field]
+		if d := dy + dx/3; d < distance && (dx == 0 || !ownText && !slices.ContainsFunc(addresses, heads)) {
+			distance, role = d, roles[m.Field]
 		}
 	}
-	return role, best
+	return role, distance
 }
 
 // guessRoles chooses the seller and buyer that labels did not identify. The seller is, in order of preference: a

@@ -33,42 +33,42 @@ func (r *Reader) Sender() Sender {
 		return *r.sender
 	}
 	r.sender.For = r.page.Site.Named(r.parties().buyer.component("name").Text)
-	if by := r.issuingOwnCompany(); by != nil {
+	if issuer := r.issuingOwnCompany(); issuer != nil {
 		if r.sender.For == nil { // otherwise it is an intercompany invoice
-			r.sender.Own = by
+			r.sender.Own = issuer
 		}
 		return *r.sender
 	}
-	ms, at := r.collectIdentifiers()
-	r.sender.Sender = r.page.Site.Sender(ms)
+	identifiers, positions := r.collectIdentifiers()
+	r.sender.Sender = r.page.Site.Sender(identifiers)
 	if s := r.sender; s.Supplier != nil {
-		s.Name, s.At = s.Supplier.Name, layout.Piece(at[s.By])
-		s.Proven = s.Proven && !r.mayBeOtherSender(s.Sender, ms)
-		r.applyPrintedName(s, ms, at)
+		s.Name, s.At = s.Supplier.Name, layout.Piece(positions[s.By])
+		s.Proven = s.Proven && !r.mayBeOtherSender(s.Sender, identifiers)
+		r.applyPrintedName(s, identifiers, positions)
 	}
 	return *r.sender
 }
 
-// applyPrintedName sets s.At to where the page names the supplier in full. It also adopts the printed spelling, if
-// read with high confidence, when the supplier list lacks the legal form or differs by a letter from several
-// occurrences on the page. A last word that only the list has is treated as a legal form, known or not, and not as
-// a misspelling.
-func (r *Reader) applyPrintedName(s *Sender, ms []site.Mark, at []piece) {
+// applyPrintedName sets s.At to where the page names the matched supplier in full. identifiers are the names and
+// numbers found on the page, and positions their locations. It also adopts the printed spelling, if read with high
+// confidence, when the supplier list lacks the legal form or differs by a letter from several occurrences on the
+// page. A last word that only the list has is treated as a legal form, known or not, and not as a misspelling.
+func (r *Reader) applyPrintedName(s *Sender, identifiers []site.Mark, positions []piece) {
 	listed := s.Supplier.Name
 	short := listed[:strings.LastIndexByte(listed, ' ')+1]
-	for i, m := range ms {
+	for i, m := range identifiers {
 		if !namesSupplier(s.Supplier, m) {
 			continue
 		}
 		same := site.SameName(m.Value, listed)
 		misspelt := !same && !equalNormalised(m.Value, short) && hasLegalForm(m.Value) == hasLegalForm(listed) &&
 			!slices.ContainsFunc(s.Also, func(a string) bool { return site.SameName(a, m.Value) }) && len(r.rowsWith(coreName(m.Value))) > 1
-		if at[i].Row.ConfOf(at[i].At) >= value.CertainWord && (misspelt || same && hasLegalForm(m.Value) && !hasLegalForm(listed)) {
+		if positions[i].Row.ConfOf(positions[i].At) >= value.CertainWord && (misspelt || same && hasLegalForm(m.Value) && !hasLegalForm(listed)) {
 			s.Name = withoutBoxes(m.Value)
 		} else if !equalNormalised(m.Value, listed) {
 			continue
 		}
-		s.At = layout.Piece(at[i])
+		s.At = layout.Piece(positions[i])
 		return
 	}
 }
@@ -85,15 +85,15 @@ var markKinds = map[doc.FieldType]site.Kind{doc.VATID: site.ByVAT, doc.IBAN: sit
 // is that the document names another company in full and lacks either the supplier's name (the supplier list is
 // wrong) or the supplier's number (a dealer prints the manufacturer's telephone number). The other case is that
 // the document also has another company's VAT number, as when a marketplace sends invoices for its sellers.
-func (r *Reader) mayBeOtherSender(s site.Sender, ms []site.Mark) bool {
-	by := ms[s.By]
-	numbered := by.Kind == site.ByVAT || by.Kind == site.ByNumber && by.Captioned
-	named := slices.ContainsFunc(ms, func(m site.Mark) bool { return namesSupplier(s.Supplier, m) })
+func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Mark) bool {
+	matched := identifiers[s.By]
+	numbered := matched.Kind == site.ByVAT || matched.Kind == site.ByNumber && matched.Captioned
+	named := slices.ContainsFunc(identifiers, func(m site.Mark) bool { return namesSupplier(s.Supplier, m) })
 	if !(numbered && named) && r.namesOtherCompany(s.Name) {
 		return true
 	}
 	own := s.Called(r.parties().seller.component("name").Text)
-	return numbered && slices.ContainsFunc(ms, func(m site.Mark) bool {
+	return numbered && slices.ContainsFunc(identifiers, func(m site.Mark) bool {
 		if m.Kind != site.ByVAT || m.Buyer || r.page.Site.Ours(m) != nil || slices.Contains(s.VAT, value.Compact(m.Value)) {
 			return false
 		}
@@ -103,12 +103,12 @@ func (r *Reader) mayBeOtherSender(s site.Sender, ms []site.Mark) bool {
 
 // collectIdentifiers returns the values that may identify a company, with the position of each. It searches cell
 // text only on the first two pages and the last page.
-func (r *Reader) collectIdentifiers() (ms []site.Mark, at []piece) {
+func (r *Reader) collectIdentifiers() (identifiers []site.Mark, positions []piece) {
 	add := func(k site.Kind, p piece) {
 		if p.Row != nil {
-			captioned := k == site.ByNumber && hasKeyword(p.Row.Text, "registers", "company numbers", "tax numbers")
-			ms = append(ms, site.Mark{Kind: k, Value: p.Text, Buyer: r.IsBuyers(p.Row, p.At), Captioned: captioned})
-			at = append(at, pieceAt(p.Row, p.At))
+			labelled := k == site.ByNumber && hasKeyword(p.Row.Text, "registers", "company numbers", "tax numbers")
+			identifiers = append(identifiers, site.Mark{Kind: k, Value: p.Text, Buyer: r.IsBuyers(p.Row, p.At), Captioned: labelled})
+			positions = append(positions, pieceAt(p.Row, p.At))
 		}
 	}
 	for _, c := range r.page.Candidates {
@@ -137,7 +137,7 @@ func (r *Reader) collectIdentifiers() (ms []site.Mark, at []piece) {
 		add(site.ByPostcode, p.component("postcode"))
 		add(site.ByName, p.name)
 	}
-	return ms, at
+	return identifiers, positions
 }
 
 // companyNumbers returns the possible company numbers in a cell. Their digits may be grouped: 999 900 012.
@@ -163,14 +163,14 @@ func (p piece) companyNumbers() []piece {
 // issuingOwnCompany returns the organisation's own company that issued the document, or nil. The footer must hold
 // only own VAT and account numbers, and the page must show an own telephone number or domain.
 func (r *Reader) issuingOwnCompany() *site.Company {
-	var by *site.Company
-	reached := false
+	var issuer *site.Company
+	hasOwnContact := false
 	for _, c := range r.page.Candidates {
 		kind := markKinds[c.Type]
 		own := r.page.Site.Ours(site.Mark{Kind: kind, Value: c.Value})
 		switch kind {
 		case site.ByPhone, site.ByDomain:
-			reached = reached || own != nil
+			hasOwnContact = hasOwnContact || own != nil
 		case site.ByVAT, site.ByAccount:
 			if c.Box[1] < r.yAtPercent(c.Page, footerFrom) {
 				continue
@@ -178,13 +178,13 @@ func (r *Reader) issuingOwnCompany() *site.Company {
 			if own == nil {
 				return nil
 			}
-			by = own
+			issuer = own
 		}
 	}
-	if !reached {
+	if !hasOwnContact {
 		return nil
 	}
-	return by
+	return issuer
 }
 
 // assignOwnCompanyRoles makes an own company that issued the document the seller. Otherwise it makes own companies
@@ -193,21 +193,21 @@ func (r *Reader) assignOwnCompanyRoles(ps *parties) {
 	if len(r.page.Site.Companies()) == 0 {
 		return
 	}
-	ours := func(p *party) *site.Company { return r.page.Site.Named(p.component("name").Text) }
-	by, role, mine, other := r.issuingOwnCompany(), "seller", &ps.seller, &ps.buyer
-	if by == nil {
-		if !slices.ContainsFunc(ps.list, func(p *party) bool { return ours(p) == nil }) || ps.buyer != nil && ours(ps.buyer) == nil {
+	ownCompany := func(p *party) *site.Company { return r.page.Site.Named(p.component("name").Text) }
+	issuer, role, target, other := r.issuingOwnCompany(), "seller", &ps.seller, &ps.buyer
+	if issuer == nil {
+		if !slices.ContainsFunc(ps.list, func(p *party) bool { return ownCompany(p) == nil }) || ps.buyer != nil && ownCompany(ps.buyer) == nil {
 			return
 		}
-		role, mine, other = "buyer", other, mine
+		role, target, other = "buyer", other, target
 	}
-	meant := func(p *party) bool { return ours(p) != nil && (by == nil || ours(p) == by) }
+	isTarget := func(p *party) bool { return ownCompany(p) != nil && (issuer == nil || ownCompany(p) == issuer) }
 	for _, p := range ps.list {
-		if !meant(p) {
+		if !isTarget(p) {
 			continue
 		}
-		if p.role = role; !meant(*mine) {
-			*mine = p
+		if p.role = role; !isTarget(*target) {
+			*target = p
 		}
 		if *other == p {
 			*other = nil

@@ -28,33 +28,34 @@ var SpanColumns = slices.Concat([]string{"lines", "first line", "gap before", "g
 	"company above", "names above", "only tail"},
 	kindColumns("before "), kindColumns("first "), kindColumns("last "), kindColumns("after "), kindColumns("inside "))
 
-// kindColumns returns one feature name for each lineKind, prefixed with at.
-func kindColumns(at string) []string {
+// kindColumns returns one model feature name for each lineKind, starting with prefix.
+func kindColumns(prefix string) []string {
 	out := []string{}
 	for _, k := range []string{"plain", "company", "address", "contact", "heading", "noise", "stop"} {
-		out = append(out, at+k)
+		out = append(out, prefix+k)
 	}
 	return out
 }
 
-// HeadRuns returns the runs of header lines that may be a value of spec. The candidates have no rule-based score.
+// HeadRuns returns every run of consecutive letterhead lines that may be the name or address that spec asks for.
+// The candidates are unscored and meant for a trained ranking model.
 func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 	ls := r.HeadLines()
-	most := nameLines
+	maxLines := nameLines
 	if spec.Type == doc.Address {
-		most = AddressLines
+		maxLines = AddressLines
 	}
 	var out []page.Scored
 	for i := range ls {
-		signs := 0
-		for j := i; j < min(len(ls), i+most); j++ {
-			signs += ls[j].score
+		evidence := 0
+		for j := i; j < min(len(ls), i+maxLines); j++ {
+			evidence += ls[j].score
 			if j > i && r.gapLines(ls[j-1], ls[j]) > runGap ||
 				spec.Type == doc.Address && ls[j].kind == stopLine && ls[j].score < addressSign ||
 				spec.Type == doc.Name && !ls[j].legal && isStreetOrPlaceLine(ls, j) {
 				break
 			}
-			if spec.Type == doc.Address && signs < addressSign {
+			if spec.Type == doc.Address && evidence < addressSign {
 				continue
 			}
 			if c, ok := r.HeadRun(spec, ls[i:j+1]); ok {
@@ -75,16 +76,16 @@ func (r *Reader) gapLines(a, b Line) float64 {
 	return float64(b.Row.Box[1]-a.Row.Box[3]) / float64(max(1, r.page.Layout.Heights[0]))
 }
 
-// HeadRun builds one unscored candidate from the whole lines ls. It returns false if ls is empty or a line has no
-// usable text.
-func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
+// HeadRun joins consecutive letterhead lines into one unscored candidate for the name or address field spec. It
+// returns false if lines is empty or a line has no usable text.
+func (r *Reader) HeadRun(spec doc.FieldSpec, lines []Line) (page.Scored, bool) {
 	var parts, values []string
 	var out page.Scored
-	for k, l := range ls {
+	for k, l := range lines {
 		text := l.Text
 		if spec.Type == doc.Address {
 			text = trimAddress(text)
-		} else if k == len(ls)-1 {
+		} else if k == len(lines)-1 {
 			text = l.name().Text
 		}
 		if text == "" || spec.Type != doc.Address && !value.HasLetters(text, 2) {
@@ -105,7 +106,7 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 		out.Value = strings.Join(values, " ")
 	}
 	out.Score, out.WordConf = 0, out.Conf
-	return out, len(ls) > 0
+	return out, len(lines) > 0
 }
 
 // LinesOf returns the indexes of the first and last header lines that c covers. It returns false if c does not
@@ -120,8 +121,8 @@ func LinesOf(ls []Line, c *page.Scored) (from, to int, ok bool) {
 	return from, to, from >= 0
 }
 
-// SpanView returns the values of the SpanColumns features for c. All values are missing if c is not in the first
-// page's header.
+// SpanView returns the ranking model's features for c as a run of letterhead lines, in the order of SpanColumns.
+// All values are NaN if c is not in the first page's header.
 func (r *Reader) SpanView(c *page.Scored) []float32 {
 	ls := r.HeadLines()
 	from, to, ok := LinesOf(ls, c)

@@ -10,29 +10,30 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// partyVAT ranks the VAT number candidates of field i for the given role. A number under a party's address, in the
-// same column, belongs to that party; otherwise its label decides. If the seller has its own number, a different
-// number further down the buyer's column is the buyer's.
-func (r *Reader) partyVAT(i int, role string) []page.Scored {
-	ranked := r.page.Rank(i)
-	mine, other := r.parties().byRole(role)
-	others := "" // the other party's number
+// partyVAT returns the ranked VAT number candidates for the field at the given index, which belongs to role
+// ("seller" or "buyer"). A number under a party's address, in the same column, belongs to that party; otherwise
+// its label decides. If the seller has its own number, a different number further down the buyer's column is the
+// buyer's.
+func (r *Reader) partyVAT(field int, role string) []page.Scored {
+	ranked := r.page.Rank(field)
+	own, other := r.parties().byRole(role)
+	otherVAT := "" // the other party's number
 	for _, c := range ranked {
-		if _, ok := r.findOccurrence(c, func(x page.Candidate) bool { return r.isInOrBelowAddress(other, x.Row, x.Box) }); ok && others == "" {
-			others = c.Value
+		if _, ok := r.findOccurrence(c, func(x page.Candidate) bool { return r.isInOrBelowAddress(other, x.Row, x.Box) }); ok && otherVAT == "" {
+			otherVAT = c.Value
 		}
 	}
 	for k := range ranked {
 		c := &ranked[k]
-		below, farDown := r.findOccurrence(*c, func(x page.Candidate) bool { return role == "buyer" && others != "" && r.isFarBelowParty(mine, x) })
+		below, farDown := r.findOccurrence(*c, func(x page.Candidate) bool { return role == "buyer" && otherVAT != "" && r.isFarBelowParty(own, x) })
 		switch {
 		case hasKeyword(r.page.Layout.Rows[c.Row].Text, "registers"): // register details appear only on a company's own documents
 			if role == "buyer" {
 				c.Score = 0
 			}
-		case r.isInOrBelowAddress(mine, c.Row, c.Box):
+		case r.isInOrBelowAddress(own, c.Row, c.Box):
 			c.Score += weight.TaxUnderParty
-		case c.Value == others:
+		case c.Value == otherVAT:
 			c.Score -= weight.TaxOfOther
 		case farDown:
 			c.Candidate, c.Features, c.Score = below, r.page.FeaturesOf(below), c.Score+weight.TaxFarDown
@@ -44,10 +45,11 @@ func (r *Reader) partyVAT(i int, role string) []page.Scored {
 	return r.page.BestOfEach(ranked)
 }
 
-// findOccurrence returns the first occurrence of c's value that satisfies where.
-func (r *Reader) findOccurrence(c page.Scored, where func(page.Candidate) bool) (page.Candidate, bool) {
+// findOccurrence returns the first occurrence in the document of the value of c for which match returns true, or
+// false if there is none.
+func (r *Reader) findOccurrence(c page.Scored, match func(page.Candidate) bool) (page.Candidate, bool) {
 	for _, x := range r.page.Places(c.Type, c.Value) {
-		if where(x) {
+		if match(x) {
 			return x, true
 		}
 	}
@@ -93,11 +95,11 @@ func (r *Reader) isInOrBelowAddress(p *party, row int, b doc.Box) bool {
 }
 
 // IsBuyers reports whether a span of a row is inside the buyer's address or just below it in the same column.
-func (r *Reader) IsBuyers(rw *layout.Row, at layout.Span) bool {
+func (r *Reader) IsBuyers(rw *layout.Row, span layout.Span) bool {
 	b := r.parties().buyer
 	if b == nil || rw.Page != b.page || b.role != "buyer" && !b.addressed { // a receipt may name a shop and its head office
 		return false
 	}
-	box := rw.BoxOf(at)
+	box := rw.BoxOf(span)
 	return box.Overlaps(b.box) || rw.Index <= b.row+rowsUnderBuyer && r.isInOrBelowAddress(b, rw.Index, box)
 }

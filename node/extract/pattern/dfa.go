@@ -72,40 +72,40 @@ func (s *lazyDFA) resetCache() {
 	s.internState(dfaState{before: -1})
 }
 
-// tryMatch reports whether the expression matches text. It never blocks: sure is false if another goroutine is
-// using the DFA or if the text overflowed the cache.
-func (s *lazyDFA) tryMatch(text string) (found, sure bool) {
+// tryMatch reports whether the expression matches text. It never blocks: ok is false, and found is meaningless, if
+// another goroutine is using the DFA or if the text overflowed the cache.
+func (s *lazyDFA) tryMatch(text string) (found, ok bool) {
 	if !s.mu.TryLock() {
 		return false, false
 	}
 	defer s.mu.Unlock()
-	at := start
+	state := start
 	for _, r := range text {
 		var next stateID
 		if r < endOfText {
-			next = s.ascii[at][r]
+			next = s.ascii[state][r]
 		} else {
-			next = s.others[transition{at, r}]
+			next = s.others[transition{state, r}]
 		}
 		if next == unknown {
 			if s.size > maxCacheBytes {
 				s.resetCache()
 				return false, false
 			}
-			if next = s.nextState(at, r); r < endOfText {
-				s.ascii[at][r] = next
+			if next = s.nextState(state, r); r < endOfText {
+				s.ascii[state][r] = next
 			} else {
-				s.others[transition{at, r}], s.size = next, s.size+transitionSize
+				s.others[transition{state, r}], s.size = next, s.size+transitionSize
 			}
 		}
-		if at = next; at < start {
-			return at == present, true
+		if state = next; state < start {
+			return state == present, true
 		}
 	}
-	if s.ascii[at][endOfText] == unknown {
-		s.ascii[at][endOfText] = s.nextState(at, -1)
+	if s.ascii[state][endOfText] == unknown {
+		s.ascii[state][endOfText] = s.nextState(state, -1)
 	}
-	return s.ascii[at][endOfText] == present, true
+	return s.ascii[state][endOfText] == present, true
 }
 
 // nextState computes the state reached from state from on character r. An r of -1 means the end of the text.

@@ -31,10 +31,10 @@ func New(expr string) *Pattern {
 	return p
 }
 
-// Lazy returns a Pattern whose expression is built by write and compiled on first use, so that long word lists do
-// not slow down start-up.
-func Lazy(write func() string) *Pattern {
-	expr := sync.OnceValue(write)
+// Lazy returns a Pattern whose expression is returned by build and compiled on first use, so that long word lists
+// do not slow down start-up.
+func Lazy(build func() string) *Pattern {
+	expr := sync.OnceValue(build)
 	return &Pattern{
 		regexp:    sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr()) }),
 		prefilter: sync.OnceValue(func() *lazyDFA { return newLazyDFA(expr()) }),
@@ -43,7 +43,7 @@ func Lazy(write func() string) *Pattern {
 
 // MatchString reports whether s contains a match of p.
 func (p *Pattern) MatchString(s string) bool {
-	if found, sure := p.prefilter().tryMatch(s); sure {
+	if found, ok := p.prefilter().tryMatch(s); ok {
 		return found
 	}
 	return p.regexp().MatchString(s)
@@ -52,10 +52,10 @@ func (p *Pattern) MatchString(s string) bool {
 // neverMatches is an expression that fails immediately on any input.
 var neverMatches = regexp.MustCompile(`^\b\B`)
 
-// regexpFor returns the expression to run on s: neverMatches if the prefilter rules out a match, and otherwise p's
-// own.
+// regexpFor returns the regular expression to run on s: one that fails at once if the DFA rules out a match, and
+// otherwise the expression of p.
 func (p *Pattern) regexpFor(s string) *regexp.Regexp {
-	if found, sure := p.prefilter().tryMatch(s); sure && !found {
+	if found, ok := p.prefilter().tryMatch(s); ok && !found {
 		return neverMatches
 	}
 	return p.regexp()
@@ -79,8 +79,8 @@ func (p *Pattern) FindStringSubmatchIndex(s string) []int {
 func (p *Pattern) FindAllString(s string, n int) []string { return p.regexpFor(s).FindAllString(s, n) }
 
 // ReplaceAllString is like regexp.Regexp.ReplaceAllString.
-func (p *Pattern) ReplaceAllString(s, with string) string {
-	return p.regexpFor(s).ReplaceAllString(s, with)
+func (p *Pattern) ReplaceAllString(s, repl string) string {
+	return p.regexpFor(s).ReplaceAllString(s, repl)
 }
 
 // Split is like regexp.Regexp.Split.
@@ -105,6 +105,6 @@ func (p *Pattern) FindAllStringSubmatchIndex(s string, n int) [][]int {
 }
 
 // ReplaceAllStringFunc is like regexp.Regexp.ReplaceAllStringFunc.
-func (p *Pattern) ReplaceAllStringFunc(s string, with func(string) string) string {
-	return p.regexpFor(s).ReplaceAllStringFunc(s, with)
+func (p *Pattern) ReplaceAllStringFunc(s string, repl func(string) string) string {
+	return p.regexpFor(s).ReplaceAllStringFunc(s, repl)
 }

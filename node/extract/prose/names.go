@@ -11,12 +11,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// NameAt returns the name that belongs to the label a: directly after the label or, for a defined term, before its
-// bracket and any description ("Palm, Inc., a Delaware corporation (the “Company”)").
-func (r *Reader) NameAt(spec doc.FieldSpec, a labelOccurrence) []page.Scored {
+// NameAt returns the name that belongs to an occurrence of a label in running text, as a slice of at most one
+// candidate. The name directly follows the label or, for a defined term, precedes its bracket and any description
+// ("Palm, Inc., a Delaware corporation (the “Company”)").
+func (r *Reader) NameAt(spec doc.FieldSpec, label labelOccurrence) []page.Scored {
 	p := r.documentText()
-	if !a.defined {
-		start := p.offsetAfterLabel(a)
+	if !label.defined {
+		start := p.offsetAfterLabel(label)
 		end, ok := nameEnd(p.text, start)
 		if two := twoNames.FindString(p.text[min(start, len(p.text)):]); two != "" {
 			end, ok = start+len(two), true
@@ -24,38 +25,38 @@ func (r *Reader) NameAt(spec doc.FieldSpec, a labelOccurrence) []page.Scored {
 		if !ok {
 			return nil
 		}
-		return r.nameCandidate(spec, a, start, end, start-a.end-1)
+		return r.nameCandidate(spec, label, start, end, start-label.end-1)
 	}
 	var best []page.Scored // the nearest name; if a description follows, the nearest with a legal form
-	formed := false
-	for k := p.wordsBefore(a.start) - 1; k >= 0 && a.start-p.words[k].start < maxDescriptionBytes; k-- {
+	final := false
+	for k := p.wordsBefore(label.start) - 1; k >= 0 && label.start-p.words[k].start < maxDescriptionBytes; k-- {
 		start := p.words[k].start
-		if len(best) > 0 && (formed || otherTerm.MatchString(wordAt(p.text, start))) {
+		if len(best) > 0 && (final || otherTerm.MatchString(wordAt(p.text, start))) {
 			break
 		}
 		if !beginsName(p.text, start) {
 			continue
 		}
 		end, ok := nameEnd(p.text, start)
-		if digits, letters := value.Counts(p.text[start:end]); !ok || digits > letters || !isDescription(p.text[end:a.start]) {
+		if digits, letters := value.Counts(p.text[start:end]); !ok || digits > letters || !isDescription(p.text[end:label.start]) {
 			continue
 		}
 		form := endsInLegalForm(p.text[start:end])
 		if p.continuesName(k) || !form && (len(best) > 0 || k > 0 && describing.MatchString(wordAt(p.text, p.words[k-1].start))) {
 			continue
 		}
-		named := r.nameCandidate(spec, a, start, end, (a.start-end)/8)
+		named := r.nameCandidate(spec, label, start, end, (label.start-end)/8)
 		if len(named) == 0 {
 			break // "the Company": already a defined term
 		}
-		best, formed = named, form || a.start-end <= termReach
+		best, final = named, form || label.start-end <= termReach
 	}
 	return best
 }
 
-// offsetAfterLabel returns the byte offset of the first word after the label a.
-func (p *runningText) offsetAfterLabel(a labelOccurrence) int {
-	return len(p.text) - len(strings.TrimLeft(p.text[a.end:], ":,"+blanks))
+// offsetAfterLabel returns the byte offset of the first word after label.
+func (p *runningText) offsetAfterLabel(label labelOccurrence) int {
+	return len(p.text) - len(strings.TrimLeft(p.text[label.end:], ":,"+blanks))
 }
 
 // twoNames matches place names that contain "and".
@@ -79,9 +80,9 @@ func isDescription(s string) bool {
 
 var sentenceEnd = locale.NewPattern(`(?:\p{Ll}{3,}|[)”])[.;]\s+["“(]?\p{Lu}|(?i:{recitals})`)
 
-// nameCandidate returns a scored candidate for the text between the byte offsets start and end, or nil if that
-// text is not a name.
-func (r *Reader) nameCandidate(spec doc.FieldSpec, a labelOccurrence, start, end, gap int) []page.Scored {
+// nameCandidate returns the running text between the byte offsets start and end as a single scored candidate, or
+// nil if that text is not a name. gap is its distance from label, which lowers the score.
+func (r *Reader) nameCandidate(spec doc.FieldSpec, label labelOccurrence, start, end, gap int) []page.Scored {
 	p := r.documentText()
 	raw := strings.TrimRight(p.text[start:end], ",;:)"+blanks)
 	if !endsInLegalForm(raw) {
@@ -91,35 +92,36 @@ func (r *Reader) nameCandidate(spec doc.FieldSpec, a labelOccurrence, start, end
 	if !ok || !value.HasLetters(v, 3) || noName.MatchString(v) {
 		return nil
 	}
-	return []page.Scored{r.scoreCandidate(spec, a, p.candidate(spec.Type, start, start+len(raw), v), min(gap, 30))}
+	return []page.Scored{r.scoreCandidate(spec, label, p.candidate(spec.Type, start, start+len(raw), v), min(gap, 30))}
 }
 
 // noName matches capitalised words in contracts that are not names.
 var noName = locale.NewPattern(`(?i)^(?:{pointers-}?\s*(?:{-terms-}|{-clauses-}.*)[’']?|.*{subjects-})s?[.”]?$`)
 
-// listedNames returns the names listed after the label a: "between A, a Delaware corporation (“A”), and B GmbH".
-// Each further name follows a word for "and", or a comma or semicolon after the previous name or its defined term.
-func (r *Reader) listedNames(spec doc.FieldSpec, a labelOccurrence) []page.Scored {
+// listedNames returns the names listed after label in running text: "between A, a Delaware corporation (“A”), and
+// B GmbH". Each further name follows a word for "and", or a comma or semicolon after the previous name or its
+// defined term.
+func (r *Reader) listedNames(spec doc.FieldSpec, label labelOccurrence) []page.Scored {
 	p := r.documentText()
 	var out []page.Scored
-	at := p.offsetAfterLabel(a)
+	offset := p.offsetAfterLabel(label)
 	for n := 0; n < maxListedNames; n++ {
-		at = skipNamePrefix(p.text, at)
-		if end, ok := nameEnd(p.text, at); ok {
-			out = append(out, r.nameCandidate(spec, a, at, end, 2*n)...)
-			if strings.HasSuffix(p.text[at:end], ".") && !endsInLegalForm(p.text[at:end]) {
+		offset = skipNamePrefix(p.text, offset)
+		if end, ok := nameEnd(p.text, offset); ok {
+			out = append(out, r.nameCandidate(spec, label, offset, end, 2*n)...)
+			if strings.HasSuffix(p.text[offset:end], ".") && !endsInLegalForm(p.text[offset:end]) {
 				break // the sentence ends
 			}
-			at = end
+			offset = end
 		}
 		if len(out) == 0 {
 			return nil // "between the parties"
 		}
-		next, ok := nextListedName(p.text, at, min(len(p.text), at+listReach))
+		next, ok := nextListedName(p.text, offset, min(len(p.text), offset+listReach))
 		if !ok {
 			break
 		}
-		at = next
+		offset = next
 	}
 	return out
 }
@@ -132,16 +134,16 @@ const (
 // leadForm matches what may precede a name in a list: item numbers, articles and titles.
 var leadForm = locale.NewPattern(`^(?:\(?(?:[0-9]{1,2}|[a-z]|i{1,3}|iv|v)[.)]\s+|{articles}\s+|(?i:{titles})\.?\s+)*`)
 
-// skipNamePrefix returns the offset after any item numbers, articles and titles at offset at.
-func skipNamePrefix(s string, at int) int {
-	return at + len(leadForm.FindString(s[at:min(len(s), at+60)]))
+// skipNamePrefix returns the byte offset in s after any item numbers, articles and titles that start at offset.
+func skipNamePrefix(s string, offset int) int {
+	return offset + len(leadForm.FindString(s[offset:min(len(s), offset+60)]))
 }
 
-// nextListedName returns the offset of the next name of a list in s[at:limit]. It searches only the current
-// sentence and skips bracketed text.
-func nextListedName(s string, at, limit int) (int, bool) {
+// nextListedName returns the byte offset of the next name of a list in s[from:limit], or false if there is none.
+// It searches only the current sentence and skips bracketed text.
+func nextListedName(s string, from, limit int) (int, bool) {
 	depth, closed := 0, false // closed: directly after a closing bracket
-	for i := at; i < limit; i++ {
+	for i := from; i < limit; i++ {
 		switch c := s[i]; {
 		case c == '(':
 			if begin := skipNamePrefix(s, i); depth == 0 && begin > i && isPlausibleNameAt(s, begin) {
@@ -154,7 +156,7 @@ func nextListedName(s string, at, limit int) (int, bool) {
 			continue
 		case depth > 0:
 			continue
-		case s[i:i+1] == columnMark, c == '.' && i+2 < len(s) && s[i+1] == ' ' && sentenceEnd.MatchString(s[max(at, i-12):min(len(s), i+4)]):
+		case s[i:i+1] == columnMark, c == '.' && i+2 < len(s) && s[i+1] == ' ' && sentenceEnd.MatchString(s[max(from, i-12):min(len(s), i+4)]):
 			return 0, false
 		}
 		if i > 1 && strings.Contains(" "+paragraphMark, s[i-1:i]) {
@@ -172,11 +174,11 @@ func nextListedName(s string, at, limit int) (int, bool) {
 	return 0, false
 }
 
-// isPlausibleNameAt reports whether a name, and not just a capitalised word, starts at offset at: it has several
-// words, or is followed by a description, a defined term or the end of the text.
-func isPlausibleNameAt(s string, at int) bool {
-	end, ok := nameEnd(s, at)
-	name, rest := strings.TrimRight(s[at:end], ",;:"+blanks), strings.TrimLeft(s[end:], blanks)
+// isPlausibleNameAt reports whether a name, and not just a capitalised word, starts at the byte offset in s: it
+// has several words, or is followed by a description, a defined term or the end of the text.
+func isPlausibleNameAt(s string, offset int) bool {
+	end, ok := nameEnd(s, offset)
+	name, rest := strings.TrimRight(s[offset:end], ",;:"+blanks), strings.TrimLeft(s[end:], blanks)
 	return ok && !noName.MatchString(name) && (strings.Contains(name, " ") || rest == "" || s[end-1] == ',' || strings.ContainsAny(rest[:1], `,("“`))
 }
 
@@ -213,16 +215,16 @@ func endsInLegalForm(name string) bool {
 	return isLegalForm(name[strings.LastIndexAny(name, blanks)+1:])
 }
 
-// beginsName reports whether the word at offset at can start a name. The word must start with a capital or, like
-// "3M" and "uDate.com", have one near its start.
-func beginsName(s string, at int) bool {
-	word := wordAt(s, at)
+// beginsName reports whether the word at the byte offset in s can start a name. The word must start with a capital
+// or, like "3M" and "uDate.com", have one near its start.
+func beginsName(s string, offset int) bool {
+	word := wordAt(s, offset)
 	return word != "" && capitalised(word) && strings.IndexAny(word, openers) != 0 && !isStopWord(word)
 }
 
-// wordAt returns the text of s from offset at up to the next white space.
-func wordAt(s string, at int) string {
-	s = s[min(at, len(s)):]
+// wordAt returns the text of s from the byte offset up to the next white space.
+func wordAt(s string, offset int) string {
+	s = s[min(offset, len(s)):]
 	if end := strings.IndexAny(s, blanks); end >= 0 {
 		return s[:end]
 	}

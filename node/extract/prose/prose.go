@@ -142,9 +142,9 @@ func (p *runningText) candidate(ft doc.FieldType, start, end int, value string) 
 	return c
 }
 
-// wordsBefore returns the number of words that begin before the byte offset at.
-func (p *runningText) wordsBefore(at int) int {
-	return sort.Search(len(p.words), func(i int) bool { return p.words[i].start >= at })
+// wordsBefore returns the number of words in the running text that begin before the byte offset.
+func (p *runningText) wordsBefore(offset int) int {
+	return sort.Search(len(p.words), func(i int) bool { return p.words[i].start >= offset })
 }
 
 var plainBlanks = strings.NewReplacer(columnMark, " ", paragraphMark, " ")
@@ -156,9 +156,9 @@ type labelOccurrence struct {
 	defined    bool // the label is a defined term, and the value precedes it
 }
 
-// FindLabels returns the occurrences of the labels of field i, in text order. Of overlapping labels only the
-// longest counts: "laws of the State of" and not "laws of".
-func (r *Reader) FindLabels(i int, spec doc.FieldSpec) []labelOccurrence {
+// FindLabels returns the occurrences in running text of the labels of a field, given its index and definition, in
+// text order. Of overlapping labels only the longest counts: "laws of the State of" and not "laws of".
+func (r *Reader) FindLabels(field int, spec doc.FieldSpec) []labelOccurrence {
 	p := r.documentText()
 	var out []labelOccurrence
 	rank := 0
@@ -166,7 +166,7 @@ func (r *Reader) FindLabels(i int, spec doc.FieldSpec) []labelOccurrence {
 		a := labelOccurrence{Label: page.Label{Field: -1, Form: value.Squash(l), Rank: rank, Of: len(spec.Labels)}, defined: page.IsTerm(l)}
 		words := strings.Fields(strings.Trim(l, "!()"))
 		if len(words) > 0 && l[0] != '!' {
-			a.Field, rank = i, rank+1
+			a.Field, rank = field, rank+1
 		}
 		if len(words) == 0 || slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(p.lower, strings.ToLower(w)) }) {
 			continue
@@ -201,13 +201,13 @@ const (
 	termReach  = 4
 )
 
-// Find returns the candidates for field i that follow or precede its labels in running text. For types other than
-// name and text it adds candidates next to form-style labels.
-func (r *Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
+// Find returns the candidate values that follow or precede a field's labels in running text, best first, given the
+// field's index and definition. For types other than name and text it adds candidates next to form-style labels.
+func (r *Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	worded := spec.Type == doc.Name || spec.Type == doc.Text
 	preamble := false // a list of several parties was found, so later names are not parties
-	for _, a := range r.FindLabels(i, spec) {
+	for _, a := range r.FindLabels(field, spec) {
 		find, list := r.valueAt, spec.Type == doc.Name && spec.Repeated && !a.defined
 		if list {
 			find = r.listedNames
@@ -221,7 +221,7 @@ func (r *Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 		out, preamble = append(out, found...), preamble || list && len(found) > 1
 	}
 	if !worded {
-		out = append(append(out, r.formCandidates(i)...), r.letterDate(spec)...)
+		out = append(append(out, r.formCandidates(field)...), r.letterDate(spec)...)
 	} else if spec.Repeated && len(page.EachValue(spec, r.page.BestOfEach(out))) < 2 { // a signatory is a party or signs for one
 		out = append(out, r.signers(spec)...)
 	}
@@ -232,9 +232,10 @@ func (r *Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 // wide spaces do not separate cells.
 const formWords = 8
 
-// formCandidates returns the candidates of field i next to labels that end their cell, as in a form.
-func (r *Reader) formCandidates(i int) []page.Scored {
-	return slices.DeleteFunc(r.page.Rank(i), func(c page.Scored) bool {
+// formCandidates returns the candidates for the field at the given index that are next to labels that end their
+// cell, as in a form rather than a sentence.
+func (r *Reader) formCandidates(field int) []page.Scored {
+	return slices.DeleteFunc(r.page.Rank(field), func(c page.Scored) bool {
 		return !c.Edge || len(r.page.Layout.Rows[c.Row].Tokens) > formWords
 	})
 }
@@ -261,39 +262,40 @@ const (
 	signingScore         = 0.52  // score of a name found only in a signature block
 )
 
-// scoreCandidate scores a candidate that is gap bytes from its label a.
-func (r *Reader) scoreCandidate(spec doc.FieldSpec, a labelOccurrence, c page.Candidate, gap int) page.Scored {
+// scoreCandidate scores c, a value in running text that is gap bytes from label, as a value of the field spec.
+func (r *Reader) scoreCandidate(spec doc.FieldSpec, label labelOccurrence, c page.Candidate, gap int) page.Scored {
 	f := r.page.FeaturesOf(c)
-	f.Relation, f.Label, f.LabelLen, f.Edge, f.Gap = page.RightOf, 1, len(a.Form), gap == 0, float64(gap)/2
-	f.Strength = 1 - float64(a.Rank)/float64(max(a.Of, 1))
-	if a.defined {
+	f.Relation, f.Label, f.LabelLen, f.Edge, f.Gap = page.RightOf, 1, len(label.Form), gap == 0, float64(gap)/2
+	f.Strength = 1 - float64(label.Rank)/float64(max(label.Of, 1))
+	if label.defined {
 		f.Strength = termStrength
 	}
 	s := r.page.Score(spec, c, f)
 	if s.Unfit {
 		return s
 	}
-	far := float64(a.start) / float64(max(len(r.documentText().text), 1))
-	s.Score = page.AsRead(weight.Caption+weight.CaptionOrder*f.Strength-perByteAway*float64(gap)-endOfTextPenalty*far, c.Conf)
+	relativePos := float64(label.start) / float64(max(len(r.documentText().text), 1))
+	s.Score = page.AsRead(weight.Caption+weight.CaptionOrder*f.Strength-perByteAway*float64(gap)-endOfTextPenalty*relativePos, c.Conf)
 	return s
 }
 
-// valueAt returns the candidates near the label a for field types other than name and text.
-func (r *Reader) valueAt(spec doc.FieldSpec, a labelOccurrence) []page.Scored {
+// valueAt returns the dates, amounts or other typed values near label in running text as scored candidates for the
+// field spec. Names and texts are found by NameAt.
+func (r *Reader) valueAt(spec doc.FieldSpec, label labelOccurrence) []page.Scored {
 	p := r.documentText()
-	from, to := a.end, min(len(p.text), a.end+2*proseReach)
-	if a.defined {
-		from, to = max(0, a.start-proseReach), a.start
+	from, to := label.end, min(len(p.text), label.end+2*proseReach)
+	if label.defined {
+		from, to = max(0, label.start-proseReach), label.start
 	}
 	var out []page.Scored
 	for n, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[from:to]), r.page.Hints) {
 		gap, near := v.Start+proseReach/2*n, v.Start <= proseReach && n < 2
-		if a.defined {
+		if label.defined {
 			gap = to - from - v.End
 			near = gap <= termReach
 		}
 		if near {
-			out = append(out, r.scoreCandidate(spec, a, p.candidate(spec.Type, from+v.Start, from+v.End, v.Value), gap))
+			out = append(out, r.scoreCandidate(spec, label, p.candidate(spec.Type, from+v.Start, from+v.End, v.Value), gap))
 		}
 	}
 	return out

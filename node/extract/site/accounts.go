@@ -13,7 +13,8 @@ const AccountChanged = "account-changed"
 // BlockedWarning follows the supplier's name in the warning on an invoice of a blocked supplier.
 const BlockedWarning = " is blocked in the supplier list: check whether this invoice may be paid"
 
-// Standing is the result of comparing an account with a supplier's accounts.
+// Standing is the result of comparing a bank account on an invoice with the supplier's accounts on file: trusted,
+// seen before, expired or unknown.
 type Standing int
 
 // The results of Supplier.Check.
@@ -61,9 +62,9 @@ func (s *Supplier) Check(account, date string) Standing {
 	return Unknown
 }
 
-// Pays checks a bank account against the supplier's accounts today. It reports whether the supplier list or a user
-// confirms the account, and whether the account is expired or unknown. Both results are false if the supplier has
-// no accounts.
+// Pays checks a bank account against the supplier's accounts as of today. trusted reports whether the supplier
+// list or a user confirms the account; changed reports whether the account is expired or unknown. Both are false
+// if the supplier has no accounts.
 func (s *Supplier) Pays(account string) (trusted, changed bool) {
 	standing := s.Check(account, Today())
 	return standing == Trusted, standing == Expired || standing == Unknown
@@ -79,6 +80,8 @@ func (s *Site) OwnsAccount(account string) bool {
 // LikeIBAN reports whether account starts like an IBAN, regardless of whether its check digits are valid.
 func LikeIBAN(account string) bool { return startsAsIBAN(value.Compact(account)) }
 
+// startsAsIBAN reports whether v, an account number without spaces, starts with the code of an IBAN country and
+// two digits.
 func startsAsIBAN(v string) bool {
 	return len(v) > 4 && value.IBANLength(v[:2]) > 0 && value.IsDigit(rune(v[2])) && value.IsDigit(rune(v[3]))
 }

@@ -15,7 +15,8 @@ const (
 	MaxValues = 500 // names, numbers, domains, telephone numbers or accounts
 )
 
-// checkLengths refuses texts and lists that exceed the limits.
+// checkLengths returns an Invalid error if any text in a company's identity, supplier number or accounts exceeds
+// MaxText characters, or any list exceeds MaxValues entries.
 func checkLengths(id Identity, number string, accounts []string) error {
 	single := []string{id.Name, id.Street, id.Postcode, id.Town, id.Country, id.Currency, string(id.Dates), number}
 	for _, list := range [][]string{single, id.Also, id.VAT, id.Numbers, id.Domains, id.Phones, accounts} {
@@ -59,7 +60,7 @@ func (s Supplier) Clean() (Supplier, error) {
 			return s, doc.Errorf(doc.Invalid, "%.40q is not a date: write the last valid day of an account as YYYY-MM-DD", a.ValidUntil)
 		}
 		if len(a.From) > MaxText {
-			return s, doc.Errorf(doc.Invalid, "%.40q is not an origin of an account: use list, person or paper", a.From)
+			return s, doc.Errorf(doc.Invalid, "%.40q is not a valid source of an account: use list, person or paper", a.From)
 		}
 		accounts = append(accounts, a.Number)
 	}
@@ -92,7 +93,7 @@ func (id Identity) normalise() (Identity, error) {
 		return id, doc.Errorf(doc.Invalid, "a company needs a name")
 	}
 	var err error
-	each := func(list []string, ft doc.FieldType, fault string) []string {
+	canonicalise := func(list []string, ft doc.FieldType, problem string) []string {
 		var out []string
 		for _, s := range list {
 			if value.Tidy(s) == "" {
@@ -100,7 +101,7 @@ func (id Identity) normalise() (Identity, error) {
 			}
 			v, ok := value.Canonical(ft, s, value.Hints{Country: id.Country})
 			if !ok && err == nil {
-				err = doc.Errorf(doc.Invalid, "%q "+fault, s)
+				err = doc.Errorf(doc.Invalid, "%q "+problem, s)
 			}
 			if !slices.Contains(out, v) {
 				out = append(out, v)
@@ -109,18 +110,18 @@ func (id Identity) normalise() (Identity, error) {
 		return out
 	}
 	if id.Country != "" {
-		id.Country = each([]string{id.Country}, doc.Country, "is not a country: use its name or its code of two letters, such as DE")[0]
+		id.Country = canonicalise([]string{id.Country}, doc.Country, "is not a country: use its name or its two-letter code, such as DE")[0]
 	}
 	if id.Currency != "" {
-		id.Currency = each([]string{id.Currency}, doc.Currency, "is not a currency: use its code of three letters, such as EUR")[0]
+		id.Currency = canonicalise([]string{id.Currency}, doc.Currency, "is not a currency: use its three-letter code, such as EUR")[0]
 	}
 	if id.Dates != "" && id.Dates != DayFirst && id.Dates != MonthFirst {
-		return id, doc.Errorf(doc.Invalid, "%q is not an order of dates: use %s or %s", id.Dates, DayFirst, MonthFirst)
+		return id, doc.Errorf(doc.Invalid, "%q is not a date order: use %s or %s", id.Dates, DayFirst, MonthFirst)
 	}
-	id.VAT = each(id.VAT, doc.VATID, "is not a VAT number: check its digits, and write it with the letters of its country, such as DE999900016")
-	id.Phones = each(id.Phones, doc.Phone, "is not a telephone number")
-	id.Also = each(id.Also, doc.Name, "is not a name")
-	id.Numbers = each(id.Numbers, doc.Text, "is not a number")
+	id.VAT = canonicalise(id.VAT, doc.VATID, "is not a VAT number: check its digits, and include the country prefix, such as DE999900016")
+	id.Phones = canonicalise(id.Phones, doc.Phone, "is not a telephone number")
+	id.Also = canonicalise(id.Also, doc.Name, "is not a name")
+	id.Numbers = canonicalise(id.Numbers, doc.Text, "is not a number")
 	id.Domains = cleanDomains(id.Domains)
 	return id, err
 }

@@ -17,8 +17,8 @@ var freeMail = sync.OnceValue(func() []string { return strings.Fields(freeMailFi
 // https://www.brise.example/contact), or the whole e-mail address at a public provider. It returns "" if there is
 // no such part.
 func DomainOf(address string) string {
-	whole := strings.ToLower(strings.TrimSpace(address))
-	d := whole
+	full := strings.ToLower(strings.TrimSpace(address))
+	d := full
 	if _, rest, ok := strings.Cut(d, "://"); ok {
 		d = rest
 	}
@@ -33,7 +33,7 @@ func DomainOf(address string) string {
 	case !slices.Contains(freeMail(), d):
 		return d
 	case at > 0:
-		return whole
+		return full
 	}
 	return ""
 }

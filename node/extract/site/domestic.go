@@ -21,7 +21,7 @@ import (
 //go:embed domestic.json
 var domesticFile []byte
 
-// notation is one way to print a domestic account.
+// notation describes one national format for printing a bank account without an IBAN, as a set of patterns.
 type notation struct {
 	Whole     string `json:"whole"`     // an account in one piece; the groups are its parts
 	Number    string `json:"number"`    // an account number, which counts only near a bank code
@@ -94,11 +94,13 @@ func DomesticAccounts(lines []Line) []string {
 	return out
 }
 
+// match is a match of a bank account pattern: its row and the non-empty captured groups.
 type match struct {
 	row   int
 	parts []string
 }
 
+// matches returns all matches of p in lines, with their rows and captured groups. It returns nil if p is nil.
 func matches(p *pattern.Pattern, lines []Line) []match {
 	if p == nil {
 		return nil
@@ -112,12 +114,13 @@ func matches(p *pattern.Pattern, lines []Line) []match {
 	return out
 }
 
-// takeNearest removes and returns the match that is closest to a row. Of two equally close ones it prefers the first.
+// takeNearest removes from *all and returns the pattern match that is closest to row, preferring the first of two
+// equally close ones. It returns false if none is within maxRowsApart rows.
 func takeNearest(all *[]match, row int) (match, bool) {
-	best, least := -1, maxRowsApart+1
+	best, minDistance := -1, maxRowsApart+1
 	for i, m := range *all {
-		if d := max(m.row-row, row-m.row); d < least {
-			best, least = i, d
+		if d := max(m.row-row, row-m.row); d < minDistance {
+			best, minDistance = i, d
 		}
 	}
 	if best < 0 {
@@ -128,6 +131,8 @@ func takeNearest(all *[]match, row int) (match, bool) {
 	return m, true
 }
 
+// appendAccount joins parts, such as a bank code and an account number, in this national format and appends the
+// account to out. It returns out unchanged if the check digits are wrong.
 func (n notation) appendAccount(out []string, parts ...string) []string {
 	for i := range parts {
 		parts[i] = strings.ToUpper(strings.ReplaceAll(parts[i], " ", ""))
@@ -138,7 +143,8 @@ func (n notation) appendAccount(out []string, parts ...string) []string {
 	return append(out, strings.Join(parts, cmp.Or(n.Separator, " ")))
 }
 
-// failsMod11 reports whether the digits, weighted by the powers of two from the right, are no multiple of 11.
+// failsMod11 reports whether number has invalid Czech check digits: its digits, weighted by the powers of two from
+// the right, do not add up to a multiple of 11.
 func failsMod11(number string) bool {
 	sum := 0
 	for _, d := range number {
@@ -186,25 +192,27 @@ func SameAccount(a, b string) bool {
 	return samePadded(x, y) || samePadded(trimZeros(x), trimZeros(y)) || isPartOf(x, y) || isPartOf(y, x)
 }
 
-// samePadded reports whether two domestic numbers differ at most in the zeros after the bank code.
+// samePadded reports whether two domestic bank account numbers differ at most in the padding zeros after the bank
+// code.
 func samePadded(x, y string) bool {
 	return x == y || slices.ContainsFunc(bankCodeLengths, func(n int) bool {
 		return len(x) > n && len(y) > n && x[:n] == y[:n] && trimZeros(x[n:]) == trimZeros(y[n:])
 	})
 }
 
-// isPartOf reports whether part is the number of whole without its bank code, or with a trailing bank code moved to the front.
-func isPartOf(part, whole string) bool {
+// isPartOf reports whether the domestic bank account part is the same as full, but written without its bank code
+// or with a trailing bank code moved to the front.
+func isPartOf(part, full string) bool {
 	const trailing = 4 // digits of a bank code that follows the number
 	number := trimZeros(part)
-	if len(number) < LeastDigits || len(whole) <= trailing {
+	if len(number) < LeastDigits || len(full) <= trailing {
 		return false
 	}
-	front, code := trimZeros(whole[:len(whole)-trailing]), whole[len(whole)-trailing:]
+	front, code := trimZeros(full[:len(full)-trailing]), full[len(full)-trailing:]
 	if rest, ok := strings.CutPrefix(part, code); number == front || ok && trimZeros(rest) == front {
 		return true
 	}
-	return slices.ContainsFunc(bankCodeLengths, func(n int) bool { return n >= trailing && len(whole) > n && trimZeros(whole[n:]) == number })
+	return slices.ContainsFunc(bankCodeLengths, func(n int) bool { return n >= trailing && len(full) > n && trimZeros(full[n:]) == number })
 }
 
 // AccountKey returns a short key that the usual notations of an account share. Different accounts may share it too:

@@ -138,11 +138,12 @@ func hashOf(key string) uint64 {
 	return h.Sum64()
 }
 
-// add indexes the identifiers ms of the company at position at. Call sort before searching.
-func (x *keyIndex) add(ms []Mark, at int) {
-	for _, m := range ms {
+// add indexes the identifiers (VAT numbers, names and so on) of the company at the given position in its list.
+// Call sort before searching.
+func (x *keyIndex) add(identifiers []Mark, position int) {
+	for _, m := range identifiers {
 		if k := m.key(); k != "" {
-			*x = append(*x, indexEntry{hashOf(k), int32(at)})
+			*x = append(*x, indexEntry{hashOf(k), int32(position)})
 		}
 	}
 }

@@ -51,8 +51,8 @@ func (id Identity) Called(name string) bool {
 	c := coreName(name)
 	return len(c) >= leastName && slices.ContainsFunc(append([]string{id.Name}, id.Also...), func(own string) bool {
 		o := coreName(own)
-		slips := len(o) / lettersPerTypo
-		return c == o || slips > 0 && value.Distance(c, o, slips) <= slips
+		maxTypos := len(o) / lettersPerTypo
+		return c == o || maxTypos > 0 && value.Distance(c, o, maxTypos) <= maxTypos
 	})
 }
 
@@ -81,7 +81,8 @@ func HasLegalForm(name string) bool {
 	return found
 }
 
-// withoutLegalForm returns the squashed words of a name up to its legal form, and whether it has one.
+// withoutLegalForm returns the normalised words of a company name without its trailing legal form, and reports
+// whether it had one.
 func withoutLegalForm(name string) (rest []string, found bool) {
 	words := strings.Fields(name)
 	squashed := make([]string, len(words))

@@ -51,13 +51,13 @@ var kindsByStrength = []Kind{ByVAT, ByNumber, ByAccount, ByDomain, ByPhone, ByNa
 
 // Sender returns the supplier that best matches the identifiers found in a document. It ignores the organisation's
 // own identifiers and those in the buyer's address. If two suppliers match equally well, it returns no supplier.
-func (s *Site) Sender(marks []Mark) Sender {
+func (s *Site) Sender(identifiers []Mark) Sender {
 	if s == nil || len(s.suppliers) == 0 && s.base == nil {
 		return Sender{}
 	}
 	found := map[int32]*evidence{}
 	var vats, postcodes []string // normalised values in the document, other than the buyer's
-	for i, m := range marks {
+	for i, m := range identifiers {
 		if m.Buyer || s.Ours(m) != nil {
 			continue
 		}
@@ -74,7 +74,7 @@ func (s *Site) Sender(marks []Mark) Sender {
 			}
 			e.kinds[m.Kind] = true
 			e.hasUniqueNumber = e.hasUniqueNumber || m.Kind == ByVAT || m.Kind == ByNumber && m.Captioned
-			if slices.Index(kindsByStrength, m.Kind) < slices.Index(kindsByStrength, marks[e.by].Kind) {
+			if slices.Index(kindsByStrength, m.Kind) < slices.Index(kindsByStrength, identifiers[e.by].Kind) {
 				e.by = i
 			}
 		}
@@ -87,7 +87,9 @@ func (s *Site) Sender(marks []Mark) Sender {
 	return s.bestMatch(slices.Collect(maps.Values(found)), vats)
 }
 
-// bestMatch returns the supplier whose evidence is stronger than any other's, or a zero Sender if there is none.
+// bestMatch returns the supplier whose evidence of being a document's sender is stronger than any other's, or a
+// zero Sender if there is none. vats are the VAT numbers in the document; one that conflicts with the supplier's
+// rules it out.
 func (s *Site) bestMatch(all []*evidence, vats []string) Sender {
 	if len(all) == 0 {
 		return Sender{}
@@ -123,6 +125,7 @@ func isSameSupplier(a, b Supplier) bool {
 	return SameName(a.Name, b.Name) && (shareVAT(a, b) || len(a.VAT)+len(b.VAT) == 0 && a.Postcode == b.Postcode)
 }
 
+// shareVAT reports whether two suppliers have a VAT number in common.
 func shareVAT(a, b Supplier) bool {
 	return slices.ContainsFunc(a.VAT, func(v string) bool { return slices.Contains(b.VAT, v) })
 }

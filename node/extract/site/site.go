@@ -123,14 +123,14 @@ func New(companies []Company, suppliers []Supplier) *Site {
 func digestOf(parts ...any) string {
 	b, err := json.Marshal(parts)
 	if err != nil {
-		panic("site: does not marshal: " + err.Error()) // strings and numbers always marshal
+		panic("site: marshal digest input: " + err.Error()) // strings and numbers always marshal
 	}
 	sum := sha256.Sum256(b)
 	return hex.EncodeToString(sum[:8])
 }
 
-// With returns a Site that has the added suppliers, followed by those of s except at the hidden positions.
-// Its cost depends on its arguments, not on the size of s. It keeps both arguments.
+// With returns a copy of the master data whose suppliers are added, followed by those of s except at the positions
+// in hidden. Its cost depends on its arguments, not on the size of s. It retains both arguments.
 func (s *Site) With(added []Supplier, hidden map[int]bool) *Site {
 	if len(added)+len(hidden) == 0 {
 		return s
@@ -233,7 +233,8 @@ func (s *Site) Supplier(number, name string) *Supplier {
 // Whole returns the supplier at index i of Suppliers, merged with any duplicate entries for the same company.
 func (s *Site) Whole(i int) *Supplier { return s.mergeDuplicates(s.Suppliers()[i]) }
 
-// mergeDuplicates returns a copy of x with the accounts and block of all other entries for the same company.
+// mergeDuplicates returns a copy of the supplier x with the bank accounts and blocked flag of all other list
+// entries for the same company.
 func (s *Site) mergeDuplicates(x Supplier) *Supplier {
 	for _, at := range s.findSuppliers(Mark{Kind: ByName, Value: x.Name}) {
 		if o := s.supplierAt(at); isSameSupplier(x, o) {
@@ -243,7 +244,8 @@ func (s *Site) mergeDuplicates(x Supplier) *Supplier {
 	return &x
 }
 
-// mergeEntry adds to s the accounts and the block of another entry for the same company.
+// mergeEntry adds to s the bank accounts and the blocked flag of o, another supplier list entry for the same
+// company.
 func (s *Supplier) mergeEntry(o Supplier) {
 	for _, a := range o.Accounts {
 		if !slices.Contains(s.Accounts, a) {

@@ -35,7 +35,7 @@ var boundariesJSON []byte
 var shippedBoundaries = sync.OnceValue(func() *Boundaries {
 	m, err := ParseBoundaries(boundariesJSON)
 	if err != nil {
-		panic("split: shipped model of boundaries: " + err.Error()) // a broken build, found by the package's tests
+		panic("split: built-in boundary model: " + err.Error()) // a broken build, found by the package's tests
 	}
 	return m
 })
@@ -46,10 +46,10 @@ func ParseBoundaries(b []byte) (*Boundaries, error) {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&m); err != nil {
-		return nil, doc.Errorf(doc.Invalid, "model of boundaries: %w", err)
+		return nil, doc.Errorf(doc.Invalid, "boundary model: %w", err)
 	}
 	if len(m.Weights) != len(featureNames) || !(m.Temperature > 0) {
-		return nil, doc.Errorf(doc.Invalid, "model of boundaries: it is of another version, or was cut")
+		return nil, doc.Errorf(doc.Invalid, "boundary model: incompatible version or truncated file")
 	}
 	return &m, nil
 }

@@ -14,7 +14,8 @@ const (
 	maxRun      = 200  // a longer horizontal run of ink is a rule or a shaded band
 )
 
-// layer is one kind of ink on the working image.
+// layer is a map of ink strength over a scaled-down page image (the working image), for either coloured ink or all
+// ink.
 type layer struct {
 	w, h  int
 	step  int     // page pixels per working pixel
@@ -24,8 +25,9 @@ type layer struct {
 	thin  bool    // the strokes of known words are in this layer too
 }
 
-// separate returns the layer of coloured ink, if img has colours, and the layer of all ink.
-func separate(img image.Image, words []image.Rectangle) []*layer {
+// inkLayers scales img down and returns its ink as layers: one of coloured ink, if img has colours, and one of all
+// ink. words are the boxes of the text that was already read. It returns nil for a tiny image.
+func inkLayers(img image.Image, words []image.Rectangle) []*layer {
 	b := img.Bounds()
 	step := max(1, (max(b.Dx(), b.Dy())+workingSide/2)/workingSide)
 	w, h := b.Dx()/step, b.Dy()/step
@@ -44,14 +46,14 @@ func separate(img image.Image, words []image.Rectangle) []*layer {
 	newLayer := func(thin bool) *layer {
 		return &layer{w: w, h: h, step: step, ink: make([]uint8, w*h), inked: make([]bool, h), known: known, thin: thin}
 	}
-	at := sampler(img, step)
-	paper, dark := paperColour(at, w, h), newLayer(true)
+	pixelAt := sampler(img, step)
+	background, dark := backgroundColour(pixelAt, w, h), newLayer(true)
 	layers := []*layer{dark}
 	if gray, ok := img.(*image.Gray); ok {
-		dark.fillGray(gray, paper[0])
+		dark.fillGray(gray, background[0])
 	} else {
 		layers = []*layer{newLayer(false), dark}
-		fillColour(layers[0], dark, at, paper)
+		fillColour(layers[0], dark, pixelAt, background)
 	}
 	for _, l := range layers {
 		l.dropLongRuns()
@@ -59,22 +61,26 @@ func separate(img image.Image, words []image.Rectangle) []*layer {
 	return layers
 }
 
-func (l *layer) fillGray(img *image.Gray, paper int) {
+// fillGray sets the layer's ink strength from a greyscale page image: how much darker each pixel is than the
+// background level.
+func (l *layer) fillGray(img *image.Gray, background int) {
 	for y := range l.h {
 		row := img.Pix[y*l.step*img.Stride:]
 		for x := range l.w {
-			if d := paper - int(row[x*l.step]); d >= minDarkness {
+			if d := background - int(row[x*l.step]); d >= minDarkness {
 				l.ink[y*l.w+x], l.inked[y] = uint8(d), true
 			}
 		}
 	}
 }
 
-func fillColour(coloured, dark *layer, at func(x, y int) [3]int, paper [3]int) {
+// fillColour sets the ink strengths of two layers from the RGB pixels that pixelAt returns: coloured by how much a
+// pixel's hue differs from the background, and dark by how much darker it is.
+func fillColour(coloured, dark *layer, pixelAt func(x, y int) [3]int, background [3]int) {
 	for y := range dark.h {
 		for x := range dark.w {
-			c := at(x, y)
-			r, g, b := paper[0]-c[0], paper[1]-c[1], paper[2]-c[2]
+			c := pixelAt(x, y)
+			r, g, b := background[0]-c[0], background[1]-c[1], background[2]-c[2]
 			if d := (r + 2*g + b) / 4; d >= minDarkness {
 				dark.ink[y*dark.w+x], dark.inked[y] = uint8(d), true
 			}
@@ -85,7 +91,8 @@ func fillColour(coloured, dark *layer, at func(x, y int) [3]int, paper [3]int) {
 	}
 }
 
-// sampler returns a function that returns the red, green and blue of a pixel of the working image.
+// sampler returns a function that returns the red, green and blue (0..255) of a pixel of img scaled down by the
+// factor step.
 func sampler(img image.Image, step int) func(x, y int) [3]int {
 	origin := img.Bounds().Min
 	switch src := img.(type) {
@@ -107,23 +114,25 @@ func sampler(img image.Image, step int) func(x, y int) [3]int {
 	}
 }
 
-// paperColour returns the median of each channel on a coarse grid.
-func paperColour(at func(x, y int) [3]int, w, h int) (paper [3]int) {
+// backgroundColour estimates the RGB background colour of a w×h image as the median of each channel on a coarse
+// grid of the pixels that pixelAt returns.
+func backgroundColour(pixelAt func(x, y int) [3]int, w, h int) (background [3]int) {
 	const grid = 20
 	var channels [3][]int
 	for i := range grid * grid {
-		for k, level := range at(i%grid*w/grid, i/grid*h/grid) {
+		for k, level := range pixelAt(i%grid*w/grid, i/grid*h/grid) {
 			channels[k] = append(channels[k], level)
 		}
 	}
 	for k, levels := range channels {
 		slices.Sort(levels)
-		paper[k] = levels[len(levels)/2]
+		background[k] = levels[len(levels)/2]
 	}
-	return paper
+	return background
 }
 
-// dropLongRuns removes horizontal rules. In a shaded band it subtracts the shade, which leaves what is printed on it.
+// dropLongRuns removes horizontal ruled lines from the ink layer. In a shaded band it subtracts the shade, which
+// leaves what is printed on it.
 func (l *layer) dropLongRuns() {
 	for y := range l.h {
 		row := l.ink[y*l.w:][:l.w]
@@ -140,6 +149,8 @@ func (l *layer) dropLongRuns() {
 	}
 }
 
+// subtractMedian subtracts the median from a run of ink strengths in place, and zeroes results below minDarkness.
+// This removes a shaded background.
 func subtractMedian(run []uint8) {
 	shade := int(slices.Sorted(slices.Values(run))[len(run)/2])
 	for x, strength := range run {
@@ -149,7 +160,8 @@ func subtractMedian(run []uint8) {
 	}
 }
 
-// at returns the strength of the ink at a pixel. Inside a known word only strokes wider than the word's own count.
+// at returns the strength of the ink at a pixel, from 0 to 255. Inside the box of a word that was already read,
+// only strokes wider than ordinary text count.
 func (l *layer) at(x, y int) float64 {
 	if x < 1 || y < 1 || x >= l.w-1 || y >= l.h-1 {
 		return 0
@@ -161,7 +173,7 @@ func (l *layer) at(x, y int) float64 {
 	return float64(l.ink[i])
 }
 
-// sample interpolates at between pixels.
+// sample returns the ink strength at a fractional position, by bilinear interpolation.
 func (l *layer) sample(x, y float64) float64 {
 	x0, y0 := math.Floor(x), math.Floor(y)
 	i, j, fx, fy := int(x0), int(y0), x-x0, y-y0

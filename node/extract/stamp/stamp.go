@@ -26,7 +26,8 @@ const (
 	cropMargin = 32
 )
 
-// Mark is a strip of ink that may be lettering.
+// Mark is a strip of ink on a page, outside the recognised text, that may be the lettering of a stamp, watermark
+// or handwritten note.
 type Mark struct {
 	Bounds image.Rectangle // in pixels of the page image
 
@@ -37,11 +38,11 @@ type Mark struct {
 	level          uint8 // typical strength of the ink
 }
 
-// Find returns the largest marks on img. known are the boxes of the words that were already read.
-// A mark for which skip returns true is left out; skip may be nil.
+// Find returns up to three of the largest regions of img that may be stamps or watermarks. known are the boxes of
+// the words that were already read. A mark for which skip returns true is left out; skip may be nil.
 func Find(img image.Image, known []image.Rectangle, skip func(Mark) bool) []Mark {
 	var marks []Mark
-	for _, l := range separate(img, known) {
+	for _, l := range inkLayers(img, known) {
 		earlier := marks
 		for _, points := range l.clusters() {
 			m, ok := l.measure(points)
@@ -60,7 +61,8 @@ func area(r image.Rectangle) int { return r.Dx() * r.Dy() }
 // Slanted reports whether the mark is more than 4 degrees off the horizontal.
 func (m Mark) Slanted() bool { return math.Abs(m.sin) > math.Sin(4*math.Pi/180) }
 
-// Image returns the mark level, dark on white and in a size that suits OCR.
+// Image returns the mark as an image for OCR: rotated to be horizontal, dark on white and scaled to a suitable
+// size.
 func (m Mark) Image() *image.Gray {
 	const slack = 1.3 // ascenders and descenders lie outside the measured strip
 	zoom := min(cropHeight/m.height, 3)
@@ -84,7 +86,8 @@ func (m Mark) Image() *image.Gray {
 	return out
 }
 
-// clusters returns the ink pixels outside known words, grouped by nearness.
+// clusters returns the ink pixels outside the words that were already read, grouped into clusters of nearby
+// pixels.
 func (l *layer) clusters() [][]image.Point {
 	cols, rows := l.w/cellSide, l.h/cellSide
 	cells := make([][]image.Point, cols*rows)
@@ -113,8 +116,8 @@ func (l *layer) clusters() [][]image.Point {
 	return out
 }
 
-// strokes returns the ink pixels of the cell at x0, y0 that lie outside known words. It returns nil if they could be
-// a ruled line, a crossing of ruled lines or dust.
+// strokes returns the ink pixels, outside words that were already read, in the square grid cell whose top left
+// corner is (x0, y0). It returns nil if they could be a ruled line, a crossing of ruled lines or dust.
 func (l *layer) strokes(x0, y0 int) []image.Point {
 	const minLines = 4 // rows and columns with ink
 	var perRow, perColumn [cellSide]int
@@ -137,12 +140,12 @@ func (l *layer) strokes(x0, y0 int) []image.Point {
 	return points
 }
 
-// partlyInked counts the rows or columns of a cell that have more ink than the one with the least.
-// A solid cell counts in full.
+// partlyInked counts the rows or columns of a grid cell that have more ink than the emptiest one, or more than
+// three inked pixels. counts holds the inked pixels of each. A ruled line yields a low count.
 func partlyInked(counts [cellSide]int) int {
-	least, n := slices.Min(counts[:]), 0
+	lowest, n := slices.Min(counts[:]), 0
 	for _, c := range counts {
-		if c > least || c > 3 {
+		if c > lowest || c > 3 {
 			n++
 		}
 	}

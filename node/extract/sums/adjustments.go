@@ -21,11 +21,12 @@ type adjustment struct {
 // maxAdjustments is the maximum number of adjustment rows considered.
 const maxAdjustments = 12
 
-// deriveAdjustments derives the allowance and charge totals between the line items and the net total (EN 16931,
+// deriveAdjustments derives the discount and surcharge totals between the line items and the net total (EN 16931,
 // BT-106 to BT-109), for documents that print each discount and charge on its own row or omit the line item total.
-// It derives nothing that does not add up to the net total; open is then the line item total field, which is known
-// only to differ from the net total. rows holds the rows of the discounts and charges that a sum confirmed.
-func (r *Reader) deriveAdjustments() (open *amountField, rows map[int]bool) {
+// It derives nothing that does not add up to the net total. If the line item total is known only to differ from
+// the net total, that field is returned as unresolved. rows holds the indexes of the discount and charge rows that
+// a sum confirmed.
+func (r *Reader) deriveAdjustments() (unresolved *amountField, rows map[int]bool) {
 	if r.checks.Base < 0 {
 		return nil, nil
 	}
@@ -48,8 +49,8 @@ func (r *Reader) deriveAdjustments() (open *amountField, rows map[int]bool) {
 	})
 	printed, bases := r.adjusted.isConfident(), r.possibleLineTotals(items, all)
 	for k, net := range r.possibleNetTotals() {
-		if base, changes := matchAdjustments(net, bases, all); base != nil {
-			rows = r.applyAdjustments(base, changes)
+		if base, adjustments := matchAdjustments(net, bases, all); base != nil {
+			rows = r.applyAdjustments(base, adjustments)
 			if (k > 0 || !printed) && !r.promoteAmount(r.adjusted, net) {
 				r.adjusted.list = nil // the previous candidate is a different amount
 			}
@@ -62,9 +63,9 @@ func (r *Reader) deriveAdjustments() (open *amountField, rows map[int]bool) {
 	return nil, nil
 }
 
-// dropFalseAdjustments removes the basis of a single one of several tax rates from the line item total's
-// candidates. From that field and the allowance and charge totals it also removes numbers that are not amounts:
-// those with no decimals and no label in the total's column.
+// dropFalseAdjustments removes implausible candidates. From the line item total it removes the taxable amount of a
+// single one of several tax rates. From that field and the discount and surcharge totals it removes numbers that
+// are not amounts: those with no decimals and no label in the total's column.
 func (r *Reader) dropFalseAdjustments() {
 	ts := r.taxes.Find()
 	r.base.removeCandidates(func(c page.Scored) bool {
@@ -72,8 +73,8 @@ func (r *Reader) dropFalseAdjustments() {
 	})
 	for _, f := range []*amountField{r.base, r.taken, r.added} {
 		f.removeCandidates(func(c page.Scored) bool {
-			captioned := c.Relation == page.RightOf && c.Edge && c.Label == 1 && r.inColumn(c.Candidate, r.gross.best().Candidate)
-			return c.Decimals == 0 && c.Currency == "" && r.page.Largest > 0 && !captioned
+			labelled := c.Relation == page.RightOf && c.Edge && c.Label == 1 && r.inColumn(c.Candidate, r.gross.best().Candidate)
+			return c.Decimals == 0 && c.Currency == "" && r.page.Largest > 0 && !labelled
 		})
 	}
 }
@@ -92,16 +93,17 @@ func (r *Reader) possibleNetTotals() (out []int64) {
 	return out
 }
 
-// matchAdjustments returns the longest run of adjustments that turns one of bases into the net total, with that
-// base. It returns nil if there is none.
-func matchAdjustments(net int64, bases [][]page.Candidate, all []adjustment) (base []page.Candidate, changes []adjustment) {
+// matchAdjustments returns the longest run of the discounts and charges in all that turns the sum of one of bases,
+// the possible line item totals, into net (in hundredths). It also returns that base. Both are nil if there is no
+// such run.
+func matchAdjustments(net int64, bases [][]page.Candidate, all []adjustment) (base []page.Candidate, adjustments []adjustment) {
 	for n := len(all); n > 0; n-- {
 		for from := 0; from+n <= len(all); from++ {
-			changes = all[from : from+n]
-			taken, added := splitAdjustments(changes)
+			adjustments = all[from : from+n]
+			deducted, added := splitAdjustments(adjustments)
 			for _, base := range bases {
-				if taxes.Sum(base)-taxes.Sum(taken)+taxes.Sum(added) == net {
-					return base, changes
+				if taxes.Sum(base)-taxes.Sum(deducted)+taxes.Sum(added) == net {
+					return base, adjustments
 				}
 			}
 		}
@@ -110,15 +112,15 @@ func matchAdjustments(net int64, bases [][]page.Candidate, all []adjustment) (ba
 }
 
 // splitAdjustments separates adjustments into the amounts deducted and the amounts added.
-func splitAdjustments(changes []adjustment) (taken, added []page.Candidate) {
-	for _, a := range changes {
+func splitAdjustments(adjustments []adjustment) (deducted, added []page.Candidate) {
+	for _, a := range adjustments {
 		if a.added {
 			added = append(added, a.Candidate)
 		} else {
-			taken = append(taken, a.Candidate)
+			deducted = append(deducted, a.Candidate)
 		}
 	}
-	return taken, added
+	return deducted, added
 }
 
 // findAdjustments returns, top to bottom, the rows that have a cell starting with a discount or charge keyword and
@@ -181,15 +183,15 @@ func (r *Reader) dropLineItemAmounts() {
 }
 
 // possibleLineTotals returns the sets of amounts that may make up the line item total: each printed candidate for
-// it, and the item amounts without the rows in but.
-func (r *Reader) possibleLineTotals(items []page.Candidate, but []adjustment) (out [][]page.Candidate) {
+// it, and the item amounts without the discount and charge rows in except.
+func (r *Reader) possibleLineTotals(items []page.Candidate, except []adjustment) (out [][]page.Candidate) {
 	for _, c := range r.base.topCandidates() {
 		if c.Decimals == 2 {
 			out = append(out, []page.Candidate{c.Candidate})
 		}
 	}
 	items = slices.DeleteFunc(slices.Clone(items), func(c page.Candidate) bool {
-		return slices.ContainsFunc(but, func(a adjustment) bool { return a.Row == c.Row })
+		return slices.ContainsFunc(except, func(a adjustment) bool { return a.Row == c.Row })
 	})
 	if len(items) > 0 {
 		out = append(out, items)
@@ -197,12 +199,13 @@ func (r *Reader) possibleLineTotals(items []page.Candidate, but []adjustment) (o
 	return out
 }
 
-// applyAdjustments sets and confirms the line item, allowance and charge totals from a sum that holds. It returns
-// the rows of the adjustments.
-func (r *Reader) applyAdjustments(base []page.Candidate, changes []adjustment) map[int]bool {
+// applyAdjustments sets and confirms the line item total from base, and the discount and surcharge totals from
+// adjustments, once these are known to add up to the net total. It returns the set of the adjustments' row
+// indexes.
+func (r *Reader) applyAdjustments(base []page.Candidate, adjustments []adjustment) map[int]bool {
 	r.setToSum(r.base, base...)
 	r.base.proven, r.adjusted.proven = true, true
-	taken, added := splitAdjustments(changes)
+	taken, added := splitAdjustments(adjustments)
 	for i, parts := range [][]page.Candidate{taken, added} {
 		if f := []*amountField{r.taken, r.added}[i]; len(parts) > 0 && (!f.proven || f.minor() != taxes.Sum(parts)) { // the total may also be printed
 			r.setFromParts(f, parts...)
@@ -210,7 +213,7 @@ func (r *Reader) applyAdjustments(base []page.Candidate, changes []adjustment) m
 		}
 	}
 	rows := map[int]bool{}
-	for _, a := range changes {
+	for _, a := range adjustments {
 		rows[a.Row] = true
 	}
 	return rows

@@ -56,8 +56,8 @@ func (r *Reader) applySumChecks() {
 	}
 }
 
-// bestSum returns the highest-scoring choice of one candidate per term whose signed sum is zero, or nil. Optional
-// terms may be omitted.
+// bestSum returns the highest-scoring choice of one candidate amount per term that satisfies an equation such as
+// net+tax=gross, or nil if there is none. Optional terms may be omitted.
 func (r *Reader) bestSum(terms []check.Term) (best []termChoice) {
 	top := -1.0
 	var try func(i int, chosen []termChoice, sum int64, score float64)
@@ -95,9 +95,9 @@ func (f *amountField) minSumScore() float64 {
 	return max(minTriedScore, minRulesShare*f.list[0].Score)
 }
 
-// isPlausibleSum reports whether chosen is unlikely to add up by chance. It needs three non-zero amounts that are
-// not all equal, no text counted twice, a tax that is a possible share of its basis, and no needless override of
-// the model's choices.
+// isPlausibleSum reports whether the amounts chosen for the terms of an equation are unlikely to add up by chance.
+// That needs three non-zero amounts that are not all equal, no text counted twice, a tax that is a possible share
+// of its basis, and no needless override of the ranking model's choices.
 func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 	var values []string
 	for i, c := range chosen {
@@ -122,41 +122,42 @@ func isCredibleBalance(total, balance, due *page.Scored) bool {
 	return balance.Minor() < 0 || balance.Relation != page.NoLabel || total.Row < balance.Row && balance.Row < due.Row
 }
 
-// respectsModel reports whether chosen overrides the model's choice in no field, or in just one field where the
-// model is uncertain or the alternative is nearly as good. Some of many combinations fit by chance, so a confident
-// value is kept even next to other confident parts, since a service charge or discount may lie between. An amount
-// rounded for cash is also kept.
+// respectsModel reports whether the amounts chosen to satisfy an equation stay close to the ranking model's first
+// choices. They may differ in one field at most, and only if the model is uncertain there or the alternative is
+// nearly as good. Some of many combinations fit by chance, so a confident value is kept even next to other
+// confident parts, since a service charge or discount may lie between. An amount rounded for cash is also kept.
 func respectsModel(chosen []termChoice) bool {
 	moved := slices.DeleteFunc(slices.Clone(chosen), func(c termChoice) bool { return c.rank == 0 || c.field.best().Method != page.ByScorer })
 	if len(moved) != 1 {
 		return len(moved) == 0
 	}
 	from, to := moved[0].field.best(), moved[0].amount()
-	sure := from.Score
+	confidence := from.Score
 	if from.Unaided > 0 { // the page takes precedence over supplier memory
-		sure = min(sure, from.Unaided)
+		confidence = min(confidence, from.Unaided)
 	}
-	return value.Abs(from.Minor()-to.Minor()) > page.MaxTwin && (sure < doubtfulScore || max(to.Score, to.Unaided) >= asGoodShare*sure)
+	return value.Abs(from.Minor()-to.Minor()) > page.MaxTwin && (confidence < doubtfulScore || max(to.Score, to.Unaided) >= asGoodShare*confidence)
 }
 
-// applyEqualityChecks applies the checks that two fields are equal apart from optional terms. If the two are
-// equal, the optional terms must be zero: if everything is due, nothing was prepaid. If the optional terms are
-// zero, either field fills in the other, except for the field open.
-func (r *Reader) applyEqualityChecks(open *amountField) {
+// applyEqualityChecks applies the equations in which two fields are equal apart from optional terms, such as
+// total-paid?=due. If the two are equal, the optional terms must be zero: if everything is due, nothing was
+// prepaid. If the optional terms are zero, either field fills in the other, except that unresolved, which may be
+// nil, is never filled in.
+func (r *Reader) applyEqualityChecks(unresolved *amountField) {
 	for _, terms := range r.checks.All {
-		var two, optional []*amountField
+		var required, optional []*amountField
 		var without, between int64
 		for _, x := range terms {
 			if f := &r.fields[x.Field]; x.Optional {
 				optional, between = append(optional, f), between+x.Sign*f.minor()
 			} else {
-				two, without = append(two, f), without+x.Sign*f.minor()
+				required, without = append(required, f), without+x.Sign*f.minor()
 			}
 		}
-		if len(two) != 2 || len(optional) == 0 {
+		if len(required) != 2 || len(optional) == 0 {
 			continue
 		}
-		if two[0].isConfident() && two[1].isConfident() && without == 0 && between != 0 && !samePosition(two[0].best().Candidate, two[1].best().Candidate) &&
+		if required[0].isConfident() && required[1].isConfident() && without == 0 && between != 0 && !samePosition(required[0].best().Candidate, required[1].best().Candidate) &&
 			!slices.ContainsFunc(optional, func(f *amountField) bool { return f.proven && len(f.list) > 0 }) {
 			for _, f := range optional {
 				for len(f.list) > 0 && f.minor() != 0 { // keep a printed zero
@@ -167,8 +168,8 @@ func (r *Reader) applyEqualityChecks(open *amountField) {
 		if slices.ContainsFunc(optional, func(f *amountField) bool { return f.hasValue() && f.minor() != 0 }) {
 			continue
 		}
-		for k, f := range two {
-			if other := two[1-k]; f != open && !f.hasValue() && other.isConfident() {
+		for k, f := range required {
+			if other := required[1-k]; f != unresolved && !f.hasValue() && other.isConfident() {
 				f.pushFront(asDerived(other.best()))
 			}
 		}

@@ -66,7 +66,7 @@ func (r *Reader) totalsColumnAt(first *layout.Row) []page.Candidate {
 	return nil
 }
 
-// lastAmountOnRow returns the rightmost amount on a row.
+// lastAmountOnRow returns the rightmost amount on the row with the given index, or false if it has none.
 func (r *Reader) lastAmountOnRow(row int) (last page.Candidate, ok bool) {
 	for _, c := range r.page.OnRow(row, doc.Money) {
 		if c.At.To > last.At.To {
@@ -123,18 +123,18 @@ func (r *Reader) totalsOnRow(row int) []page.Candidate {
 	return on
 }
 
-// firstSummedRow returns the first of the rows above row that add up to its tax, net and gross amounts in last, or
-// -1. The tax column may hold only rates.
-func (r *Reader) firstSummedRow(last []page.Candidate, row int) int {
+// firstSummedRow returns the index of the first of the table rows above row whose columns add up to totals, the
+// tax, net and gross amounts on that row, or -1 if none do. The tax column may hold only rates.
+func (r *Reader) firstSummedRow(totals []page.Candidate, row int) int {
 	var sums [3]int64
-	for i := row - 1; i >= max(0, row-maxColumnRows) && r.page.Layout.Rows[i].Page == last[0].Page; i-- {
+	for i := row - 1; i >= max(0, row-maxColumnRows) && r.page.Layout.Rows[i].Page == totals[0].Page; i-- {
 		above := r.page.OnRow(i, doc.Money)
-		for k, c := range last {
+		for k, c := range totals {
 			if at := slices.IndexFunc(above, func(a page.Candidate) bool { return value.Abs(a.Box[2]-c.Box[2]) <= c.Box.H() }); at >= 0 {
 				sums[k] += above[at].Minor()
 			}
 		}
-		if (sums[0] == 0 || sums[0] == last[0].Minor()) && sums[1] == last[1].Minor() && sums[2] == last[2].Minor() {
+		if (sums[0] == 0 || sums[0] == totals[0].Minor()) && sums[1] == totals[1].Minor() && sums[2] == totals[2].Minor() {
 			return i
 		}
 	}

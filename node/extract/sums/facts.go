@@ -42,10 +42,11 @@ func (r *Reader) PreferRounded(list []page.Scored) {
 	}
 }
 
-// isRoundedFrom reports whether c is the rounded form of the amount exact.
+// isRoundedFrom reports whether the candidate c is the cash-rounded form of exact, an amount in hundredths that is
+// also printed.
 func (r *Reader) isRoundedFrom(c page.Scored, exact int64) bool {
-	twin := r.Facts().Twin
-	return twin[c.Minor()] == 1 && twin[exact] == -1 && value.Abs(c.Minor()-exact) <= page.MaxTwin
+	rounding := r.Facts().Twin
+	return rounding[c.Minor()] == 1 && rounding[exact] == -1 && value.Abs(c.Minor()-exact) <= page.MaxTwin
 }
 
 // Facts returns the arithmetic relations between the document's amounts. The result is cached.

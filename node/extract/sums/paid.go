@@ -47,55 +47,55 @@ func (r *Reader) derivePaid() {
 	if len(r.total.list) == 0 || r.Payment != Unpaid {
 		return
 	}
-	all, issued, payable := r.total.best(), r.fieldWithHint("first"), r.fieldWithHint("payable")
-	asks := issued.hasValue() && payable.hasValue() && payable.best().Value > issued.best().Value
-	var says *layout.Row
+	total, issued, payable := r.total.best(), r.fieldWithHint("first"), r.fieldWithHint("payable")
+	dueLater := issued.hasValue() && payable.hasValue() && payable.best().Value > issued.best().Value
+	var evidenceRow *layout.Row
 	for _, rw := range r.page.Layout.Rows {
-		if p := r.paymentEvidence(rw, all.Candidate, asks); p > r.Payment {
-			r.Payment, says = p, rw
+		if p := r.paymentEvidence(rw, total.Candidate, dueLater); p > r.Payment {
+			r.Payment, evidenceRow = p, rw
 		}
 	}
-	if !r.total.isConfident() || r.due.hasValue() && !samePosition(r.due.best().Candidate, all.Candidate) || r.paid.hasValue() && r.paid.best().Value != all.Value && r.Payment == Stamped {
+	if !r.total.isConfident() || r.due.hasValue() && !samePosition(r.due.best().Candidate, total.Candidate) || r.paid.hasValue() && r.paid.best().Value != total.Value && r.Payment == Stamped {
 		r.Payment = min(r.Payment, Hinted)
 	}
 	if r.Payment >= Inferred {
-		all.Method = page.Derived
-		r.paid.list = []page.Scored{all}
-		r.due.pushFront(r.derivedZero(says, 0, len(says.Text)))
+		total.Method = page.Derived
+		r.paid.list = []page.Scored{total}
+		r.due.pushFront(r.derivedZero(evidenceRow, 0, len(evidenceRow.Text)))
 	}
 }
 
-// paymentEvidence returns the evidence on a row that total was paid. Whatever the wording, a single card or
-// similar method named below the total, or on its own, hints at payment, unless asks is set because the invoice
-// has a later due date.
-func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, asks bool) Payment {
-	text, again, part := rw.Text, false, false
+// paymentEvidence returns how strongly the row rw indicates that total has already been paid. Whatever the
+// wording, a single card or similar method named below the total, or on its own, hints at payment, unless dueLater
+// reports that the invoice has a later due date.
+func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater bool) Payment {
+	text, repeatsTotal, part := rw.Text, false, false
 	for _, c := range r.page.OnRow(rw.Index, doc.Money) {
 		switch {
 		case c.Value == "0.00": // "Paid 0.00"
 			return Unpaid
 		case value.Abs(c.Minor()) == value.Abs(total.Minor()):
-			again = again || rw.Index > total.Row || rw.Index == total.Row && c.At != total.At
+			repeatsTotal = repeatsTotal || rw.Index > total.Row || rw.Index == total.Row && c.At != total.At
 		case c.Decimals == 2:
 			part = true
 		}
 	}
 	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidStamp.MatchString(rw.TextOf(c)) })
-	iffy, settled, paidWord := locale.Has("conditions", text), locale.Has("settled", text), locale.Has("paid stamps", text)
-	if stamp >= 0 && !iffy && r.isPlacedLikeStamp(rw, rw.Cells[stamp]) {
+	conditional, settled, paidWord := locale.Has("conditions", text), locale.Has("settled", text), locale.Has("paid stamps", text)
+	if stamp >= 0 && !conditional && r.isPlacedLikeStamp(rw, rw.Cells[stamp]) {
 		return classifyStamp(rw.TextOf(rw.Cells[stamp]))
 	}
-	ways := len(paymentMethod.FindAllStringIndex(text, -1))
-	byCard := ways > 0 && !namesDeferredPayment(text)
-	said := settled || byCard && (again || paidWord || locale.Has("money taken", text))
+	methods := len(paymentMethod.FindAllStringIndex(text, -1))
+	byCard := methods > 0 && !namesDeferredPayment(text)
+	statesPaid := settled || byCard && (repeatsTotal || paidWord || locale.Has("money taken", text))
 	switch {
-	case said && !iffy && !part && (!asks || again):
+	case statesPaid && !conditional && !part && (!dueLater || repeatsTotal):
 		return Inferred
-	case said && (!iffy || again), settled, stamp >= 0:
+	case statesPaid && (!conditional || repeatsTotal), settled, stamp >= 0:
 		return Hinted
-	case asks || iffy || rw.Index <= total.Row && r.page.AmountsOn(rw) > 0:
+	case dueLater || conditional || rw.Index <= total.Row && r.page.AmountsOn(rw) > 0:
 		return Unpaid
-	case rw.Index > total.Row && (byCard && ways == 1 || paidWord),
+	case rw.Index > total.Row && (byCard && methods == 1 || paidWord),
 		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}

@@ -94,25 +94,25 @@ func (r *Reader) deriveAmountDue() {
 	if !r.total.isConfident() || r.due.isConfident() && due.Relation != page.NoLabel && due.Row > total.Row { // already found by its own label
 		return
 	}
-	left, taken := total.Minor(), true
+	remaining, allDeductions := total.Minor(), true
 	for k, c := range r.amountsBelow(total) {
 		n, text := value.Abs(c.Minor()), r.rowText(c)
 		taxed := r.taxes.Near(c.Row, 0) || c.Value == r.net.best().Value || c.Value == r.tax.best().Value // net and tax also add up to the total
-		if locale.Has("thereof", text) || n != left && (mentionsCashDiscount(text) || r.LaterThan(r.fieldWithHint("first").best().Value, c)) || taxed && (n != left || n == 0) {
+		if locale.Has("thereof", text) || n != remaining && (mentionsCashDiscount(text) || r.LaterThan(r.fieldWithHint("first").best().Value, c)) || taxed && (n != remaining || n == 0) {
 			return
 		}
-		if k > 0 && n == left {
-			said := taken || locale.Has("left to pay", text) && !locale.Has("left to pay", r.page.Layout.Rows[c.Row-1].Text)
-			if (said || n > 0 && r.isClosingTotal(total, c)) && r.promoteAmount(r.due, n) {
+		if k > 0 && n == remaining {
+			confirmed := allDeductions || locale.Has("left to pay", text) && !locale.Has("left to pay", r.page.Layout.Rows[c.Row-1].Text)
+			if (confirmed || n > 0 && r.isClosingTotal(total, c)) && r.promoteAmount(r.due, n) {
 				r.due.list[0].Candidate = c
-				if !said {
+				if !confirmed {
 					r.Payment = Inferred
 				}
 			}
 			return
 		}
-		taken = taken && (c.Minor() < 0 || (locale.Has("less", text) || Withheld(text) || paymentMethod.MatchString(text)) && !namesDeferredPayment(text))
-		if left -= n; left < 0 || n == 0 || k == restWithin {
+		allDeductions = allDeductions && (c.Minor() < 0 || (locale.Has("less", text) || Withheld(text) || paymentMethod.MatchString(text)) && !namesDeferredPayment(text))
+		if remaining -= n; remaining < 0 || n == 0 || k == restWithin {
 			return
 		}
 	}
@@ -133,9 +133,10 @@ func (r *Reader) isBelowLineItems(c page.Candidate) bool {
 	})
 }
 
-// LaterThan reports whether c's row has a date after day. Such an amount is an instalment, not a prepayment.
-func (r *Reader) LaterThan(day string, c page.Candidate) bool {
-	return day != "" && slices.ContainsFunc(r.page.OnRow(c.Row, doc.Date), func(d page.Candidate) bool { return d.Value > day })
+// LaterThan reports whether the row of the amount c has a date after date (YYYY-MM-DD). Such an amount is an
+// instalment, not a prepayment.
+func (r *Reader) LaterThan(date string, c page.Candidate) bool {
+	return date != "" && slices.ContainsFunc(r.page.OnRow(c.Row, doc.Date), func(d page.Candidate) bool { return d.Value > date })
 }
 
 // leastPaid is the smallest credible prepayment, in hundredths. A smaller difference is rounding.
@@ -168,11 +169,12 @@ func (r *Reader) derivePrepaid() {
 	}
 }
 
-// findPaymentLine returns the single payment of sum that is printed with a payment method, as hotels list it among
-// the charges: "Visa XXXX1162  330.20". It returns nil if there is none.
-func (r *Reader) findPaymentLine(total page.Candidate, sum int64) []page.Candidate {
+// findPaymentLine returns, as a slice of one element, the payment of amount (in hundredths) that is printed with a
+// payment method outside the row of total, as hotels list it among the charges: "Visa XXXX1162 330.20". It returns
+// nil if there is none.
+func (r *Reader) findPaymentLine(total page.Candidate, amount int64) []page.Candidate {
 	for _, c := range taxes.WithCents(r.page.Candidates) {
-		if c.Row != total.Row && value.Abs(c.Minor()) == sum && paymentMethod.MatchString(r.rowText(c)) {
+		if c.Row != total.Row && value.Abs(c.Minor()) == amount && paymentMethod.MatchString(r.rowText(c)) {
 			return []page.Candidate{withoutSign(c)}
 		}
 	}
@@ -189,16 +191,16 @@ func (r *Reader) deriveCredit() {
 	}
 }
 
-// dropClaimedAmounts removes from the field from the candidates that are confirmed values of the other fields,
-// including repetitions without a clear label of their own.
-func dropClaimedAmounts(from *amountField, others ...*amountField) {
-	was := from.best().Value
+// dropClaimedAmounts removes from target the candidates that are confirmed values of the other fields, including
+// repetitions without a clear label of their own.
+func dropClaimedAmounts(target *amountField, others ...*amountField) {
+	previous := target.best().Value
 	for _, f := range others {
-		if is := f.best(); f.proven && len(f.list) > 0 {
-			from.removeCandidates(func(c page.Scored) bool {
-				return samePosition(c.Candidate, is.Candidate) || c.Value == is.Value && is.Minor() != 0 && (c.Relation == page.NoLabel || c.Label < 1)
+		if claimed := f.best(); f.proven && len(f.list) > 0 {
+			target.removeCandidates(func(c page.Scored) bool {
+				return samePosition(c.Candidate, claimed.Candidate) || c.Value == claimed.Value && claimed.Minor() != 0 && (c.Relation == page.NoLabel || c.Label < 1)
 			})
 		}
 	}
-	from.proven = from.proven && from.best().Value == was // the new first candidate is unconfirmed
+	target.proven = target.proven && target.best().Value == previous // the new first candidate is unconfirmed
 }

@@ -2,7 +2,7 @@
 // satisfy the document type's checks, such as net plus tax equals gross.
 //
 // It also derives amounts that are not printed but follow from the others: net amounts, taxes, discounts, charges
-// and prepayments. Reconcile runs these steps in sequence; each step may reorder a field's candidates and mark the
+// and prepayments. Settle runs these steps in sequence; each step may reorder a field's candidates and mark the
 // field as confirmed.
 package sums
 
@@ -27,14 +27,14 @@ type Reader struct {
 	items *items.Reader
 	facts *Facts // see Facts
 
-	// Working state of Reconcile; see check.Sums. A field that the document type lacks has no candidates.
+	// Working state of Settle; see check.Sums. A field that the document type lacks has no candidates.
 	checks                       check.Sums
 	fields                       []amountField
 	net, tax, gross              *amountField
 	total, paid, due             *amountField
 	base, taken, added, adjusted *amountField
 
-	Payment Payment // set by Reconcile
+	Payment Payment // set by Settle
 }
 
 // New returns a Reader for p that uses the given tax and line item readers.
@@ -42,14 +42,16 @@ func New(p *page.Page, t *taxes.Reader, i *items.Reader) *Reader {
 	return &Reader{page: p, taxes: t, items: i}
 }
 
-// Proof is the result of Reconcile.
+// Proof is the result of reconciling a document's amounts: the fields that sums confirm, and the rows that hold
+// discounts and charges.
 type Proof struct {
 	Proven  map[int]bool // fields confirmed by a sum, by index
 	Changes map[int]bool // rows of discounts and charges, which are not line items
 }
 
-// Settle reorders the candidates in ranked, in place, so that amounts that confirm each other come first, and adds
-// the amounts that follow from them.
+// Settle reorders the candidates in ranked, which is indexed by the fields of t, so that amounts that confirm each
+// other (net plus tax equals gross) come first. It adds the amounts that follow from them and modifies ranked in
+// place.
 func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	r.initFields(t, ranked)
 	r.dropCashDiscounts()
@@ -69,13 +71,13 @@ func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	if r.tax.minor() != 0 {
 		dropClaimedAmounts(r.due, r.tax)
 	}
-	open, changes := r.deriveAdjustments()
-	r.applyEqualityChecks(open)
-	proven := map[int]bool{}
+	unresolved, adjustmentRows := r.deriveAdjustments()
+	r.applyEqualityChecks(unresolved)
+	confirmed := map[int]bool{}
 	for i, f := range r.fields {
-		ranked[i], proven[i] = f.list, f.proven
+		ranked[i], confirmed[i] = f.list, f.proven
 	}
-	return Proof{proven, changes}
+	return Proof{confirmed, adjustmentRows}
 }
 
 // initFields resets the working state for the document type t and its ranked candidates.
@@ -90,7 +92,8 @@ func (r *Reader) initFields(t doc.Type, ranked [][]page.Scored) {
 	r.base, r.taken, r.added, r.adjusted = r.fieldAt(s.Base), r.fieldAt(s.Taken), r.fieldAt(s.Added), r.fieldAt(s.Adjusted)
 }
 
-// fieldAt returns field i, or an empty field if i is negative.
+// fieldAt returns the working state of the field at index i of the document type, or an empty field if i is
+// negative.
 func (r *Reader) fieldAt(i int) *amountField {
 	if i < 0 {
 		return &amountField{}
@@ -98,7 +101,8 @@ func (r *Reader) fieldAt(i int) *amountField {
 	return &r.fields[i]
 }
 
-// fieldWithHint returns the field that has the given hint, or an empty field.
+// fieldWithHint returns the working state of the field whose definition has the given hint, such as "payable", or
+// an empty field.
 func (r *Reader) fieldWithHint(hint string) *amountField { return r.fieldAt(r.page.FieldHinted(hint)) }
 
 const (
@@ -110,7 +114,8 @@ const (
 	sumDepth     = 5   // candidates tried per field
 )
 
-// amountField is the working state of one field during reconciliation.
+// amountField is the working state of one field while a document's amounts are reconciled: its ranked candidates
+// and whether a sum has confirmed the first.
 type amountField struct {
 	list   []page.Scored // candidates, best first
 	proven bool
@@ -153,14 +158,14 @@ func (f *amountField) moveToFront(k int, score float64) {
 // negate flips the sign of the first candidate.
 func (f *amountField) negate() { f.list[0].Value = value.Negate(f.list[0].Value) }
 
-// promoteAmount makes the amount n the first candidate of f if n is printed in the document, and reports whether
-// it is.
-func (r *Reader) promoteAmount(f *amountField, n int64) bool {
-	if k := slices.IndexFunc(f.list, func(c page.Scored) bool { return c.Value == value.FromMinor(n) }); k >= 0 {
+// promoteAmount makes amount, in hundredths, the first candidate of f if it is printed in the document, and
+// reports whether it is.
+func (r *Reader) promoteAmount(f *amountField, amount int64) bool {
+	if k := slices.IndexFunc(f.list, func(c page.Scored) bool { return c.Value == value.FromMinor(amount) }); k >= 0 {
 		f.moveToFront(k, summedScore)
 		return true
 	}
-	c := r.page.LastAmount(n)
+	c := r.page.LastAmount(amount)
 	if c != nil {
 		r.setFromParts(f, *c)
 	}
@@ -187,7 +192,7 @@ func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 	f.pushFront(page.Scored{Candidate: c, Features: r.page.FeaturesOf(c), Score: summedScore, Method: method})
 }
 
-// derivedZero returns a derived amount of zero, located at the bytes from to to of the row's text.
+// derivedZero returns a derived amount of zero, located at the byte range [from, to) of the row's text.
 func (r *Reader) derivedZero(rw *layout.Row, from, to int) page.Scored {
 	c := r.page.LineValue(doc.Money, rw, rw.SpanAt(from, to), rw.Text[from:to], ProvenScore)
 	c.Value, c.Method, c.Decimals = "0.00", page.Derived, 2

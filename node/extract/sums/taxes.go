@@ -158,16 +158,16 @@ func (r *Reader) deriveNetFromTax() bool {
 // which score lower.
 func (r *Reader) hasUsableTax() bool { return r.tax.best().Score >= 2*page.MinScore }
 
-// findNetAndTaxParts returns the net and tax amounts that make up total, and their sum, which may be the total
-// before rounding.
-func (r *Reader) findNetAndTaxParts(total int64) (nets, ts []page.Candidate, sum int64) {
+// findNetAndTaxParts returns the net and tax amounts on the page that make up total, in hundredths, and their sum,
+// which may be the total before cash rounding. taxAmounts is nil if there are none.
+func (r *Reader) findNetAndTaxParts(total int64) (nets, taxAmounts []page.Candidate, sum int64) {
 	for _, sum := range r.page.Roundings(total) {
-		if nets, ts = r.partsByRate(sum); ts != nil {
-			return nets, ts, sum
+		if nets, taxAmounts = r.partsByRate(sum); taxAmounts != nil {
+			return nets, taxAmounts, sum
 		}
 	}
-	nets, ts = r.findNetTaxPair(total)
-	return nets, ts, total
+	nets, taxAmounts = r.findNetTaxPair(total)
+	return nets, taxAmounts, total
 }
 
 const (
@@ -177,20 +177,20 @@ const (
 
 // partsByRate returns the net and tax amounts of the tax rates that together make up total. If no net amounts are
 // printed, the gross amounts implied by two or more rates must add up to total, within rounding to the cent.
-func (r *Reader) partsByRate(total int64) (nets, ts []page.Candidate) {
+func (r *Reader) partsByRate(total int64) (nets, taxAmounts []page.Candidate) {
 	rows := r.taxes.Find()
 	for _, set := range slices.Backward(taxes.Subsets(rows[:min(len(rows), maxTaxRows)])) {
-		nets, ts = nil, taxes.Amounts(set)
+		nets, taxAmounts = nil, taxes.Amounts(set)
 		for _, x := range set {
 			if !slices.ContainsFunc(nets, func(c page.Candidate) bool { return samePosition(c, x.Basis) }) { // provincial and federal tax may share a basis
 				nets = append(nets, x.Basis)
 			}
 		}
-		if taxes.Sum(ts) > 0 && taxes.Sum(nets)+taxes.Sum(ts) == total {
-			return nets, ts
+		if taxes.Sum(taxAmounts) > 0 && taxes.Sum(nets)+taxes.Sum(taxAmounts) == total {
+			return nets, taxAmounts
 		}
 	}
-	ts = nil
+	taxAmounts = nil
 	seen := map[int64]bool{}
 	implied, slack := 0.0, 1.0
 	for _, l := range r.taxes.Lines() {
@@ -201,19 +201,19 @@ func (r *Reader) partsByRate(total int64) (nets, ts []page.Candidate) {
 		k := slices.IndexFunc(l.Amounts, func(a page.Candidate) bool { return a.Minor() > 0 && a.At != l.Rates[0].At })
 		if k >= 0 && !seen[rate] && rate > 0 && rate <= taxes.MaxRate && r.mayHoldTotals(l.Row) {
 			perCent := 1 + taxes.Whole/float64(rate) // cents of the total per cent of tax
-			seen[rate], ts = true, append(ts, l.Amounts[k])
+			seen[rate], taxAmounts = true, append(taxAmounts, l.Amounts[k])
 			implied, slack = implied+perCent*float64(l.Amounts[k].Minor()), slack+perCent*halfCent
 		}
 	}
-	if len(ts) < 2 || math.Abs(implied-float64(total)) > slack {
+	if len(taxAmounts) < 2 || math.Abs(implied-float64(total)) > slack {
 		return nil, nil
 	}
-	return nil, ts
+	return nil, taxAmounts
 }
 
 // findNetTaxPair returns two amounts on one row, under a tax keyword, that add up to total as a net amount and its
 // tax.
-func (r *Reader) findNetTaxPair(total int64) (nets, ts []page.Candidate) {
+func (r *Reader) findNetTaxPair(total int64) (nets, taxAmounts []page.Candidate) {
 	for _, rw := range r.page.Layout.Rows {
 		amounts := taxes.WithCents(r.page.ByRow[rw.Index])
 		for _, net := range amounts {

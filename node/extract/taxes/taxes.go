@@ -71,10 +71,12 @@ const (
 
 func exceedsMaxRate(rate page.Candidate) bool { return value.Hundredths(rate.Value) > MaxRate }
 
-// Possible reports whether tax is at most MaxRate of basis, ignoring signs.
+// Possible reports whether tax is at most the highest plausible tax rate (MaxRate) of basis, ignoring signs. Both
+// are in hundredths.
 func Possible(tax, basis int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(basis) }
 
 // Within reports whether tax is the tax that the gross amount total includes at the given rate, within rounding.
+// Amounts are in hundredths, and rate is in hundredths of a percent.
 func Within(total, tax, rate int64) bool {
 	return value.Abs(total*rate-tax*(Whole+rate)) <= Whole+rate
 }
@@ -105,15 +107,15 @@ func (r *Reader) Find() []Row {
 		}
 		r.addRows(r.taxesUnder(rw)...)
 		next := r.page.Layout.Below(rw, 1)
-		spoken := r.Near(rw.Index, Reach) || len(next) > 0 && r.Near(next[0].Index, 0)
+		nearKeyword := r.Near(rw.Index, Reach) || len(next) > 0 && r.Near(next[0].Index, 0)
 		rates := r.page.OnRow(rw.Index, doc.Percent)
-		found := matchTaxesOnRow(rates, amounts, spoken)
-		if found == nil && spoken { // a percentage may be printed beside the table
-			found = matchTaxesOnRow(r.BareRates(rw), amounts, spoken)
+		found := matchTaxesOnRow(rates, amounts, nearKeyword)
+		if found == nil && nearKeyword { // a percentage may be printed beside the table
+			found = matchTaxesOnRow(r.BareRates(rw), amounts, nearKeyword)
 		}
-		if found == nil && spoken && len(rates) == 0 { // a small amount can also look like a rate
+		if found == nil && nearKeyword && len(rates) == 0 { // a small amount can also look like a rate
 			rates = r.ratesInColumnHeadings(rw, amounts)
-			found = matchTaxesOnRow(rates, amounts, spoken)
+			found = matchTaxesOnRow(rates, amounts, nearKeyword)
 		}
 		r.addRows(found...)
 		r.addRows(r.findSecondHalves(found)...)
@@ -123,7 +125,7 @@ func (r *Reader) Find() []Row {
 		}
 		for basis := range slices.Chunk(r.page.AmountsAround(rw, Reach), 1) { // the first basis that fits
 			if t, ok := matchRateBasisAmount(rates, basis, amounts); ok {
-				t.nearKeyword = spoken
+				t.nearKeyword = nearKeyword
 				near = append(near, t)
 				break
 			}
@@ -136,24 +138,25 @@ func (r *Reader) Find() []Row {
 	return r.taxes
 }
 
-// matchTaxesOnRow returns the taxes whose basis and amount are both among the amounts of one row. A row may hold
-// several rates.
-func matchTaxesOnRow(rates, amounts []page.Candidate, spoken bool) (out []Row) {
+// matchTaxesOnRow returns the taxes whose rate, basis and amount are all on one row and agree arithmetically. A
+// row may hold several rates. nearKeyword records in each result whether a tax keyword is on or near the row.
+func matchTaxesOnRow(rates, amounts []page.Candidate, nearKeyword bool) (out []Row) {
 	rates = slices.DeleteFunc(slices.Clone(rates), exceedsMaxRate)
 	for {
 		t, ok := matchRateBasisAmount(rates, amounts, amounts)
 		if !ok {
 			return out
 		}
-		t.nearKeyword = spoken
+		t.nearKeyword = nearKeyword
 		out = append(out, t)
 		rates = slices.DeleteFunc(rates, func(c page.Candidate) bool { return c.At == t.Rate.At || !strings.Contains(c.Raw, "%") })
 		amounts = slices.DeleteFunc(slices.Clone(amounts), func(c page.Candidate) bool { return c.At == t.Basis.At || c.At == t.Amount.At })
 	}
 }
 
-// findSecondHalves returns the second halves of split taxes, which do not repeat their basis. The rate and amount
-// appear again on the same row, under headings that name both halves, or on a lower row that names the other half.
+// findSecondHalves returns the second halves of the split taxes in rows, such as SGST after CGST, which do not
+// repeat their basis. The rate and amount appear again on the same row, under headings that name both halves, or
+// on a lower row that names the other half.
 func (r *Reader) findSecondHalves(rows []Row) (out []Row) {
 	for _, t := range rows {
 		own := r.page.Layout.Rows[t.Rate.Row]
@@ -182,7 +185,8 @@ func (r *Reader) findRepeat(c page.Candidate, rw *layout.Row) *page.Candidate {
 	return nil
 }
 
-// halfTaxName returns the first name of a split tax on rw, in upper case, or "".
+// halfTaxName returns, in upper case, the first name on rw of a tax that is levied in two halves, such as CGST or
+// SGST, or "".
 func halfTaxName(rw *layout.Row) string { return strings.ToUpper(halfTax.FindString(rw.Text)) }
 
 // mostTaxRows is the maximum number of rows searched for a subset that matches a total.
@@ -195,19 +199,19 @@ func (r *Reader) selectConfirmedRows(rows []Row) []Row {
 		return rows
 	}
 	totals := r.page.LabelledAmounts()
-	best, most := slices.DeleteFunc(slices.Clone(rows), func(t Row) bool { return !t.nearKeyword }), -1
+	best, bestScore := slices.DeleteFunc(slices.Clone(rows), func(t Row) bool { return !t.nearKeyword }), -1
 	for _, set := range Subsets(rows) {
-		worth := 2 * len(set)
+		score := 2 * len(set)
 		for i, t := range set {
 			if t.Amount.Minor() != 0 && !t.secondHalf && slices.ContainsFunc(set[:i], func(o Row) bool { return o.Rate.Value == t.Rate.Value }) {
-				worth -= 3 // a tax table lists each rate once; line items repeat rates
+				score -= 3 // a tax table lists each rate once; line items repeat rates
 			}
 			if r.Near(t.Rate.Row, 0) {
-				worth++
+				score++
 			}
 		}
-		if net, tax := Totals(set); worth > most && slices.ContainsFunc(r.page.Roundings(net+tax), func(n int64) bool { return totals[n] }) {
-			best, most = set, worth
+		if net, tax := Totals(set); score > bestScore && slices.ContainsFunc(r.page.Roundings(net+tax), func(n int64) bool { return totals[n] }) {
+			best, bestScore = set, score
 		}
 	}
 	return best
@@ -253,16 +257,17 @@ func (r *Reader) BareRates(rw *layout.Row) (out []page.Candidate) {
 	return out
 }
 
-// matchRateBasisAmount returns the best-fitting basis and tax amount for the first rate that fits any pair.
+// matchRateBasisAmount returns the tax row for the first of rates at which one of bases yields one of amounts,
+// choosing the pair with the smallest rounding error. ok is false if no rate fits.
 func matchRateBasisAmount(rates, bases, amounts []page.Candidate) (best Row, ok bool) {
 	same := func(a, b page.Candidate) bool { return a.Row == b.Row && a.At == b.At }
 	bases, amounts = WithCents(bases), WithCents(amounts)
 	for _, p := range rates {
-		rate, least := value.Hundredths(p.Value), int64(math.MaxInt64)
+		rate, minDeviation := value.Hundredths(p.Value), int64(math.MaxInt64)
 		for _, b := range bases {
 			for _, a := range amounts {
-				if off, fits := taxFits(rate, b.Minor(), a.Minor()); fits && off < least && !same(a, b) && !same(a, p) && !same(b, p) {
-					best, least, ok = Row{Rate: p, Basis: b, Amount: a}, off, true
+				if deviation, fits := taxFits(rate, b.Minor(), a.Minor()); fits && deviation < minDeviation && !same(a, b) && !same(a, p) && !same(b, p) {
+					best, minDeviation, ok = Row{Rate: p, Basis: b, Amount: a}, deviation, true
 				}
 			}
 		}
@@ -276,17 +281,17 @@ func matchRateBasisAmount(rates, bases, amounts []page.Candidate) (best Row, ok 
 // leastBasis is the smallest credible tax basis, in hundredths. Below it, any cent fits some rate.
 const leastBasis = 50
 
-// taxFits returns the deviation of amount from the tax on basis at rate, and whether it is within one and a half
-// cents.
-func taxFits(rate, basis, amount int64) (off int64, ok bool) {
+// taxFits reports whether amount is the tax on basis at rate, within one and a half cents. Amounts are in
+// hundredths and rate is in hundredths of a percent. deviation is the error, in ten-thousandths of a cent.
+func taxFits(rate, basis, amount int64) (deviation int64, ok bool) {
 	if basis < 0 && amount <= 0 { // a credit note
 		basis, amount = -basis, -amount
 	}
 	if rate < 0 || basis <= 0 || amount < 0 || (rate > 0) != (amount > 0) || rate > 0 && basis < leastBasis {
 		return 0, false
 	}
-	off = value.Abs(basis*rate - amount*Whole)
-	return off, 2*off <= 3*Whole
+	deviation = value.Abs(basis*rate - amount*Whole)
+	return deviation, 2*deviation <= 3*Whole
 }
 
 // taxesUnder returns the taxes whose rate and basis are on rw and whose amount is below: "VAT 9% of 200.00" above

@@ -11,7 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Table returns the table field spec filled with the tax breakdown by rate.
+// Table returns the table field spec filled with the document's tax breakdown, one row per rate, or false if no
+// taxes were found.
 func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	var rows [][]doc.Field
 	for _, x := range r.taxesFromTotals(r.Find()) {
@@ -43,21 +44,21 @@ func (r *Reader) taxesFromTotals(rows []Row) []Row {
 	if first.rate() <= 0 || slices.ContainsFunc(rows, func(t Row) bool { return t.Rate.Value != first.Rate.Value }) {
 		return rows
 	}
-	totals, sums, most := r.page.Totals(), r.page.LabelledAmounts(), int64(0)
+	totals, labelled, maxTax := r.page.Totals(), r.page.LabelledAmounts(), int64(0)
 	if len(rows) == 1 {
-		most = max(0, first.Amount.Minor())
+		maxTax = max(0, first.Amount.Minor())
 	}
 	bases := slices.Clone(totals)
 	slices.SortStableFunc(bases, func(a, b page.Candidate) int { return cmp.Compare(a.Minor(), b.Minor()) })
 	bases = slices.CompactFunc(bases, func(a, b page.Candidate) bool { return a.Minor() == b.Minor() })
 	for _, a := range totals {
-		if a.Minor() <= most || !r.Near(a.Row, 0) {
+		if a.Minor() <= maxTax || !r.Near(a.Row, 0) {
 			continue
 		}
-		fit := slices.DeleteFunc(matchingBases(a.Minor(), first.rate(), bases), func(b page.Candidate) bool { return !sums[b.Minor()+a.Minor()] })
+		fit := slices.DeleteFunc(matchingBases(a.Minor(), first.rate(), bases), func(b page.Candidate) bool { return !labelled[b.Minor()+a.Minor()] })
 		if len(fit) > 0 {
 			topmost := slices.MinFunc(fit, func(a, b page.Candidate) int { return a.Row - b.Row })
-			rows, most = []Row{{Rate: first.Rate, Basis: topmost, Amount: a}}, a.Minor()
+			rows, maxTax = []Row{{Rate: first.Rate, Basis: topmost, Amount: a}}, a.Minor()
 		}
 	}
 	return rows
@@ -104,15 +105,15 @@ func (r *Reader) taxesWithoutBasis() []Row {
 // completeZeroTax returns the zero-tax row t with its basis set to the largest total, which must be printed both
 // above and below the row. Otherwise it returns nil.
 func (r *Reader) completeZeroTax(t Row) []Row {
-	before, most := map[int64]page.Candidate{}, int64(0)
+	before, maxTotal := map[int64]page.Candidate{}, int64(0)
 	for _, c := range r.page.Totals() {
 		if first, ok := before[c.Minor()]; !ok {
 			before[c.Minor()] = c
-		} else if c.Minor() > most && first.Row < t.Rate.Row && c.Row > t.Rate.Row {
-			t.Basis, most = first, c.Minor()
+		} else if c.Minor() > maxTotal && first.Row < t.Rate.Row && c.Row > t.Rate.Row {
+			t.Basis, maxTotal = first, c.Minor()
 		}
 	}
-	if most == 0 || most < r.page.Largest {
+	if maxTotal == 0 || maxTotal < r.page.Largest {
 		return nil
 	}
 	return []Row{t}

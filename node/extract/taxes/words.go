@@ -28,7 +28,7 @@ var (
 // Named reports whether text contains a word for a sales tax or VAT.
 func Named(text string) bool { return locale.Has("taxes", text) }
 
-// Denied reports whether text names a tax exemption only to state that it does not apply.
+// Denied reports whether text names a tax exemption only to state that it does not apply: "Reverse charge: No".
 func Denied(text string) bool { return denied.MatchString(text) }
 
 // Carriage reports whether text starts with a word for freight. Freight inside the line item table is an ordinary
@@ -68,13 +68,14 @@ func (r *Reader) linesUpTo(rw *layout.Row) []Line {
 	return lines[sort.Search(len(lines), func(k int) bool { return lines[k].Page >= rw.Page }):]
 }
 
-// Near reports whether a tax keyword is on the given row or at most above rows higher on the same page.
-func (r *Reader) Near(row, above int) bool {
+// Near reports whether a tax keyword, such as "VAT", is on the row with the given index or at most rowsAbove rows
+// higher on the same page.
+func (r *Reader) Near(row, rowsAbove int) bool {
 	lines := r.linesUpTo(r.page.Layout.Rows[row])
-	return len(lines) > 0 && row-lines[len(lines)-1].Index <= above
+	return len(lines) > 0 && row-lines[len(lines)-1].Index <= rowsAbove
 }
 
-// Names reports whether a tax keyword is on c's row or directly above c.
+// Names reports whether a tax keyword, such as "VAT", is on the row of the amount c or directly above c.
 func (r *Reader) Names(c page.Candidate) bool {
 	rw := r.page.Layout.Rows[c.Row]
 	return r.Near(c.Row, 0) || Named(r.page.Layout.TextOver(rw, rw.CellOf(c.At.From)))

@@ -25,16 +25,17 @@ const (
 	mostBoxes = 400  // a page with more boxes has a pattern and is not a form
 )
 
-// Find returns the check boxes drawn in an upright image whose words are high pixels tall.
-func Find(img image.Image, high int) []doc.Tick {
-	if high <= 0 {
+// Find returns the check boxes drawn in an upright page image, with whether each is ticked. wordHeight is the
+// typical height of the page's words in pixels.
+func Find(img image.Image, wordHeight int) []doc.Tick {
+	if wordHeight <= 0 {
 		return nil
 	}
 	p := binarise(img)
-	least, most := max(leastSide, high*72/100), max(2*leastSide, high*5/2)
+	minSide, maxSide := max(leastSide, wordHeight*72/100), max(2*leastSide, wordHeight*5/2)
 	var out []doc.Tick
 	level := make([]uint8, p.w)
-	for y := 0; y+least < p.h; y++ {
+	for y := 0; y+minSide < p.h; y++ {
 		p.markHorizontalInk(y, level)
 		for x := 0; ; {
 			next := bytes.IndexByte(level[x:], 1) // nearly all of a page is white
@@ -46,10 +47,10 @@ func Find(img image.Image, high int) []doc.Tick {
 			for x < p.w && (level[x] == 1 || x+1 < p.w && level[x+1] == 1) { // a one-pixel gap does not break a line
 				x++
 			}
-			if n := x - from; n < least || n > most {
+			if n := x - from; n < minSide || n > maxSide {
 				continue
 			}
-			b, ok := p.boxUnder(from, x, y, least)
+			b, ok := p.boxUnder(from, x, y, minSide)
 			if !ok || slices.ContainsFunc(out, func(t doc.Tick) bool { return t.Box.Overlaps(innerHalf(b)) }) {
 				continue
 			}
@@ -61,16 +62,16 @@ func Find(img image.Image, high int) []doc.Tick {
 	return out
 }
 
-// DropLetters removes from found the boxes that lie inside a word and are really letters. If known is set, the
-// words are exact, as in a text layer, and a real box overlaps only a tick or box character.
-func DropLetters(found []doc.Tick, words []doc.Word, known bool) []doc.Tick {
+// DropLetters removes from found the detected check boxes that lie inside a word and are really letters. If exact
+// is set, the words come from a text layer, and a real box overlaps only a tick or box character.
+func DropLetters(found []doc.Tick, words []doc.Word, exact bool) []doc.Tick {
 	return slices.DeleteFunc(found, func(t doc.Tick) bool {
 		return slices.ContainsFunc(words, func(w doc.Word) bool {
 			x, y := (t.Box[0]+t.Box[2])/2, (t.Box[1]+t.Box[3])/2
 			if x < w.Box[0] || x >= w.Box[2] || y < w.Box[1] || y >= w.Box[3] {
 				return false
 			}
-			if known {
+			if exact {
 				_, size := leadingBox(w.Text, true)
 				return size == 0 && !isTickCharacter(w.Text)
 			}
@@ -92,12 +93,12 @@ func WordHeight(words []doc.Word) int {
 }
 
 // Median returns the median of the numbers, or 0 if there are none. It sorts its argument in place.
-func Median(of []int) int {
-	if len(of) == 0 {
+func Median(numbers []int) int {
+	if len(numbers) == 0 {
 		return 0
 	}
-	slices.Sort(of)
-	return of[len(of)/2]
+	slices.Sort(numbers)
+	return numbers[len(numbers)/2]
 }
 
 // innerHalf returns the central half of b. Adjacent boxes may share a side, so overlap is tested on this part.
@@ -127,14 +128,14 @@ func binarise(img image.Image) *inkMap {
 			below[c] = uint8(math.Ceil(darker * float64(backgroundBrightness(g, c*cell, min((c+1)*cell, p.w), y0, y1))))
 		}
 		for y := y0; y < y1; y++ {
-			for c, most := range below {
-				if most == 0 {
+			for c, threshold := range below {
+				if threshold == 0 {
 					continue
 				}
 				from, to := c*cell, min((c+1)*cell, p.w)
 				ink := p.ink[y*p.w+from : y*p.w+to]
 				for x, v := range g.Pix[y*g.Stride+from : y*g.Stride+to] {
-					if v < most {
+					if v < threshold {
 						ink[x] = 1
 					}
 				}
@@ -214,22 +215,22 @@ func (p *inkMap) markHorizontalInk(y int, mark []uint8) {
 // onVerticalLine reports whether a vertical line may pass through (x, y), allowing one pixel for skewed scans.
 func (p *inkMap) onVerticalLine(x, y int) bool { return p.inkAt(x, y) || p.inkAt(x+1, y) }
 
-// boxUnder returns the check box whose top side is the line from x0 to x1 at y, if there is one. A tick may extend
-// beyond the sides.
-func (p *inkMap) boxUnder(x0, x1, y, least int) (doc.Box, bool) {
-	wide := x1 - x0
-	if !p.hasVerticalSides(x0, x1, y, least) {
+// boxUnder returns the check box whose top side is the line from x0 to x1 at y, or false if there is none with
+// sides of at least minSide pixels. A tick may extend beyond the sides.
+func (p *inkMap) boxUnder(x0, x1, y, minSide int) (doc.Box, bool) {
+	width := x1 - x0
+	if !p.hasVerticalSides(x0, x1, y, minSide) {
 		return doc.Box{}, false
 	}
-	for h := wide * 7 / 10; h <= wide*13/10; h++ { // the first line below is the bottom side
-		if h < least || y+h+1 >= p.h {
+	for h := width * 7 / 10; h <= width*13/10; h++ { // the first line below is the bottom side
+		if h < minSide || y+h+1 >= p.h {
 			continue
 		}
 		side := func(x int) bool {
 			return p.fractionWhere(y, y+h, func(k int) bool { return p.onVerticalLine(x, k) }) >= straight
 		}
 		left, right := -1, -1
-		for d := 0; d <= wide/4; d++ {
+		for d := 0; d <= width/4; d++ {
 			if left < 0 && side(x0+d-1) {
 				left = x0 + d - 1
 			}
@@ -237,7 +238,7 @@ func (p *inkMap) boxUnder(x0, x1, y, least int) (doc.Box, bool) {
 				right = x1 - d - 1
 			}
 		}
-		if left < 0 || right-left < least || 10*h < 8*(right-left) || 10*h > 13*(right-left) ||
+		if left < 0 || right-left < minSide || 10*h < 8*(right-left) || 10*h > 13*(right-left) ||
 			p.fractionWhere(left+1, right, func(x int) bool { return p.onHorizontalLine(x, y+h) }) < straight {
 			continue
 		}
@@ -248,13 +249,14 @@ func (p *inkMap) boxUnder(x0, x1, y, least int) (doc.Box, bool) {
 	return doc.Box{}, false
 }
 
-// hasVerticalSides reports whether the line from x0 to x1 at y may have a left and a right side below it. This
-// quickly rejects most lines, which are parts of letters.
-func (p *inkMap) hasVerticalSides(x0, x1, y, least int) bool {
-	wide := x1 - x0
-	lowest, highest := max(least, wide*7/10), wide*13/10
+// hasVerticalSides reports whether the line from x0 to x1 at y may have a left and a right side of at least
+// minSide pixels below it, like the top of a check box. This quickly rejects most lines, which are parts of
+// letters.
+func (p *inkMap) hasVerticalSides(x0, x1, y, minSide int) bool {
+	width := x1 - x0
+	lowest, highest := max(minSide, width*7/10), width*13/10
 	gaps := int(float64(highest)*(1-straight)) + 1 // maximum missing pixels in a side
-	stands := func(x int) bool {
+	hasSide := func(x int) bool {
 		missing := 0
 		for k := y; k < y+lowest && missing <= gaps; k++ {
 			if !p.onVerticalLine(x, k) {
@@ -264,8 +266,8 @@ func (p *inkMap) hasVerticalSides(x0, x1, y, least int) bool {
 		return missing <= gaps
 	}
 	left, right := false, false
-	for d := 0; d <= wide/4 && !(left && right); d++ {
-		left, right = left || stands(x0+d-1), right || stands(x1-d-1)
+	for d := 0; d <= width/4 && !(left && right); d++ {
+		left, right = left || hasSide(x0+d-1), right || hasSide(x1-d-1)
 	}
 	return left && right
 }
@@ -289,11 +291,11 @@ func (p *inkMap) isIsolated(b doc.Box) bool {
 	return p.inkFraction(doc.Box{b[0] - wide - 1, b[1], b[0] - 1, b[3]}) <= someInk && p.inkFraction(doc.Box{b[2] + 1, b[1], b[2] + 1 + wide, b[3]}) <= inkBehind
 }
 
-// fractionWhere returns the fraction of the integers in [from, to) that satisfy is.
-func (p *inkMap) fractionWhere(from, to int, is func(int) bool) float64 {
+// fractionWhere returns the fraction of the integers in [from, to) for which match returns true.
+func (p *inkMap) fractionWhere(from, to int, match func(int) bool) float64 {
 	n := 0
 	for i := from; i < to; i++ {
-		if is(i) {
+		if match(i) {
 			n++
 		}
 	}

@@ -62,12 +62,12 @@ func wordsWithBoxes(p doc.Page) []doc.Word {
 }
 
 // normaliseTypedBoxes replaces check boxes typed as characters with separate words On and Off.
-func normaliseTypedBoxes(in []doc.Word) []doc.Word {
-	rings := hasAny(in, fullRings) && hasAny(in, emptyRings)
-	out := make([]doc.Word, 0, len(in))
-	for i := 0; i < len(in); i++ {
-		w := in[i]
-		if joined, n := joinSpacedBox(in[i:]); n > 0 {
+func normaliseTypedBoxes(words []doc.Word) []doc.Word {
+	rings := hasAny(words, fullRings) && hasAny(words, emptyRings)
+	out := make([]doc.Word, 0, len(words))
+	for i := 0; i < len(words); i++ {
+		w := words[i]
+		if joined, n := joinSpacedBox(words[i:]); n > 0 {
 			out = append(out, joined)
 			i += n - 1
 			continue
@@ -86,14 +86,14 @@ func normaliseTypedBoxes(in []doc.Word) []doc.Word {
 	return out
 }
 
-// hasAny reports whether any word contains one of the characters in letters.
-func hasAny(words []doc.Word, letters string) bool {
-	return slices.ContainsFunc(words, func(w doc.Word) bool { return strings.ContainsAny(w.Text, letters) })
+// hasAny reports whether any word contains one of the characters in chars.
+func hasAny(words []doc.Word, chars string) bool {
+	return slices.ContainsFunc(words, func(w doc.Word) bool { return strings.ContainsAny(w.Text, chars) })
 }
 
 // leadingBox returns the check box that s starts with, as On or Off, and its size in bytes; size is 0 if there is
-// none. Round characters count only if rings is set.
-func leadingBox(s string, rings bool) (sign string, size int) {
+// none. Round characters, as for radio buttons, count only if allowRound is set.
+func leadingBox(s string, allowRound bool) (sign string, size int) {
 	if m := bracketed.FindStringSubmatch(s); m != nil {
 		if strings.Trim(m[1], "_ ") == "" {
 			return Off, len(m[0])
@@ -103,9 +103,9 @@ func leadingBox(s string, rings bool) (sign string, size int) {
 	r, size := utf8.DecodeRuneInString(s)
 	switch {
 	case r == utf8.RuneError:
-	case strings.ContainsRune(fullBoxes, r), rings && strings.ContainsRune(fullRings, r):
+	case strings.ContainsRune(fullBoxes, r), allowRound && strings.ContainsRune(fullRings, r):
 		return On, size
-	case strings.ContainsRune(emptyBoxes, r), rings && strings.ContainsRune(emptyRings, r):
+	case strings.ContainsRune(emptyBoxes, r), allowRound && strings.ContainsRune(emptyRings, r):
 		return Off, size
 	}
 	return "", 0
@@ -163,7 +163,7 @@ func isBackgroundPattern(words []doc.Word, ticks []doc.Tick) bool {
 // insertDrawnBoxes adds the drawn check boxes to words. It removes text recognised at a box's position, which is
 // really the box's cross or sides.
 func insertDrawnBoxes(words []doc.Word, ticks []doc.Tick) []doc.Word {
-	letter := averageCharWidth(words)
+	charWidth := averageCharWidth(words)
 	for _, t := range ticks {
 		if slices.ContainsFunc(words, func(w doc.Word) bool { _, is := ParseBox(w.Text); return is && w.Box.Overlaps(t.Box) }) {
 			continue // already present as a character
@@ -174,7 +174,7 @@ func insertDrawnBoxes(words []doc.Word, ticks []doc.Tick) []doc.Word {
 		}
 		kept := make([]doc.Word, 0, len(words)+1)
 		for _, w := range words {
-			if w = trimBoxFromWord(w, t.Box, letter); w.Text != "" {
+			if w = trimBoxFromWord(w, t.Box, charWidth); w.Text != "" {
 				kept = append(kept, w)
 			}
 		}
@@ -190,10 +190,10 @@ const (
 	almostOne = 0.9 // surplus characters that show a box was read as a character
 )
 
-// trimBoxFromWord returns w without the part that box covers, and with empty text if the box covers most of w. OCR
-// may have read the box as a character or only the words next to it; letter, the average character width,
-// distinguishes the cases.
-func trimBoxFromWord(w doc.Word, box doc.Box, letter float64) doc.Word {
+// trimBoxFromWord returns the OCR word w without the part that a check box covers, and with empty text if the box
+// covers most of w. OCR may have read the box as a character or only the words next to it; charWidth, the page's
+// average character width, distinguishes the cases.
+func trimBoxFromWord(w doc.Word, box doc.Box, charWidth float64) doc.Word {
 	if !w.Box.Overlaps(box) || min(w.Box[3], box[3])-max(w.Box[1], box[1]) < min(w.Box.H(), box.H())/2 {
 		return w
 	}
@@ -207,17 +207,17 @@ func trimBoxFromWord(w doc.Word, box doc.Box, letter float64) doc.Word {
 		w.Text = ""
 		return w
 	}
-	behind, extra := w.Box[0] < box[0]-covered/2, 0
-	if behind {
+	boxAtEnd, extra := w.Box[0] < box[0]-covered/2, 0
+	if boxAtEnd {
 		slices.Reverse(letters) // put the characters next to the box first
 	}
-	if strings.ContainsRune(likeBoxes, letters[0]) && float64(len(letters)) > (float64(rest)-gapBehind*float64(box.W()))/letter+almostOne {
+	if strings.ContainsRune(likeBoxes, letters[0]) && float64(len(letters)) > (float64(rest)-gapBehind*float64(box.W()))/charWidth+almostOne {
 		extra = 1
 	}
 	for extra < len(letters)-1 && !value.IsAlnum(letters[extra]) {
 		extra++
 	}
-	if letters = letters[extra:]; behind {
+	if letters = letters[extra:]; boxAtEnd {
 		slices.Reverse(letters)
 		w.Box[2] = box[0]
 	} else {
@@ -232,13 +232,13 @@ const likeBoxes = "OoQDXxVv0"
 
 // averageCharWidth returns the average width of a character in words, in pixels.
 func averageCharWidth(words []doc.Word) float64 {
-	wide, letters := 0, 0
+	width, chars := 0, 0
 	for _, w := range words {
 		if n := utf8.RuneCountInString(w.Text); n > 3 {
-			wide, letters = wide+w.Box.W(), letters+n
+			width, chars = width+w.Box.W(), chars+n
 		}
 	}
-	return max(1, float64(wide)/float64(max(1, letters)))
+	return max(1, float64(width)/float64(max(1, chars)))
 }
 
 // lineNumberFor returns the line of the nearest word beside box, or a new line number if there is none.

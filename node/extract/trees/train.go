@@ -62,7 +62,7 @@ func newTrainer(rows []Example, o Options) (*trainer, error) {
 			return nil, fmt.Errorf("%w: row %d has %d columns, the first has %d", errExamples, i, len(r.X), t.columns)
 		}
 		if bad(r.Prior) || bad(r.Weight) || r.Weight < 0 {
-			return nil, fmt.Errorf("%w: row %d has a prior or weight that is no number", errExamples, i)
+			return nil, fmt.Errorf("%w: row %d has an invalid prior or weight", errExamples, i)
 		}
 		t.score[i], t.slope[i].w = r.Prior, cmp.Or(r.Weight, 1)
 	}

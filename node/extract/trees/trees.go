@@ -65,14 +65,14 @@ func (f *Forest) Check() error {
 	for i, t := range f.Trees {
 		n := len(t.Column)
 		if n == 0 || len(t.Cut) != n || len(t.Left) != n || len(t.Miss) != n || len(t.Value) != n {
-			return fmt.Errorf("tree %d is cut", i)
+			return fmt.Errorf("tree %d is truncated", i)
 		}
 		for k, c := range t.Column {
 			if int(c) >= f.Columns || c < -1 || c >= 0 && (int(t.Left[k]) <= k || int(t.Left[k])+1 >= n) {
-				return fmt.Errorf("tree %d leads nowhere", i)
+				return fmt.Errorf("tree %d has an invalid column or child index", i)
 			}
 			if bad(float64(t.Value[k])) {
-				return fmt.Errorf("tree %d has no answer", i)
+				return fmt.Errorf("tree %d has an invalid value", i)
 			}
 		}
 	}

@@ -139,7 +139,7 @@ func (c Calibration) Recross(samples []Sample, parts int) ([]Sample, error) {
 	}
 	of, n := groups(samples)
 	if parts < 2 || n < parts {
-		return nil, fmt.Errorf("cross-fit calibration: %d groups do not make %d parts", n, parts)
+		return nil, fmt.Errorf("cross-fit calibration: %d groups cannot be split into %d folds", n, parts)
 	}
 	out := slices.Clone(samples)
 	part := Deal(of, parts, cmp.Compare)

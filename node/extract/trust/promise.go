@@ -41,11 +41,11 @@ const usualDelta = 0.1
 func (t Target) check() error {
 	switch {
 	case !(t.Precision > 0 && t.Precision < 1):
-		return fmt.Errorf("a target of %v is none: it lies between 0 and 1, as 0.99 for 1 wrong in 100", t.Precision)
+		return fmt.Errorf("invalid precision target %v: it must be between 0 and 1, such as 0.99 for 1 wrong in 100", t.Precision)
 	case !(t.Delta > 0 && t.Delta < 1):
-		return fmt.Errorf("a chance of failing of %v is none: it lies between 0 and 1, as 0.1", t.Delta)
+		return fmt.Errorf("invalid failure probability %v: it must be between 0 and 1, such as 0.1", t.Delta)
 	case t.MinGroups < 0:
-		return fmt.Errorf("the least number of groups cannot be %d", t.MinGroups)
+		return fmt.Errorf("the minimum number of groups cannot be %d", t.MinGroups)
 	}
 	return nil
 }
@@ -143,24 +143,24 @@ func tried(stairs []stair, t Target) []stair {
 func explain(best Promise, failed *Promise, stairs []stair, t Target) (string, int) {
 	aim := fmt.Sprintf("at most %s wrong in 100 accepted", number(100*(1-t.Precision)))
 	if best.Holds {
-		return fmt.Sprintf("Holds: of %d accepted values of %d %s %d were wrong; with %s %% certainty no more than %s in 100 are.",
+		return fmt.Sprintf("Target met: of %d accepted values from %d %s, %d were wrong; with %s %% confidence, no more than %s in 100 are wrong.",
 			best.Accepted, best.Groups, t.Unit, best.Wrong, number(100*(1-t.Delta)), number(100*best.Bound)), 0
 	}
 	if len(stairs) == 0 {
 		n := max(needed(0, 1-t.Precision, t.Delta), t.MinGroups)
-		return fmt.Sprintf("Nothing is accepted yet: no document has been reviewed. To promise %s, reviews of about %d %s are needed, if every value is right.", aim, n, t.Unit), n
+		return fmt.Sprintf("Nothing is accepted yet: no document has been reviewed. A target of %s requires reviews of about %d %s, if every value is right.", aim, n, t.Unit), n
 	}
 	whole := stairs[len(stairs)-1]
 	least := float64(needed(0, 1-t.Precision, t.Delta)) * float64(whole.Groups) / whole.votes // in groups
 	if more := max(int(math.Ceil(least-1e-9)), t.MinGroups) - whole.Groups; more > 0 {
-		return fmt.Sprintf("Nothing is accepted yet: to promise %s, reviews of at least %d %s are needed, even if every value was right. There are %d: review %d more, or ask for less.",
+		return fmt.Sprintf("Nothing is accepted yet: a target of %s requires reviews of at least %d %s, even if every value is right. There are %d: review %d more, or lower the target.",
 			aim, whole.Groups+more, t.Unit, whole.Groups, more), more
 	}
 	if failed != nil {
-		return fmt.Sprintf("Nothing is accepted: among the surest %d values, of %d %s, %d were wrong, which is too many to promise %s. Review more documents, or ask for less.",
+		return fmt.Sprintf("Nothing is accepted: among the %d most confident values, from %d %s, %d were wrong, which is too many for a target of %s. Review more documents, or lower the target.",
 			failed.Accepted, failed.Groups, t.Unit, failed.Wrong, aim), 0
 	}
-	return fmt.Sprintf("Nothing is accepted: no part of the samples could be tested to promise %s.", aim), 0
+	return fmt.Sprintf("Nothing is accepted: no subset of the samples could be tested against a target of %s.", aim), 0
 }
 
 // number writes a figure with as many digits as it needs, two at most.

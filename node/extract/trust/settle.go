@@ -16,11 +16,11 @@ func Settle(shipped Promise, site []Sample, t Target) Promise {
 	t = t.defaults()
 	here := reach(site, shipped.Threshold, t.Apart)
 	if low := lowerShare(here.against, here.votes, t.Delta); low > 1-t.Precision {
-		own.Why = fmt.Sprintf("Nothing is accepted: on this site's own documents %d of %d values that the shipped threshold accepts were wrong, which refutes its promise. %s", here.Wrong, here.Accepted, own.Why)
+		own.Why = fmt.Sprintf("Nothing is accepted: on your own documents, %d of %d values that the shipped threshold accepts were wrong, so it misses the accuracy target. %s", here.Wrong, here.Accepted, own.Why)
 		return own
 	}
 	shipped.Missing = own.Missing
-	shipped.Why = fmt.Sprintf("The shipped threshold applies until this site's own reviews suffice. On the documents it was set by: %s Here, %d of %d were wrong so far.", shipped.Why, here.Wrong, here.Accepted)
+	shipped.Why = fmt.Sprintf("The shipped threshold applies until you have enough reviews of your own. On the documents used to set it: %s On your documents, %d of %d were wrong so far.", shipped.Why, here.Wrong, here.Accepted)
 	return shipped
 }
 

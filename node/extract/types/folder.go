@@ -20,7 +20,7 @@ func Find(all []doc.Type, name string) (doc.Type, error) {
 		}
 		return doc.Type{}, &doc.Error{
 			Code: doc.NotFound, Detail: doc.DetailUnknownType,
-			Message: fmt.Sprintf("there is no document type %q; there are: %s", name, strings.Join(names, ", ")),
+			Message: fmt.Sprintf("unknown document type %q; available types: %s", name, strings.Join(names, ", ")),
 		}
 	}
 	return all[i], nil

@@ -11,13 +11,13 @@ import (
 
 // withLocaleLabels adds the keywords and field labels of all countries and languages to a built-in document type.
 func withLocaleLabels(t doc.Type) doc.Type {
-	for _, captions := range locale.Captions(t.Name) {
-		t.Keywords = mergeRankedLists(t.Keywords, captions["keywords"])
+	for _, labels := range locale.Captions(t.Name) {
+		t.Keywords = mergeRankedLists(t.Keywords, labels["keywords"])
 		for i := range t.Fields {
 			f := &t.Fields[i]
-			f.Labels = mergeRankedLists(f.Labels, captions[f.Name])
+			f.Labels = mergeRankedLists(f.Labels, labels[f.Name])
 			for k := range f.Columns {
-				f.Columns[k].Labels = mergeRankedLists(f.Columns[k].Labels, captions[f.Name+"."+f.Columns[k].Name])
+				f.Columns[k].Labels = mergeRankedLists(f.Columns[k].Labels, labels[f.Name+"."+f.Columns[k].Name])
 			}
 		}
 	}

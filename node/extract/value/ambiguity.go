@@ -17,7 +17,7 @@ func OrderOf(raw, iso string) int {
 	return 0
 }
 
-// TwoDays reports whether the printed date raw differs when read day first and month first.
+// TwoDays reports whether the printed date raw differs when read day first and month first, as 02/03/2026 does.
 func TwoDays(raw string) bool {
 	day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true})
 	return len(day) > 0 && len(month) > 0 && day[0].Value != month[0].Value
@@ -41,14 +41,15 @@ func DecimalOf(raw, amount string) byte {
 	return 0
 }
 
-// TwoAmounts reports whether raw could differ by a factor of 1,000: it has one separator followed by three digits,
-// and the document's decimal separator is unknown or is that separator.
+// TwoAmounts reports whether the printed amount raw could be read in two ways that differ by a factor of 1,000: it
+// has one separator followed by three digits, and the document's decimal separator in h is unknown or is that
+// separator.
 func TwoAmounts(raw string, h Hints) bool {
 	point, ok := ParseMoney(raw, Hints{Decimal: '.'})
-	comma, also := ParseMoney(raw, Hints{Decimal: ','})
-	if !ok || !also || point.Value == comma.Value {
+	comma, okComma := ParseMoney(raw, Hints{Decimal: ','})
+	if !ok || !okComma || point.Value == comma.Value {
 		return false
 	}
-	now, _ := ParseMoney(raw, h)
-	return h.Decimal == 0 || now.Decimals == 3
+	parsed, _ := ParseMoney(raw, h)
+	return h.Decimal == 0 || parsed.Decimals == 3
 }

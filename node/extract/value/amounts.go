@@ -48,20 +48,21 @@ var (
 	PercentForm = locale.NewPattern(`(\d{1,3}(?: ?[.,] ?\d{1,3})?)\s?(?:%|٪|{-per cent-})`)
 )
 
-// trimSpan trims white space from a span of s and cuts the span at a cell edge, unless a currency sign precedes
-// the edge and none follows it.
+// trimSpan narrows the byte range [start, end) of a possible amount in the row text s and returns the new range.
+// It trims white space and cuts the range at a cell boundary (a tab), unless a currency sign precedes the boundary
+// and none follows it.
 func trimSpan(s string, start, end int) (int, int) {
 	start = end - len(strings.TrimLeft(s[start:end], " \t"))
 	end = start + len(strings.TrimRight(s[start:end], " \t"))
-	before, behind, cut := strings.Cut(s[start:end], "\t")
-	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(behind, " \t"))
+	before, after, cut := strings.Cut(s[start:end], "\t")
+	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(after, " \t"))
 	switch _, sign := currencyOf(before, Hints{}); {
 	case !cut || sign && !unicode.Is(unicode.Sc, first):
 		return start, end
 	case HasDigit(before):
 		return start, start + len(before)
 	}
-	return end - len(behind), end
+	return end - len(after), end
 }
 
 // spacedForm matches an amount that has spaces only next to a currency sign or separator, or between groups of
@@ -74,7 +75,8 @@ func SpacedAmount(s string) bool { return spacedForm.MatchString(strings.Replace
 // CentsForm matches a number with two decimals.
 var CentsForm = pattern.New(`\d[.,]\s?\d\d\b`)
 
-// Hundredths parses a percentage as an integer in hundredths of a percent. It returns 0 if v is not a number.
+// Hundredths parses a decimal number, such as a percentage or an amount, as an integer in hundredths: 1950 for
+// "19.5". It returns 0 if v is not a number.
 func Hundredths(v string) int64 {
 	n, _ := Minor(roundToCents(v))
 	return n

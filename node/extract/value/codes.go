@@ -140,6 +140,8 @@ func IBANHolds(t string) bool {
 // EmailForm matches an e-mail address.
 var EmailForm = pattern.New(`(?i)[a-z0-9][a-z0-9._%+\-]*@[a-z0-9](?:[a-z0-9\-]*[a-z0-9])?(?:\.[a-z0-9\-]+)*\.[a-z]{2,12}`)
 
+// canonicalEmail returns the first e-mail address in s, in lower case and ignoring spaces, or false if there is
+// none.
 func canonicalEmail(s string) (string, bool) {
 	m := EmailForm.FindString(strings.ReplaceAll(norm.NFKC.String(s), " ", ""))
 	return strings.ToLower(m), m != ""
@@ -149,7 +151,7 @@ func canonicalEmail(s string) (string, bool) {
 var phoneForm = pattern.New(`(?:\+|00)?\s?\(?\d[\d\s()./\-–]{5,22}\d`)
 
 // canonicalPhone returns the digits of the telephone number in s, with a leading plus if the number is
-// international.
+// international. It returns false unless the number has 6 to 15 digits.
 func canonicalPhone(s string) (string, bool) {
 	m := strings.Replace(phoneForm.FindString(Tidy(s)), "(0)", "", 1)
 	v, plus := strings.Map(alnumOnly, m), ""

@@ -39,10 +39,10 @@ var dateForms = []dateForm{
 	{pattern.New(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`), "ynd", false},
 }
 
-// strictDate returns the format for day, month and year (or month, day and year) with the separator mark twice and
-// no spaces.
-func strictDate(mark string) dateForm {
-	return dateForm{pattern.New(dayPart + mark + dayPart + mark + yearPart), "dmy", false}
+// strictDate returns the date format for day, month and year (or month, day and year) with the separator pattern
+// sep twice and no spaces.
+func strictDate(sep string) dateForm {
+	return dateForm{pattern.New(dayPart + sep + dayPart + sep + yearPart), "dmy", false}
 }
 
 // noYear matches text that shows the two preceding digits to be a day, a month or a price and not a year: "M5C 1
@@ -122,15 +122,15 @@ func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	return d, d.Value != ""
 }
 
-// isInsideLongerToken reports whether s[start:end] is part of a word or a longer number. A four-digit year may be
-// followed by a time, which OCR attaches to it. If follows is set, the span is one character after another date
-// and is the end of a range.
-func isInsideLongerToken(s string, start, end int, follows bool) bool {
+// isInsideLongerToken reports whether the apparent date s[start:end] is part of a word or a longer number. A
+// four-digit year may be followed by a time, which OCR attaches to it. If endsRange is set, the span is one
+// character after another date, so preceding digits are ignored.
+func isInsideLongerToken(s string, start, end int, endsRange bool) bool {
 	before, _ := utf8.DecodeLastRuneInString(s[:start])
 	if first, _ := utf8.DecodeRuneInString(s[start:]); IsAlnum(before) && unicode.IsLetter(first) {
 		return true // "l. 06.76" in "Tél. 06.76.33.57.67" is not 1 June
 	}
-	if !follows && (IsDigit(before) || strings.ContainsRune("./-", before) && start > 1 && IsDigit(rune(s[start-2]))) {
+	if !endsRange && (IsDigit(before) || strings.ContainsRune("./-", before) && start > 1 && IsDigit(rune(s[start-2]))) {
 		return true
 	}
 	glued := LeadingDigits(s[end:])

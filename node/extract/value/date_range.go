@@ -53,13 +53,14 @@ func CompleteRanges(s string, h Hints, found []DateSpan) []DateSpan {
 	return found
 }
 
-// parseDateInYear parses a date that has no year as a date in the given year. It returns "" on failure.
-func parseDateInYear(half string, year int, h Hints) string {
-	half, mark := strings.TrimRight(half, "."), " "
-	if i := strings.IndexAny(half, "/."); i > 0 && !strings.Contains(half, " ") {
-		mark = half[i : i+1]
+// parseDateInYear parses text, a date without a year such as "Oct 6", as a date in the given year and returns it
+// as YYYY-MM-DD. It returns "" on failure.
+func parseDateInYear(text string, year int, h Hints) string {
+	text, sep := strings.TrimRight(text, "."), " "
+	if i := strings.IndexAny(text, "/."); i > 0 && !strings.Contains(text, " ") {
+		sep = text[i : i+1]
 	}
-	v, _ := canonicalDate(half+mark+strconv.Itoa(year), h)
+	v, _ := canonicalDate(text+sep+strconv.Itoa(year), h)
 	return v
 }
 

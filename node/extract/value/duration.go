@@ -60,6 +60,8 @@ func findDurations(s string) []Found {
 	return out
 }
 
+// canonicalDuration returns the first duration in s as a number and an English unit, such as "3 years", or false
+// if there is none.
 func canonicalDuration(s string) (string, bool) {
 	found := findDurations(Tidy(s))
 	if len(found) == 0 {

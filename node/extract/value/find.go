@@ -19,13 +19,13 @@ func (f Found) overlaps(start, end int) bool { return f.Start < end && start < f
 // finder is the part of a regular expression's API that findFrom needs.
 type finder interface{ FindStringSubmatchIndex(string) []int }
 
-// findFrom returns the submatch indexes of the first match of form in s at or after byte at, relative to all of s,
-// or nil.
-func findFrom(form finder, s string, at int) []int {
-	m := form.FindStringSubmatchIndex(s[at:])
+// findFrom returns the submatch indexes of the first match of re in s at or after the byte offset, relative to all
+// of s, or nil.
+func findFrom(re finder, s string, offset int) []int {
+	m := re.FindStringSubmatchIndex(s[offset:])
 	for i := range m {
 		if m[i] >= 0 {
-			m[i] += at
+			m[i] += offset
 		}
 	}
 	return m

@@ -36,9 +36,10 @@ func WordSet(s string) map[string]bool {
 var spellings = sync.OnceValue(func() []string { return slices.Sorted(maps.Keys(lexicon())) })
 
 // RepairAddress corrects common OCR errors in an address: digits inside words, letters inside codes, split words,
-// and lexicon words with one wrong character. It does not guess. Words in clear, a set of confidently read words
-// normalised with Squash, are not replaced by near matches, because a place name may resemble another word.
-func RepairAddress(s string, clear map[string]bool) string {
+// and common address words with one wrong character. It does not guess. confident is the set of words that OCR
+// read with high confidence, normalised with Squash; they are not replaced by near matches, because a place name
+// may resemble another word.
+func RepairAddress(s string, confident map[string]bool) string {
 	words := strings.Fields(s)
 	var out []string
 	for i := 0; i < len(words); i++ {
@@ -48,7 +49,7 @@ func RepairAddress(s string, clear map[string]bool) string {
 			continue
 		}
 		w := fixZeroInCode(fixDigitsInWord(fixExclamationMark(fixAbbreviation(words[i]))))
-		out = append(out, repairWord(w, clear[Squash(words[i])]))
+		out = append(out, repairWord(w, confident[Squash(words[i])]))
 	}
 	return strings.Join(out, " ")
 }
@@ -77,7 +78,7 @@ var gluedForm = locale.NewPattern(`(?i)(\p{L}{3})({-paired forms})`)
 // RepairName corrects OCR errors in the legal form of a company name and digits inside its words. It does not
 // spell-check the other words, which may be anything.
 func RepairName(s string) string {
-	dotted, meant := legalFormCorrections()
+	dotted, corrections := legalFormCorrections()
 	s = gluedForm.ReplaceAllString(s, "$1 $2")
 	words := strings.Fields(dotted.Replace(spacedInitials.ReplaceAllString(s, "($1$2)")))
 	for _, pair := range locale.Words("paired forms") {
@@ -85,17 +86,17 @@ func RepairName(s string) string {
 		for i := 1; i+1 < len(words); i++ {
 			a, b := upperTrimmed(words[i]), upperTrimmed(words[i+1])
 			near := sharesTwoLetters(a, first) && sharesTwoLetters(b, second)
-			switch whole := strings.HasPrefix(Squash(b), Squash(second)); {
-			case whole && (meant[a] == first || near && b == second && Squash(a) != Squash(first)):
+			switch secondIntact := strings.HasPrefix(Squash(b), Squash(second)); {
+			case secondIntact && (corrections[a] == first || near && b == second && Squash(a) != Squash(first)):
 				words[i] = legalFormInCaseOf(words[i], first)
-			case !whole && near && (a == first || meant[a] == first || meant[b] == second):
+			case !secondIntact && near && (a == first || corrections[a] == first || corrections[b] == second):
 				words[i], words[i+1] = legalFormInCaseOf(words[i], first), legalFormInCaseOf(words[i+1], second)
 			}
 		}
 	}
 	for i, w := range words {
 		words[i] = fixDigitsInWord(w)
-		if legal := meant[upperTrimmed(w)]; i > 0 && i == len(words)-1 && LegalForm.MatchString(legal) {
+		if legal := corrections[upperTrimmed(w)]; i > 0 && i == len(words)-1 && LegalForm.MatchString(legal) {
 			words[i] = legal
 		}
 	}
@@ -127,7 +128,8 @@ func sharesTwoLetters(short, word string) bool {
 	return len(word) == 3 && utf8.RuneCountInString(short) <= 4 && (ordered(0, 1) || ordered(0, 2) || ordered(1, 2))
 }
 
-// joinsToKnown reports whether a and b together form a lexicon word and are not both lexicon words themselves.
+// joinsToKnown reports whether OCR split one common address or company word into a and b: together they form a
+// word of the lexicon, and they are not both such words themselves.
 func joinsToKnown(a, b string) bool {
 	x, y := Squash(a), Squash(b)
 	if len(x) < 2 || len(y) == 0 || len(x)+len(y) < 6 || strings.ContainsAny(a, ".,;:)") {
@@ -151,10 +153,10 @@ const (
 	leastShortened = 7
 )
 
-// repairWord corrects w to the lexicon word that it nearly matches. If clear is set, w was read with high
-// confidence and is corrected only for errors that OCR makes confidently: a doubled letter read once, or l and i
-// confused.
-func repairWord(w string, clear bool) string {
+// repairWord corrects w to the common address or company word that it nearly matches, or returns w unchanged. If
+// confident is set, w was read with high confidence and is corrected only for errors that OCR makes confidently: a
+// doubled letter read once, or l and i confused.
+func repairWord(w string, confident bool) string {
 	form := Squash(w)
 	if len(form) < leastWord || lexicon()[form] || HasDigit(form) {
 		return w
@@ -173,7 +175,7 @@ func repairWord(w string, clear bool) string {
 			return matchCase(w, known)
 		}
 	}
-	if clear || len(near) != 1 { // leave an ambiguous word unchanged
+	if confident || len(near) != 1 { // leave an ambiguous word unchanged
 		return w
 	}
 	return matchCase(w, near[0])
@@ -232,16 +234,16 @@ func fixDigitsInWord(w string) string {
 	return string(rs)
 }
 
-// matchCase returns known in the letter case of w and with the punctuation around w.
-func matchCase(w, known string) string {
+// matchCase returns replacement in the letter case of w and with the punctuation around w.
+func matchCase(w, replacement string) string {
 	core := strings.TrimFunc(w, isNotAlnum)
 	switch {
 	case core == "" || strings.ContainsFunc(core, isNotAlnum): // inner punctuation: two joined words
 		return w
 	case AllUpper(core):
-		known = strings.ToUpper(known)
+		replacement = strings.ToUpper(replacement)
 	case unicode.IsUpper([]rune(core)[0]):
-		known = strings.ToUpper(known[:1]) + known[1:]
+		replacement = strings.ToUpper(replacement[:1]) + replacement[1:]
 	}
-	return strings.Replace(w, core, known, 1)
+	return strings.Replace(w, core, replacement, 1)
 }

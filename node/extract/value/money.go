@@ -107,25 +107,26 @@ var plainMarks = strings.NewReplacer("·", ".", ":", ".", ";", ".", "‚", ",", 
 
 // digitGroups splits a number at its separators and returns the digit groups and the separators. groups is nil if
 // s is not a number. A trailing separator is ignored as sentence punctuation.
-func digitGroups(s string) (groups []string, marks string) {
+func digitGroups(s string) (groups []string, separators string) {
 	if !mostlyDigits(s) {
 		return nil, ""
 	}
 	for s = strings.Map(AsDigit, plainMarks.Replace(strings.TrimSpace(s))); ; {
 		n := LeadingDigits(s)
 		rest := strings.TrimLeft(s[n:], "., '")
-		mark := cmp.Or(strings.Trim(s[n:len(s)-len(rest)], " "), " ")
+		sep := cmp.Or(strings.Trim(s[n:len(s)-len(rest)], " "), " ")
 		switch groups = append(groups, s[:n]); {
-		case len(mark) > 1 || rest != "" && LeadingDigits(rest) == 0:
+		case len(sep) > 1 || rest != "" && LeadingDigits(rest) == 0:
 			return nil, ""
 		case rest == "":
-			return groups, marks
+			return groups, separators
 		}
-		s, marks = rest, marks+mark
+		s, separators = rest, separators+sep
 	}
 }
 
-// Minor parses a canonical amount as an integer in hundredths.
+// Minor parses a canonical amount as an integer in hundredths: 1250 for "12.50". It returns false if value is not
+// a number with a decimal point.
 func Minor(value string) (int64, bool) {
 	n, err := strconv.ParseInt(strings.Replace(value, ".", "", 1), 10, 64)
 	return n, err == nil && strings.Contains(value, ".")

@@ -10,13 +10,13 @@ import (
 // Maps to month numbers from full month names and from sufficient name prefixes, normalised with Squash.
 var months, monthPrefixes = monthTable(false), monthTable(true)
 
-// monthTable returns a lazily built map to month numbers, from name prefixes if begun is set and otherwise from
-// full names.
-func monthTable(begun bool) func() map[string]int {
+// monthTable returns a function that lazily builds a map to month numbers, from name prefixes if prefixes is set
+// and otherwise from full names.
+func monthTable(prefixes bool) func() map[string]int {
 	return lazyLocaleMap(func(e *locale.Entry, to map[string]int) {
 		for i, forms := range e.Months {
 			for _, f := range strings.Fields(forms) {
-				if strings.HasSuffix(f, "-") == begun {
+				if strings.HasSuffix(f, "-") == prefixes {
 					to[Squash(f)] = i + 1
 				}
 			}

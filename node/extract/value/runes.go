@@ -48,8 +48,8 @@ func AllUpper(s string) bool { return s == strings.ToUpper(s) }
 // HasAlnum reports whether s contains a letter or digit.
 func HasAlnum(s string) bool { return strings.ContainsFunc(s, IsAlnum) }
 
-// Swap returns the character of to at the position of r in from, or r if from does not contain r. Both strings
-// must be ASCII.
+// Swap translates a character, like tr(1): if r is the i-th character of from, it returns the i-th character of
+// to, and otherwise r. Both strings must be ASCII.
 func Swap(r rune, from, to string) rune {
 	if i := strings.IndexRune(from, r); i >= 0 {
 		return rune(to[i])
@@ -82,8 +82,8 @@ func Counts(s string) (digits, letters int) {
 	return digits, letters
 }
 
-// Distance returns the Levenshtein distance between a and b, or limit+1 if it exceeds limit. Characters with the
-// same Shape count as equal.
+// Distance returns the Levenshtein distance between a and b, or limit+1 if it exceeds limit. Characters that OCR
+// confuses, such as '0' and 'o', count as equal.
 func Distance(a, b string, limit int) int {
 	var buf [64]int
 	if a == b {
@@ -117,7 +117,8 @@ func substitutionCost(a, b rune) int {
 	return 1
 }
 
-// foldLookalikes applies Shape to every character of s.
+// foldLookalikes replaces the characters in s that OCR confuses with each other, such as '0' and 'o', with one
+// representative letter.
 func foldLookalikes(s string) string { return strings.Map(Shape, s) }
 
 // Shape maps characters that OCR confuses with each other, such as '0' and 'o', to one representative letter.

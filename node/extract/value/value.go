@@ -32,7 +32,8 @@ type Hints struct {
 	Year        int  // the year of most dates in the document
 }
 
-// Proof is the source, and thus the strength, of a hint.
+// Proof is the strength of the evidence for a document's date order or currency in Hints, from a guess to an
+// unambiguous occurrence in the document.
 type Proof uint8
 
 // The kinds of evidence, weakest first.

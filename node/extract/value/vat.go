@@ -73,7 +73,7 @@ func fixVATDigits(t string) string {
 
 // CheckVAT reports whether the check digits of a canonical VAT number are valid. known is false for countries
 // whose algorithm is not implemented.
-func CheckVAT(v string) (holds, known bool) {
+func CheckVAT(v string) (valid, known bool) {
 	if e := vatCountry(v); e != nil {
 		return e.VAT.Holds(v)
 	}
@@ -98,12 +98,12 @@ var vatNames = sync.OnceValue(func() (out []vatName) {
 	return out
 })
 
-// findNumbers returns the VAT numbers that form matches in s, with the country prefix added. It omits numbers with
+// findNumbers returns the VAT numbers that re matches in s, with the country prefix added. It omits numbers with
 // wrong check digits.
-func (n vatName) findNumbers(form *pattern.Pattern, s string) (out []Found) {
-	for _, m := range form.FindAllStringSubmatchIndex(s, -1) {
+func (n vatName) findNumbers(re *pattern.Pattern, s string) (out []Found) {
+	for _, m := range re.FindAllStringSubmatchIndex(s, -1) {
 		v := n.letters + Compact(s[m[2]:m[3]])
-		if holds, known := CheckVAT(v); VATFormed(v) && (holds || !known) {
+		if valid, known := CheckVAT(v); VATFormed(v) && (valid || !known) {
 			out = append(out, Found{v, m[2], m[3]})
 		}
 	}
@@ -118,10 +118,11 @@ func VATsNamed(s string) (out []Found) {
 	return out
 }
 
-// VATsUnder returns cell as a VAT number if caption, the text above it, is a country's label for VAT numbers.
-func VATsUnder(caption, cell string) (out []Found) {
+// VATsUnder returns cell as a VAT number with its country prefix added if label, the text above the cell, is a
+// country's label for VAT numbers.
+func VATsUnder(label, cell string) (out []Found) {
 	for _, n := range vatNames() {
-		if f := n.findNumbers(n.alone, cell); f != nil && n.name.MatchString(caption) {
+		if f := n.findNumbers(n.alone, cell); f != nil && n.name.MatchString(label) {
 			out = append(out, f...)
 		}
 	}
@@ -135,7 +136,7 @@ func TaxedIn(line string) []*locale.Entry {
 	}
 	var out []*locale.Entry
 	for _, f := range append(FindCodes(doc.VATID, line, Hints{}), VATsNamed(line)...) {
-		if holds, _ := CheckVAT(f.Value); holds {
+		if valid, _ := CheckVAT(f.Value); valid {
 			out = append(out, vatCountry(f.Value))
 		}
 	}

@@ -90,7 +90,7 @@ func smallReliability(r Reliability) template.HTML {
 // coverageChart draws the share of right ones against the share of labelled fields
 // that are accepted, surest first.
 func coverageChart(points []Point) template.HTML {
-	d := draw(chartW, chartH, "Precision of the surest fields against their share")
+	d := draw(chartW, chartH, "Precision of the most confident fields against coverage")
 	low := 1.0
 	for _, p := range points {
 		if p.Fields >= 10 { // the first few jump
@@ -133,14 +133,14 @@ func coverageChart(points []Point) template.HTML {
 // costChart draws the errors let through against the fields to look at, a dot a
 // threshold.
 func costChart(costs []Cost) template.HTML {
-	d := draw(chartW, chartH, "Errors let through against fields to look at")
+	d := draw(chartW, chartH, "Undetected errors against fields to review")
 	reviews, errors := 0, 0
 	for _, c := range costs {
 		reviews, errors = max(reviews, c.Review), max(errors, c.Errors)
 	}
 	xs, ys := scale(float64(reviews), 5), scale(float64(errors), 5)
 	p := &plot{d, 48, 24, chartW - 22, chartH - 40, 0, xs[len(xs)-1], 0, ys[len(ys)-1]}
-	p.axes(xs, ys, whole, whole, "fields to look at", "errors let through")
+	p.axes(xs, ys, whole, whole, "fields to review", "undetected errors")
 	var at []float64
 	for _, c := range costs {
 		at = append(at, p.x(float64(c.Review)), p.y(float64(c.Errors)))
@@ -149,7 +149,7 @@ func costChart(costs []Cost) template.HTML {
 	lastX, lastY := math.Inf(-1), math.Inf(-1)
 	for _, c := range costs {
 		x, y := p.x(float64(c.Review)), p.y(float64(c.Errors))
-		p.dot("f-accent", x, y, 4, fmt.Sprintf("threshold %s: %d to look at, %d errors let through", short(c.Threshold), c.Review, c.Errors))
+		p.dot("f-accent", x, y, 4, fmt.Sprintf("threshold %s: %d to review, %d undetected errors", short(c.Threshold), c.Review, c.Errors))
 		if math.Hypot(x-lastX, y-lastY) > 34 { // names that would touch are left out
 			anchor, dx := "start", 8.0
 			if x > p.right-50 {

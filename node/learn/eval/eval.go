@@ -57,7 +57,7 @@ const maxLine = 16 << 20
 func Load(dir string) ([]Case, error) {
 	b, err := os.ReadFile(filepath.Join(dir, LabelFile))
 	if os.IsNotExist(err) {
-		return nil, doc.Errorf(doc.NotFound, "%s holds no %s: a labelled folder has one, with a JSON object a line: id, file, fields", dir, LabelFile)
+		return nil, doc.Errorf(doc.NotFound, "%s contains no %s: a labelled folder needs one, with one JSON object per line: id, file, fields", dir, LabelFile)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read labels: %w", err)
@@ -76,7 +76,7 @@ func Load(dir string) ([]Case, error) {
 			return nil, doc.Errorf(doc.Invalid, "%s line %d: %w", LabelFile, n, err)
 		}
 		if before := seen[c.ID]; before > 0 {
-			return nil, doc.Errorf(doc.Invalid, "%s line %d: id %q stands in line %d already", LabelFile, n, c.ID, before)
+			return nil, doc.Errorf(doc.Invalid, "%s line %d: id %q already occurs on line %d", LabelFile, n, c.ID, before)
 		}
 		seen[c.ID], c.Line = n, n
 		out = append(out, c)
@@ -85,7 +85,7 @@ func Load(dir string) ([]Case, error) {
 		return nil, doc.Errorf(doc.Invalid, "%s: %w", LabelFile, err)
 	}
 	if len(out) == 0 {
-		return nil, doc.Errorf(doc.Invalid, "%s is empty: it holds a JSON object a line: id, file, fields", LabelFile)
+		return nil, doc.Errorf(doc.Invalid, "%s is empty: it must contain one JSON object per line: id, file, fields", LabelFile)
 	}
 	return out, nil
 }
@@ -94,10 +94,10 @@ func Load(dir string) ([]Case, error) {
 func caseOf(dir string, line []byte) (Case, error) {
 	var r record
 	if err := json.Unmarshal(line, &r); err != nil {
-		return Case{}, fmt.Errorf("each line is a JSON object with id, file and fields, and this is none: %w", err)
+		return Case{}, fmt.Errorf("the line is not a JSON object with id, file and fields: %w", err)
 	}
 	if name, twice := repeatedName(line); twice {
-		return Case{}, fmt.Errorf("the name %q stands twice in one object, and only one of them can be meant", name)
+		return Case{}, fmt.Errorf("the key %q occurs twice in one object", name)
 	}
 	if r.ID == "" {
 		return Case{}, fmt.Errorf("there is no id")
@@ -120,11 +120,11 @@ func caseOf(dir string, line []byte) (Case, error) {
 // below gives the path of a file that a record names, which must be there.
 func below(dir, key, name string) (string, error) {
 	if !filepath.IsLocal(name) {
-		return "", fmt.Errorf("%s %q is not below the folder", key, name)
+		return "", fmt.Errorf("%s %q is outside the folder", key, name)
 	}
 	path := filepath.Join(dir, name)
 	if info, err := os.Stat(path); err != nil || info.IsDir() {
-		return "", fmt.Errorf("%s %q is not there, or is no file", key, name)
+		return "", fmt.Errorf("%s %q does not exist or is not a file", key, name)
 	}
 	return path, nil
 }

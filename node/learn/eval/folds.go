@@ -42,7 +42,7 @@ func Saying(only string) (func(Case) bool, error) {
 	}
 	member, value, ok := strings.Cut(only, "=")
 	if !ok || member == "" || groupKey(value) == "" {
-		return nil, doc.Errorf(doc.Invalid, "%q names no documents: give a member of the records and what it says, as layout=letter", only)
+		return nil, doc.Errorf(doc.Invalid, "invalid document filter %q: use a key of the label records and its value, such as layout=letter", only)
 	}
 	of := GroupBy(member)
 	return func(c Case) bool { return of(c) == groupKey(value) }, nil
@@ -81,13 +81,13 @@ func Folds(cases []Case, k int, seed uint64, groupOf func(Case) string) ([][]int
 	}
 	switch {
 	case k < 2:
-		return nil, doc.Errorf(doc.Invalid, "%d folds: two are the least, one to train and one to test", k)
+		return nil, doc.Errorf(doc.Invalid, "%d folds: at least two are required, one to train and one to test", k)
 	case known == 0:
-		return nil, doc.Errorf(doc.Invalid, "no vendor is known for any of %d cases, so folds cannot be kept apart by vendor: name what stands for one, or part by document", len(cases))
+		return nil, doc.Errorf(doc.Invalid, "none of the %d cases has a known vendor, so folds cannot be split by vendor: specify what identifies the vendor, or split by document", len(cases))
 	case len(members) == 1:
-		return nil, doc.Errorf(doc.Invalid, "all %d cases are of one vendor: what is learned from a vendor says nothing about others; add documents of at least %d vendors", len(cases), k)
+		return nil, doc.Errorf(doc.Invalid, "all %d cases are from one vendor, so accuracy on other vendors cannot be estimated; add documents from at least %d vendors", len(cases), k)
 	case len(members) < k:
-		return nil, doc.Errorf(doc.Invalid, "%d vendors cannot be parted into %d folds: add documents of other vendors, or take fewer folds", len(members), k)
+		return nil, doc.Errorf(doc.Invalid, "%d vendors cannot be split into %d folds: add documents from other vendors, or use fewer folds", len(members), k)
 	}
 	names := make([]string, 0, len(members))
 	for g := range members {
@@ -117,7 +117,7 @@ func Folds(cases []Case, k int, seed uint64, groupOf func(Case) string) ([][]int
 // for the figure on vendors that are known.
 func RandomFolds(n, k int, seed uint64) ([][]int, error) {
 	if k < 2 || n < k {
-		return nil, doc.Errorf(doc.Invalid, "%d cases cannot be parted into %d folds", n, k)
+		return nil, doc.Errorf(doc.Invalid, "%d cases cannot be split into %d folds", n, k)
 	}
 	rng := rand.New(rand.NewPCG(seed, seed))
 	folds := make([][]int, k)

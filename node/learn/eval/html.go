@@ -244,7 +244,7 @@ func region(m Miss) (page int, part doc.Box) {
 // overlay draws the boxes of a miss over the picture of a part of its page.
 func overlay(m Miss, page int, jpeg []byte, part doc.Box) template.HTML {
 	w, h := float64(part.W()), float64(part.H())
-	d := draw(w, h, "The place on page "+fmt.Sprint(page)+" of "+m.ID)
+	d := draw(w, h, "The location on page "+fmt.Sprint(page)+" of "+m.ID)
 	fmt.Fprintf(d, `<image width="%s" height="%s" preserveAspectRatio="none" href="data:image/jpeg;base64,%s"/>`, num(w), num(h), base64.StdEncoding.EncodeToString(jpeg))
 	around := math.Max(2, w/250)
 	box := func(class string, b *doc.Box, at int) {

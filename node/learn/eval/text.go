@@ -50,9 +50,9 @@ func (p Part) writeText(b *strings.Builder) {
 		fmt.Fprintf(b, "coverage at %.0f %% precision: %.3f (%d fields, confidence from %.3f)\n", 100*c.Precision, c.Share, c.Fields, c.Threshold)
 	}
 	fmt.Fprintf(b, "calibration error (ECE): %.3f\n", p.ECE)
-	fmt.Fprintf(b, "documents that need nobody: %d of %d\n", p.StraightThrough, p.Of)
+	fmt.Fprintf(b, "straight-through documents: %d of %d\n", p.StraightThrough, p.Of)
 	if n := p.StraightThrough; n > 0 {
-		fmt.Fprintf(b, "of these with a wrong value that is needed: %d, at most %.1f in 100 with 95 %% confidence\n", p.WrongAlone, 100*(1-Lower(n-p.WrongAlone, n)))
+		fmt.Fprintf(b, "of these with a wrong required value: %d, at most %.1f in 100 with 95 %% confidence\n", p.WrongAlone, 100*(1-Lower(n-p.WrongAlone, n)))
 	}
 	fmt.Fprintf(b, "accepted: %d, of these wrong (silent errors): %d", p.Accepted, p.SilentErrors)
 	if p.Accepted > 0 {
@@ -67,7 +67,7 @@ func (r Report) writeMisses(b *strings.Builder, misses int) {
 		fmt.Fprintf(b, "not read: %s: %s (%s)\n", f.ID, f.Error, f.Link)
 	}
 	if n := len(r.Doubts); n > 0 {
-		fmt.Fprintf(b, "%d labels whose value is not found on the document (doubts); they count as they stand\n", n)
+		fmt.Fprintf(b, "%d suspect labels whose value is not found on the document; they are scored unchanged\n", n)
 	}
 	shown := r.Misses
 	if misses >= 0 && len(shown) > misses {
@@ -76,7 +76,7 @@ func (r Report) writeMisses(b *strings.Builder, misses int) {
 	for _, m := range shown {
 		doubt := ""
 		if m.Doubt {
-			doubt = "label in doubt, "
+			doubt = "suspect label, "
 		}
 		fmt.Fprintf(b, "miss: %s %s: %slabel %q, got %q (%.2f) %s\n", m.ID, m.Field, doubt, m.Label, m.Got, m.Confidence, m.Link)
 	}
@@ -106,7 +106,7 @@ func (c Comparison) writeText(b *strings.Builder) {
 	_ = tw.Flush() // a strings.Builder takes everything
 	fmt.Fprintf(b, "\nECE %.3f, now %.3f; accepted %d, now %d; silent errors %d, now %d\n", c.ECE[0], c.ECE[1], c.Accepted[0], c.Accepted[1], c.SilentErrors[0], c.SilentErrors[1])
 	if c.StraightThrough[0] >= 0 {
-		fmt.Fprintf(b, "documents that need nobody %d, now %d\n", c.StraightThrough[0], c.StraightThrough[1])
+		fmt.Fprintf(b, "straight-through documents %d, now %d\n", c.StraightThrough[0], c.StraightThrough[1])
 	}
 	if c.CER[0] > 0 && c.CER[1] > 0 {
 		fmt.Fprintf(b, "character error %.2f %%, now %.2f %%\n", 100*c.CER[0], 100*c.CER[1])

@@ -29,7 +29,7 @@ func writeResults(path string, outcomes []eval.Outcome) error {
 			line.Result = &res
 		}
 		if err := enc.Encode(line); err != nil {
-			return fmt.Errorf("write the answers: %w", err)
+			return fmt.Errorf("write results: %w", err)
 		}
 	}
 	return durable.WriteFile(path, &b)

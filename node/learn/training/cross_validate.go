@@ -12,14 +12,15 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// runCases extracts the cases with the configured models, or cross-validates if o.Folds is positive.
+// runCases extracts the labelled test documents in all with the configured models, or cross-validates on them if
+// o.Folds is positive.
 func (o EvalOptions) runCases(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input) ([]eval.Outcome, error) {
 	run := eval.RunOptions{Workers: reader.Workers(o.Workers), Progress: o.Progress}
 	if o.Folds > 0 {
 		return o.crossValidate(ctx, all, r, in, run)
 	}
 	if o.Confirm > 0 {
-		return nil, doc.Errorf(doc.Invalid, "what one confirmed document brings is measured on vendors held back: say --folds too")
+		return nil, doc.Errorf(doc.Invalid, "measuring the effect of a confirmed document needs held-out vendors: specify --folds too")
 	}
 	out := eval.Run(ctx, all, labelledReader(r, in), run)
 	return out, context.Cause(ctx)
@@ -29,7 +30,7 @@ func (o EvalOptions) runCases(ctx context.Context, all []eval.Case, r *reader.Re
 func (o EvalOptions) crossValidate(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input, run eval.RunOptions) ([]eval.Outcome, error) {
 	types, err := in.Asked()
 	if err != nil || len(types) != 1 {
-		return nil, doc.Errorf(doc.Invalid, "what is trained is one document type: name it with --type")
+		return nil, doc.Errorf(doc.Invalid, "training needs exactly one document type: specify it with --type")
 	}
 	cases, transcripts := separateTranscripts(all)
 	vendor := vendorFunc(o.Group)
@@ -42,7 +43,7 @@ func (o EvalOptions) crossValidate(ctx context.Context, all []eval.Case, r *read
 	}
 	others := sameVendorCases(cases, o.Confirm, vendor)
 	if o.Confirm > 0 && len(others) == 0 {
-		return nil, doc.Errorf(doc.Invalid, "no vendor has %d documents or more: confirm fewer, or name with --group what stands for a vendor", o.Confirm+1)
+		return nil, doc.Errorf(doc.Invalid, "no vendor has %d documents or more: confirm fewer, or use --group to name the field that identifies a vendor", o.Confirm+1)
 	}
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
@@ -100,13 +101,13 @@ func separateTranscripts(all []eval.Case) (cases, transcripts []eval.Case) {
 	return cases, transcripts
 }
 
-// vendorFunc returns a function that identifies a case's supplier: by the record field or label named member, or
-// by eval.Vendor if member is empty.
-func vendorFunc(member string) func(eval.Case) string {
-	if member == "" {
+// vendorFunc returns a function that identifies a test case's supplier: by the record field or label named
+// groupBy, or by eval.Vendor if groupBy is empty.
+func vendorFunc(groupBy string) func(eval.Case) string {
+	if groupBy == "" {
 		return eval.Vendor
 	}
-	return eval.GroupBy(member)
+	return eval.GroupBy(groupBy)
 }
 
 // vendorFromPages returns a function that identifies a case's supplier from its page text in read.
@@ -123,12 +124,12 @@ func vendorFromPages(read []eval.Outcome) func(eval.Case) string {
 // excludeHeldOut returns the transcripts that may be used for training together with train: those whose supplier
 // is not held out.
 func excludeHeldOut(transcripts, cases, train []eval.Case, vendor func(eval.Case) string) []eval.Case {
-	held := map[string]bool{}
+	heldOut := map[string]bool{}
 	for _, c := range cases {
-		held[vendor(c)] = true
+		heldOut[vendor(c)] = true
 	}
 	for _, c := range train {
-		delete(held, vendor(c))
+		delete(heldOut, vendor(c))
 	}
-	return slices.DeleteFunc(slices.Clone(transcripts), func(c eval.Case) bool { return held[vendor(c)] })
+	return slices.DeleteFunc(slices.Clone(transcripts), func(c eval.Case) bool { return heldOut[vendor(c)] })
 }

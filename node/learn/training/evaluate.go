@@ -68,30 +68,30 @@ type cellMatchers = []func(cell doc.Field, label string) bool
 
 // Evaluate extracts every labelled document in dir and scores the results against the labels.
 func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Report, err error) {
-	all, err := types.WithFolder(o.TypesDir)
+	docTypes, err := types.WithFolder(o.TypesDir)
 	if err != nil {
 		return report, err
 	}
-	counted, err := eval.Saying(o.Only)
+	isScored, err := eval.Saying(o.Only)
 	if err != nil {
 		return report, err
 	}
-	cases, err := o.loadCases(dir, counted)
+	cases, err := o.loadCases(dir, isScored)
 	if err != nil {
 		return report, err
 	}
-	earlier, err := loadBaselineReport(o.Compare)
+	baseline, err := loadBaselineReport(o.Compare)
 	if err != nil {
 		return report, err
 	}
 	if err := o.checkOutputs(); err != nil {
 		return report, err
 	}
-	at, err := o.SiteFiles.Open(nil)
+	tenant, err := o.SiteFiles.Open(nil)
 	if err != nil {
 		return report, err
 	}
-	known, err := reader.Knowledge(o.Model)
+	knowledge, err := reader.Knowledge(o.Model)
 	if err != nil {
 		return report, err
 	}
@@ -100,7 +100,7 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 		return report, err
 	}
 	defer func() { err = errors.Join(err, r.Close()) }()
-	in := extract.Input{Question: extract.Question{Type: o.Type, Types: all, Knowledge: known, Site: at}, PictureOnly: o.Rasterise, Whole: true} // a labelled file is one document
+	in := extract.Input{Question: extract.Question{Type: o.Type, Types: docTypes, Knowledge: knowledge, Site: tenant}, PictureOnly: o.Rasterise, Whole: true} // a labelled file is one document
 	outcomes, err := o.runCases(ctx, cases, r, in)
 	if err != nil {
 		return report, fmt.Errorf("evaluate: %w", err)
@@ -110,10 +110,10 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 			return report, err
 		}
 	}
-	cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !counted(c) }) // outcomes without a case are not scored
-	report = eval.Score(cases, outcomes, eval.Options{Types: all, Form: value.CompareForm, Rows: rowRules})
-	if earlier != nil {
-		c, err := eval.Compare(*earlier, report)
+	cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !isScored(c) }) // outcomes without a case are not scored
+	report = eval.Score(cases, outcomes, eval.Options{Types: docTypes, Form: value.CompareForm, Rows: rowRules})
+	if baseline != nil {
+		c, err := eval.Compare(*baseline, report)
 		if err != nil {
 			return report, err
 		}
@@ -125,18 +125,18 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	return report, nil
 }
 
-// loadCases returns the labelled documents in dir to process. For cross-validation this includes those that are
-// used for training but not scored.
-func (o EvalOptions) loadCases(dir string, counted func(eval.Case) bool) ([]eval.Case, error) {
+// loadCases returns the labelled documents in dir to process. isScored selects those to score; for
+// cross-validation the others are returned too, as training data.
+func (o EvalOptions) loadCases(dir string, isScored func(eval.Case) bool) ([]eval.Case, error) {
 	cases, err := eval.Load(dir)
 	if err != nil {
 		return nil, err
 	}
 	if o.Folds == 0 {
-		cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !counted(c) })
+		cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !isScored(c) })
 	}
-	if o.Only != "" && !slices.ContainsFunc(cases, counted) {
-		return nil, doc.Errorf(doc.NotFound, "no document of %s says %s", dir, o.Only)
+	if o.Only != "" && !slices.ContainsFunc(cases, isScored) {
+		return nil, doc.Errorf(doc.NotFound, "no document in %s matches %s", dir, o.Only)
 	}
 	if o.Limit > 0 {
 		cases = cases[:min(o.Limit, len(cases))]
@@ -151,7 +151,7 @@ func (o EvalOptions) checkOutputs() error {
 			continue
 		}
 		if info, err := os.Stat(filepath.Dir(file)); err != nil || !info.IsDir() {
-			return doc.Errorf(doc.Invalid, "%s cannot be written: there is no such folder", file)
+			return doc.Errorf(doc.Invalid, "cannot write %s: the directory does not exist", file)
 		}
 	}
 	return nil
@@ -164,7 +164,7 @@ func loadBaselineReport(path string) (*eval.Report, error) {
 	}
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, doc.Errorf(doc.NotFound, "open the earlier report: %w", err)
+		return nil, doc.Errorf(doc.NotFound, "open baseline report: %w", err)
 	}
 	defer f.Close()
 	r, err := eval.LoadReport(f)

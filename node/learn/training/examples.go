@@ -19,19 +19,20 @@ type exampleBuilder struct {
 	answers  map[string]eval.Answer // results so far, by case ID
 }
 
-// buildExamples returns a training example for each case, and for each transcript that has text.
+// buildExamples returns a training example for each labelled document in cases, reading it if necessary, and for
+// each of transcripts (cases that supply ground-truth text instead of a file) that has text.
 func (m *exampleBuilder) buildExamples(ctx context.Context, cases, transcripts []eval.Case) ([]lesson.Lesson, error) {
-	var lessons []lesson.Lesson
+	var examples []lesson.Lesson
 	for _, c := range cases {
 		a, ok := m.answers[c.ID]
 		if !ok {
 			var err error
 			if a, err = m.read(ctx, c); err != nil {
-				return nil, doc.Errorf(doc.CodeOf(err), "document %s cannot be learned from: %w", c.ID, err)
+				return nil, doc.Errorf(doc.CodeOf(err), "cannot train on document %s: %w", c.ID, err)
 			}
 			m.answers[c.ID] = a
 		}
-		lessons = append(lessons, m.newExample(c, a.Reading))
+		examples = append(examples, m.newExample(c, a.Reading))
 	}
 	for _, c := range transcripts {
 		words, err := eval.Transcript(c)
@@ -41,10 +42,10 @@ func (m *exampleBuilder) buildExamples(ctx context.Context, cases, transcripts [
 		if words != nil {
 			l := m.newExample(c, *words)
 			l.Transcript = true
-			lessons = append(lessons, l)
+			examples = append(examples, l)
 		}
 	}
-	return lessons, nil
+	return examples, nil
 }
 
 // newExample returns the training example for a case with the given page text. If the case names no supplier, the

@@ -17,11 +17,11 @@ import (
 // ReadLabelled reads the documents of a labelled directory as Evaluate does, and passes their page text to emit in
 // label order. Documents that are unreadable or contain other documents are skipped.
 func ReadLabelled(ctx context.Context, dir string, o EvalOptions, emit func(eval.Case, doc.Reading) error) error {
-	counted, err := eval.Saying(o.Only)
+	isScored, err := eval.Saying(o.Only)
 	if err != nil {
 		return err
 	}
-	cases, err := o.loadCases(dir, counted)
+	cases, err := o.loadCases(dir, isScored)
 	if err != nil {
 		return err
 	}

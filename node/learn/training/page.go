@@ -23,7 +23,7 @@ import (
 func (o EvalOptions) writePage(ctx context.Context, report eval.Report, dir string, crops *pageCrops) error {
 	how := "as sent"
 	if o.Rasterise {
-		how = "read by their pictures"
+		how = "read from page images"
 	}
 	if o.Type != "" {
 		how = "as " + o.Type + ", " + how
@@ -96,14 +96,14 @@ func (c *pageCrops) picture(ctx context.Context, id string, page int, region doc
 	}
 	shown := image.Rect(region[0], region[1], region[2], region[3]).Intersect(image.Rect(0, 0, size.Width, size.Height))
 	if shown.Empty() {
-		return nil, doc.Box{}, doc.Errorf(doc.NotFound, "the place is not on page %d of document %s", page, id)
+		return nil, doc.Box{}, doc.Errorf(doc.NotFound, "the region is not on page %d of document %s", page, id)
 	}
 	from := image.Rect(shown.Min.X*b.Dx()/size.Width, shown.Min.Y*b.Dy()/size.Height, shown.Max.X*b.Dx()/size.Width, shown.Max.Y*b.Dy()/size.Height)
 	part := image.NewRGBA(image.Rect(0, 0, from.Dx(), from.Dy()))
 	draw.Draw(part, part.Bounds(), c.img, from.Min.Add(b.Min), draw.Src)
 	var out bytes.Buffer
 	if err := jpeg.Encode(&out, decode.Thumb(part, cropWidth), &jpeg.Options{Quality: cropQuality}); err != nil {
-		return nil, doc.Box{}, fmt.Errorf("cut a picture: %w", err)
+		return nil, doc.Box{}, fmt.Errorf("encode cropped image: %w", err)
 	}
 	return out.Bytes(), doc.Box{shown.Min.X, shown.Min.Y, shown.Max.X, shown.Max.Y}, nil
 }
@@ -112,12 +112,12 @@ func (c *pageCrops) picture(ctx context.Context, id string, page int, region doc
 func (c *pageCrops) paint(ctx context.Context, path string, page, turned int) (image.Image, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, fmt.Errorf("paint page: %w", err)
+		return nil, fmt.Errorf("render page: %w", err)
 	}
 	defer f.Close()
 	info, err := f.Stat()
 	if err != nil {
-		return nil, fmt.Errorf("paint page: %w", err)
+		return nil, fmt.Errorf("render page: %w", err)
 	}
 	in := c.in
 	in.Name, in.R, in.Size = path, f, info.Size()
@@ -127,7 +127,7 @@ func (c *pageCrops) paint(ctx context.Context, path string, page, turned int) (i
 	}
 	img, err := jpeg.Decode(bytes.NewReader(b))
 	if err != nil {
-		return nil, fmt.Errorf("paint page: %w", err)
+		return nil, fmt.Errorf("render page: %w", err)
 	}
 	return img, nil
 }

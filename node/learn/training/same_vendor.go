@@ -30,8 +30,8 @@ func sameVendorCases(cases []eval.Case, n int, vendor func(eval.Case) string) ma
 	return out
 }
 
-// readerWithMemory returns an eval.Read that extracts each case with a supplier memory built from its cases in
-// confirmed.
+// readerWithMemory returns an eval.Read that extracts each labelled document as if a user had already confirmed
+// other documents from its supplier. confirmed lists those documents by case ID.
 func (m *exampleBuilder) readerWithMemory(r *reader.Reader, in extract.Input, confirmed map[string][]eval.Case) eval.Read {
 	var mu sync.Mutex
 	memoryFor := func(ctx context.Context, c eval.Case) (*lesson.Memory, error) {

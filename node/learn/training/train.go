@@ -96,11 +96,11 @@ func (o TrainOptions) loadExamples(ctx context.Context, r *reader.Reader, t doc.
 			answers[x.ID] = x.Answer
 		}
 	}
-	maker := exampleBuilder{
+	builder := exampleBuilder{
 		docType: t, labelled: labelledFields(t, all), vendor: vendorFunc(o.Group), answers: answers,
 		read: func(context.Context, eval.Case) (eval.Answer, error) { // every case has already been attempted
-			return eval.Answer{}, doc.Errorf(doc.Invalid, "it could not be read")
+			return eval.Answer{}, doc.Errorf(doc.Invalid, "the document could not be read")
 		},
 	}
-	return maker.buildExamples(ctx, cases, transcripts)
+	return builder.buildExamples(ctx, cases, transcripts)
 }

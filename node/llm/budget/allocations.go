@@ -33,26 +33,28 @@ func (b allocations) period(c doc.CloudCap) string {
 	return b.Day
 }
 
-// limitKey returns the table's key for the limit c in the current period. The key excludes the amount, so that
-// spending still counts after the limit is changed.
+// limitKey returns the allocation table's key for the spending limit c in the current day or month. The key
+// excludes the amount, so that spending still counts after the limit is changed.
 func (b allocations) limitKey(c doc.CloudCap) string {
 	return b.period(c) + "|" + c.Type + "|" + c.Source
 }
 
-// totalAllocated returns the sum of all nodes' allocations under a limit.
-func (b allocations) totalAllocated(name string) (sum int64) {
-	for _, n := range b.Drawn[name] {
-		sum += n
+// totalAllocated returns the sum of all nodes' allocations under the spending limit with the given key, in
+// millionths of the currency unit.
+func (b allocations) totalAllocated(key string) (total int64) {
+	for _, n := range b.Drawn[key] {
+		total += n
 	}
-	return sum
+	return total
 }
 
-// setAllocation sets a node's allocation under the limit with the key name.
-func (b allocations) setAllocation(name, member string, n int64) {
-	if b.Drawn[name] == nil {
-		b.Drawn[name] = map[string]int64{}
+// setAllocation sets the amount that a node may spend under the spending limit with the given key, in millionths
+// of the currency unit.
+func (b allocations) setAllocation(key, nodeID string, micros int64) {
+	if b.Drawn[key] == nil {
+		b.Drawn[key] = map[string]int64{}
 	}
-	b.Drawn[name][member] = n
+	b.Drawn[key][nodeID] = micros
 }
 
 func utcDate(t time.Time) string { return t.UTC().Format(time.DateOnly) }
@@ -68,9 +70,10 @@ func (b *allocations) advanceDay(today string) bool {
 	return true
 }
 
-// isExpired reports whether the period of the limit with the key name ended before the table's day.
-func (b allocations) isExpired(name string) bool {
-	period, _, _ := strings.Cut(name, "|")
+// isExpired reports whether the spending limit with the given key belongs to a day or month before the table's
+// current day.
+func (b allocations) isExpired(key string) bool {
+	period, _, _ := strings.Cut(key, "|")
 	return period < b.Day[:min(len(b.Day), len(period))]
 }
 
@@ -92,7 +95,7 @@ func (p *Budget) loadAllocations() (allocations, uint64, error) {
 		return b, version, nil
 	}
 	if err := json.Unmarshal(raw, &b); err != nil {
-		return b, version, fmt.Errorf("read what was drawn: %w", err)
+		return b, version, fmt.Errorf("decode budget allocations: %w", err)
 	}
 	if b.Drawn == nil {
 		b.Drawn = map[string]map[string]int64{}

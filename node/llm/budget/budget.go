@@ -65,7 +65,7 @@ func New(cfg Config) *Budget {
 func (p *Budget) Resume(account []byte) error {
 	a := Account{}
 	if err := json.Unmarshal(account, &a); err != nil {
-		return fmt.Errorf("read what was spent: %w", err)
+		return fmt.Errorf("decode saved spending: %w", err)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -73,13 +73,14 @@ func (p *Budget) Resume(account []byte) error {
 	return nil
 }
 
-// Account returns this node's spending and reservations as JSON, to be stored beside the ledger.
+// Account returns this node's spending and reservations as JSON. The caller stores it beside the egress log and
+// passes it to Resume after a restart.
 func (p *Budget) Account() []byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	raw, err := json.Marshal(p.spent)
 	if err != nil {
-		panic("spend: an account does not marshal: " + err.Error()) // strings and numbers always marshal
+		panic("budget: cannot marshal account: " + err.Error()) // strings and numbers always marshal
 	}
 	return raw
 }
@@ -105,10 +106,10 @@ func (h *reservation) commitCost(micros int64) {
 	})
 }
 
-// Reserve reserves micros under every limit that applies to a request, or returns an error that names the
-// exhausted limit and when it resets. Call settle once with the actual cost; until then the whole reservation
-// counts as spent.
-func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (settle func(micros int64), err error) {
+// Reserve reserves micros (millionths of the currency unit) under every spending limit in caps that applies to an
+// LLM request for docType and source. If a limit is exhausted, the error names it and when it resets. Call commit
+// once with the actual cost; until then the whole reservation counts as spent.
+func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (commit func(micros int64), err error) {
 	h, err := p.reserve(ctx, caps, docType, source, micros)
 	if err != nil {
 		return nil, err
@@ -122,26 +123,26 @@ func (p *Budget) reserve(ctx context.Context, caps doc.CloudCaps, docType, sourc
 	if micros == 0 {
 		return &reservation{p: p}, nil
 	}
-	var mine doc.CloudCaps
-	total := false
+	var applicable doc.CloudCaps
+	hasOverall := false
 	for _, c := range caps {
 		if (c.Type == "" || c.Type == docType) && (c.Source == "" || c.Source == source) {
-			mine = append(mine, c)
-			total = total || (c.Type == "" && c.Source == "")
+			applicable = append(applicable, c)
+			hasOverall = hasOverall || (c.Type == "" && c.Source == "")
 		}
 	}
-	if !total {
+	if !hasOverall {
 		return nil, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap,
-			Message: "no cap is set for all questions together: set one with recto cloud caps, as in recto cloud caps month=10"}
+			Message: "no overall spending limit is set for LLM requests: set one with recto llm caps, for example recto llm caps month=10"}
 	}
-	mine = withTrackingLimits(mine)
-	done, err := p.lockAllocation(ctx)
+	applicable = withTrackingLimits(applicable)
+	unlock, err := p.lockAllocation(ctx)
 	if err != nil {
 		return nil, err
 	}
-	defer done()
+	defer unlock()
 	for {
-		h, err := p.tryReserve(ctx, mine, micros)
+		h, err := p.tryReserve(ctx, applicable, micros)
 		if doc.CodeOf(err) != doc.Conflict {
 			return h, err
 		}
@@ -151,8 +152,9 @@ func (p *Budget) reserve(ctx context.Context, caps doc.CloudCaps, docType, sourc
 	}
 }
 
-// lockAllocation waits for the exclusive right to change this node's allocation. Calling done releases it.
-func (p *Budget) lockAllocation(ctx context.Context) (done func(), err error) {
+// lockAllocation waits for the exclusive right to change this node's share of the budget. Calling unlock releases
+// it.
+func (p *Budget) lockAllocation(ctx context.Context) (unlock func(), err error) {
 	select {
 	case p.allocating <- struct{}{}:
 		return func() { <-p.allocating }, nil
@@ -184,7 +186,7 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int6
 	if !enough {
 		raw, err := json.Marshal(b)
 		if err != nil {
-			return nil, fmt.Errorf("draw money: %w", err)
+			return nil, fmt.Errorf("encode budget allocations: %w", err)
 		}
 		p.mu.Unlock() // requests in flight may finish in the meantime
 		err = p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
@@ -200,33 +202,34 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int6
 	return h, nil
 }
 
-// extendAllocation reports whether this node's allocation already covers micros more. If not, it increases the
-// allocation in b, which the caller must then store. It returns an error if a limit is exhausted.
-func (p *Budget) extendAllocation(b allocations, caps doc.CloudCaps, micros int64) (enough bool, err error) {
+// extendAllocation reports whether this node's share of each spending limit in caps already covers a further cost
+// of micros. If not, it increases the share in table, which the caller must then store. It returns an error if a
+// limit is exhausted.
+func (p *Budget) extendAllocation(table allocations, caps doc.CloudCaps, micros int64) (enough bool, err error) {
 	if p.ended {
-		return false, doc.Errorf(doc.Unavailable, "this member stops")
+		return false, doc.Errorf(doc.Unavailable, "this node is shutting down")
 	}
 	if !p.synced && !p.resumed {
-		for name, by := range b.Drawn {
-			p.spent[name] = by[p.cfg.Member]
+		for name, byNode := range table.Drawn {
+			p.spent[name] = byNode[p.cfg.Member]
 		}
 	}
-	maps.DeleteFunc(p.spent, func(name string, _ int64) bool { return b.isExpired(name) })
+	maps.DeleteFunc(p.spent, func(name string, _ int64) bool { return table.isExpired(name) })
 	enough = p.synced
 	for _, c := range caps {
-		name := b.limitKey(c)
+		name := table.limitKey(c)
 		spent := p.spent[name]
-		had := max(b.Drawn[name][p.cfg.Member], spent) // after a restore from backup, the table may show less than was spent
-		b.setAllocation(name, p.cfg.Member, had)
-		lack := spent + micros - had
-		left := c.Micros - b.totalAllocated(name)
-		if left < lack { // also if a lowered limit is below what is already allocated
-			return false, b.limitReachedError(c)
+		allocated := max(table.Drawn[name][p.cfg.Member], spent) // after a restore from backup, the table may show less than was spent
+		table.setAllocation(name, p.cfg.Member, allocated)
+		shortfall := spent + micros - allocated
+		remaining := c.Micros - table.totalAllocated(name)
+		if remaining < shortfall { // also if a lowered limit is below what is already allocated
+			return false, table.limitReachedError(c)
 		}
-		if lack <= 0 {
+		if shortfall <= 0 {
 			continue
 		}
-		b.setAllocation(name, p.cfg.Member, had+min(left, max(lack, min(c.Micros/blocksPerLimit, requestsPerBlock*micros))))
+		table.setAllocation(name, p.cfg.Member, allocated+min(remaining, max(shortfall, min(c.Micros/blocksPerLimit, requestsPerBlock*micros))))
 		enough = false
 	}
 	return enough, nil
@@ -234,17 +237,17 @@ func (p *Budget) extendAllocation(b allocations, caps doc.CloudCaps, micros int6
 
 // limitReachedError returns the Forbidden error for the exhausted limit c, including when it resets.
 func (b allocations) limitReachedError(c doc.CloudCap) error {
-	of := ""
+	scope := ""
 	if c.Type != "" {
-		of += " for " + c.Type
+		scope += " for " + c.Type
 	}
 	if c.Source != "" {
-		of += " from " + c.Source
+		scope += " from " + c.Source
 	}
 	until := b.resetTime(c)
 	return &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Until: &until, Message: fmt.Sprintf(
-		"the cap of %s a %s%s is reached: wait until %s, or raise it with recto cloud caps",
-		FormatMicros(c.Micros), c.Per, of, until.Format("2006-01-02 15:04 MST"))}
+		"the spending limit of %s per %s%s has been reached: wait until %s, or raise it with recto llm caps",
+		FormatMicros(c.Micros), c.Per, scope, until.Format("2006-01-02 15:04 MST"))}
 }
 
 // FormatMicros formats millionths of a currency unit as a decimal amount with at least two decimal places.

@@ -32,25 +32,25 @@ type completionLimits struct {
 // applicable rates. It returns an error if the cost cannot be bounded.
 func MaxCost(p doc.Provider, body []byte) (doc.Cost, error) {
 	if p.Prices == nil && !p.LAN {
-		return doc.Cost{}, unknownPriceError("the price of %s is not known: set it with recto cloud add %s --price-in … --price-out …", p.Model, p.Name)
+		return doc.Cost{}, unknownPriceError("the price of %s is unknown: set it with recto llm add %s --price-in … --price-out …", p.Model, p.Name)
 	}
 	if len(body) == 0 {
 		return doc.Cost{}, nil // a status query, not a completion
 	}
 	var q completionLimits
 	if err := json.Unmarshal(body, &q); err != nil {
-		return doc.Cost{}, unknownPriceError("the question is no JSON, so what it costs cannot be known")
+		return doc.Cost{}, unknownPriceError("cannot estimate the cost: the LLM request is not valid JSON")
 	}
-	answer := max(q.MaxCompletionTokens, q.MaxTokens)
-	if answer <= 0 {
-		return doc.Cost{}, unknownPriceError("the question names no longest answer, so what it costs cannot be known")
+	maxOutputTokens := max(q.MaxCompletionTokens, q.MaxTokens)
+	if maxOutputTokens <= 0 {
+		return doc.Cost{}, unknownPriceError("cannot estimate the cost: the LLM request sets no output token limit")
 	}
-	pictures, err := FindImages(body)
+	images, err := FindImages(body)
 	if err != nil {
 		return doc.Cost{}, err
 	}
 	text, tokens := len(body), messageOverheadTokens
-	for _, c := range pictures {
+	for _, c := range images {
 		text -= c.Bytes
 		n, err := imageTokens(p, c)
 		if err != nil {
@@ -58,7 +58,7 @@ func MaxCost(p doc.Provider, body []byte) (doc.Cost, error) {
 		}
 		tokens += n
 	}
-	out := doc.Cost{TokensIn: text + tokens, TokensOut: answer * max(1, q.N)}
+	out := doc.Cost{TokensIn: text + tokens, TokensOut: maxOutputTokens * max(1, q.N)}
 	if p.Prices != nil {
 		in := max(p.Prices.In, p.Prices.Write, p.Prices.Cached)
 		out.Micros = ceilMicros(float64(out.TokensIn)*float64(in) + float64(out.TokensOut)*float64(p.Prices.Out))
@@ -66,11 +66,16 @@ func MaxCost(p doc.Provider, body []byte) (doc.Cost, error) {
 	return out, nil
 }
 
-// Most returns an upper bound on the cost of an LLM request; see MaxCost.
-func (p *Budget) Most(of doc.Provider, body []byte) (doc.Cost, error) { return MaxCost(of, body) }
+// Most returns an upper bound on the cost of sending the LLM request body to provider, or an error if the cost
+// cannot be bounded; see MaxCost.
+func (p *Budget) Most(provider doc.Provider, body []byte) (doc.Cost, error) {
+	return MaxCost(provider, body)
+}
 
 // ActualCost returns the cost of the tokens that a provider reports; see ActualCost.
-func (p *Budget) ActualCost(of doc.Provider, used doc.Cost) doc.Cost { return ActualCost(of, used) }
+func (p *Budget) ActualCost(provider doc.Provider, used doc.Cost) doc.Cost {
+	return ActualCost(provider, used)
+}
 
 // ActualCost returns used with Micros set to the price of the tokens that the provider reported.
 func ActualCost(p doc.Provider, used doc.Cost) doc.Cost {
@@ -79,12 +84,12 @@ func ActualCost(p doc.Provider, used doc.Cost) doc.Cost {
 		return used
 	}
 	cached := min(used.Cached, used.TokensIn)
-	known := p.Prices.Cached
-	if known == 0 {
-		known = p.Prices.In
+	cachedPrice := p.Prices.Cached
+	if cachedPrice == 0 {
+		cachedPrice = p.Prices.In
 	}
 	used.Micros = ceilMicros(float64(used.TokensIn-cached)*float64(max(p.Prices.In, p.Prices.Write)) +
-		float64(cached)*float64(known) + float64(used.TokensOut)*float64(p.Prices.Out))
+		float64(cached)*float64(cachedPrice) + float64(used.TokensOut)*float64(p.Prices.Out))
 	return used
 }
 
@@ -114,21 +119,21 @@ func FindImages(body []byte) ([]Image, error) {
 	d.UseNumber()
 	var all any
 	if err := d.Decode(&all); err != nil {
-		return nil, unknownPriceError("the question is no JSON: %v", err)
+		return nil, unknownPriceError("the LLM request is not valid JSON: %v", err)
 	}
-	var look func(v any) error
-	look = func(v any) error {
+	var walk func(v any) error
+	walk = func(v any) error {
 		switch v := v.(type) {
 		case []any:
 			for _, x := range v {
-				if err := look(x); err != nil {
+				if err := walk(x); err != nil {
 					return err
 				}
 			}
 		case map[string]any:
 			for k, x := range v {
 				if k != "image_url" {
-					if err := look(x); err != nil {
+					if err := walk(x); err != nil {
 						return err
 					}
 					continue
@@ -142,7 +147,7 @@ func FindImages(body []byte) ([]Image, error) {
 		}
 		return nil
 	}
-	return out, look(all)
+	return out, walk(all)
 }
 
 // parseImageURL returns the size and dimensions of the image in an image_url value, which must be a base64 data
@@ -154,27 +159,27 @@ func parseImageURL(v any) (Image, error) {
 	}
 	kind, data, ok := strings.Cut(url, ";base64,")
 	if !ok || !strings.HasPrefix(kind, "data:image/") {
-		return Image{}, unknownPriceError("a picture of the question is not in it: only data: addresses are sent")
+		return Image{}, unknownPriceError("an image is not embedded in the LLM request: only data: URLs are sent")
 	}
 	cfg, _, err := image.DecodeConfig(base64.NewDecoder(base64.StdEncoding, strings.NewReader(data)))
 	if err != nil {
-		return Image{}, unknownPriceError("a picture of the question cannot be read, so what it costs cannot be known")
+		return Image{}, unknownPriceError("cannot estimate the cost: an image in the LLM request cannot be decoded")
 	}
 	return Image{Bytes: len(data), Width: cfg.Width, Height: cfg.Height}, nil
 }
 
 // imageTokens returns the number of tokens that the provider charges for an image.
-func imageTokens(p doc.Provider, c Image) (int, error) {
+func imageTokens(p doc.Provider, img Image) (int, error) {
 	r := p.Pictures
 	switch {
 	case r == nil && p.Prices == nil:
 		return 0, nil // an unpriced provider on the LAN
 	case r == nil:
-		return 0, unknownPriceError("how many tokens a picture counts for %s is not known: send text, or set it with recto cloud add %s --picture …", p.Model, p.Name)
+		return 0, unknownPriceError("the token cost of images for %s is unknown: send text, or set it with recto llm add %s --picture …", p.Model, p.Name)
 	case r.Side == 0:
 		return r.Base, nil
 	}
-	w, h := float64(c.Width), float64(c.Height)
+	w, h := float64(img.Width), float64(img.Height)
 	if longest := max(w, h); r.Fit > 0 && longest > float64(r.Fit) {
 		w, h = w*float64(r.Fit)/longest, h*float64(r.Fit)/longest
 	}

@@ -34,14 +34,14 @@ func (p *Budget) Spent() (doc.CloudSpent, error) {
 	return doc.CloudSpent{Today: of(doc.CapDay), Month: of(doc.CapMonth)}, nil
 }
 
-// spentUnderLimit returns the spending under a limit: exact for this node, plus the full allocations of other
-// nodes.
-func (p *Budget) spentUnderLimit(b allocations, name string) (sum int64) {
-	for member, drawn := range b.Drawn[name] {
-		if spent, ok := p.spent[name]; ok && member == p.cfg.Member {
-			drawn = spent
+// spentUnderLimit returns an upper bound on the spending under the limit with the given key: this node's exact
+// spending plus the other nodes' full allocations in table.
+func (p *Budget) spentUnderLimit(table allocations, key string) (total int64) {
+	for nodeID, allocated := range table.Drawn[key] {
+		if spent, ok := p.spent[key]; ok && nodeID == p.cfg.Member {
+			allocated = spent
 		}
-		sum += drawn
+		total += allocated
 	}
-	return sum
+	return total
 }

@@ -50,8 +50,9 @@ func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error {
 	})
 }
 
-// releaseAllocations releases this node's unspent allocations under the limits that which selects.
-func (p *Budget) releaseAllocations(ctx context.Context, which func(b allocations, name string) bool) error {
+// releaseAllocations returns this node's unspent share of the budget to the cluster, for each spending limit whose
+// key match accepts.
+func (p *Budget) releaseAllocations(ctx context.Context, match func(b allocations, key string) bool) error {
 	p.mu.Lock()
 	current := p.synced
 	p.mu.Unlock()
@@ -65,9 +66,9 @@ func (p *Budget) releaseAllocations(ctx context.Context, which func(b allocation
 		}
 		changed := false
 		p.mu.Lock()
-		for name, by := range b.Drawn {
-			if n, spent := by[p.cfg.Member], p.spent[name]; n > spent && which(b, name) {
-				b.setAllocation(name, p.cfg.Member, spent)
+		for key, byNode := range b.Drawn {
+			if n, spent := byNode[p.cfg.Member], p.spent[key]; n > spent && match(b, key) {
+				b.setAllocation(key, p.cfg.Member, spent)
 				changed = true
 			}
 		}
@@ -84,7 +85,7 @@ func (p *Budget) releaseAllocations(ctx context.Context, which func(b allocation
 func (p *Budget) storeAllocations(ctx context.Context, b allocations, version uint64) error {
 	raw, err := json.Marshal(b)
 	if err != nil {
-		return fmt.Errorf("write what was drawn: %w", err)
+		return fmt.Errorf("encode budget allocations: %w", err)
 	}
 	return p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
 }

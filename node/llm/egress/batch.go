@@ -88,17 +88,18 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 	if err = errors.Join(err, form.WriteField("purpose", "batch"), form.Close()); err != nil {
 		return "", err
 	}
-	raw, err := g.sendControlRequest(ctx, p, http.MethodPost, "/files", form.FormDataContentType(), body.Bytes(), "a file of questions, each of which has an entry")
+	raw, err := g.sendControlRequest(ctx, p, http.MethodPost, "/files", form.FormDataContentType(), body.Bytes(), "batch file upload; each request in it has its own log entry")
 	var got struct {
 		ID string `json:"id"`
 	}
 	if err == nil && (json.Unmarshal(raw, &got) != nil || got.ID == "") {
-		err = doc.Errorf(doc.Unavailable, "%s took the file and did not say how it is called", p.Name)
+		err = doc.Errorf(doc.Unavailable, "%s accepted the batch file but returned no file ID", p.Name)
 	}
 	return got.ID, err
 }
 
-// admitBatchLine authorises one request of a batch, reserves its budget and logs its intent.
+// admitBatchLine checks one LLM request of a batch against the policy, reserves its maximum cost and writes it to
+// the egress log before it is sent. It stores the log entry's number in l.
 func (g *Gate) admitBatchLine(ctx context.Context, p doc.Provider, l *doc.BatchLine) error {
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(p.URL, "/")+completionsPath, bytes.NewReader(l.Body))
 	if err != nil {
@@ -110,37 +111,37 @@ func (g *Gate) admitBatchLine(ctx context.Context, p doc.Provider, l *doc.BatchL
 		return err
 	}
 	s := allowed.sent.Sending
-	settle, err := g.cfg.Purse.Reserve(ctx, allowed.settings.Caps, s.Type, s.Source, s.Most.Micros)
+	commit, err := g.cfg.Purse.Reserve(ctx, allowed.settings.Caps, s.Type, s.Source, s.Most.Micros)
 	if err != nil {
 		return err
 	}
 	number, err := g.ledger.logIntent(ctx, allowed)
 	if err != nil {
-		settle(0)
+		commit(0)
 		return err
 	}
 	l.Sending, l.Member, l.Number = s, g.cfg.Member, number
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.batched[number] = settle
+	g.batched[number] = commit
 	return nil
 }
 
-// Look sends a batch management request, such as a status query, that contains no document data. path is relative
-// to the provider's base URL.
-func (g *Gate) Look(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) ([]byte, error) {
+// Look sends a batch management request without document data, such as a status query, and returns the response
+// body. path is relative to the provider's base URL, and reason is recorded in the egress log.
+func (g *Gate) Look(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) ([]byte, error) {
 	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, err
 	}
 	if err := g.ledger.Begin(ctx); err != nil {
 		return nil, err
 	}
-	return g.sendControlRequest(ctx, p, method, path, "application/json", body, why)
+	return g.sendControlRequest(ctx, p, method, path, "application/json", body, reason)
 }
 
 // sendControlRequest logs and sends a request that is not billed itself, and returns the response body. The
 // request body is not stored, because document data is stored, and erased, with each request's own entry.
-func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, path, media string, body []byte, why string) ([]byte, error) {
+func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, path, contentType string, body []byte, reason string) ([]byte, error) {
 	settings, err := g.settings.Get()
 	if err != nil {
 		return nil, err
@@ -152,10 +153,10 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 	if err := checkProviderURL(p, r.URL); err != nil {
 		return nil, err
 	}
-	r.Header.Set("Content-Type", media)
+	r.Header.Set("Content-Type", contentType)
 	sum := sha256.Sum256(body)
 	allowed := permit{provider: p, settings: settings, outcome: new(doc.SendingOutcome), sent: doc.Sent{
-		Sending: doc.Sending{Source: batchFileSource, Why: why, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
+		Sending: doc.Sending{Source: batchFileSource, Why: reason, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
 		To:      r.URL.Host, Settings: settings.Revision, BodySHA256: hex.EncodeToString(sum[:]), Bytes: len(body),
 	}}
 	f := &activeRequest{g: g, p: allowed, settleBudget: func(int64) {}, began: time.Now()}
@@ -175,10 +176,10 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 	case err != nil:
 		outcome.Error = sanitisedError(err)
 	case resp.StatusCode >= http.StatusBadRequest:
-		outcome.Error = fmt.Sprintf("%s answered with status %d: %s", p.Name, resp.StatusCode, statusAdvice(resp.StatusCode, p))
+		outcome.Error = fmt.Sprintf("%s returned status %d: %s", p.Name, resp.StatusCode, statusAdvice(resp.StatusCode, p))
 	}
-	if _, unwritten := f.finish(outcome); unwritten != nil {
-		g.cfg.Logger.Error("what came of a batch is not in the ledger", "provider", p.Name, "error", unwritten)
+	if _, logErr := f.finish(outcome); logErr != nil {
+		g.cfg.Logger.Error("cannot write batch outcome to the egress log", "provider", p.Name, "error", logErr)
 	}
 	if outcome.Error != "" {
 		out := &doc.Error{Code: doc.Unavailable, Message: outcome.Error, Err: err}
@@ -204,13 +205,13 @@ var errorCodePattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_.-]{0,60}$`)
 // providerErrorCode returns the error code in a provider's response, or else the HTTP status. It never returns the
 // provider's message, which may echo the prompt.
 func providerErrorCode(raw []byte, status int) string {
-	var said struct {
+	var response struct {
 		Error struct {
 			Code string `json:"code"`
 		} `json:"error"`
 	}
-	if json.Unmarshal(raw, &said) == nil && errorCodePattern.MatchString(said.Error.Code) {
-		return said.Error.Code
+	if json.Unmarshal(raw, &response) == nil && errorCodePattern.MatchString(response.Error.Code) {
+		return response.Error.Code
 	}
 	return fmt.Sprintf("status %d", status)
 }
@@ -226,11 +227,11 @@ func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLin
 		return o.Cost, nil
 	}
 	g.mu.Lock()
-	settle := g.batched[l.Number]
+	commit := g.batched[l.Number]
 	delete(g.batched, l.Number)
 	g.mu.Unlock()
-	if settle != nil {
-		settle(o.Cost.Micros)
+	if commit != nil {
+		commit(o.Cost.Micros)
 	}
 	g.countSent(l.Sending, o)
 	return o.Cost, g.ledger.logOutcome(ctx, permit{sent: doc.Sent{Sending: l.Sending}}, l.Number, o)

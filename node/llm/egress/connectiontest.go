@@ -22,12 +22,12 @@ const (
 	trialLength = 80                                                                 // response tokens, as for a request about one field
 )
 
-// ConnectionTestRequest returns the fixed LLM request of the connection test, which is sent like any other
-// request.
+// ConnectionTestRequest returns the fixed LLM request that tests the connection to a provider. It contains no
+// document data, and is sent like any other request.
 func ConnectionTestRequest() doc.ModelQuestion {
 	return doc.ModelQuestion{
 		System: trialSystem, User: trialUser, Schema: []byte(trialSchema), Longest: trialLength,
-		Sending: doc.Sending{Source: trialSource, Why: "a trial with no document", Form: doc.CloudText},
+		Sending: doc.Sending{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText},
 	}
 }
 
@@ -74,13 +74,13 @@ func isConnectionTest(s doc.Sending, body []byte) bool {
 func statusAdvice(status int, p doc.Provider) string {
 	switch status {
 	case http.StatusUnauthorized, http.StatusForbidden:
-		return "its key is missing or wrong: recto cloud key " + p.Name
+		return "the API key is missing or wrong: set it with recto llm key " + p.Name
 	case http.StatusNotFound:
-		return "it knows no model " + p.Model + ", or the address is not its own"
+		return "the provider has no model " + p.Model + ", or the URL is wrong"
 	case http.StatusTooManyRequests:
-		return "too many questions, or no money left there"
+		return "too many requests, or the account has no credit left"
 	case http.StatusBadRequest:
-		return "it does not take this question; see the abilities of the provider"
+		return "the provider rejected the request; check its configured abilities"
 	}
 	return "try again later"
 }

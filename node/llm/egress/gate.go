@@ -120,13 +120,14 @@ func (g *Gate) cancelAll() {
 	}
 }
 
-// stoppedError returns the error for a request refused by an emergency stop. s may be nil.
+// stoppedError returns the error for an LLM request refused by an emergency stop. If s is not nil, the message
+// includes who activated the stop and when.
 func stoppedError(s *doc.CloudStop) error {
-	who := ""
+	attribution := ""
 	if s != nil {
-		who = " by " + s.By + " on " + s.At.Format("2006-01-02 15:04 MST")
+		attribution = " by " + s.By + " on " + s.At.Format("2006-01-02 15:04 MST")
 	}
-	return refusalError(doc.DetailCloudStopped, "everything that leaves was stopped%s: recto cloud resume ends that", who)
+	return refusalError(doc.DetailCloudStopped, "all outbound LLM requests were stopped%s: resume them with recto llm resume", attribution)
 }
 
 const (
@@ -145,17 +146,18 @@ func (g *Gate) checkNotStopped(ctx context.Context) error {
 			return nil
 		}
 		if time.Now().After(limit) || !background.Pause(ctx, 50*time.Millisecond) {
-			return refusalError(doc.DetailCloudStopped, "this member hears nothing from the one that leads, so it cannot know whether something may leave: see recto nodes")
+			return refusalError(doc.DetailCloudStopped, "this node has lost contact with the leader and cannot check whether LLM requests are allowed: see recto nodes")
 		}
 	}
 }
 
-// Send authorises, logs and sends one request, or returns the reason for refusing it; see doc.Sending. Redirects
-// are not followed and are returned as errors.
+// Send checks an LLM request against the policy, writes it to the egress log and sends it, or returns the reason
+// for refusing it. The caller reports the outcome to the returned function, which returns the cost; see
+// doc.Sending. Redirects are not followed and are returned as errors.
 func (g *Gate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
 	p, err := g.authorise(s, r)
-	if seen := previewOf(ctx); seen != nil {
-		seen.add(p, err)
+	if preview := previewOf(ctx); preview != nil {
+		preview.add(p, err)
 		return nil, nil, ErrPreview
 	}
 	if err != nil {
@@ -165,7 +167,8 @@ func (g *Gate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.
 	return g.sendAuthorised(ctx, p, r)
 }
 
-// sendAuthorised reserves budget for an authorised request, logs its intent and sends it.
+// sendAuthorised sends an LLM request that has passed the policy check, after reserving its maximum cost and
+// writing it to the egress log. The returned function records the outcome and returns the cost.
 func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_ *http.Response, _ func(doc.SendingOutcome) (doc.Cost, error), err error) {
 	defer func() { g.countRefused(p.sent.Provider, err) }()
 	if err := g.checkNotStopped(ctx); err != nil {
@@ -175,23 +178,23 @@ func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_
 		return nil, nil, err
 	}
 	s := p.sent.Sending
-	settle, err := g.cfg.Purse.Reserve(ctx, p.settings.Caps, s.Type, s.Source, s.Most.Micros)
+	commit, err := g.cfg.Purse.Reserve(ctx, p.settings.Caps, s.Type, s.Source, s.Most.Micros)
 	if err != nil {
 		return nil, nil, err
 	}
-	f := &activeRequest{g: g, p: p, settleBudget: settle, began: time.Now()}
+	f := &activeRequest{g: g, p: p, settleBudget: commit, began: time.Now()}
 	if f.number, err = g.ledger.logIntent(ctx, p); err != nil {
-		settle(0)
+		commit(0)
 		return nil, nil, err
 	}
 	ctx = f.register(ctx)
 	resp, err := f.roundTrip(ctx, r)
 	if err != nil {
-		if why := context.Cause(ctx); why != nil && doc.DetailOf(why) != "" {
-			err = why
+		if cause := context.Cause(ctx); cause != nil && doc.DetailOf(cause) != "" {
+			err = cause
 		}
-		_, unwritten := f.finish(doc.SendingOutcome{Error: sanitisedError(err)})
-		return nil, nil, errors.Join(err, unwritten)
+		_, logErr := f.finish(doc.SendingOutcome{Error: sanitisedError(err)})
+		return nil, nil, errors.Join(err, logErr)
 	}
 	return resp, f.finish, nil
 }

@@ -55,13 +55,13 @@ func (g *Gate) SetKey(ctx context.Context, name, key string) error {
 	}
 	p, ok := s.Candidate(name)
 	if !ok {
-		return doc.Errorf(doc.NotFound, "there is no model called %s: see recto cloud ls", name)
+		return doc.Errorf(doc.NotFound, "there is no model called %s: see recto llm ls", name)
 	}
 	key = strings.TrimSpace(key)
 	if strings.ContainsAny(key, " \r\n\t") {
-		return doc.Errorf(doc.Invalid, "a key is one word")
+		return doc.Errorf(doc.Invalid, "an API key must not contain whitespace")
 	}
-	if now, live := s.Provider(name); live && originOf(now) != originOf(p) {
+	if current, live := s.Provider(name); live && originOf(current) != originOf(p) {
 		name += pendingKeySuffix
 	}
 	if key == "" {

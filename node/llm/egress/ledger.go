@@ -36,20 +36,21 @@ type ledger struct {
 func newLedger(cfg Config) *ledger {
 	l := &ledger{cfg: cfg}
 	l.Writer = hashchain.New(hashchain.Config{
-		Member: cfg.Member, File: filepath.Join(cfg.Dir, "last.json"), Store: cfg.Store, State: cfg.State, Ends: ledgerHeads, Name: "the ledger of what leaves",
+		Member: cfg.Member, File: filepath.Join(cfg.Dir, "last.json"), Store: cfg.Store, State: cfg.State, Ends: ledgerHeads, Name: "the egress log",
 		Later: l.lastEntryAfter, Account: func() []byte { return cfg.Purse.Account() }, Resume: func(account []byte) error { return cfg.Purse.Resume(account) }, Logger: cfg.Logger,
 	})
 	return l
 }
 
-func memberPrefix(member string) string { return entryPrefix + member + "/" }
+// nodePrefix returns the blob key prefix of a node's egress log entries.
+func nodePrefix(nodeID string) string { return entryPrefix + nodeID + "/" }
 
-// lastEntryAfter returns this node's last stored entry if it is later than behind, and nil otherwise. The node's
-// spending up to that entry is unknown.
-func (l *ledger) lastEntryAfter(ctx context.Context, behind hashchain.Last) (*hashchain.Last, error) {
+// lastEntryAfter returns this node's newest egress log entry in the blob store if it is later than known, and nil
+// otherwise. The result does not include the node's spending up to that entry.
+func (l *ledger) lastEntryAfter(ctx context.Context, known hashchain.Last) (*hashchain.Last, error) {
 	last := ""
-	if err := l.cfg.Store.List(ctx, memberPrefix(l.cfg.Member), behind.Key, func(i blob.Info) error { last = i.Key; return nil }); err != nil {
-		return nil, doc.Errorf(doc.Unavailable, "the ledger of what leaves cannot be read, so nothing does: %w", err)
+	if err := l.cfg.Store.List(ctx, nodePrefix(l.cfg.Member), known.Key, func(i blob.Info) error { last = i.Key; return nil }); err != nil {
+		return nil, doc.Errorf(doc.Unavailable, "cannot read the egress log, so no LLM requests are sent: %w", err)
 	}
 	if last == "" {
 		return nil, nil
@@ -78,18 +79,19 @@ func (l *ledger) logIntent(ctx context.Context, p permit) (uint64, error) {
 
 // intentError wraps a failure to log a request, which prevents the request from being sent.
 func intentError(err error) error {
-	return doc.Errorf(doc.Unavailable, "what leaves cannot be written down first, so it does not leave: %w", err)
+	return doc.Errorf(doc.Unavailable, "cannot write to the egress log, so the LLM request is not sent: %w", err)
 }
 
 // logOutcome records the outcome of the request in the entry with the given number.
 func (l *ledger) logOutcome(ctx context.Context, p permit, number uint64, o doc.SendingOutcome) error {
 	_, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Of: number, Outcome: &o})
 	if err != nil {
-		return fmt.Errorf("write down what came of a question: %w", err)
+		return fmt.Errorf("log LLM request outcome: %w", err)
 	}
 	return nil
 }
 
+// bodyKey returns the blob key under which the body of an LLM request is retained.
 func bodyKey(s doc.Sent) string { return bodyPrefix + documentSegment(s.Document) + "/" + s.BodySHA256 }
 
 // documentSegment returns the part of a blob key that names a document: its ID, or noDocument.
@@ -100,8 +102,9 @@ func documentSegment(id doc.ID) string {
 	return string(id)
 }
 
-func entryKey(member string, number uint64, id doc.ID, sum string) string {
-	return fmt.Sprintf("%s%012d-%s-%s.json", memberPrefix(member), number, documentSegment(id), sum[:24])
+// entryKey returns the blob key of an egress log entry. digest is the hash of the encoded entry.
+func entryKey(nodeID string, number uint64, id doc.ID, digest string) string {
+	return fmt.Sprintf("%s%012d-%s-%s.json", nodePrefix(nodeID), number, documentSegment(id), digest[:24])
 }
 
 // appendEntry writes the next entry and returns its number. The entry may have been stored even if an error is
@@ -116,14 +119,14 @@ func (l *ledger) appendEntry(ctx context.Context, id doc.ID, e doc.LedgerEntry) 
 
 // readEntry returns the egress log entry stored under key, both decoded and as raw bytes.
 func readEntry(ctx context.Context, s blob.Store, key string) (doc.LedgerEntry, []byte, error) {
-	const most = 64 << 10
+	const maxBytes = 64 << 10
 	var e doc.LedgerEntry
-	raw, err := blob.ReadAll(ctx, s, key, most)
+	raw, err := blob.ReadAll(ctx, s, key, maxBytes)
 	if err != nil {
 		return e, nil, err
 	}
 	if err := json.Unmarshal(raw, &e); err != nil {
-		return e, raw, fmt.Errorf("read the entry %s: %w", strings.TrimPrefix(key, entryPrefix), err)
+		return e, raw, fmt.Errorf("decode egress log entry %s: %w", strings.TrimPrefix(key, entryPrefix), err)
 	}
 	return e, raw, nil
 }

@@ -49,10 +49,10 @@ func (g *Gate) authorise(s doc.Sending, r *http.Request) (permit, error) {
 	}
 	var ok bool
 	if p.provider, ok = find(s.Provider); !ok {
-		return p, refusalError(doc.DetailCloudPolicy, "there is no provider %s: see recto cloud ls", s.Provider)
+		return p, refusalError(doc.DetailCloudPolicy, "there is no provider %s: see recto llm ls", s.Provider)
 	}
 	if !p.provider.On && !p.trial && !s.Trial {
-		return p, refusalError(doc.DetailCloudPolicy, "%s is off: switch it on with recto cloud on %s", s.Provider, s.Provider)
+		return p, refusalError(doc.DetailCloudPolicy, "%s is disabled: enable it with recto llm on %s", s.Provider, s.Provider)
 	}
 	if err := checkProviderURL(p.provider, r.URL); err != nil {
 		return p, err
@@ -63,23 +63,23 @@ func (g *Gate) authorise(s doc.Sending, r *http.Request) (permit, error) {
 	return p, p.setMaxCost(g.cfg.Purse)
 }
 
-// readRequestBody reads the whole request body, which must be known before any of it is sent. It enforces the size
-// limit of the disclosure level.
+// readRequestBody reads and closes the whole body of an LLM request, so that it can be checked before any of it is
+// sent. The size limit depends on whether form allows images or only text.
 func readRequestBody(r *http.Request, form doc.CloudForm) ([]byte, error) {
 	if r.Body == nil {
 		return nil, nil
 	}
 	defer r.Body.Close()
-	most := int64(maxTextBytes)
+	limit := int64(maxTextBytes)
 	if !form.Within(doc.CloudText) {
-		most = maxImageBytes
+		limit = maxImageBytes
 	}
-	body, err := io.ReadAll(io.LimitReader(r.Body, most+1))
+	body, err := io.ReadAll(io.LimitReader(r.Body, limit+1))
 	if err != nil {
 		return nil, err
 	}
-	if int64(len(body)) > most {
-		return nil, refusalError(doc.DetailCloudPolicy, "the question has more than %d bytes, the most that leaves as %s", most, form)
+	if int64(len(body)) > limit {
+		return nil, refusalError(doc.DetailCloudPolicy, "the LLM request exceeds %d bytes, the limit for the disclosure level %s", limit, form)
 	}
 	return body, nil
 }
@@ -89,32 +89,32 @@ func checkProviderURL(p doc.Provider, u *url.URL) error {
 	base, err := url.Parse(p.URL)
 	if err != nil || u.Scheme != base.Scheme || !strings.EqualFold(u.Host, base.Host) ||
 		!strings.HasPrefix(u.Path+"/", strings.TrimSuffix(base.Path, "/")+"/") || strings.Contains(u.Path, "..") {
-		return refusalError(doc.DetailCloudPolicy, "%s://%s%s is not where %s answers", u.Scheme, u.Host, u.Path, p.Name)
+		return refusalError(doc.DetailCloudPolicy, "%s://%s%s is outside the configured URL of %s", u.Scheme, u.Host, u.Path, p.Name)
 	}
 	return nil
 }
 
-// checkPolicy returns an error unless the policy allows the request's disclosure level for each of its fields. LAN
-// providers are exempt; their address is verified when connecting.
+// checkPolicy returns an error unless the policy allows sending this much of the document (text or images) for
+// each requested field. LAN providers are exempt; their address is verified when connecting.
 func (p permit) checkPolicy() error {
 	s := p.sent.Sending
 	switch {
 	case len(p.body) == 0:
 		return nil // no document data
 	case s.Model != p.provider.Model:
-		return refusalError(doc.DetailCloudPolicy, "%s is asked for %s, and not for %s", p.provider.Name, p.provider.Model, s.Model)
+		return refusalError(doc.DetailCloudPolicy, "%s is configured for the model %s, not %s", p.provider.Name, p.provider.Model, s.Model)
 	case !s.Form.Within(doc.CloudPage) || s.Form == doc.CloudNever:
-		return refusalError(doc.DetailCloudPolicy, "nobody said in which form the question leaves")
+		return refusalError(doc.DetailCloudPolicy, "the LLM request has no valid disclosure level")
 	case s.Form == doc.CloudText && containsImage(p.body):
-		return refusalError(doc.DetailCloudPolicy, "the question holds a picture and was said to be text")
+		return refusalError(doc.DetailCloudPolicy, "the LLM request is declared as text but contains an image")
 	case p.provider.LAN, p.trial:
 		return nil
 	case s.Document == "" || len(s.Fields) == 0:
-		return refusalError(doc.DetailCloudPolicy, "nobody said for which fields of which document this is")
+		return refusalError(doc.DetailCloudPolicy, "the LLM request does not specify its document and fields")
 	}
 	for _, f := range s.Fields {
-		if most := p.settings.Policy.Allows(s.Type, f, s.Source); !s.Form.Within(most) {
-			return refusalError(doc.DetailCloudPolicy, "of %s in %s from %s may leave: %s; a question would send: %s. To change it: recto cloud policy", f, s.Type, s.Source, most, s.Form)
+		if allowed := p.settings.Policy.Allows(s.Type, f, s.Source); !s.Form.Within(allowed) {
+			return refusalError(doc.DetailCloudPolicy, "for the field %s of %s from %s, the policy allows: %s; the request would send: %s. To change it: recto llm policy", f, s.Type, s.Source, allowed, s.Form)
 		}
 	}
 	return nil
@@ -122,8 +122,8 @@ func (p permit) checkPolicy() error {
 
 // containsImage reports whether a request body contains a marker of an embedded or linked image.
 func containsImage(body []byte) bool {
-	for _, sign := range []string{"image_url", "input_image", "data:image/"} {
-		if bytes.Contains(body, []byte(sign)) {
+	for _, marker := range []string{"image_url", "input_image", "data:image/"} {
+		if bytes.Contains(body, []byte(marker)) {
 			return true
 		}
 	}
@@ -131,13 +131,13 @@ func containsImage(body []byte) bool {
 }
 
 // setMaxCost raises the request's maximum cost to the upper bound computed from its body.
-func (p *permit) setMaxCost(purse Budget) error {
-	most, err := purse.Most(withBatchPrices(p.provider, p.sent.Batch), p.body)
+func (p *permit) setMaxCost(pricer Budget) error {
+	maxCost, err := pricer.Most(withBatchPrices(p.provider, p.sent.Batch), p.body)
 	if err != nil {
 		return err
 	}
-	if m := &p.sent.Most; most.Micros >= m.Micros {
-		*m = most
+	if m := &p.sent.Most; maxCost.Micros >= m.Micros {
+		*m = maxCost
 	}
 	return nil
 }

@@ -44,28 +44,29 @@ func Warnings(s doc.CloudSettings, now time.Time) []string {
 		if err != nil || now.Add(retirementNotice).Before(ends) {
 			continue
 		}
-		do, replaced := successorAdvice(s, p)
+		advice, replaced := successorAdvice(s, p)
 		switch ended := !now.Before(ends); {
 		case ended && p.On && replaced:
-			out = append(out, fmt.Sprintf("%s has not been answering since %s: recto cloud off %s", p.Name, p.Ends, p.Name))
+			out = append(out, fmt.Sprintf("%s was retired on %s: disable it with recto llm off %s", p.Name, p.Ends, p.Name))
 		case ended && p.On:
-			out = append(out, fmt.Sprintf("%s has not been answering since %s: %s, then recto cloud off %s", p.Name, p.Ends, do, p.Name))
+			out = append(out, fmt.Sprintf("%s was retired on %s: %s, then recto llm off %s", p.Name, p.Ends, advice, p.Name))
 		case !ended && !replaced:
-			out = append(out, fmt.Sprintf("%s answers until %s only: %s", p.Name, ends.AddDate(0, 0, -1).Format(time.DateOnly), do))
+			out = append(out, fmt.Sprintf("%s is only available until %s: %s", p.Name, ends.AddDate(0, 0, -1).Format(time.DateOnly), advice))
 		}
 	}
 	return out
 }
 
-// successorAdvice returns the next step for replacing p, and whether its successor is already enabled.
-func successorAdvice(s doc.CloudSettings, p doc.Provider) (do string, replaced bool) {
+// successorAdvice returns the next step for replacing the retiring model p, and whether its successor is already
+// enabled.
+func successorAdvice(s doc.CloudSettings, p doc.Provider) (advice string, replaced bool) {
 	if p.Successor == "" {
 		return "add another model", false
 	}
 	i := slices.IndexFunc(s.Providers, func(o doc.Provider) bool { return o.Name == p.Successor || o.Model == p.Successor })
 	if i < 0 {
-		return "add its successor: recto cloud add " + p.Successor, false
+		return "add its successor: recto llm add " + p.Successor, false
 	}
 	next := s.Providers[i]
-	return "switch its successor on: recto cloud on " + next.Name, next.On
+	return "enable its successor: recto llm on " + next.Name, next.On
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // ErrPreview is returned by Send during a preview, in which nothing is sent.
-var ErrPreview = &doc.Error{Code: doc.Forbidden, Detail: "cloud_preview", Message: "only a preview: nothing left"}
+var ErrPreview = &doc.Error{Code: doc.Forbidden, Detail: "cloud_preview", Message: "preview only: nothing was sent"}
 
 type previewKey struct{}
 
@@ -37,11 +37,11 @@ func (s *previewRecorder) add(p permit, err error) {
 	s.list = append(s.list, b)
 }
 
-// Preview runs ask as a dry run and returns the exact requests that ask tried to send. Nothing is sent, charged or
-// logged.
-func Preview(ctx context.Context, ask func(context.Context) error) ([]doc.PreviewBody, error) {
+// Preview calls send as a dry run and returns the exact LLM requests that it tried to send through a Gate. Nothing
+// is sent, charged or logged.
+func Preview(ctx context.Context, send func(context.Context) error) ([]doc.PreviewBody, error) {
 	s := &previewRecorder{}
-	err := ask(context.WithValue(ctx, previewKey{}, s))
+	err := send(context.WithValue(ctx, previewKey{}, s))
 	if errors.Is(err, ErrPreview) {
 		err = nil
 	}
@@ -56,12 +56,12 @@ func (g *Gate) Preview(ctx context.Context, id doc.ID) (doc.Preview, error) {
 		return out, err
 	}
 	if !slices.ContainsFunc(settings.Providers, func(p doc.Provider) bool { return p.On }) {
-		out.Why = "no model is on: see recto cloud"
+		out.Why = "no model is enabled: see recto llm"
 		return out, nil
 	}
 	out.Sendings, err = Preview(ctx, func(ctx context.Context) error { return g.cfg.Ask(ctx, id) })
 	if len(out.Sendings) == 0 {
-		out.Why = "no needed field is open whose answer would change anything and that may be asked for"
+		out.Why = "no required field is unverified, allowed by the policy and able to change the result"
 	}
 	return out, err
 }

@@ -14,20 +14,20 @@ import (
 	"github.com/recto-edge/recto/node/store/hashchain"
 )
 
-// Departures returns up to limit logged requests, newest first, for the document id or, if id is empty, for all
-// documents.
+// Departures returns up to limit outbound LLM requests from the egress log, newest first, for the document id or,
+// if id is empty, for all documents.
 func (g *Gate) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Departure, error) {
 	heads, err := g.lastEntryNumbers()
 	if err != nil {
 		return nil, err
 	}
 	var out []doc.Departure
-	for member, last := range heads {
+	for nodeID, last := range heads {
 		after := ""
 		if id == "" && last > uint64(2*limit) { // each request also has an outcome entry
-			after = fmt.Sprintf("%s%012d", memberPrefix(member), last-uint64(2*limit))
+			after = fmt.Sprintf("%s%012d", nodePrefix(nodeID), last-uint64(2*limit))
 		}
-		found, err := g.readRequests(ctx, memberPrefix(member), after, id)
+		found, err := g.readRequests(ctx, nodePrefix(nodeID), after, id)
 		if err != nil {
 			return nil, err
 		}
@@ -39,21 +39,21 @@ func (g *Gate) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Depa
 
 // lastEntryNumbers returns the approximate number of the last egress log entry of each node that has a log.
 func (g *Gate) lastEntryNumbers() (map[string]uint64, error) {
-	told, err := ledgerHeads.Of(g.cfg.State)
+	heads, err := ledgerHeads.Of(g.cfg.State)
 	out := map[string]uint64{}
-	for member, end := range told {
-		out[member] = end.Number
+	for nodeID, end := range heads {
+		out[nodeID] = end.Number
 	}
 	out[g.cfg.Member] = max(out[g.cfg.Member], g.ledger.End().Number)
 	return out, err
 }
 
-// readRequests returns the logged requests under prefix whose keys sort after after, joined with their outcomes. A
-// non-empty id selects one document.
-func (g *Gate) readRequests(ctx context.Context, prefix, after string, id doc.ID) ([]doc.Departure, error) {
+// readRequests returns the LLM requests in the egress log whose blob keys begin with prefix and sort after
+// startAfter, each with its outcome. A non-empty id restricts them to one document.
+func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id doc.ID) ([]doc.Departure, error) {
 	var out []doc.Departure
-	at := map[uint64]int{}
-	keys, err := g.listEntryKeys(ctx, prefix, after, id)
+	indexByNumber := map[uint64]int{}
+	keys, err := g.listEntryKeys(ctx, prefix, startAfter, id)
 	if err != nil {
 		return nil, err
 	}
@@ -63,19 +63,20 @@ func (g *Gate) readRequests(ctx context.Context, prefix, after string, id doc.ID
 			return nil, err
 		}
 		if e.Sent != nil {
-			at[e.Number] = len(out)
+			indexByNumber[e.Number] = len(out)
 			out = append(out, doc.Departure{ID: doc.DepartureID(e.Member, e.Number), At: e.At, Sent: *e.Sent})
-		} else if i, ok := at[e.Of]; ok {
+		} else if i, ok := indexByNumber[e.Of]; ok {
 			out[i].Outcome = e.Outcome
 		}
 	}
 	return out, nil
 }
 
-// listEntryKeys returns the keys under prefix that sort after after. A non-empty id selects one document.
-func (g *Gate) listEntryKeys(ctx context.Context, prefix, after string, id doc.ID) ([]string, error) {
+// listEntryKeys returns the blob keys of egress log entries that begin with prefix and sort after startAfter. A
+// non-empty id restricts them to one document.
+func (g *Gate) listEntryKeys(ctx context.Context, prefix, startAfter string, id doc.ID) ([]string, error) {
 	var keys []string
-	err := g.cfg.Store.List(ctx, prefix, after, func(i blob.Info) error {
+	err := g.cfg.Store.List(ctx, prefix, startAfter, func(i blob.Info) error {
 		if id == "" || strings.Contains(path.Base(i.Key), "-"+string(id)+"-") {
 			keys = append(keys, i.Key)
 		}
@@ -84,27 +85,28 @@ func (g *Gate) listEntryKeys(ctx context.Context, prefix, after string, id doc.I
 	return keys, err
 }
 
-// Departure returns the logged request with the given ID, and its body if that is still retained.
-func (g *Gate) Departure(ctx context.Context, name string) (doc.Departure, []byte, error) {
-	unknown := doc.Errorf(doc.NotFound, "nothing left under the name %q: see recto egress ls", name)
-	member, number, ok := doc.ParseDeparture(name)
-	if !ok || strings.ContainsAny(member, "/.") {
-		return doc.Departure{}, nil, unknown
+// Departure returns the outbound LLM request with the given ID from the egress log, and its body if that is still
+// retained.
+func (g *Gate) Departure(ctx context.Context, requestID string) (doc.Departure, []byte, error) {
+	errNotFound := doc.Errorf(doc.NotFound, "there is no logged LLM request with the ID %q: see recto egress ls", requestID)
+	nodeID, number, ok := doc.ParseDeparture(requestID)
+	if !ok || strings.ContainsAny(nodeID, "/.") {
+		return doc.Departure{}, nil, errNotFound
 	}
-	keys, err := g.listEntryKeys(ctx, fmt.Sprintf("%s%012d-", memberPrefix(member), number), "", "")
+	keys, err := g.listEntryKeys(ctx, fmt.Sprintf("%s%012d-", nodePrefix(nodeID), number), "", "")
 	if err != nil || len(keys) == 0 {
-		return doc.Departure{}, nil, cmp.Or(err, error(unknown))
+		return doc.Departure{}, nil, cmp.Or(err, error(errNotFound))
 	}
 	e, _, err := readEntry(ctx, g.cfg.Store, keys[0])
 	if err != nil {
 		return doc.Departure{}, nil, err
 	}
 	if e.Sent == nil {
-		return doc.Departure{}, nil, unknown
+		return doc.Departure{}, nil, errNotFound
 	}
-	all, err := g.readRequests(ctx, memberPrefix(member), fmt.Sprintf("%s%012d", memberPrefix(member), number), documentSegmentID(e.Sent.Document))
+	all, err := g.readRequests(ctx, nodePrefix(nodeID), fmt.Sprintf("%s%012d", nodePrefix(nodeID), number), documentSegmentID(e.Sent.Document))
 	if err != nil || len(all) == 0 {
-		return doc.Departure{}, nil, cmp.Or(err, error(unknown))
+		return doc.Departure{}, nil, cmp.Or(err, error(errNotFound))
 	}
 	body, err := blob.ReadAll(ctx, g.cfg.Store, bodyKey(*e.Sent), maxImageBytes)
 	if doc.CodeOf(err) == doc.NotFound {
@@ -122,28 +124,28 @@ func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 	if err := g.ledger.Settle(ctx); err != nil {
 		return out, err
 	}
-	told, err := ledgerHeads.Of(g.cfg.State)
+	heads, err := ledgerHeads.Of(g.cfg.State)
 	if err != nil {
 		return out, err
 	}
 	if own := g.ledger.End(); own.Number > 0 {
-		told[g.cfg.Member] = own
+		heads[g.cfg.Member] = own
 	}
 	keys, err := g.listEntryKeys(ctx, entryPrefix, "", "")
 	if err != nil {
 		return out, err
 	}
-	by := map[string][]string{}
-	for member := range told {
-		by[member] = nil
+	keysByNode := map[string][]string{}
+	for nodeID := range heads {
+		keysByNode[nodeID] = nil
 	}
 	for _, k := range keys {
-		member, _, _ := strings.Cut(strings.TrimPrefix(k, entryPrefix), "/")
-		by[member] = append(by[member], k)
+		nodeID, _, _ := strings.Cut(strings.TrimPrefix(k, entryPrefix), "/")
+		keysByNode[nodeID] = append(keysByNode[nodeID], k)
 	}
-	out.Members = len(by)
-	for member, keys := range by {
-		if err := g.verifyNodeChain(ctx, hashchain.Verifier{Member: member, Told: told[member]}, keys, &out); err != nil {
+	out.Members = len(keysByNode)
+	for nodeID, keys := range keysByNode {
+		if err := g.verifyNodeChain(ctx, hashchain.Verifier{Member: nodeID, Told: heads[nodeID]}, keys, &out); err != nil {
 			return out, err
 		}
 	}
@@ -152,28 +154,28 @@ func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 }
 
 // verifyNodeChain verifies the hash chain of one node's entries and adds the counts and problems to out.
-func (g *Gate) verifyNodeChain(ctx context.Context, f hashchain.Verifier, keys []string, out *doc.LedgerCheck) error {
-	open := map[uint64]bool{}
+func (g *Gate) verifyNodeChain(ctx context.Context, verifier hashchain.Verifier, keys []string, out *doc.LedgerCheck) error {
+	pending := map[uint64]bool{}
 	for _, key := range keys {
 		e, raw, err := readEntry(ctx, g.cfg.Store, key)
 		if errors.Is(err, blob.ErrDamaged) {
-			f.Changed(path.Base(key))
+			verifier.Changed(path.Base(key))
 			continue
 		}
 		if err != nil {
 			return err
 		}
 		out.Entries++
-		f.Entry(hashchain.Link{Member: e.Member, Number: e.Number, Prev: e.Prev, At: e.At}, raw)
+		verifier.Entry(hashchain.Link{Member: e.Member, Number: e.Number, Prev: e.Prev, At: e.At}, raw)
 		if e.Sent != nil {
 			out.Sent++
-			open[e.Number] = true
+			pending[e.Number] = true
 		} else {
-			delete(open, e.Of)
+			delete(pending, e.Of)
 		}
 	}
-	f.End()
-	out.Problems = append(out.Problems, f.Problems...)
-	out.Open += len(open)
+	verifier.End()
+	out.Problems = append(out.Problems, verifier.Problems...)
+	out.Open += len(pending)
 	return nil
 }

@@ -87,7 +87,7 @@ func (f *activeRequest) roundTrip(ctx context.Context, r *http.Request) (*http.R
 	}
 	f.status = resp.StatusCode
 	if resp.StatusCode >= 300 && resp.StatusCode < 400 {
-		return nil, errors.Join(refusalError(doc.DetailCloudPolicy, "%s answered that it is elsewhere now, and nothing follows it there: correct its address", f.p.provider.Name), resp.Body.Close())
+		return nil, errors.Join(refusalError(doc.DetailCloudPolicy, "%s responded with a redirect, which is not followed: correct its URL", f.p.provider.Name), resp.Body.Close())
 	}
 	f.response = newResponseBody(resp.Body, f.cancel, f.p.sent.Batch)
 	resp.Body = f.response
@@ -154,7 +154,7 @@ func (b *stoppableBody) Read(p []byte) (int, error) {
 		return 0, stoppedError(s)
 	}
 	if b.g.cfg.Silence() > maxLeaderSilence {
-		return 0, refusalError(doc.DetailCloudStopped, "this member no longer hears the one that leads")
+		return 0, refusalError(doc.DetailCloudStopped, "this node has lost contact with the leader")
 	}
 	return b.r.Read(p)
 }
@@ -170,20 +170,20 @@ type responseBody struct {
 }
 
 func newResponseBody(r io.ReadCloser, cancel context.CancelCauseFunc, batch bool) *responseBody {
-	most := int64(maxResponseBytes)
+	limit := int64(maxResponseBytes)
 	if batch {
-		most = maxBatchResponseBytes
+		limit = maxBatchResponseBytes
 	}
 	return &responseBody{
-		r: r, remaining: most, hash: sha256.New(),
-		timer: time.AfterFunc(readIdleTimeout, func() { cancel(errors.New("the answer stopped coming")) }),
+		r: r, remaining: limit, hash: sha256.New(),
+		timer: time.AfterFunc(readIdleTimeout, func() { cancel(errors.New("timeout while reading the LLM response")) }),
 	}
 }
 
 // Read implements io.Reader.
 func (a *responseBody) Read(p []byte) (int, error) {
 	if a.remaining <= 0 {
-		return 0, doc.Errorf(doc.TooLarge, "the answer is longer than any that was asked for")
+		return 0, doc.Errorf(doc.TooLarge, "the LLM response exceeds the size limit")
 	}
 	n, err := a.r.Read(p[:min(int64(len(p)), a.remaining)])
 	a.remaining -= int64(n)
@@ -209,19 +209,19 @@ func (a *responseBody) sha256Hex() string {
 
 // sanitisedError describes the kind of a request error without any text from the provider or a proxy.
 func sanitisedError(err error) string {
-	var known *doc.Error
+	var docErr *doc.Error
 	var timeout net.Error
-	var name *net.DNSError
+	var dnsErr *net.DNSError
 	var op *net.OpError
 	switch {
-	case errors.As(err, &known):
-		return known.Message
-	case errors.As(err, &name):
-		return "its name is not known"
+	case errors.As(err, &docErr):
+		return docErr.Message
+	case errors.As(err, &dnsErr):
+		return "the host name cannot be resolved"
 	case errors.As(err, &timeout) && timeout.Timeout(), errors.Is(err, context.DeadlineExceeded):
-		return "no answer in time"
+		return "the request timed out"
 	case errors.Is(err, context.Canceled):
-		return "given up"
+		return "the request was cancelled"
 	case errors.As(err, &op):
 		return "no connection: " + op.Op
 	}

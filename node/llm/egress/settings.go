@@ -50,7 +50,7 @@ func (s Settings) Get() (doc.CloudSettings, error) {
 	}
 	out = doc.CloudSettings{}
 	if err := json.Unmarshal(raw, &out); err != nil {
-		return out, fmt.Errorf("read the settings of models: %w", err)
+		return out, fmt.Errorf("decode LLM settings: %w", err)
 	}
 	out.Revision = version
 	return out, nil
@@ -60,31 +60,31 @@ func (s Settings) Get() (doc.CloudSettings, error) {
 // revision is not the current one. With revision 0 it uses the current settings and retries on conflicts.
 func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.CloudSettings) error) (doc.CloudSettings, error) {
 	for {
-		now, err := s.Get()
+		current, err := s.Get()
 		if err != nil {
-			return now, err
+			return current, err
 		}
-		if revision != 0 && revision != now.Revision {
-			return now, doc.Errorf(doc.Conflict, "somebody changed these settings meanwhile: look again and repeat")
+		if revision != 0 && revision != current.Revision {
+			return current, doc.Errorf(doc.Conflict, "the settings have been changed by someone else: reload them and try again")
 		}
-		seen := now.Revision
-		now.Providers, now.Policy.Rules, now.Caps = slices.Clone(now.Providers), slices.Clone(now.Policy.Rules), slices.Clone(now.Caps)
-		if err := change(&now); err != nil {
-			return now, err
+		version := current.Revision
+		current.Providers, current.Policy.Rules, current.Caps = slices.Clone(current.Providers), slices.Clone(current.Policy.Rules), slices.Clone(current.Caps)
+		if err := change(&current); err != nil {
+			return current, err
 		}
-		if err := Validate(now); err != nil {
-			return now, err
+		if err := Validate(current); err != nil {
+			return current, err
 		}
-		raw, err := json.Marshal(now)
+		raw, err := json.Marshal(current)
 		if err != nil {
-			return now, fmt.Errorf("write the settings of models: %w", err)
+			return current, fmt.Errorf("encode LLM settings: %w", err)
 		}
-		err = s.state.Put(ctx, stateKind, keySettings, raw, seen)
+		err = s.state.Put(ctx, stateKind, keySettings, raw, version)
 		if doc.CodeOf(err) == doc.Conflict && revision == 0 && ctx.Err() == nil {
 			continue
 		}
 		if err != nil {
-			return now, err
+			return current, err
 		}
 		return s.Get()
 	}
@@ -125,11 +125,11 @@ func (s Settings) Stopped() *doc.CloudStop {
 
 // Set replaces the settings with s. It returns a Conflict error unless s.Revision is the current revision.
 func (g *Gate) Set(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings, error) {
-	return g.settings.Change(ctx, s.Revision, func(now *doc.CloudSettings) error {
-		if s.Revision == 0 && now.Revision != 0 {
-			return doc.Errorf(doc.Conflict, "there are settings already: change those, and give their revision")
+	return g.settings.Change(ctx, s.Revision, func(current *doc.CloudSettings) error {
+		if s.Revision == 0 && current.Revision != 0 {
+			return doc.Errorf(doc.Conflict, "settings already exist: edit the current settings and include their revision")
 		}
-		*now = s
+		*current = s
 		return nil
 	})
 }

@@ -22,7 +22,7 @@ func (g *Gate) Erased(id doc.ID) {
 	all := func(blob.Info) bool { return true }
 	err := errors.Join(g.deleteMatching(ctx, bodyPrefix+string(id)+"/", all), g.deleteMatching(ctx, responsePrefix+string(id)+"/", all))
 	if err != nil {
-		g.cfg.Logger.Warn("what left for an erased document is removed later", "id", id, "error", err)
+		g.cfg.Logger.Warn("cannot delete LLM data of erased document; will retry", "id", id, "error", err)
 	}
 }
 
@@ -32,23 +32,23 @@ func (g *Gate) sweep(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	before := time.Now().AddDate(0, 0, -s.KeepBodiesDays)
-	gone := func(i blob.Info) bool {
+	cutoff := time.Now().AddDate(0, 0, -s.KeepBodiesDays)
+	erased := func(i blob.Info) bool {
 		_, rest, _ := strings.Cut(i.Key, "/")
 		id, _, _ := strings.Cut(rest, "/")
 		return id != noDocument && g.cfg.Gone != nil && g.cfg.Gone(doc.ID(id))
 	}
 	return errors.Join(
-		g.deleteMatching(ctx, bodyPrefix, func(i blob.Info) bool { return i.Modified.Before(before) || gone(i) }),
-		g.deleteMatching(ctx, responsePrefix, gone),
+		g.deleteMatching(ctx, bodyPrefix, func(i blob.Info) bool { return i.Modified.Before(cutoff) || erased(i) }),
+		g.deleteMatching(ctx, responsePrefix, erased),
 	)
 }
 
-// deleteMatching deletes the blobs under prefix for which over returns true.
-func (g *Gate) deleteMatching(ctx context.Context, prefix string, over func(blob.Info) bool) error {
+// deleteMatching deletes the blobs under prefix for which match returns true.
+func (g *Gate) deleteMatching(ctx context.Context, prefix string, match func(blob.Info) bool) error {
 	var keys []string
 	err := g.cfg.Store.List(ctx, prefix, "", func(i blob.Info) error {
-		if over(i) {
+		if match(i) {
 			keys = append(keys, i.Key)
 		}
 		return nil

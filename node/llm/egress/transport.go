@@ -25,18 +25,18 @@ const (
 // newTransport returns a single-use HTTP transport for a provider. Connections are not reused, because a kept
 // connection could go on sending after an emergency stop, or lead to an outdated address.
 func newTransport(p doc.Provider, proxy string) (*http.Transport, error) {
-	plain := false
+	plainHTTP := false
 	if u, err := url.Parse(p.URL); err == nil {
-		plain = u.Scheme == "http"
+		plainHTTP = u.Scheme == "http"
 	}
 	t := &http.Transport{
 		DisableKeepAlives: true, TLSHandshakeTimeout: tlsTimeout, ResponseHeaderTimeout: responseHeaderTimeout, MaxResponseHeaderBytes: 64 << 10,
 	}
-	through := proxy != "" && !p.LAN
-	if through {
+	useProxy := proxy != "" && !p.LAN
+	if useProxy {
 		u, err := url.Parse(proxy)
 		if err != nil {
-			return nil, doc.Errorf(doc.Invalid, "the proxy %q is no address", proxy)
+			return nil, doc.Errorf(doc.Invalid, "the proxy %q is not a valid URL", proxy)
 		}
 		t.Proxy = http.ProxyURL(u)
 	}
@@ -45,17 +45,18 @@ func newTransport(p doc.Provider, proxy string) (*http.Transport, error) {
 		if err != nil {
 			return err
 		}
-		return checkResolvedAddress(p, at.Addr().Unmap(), plain && !through)
+		return checkResolvedAddress(p, at.Addr().Unmap(), plainHTTP && !useProxy)
 	}}
 	t.DialContext = d.DialContext
 	return t, nil
 }
 
-// Knock checks that a LAN provider is reachable by opening and closing a TCP connection. It sends no data.
-func (g *Gate) Knock(ctx context.Context, p doc.Provider) error {
+// Ping checks that an LLM provider on the local network is reachable by opening and closing a TCP connection. It
+// sends no data.
+func (g *Gate) Ping(ctx context.Context, p doc.Provider) error {
 	u, err := url.Parse(p.URL)
 	if err != nil || !p.LAN {
-		return refusalError(doc.DetailCloudPolicy, "%s is not within the site", p.Name)
+		return refusalError(doc.DetailCloudPolicy, "%s is not on the local network", p.Name)
 	}
 	t, err := newTransport(p, "")
 	if err != nil {
@@ -71,20 +72,20 @@ func (g *Gate) Knock(ctx context.Context, p doc.Provider) error {
 
 // checkResolvedAddress returns an error if the IP address is not allowed for the provider. LAN providers and plain
 // HTTP require a private or loopback address; link-local, multicast and unspecified addresses are never allowed.
-func checkResolvedAddress(p doc.Provider, ip netip.Addr, plain bool) error {
-	inside := ip.IsLoopback() || ip.IsPrivate()
-	var why string
+func checkResolvedAddress(p doc.Provider, ip netip.Addr, plainHTTP bool) error {
+	private := ip.IsLoopback() || ip.IsPrivate()
+	var reason string
 	switch {
 	case ip.IsLinkLocalUnicast(), ip.IsMulticast(), ip.IsUnspecified():
-		why = "no model answers at such an address: correct it"
-	case p.LAN && !inside:
-		why = "this address lies outside the site: correct it, or add the provider without --lan"
-	case plain && !inside:
-		why = "outside the site only https is spoken: correct the address"
+		reason = "this kind of address is not allowed for a model: correct it"
+	case p.LAN && !private:
+		reason = "this address is outside the local network: correct it, or add the provider without --lan"
+	case plainHTTP && !private:
+		reason = "https is required outside the local network: correct the URL"
 	default:
 		return nil
 	}
-	return refusalError(doc.DetailCloudPolicy, "%s is at %s, and %s", p.Name, ip, why)
+	return refusalError(doc.DetailCloudPolicy, "%s is at %s, and %s", p.Name, ip, reason)
 }
 
 // refusalError returns a Forbidden error with the given detail code and message.

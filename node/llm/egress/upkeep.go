@@ -25,18 +25,18 @@ func (g *Gate) upkeep(ctx context.Context) {
 	if g.cfg.Duty == nil {
 		return
 	}
-	duty, done, yes := g.cfg.Duty(ctx)
+	leaderCtx, done, isLeader := g.cfg.Duty(ctx)
 	defer done()
-	if !yes {
+	if !isLeader {
 		return
 	}
-	err := g.cfg.Purse.StartNextDay(duty)
+	err := g.cfg.Purse.StartNextDay(leaderCtx)
 	if time.Since(g.swept) > sweepPeriod {
 		g.swept = time.Now()
-		err = errors.Join(err, g.sweep(duty))
+		err = errors.Join(err, g.sweep(leaderCtx))
 	}
 	if err != nil && ctx.Err() == nil {
-		g.cfg.Logger.Warn("look after questions to models", "error", err)
+		g.cfg.Logger.Warn("LLM gate maintenance failed", "error", err)
 	}
 }
 
@@ -48,7 +48,7 @@ func (g *Gate) applyLoweredCaps(ctx context.Context) {
 		err = g.cfg.Purse.ReleaseExcess(ctx, s.Caps)
 	}
 	if err != nil && ctx.Err() == nil {
-		g.cfg.Logger.Info("what was drawn of a lowered cap is not given back yet; trying again", "error", err)
+		g.cfg.Logger.Info("cannot release allocation under lowered spending limit; retrying", "error", err)
 	}
 }
 
@@ -60,7 +60,7 @@ func (g *Gate) Close() {
 	defer cancel()
 	g.ledger.PublishEnd(ctx)
 	if err := g.cfg.Purse.ReleaseUnspent(ctx); err != nil {
-		g.cfg.Logger.Info("what this member drew and did not spend is missing until the caps begin anew", "error", err)
+		g.cfg.Logger.Info("cannot release this node's unspent budget; it is unavailable until the spending limits reset", "error", err)
 	}
 }
 
@@ -72,17 +72,17 @@ func (g *Gate) Status() (doc.CloudStatus, error) {
 	}
 	out := doc.CloudStatus{Settings: s, Stopped: g.settings.Stopped(), Keys: map[string]bool{}, Warnings: Warnings(s, time.Now()), Presets: presets}
 	for _, p := range s.Providers {
-		has := g.apiKey(p) != ""
-		out.Keys[p.Name] = has
-		if p.On && !p.LAN && !has {
-			out.Warnings = append(out.Warnings, fmt.Sprintf("there is no key for %s: recto cloud key %s", p.Name, p.Name))
+		hasKey := g.apiKey(p) != ""
+		out.Keys[p.Name] = hasKey
+		if p.On && !p.LAN && !hasKey {
+			out.Warnings = append(out.Warnings, fmt.Sprintf("there is no API key for %s: set it with recto llm key %s", p.Name, p.Name))
 		}
 		if p.On && !p.LAN && len(s.Policy.Rules) == 0 {
-			out.Warnings = append(out.Warnings, fmt.Sprintf("%s is on, and no rule lets anything leave: see recto cloud policy", p.Name))
+			out.Warnings = append(out.Warnings, fmt.Sprintf("%s is enabled, but no policy rule allows sending data: see recto llm policy", p.Name))
 		}
 	}
-	if outside := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); outside >= 0 && !slices.ContainsFunc(s.Caps, isGlobalCap) {
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is on, and no cap lets it cost anything: recto cloud caps month=10", s.Providers[outside].Name))
+	if external := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); external >= 0 && !slices.ContainsFunc(s.Caps, isGlobalCap) {
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is enabled, but no overall spending limit is set: recto llm caps month=10", s.Providers[external].Name))
 	}
 	if out.Caps, err = g.cfg.Purse.Drawn(s.Caps); err != nil {
 		return out, err
@@ -105,31 +105,31 @@ func (g *Gate) reportStatus() {
 		g.cfg.Report(err.Error(), false)
 		return
 	}
-	var on []string
+	var enabled []string
 	for _, p := range s.Settings.Providers {
 		if p.On {
-			on = append(on, p.Name)
+			enabled = append(enabled, p.Name)
 		}
 	}
-	text := strings.Join(on, ", ")
+	text := strings.Join(enabled, ", ")
 	if s.Stopped != nil {
-		text = "stopped by " + s.Stopped.By + ": nothing leaves"
-	} else if len(on) > 0 && len(s.Warnings) > 0 {
+		text = "stopped by " + s.Stopped.By + ": no LLM requests are sent"
+	} else if len(enabled) > 0 && len(s.Warnings) > 0 {
 		text += "; " + strings.Join(s.Warnings, "; ")
 	}
-	trouble := ""
+	outage := ""
 	if g.cfg.Trouble != nil && s.Stopped == nil {
-		trouble = g.cfg.Trouble()
+		outage = g.cfg.Trouble()
 	}
-	if trouble != "" {
-		text = trouble
+	if outage != "" {
+		text = outage
 	}
 	g.mu.Lock()
 	changed := g.reported != text
 	g.reported = text
 	g.mu.Unlock()
 	if changed {
-		g.cfg.Report(text, trouble == "")
+		g.cfg.Report(text, outage == "")
 	}
 }
 

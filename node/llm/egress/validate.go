@@ -22,11 +22,11 @@ func Validate(s doc.CloudSettings) error {
 	for _, w := range s.Wait {
 		for _, at := range []string{w.From, w.Due} {
 			if _, err := time.Parse("15:04", at); err != nil {
-				return doc.Errorf(doc.Invalid, "%q is no time of a day like 20:00", at)
+				return doc.Errorf(doc.Invalid, "%q is not a time of day such as 20:00", at)
 			}
 		}
 		if w.Priority != "" && !slices.Contains(doc.Priorities, w.Priority) {
-			return doc.Errorf(doc.Invalid, "%q is no priority: use hi, norm or batch", w.Priority)
+			return doc.Errorf(doc.Invalid, "%q is not a valid priority: use hi, norm or batch", w.Priority)
 		}
 	}
 	for _, r := range s.Policy.Rules {
@@ -36,15 +36,15 @@ func Validate(s doc.CloudSettings) error {
 	}
 	for _, c := range s.Caps {
 		if c.Per != doc.CapDay && c.Per != doc.CapMonth {
-			return doc.Errorf(doc.Invalid, "a cap is for a day or a month, not for %q", c.Per)
+			return doc.Errorf(doc.Invalid, "a spending limit must be per day or month, not per %q", c.Per)
 		}
 		if c.Micros < 0 {
-			return doc.Errorf(doc.Invalid, "a cap cannot be negative")
+			return doc.Errorf(doc.Invalid, "a spending limit cannot be negative")
 		}
 	}
 	if s.Proxy != "" {
 		if u, err := url.Parse(s.Proxy); err != nil || u.Host == "" || !slices.Contains([]string{"http", "https", "socks5"}, u.Scheme) {
-			return doc.Errorf(doc.Invalid, "the proxy %q is no address like http://proxy.example:3128", s.Proxy)
+			return doc.Errorf(doc.Invalid, "the proxy %q is not a URL such as http://proxy.example:3128", s.Proxy)
 		}
 	}
 
@@ -59,7 +59,7 @@ func validateProviders(all []doc.Provider) error {
 	seen := map[string]bool{}
 	for _, p := range all {
 		if seen[p.Name] {
-			return doc.Errorf(doc.Invalid, "%s is there twice: give each its own name", p.Name)
+			return doc.Errorf(doc.Invalid, "duplicate provider name %s: give each provider its own name", p.Name)
 		}
 		seen[p.Name] = true
 		if err := validateProvider(p); err != nil {
@@ -73,13 +73,13 @@ var reasoningEfforts = []string{"", "none", "minimal", "low", "medium", "high", 
 
 func validateProvider(p doc.Provider) error {
 	if !providerNamePattern.MatchString(p.Name) {
-		return doc.Errorf(doc.Invalid, "%q cannot be the name of a provider: use lower-case letters, digits, points and hyphens", p.Name)
+		return doc.Errorf(doc.Invalid, "%q is not a valid provider name: use lower-case letters, digits, dots and hyphens", p.Name)
 	}
 	if !slices.Contains([]doc.ProviderKind{doc.ProviderOpenAI, doc.ProviderAzure, doc.ProviderCompatible}, p.Kind) {
-		return doc.Errorf(doc.Invalid, "%s: %q is no kind of provider: use openai, azure or compatible", p.Name, p.Kind)
+		return doc.Errorf(doc.Invalid, "%s: %q is not a valid provider kind: use openai, azure or compatible", p.Name, p.Kind)
 	}
 	if p.Model == "" {
-		return doc.Errorf(doc.Invalid, "%s: name its model", p.Name)
+		return doc.Errorf(doc.Invalid, "%s: the model name is missing", p.Name)
 	}
 	if !slices.Contains(reasoningEfforts, p.Abilities.Effort) {
 		return doc.Errorf(doc.Invalid, "%s: %q is not a valid effort: use none, minimal, low, medium, high, xhigh or max", p.Name, p.Abilities.Effort)
@@ -87,22 +87,22 @@ func validateProvider(p doc.Provider) error {
 	u, err := url.Parse(p.URL)
 	switch {
 	case err != nil || u.Host == "" || (u.Scheme != "https" && u.Scheme != "http"):
-		return doc.Errorf(doc.Invalid, "%s: %q is no address like https://api.openai.com/v1", p.Name, p.URL)
+		return doc.Errorf(doc.Invalid, "%s: %q is not a URL such as https://api.openai.com/v1", p.Name, p.URL)
 	case u.User != nil || u.RawQuery != "" || u.Fragment != "":
-		return doc.Errorf(doc.Invalid, "%s: the address holds more than host and path; a key is given with recto cloud key %s", p.Name, p.Name)
+		return doc.Errorf(doc.Invalid, "%s: the URL must contain only a host and a path; set an API key with recto llm key %s", p.Name, p.Name)
 	}
 	if p.Prices != nil && (p.Prices.In < 0 || p.Prices.Out < 0 || p.Prices.Cached < 0 || p.Prices.Write < 0) {
 		return doc.Errorf(doc.Invalid, "%s: a price cannot be negative", p.Name)
 	}
 	if p.Prices != nil && (p.Prices.Batch < 0 || p.Prices.Batch > 100) {
-		return doc.Errorf(doc.Invalid, "%s: the price in a batch is a share of 0 to 100 percent", p.Name)
+		return doc.Errorf(doc.Invalid, "%s: the batch price must be between 0 and 100 percent of the normal price", p.Name)
 	}
 	if r := p.Pictures; r != nil && (r.Base < 0 || r.Tile < 0 || r.Side < 0 || r.Fit < 0 || r.Short < 0) {
-		return doc.Errorf(doc.Invalid, "%s: the rule for pictures cannot be negative", p.Name)
+		return doc.Errorf(doc.Invalid, "%s: the image token rule cannot contain negative values", p.Name)
 	}
 	if p.Ends != "" {
 		if _, err := time.Parse(time.DateOnly, p.Ends); err != nil {
-			return doc.Errorf(doc.Invalid, "%s: %q is no day like 2027-01-14", p.Name, p.Ends)
+			return doc.Errorf(doc.Invalid, "%s: %q is not a date such as 2027-01-14", p.Name, p.Ends)
 		}
 	}
 	return nil

@@ -17,10 +17,10 @@ func AccuracyStatus(p doc.Provider, t doc.Type, samples []trust.Sample, targets 
 		}
 	}
 	out.Vendors = len(vendors)
-	promise := newCalibrator(samples, targets).threshold("")
-	out.Holds, out.Missing, out.Why = promise.Holds, promise.Missing, promise.Why
+	bound := newCalibrator(samples, targets).threshold("")
+	out.Holds, out.Missing, out.Why = bound.Holds, bound.Missing, bound.Why
 	if out.Holds {
-		out.Accepted = promise.Coverage
+		out.Accepted = bound.Coverage
 	}
 	return out
 }

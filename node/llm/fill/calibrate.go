@@ -17,20 +17,20 @@ const (
 	scoreWidth   = 0.3  // range within each class for the local confidence
 )
 
-// scoreExcerptValue returns the raw score of value v, which a model took from an excerpt, and whether v equals the
-// previously extracted field before. A nil before means that no value was extracted.
-func scoreExcerptValue(s doc.FieldSpec, v string, before *doc.Field) (score float64, agrees bool) {
-	if before == nil {
+// scoreExcerptValue returns the uncalibrated confidence of the value v that an LLM read from an excerpt of a
+// document, and whether v agrees with the locally extracted field. extracted is nil if no value was extracted.
+func scoreExcerptValue(s doc.FieldSpec, v string, extracted *doc.Field) (score float64, agrees bool) {
+	if extracted == nil {
 		return scoreUnknown, false
 	}
-	if sameValue(s, v, before.Value) {
-		return value.Rounded(scoreSame + scoreWidth*before.Confidence), true
+	if sameValue(s, v, extracted.Value) {
+		return value.Rounded(scoreSame + scoreWidth*extracted.Confidence), true
 	}
-	i := slices.IndexFunc(before.Alternatives, func(a doc.Alternative) bool { return sameValue(s, v, a.Value) })
+	i := slices.IndexFunc(extracted.Alternatives, func(a doc.Alternative) bool { return sameValue(s, v, a.Value) })
 	if i < 0 {
-		return value.Rounded(scoreUnknown + scoreWidth*(1-before.Confidence)), false
+		return value.Rounded(scoreUnknown + scoreWidth*(1-extracted.Confidence)), false
 	}
-	return value.Rounded(scoreOther + scoreWidth*(1-before.Confidence)), false
+	return value.Rounded(scoreOther + scoreWidth*(1-extracted.Confidence)), false
 }
 
 // Raw scores, before calibration, of a value that a model took from whole pages. The model saw the whole text, so
@@ -43,20 +43,20 @@ const (
 	pageWidth   = 0.05
 )
 
-// scorePageValue returns the raw score of a value that a model took from whole pages, and whether a second source
-// confirms it: local extraction, or another model if the value stands alone, as in a form. Values in sentences are
-// treated with caution, because two models may obey the same injected text, and local extraction may mistake that
-// text for a form line.
-func scorePageValue(s doc.FieldSpec, g groundedValue, before *doc.Field) (score float64, agrees bool) {
+// scorePageValue returns the uncalibrated confidence of a value that an LLM read from whole pages, and whether it
+// agrees with the previously extracted field, which may be nil. Agreement does not count if the value is ambiguous
+// and came from another model, or if it is part of a sentence: two models may obey the same injected text, and
+// local extraction may mistake that text for a form line.
+func scorePageValue(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, agrees bool) {
 	switch {
-	case before != nil && sameValue(s, g.value, before.Value):
-		return value.Rounded(pageSame + pageWidth*before.Confidence), !g.doubtful || !fromModel(before) && !g.inSentence
+	case extracted != nil && sameValue(s, g.value, extracted.Value):
+		return value.Rounded(pageSame + pageWidth*extracted.Confidence), !g.doubtful || !fromModel(extracted) && !g.inSentence
 	case g.notOnPage:
 		return pageNowhere, false
-	case before == nil:
+	case extracted == nil:
 		return pagePlaced, false
 	}
-	return value.Rounded(pagePlaced - pageWidth*before.Confidence), false
+	return value.Rounded(pagePlaced - pageWidth*extracted.Confidence), false
 }
 
 // fromModel reports whether the value of f came from a language model.
@@ -101,7 +101,7 @@ func newCalibrator(samples []trust.Sample, targets doc.Targets) calibrator {
 
 // calibrate returns the probability that a value with the given raw score is correct, and whether that is enough
 // to accept it without review. Without reviews it returns the raw score and false.
-func (j calibrator) calibrate(field string, score float64) (confidence float64, enough bool) {
+func (j calibrator) calibrate(field string, score float64) (confidence float64, accept bool) {
 	if j.calibration.All.Samples == 0 {
 		return score, false
 	}
@@ -113,9 +113,9 @@ func (j calibrator) calibrate(field string, score float64) (confidence float64, 
 // threshold returns the minimum confidence at which reviews show that the model's values for field meet the
 // accuracy target. A field without its own target uses the default target and all samples.
 func (j calibrator) threshold(field string) trust.Promise {
-	target, own := j.targets.Fields[field]
+	target, hasOwnTarget := j.targets.Fields[field]
 	samples := j.crossValidated
-	if own {
+	if hasOwnTarget {
 		samples = slices.DeleteFunc(slices.Clone(samples), func(s trust.Sample) bool { return s.Field != field })
 	} else {
 		field, target = "", j.targets.Default

@@ -53,7 +53,7 @@ func (a *Filler) Classify(ctx context.Context, p Document, types []doc.Type) doc
 		p.Rest()
 	}
 	if c.words, err = p.Words(ctx); err != nil {
-		a.cfg.Logger.Warn("cannot read the words again; no model is asked what kind of paper it is", "id", p.Record.ID, "error", err)
+		a.cfg.Logger.Warn("cannot load page text; skipping LLM classification", "id", p.Record.ID, "error", err)
 		return p.Result
 	}
 	c.finder = fields.NewFinder(c.words, p.Type)
@@ -62,11 +62,11 @@ func (a *Filler) Classify(ctx context.Context, p Document, types []doc.Type) doc
 	}
 	types = slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return t.OpenKeys })
 	types = types[:min(len(types), classifyMaxTypes)]
-	q, hidden := c.buildClassifyRequest(provider, types)
+	q, redactor := c.buildClassifyRequest(provider, types)
 	if text, ok := c.sendRequest(ctx, provider, q); ok {
 		if c.out.Guess = parseClassification(text, types); c.out.Guess != nil {
 			c.out.Guess.Model = provider.Model
-			c.out.Guess.About, _ = hidden.Restore(c.out.Guess.About, q.User) // labels may have been redacted too
+			c.out.Guess.About, _ = redactor.Restore(c.out.Guess.About, q.User) // labels may have been redacted too
 		}
 	}
 	return c.out
@@ -107,7 +107,7 @@ func (c *fillSession) buildClassifyRequest(p doc.Provider, types []doc.Type) (do
 	}
 	return doc.ModelQuestion{System: classifyInstructions, User: b.String(), Schema: classifySchema(types), Longest: classifyMaxTokens, Sending: doc.Sending{
 		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: []string{classifyFieldName},
-		Why: "nobody knows what kind of paper it is", Prompt: classifyRevision, Form: form, Redacted: e.book.Counts(),
+		Why: "the document type is unknown", Prompt: classifyRevision, Form: form, Redacted: e.book.Counts(),
 	}}, e.book
 }
 
@@ -138,7 +138,7 @@ func classifySchema(types []doc.Type) []byte {
 		"properties": jsonObject{"type": jsonObject{"anyOf": kinds}, "about": text},
 	})
 	if err != nil {
-		panic("ask: a schema of plain texts does not marshal: " + err.Error())
+		panic("fill: cannot marshal schema: " + err.Error())
 	}
 	return b
 }
@@ -146,19 +146,19 @@ func classifySchema(types []doc.Type) []byte {
 // parseClassification parses a classification response. It returns nil if the response contains neither a known
 // type nor a description.
 func parseClassification(text string, types []doc.Type) *doc.Guess {
-	var said struct {
+	var response struct {
 		Type  *string
 		About string
 	}
-	if json.Unmarshal([]byte(text), &said) != nil {
+	if json.Unmarshal([]byte(text), &response) != nil {
 		return nil
 	}
-	if said.Type != nil && slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == *said.Type }) {
-		return &doc.Guess{Type: *said.Type}
+	if response.Type != nil && slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == *response.Type }) {
+		return &doc.Guess{Type: *response.Type}
 	}
-	about := []rune(strings.TrimSpace(redact.Clean(said.About)))
-	if len(about) == 0 {
+	description := []rune(strings.TrimSpace(redact.Clean(response.About)))
+	if len(description) == 0 {
 		return nil
 	}
-	return &doc.Guess{About: string(about[:min(len(about), maxDescriptionRunes)])}
+	return &doc.Guess{About: string(description[:min(len(description), maxDescriptionRunes)])}
 }

@@ -17,43 +17,43 @@ type FieldEvaluation struct {
 	Usable       bool // local extraction found the same value and no check fails
 }
 
-// Evaluate requests the fields of a reviewed document from the model of m, which need not be enabled, and compares
-// the response with the correct values in labels. It sends only what the policy allows. An error explains why
-// there is no response.
-func (a *Filler) Evaluate(ctx context.Context, p Document, m doc.Provider, labels map[string]string) ([]FieldEvaluation, doc.Cost, error) {
+// Evaluate requests the fields of a reviewed document from an LLM provider, which need not be enabled, and
+// compares the response with the correct values in labels, by field name. It sends only what the policy allows. An
+// error explains why there is no response.
+func (a *Filler) Evaluate(ctx context.Context, document Document, provider doc.Provider, labels map[string]string) ([]FieldEvaluation, doc.Cost, error) {
 	s, err := a.cfg.Settings()
 	if err != nil {
 		return nil, doc.Cost{}, err
 	}
-	words, err := p.Words(ctx)
+	words, err := document.Words(ctx)
 	if err != nil {
 		return nil, doc.Cost{}, err
 	}
-	c := &fillSession{Filler: a, document: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result}
-	asked := c.evaluableFields(m, labels)
-	e, q := c.buildRequest(ctx, m, asked, asked)
-	if len(asked) == 0 || len(e.lines) == 0 || hasPromptInjection(c.finder.Text()) {
+	c := &fillSession{Filler: a, document: document, settings: s, words: words, finder: fields.NewFinder(words, document.Type), out: document.Result}
+	requested := c.evaluableFields(provider, labels)
+	e, q := c.buildRequest(ctx, provider, requested, requested)
+	if len(requested) == 0 || len(e.lines) == 0 || hasPromptInjection(c.finder.Text()) {
 		return nil, doc.Cost{}, nil
 	}
-	q.Sending.Trial, q.Sending.Why = true, "a trial of the model: a person has said what is right"
-	answer, err := c.fetchResponse(ctx, m, q)
+	q.Sending.Trial, q.Sending.Why = true, "model evaluation on a reviewed document"
+	response, err := c.fetchResponse(ctx, provider, q)
 	if err != nil {
-		return nil, answer.Cost, err
+		return nil, response.Cost, err
 	}
 	var out []FieldEvaluation
-	said := parseCitations(answer.Text)
-	for _, spec := range asked {
-		before := c.out.Field(spec.Name)
+	citations := parseCitations(response.Text)
+	for _, spec := range requested {
+		extracted := c.out.Field(spec.Name)
 		t := FieldEvaluation{Sample: trust.Sample{Field: spec.Name}}
-		if v, ok := c.resolveCitation(spec, said, e, before); ok {
+		if v, ok := c.resolveCitation(spec, citations, e, extracted); ok {
 			t.Said = true
-			t.Score, t.Usable = scoreExcerptValue(spec, v.value, before)
+			t.Score, t.Usable = scoreExcerptValue(spec, v.value, extracted)
 			t.Right = sameValue(spec, v.value, labels[spec.Name])
-			t.Usable = t.Usable && len(before.FailedChecks) == 0
+			t.Usable = t.Usable && len(extracted.FailedChecks) == 0
 		}
 		out = append(out, t)
 	}
-	return out, answer.Cost, nil
+	return out, response.Cost, nil
 }
 
 // evaluableFields returns the required fields that have a reviewed value in labels and may be requested from

@@ -38,10 +38,10 @@ type excerptLine struct {
 	shown  string
 }
 
-// newExcerpt selects up to maxLines rows: the rows in pictures, which will be sent as images, then the rows that
-// may contain the fields in open, then their neighbours. If hide is set, text that an external model does not need
-// is replaced by placeholders.
-func newExcerpt(f *fields.Finder, r doc.Result, t doc.Type, open []doc.FieldSpec, pictures []int, hide bool) excerpt {
+// newExcerpt selects the part of a document to send to an LLM, at most maxLines rows: first imageRows, which are
+// also sent as images, then the rows that may contain the requested fields, then their neighbours. If redacted is
+// set, text that an external model does not need is replaced by placeholders.
+func newExcerpt(f *fields.Finder, r doc.Result, t doc.Type, requested []doc.FieldSpec, imageRows []int, redacted bool) excerpt {
 	rows := f.Text().Rows
 	var core []int // candidate rows, each field's best first
 	add := func(row int) {
@@ -49,31 +49,31 @@ func newExcerpt(f *fields.Finder, r doc.Result, t doc.Type, open []doc.FieldSpec
 			core = append(core, row)
 		}
 	}
-	for _, row := range pictures {
+	for _, row := range imageRows {
 		add(row)
 	}
 	for n := range candidatesPerField {
-		for _, s := range open {
+		for _, s := range requested {
 			if at := candidateRows(f, r, s); n < len(at) {
 				add(at[n])
 			}
 		}
 	}
-	taken := slices.Clone(core[:min(len(core), maxLines)])
+	selected := slices.Clone(core[:min(len(core), maxLines)])
 	for _, step := range []int{-1, 1} { // labels are above or before their values
 		for _, row := range core {
 			next := row + step
-			if len(taken) < maxLines && next >= 0 && next < len(rows) && rows[next].Page == rows[row].Page && !slices.Contains(taken, next) {
-				taken = append(taken, next)
+			if len(selected) < maxLines && next >= 0 && next < len(rows) && rows[next].Page == rows[row].Page && !slices.Contains(selected, next) {
+				selected = append(selected, next)
 			}
 		}
 	}
-	slices.Sort(taken)
+	slices.Sort(selected)
 	e := excerpt{book: redact.New(), pages: f.Text().Pages, maxLineRunes: maxRunes}
-	if hide {
-		e.mask = newMask(f, r, t, open)
+	if redacted {
+		e.mask = newMask(f, r, t, requested)
 	}
-	for _, row := range taken {
+	for _, row := range selected {
 		if text := e.renderRow(rows[row]); strings.TrimSpace(text) != "" {
 			e.lines = append(e.lines, excerptLine{row + 1, rows[row], text})
 		}

@@ -117,7 +117,7 @@ type Question struct {
 func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	s, err := a.cfg.Settings()
 	if err != nil {
-		a.cfg.Logger.Error("cannot read the settings of models; none is asked", "error", err)
+		a.cfg.Logger.Error("cannot read LLM settings; skipping LLM requests", "error", err)
 		return p.Result
 	}
 	providers := enabledProviders(s.Providers)
@@ -136,7 +136,7 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	}
 	words, err := p.Words(ctx)
 	if err != nil {
-		a.cfg.Logger.Warn("cannot read the words again; no model is asked", "id", p.Record.ID, "error", err)
+		a.cfg.Logger.Warn("cannot load page text; skipping LLM requests", "id", p.Record.ID, "error", err)
 		return p.Result
 	}
 	c := &fillSession{Filler: a, document: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result, tables: map[string]transcribedTable{}}
@@ -144,19 +144,19 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	c.out.Warnings = slices.Clone(p.Result.Warnings)
 	c.acceptUsualValues()
 	for _, provider := range providers {
-		open, whole := FieldsToRequest(p.Type, c.out, labels), c.permittedPageFields(provider, wholePageFields(p.Type, c.out, labels))
-		if len(open)+len(whole) == 0 || c.layoutAlreadyLearned(provider, slices.Concat(open, whole)) {
+		unverified, pageFields := FieldsToRequest(p.Type, c.out, labels), c.permittedPageFields(provider, wholePageFields(p.Type, c.out, labels))
+		if len(unverified)+len(pageFields) == 0 || c.layoutAlreadyLearned(provider, slices.Concat(unverified, pageFields)) {
 			continue
 		}
 		if ctx.Err() != nil || c.deferred {
 			break
 		}
 		if hasPromptInjection(c.finder.Text()) {
-			c.out.Warnings = append(c.out.Warnings, "the document holds text that is meant for language models, so none was asked")
+			c.out.Warnings = append(c.out.Warnings, "the document contains instructions for language models, so no LLM request was sent")
 			break
 		}
-		if len(whole) == 0 || !c.requestWithPages(ctx, provider, whole) {
-			c.requestFields(ctx, provider, open)
+		if len(pageFields) == 0 || !c.requestWithPages(ctx, provider, pageFields) {
+			c.requestFields(ctx, provider, unverified)
 		}
 	}
 	if c.deferReason != nil && c.out.Route == doc.RouteReview && p.Waits != nil {
@@ -204,19 +204,19 @@ type fillSession struct {
 
 // requestFields requests the unverified fields that the policy lets provider p see, using an excerpt of the
 // document, and merges the response into the result.
-func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, open []doc.FieldSpec) {
-	kept := func(f doc.FieldSpec) bool {
+func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, unverified []doc.FieldSpec) {
+	forbidden := func(f doc.FieldSpec) bool {
 		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.document.Type.Name, f.Name, c.document.Record.Channel))
 	}
-	if open = slices.DeleteFunc(open, kept); len(open) == 0 {
+	if unverified = slices.DeleteFunc(unverified, forbidden); len(unverified) == 0 {
 		return
 	}
 	j := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, ModelName(p)))
-	all := open
+	all := unverified
 	if p.LAN { // external providers get only the unverified fields
-		all = slices.Concat(open, c.controlFields(j, open))
+		all = slices.Concat(unverified, c.controlFields(j, unverified))
 	}
-	e, q := c.buildRequest(ctx, p, all, open)
+	e, q := c.buildRequest(ctx, p, all, unverified)
 	if len(e.lines) == 0 {
 		return
 	}
@@ -224,20 +224,20 @@ func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, open []
 	if !ok {
 		return
 	}
-	named := parseCitations(text)
-	c.mergeResponse(p, ModelName(p), j, open, all[len(open):], func(s doc.FieldSpec, before *doc.Field) (groundedValue, bool) {
-		return c.resolveCitation(s, named, e, before)
-	}, func(s doc.FieldSpec, g groundedValue, before *doc.Field) (float64, bool) {
-		score, agrees := scoreExcerptValue(s, g.value, before)
-		return score, agrees && !(g.inSentence && fromModel(before))
+	citations := parseCitations(text)
+	c.mergeResponse(p, ModelName(p), j, unverified, all[len(unverified):], func(s doc.FieldSpec, extracted *doc.Field) (groundedValue, bool) {
+		return c.resolveCitation(s, citations, e, extracted)
+	}, func(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (float64, bool) {
+		score, agrees := scoreExcerptValue(s, g.value, extracted)
+		return score, agrees && !(g.inSentence && fromModel(extracted))
 	})
 }
 
 // sendRequest sends q to the model of p, records the cost and returns the response text. If there is no response,
 // ok is false and the request is either marked as deferred or explained by a warning in the result.
 func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (text string, ok bool) {
-	answer, err := c.fetchResponse(ctx, p, q)
-	c.addCost(answer.Cost)
+	response, err := c.fetchResponse(ctx, p, q)
+	c.addCost(response.Cost)
 	if errors.Is(err, errDeferred) {
 		c.deferred = true
 		return "", false
@@ -246,27 +246,27 @@ func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.Mod
 		c.out.Unanswered = p.Name
 	}
 	if err != nil {
-		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s gave no answer: %s", p.Model, userMessage(err)))
+		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s did not respond: %s", p.Model, userMessage(err)))
 		return "", false
 	}
 	c.out.Unanswered = "" // an earlier provider may have been unreachable
-	return answer.Text, true
+	return response.Text, true
 }
 
-// buildRequest returns the excerpt and the LLM request for the fields in all. The subset open holds the unverified
-// fields, which are logged as the reason for the request.
-func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, all, open []doc.FieldSpec) (excerpt, doc.ModelQuestion) {
-	var pictures []int
-	if c.maySendImages(p, all) {
-		pictures = rowsNeedingImages(c.finder, c.out, open)
+// buildRequest returns an excerpt of the document and the LLM request to p for the requested fields. unverified is
+// the subset of them that is logged as the reason for the request.
+func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, requested, unverified []doc.FieldSpec) (excerpt, doc.ModelQuestion) {
+	var imageRows []int
+	if c.maySendImages(p, requested) {
+		imageRows = rowsNeedingImages(c.finder, c.out, unverified)
 	}
-	e := newExcerpt(c.finder, c.out, c.document.Type, all, pictures, !p.LAN)
-	q := newExcerptRequest(all, e)
+	e := newExcerpt(c.finder, c.out, c.document.Type, requested, imageRows, !p.LAN)
+	q := newExcerptRequest(requested, e)
 	q.Sending = doc.Sending{
-		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(all),
-		Why: requestReason(c.out, open), Prompt: promptRevision(p), Form: doc.CloudText, Redacted: e.book.Counts(),
+		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(requested),
+		Why: requestReason(c.out, unverified), Prompt: promptRevision(p), Form: doc.CloudText, Redacted: e.book.Counts(),
 	}
-	c.attachLineImages(ctx, &e, &q, pictures)
+	c.attachLineImages(ctx, &e, &q, imageRows)
 	return e, q
 }
 
@@ -276,16 +276,16 @@ func ModelName(p doc.Provider) string { return fmt.Sprintf("%s/prompt@%d", p.Mod
 
 // controlFields returns required fields that are already accepted, to be requested from a local model along with
 // the unverified fields. The extra samples calibrate the model with fewer reviewed documents. It returns nil once
-// the accuracy target is met for all fields in open.
-func (c *fillSession) controlFields(j calibrator, open []doc.FieldSpec) []doc.FieldSpec {
-	if !slices.ContainsFunc(open, func(s doc.FieldSpec) bool { return !j.threshold(s.Name).Holds }) {
+// the accuracy target is met for all the unverified fields.
+func (c *fillSession) controlFields(cal calibrator, unverified []doc.FieldSpec) []doc.FieldSpec {
+	if !slices.ContainsFunc(unverified, func(s doc.FieldSpec) bool { return !cal.threshold(s.Name).Holds }) {
 		return nil
 	}
 	var out []doc.FieldSpec
 	for _, s := range c.document.Type.Fields {
 		f := c.out.Field(s.Name)
-		asked := slices.ContainsFunc(open, func(o doc.FieldSpec) bool { return o.Name == s.Name })
-		if !asked && f != nil && slices.Contains(c.document.Type.Needed, s.Name) && s.Type != doc.Table && !s.Repeated && !hasExactSource(*f) {
+		requested := slices.ContainsFunc(unverified, func(o doc.FieldSpec) bool { return o.Name == s.Name })
+		if !requested && f != nil && slices.Contains(c.document.Type.Needed, s.Name) && s.Type != doc.Table && !s.Repeated && !hasExactSource(*f) {
 			out = append(out, s)
 		}
 	}
@@ -305,56 +305,56 @@ func (c *fillSession) addCost(cost doc.Cost) {
 const microsPerCent = 10_000
 
 // errDeferred indicates that a request has been deferred instead of answered.
-var errDeferred = errors.New("later")
+var errDeferred = errors.New("request deferred")
 
 // fetchResponse returns the cached response to q, or sends q to the model and caches the response. It returns
 // errDeferred if the request is deferred or handed to Document.Take.
 func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
 	key := cacheKey(c.document.Record.ID, p, q)
 	if !c.document.Fresh {
-		var kept doc.ModelAnswer
-		if b, err := c.cfg.Answers.Get(ctx, key); err == nil && json.Unmarshal(b, &kept) == nil {
+		var cached doc.ModelAnswer
+		if b, err := c.cfg.Answers.Get(ctx, key); err == nil && json.Unmarshal(b, &cached) == nil {
 			c.out.Usage.Questions++ // count cached responses too, so that reprocessing keeps the usage
-			if kept.None != "" {
-				return kept, doc.Errorf(doc.Invalid, "%s", kept.None)
+			if cached.None != "" {
+				return cached, doc.Errorf(doc.Invalid, "%s", cached.None)
 			}
-			return kept, nil
+			return cached, nil
 		}
 	}
 	if c.document.Take != nil {
 		c.document.Take(Question{p, q, key})
 		return doc.ModelAnswer{}, errDeferred
 	}
-	if why := c.deferForSchedule(p, time.Now()); why != nil {
-		c.deferReason = why
+	if reason := c.deferForSchedule(p, time.Now()); reason != nil {
+		c.deferReason = reason
 		return doc.ModelAnswer{}, errDeferred
 	}
-	patience, done, err := c.turns.acquire(ctx, p)
+	timeout, release, err := c.turns.acquire(ctx, p)
 	if err != nil {
-		return doc.ModelAnswer{}, doc.Errorf(doc.Unavailable, "the question was given up")
+		return doc.ModelAnswer{}, doc.Errorf(doc.Unavailable, "the LLM request was cancelled")
 	}
-	defer done()
-	limited, cancel := context.WithTimeout(ctx, patience)
+	defer release()
+	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	answer, err := c.cfg.Model.Ask(limited, p, q)
-	if err == nil || answer.Cost != (doc.Cost{}) {
+	response, err := c.cfg.Model.Ask(limited, p, q)
+	if err == nil || response.Cost != (doc.Cost{}) {
 		c.out.Usage.Questions++
 	}
-	if why := c.deferForBudget(err, time.Now()); why != nil {
-		c.deferReason = why
-		return answer, errDeferred
+	if reason := c.deferForBudget(err, time.Now()); reason != nil {
+		c.deferReason = reason
+		return response, errDeferred
 	}
 	if err != nil || c.document.Fresh {
-		return answer, err
+		return response, err
 	}
-	b, err := json.Marshal(answer)
+	b, err := json.Marshal(response)
 	if err == nil {
 		err = c.cfg.Answers.Put(context.WithoutCancel(ctx), key, b)
 	}
 	if err != nil {
-		c.cfg.Logger.Warn("an answer was not kept; it may be asked for again", "id", c.document.Record.ID, "error", err)
+		c.cfg.Logger.Warn("cannot cache LLM response; the request may be repeated", "id", c.document.Record.ID, "error", err)
 	}
-	return answer, nil
+	return response, nil
 }
 
 // CachePrefix returns the key prefix under which the LLM responses for a document are cached.

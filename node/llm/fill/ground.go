@@ -45,16 +45,16 @@ func (e excerpt) ground(f *fields.Finder, s doc.FieldSpec, p citation) (grounded
 	return groundedValue{value: v, raw: raw, page: number, box: l.row.BoxOf(span), inSentence: pages.InSentence(l.row, span)}, ok
 }
 
-// confirmsInferred reports whether the model's response p equals a currency or country that local extraction
-// inferred and that is not printed, such as the currency of a till receipt. A value that only the model infers is
+// confirmsInferred reports whether an LLM's cited value equals the extracted currency or country, for one that was
+// inferred rather than printed, such as the currency of a till receipt. A value that only the model infers is
 // never used.
-func (e excerpt) confirmsInferred(s doc.FieldSpec, p citation, before *doc.Field) bool {
-	if s.Type != doc.Currency && s.Type != doc.Country || before == nil || isAmbiguousCurrencySign(p.Text) {
+func (e excerpt) confirmsInferred(s doc.FieldSpec, cited citation, extracted *doc.Field) bool {
+	if s.Type != doc.Currency && s.Type != doc.Country || extracted == nil || isAmbiguousCurrencySign(cited.Text) {
 		return false
 	}
-	_, named := e.lineByNumber(p.Line)
-	v, ok := value.Canonical(s.Type, p.Text, value.Hints{})
-	return named && ok && v == before.Value
+	_, lineExists := e.lineByNumber(cited.Line)
+	v, ok := value.Canonical(s.Type, cited.Text, value.Hints{})
+	return lineExists && ok && v == extracted.Value
 }
 
 // isAmbiguousCurrencySign reports whether text contains, apart from an amount, only a sign that several currencies

@@ -28,11 +28,11 @@ const (
 	jpegQuality      = 80
 )
 
-// rowsNeedingImages returns up to maxLineImages rows to send as images: rows where the value of a field in open
-// was poorly recognised, or that contain the label of a missing field.
-func rowsNeedingImages(f *fields.Finder, r doc.Result, open []doc.FieldSpec) []int {
+// rowsNeedingImages returns the indices of up to maxLineImages text rows to send to an LLM as images: rows where
+// OCR recognised the value of an unverified field poorly, or that contain the label of a missing field.
+func rowsNeedingImages(f *fields.Finder, r doc.Result, unverified []doc.FieldSpec) []int {
 	var out []int
-	for _, s := range open {
+	for _, s := range unverified {
 		row := -1
 		if x := r.Field(s.Name); x != nil && x.Box != nil {
 			if at, ok := f.Holds(fields.Place{Page: x.Page, Box: *x.Box}); ok && hasLowConfidenceWord(f.Text().Rows[at], *x.Box) {
@@ -48,9 +48,9 @@ func rowsNeedingImages(f *fields.Finder, r doc.Result, open []doc.FieldSpec) []i
 	return out[:min(len(out), maxLineImages)]
 }
 
-// hasLowConfidenceWord reports whether a word of rw that overlaps box at has low OCR confidence.
-func hasLowConfidenceWord(rw *layout.Row, at doc.Box) bool {
-	return slices.ContainsFunc(rw.Tokens, func(t layout.Token) bool { return t.Conf < lowOCRConfidence && t.Box.Overlaps(at) })
+// hasLowConfidenceWord reports whether a word of rw that overlaps box has low OCR confidence.
+func hasLowConfidenceWord(rw *layout.Row, box doc.Box) bool {
+	return slices.ContainsFunc(rw.Tokens, func(t layout.Token) bool { return t.Conf < lowOCRConfidence && t.Box.Overlaps(box) })
 }
 
 // findLabel returns the first row that contains a label of field s and the index of the word after the label. The
@@ -74,10 +74,10 @@ func findLabel(f *fields.Finder, s doc.FieldSpec) (row, end int) {
 	return -1, 0
 }
 
-// maySendImages reports whether a request to p for the fields in all may include images: the model must support
-// them and, for an external provider, the policy must allow them for every field.
-func (c *fillSession) maySendImages(p doc.Provider, all []doc.FieldSpec) bool {
-	return c.document.Picture != nil && p.Abilities.Pictures && (p.LAN || !slices.ContainsFunc(all, func(s doc.FieldSpec) bool {
+// maySendImages reports whether an LLM request to p for the requested fields may include images: the model must
+// support them and, for an external provider, the policy must allow them for every field.
+func (c *fillSession) maySendImages(p doc.Provider, requested []doc.FieldSpec) bool {
+	return c.document.Picture != nil && p.Abilities.Pictures && (p.LAN || !slices.ContainsFunc(requested, func(s doc.FieldSpec) bool {
 		return !doc.CloudCrop.Within(c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel))
 	}))
 }
@@ -96,7 +96,7 @@ func (c *fillSession) attachLineImages(ctx context.Context, e *excerpt, q *doc.M
 			page, err = e.cropLine(c.finder.Text(), l, page)
 		}
 		if err != nil {
-			c.cfg.Logger.Warn("a question leaves without the picture of a line", "id", c.document.Record.ID, "error", err)
+			c.cfg.Logger.Warn("cannot crop line image; sending LLM request without it", "id", c.document.Record.ID, "error", err)
 			continue
 		}
 		q.Pictures = append(q.Pictures, page)
@@ -126,7 +126,7 @@ func (e excerpt) cropLine(text *layout.Text, l excerptLine, page []byte) ([]byte
 	height := max(l.row.Box.H(), 12)
 	cut := scaled(doc.Box{max(0, l.row.Box[0]-height), l.row.Box[1] - height, p.Width, l.row.Box[3] + height}).Intersect(size)
 	if cut.Empty() {
-		return nil, fmt.Errorf("the line lies outside of its page")
+		return nil, fmt.Errorf("the line lies outside its page")
 	}
 	out := image.NewRGBA(image.Rect(0, 0, cut.Dx(), cut.Dy()))
 	draw.Draw(out, out.Bounds(), img, cut.Min, draw.Src)
@@ -148,15 +148,15 @@ func (e excerpt) cropLine(text *layout.Text, l excerptLine, page []byte) ([]byte
 	return b.Bytes(), err
 }
 
-// visibleInImage reports for each word of rw whether it may appear in an image. Words that are not redacted in the
-// text are visible. If own is set, rw is the requested line, and poorly recognised words where a value may be are
+// visibleInImage reports for each word of rw whether it may appear in an image sent to an LLM. Words that are not
+// redacted in the text are visible. If isRequestedLine is set, poorly recognised words that may hold a value are
 // visible too, except for names and identifiers.
-func (m *mask) visibleInImage(rw *layout.Row, own bool) []bool {
+func (m *mask) visibleInImage(rw *layout.Row, isRequestedLine bool) []bool {
 	out := make([]bool, len(rw.Tokens))
 	for _, p := range m.segments(rw) {
 		for i := p.From; i < p.To; i++ {
-			free := p.kind == "" || p.kind == redact.Text || p.kind == redact.Number || p.kind == redact.Date || p.kind == redact.Amount
-			out[i] = p.kind == "" || own && free && m.valueAreas[rw.Index][i] && rw.Tokens[i].Conf < lowOCRConfidence
+			nonIdentifying := p.kind == "" || p.kind == redact.Text || p.kind == redact.Number || p.kind == redact.Date || p.kind == redact.Amount
+			out[i] = p.kind == "" || isRequestedLine && nonIdentifying && m.valueAreas[rw.Index][i] && rw.Tokens[i].Conf < lowOCRConfidence
 		}
 	}
 	return out

@@ -62,13 +62,14 @@ func placeholderKind(t doc.FieldType) redact.Kind {
 	return redact.Number
 }
 
-// newMask returns the redaction mask of a document for a request for the fields in asked.
-func newMask(f *fields.Finder, r doc.Result, t doc.Type, asked []doc.FieldSpec) *mask {
+// newMask returns a mask that decides which words of a document are redacted when the requested fields are sent to
+// an external LLM.
+func newMask(f *fields.Finder, r doc.Result, t doc.Type, requested []doc.FieldSpec) *mask {
 	m := &mask{labels: typeVocabulary(t), hints: f.Hints(), dates: map[int]map[int]bool{}, values: map[int][]redactedSpan{}, valueAreas: map[int]map[int]bool{}}
 	for _, spec := range t.Fields {
-		isAsked := slices.ContainsFunc(asked, func(a doc.FieldSpec) bool { return a.Name == spec.Name })
-		m.showAmounts = m.showAmounts || isAsked && spec.Type == doc.Money
-		if isAsked || isParty(spec) {
+		isRequested := slices.ContainsFunc(requested, func(a doc.FieldSpec) bool { return a.Name == spec.Name })
+		m.showAmounts = m.showAmounts || isRequested && spec.Type == doc.Money
+		if isRequested || isParty(spec) {
 			m.addValues(f, r, spec)
 		}
 		if x := r.Field(spec.Name); x != nil && isParty(spec) {
@@ -79,8 +80,8 @@ func newMask(f *fields.Finder, r doc.Result, t doc.Type, asked []doc.FieldSpec) 
 		m.addName(r.Supplier.Name)
 	}
 	m.addName(r.Company)
-	m.addDates(f, r, asked)
-	m.addValueAreas(f, r, asked)
+	m.addDates(f, r, requested)
+	m.addValueAreas(f, r, requested)
 	return m
 }
 
@@ -98,23 +99,23 @@ func (m *mask) addValues(f *fields.Finder, r doc.Result, spec doc.FieldSpec) {
 	}
 }
 
-// fieldSpan returns the row and the words from which field x was extracted. It reports false if x is nil or has no
-// location.
-func fieldSpan(f *fields.Finder, x *doc.Field) (row int, at layout.Span, ok bool) {
-	if x == nil || x.Box == nil {
-		return 0, at, false
+// fieldSpan returns the index of the text row and the span of words from which field was extracted. It reports
+// false if field is nil or has no location.
+func fieldSpan(f *fields.Finder, field *doc.Field) (row int, span layout.Span, ok bool) {
+	if field == nil || field.Box == nil {
+		return 0, span, false
 	}
-	if row, ok = f.Holds(fields.Place{Page: x.Page, Box: *x.Box}); !ok {
-		return 0, at, false
+	if row, ok = f.Holds(fields.Place{Page: field.Page, Box: *field.Box}); !ok {
+		return 0, span, false
 	}
 	for i, t := range f.Text().Rows[row].Tokens {
-		if one := (layout.Span{From: i, To: i + 1}); t.Box.Overlaps(*x.Box) && at.To == 0 {
-			at = one
-		} else if t.Box.Overlaps(*x.Box) {
-			at = at.With(one)
+		if one := (layout.Span{From: i, To: i + 1}); t.Box.Overlaps(*field.Box) && span.To == 0 {
+			span = one
+		} else if t.Box.Overlaps(*field.Box) {
+			span = span.With(one)
 		}
 	}
-	return row, at, at.To > 0
+	return row, span, span.To > 0
 }
 
 // addName registers a party name to be redacted wherever it occurs. A name that is a single common word is
@@ -135,20 +136,20 @@ func (m *mask) isKnownWord(word string) bool {
 
 // addDates marks the candidate dates of the requested fields as visible. It skips dates that are long before the
 // others or far in the future, because they are probably personal, such as a date of birth.
-func (m *mask) addDates(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
+func (m *mask) addDates(f *fields.Finder, r doc.Result, requested []doc.FieldSpec) {
 	type day struct {
 		value string
 		row   int
 		at    layout.Span
 	}
-	var days []day
+	var dates []day
 	latest := ""
 	add := func(v string, row int, at layout.Span) {
-		if written := f.Text().Rows[row].TextOf(at); isDate(written) && !farAhead(v, written) {
-			days, latest = append(days, day{v, row, at}), max(latest, v)
+		if written := f.Text().Rows[row].TextOf(at); isDate(written) && !isMisreadCentury(v, written) {
+			dates, latest = append(dates, day{v, row, at}), max(latest, v)
 		}
 	}
-	for _, spec := range asked {
+	for _, spec := range requested {
 		if spec.Type != doc.Date {
 			continue
 		}
@@ -161,8 +162,8 @@ func (m *mask) addDates(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
 			add(c.Value, c.Row, c.At)
 		}
 	}
-	for _, d := range days {
-		if longBefore(d.value, latest) {
+	for _, d := range dates {
+		if isImplausiblyOld(d.value, latest) {
 			continue
 		}
 		markSpan(m.dates, d.row, d.at)
@@ -171,8 +172,8 @@ func (m *mask) addDates(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
 
 // addValueAreas marks the words at each requested field's extracted value or, if there is no value, after its
 // label. Poorly recognised words in these areas may be shown in an image.
-func (m *mask) addValueAreas(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
-	for _, spec := range asked {
+func (m *mask) addValueAreas(f *fields.Finder, r doc.Result, requested []doc.FieldSpec) {
+	for _, spec := range requested {
 		if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
 			markSpan(m.valueAreas, row, at)
 		} else if row, end := findLabel(f, spec); row >= 0 {
@@ -181,31 +182,31 @@ func (m *mask) addValueAreas(f *fields.Finder, r doc.Result, asked []doc.FieldSp
 	}
 }
 
-// markSpan adds the word indexes of span at to the set for row in to.
-func markSpan(to map[int]map[int]bool, row int, at layout.Span) {
-	if to[row] == nil {
-		to[row] = map[int]bool{}
+// markSpan adds the word indexes in span to set, which is keyed by row and then by word index.
+func markSpan(set map[int]map[int]bool, row int, span layout.Span) {
+	if set[row] == nil {
+		set[row] = map[int]bool{}
 	}
-	for i := at.From; i < at.To; i++ {
-		to[row][i] = true
+	for i := span.From; i < span.To; i++ {
+		set[row][i] = true
 	}
 }
 
-// longBefore reports whether the ISO date day is more than ten years before latest, which suggests a personal date
-// rather than a document date.
-func longBefore(day, latest string) bool {
+// isImplausiblyOld reports whether the ISO date is more than ten years before latest, which suggests a personal
+// date such as a date of birth rather than a document date.
+func isImplausiblyOld(date, latest string) bool {
 	const years = 10
-	a, err := time.Parse(time.DateOnly, day)
-	b, wrong := time.Parse(time.DateOnly, latest)
-	return err == nil && wrong == nil && a.AddDate(years, 0, 0).Before(b)
+	a, err := time.Parse(time.DateOnly, date)
+	b, latestErr := time.Parse(time.DateOnly, latest)
+	return err == nil && latestErr == nil && a.AddDate(years, 0, 0).Before(b)
 }
 
-// farAhead reports whether the ISO date day is more than two years in the future and was written with a two-digit
-// year. Such a date belongs to the previous century and is probably personal.
-func farAhead(day, written string) bool {
+// isMisreadCentury reports whether the ISO date is more than two years in the future and its printed form has a
+// two-digit year. Such a date belongs to the previous century and is probably personal.
+func isMisreadCentury(date, printed string) bool {
 	const years = 2
-	at, err := time.Parse(time.DateOnly, day)
-	return err == nil && at.After(time.Now().AddDate(years, 0, 0)) && !strings.Contains(written, day[:len("2069")])
+	at, err := time.Parse(time.DateOnly, date)
+	return err == nil && at.After(time.Now().AddDate(years, 0, 0)) && !strings.Contains(printed, date[:len("2069")])
 }
 
 var (

@@ -26,13 +26,13 @@ type mergedValue struct {
 	confirmed bool // a second source, usually local extraction, agrees
 }
 
-// valueLookup returns the value that a model gave for field s, or false if it gave no usable value. The argument
-// before is the previously extracted field, or nil.
-type valueLookup func(s doc.FieldSpec, before *doc.Field) (groundedValue, bool)
+// valueLookup returns the value that an LLM gave for field s, or false if it gave no usable value. extracted is
+// the previously extracted field, or nil.
+type valueLookup func(s doc.FieldSpec, extracted *doc.Field) (groundedValue, bool)
 
-// scorer returns the raw score of LLM value g and whether g confirms the previously extracted field before, which
-// may be nil.
-type scorer func(s doc.FieldSpec, g groundedValue, before *doc.Field) (score float64, agrees bool)
+// scorer returns the uncalibrated confidence of the LLM value g, and whether g agrees with the previously
+// extracted field, which may be nil.
+type scorer func(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, agrees bool)
 
 // providerSource returns the field source for values from p: a local or a cloud LLM.
 func providerSource(p doc.Provider) doc.Source {
@@ -42,48 +42,49 @@ func providerSource(p doc.Provider) doc.Source {
 	return doc.FromLLMCloud
 }
 
-// mergeResponse merges a model's values for the fields in open into the result and updates its route. A value
-// replaces the extracted value if it is more likely and otherwise becomes an alternative; it is accepted if it
-// meets the calibrated threshold. Values for the fields in controls are only recorded.
-func (c *fillSession) mergeResponse(p doc.Provider, model string, j calibrator, open, controls []doc.FieldSpec, said valueLookup, scored scorer) {
+// mergeResponse merges an LLM's values for the unverified fields into the result and updates whether it needs
+// review. lookup supplies each value and scoreValue its raw score. A value replaces the extracted value if it is
+// more likely and otherwise becomes an alternative; it is accepted if it meets the calibrated threshold. Values
+// for the fields in controls are only recorded, for calibration.
+func (c *fillSession) mergeResponse(p doc.Provider, model string, cal calibrator, unverified, controls []doc.FieldSpec, lookup valueLookup, scoreValue scorer) {
 	source := providerSource(p)
 	for _, s := range controls {
-		before := c.out.Field(s.Name)
-		if v, ok := said(s, before); ok {
-			score, _ := scored(s, v, before)
+		extracted := c.out.Field(s.Name)
+		if v, ok := lookup(s, extracted); ok {
+			score, _ := scoreValue(s, v, extracted)
 			c.out.Asked = append(c.out.Asked, doc.Asked{Field: s.Name, Model: model, Value: v.value, Score: score})
 		}
 	}
-	var got []mergedValue
+	var merged []mergedValue
 	changed := false
-	for _, s := range open {
-		before := c.out.Field(s.Name)
-		g, ok := said(s, before)
+	for _, s := range unverified {
+		extracted := c.out.Field(s.Name)
+		g, ok := lookup(s, extracted)
 		if !ok {
 			continue
 		}
-		score, agrees := scored(s, g, before)
+		score, agrees := scoreValue(s, g, extracted)
 		asked := doc.Asked{Field: s.Name, Model: model, Value: g.value, Score: score}
-		likely, _ := j.calibrate(s.Name, score)
+		confidence, _ := cal.calibrate(s.Name, score)
 		switch {
-		case before != nil && sameValue(s, g.value, before.Value):
-			before.Checks = append(slices.Clone(before.Checks), doc.CheckModelAgrees)
-		case before != nil && before.Confidence >= likely:
-			before.Alternatives = append([]doc.Alternative{{Value: g.value, Confidence: likely}}, before.Alternatives...)
+		case extracted != nil && sameValue(s, g.value, extracted.Value):
+			extracted.Checks = append(slices.Clone(extracted.Checks), doc.CheckModelAgrees)
+		case extracted != nil && extracted.Confidence >= confidence:
+			extracted.Alternatives = append([]doc.Alternative{{Value: g.value, Confidence: confidence}}, extracted.Alternatives...)
 			c.out.Asked = append(c.out.Asked, asked)
 			continue // the extracted value keeps its status
 		default:
 			changed = true
-			asked.Read = c.replaceField(s, before, g, doc.Field{Confidence: likely, Source: source, Model: model})
+			asked.Read = c.replaceField(s, extracted, g, doc.Field{Confidence: confidence, Source: source, Model: model})
 		}
 		c.out.Asked = append(c.out.Asked, asked)
-		got = append(got, mergedValue{s, score, agrees})
+		merged = append(merged, mergedValue{s, score, agrees})
 	}
 	if changed {
 		check.ResetSumChecks(c.out.Fields)
 	}
 	c.out.Fields = check.Fields(c.document.Type, c.out.Fields)
-	c.acceptValues(j, model, got)
+	c.acceptValues(cal, model, merged)
 	c.out.Models = append(slices.Clone(c.out.Models), model)
 	c.out.Route = doc.RouteLLMCloud
 	if p.LAN {
@@ -91,48 +92,49 @@ func (c *fillSession) mergeResponse(p doc.Provider, model string, j calibrator, 
 	}
 	if c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
 		c.out.Route = doc.RouteReview
-		c.warnReviewsNeeded(p, j, open)
+		c.warnReviewsNeeded(p, cal, unverified)
 	}
 }
 
 // warnReviewsNeeded adds a warning with the number of further reviews that calibration needs, if the model agrees
 // with all unverified fields and only missing reviews prevent their acceptance.
-func (c *fillSession) warnReviewsNeeded(p doc.Provider, j calibrator, open []doc.FieldSpec) {
+func (c *fillSession) warnReviewsNeeded(p doc.Provider, cal calibrator, unverified []doc.FieldSpec) {
 	missing := 0
-	for _, s := range open {
+	for _, s := range unverified {
 		f := c.out.Field(s.Name)
 		if f == nil || !f.Accepted && !slices.Contains(f.Checks, doc.CheckModelAgrees) {
 			return // the document needs review for another reason
 		}
 		if !f.Accepted {
-			missing = max(missing, j.threshold(s.Name).Missing)
+			missing = max(missing, cal.threshold(s.Name).Missing)
 		}
 	}
 	if missing > 0 {
-		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s reads the same; it counts without review once documents of %d more suppliers are reviewed", p.Model, missing))
+		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s returned the same values; they will be accepted without review once documents from %d more suppliers have been reviewed", p.Model, missing))
 	}
 }
 
-// resolveCitation returns the value that the model's citation for field s refers to. It reports false if there is
-// no citation, or if the citation neither matches the page nor confirms an inferred value.
-func (c *fillSession) resolveCitation(s doc.FieldSpec, said map[string]citation, e excerpt, before *doc.Field) (groundedValue, bool) {
-	at, ok := said[s.Name]
+// resolveCitation returns the value on the page that the LLM's citation (a line number and text) for field s
+// refers to. It reports false if citations has none for s, or if the citation neither matches the page nor
+// confirms an inferred value in extracted.
+func (c *fillSession) resolveCitation(s doc.FieldSpec, citations map[string]citation, e excerpt, extracted *doc.Field) (groundedValue, bool) {
+	cited, ok := citations[s.Name]
 	if !ok {
 		return groundedValue{}, false
 	}
-	g, ok := e.ground(c.finder, s, at)
-	if !ok && e.confirmsInferred(s, at, before) {
-		return groundedValue{value: before.Value}, true
+	g, ok := e.ground(c.finder, s, cited)
+	if !ok && e.confirmsInferred(s, cited, extracted) {
+		return groundedValue{value: extracted.Value}, true
 	}
 	if !ok {
-		c.cfg.Logger.Info("a model named what does not stand there", "id", c.document.Record.ID, "field", s.Name)
+		c.cfg.Logger.Info("LLM value not found on the cited line", "id", c.document.Record.ID, "field", s.Name)
 	}
 	return g, ok
 }
 
-// replaceField replaces the extracted field before with LLM value g, using f as the template, and returns the
-// replaced value. If before is nil, it inserts a new field and returns nil.
-func (c *fillSession) replaceField(s doc.FieldSpec, before *doc.Field, g groundedValue, f doc.Field) *doc.Pick {
+// replaceField replaces the extracted field with the LLM value g, using f as the template, and returns the
+// replaced value. If extracted is nil, it inserts a new field and returns nil.
+func (c *fillSession) replaceField(s doc.FieldSpec, extracted *doc.Field, g groundedValue, f doc.Field) *doc.Pick {
 	f.Name, f.Value, f.Raw, f.Type, f.Method = s.Name, g.value, g.raw, s.Type, methodAsked
 	if !g.notOnPage {
 		f.Page, f.Box = g.page, &g.box
@@ -146,17 +148,17 @@ func (c *fillSession) replaceField(s doc.FieldSpec, before *doc.Field, g grounde
 	if s.Type == doc.Money {
 		f.Currency = c.finder.Hints().Currency
 	}
-	if before == nil {
+	if extracted == nil {
 		c.insertField(f)
 		return nil
 	}
-	read := doc.Pick{Field: s.Name, Value: before.Value, Confidence: before.Confidence, Known: slices.Contains(before.Checks, "vendor"), Model: before.Model}
-	if before.Before > 0 {
-		read.Confidence = before.Before
+	previous := doc.Pick{Field: s.Name, Value: extracted.Value, Confidence: extracted.Confidence, Known: slices.Contains(extracted.Checks, "vendor"), Model: extracted.Model}
+	if extracted.Before > 0 {
+		previous.Confidence = extracted.Before
 	}
-	f.Alternatives = append([]doc.Alternative{{Value: before.Value, Confidence: before.Confidence}}, slices.DeleteFunc(slices.Clone(before.Alternatives), func(a doc.Alternative) bool { return a.Value == g.value })...)
-	*before = f
-	return &read
+	f.Alternatives = append([]doc.Alternative{{Value: extracted.Value, Confidence: extracted.Confidence}}, slices.DeleteFunc(slices.Clone(extracted.Alternatives), func(a doc.Alternative) bool { return a.Value == g.value })...)
+	*extracted = f
+	return &previous
 }
 
 // insertField adds f to the result, keeping the field order of the document type.
@@ -171,17 +173,17 @@ func (c *fillSession) insertField(f doc.Field) {
 // acceptValues marks the merged values that need no review as accepted: they must meet the calibrated threshold,
 // fail no check, and be confirmed by a second source or by check digits. Any field with a failed check loses its
 // acceptance.
-func (c *fillSession) acceptValues(j calibrator, model string, got []mergedValue) {
+func (c *fillSession) acceptValues(cal calibrator, model string, merged []mergedValue) {
 	for i := range c.out.Fields {
 		f := &c.out.Fields[i]
 		if len(f.FailedChecks) > 0 {
 			f.Accepted = false
 		}
 	}
-	for _, x := range got {
+	for _, x := range merged {
 		f := c.out.Field(x.spec.Name)
-		confidence, enough := j.calibrate(x.spec.Name, x.score)
-		if enough && len(f.FailedChecks) == 0 && (x.confirmed || hasValidCheckDigits(*f) && c.isOnlyValidCandidate(x.spec, *f)) {
+		confidence, meetsThreshold := cal.calibrate(x.spec.Name, x.score)
+		if meetsThreshold && len(f.FailedChecks) == 0 && (x.confirmed || hasValidCheckDigits(*f) && c.isOnlyValidCandidate(x.spec, *f)) {
 			if f.Before == 0 && f.Model != model {
 				f.Before = f.Confidence // calibration of local extraction must not include the model's effect
 			}
@@ -212,7 +214,7 @@ func (c *fillSession) sampleForReview() {
 	}
 	if n := c.cfg.Reviews.Confirmed(c.document.Type, c.words); n < c.settings.TeachPerVendor {
 		c.out.Route = doc.RouteReview
-		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("a model completed this document; of its vendor %d of %d documents were confirmed, and what you confirm is read without a model next time", n, c.settings.TeachPerVendor))
+		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("a model completed this document; %d of %d documents from its supplier have been confirmed, and the values that you confirm will be extracted without a model next time", n, c.settings.TeachPerVendor))
 		return
 	}
 	sum := sha256.Sum256([]byte("audit " + c.document.Record.ID))

@@ -17,15 +17,15 @@ func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 	if r.Route != doc.RouteReview || r.Split != nil || r.TypeConfidence < kind.Sure {
 		return nil
 	}
-	var open []doc.FieldSpec
-	hope := cloneFields(r.Fields) // the fields as if every request succeeded
+	var unverified []doc.FieldSpec
+	bestCase := cloneFields(r.Fields) // the fields as if every request succeeded
 	for _, s := range t.Fields {
-		if _, said := labels[s.Name]; said || s.Type == doc.Table {
+		if _, reviewed := labels[s.Name]; reviewed || s.Type == doc.Table {
 			continue
 		}
-		found, ask := false, false
-		for i := range hope {
-			f := &hope[i]
+		found, request := false, false
+		for i := range bestCase {
+			f := &bestCase[i]
 			if f.Name != s.Name {
 				continue
 			}
@@ -34,22 +34,22 @@ func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 				if s.Repeated || hasExactSource(*f) {
 					return nil // such fields are never requested, so review is unavoidable
 				}
-				ask, f.Accepted = true, true
+				request, f.Accepted = true, true
 			}
 		}
 		if !found && t.Wants(s) {
-			ask = true
-			hope = append(hope, doc.Field{Name: s.Name, Type: s.Type, Accepted: true})
+			request = true
+			bestCase = append(bestCase, doc.Field{Name: s.Name, Type: s.Type, Accepted: true})
 		}
-		if ask {
-			open = append(open, s)
+		if request {
+			unverified = append(unverified, s)
 		}
 	}
-	t.AcceptTables(hope)
-	if t.Open(hope, labels) {
+	t.AcceptTables(bestCase)
+	if t.Open(bestCase, labels) {
 		return nil
 	}
-	return open
+	return unverified
 }
 
 // cloneFields returns a copy of fs in which table rows are copied too.
@@ -72,16 +72,16 @@ func hasExactSource(f doc.Field) bool {
 
 // requestReason returns the reason for a request as recorded in the egress log: each unverified field with its
 // confidence, or "missing".
-func requestReason(r doc.Result, open []doc.FieldSpec) string {
+func requestReason(r doc.Result, unverified []doc.FieldSpec) string {
 	var out []string
-	for _, s := range open {
+	for _, s := range unverified {
 		if f := r.Field(s.Name); f != nil {
 			out = append(out, fmt.Sprintf("%s %.2f", s.Name, f.Confidence))
 		} else {
 			out = append(out, s.Name+" missing")
 		}
 	}
-	return "not sure enough: " + strings.Join(out, ", ")
+	return "unverified fields: " + strings.Join(out, ", ")
 }
 
 // userMessage returns the message of a doc.Error, or a pointer to the log for any other error.

@@ -37,24 +37,24 @@ const (
 	responseTokensPerField = 60
 )
 
-// newExcerptRequest builds the prompt and response schema that request the fields in open from excerpt e. The
-// caller fills in Sending.
-func newExcerptRequest(open []doc.FieldSpec, e excerpt) doc.ModelQuestion {
+// newExcerptRequest builds the prompt and response schema that ask an LLM to find the requested fields in the
+// document excerpt e. The caller fills in Sending.
+func newExcerptRequest(requested []doc.FieldSpec, e excerpt) doc.ModelQuestion {
 	var b strings.Builder
-	for _, s := range open {
+	for _, s := range requested {
 		fmt.Fprintf(&b, "%s: %s (%s)\n", s.Name, cmp.Or(s.Title, s.Name), s.Type)
 	}
 	b.WriteString(e.render())
-	return doc.ModelQuestion{System: excerptInstructions, User: b.String(), Schema: excerptSchema(open), Longest: responseBaseTokens + responseTokensPerField*len(open)}
+	return doc.ModelQuestion{System: excerptInstructions, User: b.String(), Schema: excerptSchema(requested), Longest: responseBaseTokens + responseTokensPerField*len(requested)}
 }
 
 type jsonObject = map[string]any
 
-// excerptSchema returns the JSON schema of a response for the fields in open. To satisfy the strictest provider,
-// all properties are required and no others are allowed.
-func excerptSchema(open []doc.FieldSpec) []byte {
-	properties, required := jsonObject{}, make([]string, 0, len(open))
-	for _, s := range open {
+// excerptSchema returns the JSON schema of an LLM response that cites a line and text for each requested field. To
+// satisfy the strictest provider, all properties are required and no others are allowed.
+func excerptSchema(requested []doc.FieldSpec) []byte {
+	properties, required := jsonObject{}, make([]string, 0, len(requested))
+	for _, s := range requested {
 		properties[s.Name] = jsonObject{"$ref": "#/$defs/found"}
 		required = append(required, s.Name)
 	}
@@ -67,7 +67,7 @@ func excerptSchema(open []doc.FieldSpec) []byte {
 		"$defs": jsonObject{"found": jsonObject{"anyOf": []any{found, jsonObject{"type": "null"}}}},
 	})
 	if err != nil {
-		panic("ask: a schema of plain texts does not marshal: " + err.Error())
+		panic("fill: cannot marshal schema: " + err.Error())
 	}
 	return b
 }

@@ -64,15 +64,16 @@ func (p *rowRedactor) kindAt(i int) redact.Kind {
 	return redact.Text
 }
 
-// joinsPrevious reports whether word i belongs to the same placeholder group as the previous word or, if neither
-// has a group, to the same cell.
+// joinsPrevious reports whether word i of the row belongs in the same output segment as the previous word: both
+// are replaced by the same placeholder or, if neither has been assigned one, both are in the same cell.
 func (p *rowRedactor) joinsPrevious(i int) bool {
 	return p.group[i] == p.group[i-1] && (p.group[i] != 0 || p.row.Tokens[i].Cell == p.row.Tokens[i-1].Cell)
 }
 
-// showSpan marks the words in span at as visible and as safe in their context.
-func (p *rowRedactor) showSpan(at layout.Span) {
-	for i := at.From; i < at.To; i++ {
+// showSpan exempts the words in span from redaction and marks them as safe in their context, so that they are not
+// mistaken for parts of a name.
+func (p *rowRedactor) showSpan(span layout.Span) {
+	for i := span.From; i < span.To; i++ {
 		p.shown[i], p.safeInContext[i] = true, true
 	}
 }
@@ -126,13 +127,13 @@ const (
 	redactAll                              // all
 )
 
-// redactSpan replaces the words in span at by one placeholder. It skips words that already belong to another
-// placeholder, and visible words that the level with exempts.
-func (p *rowRedactor) redactSpan(at layout.Span, kind redact.Kind, with redactionLevel) {
+// redactSpan replaces the words in span by one placeholder of the given kind. It skips words that already belong
+// to another placeholder, and visible words that level exempts.
+func (p *rowRedactor) redactSpan(span layout.Span, kind redact.Kind, level redactionLevel) {
 	p.lastGroup++
-	for i := at.From; i < at.To; i++ {
-		stays := p.shown[i] && (with == redactUnknown || with == redactSurnames && !p.mayBeSurname(i) || with == redactUnlessSafe && p.safeInContext[i])
-		if p.group[i] == 0 && p.row.Tokens[i].Squash != "" && !stays {
+	for i := span.From; i < span.To; i++ {
+		exempt := p.shown[i] && (level == redactUnknown || level == redactSurnames && !p.mayBeSurname(i) || level == redactUnlessSafe && p.safeInContext[i])
+		if p.group[i] == 0 && p.row.Tokens[i].Squash != "" && !exempt {
 			p.shown[i], p.kinds[i], p.group[i] = false, kind, p.lastGroup
 		}
 	}
@@ -149,14 +150,14 @@ func (p *rowRedactor) mayBeSurname(i int) bool {
 // the parties' names.
 func (p *rowRedactor) hideNames() {
 	for _, v := range p.values[p.row.Index] {
-		with := redactUnknown // a name candidate may be just a label such as "Invoice"
+		level := redactUnknown // a name candidate may be just a label such as "Invoice"
 		for i := v.From; i < v.To; i++ {
 			if p.mayBeNamePart(i) && (v.kind == redact.Name || v.kind == redact.Address) {
-				with = redactSurnames
+				level = redactSurnames
 			}
 		}
 		if v.kind != redact.Amount || pricePattern.MatchString(p.row.TextOf(v.Span)) {
-			p.redactSpan(v.Span, v.kind, with)
+			p.redactSpan(v.Span, v.kind, level)
 		}
 	}
 	for _, name := range p.names {
@@ -188,14 +189,14 @@ func (p *rowRedactor) companyNameStart(end int) int {
 // visible.
 func (p *rowRedactor) hideIdentifiers() {
 	for _, f := range redact.Find(strings.ReplaceAll(p.row.Text, "\t", " ")) {
-		with := redactAll
+		level := redactAll
 		switch f.Kind {
 		case redact.Tax, redact.Number, redact.Card:
-			with = redactUnknown
+			level = redactUnknown
 		case redact.Name:
-			with = redactUnlessSafe
+			level = redactUnlessSafe
 		}
-		p.redactSpan(p.row.SpanAt(f.From, f.To), f.Kind, with)
+		p.redactSpan(p.row.SpanAt(f.From, f.To), f.Kind, level)
 	}
 }
 

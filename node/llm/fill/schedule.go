@@ -25,24 +25,24 @@ type providerLimiter struct {
 // acquire blocks until a request may be sent to p. It returns the timeout for the request and a function that
 // releases the slot. For a local provider the timeout grows with the number of active requests, because most local
 // servers process them one at a time.
-func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (patience time.Duration, done func(), err error) {
+func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (timeout time.Duration, release func(), err error) {
 	t.mu.Lock()
-	turn, ok := t.slots[p.Name]
+	semaphore, ok := t.slots[p.Name]
 	if !ok {
 		n := maxConcurrentExternal
 		if p.LAN {
 			n = maxConcurrentLAN
 		}
-		turn = make(chan struct{}, n)
-		t.slots[p.Name] = turn
+		semaphore = make(chan struct{}, n)
+		t.slots[p.Name] = semaphore
 	}
 	t.mu.Unlock()
 	select {
-	case turn <- struct{}{}:
-		if patience = RequestTimeout(p); p.LAN {
-			patience *= time.Duration(max(1, len(turn)))
+	case semaphore <- struct{}{}:
+		if timeout = RequestTimeout(p); p.LAN {
+			timeout *= time.Duration(max(1, len(semaphore)))
 		}
-		return patience, func() { <-turn }, nil
+		return timeout, func() { <-semaphore }, nil
 	case <-ctx.Done():
 		return 0, nil, ctx.Err()
 	}
@@ -60,23 +60,23 @@ func DeferralWindow(rules []doc.CloudWait, r doc.Record, now time.Time) (from, d
 			continue
 		}
 		begin, err := time.Parse(timeOfDayLayout, w.From)
-		end, wrong := time.Parse(timeOfDayLayout, w.Due)
-		if err != nil || wrong != nil {
+		end, dueErr := time.Parse(timeOfDayLayout, w.Due)
+		if err != nil || dueErr != nil {
 			continue // Validate rejects such rules
 		}
-		till := nextTimeOfDay(r.ReceivedAt.In(now.Location()), end)
-		if now.Before(till) && (!ok || till.Before(due)) {
-			from, due, ok = nextTimeOfDay(till.AddDate(0, 0, -1), begin), till, true
+		deadline := nextTimeOfDay(r.ReceivedAt.In(now.Location()), end)
+		if now.Before(deadline) && (!ok || deadline.Before(due)) {
+			from, due, ok = nextTimeOfDay(deadline.AddDate(0, 0, -1), begin), deadline, true
 		}
 	}
 	return from, due, ok
 }
 
-// nextTimeOfDay returns the first time after t that has the same hour and minute as the time of.
-func nextTimeOfDay(t, of time.Time) time.Time {
-	at := time.Date(t.Year(), t.Month(), t.Day(), of.Hour(), of.Minute(), 0, 0, t.Location())
+// nextTimeOfDay returns the first time after t that has the same hour and minute as clock.
+func nextTimeOfDay(t, clock time.Time) time.Time {
+	at := time.Date(t.Year(), t.Month(), t.Day(), clock.Hour(), clock.Minute(), 0, 0, t.Location())
 	if !at.After(t) {
-		at = time.Date(t.Year(), t.Month(), t.Day()+1, of.Hour(), of.Minute(), 0, 0, t.Location())
+		at = time.Date(t.Year(), t.Month(), t.Day()+1, clock.Hour(), clock.Minute(), 0, 0, t.Location())
 	}
 	return at
 }
@@ -94,11 +94,11 @@ func (c *fillSession) deferForSchedule(p doc.Provider, now time.Time) *doc.Error
 	if !now.Before(from) && !batch {
 		return nil
 	}
-	how := fmt.Sprintf("waits for %s, which is asked from %s on", p.Name, from.Format(messageTimeLayout))
+	reason := fmt.Sprintf("waiting for %s; requests are sent from %s", p.Name, from.Format(messageTimeLayout))
 	if !now.Before(from) {
-		how = fmt.Sprintf("waits for %s, which answers many questions together", p.Name)
+		reason = fmt.Sprintf("waiting for %s to process a batch of requests", p.Name)
 	}
-	return deferralError(doc.DetailCloudWait, how, due)
+	return deferralError(doc.DetailCloudWait, reason, due)
 }
 
 // deferForBudget returns the reason for deferring a request that failed with err because a spending limit was
@@ -124,6 +124,6 @@ func (c *fillSession) deferralWindow(now time.Time) (from, due time.Time, ok boo
 
 // deferralError returns the Unavailable error that explains why a document is deferred and until when at the
 // latest.
-func deferralError(detail, why string, due time.Time) *doc.Error {
-	return &doc.Error{Code: doc.Unavailable, Detail: detail, Until: &due, Message: fmt.Sprintf("%s; the document waits until %s at the latest", why, due.Format(messageTimeLayout))}
+func deferralError(detail, reason string, due time.Time) *doc.Error {
+	return &doc.Error{Code: doc.Unavailable, Detail: detail, Until: &due, Message: fmt.Sprintf("%s; the document waits until %s at the latest", reason, due.Format(messageTimeLayout))}
 }

@@ -28,28 +28,28 @@ func (x pageGrounder) groundTable(s doc.FieldSpec, rows []pages.Row) transcribed
 		}
 	}
 	found := x.Finder.Table(s, rows)
-	proof := x.Finder.ValidateTable(s, found)
+	validation := x.Finder.ValidateTable(s, found)
 	for i, places := range found {
-		held := false // arithmetic confirms the row, and thus its text cells
+		rowConfirmed := false // arithmetic confirms the row, and thus its text cells
 		for c, p := range places {
-			held = held || p != nil && !proof.Totals[i] && (proof.Product[i][c] || proof.Sum[c])
+			rowConfirmed = rowConfirmed || p != nil && !validation.Totals[i] && (validation.Product[i][c] || validation.Sum[c])
 		}
 		var row []doc.Field
-		stands := false // at least one cell is outside a sentence
+		outsideProse := false // at least one cell is outside a sentence
 		for c, p := range places {
 			f := doc.Field{Name: s.Columns[c].Name, Type: s.Columns[c].Type, Method: methodAsked}
 			if p != nil {
 				f.Value, f.Raw, f.Page, f.Box, f.Checks = p.Value, p.Raw, x.e.pageNumber(p.Page), &p.Box, []string{page.FoundOnPage}
 				out.Page, out.Box = f.Page, extendTableBox(out.Field, f)
-				told := x.Finder.InProse(*p)
-				out.untrusted, stands = out.untrusted || told && f.Type == doc.Money, stands || !told
+				inProse := x.Finder.InProse(*p)
+				out.untrusted, outsideProse = out.untrusted || inProse && f.Type == doc.Money, outsideProse || !inProse
 				switch {
-				case proof.Product[i][c]:
+				case validation.Product[i][c]:
 					f.Checks = append(f.Checks, check.Product)
-				case proof.Sum[c]:
+				case validation.Sum[c]:
 					f.Checks = append(f.Checks, check.Sum)
 				}
-				f.Accepted = held && (len(f.Checks) > 1 || !pages.IsNumeric(f.Type) && proof.Whole[i][c])
+				f.Accepted = rowConfirmed && (len(f.Checks) > 1 || !pages.IsNumeric(f.Type) && validation.Whole[i][c])
 			} else if f.Raw = rows[i].Cells[c]; f.Raw != "" {
 				f.Value, _ = value.Canonical(f.Type, f.Raw, value.Hints{})
 				f.FailedChecks = []string{page.FoundOnPage}
@@ -59,11 +59,11 @@ func (x pageGrounder) groundTable(s doc.FieldSpec, rows []pages.Row) transcribed
 			}
 		}
 		if len(row) > 0 {
-			out.Rows, out.notItem = append(out.Rows, row), append(out.notItem, proof.Totals[i] || !stands)
+			out.Rows, out.notItem = append(out.Rows, row), append(out.notItem, validation.Totals[i] || !outsideProse)
 		}
 	}
-	for c, adds := range proof.Sum {
-		out.complete = out.complete || adds && !proof.More && !slices.ContainsFunc(found, func(row []*pages.Place) bool { return row[c] == nil })
+	for c, adds := range validation.Sum {
+		out.complete = out.complete || adds && !validation.More && !slices.ContainsFunc(found, func(row []*pages.Place) bool { return row[c] == nil })
 	}
 	return out
 }
@@ -85,27 +85,28 @@ const (
 	cellNowhere = 0.3
 )
 
-// mergeTable replaces the unverified, locally extracted table with a table that a model transcribed. If the model
-// meets the accuracy target (proven), cells confirmed by the page, local extraction or another model are accepted.
-// Of the tables from two models, the table with more accepted cells is kept.
-func (c *fillSession) mergeTable(table transcribedTable, by doc.Field, proven bool) {
+// mergeTable replaces the unverified, locally extracted table with a table that an LLM transcribed; origin
+// supplies its source and model name. If meetsTarget is set (the model meets the accuracy target), cells confirmed
+// by the page, local extraction or another model are accepted. Of the tables from two models, the one with more
+// accepted cells is kept.
+func (c *fillSession) mergeTable(table transcribedTable, origin doc.Field, meetsTarget bool) {
 	if len(table.Rows) == 0 {
 		return
 	}
-	table.Source, table.Model, table.untrusted = by.Source, by.Model, table.untrusted || !proven
-	read, before := c.out.Field(table.Name), c.tables[table.Name]
-	own := c.document.Result.Field(table.Name)
-	c.acceptConfirmedCells(&table, own, &before.Field)
-	if c.acceptConfirmedCells(&before, own, &table.Field); len(before.Rows) > 0 && before.betterThan(table) {
-		table = before
+	table.Source, table.Model, table.untrusted = origin.Source, origin.Model, table.untrusted || !meetsTarget
+	current, previous := c.out.Field(table.Name), c.tables[table.Name]
+	extracted := c.document.Result.Field(table.Name)
+	c.acceptConfirmedCells(&table, extracted, &previous.Field)
+	if c.acceptConfirmedCells(&previous, extracted, &table.Field); len(previous.Rows) > 0 && previous.betterThan(table) {
+		table = previous
 	}
 	c.tables[table.Name] = table
 	shown := cloneFields([]doc.Field{table.Field})[0] // document-level checks modify the copy
-	if read == nil {
+	if current == nil {
 		c.insertField(shown)
 		return
 	}
-	*read = shown
+	*current = shown
 }
 
 // acceptConfirmedCells accepts the cells of table that the page or one of the other tables confirms, and sets
@@ -149,10 +150,10 @@ func isOnPage(f doc.Field) bool    { return f.Box != nil }
 func isNotOnPage(f doc.Field) bool { return f.Box == nil }
 
 // countCells returns the number of cells in t that satisfy the predicate.
-func (t transcribedTable) countCells(is func(doc.Field) bool) (n int) {
+func (t transcribedTable) countCells(match func(doc.Field) bool) (n int) {
 	for _, row := range t.Rows {
 		for _, f := range row {
-			if is(f) {
+			if match(f) {
 				n++
 			}
 		}
@@ -195,16 +196,16 @@ func (c *fillSession) acceptTables() {
 	c.document.Type.AcceptTables(c.out.Fields)
 	for i := range c.out.Fields {
 		f := &c.out.Fields[i]
-		table, copied := c.tables[f.Name]
-		if !copied {
+		table, transcribed := c.tables[f.Name]
+		if !transcribed {
 			continue
 		}
-		sums := !table.untrusted && !c.containsTotal(*f)
+		trustSums := !table.untrusted && !c.containsTotal(*f)
 		for _, row := range f.Rows {
 			for k := range row {
-				row[k].Accepted = row[k].Accepted && sums && len(row[k].FailedChecks) == 0
+				row[k].Accepted = row[k].Accepted && trustSums && len(row[k].FailedChecks) == 0
 			}
 		}
-		f.Accepted = f.Accepted && sums
+		f.Accepted = f.Accepted && trustSums
 	}
 }

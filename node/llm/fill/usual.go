@@ -36,29 +36,30 @@ func (c *fillSession) acceptUsualValues() {
 	}
 }
 
-// isUsual reports whether reviews show that values shared by as many suppliers as v meet accuracy target t. Each
-// supplier counts once and is excluded when its own documents are scored.
-func isUsual(said []doc.Said, v string, t doc.Target) bool {
+// isUsual reports whether the value v, such as a currency, is common enough among suppliers to be accepted without
+// review: in the reviewed values, those shared by as many suppliers as v meet the accuracy target t. Each supplier
+// counts once and is excluded when its own documents are scored.
+func isUsual(reviewed []doc.Said, v string, t doc.Target) bool {
 	vendors := map[string]map[string]bool{} // suppliers by value
 	all := map[string]bool{}
-	for _, x := range said {
+	for _, x := range reviewed {
 		if vendors[x.Right] == nil {
 			vendors[x.Right] = map[string]bool{}
 		}
 		vendors[x.Right][x.Vendor], all[x.Vendor] = true, true
 	}
-	share := func(v, but string) float64 {
-		with, of := len(vendors[v]), len(all)
-		if vendors[v][but] {
+	share := func(v, excluded string) float64 {
+		with, total := len(vendors[v]), len(all)
+		if vendors[v][excluded] {
 			with--
 		}
-		if all[but] {
-			of--
+		if all[excluded] {
+			total--
 		}
-		return value.Rounded(float64(with) / float64(max(1, of)))
+		return value.Rounded(float64(with) / float64(max(1, total)))
 	}
 	var samples []trust.Sample
-	for _, x := range said {
+	for _, x := range reviewed {
 		if x.Read != "" {
 			samples = append(samples, trust.Sample{Group: x.Vendor, Score: share(x.Read, x.Vendor), Right: x.Read == x.Right})
 		}

@@ -31,7 +31,7 @@ func wholePageFields(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 	tables := false
 	for _, s := range t.Fields {
 		f := r.Field(s.Name)
-		if _, said := labels[s.Name]; said || s.Repeated || f != nil && f.Accepted || !t.Needs(s.Name) && !s.Required {
+		if _, reviewed := labels[s.Name]; reviewed || s.Repeated || f != nil && f.Accepted || !t.Needs(s.Name) && !s.Required {
 			continue
 		}
 		tables = tables || s.Type == doc.Table
@@ -43,13 +43,13 @@ func wholePageFields(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 	return out
 }
 
-// permittedPageFields returns open if provider p may see whole pages, and nil otherwise. It is all or nothing
-// because a page shows every field.
-func (c *fillSession) permittedPageFields(p doc.Provider, open []doc.FieldSpec) []doc.FieldSpec {
+// permittedPageFields returns requested if the policy lets the LLM provider p see whole pages, and nil otherwise.
+// It is all or nothing because a page shows every field.
+func (c *fillSession) permittedPageFields(p doc.Provider, requested []doc.FieldSpec) []doc.FieldSpec {
 	if c.pageDisclosure(p) == doc.CloudNever {
 		return nil
 	}
-	return open
+	return requested
 }
 
 // pageDisclosure returns how much of the pages provider p may see: everything, redacted text or nothing. The most
@@ -77,14 +77,14 @@ func PagesModelName(p doc.Provider) string {
 	return fmt.Sprintf("%s/prompt@%d", p.Model, pages.Revision)
 }
 
-// requestWithPages sends the text of all pages to the model of p, requests the fields in open and merges the
+// requestWithPages sends the text of all pages to the model of p, requests the unverified fields and merges the
 // response into the result. It returns false only if the document is too long for one request.
-func (c *fillSession) requestWithPages(ctx context.Context, p doc.Provider, open []doc.FieldSpec) bool {
+func (c *fillSession) requestWithPages(ctx context.Context, p doc.Provider, unverified []doc.FieldSpec) bool {
 	model, form := PagesModelName(p), c.pageDisclosure(p)
-	j := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, model))
-	all := open
+	cal := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, model))
+	all := unverified
 	if p.LAN {
-		all = slices.Concat(open, c.controlFields(j, open))
+		all = slices.Concat(unverified, c.controlFields(cal, unverified))
 	}
 	text := c.finder.Text()
 	e := excerpt{book: redact.New(), pages: text.Pages, maxLineRunes: pages.MaxPromptLength}
@@ -102,24 +102,24 @@ func (c *fillSession) requestWithPages(ctx context.Context, p doc.Provider, open
 	}
 	q.Sending = doc.Sending{
 		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(all),
-		Why: requestReason(c.out, open), Prompt: pages.Revision, Form: form, Redacted: e.book.Counts(),
+		Why: requestReason(c.out, unverified), Prompt: pages.Revision, Form: form, Redacted: e.book.Counts(),
 	}
-	answer, ok := c.sendRequest(ctx, p, q)
+	response, ok := c.sendRequest(ctx, p, q)
 	if !ok {
 		return true
 	}
-	found := pageGrounder{pages.New(text, c.finder.Hints()), e, shown.String()}
-	said := pages.ParseResponse(answer, all)
-	proven := j.threshold("").Holds
-	for _, s := range open {
+	grounder := pageGrounder{pages.New(text, c.finder.Hints()), e, shown.String()}
+	parsed := pages.ParseResponse(response, all)
+	meetsTarget := cal.threshold("").Holds
+	for _, s := range unverified {
 		if s.Type == doc.Table {
-			c.mergeTable(found.groundTable(s, said.Tables[s.Name]), doc.Field{Source: providerSource(p), Model: model}, proven)
+			c.mergeTable(grounder.groundTable(s, parsed.Tables[s.Name]), doc.Field{Source: providerSource(p), Model: model}, meetsTarget)
 		}
 	}
 	isTable := func(s doc.FieldSpec) bool { return s.Type == doc.Table }
-	values := slices.DeleteFunc(slices.Clone(open), isTable)
-	c.mergeResponse(p, model, j, values, slices.DeleteFunc(all[len(open):], isTable), func(s doc.FieldSpec, _ *doc.Field) (groundedValue, bool) {
-		return found.groundValue(s, said.Values[s.Name])
+	values := slices.DeleteFunc(slices.Clone(unverified), isTable)
+	c.mergeResponse(p, model, cal, values, slices.DeleteFunc(all[len(unverified):], isTable), func(s doc.FieldSpec, _ *doc.Field) (groundedValue, bool) {
+		return grounder.groundValue(s, parsed.Values[s.Name])
 	}, scorePageValue)
 	return true
 }
@@ -133,15 +133,15 @@ type pageGrounder struct {
 
 // groundValue returns the value that the model gave for field s. If the text is found on a page, the value is
 // built from the words there; otherwise it is parsed from the model's text and marked as not on the page.
-func (x pageGrounder) groundValue(s doc.FieldSpec, said pages.Citation) (groundedValue, bool) {
-	text, ok := x.e.book.Restore(said.Text, x.shown)
-	if said.Text == "" || !ok {
+func (x pageGrounder) groundValue(s doc.FieldSpec, cited pages.Citation) (groundedValue, bool) {
+	text, ok := x.e.book.Restore(cited.Text, x.shown)
+	if cited.Text == "" || !ok {
 		return groundedValue{}, false
 	}
-	said.Text = text
-	if p, ok := x.Finder.Value(s, said); ok {
-		told := x.Finder.InProse(p)
-		return groundedValue{value: p.Value, raw: p.Raw, page: x.e.pageNumber(p.Page), box: p.Box, inSentence: told, doubtful: told || p.Taken}, true
+	cited.Text = text
+	if p, ok := x.Finder.Value(s, cited); ok {
+		inProse := x.Finder.InProse(p)
+		return groundedValue{value: p.Value, raw: p.Raw, page: x.e.pageNumber(p.Page), box: p.Box, inSentence: inProse, doubtful: inProse || p.Taken}, true
 	}
 	v, ok := value.Canonical(s.Type, text, value.Hints{})
 	return groundedValue{value: v, raw: text, notOnPage: true}, ok

@@ -100,28 +100,28 @@ func (s *Server) answerFields(q fieldPrompt, document string) string {
 // identifyDocument returns the labelled document with the most values on the prompt's lines, or "" if there is no
 // single best match.
 func (s *Server) identifyDocument(q fieldPrompt) string {
-	best, most, alone := "", 0, false
-	stand := map[string]map[string]bool{} // by field, the normalised values on all lines
+	best, bestCount, unique := "", 0, false
+	present := map[string]map[string]bool{} // by field, the normalised values on all lines
 	for _, f := range q.fields {
-		stand[f.name] = map[string]bool{}
+		present[f.name] = map[string]bool{}
 		for _, l := range q.lines {
 			for _, text := range candidateValues(l.text, f.kind) {
-				stand[f.name][value.CompareForm(f.kind, text)] = true
+				present[f.name][value.CompareForm(f.kind, text)] = true
 			}
 		}
 	}
 	for name, labels := range s.cfg.Labels {
 		n := 0
 		for _, f := range q.fields {
-			if l := labels[f.name]; l != "" && stand[f.name][value.CompareForm(f.kind, l)] {
+			if l := labels[f.name]; l != "" && present[f.name][value.CompareForm(f.kind, l)] {
 				n++
 			}
 		}
-		if n >= most {
-			best, most, alone = name, n, n > most
+		if n >= bestCount {
+			best, bestCount, unique = name, n, n > bestCount
 		}
 	}
-	if !alone {
+	if !unique {
 		return ""
 	}
 	return best
@@ -153,8 +153,9 @@ func (s *Server) answerField(q fieldPrompt, f promptField, document string) *fie
 	return nil
 }
 
-// locateValue returns the first occurrence of the ground-truth value label in the prompt, falling back to a
-// placeholder or an attached image. It returns nil if there is none.
+// locateValue returns the line and text at which the ground-truth value label of field f first occurs in the
+// prompt. If it does not occur, it falls back to a redaction placeholder or an attached image, and otherwise
+// returns nil.
 func locateValue(q fieldPrompt, f promptField, label string) *fieldAnswer {
 	if label == "" {
 		return nil

@@ -190,10 +190,10 @@ func (s *Server) handleCancelBatch(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusOK, b)
 }
 
-// runBatch answers the first fraction part of a batch's requests. The remaining requests, and those that fail, go
-// to the error file.
-func (s *Server) runBatch(b *batchJob, part float64) {
-	var out, wrong bytes.Buffer
+// runBatch answers the given fraction (0 to 1) of a batch's requests, from the start. The remaining requests, and
+// those that fail, go to the error file.
+func (s *Server) runBatch(b *batchJob, fraction float64) {
+	var out, errFile bytes.Buffer
 	lines := bufio.NewScanner(bytes.NewReader(s.batches.files[b.Input]))
 	lines.Buffer(nil, maxBody)
 	for n := 0; lines.Scan(); n++ {
@@ -201,20 +201,20 @@ func (s *Server) runBatch(b *batchJob, part float64) {
 			ID   string          `json:"custom_id"`
 			Body json.RawMessage `json:"body"`
 		}
-		var ask chatRequest
-		if json.Unmarshal(lines.Bytes(), &q) != nil || json.Unmarshal(q.Body, &ask) != nil {
+		var req chatRequest
+		if json.Unmarshal(lines.Bytes(), &q) != nil || json.Unmarshal(q.Body, &req) != nil {
 			continue
 		}
 		line := map[string]any{"id": "batch_req_" + strconv.Itoa(n), "custom_id": q.ID, "response": nil, "error": nil}
-		if float64(n) >= part*float64(b.Counts.Total) {
+		if float64(n) >= fraction*float64(b.Counts.Total) {
 			line["error"] = map[string]string{"code": "batch_expired", "message": "This request could not be executed before the completion window expired."}
-			writeJSONLine(&wrong, line)
+			writeJSONLine(&errFile, line)
 			continue
 		}
 		f := s.chooseFault(q.Body)
 		s.recordRequest(Request{Path: "/v1/batches", Body: q.Body, Fault: f})
-		status, answer, err := s.completeChat(ask, "", f)
-		var body any = answer
+		status, response, err := s.completeChat(req, "", f)
+		var body any = response
 		if f != None && f != Cut && f != Refusal && f != Schema {
 			status, body = http.StatusInternalServerError, nil
 		} else if err != nil {
@@ -226,15 +226,15 @@ func (s *Server) runBatch(b *batchJob, part float64) {
 			writeJSONLine(&out, line)
 		} else {
 			b.Counts.Failed++
-			writeJSONLine(&wrong, line)
+			writeJSONLine(&errFile, line)
 		}
 	}
 	if out.Len() > 0 {
 		id := s.batches.addFile("output", out.Bytes())
 		b.Output = &id
 	}
-	if wrong.Len() > 0 {
-		id := s.batches.addFile("errors", wrong.Bytes())
+	if errFile.Len() > 0 {
+		id := s.batches.addFile("errors", errFile.Bytes())
 		b.Errors = &id
 	}
 }

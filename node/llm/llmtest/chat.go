@@ -42,7 +42,7 @@ type message struct {
 }
 
 // parseContent returns the text of a message and the dimensions of its images.
-func (m message) parseContent() (text string, pictures []image.Config, err error) {
+func (m message) parseContent() (text string, images []image.Config, err error) {
 	if json.Unmarshal(m.Content, &text) == nil {
 		return text, nil, nil
 	}
@@ -54,7 +54,7 @@ func (m message) parseContent() (text string, pictures []image.Config, err error
 		} `json:"image_url"`
 	}
 	if err := json.Unmarshal(m.Content, &list); err != nil {
-		return "", nil, fmt.Errorf("content is neither a text nor a list of parts")
+		return "", nil, fmt.Errorf("content is neither a string nor a list of parts")
 	}
 	for _, p := range list {
 		switch p.Type {
@@ -63,18 +63,18 @@ func (m message) parseContent() (text string, pictures []image.Config, err error
 		case "image_url":
 			_, data, ok := strings.Cut(p.ImageURL.URL, ";base64,")
 			if !ok {
-				return "", nil, fmt.Errorf("a picture must be a data URL")
+				return "", nil, fmt.Errorf("an image must be a data URL")
 			}
 			c, _, err := image.DecodeConfig(base64.NewDecoder(base64.StdEncoding, strings.NewReader(data)))
 			if err != nil {
-				return "", nil, fmt.Errorf("the picture cannot be read")
+				return "", nil, fmt.Errorf("the image cannot be decoded")
 			}
-			pictures = append(pictures, c)
+			images = append(images, c)
 		default:
 			return "", nil, fmt.Errorf("unknown part %q", p.Type)
 		}
 	}
-	return text, pictures, nil
+	return text, images, nil
 }
 
 // handleChat serves POST /v1/chat/completions.
@@ -151,14 +151,14 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 	}
 	text, tokens := "", 3
 	for _, msg := range q.Messages {
-		t, pictures, err := msg.parseContent()
+		t, images, err := msg.parseContent()
 		if err != nil {
 			return http.StatusBadRequest, out, err
 		}
-		if len(pictures) > 0 && m.Blind {
-			return http.StatusBadRequest, out, fmt.Errorf("%s takes no pictures", m.ID)
+		if len(images) > 0 && m.Blind {
+			return http.StatusBadRequest, out, fmt.Errorf("%s does not support images", m.ID)
 		}
-		for _, p := range pictures {
+		for _, p := range images {
 			tokens += ImageTokens(p.Width, p.Height)
 		}
 		if msg.Role == "user" {
@@ -192,23 +192,23 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 	case Cut:
 		*c.Message.Content, c.Finish = content[:len(content)/2], "length"
 	case Refusal:
-		no := "I'm sorry, but I can't help with that."
-		c.Message = assistantMessage{Role: "assistant", Refusal: &no}
+		refusal := "I'm sorry, but I can't help with that."
+		c.Message = assistantMessage{Role: "assistant", Refusal: &refusal}
 	case Schema:
 		*c.Message.Content = `The answer is {"value": "12.00"}.`
 	default:
 	}
 	used := usage{Prompt: tokens, Completion: Tokens(content)}
-	room := max(q.MaxTokens, q.MaxCompletionTokens)
-	thoughts := m.reasoningTokens(q)
+	maxTokens := max(q.MaxTokens, q.MaxCompletionTokens)
+	reasoning := m.reasoningTokens(q)
 	switch {
-	case room > 0 && thoughts >= room: // reasoning used up all output tokens
+	case maxTokens > 0 && reasoning >= maxTokens: // reasoning used up all output tokens
 		empty := ""
-		c.Message.Content, c.Finish, used.Completion = &empty, "length", room
-	case room > 0 && used.Completion > room-thoughts:
-		*c.Message.Content, c.Finish, used.Completion = content[:len(content)*(room-thoughts)/used.Completion], "length", room
+		c.Message.Content, c.Finish, used.Completion = &empty, "length", maxTokens
+	case maxTokens > 0 && used.Completion > maxTokens-reasoning:
+		*c.Message.Content, c.Finish, used.Completion = content[:len(content)*(maxTokens-reasoning)/used.Completion], "length", maxTokens
 	default:
-		used.Completion += thoughts
+		used.Completion += reasoning
 	}
 	used.Total = used.Prompt + used.Completion
 	return http.StatusOK, completion{ID: "chatcmpl-" + strconv.FormatUint(uint64(s.seededFraction("answer", text)*(1<<53)), 36), Object: "chat.completion", Created: time.Now().Unix(), Model: m.ID, Choices: []choice{c}, Usage: used}, nil
@@ -236,7 +236,7 @@ func (m Model) validateRequest(q chatRequest) error {
 	case len(q.Messages) == 0:
 		return fmt.Errorf("messages must not be empty")
 	case q.Stream:
-		return fmt.Errorf("this stand-in does not stream")
+		return fmt.Errorf("the fake provider does not support streaming")
 	case len(m.Efforts) > 0 && !slices.Contains(m.Efforts, q.ReasoningEffort):
 		return fmt.Errorf("unsupported value: 'reasoning_effort' does not support %q with this model", q.ReasoningEffort)
 	case m.Plain:
@@ -267,7 +267,7 @@ func schemaFields(raw json.RawMessage, isStrict bool) ([]string, error) {
 	walk = func(raw json.RawMessage, top bool) error {
 		var n node
 		if err := json.Unmarshal(raw, &n); err != nil {
-			return fmt.Errorf("it is no schema")
+			return fmt.Errorf("not a valid JSON schema")
 		}
 		if n.Type == "object" && (n.AdditionalProperties == nil || *n.AdditionalProperties) {
 			return fmt.Errorf("'additionalProperties' is required to be supplied and to be false")

@@ -50,7 +50,7 @@ func (s *Server) answerClassification(text, document string) string {
 // identifyByText returns the labelled document with the most values that occur verbatim in lines, or "" if there
 // is none.
 func (s *Server) identifyByText(lines string) string {
-	best, most := "", 0
+	best, bestCount := "", 0
 	for name, labels := range s.cfg.Labels {
 		n := 0
 		for field, l := range labels {
@@ -58,8 +58,8 @@ func (s *Server) identifyByText(lines string) string {
 				n++
 			}
 		}
-		if n > most || n == most && n > 0 && name < best {
-			best, most = name, n
+		if n > bestCount || n == bestCount && n > 0 && name < best {
+			best, bestCount = name, n
 		}
 	}
 	return best
@@ -71,7 +71,7 @@ const maxDescribedLabels = 8
 // describeDocument returns "title: label, …" for a document. The title is its first single-cell line without
 // digits, and the labels are the first cells of lines with several cells. It returns "" if either is missing.
 func describeDocument(lines string) string {
-	title, captions := "", []string{}
+	title, labels := "", []string{}
 	for _, l := range strings.Split(lines, "\n") {
 		_, text, _ := strings.Cut(l, "|")
 		cells := strings.Split(text, " | ")
@@ -81,12 +81,12 @@ func describeDocument(lines string) string {
 		if len(cells) == 1 && title == "" {
 			title = cells[0]
 		}
-		if len(cells) > 1 && len(captions) < maxDescribedLabels {
-			captions = append(captions, cells[0])
+		if len(cells) > 1 && len(labels) < maxDescribedLabels {
+			labels = append(labels, cells[0])
 		}
 	}
-	if title == "" || len(captions) == 0 {
+	if title == "" || len(labels) == 0 {
 		return ""
 	}
-	return title + ": " + strings.Join(captions, ", ")
+	return title + ": " + strings.Join(labels, ", ")
 }

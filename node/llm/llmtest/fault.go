@@ -38,11 +38,11 @@ func Faults() []Fault {
 	return []Fault{Busy, NoQuota, NoKey, Broken, Overload, Reset, Hang, Trickle, HTML, Empty, Cut, Refusal, Filter, Schema}
 }
 
-// seededFraction returns a pseudo-random number in [0, 1) that depends only on the seed and on what.
-func (s *Server) seededFraction(what ...string) float64 {
+// seededFraction returns a pseudo-random number in [0, 1) that depends only on the server's seed and on keys.
+func (s *Server) seededFraction(keys ...string) float64 {
 	h := fnv.New64a()
 	_ = binary.Write(h, binary.LittleEndian, s.cfg.Seed) // writing to a hash never fails
-	_, _ = h.Write([]byte(strings.Join(what, "\x00")))
+	_, _ = h.Write([]byte(strings.Join(keys, "\x00")))
 	x := h.Sum64()
 	x ^= x >> 33 // mix, so that the last input bytes affect all bits
 	x *= 0xff51afd7ed558ccd
@@ -60,13 +60,13 @@ func (s *Server) chooseFault(body []byte) Fault {
 		s.next = s.next[1:]
 		return f
 	}
-	before := 0
+	repeats := 0
 	for _, r := range s.received {
 		if string(r.Body) == string(body) {
-			before++
+			repeats++
 		}
 	}
-	at := s.seededFraction("fault", string(body), strings.Repeat("again", before))
+	at := s.seededFraction("fault", string(body), strings.Repeat("again", repeats))
 	for _, f := range slices.Sorted(maps.Keys(s.cfg.Faults)) {
 		if at -= s.cfg.Faults[f]; at < 0 {
 			return f
@@ -124,13 +124,13 @@ func resetConnection(w http.ResponseWriter) {
 // trickleResponse writes body one byte every 50 ms.
 func trickleResponse(w http.ResponseWriter, r *http.Request, body []byte) {
 	w.Header().Set("Content-Type", "application/json")
-	beat := time.NewTicker(50 * time.Millisecond)
-	defer beat.Stop()
+	ticker := time.NewTicker(50 * time.Millisecond)
+	defer ticker.Stop()
 	for i := range body {
 		select {
 		case <-r.Context().Done():
 			return
-		case <-beat.C:
+		case <-ticker.C:
 		}
 		if _, err := w.Write(body[i : i+1]); err != nil {
 			return

@@ -153,8 +153,8 @@ func (s *Server) handleModels(w http.ResponseWriter, _ *http.Request) {
 	for _, m := range s.cfg.Models {
 		e := entry{ID: m.ID, Object: "model", Created: 1767225600, OwnedBy: "stand-in"}
 		if !m.Ends.IsZero() {
-			day := m.Ends.Format(time.DateOnly)
-			e.Shutdown = &day
+			date := m.Ends.Format(time.DateOnly)
+			e.Shutdown = &date
 		}
 		list.Data = append(list.Data, e)
 	}

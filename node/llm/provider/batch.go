@@ -20,8 +20,9 @@ type BatchGate interface {
 	// Upload sends the permitted requests as one file and records in each line its egress log entry or why it was
 	// blocked. It returns the provider's file ID, or "" if no request may be sent.
 	Upload(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (file string, err error)
-	// Look makes a request about a file or batch. The request contains no document data.
-	Look(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) ([]byte, error)
+	// Look makes a request about a file or batch and returns the response body. The request contains no document
+	// data; reason is recorded in the egress log.
+	Look(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) ([]byte, error)
 	// RecordOutcome records the outcome of one line and returns its cost.
 	RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error)
 }
@@ -71,57 +72,58 @@ func (b Batch) Ended() bool {
 // markName is the metadata key under which a batch carries the caller's tag.
 const markName = "recto"
 
-// Begin submits the requests as one batch job tagged with mark, by which Find can locate the job. It returns an
-// empty ID if nothing was sent.
-func (s Batches) Begin(ctx context.Context, p doc.Provider, mark string, lines []doc.BatchLine) (id string, err error) {
-	file, err := s.gate.Upload(ctx, p, mark+".jsonl", lines)
+// Begin submits the LLM requests as one batch job and returns its ID, or "" if nothing was sent. Find can locate
+// the job by tag.
+func (s Batches) Begin(ctx context.Context, p doc.Provider, tag string, lines []doc.BatchLine) (id string, err error) {
+	file, err := s.gate.Upload(ctx, p, tag+".jsonl", lines)
 	if err != nil || file == "" {
 		return "", err
 	}
 	body, err := json.Marshal(map[string]any{
-		"input_file_id": file, "endpoint": openai.BatchEndpointChatCompletions, "completion_window": "24h", "metadata": map[string]string{markName: mark},
+		"input_file_id": file, "endpoint": openai.BatchEndpointChatCompletions, "completion_window": "24h", "metadata": map[string]string{markName: tag},
 	})
 	if err != nil {
 		return "", err
 	}
-	b, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches", body, "questions that left in a file are to be answered")
+	b, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches", body, "create a batch from the uploaded file")
 	if doc.CodeOf(err) == doc.Invalid { // the uploaded file will never be processed
 		err = errors.Join(err, s.DeleteFiles(ctx, p, Batch{Input: file}))
 	}
 	return b.ID, err
 }
 
-// Of returns the current status of the batch id.
+// Of returns the current status of the batch job with the given ID.
 func (s Batches) Of(ctx context.Context, p doc.Provider, id string) (Batch, error) {
-	return s.callBatchAPI(ctx, p, http.MethodGet, "/batches/"+url.PathEscape(id), nil, "are the answers there?")
+	return s.callBatchAPI(ctx, p, http.MethodGet, "/batches/"+url.PathEscape(id), nil, "check the batch status")
 }
 
 // Cancel cancels a batch. The responses completed so far become available shortly afterwards.
 func (s Batches) Cancel(ctx context.Context, p doc.Provider, id string) error {
-	_, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches/"+url.PathEscape(id)+"/cancel", []byte("{}"), "the answers would come too late")
+	_, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches/"+url.PathEscape(id)+"/cancel", []byte("{}"), "cancel the batch: the responses would arrive too late")
 	return err
 }
 
 // callBatchAPI makes a request to the batch API and decodes the Batch in the response.
-func (s Batches) callBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) (b Batch, err error) {
-	raw, err := s.gate.Look(ctx, p, method, path, body, why)
+func (s Batches) callBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) (b Batch, err error) {
+	raw, err := s.gate.Look(ctx, p, method, path, body, reason)
 	if err == nil && (json.Unmarshal(raw, &b) != nil || b.ID == "") {
-		err = doc.Errorf(doc.Unavailable, "%s did not answer as one that takes batches", p.Name)
+		err = doc.Errorf(doc.Unavailable, "%s did not return a valid batch API response", p.Name)
 	}
 	return b, err
 }
 
-// Find returns the batch tagged with mark among the provider's latest 100 batches, or false if there is none.
-func (s Batches) Find(ctx context.Context, p doc.Provider, mark string) (Batch, bool, error) {
-	raw, err := s.gate.Look(ctx, p, http.MethodGet, "/batches?limit=100", nil, "did a batch begin before this member died?")
+// Find returns the batch job that was submitted with tag, among the provider's latest 100 batches, or false if
+// there is none.
+func (s Batches) Find(ctx context.Context, p doc.Provider, tag string) (Batch, bool, error) {
+	raw, err := s.gate.Look(ctx, p, http.MethodGet, "/batches?limit=100", nil, "look for a batch created before this node stopped")
 	var list struct {
 		Data []Batch `json:"data"`
 	}
 	if err == nil && json.Unmarshal(raw, &list) != nil {
-		err = doc.Errorf(doc.Unavailable, "%s did not answer as one that takes batches", p.Name)
+		err = doc.Errorf(doc.Unavailable, "%s did not return a valid batch API response", p.Name)
 	}
 	for _, b := range list.Data {
-		if b.Marks[markName] == mark {
+		if b.Marks[markName] == tag {
 			return b, true, nil
 		}
 	}
@@ -137,7 +139,7 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 		if file == "" {
 			continue
 		}
-		raw, err := s.gate.Look(ctx, p, http.MethodGet, "/files/"+url.PathEscape(file)+"/content", nil, "the answers to a batch")
+		raw, err := s.gate.Look(ctx, p, http.MethodGet, "/files/"+url.PathEscape(file)+"/content", nil, "download the batch responses")
 		if err != nil {
 			return nil, err
 		}
@@ -154,7 +156,7 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 	for i, l := range lines {
 		o, ok := outcomes[i]
 		if !ok {
-			o.Error = "the provider did not come to it: " + b.Status
+			o.Error = "the provider did not process the request: " + b.Status
 		}
 		cost, err := s.gate.RecordOutcome(ctx, p, l, o)
 		if err != nil {
@@ -189,15 +191,15 @@ func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int
 		return 0, a, o, false
 	}
 	if got.Response == nil {
-		o.Error = "the provider did not come to it"
+		o.Error = "the provider did not process the request"
 		return i, a, o, true
 	}
 	o.Status = got.Response.Status
 	var resp openai.ChatCompletionResponse
 	if o.Status != http.StatusOK || json.Unmarshal(got.Response.Body, &resp) != nil {
-		o.Error = fmt.Sprintf("the provider answered with status %d", o.Status)
+		o.Error = fmt.Sprintf("the provider returned status %d", o.Status)
 		if o.Status < http.StatusInternalServerError && o.Status != http.StatusTooManyRequests {
-			a.None = "the provider did not take the question (status " + strconv.Itoa(o.Status) + ")" // a retry would fail too
+			a.None = "the provider rejected the request (status " + strconv.Itoa(o.Status) + ")" // a retry would fail too
 		}
 		return i, a, o, true
 	}
@@ -206,9 +208,9 @@ func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int
 	if err != nil {
 		return 0, a, o, false
 	}
-	text, why := extractJSON(p, resp, schema)
-	if why != nil {
-		a.None, o.Error = why.err.Message, why.err.Message
+	text, failure := extractJSON(p, resp, schema)
+	if failure != nil {
+		a.None, o.Error = failure.err.Message, failure.err.Message
 		return i, a, o, true
 	}
 	a.Text = text
@@ -222,7 +224,7 @@ func (s Batches) DeleteFiles(ctx context.Context, p doc.Provider, b Batch) error
 		if file == "" {
 			continue
 		}
-		if _, err := s.gate.Look(ctx, p, http.MethodDelete, "/files/"+url.PathEscape(file), nil, "the file is not needed any more"); err != nil {
+		if _, err := s.gate.Look(ctx, p, http.MethodDelete, "/files/"+url.PathEscape(file), nil, "delete a batch file that is no longer needed"); err != nil {
 			return err
 		}
 	}

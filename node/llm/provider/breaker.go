@@ -69,19 +69,20 @@ type breaker struct {
 	plain        bool      // the model rejects the effort parameter; see buildChatRequest
 }
 
-// allowRequest returns an error while the breaker is open. The first request after the cooldown is a probe: it
-// starts the next cooldown, which a success ends.
-func (b *breaker) allowRequest(t Outage, noted bool, now time.Time) error {
+// allowRequest returns an error while the circuit breaker is open. If hasOutage is false, no outage is recorded
+// and the breaker closes. The first request after the cooldown is a probe: it starts the next cooldown, which a
+// success ends.
+func (b *breaker) allowRequest(outage Outage, hasOutage bool, now time.Time) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if !noted {
+	if !hasOutage {
 		b.until = time.Time{}
 	}
 	if b.until.IsZero() {
 		return nil
 	}
 	if now.Before(b.until) {
-		e := doc.Errorf(doc.Unavailable, "the provider is left alone for a while: %s", t.Cause.Why)
+		e := doc.Errorf(doc.Unavailable, "requests to the provider are paused: %s", outage.Cause.Why)
 		e.Detail = doc.DetailCloudAway
 		return e
 	}
@@ -96,15 +97,15 @@ func (b *breaker) rejectsEffort() bool {
 	return b.plain
 }
 
-func (b *breaker) setRejectsEffort(yes bool) {
+func (b *breaker) setRejectsEffort(rejects bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.plain = yes
+	b.plain = rejects
 }
 
-// recordResult updates the breaker with the result of an attempt; f is nil on success. It reports whether the
-// result marks an outage (trouble) or shows that the model is healthy (well).
-func (b *breaker) recordResult(f *fault, now time.Time) (trouble, well bool) {
+// recordResult updates the circuit breaker with the result of an attempt; f is nil on success. It reports whether
+// the result marks an outage or shows that the model is healthy. Both are false if the result is inconclusive.
+func (b *breaker) recordResult(f *fault, now time.Time) (outage, healthy bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	switch {
@@ -129,16 +130,16 @@ func (b *breaker) recordResult(f *fault, now time.Time) (trouble, well bool) {
 // updateHealth updates the circuit breaker and the recorded outage of a provider's model with the result of an
 // attempt.
 func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
-	trouble, well := c.breakerOf(p).recordResult(f, time.Now())
-	known, noted := c.outages.Read(OutageKey(p))
+	isOutage, healthy := c.breakerOf(p).recordResult(f, time.Now())
+	recorded, hasOutage := c.outages.Read(OutageKey(p))
 	switch {
-	case well && noted:
+	case healthy && hasOutage:
 		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), nil)
-		c.log.Info("a model answers again", "provider", p.Name)
-	case trouble && (!noted || known.Cause.Code != f.cause.Code):
+		c.log.Info("LLM provider recovered", "provider", p.Name)
+	case isOutage && (!hasOutage || recorded.Cause.Code != f.cause.Code):
 		t := Outage{Since: time.Now().UTC().Truncate(time.Second), Cause: *f.cause}
-		if noted {
-			t.Since = known.Since // the outage has been continuous
+		if hasOutage {
+			t.Since = recorded.Since // the outage has been continuous
 		}
 		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), &t)
 	}

@@ -34,12 +34,13 @@ type Client struct {
 	breakers map[string]*breaker // by OutageKey
 }
 
-// New returns a Client that sends through gate. If notes is nil, the Client tracks outages in memory.
-func New(gate Gate, notes OutageStore, log *slog.Logger) *Client {
-	if notes == nil {
-		notes = &memoryOutageStore{by: map[string]Outage{}}
+// New returns a Client that sends LLM requests through gate and records provider outages in outages. If outages is
+// nil, the Client tracks them in memory.
+func New(gate Gate, outages OutageStore, log *slog.Logger) *Client {
+	if outages == nil {
+		outages = &memoryOutageStore{by: map[string]Outage{}}
 	}
-	return &Client{gate: gate, outages: notes, log: log, breakers: map[string]*breaker{}}
+	return &Client{gate: gate, outages: outages, log: log, breakers: map[string]*breaker{}}
 }
 
 // maxSends is the maximum number of attempts per request. Each attempt may be billed.
@@ -49,25 +50,25 @@ const maxSends = 2
 // Forbidden if the gate blocked the request, Unavailable if the provider did not respond, Invalid if the response
 // is unusable. Ask retries where that may help, so callers need not.
 func (c *Client) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	t, noted := c.outages.Read(OutageKey(p))
-	if err := c.breakerOf(p).allowRequest(t, noted, time.Now()); err != nil {
+	outage, hasOutage := c.outages.Read(OutageKey(p))
+	if err := c.breakerOf(p).allowRequest(outage, hasOutage, time.Now()); err != nil {
 		return doc.ModelAnswer{}, err
 	}
-	answer, f := c.sendWithRetry(ctx, p, q)
+	response, f := c.sendWithRetry(ctx, p, q)
 	if f != nil {
-		return doc.ModelAnswer{Cost: answer.Cost}, f.err
+		return doc.ModelAnswer{Cost: response.Cost}, f.err
 	}
-	return answer, nil
+	return response, nil
 }
 
 // Test sends a test request that belongs to no document, bypassing the circuit breaker. A response that does not
 // match the schema is returned unchanged.
 func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	answer, f := c.sendWithRetry(ctx, p, q)
-	if f != nil && !(f.schemaMismatch && answer.Text != "") {
-		return doc.ModelAnswer{Cost: answer.Cost}, f.testError()
+	response, f := c.sendWithRetry(ctx, p, q)
+	if f != nil && !(f.schemaMismatch && response.Text != "") {
+		return doc.ModelAnswer{Cost: response.Cost}, f.testError()
 	}
-	return answer, nil
+	return response, nil
 }
 
 // sendWithRetry sends q, retries once if that may help, and updates the model's health. The returned cost covers
@@ -76,26 +77,26 @@ func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.ModelQ
 	q.Sending.Provider, q.Sending.Model = p.Name, p.Model
 	var spent doc.Cost
 	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
-		plain := c.breakerOf(p).rejectsEffort()
-		answer, f := c.sendOnce(ctx, p, q, plain)
-		spent.TokensIn += answer.Cost.TokensIn
-		spent.TokensOut += answer.Cost.TokensOut
-		spent.Micros += answer.Cost.Micros
-		answer.Cost = spent
-		if f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !plain && q.Sending.Attempt < maxSends {
+		omitEffort := c.breakerOf(p).rejectsEffort()
+		response, f := c.sendOnce(ctx, p, q, omitEffort)
+		spent.TokensIn += response.Cost.TokensIn
+		spent.TokensOut += response.Cost.TokensOut
+		spent.Micros += response.Cost.Micros
+		response.Cost = spent
+		if f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !omitEffort && q.Sending.Attempt < maxSends {
 			c.breakerOf(p).setRejectsEffort(true) // some servers reject the reasoning effort parameter or its value
 			continue
 		}
-		if f != nil && f.status == http.StatusBadRequest && plain {
+		if f != nil && f.status == http.StatusBadRequest && omitEffort {
 			c.breakerOf(p).setRejectsEffort(false) // the effort parameter was not the cause
 		}
 		c.updateHealth(ctx, p, f)
 		if f == nil {
-			return answer, nil
+			return response, nil
 		}
-		c.log.Warn("a model gave no answer", "provider", p.Name, "document", q.Sending.Document, "attempt", q.Sending.Attempt, "reason", f.err.Message)
+		c.log.Warn("LLM request failed", "provider", p.Name, "document", q.Sending.Document, "attempt", q.Sending.Attempt, "reason", f.err.Message)
 		if !f.retryable || q.Sending.Attempt == maxSends || !waitBeforeRetry(ctx, f.retryDelay) {
-			return answer, f
+			return response, f
 		}
 	}
 }
@@ -134,8 +135,9 @@ func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// sendOnce makes one attempt at q and reports its outcome to the gate.
-func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuestion, plain bool) (doc.ModelAnswer, *fault) {
+// sendOnce makes one attempt at the LLM request q and reports its outcome to the egress gate. omitEffort leaves
+// out the reasoning effort parameter. The fault is nil on success.
+func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuestion, omitEffort bool) (doc.ModelAnswer, *fault) {
 	if deadline, ok := ctx.Deadline(); ok && !p.LAN && q.Sending.Attempt == 1 {
 		var cancel context.CancelFunc // leave time for a retry; a slow LAN server needs all of it for the first attempt
 		ctx, cancel = context.WithTimeout(ctx, time.Until(deadline)/2)
@@ -144,35 +146,35 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuesti
 	f := &gatedRequest{gate: c.gate, sending: q.Sending}
 	cfg := openai.DefaultConfig("") // the gate adds the key
 	cfg.BaseURL, cfg.HTTPClient = p.URL, f
-	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, plain))
+	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, omitEffort))
 	out := doc.ModelAnswer{Cost: doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}}
 	if d := resp.Usage.PromptTokensDetails; d != nil {
 		out.Cost.Cached = d.CachedTokens
 	}
-	why := f.classifyError(ctx, p, err)
+	failure := f.classifyError(ctx, p, err)
 	finish := ""
-	if why == nil {
+	if failure == nil {
 		if len(resp.Choices) > 0 {
 			finish = string(resp.Choices[0].FinishReason)
 		}
-		out.Text, why = extractJSON(p, resp, q.Schema)
+		out.Text, failure = extractJSON(p, resp, q.Schema)
 		if p.LAN && wasPromptTruncated(q, out.Cost.TokensIn) { // regardless of the response
-			why = contextOverflowFault(p)
+			failure = contextOverflowFault(p)
 		}
 	}
 	if f.done == nil {
-		return out, why
+		return out, failure
 	}
 	outcome := doc.SendingOutcome{Status: f.status, Finish: finish, Cost: out.Cost}
-	if why != nil {
-		outcome.Error = why.err.Message
+	if failure != nil {
+		outcome.Error = failure.err.Message
 	}
 	cost, err := f.done(outcome)
 	if err != nil {
-		c.log.Error("the outcome of a question is not in the ledger", "provider", p.Name, "document", q.Sending.Document, "error", err)
+		c.log.Error("cannot write LLM request outcome to the egress log", "provider", p.Name, "document", q.Sending.Document, "error", err)
 	}
 	out.Cost.Micros = cost.Micros
-	return out, why
+	return out, failure
 }
 
 // waitBeforeRetry sleeps for d plus random jitter, so that retries do not coincide. It returns false if ctx ends

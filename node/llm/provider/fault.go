@@ -56,18 +56,18 @@ func permanentFault(message string, cause *doc.Cause) *fault {
 
 // UnreachableCause returns the outage cause for a model that cannot be reached.
 func UnreachableCause(p doc.Provider) *doc.Cause {
-	return doc.NewCause("model_away", "%[1]s cannot be reached", "check that it is running, and the network between", p.Name)
+	return doc.NewCause("model_away", "%[1]s is unreachable", "check that it is running, and check the network connection", p.Name)
 }
 
 // TimeoutCause returns the outage cause for a model that does not respond in time.
 func TimeoutCause(p doc.Provider) *doc.Cause {
-	return doc.NewCause("model_slow", "%[1]s does not answer in time", "check its load, or use a smaller model", p.Name)
+	return doc.NewCause("model_slow", "%[1]s does not respond in time", "check its load, or use a smaller model", p.Name)
 }
 
 // contextOverflowFault returns the fault for a prompt that exceeds the context window of a LAN server.
 func contextOverflowFault(p doc.Provider) *fault {
-	f := invalidFault("the question is longer than its context")
-	f.cause = doc.NewCause("model_context", "%[1]s has no room for a document of several pages", "give its server a longer context, at Ollama with OLLAMA_CONTEXT_LENGTH=16384", p.Name)
+	f := invalidFault("the LLM request exceeds the model's context window")
+	f.cause = doc.NewCause("model_context", "the context window of %[1]s is too small for a document of several pages", "increase the server's context window; for Ollama, set OLLAMA_CONTEXT_LENGTH=16384", p.Name)
 	return f
 }
 
@@ -75,47 +75,47 @@ func contextOverflowFault(p doc.Provider) *fault {
 // page.
 func notModelServerFault(p doc.Provider) *fault {
 	return &fault{
-		err:   &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudAway, Message: "what came is no answer of a model: is the address that of a model server?"},
-		cause: doc.NewCause("model_strange", "no language model answers at the address of %[1]s", "correct the address, which often ends in /v1: recto cloud add %[1]s --at …", p.Name),
+		err:   &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudAway, Message: "the response is not from a language model: check that the URL is that of a model server"},
+		cause: doc.NewCause("model_strange", "no language model responds at the URL of %[1]s", "correct the URL, which often ends in /v1: recto llm add %[1]s --at …", p.Name),
 	}
 }
 
 // classifyError converts an error of the client library to a fault, or returns nil if err is nil. The provider's
 // error text is never passed on.
 func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err error) *fault {
-	var own *doc.Error
-	var known *openai.APIError
-	var other *openai.RequestError
+	var gateErr *doc.Error
+	var apiErr *openai.APIError
+	var requestErr *openai.RequestError
 	var timeout interface{ Timeout() bool }
 	var syntax *json.SyntaxError
-	var form *json.UnmarshalTypeError
+	var typeErr *json.UnmarshalTypeError
 	switch {
 	case err == nil:
 		return nil
-	case f.refused != nil && errors.As(f.refused, &own) && own.Code == doc.Forbidden:
-		return &fault{err: own}
-	case errors.As(err, &known):
-		code, _ := known.Code.(string)
-		if p.LAN && f.status == http.StatusBadRequest && strings.Contains(known.Message, "context") { // servers have no common code for it
+	case f.refused != nil && errors.As(f.refused, &gateErr) && gateErr.Code == doc.Forbidden:
+		return &fault{err: gateErr}
+	case errors.As(err, &apiErr):
+		code, _ := apiErr.Code.(string)
+		if p.LAN && f.status == http.StatusBadRequest && strings.Contains(apiErr.Message, "context") { // servers have no common code for it
 			return contextOverflowFault(p)
 		}
-		return f.classifyErrorResponse(p, code, known.Type)
-	case errors.As(err, &other):
+		return f.classifyErrorResponse(p, code, apiErr.Type)
+	case errors.As(err, &requestErr):
 		return f.classifyErrorResponse(p, "", "")
 	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), ctx.Err()): // the caller's deadline was shorter than the model's timeout
-		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "no answer came in time"}}
+		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the request timed out"}}
 	case errors.Is(err, context.Canceled):
-		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the question was given up"}}
+		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the LLM request was cancelled"}}
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
-		slow := transientFault("no answer came in time", TimeoutCause(p))
+		slow := transientFault("the request timed out", TimeoutCause(p))
 		slow.timedOut = true
 		return slow
-	case f.status != 0 && (errors.As(err, &syntax) || errors.As(err, &form)):
+	case f.status != 0 && (errors.As(err, &syntax) || errors.As(err, &typeErr)):
 		page := notModelServerFault(p)
 		page.needsAdmin = true // stop sending prompts to a server that is not a model
 		return page
 	case f.refused == nil && f.status == 0:
-		return invalidFault("the question cannot be put to this model: " + err.Error()) // detected before anything was sent
+		return invalidFault("the LLM request is not valid for this model: " + err.Error()) // detected before anything was sent
 	}
 	return transientFault("the connection to the provider failed", UnreachableCause(p))
 }
@@ -131,26 +131,26 @@ func (f *gatedRequest) classifyErrorResponse(p doc.Provider, code, kind string) 
 func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault {
 	switch {
 	case code == "insufficient_quota" || kind == "insufficient_quota":
-		return permanentFault("the provider's account has no money left: see to it there",
-			doc.NewCause("model_quota", "the account at %[1]s has no money left", "top it up there, then test the model", p.Name))
+		return permanentFault("the provider account has no credit left: top it up",
+			doc.NewCause("model_quota", "the account at %[1]s has no credit left", "top up the account, then test the model", p.Name))
 	case code == "content_filter":
-		return invalidFault("the provider's filter held the question back")
+		return invalidFault("the provider's content filter blocked the request")
 	case f.status == http.StatusUnauthorized, f.status == http.StatusForbidden:
-		return permanentFault("the provider does not accept the key: set another",
-			doc.NewCause("model_key", "%[1]s does not accept the key", "set another with recto cloud key %[1]s", p.Name))
+		return permanentFault("the provider rejected the API key: set a new one",
+			doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm key %[1]s", p.Name))
 	case f.status == http.StatusNotFound:
-		return permanentFault("the provider has no such model or address: look at its name and URL",
-			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto cloud add %[1]s --model … --at …", p.Name, p.Model))
+		return permanentFault("the provider has no such model or URL: check the model name and the URL",
+			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto llm add %[1]s --model … --at …", p.Name, p.Model))
 	case f.status == http.StatusTooManyRequests:
-		busy := transientFault("the provider is busy", doc.NewCause("model_busy", "%[1]s limits the rate of questions", "if this goes on, raise the limit of the account there", p.Name))
+		busy := transientFault("the provider is busy", doc.NewCause("model_busy", "%[1]s is rate-limiting requests", "if this continues, raise the account's rate limit at the provider", p.Name))
 		busy.retryDelay = retryAfter(f.header, time.Now())
 		return busy
 	case f.status >= http.StatusInternalServerError, f.status == http.StatusRequestTimeout:
-		failed := transientFault("the provider failed", doc.NewCause("model_failed", "%[1]s answers with errors (status %[2]s)", "check its log or status page", p.Name, strconv.Itoa(f.status)))
+		failed := transientFault("the provider failed", doc.NewCause("model_failed", "%[1]s returns errors (status %[2]s)", "check its log or status page", p.Name, strconv.Itoa(f.status)))
 		failed.retryDelay = retryAfter(f.header, time.Now())
 		return failed
 	}
-	return invalidFault("the provider does not take the question (status " + strconv.Itoa(f.status) + "): do its abilities fit the model?")
+	return invalidFault("the provider rejected the request (status " + strconv.Itoa(f.status) + "): check that the configured abilities match the model")
 }
 
 // retryAfter returns the delay in the Retry-After header, given in seconds or as a date. The default is one

@@ -21,9 +21,9 @@ const nearZeroTemperature = 0.0001
 var reasoningTokenBudget = map[string]int{"minimal": 1000, "low": 2000, "medium": 8000, "high": 25000, "xhigh": 32000, "max": 32000}
 
 // buildChatRequest builds the chat completion request for q according to the model's capabilities. It disables
-// reasoning on LAN servers, where reasoning is on by default and uses up the token limit; plain omits that
-// parameter for servers that reject it.
-func buildChatRequest(p doc.Provider, q doc.ModelQuestion, plain bool) openai.ChatCompletionRequest {
+// reasoning on LAN servers, where reasoning is on by default and uses up the token limit; omitEffort leaves that
+// parameter out for servers that reject it.
+func buildChatRequest(p doc.Provider, q doc.ModelQuestion, omitEffort bool) openai.ChatCompletionRequest {
 	user := openai.ChatCompletionMessage{Role: openai.ChatMessageRoleUser, Content: q.User}
 	if len(q.Pictures) > 0 {
 		user.Content = ""
@@ -41,7 +41,7 @@ func buildChatRequest(p doc.Provider, q doc.ModelQuestion, plain bool) openai.Ch
 		r.MaxCompletionTokens = q.Longest + reasoningTokenBudget[r.ReasoningEffort]
 	} else {
 		r.MaxTokens, r.Temperature = q.Longest, nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
-		if p.LAN && !plain {
+		if p.LAN && !omitEffort {
 			r.ReasoningEffort = openai.ReasoningEffortNone
 		}
 	}
@@ -71,10 +71,10 @@ func wasPromptTruncated(q doc.ModelQuestion, tokens int) bool {
 // whereas truncation leaves half.
 func minTokenCount(text string) int {
 	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsMark(r) }
-	sign := func(r rune) bool { return !letter(r) && !unicode.IsDigit(r) && !unicode.IsSpace(r) }
-	n, digits, before := 0, 0, ' '
+	punct := func(r rune) bool { return !letter(r) && !unicode.IsDigit(r) && !unicode.IsSpace(r) }
+	n, digits, prev := 0, 0, ' '
 	for _, r := range text + " " {
-		if sign(before) && !sign(r) && !letter(r) || letter(r) && !letter(before) {
+		if punct(prev) && !punct(r) && !letter(r) || letter(r) && !letter(prev) {
 			n++
 		}
 		if !unicode.IsDigit(r) {
@@ -82,7 +82,7 @@ func minTokenCount(text string) int {
 		} else if digits++; digits%3 == 1 {
 			n++
 		}
-		before = r
+		prev = r
 	}
 	return n
 }
@@ -95,30 +95,30 @@ func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte)
 	}
 	c := r.Choices[0]
 	text := c.Message.Content
-	if _, behind, ok := strings.Cut(text, "</think>"); ok {
-		text = behind
+	if _, after, ok := strings.Cut(text, "</think>"); ok {
+		text = after
 	}
 	switch {
 	case c.FinishReason == openai.FinishReasonContentFilter:
-		return "", invalidFault("the provider's filter held the answer back")
+		return "", invalidFault("the provider's content filter blocked the response")
 	case c.Message.Refusal != "":
 		return "", invalidFault("the model refused to answer")
 	case c.FinishReason == openai.FinishReasonLength && (strings.TrimSpace(text) == "" || strings.HasPrefix(strings.TrimSpace(text), "<think>")):
-		f := invalidFault("it thought and had no room to answer")
-		f.cause = doc.NewCause("model_thinks", "%[1]s thought and had no room to answer", "use a model that does not think, or switch thinking off on the server", p.Name)
+		f := invalidFault("the model used all its output tokens for reasoning")
+		f.cause = doc.NewCause("model_thinks", "%[1]s used all its output tokens for reasoning", "use a model without reasoning, or disable reasoning on the server", p.Name)
 		if p.Abilities.Reasoning {
-			f.cause = doc.NewCause("model_effort", "%[1]s thought and had no room to answer", "give it more with recto cloud add %[1]s --effort medium", p.Name)
+			f.cause = doc.NewCause("model_effort", "%[1]s used all its output tokens for reasoning", "allow more tokens with recto llm add %[1]s --effort medium", p.Name)
 		}
 		return "", f
 	case c.FinishReason == openai.FinishReasonLength:
-		return "", invalidFault("the answer was cut off")
+		return "", invalidFault("the response was truncated")
 	}
 	// Servers that do not enforce a schema may wrap the object in prose or a code fence.
 	from, to := strings.IndexByte(text, '{'), strings.LastIndexByte(text, '}')
 	if from < 0 || to < from || !hasRequiredFields([]byte(text[from:to+1]), schema) {
-		f := invalidFault("the answer does not have the form that was asked for")
+		f := invalidFault("the response does not match the requested schema")
 		f.schemaMismatch = true
-		f.cause = doc.NewCause("model_form", "%[1]s does not answer in the form it is asked for", "use another model", p.Name)
+		f.cause = doc.NewCause("model_form", "%[1]s does not respond in the requested format", "use another model", p.Name)
 		return text, f
 	}
 	return text[from : to+1], nil
@@ -126,14 +126,14 @@ func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte)
 
 // hasRequiredFields reports whether text is a JSON object with all the properties that schema requires.
 func hasRequiredFields(text, schema []byte) bool {
-	var asked struct {
+	var parsed struct {
 		Required []string `json:"required"`
 	}
 	var got map[string]json.RawMessage
-	if json.Unmarshal(schema, &asked) != nil || json.Unmarshal(text, &got) != nil {
+	if json.Unmarshal(schema, &parsed) != nil || json.Unmarshal(text, &got) != nil {
 		return false
 	}
-	for _, name := range asked.Required {
+	for _, name := range parsed.Required {
 		if _, ok := got[name]; !ok {
 			return false
 		}

@@ -32,10 +32,10 @@ var identifierPatterns = []identifierPattern{
 	{Name, labelledPattern(`patient(?:in)?|insured|versicherte[rn]?|mr\.?|mrs\.?|ms\.?|herrn?|frau|monsieur|madame|mme|attn\.?|attention|z\. ?hd\.?|c/o|contact|ansprechpartner(?:in)?|cashier|bediener|server|served by|customer name|name des kunden|account (?:holder|name)|kontoinhaber(?:in)?`, `\p{Lu}[\pL'’\-]+(?: (?:\p{Lu}\.|von|van|de|der|di|du|la|le)){0,2}(?: \p{Lu}[\pL'’\-]+){0,2}`), acceptAny},
 }
 
-// labelledPattern returns a regular expression that captures a value matching what after one of the
-// case-insensitive labels in words.
-func labelledPattern(words, what string) *regexp.Regexp {
-	return regexp.MustCompile(`(?:^|[^\pL\pN])(?i:` + words + `)(?i:[\s.:#=]|nr|no|number|nummer|is)*[\s.:#=]+(` + what + `)`)
+// labelledPattern returns a regular expression that captures a match of valuePattern after one of the
+// case-insensitive labels, which are separated by "|".
+func labelledPattern(labels, valuePattern string) *regexp.Regexp {
+	return regexp.MustCompile(`(?:^|[^\pL\pN])(?i:` + labels + `)(?i:[\s.:#=]|nr|no|number|nummer|is)*[\s.:#=]+(` + valuePattern + `)`)
 }
 
 // acceptAny is a validator that accepts every match.

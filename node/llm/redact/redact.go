@@ -95,12 +95,12 @@ func (b *Redactor) Counts() map[string]int {
 
 var placeholderPattern = regexp.MustCompile(`\[?([A-Z]+)[_ ](\d+)\]?`)
 
-// Restore replaces the placeholders in answer, a model's response about the redacted line, with the original text.
-// An altered placeholder is accepted if line has only one placeholder of its kind. It returns false if a
-// placeholder matches nothing on that line.
-func (b *Redactor) Restore(answer, line string) (string, bool) {
+// Restore replaces placeholders such as [IBAN_1] in an LLM's response with the original text. line is the redacted
+// text that the response refers to. An altered placeholder is accepted if line has only one placeholder of its
+// kind. Restore returns false if a placeholder matches nothing on that line.
+func (b *Redactor) Restore(response, line string) (string, bool) {
 	ok := true
-	out := placeholderPattern.ReplaceAllStringFunc(answer, func(p string) string {
+	out := placeholderPattern.ReplaceAllStringFunc(response, func(p string) string {
 		m := placeholderPattern.FindStringSubmatch(p)
 		if b.count[Kind(m[1])] == 0 {
 			return p // document text that only resembles a placeholder

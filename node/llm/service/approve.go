@@ -18,60 +18,60 @@ func (s *Service) ApproveTrial(ctx context.Context, name string) (doc.CloudSetti
 	if err != nil {
 		return doc.CloudSettings{}, err
 	}
-	t, tried := s.loadEvaluation(name)
-	if !tried || !t.Ended || t.Tried != providerDigest(p) {
+	t, evaluated := s.loadEvaluation(name)
+	if !evaluated || !t.Ended || t.Tried != providerDigest(p) {
 		reviewed, err := s.evaluationDocuments(ctx, fill.ModelName(p))
 		if err != nil {
 			return doc.CloudSettings{}, err
 		}
 		if len(reviewed) > 0 {
-			return doc.CloudSettings{}, doc.Errorf(doc.Conflict, "%s was not tried as it is set now: recto cloud trial %s", name, name)
+			return doc.CloudSettings{}, doc.Errorf(doc.Conflict, "%s has not been evaluated with its current settings: run recto llm trial %s", name, name)
 		}
-		tried = false
+		evaluated = false
 	}
-	if tried {
+	if evaluated {
 		t.Approved = true
 		if err := s.saveEvaluation(ctx, t, false); err != nil {
 			return doc.CloudSettings{}, err
 		}
 	}
-	return s.Settings().Change(ctx, 0, func(now *doc.CloudSettings) error {
-		p, ok := now.Candidate(name)
-		if !ok || tried && t.Tried != providerDigest(p) {
-			return doc.Errorf(doc.Conflict, "%s was changed meanwhile: look again", name)
+	return s.Settings().Change(ctx, 0, func(settings *doc.CloudSettings) error {
+		p, ok := settings.Candidate(name)
+		if !ok || evaluated && t.Tried != providerDigest(p) {
+			return doc.Errorf(doc.Conflict, "%s has been changed in the meantime: reload and try again", name)
 		}
 		p.On = true
-		now.Before = slices.Clone(now.Providers)
-		if i := slices.IndexFunc(now.Providers, func(o doc.Provider) bool { return o.Name == name }); i >= 0 {
-			now.Providers[i] = p
+		settings.Before = slices.Clone(settings.Providers)
+		if i := slices.IndexFunc(settings.Providers, func(o doc.Provider) bool { return o.Name == name }); i >= 0 {
+			settings.Providers[i] = p
 		} else {
-			now.Providers = append(now.Providers, p)
+			settings.Providers = append(settings.Providers, p)
 		}
-		now.Trying = withoutProvider(now.Trying, name)
+		settings.Trying = withoutProvider(settings.Trying, name)
 		return nil
 	})
 }
 
-// withoutProvider returns a copy of all without the named provider.
-func withoutProvider(all []doc.Provider, name string) []doc.Provider {
-	return slices.DeleteFunc(slices.Clone(all), func(p doc.Provider) bool { return p.Name == name })
+// withoutProvider returns a copy of providers without the one called name.
+func withoutProvider(providers []doc.Provider, name string) []doc.Provider {
+	return slices.DeleteFunc(slices.Clone(providers), func(p doc.Provider) bool { return p.Name == name })
 }
 
 // DropTrial discards the pending change to the named model, or the model itself if it is disabled, and cancels and
 // deletes its evaluation.
 func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings, error) {
-	out, err := s.Settings().Change(ctx, 0, func(now *doc.CloudSettings) error {
-		live, known := now.Provider(name)
-		left := withoutProvider(now.Trying, name)
+	out, err := s.Settings().Change(ctx, 0, func(settings *doc.CloudSettings) error {
+		live, known := settings.Provider(name)
+		remaining := withoutProvider(settings.Trying, name)
 		switch {
-		case len(left) < len(now.Trying):
-			now.Trying = left
+		case len(remaining) < len(settings.Trying):
+			settings.Trying = remaining
 		case !known:
-			return doc.Errorf(doc.NotFound, "there is no model called %s: see recto cloud ls", name)
+			return doc.Errorf(doc.NotFound, "there is no model called %s: see recto llm ls", name)
 		case live.On:
-			return doc.Errorf(doc.Conflict, "%s is on, and no change of it waits: recto cloud off %s ends it, recto cloud back is one step back", name, name)
+			return doc.Errorf(doc.Conflict, "%s is enabled and has no pending change: disable it with recto llm off %s, or undo the last approval with recto llm back", name, name)
 		default:
-			now.Providers = withoutProvider(now.Providers, name)
+			settings.Providers = withoutProvider(settings.Providers, name)
 		}
 		return nil
 	})
@@ -86,13 +86,14 @@ func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings
 	return out, s.cfg.Gate.State.Delete(ctx, trialKind, name)
 }
 
-// StepBack restores the providers as they were before the last approval. Calling it again undoes the rollback.
+// StepBack rolls the LLM providers back to their settings before the last model approval. Calling it again undoes
+// the rollback.
 func (s *Service) StepBack(ctx context.Context) (doc.CloudSettings, error) {
-	return s.Settings().Change(ctx, 0, func(now *doc.CloudSettings) error {
-		if now.Before == nil {
-			return doc.Errorf(doc.Conflict, "no model was approved yet, so there is no step back")
+	return s.Settings().Change(ctx, 0, func(settings *doc.CloudSettings) error {
+		if settings.Before == nil {
+			return doc.Errorf(doc.Conflict, "no model has been approved yet, so there is nothing to roll back")
 		}
-		now.Providers, now.Before = now.Before, now.Providers
+		settings.Providers, settings.Before = settings.Before, settings.Providers
 		return nil
 	})
 }
@@ -105,14 +106,15 @@ type approvedEvaluation struct {
 	answers []evaluationSample
 }
 
-// combinedReviews implements ask.Reviews by adding the samples from approved model evaluations to those from human
-// reviews.
+// combinedReviews implements fill.Reviews by adding the samples from approved model evaluations to those from
+// human reviews.
 type combinedReviews struct {
 	Learner
 	s *Service
 }
 
-// ReviewSamples implements ask.Reviews.
+// ReviewSamples returns a model's values for a document type, each marked right or wrong by a human review or an
+// approved evaluation, and the accuracy targets. It implements fill.Reviews.
 func (r combinedReviews) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
 	out, targets := r.Learner.ReviewSamples(typeName, model)
 	if model == "" {

@@ -71,60 +71,60 @@ func (s *Service) submitBatch(ctx context.Context, qs []deferredRequest, setting
 	if now.Add(batchCancelMargin).After(b.Due) {
 		return nil // too late for a batch: each request is sent at its deadline
 	}
-	mark := rand.Text()
-	if err := s.saveBatch(ctx, mark, b); err != nil {
+	tag := rand.Text()
+	if err := s.saveBatch(ctx, tag, b); err != nil {
 		return err
 	}
-	id, err := s.batchAPI.Begin(ctx, qs[0].Provider, mark, b.Lines)
+	id, err := s.batchAPI.Begin(ctx, qs[0].Provider, tag, b.Lines)
 	if doc.CodeOf(err) == doc.Invalid { // the provider rejects this batch or all batches
-		return errors.Join(s.recordBatchRejection(ctx, qs[0].Provider, doc.DetailOf(err)), s.cfg.Gate.State.Delete(ctx, batchKind, mark))
+		return errors.Join(s.recordBatchRejection(ctx, qs[0].Provider, doc.DetailOf(err)), s.cfg.Gate.State.Delete(ctx, batchKind, tag))
 	}
 	if err != nil {
-		return errors.Join(err, s.saveBatch(ctx, mark, b)) // it may have started; see recoverBatch
+		return errors.Join(err, s.saveBatch(ctx, tag, b)) // it may have started; see recoverBatch
 	}
 	if id == "" {
-		return s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+		return s.cfg.Gate.State.Delete(ctx, batchKind, tag)
 	}
 	b.ID, b.Seen = id, time.Now().UTC()
-	s.cfg.Logger.Info("questions wait together for answers", "model", b.Provider, "documents", len(b.Lines), "due", b.Due)
-	return s.saveBatch(ctx, mark, b)
+	s.cfg.Logger.Info("LLM batch submitted", "model", b.Provider, "documents", len(b.Lines), "due", b.Due)
+	return s.saveBatch(ctx, tag, b)
 }
 
-// saveBatch stores b in the shared state under the tag mark.
-func (s *Service) saveBatch(ctx context.Context, mark string, b batchJob) error {
+// saveBatch stores the record of an LLM batch job in the shared state under its unique tag.
+func (s *Service) saveBatch(ctx context.Context, tag string, b batchJob) error {
 	raw, err := json.Marshal(b)
 	if err != nil {
 		return err
 	}
-	return updateState(ctx, s.cfg.Gate.State, batchKind, mark, func([]byte) ([]byte, error) { return raw, nil })
+	return updateState(ctx, s.cfg.Gate.State, batchKind, tag, func([]byte) ([]byte, error) { return raw, nil })
 }
 
 // pollBatches polls all recorded batches and returns the documents that are part of an unfinished batch.
 func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
-	under := map[doc.ID]bool{}
-	var failed error
-	for mark, raw := range s.cfg.Gate.State.List(batchKind) {
+	inBatch := map[doc.ID]bool{}
+	var errs error
+	for tag, raw := range s.cfg.Gate.State.List(batchKind) {
 		var b batchJob
 		if err := json.Unmarshal(raw, &b); err != nil {
 			return nil, err
 		}
-		ended, err := s.pollBatch(ctx, mark, b)
-		failed = errors.Join(failed, err)
+		ended, err := s.pollBatch(ctx, tag, b)
+		errs = errors.Join(errs, err)
 		for _, l := range b.Lines {
 			if !ended && l.Refused == "" {
-				under[l.Sending.Document] = true
+				inBatch[l.Sending.Document] = true
 			}
 		}
 	}
-	if failed != nil {
-		s.cfg.Logger.Warn("a provider does not say how far a batch is; asking again", "error", failed)
+	if errs != nil {
+		s.cfg.Logger.Warn("cannot poll LLM batch status; retrying", "error", errs)
 	}
-	return under, ctx.Err()
+	return inBatch, ctx.Err()
 }
 
 // pollBatch checks the status of a batch, at most once per poll interval, and reports whether it has ended. It
 // collects the responses of an ended batch and cancels a batch that is near its deadline.
-func (s *Service) pollBatch(ctx context.Context, mark string, b batchJob) (ended bool, err error) {
+func (s *Service) pollBatch(ctx context.Context, tag string, b batchJob) (ended bool, err error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
 		return false, err
@@ -132,57 +132,57 @@ func (s *Service) pollBatch(ctx context.Context, mark string, b batchJob) (ended
 	p, ok := settings.Provider(b.Provider)
 	now := time.Now()
 	if !ok || now.After(b.Due.Add(24*time.Hour)) { // the outcome can no longer be determined
-		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+		return true, s.cfg.Gate.State.Delete(ctx, batchKind, tag)
 	}
-	late := now.Add(batchCancelMargin).After(b.Due) && !b.Ends
-	if now.Sub(b.Seen) < s.batchPoll && !late {
+	nearDeadline := now.Add(batchCancelMargin).After(b.Due) && !b.Ends
+	if now.Sub(b.Seen) < s.batchPoll && !nearDeadline {
 		return false, nil
 	}
 	if b.ID == "" {
-		return s.recoverBatch(ctx, mark, b, p)
+		return s.recoverBatch(ctx, tag, b, p)
 	}
 	state, err := s.batchAPI.Of(ctx, p, b.ID)
 	if err != nil {
 		return false, err
 	}
 	if state.Ended() {
-		return true, s.collectBatch(ctx, mark, b, p, state)
+		return true, s.collectBatch(ctx, tag, b, p, state)
 	}
-	if late {
+	if nearDeadline {
 		if err := s.batchAPI.Cancel(ctx, p, b.ID); err != nil {
 			return false, err // the next poll retries
 		}
 		b.Ends = true
 	}
 	b.Seen = now.UTC()
-	return false, s.saveBatch(ctx, mark, b)
+	return false, s.saveBatch(ctx, tag, b)
 }
 
 // recoverBatch searches the provider for a batch that has no ID because the submitting node died or got no
 // response. It stores the ID if the batch exists, and otherwise deletes the record and reports it as ended.
-func (s *Service) recoverBatch(ctx context.Context, mark string, b batchJob, p doc.Provider) (ended bool, err error) {
+func (s *Service) recoverBatch(ctx context.Context, tag string, b batchJob, p doc.Provider) (ended bool, err error) {
 	if time.Since(b.At) < heartbeatTimeout {
 		return false, nil // submission may still be in progress
 	}
-	found, ok, err := s.batchAPI.Find(ctx, p, mark)
+	found, ok, err := s.batchAPI.Find(ctx, p, tag)
 	if err != nil {
 		return false, err
 	}
 	if !ok {
-		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+		return true, s.cfg.Gate.State.Delete(ctx, batchKind, tag)
 	}
 	b.ID, b.Seen = found.ID, time.Now().UTC()
-	return false, s.saveBatch(ctx, mark, b)
+	return false, s.saveBatch(ctx, tag, b)
 }
 
 // collectBatch stores the responses of an ended batch in the response cache, where the released documents find
 // them, and deletes the batch's record and its files at the provider.
-func (s *Service) collectBatch(ctx context.Context, mark string, b batchJob, p doc.Provider, state provider.Batch) error {
-	answers, err := s.batchAPI.Answers(ctx, p, state, b.Lines)
+func (s *Service) collectBatch(ctx context.Context, tag string, b batchJob, p doc.Provider, state provider.Batch) error {
+	responses, err := s.batchAPI.Answers(ctx, p, state, b.Lines)
 	if err != nil {
 		return err
 	}
-	for i, a := range answers {
+	for i, a := range responses {
 		raw, err := json.Marshal(a)
 		if err == nil {
 			err = s.cfg.Answers.Put(ctx, b.Lines[i].Key, raw)
@@ -196,12 +196,12 @@ func (s *Service) collectBatch(ctx context.Context, mark string, b batchJob, p d
 			return err
 		}
 	}
-	s.cfg.Logger.Info("a batch of questions has ended", "model", b.Provider, "state", state.Status, "questions", len(b.Lines), "answers", len(answers))
-	if err := s.cfg.Gate.State.Delete(ctx, batchKind, mark); err != nil {
+	s.cfg.Logger.Info("LLM batch ended", "model", b.Provider, "state", state.Status, "questions", len(b.Lines), "answers", len(responses))
+	if err := s.cfg.Gate.State.Delete(ctx, batchKind, tag); err != nil {
 		return err
 	}
 	if err := s.batchAPI.DeleteFiles(ctx, p, state); err != nil {
-		s.cfg.Logger.Warn("the files of a batch stay at the provider until it removes them", "model", b.Provider, "error", err)
+		s.cfg.Logger.Warn("cannot delete batch files; they remain until the provider removes them", "model", b.Provider, "error", err)
 	}
 	return nil
 }
@@ -222,7 +222,7 @@ type batchRejection struct {
 // recordBatchRejection turns batching off for p. The provider would reject the next batch too, and each attempt
 // would send the same data out again.
 func (s *Service) recordBatchRejection(ctx context.Context, p doc.Provider, code string) error {
-	s.cfg.Logger.Warn("a provider refused questions that left together; it is asked singly from now on", "model", p.Name, "code", code)
+	s.cfg.Logger.Warn("provider rejected LLM batch; sending requests individually", "model", p.Name, "code", code)
 	raw, err := json.Marshal(batchRejection{time.Now().UTC(), code})
 	if err != nil {
 		return err

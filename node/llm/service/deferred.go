@@ -41,19 +41,19 @@ func (s *Service) Waiting() map[string]float64 {
 
 // runLeaderTask rechecks failing models and advances deferred documents, if this node holds the leader task.
 func (s *Service) runLeaderTask(ctx context.Context) {
-	duty, done, yes := s.acquireLeadership(ctx)
+	leaderCtx, done, isLeader := s.acquireLeadership(ctx)
 	defer done()
-	if !yes {
+	if !isLeader {
 		s.setWaiting(nil)
 		return
 	}
-	s.recheckFailingModels(duty)
-	waiting, err := s.nextDeferred(duty)
+	s.recheckFailingModels(leaderCtx)
+	waiting, err := s.nextDeferred(leaderCtx)
 	if err == nil {
-		err = s.advanceDeferred(duty, waiting)
+		err = s.advanceDeferred(leaderCtx, waiting)
 	}
 	if err != nil && ctx.Err() == nil && doc.CodeOf(err) != doc.Unavailable { // Unavailable: the index is being built
-		s.cfg.Logger.Warn("look after documents that wait for answers; trying again", "error", err)
+		s.cfg.Logger.Warn("cannot advance documents with deferred LLM requests; retrying", "error", err)
 	}
 }
 
@@ -116,7 +116,7 @@ func (s *Service) nextDeferred(ctx context.Context) ([]doc.Record, error) {
 // advanceDeferred polls the running batches, releases the documents in waiting whose deadline has passed or whose
 // time window has started, and submits new batches for providers that support them.
 func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) error {
-	under, err := s.pollBatches(ctx)
+	inBatch, err := s.pollBatches(ctx)
 	if err != nil || len(waiting) == 0 {
 		return err
 	}
@@ -131,14 +131,14 @@ func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) err
 	rd.batches = slices.ContainsFunc(st.Settings.Providers, func(p doc.Provider) bool { return p.On && supportsBatches(p) })
 	free, due := maxReleased-s.countInProgress(ctx), maxDuePerRound
 	for _, r := range waiting {
-		if _, _, may := fill.DeferralWindow(st.Settings.Wait, r, rd.now); !may { // overdue: release even if the provider fails or egress is stopped
+		if _, _, mayWait := fill.DeferralWindow(st.Settings.Wait, r, rd.now); !mayWait { // overdue: release even if the provider fails or egress is stopped
 			if due > 0 {
 				due--
 				err = s.requeueDocument(ctx, r, byModels)
 			}
-		} else if !under[r.ID] && st.Stopped == nil && (free > 0 || rd.batches) {
-			var yes bool
-			if yes, err = s.readyForRelease(ctx, &rd, r); yes && err == nil && free > 0 {
+		} else if !inBatch[r.ID] && st.Stopped == nil && (free > 0 || rd.batches) {
+			var ready bool
+			if ready, err = s.readyForRelease(ctx, &rd, r); ready && err == nil && free > 0 {
 				free--
 				err = s.requeueDocument(ctx, r, byModels)
 			}
@@ -164,46 +164,47 @@ type deferralRound struct {
 	toBatch         map[string][]deferredRequest
 }
 
-// readyForRelease reports whether a deferred document can be released before its deadline. If its request belongs
-// in a batch, it adds the request to rd and returns false.
-func (s *Service) readyForRelease(ctx context.Context, rd *deferralRound, r doc.Record) (bool, error) {
-	from, _, _ := fill.DeferralWindow(rd.st.Settings.Wait, r, rd.now)
-	money := r.Reason.Detail == doc.DetailCloudCap
+// readyForRelease reports whether the document r, which is held for a deferred LLM request, can be requeued before
+// its deadline. If its request belongs in a batch, it adds the request to round and returns false.
+func (s *Service) readyForRelease(ctx context.Context, round *deferralRound, r doc.Record) (bool, error) {
+	from, _, _ := fill.DeferralWindow(round.st.Settings.Wait, r, round.now)
+	overBudget := r.Reason.Detail == doc.DetailCloudCap
 	switch {
-	case rd.now.Before(from):
+	case round.now.Before(from):
 		return false, nil
-	case !rd.batches && !money:
+	case !round.batches && !overBudget:
 		return true, nil
-	case rd.inspectionsLeft == 0:
+	case round.inspectionsLeft == 0:
 		return false, nil
 	}
-	rd.inspectionsLeft--
+	round.inspectionsLeft--
 	q, err := s.pendingRequest(ctx, r)
 	if q == nil || err != nil {
 		return err == nil, err
 	}
-	most, err := s.maxRequestCost(*q)
-	if err != nil || !withinBudget(rd.st.Caps, r, most) {
+	maxCost, err := s.maxRequestCost(*q)
+	if err != nil || !withinBudget(round.st.Caps, r, maxCost) {
 		return false, err
 	}
 	if !supportsBatches(q.Provider) {
 		return true, nil
 	}
-	rd.toBatch[q.Provider.Name] = append(rd.toBatch[q.Provider.Name], deferredRequest{*q, r.ID})
+	round.toBatch[q.Provider.Name] = append(round.toBatch[q.Provider.Name], deferredRequest{*q, r.ID})
 	return false, nil
 }
 
-// maxRequestCost returns the maximum cost of q in micros.
+// maxRequestCost returns an upper bound on the cost of the LLM request q, in millionths of the currency unit.
 func (s *Service) maxRequestCost(q fill.Question) (int64, error) {
 	body, err := provider.RequestBody(q.Provider, q.ModelQuestion)
 	if err != nil {
 		return 0, err
 	}
-	most, err := budget.MaxCost(q.Provider, body)
-	return most.Micros, err
+	cost, err := budget.MaxCost(q.Provider, body)
+	return cost.Micros, err
 }
 
-// withinBudget reports whether every spending limit that applies to r has at least micros left.
+// withinBudget reports whether every spending limit that applies to the document r has at least micros (millionths
+// of the currency unit) left.
 func withinBudget(caps []doc.CapUse, r doc.Record, micros int64) bool {
 	return !slices.ContainsFunc(caps, func(c doc.CapUse) bool {
 		return (c.Type == "" || c.Type == r.Result.Type) && (c.Source == "" || c.Source == r.Channel) && c.Micros-c.Drawn < micros

@@ -29,44 +29,45 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 		return t, err
 	}
 	r.Type, r.Review = t.Name, nil
-	plain := t
-	plain.Fields = asTextFields(t.Fields)
+	textType := t
+	textType.Fields = asTextFields(t.Fields)
 	limited, cancel := context.WithTimeoutCause(ctx, draftTimeout, errDraftTimeout)
 	defer cancel()
 	found := s.filler.Complete(limited, fill.Document{
-		Record: r, Type: plain, Result: doc.Result{Type: t.Name, TypeConfidence: 1, Pages: len(words.Pages), Route: doc.RouteReview},
+		Record: r, Type: textType, Result: doc.Result{Type: t.Name, TypeConfidence: 1, Pages: len(words.Pages), Route: doc.RouteReview},
 		Words: func(context.Context) (doc.Reading, error) { return words, nil },
 	})
 	if heading := forms.Heading(words, t.Title); heading != "" && !slices.Contains(t.Keywords, heading) {
 		t.Keywords = append(slices.Clone(t.Keywords), heading)
 	}
-	plain.Fields = asTextFields(forms.AdaptLabels(words, t).Fields)
-	read, err := s.cfg.Reader.AnswerAs(ctx, r, plain)
+	textType.Fields = asTextFields(forms.AdaptLabels(words, t).Fields)
+	extracted, err := s.cfg.Reader.AnswerAs(ctx, r, textType)
 	if err != nil {
 		return t, err
 	}
-	found.Fields = slices.DeleteFunc(found.Fields, func(f doc.Field) bool { return modelValueIsWorse(t, f, read.Field(f.Name)) })
+	found.Fields = slices.DeleteFunc(found.Fields, func(f doc.Field) bool { return modelValueIsWorse(t, f, extracted.Field(f.Name)) })
 	t = refineFromExample(t, words, found.Fields)
 	t = forms.AdaptLabels(words, t)
-	plain.Fields = asTextFields(t.Fields)
-	if read, err = s.cfg.Reader.AnswerAs(ctx, r, plain); err != nil {
+	textType.Fields = asTextFields(t.Fields)
+	if extracted, err = s.cfg.Reader.AnswerAs(ctx, r, textType); err != nil {
 		return t, err
 	}
-	return refineFromExample(t, words, slices.DeleteFunc(read.Fields, func(f doc.Field) bool { return found.Field(f.Name) != nil })), nil
+	return refineFromExample(t, words, slices.DeleteFunc(extracted.Fields, func(f doc.Field) bool { return found.Field(f.Name) != nil })), nil
 }
 
-// modelValueIsWorse reports whether the model's value for a field is worse than the locally extracted value read:
-// it is not on the page, is only a part of read, or does not have the declared field type while read does.
-func modelValueIsWorse(t doc.Type, model doc.Field, read *doc.Field) bool {
+// modelValueIsWorse reports whether an LLM's value for a field of t is worse than the locally extracted one: it is
+// not on the page, is only a part of the extracted text, or does not parse as the declared field type while the
+// extracted value does.
+func modelValueIsWorse(t doc.Type, model doc.Field, extracted *doc.Field) bool {
 	i := slices.IndexFunc(t.Fields, func(s doc.FieldSpec) bool { return s.Name == model.Name })
-	if read == nil || i < 0 || model.Type == doc.Table {
+	if extracted == nil || i < 0 || model.Type == doc.Table {
 		return false
 	}
-	is := func(f doc.Field) bool {
+	parses := func(f doc.Field) bool {
 		_, ok := value.Canonical(t.Fields[i].Type, f.Raw, value.Hints{})
 		return ok
 	}
-	return model.Box == nil || model.Raw != read.Raw && strings.Contains(read.Raw, model.Raw) || is(*read) && !is(model)
+	return model.Box == nil || model.Raw != extracted.Raw && strings.Contains(extracted.Raw, model.Raw) || parses(*extracted) && !parses(model)
 }
 
 // draftTimeout is how long the page for a new document type waits for a model.
@@ -74,7 +75,7 @@ const draftTimeout = time.Minute
 
 // errDraftTimeout is the cancellation cause when draftTimeout expires. It marks the timeout as not being a failure
 // of the model.
-var errDraftTimeout = errors.New("nobody waits any longer")
+var errDraftTimeout = errors.New("timed out waiting for the model")
 
 // asTextFields returns a copy of fields with every type except tables, choices and yes/no replaced by Text. The
 // printed value is better evidence of the type than the field's name.
@@ -144,19 +145,19 @@ func columnTexts(table doc.Field, column string) []string {
 // inferableTypes lists the field types that can be recognised from a value's format alone, most specific first.
 var inferableTypes = []doc.FieldType{doc.IBAN, doc.Email, doc.Date, doc.Percent, doc.Money, doc.Number}
 
-// inferFieldType returns the field type that fits all values in raw: the declared type said if it fits and is not
-// Text, otherwise the first inferable type that fits, otherwise Text.
-func inferFieldType(said doc.FieldType, raw []string) doc.FieldType {
-	is := func(t doc.FieldType) bool {
+// inferFieldType returns the field type that fits all the printed values in raw: the declared type if it fits and
+// is not Text, otherwise the most specific type recognisable by format, otherwise Text.
+func inferFieldType(declared doc.FieldType, raw []string) doc.FieldType {
+	fits := func(t doc.FieldType) bool {
 		return !slices.ContainsFunc(raw, func(s string) bool {
 			v, ok := value.Canonical(t, s, value.Hints{})
 			return !ok || v == "" || t == doc.Money && !value.CentsForm.MatchString(s) || t == doc.Percent && !strings.Contains(s, "%")
 		})
 	}
-	if len(raw) == 0 || said != doc.Text && is(said) {
-		return said
+	if len(raw) == 0 || declared != doc.Text && fits(declared) {
+		return declared
 	}
-	if i := slices.IndexFunc(inferableTypes, is); i >= 0 {
+	if i := slices.IndexFunc(inferableTypes, fits); i >= 0 {
 		return inferableTypes[i]
 	}
 	return doc.Text

@@ -49,7 +49,7 @@ type evaluationSample struct {
 func providerDigest(p doc.Provider) string {
 	raw, err := json.Marshal([]any{p.Kind, p.URL, p.Model, p.LAN, p.Abilities.Schema, p.Abilities.Reasoning})
 	if err != nil {
-		panic("asking: texts do not marshal: " + err.Error())
+		panic("service: cannot marshal provider settings: " + err.Error())
 	}
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:12])
@@ -72,7 +72,7 @@ func (s *Service) Trials() ([]doc.ModelTrial, error) {
 			return nil, err
 		}
 		if !t.Ended && time.Since(t.Seen) > heartbeatTimeout {
-			t.Ended, t.Error = true, "the member that asked is gone: begin it again; what was answered costs nothing then"
+			t.Ended, t.Error = true, "the node running the evaluation has stopped: start it again; responses already received are not charged again"
 		}
 		out = append(out, t.ModelTrial)
 	}
@@ -89,27 +89,27 @@ func (s *Service) candidateProvider(name string) (doc.Provider, doc.CloudSetting
 	}
 	p, ok := settings.Candidate(name)
 	if !ok {
-		return p, settings, doc.Errorf(doc.NotFound, "there is no model called %s: see recto cloud ls", name)
+		return p, settings, doc.Errorf(doc.NotFound, "there is no model called %s: see recto llm ls", name)
 	}
 	return p, settings, nil
 }
 
 // PlanTrial returns the number of reviewed documents that an evaluation of the named model would use, and its
 // maximum cost. It sends nothing to the provider.
-func (s *Service) PlanTrial(ctx context.Context, name string, w doc.TrialWish) (doc.TrialPlan, error) {
-	plan, _, err := s.planEvaluation(ctx, name, w)
+func (s *Service) PlanTrial(ctx context.Context, name string, opts doc.TrialWish) (doc.TrialPlan, error) {
+	plan, _, err := s.planEvaluation(ctx, name, opts)
 	return plan, err
 }
 
 // planEvaluation selects the documents for an evaluation and estimates its maximum cost from previews of a few
 // requests. If no document can be used, the plan's Why field gives the reason.
-func (s *Service) planEvaluation(ctx context.Context, name string, w doc.TrialWish) (doc.TrialPlan, []doc.Record, error) {
+func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.TrialWish) (doc.TrialPlan, []doc.Record, error) {
 	p, settings, err := s.candidateProvider(name)
 	if err != nil {
 		return doc.TrialPlan{}, nil, err
 	}
-	if w.Documents < 0 || w.Documents > maxEvalDocuments {
-		return doc.TrialPlan{}, nil, doc.Errorf(doc.Invalid, "a trial asks about 1 to %d documents", maxEvalDocuments)
+	if opts.Documents < 0 || opts.Documents > maxEvalDocuments {
+		return doc.TrialPlan{}, nil, doc.Errorf(doc.Invalid, "an evaluation uses 1 to %d documents", maxEvalDocuments)
 	}
 	out := doc.TrialPlan{Provider: name, Model: fill.ModelName(p), Currency: settings.Currency}
 	all, err := s.evaluationDocuments(ctx, out.Model)
@@ -118,10 +118,10 @@ func (s *Service) planEvaluation(ctx context.Context, name string, w doc.TrialWi
 	}
 	out.Of = len(all)
 	if out.Of == 0 {
-		out.Why = "no document was reviewed yet that this model could be tried on: approve it, and its answers are suggestions until reviews prove them"
+		out.Why = "there are no reviewed documents to evaluate this model on: approve it, and its values remain suggestions until reviews confirm its accuracy"
 		return out, nil, nil
 	}
-	all = all[:min(len(all), cmp.Or(w.Documents, defaultEvalDocuments))]
+	all = all[:min(len(all), cmp.Or(opts.Documents, defaultEvalDocuments))]
 	seen := 0
 	for i := range all {
 		if seen == priceSampleSize {
@@ -140,7 +140,7 @@ func (s *Service) planEvaluation(ctx context.Context, name string, w doc.TrialWi
 		}
 	}
 	if seen == 0 {
-		out.Why = "of the reviewed documents nothing may be asked: allow it with recto cloud policy"
+		out.Why = "the policy allows no LLM requests for the reviewed documents: change it with recto llm policy"
 		return out, nil, nil
 	}
 	out.Documents, out.Most = len(all), out.Most*int64(len(all))
@@ -151,20 +151,20 @@ func (s *Service) planEvaluation(ctx context.Context, name string, w doc.TrialWi
 // that the model did not contribute to. They are interleaved by supplier, so that one document of each supplier
 // comes first.
 func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.Record, error) {
-	by := map[string][]doc.Record{}
-	after, looked := doc.ID(""), 0
+	bySupplier := map[string][]doc.Record{}
+	after, scanned := doc.ID(""), 0
 	for {
 		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Reviewed: true}, after, maxEvalDocuments)
 		if err != nil {
 			return nil, err
 		}
 		for _, r := range found {
-			asked := r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Model == model })
-			if r.Review != nil && r.Result != nil && r.Result.Split == nil && len(r.Review.Labels) > 0 && !asked {
-				by[r.Review.Vendor] = append(by[r.Review.Vendor], r)
+			usedModel := r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Model == model })
+			if r.Review != nil && r.Result != nil && r.Result.Split == nil && len(r.Review.Labels) > 0 && !usedModel {
+				bySupplier[r.Review.Vendor] = append(bySupplier[r.Review.Vendor], r)
 			}
 		}
-		if looked += len(found); next == "" || looked >= maxScannedDocuments || ctx.Err() != nil {
+		if scanned += len(found); next == "" || scanned >= maxScannedDocuments || ctx.Err() != nil {
 			break
 		}
 		after = next
@@ -173,16 +173,16 @@ func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.
 		n int
 		r doc.Record
 	}
-	var turns []turn
-	for _, rs := range by {
+	var ranked []turn
+	for _, rs := range bySupplier {
 		for n, r := range rs {
-			turns = append(turns, turn{n, r})
+			ranked = append(ranked, turn{n, r})
 		}
 	}
-	slices.SortFunc(turns, func(a, b turn) int { return cmp.Or(a.n-b.n, strings.Compare(string(a.r.ID), string(b.r.ID))) })
-	out := make([]doc.Record, len(turns))
-	for i := range turns {
-		out[i] = turns[i].r
+	slices.SortFunc(ranked, func(a, b turn) int { return cmp.Or(a.n-b.n, strings.Compare(string(a.r.ID), string(b.r.ID))) })
+	out := make([]doc.Record, len(ranked))
+	for i := range ranked {
+		out[i] = ranked[i].r
 	}
 	return out, ctx.Err()
 }
@@ -200,30 +200,30 @@ func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Re
 	if err != nil {
 		return nil, doc.Cost{}, nil // its password is gone or it is damaged; use the others
 	}
-	known, err := s.cfg.Learner.With(ctx, r.Type, doc.AsLive, false)
+	knowledge, err := s.cfg.Learner.With(ctx, r.Type, doc.AsLive, false)
 	if err != nil {
 		return nil, doc.Cost{}, err
 	}
-	read, err := s.cfg.Reader.Answers(ctx, r, words, []lesson.Knowledge{known})
+	results, err := s.cfg.Reader.Answers(ctx, r, words, []lesson.Knowledge{knowledge})
 	if err != nil {
 		return nil, doc.Cost{}, err
 	}
 	return s.filler.Evaluate(ctx, fill.Document{
-		Record: r, Type: t, Result: read[0], Fresh: fresh, Words: func(context.Context) (doc.Reading, error) { return words, nil },
+		Record: r, Type: t, Result: results[0], Fresh: fresh, Words: func(context.Context) (doc.Reading, error) { return words, nil },
 	}, p, labels)
 }
 
 // StartTrial starts evaluating the named model on reviewed documents in the background and returns the
 // evaluation's initial state. It returns Conflict if an evaluation is already running or no document can be used.
-func (s *Service) StartTrial(ctx context.Context, name, by string, w doc.TrialWish) (doc.ModelTrial, error) {
+func (s *Service) StartTrial(ctx context.Context, name, by string, opts doc.TrialWish) (doc.ModelTrial, error) {
 	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
-		return old.ModelTrial, doc.Errorf(doc.Conflict, "%s is being tried already: %d of %d documents", name, old.Asked, old.Documents)
+		return old.ModelTrial, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
 	}
-	plan, papers, err := s.planEvaluation(ctx, name, w)
+	plan, documents, err := s.planEvaluation(ctx, name, opts)
 	if err != nil {
 		return doc.ModelTrial{}, err
 	}
-	if len(papers) == 0 {
+	if len(documents) == 0 {
 		return doc.ModelTrial{}, doc.Errorf(doc.Conflict, "%s", plan.Why)
 	}
 	p, _, err := s.candidateProvider(name)
@@ -232,7 +232,7 @@ func (s *Service) StartTrial(ctx context.Context, name, by string, w doc.TrialWi
 	}
 	now := time.Now().UTC()
 	t := evaluation{ModelTrial: doc.ModelTrial{
-		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(papers), Most: plan.Most,
+		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(documents), Most: plan.Most,
 	}}
 	if err := s.saveEvaluation(ctx, t, true); err != nil {
 		return t.ModelTrial, err
@@ -243,20 +243,20 @@ func (s *Service) StartTrial(ctx context.Context, name, by string, w doc.TrialWi
 		s.mu.Lock()
 		s.trials[name] = cancel
 		s.mu.Unlock()
-		s.runEvaluation(ctx, &evaluationRun{trial: t, provider: p}, papers)
+		s.runEvaluation(ctx, &evaluationRun{trial: t, provider: p}, documents)
 	})
 	return t.ModelTrial, nil
 }
 
-// saveEvaluation stores t in the shared state. Unless first is set, it returns errDropped instead of recreating an
-// evaluation that has been deleted.
-func (s *Service) saveEvaluation(ctx context.Context, t evaluation, first bool) error {
+// saveEvaluation stores the model evaluation t in the shared state. Unless create is set, it returns errDropped
+// instead of recreating an evaluation that has been deleted.
+func (s *Service) saveEvaluation(ctx context.Context, t evaluation, create bool) error {
 	raw, err := json.Marshal(t)
 	if err != nil {
 		return err
 	}
 	return updateState(ctx, s.cfg.Gate.State, trialKind, t.Provider, func(old []byte) ([]byte, error) {
-		if old == nil && !first {
+		if old == nil && !create {
 			return nil, errDropped
 		}
 		return raw, nil
@@ -275,41 +275,41 @@ type evaluationRun struct {
 
 // runEvaluation evaluates the model on each of the documents while the cost stays within the estimate, and saves
 // the progress and the final result.
-func (s *Service) runEvaluation(ctx context.Context, r *evaluationRun, papers []doc.Record) {
-	var all sync.WaitGroup
+func (s *Service) runEvaluation(ctx context.Context, r *evaluationRun, documents []doc.Record) {
+	var wg sync.WaitGroup
 	slots := make(chan struct{}, evalConcurrency)
-	for _, paper := range papers {
+	for _, record := range documents {
 		slots <- struct{}{}
 		if ctx.Err() != nil || !r.reserveRequest() {
 			break
 		}
-		all.Go(func() {
+		wg.Go(func() {
 			defer func() { <-slots }()
-			answers, cost, err := s.evaluateDocument(ctx, r.provider, paper, false)
-			r.recordResult(paper, answers, cost, err)
+			results, cost, err := s.evaluateDocument(ctx, r.provider, record, false)
+			r.recordResult(record, results, cost, err)
 			r.mu.Lock()
-			now, due := r.trial, time.Since(r.lastSaved) > heartbeatInterval
+			snapshot, due := r.trial, time.Since(r.lastSaved) > heartbeatInterval
 			if due {
 				r.lastSaved = time.Now()
 			}
 			r.mu.Unlock()
-			if now.Answers = nil; due {
-				if err := s.saveEvaluation(ctx, now, false); err != nil && ctx.Err() == nil {
-					s.cfg.Logger.Warn("how far the trial of a model is cannot be told", "model", now.Provider, "error", err)
+			if snapshot.Answers = nil; due {
+				if err := s.saveEvaluation(ctx, snapshot, false); err != nil && ctx.Err() == nil {
+					s.cfg.Logger.Warn("cannot save model evaluation progress", "model", snapshot.Provider, "error", err)
 				}
 			}
 		})
 	}
-	all.Wait()
+	wg.Wait()
 	s.countAccepted(r)
 	if ctx.Err() != nil {
-		r.trial.Error = "it was ended before all documents were asked about"
+		r.trial.Error = "the evaluation was cancelled before all documents were processed"
 	}
 	r.trial.Ended, r.trial.Seen = true, time.Now().UTC()
-	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), heartbeatInterval)
+	saveCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), heartbeatInterval)
 	defer cancel()
-	if err := s.saveEvaluation(last, r.trial, false); err != nil && !errors.Is(err, errDropped) {
-		s.cfg.Logger.Error("the trial of a model is lost", "model", r.provider.Name, "error", err)
+	if err := s.saveEvaluation(saveCtx, r.trial, false); err != nil && !errors.Is(err, errDropped) {
+		s.cfg.Logger.Error("cannot save model evaluation result", "model", r.provider.Name, "error", err)
 	}
 }
 
@@ -328,7 +328,7 @@ func (r *evaluationRun) reserveRequest() bool {
 
 // recordResult releases the reservation of a finished request and adds its cost and per-field results to the
 // evaluation.
-func (r *evaluationRun) recordResult(paper doc.Record, answers []fill.FieldEvaluation, cost doc.Cost, err error) {
+func (r *evaluationRun) recordResult(record doc.Record, results []fill.FieldEvaluation, cost doc.Cost, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.inFlight--
@@ -338,8 +338,8 @@ func (r *evaluationRun) recordResult(paper doc.Record, answers []fill.FieldEvalu
 	if code := doc.CodeOf(err); code == doc.Forbidden || code == doc.Unavailable {
 		t.Error = err.Error() // the next request would fail too
 	}
-	for _, a := range answers {
-		f := t.fieldStats(paper.Review.Type, a.Field)
+	for _, a := range results {
+		f := t.fieldStats(record.Review.Type, a.Field)
 		switch {
 		case !a.Said:
 			f.None++
@@ -349,8 +349,8 @@ func (r *evaluationRun) recordResult(paper doc.Record, answers []fill.FieldEvalu
 		default:
 			f.Wrong++
 		}
-		a.Group = paper.Review.Vendor
-		t.Answers, r.usable = append(t.Answers, evaluationSample{paper.Review.Type, a.Sample}), append(r.usable, a.Usable)
+		a.Group = record.Review.Vendor
+		t.Answers, r.usable = append(t.Answers, evaluationSample{record.Review.Type, a.Sample}), append(r.usable, a.Usable)
 	}
 }
 
@@ -376,7 +376,7 @@ func (s *Service) countAccepted(r *evaluationRun) {
 		types[f.Type] = true
 	}
 	for name := range types {
-		before, targets := s.cfg.Learner.ReviewSamples(name, t.Model)
+		reviewed, targets := s.cfg.Learner.ReviewSamples(name, t.Model)
 		var samples []trust.Sample
 		var at []int
 		for i, a := range t.Answers {
@@ -384,8 +384,8 @@ func (s *Service) countAccepted(r *evaluationRun) {
 				samples, at = append(samples, a.Sample), append(at, i)
 			}
 		}
-		for i, yes := range fill.WouldAccept(slices.Concat(samples, before), targets)[:len(samples)] {
-			if !yes || !r.usable[at[i]] {
+		for i, accepted := range fill.WouldAccept(slices.Concat(samples, reviewed), targets)[:len(samples)] {
+			if !accepted || !r.usable[at[i]] {
 				continue
 			}
 			f := t.fieldStats(name, samples[i].Field)

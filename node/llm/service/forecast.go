@@ -24,7 +24,7 @@ const (
 func (s *Service) Forecast(ctx context.Context, docType string, documents int) (doc.ModelForecast, error) {
 	out := doc.ModelForecast{Type: docType, Documents: documents}
 	if documents < 1 || documents > 100_000_000 {
-		return out, doc.Errorf(doc.Invalid, "a forecast is for 1 to 100,000,000 documents, not for %d", documents)
+		return out, doc.Errorf(doc.Invalid, "a forecast covers 1 to 100,000,000 documents, not %d", documents)
 	}
 	st, err := s.Gate.Status()
 	if err != nil {
@@ -76,15 +76,15 @@ type recentUsage struct {
 	wanted    []doc.ID // documents that needed a request but got none
 }
 
-// add adds the LLM usage of r. The argument wants states whether r would cause a request under the current
-// settings.
-func (l *recentUsage) add(r doc.Record, wants bool) {
+// add adds the LLM usage of the document r to the totals. needsRequest states whether r would cause an LLM request
+// under the current settings.
+func (l *recentUsage) add(r doc.Record, needsRequest bool) {
 	u := r.Result.Usage
 	l.questions, l.micros = l.questions+u.Questions, l.micros+u.Micros
 	if ms := r.Result.TimingsMS[stageAsking]; ms > 0 && u.Questions > 0 {
 		l.took = append(l.took, ms)
 	}
-	if wants && u.Questions == 0 {
+	if needsRequest && u.Questions == 0 {
 		l.wanted = append(l.wanted, r.ID)
 	}
 }
@@ -96,9 +96,9 @@ func (s *Service) wouldRequest(ctx context.Context, c doc.CloudSettings, r doc.R
 	if err != nil {
 		return false // the type has been deleted
 	}
-	open := fill.FieldsToRequest(t, *r.Result, nil)
+	unverified := fill.FieldsToRequest(t, *r.Result, nil)
 	return slices.ContainsFunc(c.Providers, func(p doc.Provider) bool {
-		return p.On && slices.ContainsFunc(open, func(f doc.FieldSpec) bool {
+		return p.On && slices.ContainsFunc(unverified, func(f doc.FieldSpec) bool {
 			return p.LAN || doc.CloudText.Within(c.Policy.Allows(t.Name, f.Name, r.Channel))
 		})
 	})
@@ -110,15 +110,15 @@ func (s *Service) costPerRequest(ctx context.Context, l recentUsage) float64 {
 	if l.questions > 0 {
 		return float64(l.micros) / float64(l.questions)
 	}
-	var most int64
+	var maxCost int64
 	for _, id := range l.wanted[:min(len(l.wanted), forecastPreviews)] {
 		p, err := s.Preview(ctx, id)
 		if err != nil {
 			continue // its words are no longer available; use the others
 		}
 		for _, q := range p.Sendings {
-			most = max(most, q.Most.Micros)
+			maxCost = max(maxCost, q.Most.Micros)
 		}
 	}
-	return float64(most)
+	return float64(maxCost)
 }

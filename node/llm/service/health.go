@@ -18,41 +18,43 @@ import (
 // troubleKind is the shared state kind under which model errors are stored.
 const troubleKind = "model-trouble"
 
-// modelErrorStore implements llm.Notes by storing the current error of each model in the state that all nodes
-// share.
+// modelErrorStore implements provider.OutageStore by storing the current outage of each model in the state that
+// all nodes share.
 type modelErrorStore struct {
 	state egress.State
 	log   *slog.Logger
 }
 
-// Read implements llm.Notes.
-func (n modelErrorStore) Read(model string) (t provider.Outage, ok bool) {
+// Read returns the recorded outage of a model, or false if there is none. It implements provider.OutageStore.
+func (n modelErrorStore) Read(model string) (outage provider.Outage, ok bool) {
 	raw, _, ok := n.state.Get(troubleKind, model)
-	return t, ok && json.Unmarshal(raw, &t) == nil
+	return outage, ok && json.Unmarshal(raw, &outage) == nil
 }
 
 const errorWriteTimeout = 5 * time.Second
 
-// Write implements llm.Notes. A failed write is only logged, because the next request detects the error again.
-func (n modelErrorStore) Write(ctx context.Context, model string, t *provider.Outage) {
+// Write records the outage of a model, or clears it if outage is nil. A failed write is only logged, because the
+// next request detects the outage again. It implements provider.OutageStore.
+func (n modelErrorStore) Write(ctx context.Context, model string, outage *provider.Outage) {
 	ctx, cancel := context.WithTimeout(ctx, errorWriteTimeout)
 	defer cancel()
 	var err error
-	if t == nil {
+	if outage == nil {
 		err = n.state.Delete(ctx, troubleKind, model)
 	} else {
-		err = updateState(ctx, n.state, troubleKind, model, func([]byte) ([]byte, error) { return json.Marshal(t) })
+		err = updateState(ctx, n.state, troubleKind, model, func([]byte) ([]byte, error) { return json.Marshal(outage) })
 	}
 	if err != nil {
-		n.log.Info("how a model is could not be noted for the other members", "error", err)
+		n.log.Info("cannot share model outage with other nodes", "error", err)
 	}
 }
 
-// previewClient implements ask.Model for previews, which send nothing. It also builds requests for models that are
-// being skipped after an error.
+// previewClient implements fill.Model for previews of LLM requests, which send nothing. It also builds requests
+// for models that are being skipped after an error.
 type previewClient struct{ *provider.Client }
 
-// Ask implements ask.Model.
+// Ask passes q to the egress gate, bypassing the circuit breaker, so that a preview also covers failing models. It
+// implements fill.Model.
 func (a previewClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
 	return a.Test(ctx, p, q)
 }
@@ -77,21 +79,21 @@ func (s *Service) Now(ctx context.Context) []doc.Connection {
 		if t, ok := s.models.Trouble(p); ok && c.Cause == nil {
 			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &t.Since, &t.Cause
 		}
-		if since, shut := s.doors.unreachableSince(p); shut && c.State == doc.ConnectionOK {
+		if since, unreachable := s.doors.unreachableSince(p); unreachable && c.State == doc.ConnectionOK {
 			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, provider.UnreachableCause(p)
 		}
-		if since, late := s.models.latency.slowSince(p); late && c.State == doc.ConnectionOK {
+		if since, slow := s.models.latency.slowSince(p); slow && c.State == doc.ConnectionOK {
 			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, provider.TimeoutCause(p)
 		}
 		if st.Stopped != nil {
 			c.State, c.Since = doc.ConnectionPaused, &st.Stopped.At
-			c.Cause = doc.NewCause("model_stopped", "%[1]s stopped all questions to models", "recto cloud resume ends that", st.Stopped.By)
+			c.Cause = doc.NewCause("model_stopped", "%[1]s stopped all LLM requests", "resume them with recto llm resume", st.Stopped.By)
 		}
 		if c.State == doc.ConnectionOK && !p.LAN && !st.Keys[p.Name] { // some providers need no key
-			c.Cause = doc.NewCause("model_no_key", "there is no key for %[1]s", "set it with recto cloud key %[1]s", p.Name)
+			c.Cause = doc.NewCause("model_no_key", "there is no API key for %[1]s", "set it with recto llm key %[1]s", p.Name)
 		}
 		if r, ok := s.recentBatchRejection(p); ok && c.State == doc.ConnectionOK {
-			c.Cause = doc.NewCause("model_singly", "%[1]s refused a batch of questions (%[2]s) and is asked singly now, at the full price", "to try batches again, test it with recto cloud test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
+			c.Cause = doc.NewCause("model_singly", "%[1]s rejected a batch of requests (%[2]s); requests are now sent individually, at the full price", "to try batches again, test it with recto llm test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
 		}
 		if waiting > 0 && c.State != doc.ConnectionOK {
 			c.Waits = &doc.Backlog{Count: waiting, Of: "documents"}
@@ -127,9 +129,9 @@ func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
 	case p.LAN:
 		return nil
 	case !slices.ContainsFunc(st.Settings.Policy.Rules, allows):
-		return doc.NewCause("model_no_rule", "%[1]s is on, and no rule lets anything leave", "set one with recto cloud policy invoice=text", p.Name)
+		return doc.NewCause("model_no_rule", "%[1]s is enabled, but no policy rule allows sending data", "set one with recto llm policy invoice=text", p.Name)
 	case !slices.ContainsFunc(st.Settings.Caps, forAll):
-		return doc.NewCause("model_no_cap", "%[1]s is on, and there is no spending limit for all questions", "set one with recto cloud caps month=10", p.Name)
+		return doc.NewCause("model_no_cap", "%[1]s is enabled, but no overall spending limit is set", "set one with recto llm caps month=10", p.Name)
 	}
 	return nil
 }
@@ -144,12 +146,12 @@ func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error
 	}
 	p, ok := settings.Candidate(name)
 	if !ok {
-		return out, doc.Errorf(doc.NotFound, "there is no provider %q: see recto cloud ls", name)
+		return out, doc.Errorf(doc.NotFound, "there is no provider %q: see recto llm ls", name)
 	}
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(ctx, fill.RequestTimeout(p))
 	defer cancel()
-	answer, err := s.models.Test(ctx, p, egress.ConnectionTestRequest())
+	response, err := s.models.Test(ctx, p, egress.ConnectionTestRequest())
 	if err != nil {
 		return out, err
 	}
@@ -158,10 +160,10 @@ func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error
 			return out, err
 		}
 	}
-	const longest = 200
-	text := []rune(answer.Text)
-	out.Answer, out.Right = string(text[:min(len(text), longest)]), egress.IsCorrectTestResponse(answer.Text)
-	out.Cost, out.Usage, out.TookMS = answer.Cost, answer.Cost.TokensIn > 0, int(time.Since(began).Milliseconds())
+	const maxRunes = 200
+	text := []rune(response.Text)
+	out.Answer, out.Right = string(text[:min(len(text), maxRunes)]), egress.IsCorrectTestResponse(response.Text)
+	out.Cost, out.Usage, out.TookMS = response.Cost, response.Cost.TokensIn > 0, int(time.Since(began).Milliseconds())
 	if out.Right && p.LAN { // external models have enough context, and each request costs money
 		out.Pages = s.testLongContext(ctx, p)
 	}
@@ -173,11 +175,11 @@ func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error
 func (s *Service) testLongContext(ctx context.Context, p doc.Provider) doc.LongTrial {
 	ctx, cancel := context.WithTimeout(ctx, longContextTimeout)
 	defer cancel()
-	answer, err := s.models.Test(ctx, p, egress.LongContextTestRequest())
+	response, err := s.models.Test(ctx, p, egress.LongContextTestRequest())
 	switch {
 	case ctx.Err() != nil:
 		return doc.LongTrialSlow
-	case err != nil || !egress.IsCorrectTestResponse(answer.Text):
+	case err != nil || !egress.IsCorrectTestResponse(response.Text):
 		return doc.LongTrialCut
 	}
 	return doc.LongTrialRight

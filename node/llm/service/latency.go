@@ -18,18 +18,18 @@ const (
 	slowFactor                = 3                // multiple of the usual latency
 )
 
-// timedClient wraps an llm.Client and records the latency of each request.
+// timedClient wraps a provider.Client and records the latency of each LLM request.
 type timedClient struct {
 	*provider.Client
 	latency *latencyTracker
 }
 
-// Ask implements ask.Model.
+// Ask sends the LLM request q to the model of p and records its latency. It implements fill.Model.
 func (t timedClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
 	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Ask(ctx, p, q) })
 }
 
-// Test calls Client.Test and records its latency.
+// Test sends a test request to the model of p, bypassing the circuit breaker, and records its latency.
 func (t timedClient) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
 	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Test(ctx, p, q) })
 }
@@ -48,9 +48,9 @@ func newLatencyTracker() *latencyTracker {
 	return &latencyTracker{minThreshold: minSlowThreshold, inFlight: map[string]map[int]time.Time{}, usual: map[string]time.Duration{}}
 }
 
-// measure calls question, tracks it as an in-flight request to p and, if it succeeds, updates the model's usual
-// latency.
-func (a *latencyTracker) measure(p doc.Provider, question func() (doc.ModelAnswer, error)) (doc.ModelAnswer, error) {
+// measure calls send, tracks it as an in-flight LLM request to p and, if it succeeds, updates the model's usual
+// latency. It returns the results of send.
+func (a *latencyTracker) measure(p doc.Provider, send func() (doc.ModelAnswer, error)) (doc.ModelAnswer, error) {
 	model, began := provider.OutageKey(p), time.Now()
 	a.mu.Lock()
 	a.lastRequestID++
@@ -60,7 +60,7 @@ func (a *latencyTracker) measure(p doc.Provider, question func() (doc.ModelAnswe
 	}
 	a.inFlight[model][n] = began
 	a.mu.Unlock()
-	out, err := question()
+	out, err := send()
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	delete(a.inFlight[model], n)
@@ -79,18 +79,18 @@ func (a *latencyTracker) hasInFlight(p doc.Provider) bool {
 
 // slowSince reports whether a request to the model of p is taking much longer than usual, and returns the start
 // time of the oldest such request.
-func (a *latencyTracker) slowSince(p doc.Provider) (since time.Time, yes bool) {
+func (a *latencyTracker) slowSince(p doc.Provider) (since time.Time, slow bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	model := provider.OutageKey(p)
-	patience := max(a.minThreshold, slowFactor*a.usual[model])
+	threshold := max(a.minThreshold, slowFactor*a.usual[model])
 	if p.LAN && a.usual[model] == 0 {
-		patience = firstResponseThresholdLAN
+		threshold = firstResponseThresholdLAN
 	}
 	for _, began := range a.inFlight[model] {
-		if time.Since(began) > patience && (!yes || began.Before(since)) {
-			since, yes = began.UTC().Truncate(time.Second), true
+		if time.Since(began) > threshold && (!slow || began.Before(since)) {
+			since, slow = began.UTC().Truncate(time.Second), true
 		}
 	}
-	return since, yes
+	return since, slow
 }

@@ -46,7 +46,7 @@ func (s *Service) recordOutage(ctx context.Context) {
 		return json.Marshal(o)
 	})
 	if err != nil {
-		s.cfg.Logger.Info("that a document went unanswered was not noted; the next one tries again", "error", err)
+		s.cfg.Logger.Info("cannot record LLM outage; will retry with the next document", "error", err)
 	}
 }
 
@@ -92,17 +92,17 @@ type cachedCount struct {
 // unansweredCountTTL. It also deletes an expired outage that has no documents left.
 func (s *Service) countUnanswered(ctx context.Context) int {
 	s.mu.Lock()
-	known := s.unansweredCount
+	cached := s.unansweredCount
 	s.mu.Unlock()
-	if time.Since(known.at) < unansweredCountTTL {
-		return known.n
+	if time.Since(cached.at) < unansweredCountTTL {
+		return cached.n
 	}
 	found, err := s.unansweredDocuments(ctx)
 	if o, ok := s.loadOutage(); err == nil && ok && len(found) == 0 && time.Since(o.Last) > outageExpiry {
 		err = s.cfg.Gate.State.Delete(ctx, outageKind, outageKey) // otherwise each count would scan ever more documents
 	}
 	if err != nil {
-		return known.n
+		return cached.n
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -113,16 +113,16 @@ func (s *Service) countUnanswered(ctx context.Context) int {
 // AskAgain retries, in the background and a few at a time, all unreviewed documents that got no LLM response, and
 // returns their number. It returns Conflict if no model is available or a retry is already running.
 func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) {
-	why := "none is on: see recto cloud"
+	reason := "no model is enabled: see recto llm"
 	for _, c := range s.Now(ctx) {
 		if c.State == doc.ConnectionOK {
-			why = ""
+			reason = ""
 			break
 		}
-		why = c.Cause.Error()
+		reason = c.Cause.Error()
 	}
-	if why != "" {
-		return out, doc.Errorf(doc.Conflict, "no model would answer now: %s", why)
+	if reason != "" {
+		return out, doc.Errorf(doc.Conflict, "no model is available: %s", reason)
 	}
 	found, err := s.unansweredDocuments(ctx)
 	if err != nil {
@@ -131,12 +131,12 @@ func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) 
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.retrying {
-		return out, doc.Errorf(doc.Conflict, "these documents are being asked about already")
+		return out, doc.Errorf(doc.Conflict, "these documents are already being retried")
 	}
 	s.retrying = true
 	s.work.Go(func(ctx context.Context) {
 		if err := s.reprocessThrottled(ctx, found, byModels); err != nil && ctx.Err() == nil {
-			s.cfg.Logger.Warn("not all documents that went unanswered were asked about again", "error", err)
+			s.cfg.Logger.Warn("cannot retry all documents without an LLM response", "error", err)
 		}
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -145,16 +145,16 @@ func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) 
 	return doc.AskedAgain{Documents: len(found)}, nil
 }
 
-// reprocessThrottled queues the given documents for processing again on behalf of by, keeping only a few in
-// progress at a time.
-func (s *Service) reprocessThrottled(ctx context.Context, found []doc.Record, by string) error {
-	for _, r := range found {
+// reprocessThrottled queues records for processing again, keeping only a few in progress at a time. actor is
+// recorded in each document's history.
+func (s *Service) reprocessThrottled(ctx context.Context, records []doc.Record, actor string) error {
+	for _, r := range records {
 		for s.countInProgress(ctx) >= maxReleased {
 			if !background.Pause(ctx, s.releasePoll) {
 				return ctx.Err()
 			}
 		}
-		if err := s.requeueDocument(ctx, r, by); err != nil {
+		if err := s.requeueDocument(ctx, r, actor); err != nil {
 			return err
 		}
 	}

@@ -36,7 +36,7 @@ func (s *Service) probeLocalServers(ctx context.Context) {
 	if err != nil || s.Settings().Stopped() != nil {
 		return
 	}
-	closed := map[string]probeFailures{}
+	failed := map[string]probeFailures{}
 	var wg sync.WaitGroup
 	for _, p := range settings.Providers {
 		if !p.On || !p.LAN {
@@ -45,9 +45,9 @@ func (s *Service) probeLocalServers(ctx context.Context) {
 		wg.Go(func() {
 			ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 			defer cancel()
-			if s.Knock(ctx, p) == nil {
-				_, was := s.doors.unreachableSince(p)
-				if t, ok := s.models.Trouble(p); was && ok && t.Cause.Code == "model_away" {
+			if s.Ping(ctx, p) == nil {
+				_, wasUnreachable := s.doors.unreachableSince(p)
+				if t, ok := s.models.Trouble(p); wasUnreachable && ok && t.Cause.Code == "model_away" {
 					s.models.ClearOutage(ctx, p)
 				}
 				return
@@ -58,20 +58,20 @@ func (s *Service) probeLocalServers(ctx context.Context) {
 			if k.n++; k.n == 1 {
 				k.since = time.Now().UTC().Truncate(time.Second)
 			}
-			closed[p.Name] = k
+			failed[p.Name] = k
 		})
 	}
 	wg.Wait()
 	if ctx.Err() == nil {
 		s.doors.mu.Lock()
 		defer s.doors.mu.Unlock()
-		s.doors.failures = closed
+		s.doors.failures = failed
 	}
 }
 
 // unreachableSince reports whether the server of p has failed at least maxProbeFailures probes in a row, and since
 // when.
-func (d *reachability) unreachableSince(p doc.Provider) (since time.Time, yes bool) {
+func (d *reachability) unreachableSince(p doc.Provider) (since time.Time, unreachable bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	k := d.failures[p.Name]

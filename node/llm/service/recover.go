@@ -31,8 +31,8 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 	for _, p := range settings.Providers {
 		t, ok := s.models.Trouble(p)
 		absent := slices.Contains([]string{"model_away", "model_unknown", "model_strange"}, t.Cause.Code)
-		mute := slices.Contains([]string{"model_busy", "model_failed", "model_slow"}, t.Cause.Code)
-		if !p.On || !ok || !absent && (!mute || s.models.latency.hasInFlight(p)) {
+		unresponsive := slices.Contains([]string{"model_busy", "model_failed", "model_slow"}, t.Cause.Code)
+		if !p.On || !ok || !absent && (!unresponsive || s.models.latency.hasInFlight(p)) {
 			continue
 		}
 		pause := min(max(time.Since(t.Since)/10, minRecheckInterval), maxRecheckInterval)
@@ -40,7 +40,7 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 			continue
 		}
 		s.lastProbe[p.Name] = time.Now()
-		if mute {
+		if unresponsive {
 			s.work.Go(func(ctx context.Context) { // may take as long as any request
 				ctx, cancel := context.WithTimeout(ctx, fill.RequestTimeout(p))
 				defer cancel()
@@ -48,7 +48,7 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 			})
 			continue
 		}
-		raw, err := s.Look(ctx, p, http.MethodGet, "/models", nil, "does it answer again?")
+		raw, err := s.Look(ctx, p, http.MethodGet, "/models", nil, "check whether the model is available again")
 		if err == nil && listsModel(raw, p) {
 			s.models.ClearOutage(ctx, p)
 		}

@@ -12,10 +12,10 @@ const (
 	genericType    = "generic" // for documents that match no other type
 )
 
-// ReadAgain reprocesses, after a document type has been saved, the documents awaiting review that have that type
-// or the generic type. It skips reviewed documents and those in but, works in the background a few at a time, and
-// returns the number of documents.
-func (s *Service) ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error) {
+// ReadAgain reprocesses, after the document type typeName has been saved, the documents awaiting review that have
+// that type or the generic type. It skips reviewed documents and those in except, works in the background a few at
+// a time on behalf of actor, and returns the number of documents.
+func (s *Service) ReadAgain(ctx context.Context, typeName, actor string, except ...doc.ID) (int, error) {
 	var found []doc.Record
 	for _, name := range slices.Compact([]string{genericType, typeName}) {
 		list, err := s.cfg.Documents.List(ctx, doc.Query{Type: name, State: doc.StateReview, Limit: maxReprocessed, CountTo: 1})
@@ -23,7 +23,7 @@ func (s *Service) ReadAgain(ctx context.Context, typeName, by string, but ...doc
 			return 0, err
 		}
 		for _, d := range list.Documents {
-			if d.Reviewed || slices.Contains(but, d.ID) || len(found) == maxReprocessed {
+			if d.Reviewed || slices.Contains(except, d.ID) || len(found) == maxReprocessed {
 				continue
 			}
 			if r, err := s.cfg.Documents.Get(ctx, d.ID); err == nil && r.State == doc.StateReview && r.Review == nil {
@@ -33,8 +33,8 @@ func (s *Service) ReadAgain(ctx context.Context, typeName, by string, but ...doc
 	}
 	if len(found) > 0 {
 		s.work.Go(func(ctx context.Context) {
-			if err := s.reprocessThrottled(ctx, found, by); err != nil && ctx.Err() == nil {
-				s.cfg.Logger.Warn("not all documents that wait were read again as the type that was stored", "type", typeName, "error", err)
+			if err := s.reprocessThrottled(ctx, found, actor); err != nil && ctx.Err() == nil {
+				s.cfg.Logger.Warn("cannot reprocess all pending documents for the saved type", "type", typeName, "error", err)
 			}
 		})
 	}

@@ -103,10 +103,10 @@ func New(c Config) *Service {
 	s.Gate = egress.Open(c.Gate)
 	s.batchAPI = provider.NewBatches(s.Gate)
 	s.models = timedClient{provider.New(s.Gate, modelErrorStore{c.Gate.State, c.Logger}, c.Logger.With("component", "llm")), newLatencyTracker()}
-	asks := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
-	s.filler = fill.New(asks)
-	asks.Model, asks.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
-	s.previewFiller = fill.New(asks)
+	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
+	s.filler = fill.New(fillCfg)
+	fillCfg.Model, fillCfg.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
+	s.previewFiller = fill.New(fillCfg)
 	return s
 }
 
@@ -116,13 +116,15 @@ func (s *Service) Close() {
 	s.Gate.Close()
 }
 
-// Complete implements worker.Asker.
-func (s *Service) Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (out doc.Result, wait *doc.Error) {
-	t, err := s.cfg.Types.Get(ctx, read.Type)
+// Complete fills the unverified fields of extracted, the local extraction result of r, with language models. words
+// loads the page text on demand, and beforeWait is called before any blocking wait. A non-nil wait means that the
+// LLM requests were deferred, and explains why and until when. Complete implements worker.Asker.
+func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (out doc.Result, wait *doc.Error) {
+	t, err := s.cfg.Types.Get(ctx, extracted.Type)
 	if err != nil {
-		return read, nil // the type has been deleted
+		return extracted, nil // the type has been deleted
 	}
-	out = s.classifyAndFill(ctx, s.filler, fill.Document{Record: r, Type: t, Result: read, Words: words, Picture: s.pageRenderer(r), Rest: rest, Waits: func(why *doc.Error) { wait = why }})
+	out = s.classifyAndFill(ctx, s.filler, fill.Document{Record: r, Type: t, Result: extracted, Words: words, Picture: s.pageRenderer(r), Rest: beforeWait, Waits: func(reason *doc.Error) { wait = reason }})
 	if out.Unanswered != "" && wait == nil {
 		s.recordOutage(ctx)
 	}
@@ -148,7 +150,7 @@ func (s *Service) loadDocument(ctx context.Context, id doc.ID) (fill.Document, e
 		return fill.Document{}, err
 	}
 	if r.Result == nil {
-		return fill.Document{}, doc.Errorf(doc.Conflict, "document %s has not been read yet", id)
+		return fill.Document{}, doc.Errorf(doc.Conflict, "document %s has not been processed yet", id)
 	}
 	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
 	return fill.Document{
@@ -176,7 +178,7 @@ func (s *Service) Status() (doc.CloudStatus, error) {
 }
 
 // errDropped indicates that the shared state entry to be updated has been deleted.
-var errDropped = errors.New("it was dropped meanwhile")
+var errDropped = errors.New("the entry has been deleted")
 
 // updateState replaces a shared state entry with fn(old), retrying on version conflicts. The old value is nil if
 // the entry does not exist.

@@ -28,7 +28,7 @@ func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) 
 	}
 	ctx, cancel := context.WithTimeout(ctx, shareTimeout)
 	defer cancel()
-	by := map[string]*doc.AskedType{}
+	byType := map[string]*doc.AskedType{}
 	seen := 0
 	for q := (doc.Query{Since: from, Limit: sharePageSize}); ; {
 		list, err := s.cfg.Documents.List(ctx, q)
@@ -40,10 +40,10 @@ func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) 
 			if d.Type == "" || d.Facts == nil || n < 0 || n >= weeks { // an archive file, or never extracted
 				continue
 			}
-			t := by[d.Type]
+			t := byType[d.Type]
 			if t == nil {
 				t = &doc.AskedType{Type: d.Type, Read: make([]int, weeks), Asked: make([]int, weeks)}
-				by[d.Type] = t
+				byType[d.Type] = t
 			}
 			t.Read[n]++
 			if d.Questions > 0 {
@@ -56,7 +56,7 @@ func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) 
 			break
 		}
 	}
-	for _, t := range by {
+	for _, t := range byType {
 		if slices.ContainsFunc(t.Asked, func(n int) bool { return n > 0 }) {
 			out.Types = append(out.Types, *t)
 		}

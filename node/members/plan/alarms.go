@@ -42,25 +42,25 @@ func Advice(v doc.ClusterView, rest time.Duration) string {
 	}
 	switch {
 	case n > 1 && len(away) > (n-1)/2:
-		return "Too few members are up: see the alarms."
+		return "Too few nodes are up: see the alarms."
 	case n > 1 && len(away) > 0 && (len(away) == (n-1)/2 || needed):
-		return fmt.Sprintf("No other member may fail as long as this is away: %s.", strings.Join(away, ", "))
+		return fmt.Sprintf("No other node may fail. Unreachable: %s.", strings.Join(away, ", "))
 	case len(away) > 0:
-		return fmt.Sprintf("One more member may fail as long as this is away: %s.", strings.Join(away, ", "))
+		return fmt.Sprintf("One more node may fail. Unreachable: %s.", strings.Join(away, ", "))
 	case n <= 1:
-		return "One member: documents survive a restart and a crash, not the loss of this machine's disk. Add two more machines and any one of them may fail."
+		return "One node: documents survive a restart and a crash, but not the loss of this node's disk. Add two more nodes and any one of them may fail."
 	case n == 2:
-		return "Two members: every document is on two disks, but neither member takes documents without the other. Add a third and any one of them may fail."
+		return "Two nodes: every document is on two disks, but neither node accepts documents without the other. Add a third and any one of them may fail."
 	case v.Log.Replicas < v.Log.Want:
-		return "No member may fail before the document log has all its copies."
+		return "No node may fail until the document log is fully replicated."
 	case n == 4:
-		return "Four members: any one may fail, as with three. A fifth would let any two fail."
+		return "Four nodes: any one may fail, as with three. A fifth would let any two fail."
 	case n < 5:
-		return "Three members: any one of them may fail, and nothing stops or is lost."
+		return "Three nodes: any one of them may fail without downtime or data loss."
 	case !v.Copies.Whole:
-		return fmt.Sprintf("%d members: any one of them may fail, and any two when all files have their copies.", n)
+		return fmt.Sprintf("%d nodes: any one of them may fail, and any two once all files are replicated.", n)
 	}
-	return fmt.Sprintf("%d members: any two of them may fail, one after the other, and nothing is lost.", n)
+	return fmt.Sprintf("%d nodes: any two of them may fail, one after the other, without data loss.", n)
 }
 
 // copying says who must not fail while copies are being made, or "".
@@ -75,7 +75,7 @@ func copying(all []doc.Member, rest time.Duration) string {
 	if len(names) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("%s must not fail yet: %s still being copied to the other members.", strings.Join(names, " and "), what)
+	text := fmt.Sprintf("%s must not fail yet: %s still being copied to the other nodes.", strings.Join(names, " and "), what)
 	if rest > 0 {
 		text += " That takes " + approxDuration(rest) + " more."
 	}
@@ -107,23 +107,23 @@ func Alarms(v doc.ClusterView) []doc.Alarm {
 	}
 	switch {
 	case v.Leader == "" && up*2 > stay:
-		add(warn, "no_leader", "", "The members choose who leads. If that lasts for more than a minute, look whether they reach each other on the ports between them.")
+		add(warn, "no_leader", "", "The nodes are electing a leader. If this takes more than a minute, check that they can reach each other on their cluster ports.")
 	case v.Leader == "" || up*2 <= stay:
-		add(critical, "no_quorum", "", "%d of %s answer: settings cannot be changed and results wait. Start the others. Only if they are gone for good, stop recto on the machine with the newest documents and run recto recover there.", up, count(stay, "member"))
+		add(critical, "no_quorum", "", "%d of %s are reachable: settings cannot be changed and results are delayed. Start the others. Only if they are permanently lost, stop recto on the node with the newest documents and run recto recover there.", up, count(stay, "node"))
 	case stay >= 3 && (up-1)*2 <= stay:
-		add(critical, "no_margin", "", "%d of %s answer: one more failure stops the cluster. Start the missing one, or replace it.", up, count(stay, "member"))
+		add(critical, "no_margin", "", "%d of %s are reachable: one more failure stops the cluster. Start the missing one, or replace it.", up, count(stay, "node"))
 	}
 	if v.Leader != "" && up*2 > stay && up < stay && v.Log.Away > logElectionTimeout.Seconds() {
-		add(critical, "no_log", "", "The members that answer do not have the document log. Documents are taken and wait to be read. Start the missing members; if they stay away, a new log is made from the files in a few minutes.")
+		add(critical, "no_log", "", "The reachable nodes do not have the document log. Documents are accepted and wait to be processed. Start the missing nodes; if they remain unreachable, the log is rebuilt from the files in a few minutes.")
 	}
 	if stay >= 3 && v.Log.Replicas > 0 && v.Log.Replicas < v.Log.Want {
 		add(warn, "copies", "", "The document log has %d of %s.", v.Log.Replicas, copies(v.Log.Want))
 	}
 	if v.Copies.Damaged > 0 {
-		add(critical, "damaged", "", "%d originals or records are damaged and no good copy was found: restore them from a backup, or deliver the files again.", v.Copies.Damaged)
+		add(critical, "damaged", "", "%d originals or records are damaged and no good copy was found: restore them from a backup, or upload the files again.", v.Copies.Damaged)
 	}
 	if v.Copies.Away != "" {
-		add(warn, "bucket", "", "The bucket cannot be used (%s): %d objects wait on the members' disks until it can.", v.Copies.Away, v.Copies.Waiting)
+		add(warn, "bucket", "", "The bucket cannot be used (%s): %d objects are held on the nodes' disks until it is available.", v.Copies.Away, v.Copies.Waiting)
 	}
 	return append(append([]doc.Alarm{}, bad...), worth...)
 }
@@ -133,26 +133,26 @@ func memberAlarms(m doc.Member, v doc.ClusterView, add func(severity, code, memb
 		switch {
 		case m.State == doc.MemberJoining:
 		case v.Leader == "": // nobody can remove it
-			add(warn, "member_down", m.ID, "%s has not answered since %s: start it. It can be replaced once most members answer.", m.Name, m.SeenAt.UTC().Format("2006-01-02 15:04 UTC"))
+			add(warn, "member_down", m.ID, "%s has been unreachable since %s: start it. It can be replaced once a majority of the nodes is reachable.", m.Name, m.SeenAt.UTC().Format("2006-01-02 15:04 UTC"))
 		default:
-			add(warn, "member_down", m.ID, "%s has not answered since %s: start it; if it will not come back, add a new machine and remove this one.", m.Name, m.SeenAt.UTC().Format("2006-01-02 15:04 UTC"))
+			add(warn, "member_down", m.ID, "%s has been unreachable since %s: start it; if it is permanently lost, add a new node and remove this one.", m.Name, m.SeenAt.UTC().Format("2006-01-02 15:04 UTC"))
 		}
 		return
 	}
 	if all := m.DiskUsed + m.DiskFree; all > 0 && float64(m.DiskUsed) > diskFull*float64(all) {
-		add(warn, "disk", m.ID, "The disk of %s is %.0f %% full: make room, or give it a larger one.", m.Name, 100*float64(m.DiskUsed)/float64(all))
+		add(warn, "disk", m.ID, "The disk of %s is %.0f %% full: free some space, or install a larger disk.", m.Name, 100*float64(m.DiskUsed)/float64(all))
 	}
 	if m.ClockSkew > clockOff || m.ClockSkew < -clockOff {
-		add(warn, "clock", m.ID, "The clock of %s differs by %.0f seconds: let both take their time from the same server (NTP).", m.Name, m.ClockSkew)
+		add(warn, "clock", m.ID, "The clock of %s is off by %.0f seconds: synchronise the nodes with the same time server (NTP).", m.Name, m.ClockSkew)
 	}
 	if !m.CertUntil.IsZero() && m.CertUntil.Sub(v.At) < certSoon {
-		add(warn, "certificate", m.ID, "The certificate of %s ends on %s and should have been renewed by itself: see its log, or restart it.", m.Name, m.CertUntil.UTC().Format("2006-01-02"))
+		add(warn, "certificate", m.ID, "The certificate of %s expires on %s and should have been renewed automatically: check the node's log, or restart it.", m.Name, m.CertUntil.UTC().Format("2006-01-02"))
 	}
 	if m.LogCopy && m.LogBehind > logBehind {
-		add(warn, "replica_behind", m.ID, "The copy of the document log on %s is %d messages behind.", m.Name, m.LogBehind)
+		add(warn, "replica_behind", m.ID, "The replica of the document log on %s is %d messages behind.", m.Name, m.LogBehind)
 	}
 	if m.Levels[1] < v.Level || m.Levels[0] > v.Level {
-		add(critical, "version", m.ID, "%s runs version %s, which cannot work with this cluster: install the version of the others.", m.Name, m.Version)
+		add(critical, "version", m.ID, "%s runs version %s, which is incompatible with this cluster: install the version that the other nodes run.", m.Name, m.Version)
 	}
 	if len(m.Missing) > 0 {
 		add(warn, "not_ready", m.ID, "%s is not ready: %s", m.Name, m.Missing[0])

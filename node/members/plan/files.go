@@ -7,9 +7,9 @@ import (
 )
 
 // FileReplicationSteps returns a progress step for file replication if it is incomplete or its state is unknown.
-// rest is the estimated time remaining, or 0 if unknown. It returns nil while a node is unreachable, because
+// remaining is the estimated time left, or 0 if unknown. It returns nil while a node is unreachable, because
 // replication cannot finish then and an alarm reports that.
-func FileReplicationSteps(v doc.ClusterView, rest time.Duration) []doc.ClusterStep {
+func FileReplicationSteps(v doc.ClusterView, remaining time.Duration) []doc.ClusterStep {
 	if v.Copies.Whole {
 		return nil
 	}
@@ -22,8 +22,8 @@ func FileReplicationSteps(v doc.ClusterView, rest time.Duration) []doc.ClusterSt
 	if v.Copies.Bytes > 0 {
 		step.Done = float64(v.Copies.Copied) / float64(v.Copies.Bytes)
 	}
-	if rest > 0 {
-		step.Text += ", " + approxDuration(rest) + " more"
+	if remaining > 0 {
+		step.Text += ", " + approxDuration(remaining) + " more"
 	}
 	return []doc.ClusterStep{step}
 }

@@ -159,9 +159,9 @@ func (m *maker) goal() string {
 		}
 	}
 	n := m.stay + len(joining)
-	text := fmt.Sprintf("%s, the document log on %d of them", count(n, "member"), WantReplicas(n))
+	text := fmt.Sprintf("%s, the document log on %d of them", count(n, "node"), WantReplicas(n))
 	if n == 1 {
-		text = "one member, which keeps everything itself"
+		text = "one node, which stores everything itself"
 	}
 	if len(joining) > 0 {
 		text += "; " + strings.Join(joining, ", ") + " joins"
@@ -194,7 +194,7 @@ func (m *maker) quorum() bool {
 	if m.upVoters*2 > m.voters {
 		return false
 	}
-	return m.say(nil, unknown, "most members do not answer", "waiting for a majority of %s: %d answer", count(m.voters, "voting member"), m.upVoters)
+	return m.say(nil, unknown, "a majority of the nodes is unreachable", "waiting for a majority of %s: %d reachable", count(m.voters, "voting node"), m.upVoters)
 }
 
 // clear finishes with members that are removed already.
@@ -215,16 +215,16 @@ func (m *maker) join() bool {
 	x := m.f.Members[i]
 	switch {
 	case !x.Up:
-		m.say(nil, unknown, "waiting for it to answer: start it if it does not run, or remove it", "%s joins", x.Name)
+		m.say(nil, unknown, "waiting for it to respond: start it if it is not running, or remove it", "%s is joining", x.Name)
 		return false // others must not wait for it
 	case x.Vote == NoVote:
-		return m.say(&Action{Kind: AddStandby, Member: x.ID}, 0.1, "", "%s joins: it receives the settings", x.Name)
+		return m.say(&Action{Kind: AddStandby, Member: x.ID}, 0.1, "", "%s is joining: receiving the settings", x.Name)
 	case x.Broker != Current:
-		return m.say(nil, 0.4, "", "%s joins: its broker catches up", x.Name)
+		return m.say(nil, 0.4, "", "%s is joining: its broker is catching up", x.Name)
 	case x.Vote == Standby:
-		return m.say(&Action{Kind: AddVoter, Member: x.ID}, 0.7, "", "%s joins: it gets a vote", x.Name)
+		return m.say(&Action{Kind: AddVoter, Member: x.ID}, 0.7, "", "%s is joining: becoming a voter", x.Name)
 	}
-	return m.say(&Action{Kind: Activate, Member: x.ID}, 0.9, "", "%s joins: it takes up work", x.Name)
+	return m.say(&Action{Kind: Activate, Member: x.ID}, 0.9, "", "%s is joining: starting to accept work", x.Name)
 }
 
 // heal replaces a bad replica, one at a time and only while all others are good:
@@ -237,30 +237,30 @@ func (m *maker) heal() bool {
 	bad := m.f.Members[i]
 	for j, x := range m.f.Members {
 		if j != i && counts(x.State) && (!x.Up || x.Broker != Current || x.Bad) {
-			m.say(nil, unknown, x.Name+" is not whole itself", "the copy of the document log on %s is damaged and waits to be replaced", bad.Name)
+			m.say(nil, unknown, x.Name+" is not healthy either", "the replica of the document log on %s is damaged and is waiting to be replaced", bad.Name)
 			return false
 		}
 	}
-	return m.say(&Action{Kind: Reset, Member: bad.ID}, unknown, "", "the copy of the document log on %s is damaged: it is copied again", bad.Name)
+	return m.say(&Action{Kind: Reset, Member: bad.ID}, unknown, "", "the replica of the document log on %s is damaged and is being copied again", bad.Name)
 }
 
 func (m *maker) replicate() bool {
 	want := WantReplicas(m.stay)
 	if m.f.Replicas == 0 || m.f.Replicas == want {
 		if m.f.Replicas > 1 && !m.f.Settled {
-			m.say(nil, unknown, "", "copies of the document log catch up")
+			m.say(nil, unknown, "", "replicas of the document log are catching up")
 		}
 		return false
 	}
 	if m.f.Replicas < want {
 		for _, x := range m.f.Members {
 			if counts(x.State) && (!x.Up || x.Broker != Current) {
-				m.say(nil, unknown, x.Name+" is not there", "the document log waits to be copied to %d members", want)
+				m.say(nil, unknown, x.Name+" is unavailable", "the document log is waiting to be replicated to %d nodes", want)
 				return false
 			}
 		}
 	}
-	return m.say(&Action{Kind: Replicate, N: want}, unknown, "", "the document log gets %s", copies(want))
+	return m.say(&Action{Kind: Replicate, N: want}, unknown, "", "changing the document log to %s", copies(want))
 }
 
 func copies(n int) string {
@@ -289,11 +289,11 @@ func (m *maker) leaves(x Fact) bool {
 	}
 	switch {
 	case up*2 <= voters:
-		return m.say(nil, unknown, "too few of the others answer", "%s leaves: the others must be a majority without it", x.Name)
+		return m.say(nil, unknown, "too few of the other nodes are reachable", "%s is leaving: the other nodes must form a majority without it", x.Name)
 	case x.Safe < 1:
-		return m.say(nil, x.Safe*0.7, x.Why, "%s leaves: what it keeps is copied to others", x.Name)
+		return m.say(nil, x.Safe*0.7, x.Why, "%s is leaving: its data is being copied to other nodes", x.Name)
 	case x.Up && x.HoldsLog, x.Keeper && m.f.Replicas > 0: // taken out, the one would leave nothing behind
-		return m.say(&Action{Kind: Evacuate, Member: x.ID}, 0.7, "", "%s leaves: its copy of the document log moves", x.Name)
+		return m.say(&Action{Kind: Evacuate, Member: x.ID}, 0.7, "", "%s is leaving: its replica of the document log is being moved", x.Name)
 	}
 	return m.drop(x)
 }
@@ -303,13 +303,13 @@ func (m *maker) drop(x Fact) bool {
 	switch {
 	case x.Broker != NoBroker && m.f.Replicas == 0 && m.outdatedNode() == "":
 		// The brokers would replace a log that only this one has by an empty one, and not say so.
-		return m.say(nil, unknown, "", "%s leaves: the document log needs a leader first", x.Name)
+		return m.say(nil, unknown, "", "%s is leaving: the document log needs a leader first", x.Name)
 	case x.Broker != NoBroker:
-		return m.say(&Action{Kind: DropBroker, Member: x.ID}, 0.8, "", "%s leaves: its broker is taken out", x.Name)
+		return m.say(&Action{Kind: DropBroker, Member: x.ID}, 0.8, "", "%s is leaving: its broker is being removed", x.Name)
 	case x.Vote != NoVote && x.ID == m.f.Self:
-		return m.say(&Action{Kind: HandOver, Member: x.ID}, 0.9, "", "%s leaves: another member takes the lead", x.Name)
+		return m.say(&Action{Kind: HandOver, Member: x.ID}, 0.9, "", "%s is leaving: transferring leadership to another node", x.Name)
 	case x.Vote != NoVote:
-		return m.say(&Action{Kind: DropVoter, Member: x.ID}, 0.9, "", "%s leaves: its vote ends", x.Name)
+		return m.say(&Action{Kind: DropVoter, Member: x.ID}, 0.9, "", "%s is leaving: removing it from the voters", x.Name)
 	case x.State == doc.MemberLeaving:
 		return m.say(&Action{Kind: Forget, Member: x.ID}, 1, "", "%s has left", x.Name)
 	}

@@ -70,7 +70,7 @@ func (r *Reconciler) step(ctx context.Context) bool {
 	facts, err := r.cluster.Facts(ctx)
 	if err != nil {
 		if ctx.Err() == nil {
-			r.log.Warn("look at the members", "error", err)
+			r.log.Warn("reading node status failed", "error", err)
 		}
 		return false
 	}
@@ -80,9 +80,9 @@ func (r *Reconciler) step(ctx context.Context) bool {
 		return false
 	}
 	a := *plan.Next
-	r.log.Info("members change", "action", a.Kind, "member", a.Member, "n", a.N)
+	r.log.Info("membership change", "action", a.Kind, "member", a.Member, "n", a.N)
 	if err := r.cluster.Do(ctx, a); err != nil {
-		r.log.Warn("members change: will be tried again", "action", a.Kind, "member", a.Member, "error", err)
+		r.log.Warn("membership change failed; retrying", "action", a.Kind, "member", a.Member, "error", err)
 		r.keep(plan, err)
 		return false
 	}

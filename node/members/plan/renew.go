@@ -23,58 +23,59 @@ const (
 // planLogRecreation plans a new log when the nodes that hold the old log stay unreachable or are leaving. Once
 // begun, recreation is completed even if a node returns. It reports whether the plan ends with this step.
 func (m *maker) planLogRecreation() bool {
-	var away, out []string
+	var unreachable, excluded []string
 	leaving := true // every unreachable node is leaving
 	for _, x := range m.f.Members {
 		if x.Out {
-			out = append(out, x.ID)
+			excluded = append(excluded, x.ID)
 		}
 		if !x.Up && x.State != doc.MemberRemoved {
-			away = append(away, x.Name)
+			unreachable = append(unreachable, x.Name)
 			leaving = leaving && x.State == doc.MemberLeaving
 		}
 	}
 	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unnoted >= logElectionTimeout {
-		return m.say(&Action{Kind: Renew}, unknown, "", "the notes of the document log's readers are made anew")
+		return m.say(&Action{Kind: Renew}, unknown, "", "recreating the state of the document log's consumers")
 	}
 	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unread >= logElectionTimeout {
-		return m.say(&Action{Kind: Renew}, unknown, "", "the positions of the document log's readers are made anew")
+		return m.say(&Action{Kind: Renew}, unknown, "", "recreating the positions of the document log's consumers")
 	}
 	if m.f.Unled == 0 {
-		if len(out) == 0 || m.f.Replicas == 0 {
+		if len(excluded) == 0 || m.f.Replicas == 0 {
 			return false
 		}
-		return m.say(&Action{Kind: Readmit, Member: out[0]}, unknown, "", "the new document log is there: members that were away may use it")
+		return m.say(&Action{Kind: Readmit, Member: excluded[0]}, unknown, "", "the new document log is ready: readmitting the nodes that were unreachable")
 	}
-	if len(out) > 0 {
-		return m.say(&Action{Kind: Renew}, unknown, "", "the document log is made anew from the files")
+	if len(excluded) > 0 {
+		return m.say(&Action{Kind: Renew}, unknown, "", "rebuilding the document log from the files")
 	}
-	return m.awaitHolders(away, leaving)
+	return m.awaitHolders(unreachable, leaving)
 }
 
-// awaitHolders plans a wait for the unreachable nodes that hold the log, and plans a new log once the wait times
-// out. It reports whether the plan ends with this step.
-func (m *maker) awaitHolders(away []string, leaving bool) bool {
-	patience := cmp.Or(m.f.HolderPatience, defaultHolderTimeout)
+// awaitHolders plans a wait for the named unreachable nodes that hold the document log, and plans a new log once
+// the wait times out. allLeaving, set if they are all leaving the cluster, shortens the wait. It reports whether
+// the plan ends with this step.
+func (m *maker) awaitHolders(unreachable []string, allLeaving bool) bool {
+	timeout := cmp.Or(m.f.HolderPatience, defaultHolderTimeout)
 	for _, x := range m.f.Members {
-		if x.Up && x.HoldsLog && len(away) == 0 {
+		if x.Up && x.HoldsLog && len(unreachable) == 0 {
 			return false // all nodes are up: the log elects a leader or needs a different fix
 		}
 	}
-	if leaving {
-		patience = min(patience, logElectionTimeout)
+	if allLeaving {
+		timeout = min(timeout, logElectionTimeout)
 	}
-	names := cmp.Or(strings.Join(away, ", "), "a member that has it")
+	names := cmp.Or(strings.Join(unreachable, ", "), "a node that holds it")
 	if old := m.outdatedNode(); old != "" {
-		m.say(nil, unknown, old+" has a version that cannot go on with a new one", "the document log waits for %s", names)
+		m.say(nil, unknown, old+" runs a version that cannot continue with a new log", "the document log is waiting for %s", names)
 		return false
 	}
-	if m.f.Unled < patience {
-		done := float64(m.f.Unled) / float64(patience)
-		m.say(nil, done, "", "the document log waits for %s; without it, a new one is made from the files in %s", names, approxDuration(patience-m.f.Unled))
+	if m.f.Unled < timeout {
+		done := float64(m.f.Unled) / float64(timeout)
+		m.say(nil, done, "", "the document log is waiting for %s; otherwise it will be rebuilt from the files in %s", names, approxDuration(timeout-m.f.Unled))
 		return true // a leaving node keeps its broker until then
 	}
-	return m.say(&Action{Kind: Renew}, unknown, "", "the document log is made anew from the files")
+	return m.say(&Action{Kind: Renew}, unknown, "", "rebuilding the document log from the files")
 }
 
 // outdatedNode returns the name of a node whose version cannot continue with a recreated log, or "".

@@ -62,7 +62,8 @@ func largestTotal(r doc.Record) string {
 	return largest
 }
 
-// larger returns b if b is a number that exceeds a or a is no number. Otherwise it returns a.
+// larger returns the larger of two decimal strings. It returns a if b is not a number, and b if only b is a
+// number.
 func larger(a, b string) string {
 	if !doc.IsDecimal(b) {
 		return a

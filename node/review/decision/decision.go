@@ -67,7 +67,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		return nil
 	}
 	ctx = sight.Whole(ctx) // a duplicate outside the author's access scope counts too
-	if err := d.remember(ctx, prev, next); err != nil {
+	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
 	if d.Ledger != nil {
@@ -104,13 +104,13 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]doc.ReviewReason, error) {
 	reasons := slices.Concat(d.questions(*r), d.OpenFindings(*r))
 	if !req.Dismiss {
-		doubts, err := d.extractionReasons(ctx, *r)
+		fromExtraction, err := d.extractionReasons(ctx, *r)
 		if err != nil {
 			return nil, err
 		}
-		for _, doubt := range doubts {
-			if !explained(doubt, reasons) {
-				reasons = append(reasons, doubt)
+		for _, reason := range fromExtraction {
+			if !explained(reason, reasons) {
+				reasons = append(reasons, reason)
 			}
 		}
 	}
@@ -129,13 +129,14 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 	return reasons, nil
 }
 
-// explained reports whether one of the other reasons is the cause of doubt, which then adds nothing.
-func explained(doubt doc.ReviewReason, others []doc.ReviewReason) bool {
-	if doubt.Code == doc.ReasonApprovalRequired {
+// explained reports whether the review reason from extraction is redundant because one of the others already
+// causes it, such as an unverified IBAN that also raises a new-account question.
+func explained(reason doc.ReviewReason, others []doc.ReviewReason) bool {
+	if reason.Code == doc.ReasonApprovalRequired {
 		return len(others) > 0
 	}
-	return doubt.Code == doc.ReasonUnverifiedField && slices.ContainsFunc(others, func(r doc.ReviewReason) bool {
-		return isQuestion(r.Code) && r.Field == doubt.Field
+	return reason.Code == doc.ReasonUnverifiedField && slices.ContainsFunc(others, func(r doc.ReviewReason) bool {
+		return isQuestion(r.Code) && r.Field == reason.Field
 	})
 }
 
@@ -167,7 +168,8 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 	return reasons, nil
 }
 
-// warningReasons returns the reasons that the warnings of extraction give.
+// warningReasons returns the reasons for review that follow from extraction's warnings, such as an uncertain type
+// or a possible split.
 func warningReasons(r doc.Result) []doc.ReviewReason {
 	var reasons []doc.ReviewReason
 	if r.TypeInDoubt() {

@@ -10,7 +10,8 @@ import (
 // acknowledges them. Duplicates and bank accounts are questions instead: each has several answers and a
 // route of its own.
 
-// isQuestion reports whether a finding needs an answer rather than an acknowledgement.
+// isQuestion reports whether a reason for review requires the reviewer to choose an answer, as for duplicates and
+// bank accounts, rather than just acknowledge it.
 func isQuestion(code doc.ReasonCode) bool {
 	switch code {
 	case doc.ReasonDuplicate, doc.ReasonMissingInvoice, doc.ReasonNewAccount, doc.ReasonExpiredAccount:
@@ -19,7 +20,8 @@ func isQuestion(code doc.ReasonCode) bool {
 	return false
 }
 
-// findings returns the findings about r as its current type, acknowledged or not.
+// findings returns the reasons for reviewing r that do not concern the accuracy of its values, such as a duplicate
+// or a new bank account. It covers the current type of r, and includes acknowledged reasons.
 func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
 	if isContainer(r) {
 		return nil
@@ -46,7 +48,8 @@ func duplicateReasons(r doc.Record) []doc.ReviewReason {
 	return reasons
 }
 
-// questions returns the findings about r that wait for an answer.
+// questions returns the reasons for reviewing r that still need a reviewer's answer: duplicates, missing invoices,
+// and new or expired bank accounts.
 func (d *Decider) questions(r doc.Record) []doc.ReviewReason {
 	return slices.DeleteFunc(d.findings(r), func(f doc.ReviewReason) bool { return !isQuestion(f.Code) })
 }

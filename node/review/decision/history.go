@@ -7,7 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// safeguardsOf returns a copy of what is remembered about r.
+// safeguardsOf returns a copy of the history that approval controls keep on r: its largest amount, former types
+// and acknowledged findings.
 func safeguardsOf(r doc.Record) doc.Safeguards {
 	if r.Safeguards == nil {
 		return doc.Safeguards{}
@@ -17,6 +18,7 @@ func safeguardsOf(r doc.Record) doc.Safeguards {
 	return s
 }
 
+// setSafeguards stores the approval control history s on r, or nil if s is empty.
 func setSafeguards(r *doc.Record, s doc.Safeguards) {
 	r.Safeguards = &s
 	if s.LargestAmount == "" && len(s.FormerTypes) == 0 && len(s.Acknowledged) == 0 {
@@ -24,9 +26,9 @@ func setSafeguards(r *doc.Record, s doc.Safeguards) {
 	}
 }
 
-// remember stores on next what the controls must not lose sight of when next replaces prev: a larger amount,
-// and a former type with its findings.
-func (d *Decider) remember(ctx context.Context, prev doc.Record, next *doc.Record) error {
+// recordSafeguards carries over to next what the approval controls still need from the previous revision prev: a
+// larger amount, and a former type with its findings.
+func (d *Decider) recordSafeguards(ctx context.Context, prev doc.Record, next *doc.Record) error {
 	s := safeguardsOf(*next)
 	s.LargestAmount = larger(s.LargestAmount, largestTotal(prev))
 	if current := largestTotal(*next); larger(current, s.LargestAmount) == current {

@@ -90,8 +90,9 @@ func isAnswered(paid *doc.AccountSaid, accounts ...string) bool {
 	return paid != nil && paid.Answer != doc.AccountFraud && slices.Contains(accounts, paid.Account)
 }
 
-// exclude keeps a document from vouching for its own account. If the document is already finished with that account,
-// later invoices are left out too, so that reprocessing compares it with what was known when it arrived.
+// exclude removes the document r from the invoice history that d consults, so that r cannot confirm its own bank
+// account. If r is already finished with that account, later invoices are left out too, so that reprocessing
+// compares it with what was known when it arrived.
 func (d *directory) exclude(r doc.Record, o observation) {
 	before := d.history.byDoc[r.ID]
 	if before == nil {
@@ -109,7 +110,8 @@ func (d *directory) exclude(r doc.Record, o observation) {
 	}
 }
 
-// candidate combines the suppliers to which one key of a document leads.
+// candidate is a possible supplier of a document. It merges all suppliers that match one of the document's
+// identifiers, such as its VAT ID or name.
 type candidate struct {
 	site.Supplier
 	invoiced bool // there are finished invoices
@@ -150,19 +152,20 @@ func (d *directory) candidates(p *profile) []candidate {
 	return out
 }
 
-// suppliersWith returns the IDs of the suppliers to which one key of p leads.
+// suppliersWith returns the IDs of the registered and learned suppliers that match key, one of the lookup keys
+// (VAT ID, name, account and so on) of the document profile p.
 func (d *directory) suppliersWith(key string, p *profile) []string {
-	leads := func(s site.Supplier) bool {
+	isMatch := func(s site.Supplier) bool {
 		return strings.HasPrefix(key, namedKey) || matches(key, p.supplier, s)
 	}
 	var ids []string
 	for _, e := range d.withKey(key) {
-		if leads(e.Supplier) {
+		if isMatch(e.Supplier) {
 			ids = append(ids, e.id)
 		}
 	}
 	for _, o := range d.profiles(key) {
-		if leads(o.supplier) {
+		if isMatch(o.supplier) {
 			ids = append(ids, d.owner(o))
 		}
 	}
@@ -176,7 +179,7 @@ func (d *directory) mergeCandidate(ids []string, p *profile) candidate {
 	var blocked []*entry
 	cleared := false
 	for _, id := range ids {
-		profiles := d.owned(id)
+		profiles := d.profilesOf(id)
 		e := d.combine(id, profiles)
 		if e == nil {
 			continue
@@ -206,8 +209,8 @@ func isExactly(e *entry, p *profile) bool {
 		slices.ContainsFunc(p.supplier.Accounts, func(a site.Account) bool { return accountIndex(e.Accounts, a.Number) >= 0 }))
 }
 
-// checkPayees returns the account to question among those that a document offers, and its standing. One valid
-// account is enough.
+// checkPayees checks a document's payee accounts against the supplier s as of date. One valid account is enough:
+// it returns the first valid account or, if there is none, the first account, with its status.
 func checkPayees(s *site.Supplier, payees []string, date string) (account string, standing site.Standing) {
 	for i, a := range payees {
 		got := s.Check(a, date)
@@ -286,28 +289,28 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 // AnswerAccount records a reviewer's decision about an unknown or expired bank account on a document: confirm it
 // for the supplier, accept it for this document only, or reject the document as fraud. Errors: NotFound, Conflict,
 // Invalid, Forbidden, Unavailable.
-func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply, by string) (doc.Record, error) {
-	r, first, err := b.loadForUpdate(ctx, id, a.Revision, a.Once)
-	if err != nil || first {
+func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, reply doc.AccountReply, by string) (doc.Record, error) {
+	r, replayed, err := b.loadForUpdate(ctx, id, reply.Revision, reply.Once)
+	if err != nil || replayed {
 		return r, err
 	}
 	q := b.Account(r)
 	if q == nil {
-		return r, doc.Errorf(doc.Conflict, "the account on document %s is not in question", id)
+		return r, doc.Errorf(doc.Conflict, "the bank account on document %s needs no confirmation", id)
 	}
-	if a.Asked = strings.TrimSpace(a.Asked); len(a.Asked) > 200 {
-		return r, doc.Errorf(doc.Invalid, "the name of who was asked is longer than 200 bytes")
+	if reply.Asked = strings.TrimSpace(reply.Asked); len(reply.Asked) > 200 {
+		return r, doc.Errorf(doc.Invalid, "the name of the contact is longer than 200 bytes")
 	}
 	next, err := r.Next(doc.StateReview, by, now())
 	if err != nil {
 		return r, err
 	}
-	next.Once = a.Once
-	next.Paid = &doc.AccountSaid{Account: q.Account, Answer: a.Answer, Asked: a.Asked, By: by, At: now()}
-	switch a.Answer {
+	next.Once = reply.Once
+	next.Paid = &doc.AccountSaid{Account: q.Account, Answer: reply.Answer, Asked: reply.Asked, By: by, At: now()}
+	switch reply.Answer {
 	case doc.AccountRight:
-		if a.Asked == "" {
-			return r, doc.Errorf(doc.Invalid, "say who at %s confirmed the account", q.Supplier)
+		if reply.Asked == "" {
+			return r, doc.Errorf(doc.Invalid, "specify who at %s confirmed the account", q.Supplier)
 		}
 		if !sight.Of(ctx).Covers(doc.TypeBooked) {
 			return r, doc.Errorf(doc.Forbidden, "confirming an account changes the supplier, which needs access to all invoices: accept the account for this invoice only, or ask a colleague")
@@ -316,8 +319,8 @@ func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountRep
 			return r, err
 		}
 		if next, err = b.appendAnswer(ctx, next); err != nil { // a refused answer changes nothing
-			if undo := b.setAccountConfirmed(context.WithoutCancel(ctx), r.Result.Facts(), q.Account, false); undo != nil {
-				b.log.Warn("cannot take back the confirmation of an account; check the supplier", "id", id, "error", undo)
+			if undoErr := b.setAccountConfirmed(context.WithoutCancel(ctx), r.Result.Facts(), q.Account, false); undoErr != nil {
+				b.log.Warn("cannot revoke account confirmation; check the supplier", "id", id, "error", undoErr)
 			}
 		}
 		return next, err
@@ -326,7 +329,7 @@ func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountRep
 		next.State, next.Assigned = doc.StateFailed, nil
 		next.Reason = fraudRejection(next)
 	default:
-		return r, doc.Errorf(doc.Invalid, "answer %q: use right, once or fraud", a.Answer)
+		return r, doc.Errorf(doc.Invalid, "answer %q: use right, once or fraud", reply.Answer)
 	}
 	return b.appendAnswer(ctx, next)
 }
@@ -342,8 +345,8 @@ func fraudRejection(r doc.Record) *doc.Error {
 
 // setAccountConfirmed records that a reviewer confirmed an account of a document's supplier or, if trusted is
 // false, withdraws the confirmation.
-func (b *Service) setAccountConfirmed(ctx context.Context, who doc.Facts, account string, trusted bool) error {
-	o := observation{number: who.Supplier, name: clip(who.Vendor), vat: clip(who.TaxID)}
+func (b *Service) setAccountConfirmed(ctx context.Context, facts doc.Facts, account string, trusted bool) error {
+	o := observation{number: facts.Supplier, name: clip(facts.Vendor), vat: clip(facts.TaxID)}
 	if trusted {
 		return b.confirmAccount(ctx, o, account)
 	}
@@ -383,7 +386,7 @@ func (b *Service) confirmAccount(ctx context.Context, o observation, account str
 			s := site.Supplier{Identity: p.supplier.Identity}
 			if x := d.registered(id); x != nil {
 				s = clone(x.Supplier)
-			} else if x := d.combine(id, d.owned(id)); x != nil {
+			} else if x := d.combine(id, d.profilesOf(id)); x != nil {
 				s.Identity, s.Also = x.Identity, nil
 			}
 			s.Name = cmp.Or(s.Name, first(s.VAT))

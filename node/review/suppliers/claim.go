@@ -65,8 +65,8 @@ func shortHash(s string) string {
 	if s == "" {
 		return ""
 	}
-	sum := sha256.Sum256([]byte(s))
-	return base64.RawStdEncoding.EncodeToString(sum[:9])
+	digest := sha256.Sum256([]byte(s))
+	return base64.RawStdEncoding.EncodeToString(digest[:9])
 }
 
 // slotIndex returns the number of the slot that holds the claims for a hash.
@@ -75,19 +75,19 @@ func slotIndex(hash string) int {
 	return int(binary.BigEndian.Uint16(sum[:])) % slotCount
 }
 
-// duplicateSigns returns the matching attributes that suggest that c and o claim the same invoice, or nil if the
-// evidence is too weak to ask a reviewer.
-func (c claim) duplicateSigns(o claim) []string {
-	number, sum := c.Number != "" && c.Number == o.Number, c.Sum != "" && c.Sum == o.Sum
-	seller, others := c.Seller != "" && c.Seller == o.Seller, c.Tax != "" && o.Tax != "" && c.Tax != o.Tax
+// duplicateSigns returns the names of the matching attributes (number, date, total, seller) that suggest that c
+// and other claim the same invoice, or nil if the evidence is too weak to ask a reviewer.
+func (c claim) duplicateSigns(other claim) []string {
+	number, total := c.Number != "" && c.Number == other.Number, c.Sum != "" && c.Sum == other.Sum
+	seller, differentTaxID := c.Seller != "" && c.Seller == other.Seller, c.Tax != "" && other.Tax != "" && c.Tax != other.Tax
 	var signs []string
 	switch {
-	case c.Credit != o.Credit || others:
-	case number && sum:
+	case c.Credit != other.Credit || differentTaxID:
+	case number && total:
 		signs = []string{signNumber, signDate, signTotal}
 	case number && seller:
 		signs = []string{signNumber}
-	case sum && seller && (c.Number == "" || o.Number == ""):
+	case total && seller && (c.Number == "" || other.Number == ""):
 		signs = []string{signDate, signTotal}
 	}
 	if signs != nil && seller {
@@ -104,9 +104,9 @@ func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Twin, e
 		if hash == "" {
 			continue
 		}
-		twins, err := b.claimSlot(ctx, slotIndex(hash), own, r)
-		if len(twins) > 0 || err != nil {
-			return twins, err
+		duplicates, err := b.claimSlot(ctx, slotIndex(hash), own, r)
+		if len(duplicates) > 0 || err != nil {
+			return duplicates, err
 		}
 	}
 	// The index now contains the outcome of every claim that was removed or is no longer pending.
@@ -126,16 +126,16 @@ func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record)
 		if version > 0 && json.Unmarshal(raw, &s) != nil {
 			s = slotValue{} // newer format or corrupt; the index still has the finished invoices
 		}
-		var twins []doc.Twin
+		var duplicates []doc.Twin
 		for _, c := range s.Claims {
 			if c.ID != r.ID && duplicateAnswer(r, c.ID) == "" {
 				if signs := own.duplicateSigns(c); signs != nil && b.isClaimPending(ctx, c) {
-					twins = append(twins, doc.Twin{ID: c.ID, Signs: signs})
+					duplicates = append(duplicates, doc.Twin{ID: c.ID, Signs: signs})
 				}
 			}
 		}
-		if len(twins) > 0 {
-			return twins, nil
+		if len(duplicates) > 0 {
+			return duplicates, nil
 		}
 		if err := b.waitForIndex(ctx, s.Known); err != nil {
 			return nil, err
@@ -152,19 +152,19 @@ func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record)
 			return nil, fmt.Errorf("claim an invoice: %w", err)
 		}
 	}
-	return nil, doc.Errorf(doc.Unavailable, "too many invoices are recorded at this moment: try again")
+	return nil, doc.Errorf(doc.Unavailable, "too many invoices are being recorded at the same time: try again")
 }
 
-// waitForIndex waits until this node has applied the log up to the position known, and so has the outcome of all
-// removed claims. Errors: Unavailable.
-func (b *Service) waitForIndex(ctx context.Context, known uint64) error {
-	if b.cfg.Records.Applied() >= known {
+// waitForIndex waits until this node has indexed the document log up to the sequence number seq, and so has the
+// outcome of every invoice whose duplicate-prevention claim was removed before then. Errors: Unavailable.
+func (b *Service) waitForIndex(ctx context.Context, seq uint64) error {
+	if b.cfg.Records.Applied() >= seq {
 		return nil
 	}
-	wait, cancel := context.WithTimeout(ctx, indexCatchUpTimeout)
+	waitCtx, cancel := context.WithTimeout(ctx, indexCatchUpTimeout)
 	defer cancel()
-	if err := b.cfg.Records.Wait(wait, known); err != nil {
-		return doc.Errorf(doc.Unavailable, "this member does not know yet which invoices are done: try again")
+	if err := b.cfg.Records.Wait(waitCtx, seq); err != nil {
+		return doc.Errorf(doc.Unavailable, "this node has not yet indexed the latest finished invoices: try again")
 	}
 	return nil
 }
@@ -172,19 +172,19 @@ func (b *Service) waitForIndex(ctx context.Context, known uint64) error {
 // isClaimPending reports whether this node's index does not yet contain the revision that c announces. Once it
 // does, the documents are compared through the index, with all their values.
 func (b *Service) isClaimPending(ctx context.Context, c claim) bool {
-	now, err := b.cfg.Records.Get(ctx, c.ID)
-	return err != nil || now.Revision < c.Revision
+	record, err := b.cfg.Records.Get(ctx, c.ID)
+	return err != nil || record.Revision < c.Revision
 }
 
-// pruneClaims returns s without the claims of document id and without the claims whose outcome is in the index,
-// advancing Known accordingly.
+// pruneClaims returns the slot s without the duplicate-prevention claims of document id and without the claims
+// whose outcome is already in this node's index. It advances s.Known accordingly.
 func (b *Service) pruneClaims(ctx context.Context, s slotValue, id doc.ID) slotValue {
 	out := slotValue{Known: s.Known}
 	for _, c := range s.Claims {
-		now, err := b.cfg.Records.Get(ctx, c.ID)
+		record, err := b.cfg.Records.Get(ctx, c.ID)
 		switch {
 		case c.ID == id:
-		case err == nil && now.Revision >= c.Revision:
+		case err == nil && record.Revision >= c.Revision:
 			out.Known = max(out.Known, b.cfg.Records.Applied())
 		default:
 			out.Claims = append(out.Claims, c)

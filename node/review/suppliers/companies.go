@@ -21,9 +21,9 @@ func companyFromConfig(c doc.Company) site.Company {
 }
 
 // SetCompanies replaces the list of the organisation's own companies. Errors: Invalid, Unavailable.
-func (b *Service) SetCompanies(ctx context.Context, all []site.Company) error {
-	out := make([]site.Company, len(all))
-	for i, c := range all {
+func (b *Service) SetCompanies(ctx context.Context, companies []site.Company) error {
+	out := make([]site.Company, len(companies))
+	for i, c := range companies {
 		var err error
 		if out[i], err = c.Clean(); err != nil {
 			return err
@@ -31,7 +31,7 @@ func (b *Service) SetCompanies(ctx context.Context, all []site.Company) error {
 	}
 	raw, err := json.Marshal(out)
 	if err != nil {
-		return fmt.Errorf("write who the site is: %w", err)
+		return fmt.Errorf("encode companies: %w", err)
 	}
 	_, version, _ := b.cfg.State.Get(stateKind, keyCompanies)
 	if err := b.cfg.State.Put(ctx, stateKind, keyCompanies, raw, version); err != nil {

@@ -24,13 +24,15 @@ type overview struct {
 	suspects []suspect
 }
 
-// suspect is a profile that contradicts a registered supplier today.
+// suspect is a group of finished invoices whose supplier is blocked, or whose bank account currently contradicts
+// the registered supplier.
 type suspect struct {
 	*profile
 	listed site.Supplier
 }
 
-// overview returns the current overview.
+// overview returns the sorted list of all suppliers and their conflicts with finished invoices, rebuilding it if
+// the cached one is out of date.
 func (b *Service) overview() *overview {
 	k := b.known.Load()
 	version, _ := b.history.status()
@@ -47,7 +49,7 @@ func (b *Service) overview() *overview {
 	})
 	readEach(b, k, slices.Collect(maps.Keys(owned)), func(d *directory, id string) {
 		sortProfiles(owned[id])
-		if e := d.visible(id, owned[id]); e != nil {
+		if e := d.combineVisible(id, owned[id]); e != nil {
 			if e.learned {
 				e.sortKey = value.Squash(e.Name)
 			}
@@ -73,7 +75,8 @@ func (b *Service) overview() *overview {
 	return v
 }
 
-// suspects returns the profiles whose supplier is blocked, or whose account the registered suppliers contradict.
+// suspects returns the groups of finished invoices whose supplier is blocked in the snapshot k, or whose bank
+// account the registered suppliers contradict.
 func (b *Service) suspects(k *supplierSnapshot) []suspect {
 	if len(k.listed.entries)+len(k.edited.entries) == 0 {
 		return nil
@@ -100,18 +103,19 @@ func (b *Service) suspects(k *supplierSnapshot) []suspect {
 	return out
 }
 
-// agreesWith is a quick test that rules out most profiles: every registered supplier to which p leads is unblocked,
-// and has the IBAN of p without an expiry.
+// agreesWith is a quick test that the invoices of profile p cannot conflict with the supplier list. It reports
+// whether every registered supplier that matches p is unblocked and has the IBAN of p without an expiry.
 func (k *supplierSnapshot) agreesWith(p *profile) bool {
-	objects := func(e *entry) bool {
+	conflicts := func(e *entry) bool {
 		return e != nil && (e.IsBlocked() || p.iban+p.others != "" && !slices.ContainsFunc(e.Accounts, func(a site.Account) bool {
 			return a.Number == p.iban && a.Trusted && !a.Former && a.ValidUntil == ""
 		}))
 	}
-	return !objects(k.numbered(p.number)) && !slices.ContainsFunc(p.keys, func(key string) bool { return slices.ContainsFunc(k.withKey(key), objects) })
+	return !conflicts(k.numbered(p.number)) && !slices.ContainsFunc(p.keys, func(key string) bool { return slices.ContainsFunc(k.withKey(key), conflicts) })
 }
 
-// conflict returns what contradicts the list on an invoice with the given date, if anything.
+// conflict returns the reason why an invoice of s with the given ISO date contradicts the supplier list, and the
+// bank account concerned, if any. The reason is empty if there is no conflict.
 func (s suspect) conflict(date string) (reason doc.ReasonCode, account string) {
 	if !s.answered {
 		switch account, standing := checkPayees(&s.listed, s.payees(), date); standing {
@@ -128,7 +132,8 @@ func (s suspect) conflict(date string) (reason doc.ReasonCode, account string) {
 	return "", ""
 }
 
-// conflictsOf lists the invoices of suspects. An invoice from before its account expired is no conflict.
+// conflicts lists the finished invoices in suspects that contradict the supplier list, up to maxConflicts, or
+// returns nil if there are none. An invoice issued before its account expired is not a conflict.
 func (b *Service) conflicts(suspects []suspect) *doc.SupplierConflicts {
 	type ranked struct {
 		doc.SupplierConflict

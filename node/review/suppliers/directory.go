@@ -19,14 +19,16 @@ type directory struct {
 	owners  map[*profile]string
 }
 
-// read calls fn with a directory of k and the history.
+// read calls fn with a directory that combines the registered suppliers in k with the invoice history. The history
+// is locked for reading during the call.
 func (b *Service) read(k *supplierSnapshot, fn func(d *directory)) {
 	b.history.mu.RLock()
 	defer b.history.mu.RUnlock()
 	fn(&directory{supplierSnapshot: k, history: b.history, owners: map[*profile]string{}})
 }
 
-// readEach calls fn for each item. It releases the history between batches, so that the log is not held up.
+// readEach calls fn for each item with a directory that combines the registered suppliers in k with the invoice
+// history. It unlocks the history between batches of items, so that applying the document log is not delayed.
 func readEach[T any](b *Service, k *supplierSnapshot, items []T, fn func(d *directory, item T)) {
 	for batch := range slices.Chunk(items, historyScanBatch) {
 		b.read(k, func(d *directory) {
@@ -37,7 +39,8 @@ func readEach[T any](b *Service, k *supplierSnapshot, items []T, fn func(d *dire
 	}
 }
 
-// profileOf returns the profile of a document that need not be in the history.
+// profileOf derives the supplier identity and lookup keys from the supplier details o of a document, which need
+// not be in the invoice history.
 func (d *directory) profileOf(o observation) *profile {
 	p := &profile{observation: o}
 	p.identify(d.history.ours)
@@ -47,7 +50,8 @@ func (d *directory) profileOf(o observation) *profile {
 // maxSharing is the number of profiles above which a company number or an account identifies no supplier.
 const maxSharing = 50
 
-// profiles returns the profiles that have a key.
+// profiles returns the supplier profiles from finished invoices that have the lookup key, such as a VAT ID or
+// name. It returns nil for a company number or account that too many suppliers share.
 func (d *directory) profiles(key string) []*profile {
 	all := d.history.byKey[key]
 	if len(all) > maxSharing && (strings.HasPrefix(key, numberKey) || strings.HasPrefix(key, accountKey)) {
@@ -62,13 +66,14 @@ func (d *directory) profiles(key string) []*profile {
 	return slices.DeleteFunc(slices.Clone(all), func(p *profile) bool { return !d.counts(p) })
 }
 
+// hasSeveralVATs reports whether the profiles have conflicting VAT IDs.
 func hasSeveralVATs(all []*profile) bool {
 	at := slices.IndexFunc(all, func(p *profile) bool { return len(p.supplier.VAT) > 0 })
 	return at >= 0 && slices.ContainsFunc(all, func(p *profile) bool { return differentVAT(all[at].supplier.Identity, p.supplier.Identity) })
 }
 
-// matches reports whether a key that a and b share makes them one supplier. Different VAT IDs always separate
-// two suppliers, and an account key needs the account itself to agree.
+// matches reports whether a and b are the same supplier, given that they share the lookup key. Different VAT IDs
+// always separate two suppliers, and an account key requires the account itself to agree.
 func matches(key string, a, b site.Supplier) bool {
 	if differentVAT(a.Identity, b.Identity) {
 		return false
@@ -78,7 +83,8 @@ func matches(key string, a, b site.Supplier) bool {
 	})
 }
 
-// owner returns the ID of the supplier to which a profile belongs.
+// owner returns the ID of the supplier, registered or learned from invoices, to which the invoices of profile p
+// belong.
 func (d *directory) owner(p *profile) string {
 	id, ok := d.owners[p]
 	if !ok {
@@ -92,6 +98,8 @@ func (d *directory) owner(p *profile) string {
 	return id
 }
 
+// registeredOwner returns the listed or manually edited supplier to which the invoices of profile p belong, or nil
+// if there is no unambiguous match.
 func (d *directory) registeredOwner(p *profile) *entry {
 	if e := cmp.Or(d.numbered(p.number), d.registered(p.id)); e != nil {
 		return e
@@ -105,7 +113,8 @@ func (d *directory) registeredOwner(p *profile) *entry {
 	return nil
 }
 
-// learnedOwner groups a profile without a VAT ID with the profiles that share its number, name or account.
+// learnedOwner returns the supplier ID for an invoice profile that matches no registered supplier. A profile
+// without a VAT ID is grouped with the profiles that share its company number, name or account.
 func (d *directory) learnedOwner(p *profile) string {
 	if len(p.supplier.VAT) > 0 {
 		return d.resolve(p.id)
@@ -134,8 +143,9 @@ func (d *directory) learnedOwner(p *profile) string {
 	return d.resolve(least.id)
 }
 
-// owned returns the profiles that belong to a supplier, the most reliable first.
-func (d *directory) owned(id string) []*profile {
+// profilesOf returns the invoice profiles (supplier details as printed on finished invoices) that belong to the
+// supplier id, the most reliable first.
+func (d *directory) profilesOf(id string) []*profile {
 	keys := []string{idKey + id}
 	for _, from := range d.merged[id] {
 		keys = append(keys, idKey+from)
@@ -162,7 +172,8 @@ func (d *directory) owned(id string) []*profile {
 	return out
 }
 
-// combine returns a supplier with what its profiles add, or nil if there is no such supplier.
+// combine returns the supplier id with the names, numbers and accounts from its invoice profiles merged in. It
+// returns nil if the supplier is not registered and has no profiles.
 func (d *directory) combine(id string, profiles []*profile) *entry {
 	base := d.registered(id)
 	if len(profiles) == 0 {
@@ -181,8 +192,10 @@ func (d *directory) combine(id string, profiles []*profile) *entry {
 	return &e
 }
 
-// visible is combine without the learned suppliers that somebody deleted. Their accounts are still compared.
-func (d *directory) visible(id string, profiles []*profile) *entry {
+// combineVisible returns the supplier id with the details from its invoice profiles merged in, or nil if it does
+// not exist or was learned from invoices and then deleted by a user. The accounts of deleted suppliers are still
+// compared elsewhere.
+func (d *directory) combineVisible(id string, profiles []*profile) *entry {
 	e := d.combine(id, profiles)
 	if e != nil && e.learned && slices.ContainsFunc(profiles, func(p *profile) bool { return d.isDeleted(p.supplier) }) {
 		return nil
@@ -193,11 +206,11 @@ func (d *directory) visible(id string, profiles []*profile) *entry {
 // lookup returns the registered or learned supplier that a row of a list describes, or nil.
 func (d *directory) lookup(s site.Supplier) *entry {
 	if e := d.registered(idOf(s)); e != nil {
-		return d.combine(e.id, d.owned(e.id))
+		return d.combine(e.id, d.profilesOf(e.id))
 	}
 	for _, key := range keysOf(s.Identity) {
 		for _, id := range d.suppliersWith(key, &profile{supplier: s}) {
-			if e := d.combine(id, d.owned(id)); e != nil && !differentVAT(e.Identity, s.Identity) {
+			if e := d.combine(id, d.profilesOf(id)); e != nil && !differentVAT(e.Identity, s.Identity) {
 				return e
 			}
 		}
@@ -209,8 +222,8 @@ func (d *directory) lookup(s site.Supplier) *entry {
 func (b *Service) supplier(k *supplierSnapshot, id string) (e *entry, invoices []doc.ID, err error) {
 	invoices = []doc.ID{}
 	b.read(k, func(d *directory) {
-		profiles := d.owned(d.resolve(id))
-		e = d.visible(d.resolve(id), profiles)
+		profiles := d.profilesOf(d.resolve(id))
+		e = d.combineVisible(d.resolve(id), profiles)
 		for _, p := range profiles {
 			invoices = slices.AppendSeq(invoices, maps.Keys(p.invoices))
 		}
@@ -254,7 +267,7 @@ func (d *directory) siteForReading() *site.Site {
 // The result has no name if that is too little to recognise the supplier.
 func (d *directory) confirmedSupplier(id string) site.Supplier {
 	var s site.Supplier
-	base, profiles := d.registered(id), d.owned(id)
+	base, profiles := d.registered(id), d.profilesOf(id)
 	if base != nil {
 		s = clone(base.Supplier)
 	}
@@ -272,7 +285,7 @@ func (d *directory) confirmedSupplier(id string) site.Supplier {
 		merge(&s, part)
 	}
 	hasIBAN := slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return site.LikeIBAN(a.Number) })
-	if base == nil && (len(s.VAT) == 0 && !hasIBAN || d.visible(id, profiles) == nil) {
+	if base == nil && (len(s.VAT) == 0 && !hasIBAN || d.combineVisible(id, profiles) == nil) {
 		return site.Supplier{}
 	}
 	return s

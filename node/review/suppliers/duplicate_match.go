@@ -43,21 +43,21 @@ func (p invoiceFacts) mayBeDuplicate(o invoiceFacts) bool {
 	return p.Credit == o.Credit && (doc.NumberKey(p.Number) != "" && doc.NumberKey(p.Number) == doc.NumberKey(o.Number) || p.sameTotal(o))
 }
 
-// duplicateSigns returns the matching attributes that suggest that p and o are the same invoice, or nil if the
-// evidence is too weak to ask a reviewer.
+// duplicateSigns returns the names of the matching attributes (number, seller, date, total) that suggest that p
+// and o are the same invoice, or nil if the evidence is too weak to ask a reviewer.
 func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
 	if !p.mayBeDuplicate(o) {
 		return nil
 	}
-	sum, number := p.sameTotal(o), p.sameNumber(o)
-	sumAlone := sum && (!p.numberAccepted || !o.numberAccepted || p.numberMayBeMisread(o))
-	if !number && !sumAlone {
+	total, number := p.sameTotal(o), p.sameNumber(o)
+	totalOnly := total && (!p.numberAccepted || !o.numberAccepted || p.numberMayBeMisread(o))
+	if !number && !totalOnly {
 		return nil // skip the slow name comparison: hundreds of invoices a day may share an amount
 	}
 	seller := p.compareSupplier(o)
 	switch {
-	case number && seller == supplierSame && (sum || p.closeInTime(o)), number && sum && seller != supplierDifferent:
-	case sumAlone && seller == supplierSame:
+	case number && seller == supplierSame && (total || p.closeInTime(o)), number && total && seller != supplierDifferent:
+	case totalOnly && seller == supplierSame:
 	default:
 		return nil
 	}
@@ -65,7 +65,7 @@ func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
 	for _, s := range []struct {
 		holds bool
 		name  string
-	}{{number, signNumber}, {seller == supplierSame, signSeller}, {p.Issued != "" && p.Issued == o.Issued, signDate}, {sum, signTotal}} {
+	}{{number, signNumber}, {seller == supplierSame, signSeller}, {p.Issued != "" && p.Issued == o.Issued, signDate}, {total, signTotal}} {
 		if s.holds {
 			signs = append(signs, s.name)
 		}

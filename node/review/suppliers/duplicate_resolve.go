@@ -32,34 +32,34 @@ func rejectionf(format string, args ...any) *doc.Error {
 
 // Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
 // the earlier invoice, and a different invoice is processed on its own. Errors: NotFound, Conflict, Invalid.
-func (b *Service) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by string) (doc.Record, error) {
-	r, first, err := b.loadForUpdate(ctx, id, a.Revision, a.Once)
-	if err != nil || first {
+func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.TwinSaid, by string) (doc.Record, error) {
+	r, replayed, err := b.loadForUpdate(ctx, id, answer.Revision, answer.Once)
+	if err != nil || replayed {
 		return r, err
 	}
 	if r.Result.Type == doc.TypeNotice {
-		return b.answerNotice(ctx, r, a, by)
+		return b.answerNotice(ctx, r, answer, by)
 	}
-	of := a.Of
-	if i := slices.IndexFunc(r.Twins, func(t doc.Twin) bool { return t.Answer == "" }); of == "" && i >= 0 {
-		of = r.Twins[i].ID
+	otherID := answer.Of
+	if i := slices.IndexFunc(r.Twins, func(t doc.Twin) bool { return t.Answer == "" }); otherID == "" && i >= 0 {
+		otherID = r.Twins[i].ID
 	}
-	if of == "" || of == id {
-		return r, doc.Errorf(doc.Conflict, "nobody asks whether document %s came before: name the other document with \"of\"", id)
+	if otherID == "" || otherID == id {
+		return r, doc.Errorf(doc.Conflict, "document %s is not a suspected duplicate: specify the other document with \"of\"", id)
 	}
-	other, err := b.cfg.Records.Get(ctx, of)
+	other, err := b.cfg.Records.Get(ctx, otherID)
 	if err != nil {
 		return r, err
 	}
-	if gone := other.State == doc.StateFailed || other.State == doc.StateErased; gone && a.Answer == doc.TwinSame {
-		return r, doc.Errorf(doc.Conflict, "document %s is not posted: one of the two must be", of)
+	if discarded := other.State == doc.StateFailed || other.State == doc.StateErased; discarded && answer.Answer == doc.TwinSame {
+		return r, doc.Errorf(doc.Conflict, "document %s was rejected or erased, so this one cannot be its duplicate: one of the two must be posted", otherID)
 	}
 	next, err := r.Next(doc.StateReview, by, now())
 	if err != nil {
 		return r, err
 	}
-	next.Once = a.Once
-	switch a.Answer {
+	next.Once = answer.Once
+	switch answer.Answer {
 	case doc.TwinSame:
 		next.State, next.Reason, next.Assigned = doc.StateFailed, duplicateRejection(other), nil
 	case doc.TwinCorrection:
@@ -68,12 +68,12 @@ func (b *Service) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by stri
 		}
 	case doc.TwinAnother:
 	default:
-		return r, doc.Errorf(doc.Invalid, "answer %q: use same, correction or another", a.Answer)
+		return r, doc.Errorf(doc.Invalid, "answer %q: use same, correction or another", answer.Answer)
 	}
-	next.Twins = withDuplicateAnswer(next.Twins, of, a.Answer, by)
+	next.Twins = withDuplicateAnswer(next.Twins, otherID, answer.Answer, by)
 	next, err = b.appendAnswer(ctx, next)
-	if a.Answer == doc.TwinCorrection && err != nil {
-		b.undoReplacement(ctx, of, id, by)
+	if answer.Answer == doc.TwinCorrection && err != nil {
+		b.undoReplacement(ctx, otherID, id, by)
 	}
 	return next, err
 }
@@ -91,17 +91,18 @@ func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.
 	}
 }
 
-// withDuplicateAnswer returns a copy of all with the reviewer's answer recorded for the document of, which is
-// added if it is missing. The answer TwinAnother also applies to all other unanswered suspected duplicates.
-func withDuplicateAnswer(all []doc.Twin, of doc.ID, a doc.TwinAnswer, by string) []doc.Twin {
-	at, out, found := now(), slices.Clone(all), false
+// withDuplicateAnswer returns a copy of duplicates with the answer of the reviewer by recorded for the document
+// otherID, which is added if it is missing. The answer TwinAnother (a different invoice) also applies to all other
+// unanswered suspected duplicates.
+func withDuplicateAnswer(duplicates []doc.Twin, otherID doc.ID, answer doc.TwinAnswer, by string) []doc.Twin {
+	at, out, found := now(), slices.Clone(duplicates), false
 	for i := range out {
-		if found = found || out[i].ID == of; out[i].ID == of || out[i].Answer == "" && a == doc.TwinAnother {
-			out[i].Answer, out[i].By, out[i].At = a, by, &at
+		if found = found || out[i].ID == otherID; out[i].ID == otherID || out[i].Answer == "" && answer == doc.TwinAnother {
+			out[i].Answer, out[i].By, out[i].At = answer, by, &at
 		}
 	}
 	if !found {
-		out = append(out, doc.Twin{ID: of, Signs: []string{}, Answer: a, By: by, At: &at})
+		out = append(out, doc.Twin{ID: otherID, Signs: []string{}, Answer: answer, By: by, At: &at})
 	}
 	return out
 }
@@ -128,16 +129,17 @@ func (b *Service) decideAndAppend(ctx context.Context, next doc.Record, req deci
 	return next, b.cfg.Records.Wait(ctx, seq)
 }
 
-// markReplaced rejects the invoice old as replaced by the correction with the ID by. It is idempotent.
-func (b *Service) markReplaced(ctx context.Context, old doc.Record, by doc.ID, who string) error {
-	if old.State == doc.StateFailed && old.Reason != nil && old.Reason.Message == replacedRejection(by).Message {
+// markReplaced rejects the invoice old as replaced by the document correction, on behalf of actor. It is
+// idempotent.
+func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction doc.ID, actor string) error {
+	if old.State == doc.StateFailed && old.Reason != nil && old.Reason.Message == replacedRejection(correction).Message {
 		return nil
 	}
-	next, err := old.Next(doc.StateFailed, who, now())
+	next, err := old.Next(doc.StateFailed, actor, now())
 	if err != nil {
 		return err
 	}
-	next.Reason = replacedRejection(by)
+	next.Reason = replacedRejection(correction)
 	seq, err := b.cfg.Records.Append(ctx, next)
 	if err != nil {
 		return err
@@ -145,37 +147,37 @@ func (b *Service) markReplaced(ctx context.Context, old doc.Record, by doc.ID, w
 	return b.cfg.Records.Wait(ctx, seq)
 }
 
-// TakenBack undoes the side effects of reviewer answers that are in the revision before but not in the next
-// revision, now: it restores invoices that a correction replaced and withdraws the confirmation of a bank account.
-func (b *Service) TakenBack(ctx context.Context, before, now doc.Record) error {
+// TakenBack undoes the side effects of reviewer answers that are in the revision before but not in the revision
+// after: it restores invoices that a correction replaced and withdraws the confirmation of a bank account.
+func (b *Service) TakenBack(ctx context.Context, before, after doc.Record) error {
 	ctx = sight.Whole(ctx)
 	var errs []error
-	if p := before.Paid; p != nil && p.Answer == doc.AccountRight && (now.Paid == nil || now.Paid.Answer != doc.AccountRight) {
+	if p := before.Paid; p != nil && p.Answer == doc.AccountRight && (after.Paid == nil || after.Paid.Answer != doc.AccountRight) {
 		errs = append(errs, b.setAccountConfirmed(ctx, before.Result.Facts(), p.Account, false))
 	}
 	for _, t := range before.Twins {
-		if t.Answer == doc.TwinCorrection && duplicateAnswer(now, t.ID) != doc.TwinCorrection {
-			errs = append(errs, b.restoreRejected(ctx, t.ID, before.ID, now.By, decision.Request{}))
+		if t.Answer == doc.TwinCorrection && duplicateAnswer(after, t.ID) != doc.TwinCorrection {
+			errs = append(errs, b.restoreRejected(ctx, t.ID, before.ID, after.By, decision.Request{}))
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// restoreRejected reopens document id if it was rejected as a duplicate of, or as replaced by, the document by.
-// Otherwise it does nothing.
-func (b *Service) restoreRejected(ctx context.Context, id, by doc.ID, who string, req decision.Request) error {
+// restoreRejected reopens the document id on behalf of actor if it was rejected as a duplicate of, or as replaced
+// by, the document cause. Otherwise it does nothing.
+func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor string, req decision.Request) error {
 	r, err := b.cfg.Records.Get(ctx, id)
-	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Reason == nil || !strings.Contains(r.Reason.Message, string(by))) {
+	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Reason == nil || !strings.Contains(r.Reason.Message, string(cause))) {
 		return nil // no longer rejected because of that document
 	}
 	if err != nil {
 		return err
 	}
-	next, err := r.Next(doc.StateReview, who, now())
+	next, err := r.Next(doc.StateReview, actor, now())
 	if err != nil {
 		return err
 	}
-	next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Twin) bool { return t.ID == by })
+	next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Twin) bool { return t.ID == cause })
 	_, err = b.decideAndAppend(ctx, next, req)
 	return err
 }
@@ -189,33 +191,33 @@ func (b *Service) Erased(before doc.Record) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), restoreTimeout)
 	defer cancel()
-	near, err := b.cfg.Records.Alike(before.Result.Facts())
-	for _, s := range near {
+	similar, err := b.cfg.Records.Alike(before.Result.Facts())
+	for _, s := range similar {
 		if s.State == doc.StateFailed && s.ID != before.ID {
 			err = errors.Join(err, b.restoreRejected(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))
 		}
 	}
 	if err != nil {
-		b.log.Warn("cannot ask again about copies of an erased invoice: open them by hand", "id", before.ID, "error", err)
+		b.log.Warn("cannot reopen duplicates of an erased invoice; reopen them manually", "id", before.ID, "error", err)
 	}
 }
 
 // restoreTimeout limits how long restoring rejected documents may delay the caller, for example after an erasure.
 const restoreTimeout = 20 * time.Second
 
-// loadForUpdate returns the latest revision of an extracted document. The result first is true if the request with
-// idempotency key once has already created that revision. It returns Conflict if seen is neither zero nor the
-// latest revision, or if the document has no result yet.
-func (b *Service) loadForUpdate(ctx context.Context, id doc.ID, seen uint64, once string) (r doc.Record, first bool, err error) {
+// loadForUpdate returns the latest revision of an extracted document. replayed is true if the request with
+// idempotencyKey has already created that revision. It returns Conflict if expected is neither zero nor the latest
+// revision, or if the document has no result yet.
+func (b *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64, idempotencyKey string) (r doc.Record, replayed bool, err error) {
 	r, err = b.cfg.Records.Get(ctx, id)
 	switch {
 	case err != nil:
-	case once != "" && r.Once == once:
+	case idempotencyKey != "" && r.Once == idempotencyKey:
 		return r, true, nil
-	case seen != 0 && seen != r.Revision:
+	case expected != 0 && expected != r.Revision:
 		err = doc.Errorf(doc.Conflict, "document %s has since been changed by %s (it is at revision %d now): reload it", id, r.By, r.Revision)
 	case r.Result == nil:
-		err = doc.Errorf(doc.Conflict, "document %s has not been read yet", id)
+		err = doc.Errorf(doc.Conflict, "document %s has not been processed yet", id)
 	}
 	return r, false, err
 }

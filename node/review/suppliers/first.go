@@ -16,7 +16,8 @@ import (
 // history. So a supplier's first invoices take turns: each writes its ID to a slot, after it has waited for the
 // invoice that the slot named before. These slots follow those of the duplicate check.
 
-// turn names the revision of the invoice that last took a supplier's slot.
+// turn identifies the invoice revision that last took a new supplier's slot. The slot serialises that supplier's
+// first invoices across nodes, so that each is compared with the earlier ones.
 type turn struct {
 	ID       doc.ID `json:"id"`
 	Revision uint64 `json:"rev"`
@@ -52,6 +53,8 @@ func (b *Service) awaitSupplier(ctx context.Context, r doc.Record) error {
 	return nil
 }
 
+// takeTurn waits until this node has indexed the invoice that the cluster-wide slot names, and then writes own to
+// the slot, retrying on conflicts. This serialises the first invoices of a new supplier.
 func (b *Service) takeTurn(ctx context.Context, slot int, own turn) error {
 	next, err := json.Marshal(own)
 	if err != nil {
@@ -72,10 +75,11 @@ func (b *Service) takeTurn(ctx context.Context, slot int, own turn) error {
 			return err
 		}
 	}
-	return doc.Errorf(doc.Unavailable, "too many invoices are recorded at this moment: try again")
+	return doc.Errorf(doc.Unavailable, "too many invoices are being recorded at the same time: try again")
 }
 
-// awaitTurn waits until this node has applied the revision of a turn, or that revision is overdue.
+// awaitTurn waits until this node has indexed the invoice revision that t names. After turnTimeout it assumes that
+// the revision was never written and returns nil.
 func (b *Service) awaitTurn(ctx context.Context, t turn) error {
 	for deadline := time.Now().Add(turnTimeout); time.Now().Before(deadline); {
 		r, seq, err := b.cfg.Latest(ctx, t.ID)

@@ -13,7 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// observation is what one document shows about its supplier.
+// observation holds the supplier details, such as name, VAT ID and bank accounts, that were extracted from one
+// document.
 type observation struct {
 	number            string // of the supplier in the accounting program
 	name, vat         string
@@ -27,7 +28,8 @@ type observation struct {
 	answered          bool   // a person answered the account question
 }
 
-// observe returns what a document with a result shows about its supplier.
+// observe returns the supplier details, such as name, VAT ID and bank accounts, from the extraction result of r,
+// which must not be nil.
 func observe(r doc.Record) observation {
 	get := func(name string) string {
 		if f := r.Result.Field(name); f != nil {
@@ -68,6 +70,7 @@ func observe(r doc.Record) observation {
 	return o
 }
 
+// clip truncates text to site.MaxText characters.
 func clip(text string) string {
 	if len(text) > site.MaxText {
 		runes := []rune(text)
@@ -87,7 +90,8 @@ func (o observation) accounts() []string {
 	return strings.FieldsFunc(o.iban+"\n"+o.others, func(r rune) bool { return r == '\n' })
 }
 
-// payees returns the accounts of which the document asks to pay one.
+// payees returns the bank accounts to which the invoice may be paid: the one in the iban field or, if that is
+// empty, all the others.
 func (o observation) payees() []string {
 	if o.iban != "" {
 		return []string{o.iban}
@@ -95,7 +99,8 @@ func (o observation) payees() []string {
 	return o.accounts()
 }
 
-// profile is an observation and the finished invoices that share it.
+// profile is one set of supplier details as printed on invoices, together with the finished invoices that show
+// exactly those details.
 type profile struct {
 	observation
 	supplier site.Supplier // the observation without what belongs to the organisation itself
@@ -104,13 +109,14 @@ type profile struct {
 	invoices map[doc.ID]finished
 }
 
-// finished is what is listed about a finished invoice.
+// finished holds the arrival time, number and issue date of a finished invoice.
 type finished struct {
 	received       int64 // Unix time in nanoseconds
 	number, issued string
 }
 
-// identify derives the supplier and its keys from the observation.
+// identify sets the profile's supplier, ID and lookup keys from its extracted details, leaving out names, numbers
+// and accounts that belong to the organisation's own companies in ours.
 func (p *profile) identify(ours *site.Site) {
 	p.supplier, p.id, p.keys = site.Supplier{}, "", nil
 	s := site.Supplier{Identity: site.Identity{Name: p.name, Currency: p.currency}}
@@ -164,7 +170,8 @@ func newHistory() *history {
 	}
 }
 
-// follow applies the newest revision of a document, and reports whether the set of profiles changed.
+// follow updates the invoice history with the newest revision of a document from the log. It reports whether a
+// supplier profile was added or removed.
 func (h *history) follow(r doc.Record) bool {
 	if r.State == doc.StateQueued || r.State == doc.StateReading {
 		return false // a finished invoice still counts while it is reprocessed
@@ -197,20 +204,24 @@ func (h *history) finishScan() {
 	h.followed = nil
 }
 
-// status returns the version, and whether the initial scan has ended.
+// status returns a counter that changes whenever a supplier profile is added or removed, and whether the initial
+// scan of finished invoices has ended.
 func (h *history) status() (version uint64, complete bool) {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.version, h.followed == nil
 }
 
-// snapshot returns the profiles. Lock the history to read them.
+// snapshot returns all supplier profiles in the invoice history. The caller must lock the history to read their
+// fields.
 func (h *history) snapshot() []*profile {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return slices.Collect(maps.Values(h.profiles))
 }
 
+// set files r under the supplier profile that it shows if it is a finished invoice, and removes it from any other
+// profile. The caller must hold h.mu.
 func (h *history) set(r doc.Record) {
 	var p *profile
 	if r.State == doc.StateDone && r.Result != nil && r.Result.Type == doc.TypeBooked {
@@ -243,6 +254,7 @@ func unixNano(t time.Time) int64 {
 	return t.UnixNano()
 }
 
+// add identifies the supplier of profile p and indexes it. The caller must hold h.mu.
 func (h *history) add(p *profile) {
 	h.version++
 	h.profiles[p.observation] = p
@@ -257,6 +269,7 @@ func (h *history) add(p *profile) {
 	}
 }
 
+// remove deletes profile p from the history and its indexes. The caller must hold h.mu.
 func (h *history) remove(p *profile) {
 	h.version++
 	delete(h.profiles, p.observation)

@@ -73,12 +73,12 @@ func (b *Service) deleteStagedLists(ctx context.Context) error {
 	return err
 }
 
-// diffImport compares the imported suppliers in all with snapshot k. It returns the numbers of new, changed and
-// missing suppliers and the changed bank accounts.
-func (b *Service) diffImport(k *supplierSnapshot, all []site.Supplier) doc.SupplierImport {
+// diffImport compares the imported suppliers with the current ones in k. It returns the numbers of new, changed
+// and missing suppliers and the changed bank accounts.
+func (b *Service) diffImport(k *supplierSnapshot, imported []site.Supplier) doc.SupplierImport {
 	out := doc.SupplierImport{Accounts: []doc.AccountChange{}, First: []doc.SupplierLine{}, Columns: []doc.ImportedColumn{}}
 	listed := map[int]bool{}
-	readEach(b, k, all, func(d *directory, s site.Supplier) {
+	readEach(b, k, imported, func(d *directory, s site.Supplier) {
 		at, inList := k.listed.same(s)
 		var current *entry
 		if inList {
@@ -115,9 +115,10 @@ func hasNewAccount(s, current site.Supplier) bool {
 	})
 }
 
-// conflictsWith returns the finished invoices that would contradict the suppliers if a list were used.
-func (b *Service) conflictsWith(k *supplierSnapshot, all []site.Supplier) *doc.SupplierConflicts {
-	next := supplierSnapshot{companies: k.companies, manifest: k.manifest, edits: k.edits, list: mergeWithEarlier(slices.Clone(all), k.list)}
+// conflictsWith returns the finished invoices that would contradict the supplier list if imported were merged into
+// the current suppliers in k.
+func (b *Service) conflictsWith(k *supplierSnapshot, imported []site.Supplier) *doc.SupplierConflicts {
+	next := supplierSnapshot{companies: k.companies, manifest: k.manifest, edits: k.edits, list: mergeWithEarlier(slices.Clone(imported), k.list)}
 	next.edits.Changed = maps.Clone(k.edits.Changed)
 	next.edits.applyListChanges(k.list, next.list)
 	next.indexList()
@@ -146,23 +147,23 @@ func (b *Service) Use(ctx context.Context, digest, name, by string) error {
 	var all []site.Supplier
 	k := b.known.Load()
 	earlier := slices.ContainsFunc(k.manifest.Kept, func(l doc.SupplierList) bool { return l.Digest == digest })
-	at := stagedPrefix + digest
+	key := stagedPrefix + digest
 	if earlier {
-		at = objectsPrefix + digest
+		key = objectsPrefix + digest
 	}
 	if _, err := hex.DecodeString(digest); err != nil || len(digest) != 2*sha256.Size {
-		return doc.Errorf(doc.Invalid, "%q names no list: use the digest that the import gave", digest)
+		return doc.Errorf(doc.Invalid, "%q is not a valid list digest: use the digest that the import returned", digest)
 	}
-	if err := b.loadObjectAt(ctx, at, &all); err != nil {
-		return &doc.Error{Code: doc.NotFound, Message: "this list is not kept any more: import the file again", Err: err}
+	if err := b.loadObjectAt(ctx, key, &all); err != nil {
+		return &doc.Error{Code: doc.NotFound, Message: "this list is no longer stored: import the file again", Err: err}
 	}
 	if !earlier { // an earlier list is restored unchanged
 		all = mergeWithEarlier(all, k.list)
-		whole, err := b.storeObject(ctx, all)
+		mergedDigest, err := b.storeObject(ctx, all)
 		if err = errors.Join(err, b.deleteStagedLists(ctx)); err != nil {
 			return err
 		}
-		digest = whole
+		digest = mergedDigest
 	}
 	return b.updateManifest(ctx, func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error {
 		e.applyListChanges(k.list, all)

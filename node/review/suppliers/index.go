@@ -41,6 +41,7 @@ func keysOf(id site.Identity) []string {
 	return out
 }
 
+// keyOfAccount returns the supplier lookup key for a bank account.
 func keyOfAccount(account string) string { return accountKey + site.AccountKey(account) }
 
 // differentVAT reports whether both identities have VAT IDs and share none.
@@ -66,7 +67,8 @@ type index struct {
 	byKey   map[string][]int
 }
 
-// newIndex indexes entries, which it keeps. Of several with one ID, byID has the first.
+// newIndex returns an index of the suppliers in entries by ID and lookup key. It retains and modifies the slice.
+// If several entries have the same ID, lookup by ID finds the first.
 func newIndex(entries []entry) *index {
 	x := &index{entries: entries, byID: make(map[string]int, len(entries)), byKey: make(map[string][]int, 3*len(entries))}
 	for at := range entries {
@@ -98,7 +100,8 @@ func indexed(all []site.Supplier) *index {
 	return newIndex(entries)
 }
 
-// same returns the position of s: by its ID or, where another program numbers the suppliers, by its identity.
+// same returns the position in the index of the supplier that is the same as s, and whether there is one. It
+// matches by ID or, because another program may number the suppliers differently, by VAT ID or name.
 func (x *index) same(s site.Supplier) (int, bool) {
 	if at, ok := x.byID[idOf(s)]; ok || len(x.entries) == 0 {
 		return at, ok
@@ -116,8 +119,9 @@ func (x *index) find(id site.Identity) (int, bool) {
 	return 0, false
 }
 
-// indexList indexes the list in use. This is the only step whose cost grows with the list, so edits and
-// invoices do not repeat it.
+// indexList builds the lookup index of the imported supplier list, without deleted suppliers and the
+// organisation's own companies. This is the only step whose cost grows with the list, so edits and invoices do not
+// repeat it.
 func (k *supplierSnapshot) indexList() {
 	ours := site.New(k.companies, nil)
 	var all entrySet
@@ -129,7 +133,8 @@ func (k *supplierSnapshot) indexList() {
 	k.listed = newIndex(all.entries)
 }
 
-// indexEdits lays what people changed over the list.
+// indexEdits indexes the suppliers that users edited or merged, and hides the entries of the imported list that
+// they override.
 func (k *supplierSnapshot) indexEdits() {
 	k.hidden, k.aliases, k.merged = map[int]bool{}, map[string]string{}, map[string][]string{}
 	for from, to := range k.edits.Same {
@@ -219,7 +224,7 @@ func (k *supplierSnapshot) numbered(number string) *entry {
 	return k.registered(idOf(site.Supplier{Number: number}))
 }
 
-// withKey returns the registered suppliers that have a key.
+// withKey returns the listed or edited suppliers that have the lookup key, such as a VAT ID, name or account key.
 func (k *supplierSnapshot) withKey(key string) []*entry {
 	var out []*entry
 	for _, at := range k.edited.byKey[key] {
@@ -233,13 +238,13 @@ func (k *supplierSnapshot) withKey(key string) []*entry {
 	return out
 }
 
-// clone returns a copy that merge may change.
+// clone returns a copy of s whose accounts, aliases, VAT IDs and numbers can be modified without affecting s.
 func clone(s site.Supplier) site.Supplier {
 	s.Accounts, s.Also, s.VAT, s.Numbers = slices.Clone(s.Accounts), slices.Clone(s.Also), slices.Clone(s.VAT), slices.Clone(s.Numbers)
 	return s
 }
 
-// merge adds the names, numbers, accounts and block of s to a supplier.
+// merge adds the names, numbers, bank accounts and blocked status of s to the supplier to.
 func merge(to *site.Supplier, s site.Supplier) {
 	for _, name := range append([]string{s.Name}, s.Also...) {
 		if name != "" && !hasName(to.Identity, name) {
@@ -259,6 +264,7 @@ func merge(to *site.Supplier, s site.Supplier) {
 	}
 }
 
+// hasName reports whether name matches the name or an alias of id after normalisation.
 func hasName(id site.Identity, name string) bool {
 	if name == id.Name || slices.Contains(id.Also, name) {
 		return true
@@ -267,10 +273,10 @@ func hasName(id site.Identity, name string) bool {
 	return site.NameKey(id.Name) == key || slices.ContainsFunc(id.Also, func(a string) bool { return site.NameKey(a) == key })
 }
 
-// accountIndex returns the position of an account, in any notation, or -1.
-func accountIndex(all []site.Account, number string) int {
-	if at := slices.IndexFunc(all, func(a site.Account) bool { return a.Number == number }); at >= 0 {
+// accountIndex returns the index in accounts of the bank account number, in any notation, or -1.
+func accountIndex(accounts []site.Account, number string) int {
+	if at := slices.IndexFunc(accounts, func(a site.Account) bool { return a.Number == number }); at >= 0 {
 		return at
 	}
-	return slices.IndexFunc(all, func(a site.Account) bool { return site.SameAccount(a.Number, number) })
+	return slices.IndexFunc(accounts, func(a site.Account) bool { return site.SameAccount(a.Number, number) })
 }

@@ -17,9 +17,9 @@ func mergeWithEarlier(all, earlier []site.Supplier) []site.Supplier {
 	if len(earlier) == 0 {
 		return all
 	}
-	now := indexed(all)
+	current := indexed(all)
 	for _, old := range earlier {
-		if at, ok := now.same(old); ok {
+		if at, ok := current.same(old); ok {
 			fillMissingDetails(&all[at], old)
 		} else {
 			all = append(all, old)
@@ -62,13 +62,13 @@ func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
 	if len(e.Changed) == 0 {
 		return
 	}
-	old, now := indexed(before), indexed(after)
+	old, current := indexed(before), indexed(after)
 	for id, x := range e.Changed {
 		i, listed := old.byID[id]
 		if !listed && x.Number != "" { // entered manually and numbered by an earlier list
 			i, listed = old.byID[idOf(x)]
 		}
-		if k, ok := now.same(x); ok && !listed { // entered manually before the list contained it
+		if k, ok := current.same(x); ok && !listed { // entered manually before the list contained it
 			if after[k].IsBlocked() {
 				x.Blocked = after[k].Blocked
 			}
@@ -80,8 +80,8 @@ func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
 		if !listed {
 			continue
 		}
-		k, stays := now.same(before[i])
-		if !stays {
+		k, stillListed := current.same(before[i])
+		if !stillListed {
 			continue
 		}
 		x, was, is := clone(x), before[i], after[k]
@@ -108,28 +108,28 @@ func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
 	}
 }
 
-// applySetDiff returns a copy of all without the elements that were removed between was and is, and with those
-// that were added.
-func applySetDiff[T comparable](all, was, is []T) []T {
-	all = slices.DeleteFunc(slices.Clone(all), func(v T) bool { return slices.Contains(was, v) && !slices.Contains(is, v) })
-	for _, v := range is {
-		if !slices.Contains(was, v) && !slices.Contains(all, v) {
-			all = append(all, v)
+// applySetDiff returns a copy of base without the elements that were removed between before and after, and with
+// those that were added.
+func applySetDiff[T comparable](base, before, after []T) []T {
+	base = slices.DeleteFunc(slices.Clone(base), func(v T) bool { return slices.Contains(before, v) && !slices.Contains(after, v) })
+	for _, v := range after {
+		if !slices.Contains(before, v) && !slices.Contains(base, v) {
+			base = append(base, v)
 		}
 	}
-	return all
+	return base
 }
 
-// changedAccounts applies a list's changes to accounts. An account that the list adds, or whose validity it changes,
-// replaces what people said about the account.
-func changedAccounts(all, was, is []site.Account) []site.Account {
-	all = slices.DeleteFunc(slices.Clone(all), func(a site.Account) bool {
-		return accountIndex(was, a.Number) >= 0 && accountIndex(is, a.Number) < 0
+// changedAccounts returns a copy of the manually edited accounts with the supplier list's changes from before to
+// after applied. An account that the list adds, or whose validity it changes, replaces the manual entry.
+func changedAccounts(edited, before, after []site.Account) []site.Account {
+	edited = slices.DeleteFunc(slices.Clone(edited), func(a site.Account) bool {
+		return accountIndex(before, a.Number) >= 0 && accountIndex(after, a.Number) < 0
 	})
-	for _, a := range is {
-		if !slices.Contains(was, a) {
-			all = append(slices.DeleteFunc(all, func(o site.Account) bool { return site.SameAccount(o.Number, a.Number) }), a)
+	for _, a := range after {
+		if !slices.Contains(before, a) {
+			edited = append(slices.DeleteFunc(edited, func(o site.Account) bool { return site.SameAccount(o.Number, a.Number) }), a)
 		}
 	}
-	return all
+	return edited
 }

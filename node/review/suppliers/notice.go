@@ -27,11 +27,11 @@ func (b *Service) linkNotice(next *doc.Record) error {
 	seller := invoiceFacts{Facts: next.Result.Facts()}
 	numbers := next.Result.Values(fieldAbout)
 	for _, number := range numbers {
-		near, err := b.cfg.Records.Alike(doc.Facts{Number: number})
+		similar, err := b.cfg.Records.Alike(doc.Facts{Number: number})
 		if err != nil {
-			return fmt.Errorf("look for the invoice of a notice: %w", err)
+			return fmt.Errorf("find the invoice of a notice: %w", err)
 		}
-		for _, s := range near {
+		for _, s := range similar {
 			if s.State == doc.StateFailed || s.State == doc.StateErased || s.Facts == nil || seller.compareSupplier(invoiceFacts{Facts: *s.Facts}) == supplierDifferent {
 				continue
 			}
@@ -104,30 +104,30 @@ func (b *Service) linkReminder(ctx context.Context, id doc.ID) error {
 
 // answerNotice records a reviewer's decision about a reminder whose invoice never arrived: process it as the
 // invoice, file it, or reject it because the invoice is missing.
-func (b *Service) answerNotice(ctx context.Context, r doc.Record, a doc.TwinSaid, by string) (doc.Record, error) {
+func (b *Service) answerNotice(ctx context.Context, r doc.Record, answer doc.TwinSaid, by string) (doc.Record, error) {
 	if !r.Doubled() {
-		return r, doc.Errorf(doc.Conflict, "nobody asks about document %s", r.ID)
+		return r, doc.Errorf(doc.Conflict, "document %s has no open question about a missing invoice", r.ID)
 	}
 	to := doc.StateReview
-	switch a.Answer {
+	switch answer.Answer {
 	case doc.TwinBook:
 		to = doc.StateQueued
 	case doc.TwinMissing:
 		to = doc.StateFailed
 	case doc.TwinFile:
 	default:
-		return r, doc.Errorf(doc.Invalid, "answer %q: use book, file or missing", a.Answer)
+		return r, doc.Errorf(doc.Invalid, "answer %q: use book, file or missing", answer.Answer)
 	}
 	next, err := r.Next(to, by, now())
 	if err != nil {
 		return r, err
 	}
-	next.Once, next.Twins = a.Once, withDuplicateAnswer(r.Twins, "", a.Answer, by)
-	switch a.Answer {
+	next.Once, next.Twins = answer.Once, withDuplicateAnswer(r.Twins, "", answer.Answer, by)
+	switch answer.Answer {
 	case doc.TwinBook:
 		next.Type, next.Attempts, next.Twins = doc.TypeBooked, 0, nil
 	case doc.TwinMissing:
-		next.Reason = rejectionf("the invoice that it is about never came: please send invoice %s", first(r.Result.Values(fieldAbout)))
+		next.Reason = rejectionf("the invoice that it refers to was never received: please send invoice %s", first(r.Result.Values(fieldAbout)))
 	}
 	return b.decideAndAppend(ctx, next, decision.Request{Dismiss: true})
 }

@@ -109,8 +109,8 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 		return nil, doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
 	}
 	r.Twins = answeredDuplicates(r.Twins)
-	if why := fraudRejection(*r); why != nil {
-		return why, nil
+	if reason := fraudRejection(*r); reason != nil {
+		return reason, nil
 	}
 	b.checkAccounts(r)
 	if r.Result.Type == doc.TypeNotice {
@@ -125,8 +125,8 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	if err != nil {
 		return nil, err
 	}
-	if why := earlierRejection(*r, others); why != nil {
-		return why, nil
+	if reason := earlierRejection(*r, others); reason != nil {
+		return reason, nil
 	}
 	r.Twins = append(r.Twins, openDuplicateQuestions(*r, others)...)
 	return nil, nil
@@ -147,21 +147,21 @@ func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
 	if err := b.awaitSupplier(ctx, *r); err != nil || b.checkAccounts(r) {
 		return err
 	}
-	twins, err := b.claimInvoice(ctx, *r)
-	r.Twins = append(r.Twins, twins...)
+	duplicates, err := b.claimInvoice(ctx, *r)
+	r.Twins = append(r.Twins, duplicates...)
 	return err
 }
 
 // findDuplicates returns the finished documents that appear to be the same invoice as r.
 func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
 	facts := r.Result.Facts()
-	near, err := b.cfg.Records.Alike(facts)
+	similar, err := b.cfg.Records.Alike(facts)
 	if err != nil {
-		return nil, fmt.Errorf("look for the same invoice: %w", err)
+		return nil, fmt.Errorf("look for duplicates: %w", err)
 	}
 	own := invoiceFactsOf(r)
 	var out []duplicateMatch
-	for _, s := range near {
+	for _, s := range similar {
 		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil {
 			continue
 		}
@@ -201,16 +201,16 @@ const numberReuseThreshold = 2
 // dropReusedNumbers removes the matches with a different issue date if reviewers have marked enough of them as
 // different invoices, which shows that the number alone is no evidence.
 func dropReusedNumbers(own invoiceFacts, all []duplicateMatch) []duplicateMatch {
-	said := 0
+	markedDifferent := 0
 	for _, f := range all {
 		for _, t := range f.Twins {
 			if t.Answer == doc.TwinAnother {
-				said++
+				markedDifferent++
 				break
 			}
 		}
 	}
-	if said < numberReuseThreshold {
+	if markedDifferent < numberReuseThreshold {
 		return all
 	}
 	var out []duplicateMatch
@@ -250,9 +250,9 @@ func earlierRejection(r doc.Record, others []duplicateMatch) *doc.Error {
 
 // duplicateAnswer returns the reviewer's answer on r about the suspected duplicate with the given ID, or "" if
 // there is none.
-func duplicateAnswer(r doc.Record, of doc.ID) doc.TwinAnswer {
+func duplicateAnswer(r doc.Record, otherID doc.ID) doc.TwinAnswer {
 	for _, t := range r.Twins {
-		if t.ID == of {
+		if t.ID == otherID {
 			return t.Answer
 		}
 	}
@@ -288,18 +288,18 @@ func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, erro
 	if err != nil {
 		return nil, err
 	}
-	twins := openDuplicateQuestions(r, others)
+	duplicates := openDuplicateQuestions(r, others)
 	for _, t := range r.Twins { // keep duplicates found by a claim whose document is not finished yet
-		if t.Answer == "" && !containsDuplicate(twins, t.ID) {
+		if t.Answer == "" && !containsDuplicate(duplicates, t.ID) {
 			if other, err := b.cfg.Records.Get(ctx, t.ID); err == nil && !other.State.Settled() {
-				twins = append(twins, t)
+				duplicates = append(duplicates, t)
 			}
 		}
 	}
-	return twins, nil
+	return duplicates, nil
 }
 
-// containsDuplicate reports whether twins has an entry for the document with the given ID.
-func containsDuplicate(twins []doc.Twin, of doc.ID) bool {
-	return slices.ContainsFunc(twins, func(t doc.Twin) bool { return t.ID == of })
+// containsDuplicate reports whether duplicates has an entry for the document with the given ID.
+func containsDuplicate(duplicates []doc.Twin, id doc.ID) bool {
+	return slices.ContainsFunc(duplicates, func(t doc.Twin) bool { return t.ID == id })
 }

@@ -129,7 +129,7 @@ func (b *Service) reloadSuppliers(ctx context.Context) error {
 	if raw, version, ok := b.cfg.State.Get(stateKind, keyCompanies); ok {
 		next.companies, next.source.companies = nil, version
 		if err := json.Unmarshal(raw, &next.companies); err != nil {
-			return fmt.Errorf("read who the site is: %w", err)
+			return fmt.Errorf("decode companies: %w", err)
 		}
 	}
 	var err error
@@ -157,7 +157,8 @@ func (b *Service) reloadSuppliers(ctx context.Context) error {
 	return nil
 }
 
-// publish indexes k and makes it current. It reuses the indexes of old that are still valid.
+// publish builds the lookup indexes of the supplier snapshot k and makes it the current one. It reuses the indexes
+// of old that are still valid.
 func (b *Service) publish(k supplierSnapshot, old *supplierSnapshot) {
 	newCompanies := old.listed == nil || k.source.companies != old.source.companies
 	if newCompanies {
@@ -183,7 +184,7 @@ func (b *Service) loadManifest() (h supplierManifest, version uint64, err error)
 	raw, version, ok := b.cfg.State.Get(stateKind, keySuppliers)
 	if ok {
 		if err := json.Unmarshal(raw, &h); err != nil {
-			return h, version, fmt.Errorf("read which suppliers there are: %w", err)
+			return h, version, fmt.Errorf("decode supplier manifest: %w", err)
 		}
 	}
 	return h, version, nil
@@ -200,17 +201,17 @@ const (
 	stagedPrefix  = "suppliers-read/"
 )
 
-// loadObject decodes the supplier object with the given digest into the value into. An empty digest leaves into
+// loadObject decodes the stored supplier list or edits with the given digest into v. An empty digest leaves v
 // unchanged.
-func (b *Service) loadObject(ctx context.Context, digest string, into any) error {
+func (b *Service) loadObject(ctx context.Context, digest string, v any) error {
 	if digest == "" {
 		return nil
 	}
-	return b.loadObjectAt(ctx, objectsPrefix+digest, into)
+	return b.loadObjectAt(ctx, objectsPrefix+digest, v)
 }
 
-// loadObjectAt decodes the gzipped JSON object at key into the value into.
-func (b *Service) loadObjectAt(ctx context.Context, key string, into any) error {
+// loadObjectAt decodes the gzipped JSON object at key into v.
+func (b *Service) loadObjectAt(ctx context.Context, key string, v any) error {
 	raw, err := b.cfg.Objects.Get(ctx, key)
 	if err != nil {
 		return fmt.Errorf("read the suppliers: %w", err)
@@ -220,7 +221,7 @@ func (b *Service) loadObjectAt(ctx context.Context, key string, into any) error 
 		raw, err = io.ReadAll(z)
 	}
 	if err == nil {
-		err = json.Unmarshal(raw, into)
+		err = json.Unmarshal(raw, v)
 	}
 	if err != nil {
 		return fmt.Errorf("read the suppliers in %s: %w", key, err)

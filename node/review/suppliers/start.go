@@ -18,12 +18,12 @@ const historyScanBatch = 500
 // Start loads the suppliers and the invoice history in the background and keeps them up to date until Close.
 func (b *Service) Start() {
 	b.work.Go(b.watchReminders)
-	b.work.Retry(b.loadHistory, func(err error) { b.log.Warn("cannot load the suppliers of finished invoices yet", "error", err) })
+	b.work.Retry(b.loadHistory, func(err error) { b.log.Warn("cannot load supplier history yet", "error", err) })
 	changed, cancel := b.cfg.State.Watch(stateKind)
 	b.work.Go(func(ctx context.Context) {
 		defer cancel()
-		again := time.NewTimer(0) // fires immediately, then after changes and failures
-		defer again.Stop()
+		timer := time.NewTimer(0) // fires immediately, then after changes and failures
+		defer timer.Stop()
 		pending := true
 		for {
 			select {
@@ -31,17 +31,17 @@ func (b *Service) Start() {
 			case <-b.historyChanged:
 				if !pending { // a stream of new suppliers must not put the update off
 					pending = true
-					again.Reset(debounceDelay)
+					timer.Reset(debounceDelay)
 				}
 				continue
-			case <-again.C:
+			case <-timer.C:
 				pending = false
 			case <-ctx.Done():
 				return
 			}
 			if err := b.reloadSuppliers(ctx); err != nil {
-				b.log.Warn("cannot take up the list of suppliers; trying again", "error", err)
-				again.Reset(debounceDelay)
+				b.log.Warn("cannot reload suppliers; retrying", "error", err)
+				timer.Reset(debounceDelay)
 			}
 		}
 	})
@@ -58,7 +58,7 @@ func (b *Service) watchReminders(ctx context.Context) {
 			continue // the suppliers are not loaded yet, or the log is unavailable
 		}
 		if err != nil && ctx.Err() == nil {
-			b.log.Warn("cannot look for the invoices of reminders; trying again with the next one", "error", err)
+			b.log.Warn("cannot link reminders to invoices; will retry with the next invoice", "error", err)
 		}
 		select {
 		case <-b.invoiceArrived:
@@ -102,13 +102,13 @@ func (b *Service) WaitLoaded(ctx context.Context) error {
 	return nil
 }
 
-// Changed applies a revision from the log. Call it before the index shows the revision: an invoice that anybody
-// sees as finished is then already in the history.
-func (b *Service) Changed(now doc.Record) {
-	if b.history.follow(now) {
+// Changed updates the supplier history with a new document revision from the log. Call it before the index shows
+// the revision, so that every invoice that appears as finished is already in the history.
+func (b *Service) Changed(r doc.Record) {
+	if b.history.follow(r) {
 		b.signalHistoryChanged()
 	}
-	b.signalInvoiceArrived(now)
+	b.signalInvoiceArrived(r)
 }
 
 // signalHistoryChanged schedules a reload of the suppliers, without blocking.

@@ -26,7 +26,7 @@ const pageSize = 50
 func (b *Service) Suppliers(text, cursor string) (doc.SupplierPage, error) {
 	from, err := strconv.Atoi(cmp.Or(cursor, "0"))
 	if err != nil || from < 0 {
-		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "not a cursor of this list: %q", cursor)
+		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "%q is not a valid cursor for this list", cursor)
 	}
 	v := b.overview()
 	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Total: len(v.entries), Unproven: v.unproven, Lists: slices.Clone(v.known.manifest.Kept)}
@@ -101,7 +101,7 @@ func (b *Service) SetSupplier(ctx context.Context, id string, s site.Supplier) (
 				return err
 			}
 		} else if other := k.registered(old.id); other != nil {
-			return doc.Errorf(doc.Conflict, "there is a supplier with this number already: %s", other.Name)
+			return doc.Errorf(doc.Conflict, "a supplier with this number already exists: %s", other.Name)
 		}
 		e.Changed[old.id] = applyManualEdit(old.Supplier, s)
 		return nil
@@ -130,7 +130,8 @@ func applyManualEdit(old, s site.Supplier) site.Supplier {
 	return withoutSeenAccounts(s)
 }
 
-// withoutSeenAccounts drops the accounts that only invoices show. Stored with an edit, they would outlast these invoices.
+// withoutSeenAccounts returns s without the unconfirmed bank accounts that are known only from invoices. If they
+// were stored with a manual edit, they would outlast those invoices.
 func withoutSeenAccounts(s site.Supplier) site.Supplier {
 	s.Accounts = slices.DeleteFunc(slices.Clone(s.Accounts), func(a site.Account) bool {
 		return a.From == site.FromPaper && !a.Trusted && !a.Former && a.ValidUntil == ""
@@ -138,13 +139,13 @@ func withoutSeenAccounts(s site.Supplier) site.Supplier {
 	return s
 }
 
-// SameSupplier merges the supplier id into the supplier as. Errors: Invalid, NotFound.
-func (b *Service) SameSupplier(ctx context.Context, id, as string) error {
+// SameSupplier merges the supplier id into the supplier targetID. Errors: Invalid, NotFound.
+func (b *Service) SameSupplier(ctx context.Context, id, targetID string) error {
 	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
 		from, _, err := b.supplier(k, id)
-		to, _, err2 := b.supplier(k, as)
+		to, _, err2 := b.supplier(k, targetID)
 		if err != nil || err2 != nil || from.id == to.id {
-			return doc.Errorf(doc.NotFound, "name two suppliers that there are")
+			return doc.Errorf(doc.NotFound, "specify two different existing suppliers")
 		}
 		s := clone(to.Supplier)
 		merge(&s, from.Supplier)
@@ -162,9 +163,9 @@ func (b *Service) Forget(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
-	id, who := found.id, found.Supplier
-	isHim := func(s site.Supplier) bool {
-		return k.resolve(idOf(s)) == id || site.NameKey(s.Name) == site.NameKey(who.Name) && !differentVAT(s.Identity, who.Identity)
+	id, deleted := found.id, found.Supplier
+	isSameSupplier := func(s site.Supplier) bool {
+		return k.resolve(idOf(s)) == id || site.NameKey(s.Name) == site.NameKey(deleted.Name) && !differentVAT(s.Identity, deleted.Identity)
 	}
 	h, _, err := b.loadManifest()
 	if err = errors.Join(err, b.deleteStagedLists(ctx)); err != nil {
@@ -180,12 +181,12 @@ func (b *Service) Forget(ctx context.Context, id string) error {
 		if err := b.loadObject(ctx, l.Digest, &all); err != nil {
 			return err
 		}
-		if left := slices.DeleteFunc(all, isHim); len(left) < l.Count {
-			digest, err := b.storeObject(ctx, left)
+		if remaining := slices.DeleteFunc(all, isSameSupplier); len(remaining) < l.Count {
+			digest, err := b.storeObject(ctx, remaining)
 			if err != nil {
 				return err
 			}
-			without[l.Digest] = rest{digest, len(left)}
+			without[l.Digest] = rest{digest, len(remaining)}
 		}
 	}
 	return b.updateManifest(ctx, func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error {
@@ -199,7 +200,7 @@ func (b *Service) Forget(ctx context.Context, id string) error {
 		}
 		delete(e.Changed, id)
 		maps.DeleteFunc(e.Same, func(from, to string) bool { return from == id || to == id })
-		e.Forgotten = append(e.Forgotten, h.tombstoneHash(who))
+		e.Forgotten = append(e.Forgotten, h.tombstoneHash(deleted))
 		return nil
 	})
 }
@@ -256,20 +257,21 @@ func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapsho
 		}
 		return errors.Join(b.deleteUnreferenced(ctx, before, h), b.reloadSuppliers(ctx))
 	}
-	return doc.Errorf(doc.Unavailable, "too many people change suppliers at this moment: try again")
+	return doc.Errorf(doc.Unavailable, "too many concurrent supplier changes: try again")
 }
 
 // saveManifest writes h to the control state if the stored version still equals version.
 func (b *Service) saveManifest(ctx context.Context, h supplierManifest, version uint64) error {
 	raw, err := json.Marshal(h)
 	if err != nil {
-		return fmt.Errorf("write which suppliers there are: %w", err)
+		return fmt.Errorf("encode supplier manifest: %w", err)
 	}
 	return b.cfg.State.Put(ctx, stateKind, keySuppliers, raw, version)
 }
 
-// deleteUnreferenced deletes the objects that the manifest before refers to and the manifest now does not.
-func (b *Service) deleteUnreferenced(ctx context.Context, before, now supplierManifest) error {
+// deleteUnreferenced deletes the stored supplier lists and edits that the manifest before refers to and the
+// manifest after does not.
+func (b *Service) deleteUnreferenced(ctx context.Context, before, after supplierManifest) error {
 	names := func(h supplierManifest) []string {
 		out := []string{h.Edits}
 		for _, l := range h.Kept {
@@ -279,7 +281,7 @@ func (b *Service) deleteUnreferenced(ctx context.Context, before, now supplierMa
 	}
 	var errs []error
 	for _, d := range names(before) {
-		if d != "" && !slices.Contains(names(now), d) {
+		if d != "" && !slices.Contains(names(after), d) {
 			errs = append(errs, b.cfg.Objects.Delete(ctx, objectsPrefix+d))
 		}
 	}

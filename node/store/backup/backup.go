@@ -47,7 +47,7 @@ type Source struct {
 // It then finishes the backup, marks it as incomplete, and returns ErrIncomplete.
 func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, after time.Time) error {
 	tw := tar.NewWriter(w)
-	mark := Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
+	manifest := Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
 	since := after
 	if !after.IsZero() {
 		since = after.Add(-maxClockSkew)
@@ -65,7 +65,7 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 			return fmt.Errorf("back up %s: %w", i.Key, err)
 		}
 		defer f.Close()
-		mark.Objects++
+		manifest.Objects++
 		if err := tw.WriteHeader(&tar.Header{Name: objectsPrefix + i.Key, Size: f.Size(), Mode: 0o600, ModTime: i.Modified}); err != nil {
 			return err
 		}
@@ -79,8 +79,8 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 	if err := from.Control(&control); err != nil {
 		return fmt.Errorf("back up control state: %w", err)
 	}
-	mark.Incomplete = blob.GapsOf(ctx).Reasons()
-	last, err := json.Marshal(mark)
+	manifest.Incomplete = blob.GapsOf(ctx).Reasons()
+	last, err := json.Marshal(manifest)
 	if err != nil {
 		return err
 	}
@@ -88,17 +88,17 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 		name string
 		body []byte
 	}{{controlName, control.Bytes()}, {endName, last}} {
-		if err := tw.WriteHeader(&tar.Header{Name: e.name, Size: int64(len(e.body)), Mode: 0o600, ModTime: mark.At}); err != nil {
+		if err := tw.WriteHeader(&tar.Header{Name: e.name, Size: int64(len(e.body)), Mode: 0o600, ModTime: manifest.At}); err != nil {
 			return err
 		}
 		if _, err := tw.Write(e.body); err != nil {
 			return err
 		}
 	}
-	if err := tw.Close(); err != nil || len(mark.Incomplete) == 0 {
+	if err := tw.Close(); err != nil || len(manifest.Incomplete) == 0 {
 		return err
 	}
-	return fmt.Errorf("%w: %s", ErrIncomplete, strings.Join(mark.Incomplete, "; "))
+	return fmt.Errorf("%w: %s", ErrIncomplete, strings.Join(manifest.Incomplete, "; "))
 }
 
 // ErrIncomplete reports a backup that was written to its end but may lack objects.
@@ -124,13 +124,13 @@ func Verify(ctx context.Context, r io.Reader) (Contents, error) {
 // discardStore implements Objects by checking each object against the digest in its key and then discarding it.
 type discardStore struct{}
 
-// Ingest implements Objects.
+// Ingest hashes and discards up to limit bytes from r, and returns their SHA-256 and size. It implements Objects.
 func (discardStore) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
 	sum, size, err = blob.Spool(ctx, io.Discard, r, limit)
 	return sum, size, false, err
 }
 
-// Put implements Objects.
+// Put reads size bytes from r, checks them against any digest in key and discards them. It implements Objects.
 func (discardStore) Put(ctx context.Context, key string, r io.Reader, size int64) error {
 	body, err := blob.ReadExactly(ctx, key, r, size)
 	if err != nil {
@@ -175,7 +175,7 @@ func Scan(ctx context.Context, r io.Reader, fn ObjectFunc) (Contents, error) {
 			break
 		}
 		if err != nil {
-			return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+			return Contents{}, doc.Errorf(doc.Invalid, "the backup is incomplete: %w", err)
 		}
 		switch key, isObject := strings.CutPrefix(h.Name, objectsPrefix); {
 		case isObject && isFolder(key, h.Size):
@@ -183,7 +183,7 @@ func Scan(ctx context.Context, r io.Reader, fn ObjectFunc) (Contents, error) {
 		case isObject:
 			err := fn(ctx, key, h.Size, tr)
 			if errors.Is(err, io.ErrUnexpectedEOF) {
-				return Contents{}, doc.Errorf(doc.Invalid, "the backup was cut: it ends in the middle of %s", key)
+				return Contents{}, doc.Errorf(doc.Invalid, "the backup is truncated: it ends in the middle of %s", key)
 			}
 			if err != nil {
 				return Contents{}, fmt.Errorf("restore %s: %w", key, err)
@@ -191,19 +191,19 @@ func Scan(ctx context.Context, r io.Reader, fn ObjectFunc) (Contents, error) {
 			objects++
 		case h.Name == controlName && h.Size <= maxControl:
 			if out.Control, err = io.ReadAll(tr); err != nil {
-				return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+				return Contents{}, doc.Errorf(doc.Invalid, "the backup is incomplete: %w", err)
 			}
 		case h.Name == endName:
 			ended = true
 			if err := json.NewDecoder(tr).Decode(&out.Manifest); err != nil {
-				return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+				return Contents{}, doc.Errorf(doc.Invalid, "the backup is incomplete: %w", err)
 			}
 		default:
-			return Contents{}, doc.Errorf(doc.Invalid, "this is not a backup of Recto: it holds %q", h.Name)
+			return Contents{}, doc.Errorf(doc.Invalid, "this is not a Recto backup: it contains %q", h.Name)
 		}
 	}
 	if !ended || out.Control == nil || out.Objects != objects {
-		return Contents{}, doc.Errorf(doc.Invalid, "the backup was cut: its end is missing after %d originals and records", objects)
+		return Contents{}, doc.Errorf(doc.Invalid, "the backup is truncated: its end is missing after %d originals and records", objects)
 	}
 	return out, nil
 }
@@ -223,7 +223,7 @@ func StoreObject(ctx context.Context, store Objects, key string, size int64, r i
 	}
 	sum, _, _, err := store.Ingest(ctx, r, 0)
 	if err == nil && blob.OriginalKey(sum) != key {
-		return doc.Errorf(doc.Invalid, "the bytes are not those of its name: the backup is damaged")
+		return doc.Errorf(doc.Invalid, "the content does not match the hash in its key: the backup is damaged")
 	}
 	return err
 }

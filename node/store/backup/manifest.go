@@ -30,17 +30,17 @@ func ReadManifest(r io.Reader) (Manifest, error) {
 	for tr := tar.NewReader(r); ; {
 		h, err := tr.Next()
 		if errors.Is(err, io.EOF) {
-			return Manifest{}, errors.New("this backup was cut, or is none: its end is missing")
+			return Manifest{}, errors.New("the file is truncated or is not a backup: its manifest is missing")
 		}
 		if err != nil {
-			return Manifest{}, fmt.Errorf("this is not a whole backup: %w", err)
+			return Manifest{}, fmt.Errorf("the backup is incomplete: %w", err)
 		}
 		if h.Name != endName {
 			continue
 		}
 		var m Manifest
 		if err := json.NewDecoder(tr).Decode(&m); err != nil || m.At.IsZero() {
-			return Manifest{}, errors.New("this is not a whole backup: its end does not say when it was begun")
+			return Manifest{}, errors.New("the backup is incomplete: its manifest has no start time")
 		}
 		return m, nil
 	}

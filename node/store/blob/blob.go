@@ -84,7 +84,7 @@ func ReadAll(ctx context.Context, s Store, key string, limit int64) ([]byte, err
 	}
 	defer f.Close()
 	if f.Size() > limit {
-		return nil, doc.Errorf(doc.TooLarge, "object %s has %d bytes, over %d", key, f.Size(), limit)
+		return nil, doc.Errorf(doc.TooLarge, "object %s has %d bytes, over the limit of %d", key, f.Size(), limit)
 	}
 	b := make([]byte, f.Size())
 	if _, err := io.ReadFull(Reader(f), b); err != nil {
@@ -135,7 +135,7 @@ func tryStore(ctx context.Context, s Store, key string) error {
 	}
 	got, err := ReadAll(ctx, s, key, 1<<10)
 	if err == nil && string(got) != probe {
-		err = fmt.Errorf("%w: other bytes came back", ErrDamaged)
+		err = fmt.Errorf("%w: the bytes read differ from those written", ErrDamaged)
 	}
 	if err != nil {
 		return errors.Join(fmt.Errorf("check blob store: read: %w", err), s.Delete(ctx, key))
@@ -164,7 +164,7 @@ func checkDigest(key, want string, sum [sha256.Size]byte) error {
 // Damaged is the error of an object whose stored bytes are not those of its key.
 func Damaged(key string) error {
 	return &doc.Error{Code: doc.Internal, Detail: doc.DetailDamaged, Err: ErrDamaged,
-		Message: "the stored object " + key + " is damaged: deliver the file again, or restore it from a backup"}
+		Message: "the stored object " + key + " is damaged: upload the file again, or restore it from a backup"}
 }
 
 // buffers are used again: most objects are much smaller than one.

@@ -12,17 +12,17 @@ import (
 )
 
 // Bucket is a Store on a remote object storage server, which may be unreachable. Methods that take the callback
-// moved call it whenever bytes are transferred, so that the caller can detect a stalled transfer.
+// progress call it whenever bytes are transferred, so that the caller can detect a stalled transfer.
 type Bucket interface {
 	Store
 	// Prepare checks that the bucket exists, and creates it if it is missing and the configuration allows that.
 	Prepare(ctx context.Context) error
 	// Keep stores an original file whose SHA-256 hash is already known.
-	Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, moved func()) (existed bool, err error)
+	Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error)
 	// PutBytes is like Put for a body that has already been checked against its key.
-	PutBytes(ctx context.Context, key string, body []byte, moved func()) error
+	PutBytes(ctx context.Context, key string, body []byte, progress func()) error
 	// Fetch is like Open but reports progress.
-	Fetch(ctx context.Context, key string, moved func()) (File, error)
+	Fetch(ctx context.Context, key string, progress func()) (File, error)
 	// Spool returns the local directory for temporary files of transfers.
 	Spool() string
 	// Gone wraps err in the error that reports an unresponsive server.
@@ -64,21 +64,21 @@ func PutInto(ctx context.Context, b Bucket, key string, r io.Reader, size int64)
 	return b.PutBytes(ctx, key, body, func() {})
 }
 
-// DownloadToSpool copies an object from r to a temporary file in dir, because readers need random access, and
-// verifies it against any digest in its key. It calls moved on progress and translates errors of the copy with
-// explain.
-func DownloadToSpool(dir, key string, r io.Reader, moved func(), explain func(error) error) (File, error) {
+// DownloadToSpool copies the object with the given key from r to a temporary file in dir, because readers need
+// random access, and verifies it against any digest in its key. It calls progress whenever bytes arrive, and
+// translates errors of the copy with translate.
+func DownloadToSpool(dir, key string, r io.Reader, progress func(), translate func(error) error) (File, error) {
 	tmp, err := NewSpoolFile(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open object %s: %w", key, err)
 	}
 	h := sha256.New()
 	n, err := io.Copy(io.MultiWriter(tmp, h), readerFunc(func(b []byte) (int, error) {
-		defer moved()
+		defer progress()
 		return r.Read(b)
 	}))
 	if err != nil {
-		return nil, errors.Join(explain(FileError(err)), tmp.Close())
+		return nil, errors.Join(translate(FileError(err)), tmp.Close())
 	}
 	if want, ok := DigestOf(key); ok {
 		if err := checkDigest(key, want, [sha256.Size]byte(h.Sum(nil))); err != nil {
@@ -94,7 +94,7 @@ func DownloadToSpool(dir, key string, r io.Reader, moved func(), explain func(er
 func MatchesExisting(ctx context.Context, s Store, key string, body []byte) (bool, error) {
 	old, err := ReadAll(ctx, s, key, max(int64(len(body)), 1<<20))
 	if err != nil {
-		return false, fmt.Errorf("compare with what is there: %w", err)
+		return false, fmt.Errorf("compare with existing object: %w", err)
 	}
 	if !bytes.Equal(old, body) {
 		return false, conflict(key)
@@ -108,7 +108,7 @@ func CheckStoredSize(got, want int64) error {
 	if got == want {
 		return nil
 	}
-	return doc.Errorf(doc.Unavailable, "the object store kept %d of %d bytes; repeat the delivery", got, want)
+	return doc.Errorf(doc.Unavailable, "the object store stored only %d of %d bytes; upload the file again", got, want)
 }
 
 // readerFunc adapts a function to io.Reader.

@@ -273,13 +273,13 @@ func ReadExactly(ctx context.Context, key string, r io.Reader, size int64) ([]by
 		return nil, fmt.Errorf("put %s: %w", key, err)
 	}
 	if int64(len(body)) != size {
-		return nil, doc.Errorf(doc.Invalid, "put %s: not the %d bytes that were announced", key, size)
+		return nil, doc.Errorf(doc.Invalid, "put %s: the content does not have the declared size of %d bytes", key, size)
 	}
 	return body, nil
 }
 
 func conflict(key string) error {
-	return doc.Errorf(doc.Conflict, "object %s is there with other bytes, and objects never change", key)
+	return doc.Errorf(doc.Conflict, "object %s already exists with different content, and objects are immutable", key)
 }
 
 func notFound(key string, err error) error {
@@ -295,7 +295,7 @@ func FileError(err error) error {
 	case err == nil:
 		return nil
 	case durable.IsFull(err):
-		return &doc.Error{Code: doc.Full, Message: "no room left on the disk of the blob store; nothing was kept", Err: err}
+		return &doc.Error{Code: doc.Full, Message: "no space left on the disk of the blob store; nothing was stored", Err: err}
 	case errors.Is(err, fs.ErrPermission), errors.Is(err, syscall.EROFS):
 		return &doc.Error{Code: doc.Unavailable, Message: "the blob store cannot be written: check owner and mode of its folder, and that it is not mounted read-only", Err: err}
 	}

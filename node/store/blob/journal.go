@@ -34,7 +34,7 @@ func (s *Files) journalConfig() syncs.Config {
 // FlushJournal makes the objects in the journal durable at their final paths.
 func (s *Files) FlushJournal() error {
 	if err := s.shared.Settle(); err != nil {
-		return fmt.Errorf("settle objects: %w", FileError(err))
+		return fmt.Errorf("flush journal: %w", FileError(err))
 	}
 	return nil
 }

@@ -71,7 +71,7 @@ func named(digits string, sum [sha256.Size]byte) bool {
 // CheckName says whether bytes with SHA-256 sum may be kept under key.
 func CheckName(key string, sum [sha256.Size]byte) error {
 	if digits, ok := DigestOf(key); ok && !named(digits, sum) {
-		return doc.Errorf(doc.Invalid, "object %s: the bytes are not those that its key names", key)
+		return doc.Errorf(doc.Invalid, "object %s: the content does not match the digest in its key", key)
 	}
 	return nil
 }

@@ -73,10 +73,10 @@ func (s *Files) Place(ctx context.Context, p *durable.Pending, o Object) (existe
 		return false, err
 	}
 	if err := p.Date(time.Unix(o.Born, 0)); err != nil {
-		return false, fmt.Errorf("keep %s: %w", o.Key, err)
+		return false, fmt.Errorf("store %s: %w", o.Key, err)
 	}
 	if err := s.commit(p, o.Key); err != nil {
-		return false, fmt.Errorf("keep %s: %w", o.Key, err)
+		return false, fmt.Errorf("store %s: %w", o.Key, err)
 	}
 	// Both have lost their meaning: a delivery is younger than what they tell of.
 	_ = os.Remove(s.hashed(erasedDir, o.Key))
@@ -97,7 +97,7 @@ func (s *Files) Receive(ctx context.Context, r io.Reader, o Object) (existed boo
 		return false, fmt.Errorf("receive %s: %w", o.Key, FileError(err))
 	}
 	if n != o.Size || sum != o.Sum {
-		return false, doc.Errorf(doc.Unavailable, "object %s did not arrive whole", o.Key)
+		return false, doc.Errorf(doc.Unavailable, "object %s arrived incomplete or corrupted", o.Key)
 	}
 	return s.Place(ctx, p, o)
 }
@@ -126,14 +126,14 @@ func (s *Files) Raw(key string) (*os.File, error) {
 func LookAt(ctx context.Context, key string, f *os.File) (Object, error) {
 	info, err := f.Stat()
 	if err != nil {
-		return Object{}, fmt.Errorf("look at %s: %w", key, err)
+		return Object{}, fmt.Errorf("inspect %s: %w", key, err)
 	}
 	if !info.Mode().IsRegular() {
 		return Object{}, doc.Errorf(doc.NotFound, "no object %s", key)
 	}
 	sum, n, err := Spool(ctx, io.Discard, f, 0)
 	if err != nil {
-		return Object{}, fmt.Errorf("look at %s: %w", key, err)
+		return Object{}, fmt.Errorf("inspect %s: %w", key, err)
 	}
 	return Object{Key: key, Sum: sum, Size: n, Born: info.ModTime().Unix()}, nil
 }
@@ -265,10 +265,10 @@ func (s *Files) PutAside(ctx context.Context, key string) (bool, error) {
 	}
 	to := s.hashed(damagedDir, key)
 	if err := s.makeDir(filepath.Dir(to)); err != nil {
-		return false, fmt.Errorf("put %s aside: %w", key, FileError(err))
+		return false, fmt.Errorf("quarantine %s: %w", key, FileError(err))
 	}
 	if err := s.fsys.Rename(s.path(key), to); err != nil {
-		return false, fmt.Errorf("put %s aside: %w", key, err)
+		return false, fmt.Errorf("quarantine %s: %w", key, err)
 	}
 	return true, errors.Join(s.fsys.SyncDir(filepath.Dir(to)), s.fsys.SyncDir(filepath.Dir(s.path(key))))
 }

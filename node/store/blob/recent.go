@@ -13,33 +13,33 @@ import (
 // missing from it.
 const recentDir = ".lately"
 
-// Since calls fn, in key order, for each object that was stored at or after then. It uses the store's index of
+// Since calls fn, in key order, for each object that was stored at or after since. It uses the store's index of
 // recent keys if that is complete, and otherwise lists all objects.
-func Since(ctx context.Context, s Store, then time.Time, fn func(Info) error) error {
+func Since(ctx context.Context, s Store, since time.Time, fn func(Info) error) error {
 	if quick, ok := s.(interface {
-		CameSince(ctx context.Context, then time.Time) ([]string, bool, error)
-	}); ok && !then.IsZero() {
-		keys, complete, err := quick.CameSince(ctx, then)
+		CameSince(ctx context.Context, since time.Time) ([]string, bool, error)
+	}); ok && !since.IsZero() {
+		keys, complete, err := quick.CameSince(ctx, since)
 		if err != nil {
 			return err
 		}
 		if complete {
-			return visitKeysSince(ctx, s, keys, then, fn)
+			return visitKeysSince(ctx, s, keys, since, fn)
 		}
 	}
 	return s.List(ctx, "", "", func(i Info) error {
-		if i.Modified.Before(then) {
+		if i.Modified.Before(since) {
 			return nil
 		}
 		return fn(i)
 	})
 }
 
-// visitKeysSince calls fn for each of keys whose object exists and was stored at or after then.
-func visitKeysSince(ctx context.Context, s Store, keys []string, then time.Time, fn func(Info) error) error {
+// visitKeysSince calls fn for each of keys whose object exists and was stored at or after since.
+func visitKeysSince(ctx context.Context, s Store, keys []string, since time.Time, fn func(Info) error) error {
 	for _, key := range keys {
 		i, err := s.Stat(ctx, key)
-		if doc.CodeOf(err) == doc.NotFound || err == nil && i.Modified.Before(then) {
+		if doc.CodeOf(err) == doc.NotFound || err == nil && i.Modified.Before(since) {
 			continue
 		}
 		if err == nil {
@@ -55,8 +55,8 @@ func visitKeysSince(ctx context.Context, s Store, keys []string, then time.Time,
 	return nil
 }
 
-// CameSince returns the keys of the objects stored at or after then, and whether the index covers that whole
-// period.
-func (s *Files) CameSince(_ context.Context, then time.Time) (keys []string, complete bool, err error) {
-	return s.lately.Since(then)
+// CameSince returns the keys of the objects stored at or after since, and whether the index of recent keys covers
+// that whole period.
+func (s *Files) CameSince(_ context.Context, since time.Time) (keys []string, complete bool, err error) {
+	return s.lately.Since(since)
 }

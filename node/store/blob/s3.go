@@ -18,29 +18,29 @@ import (
 	"github.com/recto-edge/recto/node/store/blob/s3err"
 )
 
-// S3Config says where a bucket is and who asks for it.
+// S3Config holds the address of an S3 bucket and the credentials for it.
 type S3Config struct {
 	Endpoint  string // host or host:port, without a scheme
 	Bucket    string
-	Prefix    string // put before every key; empty or ending in a slash
-	Region    string // empty: asked from the server
-	AccessKey string // key id
+	Prefix    string // prepended to every key; empty or ending in a slash
+	Region    string // empty: queried from the server
+	AccessKey string // access key ID
 	SecretKey string
 	PlainHTTP bool   // no TLS
 	CAFile    string // PEM certificates to trust besides the system's; empty: none
 	PathStyle bool   // bucket in the path, not in the host name: MinIO and most others; by default guessed from the endpoint
-	Create    bool   // make the bucket when it is missing
-	Spool     string // folder of this machine for bytes on their way
+	Create    bool   // create the bucket if it is missing
+	Spool     string // local directory for temporary files
 }
 
-// S3 is a Store in a bucket of S3 or a server that speaks its protocol.
+// S3 is a Store in a bucket on Amazon S3 or a compatible server.
 type S3 struct {
 	c      *minio.Client
 	cfg    S3Config
 	codes  s3err.Server
 	bucket string
-	seen   atomic.Int64 // when the bucket was last found to be there, in nanoseconds
-	locked atomic.Value // key of the object that a bucket which locks objects is tried with
+	seen   atomic.Int64 // when the bucket was last seen to exist, in Unix nanoseconds
+	locked atomic.Value // key of the health check object that is reused if the bucket has object lock
 }
 
 const (
@@ -48,7 +48,7 @@ const (
 	s3PartSize = 16 << 20
 )
 
-// NewS3 makes the store without asking the server anything; Check does that.
+// NewS3 returns a store for the bucket in cfg. It does not contact the server; use Check to test the connection.
 func NewS3(cfg S3Config) (*S3, error) {
 	if cfg.Endpoint == "" || cfg.Bucket == "" || strings.Contains(cfg.Endpoint, "/") {
 		return nil, doc.Errorf(doc.Invalid, "blob store s3: endpoint must be host:port and bucket a name, not %q and %q", cfg.Endpoint, cfg.Bucket)
@@ -60,7 +60,7 @@ func NewS3(cfg S3Config) (*S3, error) {
 		return nil, fmt.Errorf("blob store s3: prefix: %w", err)
 	}
 	if err := durable.MkdirAll(cfg.Spool); err != nil {
-		return nil, fmt.Errorf("blob store s3: make spool folder: %w", err)
+		return nil, fmt.Errorf("blob store s3: create spool folder: %w", err)
 	}
 	transport, err := s3err.Transport(cfg.PlainHTTP, cfg.CAFile)
 	if err != nil {
@@ -80,13 +80,13 @@ func NewS3(cfg S3Config) (*S3, error) {
 	return &S3{c: c, cfg: cfg, bucket: cfg.Bucket, codes: s3err.Server{Endpoint: cfg.Endpoint, Bucket: cfg.Bucket, Region: cfg.Region, KeyID: cfg.AccessKey}}, nil
 }
 
-// Spool is the folder of this machine for bytes on their way.
+// Spool returns the local directory for the temporary files of transfers.
 func (s *S3) Spool() string { return s.cfg.Spool }
 
-// Gone is the error of a server that does not answer.
+// Gone wraps err in the error that reports an unreachable S3 server.
 func (s *S3) Gone(err error) error { return s.codes.Unreachable(err) }
 
-// Prepare looks for the bucket and makes it when it is missing and Create is set.
+// Prepare checks that the bucket exists, and creates it if it is missing and S3Config.Create is set.
 func (s *S3) Prepare(ctx context.Context) error {
 	ok, err := s.c.BucketExists(ctx, s.bucket)
 	if err == nil && !ok {
@@ -95,7 +95,7 @@ func (s *S3) Prepare(ctx context.Context) error {
 		}
 		err = s.c.MakeBucket(ctx, s.bucket, minio.MakeBucketOptions{Region: s.cfg.Region})
 		if code := minio.ToErrorResponse(err).Code; code == minio.BucketAlreadyOwnedByYou {
-			err = nil // another member was first
+			err = nil // another node created it first
 		}
 	}
 	if err != nil {
@@ -104,22 +104,24 @@ func (s *S3) Prepare(ctx context.Context) error {
 	return nil
 }
 
-// Ingest implements Store.
+// Ingest stores up to limit bytes from r as an original file, keyed by their SHA-256. It returns the hash, the
+// size and whether the object already existed. It implements Store.
 func (s *S3) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
 	return IngestInto(ctx, s, r, limit)
 }
 
-// writing gives the options of a write, which calls moved whenever bytes went. The server
-// compares what arrived with its sum, and a bucket that locks objects asks for one.
-func writing(moved func()) minio.PutObjectOptions {
+// putOptions returns the options for an S3 upload that calls progress whenever bytes are sent. The upload includes
+// an MD5 checksum, which the server verifies and which a bucket with object lock requires.
+func putOptions(progress func()) minio.PutObjectOptions {
 	return minio.PutObjectOptions{
 		ContentType: "application/octet-stream", SendContentMd5: true,
-		Progress: readerFunc(func(b []byte) (int, error) { moved(); return len(b), nil }),
+		Progress: readerFunc(func(b []byte) (int, error) { progress(); return len(b), nil }),
 	}
 }
 
-// Keep keeps an original whose hash is known. It calls moved whenever bytes went.
-func (s *S3) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, moved func()) (existed bool, err error) {
+// Keep uploads an original file whose SHA-256 is already known, and reports whether it already existed. It calls
+// progress whenever bytes are sent.
+func (s *S3) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error) {
 	key := OriginalKey(sum)
 	info, err := s.Stat(ctx, key)
 	if err == nil && info.Size == size {
@@ -128,7 +130,7 @@ func (s *S3) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, 
 	if err != nil && doc.CodeOf(err) != doc.NotFound {
 		return false, err
 	}
-	opts := writing(moved)
+	opts := putOptions(progress)
 	opts.PartSize = s3PartSize
 	up, err := s.c.PutObject(ctx, s.bucket, s.cfg.Prefix+key, io.NewSectionReader(body, 0, size), size, opts)
 	if err != nil {
@@ -140,29 +142,30 @@ func (s *S3) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, 
 	return false, nil
 }
 
-// Put implements Store.
+// Put stores size bytes from r under key, after checking them against any digest in the key. It implements Store.
 func (s *S3) Put(ctx context.Context, key string, r io.Reader, size int64) error {
 	return PutInto(ctx, s, key, r, size)
 }
 
-// PutBytes is Put of bytes that fit their key. It calls moved whenever bytes went.
-func (s *S3) PutBytes(ctx context.Context, key string, body []byte, moved func()) error {
-	if _, named := DigestOf(key); !named { // not all servers keep an object from being replaced
-		if there, err := MatchesExisting(ctx, s, key, body); there || doc.CodeOf(err) == doc.Conflict {
+// PutBytes stores body, which has already been checked against any digest in key. It returns Conflict if the key
+// exists with different content, and calls progress whenever bytes are sent.
+func (s *S3) PutBytes(ctx context.Context, key string, body []byte, progress func()) error {
+	if _, hasDigest := DigestOf(key); !hasDigest { // not all servers support conditional writes
+		if exists, err := MatchesExisting(ctx, s, key, body); exists || doc.CodeOf(err) == doc.Conflict {
 			return err
 		}
 	}
-	err := s.write(ctx, key, body, moved, true)
+	err := s.write(ctx, key, body, progress, true)
 	for try := 0; s3err.IsWriteConflict(err) && try < s3Retries; try++ {
-		err = s.write(ctx, key, body, moved, true)
+		err = s.write(ctx, key, body, progress, true)
 	}
 	if s3err.IsNotImplemented(err) {
-		err = s.write(ctx, key, body, moved, false)
+		err = s.write(ctx, key, body, progress, false)
 	}
 	if minio.ToErrorResponse(err).Code == minio.PreconditionFailed {
 		_, err = MatchesExisting(ctx, s, key, body)
-		if errors.Is(err, ErrDamaged) { // and these bytes are those of the key
-			err = s.write(ctx, key, body, moved, false)
+		if errors.Is(err, ErrDamaged) { // body matches the key, so it repairs the object
+			err = s.write(ctx, key, body, progress, false)
 		}
 	}
 	if err != nil {
@@ -171,24 +174,24 @@ func (s *S3) PutBytes(ctx context.Context, key string, body []byte, moved func()
 	return nil
 }
 
-// write writes an object, once only if there is none.
-func (s *S3) write(ctx context.Context, key string, body []byte, moved func(), once bool) error {
-	opts := writing(moved)
-	if once {
+// write uploads body under key, calling progress whenever bytes are sent. If ifAbsent is set, the upload fails if
+// the object already exists.
+func (s *S3) write(ctx context.Context, key string, body []byte, progress func(), ifAbsent bool) error {
+	opts := putOptions(progress)
+	if ifAbsent {
 		opts.SetMatchETagExcept("*")
 	}
 	_, err := s.c.PutObject(ctx, s.bucket, s.cfg.Prefix+key, bytes.NewReader(body), int64(len(body)), opts)
 	return err
 }
 
-// Open implements Store: the object is brought here whole, since what reads it
-// jumps about in it.
+// Open downloads the whole object to a temporary file, because readers need random access. It implements Store.
 func (s *S3) Open(ctx context.Context, key string) (File, error) {
 	return s.Fetch(ctx, key, func() {})
 }
 
-// Fetch is Open that calls moved whenever bytes came.
-func (s *S3) Fetch(ctx context.Context, key string, moved func()) (File, error) {
+// Fetch downloads the whole object to a temporary file, calling progress whenever bytes arrive.
+func (s *S3) Fetch(ctx context.Context, key string, progress func()) (File, error) {
 	if err := CheckKey(key); err != nil {
 		return nil, err
 	}
@@ -197,10 +200,10 @@ func (s *S3) Fetch(ctx context.Context, key string, moved func()) (File, error) 
 		return nil, s.codes.Of(key, err)
 	}
 	defer obj.Close()
-	return DownloadToSpool(s.cfg.Spool, key, obj, moved, func(err error) error { return s.codes.Of(key, err) })
+	return DownloadToSpool(s.cfg.Spool, key, obj, progress, func(err error) error { return s.codes.Of(key, err) })
 }
 
-// Stat implements Store.
+// Stat returns the size and modification time of the object at key, or NotFound. It implements Store.
 func (s *S3) Stat(ctx context.Context, key string) (Info, error) {
 	if err := CheckKey(key); err != nil {
 		return Info{}, err
@@ -212,7 +215,8 @@ func (s *S3) Stat(ctx context.Context, key string) (Info, error) {
 	return Info{Key: key, Size: info.Size, Modified: info.LastModified}, nil
 }
 
-// List implements Store.
+// List calls fn for each object whose key begins with prefix and sorts after after, in key order. It implements
+// Store.
 func (s *S3) List(ctx context.Context, prefix, after string, fn func(Info) error) error {
 	if err := CheckPrefix(prefix); err != nil {
 		return err

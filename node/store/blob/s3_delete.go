@@ -21,16 +21,16 @@ func (s *S3) Delete(ctx context.Context, key string) error {
 	if err := CheckKey(key); err != nil {
 		return err
 	}
-	var kept bool
-	err := s.codes.Of(key, s.c.RemoveObject(s3err.WithVersionedFlag(ctx, &kept), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{}))
+	var versioned bool
+	err := s.codes.Of(key, s.c.RemoveObject(s3err.WithVersionedFlag(ctx, &versioned), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{}))
 	if doc.CodeOf(err) == doc.NotFound {
 		return nil
 	}
-	if err == nil && !kept && !IsProbe(key) { // some servers do not flag a bucket whose versioning is suspended
-		set, asked := s.c.GetBucketVersioning(ctx, s.bucket) // without permission for this call, rely on the response above
-		kept = asked == nil && set.Status != ""
+	if err == nil && !versioned && !IsProbe(key) { // some servers do not flag a bucket whose versioning is suspended
+		set, queryErr := s.c.GetBucketVersioning(ctx, s.bucket) // without permission for this call, rely on the response above
+		versioned = queryErr == nil && set.Status != ""
 	}
-	if err != nil || !kept {
+	if err != nil || !versioned {
 		return err
 	}
 	return s.deleteVersions(ctx, key)
@@ -53,9 +53,9 @@ func (s *S3) deleteVersions(ctx context.Context, key string) error {
 		if err == nil || doc.CodeOf(s.codes.Of(key, err)) == doc.NotFound {
 			continue
 		}
-		if _, until, asked := s.c.GetObjectRetention(ctx, s.bucket, name, o.VersionID); asked == nil && until != nil && until.After(time.Now()) {
+		if _, until, queryErr := s.c.GetObjectRetention(ctx, s.bucket, name, o.VersionID); queryErr == nil && until != nil && until.After(time.Now()) {
 			return &doc.Error{Code: doc.Conflict, Err: errors.Join(errLocked, err),
-				Message: "bucket " + s.bucket + " locks " + key + " until " + until.UTC().Format(time.DateTime) + " UTC: it is removed then"}
+				Message: "bucket " + s.bucket + " locks " + key + " until " + until.UTC().Format(time.DateTime) + " UTC: it will be removed then"}
 		}
 		return s.versionsRemainError(key, err)
 	}
@@ -68,7 +68,7 @@ func (s *S3) deleteVersions(ctx context.Context, key string) error {
 func (s *S3) versionsRemainError(key string, err error) error {
 	if s3err.IsGoogle(s.cfg.Endpoint) && minio.ToErrorResponse(err).StatusCode == http.StatusBadRequest { // Google has a different API for listing versions
 		return &doc.Error{Code: doc.Forbidden, Err: err, Message: "bucket " + s.bucket + " keeps earlier versions of " + key +
-			", which Recto cannot remove at Google: run gcloud storage rm --all-versions gs://" + s.bucket + "/" + s.cfg.Prefix + key + ", and switch versions off"}
+			", which Recto cannot remove from Google Cloud Storage: run gcloud storage rm --all-versions gs://" + s.bucket + "/" + s.cfg.Prefix + key + ", and disable versioning"}
 	}
 	if errors.Is(err, context.Canceled) || doc.CodeOf(s.codes.Of(key, err)) == doc.Unavailable && minio.ToErrorResponse(err).Code != minio.AccessDenied {
 		return s.codes.Of(key, err)
@@ -96,8 +96,8 @@ func (s *S3) Check(ctx context.Context) error {
 // making a list request. Other errors are returned unchanged.
 func (s *S3) explainHeadError(ctx context.Context, err error) error {
 	if s3err.LacksDetail(err) {
-		if why := s.probeBucket(ctx); why != nil {
-			return why
+		if cause := s.probeBucket(ctx); cause != nil {
+			return cause
 		}
 	}
 	return err
@@ -112,8 +112,8 @@ func (s *S3) explainNotFound(ctx context.Context, err error) error {
 	if minio.ToErrorResponse(err).StatusCode != http.StatusNotFound || time.Since(time.Unix(0, s.seen.Load())) < bucketExistsTTL {
 		return err
 	}
-	if why := s.probeBucket(ctx); minio.ToErrorResponse(why).Code == minio.NoSuchBucket {
-		return why
+	if cause := s.probeBucket(ctx); minio.ToErrorResponse(cause).Code == minio.NoSuchBucket {
+		return cause
 	}
 	s.seen.Store(time.Now().UnixNano())
 	return err

@@ -103,7 +103,8 @@ func (w *Writer) Begin(ctx context.Context) error {
 	return w.loadLocked(ctx)
 }
 
-// loadLocked implements Load. The caller must hold w.mu.
+// loadLocked finds the end of this node's chain from the local file and the store, unless it has done so before.
+// The caller must hold w.mu.
 func (w *Writer) loadLocked(ctx context.Context) error {
 	if w.ready {
 		return nil
@@ -138,16 +139,16 @@ func (w *Writer) loadLocked(ctx context.Context) error {
 	return nil
 }
 
-// Append calls make to build the next entry and its key, stores the entry and returns its number. After an error
+// Append calls build to create the next entry and its key, stores the entry and returns its number. After an error
 // the entry may exist nevertheless; it is then written again before the next entry.
-func (w *Writer) Append(ctx context.Context, make func(Link) (key string, entry []byte, err error)) (uint64, error) {
+func (w *Writer) Append(ctx context.Context, build func(Link) (key string, entry []byte, err error)) (uint64, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if err := w.flushLocked(ctx); err != nil {
 		return 0, err
 	}
 	next := Last{Number: w.last.Number + 1}
-	key, entry, err := make(Link{Member: w.cfg.Member, Number: next.Number, Prev: w.last.digest(), At: time.Now().UTC()})
+	key, entry, err := build(Link{Member: w.cfg.Member, Number: next.Number, Prev: w.last.digest(), At: time.Now().UTC()})
 	if err != nil {
 		return 0, err
 	}
@@ -155,7 +156,7 @@ func (w *Writer) Append(ctx context.Context, make func(Link) (key string, entry 
 	if w.cfg.Account != nil {
 		next.Account = w.cfg.Account()
 	}
-	own, err := json.Marshal(next)
+	raw, err := json.Marshal(next)
 	if err != nil {
 		return 0, err
 	}
@@ -163,20 +164,21 @@ func (w *Writer) Append(ctx context.Context, make func(Link) (key string, entry 
 		return 0, err
 	}
 	w.last, w.pending = next, true
-	if err := durable.WriteFile(w.cfg.File, bytes.NewReader(own)); err != nil {
+	if err := durable.WriteFile(w.cfg.File, bytes.NewReader(raw)); err != nil {
 		return 0, err
 	}
 	return next.Number, w.storeLast(ctx)
 }
 
-// Settle writes the last entry to the store if it may not be there yet.
+// Settle writes the last entry of this node's chain to the store if it may not be there yet.
 func (w *Writer) Settle(ctx context.Context) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.flushLocked(ctx)
 }
 
-// flushLocked implements Flush. The caller must hold w.mu.
+// flushLocked loads the chain if necessary and writes its last entry to the store if it may not be there yet. The
+// caller must hold w.mu.
 func (w *Writer) flushLocked(ctx context.Context) error {
 	if err := w.loadLocked(ctx); err != nil || !w.pending {
 		return err
@@ -212,15 +214,15 @@ type Ends struct{ Kind, Prefix string }
 func (e Ends) Of(s State) (map[string]End, error) {
 	out := map[string]End{}
 	for key, raw := range s.List(e.Kind) {
-		member, ok := strings.CutPrefix(key, e.Prefix)
+		nodeID, ok := strings.CutPrefix(key, e.Prefix)
 		if !ok {
 			continue
 		}
 		var end End
 		if err := json.Unmarshal(raw, &end); err != nil {
-			return nil, fmt.Errorf("read where the entries of %s end: %w", member, err)
+			return nil, fmt.Errorf("decode the chain end of node %s: %w", nodeID, err)
 		}
-		out[member] = end
+		out[nodeID] = end
 	}
 	return out, nil
 }
@@ -230,9 +232,9 @@ func (e Ends) Of(s State) (map[string]End, error) {
 func (w *Writer) PublishEnd(ctx context.Context) {
 	end := w.End()
 	w.mu.Lock()
-	known := end.Number == w.published || w.pending
+	skip := end.Number == w.published || w.pending
 	w.mu.Unlock()
-	if known {
+	if skip {
 		return
 	}
 	raw, err := json.Marshal(end)
@@ -242,7 +244,7 @@ func (w *Writer) PublishEnd(ctx context.Context) {
 		err = w.cfg.State.Put(ctx, w.cfg.Ends.Kind, key, raw, version)
 	}
 	if err != nil {
-		w.cfg.Logger.Warn("the other members do not know yet where the entries of this one end", "of", w.cfg.Name, "error", err)
+		w.cfg.Logger.Warn("cannot publish hash chain end to other nodes", "of", w.cfg.Name, "error", err)
 		return
 	}
 	w.mu.Lock()

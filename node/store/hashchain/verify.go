@@ -30,12 +30,12 @@ func (f *Verifier) Entry(l Link, raw []byte) { f.AddDigest(l, Digest(raw)) }
 func (f *Verifier) AddDigest(l Link, digest string) {
 	f.next = max(f.next, 1)
 	if l.Member != f.Member {
-		f.addProblem("entry %d says that it is of %q", l.Number, l.Member)
+		f.addProblem("entry %d claims to belong to node %q", l.Number, l.Member)
 	}
 	if l.Number != f.next {
-		f.addProblem("entry %d comes where %d should", l.Number, f.next)
+		f.addProblem("found entry %d where entry %d was expected", l.Number, f.next)
 	} else if (f.prev != "" || l.Number == 1) && l.Prev != f.prev {
-		f.addProblem("entry %d does not follow the one before it", l.Number)
+		f.addProblem("entry %d does not match the hash of the previous entry", l.Number)
 	}
 	f.next, f.prev = l.Number+1, digest
 	f.seen = f.seen || l.Number == f.Told.Number && digest == f.Told.Digest

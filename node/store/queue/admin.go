@@ -66,7 +66,7 @@ func (a *Admin) RemovePeer(ctx context.Context, serverName string) error {
 		return fmt.Errorf("remove %s from the broker: %w", serverName, err)
 	}
 	if !meta.Decides() {
-		return doc.Errorf(doc.Unavailable, "the brokers have no majority: %d of %d answer, %d are needed", meta.alive(), meta.Size, meta.Quorum)
+		return doc.Errorf(doc.Unavailable, "the brokers have no majority: %d of %d are reachable, %d are required", meta.alive(), meta.Size, meta.Quorum)
 	}
 	if err := a.removePeer(ctx, serverName); err != nil {
 		return fmt.Errorf("remove %s from the broker: %w", serverName, err)
@@ -135,13 +135,13 @@ func (a *Admin) held(ctx context.Context, serverName string) ([]string, error) {
 func (a *Admin) HandOver(ctx context.Context) error {
 	own, err := a.local(ctx)
 	if err != nil {
-		return fmt.Errorf("hand over the meta group: %w", err)
+		return fmt.Errorf("transfer meta group leadership: %w", err)
 	}
 	if own.Leader != a.nc.ConnectedServerName() || own.Size < 2 {
 		return nil
 	}
 	if err := ask(ctx, a.nc, metaStepDown, struct{}{}, nil); err != nil {
-		return fmt.Errorf("hand over the meta group: %w", err)
+		return fmt.Errorf("transfer meta group leadership: %w", err)
 	}
 	return nil
 }
@@ -200,11 +200,11 @@ func (a *Admin) awaitLeader(ctx context.Context, lost []string) error {
 			return nil
 		}
 		if left < own.Quorum && !own.Rescue {
-			a.log.Warn("the quorum of the brokers is lowered", "servers", own.Size, "lost", len(lost))
+			a.log.Warn("lowering broker quorum", "servers", own.Size, "lost", len(lost))
 			if err := ask(ctx, a.nc, subjectRescue, map[string]int{"quorum_needed": left/2 + 1}, nil); err != nil {
 				return err
 			}
 		}
-		return errors.New("nobody leads yet")
+		return errors.New("no leader yet")
 	})
 }

@@ -109,7 +109,7 @@ func (q *Queue) submit(ctx context.Context, rec doc.Record) (*pending, answer) {
 		return nil, answer{err: err}
 	}
 	if q.cfg.Full() {
-		return nil, answer{err: doc.Errorf(doc.Full, "no room left on the disk of the document log")}
+		return nil, answer{err: doc.Errorf(doc.Full, "no space left on the disk of the document log")}
 	}
 	var expect uint64
 	for expect == 0 && rec.Revision > 1 {

@@ -24,7 +24,7 @@ func ask(ctx context.Context, nc *nats.Conn, subject string, request, answer any
 		Error *apiError `json:"error"`
 	}
 	if err := json.Unmarshal(m.Data, &refusal); err != nil {
-		return unavailable(fmt.Errorf("read answer: %w", err))
+		return unavailable(fmt.Errorf("read response: %w", err))
 	}
 	if refusal.Error != nil {
 		return refusal.Error
@@ -33,7 +33,7 @@ func ask(ctx context.Context, nc *nats.Conn, subject string, request, answer any
 		return nil
 	}
 	if err := json.Unmarshal(m.Data, answer); err != nil {
-		return unavailable(fmt.Errorf("read answer: %w", err))
+		return unavailable(fmt.Errorf("read response: %w", err))
 	}
 	return nil
 }

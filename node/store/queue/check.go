@@ -101,10 +101,10 @@ func judge(history [][]ServerState, server, stream string) (why string, from uin
 		least, most = min(least, s.missing), max(most, s.best)
 	}
 	if last.copy.MaxAge == 0 && least > most {
-		return fmt.Sprintf("it misses %d messages up to sequence %d", least-most, last.copy.Last), 1
+		return fmt.Sprintf("it is missing %d messages up to sequence %d", least-most, last.copy.Last), 1
 	}
 	if all(func(s sight) bool { return s.copy.Last == first.copy.Last && s.copy.Last < first.ahead }) {
-		return fmt.Sprintf("it stays at sequence %d, others are at %d", last.copy.Last, last.ahead), last.copy.Last + 1
+		return fmt.Sprintf("it is stuck at sequence %d, others are at %d", last.copy.Last, last.ahead), last.copy.Last + 1
 	}
 	return "", 0
 }
@@ -173,10 +173,10 @@ func SafeToReset(now []ServerState, server string, bad []BadReplica) error {
 	}
 	for stream, n := range want {
 		if n == 0 {
-			return doc.Errorf(doc.Unavailable, "nobody leads stream %s", stream)
+			return doc.Errorf(doc.Unavailable, "stream %s has no leader", stream)
 		}
 		if good[stream] <= n/2 {
-			return doc.Errorf(doc.Unavailable, "stream %s has %d good copies beside that of %s, and should have %d in all", stream, good[stream], server, n)
+			return doc.Errorf(doc.Unavailable, "stream %s has %d good replicas apart from the one on %s, and should have %d in total", stream, good[stream], server, n)
 		}
 	}
 	return nil

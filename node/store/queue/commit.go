@@ -24,7 +24,7 @@ func (q *Queue) commitLoop() {
 		kept = rest
 		// One wake-up for the batch; those who read look for themselves.
 		if err := q.nc.Publish(subjectWake, nil); err != nil {
-			q.log.Debug("wake readers", "error", err)
+			q.log.Debug("waking log readers failed", "error", err)
 		}
 	}
 }
@@ -93,7 +93,7 @@ func (q *Queue) commit(batch []*pending) {
 			}
 			return
 		}
-		q.log.Debug("batch was refused: one by one", "error", err, "size", len(batch))
+		q.log.Debug("batch rejected; appending records individually", "error", err, "size", len(batch))
 	}
 	var lost error // the log answers no more: the others need not wait for it in turn
 	for _, p := range batch {
@@ -164,5 +164,5 @@ func (q *Queue) openBatch(m *nats.Msg) error {
 	if _, err := stored(reply.Data); err != nil {
 		return err
 	}
-	return unavailable(errors.New("the broker stored the first of a batch alone"))
+	return unavailable(errors.New("the broker stored the first message outside its batch"))
 }

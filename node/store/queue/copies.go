@@ -36,7 +36,7 @@ func (q *Queue) SetReplicas(ctx context.Context, n int, progress func(Progress))
 	}
 	for _, stream := range order {
 		if err := q.setReplicas(ctx, stream, n, progress); err != nil {
-			return fmt.Errorf("set copies of %s to %d: %w", stream, n, err)
+			return fmt.Errorf("set replicas of %s to %d: %w", stream, n, err)
 		}
 	}
 	return nil
@@ -63,7 +63,7 @@ func (q *Queue) LeadElsewhere(ctx context.Context, not []string) error {
 			return nil // nobody else has it: it moves when its member leaves
 		})
 		if err != nil {
-			return fmt.Errorf("let another member lead %s: %w", stream, err)
+			return fmt.Errorf("transfer leadership of %s: %w", stream, err)
 		}
 	}
 	return nil

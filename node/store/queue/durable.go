@@ -20,16 +20,15 @@ type Revision struct {
 }
 
 const (
-	durableAckWait = 10 * time.Second // silence after which revisions are given to another member
-	durableBatch   = readBatch / 4    // revisions at once
+	durableAckWait = 10 * time.Second // time without acknowledgement after which revisions are redelivered to another node
+	durableBatch   = readBatch / 4    // revisions per fetch
 )
 
-// Durable calls fn for every revision in the log, old and new, until ctx ends. The
-// position called name is kept by the broker and shared by all members that use it.
-// Revisions come in order, and as many at once as are there; after a crash or when
-// another member takes over some come again, and then an earlier revision may come
-// after a later one. An error of fn is waited out: the same revisions come until it
-// succeeds, however long it takes.
+// Durable calls fn for every revision in the log, old and new, until ctx ends. The broker stores the position of
+// the durable consumer called name, which all nodes that use the name share. Revisions arrive in order, in batches
+// of those available. After a crash, or when another node takes over, some are redelivered, and an earlier
+// revision may then follow a later one. If fn returns an error, it is retried with the same revisions until it
+// succeeds, without a time limit.
 func (q *Queue) Durable(ctx context.Context, name string, fn func(context.Context, []Revision) error) error {
 	var consumer jetstream.Consumer
 	bind := func(ctx context.Context) (err error) {
@@ -46,9 +45,9 @@ func (q *Queue) Durable(ctx context.Context, name string, fn func(context.Contex
 			}
 			bound = true
 		}
-		err := q.fetchFor(ctx, name, consumer, fn)
+		err := q.fetchAndProcess(ctx, name, consumer, fn)
 		if err != nil && ctx.Err() == nil {
-			q.log.Warn("read for a durable consumer: trying again", "consumer", name, "error", err)
+			q.log.Warn("durable consumer fetch failed; retrying", "consumer", name, "error", err)
 			bound = false
 			pause(ctx, idlePoll/4)
 		}
@@ -56,49 +55,51 @@ func (q *Queue) Durable(ctx context.Context, name string, fn func(context.Contex
 	return nil
 }
 
-// fetchFor waits a while for messages and gives their revisions to fn. All that were
-// received and are not answered yet are kept from being given to another member.
-func (q *Queue) fetchFor(ctx context.Context, name string, consumer jetstream.Consumer, fn func(context.Context, []Revision) error) error {
-	wait, cancel := context.WithTimeout(ctx, idlePoll)
+// fetchAndProcess fetches one batch of messages for the durable consumer called name, waiting at most idlePoll,
+// and passes their revisions to fn. It marks unacknowledged messages as in progress, so that they are not
+// redelivered to another node.
+func (q *Queue) fetchAndProcess(ctx context.Context, name string, consumer jetstream.Consumer, fn func(context.Context, []Revision) error) error {
+	fetchCtx, cancel := context.WithTimeout(ctx, idlePoll)
 	defer cancel()
-	got, err := consumer.Fetch(durableBatch, jetstream.FetchContext(wait))
+	batch, err := consumer.Fetch(durableBatch, jetstream.FetchContext(fetchCtx))
 	if err != nil {
 		return err
 	}
-	in := &received{more: make(chan struct{}, 1)}
-	beat, stop := context.WithCancel(ctx)
-	var tending sync.WaitGroup
-	defer tending.Wait()
+	buffer := &fetchBuffer{more: make(chan struct{}, 1)}
+	heartbeatCtx, stop := context.WithCancel(ctx)
+	var wg sync.WaitGroup
+	defer wg.Wait()
 	defer stop()
-	tending.Go(func() {
-		defer close(in.more)
-		for m := range got.Messages() {
-			in.add(m)
+	wg.Go(func() {
+		defer close(buffer.more)
+		for m := range batch.Messages() {
+			buffer.add(m)
 		}
 	})
-	tending.Go(func() {
-		for pause(beat, durableAckWait/3) {
-			q.answer(name, "tell that work is in progress", in.unanswered(), jetstream.Msg.InProgress)
+	wg.Go(func() {
+		for pause(heartbeatCtx, durableAckWait/3) {
+			q.sendAcks(name, "mark as in progress", buffer.unacknowledged(), jetstream.Msg.InProgress)
 		}
 	})
-	for range in.more {
-		q.take(ctx, name, in.next(), fn)
+	for range buffer.more {
+		q.processBatch(ctx, name, buffer.next(), fn)
 	}
-	if err := got.Error(); err != nil && !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, nats.ErrTimeout) {
+	if err := batch.Error(); err != nil && !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, nats.ErrTimeout) {
 		return err
 	}
 	return nil
 }
 
-// received is what a fetch has brought so far.
-type received struct {
-	mu   sync.Mutex
-	msgs []jetstream.Msg
-	now  int           // from here on they wait for their turn; those before are being answered
-	more chan struct{} // something waits; closed when nothing comes any more
+// fetchBuffer holds the messages that a fetch has delivered and that are not yet acknowledged.
+type fetchBuffer struct {
+	mu           sync.Mutex
+	msgs         []jetstream.Msg
+	firstWaiting int           // index of the first waiting message; those before it are being processed
+	more         chan struct{} // signals waiting messages; closed when the fetch ends
 }
 
-func (r *received) add(m jetstream.Msg) {
+// add appends a fetched message and signals r.more without blocking.
+func (r *fetchBuffer) add(m jetstream.Msg) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.msgs = append(r.msgs, m)
@@ -108,23 +109,26 @@ func (r *received) add(m jetstream.Msg) {
 	}
 }
 
-// next gives all that waits. What it gave before has been answered.
-func (r *received) next() []jetstream.Msg {
+// next returns all waiting messages. The messages that it returned before must have been acknowledged; they are
+// dropped.
+func (r *fetchBuffer) next() []jetstream.Msg {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.msgs = r.msgs[r.now:]
-	r.now = len(r.msgs)
+	r.msgs = r.msgs[r.firstWaiting:]
+	r.firstWaiting = len(r.msgs)
 	return slices.Clone(r.msgs)
 }
 
-func (r *received) unanswered() []jetstream.Msg {
+// unacknowledged returns the messages that are being processed or are waiting.
+func (r *fetchBuffer) unacknowledged() []jetstream.Msg {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clone(r.msgs)
 }
 
-// take repeats fn for some messages until it succeeds or ctx ends.
-func (q *Queue) take(ctx context.Context, name string, batch []jetstream.Msg, fn func(context.Context, []Revision) error) {
+// processBatch passes the revisions in batch to fn, retrying with backoff until fn succeeds, and then acknowledges
+// the messages. If ctx ends first, it returns them to the broker. name is the consumer's name, for logging.
+func (q *Queue) processBatch(ctx context.Context, name string, batch []jetstream.Msg, fn func(context.Context, []Revision) error) {
 	batch, revs := q.decode(name, batch)
 	if len(revs) == 0 {
 		return
@@ -132,19 +136,19 @@ func (q *Queue) take(ctx context.Context, name string, batch []jetstream.Msg, fn
 	for wait := 100 * time.Millisecond; ctx.Err() == nil; wait = min(2*wait, 3*time.Second) {
 		err := fn(ctx, revs)
 		if err == nil {
-			q.answer(name, "acknowledge: it comes again", batch, jetstream.Msg.Ack)
+			q.sendAcks(name, "acknowledge; the message will be redelivered", batch, jetstream.Msg.Ack)
 			return
 		}
 		if ctx.Err() == nil {
-			q.log.Warn("durable consumer failed: trying again", "consumer", name, "seq", revs[0].Seq, "revisions", len(revs), "wait", wait, "error", err)
+			q.log.Warn("durable consumer failed; retrying", "consumer", name, "seq", revs[0].Seq, "revisions", len(revs), "wait", wait, "error", err)
 		}
 		pause(ctx, wait)
 	}
-	q.answer(name, "give back", batch, jetstream.Msg.Nak)
+	q.sendAcks(name, "negative acknowledgement", batch, jetstream.Msg.Nak)
 }
 
-// decode reads the revisions of messages, and gives both without those that cannot be
-// read, which are passed over.
+// decode returns the messages in batch that contain a valid document revision, and those revisions. It logs and
+// skips the others. name is the consumer's name, for logging.
 func (q *Queue) decode(name string, batch []jetstream.Msg) (readable []jetstream.Msg, revs []Revision) {
 	for _, m := range batch {
 		meta, err := m.Metadata()
@@ -154,8 +158,8 @@ func (q *Queue) decode(name string, batch []jetstream.Msg) (readable []jetstream
 		}
 		rec, err := entry{seq: meta.Sequence.Stream, body: m.Data()}.record()
 		if err != nil {
-			q.log.Error("a revision cannot be read and is passed over", "consumer", name, "error", err)
-			q.answer(name, "pass over a revision", []jetstream.Msg{m}, jetstream.Msg.Term)
+			q.log.Error("skipping unreadable revision", "consumer", name, "error", err)
+			q.sendAcks(name, "skip revision", []jetstream.Msg{m}, jetstream.Msg.Term)
 			continue
 		}
 		readable, revs = append(readable, m), append(revs, Revision{meta.Sequence.Stream, rec})
@@ -163,11 +167,12 @@ func (q *Queue) decode(name string, batch []jetstream.Msg) (readable []jetstream
 	return readable, revs
 }
 
-// answer answers messages. An answer that gets lost means that they come again.
-func (q *Queue) answer(name, what string, batch []jetstream.Msg, say func(jetstream.Msg) error) {
+// sendAcks calls ack, such as Ack or Nak, for each message in batch. A failure is logged with the consumer's name
+// and the operation; the broker then redelivers the messages.
+func (q *Queue) sendAcks(name, operation string, batch []jetstream.Msg, ack func(jetstream.Msg) error) {
 	for _, m := range batch {
-		if err := say(m); err != nil && !errors.Is(err, jetstream.ErrMsgAlreadyAckd) {
-			q.log.Warn("the broker could not be told", "what", what, "consumer", name, "error", err)
+		if err := ack(m); err != nil && !errors.Is(err, jetstream.ErrMsgAlreadyAckd) {
+			q.log.Warn("cannot send acknowledgement to broker", "what", operation, "consumer", name, "error", err)
 			return // the connection is closed: the others fail, too
 		}
 	}

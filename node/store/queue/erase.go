@@ -10,9 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Erase removes all revisions of a document before sequence seq from the log and
-// overwrites their bytes: what they hold is to be forgotten. It leaves gaps, which
-// Gaps counts. It may be repeated.
+// Erase removes all revisions of a document before the sequence number seq from the log and overwrites their bytes
+// on disk. It leaves gaps in the sequence, which Gaps counts. It is idempotent.
 func (q *Queue) Erase(ctx context.Context, id doc.ID, seq uint64) error {
 	_, err := q.deleteBefore(ctx, id, seq, func(s jetstream.Stream, e entry) (bool, error) { return true, s.SecureDeleteMsg(ctx, e.seq) })
 	if err != nil {
@@ -56,8 +55,8 @@ func (q *Queue) deleteBefore(ctx context.Context, id doc.ID, seq uint64, del fun
 			return deleted, err
 		}
 		if err == nil {
-			var gone bool
-			if gone, err = del(s, e); gone {
+			var didDelete bool
+			if didDelete, err = del(s, e); didDelete {
 				deleted++
 			}
 		}

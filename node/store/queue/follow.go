@@ -73,7 +73,7 @@ func (q *Queue) FollowBatches(ctx context.Context, from uint64, fn func([]Revisi
 		case errors.Is(err, ErrCut):
 			return err
 		case err != nil && ctx.Err() == nil:
-			q.log.Warn("follow the log: trying again", "from", from, "error", err)
+			q.log.Warn("following the log failed; retrying", "from", from, "error", err)
 		case len(read) > 0:
 			continue // until nothing is left
 		}
@@ -118,7 +118,7 @@ func (q *Queue) readOn(ctx context.Context, from uint64) ([]entry, error) {
 		missing, err := q.between(ctx, from, e.seq)
 		whole = append(whole, missing...)
 		if errors.Is(err, errNone) { // it is less far than this copy: a leader of yesterday
-			err = unavailable(errors.New("the leader of the log lags behind a copy"))
+			err = unavailable(errors.New("the leader of the log lags behind a replica"))
 		}
 		if err != nil || len(missing) == readBatch {
 			return whole, err

@@ -23,7 +23,7 @@ type HandedOut struct {
 func (q *Queue) HandedOut(ctx context.Context) ([]HandedOut, error) {
 	s, err := q.js.Stream(ctx, logStream)
 	if err != nil {
-		return nil, fmt.Errorf("handed out: %w", unavailable(err))
+		return nil, fmt.Errorf("list jobs in progress: %w", unavailable(err))
 	}
 	var out []HandedOut
 	consumers := s.ListConsumers(ctx)
@@ -36,16 +36,16 @@ func (q *Queue) HandedOut(ctx context.Context) ([]HandedOut, error) {
 			continue
 		}
 		if err != nil {
-			return nil, fmt.Errorf("handed out: %w", err)
+			return nil, fmt.Errorf("list jobs in progress: %w", err)
 		}
 		rec, err := e.record()
 		if err != nil {
-			return nil, fmt.Errorf("handed out: %w", err)
+			return nil, fmt.Errorf("list jobs in progress: %w", err)
 		}
 		out = append(out, HandedOut{Consumer: info.Name, Seq: e.seq, ID: rec.ID, Work: strings.HasPrefix(info.Name, workerName(""))})
 	}
 	if err := consumers.Err(); err != nil {
-		return nil, fmt.Errorf("handed out: %w", unavailable(err))
+		return nil, fmt.Errorf("list jobs in progress: %w", unavailable(err))
 	}
 	return out, nil
 }

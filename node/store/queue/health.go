@@ -23,11 +23,11 @@ func (q *Queue) Healthy(ctx context.Context) error {
 	m.Header.Set(jetstream.ExpectedLastSeqHeader, "9223372036854775807")
 	var refused *apiError
 	if _, err := q.publish(ctx, m); !errors.As(err, &refused) {
-		return fmt.Errorf("ask the log: %w", unavailable(errors.Join(err, errNotRefused)))
+		return fmt.Errorf("probe the log: %w", unavailable(errors.Join(err, errNotRefused)))
 	}
 	s, err := q.state(ctx)
 	if err != nil {
-		return fmt.Errorf("ask the log: %w", err)
+		return fmt.Errorf("probe the log: %w", err)
 	}
 	// The only copy, here, refuses what it should and does not store what it should.
 	// One of several would have stepped down, and one elsewhere is another's concern.
@@ -45,7 +45,7 @@ func (q *Queue) Healthy(ctx context.Context) error {
 
 // ErrRestart says that this member's broker must be restarted: it leads the only copy
 // of the log, and that stores nothing any more.
-var ErrRestart error = &doc.Error{Code: doc.Unavailable, Message: "the document log did not answer the last append: restart the broker"}
+var ErrRestart error = &doc.Error{Code: doc.Unavailable, Message: "the document log did not acknowledge the last append: restart the broker"}
 
 var errNotRefused = errors.New("the probe was not refused")
 

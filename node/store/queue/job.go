@@ -18,7 +18,7 @@ func (w *worker) deliver(ctx context.Context, m *nats.Msg, free func()) {
 	job, id, err := w.job(ctx, m)
 	switch {
 	case err != nil:
-		w.q.log.Warn("look at work: it comes again", "document", id, "error", err)
+		w.q.log.Warn("loading job failed; it will be redelivered", "document", id, "error", err)
 		w.requeue(ctx, m, id, w.cfg.AckWait)
 		return
 	case job == nil: // stale: a later revision made it pointless
@@ -123,7 +123,7 @@ func (w *worker) run(ctx context.Context, m *nats.Msg, job Job) error {
 	w.jobs.Go(func() {
 		for pause(beat, w.cfg.AckWait/3) {
 			if err := m.InProgress(); err != nil {
-				w.q.log.Warn("tell that work is in progress", "document", job.Record.ID, "error", err)
+				w.q.log.Warn("reporting job progress failed", "document", job.Record.ID, "error", err)
 			}
 		}
 	})
@@ -155,7 +155,7 @@ func (w *worker) answer(ctx context.Context, m *nats.Msg, job Job, err error) {
 	case errors.As(err, &nap):
 		w.requeue(ctx, m, id, nap.d)
 	case errors.As(err, &off):
-		w.q.log.Warn("work is cancelled", "document", id, "attempt", job.Attempt, "error", off.err)
+		w.q.log.Warn("job cancelled", "document", id, "attempt", job.Attempt, "error", off.err)
 		w.settle(m.Ack(), id)
 	case ctx.Err() != nil:
 		w.requeue(ctx, m, id, 0)
@@ -163,7 +163,7 @@ func (w *worker) answer(ctx context.Context, m *nats.Msg, job Job, err error) {
 		// Also after the last attempt: a document must not be left without a state
 		// that says why, and to append that is what failed then.
 		wait := w.cfg.Backoff(job.Attempt)
-		w.q.log.Warn("work failed: it comes again", "document", id, "attempt", job.Attempt, "wait", wait, "error", err)
+		w.q.log.Warn("job failed; retrying", "document", id, "attempt", job.Attempt, "wait", wait, "error", err)
 		w.later(m, id, wait)
 	}
 }
@@ -182,6 +182,6 @@ func (w *worker) later(m *nats.Msg, id doc.ID, d time.Duration) {
 
 func (w *worker) settle(err error, id doc.ID) {
 	if err != nil {
-		w.q.log.Warn("answer for work: it comes again", "document", id, "error", err)
+		w.q.log.Warn("acknowledging job failed; it will be redelivered", "document", id, "error", err)
 	}
 }

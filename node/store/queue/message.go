@@ -27,7 +27,7 @@ func (q *Queue) encode(rec doc.Record) (*nats.Msg, error) {
 		return nil, fmt.Errorf("encode record: %w", err)
 	}
 	if len(body) > maxMessage {
-		return nil, doc.Errorf(doc.TooLarge, "the record of document %s has %d bytes, over %d", rec.ID, len(body), maxMessage)
+		return nil, doc.Errorf(doc.TooLarge, "the record of document %s has %d bytes, over the limit of %d", rec.ID, len(body), maxMessage)
 	}
 	m := nats.NewMsg(subjectDocs + "." + q.lane(rec) + "." + string(rec.ID))
 	m.Header.Set(headerRevision, strconv.FormatUint(rec.Revision, 10))

@@ -15,11 +15,11 @@ import (
 
 // ErrStopped is the cause of a handler's cancelled context when the queue stops.
 // A job that ends for it goes back without losing an attempt.
-var ErrStopped = errors.New("the queue stops")
+var ErrStopped = errors.New("the queue is stopping")
 
 // ErrCut says that the log ends before the sequence asked for: it was cut or
 // replaced, and what was derived from it has to be derived anew.
-var ErrCut = errors.New("the log was cut")
+var ErrCut = errors.New("the log was truncated")
 
 type snooze struct{ d time.Duration }
 
@@ -54,7 +54,7 @@ func unavailable(err error) error {
 	if err == nil || errors.As(err, &coded) {
 		return err
 	}
-	return &doc.Error{Code: doc.Unavailable, Message: "the document log does not answer; try again", Err: err}
+	return &doc.Error{Code: doc.Unavailable, Message: "the document log is not responding; try again", Err: err}
 }
 
 // apiError is an error in an answer of the broker.
@@ -82,7 +82,7 @@ func (e *apiError) coded() error {
 	case jetstream.JSErrCodeStreamWrongLastSequence, jetstream.JSErrCodeStreamWrongLastSequenceConstant:
 		return e
 	case errInsufficientResources, errAccountResources, errStorageResources, errStoreFailed:
-		return &doc.Error{Code: doc.Full, Message: "no room left in the document log", Err: e}
+		return &doc.Error{Code: doc.Full, Message: "no space left in the document log", Err: e}
 	case jetstream.JSErrCodeStreamMessageExceedsMaximum:
 		return &doc.Error{Code: doc.TooLarge, Message: "the document's record is too large for the log", Err: e}
 	}

@@ -133,7 +133,7 @@ func connect(b Broker, user, password, name string, log *slog.Logger) (*nats.Con
 		nats.RetryOnFailedConnect(true), nats.IgnoreAuthErrorAbort(),
 		nats.SyncQueueLen(askedAtOnce),
 		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) {
-			log.Warn("broker connection", "error", err)
+			log.Warn("broker connection error", "error", err)
 		}))
 }
 

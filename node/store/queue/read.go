@@ -155,7 +155,7 @@ func (q *Queue) Revisions(ctx context.Context, id doc.ID, fn func(seq uint64, re
 }
 
 // errStale says that a leader that is none any more has answered.
-var errStale = errors.New("the log changes hands")
+var errStale = errors.New("the log's leader is changing")
 
 // find gives the sequence of a revision that was refused, if the log holds the same
 // bytes, or a Conflict. The leader refuses a revision also because of another that
@@ -173,7 +173,7 @@ func (q *Queue) find(ctx context.Context, id doc.ID, revision uint64, body []byt
 		case found.seq > 0 && bytes.Equal(found.body, body):
 			return found.seq, nil
 		case found.seq > 0:
-			return 0, doc.Errorf(doc.Conflict, "document %s has another revision %d: look again and repeat", id, revision)
+			return 0, doc.Errorf(doc.Conflict, "document %s already has a different revision %d: reload and try again", id, revision)
 		case len(before) > 0 && before[len(before)-1] == revision-1 || len(before) == 0 && revision == 1:
 			if !refused {
 				return 0, errAgain
@@ -188,7 +188,7 @@ func (q *Queue) find(ctx context.Context, id doc.ID, revision uint64, body []byt
 			}
 		}
 		if !pause(ctx, findAgain) {
-			return 0, unavailable(fmt.Errorf("revision %d of document %s is neither in the log nor refused for good: %w", revision, id, context.Cause(ctx)))
+			return 0, unavailable(fmt.Errorf("revision %d of document %s is neither in the log nor definitively rejected: %w", revision, id, context.Cause(ctx)))
 		}
 	}
 }
@@ -245,7 +245,7 @@ func (q *Queue) askState(ctx context.Context, request any) (streamAnswer, error)
 		}
 	}
 	if s.Cluster.Leader == "" || alive <= copies/2 {
-		return s, unavailable(fmt.Errorf("the log has no majority: %d of %d copies are alive", alive, copies))
+		return s, unavailable(fmt.Errorf("the log has no majority: %d of %d replicas are alive", alive, copies))
 	}
 	return s, nil
 }
@@ -277,7 +277,7 @@ func (q *Queue) Gaps(ctx context.Context) (uint64, error) {
 func (q *Queue) Gone(ctx context.Context) (uint64, error) {
 	s, err := q.state(ctx)
 	if err != nil {
-		return 0, fmt.Errorf("what is gone from the log: %w", err)
+		return 0, fmt.Errorf("count messages removed from the log: %w", err)
 	}
 	return s.State.Last - min(s.State.Messages, s.State.Last), nil
 }

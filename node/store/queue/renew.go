@@ -88,19 +88,19 @@ func (q *Queue) recreateLeaderlessConsumers(ctx context.Context) error {
 			return ask(ctx, q.nc, "$JS.API.CONSUMER.LIST."+logStream, struct{}{}, &list)
 		})
 		if err != nil {
-			return fmt.Errorf("list readers: %w", err)
+			return fmt.Errorf("list consumers: %w", err)
 		}
 		if lost = list.Missing; len(lost) == 0 {
 			break
 		}
 	}
 	for _, name := range lost {
-		q.log.Warn("the position of a reader that nobody leads is given up", "reader", name)
+		q.log.Warn("deleting leaderless consumer", "reader", name)
 		try, cancel := context.WithTimeout(ctx, time.Second)
 		err := q.js.DeleteConsumer(try, logStream, name) // there may be no node left to respond
 		cancel()
 		if err != nil && try.Err() == nil && !errors.Is(err, jetstream.ErrConsumerNotFound) {
-			return fmt.Errorf("give up the position of %s: %w", name, err)
+			return fmt.Errorf("delete consumer %s: %w", name, err)
 		}
 	}
 	return repeat(ctx, 4*q.cfg.Timeout, q.makeConsumers)
@@ -117,7 +117,7 @@ func (q *Queue) recreateStream(ctx context.Context, cfg jetstream.StreamConfig) 
 			return nil
 		}
 		if !errors.Is(err, jetstream.ErrStreamNotFound) {
-			q.log.Warn("a stream that nobody leads is given up", "stream", cfg.Name, "error", err)
+			q.log.Warn("deleting leaderless stream", "stream", cfg.Name, "error", err)
 			try, cancel := context.WithTimeout(ctx, time.Second)
 			err := q.js.DeleteStream(try, cfg.Name) // there may be no node left to respond
 			cancel()
@@ -143,7 +143,7 @@ func (q *Queue) checkMetaLeader(ctx context.Context) error {
 const leaderProbeAttempts = 3
 
 // streamHasLeader reports whether a stream has a leader.
-func (q *Queue) streamHasLeader(ctx context.Context, stream string) (yes bool, err error) {
+func (q *Queue) streamHasLeader(ctx context.Context, stream string) (hasLeader bool, err error) {
 	for range leaderProbeAttempts {
 		try, cancel := context.WithTimeout(ctx, answerWait)
 		var s jetstream.Stream
@@ -203,7 +203,7 @@ func ReadAside(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record
 	user, password := b.Credentials()
 	nc, err := connect(b, user, password, "aside", slog.New(slog.DiscardHandler))
 	if err != nil {
-		return fmt.Errorf("read the log put aside: %w", unavailable(err))
+		return fmt.Errorf("read the old log: %w", unavailable(err))
 	}
 	defer nc.Close()
 	q := &Queue{cfg: Config{Timeout: defaultWait}, nc: nc}
@@ -214,7 +214,7 @@ func ReadAside(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record
 		return nil // this node had no replica
 	}
 	if err != nil {
-		return fmt.Errorf("read the log put aside: %w", unavailable(err))
+		return fmt.Errorf("read the old log: %w", unavailable(err))
 	}
 	for from := uint64(1); ; {
 		read, err := q.read(ctx, from)
@@ -229,7 +229,7 @@ func ReadAside(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record
 			from = e.seq + 1
 		}
 		if err != nil {
-			return fmt.Errorf("read the log put aside: %w", err)
+			return fmt.Errorf("read the old log: %w", err)
 		}
 		if len(read) == 0 {
 			return nil

@@ -18,13 +18,13 @@ func (q *Queue) Reoffer(ctx context.Context, ids []doc.ID) (again []doc.ID, err 
 	// Where the consumers are is asked first: what is answered was settled before.
 	answered, err := q.answered(ctx)
 	if err != nil {
-		return nil, fmt.Errorf("offer again: %w", unavailable(err))
+		return nil, fmt.Errorf("requeue: %w", unavailable(err))
 	}
 	from := map[string]uint64{} // first message passed over, by consumer
 	for _, id := range ids {
 		lane, seq, err := q.waitsAt(ctx, id)
 		if err != nil {
-			return nil, fmt.Errorf("offer %s again: %w", id, err)
+			return nil, fmt.Errorf("requeue %s: %w", id, err)
 		}
 		name := workerName(lane)
 		if seq == 0 || answered[name] < seq {
@@ -39,7 +39,7 @@ func (q *Queue) Reoffer(ctx context.Context, ids []doc.ID) (again []doc.ID, err 
 		return nil, nil
 	}
 	if err := q.moveConsumers(ctx, func(info *jetstream.ConsumerInfo) uint64 { return from[info.Name] }); err != nil {
-		return nil, fmt.Errorf("offer again: %w", err)
+		return nil, fmt.Errorf("requeue: %w", err)
 	}
 	return again, nil
 }

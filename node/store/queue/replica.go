@@ -146,7 +146,7 @@ func (c clusterAnswer) moving() string {
 	case c.Desired == nil:
 		return ""
 	case c.Desired.Status == nil:
-		return "being arranged"
+		return "being reconfigured"
 	}
 	return strings.TrimSpace(c.Desired.Status.Description + " " + c.Desired.Status.Err)
 }
@@ -186,7 +186,7 @@ func (a *Admin) Replicas(ctx context.Context) ([]ServerState, error) {
 	err = askAll(wait, a.nc, pingJSZ, request, func(body []byte) bool {
 		var answer serverAnswer
 		if err := json.Unmarshal(body, &answer); err != nil {
-			a.log.Warn("the answer of a broker cannot be read", "error", err)
+			a.log.Warn("cannot decode broker response", "error", err)
 			return false
 		}
 		out = append(out, answer.state())

@@ -67,7 +67,7 @@ func (w *worker) countRequeue(ctx context.Context, id doc.ID, seq uint64) {
 		err = w.saveRequeues(ctx, id, requeueCount{Sequence: seq, Count: saved + unsaved})
 	}
 	if err != nil {
-		w.q.log.Debug("a returned job is counted in memory for now", "document", id, "error", err)
+		w.q.log.Debug("cannot store requeue count; keeping it in memory", "document", id, "error", err)
 		return
 	}
 	w.q.unsaved.add(id, seq, -unsaved)
@@ -86,7 +86,7 @@ func (w *worker) loadRequeues(ctx context.Context, id doc.ID, seq uint64) (int, 
 		return 0, nil
 	}
 	if err != nil {
-		return 0, fmt.Errorf("read returned jobs: %w", err)
+		return 0, fmt.Errorf("read requeue count: %w", err)
 	}
 	var r requeueCount
 	if err := json.Unmarshal(e.body, &r); err != nil || r.Sequence != seq {
@@ -99,7 +99,7 @@ func (w *worker) loadRequeues(ctx context.Context, id doc.ID, seq uint64) (int, 
 func (w *worker) saveRequeues(ctx context.Context, id doc.ID, r requeueCount) error {
 	body, err := json.Marshal(r)
 	if err != nil {
-		return fmt.Errorf("save returned jobs: %w", err)
+		return fmt.Errorf("save requeue count: %w", err)
 	}
 	m := nats.NewMsg(subjectGiven + string(id))
 	m.Data = body

@@ -12,19 +12,18 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Restore brings an archived revision back to a log that lost it, and says
-// whether it had. A log that knows this revision of the document, or a later one,
-// is left as it is. Unlike Append it does not ask for the predecessor, which the
-// archive has and the log may not.
+// Restore appends an archived revision to a log that has lost it, and reports whether it was missing. A log that
+// has this revision of the document, or a later one, is left unchanged. Unlike Append, Restore does not require
+// the previous revision, which the archive has and the log may not.
 //
-// Several members may restore at once.
+// Several nodes may restore concurrently.
 func (q *Queue) Restore(ctx context.Context, rec doc.Record) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Timeout)
 	defer cancel()
 	for {
 		restored, err := q.restore(ctx, rec)
 		if lostRace(err) && pause(ctx, findAgain) {
-			continue // another member was faster: look again
+			continue // another node was faster: check again
 		}
 		if err != nil {
 			return false, fmt.Errorf("restore %s revision %d: %w", rec.ID, rec.Revision, unavailable(err))
@@ -33,12 +32,12 @@ func (q *Queue) Restore(ctx context.Context, rec doc.Record) (bool, error) {
 	}
 }
 
-// RestoreAll is Restore for one revision each of many documents, with few syncs. It says
-// how many the log had lost, and ends at the first that cannot be restored.
+// RestoreAll appends the archived revisions that the log has lost, one each of many documents, with few syncs. It
+// returns the number restored, and stops at the first revision that cannot be restored.
 func (q *Queue) RestoreAll(ctx context.Context, recs []doc.Record) (restored int, err error) {
 	waiting := make([]*pending, len(recs))
 	for i, rec := range recs {
-		if waiting[i], err = q.restoreSoon(ctx, rec); err != nil {
+		if waiting[i], err = q.submitRestore(ctx, rec); err != nil {
 			break
 		}
 	}
@@ -47,19 +46,20 @@ func (q *Queue) RestoreAll(ctx context.Context, recs []doc.Record) (restored int
 			continue
 		}
 		a := <-p.done
-		lacked := a.err == nil
-		if !lacked && err == nil {
-			lacked, err = q.Restore(ctx, recs[i]) // somebody was faster, or the log was away for a moment
+		wasMissing := a.err == nil
+		if !wasMissing && err == nil {
+			wasMissing, err = q.Restore(ctx, recs[i]) // another node was faster, or the log was briefly unavailable
 		}
-		if lacked {
+		if wasMissing {
 			restored++
 		}
 	}
 	return restored, err
 }
 
-// restoreSoon hands a revision to the committer, if the log lacks it.
-func (q *Queue) restoreSoon(ctx context.Context, rec doc.Record) (*pending, error) {
+// submitRestore submits an archived revision for an asynchronous, batched append, and returns the pending write.
+// It returns nil if the log already has this revision or a later one.
+func (q *Queue) submitRestore(ctx context.Context, rec doc.Record) (*pending, error) {
 	last, err := q.last(ctx, rec.ID)
 	if errors.Is(err, errNone) {
 		last, err = entry{}, nil
@@ -75,6 +75,8 @@ func (q *Queue) restoreSoon(ctx context.Context, rec doc.Record) (*pending, erro
 	return p, a.err
 }
 
+// restore makes one attempt to append an archived revision, and reports whether it did. It does nothing if the log
+// already has this revision or a later one.
 func (q *Queue) restore(ctx context.Context, rec doc.Record) (bool, error) {
 	last, err := q.last(ctx, rec.ID)
 	if errors.Is(err, errNone) {
@@ -90,16 +92,16 @@ func (q *Queue) restore(ctx context.Context, rec doc.Record) (bool, error) {
 	return err == nil, err
 }
 
-// Merge brings to the log what a member knows of a document and the log may not: see
-// doc.Merge. It says whether the log lacked something.
-func (q *Queue) Merge(ctx context.Context, known doc.Record) (bool, error) {
+// Merge adds to the log whatever a node's local revision of a document contains and the log lacks; see doc.Merge.
+// It reports whether it appended a revision.
+func (q *Queue) Merge(ctx context.Context, local doc.Record) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Timeout)
 	defer cancel()
 	for {
-		now, seq, err := q.Latest(ctx, known.ID)
-		next, lacks := known, true
+		latest, seq, err := q.Latest(ctx, local.ID)
+		next, lacks := local, true
 		if err == nil {
-			next, lacks = doc.Merge(now, known)
+			next, lacks = doc.Merge(latest, local)
 		} else if doc.CodeOf(err) != doc.NotFound {
 			return false, err
 		}
@@ -108,17 +110,17 @@ func (q *Queue) Merge(ctx context.Context, known doc.Record) (bool, error) {
 		}
 		err = q.appendAfter(ctx, next, seq)
 		if lostRace(err) && pause(ctx, findAgain) {
-			continue // another member was faster: look again
+			continue // another node was faster: check again
 		}
 		if err != nil {
-			return false, fmt.Errorf("merge %s revision %d: %w", known.ID, known.Revision, unavailable(err))
+			return false, fmt.Errorf("merge %s revision %d: %w", local.ID, local.Revision, unavailable(err))
 		}
 		return true, nil
 	}
 }
 
-// appendAfter appends a revision behind the document's message at seq, which must be its
-// last; 0: there is none.
+// appendAfter appends rec to the log on condition that the document's last message has the sequence number seq.
+// Zero means that the document has no message.
 func (q *Queue) appendAfter(ctx context.Context, rec doc.Record, seq uint64) error {
 	m, err := q.encodeJob(rec)
 	if err != nil {
@@ -130,8 +132,8 @@ func (q *Queue) appendAfter(ctx context.Context, rec doc.Record, seq uint64) err
 	return err
 }
 
-// encodeJob is encode for a revision whose predecessors may be lost: of a document that is
-// being read, the queued one was the job, and so this is it.
+// encodeJob encodes a restored revision as a log message. A revision in the processing state gets the subject of a
+// queued job, because the queued revision that was its job may be lost.
 func (q *Queue) encodeJob(rec doc.Record) (*nats.Msg, error) {
 	m, err := q.encode(rec)
 	if err == nil && rec.State == doc.StateReading {

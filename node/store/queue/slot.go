@@ -34,7 +34,7 @@ func (q *Queue) SetSlot(ctx context.Context, n int, value []byte, version uint64
 	m.Header.Set(jetstream.ExpectedLastSubjSeqHeader, strconv.FormatUint(version, 10))
 	_, err := q.publish(ctx, m)
 	if lostRace(err) {
-		return doc.Errorf(doc.Conflict, "slot %d was changed by another member", n)
+		return doc.Errorf(doc.Conflict, "slot %d was changed by another node", n)
 	}
 	if err != nil {
 		return fmt.Errorf("write slot %d: %w", n, err)

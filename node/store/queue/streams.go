@@ -17,7 +17,7 @@ func (q *Queue) makeStreams(ctx context.Context) error {
 	return q.retry(ctx, func(ctx context.Context) error {
 		for _, stream := range []jetstream.StreamConfig{docs, state} {
 			if err := q.ensure(ctx, stream); err != nil {
-				return fmt.Errorf("make stream %s: %w", stream.Name, err)
+				return fmt.Errorf("create stream %s: %w", stream.Name, err)
 			}
 		}
 		s, err := q.js.Stream(ctx, logStream)
@@ -54,7 +54,7 @@ func (q *Queue) update(ctx context.Context, cfg jetstream.StreamConfig) error {
 	_, err := q.js.UpdateStream(ctx, cfg)
 	var refused *jetstream.APIError
 	if errors.As(err, &refused) && refused.ErrorCode == errStorageResources {
-		q.log.Warn("the limits of a stream stay as they are: the broker may store less", "stream", cfg.Name)
+		q.log.Warn("stream limits unchanged: they exceed the broker's storage limit", "stream", cfg.Name)
 		return nil
 	}
 	return err
@@ -94,7 +94,7 @@ func (q *Queue) makeConsumers(ctx context.Context) error {
 			_, err = q.js.CreateConsumer(ctx, logStream, q.workerConsumer(lane, defaultAckWait))
 		}
 		if err != nil {
-			return fmt.Errorf("make consumer %s: %w", workerName(lane), err)
+			return fmt.Errorf("create consumer %s: %w", workerName(lane), err)
 		}
 	}
 	return nil
@@ -127,7 +127,7 @@ func (q *Queue) realignConsumers(ctx context.Context) error {
 			if info.Delivered.Stream <= last && info.AckFloor.Stream <= last {
 				continue
 			}
-			q.log.Warn("the log was cut: a consumer is moved back", "consumer", info.Name, "from", info.Delivered.Stream, "to", last)
+			q.log.Warn("log was truncated; rewinding consumer", "consumer", info.Name, "from", info.Delivered.Stream, "to", last)
 			if _, err := s.ResetConsumerToSequence(ctx, info.Name, last+1); err != nil {
 				return fmt.Errorf("reset consumer %s: %w", info.Name, err)
 			}
@@ -148,7 +148,7 @@ func (q *Queue) Recall(ctx context.Context, from uint64) error {
 		return from
 	})
 	if err != nil {
-		return fmt.Errorf("recall consumers: %w", err)
+		return fmt.Errorf("rewind consumers: %w", err)
 	}
 	return nil
 }
@@ -166,7 +166,7 @@ func (q *Queue) Again(ctx context.Context, named ...string) error {
 		return info.AckFloor.Stream + 1
 	})
 	if err != nil {
-		return fmt.Errorf("begin consumers again: %w", err)
+		return fmt.Errorf("restart consumers: %w", err)
 	}
 	return nil
 }

@@ -166,7 +166,7 @@ func (q *Queue) workerConsumer(lane string, ackWait time.Duration) jetstream.Con
 func (w *worker) bind(ctx context.Context) error {
 	for _, lane := range lanes(w.cfg.Priorities) {
 		if _, err := w.q.js.CreateOrUpdateConsumer(ctx, logStream, w.q.workerConsumer(lane, w.cfg.AckWait)); err != nil {
-			return fmt.Errorf("make consumer %s: %w", workerName(lane), err)
+			return fmt.Errorf("create consumer %s: %w", workerName(lane), err)
 		}
 	}
 	return nil
@@ -189,7 +189,7 @@ func (w *worker) fetch(ctx context.Context) *nats.Msg {
 			return m
 		}
 		if err != nil && ctx.Err() == nil {
-			w.q.log.Warn("fetch work: trying again", "error", err)
+			w.q.log.Warn("fetching job failed; retrying", "error", err)
 			if errors.Is(err, nats.ErrNoResponders) { // nobody leads the consumer, or it is gone
 				if err := w.q.retry(ctx, w.bind); err != nil {
 					return nil // ctx has ended
@@ -257,7 +257,7 @@ func (w *worker) pull(ctx context.Context, lane string) (*nats.Msg, error) {
 				return nil, fmt.Errorf("fetch from %s: %s %s", workerName(lane), status, m.Header.Get("Description"))
 			}
 		case <-late.C:
-			return nil, fmt.Errorf("fetch from %s: no answer", workerName(lane))
+			return nil, fmt.Errorf("fetch from %s: no response", workerName(lane))
 		case <-ctx.Done():
 			return nil, nil
 		}

@@ -43,7 +43,7 @@ func (l *Log) writeCheckpoint() {
 		err = durable.WriteFile(filepath.Join(l.cfg.Dir, checkpointFile), bytes.NewReader(raw))
 	}
 	if err != nil {
-		l.log.Warn("the next start compares all documents", "error", err)
+		l.log.Warn("cannot write shutdown checkpoint; the next start will compare all documents", "error", err)
 	}
 }
 

@@ -51,10 +51,10 @@ func (l *Log) watchClock(ctx context.Context) {
 	l.clock.back.Store(false)
 	if err := q.Again(ctx); err != nil {
 		l.clock.back.Store(true)
-		l.log.Warn("the clock was put back: cannot redeliver the jobs under way; retrying", "error", err)
+		l.log.Warn("clock moved backwards; redelivering jobs in progress failed; retrying", "error", err)
 		background.Pause(ctx, time.Second)
 		return
 	}
 	l.scheduleFullComparison()
-	l.log.Warn("the clock was put back: redelivered the jobs under way")
+	l.log.Warn("clock moved backwards; redelivered jobs in progress")
 }

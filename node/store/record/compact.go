@@ -50,16 +50,16 @@ func (l *Log) compactOnce(ctx context.Context) {
 	}
 }
 
-// compactBatch compacts the next revisions of the log, up to the first that is newer than before, and returns how
-// many it scanned.
-func (l *Log) compactBatch(ctx context.Context, q *queue.Queue, before time.Time) (looked int, err error) {
+// compactBatch drops superseded revisions from the next part of the document log, up to the first revision that is
+// newer than cutoff. It returns the number of revisions scanned.
+func (l *Log) compactBatch(ctx context.Context, q *queue.Queue, cutoff time.Time) (scanned int, err error) {
 	l.erasing.Lock() // serialises changes to the mark
 	defer l.erasing.Unlock()
 	m, err := l.readMark()
 	if err != nil {
 		return 0, err
 	}
-	now, err := currentMark(ctx, q)
+	current, err := currentMark(ctx, q)
 	if err != nil {
 		return 0, err
 	}
@@ -67,17 +67,17 @@ func (l *Log) compactBatch(ctx context.Context, q *queue.Queue, before time.Time
 	if err != nil {
 		return 0, err
 	}
-	if m.ID != now.ID || m.Gaps != now.Gaps && !m.Dropping.accountsFor(gone) {
+	if m.ID != current.ID || m.Gaps != current.Gaps && !m.Dropping.accountsFor(gone) {
 		return 0, nil // damaged: the next start repairs it
 	}
 	revs, err := q.Read(ctx, m.Looked+1)
 	if err != nil {
 		return 0, err
 	}
-	now.Looked, now.Dropping = m.Looked, &pendingCompaction{Gone: gone}
-	var last []Revision
+	current.Looked, current.Dropping = m.Looked, &pendingCompaction{Gone: gone}
+	var latest []Revision
 	for _, r := range revs {
-		if r.Record.UpdatedAt.After(before) {
+		if r.Record.UpdatedAt.After(cutoff) {
 			break
 		}
 		if l.isCompactable(r.Record) {
@@ -85,39 +85,40 @@ func (l *Log) compactBatch(ctx context.Context, q *queue.Queue, before time.Time
 			if err != nil {
 				return 0, err
 			}
-			if !copied && r.Record.UpdatedAt.After(before.Add(-compactSinkTimeout)) {
+			if !copied && r.Record.UpdatedAt.After(cutoff.Add(-compactSinkTimeout)) {
 				break
 			}
 			if copied {
-				last = append(last, r)
-				now.Dropping.Most += r.Record.Revision - 1
+				latest = append(latest, r)
+				current.Dropping.Most += r.Record.Revision - 1
 			}
 		}
-		looked++
+		scanned++
 	}
-	if looked == 0 {
+	if scanned == 0 {
 		return 0, nil
 	}
-	if len(last) > 0 {
-		if m, err = l.dropSuperseded(ctx, q, now, last); err != nil {
+	if len(latest) > 0 {
+		if m, err = l.dropSuperseded(ctx, q, current, latest); err != nil {
 			return 0, err
 		}
 	}
-	m.Looked = revs[looked-1].Seq
-	return looked, l.saveMark(m)
+	m.Looked = revs[scanned-1].Seq
+	return scanned, l.saveMark(m)
 }
 
 // isCompactable reports whether r is the latest revision of a settled document that is not erased and has earlier
 // revisions.
 func (l *Log) isCompactable(r doc.Record) bool {
-	now, known := l.index().Get(r.ID)
-	return known && r.Revision > 1 && r.Revision == now.Revision && now.State.Settled() && now.State != doc.StateErased
+	latest, known := l.index().Get(r.ID)
+	return known && r.Revision > 1 && r.Revision == latest.Revision && latest.State.Settled() && latest.State != doc.StateErased
 }
 
-// allSinksHave reports whether every enabled sink is up to date with the document whose latest revision is r.
+// allSinksHave reports whether every enabled sink (the archive or an external database) is up to date with the
+// document whose latest revision is r.
 func (l *Log) allSinksHave(ctx context.Context, r doc.Record) (bool, error) {
 	for _, f := range l.feeds {
-		_, done, on := f.on(ctx)
+		_, done, on := f.sinkEnabled(ctx)
 		done()
 		if !on {
 			continue
@@ -133,27 +134,27 @@ func (l *Log) allSinksHave(ctx context.Context, r doc.Record) (bool, error) {
 	return true, nil
 }
 
-// dropSuperseded removes from the log the revisions that precede those in last, and returns the updated mark. It
-// first saves m, which records how many messages may be removed, so that a crash midway is not mistaken for
-// damage, nor concurrent damage for compaction.
-func (l *Log) dropSuperseded(ctx context.Context, q *queue.Queue, m logMark, last []Revision) (logMark, error) {
+// dropSuperseded removes from the log the revisions that precede those in latest, and returns the updated log
+// marker. It first saves m, which records how many messages may be removed, so that a crash midway is not mistaken
+// for damage, nor concurrent damage for compaction.
+func (l *Log) dropSuperseded(ctx context.Context, q *queue.Queue, m logMark, latest []Revision) (logMark, error) {
 	if err := l.saveMark(m); err != nil {
 		return m, err
 	}
-	gone := m.Dropping.Gone
-	for _, r := range last {
+	expected := m.Dropping.Gone
+	for _, r := range latest {
 		n, err := q.Drop(ctx, r.Record.ID, r.Seq)
 		if err != nil {
 			return m, err
 		}
-		gone += uint64(n)
+		expected += uint64(n)
 	}
-	now, err := q.Gone(ctx)
+	actual, err := q.Gone(ctx)
 	if err != nil {
 		return m, err
 	}
 	m.Dropping = nil
-	if now == gone {
+	if actual == expected {
 		if m.Gaps, err = q.Gaps(ctx); err != nil {
 			return m, err
 		}

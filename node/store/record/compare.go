@@ -33,20 +33,20 @@ func (l *Log) scheduleFullComparison() {
 // compareLoop compares index and sink until ctx is done: in full when an inconsistency is suspected, and otherwise
 // one ID prefix per comparePeriod.
 func (f *feed) compareLoop(ctx context.Context) {
-	last, failed, parts := time.Now(), false, 0
+	last, failed, round := time.Now(), false, 0
 	for background.Pause(ctx, comparePause) {
 		if !f.l.indexComplete() || !f.needsComparison.Load() && time.Since(last) < comparePeriod || !f.shouldCompare(ctx) {
 			continue
 		}
-		part := ""
+		idPrefix := ""
 		if !f.needsComparison.Swap(false) {
-			part = idPrefixes[parts%len(idPrefixes):][:1]
-			parts++
+			idPrefix = idPrefixes[round%len(idPrefixes):][:1]
+			round++
 		}
-		if err := f.reconcile(ctx, part); err != nil {
+		if err := f.reconcile(ctx, idPrefix); err != nil {
 			f.needsComparison.Store(true)
 			if !failed && ctx.Err() == nil { // log once: it keeps failing while a node is unreachable
-				f.l.log.Warn("cannot compare the index with what was copied; retrying", "to", f.sink.Name(), "error", err)
+				f.l.log.Warn("cannot compare index with sink; retrying", "to", f.sink.Name(), "error", err)
 			}
 			failed = true
 			continue
@@ -56,74 +56,74 @@ func (f *feed) compareLoop(ctx context.Context) {
 }
 
 // reconcile finds the documents for which the index is behind the archive or the sink lacks revisions, and repairs
-// them. A recent append can look like a difference, so each document is rechecked. Only IDs that begin with part
-// are compared.
-func (f *feed) reconcile(ctx context.Context, part string) error {
-	stale, lacking, err := f.findDifferences(ctx, part)
+// them. A recent append can look like a difference, so each document is rechecked. Only IDs that begin with
+// idPrefix are compared.
+func (f *feed) reconcile(ctx context.Context, idPrefix string) error {
+	stale, lacking, err := f.findDifferences(ctx, idPrefix)
 	if err != nil {
 		return err
 	}
-	var failed []error // one unreadable document must not block the others
+	var errs []error // one unreadable document must not block the others
 	if len(stale) > 0 && f == f.l.archiveFeed {
-		failed = append(failed, f.l.repairStaleIndex(ctx, stale))
+		errs = append(errs, f.l.repairStaleIndex(ctx, stale))
 	}
 	for _, id := range lacking {
 		err := f.backfill(ctx, id)
-		failed = append(failed, err)
+		errs = append(errs, err)
 		if errors.Is(err, ErrAway) {
 			break
 		}
 	}
-	return errors.Join(failed...)
+	return errors.Join(errs...)
 }
 
-// findDifferences walks index and sink together in ID order. It returns the documents for which the index is
-// behind the sink, and those for which the sink lacks revisions.
-func (f *feed) findDifferences(ctx context.Context, part string) (stale, lacking []doc.ID, err error) {
-	next := pagedIterator(func(behind doc.ID) ([]doc.Record, error) { return f.l.index().Heads(part, behind, 1000) })
-	now, more, err := next()
+// findDifferences compares the index with the sink for the documents whose ID begins with idPrefix. It returns
+// those for which the index is behind the sink (stale), and those for which the sink lacks revisions (lacking).
+func (f *feed) findDifferences(ctx context.Context, idPrefix string) (stale, lacking []doc.ID, err error) {
+	next := pagedIterator(func(after doc.ID) ([]doc.Record, error) { return f.l.index().Heads(idPrefix, after, 1000) })
+	indexed, more, err := next()
 	if err != nil {
 		return nil, nil, err
 	}
-	step := func() (err error) { now, more, err = next(); return err }
-	err = f.sink.Each(ctx, part, func(h Held) error {
-		for more && now.ID < h.ID {
-			lacking = append(lacking, now.ID)
+	step := func() (err error) { indexed, more, err = next(); return err }
+	err = f.sink.Each(ctx, idPrefix, func(h Held) error {
+		for more && indexed.ID < h.ID {
+			lacking = append(lacking, indexed.ID)
 			if err := step(); err != nil {
 				return err
 			}
 		}
 		switch {
-		case !more || now.ID != h.ID:
+		case !more || indexed.ID != h.ID:
 			stale = append(stale, h.ID)
 			return nil
-		case now.Revision < h.Last:
+		case indexed.Revision < h.Last:
 			stale = append(stale, h.ID)
-		case h.lacks(now):
+		case h.lacks(indexed):
 			lacking = append(lacking, h.ID)
 		}
 		return step()
 	})
 	for err == nil && more {
-		lacking = append(lacking, now.ID)
+		lacking = append(lacking, indexed.ID)
 		err = step()
 	}
 	return stale, lacking, err
 }
 
 // pagedIterator returns an iterator over the records that page fetches. page returns the next records after an ID.
-func pagedIterator(page func(behind doc.ID) ([]doc.Record, error)) func() (doc.Record, bool, error) {
-	var some []doc.Record
+func pagedIterator(page func(after doc.ID) ([]doc.Record, error)) func() (doc.Record, bool, error) {
+	var buffered []doc.Record
 	var last doc.ID
 	return func() (doc.Record, bool, error) {
-		if len(some) == 0 {
+		if len(buffered) == 0 {
 			var err error
-			if some, err = page(last); err != nil || len(some) == 0 {
+			if buffered, err = page(last); err != nil || len(buffered) == 0 {
 				return doc.Record{}, false, err
 			}
 		}
-		r := some[0]
-		some, last = some[1:], r.ID
+		r := buffered[0]
+		buffered, last = buffered[1:], r.ID
 		return r, true, nil
 	}
 }
@@ -141,11 +141,11 @@ func (l *Log) repairStaleIndex(ctx context.Context, stale []doc.ID) error {
 	if err := l.Wait(ctx, last); err != nil {
 		return err
 	}
-	var failed []error
+	var errs []error
 	for _, id := range stale {
-		failed = append(failed, l.reindexFromArchive(ctx, q, id))
+		errs = append(errs, l.reindexFromArchive(ctx, q, id))
 	}
-	return errors.Join(failed...)
+	return errors.Join(errs...)
 }
 
 // reindexFromArchive restores a document's latest archived revision to the log, if the log has lost it, and then
@@ -164,16 +164,16 @@ func (l *Log) reindexFromArchive(ctx context.Context, q *queue.Queue, id doc.ID)
 	if err != nil {
 		return err
 	}
-	now, _, err := q.Latest(ctx, id) // the archive may lag slightly behind the log
+	latest, _, err := q.Latest(ctx, id) // the archive may lag slightly behind the log
 	if err != nil {
 		return err
 	}
-	l.log.Warn("the index missed a revision that is archived; taken from there", "document", id,
-		"archived", last.Revision, "index", before.Revision, "log", now.Revision, "restored", restored)
-	if err := l.index().Amend(now); err != nil {
+	l.log.Warn("index missed an archived revision; restored from the archive", "document", id,
+		"archived", last.Revision, "index", before.Revision, "log", latest.Revision, "restored", restored)
+	if err := l.index().Amend(latest); err != nil {
 		return err
 	}
-	l.notifyChange(before, now)
+	l.notifyChange(before, latest)
 	return nil
 }
 

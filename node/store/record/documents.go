@@ -12,7 +12,7 @@ import (
 )
 
 // errRebuilding is returned while the index is being rebuilt and is still incomplete.
-var errRebuilding = doc.Errorf(doc.Unavailable, "this member is rebuilding its index of documents: try again in a few seconds, or ask another member")
+var errRebuilding = doc.Errorf(doc.Unavailable, "this node is rebuilding its document index: try again in a few seconds, or use another node")
 
 // Get returns the latest revision of a document on this node, or the document as accepted if it is not indexed
 // yet. NotFound is definitive: while the index is being rebuilt, Get returns Unavailable. A document outside the
@@ -30,7 +30,8 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	return r, nil
 }
 
-// unmask restores the name of a part whose record was read with a limited scope, so that the mask is never stored.
+// unmask restores the stored file name of a document split from a batch, if r was read with a limited access scope
+// that hides the name. This prevents the masked name from being written back.
 func (l *Log) unmask(r doc.Record) doc.Record {
 	if r.Channel == sight.BatchChannel && r.Name == sight.MaskedName(r.Name) {
 		if stored, err := l.getUnscoped(r.ID); err == nil {
@@ -85,7 +86,7 @@ func (l *Log) Select(ctx context.Context, q doc.Query, after doc.ID, limit int) 
 
 // Revisions returns all revisions of a document, oldest first.
 func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
-	now, err := l.Get(ctx, id)
+	latest, err := l.Get(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +97,7 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 		}
 		if sight.Of(ctx).Limited() {
 			for i := range revs {
-				revs[i].Name = now.Name // which may be masked
+				revs[i].Name = latest.Name // which may be masked
 			}
 		}
 		last := uint64(0)
@@ -104,10 +105,10 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 			last = revs[len(revs)-1].Revision
 		}
 		switch {
-		case last >= now.Revision:
+		case last >= latest.Revision:
 			return revs, nil
-		case last == now.Revision-1, time.Now().After(limit), !background.Pause(ctx, 50*time.Millisecond):
-			return append(revs, now), nil
+		case last == latest.Revision-1, time.Now().After(limit), !background.Pause(ctx, 50*time.Millisecond):
+			return append(revs, latest), nil
 		}
 	}
 }

@@ -15,11 +15,11 @@ import (
 // as erased whatever happens. The remaining data is deleted here and by the archiver, which resumes the deletion
 // after a crash.
 func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
-	now, err := l.Get(ctx, id)
-	if err != nil || now.State == doc.StateErased {
-		return now, err
+	current, err := l.Get(ctx, id)
+	if err != nil || current.State == doc.StateErased {
+		return current, err
 	}
-	next, err := now.Next(doc.StateErased, by, time.Now().UTC())
+	next, err := current.Next(doc.StateErased, by, time.Now().UTC())
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -31,7 +31,7 @@ func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, erro
 	if err := l.Wait(ctx, seq); err != nil {
 		return doc.Record{}, err
 	}
-	l.cfg.Listener.Erased(now)
+	l.cfg.Listener.Erased(current)
 	return next, l.purgeErased(ctx, seq, next)
 }
 
@@ -75,19 +75,19 @@ func (l *Log) purgeErased(ctx context.Context, seq uint64, r doc.Record) error {
 
 // DropIfErased removes a document's cache entries if the document was erased while it was being processed.
 func (l *Log) DropIfErased(r doc.Record) {
-	if now, ok := l.index().Get(r.ID); !ok || now.State != doc.StateErased {
+	if current, ok := l.index().Get(r.ID); !ok || current.State != doc.StateErased {
 		return
 	}
 	if err := l.dropDerived(r.SHA256); err != nil {
-		l.log.Error("cannot remove the words of an erased document from the cache", "id", r.ID, "error", err)
+		l.log.Error("cannot remove cached page text of erased document", "id", r.ID, "error", err)
 	}
 }
 
-// dropDerived removes the cached text, results and page images of the file with SHA-256 sum.
-func (l *Log) dropDerived(sum string) error {
+// dropDerived removes the cached text, results and page images of the file with the given SHA-256.
+func (l *Log) dropDerived(digest string) error {
 	var errs []error
 	for _, kind := range []cache.Kind{cache.Readings, cache.Results, cache.Renders} {
-		errs = append(errs, l.cfg.Cache.Values().Forget(kind, sum+"/"))
+		errs = append(errs, l.cfg.Cache.Values().Forget(kind, digest+"/"))
 	}
 	return errors.Join(errs...)
 }

@@ -27,7 +27,7 @@ type feed struct {
 func (f *feed) start(q *queue.Queue) {
 	name := f.sink.Name()
 	failed := func(err error) {
-		f.l.log.Error("copying revisions stopped; starting again", "to", name, "error", err)
+		f.l.log.Error("sink feed stopped; restarting", "to", name, "error", err)
 	}
 	if s, ok := f.sink.(Positioned); ok {
 		f.l.readers.Go(func(ctx context.Context) { f.followLoop(ctx, q, s, failed) })
@@ -60,13 +60,13 @@ func (f *feed) deliver(ctx context.Context, b Batch) error {
 	if ctx.Err() != nil || errors.Is(err, ErrMoved) {
 		return err
 	}
-	away := err
+	unavailableErr := err
 	if !errors.Is(err, ErrAway) {
-		away = f.sink.Check(ctx)
+		unavailableErr = f.sink.Check(ctx)
 	}
-	if away != nil {
-		f.reportHealth("takes nothing now: " + away.Error())
-		return fmt.Errorf("%s %w: %w", f.sink.Name(), ErrAway, away)
+	if unavailableErr != nil {
+		f.reportHealth("is not accepting writes: " + unavailableErr.Error())
+		return fmt.Errorf("%s %w: %w", f.sink.Name(), ErrAway, unavailableErr)
 	}
 	if n := len(b.Revisions); n > 1 {
 		first, second := b, b
@@ -89,7 +89,7 @@ func (f *feed) deliver(ctx context.Context, b Batch) error {
 	if err := f.l.refused.add(f.sink.Name(), b.Revisions[0].Record, err, time.Now()); err != nil {
 		return err
 	}
-	f.l.log.Error("a revision was refused; it is put aside and retried", "by", f.sink.Name(), "document", b.Revisions[0].Record.ID, "revision", b.Revisions[0].Record.Revision, "error", err)
+	f.l.log.Error("sink rejected revision; set aside for retry", "by", f.sink.Name(), "document", b.Revisions[0].Record.ID, "revision", b.Revisions[0].Record.Revision, "error", err)
 	f.reportHealth("")
 	if b.To == (Position{}) {
 		return nil
@@ -122,20 +122,20 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 	return nil
 }
 
-// reportHealth reports the sink's readiness: trouble if it is not empty, otherwise a summary of any rejected
-// revisions.
-func (f *feed) reportHealth(trouble string) {
+// reportHealth reports the sink's health to Config.Report: as behind with the text problem if that is not empty,
+// or else with a summary of any rejected revisions, and otherwise as working.
+func (f *feed) reportHealth(problem string) {
 	state, name := Works, f.sink.Name()
-	if trouble == "" {
-		trouble = f.l.refused.summary(name)
+	if problem == "" {
+		problem = f.l.refused.summary(name)
 	}
-	if trouble != "" {
+	if problem != "" {
 		state = Behind
 	}
-	if !f.unhealthy.Swap(trouble != "") && trouble == "" {
+	if !f.unhealthy.Swap(problem != "") && problem == "" {
 		return // a sink is listed only after its first problem
 	}
-	f.l.cfg.Report(Part(name), state, trouble)
+	f.l.cfg.Report(Part(name), state, problem)
 }
 
 // backfill delivers the revisions of a document that the sink lacks, and on success clears the document's
@@ -152,16 +152,16 @@ func (f *feed) backfill(ctx context.Context, id doc.ID) error {
 		return err
 	}
 	if len(revs) > 0 {
-		f.l.log.Info("adding revisions that were missing", "to", name, "document", id, "revisions", len(revs))
+		f.l.log.Info("backfilling missing revisions", "to", name, "document", id, "revisions", len(revs))
 		if err := f.deliver(ctx, Batch{Revisions: revs}); err != nil {
 			return err
 		}
 	}
 	if len(revs) > 0 || tries > 0 {
 		// If the document was erased in the meantime, purge what was just written.
-		now, seq, err := q.Latest(ctx, id)
-		if err == nil && now.State == doc.StateErased {
-			err = f.deliver(ctx, Batch{Revisions: []Revision{{Seq: seq, Record: now}}})
+		latest, seq, err := q.Latest(ctx, id)
+		if err == nil && latest.State == doc.StateErased {
+			err = f.deliver(ctx, Batch{Revisions: []Revision{{Seq: seq, Record: latest}}})
 		}
 		if err != nil {
 			return err

@@ -48,7 +48,7 @@ func (l *Log) handleFollowError(ctx context.Context, q *queue.Queue, err error) 
 			l.reportIndex()
 			return
 		}
-		l.log.Warn("the log lost its end; repairing it from the archive")
+		l.log.Warn("log is truncated; repairing from the archive")
 		_, err = l.repairFromArchive(ctx, q, nil)
 	}
 	if errors.Is(err, cache.ErrDamaged) {
@@ -85,7 +85,7 @@ func (l *Log) setRebuildTarget(ctx context.Context, q *queue.Queue) error {
 	}
 	first, last, err := q.Bounds(ctx)
 	if err != nil {
-		return fmt.Errorf("see where the log ends: %w", err)
+		return fmt.Errorf("read log bounds: %w", err)
 	}
 	if first > last {
 		last = 0 // the log is empty, though its numbering may continue an older log's
@@ -154,11 +154,11 @@ func (l *Log) applyToIndex(revs []Revision) error {
 		next = r.Seq + 1
 		changes = append(changes, cache.Change{Seq: r.Seq, Record: r.Record})
 	}
-	was := l.indexComplete()
+	wasComplete := l.indexComplete()
 	if err := l.index().ApplyAll(changes); err != nil {
 		return err
 	}
-	if !was {
+	if !wasComplete {
 		l.reportIndex()
 	}
 	for i, r := range revs {
@@ -176,15 +176,15 @@ func (l *Log) applyToIndex(revs []Revision) error {
 func (l *Log) previousRecords(revs []Revision) []doc.Record {
 	out, known := make([]doc.Record, len(revs)), map[doc.ID]doc.Record{}
 	for i, r := range revs {
-		now, ok := known[r.Record.ID]
+		current, ok := known[r.Record.ID]
 		if !ok {
-			now, _ = l.index().Get(r.Record.ID)
+			current, _ = l.index().Get(r.Record.ID)
 		}
-		out[i] = now
-		if r.Record.Revision > now.Revision {
-			now = r.Record
+		out[i] = current
+		if r.Record.Revision > current.Revision {
+			current = r.Record
 		}
-		known[r.Record.ID] = now
+		known[r.Record.ID] = current
 	}
 	return out
 }
@@ -201,7 +201,7 @@ func (l *Log) notifyChange(before, r doc.Record) {
 func (l *Log) relayEvents(ctx context.Context, q *queue.Queue) {
 	events, cancel, err := q.SubscribeEvents(256)
 	if err != nil {
-		l.log.Warn("cannot show the progress of reading", "error", err)
+		l.log.Warn("cannot subscribe to progress events", "error", err)
 		return
 	}
 	defer cancel()

@@ -59,7 +59,7 @@ func (l *Log) trackAccepted(receipt doc.Receipt, d doc.Delivery) {
 // refuseErased returns the error for resubmitting an erased document, and deletes the data that the submission
 // stored.
 func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
-	refused := doc.Errorf(doc.Conflict, "these bytes were erased as document %s: they are not taken in again", id)
+	refused := doc.Errorf(doc.Conflict, "this file was erased as document %s and cannot be submitted again", id)
 	if !l.Up() {
 		return refused
 	}

@@ -30,14 +30,16 @@ type pendingCompaction struct {
 	Most uint64 `json:"most"` // maximum number that the compaction removes
 }
 
-// accountsFor reports whether an interrupted compaction can explain a total of gone removed messages.
-func (d *pendingCompaction) accountsFor(gone uint64) bool {
-	return d != nil && gone >= d.Gone && gone-d.Gone <= d.Most
+// accountsFor reports whether an interrupted log compaction can explain that a total of removed messages are
+// missing from the log. It returns false if d is nil.
+func (d *pendingCompaction) accountsFor(removed uint64) bool {
+	return d != nil && removed >= d.Gone && removed-d.Gone <= d.Most
 }
 
 const markFile = "log.json"
 
-// readMark loads the mark from the data directory. A missing or corrupt file yields the zero mark.
+// readMark loads the log marker, which records the ID and known gaps of the log that the index was built from. A
+// missing or corrupt file yields the zero value.
 func (l *Log) readMark() (logMark, error) {
 	var m logMark
 	raw, err := os.ReadFile(filepath.Join(l.cfg.Dir, markFile))
@@ -77,11 +79,11 @@ func (l *Log) repairReason(ctx context.Context, q *queue.Queue) (string, error) 
 	case mark.ID != q.LogID() && applied > 0 && first > applied:
 		return "", nil // recreated to continue the old log; see refill.go
 	case mark.ID != "" && mark.ID != q.LogID():
-		return "it is another log than before", nil
+		return "it is not the same log as before", nil
 	case last < applied:
 		return fmt.Sprintf("it ends at %d, the index was at %d", last, applied), nil
 	case gaps != mark.Gaps && !mark.Dropping.accountsFor(gone) && l.cfg.Members.Alone(): // in a cluster, another node may have erased documents, and replicas are compared instead
-		return fmt.Sprintf("%d messages are missing in it", gaps), nil
+		return fmt.Sprintf("%d messages are missing from it", gaps), nil
 	case mark.ID != "" && applied > 0, !l.cfg.Members.Alone(): // a joining node starts with the cluster's log
 		return "", nil
 	}
@@ -90,7 +92,7 @@ func (l *Log) repairReason(ctx context.Context, q *queue.Queue) (string, error) 
 	if err != nil || none {
 		return "", err
 	}
-	return "there is an archive and no index of it", nil
+	return "there is an archive but no index", nil
 }
 
 // Known reports whether this node has used a log before.
@@ -99,14 +101,14 @@ func (l *Log) Known() bool {
 	return err != nil || m.ID != ""
 }
 
-// currentMark returns the mark for the present state of the log.
+// currentMark returns a log marker with the present ID of the log and its number of gaps.
 func currentMark(ctx context.Context, q *queue.Queue) (logMark, error) {
 	gaps, err := q.Gaps(ctx)
 	return logMark{ID: q.LogID(), Gaps: gaps}, err
 }
 
-// markConsistent saves the current mark to record that log and archive are consistent, keeping the compaction
-// position.
+// markConsistent saves the log's present ID and number of gaps, to record that log and archive are consistent. It
+// keeps the compaction position.
 func (l *Log) markConsistent(ctx context.Context, q *queue.Queue) error {
 	m, err := currentMark(ctx, q)
 	if err != nil {

@@ -15,20 +15,21 @@ import (
 // maxSinkBatch is the maximum number of revisions per batch for a Positioned sink.
 const maxSinkBatch = 500
 
-// followLoop feeds a Positioned sink until ctx is done. After an attempt that made progress it retries at once, so
-// that a flaky connection does not cost a second per failure.
-func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, failed func(error)) {
-	said := ""
+// followLoop feeds the log to a sink that stores its own position, until ctx is done. It passes each new error to
+// onError. After an attempt that made progress it retries at once, so that a flaky connection does not cost a
+// second per failure.
+func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, onError func(error)) {
+	lastErr := ""
 	f.batchLimit = maxSinkBatch
 	for ctx.Err() == nil {
-		moved, err := f.followOnce(ctx, q, s)
+		progressed, err := f.followOnce(ctx, q, s)
 		if err == nil {
-			said = ""
-		} else if ctx.Err() == nil && err.Error() != said { // report once, even for a long outage
-			said = err.Error()
-			failed(err)
+			lastErr = ""
+		} else if ctx.Err() == nil && err.Error() != lastErr { // report once, even for a long outage
+			lastErr = err.Error()
+			onError(err)
 		}
-		if !moved {
+		if !progressed {
 			background.Pause(ctx, time.Second)
 		}
 	}
@@ -36,10 +37,10 @@ func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, fai
 
 // followOnce streams the log to a Positioned sink while this node is the leader, and reports whether it made
 // progress. A sink that is new, or whose position is in another log, is first loaded from the archive.
-func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (moved bool, err error) {
-	ctx, done, mine := f.leadsSink(ctx)
+func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (progressed bool, err error) {
+	ctx, done, isLeader := f.leadsSink(ctx)
 	defer done()
-	if !mine {
+	if !isLeader {
 		return false, nil
 	}
 	at, err := s.Position(ctx)
@@ -47,8 +48,8 @@ func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (mo
 		return false, nil
 	}
 	if err != nil {
-		f.reportHealth("takes nothing now: " + err.Error())
-		return false, fmt.Errorf("ask %s for its position: %w", s.Name(), err)
+		f.reportHealth("is not accepting writes: " + err.Error())
+		return false, fmt.Errorf("read the position of %s: %w", s.Name(), err)
 	}
 	if at.Log == q.LogID() {
 		err = q.FollowBatches(ctx, at.Seq+1, func(revs []Revision) error {
@@ -58,19 +59,19 @@ func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (mo
 				if err := f.adaptBatchLimit(f.deliver(ctx, Batch{Revisions: revs[:n], From: at, To: to})); err != nil {
 					return err
 				}
-				at, revs, moved = to, revs[n:], true
+				at, revs, progressed = to, revs[n:], true
 			}
 			return nil
 		})
 	}
 	if at.Log != q.LogID() || errors.Is(err, queue.ErrCut) {
 		err = f.initialLoad(ctx, q, s, at)
-		moved = err == nil
+		progressed = err == nil
 	}
 	if errors.Is(err, ErrMoved) || ctx.Err() != nil {
-		return moved, nil // the next attempt re-reads the position
+		return progressed, nil // the next attempt re-reads the position
 	}
-	return moved, err
+	return progressed, err
 }
 
 // initialLoad writes to a sink the latest archived revision of every document that the sink lacks, and then sets
@@ -81,7 +82,7 @@ func (f *feed) initialLoad(ctx context.Context, q *queue.Queue, s Positioned, fr
 		return err
 	}
 	f.l.log.Info("copying all documents from the archive", "to", s.Name())
-	there, stop := iter.Pull(func(yield func(Held) bool) { // if listing fails, the remaining documents are rewritten
+	nextHeld, stop := iter.Pull(func(yield func(Held) bool) { // if listing fails, the remaining documents are rewritten
 		_ = s.Each(ctx, "", func(h Held) error {
 			if !yield(h) {
 				return errStopIteration
@@ -96,10 +97,10 @@ func (f *feed) initialLoad(ctx context.Context, q *queue.Queue, s Positioned, fr
 		b.Revisions = nil
 		return err
 	}
-	held, more := there()
+	held, more := nextHeld()
 	err = f.l.archive.latest(ctx, func(r doc.Record) error {
 		for more && held.ID < r.ID {
-			held, more = there()
+			held, more = nextHeld()
 		}
 		if more && held.ID == r.ID && !held.lacks(r) {
 			return nil
@@ -118,13 +119,13 @@ func (f *feed) initialLoad(ctx context.Context, q *queue.Queue, s Positioned, fr
 		err = flush()
 	}
 	if err != nil {
-		return fmt.Errorf("begin %s: %w", s.Name(), err)
+		return fmt.Errorf("initial load of %s: %w", s.Name(), err)
 	}
 	f.needsComparison.Store(true)
 	return nil
 }
 
-var errStopIteration = errors.New("enough")
+var errStopIteration = errors.New("stop iteration")
 
 // deliverWithRetry delivers a batch, retrying for as long as the sink is unavailable. Restarting the initial load
 // after every outage might never finish.

@@ -33,7 +33,7 @@ type unverifiedSet struct {
 func newUnverifiedSet() *unverifiedSet { return &unverifiedSet{revisedAt: map[doc.ID]time.Time{}} }
 
 // add schedules a document for verification. It returns false if the set is full.
-func (r *unverifiedSet) add(id doc.ID, now time.Time) (room bool) {
+func (r *unverifiedSet) add(id doc.ID, now time.Time) (added bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if _, known := r.revisedAt[id]; !known && len(r.revisedAt) >= maxRecentDocs {
@@ -48,19 +48,19 @@ func (r *unverifiedSet) olderThan(before time.Time) map[doc.ID]time.Time {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	out := map[doc.ID]time.Time{}
-	for id, came := range r.revisedAt {
-		if came.Before(before) {
-			out[id] = came
+	for id, arrived := range r.revisedAt {
+		if arrived.Before(before) {
+			out[id] = arrived
 		}
 	}
 	return out
 }
 
-// markVerified removes a document, unless a revision has arrived since came.
-func (r *unverifiedSet) markVerified(id doc.ID, came time.Time) {
+// markVerified removes a document from the set, unless a revision has arrived since the time arrived.
+func (r *unverifiedSet) markVerified(id doc.ID, arrived time.Time) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.revisedAt[id].Equal(came) {
+	if r.revisedAt[id].Equal(arrived) {
 		delete(r.revisedAt, id)
 	}
 }
@@ -68,11 +68,11 @@ func (r *unverifiedSet) markVerified(id doc.ID, came time.Time) {
 // checkRecent backfills recent revisions that should have reached the sink by now. On a node that is not the
 // leader it only discards old entries.
 func (f *feed) checkRecent(ctx context.Context) {
-	ctx, done, mine := f.leadsSink(ctx)
+	ctx, done, isLeader := f.leadsSink(ctx)
 	defer done()
-	if !mine {
-		for id, came := range f.recent.olderThan(time.Now().Add(-recentTTL)) {
-			f.recent.markVerified(id, came) // the leader has verified it
+	if !isLeader {
+		for id, arrived := range f.recent.olderThan(time.Now().Add(-recentTTL)) {
+			f.recent.markVerified(id, arrived) // the leader has verified it
 		}
 		return
 	}
@@ -84,18 +84,18 @@ func (f *feed) checkRecent(ctx context.Context) {
 // verifyOlderThan checks that the sink has the documents whose latest revision arrived before the given time, and
 // backfills those it lacks.
 func (f *feed) verifyOlderThan(ctx context.Context, before time.Time) error {
-	for id, came := range f.recent.olderThan(before) {
-		now, known := f.l.index().Get(id)
+	for id, arrived := range f.recent.olderThan(before) {
+		latest, known := f.l.index().Get(id)
 		if known {
 			held, err := f.sink.Held(ctx, id)
-			if err == nil && held.lacks(now) {
+			if err == nil && held.lacks(latest) {
 				err = f.backfill(ctx, id)
 			}
 			if err != nil {
 				return err // if the sink is unreachable, the rest fail too
 			}
 		}
-		f.recent.markVerified(id, came)
+		f.recent.markVerified(id, arrived)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ type Members interface {
 	Alone() bool
 	// OnDuty reports whether this node currently runs the leader tasks. The returned context is cancelled when
 	// that ends, or when done is called.
-	OnDuty(ctx context.Context) (duty context.Context, done func(), yes bool)
+	OnDuty(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool)
 	// Reading returns a function that reports whether any node is processing a document.
 	Reading() func(doc.ID) bool
 }
@@ -39,7 +39,7 @@ type Listener interface {
 	// Waiting is called at start-up for each document that is queued or being processed.
 	Waiting(r doc.Record)
 	// Changed is called when a revision has been indexed. before is the zero record for a new document.
-	Changed(before, now doc.Record)
+	Changed(before, after doc.Record)
 	// Erased is called for a document erased through this node, once the erasure is indexed.
 	Erased(before doc.Record)
 }
@@ -118,7 +118,7 @@ func New(cfg Config) *Log {
 	l.intake = intake.New(l.intakeConfig())
 	var err error
 	if l.refused, err = openRefused(cfg.Dir); err != nil {
-		l.log.Warn("the list of refused revisions is damaged; comparing finds them again", "error", err)
+		l.log.Warn("list of rejected revisions is damaged; the next comparison will rebuild it", "error", err)
 	}
 	for _, s := range append([]Sink{l.archive}, cfg.Sinks...) {
 		l.feeds = append(l.feeds, &feed{l: l, sink: s, recent: newUnverifiedSet()})

@@ -22,13 +22,14 @@ const (
 // orphanedJobs tracks since when each delivered job has had no node working on it.
 type orphanedJobs struct{ since map[queue.HandedOut]time.Time }
 
-// overdueConsumers records the currently delivered jobs and returns the consumers of those that no node has worked
-// on for redeliverAfter. Other shared consumers acknowledge within moments, so their deliveries always count as
-// orphaned; redelivering them is harmless.
-func (d *orphanedJobs) overdueConsumers(now time.Time, out []queue.HandedOut, reads func(doc.ID) bool) (late []string) {
+// overdueConsumers records the currently delivered jobs and returns the names of the consumers of those that no
+// node has worked on for redeliverAfter. isProcessing reports whether a node is working on a document. Other
+// shared consumers acknowledge within moments, so their deliveries always count as orphaned; redelivering them is
+// harmless.
+func (d *orphanedJobs) overdueConsumers(now time.Time, delivered []queue.HandedOut, isProcessing func(doc.ID) bool) (overdue []string) {
 	since := map[queue.HandedOut]time.Time{}
-	for _, h := range out {
-		if h.Work && reads(h.ID) {
+	for _, h := range delivered {
+		if h.Work && isProcessing(h.ID) {
 			continue
 		}
 		from, known := d.since[h]
@@ -36,12 +37,12 @@ func (d *orphanedJobs) overdueConsumers(now time.Time, out []queue.HandedOut, re
 			from = now
 		}
 		if now.Sub(from) >= redeliverAfter {
-			late, from = append(late, h.Consumer), now
+			overdue, from = append(overdue, h.Consumer), now
 		}
 		since[h] = from
 	}
 	d.since = since
-	return late
+	return overdue
 }
 
 // redeliverOrphanedJobs redelivers jobs that no node is working on. It is a leader task and is safe to run twice.
@@ -50,8 +51,8 @@ func (l *Log) redeliverOrphanedJobs(ctx context.Context) {
 	if q == nil {
 		return
 	}
-	ctx, done, mine := l.cfg.Members.OnDuty(ctx)
-	if !mine {
+	ctx, done, isLeader := l.cfg.Members.OnDuty(ctx)
+	if !isLeader {
 		l.redelivery.since = nil
 		return
 	}
@@ -62,14 +63,14 @@ func (l *Log) redeliverOrphanedJobs(ctx context.Context) {
 	if err != nil {
 		return // the broker is unreachable, so it could not redeliver either
 	}
-	late := l.redelivery.overdueConsumers(time.Now(), out, l.cfg.Members.Reading())
-	if len(late) == 0 {
+	overdue := l.redelivery.overdueConsumers(time.Now(), out, l.cfg.Members.Reading())
+	if len(overdue) == 0 {
 		return
 	}
-	if err := q.Again(ctx, late...); err != nil {
-		l.log.Warn("cannot redeliver jobs that no member is working on; retrying", "consumers", late, "error", err)
+	if err := q.Again(ctx, overdue...); err != nil {
+		l.log.Warn("cannot redeliver orphaned jobs; retrying", "consumers", overdue, "error", err)
 		return
 	}
 	l.scheduleFullComparison()
-	l.log.Warn("redelivered jobs that no member was working on", "consumers", late)
+	l.log.Warn("redelivered orphaned jobs", "consumers", overdue)
 }

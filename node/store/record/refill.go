@@ -33,7 +33,7 @@ func (l *Log) refillIfRecreated(ctx context.Context) {
 	if q == nil {
 		return
 	}
-	now, err := q.Identity(ctx)
+	identity, err := q.Identity(ctx)
 	if err != nil {
 		return // the log is unavailable, which is reported elsewhere
 	}
@@ -42,25 +42,25 @@ func (l *Log) refillIfRecreated(ctx context.Context) {
 	if raw, err := os.ReadFile(path); err == nil && json.Unmarshal(raw, &known) != nil {
 		known = "" // treated as missing
 	}
-	if known == now.ID {
+	if known == identity.ID {
 		return
 	}
-	if now.Renewed {
+	if identity.Renewed {
 		count, err := l.mergeLocalRevisions(ctx, q)
 		if err != nil {
 			if ctx.Err() == nil {
-				l.log.Warn("the new log does not have all that this member knows yet, will be tried again", "error", err)
+				l.log.Warn("cannot merge local revisions into the recreated log; retrying", "error", err)
 			}
 			return
 		}
-		l.log.Info("the new log has all that this member knows", "documents", count)
+		l.log.Info("merged local revisions into the recreated log", "documents", count)
 	}
-	raw, err := json.Marshal(now.ID)
+	raw, err := json.Marshal(identity.ID)
 	if err == nil {
 		err = durable.WriteFile(path, bytes.NewReader(append(raw, '\n')))
 	}
 	if err != nil {
-		l.log.Warn("it is not noted which log has all that this member knows", "error", err)
+		l.log.Warn("cannot record the ID of the refilled log", "error", err)
 	}
 }
 
@@ -78,37 +78,38 @@ func (l *Log) restorePredecessor(ctx context.Context, q *queue.Queue, r doc.Reco
 // mergeLocalRevisions merges this node's latest revision of every document into the log, and returns how many the
 // log lacked.
 func (l *Log) mergeLocalRevisions(ctx context.Context, q *queue.Queue) (count int, err error) {
-	bring := func(r doc.Record) error {
+	merge := func(r doc.Record) error {
 		lacked, err := q.Merge(ctx, r)
 		if lacked {
 			count++
 		}
 		return err
 	}
-	here := l.archive
+	local := l.archive
 	if l.cfg.Copies != nil {
-		here = archive{localReplicaStore{l.cfg.Copies}}
+		local = archive{localReplicaStore{l.cfg.Copies}}
 	}
-	if err := here.latest(ctx, bring); err != nil {
-		return count, fmt.Errorf("bring the archive to the log: %w", err)
+	if err := local.latest(ctx, merge); err != nil {
+		return count, fmt.Errorf("merge the archive into the log: %w", err)
 	}
 	if err := l.mergeOldLogs(ctx, q, &count); err != nil {
-		return count, fmt.Errorf("bring what was put aside to the log: %w", err)
+		return count, fmt.Errorf("merge old logs into the log: %w", err)
 	}
-	next := pagedIterator(func(behind doc.ID) ([]doc.Record, error) { return l.index().After(behind, 100) })
+	next := pagedIterator(func(after doc.ID) ([]doc.Record, error) { return l.index().After(after, 100) })
 	for r, more, err := next(); more || err != nil; r, more, err = next() {
 		if err == nil {
-			err = bring(r)
+			err = merge(r)
 		}
 		if err != nil {
-			return count, fmt.Errorf("bring the index to the log: %w", err)
+			return count, fmt.Errorf("merge the index into the log: %w", err)
 		}
 	}
 	return count, l.intake.Forget()
 }
 
 // mergeOldLogs merges into the log and the archive the revisions from the broker files that were moved aside when
-// this node's broker was reset. It then deletes those files, unless they are unreadable.
+// this node's broker was reset, and adds to *count the number that the log lacked. It then deletes those files,
+// unless they are unreadable.
 func (l *Log) mergeOldLogs(ctx context.Context, q *queue.Queue, count *int) error {
 	dirs, err := filepath.Glob(filepath.Join(l.cfg.Dir, "broker.aside-*"))
 	if err != nil {

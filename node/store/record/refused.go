@@ -92,7 +92,7 @@ func (r *refusedList) add(sink string, rec doc.Record, reason error, now time.Ti
 	i := r.indexOf(sink, rec.ID)
 	if i < 0 {
 		if len(r.list) >= maxRefusedDocs {
-			return fmt.Errorf("%s refuses %d documents already: %w", sink, len(r.list), reason)
+			return fmt.Errorf("%s has already rejected %d documents: %w", sink, len(r.list), reason)
 		}
 		i = len(r.list)
 		r.list = append(r.list, Refused{Sink: sink, ID: rec.ID, Since: now.UTC()})
@@ -122,7 +122,7 @@ func (r *refusedList) save() error {
 		err = durable.WriteFile(filepath.Join(r.dir, refusedFile), bytes.NewReader(append(b, '\n')))
 	}
 	if err != nil {
-		return fmt.Errorf("keep refused revisions: %w", err)
+		return fmt.Errorf("save refused revisions: %w", err)
 	}
 	return nil
 }
@@ -155,7 +155,7 @@ func (r *refusedList) summary(sink string) string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%d documents are refused and retried; the last is %s, revision %d: %s", n, last.ID, last.Revision, last.Reason)
+	return fmt.Sprintf("%d documents were rejected and are being retried; the last is %s, revision %d: %s", n, last.ID, last.Revision, last.Reason)
 }
 
 // Refused returns the rejected revisions of all sinks.
@@ -168,7 +168,7 @@ func (l *Log) Refused() []Refused {
 // retryRefused retries the revisions that the sink rejected and that are due. If the sink is switched off, it
 // discards them.
 func (f *feed) retryRefused(ctx context.Context) {
-	ctx, done, on := f.on(ctx)
+	ctx, done, on := f.sinkEnabled(ctx)
 	defer done()
 	for _, x := range f.l.refused.dueForRetry(f.sink.Name(), time.Now()) {
 		if !on { // once it is on again, a comparison finds what it lacks

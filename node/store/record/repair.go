@@ -20,13 +20,13 @@ type Report struct {
 // repairFromArchive restores to the log the latest archived revision of every document that the log lacks or has
 // an older revision of, and then resets the index. It is idempotent and leaves a healthy log unchanged. Nothing
 // may follow the log while it runs.
-func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress func(stage string, done, of int)) (Report, error) {
+func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress func(stage string, done, total int)) (Report, error) {
 	var rep Report
-	var some []doc.Record
+	var batch []doc.Record
 	restore := func() error {
-		restored, err := q.RestoreAll(ctx, some)
+		restored, err := q.RestoreAll(ctx, batch)
 		rep.Restored += restored
-		some = some[:0]
+		batch = batch[:0]
 		return err
 	}
 	err := l.archive.latest(ctx, func(r doc.Record) error {
@@ -34,7 +34,7 @@ func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress fu
 		if progress != nil {
 			progress("documents", rep.Documents, 0)
 		}
-		if some = append(some, r); len(some) < restoreBatchSize {
+		if batch = append(batch, r); len(batch) < restoreBatchSize {
 			return nil
 		}
 		return restore()
@@ -49,7 +49,7 @@ func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress fu
 		return rep, err
 	}
 	if err := l.intake.Forget(); err != nil { // documents never archived are restored from the intake records
-		return rep, fmt.Errorf("begin the sweep anew: %w", err)
+		return rep, fmt.Errorf("reset the intake sweep: %w", err)
 	}
 	m, err := currentMark(ctx, q)
 	if err != nil {
@@ -61,7 +61,7 @@ func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress fu
 // Rebuild takes ownership of q and rebuilds the log and the index from the archive, whether or not they appear
 // damaged. Documents with an archived revision are restored at that revision; those with only an intake record are
 // queued for processing. The caller must call Stop even if Rebuild fails.
-func (l *Log) Rebuild(ctx context.Context, q *queue.Queue, progress func(stage string, done, of int)) (Report, error) {
+func (l *Log) Rebuild(ctx context.Context, q *queue.Queue, progress func(stage string, done, total int)) (Report, error) {
 	rep, err := l.repairFromArchive(ctx, q, progress)
 	if err != nil {
 		return rep, errors.Join(err, q.Close())

@@ -22,9 +22,9 @@ type Sink interface {
 	Check(ctx context.Context) error
 	// Held returns which revisions of a document the sink has, or the zero value if none.
 	Held(ctx context.Context, id doc.ID) (Held, error)
-	// Each calls fn, in ID order, with the revisions held of every document whose ID begins with part, until fn
-	// returns an error. fn may take arbitrarily long.
-	Each(ctx context.Context, part string, fn func(Held) error) error
+	// Each calls fn, in ID order, with the revisions held of every document whose ID begins with idPrefix, until
+	// fn returns an error. fn may take arbitrarily long.
+	Each(ctx context.Context, idPrefix string, fn func(Held) error) error
 	// Forget deletes everything of an erased document except its tombstone.
 	Forget(ctx context.Context, tombstone doc.Record) error
 }
@@ -55,10 +55,10 @@ type Batch struct {
 }
 
 // ErrMoved means that a sink is not at the expected position, because another node feeds it.
-var ErrMoved = errors.New("another member feeds this sink")
+var ErrMoved = errors.New("another node feeds this sink")
 
 // ErrAway means that a sink is unavailable and currently rejects every write.
-var ErrAway = errors.New("takes nothing now")
+var ErrAway = errors.New("is not accepting writes")
 
 // Held describes which revisions of a document a sink has.
 type Held struct {

@@ -17,14 +17,14 @@ const sweepPeriod = 2 * time.Second
 // Start takes ownership of q, repairs the log from the archive if it is damaged, and only then allows appends. It
 // returns once the index has caught up with the log. The caller must call Stop even if Start fails.
 func (l *Log) Start(ctx context.Context, q *queue.Queue) error {
-	why, err := l.repairReason(ctx, q)
+	reason, err := l.repairReason(ctx, q)
 	if err != nil {
 		return errors.Join(err, q.Close())
 	}
 	l.consumeCheckpoint()
-	if why != "" {
+	if reason != "" {
 		l.scheduleFullComparison()
-		l.log.Warn("the log is not the one this member knew; repairing it from the archive", "why", why)
+		l.log.Warn("log does not match this node's index; repairing from the archive", "why", reason)
 		l.cfg.Report(PartLog, Starting, "repairing from the archive")
 		var rep Report
 		if rep, err = l.repairFromArchive(ctx, q, nil); err == nil {
@@ -54,7 +54,7 @@ func (l *Log) Start(ctx context.Context, q *queue.Queue) error {
 	l.readers.Go(l.intake.RunAppender)
 	l.readers.Every(releaseMemoryPeriod, func(context.Context) {
 		if err := l.cfg.Cache.GiveBack(); err != nil && !errors.Is(err, cache.ErrDamaged) { // damage is reported elsewhere
-			l.log.Debug("the index keeps its memory", "error", err)
+			l.log.Debug("cannot release index memory", "error", err)
 		}
 	})
 	return nil

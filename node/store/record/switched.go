@@ -10,12 +10,13 @@ type Switched interface {
 	Sink
 	// On reports whether the sink is enabled. The returned context is cancelled when that changes, when the sink's
 	// position must be re-read, or when done is called.
-	On(ctx context.Context) (on context.Context, done func(), yes bool)
+	On(ctx context.Context) (sinkCtx context.Context, done func(), enabled bool)
 }
 
-// on reports whether the sink is enabled, with a context as described at Switched.On. Sinks that are not Switched
-// are always enabled.
-func (f *feed) on(ctx context.Context) (on context.Context, done func(), yes bool) {
+// sinkEnabled reports whether the feed's sink is enabled. The returned context is cancelled when that changes,
+// when the sink's position must be re-read, or when done is called. Sinks that are not Switched are always
+// enabled.
+func (f *feed) sinkEnabled(ctx context.Context) (sinkCtx context.Context, done func(), enabled bool) {
 	if s, ok := f.sink.(Switched); ok {
 		return s.On(ctx)
 	}
@@ -24,13 +25,13 @@ func (f *feed) on(ctx context.Context) (on context.Context, done func(), yes boo
 
 // leadsSink reports whether the sink is enabled and this node is the leader. The returned context is cancelled
 // when either ceases to hold, or when done is called.
-func (f *feed) leadsSink(ctx context.Context) (duty context.Context, done func(), mine bool) {
-	ctx, off, yes := f.on(ctx)
-	if !yes {
-		return ctx, off, false
+func (f *feed) leadsSink(ctx context.Context) (leaderCtx context.Context, done func(), leads bool) {
+	ctx, doneSink, enabled := f.sinkEnabled(ctx)
+	if !enabled {
+		return ctx, doneSink, false
 	}
-	ctx, end, mine := f.l.cfg.Members.OnDuty(ctx)
-	return ctx, func() { end(); off() }, mine
+	ctx, doneLeader, leads := f.l.cfg.Members.OnDuty(ctx)
+	return ctx, func() { doneLeader(); doneSink() }, leads
 }
 
 // shouldCompare reports whether this node should compare the sink with its index. It is false only for a
@@ -40,9 +41,9 @@ func (f *feed) shouldCompare(ctx context.Context) bool {
 	if !ok {
 		return true
 	}
-	ctx, done, mine := f.leadsSink(ctx)
+	ctx, done, leads := f.leadsSink(ctx)
 	defer done()
-	if !mine {
+	if !leads {
 		return false
 	}
 	at, err := s.Position(ctx)

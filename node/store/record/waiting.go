@@ -58,17 +58,17 @@ func (l *Log) requeueStalled(ctx context.Context) {
 	if q == nil || len(waiting) == 0 {
 		return
 	}
-	ctx, done, mine := l.cfg.Members.OnDuty(ctx)
-	if !mine {
+	ctx, done, isLeader := l.cfg.Members.OnDuty(ctx)
+	if !isLeader {
 		return
 	}
 	defer done()
 	ctx, cancel := context.WithTimeout(ctx, stalledCheckPeriod)
 	defer cancel()
-	again, err := q.Reoffer(ctx, waiting)
+	redelivered, err := q.Reoffer(ctx, waiting)
 	if err != nil {
-		l.log.Debug("cannot look at the documents that wait; retrying", "error", err)
-	} else if len(again) > 0 {
-		l.log.Warn("documents that no member was working on are handed out again", "documents", again)
+		l.log.Debug("cannot check stalled documents; retrying", "error", err)
+	} else if len(redelivered) > 0 {
+		l.log.Warn("redelivered stalled documents", "documents", redelivered)
 	}
 }

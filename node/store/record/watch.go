@@ -76,10 +76,10 @@ func (s *subscriber) enqueue(e doc.Event) {
 	s.pending = append(s.pending, e)
 }
 
-// subscribe returns a channel of the events of one document, or of all documents if only is empty. The channel is
-// closed when ctx is done.
-func (w *watchers) subscribe(ctx context.Context, only doc.ID, sees func(*doc.Event) bool) <-chan doc.Event {
-	s := &subscriber{only: only, applyScope: sees, wake: make(chan struct{}, 1)}
+// subscribe returns a channel of the events of the document id, or of all documents if id is empty. If applyScope
+// is not nil, it may modify each event, and drops it by returning false. The channel is closed when ctx is done.
+func (w *watchers) subscribe(ctx context.Context, id doc.ID, applyScope func(*doc.Event) bool) <-chan doc.Event {
+	s := &subscriber{only: id, applyScope: applyScope, wake: make(chan struct{}, 1)}
 	out := make(chan doc.Event)
 	w.mu.Lock()
 	w.subs[s] = struct{}{}
@@ -132,15 +132,15 @@ func (w *watchers) flushPending(ctx context.Context, s *subscriber, out chan<- d
 // closed when ctx is done. A slow receiver may miss progress events and intermediate revisions, but never a
 // document's latest revision.
 func (l *Log) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error) {
-	var sees func(*doc.Event) bool
+	var applyScope func(*doc.Event) bool
 	if sight.Of(ctx).Limited() {
-		sees = func(e *doc.Event) bool {
+		applyScope = func(e *doc.Event) bool {
 			r, err := l.Get(ctx, e.ID)
 			e.Name = r.Name // which may be masked
 			return err == nil
 		}
 	}
-	return l.watchers.subscribe(ctx, id, sees), nil
+	return l.watchers.subscribe(ctx, id, applyScope), nil
 }
 
 // Settled waits until a document's processing has ended and returns its record. If ctx is done first, it returns
@@ -154,7 +154,7 @@ func (l *Log) Settled(ctx context.Context, id doc.ID) (doc.Record, error) {
 		if err == nil && r.State.Settled() {
 			return r, nil
 		}
-		if _, there := l.getUnscoped(id); err != nil && there == nil { // it exists, from another sender, but is outside the caller's access scope
+		if _, lookupErr := l.getUnscoped(id); err != nil && lookupErr == nil { // it exists, from another sender, but is outside the caller's access scope
 			return r, err
 		}
 		if _, open := <-changes; !open {

@@ -55,32 +55,33 @@ type merger struct {
 	kept []recovery.KeptItem // set by merge
 }
 
-// merge implements cluster.MergeFunc.
+// merge returns the control state entries after the restore, given the node's present entries and the backup's. It
+// records in m.kept the settings that differ from the backup. It implements cluster.MergeFunc.
 func (m *merger) merge(present, backup []cluster.Entry) ([]cluster.Entry, error) {
 	var baseKey string
 	m.base, baseKey = findBaseline(present, m.source)
-	ours, theirs := group(present), group(backup)
+	local, fromBackup := group(present), group(backup)
 	next := baseline{Lineage: m.source.lineage, At: m.source.At, Digests: map[string]string{}}
 	merged := map[string]setting{}
-	ids := slices.AppendSeq(slices.Collect(maps.Keys(ours)), maps.Keys(theirs))
+	ids := slices.AppendSeq(slices.Collect(maps.Keys(local)), maps.Keys(fromBackup))
 	slices.Sort(ids)
 	for _, id := range slices.Compact(ids) {
 		kind, key, _ := strings.Cut(id, "/")
 		r, name := m.ruleFor(kind, key)
-		if kind == kindHold && ours[id] == nil && m.erased(doc.ID(key)) {
+		if kind == kindHold && local[id] == nil && m.erased(doc.ID(key)) {
 			continue // released and erased since the backup
 		}
-		chosen, err := m.choose(id, r, ours[id], theirs[id])
+		chosen, err := m.choose(id, r, local[id], fromBackup[id])
 		if err != nil {
 			return nil, fmt.Errorf("merge %s: %w", id, err)
 		}
-		if former := auth.KindFormerKey + "/" + key; kind == auth.KindKey && (ours[former] != nil || theirs[former] != nil) {
+		if former := auth.KindFormerKey + "/" + key; kind == auth.KindKey && (local[former] != nil || fromBackup[former] != nil) {
 			chosen = nil // deleted on either side
 		}
 		merged[id] = chosen
-		m.report(r.label, name, chosen, theirs[id])
-		if theirs[id] != nil && r.policy != union && r.policy != nodeOnly {
-			next.Digests[id] = theirs[id].digest()
+		m.report(r.label, name, chosen, fromBackup[id])
+		if fromBackup[id] != nil && r.policy != union && r.policy != nodeOnly {
+			next.Digests[id] = fromBackup[id].digest()
 		}
 	}
 	if m.base != nil {
@@ -104,39 +105,41 @@ func (m *merger) ruleFor(kind, key string) (r rule, name string) {
 	return rules[kind], key
 }
 
-// choose returns the value of a setting after the restore, or nil for none.
-func (m *merger) choose(id string, r rule, ours, theirs setting) (setting, error) {
+// choose returns the value of the setting id after the restore, or nil for none, by applying the rule r to the
+// node's value and the backup's.
+func (m *merger) choose(id string, r rule, local, fromBackup setting) (setting, error) {
 	switch {
-	case r.policy == nodeOnly, ours.digest() == theirs.digest():
-		return ours, nil
-	case r.policy != union && m.base != nil && ours.digest() == m.base.Digests[id]:
-		return theirs, nil // untouched on this node, so the newer backup applies
-	case theirs == nil:
-		return ours, nil
-	case ours != nil && r.combine != nil:
-		combined := ours[0]
+	case r.policy == nodeOnly, local.digest() == fromBackup.digest():
+		return local, nil
+	case r.policy != union && m.base != nil && local.digest() == m.base.Digests[id]:
+		return fromBackup, nil // untouched on this node, so the newer backup applies
+	case fromBackup == nil:
+		return local, nil
+	case local != nil && r.combine != nil:
+		combined := local[0]
 		var err error
-		combined.Value, err = r.combine(ours[0].Value, theirs[0].Value)
+		combined.Value, err = r.combine(local[0].Value, fromBackup[0].Value)
 		return setting{combined}, err
-	case r.policy == preferBackup, r.policy == union && ours == nil:
-		return theirs, nil
+	case r.policy == preferBackup, r.policy == union && local == nil:
+		return fromBackup, nil
 	}
-	return ours, nil
+	return local, nil
 }
 
-// report notes a setting whose value after the restore is not the backup's.
-func (m *merger) report(label, name string, chosen, theirs setting) {
-	if label == "" || chosen.digest() == theirs.digest() {
+// report adds a setting to m.kept if chosen, its value after the restore, differs from the backup's. label is its
+// kind in the report; settings without a label are not reported.
+func (m *merger) report(label, name string, chosen, fromBackup setting) {
+	if label == "" || chosen.digest() == fromBackup.digest() {
 		return
 	}
 	item := recovery.KeptItem{Kind: label, Name: name, Reason: recovery.Changed}
 	switch {
 	case chosen == nil:
 		item.Reason = recovery.Deleted
-	case theirs == nil:
+	case fromBackup == nil:
 		item.Reason = recovery.Added
 	}
-	for _, e := range slices.Concat(chosen, theirs) {
+	for _, e := range slices.Concat(chosen, fromBackup) {
 		var key auth.Key
 		if e.Kind != auth.KindKey || json.Unmarshal(e.Value, &key) != nil {
 			continue
@@ -175,8 +178,8 @@ func stricterType(present, backup []byte) ([]byte, error) {
 		}
 		return new(big.Rat).SetString(t.TwoFrom)
 	}
-	ours, set := threshold(present)
-	if theirs, setInBackup := threshold(backup); set && (!setInBackup || ours.Cmp(theirs) < 0) {
+	local, set := threshold(present)
+	if fromBackup, setInBackup := threshold(backup); set && (!setInBackup || local.Cmp(fromBackup) < 0) {
 		return present, nil
 	}
 	return backup, nil

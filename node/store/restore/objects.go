@@ -23,6 +23,8 @@ type objectFilter struct {
 	skipped map[doc.ID]string // the reason, by document
 }
 
+// put stores one object of the backup in the node, unless that would revive an erased document or erase a document
+// under legal hold. It is a backup.ObjectFunc.
 func (f *objectFilter) put(ctx context.Context, key string, size int64, r io.Reader) error {
 	id, isRevision := documentOf(key)
 	if id != "" && f.target.Erased(id) {
@@ -48,6 +50,7 @@ func (f *objectFilter) put(ctx context.Context, key string, size int64, r io.Rea
 	return backup.StoreObject(ctx, f.target.Store, key, size, r)
 }
 
+// kept returns a report item for each document whose objects in the backup were skipped, sorted by ID.
 func (f *objectFilter) kept() []recovery.KeptItem {
 	var items []recovery.KeptItem
 	for _, id := range slices.Sorted(maps.Keys(f.skipped)) {

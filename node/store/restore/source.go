@@ -22,6 +22,8 @@ import (
 // node of a cluster wrote the backup.
 type lineage []string
 
+// lineageOf returns the sorted IDs of all current and deleted API keys in a control state, which identify its
+// history.
 func lineageOf(entries []cluster.Entry) lineage {
 	var ids lineage
 	for _, e := range entries {
@@ -33,7 +35,7 @@ func lineageOf(entries []cluster.Entry) lineage {
 	return slices.Compact(ids)
 }
 
-// shared returns the keys that are in both lineages.
+// shared returns the API key IDs that are in both lineages.
 func (l lineage) shared(other lineage) lineage {
 	return slices.DeleteFunc(slices.Clone(l), func(id string) bool {
 		_, found := slices.BinarySearch(other, id)
@@ -41,7 +43,8 @@ func (l lineage) shared(other lineage) lineage {
 	})
 }
 
-// includes reports whether l has every key of other.
+// includes reports whether l contains every API key ID of other, as it does if l is a later state of the same
+// cluster.
 func (l lineage) includes(other lineage) bool { return len(other.shared(l)) == len(other) }
 
 // source describes where and when a backup was made.
@@ -89,7 +92,9 @@ func (t Target) checkSource(contents backup.Contents, opts recovery.RestoreOptio
 	return from, err
 }
 
-// recordProgress lets the next incremental backup find its base.
+// recordProgress records in the control state that another cluster's backups have been restored up to the backup
+// from, so that the next incremental backup finds its base. It does nothing unless from extends the chain of
+// restored backups.
 func (t Target) recordProgress(ctx context.Context, from source) error {
 	if !from.extendsChain {
 		return nil

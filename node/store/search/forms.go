@@ -62,23 +62,23 @@ func pageVariants(word string) []string {
 		add(strings.TrimSpace(whole + " " + cents))
 		add(strings.TrimSpace(grouped + " " + cents))
 	}
-	day := func(year, month, day string) {
-		add(day + " " + month + " " + year)
-		add(strings.TrimPrefix(day, "0") + " " + strings.TrimPrefix(month, "0") + " " + year)
-		add(year + " " + month + " " + day)
+	addDate := func(year, month, addDate string) {
+		add(addDate + " " + month + " " + year)
+		add(strings.TrimPrefix(addDate, "0") + " " + strings.TrimPrefix(month, "0") + " " + year)
+		add(year + " " + month + " " + addDate)
 	}
 	if m := typedDate.FindStringSubmatch(word); m != nil {
-		day(m[3], twoDigits(m[2]), twoDigits(m[1]))
+		addDate(m[3], twoDigits(m[2]), twoDigits(m[1]))
 	}
 	if m := isoDate.FindStringSubmatch(word); m != nil {
-		day(m[1], m[2], m[3])
+		addDate(m[1], m[2], m[3])
 	}
 	return out
 }
 
 // splitAmount returns the digits before and after the decimal separator of an amount in any notation, or empty
 // strings if word is not an amount.
-func splitAmount(word string) (whole, cents string) {
+func splitAmount(word string) (integer, cents string) {
 	m := typedAmount.FindStringSubmatch(word)
 	if m == nil {
 		return "", ""

@@ -78,8 +78,8 @@ func (q Query) Boxes(words []doc.Word) []doc.Box {
 		}
 	}
 	var out []doc.Box
-	for i, yes := range marked {
-		if yes {
+	for i, isMarked := range marked {
+		if isMarked {
 			out = append(out, words[i].Box)
 		}
 	}

@@ -59,10 +59,11 @@ func (w *Wiper) Request() { w.requested.Store(true) }
 func (w *Wiper) Stop(ctx context.Context) {
 	w.group.Stop()
 	if err := w.Flush(ctx); err != nil {
-		w.log.Debug("free pages are overwritten at the next start", "error", err)
+		w.log.Debug("free pages will be overwritten at the next start", "error", err)
 	}
 }
 
+// run performs requested wipes until ctx is done, pausing after each in proportion to its duration.
 func (w *Wiper) run(ctx context.Context) {
 	for pause := period; background.Pause(ctx, pause); {
 		start := time.Now()
@@ -99,17 +100,19 @@ func Lock(ctx context.Context, mu *sync.RWMutex) error {
 	return nil
 }
 
+// wipe overwrites all unused pages of the bbolt file with zeros and syncs it. It works in steps, so that
+// transactions are blocked only briefly.
 func (w *Wiper) wipe(ctx context.Context) error {
 	var (
-		file *os.File
-		free []int64
-		of   *bbolt.DB
+		file   *os.File
+		free   []int64
+		opened *bbolt.DB
 	)
 	err := w.exclusive(ctx, func(db *bbolt.DB) (err error) {
 		if file, err = os.OpenFile(db.Path(), os.O_RDWR, 0); err != nil {
 			return err
 		}
-		of = db
+		opened = db
 		free, err = unusedPages(db, file)
 		return err
 	})
@@ -121,7 +124,7 @@ func (w *Wiper) wipe(ctx context.Context) error {
 			break
 		}
 		err = w.exclusive(ctx, func(db *bbolt.DB) error {
-			if db != of {
+			if db != opened {
 				return nil // the file was damaged and has been deleted
 			}
 			return db.View(func(tx *bbolt.Tx) error { return zeroPages(tx, file, step) })
@@ -133,7 +136,7 @@ func (w *Wiper) wipe(ctx context.Context) error {
 	return errors.Join(err, file.Sync(), file.Close())
 }
 
-// zeroPages overwrites those of the pages that are still unused and not yet zero.
+// zeroPages overwrites with zeros those of the given bbolt page IDs that are still unused and not yet zero.
 func zeroPages(tx *bbolt.Tx, file *os.File, pages []int64) error {
 	size := tx.DB().Info().PageSize
 	content, zeros := make([]byte, size), make([]byte, size)

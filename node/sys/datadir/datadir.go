@@ -41,7 +41,7 @@ func Lock(dir string) (unlock func() error, err error) {
 		return nil, fmt.Errorf("data folder: %w", err)
 	}
 	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		return nil, errors.Join(doc.Errorf(doc.Conflict, "another node runs in %s: stop it, or give this one another folder with --data", dir), f.Close())
+		return nil, errors.Join(doc.Errorf(doc.Conflict, "another node is running in %s: stop it, or give this node another folder with --data", dir), f.Close())
 	}
 	return f.Close, nil
 }
@@ -63,7 +63,7 @@ func LoadIdentity(dir string) (Identity, error) {
 		return Identity{}, fmt.Errorf("node identity %s is damaged: restore it from a backup, or start with an empty data folder and restore the backup into it", path)
 	}
 	if id.Format > dataFormat {
-		return Identity{}, fmt.Errorf("data folder has format %d, this program knows %d: use a newer recto", id.Format, dataFormat)
+		return Identity{}, fmt.Errorf("data folder has format %d, but this program supports only up to %d: use a newer recto", id.Format, dataFormat)
 	}
 	return id, nil
 }

@@ -46,39 +46,39 @@ type Limiter struct {
 func (w *Limiter) nextLimit(used uint64) int64 {
 	w.seen[w.next%len(w.seen)] = used
 	w.next++
-	stays := used
+	minLive := used
 	for _, s := range w.seen[:min(w.next, len(w.seen))] {
-		stays = min(stays, s)
+		minLive = min(minLive, s)
 	}
 	limit := int64(baseLimit)
-	if stays > baseLiveHeap {
-		limit += int64(stays-baseLiveHeap) * 2
+	if minLive > baseLiveHeap {
+		limit += int64(minLive-baseLiveHeap) * 2
 	}
 	return max(limit, int64(used)+headroom)
 }
 
 // shouldRelease reports whether to return memory to the OS: the process has been idle for a while and enough
-// memory is unused. made is the cumulative bytes allocated, and spare is the bytes held but not in use.
-func (w *Limiter) shouldRelease(made, spare uint64) bool {
-	worked := made-w.allocated > idleAllocBytes
-	w.allocated = made
+// memory is unused. allocated is the cumulative bytes allocated, and unused is the bytes held but not in use.
+func (w *Limiter) shouldRelease(allocated, unused uint64) bool {
+	worked := allocated-w.allocated > idleAllocBytes
+	w.allocated = allocated
 	if w.quiet++; worked {
 		w.quiet = 0
 	}
-	return w.quiet >= idleSamples && spare >= minReleaseBytes
+	return w.quiet >= idleSamples && unused >= minReleaseBytes
 }
 
 // Look samples the heap, updates the soft memory limit and, if the process is idle, returns unused memory to the
 // OS.
 func (w *Limiter) Look(context.Context) {
-	now := []metrics.Sample{
+	samples := []metrics.Sample{
 		{Name: "/gc/heap/live:bytes"}, {Name: "/gc/heap/allocs:bytes"},
 		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
 	}
-	metrics.Read(now)
-	live, made, objects, free := now[0].Value.Uint64(), now[1].Value.Uint64(), now[2].Value.Uint64(), now[3].Value.Uint64()
+	metrics.Read(samples)
+	live, allocated, objects, free := samples[0].Value.Uint64(), samples[1].Value.Uint64(), samples[2].Value.Uint64(), samples[3].Value.Uint64()
 	debug.SetMemoryLimit(w.nextLimit(live))
-	if w.shouldRelease(made, free+objects-min(objects, live)) {
+	if w.shouldRelease(allocated, free+objects-min(objects, live)) {
 		debug.FreeOSMemory()
 	}
 }

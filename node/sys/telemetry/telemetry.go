@@ -1,6 +1,5 @@
-// Package telemetry sets up what is seen of a node from outside: the logger and
-// the metrics. It owns no global state: loggers, registries and metrics are made
-// here and handed in. It never sees document content.
+// Package telemetry sets up a node's logger and Prometheus metrics. It has no global state: loggers, registries
+// and metrics are created here and passed to their users. It never handles document content.
 package telemetry
 
 import (
@@ -12,8 +11,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 )
 
-// NewLogger makes a structured logger that writes to w in format "text" or
-// "json" at level debug, info, warn or error; anything else means text and info.
+// NewLogger returns a structured logger that writes to w. format is "text" or "json", and level is debug, info,
+// warn or error; other values mean text and info.
 func NewLogger(w io.Writer, format, level string) *slog.Logger {
 	var lv slog.Level
 	if err := lv.UnmarshalText([]byte(level)); err != nil {
@@ -26,7 +25,7 @@ func NewLogger(w io.Writer, format, level string) *slog.Logger {
 	return slog.New(slog.NewTextHandler(w, opts))
 }
 
-// Metrics are the counters of one node.
+// Metrics holds the Prometheus registry and counters of one node.
 type Metrics struct {
 	Registry *prometheus.Registry
 
@@ -39,18 +38,18 @@ type Metrics struct {
 	money     *prometheus.CounterVec
 }
 
-// Gauges are read each time metrics are asked for.
+// Gauges holds the callbacks that supply gauge values at each metrics scrape.
 type Gauges struct {
 	QueueDepth  func() map[string]float64 // waiting documents by priority
 	CacheHits   func() float64
 	CacheMisses func() float64
 	ByState     func() map[string]float64 // documents by state
-	Refused     func() map[string]float64 // documents that are put aside, by who refused them
-	Copy        func() map[string]float64 // how far the copy in a database is behind, by unit; none: it is off
-	Unanswered  func() map[string]float64 // documents that wait for the answer of a model, by what for
+	Refused     func() map[string]float64 // documents set aside, by the sink that rejected them
+	Copy        func() map[string]float64 // lag of the database copy, by unit; empty if it is disabled
+	Unanswered  func() map[string]float64 // documents that await an LLM response, by what they wait for
 }
 
-// Floats gives counts as figures.
+// Floats converts a map of integer counts to the float64 values that gauges use.
 func Floats[K ~string](counts map[K]int) map[string]float64 {
 	out := map[string]float64{}
 	for name, n := range counts {
@@ -59,14 +58,15 @@ func Floats[K ~string](counts map[K]int) map[string]float64 {
 	return out
 }
 
-// Buckets is what is shown of buckets, by name.
+// Buckets holds the help texts of the bucket import metrics, by metric name.
 var Buckets = map[string]string{
 	"waiting": "Objects that wait to be taken.", "taken": "Objects there that were taken.", "refused": "Objects that cannot be taken.",
 	"listed_seconds": "How long ago the bucket was last listed.",
 }
 
-// NewMetrics makes a registry with the process's own metrics and Recto's. They are served as Prometheus's text, in which
-// recto_documents and recto_documents_total are two names; OpenMetrics, which takes them for one, stays off.
+// NewMetrics returns Metrics with a registry for Recto's metrics and those of the Go runtime and the process. They
+// must be served in the Prometheus text format: OpenMetrics treats recto_documents and recto_documents_total as
+// the same name.
 func NewMetrics() *Metrics {
 	m := &Metrics{
 		Registry: prometheus.NewRegistry(),
@@ -98,13 +98,14 @@ func NewMetrics() *Metrics {
 	return m
 }
 
-// Settled counts a document that reached an outcome (a state's name) with pages pages.
+// Settled counts a document whose processing has ended, and its pages. outcome is the name of the state that it
+// reached.
 func (m *Metrics) Settled(outcome, docType string, pages int) {
 	m.documents.WithLabelValues(outcome, docType).Inc()
 	m.pages.Add(float64(pages))
 }
 
-// Arrived counts an acknowledged delivery.
+// Arrived counts an acknowledged upload on a channel. duplicate is true if the same file had been received before.
 func (m *Metrics) Arrived(channel string, duplicate bool) {
 	dup := "no"
 	if duplicate {
@@ -113,7 +114,7 @@ func (m *Metrics) Arrived(channel string, duplicate bool) {
 	m.arrivals.WithLabelValues(channel, dup).Inc()
 }
 
-// Asked counts a question to a language model; micros are millionths of money.
+// Asked counts an LLM request with its outcome, tokens and cost. micros is in millionths of the currency unit.
 func (m *Metrics) Asked(model, outcome string, tokensIn, tokensOut int, micros int64) {
 	m.questions.WithLabelValues(model, outcome).Inc()
 	m.tokens.WithLabelValues(model, "asked").Add(float64(tokensIn))
@@ -121,12 +122,12 @@ func (m *Metrics) Asked(model, outcome string, tokensIn, tokensOut int, micros i
 	m.money.WithLabelValues(model).Add(float64(micros) / 1e6)
 }
 
-// Stage records the time one stage of reading took.
+// Stage records the duration of one stage of processing a document.
 func (m *Metrics) Stage(stage string, d time.Duration) {
 	m.stage.WithLabelValues(stage).Observe(d.Seconds())
 }
 
-// Watch registers gauges read from their owners at each scrape.
+// Watch registers the gauges in g, whose callbacks are called at each scrape.
 func (m *Metrics) Watch(g Gauges) {
 	m.Registry.MustRegister(&labelled{
 		desc: prometheus.NewDesc("recto_queue_depth", "Documents that wait to be read, by priority.", []string{"priority"}, nil), read: g.QueueDepth,
@@ -145,7 +146,8 @@ func (m *Metrics) Watch(g Gauges) {
 	}, g.CacheMisses))
 }
 
-// Connections registers how connections to other systems are: by figure, then by kind and name.
+// Connections registers the gauges for connections to external systems. read is called at each scrape and returns
+// the values by metric ("up" or "waiting") and then by the connection's kind and name.
 func (m *Metrics) Connections(read func() map[string]map[[2]string]float64) {
 	m.Registry.MustRegister(connections{read, map[string]*prometheus.Desc{
 		"up":      prometheus.NewDesc("recto_connection_up", "Whether a connection to another system works or is paused: 1, or 0 when somebody should look after it.", []string{"kind", "name"}, nil),
@@ -153,6 +155,7 @@ func (m *Metrics) Connections(read func() map[string]map[[2]string]float64) {
 	}})
 }
 
+// connections is a Prometheus collector for the gauges of connections to external systems.
 type connections struct {
 	read  func() map[string]map[[2]string]float64
 	descs map[string]*prometheus.Desc
@@ -167,15 +170,15 @@ func (c connections) Describe(ch chan<- *prometheus.Desc) {
 
 // Collect implements prometheus.Collector.
 func (c connections) Collect(ch chan<- prometheus.Metric) {
-	for figure, values := range c.read() {
-		for of, v := range values {
-			ch <- prometheus.MustNewConstMetric(c.descs[figure], prometheus.GaugeValue, v, of[0], of[1])
+	for metric, values := range c.read() {
+		for labels, v := range values {
+			ch <- prometheus.MustNewConstMetric(c.descs[metric], prometheus.GaugeValue, v, labels[0], labels[1])
 		}
 	}
 }
 
-// Group registers gauges with one label that are read at once: by name behind the prefix,
-// then by label.
+// Group registers one gauge with a single label for each entry in help, named prefix plus the entry's key. read is
+// called once per scrape and returns the values by that key and then by label value.
 func (m *Metrics) Group(prefix, label string, help map[string]string, read func() map[string]map[string]float64) {
 	g := &group{read: read, descs: map[string]*prometheus.Desc{}}
 	for name, about := range help {
@@ -184,6 +187,7 @@ func (m *Metrics) Group(prefix, label string, help map[string]string, read func(
 	m.Registry.MustRegister(g)
 }
 
+// group is a Prometheus collector for several gauges with one label that are read together.
 type group struct {
 	descs map[string]*prometheus.Desc
 	read  func() map[string]map[string]float64

@@ -30,8 +30,8 @@ func Raw(w io.Writer) io.Writer {
 	return w
 }
 
-// Is reports whether w writes to a terminal.
-func Is(w io.Writer) bool {
+// IsTerminal reports whether w writes to a terminal.
+func IsTerminal(w io.Writer) bool {
 	f, ok := Raw(w).(*os.File)
 	if !ok {
 		return false
@@ -40,9 +40,10 @@ func Is(w io.Writer) bool {
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
-// ForFile returns the writer for the content of a file: the bytes reach a pipe or a file unchanged.
+// ForFile returns the writer to use for the content of a file: w, which escapes control characters, if the output
+// is a terminal, and otherwise the underlying writer, so that the bytes reach a pipe or file unchanged.
 func ForFile(w io.Writer) io.Writer {
-	if Is(w) {
+	if IsTerminal(w) {
 		return w
 	}
 	return Raw(w)

@@ -40,8 +40,8 @@ func newNodeClient(join, pin, key string, slots int) *nodeClient {
 		DialContext: (&net.Dialer{Timeout: dialTimeout}).DialContext, TLSClientConfig: cluster.Pinned(pin, "", join),
 		TLSHandshakeTimeout: dialTimeout, IdleConnTimeout: idleConnTimeout, MaxIdleConnsPerHost: 2 * slots, DisableCompression: true,
 	}}}
-	for one := range strings.SplitSeq(join, ",") {
-		c.seeds = append(c.seeds, strings.TrimSpace(one))
+	for addr := range strings.SplitSeq(join, ",") {
+		c.seeds = append(c.seeds, strings.TrimSpace(addr))
 	}
 	c.members = c.seeds
 	return c
@@ -56,18 +56,18 @@ func (c *nodeClient) nodeURL(n int) string {
 
 // fetchSetup requests the cluster's Setup from each known node in turn and updates the node list. It returns the
 // address of the node that responded, and stops early if the key is rejected.
-func (c *nodeClient) fetchSetup(ctx context.Context) (s Setup, at string, err error) {
+func (c *nodeClient) fetchSetup(ctx context.Context) (s Setup, addr string, err error) {
 	c.mu.Lock()
 	all := slices.Clone(c.members)
-	for _, one := range c.seeds { // a seed may be a floating address or a name that resolves differently now
-		if !slices.Contains(all, one) {
-			all = append(all, one)
+	for _, seed := range c.seeds { // a seed may be a floating address or a name that resolves differently now
+		if !slices.Contains(all, seed) {
+			all = append(all, seed)
 		}
 	}
 	c.mu.Unlock()
-	for _, at = range all {
-		ask, cancel := context.WithTimeout(ctx, 2*dialTimeout)
-		err = c.do(ask, http.MethodGet, "https://"+at+pathWorker, nil, &s)
+	for _, addr = range all {
+		reqCtx, cancel := context.WithTimeout(ctx, 2*dialTimeout)
+		err = c.do(reqCtx, http.MethodGet, "https://"+addr+pathWorker, nil, &s)
 		cancel()
 		if err == nil {
 			c.mu.Lock()
@@ -75,22 +75,22 @@ func (c *nodeClient) fetchSetup(ctx context.Context) (s Setup, at string, err er
 			if len(s.Members) > 0 {
 				c.members = s.Members
 			}
-			return s, at, nil
+			return s, addr, nil
 		}
 		if code := doc.CodeOf(err); code == doc.Unauthorized || code == doc.Forbidden {
-			return s, at, err
+			return s, addr, err
 		}
 	}
-	return s, at, err
+	return s, addr, err
 }
 
-// post sends body as JSON to url and decodes the response into into, unless that is nil.
-func (c *nodeClient) post(ctx context.Context, url string, body, into any) error {
+// post sends body as JSON to url and decodes the response into result, unless that is nil.
+func (c *nodeClient) post(ctx context.Context, url string, body, result any) error {
 	raw, err := json.Marshal(body)
 	if err != nil {
-		return fmt.Errorf("ask a member: %w", err)
+		return fmt.Errorf("encode request to node: %w", err)
 	}
-	return c.do(ctx, http.MethodPost, url, raw, into)
+	return c.do(ctx, http.MethodPost, url, raw, result)
 }
 
 // send makes a request without a body and discards the response.
@@ -98,18 +98,18 @@ func (c *nodeClient) send(ctx context.Context, method, url string) error {
 	return c.do(ctx, method, url, nil, nil)
 }
 
-// do sends a request and decodes the JSON response into into, unless into is nil or the response is empty.
-func (c *nodeClient) do(ctx context.Context, method, url string, body []byte, into any) error {
+// do sends a request and decodes the JSON response into result, unless result is nil or the response is empty.
+func (c *nodeClient) do(ctx context.Context, method, url string, body []byte, result any) error {
 	res, err := c.roundTrip(ctx, method, url, body)
 	if err != nil {
 		return err
 	}
 	defer res.Body.Close()
-	if res.StatusCode == http.StatusNoContent || into == nil {
+	if res.StatusCode == http.StatusNoContent || result == nil {
 		return nil
 	}
-	if err := json.NewDecoder(io.LimitReader(res.Body, maxResponseBytes)).Decode(into); err != nil {
-		return fmt.Errorf("read the answer of a member: %w", err)
+	if err := json.NewDecoder(io.LimitReader(res.Body, maxResponseBytes)).Decode(result); err != nil {
+		return fmt.Errorf("decode node response: %w", err)
 	}
 	return nil
 }
@@ -128,12 +128,12 @@ func (c *nodeClient) download(ctx context.Context, url string) (io.ReadCloser, e
 func (c *nodeClient) roundTrip(ctx context.Context, method, url string, body []byte) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
 	if err != nil {
-		return nil, fmt.Errorf("ask a member: %w", err)
+		return nil, fmt.Errorf("create request to node: %w", err)
 	}
 	req.Header.Set("Authorization", "Bearer "+c.key)
 	res, err := c.http.Do(req)
 	if err != nil {
-		return nil, doc.Errorf(doc.Unavailable, "a member does not answer: %w", err)
+		return nil, doc.Errorf(doc.Unavailable, "a node is unreachable: %w", err)
 	}
 	if res.StatusCode < http.StatusMultipleChoices {
 		return res, nil
@@ -142,7 +142,7 @@ func (c *nodeClient) roundTrip(ctx context.Context, method, url string, body []b
 	raw, _ := io.ReadAll(io.LimitReader(res.Body, maxResponseBytes))
 	var e doc.Error
 	if json.Unmarshal(raw, &e) != nil || e.Code == "" {
-		e = doc.Error{Code: doc.Unavailable, Message: "a member answered " + res.Status}
+		e = doc.Error{Code: doc.Unavailable, Message: "a node returned " + res.Status}
 	}
 	return nil, &e
 }

@@ -68,8 +68,8 @@ type leaseResult struct {
 }
 
 var (
-	errNoWorker   = doc.Errorf(doc.Unavailable, "no worker has begun to read the document")
-	errWorkerLost = errors.New("the worker that read the document does not answer any more")
+	errNoWorker   = doc.Errorf(doc.Unavailable, "no worker has started to read the document")
+	errWorkerLost = errors.New("the worker that was reading the document stopped responding")
 )
 
 // New returns an empty Pool. Workers can connect once Serve has been called.
@@ -85,10 +85,10 @@ func (p *Pool) wakeWaiters() {
 
 // Slot blocks until a worker is idle or ctx ends, and reserves that worker. The returned function releases the
 // reservation.
-func (p *Pool) Slot(ctx context.Context) (free func()) {
+func (p *Pool) Slot(ctx context.Context) (release func()) {
 	for {
 		p.mu.Lock()
-		news := p.wake
+		wake := p.wake
 		if len(p.idle) > p.reserved {
 			p.reserved++
 			p.mu.Unlock()
@@ -101,31 +101,31 @@ func (p *Pool) Slot(ctx context.Context) (free func()) {
 		}
 		p.mu.Unlock()
 		select {
-		case <-news:
+		case <-wake:
 		case <-ctx.Done():
 			return func() {}
 		}
 	}
 }
 
-// Read implements worker.Away. It leases the document to an idle worker, calls begun, and waits for the result. It
-// fails if no worker starts or the worker stops responding.
-func (p *Pool) Read(ctx context.Context, ask worker.PagesRequest, begun func()) (doc.Reading, error) {
-	l, err := p.assignLease(ctx, ask)
+// Read leases the document in req to an idle remote worker, calls onStart, and waits for the page text. It fails
+// if no worker starts or the worker stops responding. It implements worker.RemoteWorkers.
+func (p *Pool) Read(ctx context.Context, req worker.PagesRequest, onStart func()) (doc.Reading, error) {
+	l, err := p.assignLease(ctx, req)
 	if err != nil {
 		return doc.Reading{}, err
 	}
-	begun()
+	onStart()
 	defer p.removeLease(l)
-	look := time.NewTicker(time.Second)
-	defer look.Stop()
+	ticker := time.NewTicker(time.Second)
+	defer ticker.Stop()
 	for {
 		select {
 		case a := <-l.answer:
 			return a.read, a.err
 		case <-ctx.Done():
 			return doc.Reading{}, context.Cause(ctx)
-		case <-look.C:
+		case <-ticker.C:
 			if err := p.checkLiveness(l); err != nil {
 				return doc.Reading{}, err
 			}
@@ -135,25 +135,25 @@ func (p *Pool) Read(ctx context.Context, ask worker.PagesRequest, begun func()) 
 
 // assignLease leases a document to the worker that has waited longest. It returns errNoWorker if no worker polls
 // within maxPollGap.
-func (p *Pool) assignLease(ctx context.Context, ask worker.PagesRequest) (*lease, error) {
-	late := time.NewTimer(maxPollGap)
-	defer late.Stop()
+func (p *Pool) assignLease(ctx context.Context, req worker.PagesRequest) (*lease, error) {
+	timeout := time.NewTimer(maxPollGap)
+	defer timeout.Stop()
 	for {
 		p.mu.Lock()
-		news := p.wake
+		wake := p.wake
 		if len(p.idle) > 0 {
-			to := p.idle[0]
+			assignee := p.idle[0]
 			p.idle = p.idle[1:]
-			l := &lease{id: strings.ToLower(rand.Text()), worker: to.name, request: ask, answer: make(chan leaseResult, 1), lastContact: time.Now()}
+			l := &lease{id: strings.ToLower(rand.Text()), worker: assignee.name, request: req, answer: make(chan leaseResult, 1), lastContact: time.Now()}
 			p.leases[l.id] = l
-			to.got <- l
+			assignee.got <- l
 			p.mu.Unlock()
 			return l, nil
 		}
 		p.mu.Unlock()
 		select {
-		case <-news:
-		case <-late.C:
+		case <-wake:
+		case <-timeout.C:
 			return nil, errNoWorker
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
@@ -184,10 +184,10 @@ func (p *Pool) checkLiveness(l *lease) error {
 
 // awaitLease registers the worker as idle and blocks until it is assigned a document. It returns nil if
 // pollTimeout passes or ctx ends first.
-func (p *Pool) awaitLease(ctx context.Context, who doc.WorkerMachine) *lease {
-	a := &idleWorker{name: who.Name, got: make(chan *lease, 1)}
+func (p *Pool) awaitLease(ctx context.Context, machine doc.WorkerMachine) *lease {
+	a := &idleWorker{name: machine.Name, got: make(chan *lease, 1)}
 	p.mu.Lock()
-	p.markSeen(who)
+	p.markSeen(machine)
 	p.idle = append(p.idle, a)
 	p.wakeWaiters()
 	p.mu.Unlock()
@@ -201,7 +201,7 @@ func (p *Pool) awaitLease(ctx context.Context, who doc.WorkerMachine) *lease {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.markSeen(who)
+	p.markSeen(machine)
 	p.idle = slices.DeleteFunc(p.idle, func(x *idleWorker) bool { return x == a })
 	select {
 	case l := <-a.got: // assigned just as the wait ended
@@ -215,14 +215,14 @@ func (p *Pool) awaitLease(ctx context.Context, who doc.WorkerMachine) *lease {
 }
 
 // markSeen records contact with a worker and removes workers not seen recently. The caller must hold p.mu.
-func (p *Pool) markSeen(who doc.WorkerMachine) {
+func (p *Pool) markSeen(machine doc.WorkerMachine) {
 	now := time.Now()
 	for name, s := range p.seen {
 		if now.Sub(s.at) > pollTimeout+maxPollGap {
 			delete(p.seen, name)
 		}
 	}
-	p.seen[who.Name] = workerStatus{who, now}
+	p.seen[machine.Name] = workerStatus{machine, now}
 }
 
 // renewLease records a sign of life for the lease id and returns the lease. It returns a NotFound error if the
@@ -232,16 +232,16 @@ func (p *Pool) renewLease(id string) (*lease, error) {
 	defer p.mu.Unlock()
 	l, ok := p.leases[id]
 	if !ok {
-		return nil, doc.Errorf(doc.NotFound, "this document was given to somebody else")
+		return nil, doc.Errorf(doc.NotFound, "the lease has ended: the document was reassigned")
 	}
 	l.lastContact, l.began = time.Now(), true
 	return l, nil
 }
 
 // deliverResult passes the result of the lease to the waiting Read. Only the first result counts.
-func (l *lease) deliverResult(a leaseResult) {
+func (l *lease) deliverResult(result leaseResult) {
 	select {
-	case l.answer <- a:
+	case l.answer <- result:
 	default:
 	}
 }
@@ -250,17 +250,17 @@ func (l *lease) deliverResult(a leaseResult) {
 func (p *Pool) Machines() []doc.WorkerMachine {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	busy, here := map[string]int{}, map[string]bool{}
+	busy, connected := map[string]int{}, map[string]bool{}
 	for _, l := range p.leases {
 		busy[l.worker]++
-		here[l.worker] = true
+		connected[l.worker] = true
 	}
 	for _, a := range p.idle {
-		here[a.name] = true
+		connected[a.name] = true
 	}
 	out := []doc.WorkerMachine{}
 	for name, s := range p.seen {
-		if here[name] || time.Since(s.at) < maxPollGap {
+		if connected[name] || time.Since(s.at) < maxPollGap {
 			s.Busy = busy[name]
 			out = append(out, s.WorkerMachine)
 		}

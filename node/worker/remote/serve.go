@@ -95,9 +95,9 @@ func (p *Pool) Serve() {
 func (p *Pool) requireWorkerKey(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		secret, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
-		who, err := p.cfg.Auth.CheckKey(secret)
-		if err == nil && !who.May(auth.Work) {
-			err = doc.Errorf(doc.Forbidden, "this is not the key of a worker")
+		caller, err := p.cfg.Auth.CheckKey(secret)
+		if err == nil && !caller.May(auth.Work) {
+			err = doc.Errorf(doc.Forbidden, "this is not a worker API key")
 		}
 		if err != nil {
 			members.Refuse(w, err)
@@ -114,11 +114,11 @@ func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 	err := json.NewDecoder(io.LimitReader(r.Body, 1<<16)).Decode(&q)
 	switch {
 	case err != nil || q.Name == "" || len(q.Name) > 255:
-		err = doc.Errorf(doc.Invalid, "not a request of a worker")
+		err = doc.Errorf(doc.Invalid, "invalid worker request")
 	case !p.cfg.Takes():
-		err = doc.Errorf(doc.Unavailable, "this member takes no documents")
+		err = doc.Errorf(doc.Unavailable, "this node is not accepting documents")
 	case q.Setup != p.currentSetup().fingerprint():
-		err = doc.Errorf(doc.Conflict, "documents are read in another way now")
+		err = doc.Errorf(doc.Conflict, "the cluster's reader settings have changed")
 	}
 	if err != nil {
 		members.Refuse(w, err)
@@ -177,7 +177,7 @@ func (p *Pool) handleResult(w http.ResponseWriter, r *http.Request) {
 	}
 	var read doc.Reading
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxResultBytes)).Decode(&read); err != nil {
-		members.Refuse(w, doc.Errorf(doc.Invalid, "not the pages of a document: %w", err))
+		members.Refuse(w, doc.Errorf(doc.Invalid, "invalid page data: %w", err))
 		return
 	}
 	l.deliverResult(leaseResult{read: read})

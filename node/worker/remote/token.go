@@ -19,7 +19,7 @@ const tokenPrefix = "rcw1"
 func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, error) {
 	pin, err := p.cfg.Control.Authority()
 	if err != nil {
-		return doc.JoinToken{}, doc.Errorf(doc.Unavailable, "this member has no certificate yet: try again in a moment")
+		return doc.JoinToken{}, doc.Errorf(doc.Unavailable, "this node has no certificate yet: try again in a moment")
 	}
 	peer := p.cfg.Control.Peer()
 	_, secret, err := p.cfg.Auth.CreateKey(ctx, by, name, auth.Worker, time.Time{})
@@ -38,7 +38,7 @@ func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, erro
 func splitToken(text string) (pin, key string, err error) {
 	parts := strings.Split(strings.TrimSpace(text), ".")
 	if len(parts) != 3 || parts[0] != tokenPrefix || len(parts[1]) != 64 || parts[2] == "" {
-		return "", "", doc.Errorf(doc.Invalid, "this is not the token of a worker: create one with recto token create --worker NAME")
+		return "", "", doc.Errorf(doc.Invalid, "this is not a worker token: create one with recto token create --worker NAME")
 	}
 	return parts[1], parts[2], nil
 }

@@ -54,7 +54,7 @@ func (w Worker) Run(ctx context.Context) error {
 	}
 	w.Name = cmp.Or(w.Name, "worker")
 	if err := os.MkdirAll(w.Dir, 0o700); err != nil {
-		return fmt.Errorf("make folder for the engines: %w", err)
+		return fmt.Errorf("create engine folder: %w", err)
 	}
 	heap := background.New()
 	defer heap.Stop()
@@ -64,9 +64,9 @@ func (w Worker) Run(ctx context.Context) error {
 	c := newNodeClient(w.Join, pin, key, w.Slots)
 	defer c.http.CloseIdleConnections()
 	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, maxBackoff) {
-		setup, at, err := c.fetchSetup(ctx)
+		setup, addr, err := c.fetchSetup(ctx)
 		if err == nil {
-			w.Logger.Info("reading documents for a cluster", "member", at, "members", len(setup.Members), "slots", w.Slots)
+			w.Logger.Info("connected to cluster", "member", addr, "members", len(setup.Members), "slots", w.Slots)
 			pause = time.Second
 			err = w.runSession(ctx, c, setup)
 		}
@@ -76,7 +76,7 @@ func (w Worker) Run(ctx context.Context) error {
 		case code == doc.Unauthorized || code == doc.Forbidden || code == doc.Invalid || errors.Is(err, cluster.ErrOtherCluster):
 			return err
 		case err != nil:
-			w.Logger.Warn("no documents for now; trying again", "error", err)
+			w.Logger.Warn("cannot get documents; retrying", "error", err)
 		}
 		background.Pause(ctx, pause)
 	}
@@ -100,99 +100,100 @@ func (w Worker) runSession(ctx context.Context, c *nodeClient, setup Setup) erro
 		return err
 	}
 	if !slices.Equal(r.Models(), setup.Models) {
-		return errors.Join(doc.Errorf(doc.Conflict, "this worker (version %s) reads with other models than the cluster (version %s): install the same version", w.Version, setup.Version), r.Close())
+		return errors.Join(doc.Errorf(doc.Conflict, "this worker (version %s) has different models from the cluster (version %s): install the same version", w.Version, setup.Version), r.Close())
 	}
 	s := &session{Worker: w, c: c, reader: r, setup: setup}
-	asking, stop := context.WithCancelCause(ctx)
+	pollCtx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	reading, end := context.WithCancel(context.WithoutCancel(ctx))
+	workCtx, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(w.Drain, end) })()
 	var slots sync.WaitGroup
 	for i := range w.Slots {
 		slots.Go(func() {
-			for at := i; asking.Err() == nil; {
-				if err := s.pollAndProcess(asking, reading, &at); err != nil && asking.Err() == nil {
+			for nodeIndex := i; pollCtx.Err() == nil; {
+				if err := s.pollAndProcess(pollCtx, workCtx, &nodeIndex); err != nil && pollCtx.Err() == nil {
 					stop(err)
 				}
 			}
 		})
 	}
 	slots.Wait()
-	if err := context.Cause(asking); ctx.Err() == nil && doc.CodeOf(err) != doc.Conflict {
+	if err := context.Cause(pollCtx); ctx.Err() == nil && doc.CodeOf(err) != doc.Conflict {
 		return errors.Join(err, r.Close())
 	}
 	return r.Close()
 }
 
-// pollAndProcess polls node *at for one document and processes it, advancing *at if that node has none. It returns
-// only errors that would affect all slots.
-func (s *session) pollAndProcess(asking, reading context.Context, at *int) error {
-	member := s.c.nodeURL(*at)
+// pollAndProcess polls the node at *nodeIndex for one document and processes it, advancing *nodeIndex if that node
+// has none. pollCtx governs the poll and workCtx the processing, so that a document can finish during shutdown. It
+// returns only errors that would affect all slots.
+func (s *session) pollAndProcess(pollCtx, workCtx context.Context, nodeIndex *int) error {
+	baseURL := s.c.nodeURL(*nodeIndex)
 	var job jobOffer
 	q := pollRequest{Setup: s.setup.fingerprint(), WorkerMachine: doc.WorkerMachine{Name: s.Name, Version: s.Version, Slots: s.Slots}}
-	ask, cancel := context.WithTimeout(asking, pollTimeout+heartbeatTimeout)
+	reqCtx, cancel := context.WithTimeout(pollCtx, pollTimeout+heartbeatTimeout)
 	defer cancel()
-	err := s.c.post(ask, member+pathWorker, q, &job)
+	err := s.c.post(reqCtx, baseURL+pathWorker, q, &job)
 	switch code := doc.CodeOf(err); {
-	case asking.Err() != nil && job.Job == "":
+	case pollCtx.Err() != nil && job.Job == "":
 		return nil
 	case code == doc.Unauthorized || code == doc.Forbidden || code == doc.Conflict:
 		return err
 	case err != nil:
-		s.Logger.Debug("a member gives no documents: asking another one", "member", member, "error", err)
-		*at++
-		background.Pause(asking, time.Second)
+		s.Logger.Debug("poll failed; trying another node", "member", baseURL, "error", err)
+		*nodeIndex++
+		background.Pause(pollCtx, time.Second)
 	case job.Job == "": // no document was available
-		*at++
+		*nodeIndex++
 	default:
-		s.processJob(reading, member+pathJob+"/"+job.Job, job)
+		s.processJob(workCtx, baseURL+pathJob+"/"+job.Job, job)
 	}
 	return nil
 }
 
-// processJob reads a leased document, sending heartbeats meanwhile, and posts the result to the job URL at. If ctx
-// ends first, it gives the document back.
-func (s *session) processJob(ctx context.Context, at string, job jobOffer) {
+// processJob reads a leased document, sending heartbeats meanwhile, and posts the result to jobURL. If ctx ends
+// first, it returns the document to the node.
+func (s *session) processJob(ctx context.Context, jobURL string, job jobOffer) {
 	s.busy.Add(1)
 	defer s.busy.Add(-1)
 	began := time.Now()
 	work, cancel := context.WithTimeout(ctx, s.setup.Limits.FileTimeout)
 	defer cancel()
-	beat, heard := background.New(), time.Now()
-	beat.Every(heartbeatPeriod, func(ctx context.Context) {
+	heartbeat, lastAck := background.New(), time.Now()
+	heartbeat.Every(heartbeatPeriod, func(ctx context.Context) {
 		ctx, stop := context.WithTimeout(ctx, heartbeatPeriod)
 		defer stop()
-		err := s.c.send(ctx, http.MethodPut, at)
+		err := s.c.send(ctx, http.MethodPut, jobURL)
 		if err == nil {
-			heard = time.Now()
+			lastAck = time.Now()
 		}
-		if doc.CodeOf(err) == doc.NotFound || time.Since(heard) > heartbeatTimeout {
+		if doc.CodeOf(err) == doc.NotFound || time.Since(lastAck) > heartbeatTimeout {
 			cancel() // the lease has ended
 		}
 	})
-	defer beat.Stop()
-	pages, err := s.downloadAndRead(work, at, job)
+	defer heartbeat.Stop()
+	pages, err := s.downloadAndRead(work, jobURL, job)
 	reply, stop := context.WithTimeout(context.WithoutCancel(ctx), heartbeatTimeout)
 	defer stop()
 	if ctx.Err() != nil { // shutting down
-		err = errors.Join(err, s.c.send(reply, http.MethodDelete, at))
-		s.Logger.Info("a document was given back unread", "error", err)
+		err = errors.Join(err, s.c.send(reply, http.MethodDelete, jobURL))
+		s.Logger.Info("document returned unprocessed", "error", err)
 		return
 	}
 	if err != nil {
-		s.Logger.Info("a document could not be read here: the member that lent it reads it", "error", err)
+		s.Logger.Info("cannot read document; the node will read it locally", "error", err)
 	}
-	if err := s.c.post(reply, at, pages, nil); err != nil {
-		s.Logger.Warn("what was read did not arrive: the document is read again", "error", err)
+	if err := s.c.post(reply, jobURL, pages, nil); err != nil {
+		s.Logger.Warn("cannot upload result; the document will be read again", "error", err)
 		return
 	}
 	s.Logger.Debug("read a document", "pages", len(pages.Pages), "took", time.Since(began))
 }
 
 // downloadAndRead downloads a job's file to a temporary file, verifies its digest and returns its pages.
-func (s *session) downloadAndRead(ctx context.Context, at string, job jobOffer) (doc.Reading, error) {
-	body, err := s.c.download(ctx, at)
+func (s *session) downloadAndRead(ctx context.Context, jobURL string, job jobOffer) (doc.Reading, error) {
+	body, err := s.c.download(ctx, jobURL)
 	if err != nil {
 		return doc.Reading{}, err
 	}
@@ -204,7 +205,7 @@ func (s *session) downloadAndRead(ctx context.Context, at string, job jobOffer) 
 	defer f.Close()
 	sum, size, err := blob.Spool(ctx, f, body, s.setup.Limits.MaxBytes)
 	if err == nil && hex.EncodeToString(sum[:]) != job.SHA256 {
-		err = doc.Errorf(doc.Unavailable, "the file did not arrive whole")
+		err = doc.Errorf(doc.Unavailable, "the downloaded file is incomplete or damaged")
 	}
 	if err != nil {
 		return doc.Reading{}, err

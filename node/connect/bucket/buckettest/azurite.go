@@ -51,7 +51,7 @@ func NewAzurite(t *testing.T) *Azurite {
 	return z
 }
 
-// Make implements Store.
+// Make creates a container and returns the setting for importing from a prefix of it.
 func (z *Azurite) Make(bucket, prefix string) doc.BucketSetting {
 	z.t.Helper()
 	if _, err := z.CreateContainer(z.t.Context(), bucket, nil); err != nil {
@@ -60,13 +60,13 @@ func (z *Azurite) Make(bucket, prefix string) doc.BucketSetting {
 	return doc.BucketSetting{URL: "http://" + z.Addr + "/" + account + "/" + bucket + "/" + prefix, Kind: "azure", Secret: z.secret}
 }
 
-// TryPut implements Store.
+// TryPut stores body as a blob and returns any error instead of failing the test.
 func (z *Azurite) TryPut(ctx context.Context, bucket, key, body string) error {
 	_, err := z.NewContainerClient(bucket).NewBlockBlobClient(key).UploadBuffer(ctx, []byte(body), nil)
 	return err
 }
 
-// Keys implements Store.
+// Keys returns the sorted names of all blobs in a container, or nil on error.
 func (z *Azurite) Keys(bucket string) []string {
 	var out []string
 	for pager := z.NewContainerClient(bucket).NewListBlobsFlatPager(&container.ListBlobsFlatOptions{}); pager.More(); {

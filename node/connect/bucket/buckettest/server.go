@@ -53,19 +53,18 @@ type serverProcess struct {
 }
 
 // newServerProcess prepares a server process on a free port and returns it with the path of its binary, taken from
-// the environment variable or from where the make target installs it. If the binary is missing, the test is
-// skipped, or fails in CI.
-func newServerProcess(t *testing.T, name, variable, target string) (*serverProcess, string) {
+// envVar or else from where makeTarget installs it. If the binary is missing, the test is skipped, or fails in CI.
+func newServerProcess(t *testing.T, name, envVar, makeTarget string) (*serverProcess, string) {
 	t.Helper()
-	bin := os.Getenv(variable)
+	bin := os.Getenv(envVar)
 	if bin == "" {
 		bin = installedBinaryPath(name)
 	}
 	if _, err := os.Stat(bin); err != nil {
 		if os.Getenv("CI") == "true" {
-			t.Fatalf("no server at %s: run make %s", bin, target)
+			t.Fatalf("no server at %s: run make %s", bin, makeTarget)
 		}
-		t.Skipf("no server at %s: run make %s", bin, target)
+		t.Skipf("no server at %s: run make %s", bin, makeTarget)
 	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -136,13 +135,13 @@ func NewServer(t *testing.T) *Server {
 	return s
 }
 
-// Make implements Store.
+// Make creates a bucket with default options and returns the setting for importing from a prefix of it.
 func (s *Server) Make(bucket, prefix string) doc.BucketSetting {
 	s.t.Helper()
 	return s.Bucket(bucket, prefix, minio.MakeBucketOptions{})
 }
 
-// TryPut implements Store.
+// TryPut stores body as an object and returns any error instead of failing the test.
 func (s *Server) TryPut(ctx context.Context, bucket, key, body string) error {
 	_, err := s.PutObject(ctx, bucket, key, strings.NewReader(body), int64(len(body)), minio.PutObjectOptions{})
 	return err
@@ -167,7 +166,7 @@ func Until(t *testing.T, what string, ok func() bool) {
 	for !ok() {
 		select {
 		case <-ctx.Done():
-			t.Fatalf("waited in vain until %s", what)
+			t.Fatalf("timed out waiting until %s", what)
 		case <-tick.C:
 		}
 	}

@@ -23,15 +23,15 @@ type Cutter struct {
 	off  bool
 }
 
-// NewCutter starts a Cutter on loopback that cuts connections after least to most bytes. It is closed when the
-// test ends.
-func NewCutter(t testing.TB, s *Server, least, most float64) *Cutter {
+// NewCutter starts a loopback proxy for s that cuts each connection after a random number of bytes between
+// minBytes and maxBytes. It is closed when the test ends.
+func NewCutter(t testing.TB, s *Server, minBytes, maxBytes float64) *Cutter {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &Cutter{listener: l, server: s, least: least, most: most, rand: rand.New(rand.NewPCG(1, 2))}
+	c := &Cutter{listener: l, server: s, least: minBytes, most: maxBytes, rand: rand.New(rand.NewPCG(1, 2))}
 	c.wg.Go(func() {
 		for {
 			conn, err := l.Accept()

@@ -133,12 +133,12 @@ func (s *Server) Start() error {
 				down = true
 			default:
 				if !background.Pause(ctx, 20*time.Millisecond) {
-					return fmt.Errorf("it does not start: %w: %s", err, log.String())
+					return fmt.Errorf("postgres did not start: %w: %s", err, log.String())
 				}
 			}
 		}
 		if !background.Pause(ctx, 50*time.Millisecond) {
-			return fmt.Errorf("it does not start: %s", log.String())
+			return fmt.Errorf("postgres did not start: %s", log.String())
 		}
 	}
 }
@@ -204,7 +204,8 @@ func (s *Server) Ask(t testing.TB, database, sql string) string {
 	return out
 }
 
-// TryQuery is like Query but returns the error, for a server that may be unreachable.
+// TryQuery runs a query and returns one line per row, with cells separated by spaces and NULL shown as "-". Unlike
+// Ask it returns errors, for a server that may be unreachable.
 func (s *Server) TryQuery(ctx context.Context, database, sql string) (string, error) {
 	c, err := pgx.Connect(ctx, s.DSN(database))
 	if err != nil {

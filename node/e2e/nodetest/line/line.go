@@ -20,14 +20,14 @@ type Proxy struct {
 	done        sync.WaitGroup
 }
 
-// Open starts a proxy to the address to. It is closed when the test ends.
-func Open(t testing.TB, to string) *Proxy {
+// Open starts a TCP proxy to the address target. The proxy is closed when the test ends.
+func Open(t testing.TB, target string) *Proxy {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := &Proxy{ln: ln, to: to, conns: map[net.Conn]bool{}}
+	l := &Proxy{ln: ln, to: target, conns: map[net.Conn]bool{}}
 	l.done.Go(func() {
 		for {
 			c, err := ln.Accept()
@@ -47,20 +47,20 @@ func (l *Proxy) Addr() string { return l.ln.Addr().String() }
 // forward copies data in both directions between c and the target until either side closes.
 func (l *Proxy) forward(c net.Conn) {
 	defer c.Close()
-	far, err := net.Dial("tcp", l.to)
+	upstream, err := net.Dial("tcp", l.to)
 	if err != nil {
 		return
 	}
-	defer far.Close()
+	defer upstream.Close()
 	l.mu.Lock()
 	if l.partitioned {
 		l.mu.Unlock()
 		return
 	}
-	l.conns[c], l.conns[far] = true, true
+	l.conns[c], l.conns[upstream] = true, true
 	l.mu.Unlock()
 	var both sync.WaitGroup
-	for _, ends := range [][2]net.Conn{{c, far}, {far, c}} {
+	for _, ends := range [][2]net.Conn{{c, upstream}, {upstream, c}} {
 		both.Go(func() {
 			_, _ = io.Copy(ends[0], ends[1]) // ends when either side does
 			_ = ends[0].Close()
@@ -71,10 +71,10 @@ func (l *Proxy) forward(c net.Conn) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	delete(l.conns, c)
-	delete(l.conns, far)
+	delete(l.conns, upstream)
 }
 
-// Cut closes all connections and drops new ones until Restore is called.
+// Cut simulates a network partition: it closes all connections and drops new ones until Restore is called.
 func (l *Proxy) Cut() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -84,7 +84,7 @@ func (l *Proxy) Cut() {
 	}
 }
 
-// Mend lets connections through again after Cut.
+// Mend ends a simulated network partition, so that the proxy forwards connections again.
 func (l *Proxy) Mend() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

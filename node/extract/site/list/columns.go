@@ -49,14 +49,15 @@ func isVAT(s string) bool {
 	if _, letters := value.Counts(s); !ok || letters < 2 || v != value.Compact(s) {
 		return false
 	}
-	holds, known := value.CheckVAT(v)
-	return holds || !known
+	valid, known := value.CheckVAT(v)
+	return valid || !known
 }
 
-// detectColumns finds the heading row of t and returns the column mapping and the data rows. It returns false if
-// the table has neither a name column nor supplier number and account columns.
+// detectColumns finds the heading row of an imported supplier table and returns the mapping of columns to supplier
+// fields, and the data rows. It returns false if the table has neither a name column nor supplier number and
+// account columns.
 func detectColumns(t table) (columns, []row, bool) {
-	w, best, most := loadVocabulary(), -1, 1
+	w, best, bestCount := loadVocabulary(), -1, 1
 	for i, r := range t.rows[:min(len(t.rows), headingSearchRows)] {
 		n := 0
 		for _, c := range r.cells {
@@ -64,8 +65,8 @@ func detectColumns(t table) (columns, []row, bool) {
 				n++
 			}
 		}
-		if n > most || n == most && r.countFilled() == 1 && best < 0 && len(t.rows) > 1 {
-			best, most = i, n
+		if n > bestCount || n == bestCount && r.countFilled() == 1 && best < 0 && len(t.rows) > 1 {
+			best, bestCount = i, n
 		}
 	}
 	if best < 0 {
@@ -87,7 +88,7 @@ func detectColumns(t table) (columns, []row, bool) {
 	for _, ks := range c.at {
 		slices.SortStableFunc(ks, func(a, b int) int { return ranks[a] - ranks[b] })
 	}
-	c.relate(body)
+	c.resolveDependencies(body)
 	for _, l := range w.Ledgers {
 		if !slices.ContainsFunc(l.Headings, func(h string) bool {
 			return !slices.ContainsFunc(head.cells, func(cell string) bool { return value.Squash(cell) == value.Squash(h) })
@@ -100,9 +101,9 @@ func detectColumns(t table) (columns, []row, bool) {
 
 // isHeading reports whether a row consists mostly of known headings.
 func isHeading(r row) bool {
-	const least = 3
+	const minCells = 3
 	cells := slices.DeleteFunc(slices.Clone(r.cells), func(c string) bool { return c == "" })
-	return len(cells) >= least && matchingShare(cells, func(c string) bool { return len(loadVocabulary().meanings(c)) > 0 }) > minFitShare
+	return len(cells) >= minCells && matchingShare(cells, func(c string) bool { return len(loadVocabulary().meanings(c)) > 0 }) > minFitShare
 }
 
 // sampleColumn returns the non-empty cells of column k in the first sampleRows rows.
@@ -116,34 +117,35 @@ func sampleColumn(rows []row, k int) []string {
 	return out
 }
 
-// matchingShare returns the fraction of cells that satisfy is.
-func matchingShare(cells []string, is func(string) bool) float64 {
+// matchingShare returns the fraction of cells for which match returns true.
+func matchingShare(cells []string, match func(string) bool) float64 {
 	n := 0
 	for _, c := range cells {
-		if is(c) {
+		if match(c) {
 			n++
 		}
 	}
 	return float64(n) / float64(max(1, len(cells)))
 }
 
-// classifyColumn returns the field of a column and its rank, given the possible meanings of its heading and sample
-// cells. Distinctive values, such as valid check digits or an @, override the heading.
-func classifyColumn(ms []headingMeaning, cells []string) (Field, int) {
+// classifyColumn returns the supplier field that a column of an imported list holds, given the possible meanings
+// of its heading and sample cells. The rank orders several columns for one field, lowest first. Distinctive
+// values, such as valid check digits or an @, override the heading.
+func classifyColumn(meanings []headingMeaning, cells []string) (Field, int) {
 	for _, f := range contentDetectors {
 		if matchingShare(cells, f.is) >= minFitShare {
-			if i := slices.IndexFunc(ms, func(m headingMeaning) bool { return m.field == f.field }); i >= 0 {
-				return f.field, ms[i].rank
+			if i := slices.IndexFunc(meanings, func(m headingMeaning) bool { return m.field == f.field }); i >= 0 {
+				return f.field, meanings[i].rank
 			}
 			return f.field, 0
 		}
 	}
-	for _, m := range ms {
-		least := minFitShare
-		if len(ms) == 1 {
-			least = minFitShareWithHeading // the heading can mean nothing else
+	for _, m := range meanings {
+		minShare := minFitShare
+		if len(meanings) == 1 {
+			minShare = minFitShareWithHeading // the heading can mean nothing else
 		}
-		if fits := cellValidators[m.field]; fits == nil || len(cells) == 0 || matchingShare(cells, fits) >= least {
+		if fits := cellValidators[m.field]; fits == nil || len(cells) == 0 || matchingShare(cells, fits) >= minShare {
 			return m.field, m.rank
 		}
 	}
@@ -168,9 +170,10 @@ func isLongNumber(s string) bool {
 	return digits >= 5
 }
 
-// detectColumnsWithoutHeadings maps the columns of a table that has no heading row. It tries the known export
-// layouts first, then classifies columns by their values; the name is the first column of distinct texts. Its
-// results are those of detectColumns.
+// detectColumnsWithoutHeadings maps the columns of a supplier table that has no heading row to supplier fields,
+// and returns the mapping and the data rows. It tries the known export layouts first, then classifies columns by
+// their values; the name is the first column of distinct texts. It returns false unless a layout fits or there is
+// a name column and an account or VAT column.
 func detectColumnsWithoutHeadings(rows []row) (columns, []row, bool) {
 	c := columns{at: map[Field][]int{}}
 	cells := 0
@@ -183,8 +186,8 @@ func detectColumnsWithoutHeadings(rows []row) (columns, []row, bool) {
 		}
 		fits := true
 		for k, f := range l.Columns {
-			if is := cellValidators[f]; is != nil && len(sampleColumn(rows, k)) > 0 {
-				fits = fits && matchingShare(sampleColumn(rows, k), is) >= minFitShare
+			if valid := cellValidators[f]; valid != nil && len(sampleColumn(rows, k)) > 0 {
+				fits = fits && matchingShare(sampleColumn(rows, k), valid) >= minFitShare
 			}
 			if f != Nothing {
 				c.at[f] = append(c.at[f], k)

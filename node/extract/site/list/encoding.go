@@ -35,14 +35,14 @@ func decodeText(b []byte) (text, name string) {
 		return text, "utf-8"
 	}
 	sample := sampleNonASCIILines(b)
-	best, most := codePages()[0], math.MinInt
+	best, bestScore := codePages()[0], math.MinInt
 	for _, p := range codePages() {
 		out, err := p.enc.NewDecoder().Bytes(sample)
 		if err != nil {
 			continue
 		}
-		if n := plausibilityScore(string(out)) + p.countryScore(sample); n > most {
-			best, most = p, n
+		if n := plausibilityScore(string(out)) + p.countryScore(sample); n > bestScore {
+			best, bestScore = p, n
 		}
 	}
 	out, err := best.enc.NewDecoder().Bytes(b)
@@ -152,13 +152,13 @@ func (p codePage) countryScore(sample []byte) int {
 
 // codePages returns the supported code pages, most common first.
 func codePages() []codePage {
-	at := func(codes, phones, domains string) *regexp.Regexp {
+	hints := func(codes, phones, domains string) *regexp.Regexp {
 		return regexp.MustCompile(`\b(?:` + codes + `)\d{7,10}\b|\+(?:` + phones + `)\d?\b|\.(?:` + domains + `)\b`)
 	}
 	out := []codePage{
 		{"windows-1252", charmap.Windows1252, nil},
-		{"windows-1250", charmap.Windows1250, at("CZ|SK|PL|HU|HR|SI|RO", "420|421|48|36|385|386|40", "cz|sk|pl|hu|hr|si|ro")},
-		{"windows-1254", charmap.Windows1254, at("TR", "90", "tr")},
+		{"windows-1250", charmap.Windows1250, hints("CZ|SK|PL|HU|HR|SI|RO", "420|421|48|36|385|386|40", "cz|sk|pl|hu|hr|si|ro")},
+		{"windows-1254", charmap.Windows1254, hints("TR", "90", "tr")},
 		{"windows-1251", charmap.Windows1251, nil}, {"windows-1253", charmap.Windows1253, nil},
 		{"windows-1255", charmap.Windows1255, nil}, {"windows-1256", charmap.Windows1256, nil},
 		{"macintosh", charmap.Macintosh, nil}, {"ibm850", charmap.CodePage850, nil}, {"ibm852", charmap.CodePage852, nil},

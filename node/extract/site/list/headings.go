@@ -139,9 +139,9 @@ func splitHeading(heading string) []string {
 	return strings.FieldsFunc(camelCaseBoundary.ReplaceAllString(heading, "$1 $2"), func(r rune) bool { return !value.IsAlnum(r) && r != '\'' })
 }
 
-// removeWords returns heading without the given normalised words.
-func removeWords(heading string, some []string) string {
-	return strings.Join(slices.DeleteFunc(splitHeading(heading), func(p string) bool { return containsWord(some, p) }), " ")
+// removeWords returns heading without the given words, which must be normalised with value.Squash.
+func removeWords(heading string, words []string) string {
+	return strings.Join(slices.DeleteFunc(splitHeading(heading), func(p string) bool { return containsWord(words, p) }), " ")
 }
 
 // isFormer reports whether a heading marks its accounts as no longer valid.

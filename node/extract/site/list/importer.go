@@ -40,9 +40,10 @@ func (c columns) fieldValues(r row, f Field) []string {
 // fieldValue returns the most reliable non-empty value of field f in r, or "".
 func (c columns) fieldValue(r row, f Field) string { return cmp.Or(c.fieldValues(r, f)...) }
 
-// skipRow records in the report that row r was skipped.
-func (t *rowImporter) skipRow(r row, v string, why Reason) {
-	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, clipValue(v), why})
+// skipRow records in the import report that row r was skipped, with a value that identifies the row and the
+// reason.
+func (t *rowImporter) skipRow(r row, text string, reason Reason) {
+	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, clipValue(text), reason})
 }
 
 // clipValue abbreviates v for the report if it is longer than site.MaxText.
@@ -53,12 +54,13 @@ func clipValue(v string) string {
 	return v
 }
 
-// flagValue records in the report that the value v of row r was dropped or looks wrong.
-func (t *rowImporter) flagValue(r row, v string, why Reason) {
-	t.Doubts = append(t.Doubts, Skip{t.sheet, r.line, v, why})
+// flagValue records in the import report that text, a value of row r, was dropped or looks wrong, and the reason.
+func (t *rowImporter) flagValue(r row, text string, reason Reason) {
+	t.Doubts = append(t.Doubts, Skip{t.sheet, r.line, text, reason})
 }
 
-// importTable imports the data rows of one table. It skips hidden, shifted and summary rows.
+// importTable imports the data rows of one table, whose columns are mapped by c. sheet is "" for a text file. It
+// skips hidden rows, summary rows and rows with the wrong number of cells.
 func (t *rowImporter) importTable(sheet string, c columns, rows []row) {
 	t.sheet, t.columns, t.earlier, t.last = sheet, c, len(t.Suppliers), -1
 	full, cells := 0, 0
@@ -152,8 +154,8 @@ func (c columns) companyName(r row) string {
 		return cmp.Or(name, rest)
 	}
 	open := strings.ContainsAny(name[len(name)-1:], "&+-,") || strings.HasPrefix(rest, "&")
-	if whole := name + " " + rest; (open || site.HasLegalForm(whole) && (!site.HasLegalForm(name) || site.NameKey(whole) == site.NameKey(name))) && utf8.RuneCountInString(whole) <= site.MaxText {
-		return whole
+	if full := name + " " + rest; (open || site.HasLegalForm(full) && (!site.HasLegalForm(name) || site.NameKey(full) == site.NameKey(name))) && utf8.RuneCountInString(full) <= site.MaxText {
+		return full
 	}
 	return name
 }
@@ -161,15 +163,15 @@ func (c columns) companyName(r row) string {
 // importRow adds the supplier in r to the report, merges the row into an earlier supplier, or skips the row.
 func (t *rowImporter) importRow(r row, name string) {
 	printed := t.fieldValue(r, Number)
-	number, whole := restoreSupplierNumber(printed)
-	if !whole {
+	number, intact := restoreSupplierNumber(printed)
+	if !intact {
 		t.flagValue(r, printed, Cut)
 	}
 	country := t.parseCountry(r)
 	accounts := t.parseAccounts(r)
-	k, again := t.byNumber[number]
+	k, seen := t.byNumber[number]
 	switch {
-	case number != "" && again && (name == "" || k < t.earlier || site.SameName(name, t.Suppliers[k].Name)):
+	case number != "" && seen && (name == "" || k < t.earlier || site.SameName(name, t.Suppliers[k].Name)):
 		t.addAccounts(k, accounts)
 		if blocked := t.blocked(r); blocked != nil && !t.Suppliers[k].IsBlocked() {
 			t.Suppliers[k].Blocked = blocked
@@ -185,7 +187,7 @@ func (t *rowImporter) importRow(r row, name string) {
 		t.skipRow(r, name, IsCustomer)
 		t.last = -1
 		return
-	case number != "" && again:
+	case number != "" && seen:
 		t.flagValue(r, number, Twice)
 	}
 	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: parsePaymentDays(t.fieldValue(r, Days)), Blocked: t.blocked(r)}
@@ -193,8 +195,8 @@ func (t *rowImporter) importRow(r row, name string) {
 	if short := t.companyName(r); short != "" && short != name {
 		s.Also = []string{short}
 	}
-	if said := t.fieldValue(r, Currency); said != "" {
-		s.Currency, _ = value.Canonical(doc.Currency, said, value.Hints{})
+	if currency := t.fieldValue(r, Currency); currency != "" {
+		s.Currency, _ = value.Canonical(doc.Currency, currency, value.Hints{})
 	}
 	t.addIdentifiers(r, &s)
 	s.Postcode = restorePostcode(t.fieldValue(r, Postcode), s.Country)
@@ -205,7 +207,7 @@ func (t *rowImporter) importRow(r row, name string) {
 	}
 	t.last = len(t.Suppliers)
 	t.Suppliers = append(t.Suppliers, s)
-	if number != "" && !again {
+	if number != "" && !seen {
 		t.byNumber[number] = t.last
 	}
 }
@@ -213,15 +215,15 @@ func (t *rowImporter) importRow(r row, name string) {
 // addIdentifiers adds the VAT, tax and telephone numbers and the domains in r to s, and infers a missing country
 // from them.
 func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
-	letters := t.fieldValue(r, VATLand)
+	vatPrefix := t.fieldValue(r, VATLand)
 	for _, v := range t.fieldValues(r, VAT) {
-		number, ok := canonicalVAT(v, letters, s.Country)
+		number, ok := canonicalVAT(v, vatPrefix, s.Country)
 		switch {
 		case truncatedNumber.MatchString(v):
 			t.flagValue(r, v, Cut)
 		case ok && !slices.Contains(s.VAT, number):
 			s.VAT = append(s.VAT, number)
-			if holds, known := value.CheckVAT(number); known && !holds {
+			if valid, known := value.CheckVAT(number); known && !valid {
 				t.flagValue(r, v, BadVAT)
 			}
 		case !ok && isLongNumber(v): // many lists mix VAT and tax numbers in one column
@@ -247,28 +249,28 @@ func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
 		s.Country = value.VATCountry(s.VAT[0])
 	}
 	if s.Country == "" && len(s.Phones) > 0 {
-		if at := locale.Reached(s.Phones[0]); len(at) > 0 {
-			s.Country = at[0].Code
+		if countries := locale.Reached(s.Phones[0]); len(countries) > 0 {
+			s.Country = countries[0].Code
 		}
 	}
 }
 
-// canonicalVAT returns the VAT number v in canonical form, adding a country prefix from a separate column: "AT"
-// and "U99990019".
-func canonicalVAT(v, letters, country string) (string, bool) {
+// canonicalVAT returns the VAT number v in canonical form, or false if it is invalid. prefix is a country prefix
+// from a separate column, as in "AT" and "U99990019", and country is the supplier's; either may be empty.
+func canonicalVAT(v, prefix, country string) (string, bool) {
 	v = value.Compact(v)
-	if letters != "" && !strings.HasPrefix(v, letters) {
-		v = letters + v
+	if prefix != "" && !strings.HasPrefix(v, prefix) {
+		v = prefix + v
 	}
 	return value.Canonical(doc.VATID, v, value.Hints{Country: country})
 }
 
 // parseCountry returns the country code in r. It flags an unknown country in the report.
 func (t *rowImporter) parseCountry(r row) string {
-	said := t.fieldValue(r, Country)
-	code, ok := value.CanonicalCountry(said)
-	if said != "" && !ok {
-		t.flagValue(r, said, BadCountry)
+	cell := t.fieldValue(r, Country)
+	code, ok := value.CanonicalCountry(cell)
+	if cell != "" && !ok {
+		t.flagValue(r, cell, BadCountry)
 	}
 	return code
 }
@@ -288,9 +290,9 @@ func restoreSupplierNumber(s string) (string, bool) {
 		return s, true
 	}
 	digits, power, ok := strings.Cut(strings.Replace(s, ",", ".", 1), "E")
-	_, behind, _ := strings.Cut(digits, ".")
+	_, decimals, _ := strings.Cut(digits, ".")
 	n, err := strconv.Atoi(strings.TrimPrefix(power, "+"))
-	if !ok || err != nil || len(behind) < n { // 4.99E+11
+	if !ok || err != nil || len(decimals) < n { // 4.99E+11
 		return "", false
 	}
 	return strings.Replace(digits, ".", "", 1)[:n+1], true
@@ -341,18 +343,20 @@ func (t *rowImporter) parseAccounts(r row) []site.Account {
 	return out
 }
 
-// addAccounts adds accounts to supplier k, without duplicates, and makes k the most recent supplier.
-func (t *rowImporter) addAccounts(k int, accounts []site.Account) {
-	s := &t.Suppliers[k]
+// addAccounts adds bank accounts to the imported supplier at the given index, without duplicates, and makes it the
+// supplier that continuation rows refer to.
+func (t *rowImporter) addAccounts(index int, accounts []site.Account) {
+	s := &t.Suppliers[index]
 	for _, a := range accounts {
 		if !slices.Contains(s.Accounts, a) {
 			s.Accounts = append(s.Accounts, a)
 		}
 	}
-	t.last = k
+	t.last = index
 }
 
-// isCustomer reports whether r describes a customer that is not also a supplier.
+// isCustomer reports whether the row r of an imported list describes a customer that is not also a supplier.
+// number is the row's supplier number, as printed.
 func (c columns) isCustomer(r row, number string) bool {
 	if len(c.at[IsSupplier]) > 0 {
 		return isNo(c.fieldValue(r, IsSupplier))
@@ -361,8 +365,8 @@ func (c columns) isCustomer(r row, number string) bool {
 		if containsWord(c.others, kind) {
 			return true
 		}
-		said := strings.FieldsFunc(kind, func(r rune) bool { return !value.IsAlnum(r) })
-		if len(said) > 0 && !slices.ContainsFunc(said, func(w string) bool { return !containsWord(loadVocabulary().Customers, w) }) {
+		words := strings.FieldsFunc(kind, func(r rune) bool { return !value.IsAlnum(r) })
+		if len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !containsWord(loadVocabulary().Customers, w) }) {
 			return true
 		}
 	}

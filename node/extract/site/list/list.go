@@ -59,7 +59,7 @@ type Skip struct {
 func Read(name string, b []byte, o Options) (Report, error) {
 	out := Report{Suppliers: []site.Supplier{}, Columns: []Column{}}
 	if len(b) > MaxBytes {
-		return out, doc.Errorf(doc.TooLarge, "%s has %d MB: a list of suppliers may have %d MB", name, len(b)>>20, MaxBytes>>20)
+		return out, doc.Errorf(doc.TooLarge, "%s is %d MB: the limit for a supplier list is %d MB", name, len(b)>>20, MaxBytes>>20)
 	}
 	tables, err := parseTables(name, b, &out)
 	if err != nil {
@@ -89,7 +89,7 @@ func parseTables(name string, b []byte, out *Report) ([]table, error) {
 	case bytes.HasPrefix(b, []byte("PK")):
 		return parseWorkbook(b)
 	case bytes.HasPrefix(b, []byte("\xd0\xcf\x11\xe0")):
-		return nil, doc.Errorf(doc.Invalid, "%s is a workbook of an old version of Excel or has a password: save it without one as .xlsx or CSV", name)
+		return nil, doc.Errorf(doc.Invalid, "%s is in an old Excel format or is password-protected: save it as .xlsx or CSV without a password", name)
 	case bytes.HasPrefix(head, []byte("<")), bytes.HasPrefix(head, []byte("%PDF")), bytes.HasPrefix(head, []byte("{")):
 		return nil, doc.Errorf(doc.Invalid, "%s is not a table: export the list of suppliers as .xlsx or CSV", name)
 	}
@@ -140,11 +140,11 @@ func (r *Report) validate(name string, tables []table) error {
 	case r.Rows > 0 || len(r.Columns) > 0:
 		return doc.Errorf(doc.Invalid, "%s has no row with the name of a supplier", name)
 	}
-	line, said := 1, ""
+	line, firstLine := 1, ""
 	if len(tables) > 0 && len(tables[0].rows) > 0 {
-		line, said = tables[0].rows[0].line, strings.Join(tables[0].rows[0].cells, " ")
+		line, firstLine = tables[0].rows[0].line, strings.Join(tables[0].rows[0].cells, " ")
 	}
-	return doc.Errorf(doc.Invalid, "%s has no headings that name a supplier; line %d says %q: put a row with headings such as Name, VAT number and IBAN over the list", name, line, abbreviate(said))
+	return doc.Errorf(doc.Invalid, "%s has no recognised supplier headings; line %d is %q: add a heading row with columns such as Name, VAT number and IBAN", name, line, abbreviate(firstLine))
 }
 
 // abbreviate truncates s to 60 characters for use in a message.
@@ -157,5 +157,5 @@ func abbreviate(s string) string {
 
 // tooManyRowsError returns the error for a list with more than maxRows rows.
 func tooManyRowsError() error {
-	return doc.Errorf(doc.TooLarge, "the list has more than %d rows: leave out suppliers from whom no invoices come any more", maxRows)
+	return doc.Errorf(doc.TooLarge, "the list has more than %d rows: remove suppliers that no longer send invoices", maxRows)
 }

@@ -7,8 +7,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// relate resolves the columns whose meaning depends on other columns.
-func (c *columns) relate(body []row) {
+// resolveDependencies adjusts the column mapping where a column's meaning depends on other columns. It tells bank
+// accounts from supplier numbers, keeps one supplier number column, and pairs each account column with its expiry
+// date column. body holds the data rows.
+func (c *columns) resolveDependencies(body []row) {
 	c.separateAccountNumber(body)
 	// One column numbers the suppliers. Falling back to another would mix two numberings.
 	if at := slices.IndexFunc(c.at[Number], func(k int) bool { return len(sampleColumn(body, k)) > 0 }); at >= 0 {
@@ -26,7 +28,7 @@ func (c *columns) relate(body []row) {
 	c.ends = map[int]int{}
 	accounts := slices.Concat(c.at[Account], c.at[Former])
 	for _, k := range accounts {
-		if at, ok := c.endOf(k, accounts); ok {
+		if at, ok := c.expiryColumn(k, accounts); ok {
 			c.ends[k] = at
 		}
 	}
@@ -39,9 +41,10 @@ func (c *columns) relate(body []row) {
 	}
 }
 
-func (c *columns) move(k int, from, to Field) {
-	c.at[from] = slices.DeleteFunc(c.at[from], func(o int) bool { return o == k })
-	c.at[to] = append(c.at[to], k)
+// move reassigns the column at index col from one supplier field to another.
+func (c *columns) move(col int, from, to Field) {
+	c.at[from] = slices.DeleteFunc(c.at[from], func(o int) bool { return o == col })
+	c.at[to] = append(c.at[to], col)
 }
 
 const (
@@ -51,8 +54,8 @@ const (
 	leastBankDigits = 7
 )
 
-// separateAccountNumber finds the column that has a heading such as "Account number" and holds bank accounts, not
-// supplier numbers.
+// separateAccountNumber remaps a column with an ambiguous heading such as "Account number" from supplier numbers
+// to bank accounts, if its position or its values in the data rows show that it holds bank accounts.
 func (c *columns) separateAccountNumber(body []row) {
 	isIBAN := func(s string) bool { return value.IBANHolds(value.Compact(s)) }
 	if slices.ContainsFunc(c.at[Account], func(k int) bool {
@@ -77,14 +80,15 @@ func (c *columns) separateAccountNumber(body []row) {
 	}
 }
 
+// distance returns the absolute difference between a and b.
 func distance(a, b int) int { return max(a-b, b-a) }
 
-// nearest returns the column that is closest to column k.
-func nearest(columns []int, k int) (int, bool) {
+// nearest returns the column index in columns that is closest to target, or false if columns is empty.
+func nearest(columns []int, target int) (int, bool) {
 	if len(columns) == 0 {
 		return 0, false
 	}
-	return slices.MinFunc(columns, func(a, b int) int { return distance(a, k) - distance(b, k) }), true
+	return slices.MinFunc(columns, func(a, b int) int { return distance(a, target) - distance(b, target) }), true
 }
 
 // ordinal returns the digits in a heading: 2 for "IBAN 2".
@@ -97,8 +101,9 @@ func ordinal(heading string) string {
 	}, heading)
 }
 
-// numbered returns the column among some whose heading has the same number as that of column k.
-func (c *columns) numbered(columns []int, k int) (int, bool) {
+// sameOrdinalColumn returns the column index in columns whose heading has the same number as that of column k, as
+// "BIC 2" does for "IBAN 2". It returns false if there is none.
+func (c *columns) sameOrdinalColumn(columns []int, k int) (int, bool) {
 	if k >= len(c.heading) || ordinal(c.heading[k]) == "" {
 		return 0, false
 	}
@@ -109,11 +114,12 @@ func (c *columns) numbered(columns []int, k int) (int, bool) {
 	return columns[at], true
 }
 
-// endOf returns the column with the last valid day of the accounts in column k: the one with the same number in its
-// heading, the next one to the right, or the only one.
-func (c *columns) endOf(k int, accounts []int) (int, bool) {
+// expiryColumn returns the column that holds the expiry date of the bank accounts in column k: the one with the
+// same number in its heading, the next one to the right, or the only one. accounts lists all account columns. It
+// returns false if there is no such column.
+func (c *columns) expiryColumn(k int, accounts []int) (int, bool) {
 	ends := slices.Sorted(slices.Values(c.at[ValidUntil]))
-	if at, ok := c.numbered(ends, k); ok {
+	if at, ok := c.sameOrdinalColumn(ends, k); ok {
 		return at, true
 	}
 	ends = slices.DeleteFunc(ends, func(o int) bool { return ordinal(c.heading[o]) != "" && ordinal(c.heading[k]) != "" })
@@ -128,9 +134,9 @@ func (c *columns) endOf(k int, accounts []int) (int, bool) {
 	return 0, false
 }
 
-// bankCode returns the bank code for the account number in column k.
+// bankCode returns the bank code in row r that belongs to the account number in column k, or "".
 func (c *columns) bankCode(r row, k int) string {
-	at, ok := c.numbered(c.at[Sort], k)
+	at, ok := c.sameOrdinalColumn(c.at[Sort], k)
 	if !ok {
 		at, ok = nearest(c.at[Sort], k)
 	}

@@ -63,15 +63,15 @@ func parseDelimited(text string) (table, error) {
 		rows, err := splitRows(rest, first[4], 0, 2)
 		return table{rows: rows}, err
 	}
-	best, even, wide := separators[0], 0, 0 // the default also suits a single-column list
+	best, bestCount, bestWidth := separators[0], 0, 0 // the default also suits a single-column list
 	for _, sep := range []byte(separators) {
 		rows, err := splitRows(text, sep, separatorSampleRows, 1)
 		if err != nil {
 			continue
 		}
 		for cells, n := range countRowsByWidth(rows) {
-			if cells > 1 && (n > even || n == even && cells > wide) {
-				best, even, wide = sep, n, cells
+			if cells > 1 && (n > bestCount || n == bestCount && cells > bestWidth) {
+				best, bestCount, bestWidth = sep, n, cells
 			}
 		}
 	}
@@ -91,11 +91,11 @@ func countRowsByWidth(rows []row) map[int]int {
 // maxQuotedLines is the maximum number of lines in a quoted value.
 const maxQuotedLines = 20
 
-// splitRows splits text into at most most rows, or all rows if most is 0, numbering lines from line. It omits rows
-// without letters or digits.
-func splitRows(text string, sep byte, most, line int) ([]row, error) {
+// splitRows splits delimited text at sep into at most limit rows, or all rows if limit is 0. line is the number of
+// the first line. It omits rows without letters or digits.
+func splitRows(text string, sep byte, limit, line int) ([]row, error) {
 	var out []row
-	for at := 0; at < len(text) && (most == 0 || len(out) < most); {
+	for at := 0; at < len(text) && (limit == 0 || len(out) < limit); {
 		r := row{line: line}
 		for more := true; more; {
 			var cell string
@@ -104,7 +104,7 @@ func splitRows(text string, sep byte, most, line int) ([]row, error) {
 			line += strings.Count(text[at:at+n], "\n")
 			at += n
 			if r.cells = append(r.cells, normaliseCell(cell)); len(r.cells) > maxColumns {
-				return nil, doc.Errorf(doc.Invalid, "line %d has more than %d cells: a list may have %d columns", r.line, maxColumns, maxColumns)
+				return nil, doc.Errorf(doc.Invalid, "line %d has more than %d cells: a list may have at most %d columns", r.line, maxColumns, maxColumns)
 			}
 		}
 		if slices.ContainsFunc(r.cells, func(c string) bool { return strings.ContainsFunc(c, value.IsAlnum) }) {

@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// isNo reports whether a cell is empty or negative.
+// isNo reports whether a cell is empty, a dash or a word for "no".
 func isNo(cell string) bool {
 	return containsWord(loadVocabulary().No, cell) || strings.Trim(cell, " -–") == ""
 }
@@ -20,8 +20,9 @@ func isNo(cell string) bool {
 // isFlag reports whether a cell means yes or no.
 func isFlag(cell string) bool { return isNo(cell) || containsWord(loadVocabulary().Yes, cell) }
 
-// blocked reports whether a row marks its supplier as blocked. It returns nil if the list has no column for that.
-// Any entry in a column for blocks counts unless it means "no": programs write a scope or a reason code there.
+// blocked reports whether a row of an imported list marks its supplier as blocked. It returns nil if the list has
+// no column for that. Any entry in a column for blocks counts unless it means "no", because programs write a scope
+// or a reason code there.
 func (t *rowImporter) blocked(r row) *bool {
 	if len(t.at[Blocked])+len(t.at[BlockedUntil])+len(t.at[Active])+len(t.at[Status]) == 0 {
 		return nil
@@ -39,7 +40,8 @@ func (t *rowImporter) blocked(r row) *bool {
 	return &blocked
 }
 
-// expiry returns the validity of the account in column k. An end date that cannot be read counts as past.
+// expiry returns whether the bank account in column k of row r is marked as no longer valid, and its last valid
+// date as YYYY-MM-DD, or "" if it has none. An unreadable date is flagged in the report and counts as past.
 func (t *rowImporter) expiry(r row, k int) (former bool, validUntil string) {
 	former = slices.Contains(t.at[Former], k)
 	if at, ok := t.ends[k]; ok && at < len(r.cells) {
@@ -62,7 +64,8 @@ var (
 	dateLayouts = []string{time.DateOnly, "2.1.2006", "02012006", "20060102", "2/1/2006", "1/2/2006", "2-1-2006", "2006/1/2", "2.1.06", "2/1/06", "1/2/06"}
 )
 
-// dateOf returns the date in a cell as YYYY-MM-DD, or "" if the cell has none. It reports false for digits that are no date.
+// dateOf returns the date in a cell as YYYY-MM-DD, or "" if the cell has no digits other than zeros. It returns
+// false if the cell has digits that are not a date.
 func dateOf(cell string) (string, bool) {
 	cell = timeOfDay.ReplaceAllString(cell, "")
 	if !strings.ContainsAny(cell, "123456789") {

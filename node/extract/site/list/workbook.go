@@ -15,7 +15,7 @@ import (
 func parseWorkbook(b []byte) (out []table, err error) {
 	z, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
 	if err != nil {
-		return nil, doc.Errorf(doc.Invalid, "the workbook is damaged or was not copied whole: open it, save it again as .xlsx and import that")
+		return nil, doc.Errorf(doc.Invalid, "the workbook is damaged or incomplete: open it, save it again as .xlsx and import that")
 	}
 	if flow.Recognise(z) != flow.Xlsx {
 		return nil, doc.Errorf(doc.Invalid, "this is not an Excel workbook: save the list as .xlsx or CSV and import that")
@@ -44,12 +44,12 @@ func parseWorkbook(b []byte) (out []table, err error) {
 	return out, nil
 }
 
-// workbookError converts an error from reading the part where of a workbook into an error for the user.
-func workbookError(where string, err error) error {
+// workbookError converts an error from reading the named part of a workbook into an error for the user.
+func workbookError(part string, err error) error {
 	if errors.Is(err, flow.ErrLarge) {
-		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: leave out sheets that are no list of suppliers", flow.MaxUnpacked>>20)
+		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: remove the sheets that are not supplier lists", flow.MaxUnpacked>>20)
 	}
-	return doc.Errorf(doc.Invalid, "the workbook is damaged in %s: open it, save it again and import that: %w", where, err)
+	return doc.Errorf(doc.Invalid, "the workbook is damaged in %s: open it, save it again and import that: %w", part, err)
 }
 
 // convertSheetRow converts a workbook row to a row of text cells. Cells with errors stay empty.

@@ -24,7 +24,7 @@ func Choose(files []File, pages []doc.Page) File {
 	if len(files) == 1 {
 		return files[0]
 	}
-	best, most := 0, -1
+	best, bestScore := 0, -1
 	index := indexPages(pages)
 	for i, f := range files {
 		n := 0
@@ -39,8 +39,8 @@ func Choose(files []File, pages []doc.Page) File {
 				n++
 			}
 		}
-		if n > most {
-			best, most = i, n
+		if n > bestScore {
+			best, bestScore = i, n
 		}
 	}
 	return files[best]

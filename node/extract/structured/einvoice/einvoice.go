@@ -46,7 +46,7 @@ func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, e
 	b.parseInvoice(root)
 	b.check()
 	if b.guessed && slices.ContainsFunc(b.fields, func(f doc.Field) bool { return slices.Contains(f.FailedChecks, "code-page") }) {
-		b.warnings = append(b.warnings, "The e-invoice does not say in which code page it is written: some of its letters may be others.")
+		b.warnings = append(b.warnings, "The e-invoice does not declare its character encoding: some characters may be wrong.")
 	}
 	return b.fields, b.profile, b.warnings, nil
 }

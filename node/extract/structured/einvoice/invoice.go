@@ -59,12 +59,12 @@ func (b *builder) pathFor(e fieldMapping) string {
 // fieldText returns the text of the field e under the element n, or "" if it is absent.
 func (b *builder) fieldText(n *markup.Node, e fieldMapping) string {
 	paths := strings.Fields(b.pathFor(e))
-	if between, ok := joinSeparators[e.name]; ok {
-		var said []string
+	if sep, ok := joinSeparators[e.name]; ok {
+		var parts []string
 		for _, k := range n.All(paths...) {
-			said = append(said, k.Value())
+			parts = append(parts, k.Value())
 		}
-		return joinNonEmpty(between, said...)
+		return joinNonEmpty(sep, parts...)
 	}
 	for _, p := range paths {
 		p, attr, ok := strings.Cut(p, "@")
@@ -84,60 +84,63 @@ func (b *builder) fieldText(n *markup.Node, e fieldMapping) string {
 	return ""
 }
 
-// addFields adds the fields es found under the element n, prefixing their names with who.
-func (b *builder) addFields(who string, n *markup.Node, es []fieldMapping) {
-	for _, e := range es {
+// addFields adds the e-invoice fields that mappings locate under the XML element n, with prefix before their
+// names.
+func (b *builder) addFields(prefix string, n *markup.Node, mappings []fieldMapping) {
+	for _, e := range mappings {
 		s := b.fieldText(n, e)
 		switch {
 		case e.name == "order_reference" && s == "NA": // Peppol's placeholder when there is only a sales order
 		case b.ubl && e.name == "account_number" && looksLikeIBAN(s): // UBL has one element for both
-		case b.ubl && e.name == "trading_name" && s == b.fieldText(n, es[0]):
+		case b.ubl && e.name == "trading_name" && s == b.fieldText(n, mappings[0]):
 		default:
-			b.add(who+e.name, e.kind, s)
+			b.add(prefix+e.name, e.kind, s)
 		}
 	}
 }
 
-// addParty adds the names, ID, address and tax numbers of the party element p. who is "seller" or "buyer".
-func (b *builder) addParty(who string, p *markup.Node) {
-	b.addFields(who+"_", p, partyFields)
+// addParty adds the names, ID, address and tax numbers from the XML party element p. role is "seller" or "buyer".
+func (b *builder) addParty(role string, p *markup.Node) {
+	b.addFields(role+"_", p, partyFields)
 	for _, id := range p.All("GlobalID|ID", "PartyIdentification/ID") {
 		if id.Value() != "" && id.Attr("schemeID") != "SEPA" { // a SEPA ID is the creditor identifier for direct debits
-			b.add(who+"_id", doc.Identifier, id.Value())
+			b.add(role+"_id", doc.Identifier, id.Value())
 			break
 		}
 	}
-	b.addFullAddress(who)
+	b.addFullAddress(role)
 	for _, tax := range p.All("SpecifiedTaxRegistration/ID") {
-		b.addTaxNumber(who, tax.Attr("schemeID") == "VA", tax.Value())
+		b.addTaxNumber(role, tax.Attr("schemeID") == "VA", tax.Value())
 	}
 	for _, t := range p.All("PartyTaxScheme") {
 		scheme := strings.ToUpper(t.Str("TaxScheme/ID"))
-		b.addTaxNumber(who, scheme == "VAT" || scheme == "VA" || scheme == "", t.Str("CompanyID"))
+		b.addTaxNumber(role, scheme == "VAT" || scheme == "VA" || scheme == "", t.Str("CompanyID"))
 	}
 }
 
-// addFullAddress adds a party's address field, combined from its street, postcode and city.
-func (b *builder) addFullAddress(who string) {
-	said := func(name string) string {
-		if f := b.find(who + "_" + name); f != nil {
+// addFullAddress adds the address field of role ("seller" or "buyer"), combined from its street, postcode and
+// city.
+func (b *builder) addFullAddress(role string) {
+	part := func(name string) string {
+		if f := b.find(role + "_" + name); f != nil {
 			return f.Raw
 		}
 		return ""
 	}
-	b.add(who+"_address", doc.Address, joinNonEmpty(", ", said("street"), joinNonEmpty(" ", said("postcode"), said("city"))))
+	b.add(role+"_address", doc.Address, joinNonEmpty(", ", part("street"), joinNonEmpty(" ", part("postcode"), part("city"))))
 }
 
-// joinNonEmpty joins the non-empty parts with the separator between.
-func joinNonEmpty(between string, parts ...string) string {
-	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), between)
+// joinNonEmpty joins the non-empty parts with sep.
+func joinNonEmpty(sep string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), sep)
 }
 
-// addTaxNumber adds a party's VAT identifier or other tax number. Only the first of each is kept.
-func (b *builder) addTaxNumber(who string, vat bool, raw string) {
-	name, kind := who+"_tax_no", doc.Identifier
-	if vat {
-		name, kind = who+"_vat_id", doc.VATID
+// addTaxNumber adds raw as the VAT identifier of role ("seller" or "buyer") if isVAT is set, and otherwise as its
+// tax number. Only the first of each is kept.
+func (b *builder) addTaxNumber(role string, isVAT bool, raw string) {
+	name, kind := role+"_tax_no", doc.Identifier
+	if isVAT {
+		name, kind = role+"_vat_id", doc.VATID
 	}
 	if b.find(name) == nil {
 		b.add(name, kind, raw)
@@ -147,12 +150,12 @@ func (b *builder) addTaxNumber(who string, vat bool, raw string) {
 // addAccounts adds the payee's account as iban and the payer's as debited_iban. A direct debit often has no payee
 // account; iban is then the debited account, as printed on such invoices, and debited_iban distinguishes the two
 // cases.
-func (b *builder) addAccounts(to, from string) {
-	if b.ubl && !looksLikeIBAN(to) {
-		to = ""
+func (b *builder) addAccounts(payeeAccount, payerAccount string) {
+	if b.ubl && !looksLikeIBAN(payeeAccount) {
+		payeeAccount = ""
 	}
-	b.add(payee.name, payee.kind, cmp.Or(to, from))
-	b.add(payer.name, payer.kind, from)
+	b.add(payee.name, payee.kind, cmp.Or(payeeAccount, payerAccount))
+	b.add(payer.name, payer.kind, payerAccount)
 }
 
 // addAlternativeAccounts records the accounts of further payment means as alternatives of the iban field.
@@ -236,8 +239,8 @@ func (b *builder) tableRows(root *markup.Node, g tableMapping) [][]doc.Field {
 	return rows
 }
 
-// rowKind returns "allowance" or "charge", or for a line item its status code, which shows whether the line only
-// groups others.
+// rowKind returns "allowance" or "charge" for an XML element of a discount or surcharge. For a line item it
+// returns its status code, found through the mapping e, which shows whether the line only groups others.
 func (b *builder) rowKind(n *markup.Node, e fieldMapping) string {
 	switch {
 	case strings.Contains(n.Name, "Line"):
@@ -248,6 +251,8 @@ func (b *builder) rowKind(n *markup.Node, e fieldMapping) string {
 	return "allowance"
 }
 
+// isCharge reports whether an allowance-or-charge element of an e-invoice is a charge (a surcharge) rather than an
+// allowance (a discount).
 func isCharge(n *markup.Node) bool {
 	return n.Name == "SpecifiedLogisticsServiceCharge" || isTrue(n.Str("ChargeIndicator/Indicator")) || isTrue(n.Str("ChargeIndicator"))
 }

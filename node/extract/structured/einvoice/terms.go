@@ -27,9 +27,9 @@ var cashDiscount = pattern.New(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
 func (b *builder) addDueDate(terms []paymentTerm) {
 	var last paymentTerm
 	for _, t := range terms {
-		day, _ := isoDate(t.due)
-		before, _ := isoDate(last.due)
-		if t.due != "" && (last.due == "" || last.discount && (!t.discount || day > before)) {
+		date, _ := isoDate(t.due)
+		lastDate, _ := isoDate(last.due)
+		if t.due != "" && (last.due == "" || last.discount && (!t.discount || date > lastDate)) {
 			last = t
 		}
 	}

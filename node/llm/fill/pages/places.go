@@ -84,20 +84,20 @@ func (f *Finder) valueIndex(t doc.FieldType) map[string][]Place {
 	return out
 }
 
-// addTightest adds p to all. If p and an existing location on the same row contain one another, only the smaller
-// is kept.
-func addTightest(all []Place, p Place) []Place {
-	for i := range all {
+// addTightest adds the location p to places and returns the result. If p and an existing location on the same row
+// contain one another, only the smaller is kept.
+func addTightest(places []Place, p Place) []Place {
+	for i := range places {
 		switch {
-		case all[i].Row != p.Row:
-		case inside(all[i].Box, p.Box):
-			return all
-		case inside(p.Box, all[i].Box):
-			all[i] = p
-			return all
+		case places[i].Row != p.Row:
+		case inside(places[i].Box, p.Box):
+			return places
+		case inside(p.Box, places[i].Box):
+			places[i] = p
+			return places
 		}
 	}
-	return append(all, p)
+	return append(places, p)
 }
 
 // inside reports whether box small lies entirely within box large.

@@ -30,17 +30,18 @@ const (
 	maxResponseTokens      = 8_000
 )
 
-// BuildRequest returns an LLM request for the fields and tables in ask that contains every line of text, rendered
-// and redacted by shown. It reports false if the document is too long for one request.
-func BuildRequest(text *layout.Text, ask []doc.FieldSpec, shown func(*layout.Row) string) (doc.ModelQuestion, bool) {
+// BuildRequest returns an LLM request for the requested fields and tables that contains every line of text. render
+// returns the possibly redacted text of a line. BuildRequest reports false if the document is too long for one
+// request.
+func BuildRequest(text *layout.Text, requested []doc.FieldSpec, render func(*layout.Row) string) (doc.ModelQuestion, bool) {
 	var b strings.Builder
-	longest := responseBaseTokens
-	for _, s := range ask {
+	maxTokens := responseBaseTokens
+	for _, s := range requested {
 		writeFieldSpec(&b, "", s)
-		longest += responseTokensPerField
+		maxTokens += responseTokensPerField
 		for _, c := range s.Columns {
 			writeFieldSpec(&b, "  column ", c)
-			longest += responseTokensPerCell * len(text.Rows)
+			maxTokens += responseTokensPerCell * len(text.Rows)
 		}
 	}
 	page := -1
@@ -49,21 +50,20 @@ func BuildRequest(text *layout.Text, ask []doc.FieldSpec, shown func(*layout.Row
 			page = rw.Page
 			fmt.Fprintf(&b, "--- page %d\n", page+1)
 		}
-		fmt.Fprintf(&b, "%d|%s\n", rw.Index+1, cellSeparators.Replace(shown(rw)))
+		fmt.Fprintf(&b, "%d|%s\n", rw.Index+1, cellSeparators.Replace(render(rw)))
 	}
 	if b.Len() > MaxPromptLength {
 		return doc.ModelQuestion{}, false
 	}
-	return doc.ModelQuestion{System: instructions, User: b.String(), Schema: responseSchema(ask), Longest: min(longest, maxResponseTokens)}, true
+	return doc.ModelQuestion{System: instructions, User: b.String(), Schema: responseSchema(requested), Longest: min(maxTokens, maxResponseTokens)}, true
 }
 
 // cellSeparators replaces the gaps between cells by " | ". Words within a cell are separated by a single space.
 var cellSeparators = strings.NewReplacer("\t", " | ", "  ", " | ")
 
-// writeFieldSpec writes one prompt line with the name, title, type and description of field s, preceded by the
-// prefix before.
-func writeFieldSpec(b *strings.Builder, before string, s doc.FieldSpec) {
-	fmt.Fprintf(b, "%s%s: %s (%s)", before, s.Name, cmp.Or(s.Title, s.Name), s.Type)
+// writeFieldSpec writes one prompt line with prefix followed by the name, title, type and description of field s.
+func writeFieldSpec(b *strings.Builder, prefix string, s doc.FieldSpec) {
+	fmt.Fprintf(b, "%s%s: %s (%s)", prefix, s.Name, cmp.Or(s.Title, s.Name), s.Type)
 	if s.Description != "" {
 		b.WriteString(", " + strings.Join(strings.Fields(s.Description), " "))
 	}
@@ -72,11 +72,11 @@ func writeFieldSpec(b *strings.Builder, before string, s doc.FieldSpec) {
 
 type jsonObject = map[string]any
 
-// responseSchema returns the JSON schema of a response for the fields in ask. To satisfy the strictest provider,
-// all properties are required and no others are allowed.
-func responseSchema(ask []doc.FieldSpec) []byte {
-	properties, required := jsonObject{}, make([]string, 0, len(ask))
-	for _, s := range ask {
+// responseSchema returns the JSON schema of an LLM response for the requested fields and tables. To satisfy the
+// strictest provider, all properties are required and no others are allowed.
+func responseSchema(requested []doc.FieldSpec) []byte {
+	properties, required := jsonObject{}, make([]string, 0, len(requested))
+	for _, s := range requested {
 		required = append(required, s.Name)
 		properties[s.Name] = jsonObject{"$ref": "#/$defs/found"}
 		if s.Type == doc.Table {
@@ -87,15 +87,15 @@ func responseSchema(ask []doc.FieldSpec) []byte {
 	strict := func(names []string, properties jsonObject) jsonObject {
 		return jsonObject{"type": "object", "additionalProperties": false, "required": names, "properties": properties}
 	}
-	maybe := func(x jsonObject) jsonObject { return jsonObject{"anyOf": []any{x, jsonObject{"type": "null"}}} }
+	nullable := func(x jsonObject) jsonObject { return jsonObject{"anyOf": []any{x, jsonObject{"type": "null"}}} }
 	all := strict(required, properties)
 	all["$defs"] = jsonObject{
-		"found": maybe(strict([]string{"line", "text"}, jsonObject{"line": number, "text": text})),
-		"row":   strict([]string{"line", "cells"}, jsonObject{"line": number, "cells": jsonObject{"type": "array", "items": maybe(text)}}),
+		"found": nullable(strict([]string{"line", "text"}, jsonObject{"line": number, "text": text})),
+		"row":   strict([]string{"line", "cells"}, jsonObject{"line": number, "cells": jsonObject{"type": "array", "items": nullable(text)}}),
 	}
 	out, err := json.Marshal(all)
 	if err != nil {
-		panic("pages: a schema of plain texts does not marshal: " + err.Error())
+		panic("pages: cannot marshal schema: " + err.Error())
 	}
 	return out
 }
@@ -106,24 +106,24 @@ type Answer struct {
 	Tables map[string][]Row
 }
 
-// ParseResponse parses the JSON response to a request for the fields in ask. It skips entries that do not match
-// the schema.
-func ParseResponse(text string, ask []doc.FieldSpec) Answer {
+// ParseResponse parses an LLM's JSON response into the values and tables of the requested fields. It skips entries
+// that do not match the schema.
+func ParseResponse(text string, requested []doc.FieldSpec) Answer {
 	out := Answer{Values: map[string]Citation{}, Tables: map[string][]Row{}}
 	var raw map[string]json.RawMessage
 	if json.Unmarshal([]byte(text), &raw) != nil {
 		return out
 	}
-	for _, s := range ask {
+	for _, s := range requested {
 		if s.Type == doc.Table {
 			if rows := parseRows(raw[s.Name], len(s.Columns)); len(rows) > 0 {
 				out.Tables[s.Name] = rows
 			}
 			continue
 		}
-		var said *Citation
-		if json.Unmarshal(raw[s.Name], &said) == nil && said != nil && strings.TrimSpace(said.Text) != "" {
-			out.Values[s.Name] = *said
+		var cited *Citation
+		if json.Unmarshal(raw[s.Name], &cited) == nil && cited != nil && strings.TrimSpace(cited.Text) != "" {
+			out.Values[s.Name] = *cited
 		}
 	}
 	return out

@@ -55,8 +55,9 @@ const (
 	takenFactor     = 0.5 // applied where a value was already found, as similar tables may follow each other
 )
 
-// alignRows assigns each row to a line, or -1, by dynamic programming. It maximises the score of the matched cells
-// while keeping the rows in page order.
+// alignRows returns, for each table row that the LLM transcribed, the index of the document line on which it
+// begins, or -1. It uses dynamic programming to maximise the score of the matched cells while keeping the rows in
+// page order.
 func (t *tableMatcher) alignRows() []int {
 	lines := len(t.text.Rows)
 	best := make([][]float64, len(t.rows)+1) // best score for the first i rows on lines before j
@@ -89,20 +90,20 @@ func (t *tableMatcher) alignRows() []int {
 func (t *tableMatcher) lineScores(i int) []float64 {
 	out := make([]float64, len(t.text.Rows))
 	for c, places := range t.found[i] {
-		worth := weightShortCell
+		weight := weightShortCell
 		if len(value.Squash(t.cellText(i, c))) >= longCell {
-			worth = weightLongCell
+			weight = weightLongCell
 		}
 		on := map[int]float64{}
 		for _, p := range places {
-			here := worth
+			score := weight
 			if t.taken[p.Box] > 0 {
-				here *= takenFactor
+				score *= takenFactor
 			}
-			on[p.Row] = max(on[p.Row], here)
+			on[p.Row] = max(on[p.Row], score)
 		}
-		for row, here := range on {
-			out[row] += here
+		for row, score := range on {
+			out[row] += score
 		}
 	}
 	if n := t.rows[i].Line; n > 0 && n <= len(out) && out[n-1] > 0 {
@@ -150,11 +151,11 @@ func (t *tableMatcher) nearbyPlaces(i, c int) []Place {
 	if i+1 < len(t.lines) && t.lines[i+1] >= 0 {
 		next = max(line+1, min(next, t.lines[i+1]))
 	}
-	over := line - 1
-	if i > 0 && t.lines[i-1] == over {
-		over = line
+	first := line - 1
+	if i > 0 && t.lines[i-1] == first {
+		first = line
 	}
-	return slices.DeleteFunc(slices.Clone(t.found[i][c]), func(p Place) bool { return p.Row < over || p.Row >= next })
+	return slices.DeleteFunc(slices.Clone(t.found[i][c]), func(p Place) bool { return p.Row < first || p.Row >= next })
 }
 
 // cellText returns the text that the model gave for row i and column c, or "".
@@ -176,29 +177,29 @@ type columnEdges struct{ left, right, centre int }
 // measureColumn returns the edges of column c. It uses the cells that have exactly one location on their row's
 // line or, if there are none, all nearby locations.
 func (t *tableMatcher) measureColumn(c int) columnEdges {
-	var sure, all []Place
+	var unambiguous, all []Place
 	for i := range t.rows {
 		on := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Place) bool { return p.Row != t.lines[i] })
 		if len(on) == 1 {
-			sure = append(sure, on...)
+			unambiguous = append(unambiguous, on...)
 		}
 		all = append(all, t.nearbyPlaces(i, c)...)
 	}
-	if len(sure) == 0 {
-		sure = all
+	if len(unambiguous) == 0 {
+		unambiguous = all
 	}
-	middle := func(of func(doc.Box) int) int {
-		if len(sure) == 0 {
+	median := func(coord func(doc.Box) int) int {
+		if len(unambiguous) == 0 {
 			return 0
 		}
 		var xs []int
-		for _, p := range sure {
-			xs = append(xs, of(p.Box))
+		for _, p := range unambiguous {
+			xs = append(xs, coord(p.Box))
 		}
 		slices.Sort(xs)
 		return xs[len(xs)/2]
 	}
-	return columnEdges{middle(func(b doc.Box) int { return b[0] }), middle(func(b doc.Box) int { return b[2] }), middle(func(b doc.Box) int { return (b[0] + b[2]) / 2 })}
+	return columnEdges{median(func(b doc.Box) int { return b[0] }), median(func(b doc.Box) int { return b[2] }), median(func(b doc.Box) int { return (b[0] + b[2]) / 2 })}
 }
 
 // distance returns how far p is from the column, measured at the left edge, right edge or centre, whichever is

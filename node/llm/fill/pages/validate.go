@@ -31,33 +31,33 @@ const (
 // ValidateTable cross-checks the rows that Table returned for field s: their arithmetic, their column sums and
 // their completeness.
 func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Place) TableValidation {
-	figures := make([][]float64, len(rows))
+	numbers := make([][]float64, len(rows))
 	p := TableValidation{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Totals: make([]bool, len(rows)), Whole: make([][]bool, len(rows))}
 	for i, row := range rows {
-		figures[i], p.Product[i], p.Whole[i] = make([]float64, len(row)), make([]bool, len(row)), make([]bool, len(row))
+		numbers[i], p.Product[i], p.Whole[i] = make([]float64, len(row)), make([]bool, len(row)), make([]bool, len(row))
 		next := len(f.text.Rows)
 		if i+1 < len(rows) {
 			next = firstRow(rows[i+1], next)
 		}
 		for c, at := range row {
-			figures[i][c] = math.NaN()
+			numbers[i][c] = math.NaN()
 			if at == nil {
 				continue
 			}
 			if n, err := strconv.ParseFloat(at.Value, 64); err == nil && IsNumeric(s.Columns[c].Type) {
-				figures[i][c] = n
+				numbers[i][c] = n
 			}
 			p.Whole[i][c] = f.coversCell(at, row, next)
 		}
 	}
-	markArithmetic(figures, p.Product)
+	markArithmetic(numbers, p.Product)
 	for c, spec := range s.Columns {
-		if sum, ok := columnSum(figures, c); ok && IsNumeric(spec.Type) && spec.Type != doc.Percent {
+		if sum, ok := columnSum(numbers, c); ok && IsNumeric(spec.Type) && spec.Type != doc.Percent {
 			p.Sum[c] = f.appearsOutsideTable(sum, rows)
 		}
 	}
 	for i := range rows {
-		p.Totals[i] = isTotalsRow(figures, i)
+		p.Totals[i] = isTotalsRow(numbers, i)
 	}
 	p.More = f.tableContinues(s, rows)
 	return p
@@ -119,23 +119,24 @@ func firstRow(row []*Place, next int) int {
 	return next
 }
 
-// markArithmetic sets marks for the cells of every three columns in which one column is the product, percentage or
-// sum of the other two in most rows.
-func markArithmetic(figures [][]float64, marks [][]bool) {
-	if len(figures) == 0 {
+// markArithmetic finds every three table columns in which one is the product, percentage or sum of the other two
+// in most rows, and sets marks for the cells where this holds. Both arguments are indexed by row and column; NaN
+// stands for a cell without a number.
+func markArithmetic(numbers [][]float64, marks [][]bool) {
+	if len(numbers) == 0 {
 		return
 	}
-	n := len(figures[0])
+	n := len(numbers[0])
 	for x := range n {
 		for y := x + 1; y < n; y++ {
 			for z := range n {
 				if z == x || z == y {
 					continue
 				}
-				for _, both := range []func(a, b float64) float64{
+				for _, op := range []func(a, b float64) float64{
 					func(a, b float64) float64 { return a * b }, func(a, b float64) float64 { return a * b / 100 }, func(a, b float64) float64 { return a + b },
 				} {
-					for _, i := range rowsSatisfying(figures, x, y, z, both) {
+					for _, i := range rowsSatisfying(numbers, x, y, z, op) {
 						marks[i][x], marks[i][y], marks[i][z] = true, true, true
 					}
 				}
@@ -144,26 +145,27 @@ func markArithmetic(figures [][]float64, marks [][]bool) {
 	}
 }
 
-// rowsSatisfying returns the rows in which column z equals both(x, y), ignoring sign and rounding. It returns nil
-// if the matches are few or trivial enough to be a coincidence.
-func rowsSatisfying(figures [][]float64, x, y, z int, both func(a, b float64) float64) []int {
-	var good []int
-	all, telling := 0, false // a product of small integers is weak evidence
-	for i, row := range figures {
+// rowsSatisfying returns the indices of the table rows in which the number in column z equals op applied to those
+// in columns x and y, ignoring sign and rounding. It returns nil if the matches are few or trivial enough to be a
+// coincidence.
+func rowsSatisfying(numbers [][]float64, x, y, z int, op func(a, b float64) float64) []int {
+	var matching []int
+	all, distinctive := 0, false // a product of small integers is weak evidence
+	for i, row := range numbers {
 		a, b, c := row[x], row[y], row[z]
-		if every := a * b * c; every == 0 || math.IsNaN(every) {
+		if product := a * b * c; product == 0 || math.IsNaN(product) {
 			continue
 		}
 		all++
-		if math.Abs(math.Abs(both(a, b))-math.Abs(c)) < roundingTolerance {
-			good = append(good, i)
-			telling = telling || isDistinctive(c) && a != c && b != c
+		if math.Abs(math.Abs(op(a, b))-math.Abs(c)) < roundingTolerance {
+			matching = append(matching, i)
+			distinctive = distinctive || isDistinctive(c) && a != c && b != c
 		}
 	}
-	if !telling || len(good) < minFittingRows || float64(len(good)) < minFittingShare*float64(all) {
+	if !distinctive || len(matching) < minFittingRows || float64(len(matching)) < minFittingShare*float64(all) {
 		return nil
 	}
-	return good
+	return matching
 }
 
 // isDistinctive reports whether n is unlikely to match by chance: its magnitude is at least minDistinctiveInteger,
@@ -174,9 +176,9 @@ func isDistinctive(n float64) bool {
 }
 
 // columnSum returns the sum of column c, and whether the column has at least two numbers and a distinctive sum.
-func columnSum(figures [][]float64, c int) (sum float64, ok bool) {
+func columnSum(numbers [][]float64, c int) (sum float64, ok bool) {
 	n := 0
-	for _, row := range figures {
+	for _, row := range numbers {
 		if !math.IsNaN(row[c]) {
 			sum, n = sum+row[c], n+1
 		}
@@ -207,16 +209,16 @@ func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Place) bool {
 
 // isTotalsRow reports whether row i has distinctive numbers and each is the sum of two or more numbers directly
 // above it.
-func isTotalsRow(figures [][]float64, i int) bool {
+func isTotalsRow(numbers [][]float64, i int) bool {
 	sums := 0
-	for c, n := range figures[i] {
+	for c, n := range numbers[i] {
 		if math.IsNaN(n) || !isDistinctive(n) {
 			continue
 		}
 		sum, parts, ok := 0.0, 0, false
 		for k := i - 1; k >= 0 && !ok; k-- {
-			if !math.IsNaN(figures[k][c]) {
-				sum, parts = sum+figures[k][c], parts+1
+			if !math.IsNaN(numbers[k][c]) {
+				sum, parts = sum+numbers[k][c], parts+1
 				ok = parts > 1 && math.Abs(sum-n) < roundingTolerance
 			}
 		}
@@ -235,12 +237,12 @@ func (f *Finder) coversCell(p *Place, row []*Place, next int) bool {
 	in := func(t layout.Token, p *Place) bool {
 		return p != nil && t.Box[0] >= p.Box[0] && t.Box[2] <= p.Box[2] && t.Box[1] < p.Box[3]
 	}
-	left := func(i, cell int) bool { // an unmatched word of the cell
+	unmatched := func(i, cell int) bool { // an unmatched word of the cell
 		return i >= 0 && i < len(rw.Tokens) && rw.Tokens[i].Cell == cell && value.HasAlnum(rw.Tokens[i].Text) &&
 			!slices.ContainsFunc(row, func(o *Place) bool { return in(rw.Tokens[i], o) })
 	}
 	for i, t := range rw.Tokens {
-		if in(t, p) && (left(i-1, t.Cell) || left(i+1, t.Cell)) {
+		if in(t, p) && (unmatched(i-1, t.Cell) || unmatched(i+1, t.Cell)) {
 			return false
 		}
 	}

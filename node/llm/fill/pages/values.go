@@ -11,16 +11,16 @@ import (
 
 // Value locates the value that a model gave for field s. Among several locations it prefers the line that the
 // model named, then a location beside or below the field's label, then a location where no other value was found.
-func (f *Finder) Value(s doc.FieldSpec, said Citation) (Place, bool) {
-	all := f.findText(s, said.Text)
+func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Place, bool) {
+	all := f.findText(s, cited.Text)
 	if len(all) == 0 {
 		return Place{}, false
 	}
-	captions := labelWords(s)
+	labels := labelWords(s)
 	best := slices.MaxFunc(all, func(a, b Place) int {
 		return cmp.Or(
-			compareBool(a.Row+1 == said.Line, b.Row+1 == said.Line),
-			cmp.Compare(f.labelScore(a, captions), f.labelScore(b, captions)),
+			compareBool(a.Row+1 == cited.Line, b.Row+1 == cited.Line),
+			cmp.Compare(f.labelScore(a, labels), f.labelScore(b, labels)),
 			cmp.Compare(f.taken[b.Box], f.taken[a.Box]),
 			cmp.Compare(b.Row, a.Row), // the topmost wins a tie
 		)
@@ -64,8 +64,9 @@ const (
 	labelAboveWeight   = 0.9 // relative to a label on the same line
 )
 
-// labelScore returns, from 0 to 1, how much of the best-matching label appears before p on its line or above p.
-func (f *Finder) labelScore(p Place, captions [][]string) float64 {
+// labelScore returns, from 0 to 1, how much of the best-matching field label appears before the location p on its
+// line, or above p. Each label is a list of normalised words.
+func (f *Finder) labelScore(p Place, labels [][]string) float64 {
 	rw := f.text.Rows[p.Row]
 	before, above := map[string]bool{}, map[string]bool{}
 	for i := len(rw.Tokens) - 1; i >= 0; i-- {
@@ -86,17 +87,17 @@ func (f *Finder) labelScore(p Place, captions [][]string) float64 {
 		}
 	}
 	best := 0.0
-	for _, words := range captions {
+	for _, words := range labels {
 		best = max(best, fractionPresent(words, before), labelAboveWeight*fractionPresent(words, above))
 	}
 	return best
 }
 
-// fractionPresent returns the fraction of words that are in the set there.
-func fractionPresent(words []string, there map[string]bool) float64 {
+// fractionPresent returns the fraction of words that are in set.
+func fractionPresent(words []string, set map[string]bool) float64 {
 	n := 0
 	for _, w := range words {
-		if there[w] {
+		if set[w] {
 			n++
 		}
 	}

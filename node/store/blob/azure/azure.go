@@ -66,42 +66,43 @@ func New(cfg Config) (*Store, error) {
 		s.pre += "/"
 	}
 	if err := blob.CheckPrefix(s.pre); err != nil || s.container == "" {
-		return nil, doc.Errorf(doc.Invalid, "blob.azure.url: %q names no container, or not a valid prefix", cfg.URL)
+		return nil, doc.Errorf(doc.Invalid, "blob.azure.url: %q has no container name or an invalid prefix", cfg.URL)
 	}
 	if err := durable.MkdirAll(cfg.Spool); err != nil {
-		return nil, fmt.Errorf("blob store azure: make spool folder: %w", err)
+		return nil, fmt.Errorf("blob store azure: create spool folder: %w", err)
 	}
 	s.c, err = newContainerClient(at+s.container, account, cfg)
 	return s, err
 }
 
-// newContainerClient returns an Azure client for the container at URL at. It authenticates with cfg.Key, which is
-// a shared access signature or an account key.
-func newContainerClient(at, account string, cfg Config) (*container.Client, error) {
-	plain := strings.HasPrefix(at, "http:")
-	transport, err := s3err.BaseTransport(plain, cfg.CAFile)
+// newContainerClient returns an Azure client for the container at containerURL. It authenticates with cfg.Key,
+// which is a shared access signature or an account key.
+func newContainerClient(containerURL, account string, cfg Config) (*container.Client, error) {
+	plainHTTP := strings.HasPrefix(containerURL, "http:")
+	transport, err := s3err.BaseTransport(plainHTTP, cfg.CAFile)
 	if err != nil {
 		return nil, fmt.Errorf("blob store azure: %w", err)
 	}
 	o := &container.ClientOptions{ClientOptions: azcore.ClientOptions{
 		Transport: &http.Client{Transport: transport}, Telemetry: policy.TelemetryOptions{Disabled: true},
 		Retry:                           policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 200 * time.Millisecond, MaxRetryDelay: 2 * time.Second},
-		InsecureAllowCredentialWithHTTP: plain, // the admin configured an http URL
+		InsecureAllowCredentialWithHTTP: plainHTTP, // the admin configured an http URL
 	}}
 	if token := strings.TrimPrefix(cfg.Key, "?"); strings.Contains(token, "sig=") {
-		return container.NewClientWithNoCredential(at+"?"+token, o)
+		return container.NewClientWithNoCredential(containerURL+"?"+token, o)
 	}
 	key, err := container.NewSharedKeyCredential(account, cfg.Key)
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "blob.azure.key is neither an account key nor a shared access signature")
 	}
-	return container.NewClientWithSharedKeyCredential(at, key, o)
+	return container.NewClientWithSharedKeyCredential(containerURL, key, o)
 }
 
-// Spool implements blob.Bucket.
+// Spool returns the local directory for the temporary files of transfers. It implements blob.Bucket.
 func (s *Store) Spool() string { return s.cfg.Spool }
 
-// Prepare implements blob.Bucket.
+// Prepare checks that the container exists, and creates it if it is missing and Config.Create is set. It
+// implements blob.Bucket.
 func (s *Store) Prepare(ctx context.Context) error {
 	_, err := s.c.GetProperties(ctx, nil)
 	if bloberror.HasCode(err, bloberror.ContainerNotFound) && s.cfg.Create {
@@ -112,22 +113,25 @@ func (s *Store) Prepare(ctx context.Context) error {
 	return s.translateError("", err)
 }
 
-// Ingest implements blob.Store.
+// Ingest stores up to limit bytes from r as an original file, keyed by their SHA-256. It returns the hash, the
+// size and whether the object already existed. It implements blob.Store.
 func (s *Store) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
 	return blob.IngestInto(ctx, s, r, limit)
 }
 
-// Keep implements blob.Bucket. The blob becomes visible only when all its blocks are uploaded.
-func (s *Store) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, moved func()) (existed bool, err error) {
+// Keep uploads an original file whose SHA-256 is already known, and reports whether it already existed. It calls
+// progress whenever bytes are sent. The blob becomes visible only when all its blocks are uploaded. Keep
+// implements blob.Bucket.
+func (s *Store) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error) {
 	key := blob.OriginalKey(sum)
 	if info, err := s.Stat(ctx, key); err == nil && info.Size == size {
 		return true, nil
 	} else if err != nil && doc.CodeOf(err) != doc.NotFound {
 		return false, err
 	}
-	upload := func(checked azblob.TransferValidationType) error {
-		_, err := s.c.NewBlockBlobClient(s.pre+key).UploadStream(ctx, progressReader{io.NewSectionReader(body, 0, size), moved}, &blockblob.UploadStreamOptions{
-			BlockSize: partSize, TransactionalValidation: checked,
+	upload := func(validation azblob.TransferValidationType) error {
+		_, err := s.c.NewBlockBlobClient(s.pre+key).UploadStream(ctx, progressReader{io.NewSectionReader(body, 0, size), progress}, &blockblob.UploadStreamOptions{
+			BlockSize: partSize, TransactionalValidation: validation,
 		})
 		return err
 	}
@@ -137,17 +141,19 @@ func (s *Store) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderA
 	return false, s.translateError(key, err)
 }
 
-// Put implements blob.Store.
+// Put stores size bytes from r under key, after checking them against any digest in the key. It implements
+// blob.Store.
 func (s *Store) Put(ctx context.Context, key string, r io.Reader, size int64) error {
 	return blob.PutInto(ctx, s, key, r, size)
 }
 
-// PutBytes implements blob.Bucket.
-func (s *Store) PutBytes(ctx context.Context, key string, body []byte, moved func()) error {
-	err := s.uploadBytes(ctx, key, body, moved, &azblob.AccessConditions{ModifiedAccessConditions: &azblob.ModifiedAccessConditions{IfNoneMatch: new(azcore.ETagAny)}})
+// PutBytes stores body, which has already been checked against any digest in key, calling progress whenever bytes
+// are sent. It returns Conflict if the key exists with different content. It implements blob.Bucket.
+func (s *Store) PutBytes(ctx context.Context, key string, body []byte, progress func()) error {
+	err := s.uploadBytes(ctx, key, body, progress, &azblob.AccessConditions{ModifiedAccessConditions: &azblob.ModifiedAccessConditions{IfNoneMatch: new(azcore.ETagAny)}})
 	if bloberror.HasCode(err, bloberror.BlobAlreadyExists, bloberror.ConditionNotMet) {
 		if _, err = blob.MatchesExisting(ctx, s, key, body); errors.Is(err, blob.ErrDamaged) { // body matches the key, so it repairs the object
-			err = s.uploadBytes(ctx, key, body, moved, nil)
+			err = s.uploadBytes(ctx, key, body, progress, nil)
 		}
 	}
 	if err != nil {
@@ -156,22 +162,24 @@ func (s *Store) PutBytes(ctx context.Context, key string, body []byte, moved fun
 	return nil
 }
 
-// uploadBytes uploads body under key with a CRC64 check, subject to the access conditions in only, which may be
-// nil.
-func (s *Store) uploadBytes(ctx context.Context, key string, body []byte, moved func(), only *azblob.AccessConditions) error {
+// uploadBytes uploads body under key with a CRC64 check, calling progress whenever bytes are sent. conditions may
+// be nil.
+func (s *Store) uploadBytes(ctx context.Context, key string, body []byte, progress func(), conditions *azblob.AccessConditions) error {
 	_, err := s.c.NewBlockBlobClient(s.pre+key).UploadBuffer(ctx, body, &blockblob.UploadBufferOptions{
-		AccessConditions: only, Progress: func(int64) { moved() }, TransactionalValidation: azblob.TransferValidationTypeComputeCRC64(),
+		AccessConditions: conditions, Progress: func(int64) { progress() }, TransactionalValidation: azblob.TransferValidationTypeComputeCRC64(),
 	})
 	return err
 }
 
-// Open implements blob.Store.
+// Open downloads the whole object to a temporary file, because readers need random access. It implements
+// blob.Store.
 func (s *Store) Open(ctx context.Context, key string) (blob.File, error) {
 	return s.Fetch(ctx, key, func() {})
 }
 
-// Fetch implements blob.Bucket.
-func (s *Store) Fetch(ctx context.Context, key string, moved func()) (blob.File, error) {
+// Fetch downloads the whole object to a temporary file, calling progress whenever bytes arrive. It implements
+// blob.Bucket.
+func (s *Store) Fetch(ctx context.Context, key string, progress func()) (blob.File, error) {
 	if err := blob.CheckKey(key); err != nil {
 		return nil, err
 	}
@@ -181,10 +189,10 @@ func (s *Store) Fetch(ctx context.Context, key string, moved func()) (blob.File,
 	}
 	body := res.NewRetryReader(ctx, nil)
 	defer body.Close()
-	return blob.DownloadToSpool(s.cfg.Spool, key, body, moved, func(err error) error { return s.translateError(key, err) })
+	return blob.DownloadToSpool(s.cfg.Spool, key, body, progress, func(err error) error { return s.translateError(key, err) })
 }
 
-// Stat implements blob.Store.
+// Stat returns the size and modification time of the object at key, or NotFound. It implements blob.Store.
 func (s *Store) Stat(ctx context.Context, key string) (blob.Info, error) {
 	if err := blob.CheckKey(key); err != nil {
 		return blob.Info{}, err
@@ -208,39 +216,40 @@ func newInfo(key string, size *int64, at *time.Time) blob.Info {
 	return i
 }
 
-// Delete implements blob.Store. Only the container's owner can remove earlier versions of a blob, so Delete
-// returns Forbidden as long as any remain.
+// Delete deletes the object at key. Only the container's owner can remove earlier versions of a blob, so Delete
+// returns Forbidden as long as any remain. It implements blob.Store.
 func (s *Store) Delete(ctx context.Context, key string) error {
 	if err := blob.CheckKey(key); err != nil {
 		return err
 	}
-	whole := s.pre + key
-	_, err := s.c.NewBlobClient(whole).Delete(ctx, nil)
+	name := s.pre + key
+	_, err := s.c.NewBlobClient(name).Delete(ctx, nil)
 	if err = s.translateError(key, err); err != nil && doc.CodeOf(err) != doc.NotFound {
 		return err
 	}
 	if blob.IsProbe(key) {
 		return nil
 	}
-	left, err := s.c.NewListBlobsFlatPager(&container.ListBlobsFlatOptions{Prefix: &whole, Include: container.ListBlobsInclude{Versions: true}}).NextPage(ctx)
+	versions, err := s.c.NewListBlobsFlatPager(&container.ListBlobsFlatOptions{Prefix: &name, Include: container.ListBlobsInclude{Versions: true}}).NextPage(ctx)
 	if err != nil {
 		return fmt.Errorf("look for earlier versions: %w", s.translateError("", err))
 	}
-	for _, b := range left.Segment.BlobItems { // the exact name sorts before longer names
-		if b.Name != nil && *b.Name == whole && b.VersionID != nil {
-			return doc.Errorf(doc.Forbidden, "container %s keeps earlier versions of %s: remove them at Azure, and switch versioning off", s.container, whole)
+	for _, b := range versions.Segment.BlobItems { // the exact name sorts before longer names
+		if b.Name != nil && *b.Name == name && b.VersionID != nil {
+			return doc.Errorf(doc.Forbidden, "container %s keeps earlier versions of %s: remove them in Azure, and disable versioning", s.container, name)
 		}
 	}
 	return nil
 }
 
-// List implements blob.Store.
+// List calls fn for each object whose key begins with prefix and sorts after after, in key order. It implements
+// blob.Store.
 func (s *Store) List(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
 	if err := blob.CheckPrefix(prefix); err != nil {
 		return err
 	}
-	whole := s.pre + prefix
-	options := &container.ListBlobsFlatOptions{Prefix: &whole, Include: container.ListBlobsInclude{Metadata: true}}
+	fullPrefix := s.pre + prefix
+	options := &container.ListBlobsFlatOptions{Prefix: &fullPrefix, Include: container.ListBlobsInclude{Metadata: true}}
 	for pager := s.c.NewListBlobsFlatPager(options); pager.More(); {
 		page, err := pager.NextPage(ctx)
 		if err != nil {

@@ -176,10 +176,10 @@ func WantInText(t *testing.T, err error, parts ...string) {
 	t.Helper()
 	for _, p := range parts {
 		if err == nil || !strings.Contains(err.Error(), p) {
-			t.Errorf("error %q does not say %q", err, p)
+			t.Errorf("error %q does not contain %q", err, p)
 		}
 	}
 	if err != nil && strings.Contains(err.Error(), MinioSecret) {
-		t.Errorf("error %q tells the secret", err)
+		t.Errorf("error %q reveals the secret", err)
 	}
 }

@@ -24,17 +24,17 @@ type FakeS3 struct {
 	intercept func(w http.ResponseWriter, r *http.Request) bool
 }
 
-// NewFakeS3 returns an empty FakeS3. The optional function habit sees each request first and returns true if it
-// has handled the request.
-func NewFakeS3(habit func(w http.ResponseWriter, r *http.Request) bool) *FakeS3 {
-	return &FakeS3{objects: map[string][]byte{}, intercept: habit}
+// NewFakeS3 returns an empty FakeS3. The optional function intercept sees each request first and returns true if
+// it has handled the request.
+func NewFakeS3(intercept func(w http.ResponseWriter, r *http.Request) bool) *FakeS3 {
+	return &FakeS3{objects: map[string][]byte{}, intercept: intercept}
 }
 
 // StartFakeS3 starts a FakeS3 that is stopped when the test ends, and returns the configuration for connecting to
-// it.
-func StartFakeS3(t *testing.T, habit func(w http.ResponseWriter, r *http.Request) bool) blob.S3Config {
+// it. The optional function intercept sees each request first and returns true if it has handled the request.
+func StartFakeS3(t *testing.T, intercept func(w http.ResponseWriter, r *http.Request) bool) blob.S3Config {
 	t.Helper()
-	srv := httptest.NewServer(NewFakeS3(habit))
+	srv := httptest.NewServer(NewFakeS3(intercept))
 	t.Cleanup(srv.Close)
 	return blob.S3Config{Endpoint: srv.Listener.Addr().String(), Bucket: "bucket", Region: "eu", PathStyle: true,
 		AccessKey: MinioUser, SecretKey: MinioSecret, PlainHTTP: true, Spool: t.TempDir()}
@@ -47,7 +47,7 @@ func (f *FakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	body, there := f.objects[r.URL.Path]
+	body, exists := f.objects[r.URL.Path]
 	w.Header().Set("X-Amz-Request-Id", "1")
 	w.Header().Set("Last-Modified", "Mon, 23 Nov 2026 08:00:00 GMT")
 	switch {
@@ -63,7 +63,7 @@ func (f *FakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.Method == http.MethodDelete:
 		delete(f.objects, r.URL.Path)
 		w.WriteHeader(http.StatusNoContent)
-	case !there:
+	case !exists:
 		WriteS3Error(w, r, http.StatusNotFound, "NoSuchKey")
 	default:
 		w.Header().Set("Content-Length", strconv.Itoa(len(body)))

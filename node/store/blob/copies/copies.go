@@ -72,7 +72,7 @@ type Copies struct {
 // Open starts keeping copies. Close ends it.
 func Open(cfg Config) (*Copies, error) {
 	if cfg.Local == nil || cfg.Self == "" {
-		return nil, errors.New("open copies: neither files nor a node ID")
+		return nil, errors.New("open copies: a local file store and a node ID are required")
 	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -153,7 +153,7 @@ func (c *Copies) Close() error {
 func (c *Copies) keepSettling(ctx context.Context) {
 	for sleep(ctx, settleEvery) == nil {
 		if err := c.local.FlushJournal(); err != nil {
-			c.log.Warn("objects stay in the journal for now", "error", err)
+			c.log.Warn("journal flush failed; objects remain in the journal", "error", err)
 		}
 	}
 }
@@ -210,7 +210,7 @@ func (c *Copies) room(size int64) error {
 		return err
 	}
 	if free-size < c.cfg.MinFree {
-		return doc.Errorf(doc.Full, "no room left on the disk of the blob store; nothing was kept")
+		return doc.Errorf(doc.Full, "no space left on the disk of the blob store; nothing was stored")
 	}
 	return nil
 }

@@ -35,7 +35,7 @@ func (c *Copies) deliver(ctx context.Context, p *parcel, o blob.Object) (existed
 			return existed, err
 		}
 	}
-	return false, doc.Errorf(doc.Unavailable, "the object is being erased again and again; repeat later")
+	return false, doc.Errorf(doc.Unavailable, "the object is repeatedly being erased concurrently; try again later")
 }
 
 func (c *Copies) deliverOnce(ctx context.Context, v *view, p *parcel, o blob.Object) (bool, error) {
@@ -194,7 +194,7 @@ func (d *delivery) send(ctx context.Context, id string) (existed bool, err error
 	}
 	p := d.c.peer(id)
 	if p == nil {
-		return false, doc.Errorf(doc.Unavailable, "member %s was removed", d.v.name(id))
+		return false, doc.Errorf(doc.Unavailable, "node %s was removed", d.v.name(id))
 	}
 	select {
 	case p.slots <- struct{}{}:
@@ -206,9 +206,9 @@ func (d *delivery) send(ctx context.Context, id string) (existed bool, err error
 		select {
 		case p.slots <- struct{}{}:
 		case <-late.C:
-			return false, doc.Errorf(doc.Unavailable, "member %s is too slow", p.name)
+			return false, doc.Errorf(doc.Unavailable, "node %s is too slow", p.name)
 		case <-d.answered: // enough have it; repair brings it to a member that is so far behind
-			return false, doc.Errorf(doc.Unavailable, "member %s is too slow", p.name)
+			return false, doc.Errorf(doc.Unavailable, "node %s is too slow", p.name)
 		case <-ctx.Done():
 			return false, context.Cause(ctx)
 		}
@@ -233,5 +233,5 @@ func (c *Copies) tooFew(v *view, failed []string, why []error) error {
 		return cause
 	}
 	return &doc.Error{Code: doc.Unavailable, Err: cause,
-		Message: fmt.Sprintf("originals and records need the disks of %d members: bring back %s, or remove it from the cluster", v.synced(), v.names(failed))}
+		Message: fmt.Sprintf("originals and records must be stored on %d nodes: bring %s back online, or remove it from the cluster", v.synced(), v.names(failed))}
 }

@@ -37,7 +37,7 @@ func (c *Copies) Delete(ctx context.Context, key string) error {
 		}
 		at = younger
 	}
-	return doc.Errorf(doc.Unavailable, "the object %s is being delivered again and again; repeat later", key)
+	return doc.Errorf(doc.Unavailable, "the object %s is repeatedly being uploaded concurrently; try again later", key)
 }
 
 // nowhere says whether all members say that they do not have key: nothing needs
@@ -80,7 +80,7 @@ func (c *Copies) eraseOnce(ctx context.Context, v *view, e blob.Erasure) (younge
 			p := c.peer(id)
 			wg.Go(func() {
 				born := []int64{0}
-				err := error(doc.Errorf(doc.Unavailable, "member %s was removed", id))
+				err := error(doc.Errorf(doc.Unavailable, "node %s was removed", id))
 				if p != nil {
 					born, err = p.erase(ctx, []blob.Erasure{e})
 				}
@@ -128,7 +128,7 @@ func (c *Copies) drop(ctx context.Context, o blob.Object) error {
 		if p := c.peer(id); p != nil {
 			var out struct{}
 			if err := p.ask(ctx, "/blobs/drop", dropQuestion{Key: o.Key, Sum: sumHex(o.Sum)}, &out); err != nil {
-				c.log.Debug("a copy that is no longer needed stays for now", "key", o.Key, "member", p.name, "error", err)
+				c.log.Debug("dropping surplus replica failed", "key", o.Key, "member", p.name, "error", err)
 			}
 		}
 	}

@@ -20,8 +20,8 @@ type Extent struct {
 	Bytes  int64  `json:"bytes"`  // of all objects; 0: not counted yet
 	Copied int64  `json:"copied"` // bytes of the fully replicated objects
 
-	// Unconfirmed lists the other members whose objects this member has not yet recorded as
-	// replicated. If one of them fails, this member cannot list objects.
+	// Unconfirmed lists the other nodes whose objects this node has not yet recorded as replicated. If one of them
+	// fails, this node cannot list objects.
 	Unconfirmed []string `json:"unconfirmed,omitempty"`
 }
 
@@ -66,8 +66,8 @@ func (c *Copies) Extent() Extent {
 	return e
 }
 
-// Confirm durably records that the objects of member id are replicated, if the extent
-// that the member reported shows that.
+// Confirm durably records that the objects of node id are replicated, if the replication status that the node
+// reported shows that.
 func (c *Copies) Confirm(id string, reported Extent) error {
 	v := c.now.Load()
 	if !reported.Spare || reported.Set != v.set || c.placed(id) {
@@ -76,7 +76,7 @@ func (c *Copies) Confirm(id string, reported Extent) error {
 	s := &c.repair
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if _, member := v.members[id]; !member || c.now.Load().set != v.set {
+	if _, isMember := v.members[id]; !isMember || c.now.Load().set != v.set {
 		return nil
 	}
 	s.placedBy[id] = true
@@ -87,8 +87,9 @@ func (c *Copies) Confirm(id string, reported Extent) error {
 	return nil
 }
 
-// isRedundant reports whether all nodes among which every object was replicated are to remain members. While one
-// of them is leaving, a new object may be on a single disk.
+// isRedundant reports whether every object on this node is known to have a replica on another node that stays in
+// the cluster, according to the membership view v. While one of the replica nodes is leaving, a new object may be
+// on a single disk.
 func (s *replicationProgress) isRedundant(v *view) bool {
 	return len(s.spare) >= mostSynced && !slices.ContainsFunc(s.spare, func(id string) bool { return !slices.Contains(v.goal, id) })
 }

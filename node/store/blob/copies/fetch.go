@@ -43,7 +43,7 @@ func (c *Copies) Open(ctx context.Context, key string) (blob.File, error) {
 func (c *Copies) mend(ctx context.Context, o blob.Object, good io.ReaderAt, hurt bool) {
 	existed, err := c.local.Receive(ctx, io.NewSectionReader(good, 0, o.Size), o)
 	if err != nil {
-		c.log.Warn("a good copy of an object cannot be kept here", "key", o.Key, "error", err)
+		c.log.Warn("storing good replica locally failed", "key", o.Key, "error", err)
 		return
 	}
 	if !existed { // others now take this member for the one that brings the copies it lacks
@@ -51,7 +51,7 @@ func (c *Copies) mend(ctx context.Context, o blob.Object, good io.ReaderAt, hurt
 	}
 	if hurt {
 		c.scrub.healed.Add(1)
-		c.log.Warn("a damaged object was replaced by another member's copy", "key", o.Key)
+		c.log.Warn("damaged object replaced with another node's replica", "key", o.Key)
 	}
 }
 
@@ -128,7 +128,7 @@ func (c *Copies) nobodyHas(v *view, key string, silent []string) error {
 		return doc.Errorf(doc.NotFound, "no object %s", key)
 	}
 	return &doc.Error{Code: doc.Unavailable, Message: fmt.Sprintf(
-		"whether there is an object %s cannot be said without %s: bring it back, or remove it from the cluster", key, v.names(silent))}
+		"cannot determine whether object %s exists without %s: bring it back online, or remove it from the cluster", key, v.names(silent))}
 }
 
 // covered says whether all that the silent members keep is also kept by others.
@@ -228,7 +228,7 @@ func (c *Copies) missing(v *view, key string, silent []string, hurt error) error
 		return hurt
 	}
 	return &doc.Error{Code: doc.Unavailable, Err: hurt, Message: fmt.Sprintf(
-		"object %s is damaged on the members that answer: a good copy may be on %s, bring it back", key, v.names(silent))}
+		"object %s is damaged on all reachable nodes: a good copy may be on %s, bring it back online", key, v.names(silent))}
 }
 
 // readers gives the other members in the order in which they are asked for key.
@@ -246,7 +246,7 @@ func (c *Copies) readers(v *view, key string) []string {
 func (c *Copies) bring(ctx context.Context, id, key string, progress func()) fetched {
 	p := c.peer(id)
 	if p == nil {
-		return fetched{id: id, err: doc.Errorf(doc.Unavailable, "member %s was removed", id)}
+		return fetched{id: id, err: doc.Errorf(doc.Unavailable, "node %s was removed", id)}
 	}
 	tmp, err := blob.NewSpoolFile(c.local.Temp())
 	if err != nil {

@@ -46,7 +46,7 @@ func answering[Q, A any](fn func(context.Context, Q) (A, error)) http.HandlerFun
 			err = json.Unmarshal(raw, &q)
 		}
 		if err != nil {
-			refuse(w, doc.Errorf(doc.Invalid, "the question cannot be read: %w", err))
+			refuse(w, doc.Errorf(doc.Invalid, "cannot decode the request: %w", err))
 			return
 		}
 		a, err := fn(r.Context(), q)
@@ -86,7 +86,7 @@ func (c *Copies) servePut(w http.ResponseWriter, r *http.Request) {
 	sum, err := hex.DecodeString(r.Header.Get(headerSum))
 	born, bornErr := strconv.ParseInt(r.Header.Get(headerBorn), 10, 64)
 	if err != nil || bornErr != nil || len(sum) != sha256.Size || o.Size < 0 {
-		refuse(w, doc.Errorf(doc.Invalid, "an object comes with its length, SHA-256 and time"))
+		refuse(w, doc.Errorf(doc.Invalid, "an object's length, SHA-256 and time are required"))
 		return
 	}
 	o.Sum, o.Born = [sha256.Size]byte(sum), born
@@ -190,7 +190,7 @@ func (c *Copies) serveHave(ctx context.Context, q haveQuestion) ([]holding, erro
 		return nil, doc.Errorf(doc.Invalid, "at most %d keys at a time", maxKeys)
 	}
 	if v := c.now.Load(); q.Set != "" && q.Set != v.set {
-		return nil, doc.Errorf(doc.Conflict, "this member sees other members")
+		return nil, doc.Errorf(doc.Conflict, "this node has a different view of the cluster membership")
 	}
 	out := make([]holding, len(q.Keys))
 	for i, key := range q.Keys {
@@ -269,7 +269,7 @@ type dropQuestion struct {
 func (c *Copies) serveDrop(ctx context.Context, q dropQuestion) (struct{}, error) {
 	sum, err := hex.DecodeString(q.Sum)
 	if err != nil || len(sum) != sha256.Size || blob.CheckKey(q.Key) != nil {
-		return struct{}{}, doc.Errorf(doc.Invalid, "not a key with its SHA-256")
+		return struct{}{}, doc.Errorf(doc.Invalid, "a valid key and its SHA-256 are required")
 	}
 	return struct{}{}, c.local.Drop(ctx, blob.Object{Key: q.Key, Sum: [sha256.Size]byte(sum)})
 }

@@ -83,7 +83,7 @@ func (p *peer) worked() {
 func (p *peer) do(ctx context.Context, method, path string, body io.Reader, size int64, header map[string]string) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, "https://"+p.id+path, body)
 	if err != nil {
-		return nil, fmt.Errorf("ask member %s: %w", p.name, err)
+		return nil, fmt.Errorf("request to node %s: %w", p.name, err)
 	}
 	req.ContentLength = size
 	for k, v := range header {
@@ -107,7 +107,7 @@ func (p *peer) gone(ctx context.Context, err error) error {
 		return context.Cause(ctx)
 	}
 	p.failed()
-	return &doc.Error{Code: doc.Unavailable, Message: "member " + p.name + " does not answer", Err: err}
+	return &doc.Error{Code: doc.Unavailable, Message: "node " + p.name + " is unreachable", Err: err}
 }
 
 // refusal reads the error that a member answered with.
@@ -120,14 +120,14 @@ func (p *peer) refusal(resp *http.Response) error {
 	raw, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
 	if err != nil || json.Unmarshal(raw, &e) != nil || e.Code == "" || e.Message == "" { // not from its blobs
 		p.failed()
-		return doc.Errorf(doc.Unavailable, "member %s answers with status %d", p.name, resp.StatusCode)
+		return doc.Errorf(doc.Unavailable, "node %s responded with status %d", p.name, resp.StatusCode)
 	}
 	p.worked()
 	switch {
 	case e.Code == doc.Internal && e.Detail == doc.DetailDamaged:
 		e.Err = blob.ErrDamaged
 	case e.Code == doc.Full:
-		e.Message = "no room left on member " + p.name
+		e.Message = "no space left on node " + p.name
 	case e.Code == doc.Internal || e.Code == doc.Unavailable:
 		e.Code, e.Message = doc.Unavailable, "member "+p.name+": "+e.Message
 	}
@@ -159,7 +159,7 @@ func (p *peer) put(ctx context.Context, o blob.Object, body io.Reader) (existed 
 // life, fail turns what broke off into the reason, and done ends it.
 func (p *peer) watch(ctx context.Context, silence time.Duration) (watched context.Context, timer *time.Timer, fail func(error) error, done func()) {
 	watched, cancel := context.WithCancelCause(ctx)
-	stalled := doc.Errorf(doc.Unavailable, "member %s does not answer", p.name)
+	stalled := doc.Errorf(doc.Unavailable, "node %s is not responding", p.name)
 	timer = time.AfterFunc(silence, func() { cancel(stalled) })
 	fail = func(err error) error {
 		if errors.Is(context.Cause(watched), stalled) {
@@ -188,7 +188,7 @@ func (p *peer) get(ctx context.Context, key string, w io.Writer, progress func()
 		o.Born, err = strconv.ParseInt(resp.Header.Get(headerBorn), 10, 64)
 	}
 	if err != nil || len(sum) != sha256.Size || o.Size < 0 {
-		return blob.Object{}, doc.Errorf(doc.Unavailable, "member %s does not answer as a member does", p.name)
+		return blob.Object{}, doc.Errorf(doc.Unavailable, "node %s sent an invalid response", p.name)
 	}
 	keep := &keeping{w: w}
 	got, n, err := blob.Spool(ctx, keep, readerFunc(func(b []byte) (int, error) {
@@ -204,7 +204,7 @@ func (p *peer) get(ctx context.Context, key string, w io.Writer, progress func()
 		return blob.Object{}, fail(p.gone(ctx, err))
 	}
 	if n != o.Size || got != o.Sum || blob.CheckName(key, got) != nil {
-		return blob.Object{}, doc.Errorf(doc.Unavailable, "object %s did not arrive whole from member %s", key, p.name)
+		return blob.Object{}, doc.Errorf(doc.Unavailable, "object %s arrived incomplete or corrupted from node %s", key, p.name)
 	}
 	p.worked()
 	return o, nil
@@ -220,7 +220,7 @@ func (p *peer) ask(ctx context.Context, path string, question, answer any) error
 	defer cancel()
 	raw, err := json.Marshal(question)
 	if err != nil {
-		return fmt.Errorf("ask member %s: %w", p.name, err)
+		return fmt.Errorf("request to node %s: %w", p.name, err)
 	}
 	resp, err := p.do(ctx, http.MethodPost, path, bytes.NewReader(raw), int64(len(raw)), nil)
 	if err != nil {
@@ -261,7 +261,7 @@ func (p *peer) have(ctx context.Context, q haveQuestion) ([]holding, error) {
 		return nil, err
 	}
 	if len(out) != len(q.Keys) {
-		return nil, doc.Errorf(doc.Unavailable, "member %s does not answer as a member does", p.name)
+		return nil, doc.Errorf(doc.Unavailable, "node %s sent an invalid response", p.name)
 	}
 	return out, nil
 }
@@ -274,7 +274,7 @@ func (p *peer) erase(ctx context.Context, all []blob.Erasure) ([]int64, error) {
 		return nil, err
 	}
 	if len(out) != len(all) {
-		return nil, doc.Errorf(doc.Unavailable, "member %s does not answer as a member does", p.name)
+		return nil, doc.Errorf(doc.Unavailable, "node %s sent an invalid response", p.name)
 	}
 	return out, nil
 }
@@ -303,7 +303,7 @@ func (p *peer) list(ctx context.Context, prefix, after string, fn func(blob.Info
 			return fail(p.gone(ctx, err))
 		}
 		if l.Error != nil {
-			return doc.Errorf(doc.Unavailable, "member %s: %s", p.name, l.Error.Message)
+			return doc.Errorf(doc.Unavailable, "node %s: %s", p.name, l.Error.Message)
 		}
 		if l.End {
 			p.worked()

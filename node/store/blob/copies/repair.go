@@ -23,7 +23,7 @@ const (
 )
 
 // errChanged ends a round that no longer fits the members.
-var errChanged = errors.New("the members changed")
+var errChanged = errors.New("the cluster membership changed")
 
 // round is one comparison of what this member has with what others have.
 type round struct {
@@ -343,7 +343,7 @@ func (r *round) sendTo(ctx context.Context, id string, o blob.Object, f io.Reade
 	case ctx.Err() != nil:
 		return false, context.Cause(ctx)
 	case doc.CodeOf(err) == doc.Conflict:
-		r.c.log.Error("two members have different objects under one key", "key", o.Key, "member", p.name)
+		r.c.log.Error("two nodes have different objects under the same key", "key", o.Key, "member", p.name)
 	case doc.CodeOf(err) == doc.Full:
 		r.full[id] = true
 		fallthrough
@@ -351,7 +351,7 @@ func (r *round) sendTo(ctx context.Context, id string, o blob.Object, f io.Reade
 		if p.avoided(time.Now()) { // it does not answer any more
 			r.live[id] = false
 		}
-		r.c.log.Warn("a copy cannot be brought to another member now", "key", o.Key, "member", p.name, "error", err)
+		r.c.log.Warn("sending replica to another node failed", "key", o.Key, "member", p.name, "error", err)
 	}
 	return false, nil
 }

@@ -40,7 +40,7 @@ func (c *Copies) keepScrubbing(ctx context.Context) {
 	for {
 		begun := time.Now()
 		if err := c.Scrub(ctx); err != nil && ctx.Err() == nil {
-			c.log.Warn("objects are not all checked, will be tried again", "error", err)
+			c.log.Warn("scrub incomplete; retrying", "error", err)
 		}
 		if sleep(ctx, max(c.cfg.ScrubEvery-time.Since(begun), time.Second)) != nil {
 			return
@@ -103,11 +103,11 @@ func (c *Copies) heal(ctx context.Context, key string) {
 		return
 	}
 	if doc.CodeOf(err) == doc.Unavailable || !errors.Is(err, blob.ErrDamaged) {
-		c.log.Error("an object is damaged on this member and cannot be replaced now", "key", key, "error", err)
+		c.log.Error("object is damaged on this node and cannot be replaced now", "key", key, "error", err)
 		return
 	}
 	aside, err := c.local.PutAside(ctx, key)
-	c.log.Error("an object is damaged and no member has a good copy: deliver the file again, or restore it from a backup", "key", key, "kept_aside", aside, "error", err)
+	c.log.Error("object is damaged and no node has a good copy: upload the file again, or restore it from a backup", "key", key, "kept_aside", aside, "error", err)
 }
 
 // suspect heals an object in the background that was found damaged in passing.

@@ -118,7 +118,7 @@ func (s *Standby) ask(ctx context.Context, size int64, fn func(ctx context.Conte
 	patience := primaryAnswer + time.Duration(min(size, unsent))*time.Second/slowest
 	short, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	stalled := time.AfterFunc(patience, func() { cancel(s.primary.Gone(errors.New("no answer"))) })
+	stalled := time.AfterFunc(patience, func() { cancel(s.primary.Gone(errors.New("no response"))) })
 	defer stalled.Stop()
 	err := fn(short, func() { stalled.Reset(patience) })
 	if err != nil && ctx.Err() == nil && short.Err() != nil {
@@ -137,12 +137,12 @@ func (s *Standby) note(err error) {
 	switch gone := doc.CodeOf(err) == doc.Unavailable; {
 	case gone && s.away == nil:
 		s.away, s.since = err, s.cfg.Now()
-		s.log.Error("the bucket is away: objects are kept on members' disks until it is back", "error", err)
+		s.log.Error("bucket unreachable; storing objects on the nodes' disks until it recovers", "error", err)
 		s.nudge()
 	case gone:
 		s.away = err
 	case s.away != nil:
-		s.log.Info("the bucket is back", "away", s.cfg.Now().Sub(s.since).String())
+		s.log.Info("bucket reachable again", "away", s.cfg.Now().Sub(s.since).String())
 		s.away, s.since = nil, s.cfg.Now()
 		s.nudge()
 	}

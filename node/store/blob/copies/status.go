@@ -60,11 +60,11 @@ func (c *Copies) openRepair() error {
 	s := &c.repair
 	s.wake, s.due, s.placedBy, s.whole = make(chan struct{}, 1), map[string]int64{}, map[string]bool{}, true
 	if err := c.loadProgress(); err != nil {
-		return fmt.Errorf("read how far objects are copied: %w", err)
+		return fmt.Errorf("read replication progress: %w", err)
 	}
 	raw, err := c.local.ReadNote(placedFile)
 	if err != nil {
-		return fmt.Errorf("read which members are placed: %w", err)
+		return fmt.Errorf("read replica placement: %w", err)
 	}
 	var ids []string
 	if json.Unmarshal(raw, &ids) != nil {
@@ -82,10 +82,10 @@ func (c *Copies) keepPlaced() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := c.keepNote(placedFile, slices.Sorted(maps.Keys(s.placedBy))); err != nil {
-		return fmt.Errorf("write which members are placed: %w", err)
+		return fmt.Errorf("write replica placement: %w", err)
 	}
 	if err := c.keepNote(spareFile, s.spread.spare); err != nil {
-		return fmt.Errorf("write how far objects are copied: %w", err)
+		return fmt.Errorf("write replication progress: %w", err)
 	}
 	return nil
 }
@@ -301,7 +301,7 @@ func (c *Copies) keepRepairing(ctx context.Context) {
 			err = c.Meet(ctx)
 		}
 		if err != nil && ctx.Err() == nil {
-			c.log.Warn("copies are not repaired wholly, will be tried again", "error", err)
+			c.log.Warn("replica repair incomplete; retrying", "error", err)
 		}
 	}
 }
@@ -340,7 +340,7 @@ func (c *Copies) Status() Status {
 	v, s := c.now.Load(), &c.repair
 	aside, err := c.local.Aside() // usually an empty folder
 	if err != nil {
-		c.log.Error("it cannot be said how many objects are damaged", "error", err)
+		c.log.Error("counting damaged objects failed", "error", err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -367,14 +367,14 @@ type Drain struct {
 func (c *Copies) Drained(ctx context.Context, id string) (Drain, error) {
 	v := c.now.Load()
 	if slices.Contains(v.goal, id) {
-		return Drain{Done: -1, Why: "it still keeps copies: it does not leave"}, nil
+		return Drain{Done: -1, Why: "it is not leaving and is still assigned replicas"}, nil
 	}
 	if id == v.self {
 		return drainOf(c.Status(), v, v.name(id)), nil
 	}
 	p := c.peer(id)
 	if p == nil {
-		return Drain{Done: -1, Why: "it is no member"}, nil
+		return Drain{Done: -1, Why: "it is not a node of this cluster"}, nil
 	}
 	if st, err := p.status(ctx); err == nil {
 		return drainOf(st, v, v.name(id)), nil
@@ -385,10 +385,10 @@ func (c *Copies) Drained(ctx context.Context, id string) (Drain, error) {
 		if other != v.self {
 			q := c.peer(other)
 			if q == nil {
-				return Drain{Done: -1, Why: "the members change"}, nil
+				return Drain{Done: -1, Why: "the cluster membership is changing"}, nil
 			}
 			if st, err = q.status(ctx); err != nil {
-				return Drain{Done: -1, Why: "member " + v.name(other) + " does not answer"}, ctx.Err()
+				return Drain{Done: -1, Why: "node " + v.name(other) + " is unreachable"}, ctx.Err()
 			}
 		}
 		d := drainOf(st, v, v.name(other))
@@ -399,7 +399,7 @@ func (c *Copies) Drained(ctx context.Context, id string) (Drain, error) {
 		}
 	}
 	if out.Safe && !c.placed(id) {
-		out.Safe, out.Why = false, "it does not answer, and may have objects that are nowhere else: bring it back, or remove it and lose them"
+		out.Safe, out.Why = false, "it is unreachable and may hold the only copy of some objects: bring it back online, or remove it and lose them"
 	}
 	return out, ctx.Err()
 }
@@ -409,7 +409,7 @@ func drainOf(st Status, v *view, name string) Drain {
 	if d.Safe {
 		return d
 	}
-	d.Why = "member " + name + " still compares and sends copies"
+	d.Why = "node " + name + " is still comparing and sending replicas"
 	if d.Done = 0; st.Of > 0 {
 		d.Done = min(1, float64(st.Walked)/float64(st.Of))
 	}

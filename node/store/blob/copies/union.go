@@ -116,7 +116,7 @@ func (c *Copies) remote(ctx context.Context, id, prefix, after string) iter.Seq2
 	})
 	return func(yield func(blob.Info, error) bool) {
 		if !started {
-			yield(blob.Info{}, doc.Errorf(doc.Unavailable, "member %s was removed", id))
+			yield(blob.Info{}, doc.Errorf(doc.Unavailable, "node %s was removed", id))
 			return
 		}
 		for l := range lines {
@@ -184,7 +184,7 @@ func (m *merge) checkCoverage(cause error) error {
 	}
 	if m.gaps == nil {
 		return &doc.Error{Code: doc.Unavailable, Err: cause, Message: fmt.Sprintf(
-			"objects cannot be listed without %s: bring it back, or remove it from the cluster", m.v.names(m.silent))}
+			"objects cannot be listed without %s: bring it back online, or remove it from the cluster", m.v.names(m.silent))}
 	}
 	for _, id := range m.silent {
 		m.gaps.Add(fmt.Sprintf("node %s is unreachable and may hold the only copy of some files (start it, or remove it with recto remove --force)", m.v.name(id)))

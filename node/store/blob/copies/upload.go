@@ -49,7 +49,7 @@ func (s *Standby) keepUploading(ctx context.Context) {
 			continue
 		}
 		if err := s.upload(ctx); err != nil && ctx.Err() == nil {
-			s.log.Warn("what waits for the bucket is not all there, will be tried again", "error", err)
+			s.log.Warn("upload of pending objects to the bucket incomplete; retrying", "error", err)
 		}
 	}
 }
@@ -71,7 +71,7 @@ func (s *Standby) upload(ctx context.Context) error {
 			}
 			if err != nil {
 				stuck = err.Error()
-				s.log.Error("an object cannot be brought to the bucket", "key", i.Key, "error", err)
+				s.log.Error("uploading object to the bucket failed", "key", i.Key, "error", err)
 			}
 			return nil
 		})
@@ -196,7 +196,7 @@ func (s *Standby) erased(ctx context.Context, i blob.Info) (bool, error) {
 		return true, err
 	}
 	if len(silent) > 1 { // an erasure is remembered by two
-		return false, doc.Errorf(doc.Unavailable, "whether %s was erased cannot be said without %s", i.Key, v.names(silent))
+		return false, doc.Errorf(doc.Unavailable, "cannot determine whether %s was erased without %s", i.Key, v.names(silent))
 	}
 	return false, nil
 }

@@ -32,17 +32,17 @@ type Index struct {
 	end  int64
 }
 
-// Since returns the sorted keys of all objects stored since then, and some stored earlier on that day. If the
-// index does not cover the whole period, it returns no keys and complete is false.
-func (b *Index) Since(then time.Time) (keys []string, complete bool, err error) {
+// Since returns the sorted keys of all objects stored at or after since, and some stored earlier on that day. If
+// the index does not cover the whole period, it returns no keys and complete is false.
+func (b *Index) Since(since time.Time) (keys []string, complete bool, err error) {
 	days, err := os.ReadDir(b.Dir) // in order
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, false, nil
 	}
 	if err != nil {
-		return nil, false, fmt.Errorf("read what came lately: %w", err)
+		return nil, false, fmt.Errorf("read index of recent keys: %w", err)
 	}
-	from := then.UTC().Format(time.DateOnly)
+	from := since.UTC().Format(time.DateOnly)
 	if len(days) == 0 || days[0].Name() >= from {
 		return nil, false, nil
 	}
@@ -52,7 +52,7 @@ func (b *Index) Since(then time.Time) (keys []string, complete bool, err error) 
 			continue
 		}
 		if err := b.readKeys(filepath.Join(b.Dir, day.Name()), func(key string) { found[key] = true }); err != nil {
-			return nil, false, fmt.Errorf("read what came lately: %w", err)
+			return nil, false, fmt.Errorf("read index of recent keys: %w", err)
 		}
 	}
 	return slices.Sorted(maps.Keys(found)), true, nil
@@ -74,14 +74,14 @@ func (b *Index) readKeys(path string, fn func(string)) error {
 	return lines.Err()
 }
 
-// Came appends the key of an object that is about to be stored. If sync is set, the key is durable when Add
-// returns; otherwise it becomes durable with the next sync of the whole file system.
+// Came appends to today's file the key of an object that is about to be stored. If sync is set, the key is durable
+// when Add returns; otherwise it becomes durable with the next sync of the whole file system.
 func (b *Index) Came(key string, sync bool) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if today := time.Now().UTC().Format(time.DateOnly); today != b.day {
 		if err := b.rotate(today); err != nil {
-			return fmt.Errorf("write down what comes: %w", err)
+			return fmt.Errorf("write index of recent keys: %w", err)
 		}
 	}
 	line := []byte(key + "\n")
@@ -90,7 +90,7 @@ func (b *Index) Came(key string, sync bool) error {
 		err = b.file.SyncData()
 	}
 	if err != nil {
-		return fmt.Errorf("write down what comes: %w", err)
+		return fmt.Errorf("write index of recent keys: %w", err)
 	}
 	b.end += int64(len(line))
 	return nil

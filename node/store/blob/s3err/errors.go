@@ -47,16 +47,16 @@ func (e Server) Of(key string, err error) error {
 	var wrongHost x509.HostnameError
 	if errors.As(err, &unknown) || errors.As(err, &wrongHost) {
 		return &doc.Error{Code: doc.Unavailable, Err: err,
-			Message: fmt.Sprintf("the object store at %s shows a certificate that is not trusted: check blob.s3.endpoint and blob.s3.ca_file", e.Endpoint)}
+			Message: fmt.Sprintf("the object store at %s presents an untrusted certificate: check blob.s3.endpoint and blob.s3.ca_file", e.Endpoint)}
 	}
 	var invalid x509.CertificateInvalidError
 	if errors.As(err, &invalid) {
 		return &doc.Error{Code: doc.Unavailable, Err: err,
-			Message: fmt.Sprintf("the object store at %s shows a certificate that is not valid (%v): renew it there, or set the clock of this machine", e.Endpoint, invalid)}
+			Message: fmt.Sprintf("the object store at %s presents an invalid certificate (%v): renew it, or correct the clock of this machine", e.Endpoint, invalid)}
 	}
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		return &doc.Error{Code: doc.Unavailable, Err: err,
-			Message: fmt.Sprintf("the connection to the object store at %s broke off in the middle of an object: repeat it", e.Endpoint)}
+			Message: fmt.Sprintf("the connection to the object store at %s was lost during a transfer: try again", e.Endpoint)}
 	}
 	var netErr net.Error
 	var urlErr *url.Error
@@ -77,37 +77,37 @@ func (e Server) translateResponse(key string, resp minio.ErrorResponse, err erro
 	case minio.NoSuchBucket:
 		return e.NoBucket(err)
 	case minio.InvalidAccessKeyID:
-		return coded(doc.Unavailable, "the object store at %s does not know the key id %q: check blob.s3.access_key", e.Endpoint, e.KeyID)
+		return coded(doc.Unavailable, "the object store at %s does not recognise the key id %q: check blob.s3.access_key", e.Endpoint, e.KeyID)
 	case minio.SignatureDoesNotMatch:
 		return coded(doc.Unavailable, "the object store at %s does not accept the secret of key id %q: check blob.s3.secret_key", e.Endpoint, e.KeyID)
 	case minio.AccessDenied, minio.AllAccessDisabled:
 		return coded(doc.Unavailable, "the object store at %s denies key id %q access to bucket %q: check blob.s3.access_key, blob.s3.secret_key and the key's policy (it needs to get, put, delete and list)", e.Endpoint, e.KeyID, e.Bucket)
 	case minio.RequestTimeTooSkewed:
-		return coded(doc.Unavailable, "the clocks of this machine and of the object store at %s differ too much: set them", e.Endpoint)
+		return coded(doc.Unavailable, "the clocks of this machine and of the object store at %s differ too much: synchronise them", e.Endpoint)
 	case minio.AuthorizationHeaderMalformed, minio.InvalidRegion, codePermanentRedirect:
-		return coded(doc.Unavailable, "the object store at %s expects another region than %q: check blob.s3.region", e.Endpoint, e.Region)
+		return coded(doc.Unavailable, "the object store at %s expects a region other than %q: check blob.s3.region", e.Endpoint, e.Region)
 	case codeWriteConflict:
-		return coded(doc.Unavailable, "the object store at %s is writing %s for somebody else: repeat it", e.Endpoint, key)
+		return coded(doc.Unavailable, "the object store at %s is handling a concurrent write of %s: try again", e.Endpoint, key)
 	case codeExpiredToken:
 		return coded(doc.Unavailable, "the key id %q of the object store at %s has expired: set a new blob.s3.access_key and blob.s3.secret_key", e.KeyID, e.Endpoint)
 	case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded", "XMinioStorageFull", "InsufficientStorage":
-		return coded(doc.Full, "no room left in bucket %q of the object store at %s; nothing was kept", e.Bucket, e.Endpoint)
+		return coded(doc.Full, "no space left in bucket %q of the object store at %s; nothing was stored", e.Bucket, e.Endpoint)
 	}
 	switch {
 	case resp.StatusCode == http.StatusInsufficientStorage,
 		// MinIO reports a disk that fills up during a write only as an internal error.
 		resp.Code == minio.InternalError && strings.Contains(resp.Message, "no space left on device"):
-		return coded(doc.Full, "no room left in bucket %q of the object store at %s; nothing was kept", e.Bucket, e.Endpoint)
+		return coded(doc.Full, "no space left in bucket %q of the object store at %s; nothing was stored", e.Bucket, e.Endpoint)
 	case resp.StatusCode == 404 && key != "":
 		return coded(doc.NotFound, "no object %s", key)
 	case resp.StatusCode == 403:
 		return coded(doc.Unavailable, "the object store at %s refuses key id %q: check blob.s3.access_key and blob.s3.secret_key", e.Endpoint, e.KeyID)
 	case resp.StatusCode >= 500, resp.StatusCode == 429, resp.StatusCode == 408:
-		return coded(doc.Unavailable, "the object store at %s cannot serve right now (%s): repeat later, and look into its log if that stays", e.Endpoint, resp.Code)
+		return coded(doc.Unavailable, "the object store at %s is temporarily unavailable (%s): try again later, and check its log if the problem persists", e.Endpoint, resp.Code)
 	case resp.StatusCode == 0:
 		return e.Unreachable(err)
 	}
-	return coded(doc.Unavailable, "the object store at %s answers %q, which says nothing to Recto: look into its log", e.Endpoint, strings.TrimSpace(resp.Code+" "+resp.Message))
+	return coded(doc.Unavailable, "the object store at %s returned the unrecognised error %q: check its log", e.Endpoint, strings.TrimSpace(resp.Code+" "+resp.Message))
 }
 
 // IsGoogle reports whether endpoint is Google Cloud Storage, which retains deleted objects for some days.
@@ -139,11 +139,11 @@ func LacksDetail(err error) bool {
 // Unreachable wraps err in an Unavailable error stating that the server does not respond.
 func (e Server) Unreachable(err error) error {
 	return &doc.Error{Code: doc.Unavailable, Err: err,
-		Message: fmt.Sprintf("the object store at %s does not answer: check that it runs, blob.s3.endpoint, and whether blob.s3.plain_http fits", e.Endpoint)}
+		Message: fmt.Sprintf("the object store at %s is unreachable: check that it is running, and check blob.s3.endpoint and blob.s3.plain_http", e.Endpoint)}
 }
 
 // NoBucket wraps err in an Unavailable error stating that the bucket does not exist.
 func (e Server) NoBucket(err error) error {
 	return &doc.Error{Code: doc.Unavailable, Err: err,
-		Message: fmt.Sprintf("bucket %q is missing on the object store at %s: make it, or set blob.s3.create", e.Bucket, e.Endpoint)}
+		Message: fmt.Sprintf("bucket %q is missing on the object store at %s: create it, or set blob.s3.create", e.Bucket, e.Endpoint)}
 }

@@ -79,8 +79,8 @@ func (t inspectingTransport) RoundTrip(r *http.Request) (*http.Response, error) 
 	if resp.StatusCode == http.StatusNotFound && !fromS3(resp.Header) {
 		resp.StatusCode, resp.Status = http.StatusBadGateway, "502 a proxy answers 404 for the object store"
 	}
-	if kept, ok := r.Context().Value(versionedFlagKey{}).(*bool); ok {
-		*kept = resp.Header.Get("X-Amz-Version-Id") != "" || resp.Header.Get("X-Amz-Delete-Marker") == "true"
+	if versioned, ok := r.Context().Value(versionedFlagKey{}).(*bool); ok {
+		*versioned = resp.Header.Get("X-Amz-Version-Id") != "" || resp.Header.Get("X-Amz-Delete-Marker") == "true"
 	}
 	return resp, nil
 }
@@ -99,8 +99,8 @@ func fromS3(h http.Header) bool {
 // versionedFlagKey is the context key of the flag passed to WithVersionedFlag.
 type versionedFlagKey struct{}
 
-// WithVersionedFlag returns a context whose requests set *kept to whether the response shows that the bucket keeps
-// versions of the object.
-func WithVersionedFlag(ctx context.Context, kept *bool) context.Context {
-	return context.WithValue(ctx, versionedFlagKey{}, kept)
+// WithVersionedFlag returns a context whose S3 requests set *versioned to whether the response shows that the
+// bucket keeps versions of the object.
+func WithVersionedFlag(ctx context.Context, versioned *bool) context.Context {
+	return context.WithValue(ctx, versionedFlagKey{}, versioned)
 }

@@ -151,9 +151,9 @@ func (j *Journal) Settle() error {
 // the key.
 func (j *Journal) Forget(key string) error {
 	j.mu.Lock()
-	_, there := j.keys[key] // also true during a flush
+	_, journalled := j.keys[key] // also true during a flush
 	j.mu.Unlock()
-	if !there {
+	if !journalled {
 		return nil
 	}
 	return j.Settle()
@@ -180,8 +180,9 @@ func encodeEntry(p *durable.Pending, key string) ([]byte, error) {
 	return b, err
 }
 
-// replay restores the file of one journal entry. If the file already has that content, it is rewritten so that it
-// reaches the disk. Otherwise it is recreated, unless placed is set or Config.Wanted declines it.
+// replay restores the file of one journal entry after a crash. If the file already has that content, it is
+// rewritten so that it reaches the disk. Otherwise it is recreated, unless placed reports that it had already been
+// moved to its final path, or Config.Wanted declines it.
 func (j *Journal) replay(entry []byte, placed bool) error {
 	n, used := binary.Uvarint(entry)
 	if used <= 0 || n+8 > uint64(len(entry)-used) {
@@ -189,7 +190,7 @@ func (j *Journal) replay(entry []byte, placed bool) error {
 	}
 	key, rest := string(entry[used:used+int(n)]), entry[used+int(n):]
 	at, body := time.Unix(0, int64(binary.BigEndian.Uint64(rest))), rest[8:]
-	if there, err := os.ReadFile(j.cfg.Path(key)); err == nil && bytes.Equal(there, body) {
+	if existing, err := os.ReadFile(j.cfg.Path(key)); err == nil && bytes.Equal(existing, body) {
 		err := rewriteInPlace(j.cfg.Path(key), body)
 		if !placed && durable.IsFull(err) {
 			return nil // a full disk must not prevent start-up

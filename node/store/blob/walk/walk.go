@@ -113,8 +113,8 @@ func OSReadDir(dir string, fn func(fs.DirEntry)) error {
 	}
 	defer f.Close()
 	for {
-		some, err := f.ReadDir(1024)
-		for _, e := range some {
+		entries, err := f.ReadDir(1024)
+		for _, e := range entries {
 			fn(e)
 		}
 		if errors.Is(err, io.EOF) {

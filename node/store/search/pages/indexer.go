@@ -32,7 +32,7 @@ type Reader interface {
 type Members interface {
 	Up() []string // IDs of the reachable nodes
 	// Post sends body as JSON to the node id and decodes a response of at most limit bytes.
-	Post(ctx context.Context, id, path string, body any, limit int64, into any) error
+	Post(ctx context.Context, id, path string, body any, limit int64, result any) error
 }
 
 // Config holds the sources from which a Store is kept up to date.
@@ -92,11 +92,11 @@ func (w *backlog) isEmpty() bool {
 
 func (w *backlog) requestFullScan() { w.updateAndWake(func() { w.all = true }) }
 
-// updateAndWake calls what with the lock held and wakes the indexer.
-func (w *backlog) updateAndWake(what func()) {
+// updateAndWake calls update with the lock held and wakes the indexer.
+func (w *backlog) updateAndWake(update func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	what()
+	update()
 	select {
 	case w.wake <- struct{}{}:
 	default:
@@ -120,11 +120,12 @@ func (w *backlog) deferFullScan() {
 	w.missed = true
 }
 
-// queueReread queues documents to be read again, at the front if next is true and at the back otherwise.
-func (w *backlog) queueReread(next bool, ids ...doc.ID) {
+// queueReread queues documents whose pages must be read again for the search index, at the front of the queue if
+// front is true and at the back otherwise.
+func (w *backlog) queueReread(front bool, ids ...doc.ID) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if next {
+	if front {
 		w.toReread = append(ids, w.toReread...)
 	} else {
 		w.toReread = append(w.toReread, ids...)
@@ -189,23 +190,23 @@ func (k *indexer) indexLoop(ctx context.Context) {
 	for ctx.Err() == nil {
 		changed, all := k.backlog.takePending()
 		k.backlog.queueReread(true, k.indexDocuments(ctx, changed)...)
-		rest := rescanInterval
+		delay := rescanInterval
 		if all && !k.scanAll(ctx) {
-			rest = busyRetryDelay
+			delay = busyRetryDelay
 			k.backlog.mu.Lock()
 			k.backlog.all = true
 			k.backlog.mu.Unlock()
 		}
 		if more, err := k.maintainSegments(); err != nil && ctx.Err() == nil {
-			k.log.Warn("the words of pages cannot be put in order, so searches take longer; trying again later", "error", err)
+			k.log.Warn("cannot build search index segments, so searches are slower; will retry", "error", err)
 		} else if more {
-			rest = 0
+			delay = 0
 		}
 		select {
 		case <-ctx.Done():
 		case <-k.backlog.wake:
 			background.Pause(ctx, batchDelay)
-		case <-time.After(rest):
+		case <-time.After(delay):
 			k.backlog.mu.Lock()
 			k.backlog.all, k.backlog.missed = k.backlog.all || k.backlog.missed, false
 			k.backlog.mu.Unlock()
@@ -229,13 +230,13 @@ func (k *indexer) scanAll(ctx context.Context) bool {
 		if err != nil {
 			return false
 		}
-		var look []doc.ID
+		var toIndex []doc.ID
 		for i, d := range list.Documents {
-			if gone := d.State == doc.StateErased; gone == have[i] && (gone || d.Pages > 0) {
-				look = append(look, d.ID)
+			if erased := d.State == doc.StateErased; erased == have[i] && (erased || d.Pages > 0) {
+				toIndex = append(toIndex, d.ID)
 			}
 		}
-		k.backlog.queueReread(false, k.indexDocuments(ctx, look)...)
+		k.backlog.queueReread(false, k.indexDocuments(ctx, toIndex)...)
 		if ctx.Err() != nil {
 			return false
 		}
@@ -272,21 +273,22 @@ func (k *indexer) indexDocuments(ctx context.Context, ids []doc.ID) (lost []doc.
 		}
 	}
 	if err := k.updateTexts(texts, drop); err != nil && ctx.Err() == nil {
-		k.log.Warn("the words of some documents cannot be kept; trying again later", "documents", len(ids), "error", err)
+		k.log.Warn("cannot store page text in search index; will retry", "documents", len(ids), "error", err)
 		k.backlog.deferFullScan()
 	}
 	return lost
 }
 
-// lookupText returns a document's text from this node's cache or, if elsewhere is true, from another node.
-func (k *indexer) lookupText(ctx context.Context, r doc.Record, elsewhere bool) (string, bool) {
+// lookupText returns a document's page text from this node's cache or, if askPeers is true, from another node, and
+// whether it was found.
+func (k *indexer) lookupText(ctx context.Context, r doc.Record, askPeers bool) (string, bool) {
 	if len(r.Children) > 0 {
 		return "", true // a split file is found through its parts
 	}
 	if words, ok := k.Reader.Remembered(r); ok {
 		return search.Text(words.Pages), true
 	}
-	if !elsewhere {
+	if !askPeers {
 		return "", false
 	}
 	ctx, cancel := context.WithTimeout(ctx, peerTextTimeout)
@@ -302,12 +304,12 @@ func (k *indexer) lookupText(ctx context.Context, r doc.Record, elsewhere bool) 
 
 // rereadLoop reads again the documents whose text no node has, one at a time, until ctx is done.
 func (k *indexer) rereadLoop(ctx context.Context) {
-	for rest := time.Duration(0); background.Pause(ctx, rest); {
-		rest = busyRetryDelay
-		id, some := k.backlog.popReread()
-		if some && k.rereadDocument(ctx, id) {
-			rest = 0
-		} else if some {
+	for delay := time.Duration(0); background.Pause(ctx, delay); {
+		delay = busyRetryDelay
+		id, ok := k.backlog.popReread()
+		if ok && k.rereadDocument(ctx, id) {
+			delay = 0
+		} else if ok {
 			k.backlog.queueReread(true, id)
 		}
 	}
@@ -333,7 +335,7 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 		case err == nil || code == doc.Invalid: // Invalid: it needs its password and is not searchable
 			text, ok = search.Text(words.Pages), true
 		default:
-			k.log.Warn("a document cannot be read again to be searched; trying again later", "id", id, "error", err)
+			k.log.Warn("cannot reread document for search index; will retry", "id", id, "error", err)
 		}
 	}
 	if ok {
@@ -342,8 +344,8 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 	if !ok || err != nil {
 		k.backlog.deferFullScan()
 	}
-	if now, err := k.Documents.Get(ctx, id); err == nil && now.Listed() == doc.StateErased {
-		k.Changed(now)
+	if latest, err := k.Documents.Get(ctx, id); err == nil && latest.Listed() == doc.StateErased {
+		k.Changed(latest)
 	}
 	return true
 }
@@ -358,8 +360,8 @@ func (k *indexer) isAssignedHere(id doc.ID) bool {
 
 // Answers returns the function that serves other nodes' requests for a document's text.
 func (s *Store) Answers(documents Documents, reader Reader) func(context.Context, TextRequest) (Answer, error) {
-	return func(ctx context.Context, ask TextRequest) (Answer, error) {
-		r, err := documents.Get(ctx, ask.ID)
+	return func(ctx context.Context, req TextRequest) (Answer, error) {
+		r, err := documents.Get(ctx, req.ID)
 		if err != nil || r.Listed() == doc.StateErased {
 			return Answer{}, err
 		}

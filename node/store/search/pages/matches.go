@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/store/search"
 )
 
-// Found is the set of documents whose pages contain all terms of a query. A nil *Matches is empty.
+// Found is the set of documents whose pages contain all terms of a query. A nil *Found is empty.
 type Found struct {
 	store      *Store
 	query      search.Query
@@ -148,10 +148,11 @@ func (f *Found) Next() []byte {
 	return best
 }
 
-// nextUnmerged moves backwards from key to the next candidate among the documents that are in no segment.
-func (f *Found) nextUnmerged(key, marks []byte) {
-	for key != nil && !f.bitmapMayMatch(marks) {
-		key, marks = f.cursor.Prev()
+// nextUnmerged sets f.single to the next candidate among the documents that are not yet in a segment, moving
+// backwards from the document with the given key and trigram bitmap.
+func (f *Found) nextUnmerged(key, bitmap []byte) {
+	for key != nil && !f.bitmapMayMatch(bitmap) {
+		key, bitmap = f.cursor.Prev()
 	}
 	f.single = key
 }
@@ -161,9 +162,9 @@ func (f *Found) Has(key []byte) bool {
 	if f == nil {
 		return false
 	}
-	may, sure := f.checkIndex(key)
-	if !may || sure {
-		return may && f.texts.Get(key) != nil
+	possible, certain := f.checkIndex(key)
+	if !possible || certain {
+		return possible && f.texts.Get(key) != nil
 	}
 	if !f.loadText(key) {
 		return false
@@ -174,14 +175,14 @@ func (f *Found) Has(key []byte) bool {
 
 // checkIndex reports whether the index allows a document to match, and whether the match is certain without
 // checking its text.
-func (f *Found) checkIndex(key []byte) (may, sure bool) {
-	if marks := f.marks.Get(key); marks != nil {
-		return f.bitmapMayMatch(marks), false
+func (f *Found) checkIndex(key []byte) (possible, certain bool) {
+	if bitmap := f.marks.Get(key); bitmap != nil {
+		return f.bitmapMayMatch(bitmap), false
 	}
 	var in *segment // the newest segment; earlier ones index outdated text
 	at := 0
 	for _, p := range f.parts {
-		if i, there := p.indexOf(key); there && (in == nil || bytes.Compare(p.number, in.number) > 0) {
+		if i, present := p.indexOf(key); present && (in == nil || bytes.Compare(p.number, in.number) > 0) {
 			in, at = p, i
 		}
 	}
@@ -200,7 +201,7 @@ func (f *Found) Excerpt(key []byte) *doc.Excerpt {
 func (f *Found) loadText(key []byte) bool {
 	text, err := f.store.dec.DecodeAll(f.texts.Get(key), f.unpacked[:0])
 	if err != nil {
-		f.store.log.Warn("the words of a document cannot be searched", "error", err)
+		f.store.log.Warn("cannot decompress page text for search", "error", err)
 		return false
 	}
 	f.unpacked = text

@@ -58,11 +58,11 @@ type Store struct {
 func Open(path string, log *slog.Logger) (*Store, error) {
 	enc, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithEncoderCRC(true))
 	if err != nil {
-		return nil, fmt.Errorf("open the words of pages: %w", err)
+		return nil, fmt.Errorf("open search index: %w", err)
 	}
 	dec, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(0), zstd.WithDecoderLowmem(true))
 	if err != nil {
-		return nil, fmt.Errorf("open the words of pages: %w", err)
+		return nil, fmt.Errorf("open search index: %w", err)
 	}
 	s := &Store{path: path, log: log, enc: enc, dec: dec, backlog: newBacklog()}
 	if err := s.openOrRecreate(); err != nil {
@@ -78,13 +78,13 @@ func Open(path string, log *slog.Logger) (*Store, error) {
 func (s *Store) openOrRecreate() error {
 	db, err := openFile(s.path)
 	if err != nil && !errors.Is(err, bolterrors.ErrTimeout) {
-		s.log.Warn("the words of pages are collected anew", "path", s.path, "error", err)
+		s.log.Warn("search index is unreadable; rebuilding", "path", s.path, "error", err)
 		if err = os.Remove(s.path); err == nil {
 			db, err = openFile(s.path)
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("open the words of pages: %w", err)
+		return fmt.Errorf("open search index: %w", err)
 	}
 	s.bolt = db
 	return db.Update(func(tx *bbolt.Tx) error {
@@ -140,8 +140,8 @@ func (s *Store) Close() error {
 }
 
 var (
-	errClosed  = doc.Errorf(doc.Unavailable, "the words of pages are closed")
-	errDamaged = errors.New("the file with the words of pages is damaged")
+	errClosed  = doc.Errorf(doc.Unavailable, "the search index is closed")
+	errDamaged = errors.New("the search index file is damaged")
 )
 
 // withDB runs fn on the database. If the file turns out to be corrupt, withDB recreates it and returns the error.
@@ -163,14 +163,15 @@ func (s *Store) withDB(fn func(*bbolt.DB) error) error {
 		return err // another goroutine has already recreated it
 	}
 	s.bolt = nil
-	s.log.Error("the file with the words of pages is damaged; they are collected anew", "path", s.path, "error", err)
+	s.log.Error("search index is damaged; rebuilding", "path", s.path, "error", err)
 	return errors.Join(err, db.Close(), os.Remove(s.path), s.openOrRecreate())
 }
 
 // closeWipeTimeout bounds the wipe in Close. The next Open completes it.
 const closeWipeTimeout = 2 * time.Second
 
-// exclusive implements wipe.Exclusive.
+// exclusive calls fn with the index database while no other reader or writer can use it. It implements
+// wipe.Exclusive.
 func (s *Store) exclusive(ctx context.Context, fn func(*bbolt.DB) error) error {
 	if err := wipe.Lock(ctx, &s.mu); err != nil {
 		return err
@@ -197,9 +198,9 @@ func catchCorruption(fn func() error) (err error) {
 // empty.
 const fillPercent = 0.95
 
-// updateTexts atomically stores texts by document key and deletes the documents in gone.
-func (s *Store) updateTexts(texts map[string]string, gone []string) error {
-	if len(texts)+len(gone) == 0 {
+// updateTexts atomically stores page texts by document key and deletes the documents whose keys are in deleted.
+func (s *Store) updateTexts(texts map[string]string, deleted []string) error {
+	if len(texts)+len(deleted) == 0 {
 		return nil
 	}
 	type entry struct{ key, text, marks []byte }
@@ -220,10 +221,10 @@ func (s *Store) updateTexts(texts map[string]string, gone []string) error {
 					return err
 				}
 			}
-			if len(gone) > 0 {
+			if len(deleted) > 0 {
 				tx.OnCommit(s.wiper.Request)
 			}
-			return deleteDocuments(tx, gone)
+			return deleteDocuments(tx, deleted)
 		})
 	})
 }
@@ -243,7 +244,7 @@ func (s *Store) hasTexts(keys []string) ([]bool, error) {
 }
 
 // getText returns the stored text of the document with the given key.
-func (s *Store) getText(key string) (getText string, found bool) {
+func (s *Store) getText(key string) (text string, found bool) {
 	err := s.withDB(func(db *bbolt.DB) error {
 		return db.View(func(tx *bbolt.Tx) error {
 			packed := tx.Bucket(bucketTexts).Get([]byte(key))
@@ -251,11 +252,11 @@ func (s *Store) getText(key string) (getText string, found bool) {
 				return nil
 			}
 			b, err := s.dec.DecodeAll(packed, nil)
-			getText, found = string(b), err == nil
+			text, found = string(b), err == nil
 			return err
 		})
 	})
-	return getText, found && err == nil
+	return text, found && err == nil
 }
 
 // gramSize is the number of bytes of folded text, including digits and spaces, that hash to one bit.
@@ -264,9 +265,9 @@ const gramSize = 3
 // minBitmapBits is the minimum size of a document's bitmap. It is a power of two.
 const minBitmapBits = 512
 
-// trigramHash returns a 32-bit hash of the first three bytes of three.
-func trigramHash(three []byte) uint32 {
-	return (uint32(three[0])<<16 | uint32(three[1])<<8 | uint32(three[2])) * 2654435761
+// trigramHash returns a 32-bit hash of the first three bytes of b.
+func trigramHash(b []byte) uint32 {
+	return (uint32(b[0])<<16 | uint32(b[1])<<8 | uint32(b[2])) * 2654435761
 }
 
 // trigramBitmap returns the trigram bitmap of a folded text, sized so that at most a quarter of its bits are set.
@@ -280,9 +281,9 @@ func trigramBitmap(folded []byte) []byte {
 }
 
 // bitmapSize returns the size in bits of the bitmap for the given number of distinct trigrams.
-func bitmapSize(threes int) int {
+func bitmapSize(trigrams int) int {
 	size := minBitmapBits
-	for size < 4*threes {
+	for size < 4*trigrams {
 		size *= 2
 	}
 	return size
@@ -303,15 +304,15 @@ func fillBitmap(folded []byte, size int) (out []byte, set int) {
 }
 
 // bitmapMayMatch reports whether a document with the given trigram bitmap may contain a variant of every term.
-func (f *Found) bitmapMayMatch(marks []byte) bool {
-	if len(marks) == 0 {
+func (f *Found) bitmapMayMatch(bitmap []byte) bool {
+	if len(bitmap) == 0 {
 		return false
 	}
-	shift := 32 - bits.TrailingZeros(uint(8*len(marks)))
+	shift := 32 - bits.TrailingZeros(uint(8*len(bitmap)))
 	for _, a := range f.queryTerms {
 		if !slices.ContainsFunc(a.ngrams, func(form []uint32) bool {
 			for _, g := range form {
-				if i := g >> shift; marks[i/8]&(1<<(i%8)) == 0 {
+				if i := g >> shift; bitmap[i/8]&(1<<(i%8)) == 0 {
 					return false
 				}
 			}

@@ -57,14 +57,14 @@ func loadSegments(tx *bbolt.Tx) (out []*segment, err error) {
 
 // maintainSegments rebuilds one segment from which a document was deleted, or else builds a new segment once
 // enough documents are in none. It reports whether it did anything, in which case there may be more to do.
-func (s *Store) maintainSegments() (did bool, err error) {
+func (s *Store) maintainSegments() (worked bool, err error) {
 	err = s.withDB(func(db *bbolt.DB) error {
 		err := db.View(func(tx *bbolt.Tx) error { // check first, to avoid a write
 			number, _ := tx.Bucket(bucketStale).Cursor().First()
-			did = number != nil || nextSegmentKeys(tx) != nil
+			worked = number != nil || nextSegmentKeys(tx) != nil
 			return nil
 		})
-		if err != nil || !did {
+		if err != nil || !worked {
 			return err
 		}
 		return db.Update(func(tx *bbolt.Tx) error {
@@ -89,9 +89,9 @@ func (s *Store) maintainSegments() (did bool, err error) {
 		})
 	})
 	if err != nil {
-		return false, fmt.Errorf("put the words of pages in order: %w", err)
+		return false, fmt.Errorf("build search index segment: %w", err)
 	}
-	return did, nil
+	return worked, nil
 }
 
 // nextSegmentKeys returns the keys of the documents for the next segment, or nil if there are too few.

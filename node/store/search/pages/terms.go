@@ -20,17 +20,17 @@ const postingChunkBytes = 1000
 
 var blank = []byte{' '}
 
-// forEachTerm calls fn with each index term of a folded text: every word, and every pair of adjacent numbers,
-// because 1.693,37 folds to three words that are each common. whole is false if the term may be the prefix of a
+// forEachTerm calls fn with each index term of a case-folded text: every word, and every pair of adjacent numbers,
+// because 1.693,37 folds to three words that are each common. complete is false if the term may be the prefix of a
 // longer one.
-func forEachTerm(folded []byte, fn func(term []byte, whole bool)) {
+func forEachTerm(folded []byte, fn func(term []byte, complete bool)) {
 	for len(folded) > 0 {
-		word, rest, whole := bytes.Cut(folded, blank)
+		word, rest, complete := bytes.Cut(folded, blank)
 		if len(word) > 0 {
-			fn(word[:min(len(word), maxTermBytes)], whole)
+			fn(word[:min(len(word), maxTermBytes)], complete)
 		}
-		if next, _, whole := bytes.Cut(rest, blank); isNumber(word) && isNumber(next) {
-			fn(folded[:min(len(word)+1+len(next), maxTermBytes)], whole)
+		if next, _, complete := bytes.Cut(rest, blank); isNumber(word) && isNumber(next) {
+			fn(folded[:min(len(word)+1+len(next), maxTermBytes)], complete)
 		}
 		folded = rest
 	}
@@ -80,21 +80,22 @@ type postingList struct {
 	places []byte
 }
 
-// add records that the document at place contains term. Positions must be added in ascending order.
-func (l postingLists) add(term []byte, place int) {
-	in := l[string(term)]
-	if in == nil {
-		in = &postingList{last: -1}
-		l[string(term)] = in
+// add records that the document at the given position in its segment contains term. Positions must be added in
+// ascending order.
+func (l postingLists) add(term []byte, position int) {
+	list := l[string(term)]
+	if list == nil {
+		list = &postingList{last: -1}
+		l[string(term)] = list
 	}
-	if in.last != place {
-		in.places = binary.AppendUvarint(in.places, uint64(place-in.last))
-		in.last = place
+	if list.last != position {
+		list.places = binary.AppendUvarint(list.places, uint64(position-list.last))
+		list.last = position
 	}
 }
 
-// writeTo stores the posting lists of the segment number in b, in chunks. Each chunk is keyed by the segment
-// number and its first term, and holds consecutive terms with their lists.
+// writeTo stores the posting lists of the segment with the given encoded number in b, in chunks. Each chunk is
+// keyed by the segment number and its first term, and holds consecutive terms with their lists.
 func (l postingLists) writeTo(b *bbolt.Bucket, number []byte) error {
 	b.FillPercent = fillPercent
 	var key, value []byte
@@ -123,7 +124,8 @@ type termLookup struct {
 	whole bool // exact match; otherwise prefix match
 }
 
-// docsInSegment returns the documents of the segment number that contain the term.
+// docsInSegment returns the documents that contain the term, in the index segment with the given encoded number. c
+// is a cursor on the bucket of posting lists.
 func (w termLookup) docsInSegment(c *bbolt.Cursor, number []byte) (out docSet) {
 	from := append(slices.Clone(number), w.term...)
 	k, v := c.Seek(from)
@@ -149,8 +151,8 @@ func (w termLookup) docsInSegment(c *bbolt.Cursor, number []byte) (out docSet) {
 				return out
 			}
 			for place := -1; len(places) > 0; {
-				far, size := binary.Uvarint(places)
-				place += int(far)
+				delta, size := binary.Uvarint(places)
+				place += int(delta)
 				out.add(place)
 				places = places[size:]
 			}
