@@ -67,7 +67,7 @@ func routeOptions(o *server.Options, cfg Config, creds credentials, gate *gate, 
 	c.NoAdvertise = true // of the client's address, which is no use to others
 	c.PingInterval, c.MaxPingsOut = routePing, routePings
 	if cfg.RouteTLS == nil {
-		port, err := freePort("127.0.0.1")
+		port, err := FreePort("127.0.0.1")
 		if err != nil {
 			return err
 		}
@@ -109,7 +109,7 @@ func settle(route string) (string, error) {
 	if port != "0" {
 		return route, nil
 	}
-	free, err := freePort(host)
+	free, err := FreePort(host)
 	return net.JoinHostPort(host, strconv.Itoa(free)), err
 }
 
@@ -121,15 +121,4 @@ func probeListen(route string) error {
 		return fmt.Errorf("%w: %w", ErrRoute, err)
 	}
 	return l.Close()
-}
-
-// freePort finds a port for the route listener, which must be known before the
-// server starts because the server's own route points at it.
-func freePort(host string) (int, error) {
-	l, err := net.Listen("tcp", net.JoinHostPort(host, "0"))
-	if err != nil {
-		return 0, fmt.Errorf("find a port for routes: %w", err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port, nil
 }

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+
+	"github.com/recto-edge/recto/embedded/broker"
 )
 
 // Address holds the name and listen addresses of this node.
@@ -109,12 +111,12 @@ func nextPortAddr(peer string) (string, error) {
 	return net.JoinHostPort(host, strconv.Itoa(port)), nil
 }
 
-// routeFile stores a system-assigned broker route address, which must survive restarts because other nodes connect
+// routeFile stores an automatically chosen broker route address, which must survive restarts because other nodes connect
 // to it.
 const routeFile = "route.json"
 
-// routeAddress returns the address on which this node's broker listens for other brokers. A system-assigned port
-// is saved in the data directory. The port of api is never chosen, although the API is not yet listening on it.
+// routeAddress returns the address on which this node's broker listens for other brokers. An automatically
+// chosen port is saved in the data directory. The port of api is never chosen, although the API is not yet listening on it.
 func routeAddress(data, peer, api string) (string, error) {
 	route, err := nextPortAddr(peer)
 	if err != nil {
@@ -141,16 +143,11 @@ func routeAddress(data, peer, api string) (string, error) {
 
 // freeAddrExcept returns an address on host with a free port that differs from the port of other.
 func freeAddrExcept(host, other string) (string, error) {
-	l, err := net.Listen("tcp", net.JoinHostPort(host, "0"))
-	if err != nil {
-		return "", err
+	port, err := broker.FreePort(host)
+	if _, taken, bad := SplitPort(other); err == nil && bad == nil && port == taken {
+		port, err = broker.FreePort(host)
 	}
-	free := l.Addr().String()
-	_, port, err := SplitPort(free)
-	if _, taken, bad := SplitPort(other); bad == nil && port == taken {
-		free, err = freeAddrExcept(host, other) // l is still open, so the port differs
-	}
-	return free, errors.Join(err, l.Close())
+	return net.JoinHostPort(host, strconv.Itoa(port)), err
 }
 
 // joinCommand returns the command line that joins a new node to this node at peer. Unless peer is a loopback
