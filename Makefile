@@ -82,7 +82,7 @@ bundle: build packages image ## Build dist/recto-*.bundle: packages, image, char
 	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle/manual
 	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml README.md LICENSE CHANGELOG.md $(CACHE)/bundle/
 	cp -r packaging/chart $(CACHE)/bundle/
-	cp -r docs/*.md docs/images packaging/monitoring $(CACHE)/bundle/manual/
+	cp -r docs/* packaging/monitoring $(CACHE)/bundle/manual/
 	$(BIN) version --sbom > $(CACHE)/bundle/parts.cdx.json
 	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(BUNDLE_KEY) --version '$(PACKAGE_VERSION)'
 

@@ -6,7 +6,7 @@ import (
 )
 
 // Hints lists the valid field hints, which indicate where a value is on the page or how to distinguish it from
-// similar values. See docs/types.md.
+// similar values. See docs/reference/types.md.
 var Hints = []string{
 	"top", "first", "largest", "range-start", "range-end", "payable", "payment", "customer",
 	"seller name", "seller street", "seller postcode", "seller city", "seller country", "seller vat",

@@ -30,7 +30,7 @@ func TestAnUnknownHintIsRefused(t *testing.T) {
 }
 
 func TestTheManualKnowsEachHint(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/types.md")
+	manual, err := os.ReadFile("../../docs/reference/types.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func TestTheManualKnowsEachHint(t *testing.T) {
 			hint = role + " …"
 		}
 		if !strings.Contains(string(manual), "| `"+hint) && !strings.Contains(string(manual), ", `"+hint+"` |") {
-			t.Errorf("docs/types.md does not say what the hint %q does", hint)
+			t.Errorf("docs/reference/types.md does not say what the hint %q does", hint)
 		}
 	}
 }

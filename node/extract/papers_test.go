@@ -20,7 +20,7 @@ import (
 )
 
 // TestPapers reads the papers that lie beside the rules they are for, in */testdata/papers.
-// docs/misread.md says how to add one.
+// docs/develop/misread.md says how to add one.
 func TestPapers(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob("*/testdata/papers/*.txt")

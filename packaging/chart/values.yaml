@@ -1,12 +1,12 @@
-# Where your registry has the image: docs/kubernetes.md
+# Where your registry has the image: docs/install.md#on-kubernetes
 image: recto:latest
 
-# Nodes of Recto: 1, 3 or 5. To go beyond one, first create tokens for the new ones (docs/kubernetes.md).
+# Nodes of Recto: 1, 3 or 5. To go beyond one, first create tokens for the new ones (docs/install.md#on-kubernetes).
 nodes: 1
 disk:
   size: 100Gi
   class: ""                 # empty: the cluster's default
-# Settings of all nodes, as in docs/configuration.md
+# Settings of all nodes, as in docs/reference/configuration.md
 config: |
   [log]
   format = "json"

@@ -24,6 +24,7 @@ contents:
   - {src: packaging/package/default, dst: /etc/default/recto, type: config|noreplace, file_info: {mode: 0644}}
   - {src: packaging/package/recto.toml, dst: /etc/recto/recto.toml, type: config|noreplace, file_info: {mode: 0644}}
   - {src: docs/*.md, dst: /usr/share/doc/recto/, file_info: {mode: 0644}}
+  - {src: docs/reference/*.md, dst: /usr/share/doc/recto/reference/, file_info: {mode: 0644}}
   - {src: CHANGELOG.md, dst: /usr/share/doc/recto/CHANGELOG.md, file_info: {mode: 0644}}
   - {src: LICENSE, dst: /usr/share/doc/recto/copyright, file_info: {mode: 0644}}
 scripts:

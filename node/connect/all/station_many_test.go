@@ -22,7 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// mostGrowth is how much more memory Recto may need while fifty devices deliver large files, in MB: docs/stations.md says so.
+// mostGrowth is how much more memory Recto may need while fifty devices deliver large files, in MB: docs/reference/limits.md says so.
 const mostGrowth = 192
 
 // memory gives a figure of a process, in MB: VmRSS is what it has, VmHWM the most that it had.

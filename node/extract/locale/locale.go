@@ -1,7 +1,7 @@
 // Package locale holds country and language data: the formats of tax numbers, account numbers, addresses and
 // currencies, and the words for streets, companies, taxes, months and invoice labels.
 //
-// There is one file per country in country/, and one per shared language in language/; docs/countries.md explains
+// There is one file per country in country/, and one per shared language in language/; docs/develop/countries.md explains
 // how to add one. All other countries have one line each in world.json, with enough to identify their currency.
 // The files are guaranteed to be well-formed and are parsed once, on first use.
 //

@@ -2,7 +2,7 @@
 //
 // Each weight is positive, and 0 disables its rule. Scores range from 0 to 1, and a candidate below page.MinScore
 // is not a result. Trained models, including those trained by customers, correct these scores and were calibrated
-// on them: docs/rules.md explains how to measure a weight and when to change it.
+// on them: docs/develop/rules.md explains how to measure a weight and when to change it.
 package weight
 
 // Weights for the label of a candidate.

@@ -10,10 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
-// TestManual_ShowsWhatLeaves: the example for the data protection officer in docs/cloud.md is what a provider gets, line by line.
+// TestManual_ShowsWhatLeaves: the example for the data protection officer in docs/llm.md is what a provider gets, line by line.
 func TestManual_ShowsWhatLeaves(t *testing.T) {
 	t.Parallel()
-	manual, err := os.ReadFile("../../../docs/cloud.md")
+	manual, err := os.ReadFile("../../../docs/llm.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -21,7 +21,7 @@ func TestManual_ShowsWhatLeaves(t *testing.T) {
 	example, _, _ = strings.Cut(example, "```")
 	lines := strings.Split(strings.TrimSpace(example), "\n")
 	if len(lines) < 2 {
-		t.Fatal("docs/cloud.md has no such example")
+		t.Fatal("docs/llm.md has no such example")
 	}
 	shown := map[doc.CloudForm][]string{}
 	var printed []string

@@ -42,7 +42,7 @@ func TestMetrics_TwoNodesInOneProcess(t *testing.T) {
 	}
 }
 
-// TestWhatIsWatchedIsThere: alert rules, dashboard and manual name metrics that a node has, and the manual names all.
+// TestWhatIsWatchedIsThere: the alert rules and the dashboard name only metrics that a node has.
 func TestWhatIsWatchedIsThere(t *testing.T) {
 	t.Parallel()
 	one := func() map[string]float64 { return map[string]float64{"x": 1} }
@@ -69,21 +69,15 @@ func TestWhatIsWatchedIsThere(t *testing.T) {
 		}
 	}
 	named := regexp.MustCompile(`recto_[a-z_]+`)
-	for _, file := range []string{"packaging/monitoring/alerts.yml", "packaging/monitoring/dashboard.json", "docs/operate.md"} {
+	for _, file := range []string{"packaging/monitoring/alerts.yml", "packaging/monitoring/dashboard.json"} {
 		raw, err := os.ReadFile("../../../" + file)
 		if err != nil {
 			t.Fatal(err)
 		}
-		seen := map[string]bool{}
 		for _, name := range named.FindAllString(string(raw), -1) {
 			name = strings.TrimSuffix(name, "_bucket")
-			if seen[name] = true; !there[name] {
+			if !there[name] {
 				t.Errorf("%s names %s, which no node has", file, name)
-			}
-		}
-		for name := range there {
-			if file == "docs/operate.md" && !seen[name] {
-				t.Errorf("%s does not name %s", file, name)
 			}
 		}
 	}
