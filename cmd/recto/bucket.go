@@ -10,6 +10,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -42,9 +43,9 @@ func (f *bucketFlags) register(fs *flag.FlagSet) {
 }
 
 // runBucket implements "recto bucket": it manages the buckets from which documents are imported.
-func runBucket(ctx context.Context, s streams, args []string) error {
+func runBucket(ctx context.Context, s cli.Session, args []string) error {
 	var f bucketFlags
-	c, rest, err := talk(s, "bucket", args, 0, 3, f.register)
+	c, rest, err := s.Connect(args, 0, 3, f.register)
 	if err != nil {
 		return err
 	}
@@ -70,35 +71,35 @@ func runBucket(ctx context.Context, s streams, args []string) error {
 			return err
 		}
 		if f.asJSON {
-			return printJSON(s.out, out)
+			return cli.PrintJSON(s.Out, out)
 		}
-		_, err = fmt.Fprint(s.out, out.Text)
+		_, err = fmt.Fprint(s.Out, out.Text)
 		return err
 	case what == "pause" && n == 2:
-		return printIfOK(s.out, c.PauseBucket(ctx, rest[1], true), "nothing is taken from there until: recto bucket resume "+rest[1])
+		return cli.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], true), "nothing is taken from there until: recto bucket resume "+rest[1])
 	case what == "resume" && n == 2:
-		return printIfOK(s.out, c.PauseBucket(ctx, rest[1], false), "documents are taken from there again")
+		return cli.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], false), "documents are taken from there again")
 	case what == "events" && n == 2:
 		text, err := c.BucketEvents(ctx, rest[1])
 		if err != nil {
 			return err
 		}
-		_, err = fmt.Fprint(s.out, text)
+		_, err = fmt.Fprint(s.Out, text)
 		return err
 	case what == "rm" && n == 2:
 		if err := c.RemoveBucket(ctx, rest[1]); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintln(s.out, "no more documents are taken from there; what is in the bucket stays, and so do the documents")
+		_, err := fmt.Fprintln(s.Out, "no more documents are taken from there; what is in the bucket stays, and so do the documents")
 		return err
 	}
-	fmt.Fprintln(s.err, "recto bucket: use add NAME URL, ls [NAME], test NAME, events NAME [--apply], pause NAME, resume NAME or rm NAME")
-	return errUsage
+	fmt.Fprintln(s.Err, "recto bucket: use add NAME URL, ls [NAME], test NAME, events NAME [--apply], pause NAME, resume NAME or rm NAME")
+	return cli.ErrUsage
 }
 
 // addBucket reads the secret and CA certificate that f names, saves the bucket and prints the result of its
 // connection test.
-func addBucket(ctx context.Context, s streams, c *client.Client, name string, f bucketFlags) error {
+func addBucket(ctx context.Context, s cli.Session, c *client.Client, name string, f bucketFlags) error {
 	var err error
 	if f.Key != "" || f.secret != "" {
 		if f.Secret, err = readBucketSecret(s, f.Key, f.secret); err != nil {
@@ -123,18 +124,18 @@ func addBucket(ctx context.Context, s streams, c *client.Client, name string, f 
 	if slices.ContainsFunc(t.Abilities, func(a doc.Ability) bool { return a.Need && !a.OK }) {
 		when = "as soon as that is possible"
 	}
-	_, err = terminal.Fprintf(s.out, "\ndocuments are taken from there %s; see recto bucket ls %s\n", when, name)
+	_, err = terminal.Fprintf(s.Out, "\ndocuments are taken from there %s; see recto bucket ls %s\n", when, name)
 	return err
 }
 
 // readBucketSecret reads an access key's secret from file, or from standard input if file is "" (with a prompt) or
 // "-". This keeps the secret out of the process list.
-func readBucketSecret(s streams, key, file string) (string, error) {
+func readBucketSecret(s cli.Session, key, file string) (string, error) {
 	const longest = 1 << 12
-	in := s.in
+	in := s.In
 	switch file {
 	case "":
-		terminal.Fprintf(s.err, "secret of %s, then Enter and Ctrl-D (nothing: as before): ", key)
+		terminal.Fprintf(s.Err, "secret of %s, then Enter and Ctrl-D (nothing: as before): ", key)
 	case "-":
 	default:
 		f, err := os.Open(file)
@@ -152,11 +153,11 @@ func readBucketSecret(s streams, key, file string) (string, error) {
 }
 
 // printBucketTest prints the features that a bucket's connection test found, as a table or as JSON.
-func printBucketTest(s streams, t doc.BucketTrial, asJSON bool) error {
+func printBucketTest(s cli.Session, t doc.BucketTrial, asJSON bool) error {
 	if asJSON {
-		return printJSON(s.out, t)
+		return cli.PrintJSON(s.Out, t)
 	}
-	w := tabwriter.NewWriter(s.out, 0, 0, 2, ' ', 0)
+	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	for _, a := range t.Abilities {
 		mark := "yes"
 		if !a.OK {
@@ -168,7 +169,7 @@ func printBucketTest(s streams, t doc.BucketTrial, asJSON bool) error {
 }
 
 // listBuckets prints all buckets or, if only holds a name, that bucket with its notes and unreadable objects.
-func listBuckets(ctx context.Context, s streams, c *client.Client, only []string, asJSON bool) error {
+func listBuckets(ctx context.Context, s cli.Session, c *client.Client, only []string, asJSON bool) error {
 	all, err := c.Buckets(ctx)
 	if err != nil {
 		return err
@@ -180,13 +181,13 @@ func listBuckets(ctx context.Context, s streams, c *client.Client, only []string
 		}
 	}
 	if asJSON {
-		return printJSON(s.out, all)
+		return cli.PrintJSON(s.Out, all)
 	}
 	if len(all) == 0 {
-		_, err := fmt.Fprintln(s.out, "documents are taken from no bucket: see recto bucket --help")
+		_, err := fmt.Fprintln(s.Out, "documents are taken from no bucket: see recto bucket --help")
 		return err
 	}
-	w := tabwriter.NewWriter(s.out, 0, 0, 2, ' ', 0)
+	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	for _, b := range all {
 		terminal.Fprintf(w, "%s\t%s\t%s\n", b.Name, b.Setting.URL, b)
 		if len(only) == 0 {
@@ -200,12 +201,4 @@ func listBuckets(ctx context.Context, s streams, c *client.Client, only []string
 		}
 	}
 	return w.Flush()
-}
-
-// printIfOK prints text to w if err is nil, and otherwise returns err.
-func printIfOK(w io.Writer, err error, text string) error {
-	if err == nil {
-		_, err = fmt.Fprintln(w, text)
-	}
-	return err
 }

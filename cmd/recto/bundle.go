@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/bundle"
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -17,12 +18,12 @@ import (
 var built, maker string
 
 // runBundle implements "recto bundle": it verifies or creates a signed release bundle, or creates a signing key.
-func runBundle(_ context.Context, s streams, args []string) error {
-	fs := flags(s, "bundle")
+func runBundle(_ context.Context, s cli.Session, args []string) error {
+	fs := s.Flags()
 	key := fs.String("key", "", "the maker's public key, or a file with it (default: that of the maker of this program); to create a bundle: the file with the secret one")
 	older := fs.Bool("older", false, "accept a bundle that is older than this program")
 	of := fs.String("version", version, "create: the version that the bundle brings")
-	rest, err := parse(fs, args, 2, 3)
+	rest, err := cli.Parse(fs, args, 2, 3)
 	if err != nil {
 		return err
 	}
@@ -37,17 +38,17 @@ func runBundle(_ context.Context, s streams, args []string) error {
 			err = errors.Join(writeNewKeyFile(rest[1], secret), writeNewKeyFile(rest[1]+".pub", public))
 		}
 		if err == nil {
-			_, err = terminal.Fprintf(s.out, "%s signs bundles: keep it secret. %s.pub verifies them.\n", rest[1], rest[1])
+			_, err = terminal.Fprintf(s.Out, "%s signs bundles: keep it secret. %s.pub verifies them.\n", rest[1], rest[1])
 		}
 		return err
 	}
 	fs.Usage()
-	return errUsage
+	return cli.ErrUsage
 }
 
 // verifyBundle checks the signature and content of the bundle at path. key is a public key or a file that holds
 // one, and defaults to the built-in key. A bundle older than this program is rejected unless older is set.
-func verifyBundle(s streams, path, key string, older bool) error {
+func verifyBundle(s cli.Session, path, key string, older bool) error {
 	if key == "" {
 		key = maker
 	}
@@ -69,12 +70,12 @@ func verifyBundle(s streams, path, key string, older bool) error {
 	if ours, err := time.Parse(time.RFC3339, built); err == nil && r.Built.Before(ours) && !older {
 		return fmt.Errorf("this bundle (version %s of %s) is older than the Recto that runs here (%s of %s): use a newer one, or --older to go back", r.Version, r.Built.Format(time.DateOnly), version, ours.Format(time.DateOnly))
 	}
-	_, err = terminal.Fprintf(s.out, "%s is whole, and signed by its maker: Recto %s of %s, %s\n", path, r.Version, r.Built.Format(time.DateOnly), plural(len(r.Files), "file"))
+	_, err = terminal.Fprintf(s.Out, "%s is whole, and signed by its maker: Recto %s of %s, %s\n", path, r.Version, r.Built.Format(time.DateOnly), cli.Plural(len(r.Files), "file"))
 	return err
 }
 
 // createBundle packs dir into a bundle of version of at path, signed with the secret key in the file key.
-func createBundle(s streams, dir, path, key, of string) error {
+func createBundle(s cli.Session, dir, path, key, of string) error {
 	secret, err := os.ReadFile(key)
 	if err != nil {
 		return fmt.Errorf("the secret key: %w (recto bundle new-key FILE creates one)", err)
@@ -91,7 +92,7 @@ func createBundle(s streams, dir, path, key, of string) error {
 	if err != nil {
 		return errors.Join(err, os.Remove(path))
 	}
-	_, err = fmt.Fprintln(s.out, path)
+	_, err = fmt.Fprintln(s.Out, path)
 	return err
 }
 

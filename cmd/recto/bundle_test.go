@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
 )
 
 // TestBundle_OlderIsRefused: a bundle of before this program was made is taken only when somebody says so.
@@ -21,14 +23,14 @@ func TestBundle_OlderIsRefused(t *testing.T) {
 	}
 	bundle := func(args ...string) (int, string) {
 		var out, errs bytes.Buffer
-		code := run(streams{strings.NewReader(""), &out, &errs}, append([]string{"bundle"}, args...))
+		code := run(cli.Session{In: strings.NewReader(""), Out: &out, Err: &errs}, append([]string{"bundle"}, args...))
 		return code, out.String() + errs.String()
 	}
-	if code, said := bundle("new-key", at("key")); code != exitOK {
+	if code, said := bundle("new-key", at("key")); code != cli.ExitOK {
 		t.Fatal(said)
 	}
 	built = "2026-06-01T12:00:00Z"
-	if code, said := bundle("create", at("files"), at("b"), "--key", at("key")); code != exitOK {
+	if code, said := bundle("create", at("files"), at("b"), "--key", at("key")); code != cli.ExitOK {
 		t.Fatal(said)
 	}
 	raw, err := os.ReadFile(at("key.pub"))
@@ -37,12 +39,12 @@ func TestBundle_OlderIsRefused(t *testing.T) {
 	}
 	lines := strings.Split(strings.TrimSpace(string(raw)), "\n")
 	maker = lines[len(lines)-1] // as the linker sets it
-	for now, want := range map[string]int{"2026-06-01T12:00:00Z": exitOK, "2026-05-01T12:00:00Z": exitOK, "2026-07-01T12:00:00Z": exitFailed} {
+	for now, want := range map[string]int{"2026-06-01T12:00:00Z": cli.ExitOK, "2026-05-01T12:00:00Z": cli.ExitOK, "2026-07-01T12:00:00Z": cli.ExitFailed} {
 		built = now
-		if code, said := bundle("verify", at("b")); code != want || want == exitFailed && !strings.Contains(said, "is older than the Recto that runs here") {
+		if code, said := bundle("verify", at("b")); code != want || want == cli.ExitFailed && !strings.Contains(said, "is older than the Recto that runs here") {
 			t.Errorf("on a Recto of %s: %d, %s", now, code, said)
 		}
-		if code, said := bundle("verify", at("b"), "--older"); code != exitOK {
+		if code, said := bundle("verify", at("b"), "--older"); code != cli.ExitOK {
 			t.Errorf("on a Recto of %s with --older: %d, %s", now, code, said)
 		}
 	}

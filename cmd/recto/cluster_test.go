@@ -6,14 +6,12 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node"
-	"github.com/recto-edge/recto/node/config"
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -54,7 +52,7 @@ func startMembers(t *testing.T, views ...doc.ClusterView) *members {
 // recto runs a command and gives its exit code and what it printed.
 func (m *members) recto(args ...string) (code int, out, errOut string) {
 	var o, e bytes.Buffer
-	code = run(streams{strings.NewReader(""), &o, &e}, append(args, "--url", "http://127.0.0.1:1,"+m.URL, "--key", "rk_x"))
+	code = run(cli.Session{In: strings.NewReader(""), Out: &o, Err: &e}, append(args, "--url", "http://127.0.0.1:1,"+m.URL, "--key", "rk_x"))
 	return code, o.String(), e.String()
 }
 
@@ -74,7 +72,7 @@ func three(steps ...doc.ClusterStep) doc.ClusterView {
 func TestNodesShowsAllThatMatters(t *testing.T) {
 	t.Parallel()
 	code, out, errOut := startMembers(t, three(doc.ClusterStep{Text: "Letting shed in", Done: 0.5})).recto("nodes")
-	if code != exitOK || errOut != "" {
+	if code != cli.ExitOK || errOut != "" {
 		t.Fatalf("%d: %s", code, errOut)
 	}
 	for _, want := range []string{"cellar *", "25% of 100 GB", "1/4", "whole", "7 behind", "down since", "10.0.0.5:8421", "critical attic: switch it on", "attic is not ready: models", "clock is off by -2.0 s", "2 of 3 copies", "due 12", "1 member removed", "recto upgrade finalise", "Any one may fail.", "Letting shed in (50 %)"} {
@@ -96,7 +94,7 @@ func TestWaiting(t *testing.T) {
 	settled.Copies.Whole = true
 	m := startMembers(t, three(copying), three(stuck), three(), unknown, settled)
 	code, out, errOut := m.recto("nodes", "--wait", "--json")
-	if code != exitOK || !strings.Contains(out, `"steps":null`) || !strings.Contains(out, `"whole":true`) {
+	if code != cli.ExitOK || !strings.Contains(out, `"steps":null`) || !strings.Contains(out, `"whole":true`) {
 		t.Errorf("nodes --wait: %d %s %s", code, out, errOut)
 	}
 	for _, want := range []string{"no room on attic", "attic does not answer", "files are compared"} {
@@ -107,22 +105,22 @@ func TestWaiting(t *testing.T) {
 	both := settled
 	both.Members = append(both.Members[:1:1], doc.Member{ID: "n4", Name: "shed", State: doc.MemberActive, Up: true, Ready: true})
 	m = startMembers(t, settled, both)
-	if code, out, errOut := m.recto("nodes", "--wait", "--members", "2"); code != exitOK || !strings.Contains(out, "shed") || !strings.Contains(errOut, "1 member so far") {
+	if code, out, errOut := m.recto("nodes", "--wait", "--members", "2"); code != cli.ExitOK || !strings.Contains(out, "shed") || !strings.Contains(errOut, "1 member so far") {
 		t.Errorf("nodes --wait --members 2: %d %s %s", code, out, errOut)
 	}
 	m = startMembers(t, three(copying), earlier)
-	if code, out, errOut := m.recto("nodes", "--wait"); code != exitOK || !strings.Contains(out, "cellar") {
+	if code, out, errOut := m.recto("nodes", "--wait"); code != cli.ExitOK || !strings.Contains(out, "cellar") {
 		t.Errorf("nodes --wait at a single node of an earlier version: %d %s %s", code, out, errOut)
 	}
 	earlier.Members = both.Members
 	m = startMembers(t, three(copying), earlier)
-	if code, _, errOut := m.recto("nodes", "--wait"); code == exitOK || !strings.Contains(errOut, "cellar runs version 0.4.0, which does not say") {
+	if code, _, errOut := m.recto("nodes", "--wait"); code == cli.ExitOK || !strings.Contains(errOut, "cellar runs version 0.4.0, which does not say") {
 		t.Errorf("nodes --wait at a cluster of an earlier version: %d %s", code, errOut)
 	}
 	gone := three()
 	gone.Members[1].State = doc.MemberRemoved
 	m = startMembers(t, three(), three(copying), gone)
-	if code, out, errOut := m.recto("remove", "Attic", "--wait", "--force"); code != exitOK || !strings.Contains(out, "has left") || !strings.Contains(errOut, "Copying") {
+	if code, out, errOut := m.recto("remove", "Attic", "--wait", "--force"); code != cli.ExitOK || !strings.Contains(out, "has left") || !strings.Contains(errOut, "Copying") {
 		t.Errorf("remove --wait: %d %s %s", code, out, errOut)
 	}
 	if want := "DELETE /members/n2?force=true"; fmt.Sprint(m.asked) != "["+want+"]" {
@@ -133,11 +131,11 @@ func TestWaiting(t *testing.T) {
 func TestTokenDrainUpgrade(t *testing.T) {
 	t.Parallel()
 	m := startMembers(t, three())
-	if code, out, told := m.recto("token", "create", "--ttl", "30m"); code != exitOK || out != "recto up --join cellar:8421 --token rct1.a.b\n" || !strings.Contains(told, "next door") {
+	if code, out, told := m.recto("token", "create", "--ttl", "30m"); code != cli.ExitOK || out != "recto up --join cellar:8421 --token rct1.a.b\n" || !strings.Contains(told, "next door") {
 		t.Errorf("token: %d %q %q", code, out, told)
 	}
 	for _, args := range [][]string{{"drain", "attic"}, {"drain", "--undo", "attic"}, {"upgrade", "finalise"}, {"remove", "attic"}} {
-		if code, out, errOut := m.recto(args...); code != exitOK || out == "" {
+		if code, out, errOut := m.recto(args...); code != cli.ExitOK || out == "" {
 			t.Errorf("%q: %d %s", args, code, errOut)
 		}
 	}
@@ -148,46 +146,12 @@ func TestTokenDrainUpgrade(t *testing.T) {
 	done := three()
 	done.LevelUp = done.Level
 	m = startMembers(t, done)
-	if code, out, _ := m.recto("upgrade", "finalise"); code != exitOK || !strings.Contains(out, "Nothing waits") || len(m.asked) > 0 {
+	if code, out, _ := m.recto("upgrade", "finalise"); code != cli.ExitOK || !strings.Contains(out, "Nothing waits") || len(m.asked) > 0 {
 		t.Errorf("nothing to finalise: %d %s %v", code, out, m.asked)
 	}
 	for _, args := range [][]string{{"token"}, {"token", "list"}, {"upgrade", "undo"}, {"drain"}, {"remove", "a", "b"}} {
-		if code, _, _ := m.recto(args...); code != exitUsage {
+		if code, _, _ := m.recto(args...); code != cli.ExitUsage {
 			t.Errorf("%q: %d", args, code)
 		}
-	}
-}
-
-func TestRecoverAsksFirst(t *testing.T) {
-	t.Parallel()
-	var out, errOut bytes.Buffer
-	s := streams{strings.NewReader("y\n"), &out, &errOut}
-	printPlan(s, node.RecoverPlan{Cluster: "c1", Name: "cellar", Node: "n1", Lost: []string{"attic", "shed"}, LogSeq: 312, Documents: 40, Missing: 2, Warnings: []string{"The users may be older."}})
-	for _, want := range []string{"attic, shed", "message 312", "originals of 2", "The users may be older.", "If a majority"} {
-		if !strings.Contains(out.String(), want) {
-			t.Errorf("the plan does not say %q:\n%s", want, out.String())
-		}
-	}
-	if ask(s) {
-		t.Error("y is taken for yes")
-	}
-	if !ask(streams{strings.NewReader("yes\n"), &out, &errOut}) || ask(streams{strings.NewReader(""), &out, &errOut}) {
-		t.Error("yes is not taken for it, or nothing is")
-	}
-	if code := run(s, []string{"recover", "--data", filepath.Join(t.TempDir(), "none")}); code == exitOK {
-		t.Error("recovered what is not there")
-	}
-}
-
-func TestUpTakesAMembersFlags(t *testing.T) {
-	t.Parallel()
-	f := configFlags{data: "d", cluster: config.Cluster{Listen: ":9000", Advertise: "10.0.0.7", Name: "attic", Join: "10.0.0.5:8421", Token: "rct1.a.b"}}
-	cfg, err := f.load()
-	if err != nil || cfg.Cluster != f.cluster {
-		t.Errorf("%+v, %v", cfg.Cluster, err)
-	}
-	var errOut bytes.Buffer
-	if code := run(streams{strings.NewReader(""), &errOut, &errOut}, []string{"up", "--join", "10.0.0.5:8421"}); code != exitFailed || !strings.Contains(errOut.String(), "recto token create") {
-		t.Errorf("join without a token: %d %s", code, errOut.String())
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
 )
 
 func TestKeys(t *testing.T) {
@@ -30,27 +32,27 @@ func TestKeys(t *testing.T) {
 	defer srv.Close()
 	recto := func(args ...string) (int, string, string) {
 		var o, e bytes.Buffer
-		code := run(streams{strings.NewReader(""), &o, &e}, append(args, "--url", srv.URL, "--key", "rk_x"))
+		code := run(cli.Session{In: strings.NewReader(""), Out: &o, Err: &e}, append(args, "--url", srv.URL, "--key", "rk_x"))
 		return code, o.String(), e.String()
 	}
 
-	if code, out, errOut := recto("keys", "create", "ward 3", "--role", "station", "--ttl", "1h"); code != exitOK || out != "rk_k7_s\n" || !strings.Contains(errOut, "only now") {
+	if code, out, errOut := recto("keys", "create", "ward 3", "--role", "station", "--ttl", "1h"); code != cli.ExitOK || out != "rk_k7_s\n" || !strings.Contains(errOut, "only now") {
 		t.Errorf("create: %d, %q, %q", code, out, errOut)
 	}
 	until, err := time.Parse(time.RFC3339, made["expires_at"].(string))
 	if err != nil || made["name"] != "ward 3" || made["role"] != "station" || time.Until(until) > time.Hour || time.Until(until) < time.Minute {
 		t.Errorf("asked for %v", made)
 	}
-	if code, out, _ := recto("keys"); code != exitOK || !strings.Contains(out, "ward 3") || !strings.Contains(out, "no end") || strings.Contains(out, "removed") {
+	if code, out, _ := recto("keys"); code != cli.ExitOK || !strings.Contains(out, "ward 3") || !strings.Contains(out, "no end") || strings.Contains(out, "removed") {
 		t.Errorf("list: %d, %q", code, out)
 	}
-	if code, out, _ := recto("keys", "delete", "k7"); code != exitOK || out != "k7 removed\n" {
+	if code, out, _ := recto("keys", "delete", "k7"); code != cli.ExitOK || out != "k7 removed\n" {
 		t.Errorf("delete: %d, %q", code, out)
 	}
-	if code, _, errOut := recto("keys", "make", "x"); code != exitUsage || !strings.Contains(errOut, "create NAME") {
+	if code, _, errOut := recto("keys", "make", "x"); code != cli.ExitUsage || !strings.Contains(errOut, "create NAME") {
 		t.Errorf("nonsense: %d, %q", code, errOut)
 	}
-	if code, out, _ := recto("keys", "list"); code != exitOK || !strings.Contains(out, "ward 3") {
+	if code, out, _ := recto("keys", "list"); code != cli.ExitOK || !strings.Contains(out, "ward 3") {
 		t.Errorf("list by name: %d, %q", code, out)
 	}
 	if want := "POST ,GET ,DELETE /k7,GET "; strings.Join(asked, ",") != want {

@@ -1,16 +1,11 @@
 package main
 
 import (
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"os"
-	"path"
-	"reflect"
-	"runtime"
-	"slices"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
 )
 
 // unlogged are the commands that ask no running node, so that no node can write down who gave them. They work on files that
@@ -24,61 +19,19 @@ var unlogged = map[string]string{
 // Every command goes through a node's API, where each route leaves a line in the audit log, or is named above.
 func TestCommandsAreLogged(t *testing.T) {
 	t.Parallel()
-	calls := map[string][]string{} // by function: the functions that it calls
-	files, err := os.ReadDir(".")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, f := range files {
-		if !strings.HasSuffix(f.Name(), ".go") || strings.HasSuffix(f.Name(), "_test.go") {
-			continue
-		}
-		parsed, err := parser.ParseFile(token.NewFileSet(), f.Name(), nil, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, d := range parsed.Decls {
-			fn, ok := d.(*ast.FuncDecl)
-			if !ok {
-				continue
-			}
-			ast.Inspect(fn, func(n ast.Node) bool {
-				if id, ok := n.(*ast.Ident); ok {
-					calls[fn.Name.Name] = append(calls[fn.Name.Name], id.Name)
-				}
-				return true
-			})
-		}
-	}
-	talks := func(name string) bool {
-		seen := map[string]bool{}
-		for next := []string{name}; len(next) > 0; next = next[1:] {
-			if next[0] == "talk" {
-				return true
-			}
-			if !seen[next[0]] {
-				seen[next[0]] = true
-				next = append(next, calls[next[0]]...)
-			}
-		}
-		return false
-	}
 	manual, err := os.ReadFile("../../docs/security.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range commands() {
-		// The function that runs it, or the one in which that is written: path/to/package.connections.func1.
-		run := strings.Split(path.Base(runtime.FuncForPC(reflect.ValueOf(c.run).Pointer()).Name()), ".")[1]
-		if slices.ContainsFunc(connections(), func(o command) bool { return o.name == c.name }) {
-			run = "connections" // the compiler may have moved it into its caller
-		}
-		why, silent := unlogged[c.name]
+	for _, c := range cli.Commands(commands()) {
+		var help strings.Builder
+		run(cli.Session{Out: &help, Err: &help}, []string{c.Name, "--help"})
+		why, silent := unlogged[c.Name]
 		switch {
-		case silent && !strings.Contains(string(manual), "`"+c.name+"`"):
-			t.Errorf("recto %s leaves no line in the audit log (%s), and docs/security.md does not say so", c.name, why)
-		case !silent && !talks(run):
-			t.Errorf("recto %s asks no node, so that nothing writes down who gave it: name it in unlogged", c.name)
+		case silent && !strings.Contains(string(manual), "`"+c.Name+"`"):
+			t.Errorf("recto %s leaves no line in the audit log (%s), and docs/security.md does not say so", c.Name, why)
+		case !silent && !strings.Contains(help.String(), "\n  -url "): // only Session.Connect defines this flag
+			t.Errorf("recto %s does not call a node, so it leaves no line in the audit log: add it to unlogged", c.Name)
 		}
 	}
 }

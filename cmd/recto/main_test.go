@@ -11,13 +11,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestVersionAndLicences(t *testing.T) {
 	for args, want := range map[string]string{"version": "recto dev\n", "--version": "recto dev\n", "version --licences": "Apache License"} {
 		var out bytes.Buffer
-		if code := run(streams{out: &out, err: &out}, strings.Fields(args)); code != exitOK || !strings.Contains(out.String(), want) {
+		if code := run(cli.Session{Out: &out, Err: &out}, strings.Fields(args)); code != cli.ExitOK || !strings.Contains(out.String(), want) {
 			t.Errorf("recto %s: exit %d, %.200q", args, code, out.String())
 		}
 	}
@@ -25,7 +26,7 @@ func TestVersionAndLicences(t *testing.T) {
 
 func TestHelpOfACommand(t *testing.T) {
 	var out bytes.Buffer
-	if code := run(streams{out: &out, err: &out}, []string{"help", "up"}); code != exitOK || !strings.Contains(out.String(), "Usage: recto up") {
+	if code := run(cli.Session{Out: &out, Err: &out}, []string{"help", "up"}); code != cli.ExitOK || !strings.Contains(out.String(), "Usage: recto up") {
 		t.Errorf("recto help up: exit %d, %.200q", code, out.String())
 	}
 }
@@ -44,8 +45,8 @@ func TestSubmitOfWhatCouldNotBeRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out, told bytes.Buffer
-	code := run(streams{out: &out, err: &told}, []string{"submit", file, "--url", srv.URL, "--key", "rk_x"})
-	if code != exitOK || !strings.Contains(out.String(), "could not be read: recto show d1") {
+	code := run(cli.Session{Out: &out, Err: &told}, []string{"submit", file, "--url", srv.URL, "--key", "rk_x"})
+	if code != cli.ExitOK || !strings.Contains(out.String(), "could not be read: recto show d1") {
 		t.Errorf("exit %d, %q, %q", code, out.String(), told.String())
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"strings"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -16,10 +17,10 @@ import (
 
 // runPostgres implements "recto postgres": it configures, tests and shows the database to which documents are
 // replicated.
-func runPostgres(ctx context.Context, s streams, args []string) error {
+func runPostgres(ctx context.Context, s cli.Session, args []string) error {
 	var anyway, asJSON bool
 	var file string
-	c, rest, err := talk(s, "postgres", args, 0, 2, func(fs *flag.FlagSet) {
+	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.StringVar(&file, "file", "", "file with the address of the database, so that its password stands in no list of processes; - reads it from the standard input")
 		fs.BoolVar(&anyway, "anyway", false, "set a database although it cannot be used now")
 		fs.BoolVar(&asJSON, "json", false, "print JSON")
@@ -37,9 +38,9 @@ func runPostgres(ctx context.Context, s streams, args []string) error {
 	}
 	show := func(p doc.Postgres, text string) error {
 		if asJSON {
-			return printJSON(s.out, p)
+			return cli.PrintJSON(s.Out, p)
 		}
-		_, err := fmt.Fprintln(s.out, text)
+		_, err := fmt.Fprintln(s.Out, text)
 		return err
 	}
 	switch what := rest[0]; {
@@ -68,16 +69,16 @@ func runPostgres(ctx context.Context, s streams, args []string) error {
 		if err != nil {
 			return err
 		}
-		_, err = fmt.Fprint(s.out, sql)
+		_, err = fmt.Fprint(s.Out, sql)
 		return err
 	}
-	fmt.Fprintln(s.err, "recto postgres: use set DSN, test [DSN], status, sql or off; --file FILE in place of DSN")
-	return errUsage
+	fmt.Fprintln(s.Err, "recto postgres: use set DSN, test [DSN], status, sql or off; --file FILE in place of DSN")
+	return cli.ErrUsage
 }
 
 // readDSN returns the database address from the argument, from file, or from standard input if either is "-". It
 // returns "" if none was given.
-func readDSN(s streams, rest []string, file string) (string, error) {
+func readDSN(s cli.Session, rest []string, file string) (string, error) {
 	if len(rest) == 1 && rest[0] != "-" {
 		if file != "" {
 			return "", errors.New("give the address of the database once: as an argument or with --file")
@@ -87,7 +88,7 @@ func readDSN(s streams, rest []string, file string) (string, error) {
 	if file == "" && len(rest) == 0 {
 		return "", nil
 	}
-	in := s.in
+	in := s.In
 	if file != "" && file != "-" {
 		f, err := os.Open(file)
 		if err != nil {
@@ -108,10 +109,10 @@ func readDSN(s streams, rest []string, file string) (string, error) {
 }
 
 // stopPostgresReplication stops replicating to Postgres and prints how to remove the data that remains there.
-func stopPostgresReplication(ctx context.Context, s streams, c *client.Client) error {
+func stopPostgresReplication(ctx context.Context, s cli.Session, c *client.Client) error {
 	p, err := c.Postgres(ctx)
 	if err == nil && !p.On {
-		_, err = fmt.Fprintln(s.out, "no database was set")
+		_, err = fmt.Fprintln(s.Out, "no database was set")
 		return err
 	}
 	if err == nil {
@@ -120,6 +121,6 @@ func stopPostgresReplication(ctx context.Context, s streams, c *client.Client) e
 	if err != nil {
 		return err
 	}
-	_, err = terminal.Fprintf(s.out, "documents are copied no more. What is there stays, also of documents that are erased from now on; to remove it: DROP SCHEMA recto, recto_types CASCADE, in %s\n", p.Place)
+	_, err = terminal.Fprintf(s.Out, "documents are copied no more. What is there stays, also of documents that are erased from now on; to remove it: DROP SCHEMA recto, recto_types CASCADE, in %s\n", p.Place)
 	return err
 }

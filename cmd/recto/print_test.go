@@ -6,6 +6,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
 )
 
 func TestCommandsPrintUntrustedTextSafely(t *testing.T) {
@@ -20,9 +22,9 @@ func TestCommandsPrintUntrustedTextSafely(t *testing.T) {
 			w.Write([]byte(strings.ReplaceAll(response, "TEXT", text)))
 		}))
 		var out bytes.Buffer
-		code := run(streams{out: &out, err: &out}, append(strings.Fields(command), "--url", srv.URL, "--key", "rk_x"))
+		code := run(cli.Session{Out: &out, Err: &out}, append(strings.Fields(command), "--url", srv.URL, "--key", "rk_x"))
 		srv.Close()
-		if got := out.String(); code != exitOK || !strings.Contains(got, " forged") || strings.Contains(got, "\nforged") || strings.ContainsAny(got, "\x1b\u009b\u202e") {
+		if got := out.String(); code != cli.ExitOK || !strings.Contains(got, " forged") || strings.Contains(got, "\nforged") || strings.ContainsAny(got, "\x1b\u009b\u202e") {
 			t.Errorf("recto %s: exit code %d, output %q", command, code, got)
 		}
 	}

@@ -7,16 +7,17 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runReconcile implements "recto reconcile": it compares the Postgres replica with the documents, repairs it
 // unless --check is set, and prints the differences.
-func runReconcile(ctx context.Context, s streams, args []string) error {
+func runReconcile(ctx context.Context, s cli.Session, args []string) error {
 	var how doc.ReconcileSetting
 	var asJSON bool
-	c, _, err := talk(s, "reconcile", args, 0, 0, func(fs *flag.FlagSet) {
+	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
 		fs.BoolVar(&how.Check, "check", false, "only compare, and end with code 1 when something differs")
 		fs.BoolVar(&how.Prune, "prune", false, "remove documents that only the copy has")
 		fs.BoolVar(&asJSON, "json", false, "print JSON")
@@ -33,7 +34,7 @@ func runReconcile(ctx context.Context, s streams, args []string) error {
 		return err
 	}
 	if asJSON {
-		err = printJSON(s.out, r)
+		err = cli.PrintJSON(s.Out, r)
 	} else {
 		printReconciled(s, r)
 	}
@@ -51,8 +52,8 @@ func runReconcile(ctx context.Context, s streams, args []string) error {
 }
 
 // printReconciled prints the totals of a reconciliation and a line for each document that differed.
-func printReconciled(s streams, r doc.Reconciled) {
-	fmt.Fprintf(s.out, "%d documents compared in %.1f s: %d differed, %d repaired\n", r.Documents, float64(r.TookMS)/1000, r.Different, r.Repaired)
+func printReconciled(s cli.Session, r doc.Reconciled) {
+	fmt.Fprintf(s.Out, "%d documents compared in %.1f s: %d differed, %d repaired\n", r.Documents, float64(r.TookMS)/1000, r.Different, r.Repaired)
 	said := map[doc.DifferenceWhy]string{
 		doc.CopyMissing: "was missing", doc.CopyOlder: "was an earlier revision", doc.CopyNewer: "was a later revision", doc.CopyChanged: "had other values", doc.CopyUnknown: "is not known to Recto",
 	}
@@ -67,9 +68,9 @@ func printReconciled(s streams, r doc.Reconciled) {
 		case d.Repaired:
 			line += "; repaired"
 		}
-		terminal.Fprintf(s.out, "%s\n", line)
+		terminal.Fprintf(s.Out, "%s\n", line)
 	}
 	if more := r.Different - len(r.List); more > 0 {
-		fmt.Fprintf(s.out, "and %d more\n", more)
+		fmt.Fprintf(s.Out, "and %d more\n", more)
 	}
 }

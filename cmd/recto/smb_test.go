@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -47,7 +48,7 @@ func TestShare_ScansBecomeDocuments(t *testing.T) {
 	t.Cleanup(func() { os.RemoveAll(home) })
 	folder := filepath.Join(home, "scans")
 	var script, said bytes.Buffer
-	if code := run(streams{out: &script, err: &said}, []string{"smb", "setup", "--folder", folder, "--home", home + "/samba", "--user", me.Username, "--listen", at}); code != exitOK {
+	if code := run(cli.Session{Out: &script, Err: &said}, []string{"smb", "setup", "--folder", folder, "--home", home + "/samba", "--user", me.Username, "--listen", at}); code != cli.ExitOK {
 		t.Fatal(code, said.String())
 	}
 	sh := exec.CommandContext(t.Context(), "sh")
@@ -105,7 +106,7 @@ func TestShare_RefusesWhatAShellWouldRun(t *testing.T) {
 	t.Parallel()
 	for _, args := range [][]string{{"--folder", "/srv/$(id)"}, {"--folder", "scans"}, {"--folder", "/srv/a b"}, {"--user", "a;id"}, {"--home", "/etc/x'y"}, {"--listen", "$(id):445"}, {"--listen", ":445 x"}, {"--listen", "445"}} {
 		var out, said bytes.Buffer
-		if code := run(streams{out: &out, err: &said}, append([]string{"smb", "setup"}, args...)); code != exitUsage || out.Len() > 0 {
+		if code := run(cli.Session{Out: &out, Err: &said}, append([]string{"smb", "setup"}, args...)); code != cli.ExitUsage || out.Len() > 0 {
 			t.Errorf("%v: %d %s", args, code, out.String())
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
 )
 
 func TestUsers(t *testing.T) {
@@ -36,27 +38,27 @@ func TestUsers(t *testing.T) {
 	defer srv.Close()
 	recto := func(args ...string) (int, string, string) {
 		var o, e bytes.Buffer
-		code := run(streams{strings.NewReader(""), &o, &e}, append(args, "--url", srv.URL, "--key", "rk_x"))
+		code := run(cli.Session{In: strings.NewReader(""), Out: &o, Err: &e}, append(args, "--url", srv.URL, "--key", "rk_x"))
 		return code, o.String(), e.String()
 	}
 
 	code, out, errOut := recto("users", "add", "carla", "--role", "reviewer")
-	if code != exitOK || out != "http://127.0.0.1:8420/welcome?token=t&user=carla\n" || !strings.Contains(errOut, "works once") || !strings.Contains(errOut, "this machine only") {
+	if code != cli.ExitOK || out != "http://127.0.0.1:8420/welcome?token=t&user=carla\n" || !strings.Contains(errOut, "works once") || !strings.Contains(errOut, "this machine only") {
 		t.Errorf("add: %d, %q, %q", code, out, errOut)
 	}
 	if _, typed := sent["password"]; typed || sent["role"] != "reviewer" {
 		t.Errorf("sent %v", sent)
 	}
-	if code, out, _ = recto("users"); code != exitOK || !strings.Contains(out, "has not chosen a password yet") || !strings.Contains(out, "never") {
+	if code, out, _ = recto("users"); code != cli.ExitOK || !strings.Contains(out, "has not chosen a password yet") || !strings.Contains(out, "never") {
 		t.Errorf("list: %d, %q", code, out)
 	}
-	if code, out, _ = recto("users", "role", "carla", "operator"); code != exitOK || sent["role"] != "operator" || !strings.Contains(out, "carla is operator now") {
+	if code, out, _ = recto("users", "role", "carla", "operator"); code != cli.ExitOK || sent["role"] != "operator" || !strings.Contains(out, "carla is operator now") {
 		t.Errorf("role: %d, %q, sent %v", code, out, sent)
 	}
-	if code, out, _ = recto("users", "delete", "carla"); code != exitOK || out != "carla removed\n" {
+	if code, out, _ = recto("users", "delete", "carla"); code != cli.ExitOK || out != "carla removed\n" {
 		t.Errorf("delete: %d, %q", code, out)
 	}
-	if code, _, errOut = recto("users", "make", "x"); code != exitUsage || !strings.Contains(errOut, "add NAME") {
+	if code, _, errOut = recto("users", "make", "x"); code != cli.ExitUsage || !strings.Contains(errOut, "add NAME") {
 		t.Errorf("nonsense: %d, %q", code, errOut)
 	}
 	if want := "POST ,POST /carla/link,GET ,PUT /carla,DELETE /carla"; strings.Join(asked, ",") != want {

@@ -1,0 +1,98 @@
+package admin
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// runKeys lists, makes and removes the keys with which stations and programs
+// on other machines talk to the nodes.
+func runKeys(ctx context.Context, s cli.Session, args []string) error {
+	var role string
+	var ttl time.Duration
+	var asJSON bool
+	var from string
+	var see scopeFlags
+	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
+		fs.StringVar(&role, "role", "operator", "of a new key: station (delivers and sees nothing), reader, auditor, reviewer, operator or admin")
+		fs.DurationVar(&ttl, "ttl", 0, "how long a new key is good, such as 720h (default: until it is removed)")
+		fs.StringVar(&from, "from", "", "of a station that cannot sign in: its IP addresses, with commas between; mail from there needs no password")
+		see.register(fs)
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	switch {
+	case len(rest) == 0, len(rest) == 1 && rest[0] == "list":
+		return listKeys(ctx, s.Out, c, asJSON)
+	case len(rest) == 2 && rest[0] == "create":
+		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope()}, ttl, asJSON)
+	case len(rest) == 2 && rest[0] == "sees":
+		if err := c.LimitKey(ctx, rest[1], see.scope()); err != nil {
+			return err
+		}
+		_, err := terminal.Fprintf(s.Out, "%s sees %s\n", rest[1], describeScope(see.scope()))
+		return err
+	case len(rest) == 2 && rest[0] == "delete":
+		if err := c.DeleteKey(ctx, rest[1]); err != nil {
+			return err
+		}
+		_, err := terminal.Fprintf(s.Out, "%s removed\n", rest[1])
+		return err
+	}
+	fmt.Fprintln(s.Err, "recto keys: use create NAME, sees ID (with --types or --sources; without: everything) or delete ID")
+	return cli.ErrUsage
+}
+
+// createKey prints the secret alone to the standard output, so that a script
+// can take it.
+func createKey(ctx context.Context, s cli.Session, c *client.Client, r client.KeyRequest, ttl time.Duration, asJSON bool) error {
+	if ttl > 0 {
+		r.Expires = time.Now().Add(ttl)
+	}
+	k, err := c.NewKey(ctx, r)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, k)
+	}
+	if k.Password != "" {
+		terminal.Fprintf(s.Err, "A scanner or copier signs in with\n\n  user name  %s\n  password   %s\n\n", k.Login, k.Password)
+	}
+	terminal.Fprintf(s.Err, "Key %s of %s, role %s. It is shown only now; give it to a program as RECTO_KEY:\n\n", k.Key.ID, k.Key.Name, k.Key.Role)
+	_, err = fmt.Fprintln(s.Out, k.Secret)
+	return err
+}
+
+func listKeys(ctx context.Context, out io.Writer, c *client.Client, asJSON bool) error {
+	keys, err := c.Keys(ctx)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(out, keys)
+	}
+	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "ID\tNAME\tROLE\tSEES\tMADE\tBY\tUNTIL\tLAST USED\t")
+	for _, k := range keys {
+		until := "no end"
+		if k.ExpiresAt != nil {
+			until = k.ExpiresAt.Local().Format(time.DateTime)
+		}
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", k.ID, k.Name, k.Role, describeOptionalScope(k.Sees), k.CreatedAt.Local().Format(time.DateTime), strings.TrimPrefix(k.CreatedBy, "user:"), until, formatTimeOrNever(k.UsedAt))
+	}
+	return w.Flush()
+}

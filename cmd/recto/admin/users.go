@@ -1,0 +1,122 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"net/url"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// runUsers implements "recto users": it lists, adds and removes users, and manages their roles, access scopes and
+// second factors.
+func runUsers(ctx context.Context, s cli.Session, args []string) error {
+	var role string
+	var asJSON bool
+	var see scopeFlags
+	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
+		fs.StringVar(&role, "role", "reviewer", "of a new user: station (delivers and sees nothing), reader, auditor, reviewer, operator or admin")
+		see.register(fs)
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	done := func(text string, err error) error {
+		if err != nil {
+			return err
+		}
+		_, err = fmt.Fprintln(s.Out, text)
+		return err
+	}
+	switch {
+	case len(rest) == 0, len(rest) == 1 && rest[0] == "list":
+		return listUsers(ctx, s.Out, c, asJSON)
+	case len(rest) == 2 && rest[0] == "add":
+		u, err := c.AddUser(ctx, rest[1], role)
+		if err != nil {
+			return err
+		}
+		if s := see.scope(); s.Limited() { // limit the scope before a sign-in link exists
+			if err := c.LimitUser(ctx, u.Name, s); err != nil {
+				return errors.Join(err, c.DeleteUser(ctx, u.Name))
+			}
+		}
+		return printPasswordLink(ctx, s, c, u.Name, asJSON)
+	case len(rest) == 2 && rest[0] == "link":
+		return printPasswordLink(ctx, s, c, rest[1], asJSON)
+	case len(rest) == 3 && rest[0] == "role":
+		return done(rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
+	case len(rest) == 2 && rest[0] == "sees":
+		return done(rest[1]+" sees "+describeScope(see.scope()), c.LimitUser(ctx, rest[1], see.scope()))
+	case len(rest) == 2 && rest[0] == "second":
+		who := rest[1]
+		if who == "nobody" {
+			who = ""
+		}
+		return done("two-step sign-in is required for "+rest[1], c.RequireSecond(ctx, who))
+	case len(rest) == 2 && rest[0] == "lost":
+		return done(rest[1]+" signs in without a code from now on", c.DropSecond(ctx, rest[1]))
+	case len(rest) == 2 && rest[0] == "delete":
+		return done(rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
+	}
+	fmt.Fprintln(s.Err, "recto users: use add NAME, link NAME, role NAME ROLE, sees NAME (with --types or --sources; without: everything), lost NAME (whose phone is), second admins|all|nobody or delete NAME")
+	return cli.ErrUsage
+}
+
+// printPasswordLink creates a one-time link with which the user chooses a password. Only the link goes to standard
+// output, so that a script can send it on.
+func printPasswordLink(ctx context.Context, s cli.Session, c *client.Client, name string, asJSON bool) error {
+	link, err := c.LinkUser(ctx, name)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, link)
+	}
+	terminal.Fprintf(s.Err, "With this link %s chooses a password. It works once, until %s, and is shown only now:\n\n", name, link.Expires.Local().Format(time.DateTime))
+	if _, err = fmt.Fprintln(s.Out, link.URL); err != nil {
+		return err
+	}
+	if u, err := url.Parse(link.URL); err == nil && (u.Hostname() == "localhost" || strings.HasPrefix(u.Hostname(), "127.")) {
+		fmt.Fprintln(s.Err, "\nIt opens on this machine only. For others, name the address by which they reach the node: --url https://…")
+	}
+	return nil
+}
+
+func listUsers(ctx context.Context, out io.Writer, c *client.Client, asJSON bool) error {
+	users, err := c.Users(ctx)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(out, users)
+	}
+	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "NAME\tROLE\tSEES\tADDED\tLAST SEEN\t")
+	for _, u := range users {
+		seen := formatTimeOrNever(u.SeenAt)
+		if u.Invited {
+			seen = "has not chosen a password yet"
+		}
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t\n", u.Name, u.Role, describeOptionalScope(u.Sees), u.CreatedAt.Local().Format(time.DateTime), seen)
+	}
+	return w.Flush()
+}
+
+// formatTimeOrNever formats t in local time, or returns "never" if t is nil.
+func formatTimeOrNever(t *time.Time) string {
+	if t == nil {
+		return "never"
+	}
+	return t.Local().Format(time.DateTime)
+}

@@ -1,0 +1,129 @@
+package backups
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/store/backup"
+)
+
+func runRestore(ctx context.Context, s cli.Session, args []string) error {
+	var identity string
+	var opts recovery.RestoreOptions
+	c, paths, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
+		fs.StringVar(&identity, "identity", "", "file with the key that opens encrypted backups")
+		fs.BoolVar(&opts.WithoutBase, "without-base", false, "restore incremental backups although earlier backups are lost; their documents will be missing")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	files := make([]backupFile, len(paths))
+	for i, path := range paths {
+		files[i].path = path
+		if files[i].Manifest, err = readManifest(path, identity); err != nil {
+			return fmt.Errorf("%s: %w", path, err)
+		}
+	}
+	slices.SortStableFunc(files, func(a, b backupFile) int { return a.At.Compare(b.At) })
+	if !opts.WithoutBase {
+		if files, err = checkChain(s.Err, files); err != nil {
+			return err
+		}
+	}
+	for i, file := range files {
+		opts.More = i < len(files)-1
+		if err := restoreFile(ctx, s, c, file.path, identity, opts); err != nil {
+			return fmt.Errorf("%s: %w", file.path, err)
+		}
+	}
+	return nil
+}
+
+type backupFile struct {
+	path string
+	backup.Manifest
+}
+
+// checkChain refuses backups, oldest first, that have a gap between them. It
+// drops those before a full backup that lack their base, since they are not
+// needed. Only the node can check the base of a chain without a full backup.
+func checkChain(warnings io.Writer, files []backupFile) ([]backupFile, error) {
+	var chain []backupFile
+	var until time.Time
+	for i, file := range files {
+		err := file.CheckBase(until)
+		superseded := slices.ContainsFunc(files[i+1:], func(later backupFile) bool { return !later.Incremental() })
+		switch {
+		case err != nil && superseded:
+			if _, err := fmt.Fprintf(warnings, "%s: skipped, because its base is missing and a newer full backup follows\n", file.path); err != nil {
+				return nil, err
+			}
+		case err != nil && i > 0:
+			return nil, fmt.Errorf("%s: %w", file.path, err)
+		default:
+			chain, until = append(chain, file), file.At
+		}
+	}
+	return chain, nil
+}
+
+func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, identity string, opts recovery.RestoreOptions) error {
+	f, err := openBackup(path, identity)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	p := cli.Progress(s.Err)
+	r, err := c.RestoreWith(ctx, &counted{f, func(n int64) { p.Show(filepath.Base(path), int(n>>20), int(f.size>>20)) }, 0}, f.size, opts)
+	p.Done()
+	if err != nil {
+		return err
+	}
+	text := fmt.Sprintf("%d objects read\n", r.Objects)
+	if !opts.More {
+		text = fmt.Sprintf("%d objects read, %d documents there now, %d of them were new to this node\n", r.Objects, r.Documents, r.Returned)
+	}
+	if r.Report != nil {
+		text += formatRestoreReport(*r.Report)
+	}
+	_, err = io.WriteString(s.Out, text)
+	return err
+}
+
+var keptReasons = map[string]string{
+	recovery.Added:   "not in the backup",
+	recovery.Changed: "differs from the backup",
+	recovery.Deleted: "stays deleted",
+	recovery.Erased:  "stays erased",
+	recovery.Held:    "erased in the backup, but under legal hold here",
+}
+
+func formatRestoreReport(report recovery.RestoreReport) string {
+	var lines []string
+	for _, reason := range report.Incomplete {
+		lines = append(lines, "warning: this backup may be incomplete: "+reason+"\n")
+	}
+	if len(report.Kept) > 0 {
+		lines = append(lines, "\nKept from this node:\n")
+	}
+	for _, item := range report.Kept {
+		lines = append(lines, fmt.Sprintf("  %s: %s\n", strings.TrimSpace(item.Kind+" "+item.Name), keptReasons[item.Reason]))
+	}
+	if len(report.SetUpAgain) > 0 {
+		lines = append(lines, "\nSet up again (encrypted with a key that is in no backup):\n")
+	}
+	for _, item := range report.SetUpAgain {
+		lines = append(lines, fmt.Sprintf("  %s: %s\n", strings.TrimSpace(item.Kind+" "+item.Name), item.Action))
+	}
+	return strings.Join(lines, "")
+}

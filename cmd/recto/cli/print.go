@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// PrintJSON writes v as one line of JSON.
+func PrintJSON(w io.Writer, v any) error {
+	enc := json.NewEncoder(w)
+	enc.SetEscapeHTML(false)
+	return enc.Encode(v)
+}
+
+// Clip returns s on one line, shortened to at most n characters.
+func Clip(s string, n int) string {
+	r := []rune(strings.Join(strings.Fields(s), " "))
+	if len(r) <= n {
+		return string(r)
+	}
+	return string(r[:n-1]) + "…"
+}
+
+// Bar shows progress on a terminal and nothing elsewhere.
+type Bar struct {
+	w    io.Writer
+	Live bool // the writer is a terminal
+	on   bool
+}
+
+// Progress returns a progress bar that draws on w.
+func Progress(w io.Writer) *Bar {
+	return &Bar{w: terminal.Raw(w), Live: terminal.Is(w)}
+}
+
+// Show draws the bar at step n out of a total.
+func (b *Bar) Show(label string, n, of int) {
+	if !b.Live {
+		return
+	}
+	b.on = true
+	const width = 24
+	fill := 0
+	if of > 0 {
+		fill = min(width, n*width/of)
+	}
+	terminal.Fprintf(b.w, "\r\x1b[K%s%s %d/%d %s", strings.Repeat("█", fill), strings.Repeat("░", width-fill), n, of, Clip(label, 50))
+}
+
+// Done clears the line.
+func (b *Bar) Done() {
+	if b.on {
+		fmt.Fprint(b.w, "\r\x1b[K")
+		b.on = false
+	}
+}
+
+// Plural returns n and the noun, with an s unless n is 1.
+func Plural(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// PrintIfOK prints text to w if err is nil, and otherwise returns err.
+func PrintIfOK(w io.Writer, err error, text string) error {
+	if err == nil {
+		_, err = fmt.Fprintln(w, text)
+	}
+	return err
+}

@@ -1,0 +1,276 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+func runToken(ctx context.Context, s cli.Session, args []string) error {
+	var ttl time.Duration
+	var asJSON bool
+	var workers string
+	c, rest, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
+		fs.DurationVar(&ttl, "ttl", time.Hour, "how long the new machine has to join")
+		fs.StringVar(&workers, "worker", "", "create the command for workers instead, machines that only process documents; the name is that of their API key")
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if rest[0] != "create" {
+		fmt.Fprintln(s.Err, "recto token: use recto token create")
+		return cli.ErrUsage
+	}
+	var t doc.JoinToken
+	if workers != "" {
+		t, err = c.InviteWorkers(ctx, workers)
+	} else {
+		t, err = c.JoinToken(ctx, ttl)
+	}
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, t)
+	}
+	if workers != "" {
+		fmt.Fprintf(s.Err, "Run this on each worker. It works until the API key %q is deleted:\n\n", workers)
+	} else {
+		terminal.Fprintf(s.Err, "Run this on the new machine, until %s. It lets in one machine, once:\n\n", t.Expires.Local().Format(time.DateTime))
+	}
+	if _, err = fmt.Fprintln(s.Out, t.Command); err == nil && t.Note != "" {
+		_, err = fmt.Fprintln(s.Err, "\nnote:", t.Note)
+	}
+	return err
+}
+
+func runNodes(ctx context.Context, s cli.Session, args []string) error {
+	var wait, asJSON bool
+	var members int
+	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
+		fs.BoolVar(&wait, "wait", false, "wait until all members are ready and every file has all its copies, and show how it gets on; only then the exit code is 0")
+		fs.IntVar(&members, "members", 0, "with --wait: wait for at least so many members, also for those that have not joined yet")
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	var v doc.ClusterView
+	if !wait {
+		v, err = c.Cluster(ctx)
+	} else {
+		v, err = follow(ctx, s, c, func(v doc.ClusterView) bool {
+			return (v.Unsettled() == "" || unsaid(v)) && v.Active() >= members
+		})
+		if err == nil && unsaid(v) && v.Active() > 1 {
+			err = fmt.Errorf("%s, which does not say whether every file has all its copies; all else is done: upgrade it, or ask an upgraded node with --url", versionOf(v))
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if unsaid(v) && v.Active() == 1 { // one of its own has all files
+		v.Copies.Whole = true
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, v)
+	}
+	return printCluster(s.Out, v)
+}
+
+// unsaid says whether only the copies of files are open, and the node that answered is of an earlier version that says
+// nothing of them: later ones count at least one file until they know that all have theirs.
+func unsaid(v doc.ClusterView) bool {
+	if v.Copies.Whole || v.Copies.Due > 0 {
+		return false
+	}
+	v.Copies.Whole = true
+	return v.Unsettled() == ""
+}
+
+// versionOf names the member that answered, and its version.
+func versionOf(v doc.ClusterView) string {
+	for _, m := range v.Members {
+		if m.ID == v.Self {
+			return m.Name + " runs version " + m.Version
+		}
+	}
+	return "an earlier version answered"
+}
+
+// lookEvery is how often the cluster is looked at while a command waits.
+const lookEvery = time.Second
+
+// sayEvery is how often a program that reads the output is told how far a step is.
+const sayEvery = 10 * time.Second
+
+// follow looks at the cluster until it is as wanted, and says what is being done
+// meanwhile. That nobody answers for a while is part of how clusters change.
+func follow(ctx context.Context, s cli.Session, c *client.Client, wanted func(doc.ClusterView) bool) (doc.ClusterView, error) {
+	p := cli.Progress(s.Err)
+	defer p.Done()
+	said := map[string]time.Time{} // by what stays of a text when its numbers change
+	say := func(text string, done float64) {
+		kind := strings.Map(func(r rune) rune {
+			if r >= '0' && r <= '9' {
+				return -1
+			}
+			return r
+		}, text)
+		if p.Live && done >= 0 {
+			p.Show(text, int(done*100), 100)
+		} else if last, known := said[kind]; !known || done >= 0 && time.Since(last) >= sayEvery {
+			p.Done()
+			said[kind] = time.Now()
+			fmt.Fprintln(s.Err, text)
+		}
+	}
+	for {
+		v, err := c.Cluster(ctx)
+		switch {
+		case err == nil && wanted(v):
+			return v, nil
+		case err == nil:
+			for _, step := range v.Steps {
+				text := step.Text
+				if step.Error != "" {
+					text += ": " + step.Error
+				}
+				say(text, step.Done)
+			}
+			if len(v.Steps) == 0 {
+				say(cmp.Or(v.Unsettled(), fmt.Sprintf("waiting for others to join: %s so far", cli.Plural(v.Active(), "member"))), -1)
+			}
+		case doc.CodeOf(err) != doc.Unavailable:
+			return v, err
+		default:
+			say(err.Error(), -1)
+		}
+		t := time.NewTimer(lookEvery)
+		select {
+		case <-ctx.Done():
+			t.Stop()
+			return v, context.Cause(ctx)
+		case <-t.C:
+		}
+	}
+}
+
+func runDrain(ctx context.Context, s cli.Session, args []string) error {
+	var undo bool
+	c, names, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
+		fs.BoolVar(&undo, "undo", false, "have the member take work again")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if err := c.Drain(ctx, names[0], !undo); err != nil {
+		return err
+	}
+	if undo {
+		_, err = terminal.Fprintf(s.Out, "%s takes work again\n", names[0])
+		return err
+	}
+	_, err = terminal.Fprintf(s.Out, "%s finishes its work and takes no more; it keeps its copies and its vote. Undo: recto drain --undo %s\n", names[0], names[0])
+	return err
+}
+
+func runRemove(ctx context.Context, s cli.Session, args []string) error {
+	var wait, force bool
+	c, names, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
+		fs.BoolVar(&wait, "wait", false, "wait until the member has left, and show how it gets on")
+		fs.BoolVar(&force, "force", false, "give up what only this member holds; only for one that is down")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	id, err := memberID(ctx, c, names[0])
+	if err != nil {
+		return err
+	}
+	if err := c.Remove(ctx, id, force); err != nil {
+		return err
+	}
+	if !wait {
+		_, err = terminal.Fprintf(s.Out, "%s is leaving. If it runs, leave it running until recto nodes shows it no more\n", names[0])
+		return err
+	}
+	_, err = follow(ctx, s, c, func(v doc.ClusterView) bool {
+		for _, m := range v.Members {
+			if m.ID == id {
+				return m.State == doc.MemberRemoved
+			}
+		}
+		return true
+	})
+	if err != nil {
+		return err
+	}
+	_, err = terminal.Fprintf(s.Out, "%s has left. It is kept out: to use it again, empty its data folder and let it join anew\n", names[0])
+	return err
+}
+
+// memberID finds the member meant by name, so that one that joins meanwhile under
+// the same name is never taken for it.
+func memberID(ctx context.Context, c *client.Client, name string) (string, error) {
+	v, err := c.Cluster(ctx)
+	if err != nil {
+		return "", err
+	}
+	var found []string
+	for _, m := range v.Members {
+		if m.ID == name {
+			return m.ID, nil
+		}
+		if m.State != doc.MemberRemoved && strings.EqualFold(m.Name, name) {
+			found = append(found, m.ID)
+		}
+	}
+	if len(found) == 1 {
+		return found[0], nil
+	}
+	return name, nil // the node says what is wrong with it
+}
+
+func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
+	c, rest, err := s.Connect(args, 1, 1, nil)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if rest[0] != "finalise" {
+		fmt.Fprintln(s.Err, "recto upgrade: use recto upgrade finalise")
+		return cli.ErrUsage
+	}
+	before, err := c.Cluster(ctx)
+	if err != nil {
+		return err
+	}
+	if before.LevelUp <= before.Level {
+		_, err = fmt.Fprintf(s.Out, "Nothing waits: what all members can use (level %d) is in use.\n", before.Level)
+		return err
+	}
+	if err := c.Finalise(ctx); err != nil {
+		return err
+	}
+	v, err := c.Cluster(ctx)
+	if err != nil {
+		return errors.Join(errors.New("finalised, but what it led to is not known"), err)
+	}
+	_, err = fmt.Fprintf(s.Out, "The features of level %d are in use. No member can go back to the version before.\n", v.Level)
+	return err
+}

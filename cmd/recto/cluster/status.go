@@ -1,0 +1,62 @@
+package cluster
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+func runStatus(ctx context.Context, s cli.Session, args []string) error {
+	var asJSON bool
+	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	st, err := c.Status(ctx)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, st)
+	}
+	state := "ready"
+	if !st.Ready {
+		state = "not ready"
+	}
+	if st.Standing != "" && st.Standing != doc.MemberActive {
+		state = string(st.Standing) + ", " + state
+	}
+	terminal.Fprintf(s.Out, "%s (%s) of cluster %s, version %s, %s\n", st.Name, st.Node, st.Cluster, st.Version, state)
+	connections, err := c.Connections(ctx)
+	if err != nil && doc.CodeOf(err) != doc.NotFound { // an earlier version does not tell
+		return err
+	}
+	for _, e := range st.Engines {
+		if !slices.ContainsFunc(connections, func(x doc.Connection) bool { return x.Part() == e.Name }) {
+			terminal.Fprintf(s.Out, "  %-14s %-9s %s\n", e.Name, e.State, e.Detail)
+		}
+	}
+	for _, x := range connections {
+		terminal.Fprintf(s.Out, "  %-14s %-9s %s\n", x.Part(), x.State, x.Text)
+	}
+	o, err := c.Overview(ctx)
+	if err != nil {
+		return err
+	}
+	terminal.Fprintf(s.Out, "%s:", cli.Plural(o.Total, "document"))
+	for _, state := range doc.States {
+		if n := o.ByState[state]; n > 0 {
+			terminal.Fprintf(s.Out, "  %s %d", state, n)
+		}
+	}
+	_, err = fmt.Fprintln(s.Out)
+	return err
+}

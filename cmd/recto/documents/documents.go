@@ -1,0 +1,201 @@
+package documents
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+func runSubmit(ctx context.Context, s cli.Session, args []string) error {
+	var o client.SubmitOptions
+	var wait, asJSON bool
+	var priority, split string
+	c, files, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
+		fs.StringVar(&o.Type, "type", "", "document type (default: recognised)")
+		fs.StringVar(&priority, "priority", "", "hi, norm or batch")
+		fs.StringVar(&split, "split", "", "never: keep a file of several documents in one piece")
+		fs.BoolVar(&wait, "wait", false, "wait until the documents are read, print their fields, and exit with 1 if one could not be read; without it 0 means delivered")
+		fs.BoolVar(&asJSON, "json", false, "print JSON, one object a line")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	o.Priority, o.Split = doc.Priority(priority), doc.Splitting(split)
+	p := cli.Progress(s.Err)
+	defer p.Done()
+	receipts := make([]doc.Receipt, 0, len(files))
+	failed := 0
+	for i, f := range files {
+		p.Show("sending "+filepath.Base(f), i+1, len(files))
+		r, err := submitFile(ctx, c, f, o)
+		if err != nil {
+			p.Done()
+			failed++
+			terminal.Fprintf(s.Err, "%s: %v\n", f, err)
+			continue
+		}
+		receipts = append(receipts, r)
+		if wait {
+			continue
+		}
+		p.Done()
+		if err := printReceipt(s, r, asJSON); err != nil {
+			return err
+		}
+	}
+	for _, r := range receipts {
+		if !wait {
+			break
+		}
+		rec, err := c.Wait(ctx, r.ID, func(e doc.Event) { p.Show(r.Name+" "+e.Stage, e.Page, e.Pages) })
+		p.Done()
+		if err != nil {
+			return err
+		}
+		if rec.State == doc.StateFailed || rec.State == doc.StateHeld && !rec.Reason.Answering() {
+			failed++
+		}
+		if err := printRecord(s, rec, asJSON); err != nil {
+			return err
+		}
+		if r.Duplicate && o.Type != "" && rec.Result != nil && rec.Result.Type != o.Type {
+			terminal.Fprintf(s.Err, "%s was there already, as %s. To have it read as %s: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, o.Type, r.ID)
+		}
+	}
+	if failed > 0 {
+		return errors.New(cli.Plural(failed, "file") + " did not go through")
+	}
+	return nil
+}
+
+func submitFile(ctx context.Context, c *client.Client, path string, o client.SubmitOptions) (doc.Receipt, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return doc.Receipt{}, err
+	}
+	defer f.Close()
+	info, err := f.Stat()
+	if err != nil {
+		return doc.Receipt{}, err
+	}
+	return c.Submit(ctx, filepath.Base(path), f, info.Size(), o)
+}
+
+func printReceipt(s cli.Session, r doc.Receipt, asJSON bool) error {
+	if asJSON {
+		return cli.PrintJSON(s.Out, r)
+	}
+	note := ""
+	if r.Duplicate {
+		note = "  (the same bytes were there already)"
+	}
+	if r.State == doc.StateFailed || r.State == doc.StateHeld {
+		note = "  (it was there already and could not be read: recto show " + string(r.ID) + ")"
+	}
+	_, err := terminal.Fprintf(s.Out, "%s  %-8s  %s%s\n", r.ID, r.State, r.Name, note)
+	return err
+}
+
+func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
+	if asJSON {
+		return cli.PrintJSON(s.Out, r)
+	}
+	terminal.Fprintf(s.Out, "%s  %s  %s", r.Name, r.ID, r.State)
+	if r.Result == nil {
+		fmt.Fprintln(s.Out)
+		if r.Reason != nil {
+			terminal.Fprintf(s.Out, "  reason: %s\n", r.Reason.Message)
+		}
+		return nil
+	}
+	terminal.Fprintf(s.Out, "  %s (%.0f %% sure), %d page(s), read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, r.Result.Pages, r.Result.TimingsMS["total"])
+	printFields(s.Out, r.Result.Fields)
+	printFindings(s.Out, r.Result)
+	for _, reason := range r.ReviewReasons {
+		terminal.Fprintf(s.Out, "  review: %s\n", strings.Join(strings.Fields(string(reason.Code)+" "+reason.Field+" "+reason.Value), " "))
+	}
+	if r.Reason.Answering() {
+		terminal.Fprintf(s.Out, "  waits: %s\n", r.Reason.Message)
+	}
+	for _, c := range r.Children {
+		fmt.Fprintln(s.Out, "  holds:", c)
+	}
+	_, err := fmt.Fprintln(s.Out)
+	return err
+}
+
+func runList(ctx context.Context, s cli.Session, args []string) error {
+	var q doc.Query
+	var state string
+	var asJSON bool
+	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
+		fs.StringVar(&q.Text, "q", "", "words that must occur in name, id or a field's value")
+		fs.StringVar(&state, "state", "", "only documents in this state")
+		fs.StringVar(&q.Type, "type", "", "only documents of this type")
+		fs.IntVar(&q.Limit, "n", 50, "at most this many")
+		fs.BoolVar(&asJSON, "json", false, "print JSON, one object a line")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	q.State = doc.State(state)
+	l, err := c.List(ctx, q)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		for _, d := range l.Documents {
+			if err := cli.PrintJSON(s.Out, d); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "ID\tSTATE\tTYPE\tPAGES\tRECEIVED\tNAME\t")
+	for _, d := range l.Documents {
+		name := d.Name
+		if d.Reason != "" {
+			name += "  (" + d.Reason + ")"
+		} else if d.Headline != "" {
+			name += "  " + d.Headline
+		}
+		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t\n", d.ID, d.State, d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime), cli.Clip(name, 70))
+	}
+	if err := w.Flush(); err != nil {
+		return err
+	}
+	if l.Matched > len(l.Documents) {
+		fmt.Fprintf(s.Out, "%d of %d; more with -n\n", len(l.Documents), l.Matched)
+	}
+	return nil
+}
+
+func runShow(ctx context.Context, s cli.Session, args []string) error {
+	var asJSON bool
+	c, ids, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	r, err := c.Get(ctx, doc.ID(ids[0]))
+	if err != nil {
+		return err
+	}
+	return printRecord(s, r, asJSON)
+}

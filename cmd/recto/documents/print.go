@@ -1,0 +1,59 @@
+package documents
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// printFields prints fields for a person: name, value, confidence, place, source.
+func printFields(w io.Writer, fields []doc.Field) {
+	width := 4
+	for _, f := range fields {
+		width = max(width, len(f.Name))
+	}
+	for _, f := range fields {
+		if len(f.Rows) > 0 {
+			terminal.Fprintf(w, "  %-*s  %d rows\n", width, f.Name, len(f.Rows))
+			for _, row := range f.Rows {
+				cells := make([]string, 0, len(row))
+				for _, c := range row {
+					cells = append(cells, c.Name+"="+c.Value)
+				}
+				terminal.Fprintf(w, "  %-*s    %s\n", width, "", strings.Join(cells, "  "))
+			}
+			continue
+		}
+		value := f.Value
+		if f.Currency != "" {
+			value += " " + f.Currency
+		}
+		where := string(f.Source)
+		if f.Page > 0 {
+			where += fmt.Sprintf(", page %d", f.Page)
+		}
+		if slices.Contains(f.Checks, doc.CheckModelAgrees) {
+			where += ", a model agrees"
+		}
+		mark := " "
+		if f.Accepted {
+			mark = "✓"
+		}
+		terminal.Fprintf(w, "%s %-*s  %-44s %5.1f %%  %s\n", mark, width, f.Name, cli.Clip(value, 44), f.Confidence*100, where)
+	}
+}
+
+// printFindings prints the flags and warnings of a result.
+func printFindings(w io.Writer, r *doc.Result) {
+	for _, f := range r.Flags {
+		terminal.Fprintf(w, "  needs review (%s): %s\n", f.Code, f.Value)
+	}
+	for _, text := range r.Warnings {
+		terminal.Fprintf(w, "  note: %s\n", text)
+	}
+}

@@ -1,0 +1,77 @@
+package documents
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// runReview corrects a document, see corrects.
+func runReview(ctx context.Context, s cli.Session, args []string) error {
+	var in doc.Correction
+	var asJSON bool
+	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
+		fs.BoolVar(&in.Approve, "approve", false, "everything that is not named is right as it stands")
+		fs.Func("acknowledge", "accept the document despite the finding with this `code`, such as other_company; repeatable", func(code string) error {
+			in.Acknowledge = append(in.Acknowledge, doc.ReasonCode(code))
+			return nil
+		})
+		fs.StringVar(&in.Type, "type", "", "what the document really is")
+		fs.Uint64Var(&in.Revision, "revision", 0, "refuse when the document has another revision by now")
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if bad := corrects(&in, rest[1:]); bad != "" {
+		_, _ = fmt.Fprintf(s.Err, "recto review: %q: use FIELD=VALUE, FIELD+=VALUE for each value of a repeated field, or FIELD= when the document has no such value\n", bad)
+		return cli.ErrUsage
+	}
+	r, err := c.Review(ctx, doc.ID(rest[0]), in)
+	if err != nil {
+		return err
+	}
+	return printRecord(s, r, asJSON)
+}
+
+// corrects takes in FIELD=VALUE, FIELD= for "there is none", and FIELD+=VALUE for each value of a
+// repeated field. It gives the argument that is none of these.
+func corrects(in *doc.Correction, args []string) (bad string) {
+	in.Fields, in.Values = map[string]*string{}, map[string][]string{}
+	for _, a := range args {
+		name, value, ok := strings.Cut(a, "=")
+		each, more := strings.CutSuffix(name, "+")
+		switch {
+		case !ok || name == "" || more && (each == "" || value == ""):
+			return a
+		case more:
+			in.Values[each] = append(in.Values[each], value)
+		case value == "":
+			in.Fields[name] = nil
+		default:
+			in.Fields[name] = &value
+		}
+	}
+	return ""
+}
+
+func runErase(ctx context.Context, s cli.Session, args []string) error {
+	c, ids, err := s.Connect(args, 1, -1, nil)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	for _, id := range ids {
+		if _, err := c.Erase(ctx, doc.ID(id)); err != nil {
+			return fmt.Errorf("%s: %w", id, err)
+		}
+		terminal.Fprintf(s.Out, "%s is erased\n", id)
+	}
+	return nil
+}

@@ -1,0 +1,237 @@
+package suppliers
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// runSuppliers implements "recto suppliers": it lists, shows, adds, changes, imports and deletes suppliers.
+func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
+	var yes, asJSON bool
+	var typed supplierFlags
+	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
+		fs.BoolVar(&yes, "yes", false, "import: use the list without asking")
+		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		typed.register(fs)
+	})
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if len(rest) == 0 {
+		rest = []string{"ls"}
+	}
+	switch what := rest[0]; {
+	case what == "ls":
+		return listSuppliers(ctx, s, c, strings.Join(rest[1:], " "), asJSON)
+	case what == "lists" && len(rest) == 1:
+		return listImports(ctx, s, c, asJSON)
+	case what == "conflicts" && len(rest) == 1:
+		return listConflicts(ctx, s, c, asJSON)
+	case len(rest) != 2:
+	case what == "import":
+		return importSuppliers(ctx, s, c, rest[1], yes, asJSON)
+	case what == "use":
+		return cli.PrintIfOK(s.Out, restoreSupplierList(ctx, c, rest[1]), "this list is in use now")
+	case what == "add":
+		return changeSupplier(ctx, s, c, doc.SupplierDetail{Name: rest[1]}, typed, asJSON)
+	case what == "show" || what == "set" || what == "forget":
+		x, err := findSupplier(ctx, c, rest[1])
+		if err != nil {
+			return err
+		}
+		switch what {
+		case "show":
+			return printSupplier(s, x, asJSON)
+		case "set":
+			return changeSupplier(ctx, s, c, x, typed, asJSON)
+		}
+		return cli.PrintIfOK(s.Out, c.ForgetSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
+	}
+	fmt.Fprintln(s.Err, "recto suppliers: use ls [TEXT], show WHO, add NAME, set WHO, forget WHO, import FILE, lists, use LIST or conflicts")
+	return cli.ErrUsage
+}
+
+// listSuppliers prints all suppliers that match text, as a table or as JSON.
+func listSuppliers(ctx context.Context, s cli.Session, c *client.Client, text string, asJSON bool) error {
+	w := tabwriter.NewWriter(s.Out, 0, 4, 2, ' ', 0)
+	all := []doc.SupplierLine{}
+	for after := ""; ; {
+		page, err := c.Suppliers(ctx, text, after)
+		if err != nil {
+			return err
+		}
+		if all = append(all, page.Suppliers...); !asJSON {
+			for _, x := range page.Suppliers {
+				terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", x.ID, x.Number, cli.Clip(x.Name, 40), strings.Join(x.VAT, ","), formatAccounts(x))
+			}
+		}
+		if after = page.Next; after == "" {
+			break
+		}
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, all)
+	}
+	return w.Flush()
+}
+
+// formatAccounts returns a supplier's bank accounts as text. It marks expired accounts, unconfirmed accounts (with
+// a question mark) and a blocked supplier.
+func formatAccounts(x doc.SupplierLine) string {
+	var out []string
+	for _, a := range x.Accounts {
+		if a.Expired {
+			a.Account += " (expired)"
+		} else if !a.Trusted {
+			a.Account += "?"
+		}
+		out = append(out, a.Account)
+	}
+	if x.Blocked {
+		return strings.Join(out, ",") + " [supplier blocked]"
+	}
+	return strings.Join(out, ",")
+}
+
+// listConflicts prints the finished invoices that contradict the supplier list.
+func listConflicts(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
+	page, err := c.Suppliers(ctx, "", "")
+	if err != nil {
+		return err
+	}
+	conflicts := cmp.Or(page.Conflicts, &doc.SupplierConflicts{Invoices: []doc.SupplierConflict{}})
+	if asJSON {
+		return cli.PrintJSON(s.Out, conflicts)
+	}
+	printConflicts(s, *conflicts)
+	return nil
+}
+
+var conflictTexts = map[doc.ReasonCode]string{
+	doc.ReasonNewAccount: "account not in the list", doc.ReasonExpiredAccount: "expired account", doc.ReasonBlockedSupplier: "blocked supplier",
+}
+
+func printConflicts(s cli.Session, x doc.SupplierConflicts) {
+	fmt.Fprintf(s.Out, "finished invoices that contradict the supplier list: %d\n", x.Total)
+	for _, c := range x.Invoices {
+		fmt.Fprintf(s.Out, "  ! %s %q from %q: %s\n", c.Document, c.Number, c.Supplier, strings.TrimSpace(conflictTexts[c.Reason]+" "+c.Account))
+	}
+	if more := x.Total - len(x.Invoices); more > 0 {
+		fmt.Fprintf(s.Out, "  and %d more\n", more)
+	}
+}
+
+// listImports prints the imported supplier lists and marks the one in use.
+func listImports(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
+	page, err := c.Suppliers(ctx, "", "")
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, page.Lists)
+	}
+	w := tabwriter.NewWriter(s.Out, 0, 4, 2, ' ', 0)
+	for _, l := range page.Lists {
+		used := ""
+		if l.Used {
+			used = "in use"
+		}
+		terminal.Fprintf(w, "%.12s\t%s\t%d suppliers\t%s\t%s\n", l.Digest, l.At.Local().Format(time.DateTime), l.Count, l.Name, used)
+	}
+	return w.Flush()
+}
+
+// restoreSupplierList applies the previously imported supplier list whose digest starts with named.
+func restoreSupplierList(ctx context.Context, c *client.Client, named string) error {
+	page, err := c.Suppliers(ctx, "", "")
+	if err != nil {
+		return err
+	}
+	for _, l := range page.Lists {
+		if strings.HasPrefix(l.Digest, named) {
+			return c.UseSuppliers(ctx, l.Digest, l.Name)
+		}
+	}
+	return doc.Errorf(doc.NotFound, "there is no list %s: see recto suppliers lists", named)
+}
+
+// importSuppliers uploads a supplier list, prints a preview of the changes and, after confirmation or if yes is
+// set, applies it.
+func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path string, yes, asJSON bool) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	read, err := c.ImportSuppliers(ctx, filepath.Base(path), f, info.Size())
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		err = cli.PrintJSON(s.Out, read)
+	} else {
+		printImport(s, read)
+	}
+	if err != nil {
+		return err
+	}
+	if !yes {
+		fmt.Fprint(s.Err, "Use this list? [y/N] ")
+		line, err := bufio.NewReader(s.In).ReadString('\n')
+		if err != nil && line == "" || !strings.EqualFold(strings.TrimSpace(line), "y") {
+			return errors.New("the list is not used; nothing was changed")
+		}
+	}
+	return c.UseSuppliers(ctx, read.Digest, read.Name)
+}
+
+// importNotes maps the reason codes of import warnings to their messages.
+var importNotes = map[string]string{
+	"account": "check digits are wrong: this account is not used", "vat": "check digits look wrong", "country": "unknown country",
+	"cut-short": "cut off by a spreadsheet: not used", "twice": "another supplier has this number, too",
+	"too-long": "too long: not used", "date": "not a date: treated as expired or blocked",
+}
+
+// printImport prints the preview of a supplier import: totals, changed accounts, column mapping, warnings and
+// conflicts.
+func printImport(s cli.Session, x doc.SupplierImport) {
+	fmt.Fprintf(s.Out, "%d suppliers: %d new, %d changed, %d with other accounts, %d not in this list (they are kept)\n", x.Count, x.New, x.Changed, len(x.Accounts), x.Missing)
+	for _, a := range x.Accounts {
+		terminal.Fprintf(s.Out, "  ! %s: %s instead of %s\n", a.Supplier, strings.Join(a.Now, ","), strings.Join(a.Before, ","))
+	}
+	for _, col := range x.Columns {
+		if col.Field != "" {
+			terminal.Fprintf(s.Out, "  %-10s from %q, such as %s\n", col.Field, col.Heading, cli.Clip(col.Example, 40))
+		}
+	}
+	for _, n := range x.Notes {
+		if !n.Row {
+			terminal.Fprintf(s.Out, "  ! line %d: %s: %s\n", n.Line, cli.Clip(n.Value, 40), importNotes[n.Reason])
+		}
+	}
+	for _, l := range x.First {
+		terminal.Fprintf(s.Out, "  %s %s %s %s\n", l.Number, l.Name, strings.Join(l.VAT, ","), formatAccounts(l))
+	}
+	if x.Conflicts != nil {
+		printConflicts(s, *x.Conflicts)
+	}
+}
