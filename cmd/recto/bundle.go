@@ -17,43 +17,55 @@ import (
 // bundles. The linker sets both; empty means unknown.
 var built, maker string
 
+// bundleCommand is the command "recto bundle".
+var bundleCommand = cli.Command{
+	Name:    "bundle",
+	Args:    "SUBCOMMAND",
+	Summary: "verify or create a signed bundle for offline installation",
+	Subcommands: []cli.Subcommand{
+		{Usage: "verify FILE", Summary: "verify the signature and contents of a bundle"},
+		{Usage: "create FOLDER FILE", Summary: "pack a folder into a signed bundle"},
+		{Usage: "new-key FILE", Summary: "create a signing key in FILE and its public key in FILE.pub"},
+	},
+	Run: runBundle,
+}
+
 // runBundle implements "recto bundle": it verifies or creates a signed release bundle, or creates a signing key.
 func runBundle(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
-	key := fs.String("key", "", "the maker's public key, or a file with it (default: that of the maker of this program); to create a bundle: the file with the secret one")
-	older := fs.Bool("older", false, "accept a bundle that is older than this program")
-	of := fs.String("version", version, "create: the version that the bundle brings")
-	rest, err := cli.Parse(fs, args, 2, 3)
+	key := fs.String("key", "", "verify: the publisher's public key, or a file that contains it (default: the key built into this program); create: the file with the secret key")
+	allowOlder := fs.Bool("older", false, "verify: accept a bundle that is older than this program")
+	bundleVersion := fs.String("version", version, "create: the version of Recto in the bundle")
+	rest, err := s.Parse(fs, args, 2, 3)
 	if err != nil {
 		return err
 	}
 	switch {
 	case rest[0] == "verify" && len(rest) == 2:
-		return verifyBundle(s, rest[1], *key, *older)
+		return verifyBundle(s, rest[1], *key, *allowOlder)
 	case rest[0] == "create" && len(rest) == 3:
-		return createBundle(s, rest[1], rest[2], *key, *of)
+		return createBundle(s, rest[1], rest[2], *key, *bundleVersion)
 	case rest[0] == "new-key" && len(rest) == 2:
 		secret, public, err := bundle.NewKey()
 		if err == nil {
 			err = errors.Join(writeNewKeyFile(rest[1], secret), writeNewKeyFile(rest[1]+".pub", public))
 		}
 		if err == nil {
-			_, err = terminal.Fprintf(s.Out, "%s signs bundles: keep it secret. %s.pub verifies them.\n", rest[1], rest[1])
+			_, err = terminal.Fprintf(s.Out, "%s is the signing key: keep it secret. %s.pub is the public key that verifies bundles.\n", rest[1], rest[1])
 		}
 		return err
 	}
-	fs.Usage()
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // verifyBundle checks the signature and content of the bundle at path. key is a public key or a file that holds
-// one, and defaults to the built-in key. A bundle older than this program is rejected unless older is set.
-func verifyBundle(s cli.Session, path, key string, older bool) error {
+// one, and defaults to the built-in key. A bundle older than this program is rejected unless allowOlder is set.
+func verifyBundle(s cli.Session, path, key string, allowOlder bool) error {
 	if key == "" {
 		key = maker
 	}
 	if key == "" {
-		return errors.New("this program was built without a maker's key: give the key of who made the bundle with --key")
+		return errors.New("this program has no built-in public key: pass the publisher's key with --key")
 	}
 	if raw, err := os.ReadFile(key); err == nil {
 		key = string(raw)
@@ -63,32 +75,32 @@ func verifyBundle(s cli.Session, path, key string, older bool) error {
 		return err
 	}
 	defer f.Close()
-	r, err := bundle.Verify(f, key)
+	release, err := bundle.Verify(f, key)
 	if err != nil {
 		return err
 	}
-	if ours, err := time.Parse(time.RFC3339, built); err == nil && r.Built.Before(ours) && !older {
-		return fmt.Errorf("this bundle (version %s of %s) is older than the Recto that runs here (%s of %s): use a newer one, or --older to go back", r.Version, r.Built.Format(time.DateOnly), version, ours.Format(time.DateOnly))
+	if ownBuildTime, err := time.Parse(time.RFC3339, built); err == nil && release.Built.Before(ownBuildTime) && !allowOlder {
+		return fmt.Errorf("this bundle (version %s of %s) is older than the Recto that runs here (%s of %s): use a newer bundle, or pass --older to downgrade", release.Version, release.Built.Format(time.DateOnly), version, ownBuildTime.Format(time.DateOnly))
 	}
-	_, err = terminal.Fprintf(s.Out, "%s is whole, and signed by its maker: Recto %s of %s, %s\n", path, r.Version, r.Built.Format(time.DateOnly), cli.Plural(len(r.Files), "file"))
+	_, err = terminal.Fprintf(s.Out, "%s is whole, and signed by its maker: Recto %s of %s, %s\n", path, release.Version, release.Built.Format(time.DateOnly), cli.Plural(len(release.Files), "file"))
 	return err
 }
 
-// createBundle packs dir into a bundle of version of at path, signed with the secret key in the file key.
-func createBundle(s cli.Session, dir, path, key, of string) error {
+// createBundle packs dir into a bundle at path, signed with the secret key in the file key.
+func createBundle(s cli.Session, dir, path, key, bundleVersion string) error {
 	secret, err := os.ReadFile(key)
 	if err != nil {
-		return fmt.Errorf("the secret key: %w (recto bundle new-key FILE creates one)", err)
+		return fmt.Errorf("cannot read the secret key: %w; create one with recto bundle new-key FILE", err)
 	}
-	at, err := time.Parse(time.RFC3339, built)
+	buildTime, err := time.Parse(time.RFC3339, built)
 	if err != nil {
-		at = time.Now()
+		buildTime = time.Now()
 	}
 	f, err := os.Create(path)
 	if err != nil {
 		return err
 	}
-	err = errors.Join(bundle.Write(f, dir, bundle.Release{Version: strings.ReplaceAll(of, " ", "-"), Built: at}, secret), f.Sync(), f.Close())
+	err = errors.Join(bundle.Write(f, dir, bundle.Release{Version: strings.ReplaceAll(bundleVersion, " ", "-"), Built: buildTime}, secret), f.Sync(), f.Close())
 	if err != nil {
 		return errors.Join(err, os.Remove(path))
 	}

@@ -59,9 +59,9 @@ func commands() []cli.Group {
 			llm.Egress,
 		}},
 		{Title: "Connections", Commands: slices.Concat(connections(), []cli.Command{
-			{Name: "postgres", Args: "[set DSN | test [DSN] | status | sql | off]", Summary: "copy all results to a Postgres database", Run: runPostgres},
-			{Name: "reconcile", Args: "[flags]", Summary: "compare the Postgres copy with the documents, and repair it", Run: runReconcile},
-			{Name: "bucket", Args: "[add NAME URL | ls | test | events | pause | resume | rm NAME]", Summary: "import documents from buckets on S3, MinIO or Azure", Run: runBucket},
+			postgresCommand,
+			reconcileCommand,
+			bucketCommand,
 			smb.Setup,
 		})},
 		{Title: "Access and compliance", Commands: []cli.Command{
@@ -86,20 +86,63 @@ func commands() []cli.Group {
 			backups.Restore,
 			cluster.Rebuild,
 			cluster.Recover,
-			{Name: "bundle", Args: "[verify FILE | create FOLDER FILE | new-key FILE]", Summary: "check a bundle for sites without Internet, or create one", Run: runBundle},
-			{Name: "version", Args: "[--licences | --sbom]", Summary: "print the version, all licences, or all parts", Run: runVersion},
+			bundleCommand,
+			versionCommand,
 		}},
 	}
 }
 
-// connections are the commands of the ways to other systems.
+// postgresCommand is the command "recto postgres".
+var postgresCommand = cli.Command{
+	Name:    "postgres",
+	Args:    "[SUBCOMMAND]",
+	Summary: "replicate all results to a PostgreSQL database",
+	Subcommands: []cli.Subcommand{
+		{Usage: "status", Summary: "show the state of the replication (default)"},
+		{Usage: "set DSN", Summary: "start replicating to this database; --file can replace DSN"},
+		{Usage: "test [DSN]", Summary: "test the connection, without changing the database"},
+		{Usage: "sql", Summary: "print the SQL that creates the roles and tables"},
+		{Usage: "off", Summary: "stop replicating; the data in the database remains"},
+	},
+	Run: runPostgres,
+}
+
+// reconcileCommand is the command "recto reconcile".
+var reconcileCommand = cli.Command{
+	Name:    "reconcile",
+	Summary: "compare the PostgreSQL replica with the documents, and repair it",
+	Run:     runReconcile,
+}
+
+// bucketCommand is the command "recto bucket".
+var bucketCommand = cli.Command{
+	Name:    "bucket",
+	Args:    "[SUBCOMMAND]",
+	Summary: "import documents from buckets on S3, MinIO or Azure",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls [NAME]", Summary: "list all buckets, or show the details of one (default)"},
+		{Usage: "add NAME URL", Summary: "add or change a bucket"},
+		{Usage: "test NAME", Summary: "test the connection and the permissions"},
+		{Usage: "events NAME", Summary: "print how to set up the server's event notifications"},
+		{Usage: "pause NAME", Summary: "pause importing"},
+		{Usage: "resume NAME", Summary: "resume importing"},
+		{Usage: "rm NAME", Summary: "stop importing; no object or document is deleted"},
+	},
+	Run: runBucket,
+}
+
+// connections returns the commands of all kinds of connection.
 func connections() (out []cli.Command) {
 	for _, k := range all.Kinds() {
-		out = append(out, cli.Command{Name: k.Name, Args: k.Command.Args, Summary: k.Command.Summary, Run: func(ctx context.Context, s cli.Session, args []string) error {
-			return k.Command.Run(ctx, connect.Shell{
-				Out: s.Out, Err: s.Err, JSON: func(v any) error { return cli.PrintJSON(s.Out, v) }, Talk: s.Connect,
-			}, args)
-		}})
+		out = append(out, cli.Command{
+			Name: k.Name, Args: k.Command.Args, Summary: k.Command.Summary, Subcommands: k.Command.Subcommands, FlagAliases: k.Command.FlagAliases,
+			Run: func(ctx context.Context, s cli.Session, args []string) error {
+				return k.Command.Run(ctx, connect.Shell{
+					Out: s.Out, Err: s.Err, Talk: s.Connect, UnknownSubcommand: s.UnknownSubcommand,
+					JSON: func(v any) error { return cli.PrintJSON(s.Out, v) },
+				}, args)
+			},
+		})
 	}
 	return out
 }
@@ -113,11 +156,18 @@ func run(s cli.Session, args []string) int {
 	return cli.Run(commands(), s, args)
 }
 
+// versionCommand is the command "recto version".
+var versionCommand = cli.Command{
+	Name:    "version",
+	Summary: "print the version, the licences or the software bill of materials",
+	Run:     runVersion,
+}
+
 func runVersion(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
-	texts := fs.Bool("licences", false, "print the licences of Recto and of everything inside it")
-	parts := fs.Bool("sbom", false, "print all parts of Recto with their versions (CycloneDX)")
-	if _, err := cli.Parse(fs, args, 0, 0); err != nil {
+	texts := fs.Bool("licences", false, "print the licences of Recto and of all its components")
+	parts := fs.Bool("sbom", false, "print the software bill of materials (CycloneDX)")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
 	if *texts {

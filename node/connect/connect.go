@@ -98,10 +98,20 @@ type Log interface {
 	Lag(ctx context.Context, at record.Position) (record.Lag, error)
 }
 
-// Command is the CLI subcommand of a Kind.
+// Command is the command of a Kind, such as "recto webhook".
 type Command struct {
-	Args, Summary string
-	Run           func(ctx context.Context, s Shell, args []string) error
+	Args        string // arguments in the usage line
+	Summary     string // purpose, as a lower-case sentence without a full stop
+	Subcommands []Subcommand
+	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
+	Run         func(ctx context.Context, s Shell, args []string) error
+}
+
+// Subcommand describes one subcommand in the help of a command.
+type Subcommand struct {
+	Usage   string // name and arguments, such as "add NAME URL"
+	Summary string
+	Alias   string // former name, which still works but which help does not show
 }
 
 // Shell is the environment of a Command: its output streams and helper functions.
@@ -112,6 +122,8 @@ type Shell struct {
 	Talk func(args []string, least, most int, more func(*flag.FlagSet)) (*client.Client, []string, error)
 	// JSON prints v as JSON.
 	JSON func(v any) error
+	// UnknownSubcommand prints that the arguments match no subcommand, lists the subcommands and returns ErrUsage.
+	UnknownSubcommand func() error
 }
 
 // ErrUsage is returned by a command that has already printed a usage message for invalid arguments.

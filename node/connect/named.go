@@ -79,7 +79,7 @@ func (n Named[S]) Kind() Kind {
 	maps.Copy(figures, n.Figures)
 	return Kind{
 		Name: n.Name, Path: n.pagePath(), Files: n.Texts,
-		Command: Command{Args: "[add NAME ADDRESS | ls | test | pause | resume | rm NAME]", Summary: n.Summary, Run: n.runCommand},
+		Command: n.command(),
 		Figures: figures,
 		Open:    func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} },
 	}

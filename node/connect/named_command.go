@@ -16,19 +16,34 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// command returns the kind's command.
+func (n Named[S]) command() Command {
+	return Command{
+		Args: "[SUBCOMMAND]", Summary: n.Summary, Run: n.runCommand,
+		Subcommands: []Subcommand{
+			{Usage: "ls", Summary: "list the connections and their status (default)"},
+			{Usage: "add NAME ADDRESS", Summary: "add or replace a connection and test it; ADDRESS is the " + n.Fields[0].About + ", such as " + n.Fields[0].Example},
+			{Usage: "test NAME", Summary: "test a connection"},
+			{Usage: "pause NAME", Summary: "pause a connection"},
+			{Usage: "resume NAME", Summary: "resume a paused connection"},
+			{Usage: "rm NAME", Summary: "remove a connection"},
+		},
+	}
+}
+
 // runCommand implements the kind's CLI command with its add, ls, test, pause, resume and rm subcommands.
 func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error {
-	typed, files, asJSON := map[string]*string{}, map[string]*string{}, false
+	values, files, asJSON := map[string]*string{}, map[string]*string{}, false
 	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
 		for _, f := range n.Fields[1:] {
-			called := strings.ReplaceAll(f.Name, "_", "-")
+			flagName := strings.ReplaceAll(f.Name, "_", "-")
 			if f.Form == File || f.Form == Secret {
-				files[f.Name] = fs.String(called, "", "add: file with the "+f.About)
+				files[f.Name] = fs.String(flagName, "", "add: file that contains the "+f.About)
 				continue
 			}
-			typed[f.Name] = fs.String(called, "", "add: "+f.About)
+			values[f.Name] = fs.String(flagName, "", "add: "+f.About)
 		}
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -37,20 +52,20 @@ func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error 
 	if len(rest) == 0 {
 		rest = []string{"ls"}
 	}
-	all := "/api/v1/" + n.Name
-	act := func(method, end, text string) error {
-		if err := c.Call(ctx, method, all+"/"+url.PathEscape(rest[1])+end, nil, nil); err != nil {
+	path := "/api/v1/" + n.Name
+	act := func(method, suffix, text string) error {
+		if err := c.Call(ctx, method, path+"/"+url.PathEscape(rest[1])+suffix, nil, nil); err != nil {
 			return err
 		}
 		_, err := fmt.Fprintln(s.Out, text)
 		return err
 	}
-	switch what := rest[0]; {
-	case what == "ls" && len(rest) == 1:
+	switch subcommand := rest[0]; {
+	case subcommand == "ls" && len(rest) == 1:
 		return n.printSystems(ctx, s, c, asJSON)
-	case what == "add" && len(rest) == 3:
+	case subcommand == "add" && len(rest) == 3:
 		in := url.Values{n.Fields[0].Name: {rest[2]}}
-		for name, v := range typed {
+		for name, v := range values {
 			in.Set(name, *v)
 		}
 		for name, file := range files {
@@ -67,26 +82,25 @@ func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error 
 		if err != nil {
 			return err
 		}
-		if err := c.Call(ctx, http.MethodPut, all+"/"+url.PathEscape(rest[1]), setting, nil); err != nil {
+		if err := c.Call(ctx, http.MethodPut, path+"/"+url.PathEscape(rest[1]), setting, nil); err != nil {
 			return err
 		}
 		fmt.Fprintln(s.Out, rest[1], "is set")
 		if err := n.runTestCommand(ctx, s, c, rest[1]); err != nil {
-			fmt.Fprintln(s.Err, "the setting is saved, but does not work yet:", err)
+			fmt.Fprintln(s.Err, "the settings were saved, but the connection test failed:", err)
 		}
 		return nil
 	case len(rest) != 2:
-	case what == "test":
+	case subcommand == "test":
 		return n.runTestCommand(ctx, s, c, rest[1])
-	case what == "pause":
-		return act(http.MethodPost, "/pause", "it is told nothing until: recto "+n.Name+" resume "+rest[1])
-	case what == "resume":
-		return act(http.MethodPost, "/resume", "it goes on, beginning with what waits")
-	case what == "rm":
-		return act(http.MethodDelete, "", rest[1]+" is told nothing more")
+	case subcommand == "pause":
+		return act(http.MethodPost, "/pause", rest[1]+" is paused; to resume, run: recto "+n.Name+" resume "+rest[1])
+	case subcommand == "resume":
+		return act(http.MethodPost, "/resume", rest[1]+" was resumed")
+	case subcommand == "rm":
+		return act(http.MethodDelete, "", rest[1]+" was removed")
 	}
-	terminal.Fprintf(s.Err, "recto %s: use add NAME ADDRESS, ls, test NAME, pause NAME, resume NAME or rm NAME\n", n.Name)
-	return ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // runTestCommand runs the connection test of the named system through the API. It prints a confirmation, or

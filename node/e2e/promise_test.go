@@ -138,7 +138,29 @@ func TestPromise_Commands(t *testing.T) {
 			have = append(have, "recto "+name+" "+string(f[1]))
 		}
 	}
-	promised(t, "commands", have)
+	promised(t, "commands", append(have, acceptedAliases(t, bin, have)...))
+}
+
+// acceptedAliases returns the promised commands and flags that help no longer shows but that the binary accepts.
+func acceptedAliases(t *testing.T, bin string, shown []string) (accepted []string) {
+	t.Helper()
+	raw, err := os.ReadFile(filepath.Join("testdata", "promise", "commands.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.SplitSeq(strings.TrimSpace(string(raw)), "\n") {
+		if slices.Contains(shown, line) {
+			continue
+		}
+		args := strings.Fields(line)[1:] // the command, and optionally a flag and the type of its value
+		if len(args) == 3 {
+			args[2] = "0" // valid for every type
+		}
+		if exec.Command(bin, append(args, "--help")...).Run() == nil {
+			accepted = append(accepted, line)
+		}
+	}
+	return accepted
 }
 
 // TestPromise_Metrics also holds what the parts of a node are called in its status.

@@ -20,19 +20,19 @@ import (
 // runAudit implements "recto audit": it lists audit events, verifies the audit log or prints the procedure
 // documentation.
 func runAudit(ctx context.Context, s cli.Session, args []string) error {
-	q := url.Values{}
+	filters := url.Values{}
 	var asJSON bool
 	var language string
 	c, rest, err := s.Connect(args, 0, 1, func(fs *flag.FlagSet) {
 		for _, f := range [][2]string{
-			{"name", "only what this person did"}, {"document", "only what was done to this document"}, {"about", "only what was done to this, such as a type or a user"},
-			{"action", "only this action, such as document.review, or all that begin so: document"}, {"from", "first day: 2026-12-01"}, {"to", "last day"},
+			{"name", "ls: only events of this user or API key"}, {"document", "ls: only events about the document with this ID"}, {"about", "ls: only events about this object, such as a document type or a user"},
+			{"action", "ls: only this action, such as document.review, or this group of actions, such as document"}, {"from", "ls: only events on or after this date (YYYY-MM-DD)"}, {"to", "ls: only events on or before this date"},
 		} {
-			fs.Func(f[0], f[1], func(text string) error { q.Set(f[0], text); return nil })
+			fs.Func(f[0], f[1], func(text string) error { filters.Set(f[0], text); return nil })
 		}
-		fs.Func("limit", "how many at most (default 200)", func(text string) error { q.Set("limit", text); return nil })
-		fs.StringVar(&language, "language", "de", "procedure: de or en")
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.Func("limit", "ls: maximum number of events (default: 200)", func(text string) error { filters.Set("limit", text); return nil })
+		fs.StringVar(&language, "language", "de", "procedure: language of the documentation, de or en")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -40,35 +40,35 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 	defer c.Close()
 	switch strings.Join(rest, " ") {
 	case "", "ls":
-		deeds, more, err := c.Deeds(ctx, q)
+		events, more, err := c.Deeds(ctx, filters)
 		if err != nil {
 			return err
 		}
 		if asJSON {
-			return cli.PrintJSON(s.Out, deeds)
+			return cli.PrintJSON(s.Out, events)
 		}
-		for _, d := range deeds {
-			refused := ""
-			if d.Status >= 400 {
-				refused = "  refused: " + strconv.Itoa(d.Status)
-			} else if d.Status == http.StatusProcessing {
-				refused = "  started, outcome unknown"
+		for _, event := range events {
+			outcome := ""
+			if event.Status >= 400 {
+				outcome = "  refused: " + strconv.Itoa(event.Status)
+			} else if event.Status == http.StatusProcessing {
+				outcome = "  started, outcome unknown"
 			}
-			terminal.Fprintf(s.Out, "%s  %-16s %-20s %s%s\n", d.At.Local().Format("2006-01-02 15:04:05"), cli.Clip(d.Name, 40), d.Action, strings.TrimSpace(cli.Clip(cmp.Or(string(d.Document), d.About), 60)+" "+cli.Clip(d.Detail, 80)), refused)
+			terminal.Fprintf(s.Out, "%s  %-16s %-20s %s%s\n", event.At.Local().Format("2006-01-02 15:04:05"), cli.Clip(event.Name, 40), event.Action, strings.TrimSpace(cli.Clip(cmp.Or(string(event.Document), event.About), 60)+" "+cli.Clip(event.Detail, 80)), outcome)
 		}
 		if more {
-			fmt.Fprintln(s.Err, "there are older ones: use --limit, --from and --to")
+			fmt.Fprintln(s.Err, "there are older events: list them with --limit, --from or --to")
 		}
 		return nil
 	case "check":
-		found, err := c.CheckJournal(ctx)
+		result, err := c.CheckJournal(ctx)
 		if err != nil {
 			return err
 		}
 		if asJSON {
-			return cli.PrintJSON(s.Out, found)
+			return cli.PrintJSON(s.Out, result)
 		}
-		return printAuditCheck(s, found)
+		return printAuditCheck(s, result)
 	case "procedure":
 		file, err := c.Procedure(ctx, language)
 		if err != nil {
@@ -77,18 +77,17 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 		_, err = io.Copy(terminal.ForFile(s.Out), file)
 		return errors.Join(err, file.Close())
 	}
-	fmt.Fprintln(s.Err, "recto audit: use ls, check or procedure")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // printAuditCheck prints the result of an audit log verification, and returns an error that lists any problems.
-func printAuditCheck(s cli.Session, found doc.JournalCheck) error {
-	fmt.Fprintf(s.Out, "%d entries of %d members checked\n", found.Deeds, found.Members)
-	if found.Unchained > 0 {
-		fmt.Fprintf(s.Out, "%d older ones, written by an earlier version, cannot be checked\n", found.Unchained)
+func printAuditCheck(s cli.Session, result doc.JournalCheck) error {
+	fmt.Fprintf(s.Out, "%d entries of %d members checked\n", result.Deeds, result.Members)
+	if result.Unchained > 0 {
+		fmt.Fprintf(s.Out, "%d older entries were written by an earlier version and cannot be verified\n", result.Unchained)
 	}
-	if len(found.Problems) > 0 {
-		return fmt.Errorf("the audit log is not whole:\n  %s", strings.Join(found.Problems, "\n  "))
+	if len(result.Problems) > 0 {
+		return fmt.Errorf("the audit log has missing or altered entries:\n  %s", strings.Join(result.Problems, "\n  "))
 	}
 	fmt.Fprintln(s.Out, "the audit log is whole")
 	return nil

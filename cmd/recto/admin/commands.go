@@ -3,14 +3,62 @@ package admin
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// Retention is "recto keep".
-var Retention = cli.Command{Name: "keep", Args: "[ls | set TYPE YEARS | hold ID REASON | release ID]", Summary: "show or set how long documents must be kept", Run: runRetention}
+// Users is the command "recto users".
+var Users = cli.Command{
+	Name:    "users",
+	Args:    "[SUBCOMMAND]",
+	Summary: "manage users, their roles, access scopes and second factors",
+	Subcommands: []cli.Subcommand{
+		{Usage: "list", Summary: "list all users (default)"},
+		{Usage: "add NAME", Summary: "add a user and print a one-time link for choosing a password"},
+		{Usage: "link NAME", Summary: "print a new one-time link, to reset the password"},
+		{Usage: "role NAME ROLE", Summary: "change a user's role"},
+		{Usage: "scope NAME", Summary: "limit a user to the documents of --types or --sources; without these flags, allow all documents", Alias: "sees"},
+		{Usage: "mfa admins|all|nobody", Summary: "set who must sign in with a second factor", Alias: "second"},
+		{Usage: "reset-mfa NAME", Summary: "remove a user's second factors, for example after the loss of a phone", Alias: "lost"},
+		{Usage: "delete NAME", Summary: "delete a user"},
+	},
+	Run: runUsers,
+}
 
-// Audit is "recto audit".
-var Audit = cli.Command{Name: "audit", Args: "[ls | check | procedure]", Summary: "show who did what, check that nothing of it is missing, or describe the procedure for auditors", Run: runAudit}
+// Keys is the command "recto keys".
+var Keys = cli.Command{
+	Name:    "keys",
+	Args:    "[SUBCOMMAND]",
+	Summary: "list, create or delete API keys",
+	Subcommands: []cli.Subcommand{
+		{Usage: "list", Summary: "list all API keys (default)"},
+		{Usage: "create NAME", Summary: "create an API key and print its secret once"},
+		{Usage: "scope ID", Summary: "limit a key to the documents of --types or --sources; without these flags, allow all documents", Alias: "sees"},
+		{Usage: "delete ID", Summary: "delete an API key"},
+	},
+	Run: runKeys,
+}
 
-// Users is "recto users".
-var Users = cli.Command{Name: "users", Args: "[add NAME | link NAME | role NAME ROLE | sees NAME | lost NAME | second WHO | delete NAME]", Summary: "list, add or delete users", Run: runUsers}
+// Audit is the command "recto audit".
+var Audit = cli.Command{
+	Name:    "audit",
+	Args:    "[SUBCOMMAND]",
+	Summary: "show or verify the audit log",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls", Summary: "list audit events, newest first (default)"},
+		{Usage: "check", Summary: "verify that no event is missing or altered"},
+		{Usage: "procedure", Summary: "print the procedural documentation for auditors, as HTML"},
+	},
+	Run: runAudit,
+}
 
-// Keys is "recto keys".
-var Keys = cli.Command{Name: "keys", Args: "[create NAME | sees ID | delete ID]", Summary: "list, create or delete API keys", Run: runKeys}
+// Retention is the command "recto retention".
+var Retention = cli.Command{
+	Name:    "retention",
+	Alias:   "keep",
+	Args:    "[SUBCOMMAND]",
+	Summary: "show or set retention periods and legal holds",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls", Summary: "show the retention periods, legal holds and pending erasures (default)"},
+		{Usage: "set TYPE YEARS", Summary: "keep documents of a type for YEARS after the year of their arrival; 0 removes the period"},
+		{Usage: "hold ID REASON", Summary: "place a legal hold on a document"},
+		{Usage: "release ID", Summary: "release a legal hold"},
+	},
+	Run: runRetention,
+}

@@ -24,11 +24,11 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	var from string
 	var see scopeFlags
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "operator", "of a new key: station (delivers and sees nothing), reader, auditor, reviewer, operator or admin")
-		fs.DurationVar(&ttl, "ttl", 0, "how long a new key is good, such as 720h (default: until it is removed)")
-		fs.StringVar(&from, "from", "", "of a station that cannot sign in: its IP addresses, with commas between; mail from there needs no password")
+		fs.StringVar(&role, "role", "operator", "create: role of the key, one of station (upload only), reader, auditor, reviewer, operator or admin")
+		fs.DurationVar(&ttl, "ttl", 0, "create: lifetime of the key, such as 720h (default: no expiry)")
+		fs.StringVar(&from, "from", "", "create, with --role station: comma-separated IP addresses from which the device may send email without a password")
 		see.register(fs)
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -39,7 +39,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		return listKeys(ctx, s.Out, c, asJSON)
 	case len(rest) == 2 && rest[0] == "create":
 		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope()}, ttl, asJSON)
-	case len(rest) == 2 && rest[0] == "sees":
+	case len(rest) == 2 && rest[0] == "scope":
 		if err := c.LimitKey(ctx, rest[1], see.scope()); err != nil {
 			return err
 		}
@@ -52,8 +52,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		_, err := terminal.Fprintf(s.Out, "%s removed\n", rest[1])
 		return err
 	}
-	fmt.Fprintln(s.Err, "recto keys: use create NAME, sees ID (with --types or --sources; without: everything) or delete ID")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // createKey prints the secret alone to the standard output, so that a script
@@ -72,7 +71,7 @@ func createKey(ctx context.Context, s cli.Session, c *client.Client, r client.Ke
 	if k.Password != "" {
 		terminal.Fprintf(s.Err, "A scanner or copier signs in with\n\n  user name  %s\n  password   %s\n\n", k.Login, k.Password)
 	}
-	terminal.Fprintf(s.Err, "Key %s of %s, role %s. It is shown only now; give it to a program as RECTO_KEY:\n\n", k.Key.ID, k.Key.Name, k.Key.Role)
+	terminal.Fprintf(s.Err, "Key %s of %s, role %s. It is shown only now; pass it to programs in RECTO_KEY:\n\n", k.Key.ID, k.Key.Name, k.Key.Role)
 	_, err = fmt.Fprintln(s.Out, k.Secret)
 	return err
 }

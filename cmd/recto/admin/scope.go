@@ -11,28 +11,28 @@ import (
 type scopeFlags struct{ types, sources string }
 
 // register defines the flags on fs.
-func (s *scopeFlags) register(fs *flag.FlagSet) {
-	fs.StringVar(&s.types, "types", "", "document types that are visible, with commas between (default: all documents are)")
-	fs.StringVar(&s.sources, "sources", "", "sources of which every document is visible, with commas between: key:ID, user:NAME, folder:PATH, bucket:NAME, mailbox:NAME")
+func (f *scopeFlags) register(fs *flag.FlagSet) {
+	fs.StringVar(&f.types, "types", "", "limit access to these comma-separated document types (default: all documents)")
+	fs.StringVar(&f.sources, "sources", "", "allow access to all documents from these comma-separated sources: key:ID, user:NAME, folder:PATH, bucket:NAME or mailbox:NAME")
 }
 
 // scope returns the access scope that the flags describe.
-func (s *scopeFlags) scope() sight.Sight {
-	return sight.Sight{Types: strings.Split(s.types, ","), Sources: strings.Split(s.sources, ",")}.Clean()
+func (f *scopeFlags) scope() sight.Sight {
+	return sight.Sight{Types: strings.Split(f.types, ","), Sources: strings.Split(f.sources, ",")}.Clean()
 }
 
 // describeScope returns the types and sources of an access scope as text, or "all documents" if it is unlimited.
-func describeScope(s sight.Sight) string {
-	if !s.Limited() {
+func describeScope(scope sight.Sight) string {
+	if !scope.Limited() {
 		return "all documents"
 	}
-	return strings.Join(append(s.Types, s.Sources...), ", ")
+	return strings.Join(append(scope.Types, scope.Sources...), ", ")
 }
 
 // describeOptionalScope is like describeScope, and treats nil as unlimited.
-func describeOptionalScope(s *sight.Sight) string {
-	if s == nil {
+func describeOptionalScope(scope *sight.Sight) string {
+	if scope == nil {
 		return "all documents"
 	}
-	return describeScope(*s)
+	return describeScope(*scope)
 }

@@ -21,17 +21,17 @@ import (
 func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	var role string
 	var asJSON bool
-	var see scopeFlags
+	var access scopeFlags
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "reviewer", "of a new user: station (delivers and sees nothing), reader, auditor, reviewer, operator or admin")
-		see.register(fs)
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station (upload only), reader, auditor, reviewer, operator or admin")
+		access.register(fs)
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	done := func(text string, err error) error {
+	report := func(text string, err error) error {
 		if err != nil {
 			return err
 		}
@@ -46,8 +46,8 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 		if err != nil {
 			return err
 		}
-		if s := see.scope(); s.Limited() { // limit the scope before a sign-in link exists
-			if err := c.LimitUser(ctx, u.Name, s); err != nil {
+		if scope := access.scope(); scope.Limited() { // limit the scope before a sign-in link exists
+			if err := c.LimitUser(ctx, u.Name, scope); err != nil {
 				return errors.Join(err, c.DeleteUser(ctx, u.Name))
 			}
 		}
@@ -55,22 +55,21 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 2 && rest[0] == "link":
 		return printPasswordLink(ctx, s, c, rest[1], asJSON)
 	case len(rest) == 3 && rest[0] == "role":
-		return done(rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
-	case len(rest) == 2 && rest[0] == "sees":
-		return done(rest[1]+" sees "+describeScope(see.scope()), c.LimitUser(ctx, rest[1], see.scope()))
-	case len(rest) == 2 && rest[0] == "second":
-		who := rest[1]
-		if who == "nobody" {
-			who = ""
+		return report(rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
+	case len(rest) == 2 && rest[0] == "scope":
+		return report(rest[1]+" sees "+describeScope(access.scope()), c.LimitUser(ctx, rest[1], access.scope()))
+	case len(rest) == 2 && rest[0] == "mfa":
+		group := rest[1]
+		if group == "nobody" {
+			group = ""
 		}
-		return done("two-step sign-in is required for "+rest[1], c.RequireSecond(ctx, who))
-	case len(rest) == 2 && rest[0] == "lost":
-		return done(rest[1]+" signs in without a code from now on", c.DropSecond(ctx, rest[1]))
+		return report("two-step sign-in is required for "+rest[1], c.RequireSecond(ctx, group))
+	case len(rest) == 2 && rest[0] == "reset-mfa":
+		return report(rest[1]+" has no second factor now", c.DropSecond(ctx, rest[1]))
 	case len(rest) == 2 && rest[0] == "delete":
-		return done(rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
+		return report(rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
 	}
-	fmt.Fprintln(s.Err, "recto users: use add NAME, link NAME, role NAME ROLE, sees NAME (with --types or --sources; without: everything), lost NAME (whose phone is), second admins|all|nobody or delete NAME")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // printPasswordLink creates a one-time link with which the user chooses a password. Only the link goes to standard
@@ -83,16 +82,17 @@ func printPasswordLink(ctx context.Context, s cli.Session, c *client.Client, nam
 	if asJSON {
 		return cli.PrintJSON(s.Out, link)
 	}
-	terminal.Fprintf(s.Err, "With this link %s chooses a password. It works once, until %s, and is shown only now:\n\n", name, link.Expires.Local().Format(time.DateTime))
+	terminal.Fprintf(s.Err, "Send this link to %s to choose a password. It works once, until %s, and is shown only now:\n\n", name, link.Expires.Local().Format(time.DateTime))
 	if _, err = fmt.Fprintln(s.Out, link.URL); err != nil {
 		return err
 	}
 	if u, err := url.Parse(link.URL); err == nil && (u.Hostname() == "localhost" || strings.HasPrefix(u.Hostname(), "127.")) {
-		fmt.Fprintln(s.Err, "\nIt opens on this machine only. For others, name the address by which they reach the node: --url https://…")
+		fmt.Fprintln(s.Err, "\nThe link works on this machine only. For other users, pass the address at which they reach the node: --url https://…")
 	}
 	return nil
 }
 
+// listUsers prints all users as a table or as JSON.
 func listUsers(ctx context.Context, out io.Writer, c *client.Client, asJSON bool) error {
 	users, err := c.Users(ctx)
 	if err != nil {

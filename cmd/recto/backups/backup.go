@@ -16,19 +16,19 @@ import (
 // runBackup implements "recto backup": it saves a full or incremental backup to a file, optionally encrypted, or
 // creates an encryption key.
 func runBackup(ctx context.Context, s cli.Session, args []string) error {
-	var earlier, to, identity string
-	var create bool
+	var basePath, recipients, keyFile string
+	var newKey bool
 	c, files, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
-		fs.StringVar(&to, "to", "", "encrypt it to this key (age1…), or to those in a file")
-		fs.StringVar(&identity, "identity", "", "with --after: file with the key that opens an encrypted earlier backup")
-		fs.BoolVar(&create, "new-key", false, "make no backup but FILE with a new key that opens backups, and print what to give to --to")
-		fs.StringVar(&earlier, "after", "", "an earlier backup: save only what came since it; to restore, give both")
+		fs.StringVar(&recipients, "to", "", "encrypt the backup to these comma-separated public keys (age1…), or to the keys in this file")
+		fs.StringVar(&keyFile, "identity", "", "with --after: file with the private key that decrypts the earlier backup")
+		fs.BoolVar(&newKey, "new-key", false, "instead of a backup, write a new private key to FILE and print its public key for --to")
+		fs.StringVar(&basePath, "after", "", "make an incremental backup, based on this earlier backup file; restoring needs both files")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	if create {
+	if newKey {
 		key, err := newBackupKey(files[0])
 		if err == nil {
 			_, err = fmt.Fprintln(s.Out, key)
@@ -36,12 +36,12 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	var base backup.Manifest
-	if earlier != "" {
-		if base, err = readManifest(earlier, identity); err != nil {
-			return fmt.Errorf("%s: %w", earlier, err)
+	if basePath != "" {
+		if base, err = readManifest(basePath, keyFile); err != nil {
+			return fmt.Errorf("%s: %w", basePath, err)
 		}
 		if len(base.Incomplete) > 0 {
-			return fmt.Errorf("%s is marked as incomplete, so a backup based on it could lack files too: make a full backup, without --after", earlier)
+			return fmt.Errorf("%s is marked as incomplete, so a backup based on it could lack files too: make a full backup, without --after", basePath)
 		}
 	}
 	body, err := c.BackupAfter(ctx, base.At)
@@ -56,8 +56,8 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	}
 	defer os.Remove(f.Name())
 	out := io.WriteCloser(nopWriteCloser{f})
-	if to != "" {
-		if out, err = encryptTo(f, to); err != nil {
+	if recipients != "" {
+		if out, err = encryptTo(f, recipients); err != nil {
 			return errors.Join(err, f.Close())
 		}
 	}
@@ -78,7 +78,7 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 		err = os.Rename(f.Name(), files[0])
 	}
 	if err != nil {
-		return fmt.Errorf("the backup is not whole: %w", err)
+		return fmt.Errorf("the backup failed and was not saved: %w", err)
 	}
 	if len(gaps) > 0 {
 		return incompleteBackup(files[0], gaps)
@@ -93,8 +93,8 @@ type nopWriteCloser struct{ io.Writer }
 func (nopWriteCloser) Close() error { return nil }
 
 // readManifest returns the manifest of a backup file.
-func readManifest(path, identity string) (backup.Manifest, error) {
-	f, err := openBackup(path, identity)
+func readManifest(path, keyFile string) (backup.Manifest, error) {
+	f, err := openBackup(path, keyFile)
 	if err != nil {
 		return backup.Manifest{}, err
 	}

@@ -3,8 +3,18 @@ package backups
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// Backup is "recto backup".
-var Backup = cli.Command{Name: "backup", Args: "FILE", Summary: "back up a running node", Run: runBackup}
+// Backup is the command "recto backup".
+var Backup = cli.Command{
+	Name:    "backup",
+	Args:    "FILE",
+	Summary: "save a backup of a running node to a file",
+	Run:     runBackup,
+}
 
-// Restore is "recto restore".
-var Restore = cli.Command{Name: "restore", Args: "FILE ...", Summary: "restore backups to a running node", Run: runRestore}
+// Restore is the command "recto restore".
+var Restore = cli.Command{
+	Name:    "restore",
+	Args:    "FILE…",
+	Summary: "restore backups to a running node",
+	Run:     runRestore,
+}

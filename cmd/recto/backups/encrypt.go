@@ -30,12 +30,12 @@ func newBackupKey(path string) (string, error) {
 	return key.Recipient().String(), nil
 }
 
-// encryptTo returns a writer that encrypts to w for the age recipients in to: one or more comma-separated public
+// encryptTo returns a writer that encrypts to w for the age recipients: one or more comma-separated public
 // keys (age1…), or the name of a file that lists them.
-func encryptTo(w io.Writer, to string) (io.WriteCloser, error) {
-	text := strings.ReplaceAll(to, ",", "\n")
-	if !strings.HasPrefix(to, "age1") {
-		raw, err := os.ReadFile(to)
+func encryptTo(w io.Writer, recipients string) (io.WriteCloser, error) {
+	text := strings.ReplaceAll(recipients, ",", "\n")
+	if !strings.HasPrefix(recipients, "age1") {
+		raw, err := os.ReadFile(recipients)
 		if err != nil {
 			return nil, err
 		}
@@ -43,7 +43,7 @@ func encryptTo(w io.Writer, to string) (io.WriteCloser, error) {
 	}
 	keys, err := age.ParseRecipients(strings.NewReader(text))
 	if err != nil {
-		return nil, fmt.Errorf("--to: %w", err)
+		return nil, fmt.Errorf("invalid public key in --to: %w", err)
 	}
 	return age.Encrypt(w, keys...)
 }
@@ -82,7 +82,7 @@ func plaintextReader(f *os.File, keyFile string) (size int64, plain io.ReaderAt,
 		return info.Size(), f, nil // the backup reader rejects short or invalid files
 	}
 	if keyFile == "" {
-		return 0, nil, errors.New("this backup is encrypted: name the file with its key, --identity FILE")
+		return 0, nil, errors.New("this backup is encrypted: pass the file with its private key as --identity FILE")
 	}
 	k, err := os.Open(keyFile)
 	if err != nil {

@@ -16,12 +16,13 @@ import (
 	"github.com/recto-edge/recto/node/store/backup"
 )
 
+// runRestore implements "recto restore": it uploads backup files to a node, oldest first.
 func runRestore(ctx context.Context, s cli.Session, args []string) error {
-	var identity string
+	var keyFile string
 	var opts recovery.RestoreOptions
 	c, paths, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
-		fs.StringVar(&identity, "identity", "", "file with the key that opens encrypted backups")
-		fs.BoolVar(&opts.WithoutBase, "without-base", false, "restore incremental backups although earlier backups are lost; their documents will be missing")
+		fs.StringVar(&keyFile, "identity", "", "file with the private key that decrypts the backups")
+		fs.BoolVar(&opts.WithoutBase, "without-base", false, "restore incremental backups even if earlier backups are lost; the documents of those will be missing")
 	})
 	if err != nil {
 		return err
@@ -30,7 +31,7 @@ func runRestore(ctx context.Context, s cli.Session, args []string) error {
 	files := make([]backupFile, len(paths))
 	for i, path := range paths {
 		files[i].path = path
-		if files[i].Manifest, err = readManifest(path, identity); err != nil {
+		if files[i].Manifest, err = readManifest(path, keyFile); err != nil {
 			return fmt.Errorf("%s: %w", path, err)
 		}
 	}
@@ -42,13 +43,14 @@ func runRestore(ctx context.Context, s cli.Session, args []string) error {
 	}
 	for i, file := range files {
 		opts.More = i < len(files)-1
-		if err := restoreFile(ctx, s, c, file.path, identity, opts); err != nil {
+		if err := restoreFile(ctx, s, c, file.path, keyFile, opts); err != nil {
 			return fmt.Errorf("%s: %w", file.path, err)
 		}
 	}
 	return nil
 }
 
+// backupFile is the path and manifest of a backup to restore.
 type backupFile struct {
 	path string
 	backup.Manifest
@@ -77,8 +79,9 @@ func checkChain(warnings io.Writer, files []backupFile) ([]backupFile, error) {
 	return chain, nil
 }
 
-func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, identity string, opts recovery.RestoreOptions) error {
-	f, err := openBackup(path, identity)
+// restoreFile uploads one backup, decrypted with the key in keyFile if necessary, and prints the result.
+func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, keyFile string, opts recovery.RestoreOptions) error {
+	f, err := openBackup(path, keyFile)
 	if err != nil {
 		return err
 	}
@@ -100,6 +103,7 @@ func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, ide
 	return err
 }
 
+// keptReasons maps the reasons why a restore kept the node's version of an item to their messages.
 var keptReasons = map[string]string{
 	recovery.Added:   "not in the backup",
 	recovery.Changed: "differs from the backup",
@@ -108,6 +112,7 @@ var keptReasons = map[string]string{
 	recovery.Held:    "erased in the backup, but under legal hold here",
 }
 
+// formatRestoreReport returns the warnings of a restore, the items that it kept, and the settings to enter again.
 func formatRestoreReport(report recovery.RestoreReport) string {
 	var lines []string
 	for _, reason := range report.Incomplete {

@@ -64,7 +64,7 @@ func NewKey() (secret, public []byte, err error) {
 func Write(w io.Writer, dir string, r Release, key []byte) error {
 	var secret minisign.PrivateKey
 	if err := secret.UnmarshalText(key); err != nil {
-		return fmt.Errorf("sign: %w", err)
+		return fmt.Errorf("invalid secret key: %w", err)
 	}
 	var names []string
 	var sums bytes.Buffer
@@ -87,7 +87,7 @@ func Write(w io.Writer, dir string, r Release, key []byte) error {
 		return err
 	})
 	if err != nil {
-		return fmt.Errorf("pack: %w", err)
+		return fmt.Errorf("pack the bundle: %w", err)
 	}
 	tw := tar.NewWriter(w)
 	entry := func(name string, size int64, body io.Reader) error {
@@ -97,8 +97,8 @@ func Write(w io.Writer, dir string, r Release, key []byte) error {
 		_, err := io.Copy(tw, body)
 		return err
 	}
-	sign := minisign.SignWithComments(secret, sums.Bytes(), r.trustedComment(), "signature of a Recto bundle")
-	err = errors.Join(entry(sumsName, int64(sums.Len()), bytes.NewReader(sums.Bytes())), entry(signName, int64(len(sign)), bytes.NewReader(sign)))
+	signature := minisign.SignWithComments(secret, sums.Bytes(), r.trustedComment(), "signature of a Recto bundle")
+	err = errors.Join(entry(sumsName, int64(sums.Len()), bytes.NewReader(sums.Bytes())), entry(signName, int64(len(signature)), bytes.NewReader(signature)))
 	for _, name := range names {
 		if err != nil {
 			break
@@ -117,7 +117,7 @@ func Write(w io.Writer, dir string, r Release, key []byte) error {
 		}()
 	}
 	if err != nil {
-		return fmt.Errorf("pack: %w", err)
+		return fmt.Errorf("pack the bundle: %w", err)
 	}
 	return tw.Close()
 }
@@ -127,21 +127,21 @@ func Write(w io.Writer, dir string, r Release, key []byte) error {
 func Verify(r io.Reader, key string) (Release, error) {
 	var public minisign.PublicKey
 	if err := public.UnmarshalText([]byte(strings.TrimSpace(key))); err != nil {
-		return Release{}, doc.Errorf(doc.Invalid, "this is not the public key of a maker of bundles: %w", err)
+		return Release{}, doc.Errorf(doc.Invalid, "invalid public key: %w", err)
 	}
 	tr := tar.NewReader(r)
 	sums, err := readMetadataEntry(tr, sumsName)
 	if err != nil {
 		return Release{}, err
 	}
-	sign, err := readMetadataEntry(tr, signName)
+	signature, err := readMetadataEntry(tr, signName)
 	if err != nil {
 		return Release{}, err
 	}
-	if !minisign.Verify(public, sums, sign) {
-		return Release{}, doc.Errorf(doc.Invalid, "the signature is not that of the key: do not install this bundle")
+	if !minisign.Verify(public, sums, signature) {
+		return Release{}, doc.Errorf(doc.Invalid, "the signature does not match the public key: do not install this bundle")
 	}
-	out, err := parseRelease(sign)
+	out, err := parseRelease(signature)
 	if err != nil {
 		return out, err
 	}
@@ -156,14 +156,14 @@ func Verify(r io.Reader, key string) (Release, error) {
 			break
 		}
 		if err != nil {
-			return out, doc.Errorf(doc.Invalid, "the bundle was cut or damaged: %w", err)
+			return out, doc.Errorf(doc.Invalid, "the bundle is truncated or damaged: %w", err)
 		}
 		sum := sha256.New()
 		if _, err := io.Copy(sum, tr); err != nil {
-			return out, doc.Errorf(doc.Invalid, "the bundle was cut or damaged: %w", err)
+			return out, doc.Errorf(doc.Invalid, "the bundle is truncated or damaged: %w", err)
 		}
 		if h.Typeflag != tar.TypeReg || want[h.Name] != hex.EncodeToString(sum.Sum(nil)) {
-			return out, doc.Errorf(doc.Invalid, "%s is not as it was signed: do not install this bundle", h.Name)
+			return out, doc.Errorf(doc.Invalid, "%s does not match its signed checksum: do not install this bundle", h.Name)
 		}
 		delete(want, h.Name)
 		out.Files = append(out.Files, h.Name)
@@ -179,24 +179,24 @@ func Verify(r io.Reader, key string) (Release, error) {
 func readMetadataEntry(tr *tar.Reader, name string) ([]byte, error) {
 	h, err := tr.Next()
 	if err != nil || h.Name != name || h.Size > maxMetadataSize {
-		return nil, doc.Errorf(doc.Invalid, "this is not a bundle of Recto, or it was cut")
+		return nil, doc.Errorf(doc.Invalid, "the file is not a Recto bundle, or it is truncated")
 	}
 	return io.ReadAll(tr)
 }
 
 // parseRelease returns the version and build time from the trusted comment of a minisign signature.
-func parseRelease(sign []byte) (r Release, err error) {
+func parseRelease(signature []byte) (r Release, err error) {
 	var s minisign.Signature
-	if err := s.UnmarshalText(sign); err != nil {
+	if err := s.UnmarshalText(signature); err != nil {
 		return r, doc.Errorf(doc.Invalid, "the signature cannot be read: %w", err)
 	}
 	words := strings.Fields(s.TrustedComment)
 	if len(words) != 3 || words[0] != "recto" {
-		return r, doc.Errorf(doc.Invalid, "this key signed something else than a bundle of Recto")
+		return r, doc.Errorf(doc.Invalid, "the signature is valid, but it is not the signature of a Recto bundle")
 	}
 	r.Version = words[1]
 	if r.Built, err = time.Parse(timeLayout, words[2]); err != nil {
-		return r, doc.Errorf(doc.Invalid, "this key signed something else than a bundle of Recto")
+		return r, doc.Errorf(doc.Invalid, "the signature is valid, but it is not the signature of a Recto bundle")
 	}
 	return r, nil
 }

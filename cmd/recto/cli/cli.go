@@ -10,7 +10,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 
 	"github.com/recto-edge/recto/node/connect"
@@ -27,9 +26,17 @@ const (
 
 // Command is a command of recto, such as "recto submit".
 type Command struct {
-	Name, Args, Summary string
-	Run                 func(ctx context.Context, s Session, args []string) error
+	Name        string
+	Alias       string // former name, which still works but which help does not show
+	Args        string // arguments in the usage line
+	Summary     string // purpose, as a lower-case sentence without a full stop
+	Subcommands []Subcommand
+	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
+	Run         func(ctx context.Context, s Session, args []string) error
 }
+
+// Subcommand describes one subcommand in the help of a command.
+type Subcommand = connect.Subcommand
 
 // Group is a list of commands under one heading of "recto help".
 type Group struct {
@@ -55,7 +62,7 @@ func Run(groups []Group, s Session, args []string) int {
 		args = []string{args[1], "--help"}
 	}
 	if len(args) == 0 || args[0] == "help" || args[0] == "-h" || args[0] == "--help" {
-		usage(s.Out, groups)
+		printOverview(s.Out, groups)
 		return ExitOK
 	}
 	if args[0] == "--version" {
@@ -64,11 +71,11 @@ func Run(groups []Group, s Session, args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	defer context.AfterFunc(ctx, func() {
-		fmt.Fprintln(s.Err, "recto: stopping; once more ends it at once") // training stops between two steps only
+		fmt.Fprintln(s.Err, "recto: stopping; interrupt again to exit immediately") // training stops between two steps only
 		stop()
 	})()
 	for _, c := range Commands(groups) {
-		if c.Name != args[0] {
+		if c.Name != args[0] && (c.Alias == "" || c.Alias != args[0]) {
 			continue
 		}
 		s.command = c
@@ -84,7 +91,7 @@ func Run(groups []Group, s Session, args []string) int {
 		fmt.Fprintln(s.Err, "recto "+c.Name+":", err)
 		return ExitFailed
 	}
-	fmt.Fprintf(s.Err, "recto: there is no command %q; see recto help\n", args[0])
+	fmt.Fprintf(s.Err, "recto: unknown command %q; run recto help for the list of commands\n", args[0])
 	return ExitUsage
 }
 
@@ -95,51 +102,4 @@ func Commands(groups []Group) []Command {
 		commands = append(commands, group.Commands...)
 	}
 	return commands
-}
-
-func usage(w io.Writer, groups []Group) {
-	fmt.Fprint(w, "Recto extracts and checks data from business documents.\n\nUsage: recto COMMAND [flags] [arguments]\n")
-	for _, group := range groups {
-		fmt.Fprintf(w, "\n%s:\n", group.Title)
-		for _, c := range group.Commands {
-			fmt.Fprintf(w, "  %-9s %s\n", c.Name, c.Summary)
-		}
-	}
-	fmt.Fprint(w, "\nrecto COMMAND --help explains a command. Start with: recto up\n")
-}
-
-// Flags returns a new flag set for the running command, with its help text.
-func (s Session) Flags() *flag.FlagSet {
-	c := s.command
-	fs := flag.NewFlagSet(c.Name, flag.ContinueOnError)
-	fs.SetOutput(s.Err)
-	fs.Usage = func() {
-		fmt.Fprintf(s.Err, "Usage: recto %s %s\n\n%s.\n\n", c.Name, c.Args, strings.ToUpper(c.Summary[:1])+c.Summary[1:])
-		fs.PrintDefaults()
-	}
-	return fs
-}
-
-// Parse parses flags wherever they stand among the arguments and checks that
-// between least and most arguments are left; most < 0 means any number.
-func Parse(fs *flag.FlagSet, args []string, least, most int) ([]string, error) {
-	var rest []string
-	for {
-		if err := fs.Parse(args); err != nil {
-			if errors.Is(err, flag.ErrHelp) {
-				return nil, err
-			}
-			return nil, ErrUsage
-		}
-		if fs.NArg() == 0 {
-			break
-		}
-		rest = append(rest, fs.Arg(0))
-		args = fs.Args()[1:]
-	}
-	if len(rest) < least || (most >= 0 && len(rest) > most) {
-		fs.Usage()
-		return nil, ErrUsage
-	}
-	return rest, nil
 }

@@ -16,10 +16,10 @@ import (
 type remote struct{ url, key, ca, data string }
 
 func (r *remote) flags(fs *flag.FlagSet) {
-	fs.StringVar(&r.url, "url", os.Getenv("RECTO_URL"), "address of the node, or of several members with commas between: another one is asked when one fails ($RECTO_URL); default: the node of the data folder")
-	fs.StringVar(&r.key, "key", "", "API key ($RECTO_KEY)")
-	fs.StringVar(&r.ca, "ca", os.Getenv("RECTO_CA"), "PEM file of the nodes' certificates or their authority ($RECTO_CA)")
-	fs.StringVar(&r.data, "data", os.Getenv("RECTO_HOME"), "data folder of a node on this machine (default recto-data, or $RECTO_HOME)")
+	fs.StringVar(&r.url, "url", os.Getenv("RECTO_URL"), "address of the node, or comma-separated addresses of several nodes to try in turn (default: $RECTO_URL, or else the node of the data folder)")
+	fs.StringVar(&r.key, "key", "", "API key (default: $RECTO_KEY)")
+	fs.StringVar(&r.ca, "ca", os.Getenv("RECTO_CA"), "PEM file with the nodes' certificates or their certificate authority (default: $RECTO_CA)")
+	fs.StringVar(&r.data, "data", os.Getenv("RECTO_HOME"), "data folder of a node on this machine (default: $RECTO_HOME, ./recto-data or /var/lib/recto)")
 }
 
 func (r *remote) client() (*client.Client, error) {
@@ -60,7 +60,8 @@ func LocalData() string {
 	return own
 }
 
-// Connect parses the flags of a command that talks to a node.
+// Connect parses args like Parse, with the flags that select a node and any that more defines. It returns a client
+// for that node and the other arguments.
 func (s Session) Connect(args []string, least, most int, more func(*flag.FlagSet)) (*client.Client, []string, error) {
 	var r remote
 	fs := s.Flags()
@@ -68,7 +69,7 @@ func (s Session) Connect(args []string, least, most int, more func(*flag.FlagSet
 	if more != nil {
 		more(fs)
 	}
-	rest, err := Parse(fs, args, least, most)
+	rest, err := s.Parse(fs, args, least, most)
 	if err != nil {
 		return nil, nil, err
 	}

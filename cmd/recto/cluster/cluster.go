@@ -20,17 +20,16 @@ func runToken(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	var workers string
 	c, rest, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
-		fs.DurationVar(&ttl, "ttl", time.Hour, "how long the new machine has to join")
-		fs.StringVar(&workers, "worker", "", "create the command for workers instead, machines that only process documents; the name is that of their API key")
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.DurationVar(&ttl, "ttl", time.Hour, "how long the token is valid")
+		fs.StringVar(&workers, "worker", "", "create a token for remote workers instead, as an API key with this name")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
 	if rest[0] != "create" {
-		fmt.Fprintln(s.Err, "recto token: use recto token create")
-		return cli.ErrUsage
+		return s.UnknownSubcommand()
 	}
 	var t doc.JoinToken
 	if workers != "" {
@@ -47,7 +46,7 @@ func runToken(ctx context.Context, s cli.Session, args []string) error {
 	if workers != "" {
 		fmt.Fprintf(s.Err, "Run this on each worker. It works until the API key %q is deleted:\n\n", workers)
 	} else {
-		terminal.Fprintf(s.Err, "Run this on the new machine, until %s. It lets in one machine, once:\n\n", t.Expires.Local().Format(time.DateTime))
+		terminal.Fprintf(s.Err, "Run this on the new machine before %s. The token admits one node, once:\n\n", t.Expires.Local().Format(time.DateTime))
 	}
 	if _, err = fmt.Fprintln(s.Out, t.Command); err == nil && t.Note != "" {
 		_, err = fmt.Fprintln(s.Err, "\nnote:", t.Note)
@@ -59,9 +58,9 @@ func runNodes(ctx context.Context, s cli.Session, args []string) error {
 	var wait, asJSON bool
 	var members int
 	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
-		fs.BoolVar(&wait, "wait", false, "wait until all members are ready and every file has all its copies, and show how it gets on; only then the exit code is 0")
-		fs.IntVar(&members, "members", 0, "with --wait: wait for at least so many members, also for those that have not joined yet")
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.BoolVar(&wait, "wait", false, "show progress until all nodes are ready and every file has all its replicas; only then is the exit code 0")
+		fs.IntVar(&members, "min-nodes", 0, "with --wait: wait until the cluster has at least this many nodes")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -75,7 +74,7 @@ func runNodes(ctx context.Context, s cli.Session, args []string) error {
 			return (v.Unsettled() == "" || unsaid(v)) && v.Active() >= members
 		})
 		if err == nil && unsaid(v) && v.Active() > 1 {
-			err = fmt.Errorf("%s, which does not say whether every file has all its copies; all else is done: upgrade it, or ask an upgraded node with --url", versionOf(v))
+			err = fmt.Errorf("%s, which does not say whether every file has all its replicas; everything else is ready: upgrade that node, or select an upgraded node with --url", versionOf(v))
 		}
 	}
 	if err != nil {
@@ -107,7 +106,7 @@ func versionOf(v doc.ClusterView) string {
 			return m.Name + " runs version " + m.Version
 		}
 	}
-	return "an earlier version answered"
+	return "the node runs an earlier version"
 }
 
 // lookEvery is how often the cluster is looked at while a command waits.
@@ -171,7 +170,7 @@ func follow(ctx context.Context, s cli.Session, c *client.Client, wanted func(do
 func runDrain(ctx context.Context, s cli.Session, args []string) error {
 	var undo bool
 	c, names, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
-		fs.BoolVar(&undo, "undo", false, "have the member take work again")
+		fs.BoolVar(&undo, "undo", false, "send work to the node again")
 	})
 	if err != nil {
 		return err
@@ -181,18 +180,18 @@ func runDrain(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if undo {
-		_, err = terminal.Fprintf(s.Out, "%s takes work again\n", names[0])
+		_, err = terminal.Fprintf(s.Out, "%s accepts work again\n", names[0])
 		return err
 	}
-	_, err = terminal.Fprintf(s.Out, "%s finishes its work and takes no more; it keeps its copies and its vote. Undo: recto drain --undo %s\n", names[0], names[0])
+	_, err = terminal.Fprintf(s.Out, "%s finishes its current work and accepts no more; it keeps its replicas and its vote. To undo: recto drain --undo %s\n", names[0], names[0])
 	return err
 }
 
 func runRemove(ctx context.Context, s cli.Session, args []string) error {
 	var wait, force bool
 	c, names, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
-		fs.BoolVar(&wait, "wait", false, "wait until the member has left, and show how it gets on")
-		fs.BoolVar(&force, "force", false, "give up what only this member holds; only for one that is down")
+		fs.BoolVar(&wait, "wait", false, "show progress until the node has left")
+		fs.BoolVar(&force, "force", false, "accept the loss of data that only this node stores; allowed only if the node is down")
 	})
 	if err != nil {
 		return err
@@ -206,7 +205,7 @@ func runRemove(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if !wait {
-		_, err = terminal.Fprintf(s.Out, "%s is leaving. If it runs, leave it running until recto nodes shows it no more\n", names[0])
+		_, err = terminal.Fprintf(s.Out, "%s is leaving. If it is running, keep it running until recto nodes no longer lists it\n", names[0])
 		return err
 	}
 	_, err = follow(ctx, s, c, func(v doc.ClusterView) bool {
@@ -220,7 +219,7 @@ func runRemove(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	_, err = terminal.Fprintf(s.Out, "%s has left. It is kept out: to use it again, empty its data folder and let it join anew\n", names[0])
+	_, err = terminal.Fprintf(s.Out, "%s has left. To use the machine again, empty its data folder and join it as a new node\n", names[0])
 	return err
 }
 
@@ -253,15 +252,14 @@ func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 	}
 	defer c.Close()
 	if rest[0] != "finalise" {
-		fmt.Fprintln(s.Err, "recto upgrade: use recto upgrade finalise")
-		return cli.ErrUsage
+		return s.UnknownSubcommand()
 	}
 	before, err := c.Cluster(ctx)
 	if err != nil {
 		return err
 	}
 	if before.LevelUp <= before.Level {
-		_, err = fmt.Fprintf(s.Out, "Nothing waits: what all members can use (level %d) is in use.\n", before.Level)
+		_, err = fmt.Fprintf(s.Out, "Nothing waits: all features that every node supports (level %d) are enabled.\n", before.Level)
 		return err
 	}
 	if err := c.Finalise(ctx); err != nil {
@@ -269,8 +267,8 @@ func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 	}
 	v, err := c.Cluster(ctx)
 	if err != nil {
-		return errors.Join(errors.New("finalised, but what it led to is not known"), err)
+		return errors.Join(errors.New("the upgrade was finalised, but the cluster's new state could not be read"), err)
 	}
-	_, err = fmt.Fprintf(s.Out, "The features of level %d are in use. No member can go back to the version before.\n", v.Level)
+	_, err = fmt.Fprintf(s.Out, "The features of level %d are in use. Nodes can no longer be downgraded.\n", v.Level)
 	return err
 }

@@ -3,35 +3,90 @@ package cluster
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// Up is "recto up".
-var Up = cli.Command{Name: "up", Args: "[flags]", Summary: "start a node with its API and web interface", Run: runUp}
+// Up is the command "recto up".
+var Up = cli.Command{
+	Name:    "up",
+	Summary: "start a node with its API and web interface",
+	Run:     runUp,
+}
 
-// Worker is "recto worker".
-var Worker = cli.Command{Name: "worker", Args: "[flags]", Summary: "process documents for a cluster, without storing any", Run: runWorker}
+// Worker is the command "recto worker".
+var Worker = cli.Command{
+	Name:    "worker",
+	Summary: "start a remote worker, which processes documents for a cluster and stores none",
+	Run:     runWorker,
+}
 
-// Status is "recto status".
-var Status = cli.Command{Name: "status", Args: "", Summary: "show the status of a node", Run: runStatus}
+// Status is the command "recto status".
+var Status = cli.Command{
+	Name:    "status",
+	Summary: "show the status of a node and its connections",
+	Run:     runStatus,
+}
 
-// Nodes is "recto nodes".
-var Nodes = cli.Command{Name: "nodes", Args: "[flags]", Summary: "show the nodes of the cluster, alarms and current tasks", Run: runNodes}
+// Nodes is the command "recto nodes".
+var Nodes = cli.Command{
+	Name:        "nodes",
+	Summary:     "show the nodes of the cluster, its alarms and its running tasks",
+	FlagAliases: map[string]string{"members": "min-nodes"},
+	Run:         runNodes,
+}
 
-// Token is "recto token".
-var Token = cli.Command{Name: "token", Args: "create", Summary: "create the command that adds a node to the cluster", Run: runToken}
+// Token is the command "recto token".
+var Token = cli.Command{
+	Name:    "token",
+	Args:    "SUBCOMMAND",
+	Summary: "create a join token for a new node or for remote workers",
+	Subcommands: []cli.Subcommand{
+		{Usage: "create", Summary: "print the command, including the token, to run on the new machine"},
+	},
+	Run: runToken,
+}
 
-// Drain is "recto drain".
-var Drain = cli.Command{Name: "drain", Args: "NODE", Summary: "stop sending new work to a node", Run: runDrain}
+// Drain is the command "recto drain".
+var Drain = cli.Command{
+	Name:    "drain",
+	Args:    "NODE",
+	Summary: "stop sending new work to a node",
+	Run:     runDrain,
+}
 
-// Remove is "recto remove".
-var Remove = cli.Command{Name: "remove", Args: "NODE", Summary: "remove a node from the cluster, even if it is down", Run: runRemove}
+// Remove is the command "recto remove".
+var Remove = cli.Command{
+	Name:    "remove",
+	Args:    "NODE",
+	Summary: "remove a node from the cluster, even if it is down",
+	Run:     runRemove,
+}
 
-// Upgrade is "recto upgrade".
-var Upgrade = cli.Command{Name: "upgrade", Args: "finalise", Summary: "turn on the features of a new version on all nodes", Run: runUpgrade}
+// Upgrade is the command "recto upgrade".
+var Upgrade = cli.Command{
+	Name:    "upgrade",
+	Args:    "SUBCOMMAND",
+	Summary: "complete a rolling upgrade",
+	Subcommands: []cli.Subcommand{
+		{Usage: "finalise", Summary: "enable the features of the new version on all nodes; afterwards no node can be downgraded"},
+	},
+	Run: runUpgrade,
+}
 
-// Recover is "recto recover".
-var Recover = cli.Command{Name: "recover", Args: "[flags]", Summary: "turn a stopped node into a new cluster after most nodes are lost", Run: runRecover}
+// Doctor is the command "recto doctor".
+var Doctor = cli.Command{
+	Name:    "doctor",
+	Summary: "diagnose why a node does not start or is not ready",
+	Run:     runDoctor,
+}
 
-// Doctor is "recto doctor".
-var Doctor = cli.Command{Name: "doctor", Args: "[flags]", Summary: "find out why a node does not start or is not ready", Run: runDoctor}
+// Rebuild is the command "recto rebuild".
+var Rebuild = cli.Command{
+	Name:    "rebuild",
+	Summary: "rebuild the document log, index and results of a stopped node from its files",
+	Run:     runRebuild,
+}
 
-// Rebuild is "recto rebuild".
-var Rebuild = cli.Command{Name: "rebuild", Args: "[flags]", Summary: "rebuild log, index and results of a stopped node from its files", Run: runRebuild}
+// Recover is the command "recto recover".
+var Recover = cli.Command{
+	Name:    "recover",
+	Summary: "turn a stopped node into a new cluster after most nodes are lost",
+	Run:     runRecover,
+}

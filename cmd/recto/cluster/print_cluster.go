@@ -63,7 +63,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		terminal.Fprintf(out, "%s removed earlier and kept out\n", cli.Plural(gone, "member"))
 	}
 	if v.LevelUp > v.Level {
-		fmt.Fprintln(out, "an upgrade waits: recto upgrade finalise puts its features into use, for good")
+		fmt.Fprintln(out, "an upgrade is pending: recto upgrade finalise enables its features permanently")
 	}
 	for _, text := range []string{v.Goal, v.Advice} {
 		if text != "" {

@@ -67,20 +67,20 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
 	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
-	fs.StringVar(&f.data, "data", "", "folder that holds everything (default recto-data, or $RECTO_HOME)")
-	fs.StringVar(&f.listen, "listen", "", "address of API and UI (default 127.0.0.1:8420; any other than loopback speaks TLS)")
-	fs.BoolVar(&f.plain, "plain-http", false, "speak HTTP without TLS even where others can listen")
-	fs.StringVar(&f.folder, "folder", "", "watch this folder for files (absolute path)")
-	fs.StringVar(&f.station.SMTP, "smtp", "", "take scans and documents by mail at this address, such as 0.0.0.0:2525")
-	fs.StringVar(&f.station.SFTP, "sftp", "", "take them by SFTP at this address, such as 0.0.0.0:2222")
-	fs.StringVar(&f.station.FTPS, "ftps", "", "take them by FTPS at this address, such as 0.0.0.0:2121")
-	fs.StringVar(&f.logLevel, "log", "", "debug, info, warn or error")
-	fs.StringVar(&f.cluster.Join, "join", "", "at the first start: join the cluster of the node at this address, host:port; separate several with commas")
-	fs.StringVar(&f.cluster.Token, "token", "", "with --join: what recto token create gave, or the path of a file with it")
-	fs.StringVar(&f.cluster.Name, "name", "", "how people call this machine (default: its host name)")
-	fs.StringVar(&f.cluster.Listen, "peer-listen", "", "address for other members (default: the host of --listen, port 8421); the next port is used, too")
-	fs.StringVar(&f.cluster.Advertise, "peer-advertise", "", "what other members call that address, host or host:port (default: found out)")
-	if _, err := cli.Parse(fs, args, 0, 0); err != nil {
+	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	fs.StringVar(&f.listen, "listen", "", "address of the API and web interface; non-loopback addresses use TLS (default: 127.0.0.1:8420)")
+	fs.BoolVar(&f.plain, "plain-http", false, "serve HTTP without TLS on non-loopback addresses too")
+	fs.StringVar(&f.folder, "folder", "", "import files from this watched folder (absolute path)")
+	fs.StringVar(&f.station.SMTP, "smtp", "", "accept documents by email (SMTP) at this address, such as 0.0.0.0:2525")
+	fs.StringVar(&f.station.SFTP, "sftp", "", "accept documents by SFTP at this address, such as 0.0.0.0:2222")
+	fs.StringVar(&f.station.FTPS, "ftps", "", "accept documents by FTPS at this address, such as 0.0.0.0:2121")
+	fs.StringVar(&f.logLevel, "log", "", "log level: debug, info, warn or error")
+	fs.StringVar(&f.cluster.Join, "join", "", "at the first start, join the cluster of the nodes at these comma-separated addresses (host:port)")
+	fs.StringVar(&f.cluster.Token, "token", "", "with --join: the token from recto token create, or the path of a file that contains it")
+	fs.StringVar(&f.cluster.Name, "name", "", "display name of this machine (default: its host name)")
+	fs.StringVar(&f.cluster.Listen, "peer-listen", "", "address for traffic from other nodes, which also use the next port (default: the host of --listen, port 8421)")
+	fs.StringVar(&f.cluster.Advertise, "peer-advertise", "", "host or host:port at which other nodes reach this node (default: detected)")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
 	cfg, err := f.load()
@@ -94,22 +94,22 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 	w := node.Worker{Version: s.Version}
 	var level, format string
 	fs := s.Flags()
-	fs.StringVar(&w.Join, "join", os.Getenv("RECTO_JOIN"), "address of a node for other nodes, host:port, or of several with commas between ($RECTO_JOIN)")
-	fs.StringVar(&w.Token, "token", "", "what recto token create --worker gave ($RECTO_TOKEN)")
-	fs.StringVar(&w.Name, "name", "", "how people call this machine (default: its host name)")
-	fs.IntVar(&w.Slots, "workers", 0, "documents to process at the same time (default: one a core, fewer where memory is short)")
-	fs.DurationVar(&w.Drain, "drain", time.Minute, "how long a stop waits for documents being processed; the others are given back")
-	fs.StringVar(&w.Dir, "cache", "", "folder for compiled engines, and for files while they are processed (default: the user's cache folder)")
-	fs.StringVar(&level, "log", "info", "debug, info, warn or error")
-	fs.StringVar(&format, "log-format", "text", "text or json")
-	if _, err := cli.Parse(fs, args, 0, 0); err != nil {
+	fs.StringVar(&w.Join, "join", os.Getenv("RECTO_JOIN"), "comma-separated cluster addresses (host:port) of nodes (default: $RECTO_JOIN)")
+	fs.StringVar(&w.Token, "token", "", "the token from recto token create --worker (default: $RECTO_TOKEN)")
+	fs.StringVar(&w.Name, "name", "", "display name of this machine (default: its host name)")
+	fs.IntVar(&w.Slots, "workers", 0, "number of documents to process concurrently (default: one per core, fewer if memory is short)")
+	fs.DurationVar(&w.Drain, "drain", time.Minute, "how long shutdown waits for documents in progress; unfinished documents return to the queue")
+	fs.StringVar(&w.Dir, "cache", "", "folder for compiled engines and temporary files (default: the user's cache folder)")
+	fs.StringVar(&level, "log", "info", "log level: debug, info, warn or error")
+	fs.StringVar(&format, "log-format", "text", "log format: text or json")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
 	if w.Token == "" {
 		w.Token = os.Getenv("RECTO_TOKEN")
 	}
 	if w.Join == "" || w.Token == "" {
-		fmt.Fprintln(s.Err, "recto worker: name a node with --join, and give the token: recto token create --worker NAME prints both")
+		fmt.Fprintln(s.Err, "recto worker: --join and --token are required: recto token create --worker NAME prints both")
 		return cli.ErrUsage
 	}
 	w.Slots = config.Config{Workers: w.Slots}.WorkersOrCores()
@@ -127,9 +127,9 @@ func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
 	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
-	fs.StringVar(&f.data, "data", "", "data folder (default recto-data, or $RECTO_HOME)")
-	asJSON := fs.Bool("json", false, "print JSON")
-	if _, err := cli.Parse(fs, args, 0, 0); err != nil {
+	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	asJSON := fs.Bool("json", false, "print the result as JSON")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
 	if f.file == "" && f.data == "" && os.Getenv("RECTO_HOME") == "" {
@@ -151,7 +151,7 @@ func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 		}
 	}
 	if bad > 0 {
-		return fmt.Errorf("%d of %d parts need attention", bad, len(findings))
+		return fmt.Errorf("%d of %d checks failed", bad, len(findings))
 	}
 	return nil
 }
@@ -160,8 +160,8 @@ func runRebuild(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
 	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
-	fs.StringVar(&f.data, "data", "", "data folder (default recto-data, or $RECTO_HOME)")
-	if _, err := cli.Parse(fs, args, 0, 0); err != nil {
+	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
 	cfg, err := f.load()

@@ -10,25 +10,25 @@ import (
 )
 
 // checkConnections queries the running node for the status of its connections and reports one finding for each.
-func checkConnections(ctx context.Context, cfg config.Config, say reportFunc) {
-	a, err := node.LocalAccess(cfg.Data)
+func checkConnections(ctx context.Context, cfg config.Config, report reportFunc) {
+	access, err := node.LocalAccess(cfg.Data)
 	var c *client.Client
 	if err == nil {
-		c, err = client.New(a.URL, a.Key, client.TLS{Fingerprint: a.Cert})
+		c, err = client.New(access.URL, access.Key, client.TLS{Fingerprint: access.Cert})
 	}
-	var all []doc.Connection
+	var connections []doc.Connection
 	if err == nil {
 		defer c.Close()
-		all, err = c.Connections(ctx)
+		connections, err = c.Connections(ctx)
 	}
 	if err != nil {
-		say("connections", Warn, "%v", err)
+		report("connections", Warn, "%v", err)
 	}
-	for _, x := range all {
-		v := Good
-		if x.Broken() || x.Cause != nil {
-			v = Warn
+	for _, connection := range connections {
+		verdict := Good
+		if connection.Broken() || connection.Cause != nil {
+			verdict = Warn
 		}
-		say(x.Kind, v, "%s: %s", x.Name, x.Text)
+		report(connection.Kind, verdict, "%s: %s", connection.Name, connection.Text)
 	}
 }

@@ -50,32 +50,32 @@ func Examine(ctx context.Context, cfg config.Config) []Finding {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	var out []Finding
-	say := func(part string, v Verdict, format string, args ...any) {
+	report := func(part string, v Verdict, format string, args ...any) {
 		out = append(out, Finding{part, v, fmt.Sprintf(format, args...)})
 	}
 	if err := cfg.Validate(); err != nil {
-		say("config", Bad, "%v", err)
+		report("config", Bad, "%v", err)
 		return out
 	}
-	say("config", Good, "data in %s", cfg.Data) // checkNode or checkPort reports the listen address
-	running := checkNode(ctx, cfg, say)
-	checkDisk(cfg, say)
-	checkDiskEncryption(cfg, say)
+	report("config", Good, "data in %s", cfg.Data) // checkNode or checkPort reports the listen address
+	running := checkNode(ctx, cfg, report)
+	checkDisk(cfg, report)
+	checkDiskEncryption(cfg, report)
 	if !running {
-		checkPort(cfg, say)
+		checkPort(cfg, report)
 	}
-	checkBlobStore(ctx, cfg, running, say)
-	checkRefusedRevisions(cfg, say)
+	checkBlobStore(ctx, cfg, running, report)
+	checkRefusedRevisions(cfg, report)
 	if running {
-		checkConnections(ctx, cfg, say)
+		checkConnections(ctx, cfg, report)
 	}
-	checkOCRModels(ctx, cfg, say)
+	checkOCRModels(ctx, cfg, report)
 	for _, f := range cfg.Folder {
 		if err := checkWritable(f.Path); err != nil {
-			say("folder", Bad, "%s: %v: make it, and let this user write to it", f.Path, err)
+			report("folder", Bad, "%s: %v: create the folder and give this user write access", f.Path, err)
 			continue
 		}
-		say("folder", Good, "%s is watched", f.Path)
+		report("folder", Good, "%s is watched", f.Path)
 	}
 	return out
 }
@@ -84,15 +84,15 @@ func Examine(ctx context.Context, cfg config.Config) []Finding {
 type reportFunc func(part string, v Verdict, format string, args ...any)
 
 // checkNode reports the readiness of the local node, and returns true if a node is running.
-func checkNode(ctx context.Context, cfg config.Config, say reportFunc) bool {
+func checkNode(ctx context.Context, cfg config.Config, report reportFunc) bool {
 	a, err := node.LocalAccess(cfg.Data)
 	if err != nil {
-		say("node", Warn, "none has run in %s yet", cfg.Data)
+		report("node", Warn, "no node has run in %s yet", cfg.Data)
 		return false
 	}
 	c, err := client.New(a.URL, a.Key, client.TLS{Fingerprint: a.Cert})
 	if err != nil {
-		say("node", Bad, "%v", err)
+		report("node", Bad, "%v", err)
 		return false
 	}
 	defer c.Close()
@@ -101,19 +101,19 @@ func checkNode(ctx context.Context, cfg config.Config, say reportFunc) bool {
 	missing, err := c.Ready(ctx)
 	switch {
 	case err != nil:
-		say("node", Warn, "none answers at %s: start it with recto up", a.URL)
+		report("node", Warn, "no node responds at %s: start it with recto up", a.URL)
 		return false
 	case len(missing) > 0:
-		say("node", Bad, "not ready at %s: %s", a.URL, strings.Join(missing, ", "))
+		report("node", Bad, "not ready at %s: %s", a.URL, strings.Join(missing, ", "))
 	default:
-		say("node", Good, "ready at %s", a.URL)
+		report("node", Good, "ready at %s", a.URL)
 	}
 	return true
 }
 
 // checkDisk checks that the data directory, or its nearest existing parent, is writable and has enough free space
 // and inodes.
-func checkDisk(cfg config.Config, say reportFunc) {
+func checkDisk(cfg config.Config, report reportFunc) {
 	dir := cfg.Data
 	for {
 		if _, err := os.Stat(dir); err == nil || dir == filepath.Dir(dir) {
@@ -122,27 +122,27 @@ func checkDisk(cfg config.Config, say reportFunc) {
 		dir = filepath.Dir(dir)
 	}
 	if err := checkWritable(dir); err != nil {
-		say("data", Bad, "%s: %v: let this user write to it, or choose another folder with --data", dir, err)
+		report("data", Bad, "%s: %v: give this user write access, or choose another folder with --data", dir, err)
 		return
 	}
-	free, files, err := durable.FreeBytesAndInodes(dir)
+	free, inodes, err := durable.FreeBytesAndInodes(dir)
 	if err != nil {
-		say("disk", Bad, "%s: %v", dir, err)
+		report("disk", Bad, "%s: %v", dir, err)
 		return
 	}
-	room := fmt.Sprintf("%.1f GB", float64(free)/1e9)
-	if files >= 0 && files*durable.BytesPerInode < free {
-		free = files * durable.BytesPerInode
-		room += fmt.Sprintf(" and places for %d files", files)
+	available := fmt.Sprintf("%.1f GB", float64(free)/1e9)
+	if inodes >= 0 && inodes*durable.BytesPerInode < free {
+		free = inodes * durable.BytesPerInode
+		available += fmt.Sprintf(" and %d inodes", inodes)
 	}
 	verdict, remedy := Good, ""
 	if free < 4*cfg.Limits.MinFree {
-		verdict, remedy = Warn, ": make room, intake refuses documents below limits.min_free"
+		verdict, remedy = Warn, ": free some disk space, because uploads are refused below limits.min_free"
 	}
 	if free < cfg.Limits.MinFree {
 		verdict = Bad
 	}
-	say("disk", verdict, "%s free at %s%s", room, dir, remedy)
+	report("disk", verdict, "%s free at %s%s", available, dir, remedy)
 }
 
 // checkWritable creates and deletes a temporary file in dir.
@@ -155,25 +155,25 @@ func checkWritable(dir string) error {
 }
 
 // checkPort checks that the configured listen address is free.
-func checkPort(cfg config.Config, say reportFunc) {
+func checkPort(cfg config.Config, report reportFunc) {
 	l, err := net.Listen("tcp", cfg.Listen)
 	if err != nil {
-		say("port", Bad, "%v: another program has it; stop that, or choose another with --listen", err)
+		report("port", Bad, "%v: stop the program that uses this address, or choose another address with --listen", err)
 		return
 	}
 	if err := l.Close(); err != nil {
-		say("port", Warn, "%v", err)
+		report("port", Warn, "%v", err)
 		return
 	}
-	say("port", Good, "%s is free", cfg.Listen)
+	report("port", Good, "%s is free", cfg.Listen)
 }
 
 // checkBlobStore checks that the configured S3 or Azure store can be written and read. A local file store is left
 // to the running node.
-func checkBlobStore(ctx context.Context, cfg config.Config, running bool, say reportFunc) {
+func checkBlobStore(ctx context.Context, cfg config.Config, running bool, report reportFunc) {
 	if cfg.Blob.Kind == "files" {
 		if running {
-			say("blobs", Good, "files, checked by the running node")
+			report("blobs", Good, "files, checked by the running node")
 		}
 		return
 	}
@@ -182,48 +182,48 @@ func checkBlobStore(ctx context.Context, cfg config.Config, running bool, say re
 		err = blob.Check(ctx, store)
 	}
 	if err != nil {
-		say("blobs", Bad, "%v", err)
+		report("blobs", Bad, "%v", err)
 		return
 	}
 	if cfg.Blob.Kind == "azure" {
-		say("blobs", Good, "%s can be written and read; Azure keeps erased files where versioning or soft delete of blobs is on", cfg.Blob.Azure.URL)
+		report("blobs", Good, "%s can be written and read; Azure keeps erased files where versioning or soft delete of blobs is on", cfg.Blob.Azure.URL)
 		return
 	}
-	say("blobs", Good, "bucket %s at %s can be written and read", cfg.Blob.S3.Bucket, cfg.Blob.S3.Endpoint)
+	report("blobs", Good, "bucket %s at %s can be written and read", cfg.Blob.S3.Bucket, cfg.Blob.S3.Endpoint)
 	if s3err.IsGoogle(cfg.Blob.S3.Endpoint) {
-		say("blobs", Good, "Google keeps erased files for 7 days unless soft delete is off: gcloud storage buckets update gs://%s --clear-soft-delete", cfg.Blob.S3.Bucket)
+		report("blobs", Good, "Google keeps erased files for 7 days unless soft delete is off: gcloud storage buckets update gs://%s --clear-soft-delete", cfg.Blob.S3.Bucket)
 	}
 }
 
 // checkRefusedRevisions reports the revisions that could not be archived or copied.
-func checkRefusedRevisions(cfg config.Config, say reportFunc) {
+func checkRefusedRevisions(cfg config.Config, report reportFunc) {
 	refused, err := record.ReadRefused(cfg.Data)
 	if err != nil {
-		say("records", Warn, "%v", err)
+		report("records", Warn, "%v", err)
 	}
 	for _, r := range refused {
-		say("records", Warn, "%s refuses revision %d of document %s since %s, tried %d times: %s", r.Sink, r.Revision, r.ID, r.Since.Format(time.DateTime), r.Tries, r.Reason)
+		report("records", Warn, "%s refuses revision %d of document %s since %s, tried %d times: %s", r.Sink, r.Revision, r.ID, r.Since.Format(time.DateTime), r.Tries, r.Reason)
 	}
 }
 
 // checkOCRModels runs OCR on a small dummy image, which loads the runtime library and the text detector. This
 // fails on systems that forbid executing anonymous files.
-func checkOCRModels(ctx context.Context, cfg config.Config, say reportFunc) {
-	picture := image.NewGray(image.Rect(0, 0, 320, 64))
-	for i := range picture.Pix {
-		picture.Pix[i] = 0xff
+func checkOCRModels(ctx context.Context, cfg config.Config, report reportFunc) {
+	testImage := image.NewGray(image.Rect(0, 0, 320, 64))
+	for i := range testImage.Pix {
+		testImage.Pix[i] = 0xff
 	}
-	draw.Draw(picture, image.Rect(20, 20, 300, 44), image.Black, image.Point{}, draw.Src) // so that it is not blank
+	draw.Draw(testImage, image.Rect(20, 20, 300, 44), image.Black, image.Point{}, draw.Src) // so that it is not blank
 	var file bytes.Buffer
-	err := png.Encode(&file, picture)
+	err := png.Encode(&file, testImage)
 	if err == nil {
 		err = extractOnce(ctx, cfg, file.Bytes())
 	}
 	if err != nil {
-		say("models", Bad, "%v", err)
+		report("models", Bad, "%v", err)
 		return
 	}
-	say("models", Good, "loaded, a picture was read")
+	report("models", Good, "loaded, and OCR ran on a test image")
 }
 
 // extractOnce opens a temporary reader and runs extraction on file, discarding the result.

@@ -13,7 +13,7 @@ import (
 )
 
 // checkDiskEncryption reports whether the data directory's disk is encrypted, as far as Linux exposes that.
-func checkDiskEncryption(cfg config.Config, say reportFunc) {
+func checkDiskEncryption(cfg config.Config, report reportFunc) {
 	dir, err := filepath.Abs(cfg.Data)
 	if err != nil {
 		return
@@ -21,11 +21,11 @@ func checkDiskEncryption(cfg config.Config, say reportFunc) {
 	device := blockDeviceOf(dir)
 	switch {
 	case device == "":
-		say("encryption", Good, "this system does not tell whether the disk of %s is encrypted", dir)
+		report("encryption", Good, "cannot determine whether the disk of %s is encrypted", dir)
 	case isEncrypted(device):
-		say("encryption", Good, "the disk of %s is encrypted", dir)
+		report("encryption", Good, "the disk of %s is encrypted", dir)
 	default:
-		say("encryption", Warn, "the disk of %s is not encrypted: who takes it away can read all documents", dir)
+		report("encryption", Warn, "the disk of %s is not encrypted: anyone who removes the disk can read all documents", dir)
 	}
 }
 
@@ -58,13 +58,13 @@ func mountSourceOf(mounts io.Reader, dir string) (source string) {
 	longest := -1
 	for lines := bufio.NewScanner(mounts); lines.Scan(); {
 		before, after, ok := strings.Cut(lines.Text(), " - ")
-		mount, what := strings.Fields(before), strings.Fields(after)
-		if !ok || len(mount) < 5 || len(what) < 2 {
+		mount, filesystem := strings.Fields(before), strings.Fields(after)
+		if !ok || len(mount) < 5 || len(filesystem) < 2 {
 			continue
 		}
 		at := strings.ReplaceAll(strings.TrimSuffix(mount[4], "/"), `\040`, " ")
 		if len(at) >= longest && (dir == at || strings.HasPrefix(dir, at+"/")) { // a later mount hides an earlier one
-			longest, source = len(at), what[1]
+			longest, source = len(at), filesystem[1]
 		}
 	}
 	return source
@@ -75,11 +75,11 @@ func isEncrypted(device string) bool {
 	if uuid, err := os.ReadFile(filepath.Join(device, "dm", "uuid")); err == nil && strings.HasPrefix(string(uuid), "CRYPT-") {
 		return true
 	}
-	below, err := filepath.Glob(filepath.Join(device, "slaves", "*"))
-	if err != nil || len(below) == 0 {
+	lowerDevices, err := filepath.Glob(filepath.Join(device, "slaves", "*"))
+	if err != nil || len(lowerDevices) == 0 {
 		return false
 	}
-	for _, b := range below {
+	for _, b := range lowerDevices {
 		if at, err := filepath.EvalSymlinks(b); err != nil || !isEncrypted(at) {
 			return false
 		}

@@ -3,26 +3,65 @@ package documents
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// Extract is "recto extract".
-var Extract = cli.Command{Name: "extract", Args: "FILE…", Summary: "read files here, without a node, and print their fields", Run: runExtract}
+// Extract is the command "recto extract".
+var Extract = cli.Command{
+	Name:    "extract",
+	Args:    "FILE…",
+	Summary: "extract fields from local files, without a node",
+	Run:     runExtract,
+}
 
-// Submit is "recto submit".
-var Submit = cli.Command{Name: "submit", Args: "FILE…", Summary: "upload files to a node", Run: runSubmit}
+// Submit is the command "recto submit".
+var Submit = cli.Command{
+	Name:    "submit",
+	Args:    "FILE…",
+	Summary: "upload files to a node",
+	Run:     runSubmit,
+}
 
-// List is "recto ls".
-var List = cli.Command{Name: "ls", Args: "", Summary: "list documents of a node", Run: runList}
+// List is the command "recto ls".
+var List = cli.Command{
+	Name:    "ls",
+	Summary: "list and search documents",
+	Run:     runList,
+}
 
-// Show is "recto show".
-var Show = cli.Command{Name: "show", Args: "ID", Summary: "show one document", Run: runShow}
+// Show is the command "recto show".
+var Show = cli.Command{
+	Name:    "show",
+	Args:    "ID",
+	Summary: "show a document and its fields",
+	Run:     runShow,
+}
 
-// Review is "recto review".
-var Review = cli.Command{Name: "review", Args: "ID [FIELD=VALUE | FIELD+=VALUE]…", Summary: "correct or approve a document that was read", Run: runReview}
+// Review is the command "recto review".
+var Review = cli.Command{
+	Name:    "review",
+	Args:    "ID [FIELD=VALUE | FIELD+=VALUE]…",
+	Summary: "correct or approve the fields of a document",
+	Run:     runReview,
+}
 
-// Export is "recto export".
-var Export = cli.Command{Name: "export", Args: "[flags] [FILE]", Summary: "export documents as CSV, Excel, JSON lines or Parquet", Run: runExport}
+// Export is the command "recto export".
+var Export = cli.Command{
+	Name:        "export",
+	Args:        "[FILE]",
+	Summary:     "export documents as CSV, Excel, JSON Lines, Parquet, DATEV or UBL",
+	FlagAliases: map[string]string{"sure": "accepted-only", "least": "min-amount", "most": "max-amount"},
+	Run:         runExport,
+}
 
-// Erase is "recto erase".
-var Erase = cli.Command{Name: "erase", Args: "ID…", Summary: "erase documents permanently", Run: runErase}
+// Erase is the command "recto erase".
+var Erase = cli.Command{
+	Name:    "erase",
+	Args:    "ID…",
+	Summary: "erase documents permanently",
+	Run:     runErase,
+}
 
-// Separator is "recto separator".
-var Separator = cli.Command{Name: "separator", Args: "[flags]", Summary: "create a printable separator sheet for batch scans", Run: runSeparator}
+// Separator is the command "recto separator".
+var Separator = cli.Command{
+	Name:    "separator",
+	Summary: "create a printable separator sheet for batch scans",
+	Run:     runSeparator,
+}

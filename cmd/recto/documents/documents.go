@@ -22,11 +22,11 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	var wait, asJSON bool
 	var priority, split string
 	c, files, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
-		fs.StringVar(&o.Type, "type", "", "document type (default: recognised)")
-		fs.StringVar(&priority, "priority", "", "hi, norm or batch")
-		fs.StringVar(&split, "split", "", "never: keep a file of several documents in one piece")
-		fs.BoolVar(&wait, "wait", false, "wait until the documents are read, print their fields, and exit with 1 if one could not be read; without it 0 means delivered")
-		fs.BoolVar(&asJSON, "json", false, "print JSON, one object a line")
+		fs.StringVar(&o.Type, "type", "", "document type (default: detected)")
+		fs.StringVar(&priority, "priority", "", "processing priority: hi, norm or batch")
+		fs.StringVar(&split, "split", "", "set to never to keep a file that contains several documents in one piece")
+		fs.BoolVar(&wait, "wait", false, "wait until the documents are processed, print their fields, and exit with code 1 if a document fails; without this flag, code 0 only means that the files were stored")
+		fs.BoolVar(&asJSON, "json", false, "print one JSON object per line")
 	})
 	if err != nil {
 		return err
@@ -71,11 +71,11 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 		if r.Duplicate && o.Type != "" && rec.Result != nil && rec.Result.Type != o.Type {
-			terminal.Fprintf(s.Err, "%s was there already, as %s. To have it read as %s: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, o.Type, r.ID)
+			terminal.Fprintf(s.Err, "%s was uploaded before, as type %s. To process it as %s, run: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, o.Type, r.ID)
 		}
 	}
 	if failed > 0 {
-		return errors.New(cli.Plural(failed, "file") + " did not go through")
+		return errors.New(cli.Plural(failed, "file") + " could not be uploaded or processed")
 	}
 	return nil
 }
@@ -99,10 +99,10 @@ func printReceipt(s cli.Session, r doc.Receipt, asJSON bool) error {
 	}
 	note := ""
 	if r.Duplicate {
-		note = "  (the same bytes were there already)"
+		note = "  (this file was uploaded before)"
 	}
 	if r.State == doc.StateFailed || r.State == doc.StateHeld {
-		note = "  (it was there already and could not be read: recto show " + string(r.ID) + ")"
+		note = "  (this file was uploaded before and could not be read: recto show " + string(r.ID) + ")"
 	}
 	_, err := terminal.Fprintf(s.Out, "%s  %-8s  %s%s\n", r.ID, r.State, r.Name, note)
 	return err
@@ -141,11 +141,11 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 	var state string
 	var asJSON bool
 	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
-		fs.StringVar(&q.Text, "q", "", "words that must occur in name, id or a field's value")
+		fs.StringVar(&q.Text, "q", "", "only documents with these words in their name, ID or field values")
 		fs.StringVar(&state, "state", "", "only documents in this state")
 		fs.StringVar(&q.Type, "type", "", "only documents of this type")
-		fs.IntVar(&q.Limit, "n", 50, "at most this many")
-		fs.BoolVar(&asJSON, "json", false, "print JSON, one object a line")
+		fs.IntVar(&q.Limit, "n", 50, "maximum number of documents to list")
+		fs.BoolVar(&asJSON, "json", false, "print one JSON object per line")
 	})
 	if err != nil {
 		return err
@@ -187,7 +187,7 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 func runShow(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, ids, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err

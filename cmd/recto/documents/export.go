@@ -22,46 +22,46 @@ import (
 
 // runExport implements "recto export": it writes a node's documents to a file or to standard output.
 func runExport(ctx context.Context, s cli.Session, args []string) error {
-	var ask doc.Export
-	var format, state, after, from, to, order, invoice, accounts string
+	var request doc.Export
+	var format, state, after, from, to, order, invoiceID, datevFile string
 	c, rest, err := s.Connect(args, 0, 1, func(fs *flag.FlagSet) {
-		fs.StringVar(&format, "format", "", "csv, xlsx, jsonl or parquet (default: as FILE ends, else csv)")
-		fs.StringVar(&ask.Query.Type, "type", "", "only documents of this type, with a column for each of its fields")
-		fs.StringVar(&ask.Table, "table", "", "a row for each row of this table of the type: line_items")
+		fs.StringVar(&format, "format", "", "file format: csv, xlsx, jsonl or parquet (default: the extension of FILE, or else csv)")
+		fs.StringVar(&request.Query.Type, "type", "", "only documents of this type, with a column for each of its fields")
+		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
-		fs.StringVar(&ask.Query.Text, "q", "", "words that must occur in name, id or a field's value")
-		fs.StringVar(&ask.Query.Bucket, "bucket", "", "taken from the bucket of this name")
-		fs.StringVar(&from, "from", "", "received on this day or later: 2026-11-23")
-		fs.StringVar(&to, "to", "", "received on this day or before")
-		fs.StringVar(&ask.Query.Vendor, "vendor", "", "occurs in the name of who made the document out")
-		fs.StringVar(&ask.Query.IssuedFrom, "issued-from", "", "dated this day or later")
-		fs.StringVar(&ask.Query.IssuedTo, "issued-to", "", "dated this day or before")
-		fs.StringVar(&ask.Query.Least, "least", "", "gross amount, at least: 1234.50")
-		fs.StringVar(&ask.Query.Most, "most", "", "gross amount, at most")
-		fs.StringVar(&invoice, "ubl", "", "instead: the e-invoice (UBL 2.1, EN 16931) of the invoice with this id")
-		fs.StringVar(&accounts, "datev", "", "instead: bookings of invoices for DATEV, by the accounts in this JSON file (docs/exports.md)")
-		fs.BoolVar(&ask.Sure, "sure", false, "leave out values that are in doubt; the column in_doubt still names them")
-		fs.BoolVar(&ask.Readable, "readable", false, "an Excel file for people: headings in words, supplier, number, dates and amounts first, line items with both")
-		fs.StringVar(&ask.Language, "language", "", "of a readable file: en, de or fr (default: en)")
-		fs.StringVar(&order, "order", "", "of a readable file: newest, oldest, amount, vendor, issued or unsure")
-		fs.StringVar(&after, "after", "", "go on behind the document with this id")
+		fs.StringVar(&request.Query.Text, "q", "", "only documents with these words in their name, ID or field values")
+		fs.StringVar(&request.Query.Bucket, "bucket", "", "only documents imported from this bucket")
+		fs.StringVar(&from, "from", "", "only documents received on or after this date (YYYY-MM-DD)")
+		fs.StringVar(&to, "to", "", "only documents received on or before this date")
+		fs.StringVar(&request.Query.Vendor, "vendor", "", "only documents whose issuer's name contains this text")
+		fs.StringVar(&request.Query.IssuedFrom, "issued-from", "", "only documents dated on or after this date")
+		fs.StringVar(&request.Query.IssuedTo, "issued-to", "", "only documents dated on or before this date")
+		fs.StringVar(&request.Query.Least, "min-amount", "", "only documents with at least this gross total, such as 1234.50")
+		fs.StringVar(&request.Query.Most, "max-amount", "", "only documents with at most this gross total")
+		fs.StringVar(&invoiceID, "ubl", "", "export the invoice with this ID as an e-invoice (UBL 2.1, EN 16931)")
+		fs.StringVar(&datevFile, "datev", "", "export invoices as a DATEV booking batch, using the accounts in this JSON file")
+		fs.BoolVar(&request.Sure, "accepted-only", false, "omit unverified values; the column in_doubt still lists their fields")
+		fs.BoolVar(&request.Readable, "readable", false, "format an Excel file for people: descriptive headings, with supplier, number, dates and amounts first")
+		fs.StringVar(&request.Language, "language", "", "with --readable: language of the headings, en, de or fr (default: en)")
+		fs.StringVar(&order, "order", "", "with --readable: sort order, one of newest, oldest, amount, vendor, issued or unsure")
+		fs.StringVar(&after, "after", "", "continue after the document with this ID")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	ask.Query.State, ask.After, ask.Query.Order = doc.State(state), doc.ID(after), doc.Order(order)
-	if ask.Query.Since, err = parseDateOffset(from, 0); err != nil {
+	request.Query.State, request.After, request.Query.Order = doc.State(state), doc.ID(after), doc.Order(order)
+	if request.Query.Since, err = parseDateOffset(from, 0); err != nil {
 		return err
 	}
-	if ask.Query.Until, err = parseDateOffset(to, 1); err != nil {
+	if request.Query.Until, err = parseDateOffset(to, 1); err != nil {
 		return err
 	}
-	ask.Format = doc.ExportFormat(format)
-	if end := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(strings.Join(rest, "")), ".")); format == "" && slices.Contains(doc.ExportFormats, end) {
-		ask.Format = end
+	request.Format = doc.ExportFormat(format)
+	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(strings.Join(rest, "")), ".")); format == "" && slices.Contains(doc.ExportFormats, extension) {
+		request.Format = extension
 	}
-	in, err := openExport(ctx, c, ask, invoice, accounts)
+	in, err := openExport(ctx, c, request, invoiceID, datevFile)
 	if err != nil {
 		return err
 	}
@@ -72,46 +72,46 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		err = writeFileAtomically(rest[0], in)
 	}
 	if err != nil {
-		return fmt.Errorf("the file is not whole: %w", err)
+		return fmt.Errorf("the export is incomplete: %w", err)
 	}
 	return nil
 }
 
-// openExport starts the requested download: the UBL e-invoice of the document invoice, a DATEV batch using the
-// settings in the file accounts, or else the export that ask describes.
-func openExport(ctx context.Context, c *client.Client, ask doc.Export, invoice, accounts string) (io.ReadCloser, error) {
+// openExport starts the requested download: the UBL e-invoice of the document invoiceID, a DATEV batch using the
+// settings in datevFile, or else the export that request describes.
+func openExport(ctx context.Context, c *client.Client, request doc.Export, invoiceID, datevFile string) (io.ReadCloser, error) {
 	switch {
-	case invoice != "":
-		return c.UBL(ctx, doc.ID(invoice))
-	case accounts != "":
-		raw, err := os.ReadFile(accounts)
+	case invoiceID != "":
+		return c.UBL(ctx, doc.ID(invoiceID))
+	case datevFile != "":
+		raw, err := os.ReadFile(datevFile)
 		if err != nil {
 			return nil, err
 		}
-		var set doc.Datev
+		var settings doc.Datev
 		in := json.NewDecoder(bytes.NewReader(raw))
 		in.DisallowUnknownFields()
-		if err := in.Decode(&set); err != nil {
-			return nil, fmt.Errorf("%s: %w", accounts, err)
+		if err := in.Decode(&settings); err != nil {
+			return nil, fmt.Errorf("%s: %w", datevFile, err)
 		}
-		ask = doc.Export{Query: ask.Query} // a DATEV batch has a fixed format
-		ask.Query.Order = ""
-		return c.Datev(ctx, ask, set)
+		request = doc.Export{Query: request.Query} // a DATEV batch has a fixed format
+		request.Query.Order = ""
+		return c.Datev(ctx, request, settings)
 	}
-	return c.Export(ctx, ask)
+	return c.Export(ctx, request)
 }
 
-// parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus later days. An empty string
+// parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus a number of days. An empty string
 // yields the zero time.
-func parseDateOffset(s string, later int) (time.Time, error) {
+func parseDateOffset(s string, days int) (time.Time, error) {
 	if s == "" {
 		return time.Time{}, nil
 	}
 	t, err := time.Parse(time.DateOnly, s)
 	if err != nil {
-		return t, fmt.Errorf("%q is no day: write it as 2026-11-23", s)
+		return t, fmt.Errorf("invalid date %q: use the form 2026-11-23", s)
 	}
-	return t.AddDate(0, 0, later), nil
+	return t.AddDate(0, 0, days), nil
 }
 
 // writeFileAtomically copies in to a temporary file and renames it to path once it is complete.

@@ -14,15 +14,15 @@ import (
 func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	var o reader.FileOptions
 	fs := s.Flags()
-	fs.StringVar(&o.Type, "type", "", "document type: receipt, invoice, identity, generic or one from --types (default: recognised)")
-	fs.StringVar(&o.TypesDir, "types", "", "folder with further document types (*.json)")
-	fs.StringVar(&o.Password, "password", "", "password of encrypted files")
-	fs.IntVar(&o.Workers, "workers", 0, "files read at the same time (default: one a core)")
-	fs.BoolVar(&o.Words, "words", false, "with --json: print the words of every page too")
-	fs.StringVar(&o.Site, "site", "", "who you are, as JSON: your companies are never the seller, and their country decides where a page says nothing")
-	fs.StringVar(&o.Suppliers, "suppliers", "", "list of your suppliers as your ERP exports it (CSV, .xlsx)")
-	asJSON := fs.Bool("json", false, "print one JSON object a line")
-	files, err := cli.Parse(fs, args, 1, -1)
+	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
+	fs.StringVar(&o.TypesDir, "types", "", "folder with additional document type definitions (*.json)")
+	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
+	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
+	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
+	fs.StringVar(&o.Site, "site", "", "JSON file with your own companies, which are never taken for the seller and whose country is the default")
+	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV or Excel)")
+	asJSON := fs.Bool("json", false, "print one JSON object per line")
+	files, err := s.Parse(fs, args, 1, -1)
 	if err != nil {
 		return err
 	}

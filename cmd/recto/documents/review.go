@@ -16,21 +16,21 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 	var in doc.Correction
 	var asJSON bool
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
-		fs.BoolVar(&in.Approve, "approve", false, "everything that is not named is right as it stands")
+		fs.BoolVar(&in.Approve, "approve", false, "confirm all fields that the arguments do not change")
 		fs.Func("acknowledge", "accept the document despite the finding with this `code`, such as other_company; repeatable", func(code string) error {
 			in.Acknowledge = append(in.Acknowledge, doc.ReasonCode(code))
 			return nil
 		})
-		fs.StringVar(&in.Type, "type", "", "what the document really is")
-		fs.Uint64Var(&in.Revision, "revision", 0, "refuse when the document has another revision by now")
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.StringVar(&in.Type, "type", "", "change the document's type")
+		fs.Uint64Var(&in.Revision, "revision", 0, "fail if the document's current revision is not this number")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
 	if bad := corrects(&in, rest[1:]); bad != "" {
-		_, _ = fmt.Fprintf(s.Err, "recto review: %q: use FIELD=VALUE, FIELD+=VALUE for each value of a repeated field, or FIELD= when the document has no such value\n", bad)
+		_, _ = fmt.Fprintf(s.Err, "recto review: invalid correction %q: use FIELD=VALUE, FIELD+=VALUE for each value of a repeated field, or FIELD= when the document has no such value\n", bad)
 		return cli.ErrUsage
 	}
 	r, err := c.Review(ctx, doc.ID(rest[0]), in)

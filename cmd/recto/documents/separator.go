@@ -11,14 +11,14 @@ import (
 // runSeparator writes a sheet to print.
 func runSeparator(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
-	out := fs.String("out", "separator.pdf", "where to write the sheet")
-	typ := fs.String("type", "", "document type of what lies behind the sheet (default: recognised)")
-	if _, err := cli.Parse(fs, args, 0, 0); err != nil {
+	out := fs.String("out", "separator.pdf", "path of the PDF file to write")
+	typ := fs.String("type", "", "document type of the pages that follow the sheet (default: detected)")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
 	if err := reader.WriteSeparator(*out, *typ); err != nil {
 		return err
 	}
-	terminal.Fprintf(s.Out, "%s: print it at full size and lay it before every document of a batch\n", *out)
+	terminal.Fprintf(s.Out, "%s: print it at full size and place it before each document of a batch\n", *out)
 	return nil
 }

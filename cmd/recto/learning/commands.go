@@ -3,17 +3,52 @@ package learning
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// Models is "recto models".
-var Models = cli.Command{Name: "models", Args: "TYPE [train | activate DIGEST]", Summary: "list, train or activate the models of a document type", Run: runModels}
+// Types is the command "recto types".
+var Types = cli.Command{
+	Name:    "types",
+	Args:    "[SUBCOMMAND]",
+	Summary: "list, show, add or delete document types",
+	Subcommands: []cli.Subcommand{
+		{Usage: "NAME", Summary: "print the definition of a type as JSON; without NAME, list all types"},
+		{Usage: "put FILE", Summary: "add or replace the type that a JSON file defines"},
+		{Usage: "delete NAME", Summary: "delete a type"},
+	},
+	Run: runTypes,
+}
 
-// Targets is "recto targets".
-var Targets = cli.Command{Name: "targets", Args: "TYPE [PRECISION | FIELD=PRECISION]…", Summary: "show or set accuracy targets", Run: runTargets}
+// Models is the command "recto models".
+var Models = cli.Command{
+	Name:    "models",
+	Args:    "TYPE [SUBCOMMAND]",
+	Summary: "list, train or activate the extraction models of a document type",
+	Subcommands: []cli.Subcommand{
+		{Usage: "train", Summary: "train a model on the reviewed documents of the type"},
+		{Usage: "activate DIGEST", Summary: "use the model with this digest"},
+	},
+	Run: runModels,
+}
 
-// Types is "recto types".
-var Types = cli.Command{Name: "types", Args: "[NAME | put FILE | delete NAME]", Summary: "list, show, add or delete document types", Run: runTypes}
+// Targets is the command "recto targets".
+var Targets = cli.Command{
+	Name:    "targets",
+	Args:    "TYPE [PRECISION | FIELD=PRECISION]…",
+	Summary: "show or set the accuracy targets of a document type",
+	Run:     runTargets,
+}
 
-// Eval is "recto eval".
-var Eval = cli.Command{Name: "eval", Args: "DIR", Summary: "measure accuracy on a folder with labels.jsonl", Run: runEval}
+// Eval is the command "recto eval".
+var Eval = cli.Command{
+	Name:        "eval",
+	Args:        "DIR",
+	Summary:     "measure accuracy on a folder of documents with a labels.jsonl file",
+	FlagAliases: map[string]string{"deal": "seed"},
+	Run:         runEval,
+}
 
-// Train is "recto train".
-var Train = cli.Command{Name: "train", Args: "DIR…", Summary: "train a model on folders with labels.jsonl", Run: runTrain}
+// Train is the command "recto train".
+var Train = cli.Command{
+	Name:    "train",
+	Args:    "DIR…",
+	Summary: "train an extraction model on folders of documents with a labels.jsonl file",
+	Run:     runTrain,
+}

@@ -18,7 +18,7 @@ import (
 func runModels(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, rest, err := s.Connect(args, 1, 3, func(fs *flag.FlagSet) {
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -33,8 +33,7 @@ func runModels(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 3 && rest[1] == "activate":
 		l, err = c.Activate(ctx, rest[0], rest[2])
 	default:
-		fmt.Fprintln(s.Err, "recto models: use TYPE, TYPE train or TYPE activate DIGEST")
-		return cli.ErrUsage
+		return s.UnknownSubcommand()
 	}
 	if err != nil {
 		return err
@@ -78,7 +77,7 @@ func printModels(out io.Writer, l doc.ModelList) error {
 	}
 	fmt.Fprintln(out)
 	if t.Error != "" {
-		terminal.Fprintf(out, "note: the last training made no model: %s\n", t.Error)
+		terminal.Fprintf(out, "note: the last training produced no model: %s\n", t.Error)
 	}
 	if t.LeftOut > 0 {
 		fmt.Fprintln(out, "note:", cli.Plural(t.LeftOut, "reviewed document"), "without a readable page left out")
@@ -100,7 +99,7 @@ func shortDigest(d string) string {
 func runTargets(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
-		fs.BoolVar(&asJSON, "json", false, "print JSON, with what reliability plots are drawn from")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON, including the data for reliability plots")
 	})
 	if err != nil {
 		return err
@@ -157,7 +156,7 @@ func setTargets(ctx context.Context, s cli.Session, c *client.Client, r doc.Targ
 		}
 		p, err := strconv.ParseFloat(value, 64)
 		if err != nil {
-			fmt.Fprintf(s.Err, "recto targets: %q: use PRECISION or FIELD=PRECISION, as 0.99\n", a)
+			fmt.Fprintf(s.Err, "recto targets: invalid target %q: use PRECISION or FIELD=PRECISION, such as 0.99\n", a)
 			return r, cli.ErrUsage
 		}
 		target := t.Default

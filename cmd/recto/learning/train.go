@@ -16,21 +16,21 @@ import (
 func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	o := training.TrainOptions{MadeAt: time.Now()}
 	fs := s.Flags()
-	fs.StringVar(&o.Type, "type", "", "document type to learn (needed)")
-	fs.StringVar(&o.TypesDir, "types", "", "folder with further document types (*.json)")
-	fs.BoolVar(&o.Rasterise, "rasterise", false, "read the pages' pictures only: no text layer, no attachments")
-	fs.StringVar(&o.Group, "group", "", "member of the records that names the vendor (default: vendor)")
-	fs.StringVar(&o.Readings, "readings", "", "folder that keeps the words read, so that the next run need not read again (default: none)")
-	fs.IntVar(&o.Workers, "workers", 0, "files read at the same time (default: one a core)")
-	fs.StringVar(&o.Out, "out", "", "file for the model (needed)")
-	licences := fs.String("licence", "", "licences of the documents, for the model's card, with commas between")
-	asJSON := fs.Bool("json", false, "print what was made as JSON")
-	dirs, err := cli.Parse(fs, args, 1, -1)
+	fs.StringVar(&o.Type, "type", "", "document type to train (required)")
+	fs.StringVar(&o.TypesDir, "types", "", "folder with additional document type definitions (*.json)")
+	fs.BoolVar(&o.Rasterise, "rasterise", false, "use only OCR on the page images, ignoring text layers and attachments")
+	fs.StringVar(&o.Group, "group", "", "key in the label records that names the supplier (default: vendor)")
+	fs.StringVar(&o.Readings, "readings", "", "folder in which to cache the recognised words for later runs")
+	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
+	fs.StringVar(&o.Out, "out", "", "path of the model file to write (required)")
+	licences := fs.String("licence", "", "comma-separated licences of the training documents, for the model card")
+	asJSON := fs.Bool("json", false, "print the result as JSON")
+	dirs, err := s.Parse(fs, args, 1, -1)
 	if err != nil {
 		return err
 	}
 	if o.Type == "" || o.Out == "" {
-		return fmt.Errorf("train: --type and --out are needed")
+		return fmt.Errorf("--type and --out are required")
 	}
 	if *licences != "" {
 		o.Licences = strings.Split(*licences, ",")
@@ -58,7 +58,7 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	fmt.Fprintln(s.Out, "vendors never seen:", t.Promises.Strangers.Why)
 	fmt.Fprintln(s.Out, "vendors confirmed: ", t.Promises.Known.Why)
 	if len(t.Doubts) > 0 {
-		_, err = terminal.Fprintf(s.Out, "%d labels do not stand on their document as it was read; the first: %s\n", len(t.Doubts), t.Doubts[0])
+		_, err = terminal.Fprintf(s.Out, "%d labelled values were not found in the text of their documents; the first is: %s\n", len(t.Doubts), t.Doubts[0])
 	}
 	return err
 }

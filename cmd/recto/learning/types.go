@@ -17,7 +17,7 @@ import (
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -44,8 +44,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		_, err := terminal.Fprintf(s.Out, "%s removed\n", rest[1])
 		return err
 	}
-	fmt.Fprintln(s.Err, "recto types: use NAME, put FILE or delete NAME")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
@@ -75,6 +74,6 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string) 
 	if err := c.PutType(ctx, t); err != nil {
 		return err
 	}
-	_, err = terminal.Fprintf(s.Out, "%s is there, with %s; no restart needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
+	_, err = terminal.Fprintf(s.Out, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
 	return err
 }

@@ -3,8 +3,49 @@ package llm
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// LLM is "recto cloud".
-var LLM = cli.Command{Name: "cloud", Args: "[ls | add NAME | key NAME | test NAME | on NAME | off NAME | policy … | caps … | stop | resume]", Summary: "set up language models: which to ask, what may be sent, spending limits", Run: runCloud}
+// LLM is the command "recto llm".
+var LLM = cli.Command{
+	Name:    "llm",
+	Alias:   "cloud",
+	Args:    "[SUBCOMMAND]",
+	Summary: "configure language models, what may be sent to them, and spending limits",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls", Summary: "show the models, policy, spending limits and warnings (default)"},
+		{Usage: "add NAME", Summary: "add or change a model; gpt-4o, gpt-6-luna and ollama are presets"},
+		{Usage: "key NAME", Summary: "read the model's API key from standard input and store it for all nodes"},
+		{Usage: "test NAME", Summary: "test the connection, without sending document data"},
+		{Usage: "evaluate NAME", Summary: "show the maximum cost, then evaluate the model on reviewed documents", Alias: "trial"},
+		{Usage: "approve NAME", Summary: "enable the model with the settings that were evaluated"},
+		{Usage: "discard NAME", Summary: "discard the evaluation and the unapproved settings", Alias: "drop"},
+		{Usage: "rollback", Summary: "restore the model settings from before the last approval", Alias: "back"},
+		{Usage: "on NAME", Summary: "enable a model without an evaluation"},
+		{Usage: "off NAME", Summary: "disable a model"},
+		{Usage: "remove NAME", Summary: "remove a model"},
+		{Usage: "policy [TYPE.FIELD@SOURCE=FORM]…", Summary: "set what may be sent to external models: invoice=text all.iban=never all@folder=never. FORM is never, text, crop, masked or page; an empty FORM removes the rule"},
+		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. An empty AMOUNT removes the limit", Alias: "caps"},
+		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule", Alias: "wait"},
+		{Usage: "forecast N [TYPE]", Summary: "estimate the cost of N documents"},
+		{Usage: "validation", Summary: "show how far reviews have validated each model", Alias: "proof"},
+		{Usage: "usage", Summary: "show how many documents needed a request, by type and week", Alias: "asked"},
+		{Usage: "retry", Summary: "repeat the requests that got no response while a model was unavailable", Alias: "again"},
+		{Usage: "stop", Summary: "stop all requests on all nodes immediately"},
+		{Usage: "resume", Summary: "allow requests again after stop"},
+	},
+	FlagAliases: map[string]string{"at": "endpoint", "picture": "image-tokens", "pictures": "images", "ends": "retires"},
+	Run:         runLLM,
+}
 
-// Egress is "recto egress".
-var Egress = cli.Command{Name: "egress", Args: "[ls [DOCUMENT] | show ENTRY | check | preview DOCUMENT]", Summary: "show or preview the data sent to language models", Run: runEgress}
+// Egress is the command "recto egress".
+var Egress = cli.Command{
+	Name:    "egress",
+	Args:    "[SUBCOMMAND]",
+	Summary: "show or preview the requests sent to language models",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls [DOCUMENT]", Summary: "list the request log, newest first (default)"},
+		{Usage: "show ENTRY", Summary: "show a log entry and the request body"},
+		{Usage: "check", Summary: "verify that no log entry is missing or altered"},
+		{Usage: "preview DOCUMENT", Summary: "show what would be sent for a document, without sending it"},
+	},
+	FlagAliases: map[string]string{"pictures": "images"},
+	Run:         runEgress,
+}

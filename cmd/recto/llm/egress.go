@@ -16,41 +16,41 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runEgress implements "recto egress": it lists, shows and verifies the ledger of outbound LLM requests, and
+// runEgress implements "recto egress": it lists, shows and verifies the log of outbound LLM requests, and
 // previews what would be sent for a document.
 func runEgress(ctx context.Context, s cli.Session, args []string) error {
 	var limit int
 	var asJSON bool
-	var pictures string
+	var imageDir string
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.IntVar(&limit, "limit", 50, "how many at most")
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
-		fs.StringVar(&pictures, "pictures", "", "folder for the pictures that the bytes of preview and show hold, to look at them")
+		fs.IntVar(&limit, "limit", 50, "ls: maximum number of entries")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
+		fs.StringVar(&imageDir, "images", "", "show, preview: save the request's images to this folder")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
 	rest = append(rest, "", "")
-	what, id := rest[0], rest[1]
+	subcommand, id := rest[0], rest[1]
 	switch {
-	case what == "" || what == "ls":
-		all, err := c.Departures(ctx, doc.ID(id), limit)
+	case subcommand == "" || subcommand == "ls":
+		entries, err := c.Departures(ctx, doc.ID(id), limit)
 		if err != nil {
 			return err
 		}
-		return printLedgerEntries(s, all, asJSON)
-	case what == "show" && id != "":
-		d, err := c.Departure(ctx, id)
+		return printLedgerEntries(s, entries, asJSON)
+	case subcommand == "show" && id != "":
+		entry, err := c.Departure(ctx, id)
 		if err != nil {
 			return err
 		}
 		if asJSON {
-			return cli.PrintJSON(s.Out, d)
+			return cli.PrintJSON(s.Out, entry)
 		}
-		printLedgerEntry(s, d)
-		return saveRequestImages(s, pictures, d.BodySHA256, d.Body)
-	case what == "check" && id == "":
+		printLedgerEntry(s, entry)
+		return saveRequestImages(s, imageDir, entry.BodySHA256, entry.Body)
+	case subcommand == "check" && id == "":
 		r, err := c.CheckLedger(ctx)
 		if err != nil {
 			return err
@@ -60,11 +60,11 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 		}
 		fmt.Fprintf(s.Out, "%d entries of %d members: %d sent, %d of them without an outcome; %d bodies kept\n", r.Entries, r.Members, r.Sent, r.Open, r.Bodies)
 		if len(r.Problems) > 0 {
-			return fmt.Errorf("the ledger is not whole:\n  %s", strings.Join(r.Problems, "\n  "))
+			return fmt.Errorf("the request log has missing or altered entries:\n  %s", strings.Join(r.Problems, "\n  "))
 		}
 		fmt.Fprintln(s.Out, "the ledger is whole")
 		return nil
-	case what == "preview" && id != "":
+	case subcommand == "preview" && id != "":
 		p, err := c.PreviewEgress(ctx, doc.ID(id))
 		if err != nil {
 			return err
@@ -73,22 +73,21 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 			return cli.PrintJSON(s.Out, p)
 		}
 		if len(p.Sendings) == 0 {
-			terminal.Fprintf(s.Out, "nothing would leave: %s\n", p.Why)
+			terminal.Fprintf(s.Out, "nothing would be sent: %s\n", p.Why)
 		}
-		for _, b := range p.Sendings {
-			printOutboundRequest(s, b.Sent)
-			if b.Refused != "" {
-				terminal.Fprintf(s.Out, "  refused: %s\n", b.Refused)
+		for _, request := range p.Sendings {
+			printOutboundRequest(s, request.Sent)
+			if request.Refused != "" {
+				terminal.Fprintf(s.Out, "  refused: %s\n", request.Refused)
 			}
-			fmt.Fprintf(s.Out, "%s\n", b.Body)
-			if err := saveRequestImages(s, pictures, b.BodySHA256, b.Body); err != nil {
+			fmt.Fprintf(s.Out, "%s\n", request.Body)
+			if err := saveRequestImages(s, imageDir, request.BodySHA256, request.Body); err != nil {
 				return err
 			}
 		}
 		return nil
 	}
-	fmt.Fprintln(s.Err, "recto egress: use ls [DOCUMENT], show ENTRY, check or preview DOCUMENT")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 var jpegDataURL = regexp.MustCompile(`data:image/jpeg;base64,([A-Za-z0-9+/=]+)`)
@@ -98,12 +97,12 @@ var jpegDataURL = regexp.MustCompile(`data:image/jpeg;base64,([A-Za-z0-9+/=]+)`)
 func saveRequestImages(s cli.Session, dir, name string, body []byte) error {
 	for i, m := range jpegDataURL.FindAllSubmatch(body, -1) {
 		if dir == "" {
-			fmt.Fprintf(s.Out, "picture %d is %d bytes of these: look at it with --pictures FOLDER\n", i+1, len(m[1]))
+			fmt.Fprintf(s.Out, "image %d takes %d bytes of the request: save it with --images FOLDER\n", i+1, len(m[1]))
 			continue
 		}
 		raw, err := base64.StdEncoding.DecodeString(string(m[1]))
 		if err != nil {
-			return fmt.Errorf("picture %d: %w", i+1, err)
+			return fmt.Errorf("decode image %d: %w", i+1, err)
 		}
 		path := filepath.Join(dir, fmt.Sprintf("%.12s-%d.jpg", name, i+1))
 		f, err := os.Create(path)
@@ -119,17 +118,17 @@ func saveRequestImages(s cli.Session, dir, name string, body []byte) error {
 	return nil
 }
 
-// printLedgerEntries prints egress ledger entries, one per line or as JSON.
-func printLedgerEntries(s cli.Session, all []doc.Departure, asJSON bool) error {
+// printLedgerEntries prints request log entries, one per line or as JSON.
+func printLedgerEntries(s cli.Session, entries []doc.Departure, asJSON bool) error {
 	if asJSON {
-		return cli.PrintJSON(s.Out, all)
+		return cli.PrintJSON(s.Out, entries)
 	}
-	if len(all) == 0 {
-		fmt.Fprintln(s.Out, "nothing left")
+	if len(entries) == 0 {
+		fmt.Fprintln(s.Out, "no requests were sent")
 	}
-	for _, d := range all {
-		terminal.Fprintf(s.Out, "%s  %-16s %s  %s to %s, %d bytes of %s for %s: %s\n", d.At.Local().Format("2006-01-02 15:04:05"), d.ID,
-			orNoDocument(string(d.Document)), d.Model, d.To, d.Bytes, d.Form, orNoDocument(strings.Join(d.Fields, ", ")), describeOutcome(d))
+	for _, entry := range entries {
+		terminal.Fprintf(s.Out, "%s  %-16s %s  %s to %s, %d bytes of %s for %s: %s\n", entry.At.Local().Format("2006-01-02 15:04:05"), entry.ID,
+			orNoDocument(string(entry.Document)), entry.Model, entry.To, entry.Bytes, entry.Form, orNoDocument(strings.Join(entry.Fields, ", ")), describeOutcome(entry))
 	}
 	return nil
 }
@@ -144,8 +143,8 @@ func orNoDocument(s string) string {
 
 // describeOutcome returns the HTTP status and cost of an outbound request, its error, or a note that it has no
 // outcome yet.
-func describeOutcome(d doc.Departure) string {
-	o := d.Outcome
+func describeOutcome(entry doc.Departure) string {
+	o := entry.Outcome
 	switch {
 	case o == nil:
 		return "no outcome yet"
@@ -157,22 +156,22 @@ func describeOutcome(d doc.Departure) string {
 
 // printOutboundRequest prints the destination, purpose, size, maximum cost and redactions of an outbound LLM
 // request.
-func printOutboundRequest(s cli.Session, d doc.Sent) {
+func printOutboundRequest(s cli.Session, entry doc.Sent) {
 	terminal.Fprintf(s.Out, "to        %s (%s, %s)\nfor       %s of %s, %s from %s\nwhy       %s\nform      %s, %d bytes, SHA-256 %s\nat most   %.6f\n",
-		d.To, d.Provider, d.Model, orNoDocument(strings.Join(d.Fields, ", ")), orNoDocument(string(d.Document)), d.Type, d.Source, d.Why, d.Form, d.Bytes, d.BodySHA256, float64(d.Most.Micros)/1e6)
-	for kind, n := range d.Redacted {
+		entry.To, entry.Provider, entry.Model, orNoDocument(strings.Join(entry.Fields, ", ")), orNoDocument(string(entry.Document)), entry.Type, entry.Source, entry.Why, entry.Form, entry.Bytes, entry.BodySHA256, float64(entry.Most.Micros)/1e6)
+	for kind, n := range entry.Redacted {
 		terminal.Fprintf(s.Out, "replaced  %d × %s\n", n, kind)
 	}
 }
 
-// printLedgerEntry prints one egress ledger entry, with the request body if it is still retained.
-func printLedgerEntry(s cli.Session, d doc.DepartureBody) {
-	terminal.Fprintf(s.Out, "entry     %s of %s\n", d.ID, d.At.Local().Format("2006-01-02 15:04:05 MST"))
-	printOutboundRequest(s, d.Sent)
-	fmt.Fprintln(s.Out, "outcome  ", describeOutcome(d.Departure))
-	if len(d.Body) == 0 {
-		fmt.Fprintln(s.Out, "its bytes are not kept any more")
+// printLedgerEntry prints one request log entry, with the request body if it is still retained.
+func printLedgerEntry(s cli.Session, entry doc.DepartureBody) {
+	terminal.Fprintf(s.Out, "entry     %s of %s\n", entry.ID, entry.At.Local().Format("2006-01-02 15:04:05 MST"))
+	printOutboundRequest(s, entry.Sent)
+	fmt.Fprintln(s.Out, "outcome  ", describeOutcome(entry.Departure))
+	if len(entry.Body) == 0 {
+		fmt.Fprintln(s.Out, "the request body is no longer retained")
 		return
 	}
-	fmt.Fprintf(s.Out, "%s\n", d.Body)
+	fmt.Fprintf(s.Out, "%s\n", entry.Body)
 }

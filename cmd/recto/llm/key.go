@@ -14,9 +14,9 @@ import (
 // setProviderKey reads a provider's API key from standard input and stores it for all nodes. This keeps the key
 // out of the shell history and the process list. An empty key removes the stored one.
 func setProviderKey(ctx context.Context, s cli.Session, c *client.Client, name string) error {
-	const longest = 1 << 12
-	terminal.Fprintf(s.Err, "the key of %s, then Enter and Ctrl-D: ", name)
-	raw, err := io.ReadAll(io.LimitReader(s.In, longest))
+	const maxKeyBytes = 1 << 12
+	terminal.Fprintf(s.Err, "Type the API key of %s, then press Enter and Ctrl-D: ", name)
+	raw, err := io.ReadAll(io.LimitReader(s.In, maxKeyBytes))
 	if err != nil {
 		return fmt.Errorf("read the key: %w", err)
 	}
@@ -25,9 +25,9 @@ func setProviderKey(ctx context.Context, s cli.Session, c *client.Client, name s
 		return err
 	}
 	if key == "" {
-		_, err = terminal.Fprintf(s.Out, "the key of %s is removed\n", name)
+		_, err = terminal.Fprintf(s.Out, "the API key of %s was removed\n", name)
 	} else {
-		_, err = terminal.Fprintf(s.Out, "all members have the key of %s; next: recto cloud test %s\n", name, name)
+		_, err = terminal.Fprintf(s.Out, "all nodes have the API key of %s; next: recto llm test %s\n", name, name)
 	}
 	return err
 }

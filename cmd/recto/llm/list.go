@@ -16,67 +16,67 @@ import (
 // printLLMSettings prints the providers, the egress rules, the spending limits, the deferral rules and any
 // warnings.
 func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
-	st, err := c.Cloud(ctx)
+	status, err := c.Cloud(ctx)
 	if err != nil {
 		return err
 	}
 	if asJSON {
-		return cli.PrintJSON(s.Out, st)
+		return cli.PrintJSON(s.Out, status)
 	}
-	p := func(format string, a ...any) { terminal.Fprintf(s.Out, format+"\n", a...) }
-	now := st.Settings
-	if st.Stopped != nil {
-		p("STOPPED by %s on %s: nothing leaves; recto cloud resume ends that", st.Stopped.By, st.Stopped.At.Format("2006-01-02 15:04 MST"))
+	printLine := func(format string, a ...any) { terminal.Fprintf(s.Out, format+"\n", a...) }
+	settings := status.Settings
+	if status.Stopped != nil {
+		printLine("STOPPED by %s on %s: no requests are sent; to allow them again, run: recto llm resume", status.Stopped.By, status.Stopped.At.Format("2006-01-02 15:04 MST"))
 	}
-	if len(now.Providers) == 0 {
+	if len(settings.Providers) == 0 {
 		var names []string
-		for _, one := range st.Presets {
-			names = append(names, one.Name)
+		for _, preset := range status.Presets {
+			names = append(names, preset.Name)
 		}
-		p("no model is asked, and nothing leaves. Add one: recto cloud add NAME; prepared are %s", strings.Join(names, ", "))
+		printLine("no model is configured, so no requests are sent. Add one with recto llm add NAME; the presets are %s", strings.Join(names, ", "))
 		return nil
 	}
-	printProviders(p, st)
-	p("what may leave the site")
-	for _, r := range now.Policy.Rules {
-		p("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow)
+	printProviders(printLine, status)
+	printLine("policy for external models")
+	for _, r := range settings.Policy.Rules {
+		printLine("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow)
 	}
-	if len(now.Policy.Rules) == 0 {
-		p("  nothing; allow it with recto cloud policy invoice=text")
+	if len(settings.Policy.Rules) == 0 {
+		printLine("  nothing may be sent; add a rule with recto llm policy invoice=text")
 	}
-	p("what it may cost")
-	for _, u := range st.Caps {
+	printLine("spending limits")
+	for _, u := range status.Caps {
 		name := strings.Replace(formatSelector(u.Per, u.Type, u.Source), "all", "", 1)
-		p("  %s=%s, at most %s of it spent", name, formatMicros(u.Micros, now.Currency), formatMicros(u.Spent, now.Currency))
+		printLine("  %s=%s, at most %s of it spent", name, formatMicros(u.Micros, settings.Currency), formatMicros(u.Spent, settings.Currency))
 	}
-	if len(st.Caps) == 0 {
-		p("  nothing; allow it with recto cloud caps month=10")
+	if len(status.Caps) == 0 {
+		printLine("  none, so no external requests are sent; set one with recto llm limits month=10")
 	}
-	if len(now.Wait) > 0 {
-		p("what may wait")
+	if len(settings.Wait) > 0 {
+		printLine("deferred requests")
 	}
-	for _, w := range now.Wait {
+	for _, w := range settings.Wait {
 		name := formatSelector(w.Type, "", w.Source)
 		if w.Priority != "" {
 			name += ":" + string(w.Priority)
 		}
-		p("  %s=%s-%s", name, w.From, w.Due)
+		printLine("  %s=%s-%s", name, w.From, w.Due)
 	}
-	for _, w := range st.Warnings {
-		p("! %s", w)
+	for _, w := range status.Warnings {
+		printLine("! %s", w)
 	}
 	return nil
 }
 
-// printProviders prints a line for each LLM provider using p, and the current error of each enabled provider that
+// printProviders prints a line for each LLM provider using printLine, and the current error of each enabled provider that
 // has one.
-func printProviders(p func(string, ...any), st doc.CloudStatus) {
-	now := st.Settings
-	p("models")
-	for i, m := range slices.Concat(now.Providers, now.Trying) {
+func printProviders(printLine func(format string, args ...any), status doc.CloudStatus) {
+	settings := status.Settings
+	printLine("models")
+	for i, m := range slices.Concat(settings.Providers, settings.Trying) {
 		state, where := "off", "outside"
 		switch {
-		case i >= len(now.Providers):
+		case i >= len(settings.Providers):
 			state = "changed, not approved"
 		case m.On:
 			state = "on"
@@ -87,46 +87,46 @@ func printProviders(p func(string, ...any), st doc.CloudStatus) {
 		price := "price not known: refused"
 		switch {
 		case m.Prices != nil:
-			price = fmt.Sprintf("%s / %s a million tokens", formatMicros(m.Prices.In, now.Currency), formatMicros(m.Prices.Out, now.Currency))
+			price = fmt.Sprintf("%s / %s a million tokens", formatMicros(m.Prices.In, settings.Currency), formatMicros(m.Prices.Out, settings.Currency))
 		case m.LAN:
 			price = "free"
 		}
-		p("  %-3s  %-12s %s, %s, %s, %s", state, m.Name, m.Model, m.URL, where, price)
-		if k := slices.IndexFunc(st.Models, func(c doc.Connection) bool { return state == "on" && c.Name == m.Name && c.Cause != nil }); k >= 0 {
+		printLine("  %-3s  %-12s %s, %s, %s, %s", state, m.Name, m.Model, m.URL, where, price)
+		if k := slices.IndexFunc(status.Models, func(c doc.Connection) bool { return state == "on" && c.Name == m.Name && c.Cause != nil }); k >= 0 {
 			since := ""
-			if at := st.Models[k].Since; at != nil {
+			if at := status.Models[k].Since; at != nil {
 				since = " since " + at.Format("2006-01-02 15:04 MST")
 			}
-			p("       %s%s: %s", st.Models[k].State, since, st.Models[k].Cause.Error())
+			printLine("       %s%s: %s", status.Models[k].State, since, status.Models[k].Cause.Error())
 		}
 	}
-	if st.Unanswered > 0 {
-		p("! documents that no model answered about: %d; ask again with recto cloud again", st.Unanswered)
+	if status.Unanswered > 0 {
+		printLine("! documents without an LLM response: %d; retry them with recto llm retry", status.Unanswered)
 	}
 }
 
 // printModelValidation prints how far reviews have validated each model's responses.
 func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
-	all, err := c.CloudProofs(ctx)
+	validations, err := c.CloudProofs(ctx)
 	if err != nil {
 		return err
 	}
 	if asJSON {
-		return cli.PrintJSON(s.Out, all)
+		return cli.PrintJSON(s.Out, validations)
 	}
-	if len(all) == 0 {
-		_, err = fmt.Fprintln(s.Out, "no model that is on was asked about a document that somebody has reviewed")
+	if len(validations) == 0 {
+		_, err = fmt.Fprintln(s.Out, "no enabled model has responded for a document that was then reviewed")
 		return err
 	}
-	for _, x := range all {
-		next := x.Why
+	for _, validation := range validations {
+		next := validation.Why
 		switch {
-		case x.Holds:
-			next = fmt.Sprintf("%.0f of 100 answers are accepted without review", 100*x.Accepted)
-		case x.Missing > 0:
-			next = fmt.Sprintf("answers are suggestions until documents of %d more suppliers are reviewed, if all answers are right", x.Missing)
+		case validation.Holds:
+			next = fmt.Sprintf("%.0f of 100 answers are accepted without review", 100*validation.Accepted)
+		case validation.Missing > 0:
+			next = fmt.Sprintf("answers are suggestions until documents of %d more suppliers are reviewed, if all answers are right", validation.Missing)
 		}
-		if _, err = terminal.Fprintf(s.Out, "%s, %s: %d of %d reviewed answers right, %d suppliers; %s\n", x.Provider, x.Type, x.Right, x.Answers, x.Vendors, next); err != nil {
+		if _, err = terminal.Fprintf(s.Out, "%s, %s: %d of %d reviewed answers right, %d suppliers; %s\n", validation.Provider, validation.Type, validation.Right, validation.Answers, validation.Vendors, next); err != nil {
 			return err
 		}
 	}
@@ -135,15 +135,15 @@ func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, 
 
 // printProviderNextSteps prints the commands to run after adding the named provider.
 func printProviderNextSteps(ctx context.Context, s cli.Session, c *client.Client, name string) error {
-	st, err := c.Cloud(ctx)
+	status, err := c.Cloud(ctx)
 	if err != nil {
 		return err
 	}
-	first := "recto cloud test " + name
-	if p, ok := st.Settings.Candidate(name); ok && !p.LAN && !st.Keys[p.Name] {
-		first = "recto cloud key " + name + ", then " + first
+	first := "recto llm test " + name
+	if provider, ok := status.Settings.Candidate(name); ok && !provider.LAN && !status.Keys[provider.Name] {
+		first = "recto llm key " + name + ", then " + first
 	}
-	_, err = terminal.Fprintf(s.Out, "next: %s, then recto cloud on %s; or try it first on reviewed documents: recto cloud trial %s\n", first, name, name)
+	_, err = terminal.Fprintf(s.Out, "next: %s, then recto llm on %s; or evaluate it first on reviewed documents: recto llm evaluate %s\n", first, name, name)
 	return err
 }
 
@@ -152,20 +152,20 @@ const usageWeeks = 8
 
 // printLLMUsage prints how many of the processed documents needed an LLM request, by type and week.
 func printLLMUsage(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
-	share, err := c.AskedShare(ctx, usageWeeks)
+	usage, err := c.AskedShare(ctx, usageWeeks)
 	if err != nil {
 		return err
 	}
 	if asJSON {
-		return cli.PrintJSON(s.Out, share)
+		return cli.PrintJSON(s.Out, usage)
 	}
-	if len(share.Types) == 0 {
-		_, err = fmt.Fprintf(s.Out, "no model was asked about a document of the last %d weeks\n", usageWeeks)
+	if len(usage.Types) == 0 {
+		_, err = fmt.Fprintf(s.Out, "no document needed an LLM request in the last %d weeks\n", usageWeeks)
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(w, "asked of read, week from\t%s\t\n", strings.Join(share.Weeks, "\t"))
-	for _, t := range share.Types {
+	fmt.Fprintf(w, "asked of read, week from\t%s\t\n", strings.Join(usage.Weeks, "\t"))
+	for _, t := range usage.Types {
 		cells := make([]string, len(t.Read))
 		for n, read := range t.Read {
 			if read > 0 {

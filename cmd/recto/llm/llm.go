@@ -16,66 +16,46 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// cloudFlags holds the flags of "recto cloud", most of which describe an LLM provider to add or change.
-type cloudFlags struct {
-	fs      *flag.FlagSet
-	p       doc.Provider
-	kind    string
-	prices  [4]string // in, out, cached, write
-	picture string
-	asJSON  bool
-	trial   doc.TrialWish
-	yes     bool
+// llmFlags holds the flags of "recto llm", most of which describe an LLM provider to add or change.
+type llmFlags struct {
+	fs          *flag.FlagSet
+	provider    doc.Provider
+	kind        string
+	prices      [4]string // in, out, cached, write
+	imageTokens string
+	asJSON      bool
+	evaluation  doc.TrialWish
+	yes         bool
 }
 
-// register defines the flags on fs and extends its usage text.
-func (f *cloudFlags) register(fs *flag.FlagSet) {
+// register defines the flags on fs.
+func (f *llmFlags) register(fs *flag.FlagSet) {
 	f.fs = fs
-	short := fs.Usage
-	fs.Usage = func() { short(); fmt.Fprintln(fs.Output(), "\n"+cloudUsage) }
-	fs.StringVar(&f.p.URL, "at", "", "address of the model, as http://10.0.0.5:11434/v1")
-	fs.StringVar(&f.p.Model, "model", "", "model, as the provider calls it; for azure the deployment")
-	fs.StringVar(&f.kind, "kind", "", "openai, azure or compatible")
-	fs.BoolVar(&f.p.LAN, "lan", false, "it is part of the site: free, and no rule needed")
-	fs.StringVar(&f.prices[0], "price-in", "", "price of a million tokens asked, as 2.50")
-	fs.StringVar(&f.prices[1], "price-out", "", "price of a million tokens answered")
-	fs.StringVar(&f.prices[2], "price-cached", "", "price of a million tokens that the provider remembers")
-	fs.StringVar(&f.prices[3], "price-write", "", "price of a million tokens that it begins to remember")
-	fs.StringVar(&f.picture, "picture", "", "tokens that a picture counts: BASE, or BASE,TILE,SIDE,FIT,SHORT as 85,170,512,2048,768")
-	fs.BoolVar(&f.p.Abilities.Pictures, "pictures", false, "it understands pictures")
-	fs.BoolVar(&f.p.Abilities.Schema, "schema", false, "it keeps to a JSON schema")
-	fs.BoolVar(&f.p.Abilities.Batch, "batch", false, "it takes batches")
-	fs.BoolVar(&f.p.Abilities.Reasoning, "reasoning", false, "it takes max_completion_tokens and reasoning_effort")
-	fs.StringVar(&f.p.Abilities.Effort, "effort", "", "with --reasoning: how much it thinks, as low, for models that take no less (default none)")
-	fs.StringVar(&f.p.Ends, "ends", "", "day from which it no longer answers, as 2027-01-14")
-	fs.StringVar(&f.p.Successor, "successor", "", "model that takes its place")
-	fs.BoolVar(&f.asJSON, "json", false, "print JSON")
-	fs.IntVar(&f.trial.Documents, "documents", 0, "with trial: ask about so many at most (default 50)")
-	fs.BoolVar(&f.yes, "yes", false, "with trial: begin without asking")
+	fs.StringVar(&f.provider.URL, "endpoint", "", "add: base URL of the model's API, such as http://10.0.0.5:11434/v1")
+	fs.StringVar(&f.provider.Model, "model", "", "add: the provider's name for the model; for Azure, the deployment")
+	fs.StringVar(&f.kind, "kind", "", "add: type of API, one of openai, azure or compatible")
+	fs.BoolVar(&f.provider.LAN, "lan", false, "add: the model runs on your own network, so it is free and needs no policy rule")
+	fs.StringVar(&f.prices[0], "price-in", "", "add: price per million input tokens, such as 2.50")
+	fs.StringVar(&f.prices[1], "price-out", "", "add: price per million output tokens")
+	fs.StringVar(&f.prices[2], "price-cached", "", "add: price per million input tokens read from the provider's cache")
+	fs.StringVar(&f.prices[3], "price-write", "", "add: price per million input tokens written to the provider's cache")
+	fs.StringVar(&f.imageTokens, "image-tokens", "", "add: how to count the tokens of an image, as BASE or BASE,TILE,SIDE,FIT,SHORT, such as 85,170,512,2048,768")
+	fs.BoolVar(&f.provider.Abilities.Pictures, "images", false, "add: the model accepts images")
+	fs.BoolVar(&f.provider.Abilities.Schema, "schema", false, "add: the model supports structured output with a JSON schema")
+	fs.BoolVar(&f.provider.Abilities.Batch, "batch", false, "add: the provider has a batch API")
+	fs.BoolVar(&f.provider.Abilities.Reasoning, "reasoning", false, "add: the model takes max_completion_tokens and reasoning_effort")
+	fs.StringVar(&f.provider.Abilities.Effort, "effort", "", "add, with --reasoning: reasoning effort, such as low, for models that always reason (default: none)")
+	fs.StringVar(&f.provider.Ends, "retires", "", "add: date on which the provider retires the model, such as 2027-01-14")
+	fs.StringVar(&f.provider.Successor, "successor", "", "add: name of the model that replaces this one")
+	fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
+	fs.IntVar(&f.evaluation.Documents, "documents", 0, "evaluate: maximum number of documents (default: 50)")
+	fs.BoolVar(&f.yes, "yes", false, "evaluate: start without asking for confirmation")
 }
 
-const cloudUsage = `recto cloud: use
-  ls                          models, rules, caps and warnings
-  add NAME [flags]            add or change a model; gpt-4o, gpt-6-luna and ollama are prepared
-  key NAME                    give all members its key, from the standard input
-  test NAME                   ask it one question that belongs to no document
-  trial NAME                  ask it about documents that people have reviewed, after it said what that costs; --documents N, --yes
-  approve NAME, drop NAME     switch it on as it was tried, or forget it
-  back                        put the models back as they were before the last approval
-  on NAME, off NAME, remove NAME
-  policy [WHAT=FORM]…         what may leave: invoice=text invoice.iban=never @folder=never all=crop; FORM: never, text, masked, crop, page, or nothing to drop the rule
-  caps [WHAT=AMOUNT]…         what it may cost: month=10 day=1 day.receipt=0.50 month@folder=2; no amount drops the cap
-  wait [WHAT=FROM-DUE]…       documents that may wait for the night: invoice=20:00-07:00 all@folder=… all:batch=…; no times drop the rule
-  forecast N [TYPE]           what N documents would cost
-  proof                       how far reviews prove what models answer, and how many are missing
-  asked                       about how many documents models were asked, by type and week
-  again                       ask about all documents that went unanswered while a model was away
-  stop, resume                let nothing leave any more, on all members at once`
-
-// runCloud implements "recto cloud": it manages the LLM providers, the rules for what may be sent to them, and the
+// runLLM implements "recto llm": it manages the LLM providers, the rules for what may be sent to them, and the
 // spending limits.
-func runCloud(ctx context.Context, s cli.Session, args []string) error {
-	var f cloudFlags
+func runLLM(ctx context.Context, s cli.Session, args []string) error {
+	var f llmFlags
 	c, rest, err := s.Connect(args, 0, -1, f.register)
 	if err != nil {
 		return err
@@ -84,106 +64,104 @@ func runCloud(ctx context.Context, s cli.Session, args []string) error {
 	if len(rest) == 0 {
 		rest = []string{"ls"}
 	}
-	what, rest := rest[0], rest[1:]
-	say := func(format string, a ...any) error { _, err := terminal.Fprintf(s.Out, format+"\n", a...); return err }
+	subcommand, rest := rest[0], rest[1:]
+	printLine := func(format string, a ...any) error { _, err := terminal.Fprintf(s.Out, format+"\n", a...); return err }
 	switch {
-	case what == "ls" && len(rest) == 0:
+	case subcommand == "ls" && len(rest) == 0:
 		return printLLMSettings(ctx, s, c, f.asJSON)
-	case what == "stop" && len(rest) == 0:
+	case subcommand == "stop" && len(rest) == 0:
 		if err := c.StopCloud(ctx); err != nil {
 			return err
 		}
-		return say("nothing leaves any more, on any member; recto cloud resume ends that")
-	case what == "resume" && len(rest) == 0:
+		return printLine("LLM requests are stopped on all nodes; to allow them again, run: recto llm resume")
+	case subcommand == "resume" && len(rest) == 0:
 		if err := c.ResumeCloud(ctx); err != nil {
 			return err
 		}
-		return say("what the rules allow may leave again")
-	case what == "proof" && len(rest) == 0:
+		return printLine("LLM requests are allowed again, within the policy")
+	case subcommand == "validation" && len(rest) == 0:
 		return printModelValidation(ctx, s, c, f.asJSON)
-	case what == "asked" && len(rest) == 0:
+	case subcommand == "usage" && len(rest) == 0:
 		return printLLMUsage(ctx, s, c, f.asJSON)
-	case what == "again" && len(rest) == 0:
-		got, err := c.AskAgain(ctx)
+	case subcommand == "retry" && len(rest) == 0:
+		retried, err := c.AskAgain(ctx)
 		if err != nil {
 			return err
 		}
-		return say("documents that are asked about again: %d", got.Documents)
-	case what == "back" && len(rest) == 0:
+		return printLine("documents whose requests are retried: %d", retried.Documents)
+	case subcommand == "rollback" && len(rest) == 0:
 		if err := c.BackCloud(ctx); err != nil {
 			return err
 		}
 		return printLLMSettings(ctx, s, c, f.asJSON)
-	case what == "policy" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return setEgressRules(now, rest) })
-	case what == "caps" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return setSpendingLimits(now, rest) })
-	case what == "wait" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return setDeferralRules(now, rest) })
-	case what == "forecast" && (len(rest) == 1 || len(rest) == 2):
+	case subcommand == "policy" && len(rest) > 0:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setEgressRules(settings, rest) })
+	case subcommand == "limits" && len(rest) > 0:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setSpendingLimits(settings, rest) })
+	case subcommand == "defer" && len(rest) > 0:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setDeferralRules(settings, rest) })
+	case subcommand == "forecast" && (len(rest) == 1 || len(rest) == 2):
 		return printCostForecast(ctx, s, c, rest, f.asJSON)
-	case what == "policy", what == "caps", what == "wait":
+	case subcommand == "policy", subcommand == "limits", subcommand == "defer":
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case len(rest) == 1:
-		return f.runProviderCommand(ctx, s, c, what, rest[0])
+		return f.runProviderCommand(ctx, s, c, subcommand, rest[0])
 	}
-	fmt.Fprintln(s.Err, cloudUsage)
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
-// runProviderCommand runs the subcommand what of "recto cloud" on the named provider.
-func (f *cloudFlags) runProviderCommand(ctx context.Context, s cli.Session, c *client.Client, what, name string) error {
-	switch what {
+// runProviderCommand runs a subcommand of "recto llm" on the named provider.
+func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *client.Client, subcommand, name string) error {
+	switch subcommand {
 	case "key":
 		return setProviderKey(ctx, s, c, name)
 	case "test":
 		return testProvider(ctx, s, c, name, f.asJSON)
-	case "trial":
-		return evaluateProvider(ctx, s, c, name, f.trial, f.yes)
+	case "evaluate":
+		return evaluateProvider(ctx, s, c, name, f.evaluation, f.yes)
 	case "approve":
 		if err := c.ApproveTrial(ctx, name); err != nil {
 			return err
 		}
 		return printLLMSettings(ctx, s, c, f.asJSON)
-	case "drop":
+	case "discard":
 		if err := c.DropTrial(ctx, name); err != nil {
 			return err
 		}
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case "add":
-		if err := updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return f.addOrUpdateProvider(ctx, c, now, name) }); err != nil {
+		if err := updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return f.addOrUpdateProvider(ctx, c, settings, name) }); err != nil {
 			return err
 		}
 		return printProviderNextSteps(ctx, s, c, name)
 	case "on", "off", "remove":
-		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error {
-			i := slices.IndexFunc(now.Providers, func(p doc.Provider) bool { return p.Name == name })
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error {
+			i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
 			if i < 0 {
-				return fmt.Errorf("there is no model called %s: see recto cloud ls, or recto cloud add %s", name, name)
+				return fmt.Errorf("there is no model named %s: list the models with recto llm ls, or add it with recto llm add %s", name, name)
 			}
-			if what == "remove" {
-				now.Providers = slices.Delete(now.Providers, i, i+1)
+			if subcommand == "remove" {
+				settings.Providers = slices.Delete(settings.Providers, i, i+1)
 				return nil
 			}
-			now.Providers[i].On = what == "on"
+			settings.Providers[i].On = subcommand == "on"
 			return nil
 		})
 	}
-	fmt.Fprintln(s.Err, cloudUsage)
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // updateLLMSettings applies change to the LLM settings, retrying after a concurrent update, and prints the result.
 func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, change func(*doc.CloudSettings) error) error {
 	for {
-		now, err := c.Cloud(ctx)
+		settings, err := c.Cloud(ctx)
 		if err != nil {
 			return err
 		}
-		if err := change(&now.Settings); err != nil {
+		if err := change(&settings.Settings); err != nil {
 			return err
 		}
-		_, err = c.SetCloud(ctx, now.Settings)
+		_, err = c.SetCloud(ctx, settings.Settings)
 		if doc.CodeOf(err) == doc.Conflict && ctx.Err() == nil {
 			continue
 		}
@@ -194,12 +172,12 @@ func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, cha
 	}
 }
 
-// addOrUpdateProvider applies the given flags to the named provider in now. A provider that does not exist is
+// addOrUpdateProvider applies the given flags to the named provider in settings. A provider that does not exist is
 // created, from the preset of that name if there is one.
-func (f *cloudFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, now *doc.CloudSettings, name string) error {
-	i := slices.IndexFunc(now.Providers, func(p doc.Provider) bool { return p.Name == name })
-	if i >= 0 && now.Providers[i].On {
-		return f.updateEnabledProvider(now, i)
+func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, settings *doc.CloudSettings, name string) error {
+	i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
+	if i >= 0 && settings.Providers[i].On {
+		return f.updateEnabledProvider(settings, i)
 	}
 	if i < 0 {
 		status, err := c.Cloud(ctx)
@@ -210,16 +188,16 @@ func (f *cloudFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, 
 		if k := slices.IndexFunc(status.Presets, func(p doc.Provider) bool { return p.Name == name }); k >= 0 {
 			p = status.Presets[k]
 		}
-		now.Providers = append(now.Providers, p)
-		i = len(now.Providers) - 1
+		settings.Providers = append(settings.Providers, p)
+		i = len(settings.Providers) - 1
 	}
-	return f.applyAll(&now.Providers[i])
+	return f.applyAll(&settings.Providers[i])
 }
 
 // updateEnabledProvider applies the flags to the enabled provider at index i. A change that could affect its
 // responses is stored as a candidate that needs approval.
-func (f *cloudFlags) updateEnabledProvider(now *doc.CloudSettings, i int) error {
-	p, _ := now.Candidate(now.Providers[i].Name)
+func (f *llmFlags) updateEnabledProvider(settings *doc.CloudSettings, i int) error {
+	p, _ := settings.Candidate(settings.Providers[i].Name)
 	if p.Prices != nil {
 		prices := *p.Prices // copy, so that the enabled provider's prices do not change
 		p.Prices = &prices
@@ -227,30 +205,30 @@ func (f *cloudFlags) updateEnabledProvider(now *doc.CloudSettings, i int) error 
 	if err := f.applyAll(&p); err != nil {
 		return err
 	}
-	now.Trying = slices.DeleteFunc(now.Trying, func(o doc.Provider) bool { return o.Name == p.Name })
-	old := now.Providers[i]
+	settings.Trying = slices.DeleteFunc(settings.Trying, func(o doc.Provider) bool { return o.Name == p.Name })
+	old := settings.Providers[i]
 	if p.URL == old.URL && p.Model == old.Model && p.Kind == old.Kind && p.LAN == old.LAN && p.Abilities == old.Abilities {
-		now.Providers[i] = p
+		settings.Providers[i] = p
 		return nil
 	}
 	p.On = false
-	now.Trying = append(now.Trying, p)
+	settings.Trying = append(settings.Trying, p)
 	return nil
 }
 
 // applyAll copies every flag that was set on the command line to p, and returns the first error.
-func (f *cloudFlags) applyAll(p *doc.Provider) error {
+func (f *llmFlags) applyAll(p *doc.Provider) error {
 	var err error
-	f.fs.Visit(func(one *flag.Flag) {
-		if e := f.applyFlag(p, one.Name); e != nil && err == nil {
-			err = fmt.Errorf("--%s: %w", one.Name, e)
+	f.fs.Visit(func(setFlag *flag.Flag) {
+		if e := f.applyFlag(p, setFlag.Name); e != nil && err == nil {
+			err = fmt.Errorf("--%s: %w", setFlag.Name, e)
 		}
 	})
 	return err
 }
 
 // applyFlag copies the value of the named flag to p.
-func (f *cloudFlags) applyFlag(p *doc.Provider, name string) error {
+func (f *llmFlags) applyFlag(p *doc.Provider, name string) error {
 	price := func(at func(*doc.Prices) *int64, text string) error {
 		n, err := parseMicros(text)
 		if p.Prices == nil {
@@ -260,38 +238,38 @@ func (f *cloudFlags) applyFlag(p *doc.Provider, name string) error {
 		return err
 	}
 	switch name {
-	case "at":
-		p.URL = f.p.URL
+	case "endpoint":
+		p.URL = f.provider.URL
 	case "model":
-		p.Model = f.p.Model
+		p.Model = f.provider.Model
 	case "kind":
 		p.Kind = doc.ProviderKind(f.kind)
 	case "lan":
-		p.LAN = f.p.LAN
+		p.LAN = f.provider.LAN
 	case "price-in":
-		return price(func(x *doc.Prices) *int64 { return &x.In }, f.prices[0])
+		return price(func(prices *doc.Prices) *int64 { return &prices.In }, f.prices[0])
 	case "price-out":
-		return price(func(x *doc.Prices) *int64 { return &x.Out }, f.prices[1])
+		return price(func(prices *doc.Prices) *int64 { return &prices.Out }, f.prices[1])
 	case "price-cached":
-		return price(func(x *doc.Prices) *int64 { return &x.Cached }, f.prices[2])
+		return price(func(prices *doc.Prices) *int64 { return &prices.Cached }, f.prices[2])
 	case "price-write":
-		return price(func(x *doc.Prices) *int64 { return &x.Write }, f.prices[3])
-	case "picture":
-		return setImageTokenRule(p, f.picture)
-	case "pictures":
-		p.Abilities.Pictures = f.p.Abilities.Pictures
+		return price(func(prices *doc.Prices) *int64 { return &prices.Write }, f.prices[3])
+	case "image-tokens":
+		return setImageTokenRule(p, f.imageTokens)
+	case "images":
+		p.Abilities.Pictures = f.provider.Abilities.Pictures
 	case "schema":
-		p.Abilities.Schema = f.p.Abilities.Schema
+		p.Abilities.Schema = f.provider.Abilities.Schema
 	case "batch":
-		p.Abilities.Batch = f.p.Abilities.Batch
+		p.Abilities.Batch = f.provider.Abilities.Batch
 	case "reasoning":
-		p.Abilities.Reasoning = f.p.Abilities.Reasoning
+		p.Abilities.Reasoning = f.provider.Abilities.Reasoning
 	case "effort":
-		p.Abilities.Effort = f.p.Abilities.Effort
-	case "ends":
-		p.Ends = f.p.Ends
+		p.Abilities.Effort = f.provider.Abilities.Effort
+	case "retires":
+		p.Ends = f.provider.Ends
 	case "successor":
-		p.Successor = f.p.Successor
+		p.Successor = f.provider.Successor
 	}
 	return nil
 }
@@ -308,7 +286,7 @@ func setImageTokenRule(p *doc.Provider, text string) error {
 	for i, s := range parts {
 		n, err := strconv.Atoi(strings.TrimSpace(s))
 		if err != nil {
-			return fmt.Errorf("%q is no whole number", s)
+			return fmt.Errorf("%q is not an integer", s)
 		}
 		*at[i] = n
 	}
@@ -321,7 +299,7 @@ func parseMicros(text string) (int64, error) {
 	const million = 1_000_000
 	v, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	if err != nil || v < 0 || v > 1e9 || math.IsNaN(v) {
-		return 0, fmt.Errorf("%q is no amount like 2.50", text)
+		return 0, fmt.Errorf("invalid amount %q: use the form 2.50", text)
 	}
 	return int64(math.Round(v * million)), nil
 }
@@ -338,35 +316,35 @@ func formatMicros(micros int64, currency string) string {
 
 // testProvider runs a connection test of the named LLM provider and prints the result.
 func testProvider(ctx context.Context, s cli.Session, c *client.Client, name string, asJSON bool) error {
-	t, err := c.TestCloud(ctx, name)
+	result, err := c.TestCloud(ctx, name)
 	if err != nil {
 		return err
 	}
 	if asJSON {
-		return cli.PrintJSON(s.Out, t)
+		return cli.PrintJSON(s.Out, result)
 	}
-	return printProviderTest(s.Out, t)
+	return printProviderTest(s.Out, result)
 }
 
 // printProviderTest prints the result of an LLM provider's connection test.
-func printProviderTest(w io.Writer, t doc.CloudTrial) error {
+func printProviderTest(w io.Writer, result doc.CloudTrial) error {
 	verdict := "answered right"
-	if !t.Right {
-		verdict = "answered, and not what stands there: it may be too weak"
+	if !result.Right {
+		verdict = "answered incorrectly, so the model may be too weak,"
 	}
-	usage := fmt.Sprintf("%d tokens asked, %d answered", t.Cost.TokensIn, t.Cost.TokensOut)
-	if !t.Usage {
-		usage = "it does not say how many tokens it used, so each question counts at most"
+	usage := fmt.Sprintf("%d input tokens, %d output tokens", result.Cost.TokensIn, result.Cost.TokensOut)
+	if !result.Usage {
+		usage = "it reports no token usage, so each request is charged the maximum"
 	}
-	terminal.Fprintf(w, "%s %s in %.1f s (%s): %s\n", t.Provider, verdict, float64(t.TookMS)/1000, usage, cli.Clip(t.Answer, 80))
-	if why := longPromptWarnings[t.Pages]; why != "" {
-		terminal.Fprintf(w, "! %s %s\n", t.Provider, why)
+	terminal.Fprintf(w, "%s %s in %.1f s (%s): %s\n", result.Provider, verdict, float64(result.TookMS)/1000, usage, cli.Clip(result.Answer, 80))
+	if warning := longPromptWarnings[result.Pages]; warning != "" {
+		terminal.Fprintf(w, "! %s %s\n", result.Provider, warning)
 	}
 	return nil
 }
 
 // longPromptWarnings explain what is wrong with a model that can handle only short prompts.
 var longPromptWarnings = map[doc.LongTrial]string{
-	doc.LongTrialCut:  "sees only the end of a document of several pages: give it a context of 16384 tokens, at Ollama with OLLAMA_CONTEXT_LENGTH=16384",
-	doc.LongTrialSlow: "takes over two minutes for a document of several pages, which is longer than one waits: use a smaller model, or a GPU",
+	doc.LongTrialCut:  "receives only the end of a multi-page document: set its context length to 16384 tokens, for Ollama with OLLAMA_CONTEXT_LENGTH=16384",
+	doc.LongTrialSlow: "needs over two minutes for a multi-page document, which exceeds the timeout: use a smaller model, or a GPU",
 }

@@ -42,17 +42,17 @@ func formatSelector(docType, field, source string) string {
 
 // setEgressRules applies arguments such as invoice=text to the rules for what may be sent to an LLM. An empty
 // value removes the rule.
-func setEgressRules(now *doc.CloudSettings, args []string) error {
-	for _, a := range args {
-		what, form, ok := strings.Cut(a, "=")
+func setEgressRules(settings *doc.CloudSettings, args []string) error {
+	for _, arg := range args {
+		selector, form, ok := strings.Cut(arg, "=")
 		if !ok {
-			return fmt.Errorf("%q is no rule like invoice=text", a)
+			return fmt.Errorf("invalid rule %q: use the form invoice=text", arg)
 		}
 		r := doc.CloudRule{Allow: doc.CloudForm(form)}
-		r.Type, r.Field, r.Source = parseSelector(what)
-		rules := &now.Policy.Rules
-		*rules = slices.DeleteFunc(*rules, func(o doc.CloudRule) bool {
-			return o.Type == r.Type && o.Field == r.Field && o.Source == r.Source
+		r.Type, r.Field, r.Source = parseSelector(selector)
+		rules := &settings.Policy.Rules
+		*rules = slices.DeleteFunc(*rules, func(other doc.CloudRule) bool {
+			return other.Type == r.Type && other.Field == r.Field && other.Source == r.Source
 		})
 		if form != "" {
 			*rules = append(*rules, r)
@@ -63,16 +63,18 @@ func setEgressRules(now *doc.CloudSettings, args []string) error {
 
 // setSpendingLimits applies arguments such as month=10 to the LLM spending limits. An empty amount removes the
 // limit.
-func setSpendingLimits(now *doc.CloudSettings, args []string) error {
-	for _, a := range args {
-		what, amount, ok := strings.Cut(a, "=")
+func setSpendingLimits(settings *doc.CloudSettings, args []string) error {
+	for _, arg := range args {
+		selector, amount, ok := strings.Cut(arg, "=")
 		if !ok {
-			return fmt.Errorf("%q is no cap like month=10", a)
+			return fmt.Errorf("invalid spending limit %q: use the form month=10", arg)
 		}
 		var c doc.CloudCap
 		// The first part is the period: day.receipt@folder.
-		c.Per, c.Type, c.Source = parseSelector(what)
-		now.Caps = slices.DeleteFunc(now.Caps, func(o doc.CloudCap) bool { return o.Per == c.Per && o.Type == c.Type && o.Source == c.Source })
+		c.Per, c.Type, c.Source = parseSelector(selector)
+		settings.Caps = slices.DeleteFunc(settings.Caps, func(other doc.CloudCap) bool {
+			return other.Per == c.Per && other.Type == c.Type && other.Source == c.Source
+		})
 		if amount == "" {
 			continue
 		}
@@ -80,33 +82,33 @@ func setSpendingLimits(now *doc.CloudSettings, args []string) error {
 		if c.Micros, err = parseMicros(amount); err != nil {
 			return err
 		}
-		now.Caps = append(now.Caps, c)
+		settings.Caps = append(settings.Caps, c)
 	}
 	return nil
 }
 
 // setDeferralRules applies arguments such as invoice=20:00-07:00 to the rules for which documents' LLM requests
 // may be deferred. Empty hours remove the rule.
-func setDeferralRules(now *doc.CloudSettings, args []string) error {
-	for _, a := range args {
-		what, hours, ok := strings.Cut(a, "=")
+func setDeferralRules(settings *doc.CloudSettings, args []string) error {
+	for _, arg := range args {
+		selector, hours, ok := strings.Cut(arg, "=")
 		if !ok {
-			return fmt.Errorf("%q is no rule like invoice=20:00-07:00", a)
+			return fmt.Errorf("invalid rule %q: use the form invoice=20:00-07:00", arg)
 		}
 		var w doc.CloudWait
-		what, priority, _ := strings.Cut(what, ":")
+		selector, priority, _ := strings.Cut(selector, ":")
 		w.Priority = doc.Priority(priority)
-		w.Type, _, w.Source = parseSelector(what)
-		now.Wait = slices.DeleteFunc(now.Wait, func(o doc.CloudWait) bool {
-			return o.Type == w.Type && o.Source == w.Source && o.Priority == w.Priority
+		w.Type, _, w.Source = parseSelector(selector)
+		settings.Wait = slices.DeleteFunc(settings.Wait, func(other doc.CloudWait) bool {
+			return other.Type == w.Type && other.Source == w.Source && other.Priority == w.Priority
 		})
 		if hours == "" {
 			continue
 		}
 		if w.From, w.Due, ok = strings.Cut(hours, "-"); !ok {
-			return fmt.Errorf("%q names no hours like 20:00-07:00", hours)
+			return fmt.Errorf("invalid hours %q: use the form 20:00-07:00", hours)
 		}
-		now.Wait = append(now.Wait, w)
+		settings.Wait = append(settings.Wait, w)
 	}
 	return nil
 }
@@ -116,28 +118,28 @@ func setDeferralRules(now *doc.CloudSettings, args []string) error {
 func printCostForecast(ctx context.Context, s cli.Session, c *client.Client, args []string, asJSON bool) error {
 	n, err := strconv.Atoi(args[0])
 	if err != nil {
-		return fmt.Errorf("%q is no number of documents", args[0])
+		return fmt.Errorf("invalid number of documents %q: use an integer", args[0])
 	}
-	f, err := c.ForecastCloud(ctx, strings.Join(args[1:], ""), n)
+	forecast, err := c.ForecastCloud(ctx, strings.Join(args[1:], ""), n)
 	if err != nil {
 		return err
 	}
 	if asJSON {
-		return cli.PrintJSON(s.Out, f)
+		return cli.PrintJSON(s.Out, forecast)
 	}
-	p := func(format string, a ...any) { terminal.Fprintf(s.Out, format+"\n", a...) }
-	if f.Seen == 0 {
-		p("no such document was read in the last 30 days, so nothing is known")
+	printLine := func(format string, values ...any) { terminal.Fprintf(s.Out, format+"\n", values...) }
+	if forecast.Seen == 0 {
+		printLine("there is no estimate, because no such document was processed in the last 30 days")
 		return nil
 	}
 	took := ""
-	if f.Minutes > 0 {
-		took = fmt.Sprintf(", answered in about %.0f min", math.Ceil(f.Minutes))
+	if forecast.Minutes > 0 {
+		took = fmt.Sprintf(", answered in about %.0f min", math.Ceil(forecast.Minutes))
 	}
-	p("%d documents would bring about %d questions for %s%s", f.Documents, f.Questions, formatMicros(f.Micros, f.Currency), took)
-	p("by %d documents of the last 30 days", f.Seen)
-	if f.Enough > 0 {
-		p("! %s are left of a cap: that is enough for about %d of them; see recto cloud caps", formatMicros(*f.Left, f.Currency), f.Enough)
+	printLine("%d documents would need about %d requests, costing %s%s", forecast.Documents, forecast.Questions, formatMicros(forecast.Micros, forecast.Currency), took)
+	printLine("based on %d documents of the last 30 days", forecast.Seen)
+	if forecast.Enough > 0 {
+		printLine("! %s remain of a spending limit, which is enough for about %d documents; see recto llm limits", formatMicros(*forecast.Left, forecast.Currency), forecast.Enough)
 	}
 	return nil
 }

@@ -3,5 +3,14 @@ package smb
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// Setup is "recto smb".
-var Setup = cli.Command{Name: "smb", Args: "setup", Summary: "print a script that sets up a shared folder (SMB) for scanners and copiers", Run: runShare}
+// Setup is the command "recto smb".
+var Setup = cli.Command{
+	Name:    "smb",
+	Args:    "SUBCOMMAND",
+	Summary: "set up a shared folder (SMB) for scanners and copiers",
+	Subcommands: []cli.Subcommand{
+		{Usage: "setup", Summary: "print a shell script that installs and configures Samba; run it with: recto smb setup | sudo sh"},
+	},
+	FlagAliases: map[string]string{"old": "legacy"},
+	Run:         runSetup,
+}

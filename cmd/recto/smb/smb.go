@@ -32,26 +32,26 @@ var (
 	plainUser = regexp.MustCompile(`^[a-z_][a-z0-9_-]{0,30}$`)
 )
 
-// runShare implements "recto smb": it prints a shell script that sets up a Samba share for scanners.
-func runShare(_ context.Context, s cli.Session, args []string) error {
+// runSetup implements "recto smb": it prints a shell script that sets up a Samba share for scanners.
+func runSetup(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
-	x := sambaShare{Password: strings.ToLower(rand.Text()[:12])}
-	fs.StringVar(&x.Folder, "folder", "/srv/scans", "folder that devices write to, and that Recto empties")
-	fs.StringVar(&x.User, "user", "scans", "user name for the devices; made when the machine has none of that name")
-	fs.StringVar(&x.Home, "home", "/etc/recto-smb", "folder for Samba's own files")
-	fs.BoolVar(&x.Old, "old", false, "also take devices that know only SMB 1 or NTLM 1, which are easy to break")
-	listen := fs.String("listen", ":445", "address for the devices; most of them know no other port than 445")
-	rest, err := cli.Parse(fs, args, 1, 1)
+	share := sambaShare{Password: strings.ToLower(rand.Text()[:12])}
+	fs.StringVar(&share.Folder, "folder", "/srv/scans", "shared folder that devices write to and that Recto imports from")
+	fs.StringVar(&share.User, "user", "scans", "user name for the devices; the account is created if it does not exist")
+	fs.StringVar(&share.Home, "home", "/etc/recto-smb", "folder for Samba's configuration and state")
+	fs.BoolVar(&share.Old, "legacy", false, "also accept devices that support only the insecure SMB 1 or NTLMv1")
+	listen := fs.String("listen", ":445", "address on which Samba listens; most devices support only port 445")
+	rest, err := s.Parse(fs, args, 1, 1)
 	if err != nil {
 		return err
 	}
-	if x.Host, x.Port, err = net.SplitHostPort(*listen); err != nil || rest[0] != "setup" || !plainPath.MatchString(x.Folder) || !plainPath.MatchString(x.Home) || !plainUser.MatchString(x.User) ||
-		x.Host != "" && net.ParseIP(x.Host) == nil || !regexp.MustCompile(`^\d+$`).MatchString(x.Port) {
-		fmt.Fprintln(s.Err, "recto smb: use setup; folders are whole paths of letters, digits, dots and hyphens, and the address has the form 10.0.0.5:445")
+	if share.Host, share.Port, err = net.SplitHostPort(*listen); err != nil || rest[0] != "setup" || !plainPath.MatchString(share.Folder) || !plainPath.MatchString(share.Home) || !plainUser.MatchString(share.User) ||
+		share.Host != "" && net.ParseIP(share.Host) == nil || !regexp.MustCompile(`^\d+$`).MatchString(share.Port) {
+		fmt.Fprintln(s.Err, "recto smb: invalid arguments: use the subcommand setup, absolute paths of letters, digits, dots, hyphens and underscores, a lower-case user name, and an address such as 10.0.0.5:445")
 		return cli.ErrUsage
 	}
 	if terminal.Is(s.Out) {
-		fmt.Fprintln(s.Err, "# This is what it does. To do it: recto smb setup | sudo sh")
+		fmt.Fprintln(s.Err, "# The script is only printed. To run it: recto smb setup | sudo sh")
 	}
-	return shareScript.Execute(s.Out, x)
+	return shareScript.Execute(s.Out, share)
 }

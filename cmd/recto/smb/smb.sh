@@ -1,6 +1,6 @@
 #!/bin/sh
-# A shared folder for scanners and copiers: Samba beside Recto, with settings and a password of its own.
-# In a cluster run this very text on every node, so that all of them know the same password.
+# A shared folder for scanners and copiers: Samba beside Recto, with its own settings and password.
+# In a cluster run the same script on every node, so that all nodes have the same password.
 set -eu
 [ "$(id -u)" = 0 ] || { echo "run this as root: recto smb setup | sudo sh" >&2; exit 1; }
 
@@ -10,7 +10,7 @@ if ! command -v smbd >/dev/null; then
   else
     dnf install -y -q samba >&2
   fi
-  systemctl disable --now smbd nmbd smb nmb >/dev/null 2>&1 || true # the service that came with it; ours follows
+  systemctl disable --now smbd nmbd smb nmb >/dev/null 2>&1 || true # the distribution's service is replaced below
 fi
 
 id {{.User}} >/dev/null 2>&1 || useradd --system --user-group --no-create-home --shell /usr/sbin/nologin {{.User}}
@@ -79,15 +79,15 @@ END
     systemctl daemon-reload
     systemctl try-restart recto
   else
-    echo "Have Recto watch the folder: recto up --folder {{.Folder}}" >&2
+    echo "Import from the folder with: recto up --folder {{.Folder}}" >&2
   fi
 else
   echo "Start it with: smbd --foreground --no-process-group --configfile={{.Home}}/smb.conf" >&2
-  echo "Have Recto watch the folder: recto up --folder {{.Folder}}" >&2
+  echo "Import from the folder with: recto up --folder {{.Folder}}" >&2
 fi
 
 cat <<END
-Type this into the device:
+Enter these settings on the device:
 
   server     {{or .Host "$(hostname -I 2>/dev/null | cut -d' ' -f1)"}}
   port       {{.Port}}

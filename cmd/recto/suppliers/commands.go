@@ -3,8 +3,34 @@ package suppliers
 
 import "github.com/recto-edge/recto/cmd/recto/cli"
 
-// Companies is "recto site".
-var Companies = cli.Command{Name: "site", Args: "[set NAME | rm NAME]", Summary: "show or set your own companies", Run: runSite}
+// Companies is the command "recto companies".
+var Companies = cli.Command{
+	Name:    "companies",
+	Alias:   "site",
+	Args:    "[SUBCOMMAND]",
+	Summary: "list or change the companies of your own organisation",
+	Subcommands: []cli.Subcommand{
+		{Usage: "set NAME", Summary: "add a company, or change the properties that the flags name"},
+		{Usage: "rm NAME", Summary: "remove a company"},
+	},
+	Run: runCompanies,
+}
 
-// Suppliers is "recto suppliers".
-var Suppliers = cli.Command{Name: "suppliers", Args: "[ls [TEXT] | show WHO | add NAME | set WHO | forget WHO | import FILE | lists | use LIST | conflicts]", Summary: "list, change or import suppliers", Run: runSuppliers}
+// Suppliers is the command "recto suppliers".
+var Suppliers = cli.Command{
+	Name:    "suppliers",
+	Args:    "[SUBCOMMAND]",
+	Summary: "list, change or import suppliers",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls [TEXT]", Summary: "list all suppliers, or those that match TEXT (default)"},
+		{Usage: "show SUPPLIER", Summary: "show a supplier, given by ID, number, VAT number, bank account or name"},
+		{Usage: "add NAME", Summary: "add a supplier"},
+		{Usage: "set SUPPLIER", Summary: "change the properties that the flags name"},
+		{Usage: "delete SUPPLIER", Summary: "delete a supplier and keep its documents", Alias: "forget"},
+		{Usage: "import FILE", Summary: "preview and import a supplier list (CSV or Excel)"},
+		{Usage: "lists", Summary: "list the imported supplier lists"},
+		{Usage: "use LIST", Summary: "switch to an imported list, given by the start of its digest"},
+		{Usage: "conflicts", Summary: "list finished invoices that contradict the supplier list"},
+	},
+	Run: runSuppliers,
+}

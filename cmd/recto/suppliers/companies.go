@@ -13,83 +13,82 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runSite implements "recto site": it shows, sets and removes the organisation's own companies.
-func runSite(ctx context.Context, s cli.Session, args []string) error {
-	var vat, accounts, also, country, currency string
+// runCompanies implements "recto companies": it shows, sets and removes the organisation's own companies.
+func runCompanies(ctx context.Context, s cli.Session, args []string) error {
+	var vat, accounts, otherNames, country, currency string
 	var asJSON bool
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&vat, "vat", "", "set: VAT numbers, separated by commas")
-		fs.StringVar(&accounts, "account", "", "set: your bank accounts, separated by commas")
-		fs.StringVar(&also, "also", "", "set: other names of the company, separated by commas")
-		fs.StringVar(&country, "country", "", "set: country, such as DE")
-		fs.StringVar(&currency, "currency", "", "set: currency of invoices that name none, such as EUR")
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
+		fs.StringVar(&vat, "vat", "", "set: comma-separated VAT numbers")
+		fs.StringVar(&accounts, "account", "", "set: comma-separated bank accounts of the company")
+		fs.StringVar(&otherNames, "also", "", "set: comma-separated other names of the company")
+		fs.StringVar(&country, "country", "", "set: country code, such as DE")
+		fs.StringVar(&currency, "currency", "", "set: currency of invoices that state none, such as EUR")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	all, err := c.Site(ctx)
+	companies, err := c.Site(ctx)
 	if err != nil {
 		return err
 	}
 	switch {
 	case len(rest) == 0:
-		return printCompanies(s, all, asJSON)
+		return printCompanies(s, companies, asJSON)
 	case len(rest) == 2 && rest[0] == "set":
-		i := slices.IndexFunc(all, func(x doc.Company) bool { return strings.EqualFold(x.Name, rest[1]) })
+		i := slices.IndexFunc(companies, func(company doc.Company) bool { return strings.EqualFold(company.Name, rest[1]) })
 		if i < 0 {
-			i, all = len(all), append(all, doc.Company{Name: rest[1]})
+			i, companies = len(companies), append(companies, doc.Company{Name: rest[1]})
 		}
-		for _, f := range []struct {
-			typed string
+		for _, property := range []struct {
+			value string
 			to    *[]string
-		}{{vat, &all[i].VAT}, {accounts, &all[i].Accounts}, {also, &all[i].Also}} {
-			if f.typed != "" {
-				*f.to = strings.Split(f.typed, ",")
+		}{{vat, &companies[i].VAT}, {accounts, &companies[i].Accounts}, {otherNames, &companies[i].Also}} {
+			if property.value != "" {
+				*property.to = strings.Split(property.value, ",")
 			}
 		}
 		if country != "" {
-			all[i].Country = country
+			companies[i].Country = country
 		}
 		if currency != "" {
-			all[i].Currency = currency
+			companies[i].Currency = currency
 		}
-		return saveCompanies(ctx, s, c, all, asJSON)
+		return saveCompanies(ctx, s, c, companies, asJSON)
 	case len(rest) == 2 && rest[0] == "rm":
-		left := slices.DeleteFunc(slices.Clone(all), func(x doc.Company) bool { return strings.EqualFold(x.Name, rest[1]) })
-		if len(left) == len(all) {
-			return doc.Errorf(doc.NotFound, "no company of yours is called %s", rest[1])
+		remaining := slices.DeleteFunc(slices.Clone(companies), func(company doc.Company) bool { return strings.EqualFold(company.Name, rest[1]) })
+		if len(remaining) == len(companies) {
+			return doc.Errorf(doc.NotFound, "there is no company named %s: run recto companies to list them", rest[1])
 		}
-		return saveCompanies(ctx, s, c, left, asJSON)
+		return saveCompanies(ctx, s, c, remaining, asJSON)
 	}
-	fmt.Fprintln(s.Err, "recto site: use set NAME or rm NAME, or nothing to show the companies")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // saveCompanies replaces the organisation's own companies and prints the result.
-func saveCompanies(ctx context.Context, s cli.Session, c *client.Client, all []doc.Company, asJSON bool) error {
-	now, err := c.SetSite(ctx, all)
+func saveCompanies(ctx context.Context, s cli.Session, c *client.Client, companies []doc.Company, asJSON bool) error {
+	saved, err := c.SetSite(ctx, companies)
 	if err != nil {
 		return err
 	}
-	return printCompanies(s, now, asJSON)
+	return printCompanies(s, saved, asJSON)
 }
 
 // printCompanies prints the organisation's own companies as text or JSON.
-func printCompanies(s cli.Session, all []doc.Company, asJSON bool) error {
+func printCompanies(s cli.Session, companies []doc.Company, asJSON bool) error {
 	if asJSON {
-		return cli.PrintJSON(s.Out, all)
+		return cli.PrintJSON(s.Out, companies)
 	}
-	if len(all) == 0 {
-		_, err := fmt.Fprintln(s.Out, "Recto does not know your company yet: recto site set \"NAME\" --vat DE999900016 --country DE --currency EUR")
+	if len(companies) == 0 {
+		_, err := fmt.Fprintln(s.Out, "No company is set. Add yours with: recto companies set \"NAME\" --vat DE999900016 --country DE --currency EUR")
 		return err
 	}
-	for _, x := range all {
-		terminal.Fprintf(s.Out, "%s\n", x.Name)
-		for _, f := range [][2]string{{"VAT", strings.Join(x.VAT, ", ")}, {"accounts", strings.Join(x.Accounts, ", ")}, {"also called", strings.Join(x.Also, ", ")}, {"country", x.Country}, {"currency", x.Currency}} {
-			if f[1] != "" {
-				terminal.Fprintf(s.Out, "  %-12s %s\n", f[0], f[1])
+	for _, company := range companies {
+		terminal.Fprintf(s.Out, "%s\n", company.Name)
+		for _, property := range [][2]string{{"VAT", strings.Join(company.VAT, ", ")}, {"accounts", strings.Join(company.Accounts, ", ")}, {"also called", strings.Join(company.Also, ", ")}, {"country", company.Country}, {"currency", company.Currency}} {
+			if property[1] != "" {
+				terminal.Fprintf(s.Out, "  %-12s %s\n", property[0], property[1])
 			}
 		}
 	}

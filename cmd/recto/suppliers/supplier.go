@@ -22,19 +22,19 @@ type supplierFlags struct {
 
 // register defines the flags on fs.
 func (f *supplierFlags) register(fs *flag.FlagSet) {
-	for _, x := range []struct {
+	for _, option := range []struct {
 		to          *string
 		name, about string
 	}{
-		{&f.name, "name", "set: name"}, {&f.number, "number", "add, set: number in your accounting program"},
-		{&f.vat, "vat", "add, set: VAT numbers, separated by commas"}, {&f.accounts, "account", "add, set: bank accounts that you have checked, separated by commas"},
-		{&f.phones, "phone", "add, set: telephone numbers, separated by commas; the first is shown when an account changes"},
-		{&f.also, "also", "add, set: other names, separated by commas"}, {&f.domains, "domain", "add, set: web and mail domains, separated by commas"},
-		{&f.country, "country", "add, set: country, such as DE"}, {&f.currency, "currency", "add, set: currency of invoices that name none, such as EUR"},
+		{&f.name, "name", "set: new name of the supplier"}, {&f.number, "number", "add, set: supplier number in your accounting software"},
+		{&f.vat, "vat", "add, set: comma-separated VAT numbers"}, {&f.accounts, "account", "add, set: comma-separated bank accounts that you have verified"},
+		{&f.phones, "phone", "add, set: comma-separated telephone numbers; the first is shown when a bank account changes"},
+		{&f.also, "also", "add, set: comma-separated other names"}, {&f.domains, "domain", "add, set: comma-separated web and email domains"},
+		{&f.country, "country", "add, set: country code, such as DE"}, {&f.currency, "currency", "add, set: currency of invoices that state none, such as EUR"},
 	} {
-		fs.StringVar(x.to, x.name, "", x.about)
+		fs.StringVar(option.to, option.name, "", option.about)
 	}
-	fs.IntVar(&f.days, "days", 0, "add, set: days to pay")
+	fs.IntVar(&f.days, "days", 0, "add, set: payment term in days")
 	fs.BoolFunc("blocked", "add, set: hold the supplier's invoices for review; --blocked=false lifts the block", func(text string) error {
 		blocked, err := strconv.ParseBool(text)
 		f.blocked = &blocked
@@ -42,86 +42,87 @@ func (f *supplierFlags) register(fs *flag.FlagSet) {
 	})
 }
 
-// applyTo copies the flags that were set to supplier x.
-func (f supplierFlags) applyTo(x *doc.SupplierDetail) {
+// applyTo copies the flags that were set to supplier.
+func (f supplierFlags) applyTo(supplier *doc.SupplierDetail) {
 	for _, v := range []struct {
-		typed string
+		value string
 		to    *string
-	}{{f.name, &x.Name}, {f.number, &x.Number}, {f.country, &x.Country}, {f.currency, &x.Currency}} {
-		if v.typed != "" {
-			*v.to = v.typed
+	}{{f.name, &supplier.Name}, {f.number, &supplier.Number}, {f.country, &supplier.Country}, {f.currency, &supplier.Currency}} {
+		if v.value != "" {
+			*v.to = v.value
 		}
 	}
 	for _, v := range []struct {
-		typed string
+		value string
 		to    *[]string
-	}{{f.vat, &x.VAT}, {f.phones, &x.Phones}, {f.also, &x.Also}, {f.domains, &x.Domains}} {
-		if v.typed != "" {
-			*v.to = strings.Split(v.typed, ",")
+	}{{f.vat, &supplier.VAT}, {f.phones, &supplier.Phones}, {f.also, &supplier.Also}, {f.domains, &supplier.Domains}} {
+		if v.value != "" {
+			*v.to = strings.Split(v.value, ",")
 		}
 	}
 	if f.days != 0 {
-		x.DaysToPay = f.days
+		supplier.DaysToPay = f.days
 	}
 	if f.blocked != nil {
-		x.Blocked = f.blocked
+		supplier.Blocked = f.blocked
 	}
 	if f.accounts == "" {
 		return
 	}
-	x.Accounts = nil
+	supplier.Accounts = nil
 	for a := range strings.SplitSeq(f.accounts, ",") {
-		x.Accounts = append(x.Accounts, doc.SupplierAccount{Number: a, From: "person", Trusted: true})
+		supplier.Accounts = append(supplier.Accounts, doc.SupplierAccount{Number: a, From: "person", Trusted: true})
 	}
 }
 
-// changeSupplier applies the flags in typed to supplier x, saves it and prints the result.
-func changeSupplier(ctx context.Context, s cli.Session, c *client.Client, x doc.SupplierDetail, typed supplierFlags, asJSON bool) error {
-	typed.applyTo(&x)
-	now, err := c.SetSupplier(ctx, x)
+// changeSupplier applies flags to supplier, saves it and prints the result.
+func changeSupplier(ctx context.Context, s cli.Session, c *client.Client, supplier doc.SupplierDetail, flags supplierFlags, asJSON bool) error {
+	flags.applyTo(&supplier)
+	saved, err := c.SetSupplier(ctx, supplier)
 	if err != nil {
 		return err
 	}
-	return printSupplier(s, now, asJSON)
+	return printSupplier(s, saved, asJSON)
 }
 
-// findSupplier returns the supplier that who identifies by ID, number, VAT number, account or name. It fails if no
+// findSupplier returns the supplier that query identifies by ID, number, VAT number, account or name. It fails if no
 // supplier or several match.
-func findSupplier(ctx context.Context, c *client.Client, who string) (doc.SupplierDetail, error) {
-	x, err := c.Supplier(ctx, who)
+func findSupplier(ctx context.Context, c *client.Client, query string) (doc.SupplierDetail, error) {
+	supplier, err := c.Supplier(ctx, query)
 	if doc.CodeOf(err) != doc.NotFound {
-		return x, err
+		return supplier, err
 	}
-	page, err := c.Suppliers(ctx, who, "")
+	page, err := c.Suppliers(ctx, query, "")
 	if err != nil {
-		return x, err
+		return supplier, err
 	}
 	found := page.Suppliers
-	if i := slices.IndexFunc(found, func(l doc.SupplierLine) bool { return l.Number == who || strings.EqualFold(l.Name, who) }); i >= 0 {
+	if i := slices.IndexFunc(found, func(l doc.SupplierLine) bool { return l.Number == query || strings.EqualFold(l.Name, query) }); i >= 0 {
 		found = found[i : i+1]
 	}
 	switch {
 	case len(found) == 0:
-		return x, doc.Errorf(doc.NotFound, "there is no supplier %s: see recto suppliers ls", who)
+		return supplier, doc.Errorf(doc.NotFound, "there is no supplier %s: see recto suppliers ls", query)
 	case len(found) > 1:
-		return x, doc.Errorf(doc.Invalid, "%d suppliers match %q: use the number or ID of the one that is meant", page.Matched, who)
+		return supplier, doc.Errorf(doc.Invalid, "%d suppliers match %q: use the supplier's number or ID", page.Matched, query)
 	}
 	return c.Supplier(ctx, found[0].ID)
 }
 
-func printSupplier(s cli.Session, x doc.SupplierDetail, asJSON bool) error {
+// printSupplier prints the properties of a supplier as text or JSON.
+func printSupplier(s cli.Session, supplier doc.SupplierDetail, asJSON bool) error {
 	if asJSON {
-		return cli.PrintJSON(s.Out, x)
+		return cli.PrintJSON(s.Out, supplier)
 	}
 	days, blocked := "", ""
-	if x.Blocked != nil && *x.Blocked {
+	if supplier.Blocked != nil && *supplier.Blocked {
 		blocked = "yes"
 	}
-	if x.DaysToPay > 0 {
-		days = strconv.Itoa(x.DaysToPay)
+	if supplier.DaysToPay > 0 {
+		days = strconv.Itoa(supplier.DaysToPay)
 	}
 	var accounts []string
-	for _, a := range x.Accounts {
+	for _, a := range supplier.Accounts {
 		switch {
 		case a.Former && !a.Confirmed:
 			a.Number += " (expired)"
@@ -132,11 +133,11 @@ func printSupplier(s cli.Session, x doc.SupplierDetail, asJSON bool) error {
 		}
 		accounts = append(accounts, a.Number)
 	}
-	terminal.Fprintf(s.Out, "%s\n", x.Name)
+	terminal.Fprintf(s.Out, "%s\n", supplier.Name)
 	for _, f := range [][2]string{
-		{"ID", x.ID}, {"number", x.Number}, {"VAT", strings.Join(x.VAT, ", ")}, {"accounts", strings.Join(accounts, ", ")}, {"phone", strings.Join(x.Phones, ", ")},
-		{"also called", strings.Join(x.Also, ", ")}, {"address", strings.Join(slices.DeleteFunc([]string{x.Street, strings.TrimSpace(x.Postcode + " " + x.Town), x.Country}, func(p string) bool { return p == "" }), ", ")},
-		{"domains", strings.Join(x.Domains, ", ")}, {"currency", x.Currency}, {"days to pay", days}, {"blocked", blocked},
+		{"ID", supplier.ID}, {"number", supplier.Number}, {"VAT", strings.Join(supplier.VAT, ", ")}, {"accounts", strings.Join(accounts, ", ")}, {"phone", strings.Join(supplier.Phones, ", ")},
+		{"also called", strings.Join(supplier.Also, ", ")}, {"address", strings.Join(slices.DeleteFunc([]string{supplier.Street, strings.TrimSpace(supplier.Postcode + " " + supplier.Town), supplier.Country}, func(p string) bool { return p == "" }), ", ")},
+		{"domains", strings.Join(supplier.Domains, ", ")}, {"currency", supplier.Currency}, {"days to pay", days}, {"blocked", blocked},
 	} {
 		if f[1] != "" {
 			terminal.Fprintf(s.Out, "  %-12s %s\n", f[0], f[1])

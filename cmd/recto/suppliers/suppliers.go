@@ -22,11 +22,11 @@ import (
 // runSuppliers implements "recto suppliers": it lists, shows, adds, changes, imports and deletes suppliers.
 func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 	var yes, asJSON bool
-	var typed supplierFlags
+	var flags supplierFlags
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.BoolVar(&yes, "yes", false, "import: use the list without asking")
-		fs.BoolVar(&asJSON, "json", false, "print JSON")
-		typed.register(fs)
+		fs.BoolVar(&yes, "yes", false, "import: apply the list without asking for confirmation")
+		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
+		flags.register(fs)
 	})
 	if err != nil {
 		return err
@@ -35,35 +35,34 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 	if len(rest) == 0 {
 		rest = []string{"ls"}
 	}
-	switch what := rest[0]; {
-	case what == "ls":
+	switch subcommand := rest[0]; {
+	case subcommand == "ls":
 		return listSuppliers(ctx, s, c, strings.Join(rest[1:], " "), asJSON)
-	case what == "lists" && len(rest) == 1:
+	case subcommand == "lists" && len(rest) == 1:
 		return listImports(ctx, s, c, asJSON)
-	case what == "conflicts" && len(rest) == 1:
+	case subcommand == "conflicts" && len(rest) == 1:
 		return listConflicts(ctx, s, c, asJSON)
 	case len(rest) != 2:
-	case what == "import":
+	case subcommand == "import":
 		return importSuppliers(ctx, s, c, rest[1], yes, asJSON)
-	case what == "use":
+	case subcommand == "use":
 		return cli.PrintIfOK(s.Out, restoreSupplierList(ctx, c, rest[1]), "this list is in use now")
-	case what == "add":
-		return changeSupplier(ctx, s, c, doc.SupplierDetail{Name: rest[1]}, typed, asJSON)
-	case what == "show" || what == "set" || what == "forget":
+	case subcommand == "add":
+		return changeSupplier(ctx, s, c, doc.SupplierDetail{Name: rest[1]}, flags, asJSON)
+	case subcommand == "show" || subcommand == "set" || subcommand == "delete":
 		x, err := findSupplier(ctx, c, rest[1])
 		if err != nil {
 			return err
 		}
-		switch what {
+		switch subcommand {
 		case "show":
 			return printSupplier(s, x, asJSON)
 		case "set":
-			return changeSupplier(ctx, s, c, x, typed, asJSON)
+			return changeSupplier(ctx, s, c, x, flags, asJSON)
 		}
 		return cli.PrintIfOK(s.Out, c.ForgetSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
 	}
-	fmt.Fprintln(s.Err, "recto suppliers: use ls [TEXT], show WHO, add NAME, set WHO, forget WHO, import FILE, lists, use LIST or conflicts")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // listSuppliers prints all suppliers that match text, as a table or as JSON.
@@ -92,9 +91,9 @@ func listSuppliers(ctx context.Context, s cli.Session, c *client.Client, text st
 
 // formatAccounts returns a supplier's bank accounts as text. It marks expired accounts, unconfirmed accounts (with
 // a question mark) and a blocked supplier.
-func formatAccounts(x doc.SupplierLine) string {
+func formatAccounts(supplier doc.SupplierLine) string {
 	var out []string
-	for _, a := range x.Accounts {
+	for _, a := range supplier.Accounts {
 		if a.Expired {
 			a.Account += " (expired)"
 		} else if !a.Trusted {
@@ -102,7 +101,7 @@ func formatAccounts(x doc.SupplierLine) string {
 		}
 		out = append(out, a.Account)
 	}
-	if x.Blocked {
+	if supplier.Blocked {
 		return strings.Join(out, ",") + " [supplier blocked]"
 	}
 	return strings.Join(out, ",")
@@ -122,10 +121,12 @@ func listConflicts(ctx context.Context, s cli.Session, c *client.Client, asJSON 
 	return nil
 }
 
+// conflictTexts maps the reason codes of supplier conflicts to their messages.
 var conflictTexts = map[doc.ReasonCode]string{
 	doc.ReasonNewAccount: "account not in the list", doc.ReasonExpiredAccount: "expired account", doc.ReasonBlockedSupplier: "blocked supplier",
 }
 
+// printConflicts prints the number of invoices that contradict the supplier list, and a line for each one in x.
 func printConflicts(s cli.Session, x doc.SupplierConflicts) {
 	fmt.Fprintf(s.Out, "finished invoices that contradict the supplier list: %d\n", x.Total)
 	for _, c := range x.Invoices {
@@ -156,18 +157,18 @@ func listImports(ctx context.Context, s cli.Session, c *client.Client, asJSON bo
 	return w.Flush()
 }
 
-// restoreSupplierList applies the previously imported supplier list whose digest starts with named.
-func restoreSupplierList(ctx context.Context, c *client.Client, named string) error {
+// restoreSupplierList applies the previously imported supplier list whose digest starts with digestPrefix.
+func restoreSupplierList(ctx context.Context, c *client.Client, digestPrefix string) error {
 	page, err := c.Suppliers(ctx, "", "")
 	if err != nil {
 		return err
 	}
 	for _, l := range page.Lists {
-		if strings.HasPrefix(l.Digest, named) {
+		if strings.HasPrefix(l.Digest, digestPrefix) {
 			return c.UseSuppliers(ctx, l.Digest, l.Name)
 		}
 	}
-	return doc.Errorf(doc.NotFound, "there is no list %s: see recto suppliers lists", named)
+	return doc.Errorf(doc.NotFound, "there is no list %s: see recto suppliers lists", digestPrefix)
 }
 
 // importSuppliers uploads a supplier list, prints a preview of the changes and, after confirmation or if yes is
@@ -182,14 +183,14 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 	if err != nil {
 		return err
 	}
-	read, err := c.ImportSuppliers(ctx, filepath.Base(path), f, info.Size())
+	preview, err := c.ImportSuppliers(ctx, filepath.Base(path), f, info.Size())
 	if err != nil {
 		return err
 	}
 	if asJSON {
-		err = cli.PrintJSON(s.Out, read)
+		err = cli.PrintJSON(s.Out, preview)
 	} else {
-		printImport(s, read)
+		printImport(s, preview)
 	}
 	if err != nil {
 		return err
@@ -198,10 +199,10 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 		fmt.Fprint(s.Err, "Use this list? [y/N] ")
 		line, err := bufio.NewReader(s.In).ReadString('\n')
 		if err != nil && line == "" || !strings.EqualFold(strings.TrimSpace(line), "y") {
-			return errors.New("the list is not used; nothing was changed")
+			return errors.New("the import was cancelled; nothing was changed")
 		}
 	}
-	return c.UseSuppliers(ctx, read.Digest, read.Name)
+	return c.UseSuppliers(ctx, preview.Digest, preview.Name)
 }
 
 // importNotes maps the reason codes of import warnings to their messages.

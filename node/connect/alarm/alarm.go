@@ -25,18 +25,18 @@ var texts embed.FS
 
 // Kind registers alerts as a kind of connection.
 var Kind = connect.Named[Recipients]{
-	Name: "alarm", Summary: "notify people of problems by mail or chat", Texts: texts, Apart: true,
+	Name: "alarm", Summary: "send alerts about problems by email or chat", Texts: texts, Apart: true,
 	Fields: []connect.Field{
-		{Name: "address", Example: "smtp://mail.example:587", Form: connect.Text},
-		{Name: "to", Example: "it@site.example, anna@site.example", Form: connect.List},
-		{Name: "from", Example: "recto@site.example", Form: connect.Text},
-		{Name: "user", Example: "recto", Form: connect.Text},
-		{Name: "password", Form: connect.Secret},
-		{Name: "daily", Example: "08:00", Form: connect.Text},
-		{Name: "answer", Example: "invoices, smtp", Form: connect.List, About: "mailboxes whose senders get an answer when something cannot be read, with commas between; smtp for email that was delivered to Recto"},
+		{Name: "address", Example: "smtp://mail.example:587", Form: connect.Text, About: "URL of a mail server or chat webhook"},
+		{Name: "to", Example: "it@site.example, anna@site.example", Form: connect.List, About: "comma-separated email addresses of the recipients"},
+		{Name: "from", Example: "recto@site.example", Form: connect.Text, About: "email address of the sender"},
+		{Name: "user", Example: "recto", Form: connect.Text, About: "user name for the mail server"},
+		{Name: "password", Form: connect.Secret, About: "password for the mail server"},
+		{Name: "daily", Example: "08:00", Form: connect.Text, About: "time of day at which to send a daily summary, such as 08:00"},
+		{Name: "answer", Example: "invoices, smtp", Form: connect.List, About: "comma-separated mailboxes whose senders get an automatic reply if a file cannot be read; smtp means email delivered directly to Recto"},
 		{Name: "language", Example: "en", Form: connect.Text, About: "language of the messages: en, de or fr"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 

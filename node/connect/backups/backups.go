@@ -31,17 +31,17 @@ var texts embed.FS
 
 // Kind is the connection kind for scheduled backups.
 var Kind = connect.Named[Schedule]{
-	Name: "backups", Summary: "back up every day to a folder or bucket", Texts: texts, Apart: true,
+	Name: "backups", Summary: "schedule daily backups to a folder or bucket", Texts: texts, Apart: true,
 	Fields: []connect.Field{
-		{Name: "address", Example: "/mnt/backup", Form: connect.Text},
-		{Name: "time", Example: "02:00", Form: connect.Text, About: "when to back up each day, on the node's clock (default 02:00)"},
-		{Name: "keep", Example: "14", Form: connect.Text, About: "how many backups to keep (default 14)"},
-		{Name: "full", Example: "7", Form: connect.Text, About: "every how many backups one is complete; the others hold what is new (default 7)"},
-		{Name: "to", Example: "age1…", Form: connect.Text, About: "encrypt them to this key: recto backup --new-key FILE creates one"},
-		{Name: "access_key", Example: "recto", Form: connect.Text, About: "access key of the bucket"},
-		{Name: "secret", Form: connect.Secret, About: "secret of the access key"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "IP address of the bucket's server, if it is in your own network"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "address", Example: "/mnt/backup", Form: connect.Text, About: "folder or bucket URL"},
+		{Name: "time", Example: "02:00", Form: connect.Text, About: "time of the daily backup, by the node's clock (default: 02:00)"},
+		{Name: "keep", Example: "14", Form: connect.Text, About: "number of backups to keep (default: 14)"},
+		{Name: "full", Example: "7", Form: connect.Text, About: "make every Nth backup a full one, and the others incremental (default: 7)"},
+		{Name: "to", Example: "age1…", Form: connect.Text, About: "public key to encrypt the backups to; create one with recto backup --new-key FILE"},
+		{Name: "access_key", Example: "recto", Form: connect.Text, About: "access key ID for the bucket"},
+		{Name: "secret", Form: connect.Secret, About: "secret access key for the bucket"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
 	Figures: map[string]string{"age_seconds": "Age of the last backup that can be restored; -1: there is none."},
 	Measure: func(kept json.RawMessage) map[string]float64 {

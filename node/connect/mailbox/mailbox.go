@@ -24,22 +24,22 @@ var texts embed.FS
 
 // Kind is the connection kind for mailboxes.
 var Kind = connect.Named[Mailbox]{
-	Name: "mailbox", Summary: "fetch documents from mailboxes (IMAP, Microsoft 365)", Texts: texts, Apart: true,
+	Name: "mailbox", Summary: "import documents from mailboxes (IMAP, Microsoft 365)", Texts: texts, Apart: true,
 	Fields: []connect.Field{
-		{Name: "address", Example: "imaps://mail.example:993", Form: connect.Text},
-		{Name: "user", Example: "invoices@site.example", Form: connect.Text, About: "user name"},
-		{Name: "password", Form: connect.Secret, About: "password"},
-		{Name: "folder", Example: "INBOX", Form: connect.Text, About: "folder of which messages are taken (default INBOX)"},
-		{Name: "from", Example: "supplier.example, anna@other.example", Form: connect.List, About: "take only messages of these senders or domains, with commas between"},
-		{Name: "subject", Example: "Invoice", Form: connect.Text, About: "take only messages with this text in their subject"},
-		{Name: "move", Example: "Recto", Form: connect.Text, About: "folder that they are moved to afterwards (default: they stay, marked as read)"},
-		{Name: "type", Example: "invoice", Form: connect.Text, About: "document type of what arrives (default: detected)"},
-		{Name: "token_url", Example: "https://login.microsoftonline.com/TENANT/oauth2/v2.0/token", Form: connect.Text, About: "OAuth 2: where tokens are issued"},
-		{Name: "client", Form: connect.Text, About: "OAuth 2: client ID"},
-		{Name: "client_secret", Form: connect.Secret, About: "client secret of OAuth 2"},
-		{Name: "refresh_token", Form: connect.Secret, About: "refresh token of OAuth 2; without one, the client itself must have access"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "address", Example: "imaps://mail.example:993", Form: connect.Text, About: "URL of the mail server"},
+		{Name: "user", Example: "invoices@site.example", Form: connect.Text, About: "user name of the mailbox"},
+		{Name: "password", Form: connect.Secret, About: "password of the mailbox"},
+		{Name: "folder", Example: "INBOX", Form: connect.Text, About: "mail folder to import from (default: INBOX)"},
+		{Name: "from", Example: "supplier.example, anna@other.example", Form: connect.List, About: "import only messages from these comma-separated senders or domains"},
+		{Name: "subject", Example: "Invoice", Form: connect.Text, About: "import only messages with this text in their subject"},
+		{Name: "move", Example: "Recto", Form: connect.Text, About: "mail folder to move imported messages to (default: they stay and are marked as read)"},
+		{Name: "type", Example: "invoice", Form: connect.Text, About: "document type of the imported files (default: detected)"},
+		{Name: "token_url", Example: "https://login.microsoftonline.com/TENANT/oauth2/v2.0/token", Form: connect.Text, About: "OAuth 2 token endpoint"},
+		{Name: "client", Form: connect.Text, About: "OAuth 2 client ID"},
+		{Name: "client_secret", Form: connect.Secret, About: "OAuth 2 client secret"},
+		{Name: "refresh_token", Form: connect.Secret, About: "OAuth 2 refresh token; without one, the client itself needs access to the mailbox"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 

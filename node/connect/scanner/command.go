@@ -26,7 +26,7 @@ func withFind(run func(context.Context, connect.Shell, []string) error) func(con
 			return err
 		}
 		if len(found) == 0 {
-			fmt.Fprintln(s.Err, "No scanner answered. Multicast does not pass routers: add one by its address with recto scanner add NAME ADDRESS")
+			fmt.Fprintln(s.Err, "No scanner responded. Discovery uses multicast, which does not cross routers: add a scanner by its address with recto scanner add NAME ADDRESS")
 		}
 		w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 		fmt.Fprintln(w, "MODEL\tADD IT WITH\t")

@@ -21,10 +21,10 @@ const kindName = "scanner"
 var texts embed.FS
 
 var namedKind = connect.Named[Scanner]{
-	Name: kindName, Summary: "scan in the browser with scanners on the network (eSCL)", Texts: texts, Apart: true,
+	Name: kindName, Summary: "add network scanners (eSCL) for scanning from the browser", Texts: texts, Apart: true,
 	Fields: []connect.Field{
-		{Name: "address", Example: "10.0.0.20", Form: connect.Text},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the scanner or its authority, for https"},
+		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address or URL"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the scanner or its certificate authority, for HTTPS"},
 	},
 }
 
@@ -36,7 +36,7 @@ func newKind() connect.Kind {
 	k := namedKind.Kind()
 	open := k.Open
 	k.Adds = scanPath
-	k.Command.Args = "[find | " + strings.TrimPrefix(k.Command.Args, "[")
+	k.Command.Subcommands = append(k.Command.Subcommands, connect.Subcommand{Usage: "find", Summary: "search the local network for scanners"})
 	k.Command.Run = withFind(k.Command.Run)
 	k.Open = func(s connect.Site) connect.Connection { return newScanService(s, open(s)) }
 	return k

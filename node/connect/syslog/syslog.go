@@ -31,11 +31,11 @@ var texts embed.FS
 
 // Kind is the connection kind for syslog servers.
 var Kind = connect.Named[Syslog]{
-	Name: "syslog", Summary: "send document events and the audit log to log servers", Texts: texts,
+	Name: "syslog", Summary: "send document events and the audit log to syslog servers", Texts: texts,
 	Fields: []connect.Field{
-		{Name: "address", Example: "tls://logs.example:6514", Form: connect.Text},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between: 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "address", Example: "tls://logs.example:6514", Form: connect.Text, About: "URL of the syslog server"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 

@@ -34,12 +34,12 @@ var texts embed.FS
 
 // Kind is the connection kind for tracing systems.
 var Kind = connect.Named[Traces]{
-	Name: "traces", Summary: "show the way of each document to a tracing system (OpenTelemetry)", Texts: texts,
+	Name: "traces", Summary: "send a trace of each document to a tracing system (OpenTelemetry)", Texts: texts,
 	Fields: []connect.Field{
-		{Name: "address", Example: "https://traces.example:4318/v1/traces", Form: connect.Text},
-		{Name: "header", Form: connect.Secret, About: "header that the system wants, such as Authorization: Bearer …"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between: 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
+		{Name: "address", Example: "https://traces.example:4318/v1/traces", Form: connect.Text, About: "OTLP/HTTP endpoint"},
+		{Name: "header", Form: connect.Secret, About: "HTTP header for authentication, such as Authorization: Bearer …"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 

@@ -17,27 +17,38 @@ import (
 )
 
 var command = connect.Command{
-	Args:    "[ls | add NAME URL | test | send | pause | resume | replay | secret | rm NAME]",
-	Summary: "notify other systems with signed messages (webhooks)", Run: runCommand,
+	Args: "[SUBCOMMAND]", Summary: "send document events to other systems as signed webhooks", Run: runCommand,
+	Subcommands: []connect.Subcommand{
+		{Usage: "ls", Summary: "list the webhooks and their delivery status (default)"},
+		{Usage: "add NAME URL", Summary: "add a webhook, print its signing secret and send a test message"},
+		{Usage: "test NAME", Summary: "send a test message"},
+		{Usage: "send NAME DOCUMENT", Summary: "send the current state of a document"},
+		{Usage: "pause NAME", Summary: "pause delivery; events are queued"},
+		{Usage: "resume NAME", Summary: "resume delivery, starting with the queued events"},
+		{Usage: "replay NAME", Summary: "continue after the webhook was disabled, or resend events with --since"},
+		{Usage: "secret NAME", Summary: "rotate the signing secret"},
+		{Usage: "rm NAME", Summary: "remove a webhook"},
+	},
+	FlagAliases: map[string]string{"only-sure": "accepted-only"},
 }
 
 // commandFlags holds the flags of "recto webhook".
 type commandFlags struct {
 	states, types, private, ca, since string
-	onlySure, asJSON                  bool
+	acceptedOnly, asJSON              bool
 }
 
 // runCommand implements "recto webhook" and its subcommands.
 func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 	var f commandFlags
 	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&f.states, "state", "", "add: tell only of documents that are done, or of several states with commas between (default: review,done,failed,held,erased)")
-		fs.StringVar(&f.types, "type", "", "add: only of documents of these types, with commas between")
-		fs.StringVar(&f.private, "private", "", "add: addresses within the site that it may send to, with commas between: 10.0.0.5,10.1.0.0/16")
-		fs.StringVar(&f.ca, "receiver-ca", "", "add: PEM file of the authority that signed the receiver's certificate")
-		fs.StringVar(&f.since, "since", "", "replay: send again what happened since this day or time: 2026-11-23, 2026-11-23T15:04:05Z or 48h")
-		fs.BoolVar(&f.onlySure, "only-sure", false, "add: leave out values that neither Recto accepted nor a person confirmed")
-		fs.BoolVar(&f.asJSON, "json", false, "print JSON")
+		fs.StringVar(&f.states, "state", "", "add: only documents in these comma-separated states (default: review,done,failed,held,erased)")
+		fs.StringVar(&f.types, "type", "", "add: only documents of these comma-separated types")
+		fs.StringVar(&f.private, "private", "", "add: comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16")
+		fs.StringVar(&f.ca, "receiver-ca", "", "add: PEM file with the certificate authority of the receiver")
+		fs.StringVar(&f.since, "since", "", "replay: resend the events since this date, time or duration ago: 2026-11-23, 2026-11-23T15:04:05Z or 48h")
+		fs.BoolVar(&f.acceptedOnly, "accepted-only", false, "add: omit values that were neither accepted by Recto nor confirmed by a reviewer")
+		fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -46,38 +57,37 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 	if len(rest) == 0 {
 		rest = []string{"ls"}
 	}
-	switch what := rest[0]; {
-	case what == "ls" && len(rest) == 1:
+	switch subcommand := rest[0]; {
+	case subcommand == "ls" && len(rest) == 1:
 		return runList(ctx, s, c, f.asJSON)
-	case what == "add" && len(rest) == 3:
+	case subcommand == "add" && len(rest) == 3:
 		return runAdd(ctx, s, c, rest[1], rest[2], f)
-	case what == "send" && len(rest) == 3:
+	case subcommand == "send" && len(rest) == 3:
 		d, err := c.SendWebhook(ctx, rest[1], doc.ID(rest[2]))
 		if err == nil && d.Trouble != "" {
-			err = errors.New("it did not take the message: " + d.Trouble)
+			err = errors.New("the receiver did not accept the message: " + d.Trouble)
 		}
-		return printIfOK(s.Out, err, fmt.Sprintf("it took the message: %d after %d ms", d.Status, d.TookMS))
+		return printIfOK(s.Out, err, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
 	case len(rest) != 2:
-	case what == "test":
+	case subcommand == "test":
 		return runTest(ctx, s, c, rest[1])
-	case what == "pause":
-		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], true), "nothing is sent until: recto webhook resume "+rest[1])
-	case what == "resume":
-		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], false), "it is being sent, beginning with what waits")
-	case what == "replay":
+	case subcommand == "pause":
+		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], true), "delivery is paused; to resume, run: recto webhook resume "+rest[1])
+	case subcommand == "resume":
+		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], false), "delivery was resumed, starting with the queued events")
+	case subcommand == "replay":
 		since, err := parseSince(f.since, time.Now())
 		if err == nil {
 			err = c.ReplayWebhook(ctx, rest[1], doc.WebhookReplay{Since: since})
 		}
-		return printIfOK(s.Out, err, "it is being sent; see recto webhook ls")
-	case what == "secret":
+		return printIfOK(s.Out, err, "the events are being sent; see recto webhook ls")
+	case subcommand == "secret":
 		w, err := c.RotateWebhook(ctx, rest[1])
-		return printIfOK(s.Out, err, "new secret: "+w.Secret+"\nfor a day messages are signed by the old one, too")
-	case what == "rm":
-		return printIfOK(s.Out, c.RemoveWebhook(ctx, rest[1]), rest[1]+" is told nothing more")
+		return printIfOK(s.Out, err, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")
+	case subcommand == "rm":
+		return printIfOK(s.Out, c.RemoveWebhook(ctx, rest[1]), rest[1]+" was removed")
 	}
-	fmt.Fprintln(s.Err, "recto webhook: use add NAME URL, ls, test NAME, send NAME DOCUMENT, pause NAME, resume NAME, replay NAME [--since DAY], secret NAME or rm NAME")
-	return connect.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // printIfOK prints text if err is nil, and returns err otherwise.
@@ -90,7 +100,7 @@ func printIfOK(w io.Writer, err error, text string) error {
 
 // runAdd creates a webhook, prints its secret and, unless JSON output is requested, sends a test message.
 func runAdd(ctx context.Context, s connect.Shell, c *client.Client, name, url string, f commandFlags) error {
-	in := doc.WebhookSetting{Name: name, URL: url, Types: connect.SplitList(f.types), Private: connect.SplitList(f.private), OnlySure: f.onlySure}
+	in := doc.WebhookSetting{Name: name, URL: url, Types: connect.SplitList(f.types), Private: connect.SplitList(f.private), OnlySure: f.acceptedOnly}
 	for _, state := range connect.SplitList(f.states) {
 		in.States = append(in.States, doc.State(state))
 	}
@@ -108,9 +118,9 @@ func runAdd(ctx context.Context, s connect.Shell, c *client.Client, name, url st
 	if f.asJSON {
 		return s.JSON(w)
 	}
-	terminal.Fprintf(s.Out, "%s is told of documents from now on.\nsecret, shown this once: %s\n", name, w.Secret)
+	terminal.Fprintf(s.Out, "%s receives document events from now on.\nsecret, shown this once: %s\n", name, w.Secret)
 	if err := runTest(ctx, s, c, name); err != nil {
-		fmt.Fprintln(s.Err, "it stays set, and messages wait for it:", err)
+		fmt.Fprintln(s.Err, "the webhook was saved, and events are queued until it works:", err)
 	}
 	return nil
 }
@@ -122,9 +132,9 @@ func runTest(ctx context.Context, s connect.Shell, c *client.Client, name string
 		return err
 	}
 	if t.Trouble != "" {
-		return errors.New("it did not take a test: " + t.Trouble)
+		return errors.New("the receiver did not accept the test message: " + t.Trouble)
 	}
-	_, err = fmt.Fprintf(s.Out, "it took a test: %d after %d ms\n", t.Status, t.TookMS)
+	_, err = fmt.Fprintf(s.Out, "the receiver accepted the test message: %d after %d ms\n", t.Status, t.TookMS)
 	return err
 }
 
@@ -142,7 +152,7 @@ func parseSince(s string, now time.Time) (*time.Time, error) {
 			return &t, nil
 		}
 	}
-	return nil, fmt.Errorf("%q is no time: write 2026-11-23, 2026-11-23T15:04:05Z or 48h", s)
+	return nil, fmt.Errorf("invalid time %q: use the form 2026-11-23, 2026-11-23T15:04:05Z or 48h", s)
 }
 
 // runList prints all webhooks and their delivery status as a table or as JSON.
@@ -156,23 +166,23 @@ func runList(ctx context.Context, s connect.Shell, c *client.Client, asJSON bool
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "NAME\tADDRESS\tSTATE\tBEHIND\tWAITING\tLAST TAKEN\t")
-	for _, h := range list {
-		state, taken := "ok", "never"
+	for _, hook := range list {
+		state, delivered := "ok", "never"
 		switch {
-		case h.Paused:
+		case hook.Paused:
 			state = "paused"
-		case h.Off != "":
-			state = "off: " + h.Off
-		case h.Trouble != "":
-			state = h.Trouble
+		case hook.Off != "":
+			state = "off: " + hook.Off
+		case hook.Trouble != "":
+			state = hook.Trouble
 		}
-		if h.GivenUp > 0 {
-			state += fmt.Sprintf("; %d given up", h.GivenUp)
+		if hook.GivenUp > 0 {
+			state += fmt.Sprintf("; %d given up", hook.GivenUp)
 		}
-		if h.TakenAt != nil {
-			taken = h.TakenAt.Local().Format(time.DateTime)
+		if hook.TakenAt != nil {
+			delivered = hook.TakenAt.Local().Format(time.DateTime)
 		}
-		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%d\t%s\t\n", h.Name, h.URL, state, h.Behind, h.Waiting, taken)
+		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%d\t%s\t\n", hook.Name, hook.URL, state, hook.Behind, hook.Waiting, delivered)
 	}
 	return w.Flush()
 }
