@@ -73,6 +73,9 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 // Routes returns all API and page routes. Call it only after the node has started.
 func (n *Node) Routes() []api.Route { return n.server.Table() }
 
+// Metrics returns the node's metrics. All of them are registered only after the node has started.
+func (n *Node) Metrics() *telemetry.Metrics { return n.metrics }
+
 // printBanner prints the node's URL to out and, on the first start, the one-time link for creating the first
 // account.
 func (n *Node) printBanner(ctx context.Context, url string, out io.Writer) error {

@@ -75,7 +75,7 @@ type Trial struct {
 
 // Kind returns the Kind that n defines, for registration in the list of kinds.
 func (n Named[S]) Kind() Kind {
-	figures := map[string]string{"behind": "Changes of documents that it has not been told."}
+	figures := map[string]string{"behind": "Items queued for the connection, such as document events that have not been sent."}
 	maps.Copy(figures, n.Figures)
 	return Kind{
 		Name: n.Name, Path: n.pagePath(), Files: n.Texts,

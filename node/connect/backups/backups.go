@@ -43,7 +43,7 @@ var Kind = connect.Named[Schedule]{
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
-	Figures: map[string]string{"age_seconds": "Age of the last backup that can be restored; -1: there is none."},
+	Figures: map[string]string{"age_seconds": "Age of the last backup that can be restored, or -1 if there is none."},
 	Measure: func(kept json.RawMessage) map[string]float64 {
 		var m scheduleState
 		if json.Unmarshal(kept, &m) != nil || m.Good.IsZero() {

@@ -25,8 +25,8 @@ const kindName = "station"
 var Kind = connect.Kind{
 	Name: kindName, Path: setupPath, Files: texts, Command: command, Early: true,
 	Figures: map[string]string{
-		"open": "Connections of devices that are open.", "received": "Files that devices delivered since the start.",
-		"refused": "Files that were refused since the start; the devices were told why.",
+		"open": "Open connections from devices, by protocol.", "received": "Files received from devices since the node started, by protocol.",
+		"refused": "Files from devices that were rejected since the node started, by protocol.",
 	},
 	Open: func(s connect.Site) connect.Connection { return New(s) },
 }

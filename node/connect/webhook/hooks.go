@@ -19,8 +19,8 @@ import (
 var Kind = connect.Kind{
 	Name: settingKind, Path: pagePath, Files: texts, Command: command,
 	Figures: map[string]string{
-		"waiting": "Messages that the receiver did not take and gets again.", "failed": "Messages that were given up.",
-		"oldest_seconds": "Age of the oldest message that waits.",
+		"waiting": "Messages that the receiver did not accept and that will be retried.", "failed": "Messages that failed and are no longer retried.",
+		"oldest_seconds": "Age of the oldest message that is waiting for a retry.",
 	},
 	Open: func(s connect.Site) connect.Connection { return New(s, nil) },
 }

@@ -213,6 +213,9 @@ func self(v doc.ClusterView) doc.Member {
 // Routes gives all routes of the running member.
 func (m *Member) Routes() []api.Route { return m.node.Routes() }
 
+// Node returns the running node, or nil if it is stopped.
+func (m *Member) Node() *node.Node { return m.node }
+
 // Stop stops the member, which keeps its data. It may be called again.
 func (m *Member) Stop() {
 	m.site.mu.Lock()

@@ -61,8 +61,8 @@ func Floats[K ~string](counts map[K]int) map[string]float64 {
 
 // Buckets is what is shown of buckets, by name.
 var Buckets = map[string]string{
-	"waiting": "Objects that wait to be taken.", "taken": "Objects there that were taken.", "refused": "Objects that cannot be taken.",
-	"listed_seconds": "How long ago the bucket was last listed.",
+	"waiting": "Objects in the bucket that are waiting to be imported.", "taken": "Objects in the bucket that have been imported.", "refused": "Objects in the bucket that cannot be imported.",
+	"listed_seconds": "Seconds since the bucket was last listed.",
 }
 
 // NewMetrics makes a registry with the process's own metrics and Recto's. They are served as Prometheus's text, in which
@@ -71,26 +71,26 @@ func NewMetrics() *Metrics {
 	m := &Metrics{
 		Registry: prometheus.NewRegistry(),
 		documents: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "recto_documents_total", Help: "Documents read, by outcome and type.",
+			Name: "recto_documents_total", Help: "Documents processed, by outcome and document type.",
 		}, []string{"outcome", "type"}),
 		arrivals: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "recto_arrivals_total", Help: "Deliveries acknowledged, by channel and whether the bytes were new.",
+			Name: "recto_arrivals_total", Help: "Uploads acknowledged, by channel and by whether the same file was received before.",
 		}, []string{"channel", "duplicate"}),
 		stage: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "recto_reading_seconds", Help: "Time spent reading a document, by stage.",
+			Name: "recto_reading_seconds", Help: "Processing time per document, by stage.",
 			Buckets: prometheus.ExponentialBuckets(0.005, 2.5, 10),
 		}, []string{"stage"}),
 		pages: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "recto_pages_total", Help: "Pages read.",
+			Name: "recto_pages_total", Help: "Pages processed.",
 		}),
 		questions: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "recto_questions_total", Help: "Questions to language models, by model and what came of them; refused ones never left.",
+			Name: "recto_questions_total", Help: "LLM requests, by model and outcome. Refused requests were never sent.",
 		}, []string{"model", "outcome"}),
 		tokens: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "recto_question_tokens_total", Help: "Tokens of questions to language models, asked and answered.",
+			Name: "recto_question_tokens_total", Help: "Tokens of LLM requests, by model and kind: asked (input) or answered (output).",
 		}, []string{"model", "kind"}),
 		money: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "recto_question_money_total", Help: "What questions to language models cost, in the currency of the site's settings.",
+			Name: "recto_question_money_total", Help: "Cost of LLM requests by model, in the currency of the LLM settings.",
 		}, []string{"model"}),
 	}
 	m.Registry.MustRegister(m.documents, m.arrivals, m.stage, m.pages, m.questions, m.tokens, m.money,
@@ -129,27 +129,27 @@ func (m *Metrics) Stage(stage string, d time.Duration) {
 // Watch registers gauges read from their owners at each scrape.
 func (m *Metrics) Watch(g Gauges) {
 	m.Registry.MustRegister(&labelled{
-		desc: prometheus.NewDesc("recto_queue_depth", "Documents that wait to be read, by priority.", []string{"priority"}, nil), read: g.QueueDepth,
+		desc: prometheus.NewDesc("recto_queue_depth", "Documents waiting to be processed, by priority.", []string{"priority"}, nil), read: g.QueueDepth,
 	}, &labelled{
-		desc: prometheus.NewDesc("recto_documents", "Documents by state.", []string{"state"}, nil), read: g.ByState,
+		desc: prometheus.NewDesc("recto_documents", "Stored documents, by state.", []string{"state"}, nil), read: g.ByState,
 	}, &labelled{
-		desc: prometheus.NewDesc("recto_refused_documents", "Documents that could not be copied and are retried, by where to.", []string{"to"}, nil), read: g.Refused,
+		desc: prometheus.NewDesc("recto_refused_documents", "Documents that could not be copied and are being retried, by destination.", []string{"to"}, nil), read: g.Refused,
 	}, &labelled{
-		desc: prometheus.NewDesc("recto_postgres_behind", "What the copy in Postgres lacks: revisions, and the age of the oldest in seconds.", []string{"unit"}, nil), read: g.Copy,
+		desc: prometheus.NewDesc("recto_postgres_behind", "Lag of the PostgreSQL replica, by unit: the number of pending revisions, and the age of the oldest in seconds.", []string{"unit"}, nil), read: g.Copy,
 	}, &labelled{
-		desc: prometheus.NewDesc("recto_documents_unanswered", "Documents that wait for the answer of a language model, by what they wait for.", []string{"for"}, nil), read: g.Unanswered,
+		desc: prometheus.NewDesc("recto_documents_unanswered", "Documents waiting for an LLM response, by reason.", []string{"for"}, nil), read: g.Unanswered,
 	}, prometheus.NewCounterFunc(prometheus.CounterOpts{
-		Name: "recto_cache_hits_total", Help: "Answers found in the cache.",
+		Name: "recto_cache_hits_total", Help: "Lookups that found their result in the cache.",
 	}, g.CacheHits), prometheus.NewCounterFunc(prometheus.CounterOpts{
-		Name: "recto_cache_misses_total", Help: "Answers not found in the cache.",
+		Name: "recto_cache_misses_total", Help: "Lookups that did not find their result in the cache.",
 	}, g.CacheMisses))
 }
 
 // Connections registers how connections to other systems are: by figure, then by kind and name.
 func (m *Metrics) Connections(read func() map[string]map[[2]string]float64) {
 	m.Registry.MustRegister(connections{read, map[string]*prometheus.Desc{
-		"up":      prometheus.NewDesc("recto_connection_up", "Whether a connection to another system works or is paused: 1, or 0 when somebody should look after it.", []string{"kind", "name"}, nil),
-		"waiting": prometheus.NewDesc("recto_connection_waiting", "What waits for a connection: messages, changes or files; -1: not known.", []string{"kind", "name"}, nil),
+		"up":      prometheus.NewDesc("recto_connection_up", "1 if a connection to another system is healthy or paused, 0 if it needs attention.", []string{"kind", "name"}, nil),
+		"waiting": prometheus.NewDesc("recto_connection_waiting", "Messages, changes or files queued for a connection, or -1 if the number is unknown.", []string{"kind", "name"}, nil),
 	}})
 }
 

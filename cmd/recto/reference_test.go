@@ -1,0 +1,247 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/BurntSushi/toml"
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/recto-edge/recto/node/config"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+)
+
+const regenerateReference = "RECTO_REFERENCE=write go test ./cmd/recto -run TestReference"
+
+// referencePage builds a Markdown page of docs/reference.
+type referencePage struct{ strings.Builder }
+
+func newReferencePage(title, introduction string) *referencePage {
+	page := &referencePage{}
+	fmt.Fprintf(page, "<!-- Generated; do not edit. To update: %s -->\n\n# %s\n\n%s\n", regenerateReference, title, introduction)
+	return page
+}
+
+// table starts a table with the given column headings.
+func (p *referencePage) table(headings ...string) {
+	p.WriteString("\n")
+	p.row(headings...)
+	p.WriteString(strings.Repeat("|---", len(headings)) + "|\n")
+}
+
+func (p *referencePage) row(cells ...string) {
+	for _, cell := range cells {
+		p.WriteString("| " + strings.ReplaceAll(cell, "|", `\|`) + " ")
+	}
+	p.WriteString("|\n")
+}
+
+// check fails if the named file differs from the page. With RECTO_REFERENCE=write, it writes the file instead.
+func (p *referencePage) check(t *testing.T, name string) {
+	t.Helper()
+	path := filepath.Join("..", "..", "docs", "reference", name)
+	if os.Getenv("RECTO_REFERENCE") == "write" {
+		if err := os.WriteFile(path, []byte(p.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	stored, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if string(stored) != p.String() {
+		t.Errorf("docs/reference/%s is out of date. Run: %s", name, regenerateReference)
+	}
+}
+
+// codeSpan formats text as Markdown code, unless it is empty.
+func codeSpan(text string) string {
+	if text == "" {
+		return ""
+	}
+	return "`" + text + "`"
+}
+
+func TestReferenceCommands(t *testing.T) {
+	for _, variable := range []string{"RECTO_URL", "RECTO_CA", "RECTO_HOME", "RECTO_JOIN"} {
+		t.Setenv(variable, "") // help shows their values as defaults
+	}
+	page := newReferencePage("Command reference", "`recto help COMMAND` prints the same text. Flags may stand before or after the arguments, with one dash or two.\n"+
+		"The exit code is 0 on success, 1 on failure, 2 for an invalid command line and 130 after an interrupt.")
+	flagTable := func(flags []flagHelp) {
+		if len(flags) > 0 {
+			page.table("flag", "description")
+		}
+		for _, f := range flags {
+			// The default of bundle --version depends on how the program was built.
+			description := strings.TrimSuffix(f.description, fmt.Sprintf(" (default %q)", version))
+			page.row(codeSpan(strings.TrimSpace("--"+f.name+" "+strings.ToUpper(f.valueType))), strings.NewReplacer("*", `\*`, "$", `\$`).Replace(description))
+		}
+	}
+	page.table("group", "commands")
+	for _, group := range commands() {
+		var links []string
+		for _, c := range group.Commands {
+			links = append(links, fmt.Sprintf("[%s](#recto-%[1]s)", c.Name))
+		}
+		page.row(group.Title, strings.Join(links, ", "))
+	}
+	page.WriteString("\n## Selecting the node\n\nOn the node's own machine, commands find the node through its data folder and need none of these flags.\n")
+	_, remoteFlags := flagsInHelp(t, "status")
+	flagTable(remoteFlags)
+	for _, group := range commands() {
+		fmt.Fprintf(page, "\n## %s\n", group.Title)
+		for _, c := range group.Commands {
+			own, remote := flagsInHelp(t, c.Name)
+			fmt.Fprintf(page, "\n### recto %s\n\n    %s\n\n%s", c.Name, c.UsageLine(), c.Purpose())
+			if len(remote) > 0 {
+				page.WriteString(" Needs a [running node](#selecting-the-node).")
+			}
+			page.WriteString("\n")
+			if len(c.Subcommands) > 0 {
+				page.table("subcommand", "description")
+			}
+			for _, sub := range c.Subcommands {
+				page.row(codeSpan(sub.Usage), sub.Summary)
+			}
+			flagTable(own)
+		}
+	}
+	page.check(t, "commands.md")
+}
+
+// descPattern matches prometheus.Desc.String, which is the only access to a descriptor's fields.
+var descPattern = regexp.MustCompile(`fqName: "(\w+)", help: ("(?:[^"\\]|\\.)*"),.* variableLabels: \{(.*?)\}`)
+
+func TestReferenceMetrics(t *testing.T) {
+	t.Parallel()
+	metrics := nodetest.New(t, nil).Add().Node().Metrics()
+	metrics.Stage("total", 0) // Gather omits a histogram without samples
+	families, err := metrics.Registry.Gather()
+	if err != nil {
+		t.Fatal(err)
+	}
+	types := map[string]string{}
+	for _, family := range families {
+		types[family.GetName()] = strings.ToLower(family.GetType().String())
+	}
+	descs := make(chan *prometheus.Desc)
+	go func() { metrics.Registry.Describe(descs); close(descs) }()
+	var rows [][]string
+	for desc := range descs {
+		m := descPattern.FindStringSubmatch(desc.String())
+		if m == nil {
+			t.Errorf("cannot parse %s", desc)
+		}
+		if m == nil || !strings.HasPrefix(m[1], "recto_") {
+			continue
+		}
+		help, err := strconv.Unquote(m[2])
+		if err != nil || help == "" {
+			t.Errorf("%s has no valid help text: %s", m[1], m[2])
+		}
+		conventionalType := "gauge" // for a metric without samples
+		if strings.HasSuffix(m[1], "_total") {
+			conventionalType = "counter"
+		}
+		rows = append(rows, []string{m[1], cmp.Or(types[m[1]], conventionalType), codeSpan(strings.ReplaceAll(m[3], ",", "`, `")), help})
+	}
+	slices.SortFunc(rows, slices.Compare)
+	page := newReferencePage("Metrics reference", "Each node serves these metrics at `GET /metrics` in the Prometheus text format, together with the standard `go_*` and\n"+
+		"`process_*` metrics. A metric with labels appears once it has a value. A connection's own metrics appear on the node that serves the connection.")
+	page.table("name", "type", "labels", "description")
+	for _, row := range rows {
+		page.row(codeSpan(row[0]), row[1], row[2], row[3])
+	}
+	page.check(t, "metrics.md")
+}
+
+// keyDescription is an entry of node/config/keys.toml.
+type keyDescription struct{ Description, Default, Environment string }
+
+func TestReferenceConfiguration(t *testing.T) {
+	t.Parallel()
+	var descriptions map[string]keyDescription
+	if _, err := toml.DecodeFile("../../node/config/keys.toml", &descriptions); err != nil {
+		t.Fatal(err)
+	}
+	page := newReferencePage("Configuration reference", "The configuration file is optional and in TOML format: `recto up --config recto.toml`. Changes require a restart.\n"+
+		"Unknown keys are errors, and [flags](commands.md#recto-up) override the file. A duration is a string such as `\"30s\"` or `\"10m\"`.")
+	writeConfigTable(t, page, "Top-level keys", "", reflect.ValueOf(config.Default()), descriptions)
+	for key := range descriptions {
+		t.Errorf("node/config/keys.toml describes %s, which is not a configuration key", key)
+	}
+	page.check(t, "configuration.md")
+}
+
+// writeConfigTable writes a section for the TOML table whose default values are in the struct defaults, followed by
+// sections for its subtables. It deletes the descriptions that it uses.
+func writeConfigTable(t *testing.T, page *referencePage, heading, prefix string, defaults reflect.Value, descriptions map[string]keyDescription) {
+	t.Helper()
+	fmt.Fprintf(page, "\n## %s\n", heading)
+	page.table("key", "type", "default", "environment variable", "description")
+	type subtable struct {
+		heading, key string
+		defaults     reflect.Value
+	}
+	var subtables []subtable
+	for i := range defaults.NumField() {
+		name, value := defaults.Type().Field(i).Tag.Get("toml"), defaults.Field(i)
+		key := prefix + name
+		switch {
+		case name == "-":
+		case value.Kind() == reflect.Struct:
+			subtables = append(subtables, subtable{"[" + key + "]", key, value})
+		case value.Kind() == reflect.Slice && value.Type().Elem().Kind() == reflect.Struct:
+			subtables = append(subtables, subtable{"[[" + key + "]]", key, reflect.Zero(value.Type().Elem())})
+		default:
+			entry := descriptions[key]
+			delete(descriptions, key)
+			if entry.Description == "" {
+				t.Errorf("node/config/keys.toml does not describe %s", key)
+			}
+			typeName, literal := describeConfigValue(t, value.Interface())
+			page.row(codeSpan(name), typeName, cmp.Or(entry.Default, codeSpan(literal)), codeSpan(entry.Environment), entry.Description)
+		}
+	}
+	for _, sub := range subtables {
+		writeConfigTable(t, page, codeSpan(sub.heading), sub.key+".", sub.defaults, descriptions)
+	}
+}
+
+// describeConfigValue returns the name of a value's type and its TOML literal, which is empty for an empty value.
+func describeConfigValue(t *testing.T, value any) (typeName, literal string) {
+	t.Helper()
+	switch value := value.(type) {
+	case string:
+		if value == "" {
+			return "string", ""
+		}
+		return "string", strconv.Quote(value)
+	case bool:
+		return "boolean", fmt.Sprint(value)
+	case int, int64:
+		return "integer", fmt.Sprint(value)
+	case time.Duration:
+		return "duration", strconv.Quote(strings.Replace(value.String(), "m0s", "m", 1))
+	case []string:
+		if len(value) == 0 {
+			return "list of strings", ""
+		}
+	case map[string]string:
+		if len(value) == 0 {
+			return "table of strings", ""
+		}
+	}
+	t.Fatalf("cannot describe the default value %#v", value)
+	return "", ""
+}
