@@ -75,11 +75,11 @@ type Trial struct {
 
 // Kind returns the Kind that n defines, for registration in the list of kinds.
 func (n Named[S]) Kind() Kind {
-	figures := map[string]string{"behind": "Changes of documents that it has not been told."}
+	figures := map[string]string{"behind": "Items queued for the connection, such as document events that have not been sent."}
 	maps.Copy(figures, n.Figures)
 	return Kind{
 		Name: n.Name, Path: n.pagePath(), Files: n.Texts,
-		Command: Command{Args: "[add NAME ADDRESS | ls | test | pause | resume | rm NAME]", Summary: n.Summary, Run: n.runCommand},
+		Command: n.command(),
 		Figures: figures,
 		Open:    func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} },
 	}

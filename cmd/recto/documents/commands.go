@@ -1,0 +1,67 @@
+// Package documents implements the commands that upload, read, review and export documents.
+package documents
+
+import "github.com/recto-edge/recto/cmd/recto/cli"
+
+// Extract is the command "recto extract".
+var Extract = cli.Command{
+	Name:    "extract",
+	Args:    "FILE…",
+	Summary: "extract fields from local files, without a node",
+	Run:     runExtract,
+}
+
+// Submit is the command "recto submit".
+var Submit = cli.Command{
+	Name:    "submit",
+	Args:    "FILE…",
+	Summary: "upload files to a node",
+	Run:     runSubmit,
+}
+
+// List is the command "recto ls".
+var List = cli.Command{
+	Name:    "ls",
+	Summary: "list and search documents",
+	Run:     runList,
+}
+
+// Show is the command "recto show".
+var Show = cli.Command{
+	Name:    "show",
+	Args:    "ID",
+	Summary: "show a document and its fields",
+	Run:     runShow,
+}
+
+// Review is the command "recto review".
+var Review = cli.Command{
+	Name:    "review",
+	Args:    "ID [FIELD=VALUE | FIELD+=VALUE]…",
+	Summary: "correct or approve the fields of a document",
+	Run:     runReview,
+}
+
+// Export is the command "recto export".
+var Export = cli.Command{
+	Name:        "export",
+	Args:        "[FILE]",
+	Summary:     "export documents as CSV, Excel, JSON Lines, Parquet, DATEV or UBL",
+	FlagAliases: map[string]string{"sure": "accepted-only", "least": "min-amount", "most": "max-amount"},
+	Run:         runExport,
+}
+
+// Erase is the command "recto erase".
+var Erase = cli.Command{
+	Name:    "erase",
+	Args:    "ID…",
+	Summary: "erase documents permanently",
+	Run:     runErase,
+}
+
+// Separator is the command "recto separator".
+var Separator = cli.Command{
+	Name:    "separator",
+	Summary: "create a printable separator sheet for batch scans",
+	Run:     runSeparator,
+}

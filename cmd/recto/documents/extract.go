@@ -1,0 +1,56 @@
+package documents
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+func runExtract(ctx context.Context, s cli.Session, args []string) error {
+	var o reader.FileOptions
+	fs := s.Flags()
+	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
+	fs.StringVar(&o.TypesDir, "types", "", "folder with additional document type definitions (*.json)")
+	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
+	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
+	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
+	fs.StringVar(&o.Site, "site", "", "JSON file with your own companies, which are never taken for the seller and whose country is the default")
+	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV or Excel)")
+	asJSON := fs.Bool("json", false, "print one JSON object per line")
+	files, err := s.Parse(fs, args, 1, -1)
+	if err != nil {
+		return err
+	}
+	p := cli.Progress(s.Err)
+	defer p.Done()
+	o.Progress = func(file, stage string, n, of int) { p.Show(filepath.Base(file)+" "+stage, n, of) }
+	o.Note = func(said string) { fmt.Fprintln(s.Err, said) }
+	failed := 0
+	err = reader.Extract(ctx, o, files, func(r reader.FileResult) error {
+		p.Done()
+		if r.Error != nil {
+			failed++
+		}
+		if *asJSON {
+			return cli.PrintJSON(s.Out, r)
+		}
+		if r.Error != nil {
+			_, err := terminal.Fprintf(s.Out, "%s\n  cannot be read: %s\n\n", r.File, r.Error.Message)
+			return err
+		}
+		terminal.Fprintf(s.Out, "%s  %s, %d page(s), read in %d ms\n", r.File, r.Type, r.Pages, r.TimingsMS["total"])
+		printFields(s.Out, r.Fields)
+		printFindings(s.Out, r.Result)
+		_, err := fmt.Fprintln(s.Out)
+		return err
+	})
+	if err == nil && failed > 0 {
+		err = errors.New(cli.Plural(failed, "file") + " could not be read")
+	}
+	return err
+}

@@ -1,0 +1,178 @@
+package llm
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// printLLMSettings prints the providers, the egress rules, the spending limits, the deferral rules and any
+// warnings.
+func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
+	status, err := c.Cloud(ctx)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, status)
+	}
+	printLine := func(format string, a ...any) { terminal.Fprintf(s.Out, format+"\n", a...) }
+	settings := status.Settings
+	if status.Stopped != nil {
+		printLine("STOPPED by %s on %s: no requests are sent; to allow them again, run: recto llm resume", status.Stopped.By, status.Stopped.At.Format("2006-01-02 15:04 MST"))
+	}
+	if len(settings.Providers) == 0 {
+		var names []string
+		for _, preset := range status.Presets {
+			names = append(names, preset.Name)
+		}
+		printLine("no model is configured, so no requests are sent. Add one with recto llm add NAME; the presets are %s", strings.Join(names, ", "))
+		return nil
+	}
+	printProviders(printLine, status)
+	printLine("policy for external models")
+	for _, r := range settings.Policy.Rules {
+		printLine("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow)
+	}
+	if len(settings.Policy.Rules) == 0 {
+		printLine("  nothing may be sent; add a rule with recto llm policy invoice=text")
+	}
+	printLine("spending limits")
+	for _, u := range status.Caps {
+		name := strings.Replace(formatSelector(u.Per, u.Type, u.Source), "all", "", 1)
+		printLine("  %s=%s, at most %s of it spent", name, formatMicros(u.Micros, settings.Currency), formatMicros(u.Spent, settings.Currency))
+	}
+	if len(status.Caps) == 0 {
+		printLine("  none, so no external requests are sent; set one with recto llm limits month=10")
+	}
+	if len(settings.Wait) > 0 {
+		printLine("deferred requests")
+	}
+	for _, w := range settings.Wait {
+		name := formatSelector(w.Type, "", w.Source)
+		if w.Priority != "" {
+			name += ":" + string(w.Priority)
+		}
+		printLine("  %s=%s-%s", name, w.From, w.Due)
+	}
+	for _, w := range status.Warnings {
+		printLine("! %s", w)
+	}
+	return nil
+}
+
+// printProviders prints a line for each LLM provider using printLine, and the current error of each enabled provider that
+// has one.
+func printProviders(printLine func(format string, args ...any), status doc.CloudStatus) {
+	settings := status.Settings
+	printLine("models")
+	for i, m := range slices.Concat(settings.Providers, settings.Trying) {
+		state, where := "off", "outside"
+		switch {
+		case i >= len(settings.Providers):
+			state = "changed, not approved"
+		case m.On:
+			state = "on"
+		}
+		if m.LAN {
+			where = "on the LAN"
+		}
+		price := "price not known: refused"
+		switch {
+		case m.Prices != nil:
+			price = fmt.Sprintf("%s / %s a million tokens", formatMicros(m.Prices.In, settings.Currency), formatMicros(m.Prices.Out, settings.Currency))
+		case m.LAN:
+			price = "free"
+		}
+		printLine("  %-3s  %-12s %s, %s, %s, %s", state, m.Name, m.Model, m.URL, where, price)
+		if k := slices.IndexFunc(status.Models, func(c doc.Connection) bool { return state == "on" && c.Name == m.Name && c.Cause != nil }); k >= 0 {
+			since := ""
+			if at := status.Models[k].Since; at != nil {
+				since = " since " + at.Format("2006-01-02 15:04 MST")
+			}
+			printLine("       %s%s: %s", status.Models[k].State, since, status.Models[k].Cause.Error())
+		}
+	}
+	if status.Unanswered > 0 {
+		printLine("! documents without an LLM response: %d; retry them with recto llm retry", status.Unanswered)
+	}
+}
+
+// printModelValidation prints how far reviews have validated each model's responses.
+func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
+	validations, err := c.CloudProofs(ctx)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, validations)
+	}
+	if len(validations) == 0 {
+		_, err = fmt.Fprintln(s.Out, "no enabled model has responded for a document that was then reviewed")
+		return err
+	}
+	for _, validation := range validations {
+		next := validation.Why
+		switch {
+		case validation.Holds:
+			next = fmt.Sprintf("%.0f of 100 answers are accepted without review", 100*validation.Accepted)
+		case validation.Missing > 0:
+			next = fmt.Sprintf("answers are suggestions until documents of %d more suppliers are reviewed, if all answers are right", validation.Missing)
+		}
+		if _, err = terminal.Fprintf(s.Out, "%s, %s: %d of %d reviewed answers right, %d suppliers; %s\n", validation.Provider, validation.Type, validation.Right, validation.Answers, validation.Vendors, next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// printProviderNextSteps prints the commands to run after adding the named provider.
+func printProviderNextSteps(ctx context.Context, s cli.Session, c *client.Client, name string) error {
+	status, err := c.Cloud(ctx)
+	if err != nil {
+		return err
+	}
+	first := "recto llm test " + name
+	if provider, ok := status.Settings.Candidate(name); ok && !provider.LAN && !status.Keys[provider.Name] {
+		first = "recto llm key " + name + ", then " + first
+	}
+	_, err = terminal.Fprintf(s.Out, "next: %s, then recto llm on %s; or evaluate it first on reviewed documents: recto llm evaluate %s\n", first, name, name)
+	return err
+}
+
+// usageWeeks is the number of weeks of LLM usage that fit in a terminal.
+const usageWeeks = 8
+
+// printLLMUsage prints how many of the processed documents needed an LLM request, by type and week.
+func printLLMUsage(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
+	usage, err := c.AskedShare(ctx, usageWeeks)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, usage)
+	}
+	if len(usage.Types) == 0 {
+		_, err = fmt.Fprintf(s.Out, "no document needed an LLM request in the last %d weeks\n", usageWeeks)
+		return err
+	}
+	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
+	fmt.Fprintf(w, "asked of read, week from\t%s\t\n", strings.Join(usage.Weeks, "\t"))
+	for _, t := range usage.Types {
+		cells := make([]string, len(t.Read))
+		for n, read := range t.Read {
+			if read > 0 {
+				cells[n] = fmt.Sprintf("%d of %d", t.Asked[n], read)
+			}
+		}
+		fmt.Fprintf(w, "%s\t%s\t\n", t.Type, strings.Join(cells, "\t"))
+	}
+	return w.Flush()
+}

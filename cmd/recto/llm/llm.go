@@ -1,0 +1,350 @@
+package llm
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// llmFlags holds the flags of "recto llm", most of which describe an LLM provider to add or change.
+type llmFlags struct {
+	fs          *flag.FlagSet
+	provider    doc.Provider
+	kind        string
+	prices      [4]string // in, out, cached, write
+	imageTokens string
+	asJSON      bool
+	evaluation  doc.TrialWish
+	yes         bool
+}
+
+// register defines the flags on fs.
+func (f *llmFlags) register(fs *flag.FlagSet) {
+	f.fs = fs
+	fs.StringVar(&f.provider.URL, "endpoint", "", "add: base URL of the model's API, such as http://10.0.0.5:11434/v1")
+	fs.StringVar(&f.provider.Model, "model", "", "add: the provider's name for the model; for Azure, the deployment")
+	fs.StringVar(&f.kind, "kind", "", "add: type of API, one of openai, azure or compatible")
+	fs.BoolVar(&f.provider.LAN, "lan", false, "add: the model runs on your own network, so it is free and needs no policy rule")
+	fs.StringVar(&f.prices[0], "price-in", "", "add: price per million input tokens, such as 2.50")
+	fs.StringVar(&f.prices[1], "price-out", "", "add: price per million output tokens")
+	fs.StringVar(&f.prices[2], "price-cached", "", "add: price per million input tokens read from the provider's cache")
+	fs.StringVar(&f.prices[3], "price-write", "", "add: price per million input tokens written to the provider's cache")
+	fs.StringVar(&f.imageTokens, "image-tokens", "", "add: how to count the tokens of an image, as BASE or BASE,TILE,SIDE,FIT,SHORT, such as 85,170,512,2048,768")
+	fs.BoolVar(&f.provider.Abilities.Pictures, "images", false, "add: the model accepts images")
+	fs.BoolVar(&f.provider.Abilities.Schema, "schema", false, "add: the model supports structured output with a JSON schema")
+	fs.BoolVar(&f.provider.Abilities.Batch, "batch", false, "add: the provider has a batch API")
+	fs.BoolVar(&f.provider.Abilities.Reasoning, "reasoning", false, "add: the model takes max_completion_tokens and reasoning_effort")
+	fs.StringVar(&f.provider.Abilities.Effort, "effort", "", "add, with --reasoning: reasoning effort, such as low, for models that always reason (default: none)")
+	fs.StringVar(&f.provider.Ends, "retires", "", "add: date on which the provider retires the model, such as 2027-01-14")
+	fs.StringVar(&f.provider.Successor, "successor", "", "add: name of the model that replaces this one")
+	fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
+	fs.IntVar(&f.evaluation.Documents, "documents", 0, "evaluate: maximum number of documents (default: 50)")
+	fs.BoolVar(&f.yes, "yes", false, "evaluate: start without asking for confirmation")
+}
+
+// runLLM implements "recto llm": it manages the LLM providers, the rules for what may be sent to them, and the
+// spending limits.
+func runLLM(ctx context.Context, s cli.Session, args []string) error {
+	var f llmFlags
+	c, rest, err := s.Connect(args, 0, -1, f.register)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if len(rest) == 0 {
+		rest = []string{"ls"}
+	}
+	subcommand, rest := rest[0], rest[1:]
+	printLine := func(format string, a ...any) error { _, err := terminal.Fprintf(s.Out, format+"\n", a...); return err }
+	switch {
+	case subcommand == "ls" && len(rest) == 0:
+		return printLLMSettings(ctx, s, c, f.asJSON)
+	case subcommand == "stop" && len(rest) == 0:
+		if err := c.StopCloud(ctx); err != nil {
+			return err
+		}
+		return printLine("LLM requests are stopped on all nodes; to allow them again, run: recto llm resume")
+	case subcommand == "resume" && len(rest) == 0:
+		if err := c.ResumeCloud(ctx); err != nil {
+			return err
+		}
+		return printLine("LLM requests are allowed again, within the policy")
+	case subcommand == "validation" && len(rest) == 0:
+		return printModelValidation(ctx, s, c, f.asJSON)
+	case subcommand == "usage" && len(rest) == 0:
+		return printLLMUsage(ctx, s, c, f.asJSON)
+	case subcommand == "retry" && len(rest) == 0:
+		retried, err := c.AskAgain(ctx)
+		if err != nil {
+			return err
+		}
+		return printLine("documents whose requests are retried: %d", retried.Documents)
+	case subcommand == "rollback" && len(rest) == 0:
+		if err := c.BackCloud(ctx); err != nil {
+			return err
+		}
+		return printLLMSettings(ctx, s, c, f.asJSON)
+	case subcommand == "policy" && len(rest) > 0:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setEgressRules(settings, rest) })
+	case subcommand == "limits" && len(rest) > 0:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setSpendingLimits(settings, rest) })
+	case subcommand == "defer" && len(rest) > 0:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setDeferralRules(settings, rest) })
+	case subcommand == "forecast" && (len(rest) == 1 || len(rest) == 2):
+		return printCostForecast(ctx, s, c, rest, f.asJSON)
+	case subcommand == "policy", subcommand == "limits", subcommand == "defer":
+		return printLLMSettings(ctx, s, c, f.asJSON)
+	case len(rest) == 1:
+		return f.runProviderCommand(ctx, s, c, subcommand, rest[0])
+	}
+	return s.UnknownSubcommand()
+}
+
+// runProviderCommand runs a subcommand of "recto llm" on the named provider.
+func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *client.Client, subcommand, name string) error {
+	switch subcommand {
+	case "key":
+		return setProviderKey(ctx, s, c, name)
+	case "test":
+		return testProvider(ctx, s, c, name, f.asJSON)
+	case "evaluate":
+		return evaluateProvider(ctx, s, c, name, f.evaluation, f.yes)
+	case "approve":
+		if err := c.ApproveTrial(ctx, name); err != nil {
+			return err
+		}
+		return printLLMSettings(ctx, s, c, f.asJSON)
+	case "discard":
+		if err := c.DropTrial(ctx, name); err != nil {
+			return err
+		}
+		return printLLMSettings(ctx, s, c, f.asJSON)
+	case "add":
+		if err := updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return f.addOrUpdateProvider(ctx, c, settings, name) }); err != nil {
+			return err
+		}
+		return printProviderNextSteps(ctx, s, c, name)
+	case "on", "off", "remove":
+		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error {
+			i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
+			if i < 0 {
+				return fmt.Errorf("there is no model named %s: list the models with recto llm ls, or add it with recto llm add %s", name, name)
+			}
+			if subcommand == "remove" {
+				settings.Providers = slices.Delete(settings.Providers, i, i+1)
+				return nil
+			}
+			settings.Providers[i].On = subcommand == "on"
+			return nil
+		})
+	}
+	return s.UnknownSubcommand()
+}
+
+// updateLLMSettings applies change to the LLM settings, retrying after a concurrent update, and prints the result.
+func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, change func(*doc.CloudSettings) error) error {
+	for {
+		settings, err := c.Cloud(ctx)
+		if err != nil {
+			return err
+		}
+		if err := change(&settings.Settings); err != nil {
+			return err
+		}
+		_, err = c.SetCloud(ctx, settings.Settings)
+		if doc.CodeOf(err) == doc.Conflict && ctx.Err() == nil {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		return printLLMSettings(ctx, s, c, false)
+	}
+}
+
+// addOrUpdateProvider applies the given flags to the named provider in settings. A provider that does not exist is
+// created, from the preset of that name if there is one.
+func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, settings *doc.CloudSettings, name string) error {
+	i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
+	if i >= 0 && settings.Providers[i].On {
+		return f.updateEnabledProvider(settings, i)
+	}
+	if i < 0 {
+		status, err := c.Cloud(ctx)
+		if err != nil {
+			return err
+		}
+		p := doc.Provider{Name: name, Kind: doc.ProviderCompatible, Abilities: doc.Abilities{Schema: true}}
+		if k := slices.IndexFunc(status.Presets, func(p doc.Provider) bool { return p.Name == name }); k >= 0 {
+			p = status.Presets[k]
+		}
+		settings.Providers = append(settings.Providers, p)
+		i = len(settings.Providers) - 1
+	}
+	return f.applyAll(&settings.Providers[i])
+}
+
+// updateEnabledProvider applies the flags to the enabled provider at index i. A change that could affect its
+// responses is stored as a candidate that needs approval.
+func (f *llmFlags) updateEnabledProvider(settings *doc.CloudSettings, i int) error {
+	p, _ := settings.Candidate(settings.Providers[i].Name)
+	if p.Prices != nil {
+		prices := *p.Prices // copy, so that the enabled provider's prices do not change
+		p.Prices = &prices
+	}
+	if err := f.applyAll(&p); err != nil {
+		return err
+	}
+	settings.Trying = slices.DeleteFunc(settings.Trying, func(o doc.Provider) bool { return o.Name == p.Name })
+	old := settings.Providers[i]
+	if p.URL == old.URL && p.Model == old.Model && p.Kind == old.Kind && p.LAN == old.LAN && p.Abilities == old.Abilities {
+		settings.Providers[i] = p
+		return nil
+	}
+	p.On = false
+	settings.Trying = append(settings.Trying, p)
+	return nil
+}
+
+// applyAll copies every flag that was set on the command line to p, and returns the first error.
+func (f *llmFlags) applyAll(p *doc.Provider) error {
+	var err error
+	f.fs.Visit(func(setFlag *flag.Flag) {
+		if e := f.applyFlag(p, setFlag.Name); e != nil && err == nil {
+			err = fmt.Errorf("--%s: %w", setFlag.Name, e)
+		}
+	})
+	return err
+}
+
+// applyFlag copies the value of the named flag to p.
+func (f *llmFlags) applyFlag(p *doc.Provider, name string) error {
+	price := func(at func(*doc.Prices) *int64, text string) error {
+		n, err := parseMicros(text)
+		if p.Prices == nil {
+			p.Prices = &doc.Prices{}
+		}
+		*at(p.Prices) = n
+		return err
+	}
+	switch name {
+	case "endpoint":
+		p.URL = f.provider.URL
+	case "model":
+		p.Model = f.provider.Model
+	case "kind":
+		p.Kind = doc.ProviderKind(f.kind)
+	case "lan":
+		p.LAN = f.provider.LAN
+	case "price-in":
+		return price(func(prices *doc.Prices) *int64 { return &prices.In }, f.prices[0])
+	case "price-out":
+		return price(func(prices *doc.Prices) *int64 { return &prices.Out }, f.prices[1])
+	case "price-cached":
+		return price(func(prices *doc.Prices) *int64 { return &prices.Cached }, f.prices[2])
+	case "price-write":
+		return price(func(prices *doc.Prices) *int64 { return &prices.Write }, f.prices[3])
+	case "image-tokens":
+		return setImageTokenRule(p, f.imageTokens)
+	case "images":
+		p.Abilities.Pictures = f.provider.Abilities.Pictures
+	case "schema":
+		p.Abilities.Schema = f.provider.Abilities.Schema
+	case "batch":
+		p.Abilities.Batch = f.provider.Abilities.Batch
+	case "reasoning":
+		p.Abilities.Reasoning = f.provider.Abilities.Reasoning
+	case "effort":
+		p.Abilities.Effort = f.provider.Abilities.Effort
+	case "retires":
+		p.Ends = f.provider.Ends
+	case "successor":
+		p.Successor = f.provider.Successor
+	}
+	return nil
+}
+
+// setImageTokenRule parses "BASE,TILE,SIDE,FIT,SHORT", of which trailing numbers are optional, and sets it as p's
+// rule for counting an image's tokens.
+func setImageTokenRule(p *doc.Provider, text string) error {
+	var r doc.PictureRule
+	parts := strings.Split(text, ",")
+	at := []*int{&r.Base, &r.Tile, &r.Side, &r.Fit, &r.Short}
+	if len(parts) > len(at) {
+		return fmt.Errorf("%q has more than five numbers", text)
+	}
+	for i, s := range parts {
+		n, err := strconv.Atoi(strings.TrimSpace(s))
+		if err != nil {
+			return fmt.Errorf("%q is not an integer", s)
+		}
+		*at[i] = n
+	}
+	p.Pictures = &r
+	return nil
+}
+
+// parseMicros parses a decimal amount such as 2.50 into millionths of a currency unit.
+func parseMicros(text string) (int64, error) {
+	const million = 1_000_000
+	v, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+	if err != nil || v < 0 || v > 1e9 || math.IsNaN(v) {
+		return 0, fmt.Errorf("invalid amount %q: use the form 2.50", text)
+	}
+	return int64(math.Round(v * million)), nil
+}
+
+// formatMicros formats an amount in millionths of a currency unit, with two to six decimal places and the
+// currency.
+func formatMicros(micros int64, currency string) string {
+	text := strings.TrimRight(fmt.Sprintf("%.6f", float64(micros)/1e6), "0")
+	if _, cents, _ := strings.Cut(text, "."); len(cents) < 2 {
+		text += strings.Repeat("0", 2-len(cents))
+	}
+	return text + " " + currency
+}
+
+// testProvider runs a connection test of the named LLM provider and prints the result.
+func testProvider(ctx context.Context, s cli.Session, c *client.Client, name string, asJSON bool) error {
+	result, err := c.TestCloud(ctx, name)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, result)
+	}
+	return printProviderTest(s.Out, result)
+}
+
+// printProviderTest prints the result of an LLM provider's connection test.
+func printProviderTest(w io.Writer, result doc.CloudTrial) error {
+	verdict := "answered right"
+	if !result.Right {
+		verdict = "answered incorrectly, so the model may be too weak,"
+	}
+	usage := fmt.Sprintf("%d input tokens, %d output tokens", result.Cost.TokensIn, result.Cost.TokensOut)
+	if !result.Usage {
+		usage = "it reports no token usage, so each request is charged the maximum"
+	}
+	terminal.Fprintf(w, "%s %s in %.1f s (%s): %s\n", result.Provider, verdict, float64(result.TookMS)/1000, usage, cli.Clip(result.Answer, 80))
+	if warning := longPromptWarnings[result.Pages]; warning != "" {
+		terminal.Fprintf(w, "! %s %s\n", result.Provider, warning)
+	}
+	return nil
+}
+
+// longPromptWarnings explain what is wrong with a model that can handle only short prompts.
+var longPromptWarnings = map[doc.LongTrial]string{
+	doc.LongTrialCut:  "receives only the end of a multi-page document: set its context length to 16384 tokens, for Ollama with OLLAMA_CONTEXT_LENGTH=16384",
+	doc.LongTrialSlow: "needs over two minutes for a multi-page document, which exceeds the timeout: use a smaller model, or a GPU",
+}

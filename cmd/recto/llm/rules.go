@@ -1,0 +1,145 @@
+package llm
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// parseSelector parses TYPE.FIELD@SOURCE, in which each part is optional. The type "all" means every type and is
+// returned as "".
+func parseSelector(text string) (docType, field, source string) {
+	text, source, _ = strings.Cut(text, "@")
+	docType, field, _ = strings.Cut(text, ".")
+	if docType == "all" {
+		docType = ""
+	}
+	return docType, field, source
+}
+
+// formatSelector formats a selector as TYPE.FIELD@SOURCE. It is the inverse of parseSelector.
+func formatSelector(docType, field, source string) string {
+	out := docType
+	if out == "" {
+		out = "all"
+	}
+	if field != "" {
+		out += "." + field
+	}
+	if source != "" {
+		out += "@" + source
+	}
+	return out
+}
+
+// setEgressRules applies arguments such as invoice=text to the rules for what may be sent to an LLM. An empty
+// value removes the rule.
+func setEgressRules(settings *doc.CloudSettings, args []string) error {
+	for _, arg := range args {
+		selector, form, ok := strings.Cut(arg, "=")
+		if !ok {
+			return fmt.Errorf("invalid rule %q: use the form invoice=text", arg)
+		}
+		r := doc.CloudRule{Allow: doc.CloudForm(form)}
+		r.Type, r.Field, r.Source = parseSelector(selector)
+		rules := &settings.Policy.Rules
+		*rules = slices.DeleteFunc(*rules, func(other doc.CloudRule) bool {
+			return other.Type == r.Type && other.Field == r.Field && other.Source == r.Source
+		})
+		if form != "" {
+			*rules = append(*rules, r)
+		}
+	}
+	return nil
+}
+
+// setSpendingLimits applies arguments such as month=10 to the LLM spending limits. An empty amount removes the
+// limit.
+func setSpendingLimits(settings *doc.CloudSettings, args []string) error {
+	for _, arg := range args {
+		selector, amount, ok := strings.Cut(arg, "=")
+		if !ok {
+			return fmt.Errorf("invalid spending limit %q: use the form month=10", arg)
+		}
+		var c doc.CloudCap
+		// The first part is the period: day.receipt@folder.
+		c.Per, c.Type, c.Source = parseSelector(selector)
+		settings.Caps = slices.DeleteFunc(settings.Caps, func(other doc.CloudCap) bool {
+			return other.Per == c.Per && other.Type == c.Type && other.Source == c.Source
+		})
+		if amount == "" {
+			continue
+		}
+		var err error
+		if c.Micros, err = parseMicros(amount); err != nil {
+			return err
+		}
+		settings.Caps = append(settings.Caps, c)
+	}
+	return nil
+}
+
+// setDeferralRules applies arguments such as invoice=20:00-07:00 to the rules for which documents' LLM requests
+// may be deferred. Empty hours remove the rule.
+func setDeferralRules(settings *doc.CloudSettings, args []string) error {
+	for _, arg := range args {
+		selector, hours, ok := strings.Cut(arg, "=")
+		if !ok {
+			return fmt.Errorf("invalid rule %q: use the form invoice=20:00-07:00", arg)
+		}
+		var w doc.CloudWait
+		selector, priority, _ := strings.Cut(selector, ":")
+		w.Priority = doc.Priority(priority)
+		w.Type, _, w.Source = parseSelector(selector)
+		settings.Wait = slices.DeleteFunc(settings.Wait, func(other doc.CloudWait) bool {
+			return other.Type == w.Type && other.Source == w.Source && other.Priority == w.Priority
+		})
+		if hours == "" {
+			continue
+		}
+		if w.From, w.Due, ok = strings.Cut(hours, "-"); !ok {
+			return fmt.Errorf("invalid hours %q: use the form 20:00-07:00", hours)
+		}
+		settings.Wait = append(settings.Wait, w)
+	}
+	return nil
+}
+
+// printCostForecast prints the estimated LLM cost of a number of documents. args holds the number and, optionally,
+// a document type.
+func printCostForecast(ctx context.Context, s cli.Session, c *client.Client, args []string, asJSON bool) error {
+	n, err := strconv.Atoi(args[0])
+	if err != nil {
+		return fmt.Errorf("invalid number of documents %q: use an integer", args[0])
+	}
+	forecast, err := c.ForecastCloud(ctx, strings.Join(args[1:], ""), n)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(s.Out, forecast)
+	}
+	printLine := func(format string, values ...any) { terminal.Fprintf(s.Out, format+"\n", values...) }
+	if forecast.Seen == 0 {
+		printLine("there is no estimate, because no such document was processed in the last 30 days")
+		return nil
+	}
+	took := ""
+	if forecast.Minutes > 0 {
+		took = fmt.Sprintf(", answered in about %.0f min", math.Ceil(forecast.Minutes))
+	}
+	printLine("%d documents would need about %d requests, costing %s%s", forecast.Documents, forecast.Questions, formatMicros(forecast.Micros, forecast.Currency), took)
+	printLine("based on %d documents of the last 30 days", forecast.Seen)
+	if forecast.Enough > 0 {
+		printLine("! %s remain of a spending limit, which is enough for about %d documents; see recto llm limits", formatMicros(*forecast.Left, forecast.Currency), forecast.Enough)
+	}
+	return nil
+}

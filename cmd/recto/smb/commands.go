@@ -1,0 +1,16 @@
+// Package smb implements the commands that set up an SMB share for scanners and copiers.
+package smb
+
+import "github.com/recto-edge/recto/cmd/recto/cli"
+
+// Setup is the command "recto smb".
+var Setup = cli.Command{
+	Name:    "smb",
+	Args:    "SUBCOMMAND",
+	Summary: "set up a shared folder (SMB) for scanners and copiers",
+	Subcommands: []cli.Subcommand{
+		{Usage: "setup", Summary: "print a shell script that installs and configures Samba; run it with: recto smb setup | sudo sh"},
+	},
+	FlagAliases: map[string]string{"old": "legacy"},
+	Run:         runSetup,
+}
