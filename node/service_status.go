@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
@@ -15,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // statusAdapter implements api.Status: it reports the node's readiness, version and document counts.
@@ -67,5 +67,5 @@ var (
 	_ api.Types       = (*doctypes.Catalogue)(nil)
 	_ api.Reviews     = reviews{}
 	_ api.Models      = learn.Models{}
-	_ auth.Store      = members.State{}
+	_ setting.Store   = members.State{}
 )

@@ -5,18 +5,18 @@ import (
 	"iter"
 	"net/http"
 	"slices"
-	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // desk is the real review of documents over the site's own.
 func (s *site) desk() *review.Dispatcher {
 	if s.reviews == nil {
-		s.reviews = &review.Dispatcher{Service: &review.Service{Records: records{documents{s}}, Reader: reader{s}, Types: s.types, Learner: learner{s}, Decider: &decision.Decider{Types: s.types, Records: records{documents{s}}}}, State: &control{values: map[string][]byte{}}}
+		s.reviews = &review.Dispatcher{Service: &review.Service{Records: records{documents{s}}, Reader: reader{s}, Types: s.types, Learner: learner{s}, Decider: &decision.Decider{Types: s.types, Records: records{documents{s}}}}, State: settingtest.New()}
 	}
 	return s.reviews
 }
@@ -122,56 +122,6 @@ func (s journal) Check(context.Context) (doc.JournalCheck, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return doc.JournalCheck{Members: 1, Entries: len(s.deeds), Deeds: len(s.deeds)}, nil
-}
-
-// control is the replicated state of one machine.
-type control struct {
-	mu      sync.Mutex
-	version uint64
-	values  map[string][]byte
-	at      map[string]uint64
-}
-
-func (c *control) Get(kind, key string) ([]byte, uint64, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	v, ok := c.values[kind+"/"+key]
-	return v, c.at[kind+"/"+key], ok
-}
-
-func (c *control) List(kind string) map[string][]byte {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	out := map[string][]byte{}
-	for k, v := range c.values {
-		if len(k) > len(kind) && k[:len(kind)+1] == kind+"/" {
-			out[k[len(kind)+1:]] = v
-		}
-	}
-	return out
-}
-
-func (c *control) Put(_ context.Context, kind, key string, value []byte, expect uint64) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	k := kind + "/" + key
-	if c.at[k] != expect {
-		return doc.Errorf(doc.Conflict, "%s was changed meanwhile", k)
-	}
-	if c.at == nil {
-		c.at = map[string]uint64{}
-	}
-	c.version++
-	c.values[k], c.at[k] = value, c.version
-	return nil
-}
-
-func (c *control) Delete(_ context.Context, kind, key string) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	delete(c.values, kind+"/"+key)
-	delete(c.at, kind+"/"+key)
-	return nil
 }
 
 // reviews is the way of the API to reviews.

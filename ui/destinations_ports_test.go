@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // buckets are some that a test made up: their server is another test's matter.
@@ -93,31 +93,6 @@ func dayOfBuckets() []doc.Bucket {
 	}
 }
 
-// told is a shared state that says when it changed.
-type told struct {
-	*authtest.Memory
-	changed chan struct{}
-}
-
-func (s told) poke() {
-	select {
-	case s.changed <- struct{}{}:
-	default:
-	}
-}
-
-func (s told) Put(ctx context.Context, kind, key string, raw []byte, expect uint64) error {
-	defer s.poke()
-	return s.Memory.Put(ctx, kind, key, raw, expect)
-}
-
-func (s told) Delete(ctx context.Context, kind, key string) error {
-	defer s.poke()
-	return s.Memory.Delete(ctx, kind, key)
-}
-
-func (s told) Watch(string) (<-chan struct{}, func()) { return s.changed, func() {} }
-
 // history is the site's documents as a log.
 type history struct{ *site }
 
@@ -153,7 +128,7 @@ func (l history) Lag(context.Context, record.Position) (record.Lag, error) { ret
 // connected is what the site lends to its connections.
 func (s *site) connected() connect.Site {
 	return connect.Site{
-		State: told{authtest.New(), make(chan struct{}, 1)}, Log: history{s}, Document: documents{s}.Get, Types: s.types.List, How: s.connections,
+		State: settingtest.New(), Log: history{s}, Document: documents{s}.Get, Types: s.types.List, How: s.connections,
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true }, Logger: slog.New(slog.DiscardHandler),
 	}
 }

@@ -25,12 +25,12 @@ import (
 	"github.com/recto-edge/recto/node/api/reports"
 	"github.com/recto-edge/recto/node/api/reviewui"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/auth/passkey"
 	"github.com/recto-edge/recto/node/connect/webhook"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -77,8 +77,8 @@ func openSite(t *testing.T, filled bool) *site {
 		images: map[doc.ID][]string{}, bodies: map[doc.ID][]byte{}, subs: map[chan doc.Event]doc.ID{}, arrived: make(chan doc.ID, 16),
 		members: alone(), target: 0.98,
 	}
-	s.types = doctypes.New(authtest.New())
-	state := authtest.New()
+	s.types = doctypes.New(settingtest.New())
+	state := settingtest.New()
 	s.auth = auth.New(auth.Config{Cost: auth.Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, state)
 	s.auth.Seal(state)
 	if filled {

@@ -14,8 +14,8 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestMain(m *testing.M) {
@@ -33,7 +33,7 @@ type world struct {
 	srv   *Server
 	node  *fakeNode
 	auth  *auth.Auth
-	store *authtest.Memory
+	store *settingtest.Memory
 	clock *clock
 	keys  map[auth.Role]string
 	url   string
@@ -60,7 +60,7 @@ func (c *clock) Add(d time.Duration) {
 // start runs a server; edit may change its configuration.
 func start(t *testing.T, edit ...func(*Config)) *world {
 	t.Helper()
-	w := &world{t: t, node: newNode(), store: authtest.New(), clock: &clock{now: time.Now()}, keys: map[auth.Role]string{}}
+	w := &world{t: t, node: newNode(), store: settingtest.New(), clock: &clock{now: time.Now()}, keys: map[auth.Role]string{}}
 	w.auth = auth.New(auth.Config{Clock: w.clock.Now, Cost: auth.Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, w.store)
 	cfg := Config{Addr: "127.0.0.1:0", Metrics: http.HandlerFunc(func(rw http.ResponseWriter, _ *http.Request) { fmt.Fprintln(rw, "recto_up 1") })}
 	for _, f := range edit {

@@ -6,7 +6,7 @@
 // used, that guessing is slowed down, that many sign-ins at once cannot exhaust
 // memory, and that a changed password or a removed user ends all sessions on
 // every member. It never speaks HTTP and never logs a secret. Everything it
-// keeps lives in the replicated control state behind Store.
+// keeps lives in the replicated control state behind setting.Store.
 package auth
 
 import (
@@ -19,21 +19,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// Store is the replicated control state, as far as auth needs it.
-type Store interface {
-	// Get gives the value under kind and key as this member knows it, with the
-	// version to expect when it is replaced.
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	// List gives all values of a kind by key.
-	List(kind string) map[string][]byte
-	// Put writes the value when its version is still expect (0: when there is
-	// none yet); otherwise it fails with code doc.Conflict and changes nothing.
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	// Delete removes the value; removing what is not there is no error.
-	Delete(ctx context.Context, kind, key string) error
-}
 
 // The kinds of values auth keeps in the control state.
 const (
@@ -92,11 +79,11 @@ func (c Config) withDefaults() Config {
 // Auth answers who somebody is. It is safe for concurrent use.
 type Auth struct {
 	cfg      Config
-	store    Store
+	store    setting.Store
 	hasher   *hasher
 	throttle *throttle
 	outside  []ExternalAuthenticator // set before anybody signs in
-	sealed   Store                   // of second factors; nil: nobody has one
+	sealed   setting.Store           // of second factors; nil: nobody has one
 
 	admins sync.Mutex // held while an admin is demoted or removed, so that one is left
 
@@ -109,7 +96,7 @@ type Auth struct {
 }
 
 // New makes an Auth over store. It does not touch the store yet.
-func New(cfg Config, store Store) *Auth {
+func New(cfg Config, store setting.Store) *Auth {
 	cfg = cfg.withDefaults()
 	return &Auth{
 		cfg:      cfg,

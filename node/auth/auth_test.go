@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 const goodPassword = "correct horse battery"
@@ -31,10 +31,10 @@ func (c *clock) Add(d time.Duration) {
 	c.now = c.now.Add(d)
 }
 
-func setup(t *testing.T) (*Auth, *authtest.Memory, *clock) {
+func setup(t *testing.T) (*Auth, *settingtest.Memory, *clock) {
 	t.Helper()
 	c := &clock{now: time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC)}
-	store := authtest.New()
+	store := settingtest.New()
 	return New(Config{Clock: c.Now, Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, store), store, c
 }
 

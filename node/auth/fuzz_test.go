@@ -3,13 +3,13 @@ package auth
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // Whatever is sent as a token, key or stored hash: no panic, and nobody gets in.
 func FuzzCredentials(f *testing.F) {
-	a := New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
+	a := New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
 	if _, err := a.CreateUser(f.Context(), "anna", goodPassword, Reader); err != nil {
 		f.Fatal(err)
 	}

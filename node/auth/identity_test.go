@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func newIdentityAuth() *Auth {
-	return New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
+	return New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
 }
 
 func externalUser(name, subject string) ExternalUser {

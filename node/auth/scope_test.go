@@ -7,14 +7,14 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestSight(t *testing.T) {
 	t.Parallel()
-	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
+	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
 	for name, role := range map[string]Role{"anna": Admin, "carla": Reviewer} {
 		if _, err := a.CreateUser(ctx, name, "correct horse battery", role); err != nil {
 			t.Fatal(err)
@@ -88,8 +88,8 @@ func TestGroupsSee(t *testing.T) {
 func TestDemand(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
-	ctx, a := t.Context(), New(Config{Clock: func() time.Time { return now }, Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
-	a.Seal(authtest.New())
+	ctx, a := t.Context(), New(Config{Clock: func() time.Time { return now }, Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
+	a.Seal(settingtest.New())
 	for name, role := range map[string]Role{"anna": Admin, "carla": Reviewer} {
 		if _, err := a.CreateUser(ctx, name, "correct horse battery", role); err != nil {
 			t.Fatal(err)
@@ -134,7 +134,7 @@ func TestDemand(t *testing.T) {
 func TestTickets(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
-	ctx, a := t.Context(), New(Config{Clock: func() time.Time { return now }}, authtest.New())
+	ctx, a := t.Context(), New(Config{Clock: func() time.Time { return now }}, settingtest.New())
 	var got string
 	ticket := func() string {
 		t.Helper()
@@ -167,7 +167,7 @@ func TestTickets(t *testing.T) {
 // A guest sees what their groups say, from the first sign-in on, and an admin cannot say otherwise here.
 func TestGuestsSeeByTheirGroups(t *testing.T) {
 	t.Parallel()
-	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
+	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
 	contracts := sight.Sight{Types: []string{"contract"}}
 	g := ExternalUser{Name: "carla", Role: Reviewer, From: "ldap:house", Sees: contracts}
 	for _, sees := range []sight.Sight{contracts, {Types: []string{"letter"}}, {}} {
@@ -196,7 +196,7 @@ func TestGuestsSeeByTheirGroups(t *testing.T) {
 func TestNoLimitBesideAnEarlierVersion(t *testing.T) {
 	t.Parallel()
 	earlier := []string{"attic"}
-	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}, Unlimiting: func() []string { return earlier }}, authtest.New())
+	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}, Unlimiting: func() []string { return earlier }}, settingtest.New())
 	mustUser(t, a, "carla", Reviewer)
 	contracts := sight.Sight{Types: []string{"contract"}}
 	guest := ExternalUser{Name: "dora", Role: Reader, From: "ldap:house", Sees: contracts}

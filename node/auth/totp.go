@@ -15,6 +15,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // KindSecond is the store kind of the encrypted TOTP secrets, keyed by user name. The second factor is a six-digit
@@ -55,15 +56,14 @@ type storedTOTP struct {
 
 // Seal sets the encrypted store for TOTP secrets. It must be called before the first sign-in; without it, TOTP is
 // unavailable.
-func (a *Auth) Seal(s Store) { a.sealed = s }
+func (a *Auth) Seal(s setting.Store) { a.sealed = s }
 
 // HasTOTP reports whether the named user has set up TOTP.
 func (a *Auth) HasTOTP(name string) bool {
 	if a.sealed == nil {
 		return false
 	}
-	_, _, ok := a.sealed.Get(KindSecond, cleanName(name))
-	return ok
+	return a.totpOf(name).Exists()
 }
 
 // Second is a new TOTP secret to show to a user. It takes effect once SetTOTP has verified a code for it.
@@ -132,17 +132,12 @@ func (a *Auth) SetTOTP(ctx context.Context, name, key, code string) error {
 	if _, _, err := a.account(name); err != nil {
 		return err
 	}
-	_, version, _ := a.sealed.Get(KindSecond, cleanName(name))
-	return a.saveTOTP(ctx, name, storedTOTP{Key: key, Last: at}, version)
+	return a.totpOf(name).Set(ctx, storedTOTP{Key: key, Last: at})
 }
 
-// saveTOTP writes a user's TOTP state to the encrypted store if the stored version still equals version.
-func (a *Auth) saveTOTP(ctx context.Context, name string, s storedTOTP, version uint64) error {
-	raw, err := json.Marshal(s)
-	if err != nil {
-		return err
-	}
-	return a.sealed.Put(ctx, KindSecond, cleanName(name), raw, version)
+// totpOf returns a user's TOTP state in the encrypted store.
+func (a *Auth) totpOf(name string) setting.Setting[storedTOTP] {
+	return setting.New[storedTOTP](a.sealed, KindSecond, cleanName(name))
 }
 
 // RemoveTOTP deletes a user's TOTP secret, at the user's request or by an admin after the phone is lost.
@@ -150,7 +145,7 @@ func (a *Auth) RemoveTOTP(ctx context.Context, name string) error {
 	if a.sealed == nil {
 		return nil
 	}
-	return a.sealed.Delete(ctx, KindSecond, cleanName(name))
+	return a.totpOf(name).Delete(ctx)
 }
 
 // mfaTokenPrefix is the domain separator of the signed tokens that ConfirmTOTP accepts. It prevents their use as
@@ -216,9 +211,8 @@ func (a *Auth) ConfirmTOTP(ctx context.Context, token, code, addr string) (Sessi
 	if a.sealed == nil {
 		return Session{}, errSession
 	}
-	raw, version, ok := a.sealed.Get(KindSecond, acc.Name)
-	var s storedTOTP
-	if !ok || json.Unmarshal(raw, &s) != nil {
+	s, version, err := a.totpOf(acc.Name).Get()
+	if version == 0 || err != nil {
 		return Session{}, errSession
 	}
 	at, ok := a.matchTOTPStep(s.Key, code)
@@ -226,7 +220,7 @@ func (a *Auth) ConfirmTOTP(ctx context.Context, token, code, addr string) (Sessi
 		return Session{}, errCode
 	}
 	s.Last = at
-	if err := a.saveTOTP(ctx, acc.Name, s, version); err != nil {
+	if err := a.totpOf(acc.Name).Put(ctx, s, version); err != nil {
 		if doc.CodeOf(err) == doc.Conflict { // the same code was used concurrently
 			return Session{}, errCode
 		}

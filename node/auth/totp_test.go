@@ -7,16 +7,16 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // TestSecondFactor: the password alone opens no session, a code works once, and no token of one step serves for the other.
 func TestSecondFactor(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
-	a := New(Config{Clock: func() time.Time { return now }, Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
-	a.Seal(authtest.New())
+	a := New(Config{Clock: func() time.Time { return now }, Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
+	a.Seal(settingtest.New())
 	if _, err := a.CreateUser(t.Context(), "anna", "correct horse battery", Admin); err != nil {
 		t.Fatal(err)
 	}

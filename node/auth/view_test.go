@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestViews(t *testing.T) {
 	t.Parallel()
-	a, ctx := New(Config{}, authtest.New()), t.Context()
+	a, ctx := New(Config{}, settingtest.New()), t.Context()
 	for _, v := range []View{{"to pay", "type=invoice"}, {" Müller  Dach ", "vendor=m%C3%BCller"}, {"to pay", "type=invoice&state=done"}} {
 		if err := a.SaveView(ctx, "anna", v); err != nil {
 			t.Fatal(err)

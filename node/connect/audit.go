@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // auditPollInterval is the minimum interval between reads of the audit log for one system.
@@ -51,4 +52,4 @@ func (t *Task) Name() string { return t.name }
 func (t *Task) People() *auth.Auth { return t.site.Deliver.Auth }
 
 // State returns the replicated state that all nodes share.
-func (t *Task) State() State { return t.site.State }
+func (t *Task) State() setting.Store { return t.site.State }

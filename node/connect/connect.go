@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -46,7 +47,7 @@ type Connection interface {
 
 // Site holds the services that a node provides to its connections.
 type Site struct {
-	State    State // shared by all nodes; values are encrypted
+	State    setting.Store // shared by all nodes; values are encrypted
 	Log      Log
 	Document func(ctx context.Context, id doc.ID) (doc.Record, error) // latest revision in this node's index
 	// Documents lists the documents that match q, from this node's index.
@@ -74,16 +75,6 @@ type Site struct {
 	Deliver Intake            // for kinds that receive documents
 	Journal func() *audit.Log // the audit log; nil: none
 	Logger  *slog.Logger
-}
-
-// State is the replicated state that all nodes share.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-	// Watch signals changes to the entries of a kind until stop is called.
-	Watch(kind string) (changed <-chan struct{}, stop func())
 }
 
 // Log is the document log.

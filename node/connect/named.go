@@ -3,16 +3,15 @@ package connect
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"io/fs"
 	"maps"
 	"regexp"
-	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -133,23 +132,19 @@ func (s *namedConnection[S]) activeSettings() map[string]S { return s.Settings(s
 // loadEntry returns the stored entry of the named system and its version. Errors: NotFound, Unavailable if it
 // cannot be decoded.
 func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version uint64, err error) {
-	raw, version, ok := s.site.State.Get(s.Name, name)
-	if !ok {
+	e, version, err = s.systems(s.site).At(name).Get()
+	if version == 0 {
 		return e, 0, doc.Errorf(doc.NotFound, "there is no %s %q: recto %s ls shows them", s.Name, name, s.Name)
 	}
-	if err = json.Unmarshal(raw, &e); err != nil {
+	if err != nil {
 		err = doc.Errorf(doc.Unavailable, "its setting cannot be read on this member: add it again")
 	}
 	return e, version, err
 }
 
-// saveEntry stores the entry of the named system if the stored version still equals version.
-func (s *namedConnection[S]) saveEntry(ctx context.Context, name string, e systemEntry[S], version uint64) error {
-	raw, err := json.Marshal(e)
-	if err != nil {
-		return fmt.Errorf("keep %s %s: %w", s.Name, name, err)
-	}
-	return s.site.State.Put(ctx, s.Name, name, raw, version)
+// systems returns the stored entries of the kind's systems, by name.
+func (n Named[S]) systems(s Site) setting.Group[systemEntry[S]] {
+	return setting.NewGroup[systemEntry[S]](s.State, n.Name)
 }
 
 var systemNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
@@ -182,19 +177,19 @@ func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, b
 		return err
 	}
 	e.By = by
-	return s.saveEntry(ctx, name, e, version)
+	return s.systems(s.site).At(name).Put(ctx, e, version)
 }
 
 // removeSystem deletes the named system and its saved progress. Errors: NotFound.
 func (s *namedConnection[S]) removeSystem(ctx context.Context, name string) error {
-	if _, _, there := s.site.State.Get(s.Name, name); !there {
+	if !s.systems(s.site).At(name).Exists() {
 		_, _, err := s.loadEntry(name)
 		return err
 	}
-	if err := s.site.State.Delete(ctx, s.Name, name); err != nil {
+	if err := s.systems(s.site).At(name).Delete(ctx); err != nil {
 		return err
 	}
-	return s.site.State.Delete(ctx, s.Name+progressSuffix, name)
+	return s.site.checkpointOf(s.Name, name).Delete(ctx)
 }
 
 // setPaused pauses or resumes the named system.
@@ -204,7 +199,7 @@ func (s *namedConnection[S]) setPaused(ctx context.Context, name string, paused 
 		return err
 	}
 	e.Paused = paused
-	return s.saveEntry(ctx, name, e, version)
+	return s.systems(s.site).At(name).Put(ctx, e, version)
 }
 
 // testSystem runs the connection test of the named system. A failed test is reported in the result, not as an
@@ -223,10 +218,9 @@ func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial
 // Settings returns the settings of the kind's configured, unpaused systems by name.
 func (n Named[S]) Settings(s Site) map[string]S {
 	out := map[string]S{}
-	for name, raw := range s.State.List(n.Name) {
-		var e systemEntry[S]
-		if json.Unmarshal(raw, &e) == nil && !e.Paused { // Now reports unreadable entries
-			out[name] = e.Setting
+	for _, e := range n.systems(s).List("") {
+		if e.Err == nil && !e.Value.Paused { // Now reports unreadable entries
+			out[e.Key] = e.Value.Setting
 		}
 	}
 	return out
@@ -235,10 +229,9 @@ func (n Named[S]) Settings(s Site) map[string]S {
 // listSystems returns the configuration of all systems, sorted by name, without secrets.
 func (s *namedConnection[S]) listSystems() ([]Setup, error) {
 	out := []Setup{}
-	all := s.site.State.List(s.Name)
-	for _, name := range slices.Sorted(maps.Keys(all)) {
-		e, _, err := s.loadEntry(name)
-		if err != nil {
+	for _, entry := range s.systems(s.site).List("") {
+		name, e := entry.Key, entry.Value
+		if entry.Err != nil {
 			out = append(out, Setup{Name: name, Setting: map[string]any{}})
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -51,12 +52,16 @@ type Task struct {
 	dirty         bool
 }
 
+// checkpointOf returns the stored progress of a system.
+func (s Site) checkpointOf(kind, name string) setting.Setting[checkpoint] {
+	return setting.New[checkpoint](s.State, kind+progressSuffix, name)
+}
+
 // loadCheckpoint returns the saved progress of a system. If there is none for a system added at the time made, it
 // returns a new checkpoint at position from.
 func (s Site) loadCheckpoint(kind, name string, made time.Time, from record.Position) checkpoint {
-	var p checkpoint
-	raw, _, ok := s.State.Get(kind+progressSuffix, name)
-	if !ok || json.Unmarshal(raw, &p) != nil || !p.Of.Equal(made) {
+	p, ok := s.checkpointOf(kind, name).Lookup()
+	if !ok || !p.Of.Equal(made) {
 		return checkpoint{Of: made, At: from, Seen: made}
 	}
 	return p
@@ -70,8 +75,7 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 		return // Now reports this
 	}
 	t := &Task{site: s.site, kind: s.Name, name: name, settingsSaved: e.lastSaved(), progress: s.site.loadCheckpoint(s.Name, name, e.Made, e.From)}
-	_, _, before := s.site.State.Get(s.Name+progressSuffix, name)
-	t.first = !before
+	t.first = !s.site.checkpointOf(s.Name, name).Exists()
 	defer func() { t.saveCheckpoint(ctx, true) }()
 	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, maxRetryDelay) {
 		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
@@ -244,13 +248,9 @@ func (t *Task) saveCheckpoint(ctx context.Context, now bool) {
 	if !t.dirty || !now && time.Since(t.saved) < savePeriod {
 		return
 	}
-	raw, err := json.Marshal(t.progress)
-	if err == nil {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // the write is still refused once leadership has ended
-		defer cancel()
-		_, version, _ := t.site.State.Get(t.kind+progressSuffix, t.name)
-		err = t.site.State.Put(ctx, t.kind+progressSuffix, t.name, raw, version)
-	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // the write is still refused once leadership has ended
+	defer cancel()
+	err := t.site.checkpointOf(t.kind, t.name).Set(ctx, t.progress)
 	t.saved = time.Now()
 	if err != nil {
 		t.site.Logger.Debug("how far a connection is was not kept: it may be told something twice", "kind", t.kind, "name", t.name, "error", err)
@@ -262,7 +262,7 @@ func (t *Task) saveCheckpoint(ctx context.Context, now bool) {
 // Now implements Connection.
 func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 	var out []doc.Connection
-	for name := range s.site.State.List(s.Name) {
+	for _, name := range s.systems(s.site).Keys("") {
 		c := doc.Connection{Kind: s.Name, Name: name, State: doc.ConnectionOK}
 		e, _, err := s.loadEntry(name)
 		if err != nil {

@@ -15,22 +15,15 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // typeKind is the section of the control state that holds document types.
 const typeKind = "type"
 
-// State is the replicated control state.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-}
-
 // Catalogue holds the built-in and custom document types. It is safe for concurrent use.
 type Catalogue struct {
-	state State
+	state setting.Store
 
 	mu     sync.Mutex
 	parsed map[string]parsedType // cache of custom types, valid until their JSON changes
@@ -43,7 +36,9 @@ type parsedType struct {
 }
 
 // New returns a catalogue that is stored in state.
-func New(state State) *Catalogue { return &Catalogue{state: state, parsed: map[string]parsedType{}} }
+func New(state setting.Store) *Catalogue {
+	return &Catalogue{state: state, parsed: map[string]parsedType{}}
+}
 
 // parseCached decodes a stored type, reusing the cached result if raw is unchanged.
 func (c *Catalogue) parseCached(name string, raw []byte) (doc.Type, error) {
@@ -95,17 +90,13 @@ func (c *Catalogue) Put(ctx context.Context, t doc.Type, by string) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
-	raw, err := json.Marshal(t)
-	if err != nil {
-		return fmt.Errorf("document type %s: %w", t.Name, err)
-	}
 	before, version, ok := c.state.Get(typeKind, t.Name)
 	if ok && len(c.changeKeys(t.Name)) == 0 { // the stored type has no history yet
 		if old, err := c.parseCached(t.Name, before); err == nil {
 			c.recordChange(ctx, doc.TypeChange{Type: old})
 		}
 	}
-	if err := c.state.Put(ctx, typeKind, t.Name, raw, version); err != nil {
+	if err := setting.New[doc.Type](c.state, typeKind, t.Name).Put(ctx, t, version); err != nil {
 		return err
 	}
 	c.recordChange(ctx, doc.TypeChange{By: by, Type: t})

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // A type that was stored once always loads, whatever is asked of new ones.
 func TestStoredTypesLoadWithAnyHint(t *testing.T) {
-	state := authtest.New()
+	state := settingtest.New()
 	types := New(state)
 	raw := `{"name":"note","fields":[{"name":"who","type":"name","hint":"somewhere"}]}`
 	if err := state.Put(t.Context(), typeKind, "note", []byte(raw), 0); err != nil {
@@ -28,7 +28,7 @@ func TestStoredTypesLoadWithAnyHint(t *testing.T) {
 // TestTypes_AreParsedOnceAChange asks as often as documents do: only what an admin
 // changed meanwhile is parsed again, and it is what is answered.
 func TestTypes_AreParsedOnceAChange(t *testing.T) {
-	state := authtest.New()
+	state := settingtest.New()
 	types := New(state)
 	put := func(title string, version uint64) {
 		raw := fmt.Appendf(nil, `{"name":"permit","title":%q,"fields":[{"name":"number","type":"text"}]}`, title)

@@ -2,19 +2,23 @@ package doctypes
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // kindChange is the section of the control state that holds the history of types, with one value per change under
 // the key type/time.
 const kindChange = "type_change"
+
+// history returns the stored changes of all types.
+func (c *Catalogue) history() setting.Group[doc.TypeChange] {
+	return setting.NewGroup[doc.TypeChange](c.state, kindChange)
+}
 
 // maxChanges is the number of history entries kept per type.
 const maxChanges = 30
@@ -23,39 +27,26 @@ const maxChanges = 30
 // the change itself has already been made.
 func (c *Catalogue) recordChange(ctx context.Context, change doc.TypeChange) {
 	change.At, change.Digest = time.Now().UTC(), change.Type.Revision()
-	raw, err := json.Marshal(change)
-	if err != nil {
-		return
-	}
-	_ = c.state.Put(ctx, kindChange, fmt.Sprintf("%s/%020d", change.Type.Name, change.At.UnixNano()), raw, 0)
+	_ = c.history().At(fmt.Sprintf("%s/%020d", change.Type.Name, change.At.UnixNano())).Put(ctx, change, 0)
 	keys := c.changeKeys(change.Type.Name)
 	for _, key := range keys[:max(0, len(keys)-maxChanges)] {
-		_ = c.state.Delete(ctx, kindChange, key)
+		_ = c.history().At(key).Delete(ctx)
 	}
 }
 
 // changeKeys returns the keys of a type's history entries, oldest first.
 func (c *Catalogue) changeKeys(name string) []string {
-	var keys []string
-	for key := range c.state.List(kindChange) {
-		if strings.HasPrefix(key, name+"/") {
-			keys = append(keys, key)
-		}
-	}
-	slices.Sort(keys)
-	return keys
+	return c.history().Keys(name + "/")
 }
 
 // Changes returns a type's history, newest first. For a built-in type the last entry is the built-in definition.
 func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, error) {
 	out := []doc.TypeChange{}
-	all := c.state.List(kindChange)
-	for _, key := range c.changeKeys(name) {
-		var change doc.TypeChange
-		if err := json.Unmarshal(all[key], &change); err != nil {
-			return nil, fmt.Errorf("change %s of a document type: %w", key, err)
+	for _, e := range c.history().List(name + "/") {
+		if e.Err != nil {
+			return nil, e.Err
 		}
-		out = append(out, change)
+		out = append(out, e.Value)
 	}
 	slices.Reverse(out)
 	if t, err := types.Find(types.Shipped(), name); err == nil {

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func permit(title string) doc.Type {
@@ -15,7 +15,7 @@ func permit(title string) doc.Type {
 // Who changed a type and when is remembered, and each change can be taken back.
 func TestATypeCanBePutBack(t *testing.T) {
 	t.Parallel()
-	c := New(authtest.New())
+	c := New(settingtest.New())
 	for _, step := range []struct{ title, by string }{{"Permit", "user:anna"}, {"Parking permit", "user:carla"}} {
 		if err := c.Put(t.Context(), permit(step.title), step.by); err != nil {
 			t.Fatal(err)
@@ -90,7 +90,7 @@ func (s site) AnswerAs(_ context.Context, r doc.Record, t doc.Type) (doc.Result,
 // A trial tells better from worse by what people said, else by what is sure.
 func TestTrialSaysWhatAChangeDoes(t *testing.T) {
 	t.Parallel()
-	c := New(authtest.New())
+	c := New(settingtest.New())
 	if err := c.Put(t.Context(), permit("Permit"), "user:anna"); err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ func TestCurve_SaysWhatATargetCosts(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := newSite()
-	l := New(Config{State: siteState{s}, Objects: siteObjects{s}, Documents: siteDocuments{s},
+	l := New(Config{State: s.state, Objects: siteObjects{s}, Documents: siteDocuments{s},
 		Shipped: map[string]*lesson.Model{"receipt": model}, Usual: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}})
 	receipt, err := types.Find(types.Shipped(), "receipt")
 	if err != nil {

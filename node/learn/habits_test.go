@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -75,7 +76,8 @@ func TestLearner_TakesUpStatesWithEmptyParts(t *testing.T) {
 		kindChoice + " slip":                 `{}`,
 		kindTarget + " slip":                 `{"default":{"precision":0.9},"fields":null}`,
 	} {
-		s.values[key] = []byte(v)
+		kind, name, _ := strings.Cut(key, " ")
+		s.state.Seed(kind, name, []byte(v))
 	}
 	l := s.learner()
 	rec, _ := s.document(1, "Papier GmbH", "Amount 12.50 EUR")

@@ -21,17 +21,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// State is the replicated control state.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-	// Watch tells of changes of a kind, until stop is called.
-	Watch(kind string) (changed <-chan struct{}, stop func())
-}
 
 // Objects is the store of immutable objects.
 type Objects interface {
@@ -56,7 +47,7 @@ type Documents interface {
 
 // Config is what a Learner works with.
 type Config struct {
-	State     State
+	State     setting.Store
 	Objects   Objects // of all members: models
 	Own       Objects // of this member alone: vendor memory, which each makes from the reviews; nil: Objects
 	Documents Documents
@@ -385,7 +376,7 @@ func (l *Learner) activate(ctx context.Context, typeName, hex, by, why string) e
 		c = choice{Live: hex, Previous: c.Live}
 	}
 	c.By, c.At, c.Why = by, time.Now().UTC(), why
-	if err := l.write(ctx, kindChoice, typeName, c); err != nil {
+	if err := l.storedChoices().At(typeName).Set(ctx, c); err != nil {
 		return err
 	}
 	l.mu.Lock()

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -33,7 +34,7 @@ var slipType = doc.Type{Name: "slip", Fields: []doc.FieldSpec{
 type site struct {
 	mu      sync.Mutex
 	objects map[string][]byte
-	values  map[string][]byte
+	state   *settingtest.Memory
 	records []doc.Record
 	pages   map[doc.ID]doc.Reading
 	waiting int
@@ -41,45 +42,8 @@ type site struct {
 }
 
 func newSite() *site {
-	return &site{objects: map[string][]byte{}, values: map[string][]byte{}, pages: map[doc.ID]doc.Reading{}}
+	return &site{objects: map[string][]byte{}, state: settingtest.New(), pages: map[doc.ID]doc.Reading{}}
 }
-
-type siteState struct{ *site }
-
-func (s siteState) Get(kind, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[kind+" "+key]
-	return v, 1, ok
-}
-
-func (s siteState) List(kind string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := map[string][]byte{}
-	for k, v := range s.values {
-		if name, ok := strings.CutPrefix(k, kind+" "); ok {
-			out[name] = v
-		}
-	}
-	return out
-}
-
-func (s siteState) Put(_ context.Context, kind, key string, value []byte, _ uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.values[kind+" "+key] = value
-	return nil
-}
-
-func (s siteState) Delete(_ context.Context, kind, key string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.values, kind+" "+key)
-	return nil
-}
-
-func (s siteState) Watch(string) (changed <-chan struct{}, stop func()) { return nil, func() {} }
 
 type siteObjects struct{ *site }
 
@@ -173,7 +137,7 @@ func (s siteDocuments) Waiting() int {
 
 func (s *site) learner() *Learner {
 	l := New(Config{
-		State: siteState{s}, Objects: siteObjects{s}, Documents: siteDocuments{s},
+		State: s.state, Objects: siteObjects{s}, Documents: siteDocuments{s},
 		Usual: doc.Target{Precision: 0.99, Delta: 0.1}, After: 1000, Quiet: time.Hour, Patience: time.Millisecond,
 	})
 	l.Load(context.Background())

@@ -9,7 +9,7 @@ import (
 // TestJudged: reviews say of each model that answered how often it was right, by vendor.
 func TestJudged(t *testing.T) {
 	t.Parallel()
-	l := New(Config{State: siteState{newSite()}})
+	l := New(Config{State: newSite().state})
 	s := l.stateOf("receipt")
 	for id, value := range map[doc.ID]string{"a": "12.50", "b": "9.00"} {
 		s.verdicts[id] = verdictsOf(doc.Record{Arrival: doc.Arrival{ID: id}, Review: &doc.Review{

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Sections of the control state. What is large lies in the object store: a model
@@ -59,37 +60,38 @@ func documentsKey(typeName, hex string) string { return earlierKey(typeName, hex
 // entries gives the models of a type that were made here, newest first.
 func (l *Learner) entries(typeName string) []entry {
 	var out []entry
-	for key, raw := range l.cfg.State.List(kindModel) {
-		if !strings.HasPrefix(key, typeName+"/") {
+	for _, e := range l.storedModels().List(typeName + "/") {
+		if e.Err != nil {
+			l.log.Error("cannot read the entry of a model; leaving it out", "key", e.Key, "error", e.Err)
 			continue
 		}
-		var e entry
-		if err := json.Unmarshal(raw, &e); err != nil {
-			l.log.Error("cannot read the entry of a model; leaving it out", "key", key, "error", err)
-			continue
-		}
-		out = append(out, e)
+		out = append(out, e.Value)
 	}
 	slices.SortFunc(out, func(a, b entry) int { return b.MadeAt.Compare(a.MadeAt) })
 	return out
 }
 
 func (l *Learner) chosen(typeName string) choice {
-	var c choice
-	raw, _, ok := l.cfg.State.Get(kindChoice, typeName)
-	if ok && json.Unmarshal(raw, &c) != nil {
+	c, _, err := l.storedChoices().At(typeName).Get()
+	if err != nil {
 		l.log.Error("cannot read which model was chosen; using the shipped one", "type", typeName)
 	}
 	return c
 }
 
-func (l *Learner) write(ctx context.Context, kind, key string, v any) error {
-	raw, err := json.Marshal(v)
-	if err != nil {
-		return fmt.Errorf("write %s: %w", kind, err)
-	}
-	_, version, _ := l.cfg.State.Get(kind, key)
-	return l.cfg.State.Put(ctx, kind, key, raw, version)
+// storedModels returns the entries of the trained models, by type and digest.
+func (l *Learner) storedModels() setting.Group[entry] {
+	return setting.NewGroup[entry](l.cfg.State, kindModel)
+}
+
+// storedChoices returns the choice of the live model, by type.
+func (l *Learner) storedChoices() setting.Group[choice] {
+	return setting.NewGroup[choice](l.cfg.State, kindChoice)
+}
+
+// storedTargets returns the accuracy targets, by type.
+func (l *Learner) storedTargets() setting.Group[doc.Targets] {
+	return setting.NewGroup[doc.Targets](l.cfg.State, kindTarget)
 }
 
 // keep stores a model with its entry and the documents it was trained on.
@@ -105,7 +107,7 @@ func (l *Learner) keep(ctx context.Context, m *lesson.Model, e entry, documents 
 	}
 	err = errors.Join(l.cfg.Objects.Put(ctx, modelKey(m.Type, hex), body), l.cfg.Objects.Put(ctx, documentsKey(m.Type, hex), list))
 	if err == nil {
-		err = l.write(ctx, kindModel, m.Type+"/"+hex, e)
+		err = l.storedModels().At(m.Type+"/"+hex).Set(ctx, e)
 	}
 	if err != nil {
 		return fmt.Errorf("keep model: %w", err)
@@ -149,7 +151,7 @@ func (l *Learner) prune(ctx context.Context, typeName string) {
 		if aside++; aside <= keptAside {
 			continue
 		}
-		err := errors.Join(l.cfg.State.Delete(ctx, kindModel, typeName+"/"+hex),
+		err := errors.Join(l.storedModels().At(typeName+"/"+hex).Delete(ctx),
 			l.cfg.Objects.Delete(ctx, modelKey(typeName, hex)), l.cfg.Objects.Delete(ctx, earlierKey(typeName, hex)), l.cfg.Objects.Delete(ctx, documentsKey(typeName, hex)))
 		if err != nil {
 			l.log.Warn("cannot remove an old model", "type", typeName, "error", err)
@@ -186,7 +188,7 @@ func (l *Learner) markErased(ctx context.Context, typeName string, id doc.ID) er
 		}
 		e.Gone = append(e.Gone, string(id))
 		e.Erased = len(e.Gone)
-		errs = append(errs, l.write(ctx, kindModel, typeName+"/"+hex, e))
+		errs = append(errs, l.storedModels().At(typeName+"/"+hex).Set(ctx, e))
 	}
 	return errors.Join(errs...)
 }

@@ -3,7 +3,6 @@ package learn
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"maps"
 	"slices"
 
@@ -42,13 +41,12 @@ func verdictsOf(r doc.Record) []verdict {
 
 // targetsOf gives the targets of a type.
 func (l *Learner) targetsOf(typeName string) doc.Targets {
-	raw, _, ok := l.cfg.State.Get(kindTarget, typeName)
+	t, version, err := l.storedTargets().At(typeName).Get()
 	usual := doc.Targets{Default: l.cfg.Usual}
-	if !ok {
+	if version == 0 {
 		return usual
 	}
-	var t doc.Targets
-	if err := json.Unmarshal(raw, &t); err != nil {
+	if err != nil {
 		l.log.Error("cannot read the targets; the usual ones apply", "type", typeName, "error", err)
 		return usual
 	}
@@ -265,7 +263,7 @@ func (l *Learner) PutTargets(ctx context.Context, t doc.Type, targets doc.Target
 		}
 	}
 	l.writing.Lock()
-	err := l.write(ctx, kindTarget, t.Name, targets)
+	err := l.storedTargets().At(t.Name).Set(ctx, targets)
 	l.writing.Unlock()
 	if err != nil {
 		return doc.TargetReport{}, err

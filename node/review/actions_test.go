@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // memory is a log of documents, a reader and a control state, all at once.
@@ -20,7 +21,6 @@ type memory struct {
 	words     doc.Reading
 	taught    int
 	forgot    []doc.ID
-	values    map[string][]byte
 	before    func() // called once, before the next revision is taken
 }
 
@@ -101,34 +101,9 @@ type slips struct{}
 func (slips) Get(context.Context, string) (doc.Type, error) { return slipType, nil }
 func (slips) List(context.Context) ([]doc.Type, error)      { return []doc.Type{slipType}, nil }
 
-type claims struct{ *memory }
-
-func (m claims) Get(kind, key string) ([]byte, uint64, bool) {
-	v, ok := m.values[kind+key]
-	return v, uint64(len(v)), ok
-}
-
-func (m claims) List(kind string) map[string][]byte {
-	out := map[string][]byte{}
-	for k, v := range m.values {
-		out[k[len(kind):]] = v
-	}
-	return out
-}
-
-func (m claims) Put(_ context.Context, kind, key string, value []byte, _ uint64) error {
-	m.values[kind+key] = value
-	return nil
-}
-
-func (m claims) Delete(_ context.Context, kind, key string) error {
-	delete(m.values, kind+key)
-	return nil
-}
-
 // openDesk makes a desk on which n documents wait, the first the newest.
 func openDesk(n int) (*Dispatcher, *memory, []doc.ID) {
-	m := &memory{revisions: map[doc.ID][]doc.Record{}, values: map[string][]byte{}}
+	m := &memory{revisions: map[doc.ID][]doc.Record{}}
 	var ids []doc.ID
 	for i := range n {
 		rec, words := document("Papier GmbH", "Amount 12.50 EUR", "Other 12.50", "Note: thanks")
@@ -137,7 +112,7 @@ func openDesk(n int) (*Dispatcher, *memory, []doc.ID) {
 		m.words, m.revisions[rec.ID] = words, []doc.Record{rec}
 		ids = append(ids, rec.ID)
 	}
-	return &Dispatcher{Service: &Service{Records: m, Reader: m, Types: slips{}, Learner: m, Decider: &decision.Decider{Types: slips{}, Records: m}}, State: claims{m}}, m, ids
+	return &Dispatcher{Service: &Service{Records: m, Reader: m, Types: slips{}, Learner: m, Decider: &decision.Decider{Types: slips{}, Records: m}}, State: settingtest.New()}, m, ids
 }
 
 // TestReview_OnlyWhatWasSeenTeaches: what was approved unseen stands, also when the document is read

@@ -2,23 +2,20 @@ package review
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// State is the replicated control state.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-}
 
 // kindClaim is the control state kind for claims, which are keyed by document ID.
 const kindClaim = "claim"
+
+// claims returns the stored claims, including expired ones.
+func (d *Dispatcher) claims() setting.Group[Claim] {
+	return setting.NewGroup[Claim](d.State, kindClaim)
+}
 
 // ClaimTTL is how long a claim lasts without activity.
 const ClaimTTL = 5 * time.Minute
@@ -80,16 +77,15 @@ const pruneClaimsAbove = 32
 
 // pruneClaims deletes expired claims. They accumulate because approving a document does not release its claim.
 func (d *Dispatcher) pruneClaims(ctx context.Context) {
-	all := d.State.List(kindClaim)
+	all := d.claims().List("")
 	if len(all) <= pruneClaimsAbove {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
-	for key, raw := range all {
-		var c Claim
-		if json.Unmarshal(raw, &c) != nil || time.Now().After(c.Until) {
-			_ = d.State.Delete(ctx, kindClaim, key) // on failure, retried next time
+	for _, e := range all {
+		if e.Err != nil || time.Now().After(e.Value.Until) {
+			_ = d.claims().At(e.Key).Delete(ctx) // on failure, retried next time
 		}
 	}
 }
@@ -105,13 +101,9 @@ func (d *Dispatcher) ClaimDocument(ctx context.Context, id doc.ID, who Reviewer)
 	if held.By == who.By && next.Until.Sub(held.Until) < ClaimTTL/10 {
 		return held, nil // renewed only a moment ago
 	}
-	raw, err := json.Marshal(next)
-	if err != nil {
-		return Claim{}, err
-	}
 	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
-	if err := d.State.Put(ctx, kindClaim, string(id), raw, version); doc.CodeOf(err) == doc.Conflict {
+	if err := d.claims().At(string(id)).Put(ctx, next, version); doc.CodeOf(err) == doc.Conflict {
 		if now, _ := d.storedClaim(id); now.By != who.By {
 			return now, err
 		}
@@ -130,10 +122,7 @@ func (d *Dispatcher) Holder(id doc.ID) Claim {
 
 // storedClaim returns the stored claim on a document, even if expired, and its version.
 func (d *Dispatcher) storedClaim(id doc.ID) (c Claim, version uint64) {
-	raw, version, ok := d.State.Get(kindClaim, string(id))
-	if !ok || json.Unmarshal(raw, &c) != nil {
-		return Claim{}, version
-	}
+	c, version, _ = d.claims().At(string(id)).Get() // an unreadable claim counts as none
 	return c, version
 }
 
@@ -143,6 +132,6 @@ func (d *Dispatcher) Free(ctx context.Context, id doc.ID, who Reviewer) {
 	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
 	if c, _ := d.storedClaim(id); c.By == who.By {
-		_ = d.State.Delete(ctx, kindClaim, string(id)) // on failure, the claim expires anyway
+		_ = d.claims().At(string(id)).Delete(ctx) // on failure, the claim expires anyway
 	}
 }

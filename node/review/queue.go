@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Reviewer identifies a user who works through the review queue.
@@ -39,7 +40,7 @@ type Queue struct {
 // Dispatcher hands out the documents that await review and manages claims on them. It is safe for concurrent use.
 type Dispatcher struct {
 	*Service
-	State State // stores the claims
+	State setting.Store // stores the claims
 
 	waiting listCache // documents that await review
 	samples listCache // see Samples

@@ -12,9 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/people"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/auth/passkey"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // types are those of a site that has contracts.
@@ -45,9 +45,9 @@ type site struct {
 
 func open(t *testing.T) *site {
 	t.Helper()
-	state := authtest.New()
+	state := settingtest.New()
 	a := auth.New(auth.Config{Cost: auth.Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, state)
-	a.Seal(authtest.New())
+	a.Seal(settingtest.New())
 	srv, err := api.New(api.Config{Addr: "127.0.0.1:0"}, a, api.Ports{
 		Types: types{}, More: people.Routes(people.Site{Auth: a, Types: types{}.List, Sources: func() []string { return []string{"folder:/srv/in"} }, Passkeys: passkey.Keys{Auth: a, Store: state}}),
 	})

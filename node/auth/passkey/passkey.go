@@ -22,12 +22,13 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Keys registers, lists and verifies the passkeys of all users. It is safe for concurrent use.
 type Keys struct {
 	Auth  *auth.Auth
-	Store auth.Store
+	Store setting.Store
 }
 
 // Offer is the WebAuthn challenge that is sent to the browser to begin a registration or sign-in.
@@ -82,10 +83,7 @@ func (h userRecord) WebAuthnCredentials() []webauthn.Credential {
 // load returns the user's passkey record, set up for the host site, and its version. The record is empty if none
 // is stored or it is unreadable.
 func (k Keys) load(user, site string) (h userRecord, version uint64) {
-	raw, version, ok := k.Store.Get(auth.KindPasskey, user)
-	if !ok || json.Unmarshal(raw, &h) != nil {
-		h = userRecord{}
-	}
+	h, version, _ = k.records().At(user).Get()
 	h.name, h.site = user, site
 	return h, version
 }
@@ -93,13 +91,14 @@ func (k Keys) load(user, site string) (h userRecord, version uint64) {
 // save stores h at the given version, or deletes the record if it has no passkeys left.
 func (k Keys) save(ctx context.Context, h userRecord, version uint64) error {
 	if len(h.Keys) == 0 {
-		return k.Store.Delete(ctx, auth.KindPasskey, h.name)
+		return k.records().At(h.name).Delete(ctx)
 	}
-	raw, err := json.Marshal(h)
-	if err != nil {
-		return err
-	}
-	return k.Store.Put(ctx, auth.KindPasskey, h.name, raw, version)
+	return k.records().At(h.name).Put(ctx, h, version)
+}
+
+// records returns the stored passkey records, by user name.
+func (k Keys) records() setting.Group[userRecord] {
+	return setting.NewGroup[userRecord](k.Store, auth.KindPasskey)
 }
 
 // relyingParty returns the WebAuthn relying party and host name for the origin at which the browser reaches Recto.
@@ -271,7 +270,7 @@ func (k Keys) FinishLogin(ctx context.Context, origin, ticket, answer string) (a
 	var h userRecord
 	var version uint64
 	_, proven, err := w.ValidatePasskeyLogin(func(_, handle []byte) (webauthn.User, error) {
-		for user := range k.Store.List(auth.KindPasskey) {
+		for _, user := range k.records().Keys("") {
 			if h, version = k.load(user, host); len(handle) > 0 && bytes.Equal(h.ID, handle) {
 				return h, nil
 			}

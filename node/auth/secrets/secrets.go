@@ -28,18 +28,9 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
-
-// State is the replicated store of the settings that all nodes share.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	// Put writes a value if its current version equals expect, and returns Conflict otherwise.
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-	Watch(kind string) (changed <-chan struct{}, stop func())
-}
 
 // Peers provides access to the other nodes.
 type Peers interface {
@@ -63,7 +54,7 @@ const (
 // Box holds the encryption keys, and encrypts and decrypts settings with them. It is safe for concurrent use.
 type Box struct {
 	path   string
-	state  State
+	state  setting.Store
 	others Peers
 	log    *slog.Logger
 	tasks  *background.Group
@@ -77,7 +68,7 @@ type Box struct {
 
 // Open loads this node's keys from the data directory dir, and fetches missing keys from other nodes in the
 // background until Close is called.
-func Open(dir string, state State, others Peers, log *slog.Logger) (*Box, error) {
+func Open(dir string, state setting.Store, others Peers, log *slog.Logger) (*Box, error) {
 	b := &Box{
 		path: filepath.Join(dir, keyFile), state: state, others: others, log: log, tasks: background.New(),
 		keys: map[string][]byte{}, missing: map[string]bool{}, wake: make(chan struct{}, 1), watchers: map[chan struct{}]struct{}{},

@@ -6,61 +6,13 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
-
-// shared are settings that several members see.
-type shared struct {
-	mu      sync.Mutex
-	values  map[string][]byte
-	version uint64
-}
-
-func (s *shared) Get(kind, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[kind+"/"+key]
-	if !ok {
-		return nil, 0, false
-	}
-	return v, s.version, true
-}
-
-func (s *shared) List(kind string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := map[string][]byte{}
-	for k, v := range s.values {
-		if rest, ok := strings.CutPrefix(k, kind+"/"); ok {
-			out[rest] = v
-		}
-	}
-	return out
-}
-
-func (s *shared) Put(_ context.Context, kind, key string, value []byte, expect uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if _, there := s.values[kind+"/"+key]; there != (expect != 0) {
-		return doc.Errorf(doc.Conflict, "somebody was first")
-	}
-	s.version++
-	s.values[kind+"/"+key] = value
-	return nil
-}
-
-func (s *shared) Delete(_ context.Context, kind, key string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.values, kind+"/"+key)
-	return nil
-}
-
-func (s *shared) Watch(string) (<-chan struct{}, func()) { return make(chan struct{}), func() {} }
 
 // box is one member; others are those it can ask.
 type box struct {
@@ -86,7 +38,7 @@ func (b *box) Get(_ context.Context, id, path string, _ int64, into any) error {
 	return err
 }
 
-func member(t *testing.T, s State, dir string, others map[string]*box) *box {
+func member(t *testing.T, s setting.Store, dir string, others map[string]*box) *box {
 	t.Helper()
 	b := &box{others: others}
 	var err error
@@ -101,14 +53,15 @@ const secret = `{"secret":"opensesame"}`
 
 func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
 	t.Parallel()
-	s := &shared{values: map[string][]byte{"bucket/old": []byte(`{"plain":1}`)}}
+	s := settingtest.New()
+	s.Seed("bucket", "old", []byte(`{"plain":1}`))
 	dir := t.TempDir()
 	a := member(t, s, dir, nil)
 	b := member(t, s, t.TempDir(), map[string]*box{"a": a})
 	if err := a.Settings().Put(t.Context(), "bucket", "x", []byte(secret), 0); err != nil {
 		t.Fatal(err)
 	}
-	for k, v := range s.values {
+	for k, v := range s.List("bucket") {
 		if strings.Contains(string(v), "opensesame") {
 			t.Errorf("%s is not sealed: %s", k, v)
 		}
@@ -138,7 +91,7 @@ func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
 		t.Errorf("after a restart: %q", v)
 	}
 	// A value that was moved to another place does not open there.
-	s.values["bucket/z"] = s.values["bucket/y"]
+	s.Seed("bucket", "z", s.List("bucket")["y"])
 	if v, _, _ := a.Settings().Get("bucket", "z"); string(v) == secret {
 		t.Error("a sealed value opens at another place")
 	}
@@ -149,7 +102,7 @@ func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
 
 func TestSettings_WhenNobodyHasTheKey(t *testing.T) {
 	t.Parallel()
-	s := &shared{values: map[string][]byte{}}
+	s := settingtest.New()
 	old := member(t, s, t.TempDir(), nil)
 	if err := old.Settings().Put(t.Context(), "bucket", "x", []byte(secret), 0); err != nil {
 		t.Fatal(err)

@@ -16,42 +16,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/hashchain"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
-
-// state is what members agree on, for one of them.
-type state struct {
-	mu     sync.Mutex
-	values map[string][]byte
-}
-
-func (s *state) Get(kind, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[kind+"/"+key]
-	return v, 0, ok
-}
-
-func (s *state) List(kind string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := map[string][]byte{}
-	for k, v := range s.values {
-		if key, ok := strings.CutPrefix(k, kind+"/"); ok {
-			out[key] = v
-		}
-	}
-	return out
-}
-
-func (s *state) Put(_ context.Context, kind, key string, value []byte, _ uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.values == nil {
-		s.values = map[string][]byte{}
-	}
-	s.values[kind+"/"+key] = value
-	return nil
-}
 
 // objects are those of a store whose files somebody can change, names included.
 type objects map[string][]byte
@@ -95,7 +61,7 @@ func (o objects) List(_ context.Context, prefix, after string, fn func(blob.Info
 // TestEveryChangeIsFound changes, removes, doubles, swaps and slips in lines of a journal, ten thousand times, and cuts its end.
 func TestEveryChangeIsFound(t *testing.T) {
 	t.Parallel()
-	store, agreed := objects{}, &state{}
+	store, agreed := objects{}, settingtest.New()
 	j := openIn(t, store, agreed, "n1")
 	day := time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, -3)
 	for i := range 30 {
@@ -184,7 +150,7 @@ func change(store objects, random *rand.Rand) string {
 func TestNothingIsChangedWhileNobodyCanWrite(t *testing.T) {
 	t.Parallel()
 	store := &broken{objects: objects{}}
-	j := openIn(t, store, &state{}, "n1")
+	j := openIn(t, store, settingtest.New(), "n1")
 	write := func(id string) error {
 		return j.Write(t.Context(), doc.Deed{At: time.Now().UTC(), By: "user:anna", Name: "anna", Action: "type.put", About: id})
 	}
@@ -228,7 +194,7 @@ func (b *broken) Put(ctx context.Context, key string, r io.Reader, size int64) e
 // TestALostDiskGoesOn: the numbers go on behind what the store has, when the member's own note is gone.
 func TestALostDiskGoesOn(t *testing.T) {
 	t.Parallel()
-	store, agreed := objects{}, &state{}
+	store, agreed := objects{}, settingtest.New()
 	for i := range 3 {
 		j := openIn(t, store, agreed, "n1") // each with a folder of its own
 		if err := j.Write(t.Context(), doc.Deed{At: time.Now().UTC(), By: "user:anna", Action: "type.put", About: fmt.Sprint(i)}); err != nil {

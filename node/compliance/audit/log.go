@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/hashchain"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -24,7 +25,7 @@ type Config struct {
 	Store  blob.Store
 	Member string // name of the writing node
 	File   string // local file that holds the last entry
-	State  hashchain.State
+	State  setting.Store
 	Logger *slog.Logger
 }
 

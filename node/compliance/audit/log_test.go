@@ -10,14 +10,15 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
-	"github.com/recto-edge/recto/node/store/hashchain"
+	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func open(t *testing.T, store blob.Store, member string) *Log {
-	return openIn(t, store, &state{}, member)
+	return openIn(t, store, settingtest.New(), member)
 }
 
-func openIn(t *testing.T, store blob.Store, s hashchain.State, member string) *Log {
+func openIn(t *testing.T, store blob.Store, s setting.Store, member string) *Log {
 	t.Helper()
 	j := Open(Config{Store: store, Member: member, File: filepath.Join(t.TempDir(), "last.json"), State: s, Logger: slog.New(slog.DiscardHandler)})
 	t.Cleanup(j.Close)

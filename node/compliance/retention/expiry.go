@@ -30,7 +30,7 @@ func (k *Manager) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
 
 // outlookAt is Outlook at the time now.
 func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
-	s, _, err := k.loadRules()
+	s, _, err := k.rules().Get()
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
 	if !yes {
 		return
 	}
-	s, _, err := k.loadRules()
+	s, _, err := k.rules().Get()
 	for _, r := range s.Rules {
 		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(noticePeriod)) {
 			err = k.eraseExpiredByRule(duty, s.Keeping, r, now)

@@ -19,16 +19,9 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
-
-// State is the key-value store replicated to all nodes.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-}
 
 // Kinds and keys of the entries in State.
 const (
@@ -48,7 +41,7 @@ type Documents interface {
 
 // Config holds the dependencies of a Manager.
 type Config struct {
-	State     State
+	State     setting.Store
 	Documents Documents
 	// OnDuty reports whether this node currently runs the leader tasks.
 	OnDuty func(context.Context) (duty context.Context, done func(), yes bool)
@@ -81,7 +74,7 @@ const defaultRuleType = "*"
 
 // Rules returns the retention settings.
 func (k *Manager) Rules() (doc.Keeping, error) {
-	s, _, err := k.loadRules()
+	s, _, err := k.rules().Get()
 	return s.Keeping, err
 }
 
@@ -93,15 +86,19 @@ type storedRules struct {
 	Since map[string]time.Time `json:"since,omitempty"`
 }
 
-// loadRules returns the stored retention settings and their version.
-func (k *Manager) loadRules() (s storedRules, version uint64, err error) {
-	raw, version, ok := k.cfg.State.Get(kindKeeping, keyRules)
-	if ok {
-		if err := json.Unmarshal(raw, &s); err != nil {
-			return s, version, fmt.Errorf("read how long documents stay: %w", err)
-		}
-	}
-	return s, version, nil
+// rules returns the stored retention settings.
+func (k *Manager) rules() setting.Setting[storedRules] {
+	return setting.New[storedRules](k.cfg.State, kindKeeping, keyRules)
+}
+
+// holds returns the legal holds, by document ID.
+func (k *Manager) holds() setting.Group[doc.Hold] {
+	return setting.NewGroup[doc.Hold](k.cfg.State, kindHold)
+}
+
+// erasureRequests returns the first requests of two-person erasures, by document ID.
+func (k *Manager) erasureRequests() setting.Group[erasureRequest] {
+	return setting.NewGroup[erasureRequest](k.cfg.State, kindErasing)
 }
 
 // Limits of a legal hold in characters: one reason, and all reasons of a document.
@@ -132,7 +129,7 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) 
 		seen[r.Type] = true
 	}
 	slices.SortFunc(s.Rules, func(a, b doc.KeepRule) int { return strings.Compare(a.Type, b.Type) })
-	old, version, err := k.loadRules()
+	old, version, err := k.rules().Get()
 	if err != nil {
 		return err
 	}
@@ -147,16 +144,7 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) 
 			next.Since[r.Type] = now.UTC()
 		}
 	}
-	return k.putJSON(ctx, kindKeeping, keyRules, next, version)
-}
-
-// putJSON stores v as JSON in State if the entry still has the given version.
-func (k *Manager) putJSON(ctx context.Context, kind, key string, v any, version uint64) error {
-	raw, err := json.Marshal(v)
-	if err != nil {
-		return err
-	}
-	return k.cfg.State.Put(ctx, kind, key, raw, version)
+	return k.rules().Put(ctx, next, version)
 }
 
 //go:embed countries.json
@@ -214,7 +202,7 @@ func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Ti
 	if err := k.CheckHold(r.ID); err != nil {
 		return false, err
 	}
-	s, _, err := k.loadRules()
+	s, _, err := k.rules().Get()
 	if err != nil {
 		return false, err
 	}
@@ -288,12 +276,12 @@ func authenticatedIdentity(by string) string {
 // requireSecondApproval returns nil if a different user has already requested the erasure, and consumes that
 // request. Otherwise it records the request of by and returns a Conflict.
 func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by string, now time.Time) error {
-	raw, version, ok := k.cfg.State.Get(kindErasing, string(id))
-	var first erasureRequest
-	if ok && json.Unmarshal(raw, &first) == nil && now.Sub(first.At) < erasureRequestTTL && authenticatedIdentity(first.By) != authenticatedIdentity(by) {
-		return k.cfg.State.Delete(ctx, kindErasing, string(id))
+	request := k.erasureRequests().At(string(id))
+	first, version, err := request.Get()
+	if version != 0 && err == nil && now.Sub(first.At) < erasureRequestTTL && authenticatedIdentity(first.By) != authenticatedIdentity(by) {
+		return request.Delete(ctx)
 	}
-	if err := k.putJSON(ctx, kindErasing, string(id), erasureRequest{By: by, At: now.UTC()}, version); err != nil {
+	if err := request.Put(ctx, erasureRequest{By: by, At: now.UTC()}, version); err != nil {
 		return err
 	}
 	return doc.Errorf(doc.Conflict, "noted: %s is erased when a second person erases it, too", id)
@@ -302,12 +290,12 @@ func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by strin
 // Waiting returns the erasure requests that await a second approval, newest first.
 func (k *Manager) Waiting(ctx context.Context) []doc.Erasing {
 	out := []doc.Erasing{}
-	for id, raw := range k.cfg.State.List(kindErasing) {
-		var first erasureRequest
-		if json.Unmarshal(raw, &first) != nil || time.Since(first.At) >= erasureRequestTTL {
+	for _, e := range k.erasureRequests().List("") {
+		first := e.Value
+		if e.Err != nil || time.Since(first.At) >= erasureRequestTTL {
 			continue
 		}
-		if r, err := k.cfg.Documents.Get(ctx, doc.ID(id)); err == nil && r.State != doc.StateErased {
+		if r, err := k.cfg.Documents.Get(ctx, doc.ID(e.Key)); err == nil && r.State != doc.StateErased {
 			out = append(out, doc.Erasing{Document: r.ID, Name: r.Name, By: first.By, At: first.At})
 		}
 	}
@@ -317,11 +305,11 @@ func (k *Manager) Waiting(ctx context.Context) []doc.Erasing {
 
 // loadHold returns the legal hold on a document, if there is one.
 func (k *Manager) loadHold(id doc.ID) (h doc.Hold, ok bool) {
-	raw, _, ok := k.cfg.State.Get(kindHold, string(id))
-	if ok && json.Unmarshal(raw, &h) != nil {
+	h, version, err := k.holds().At(string(id)).Get()
+	if err != nil {
 		h.Reason = "?" // an unreadable hold still applies
 	}
-	return h, ok
+	return h, version != 0
 }
 
 // Hold places a document under legal hold until Release, or adds reason to its existing hold. Errors: Invalid,
@@ -336,7 +324,7 @@ func (k *Manager) Hold(ctx context.Context, id doc.ID, reason, by string) error 
 	if r, err := k.cfg.Documents.Get(ctx, id); err != nil || r.State == doc.StateErased {
 		return cmp.Or(err, error(doc.Errorf(doc.NotFound, "there is no document %s", id)))
 	}
-	_, version, _ := k.cfg.State.Get(kindHold, string(id))
+	version := k.holds().At(string(id)).Version()
 	h, held := k.loadHold(id)
 	switch {
 	case !held:
@@ -346,7 +334,7 @@ func (k *Manager) Hold(ctx context.Context, id doc.ID, reason, by string) error 
 			return doc.Errorf(doc.Invalid, "the document stays on hold, but the reason was not added: its reasons would exceed %d characters", maxHoldReasons)
 		}
 	}
-	return k.putJSON(ctx, kindHold, string(id), h, version)
+	return k.holds().At(string(id)).Put(ctx, h, version)
 }
 
 // Release removes the legal hold from a document.
@@ -354,13 +342,13 @@ func (k *Manager) Release(ctx context.Context, id doc.ID) error {
 	if _, ok := k.loadHold(id); !ok {
 		return doc.Errorf(doc.NotFound, "%s is not on hold", id)
 	}
-	return k.cfg.State.Delete(ctx, kindHold, string(id))
+	return k.holds().At(string(id)).Delete(ctx)
 }
 
 // Holds returns the legal holds on the documents in the caller's access scope, newest first.
 func (k *Manager) Holds(ctx context.Context) []doc.Hold {
 	out := []doc.Hold{}
-	for id := range k.cfg.State.List(kindHold) {
+	for _, id := range k.holds().Keys("") {
 		if sight.Of(ctx).Limited() {
 			if _, err := k.cfg.Documents.Get(ctx, doc.ID(id)); err != nil {
 				continue

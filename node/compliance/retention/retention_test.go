@@ -11,28 +11,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
-
-type state map[string][]byte
-
-func (s state) Get(kind, key string) ([]byte, uint64, bool) {
-	v, ok := s[kind+"/"+key]
-	return v, 0, ok
-}
-func (s state) List(kind string) map[string][]byte {
-	out := map[string][]byte{}
-	for k, v := range s {
-		if key, ok := strings.CutPrefix(k, kind+"/"); ok {
-			out[key] = v
-		}
-	}
-	return out
-}
-func (s state) Put(_ context.Context, kind, key string, v []byte, _ uint64) error {
-	s[kind+"/"+key] = v
-	return nil
-}
-func (s state) Delete(_ context.Context, kind, key string) error { delete(s, kind+"/"+key); return nil }
 
 type documents map[doc.ID]doc.Record
 
@@ -82,7 +62,7 @@ func site(t *testing.T) (*Manager, documents, *[]doc.Deed) {
 	}
 	var told []doc.Deed
 	k := Open(Config{
-		State: state{}, Documents: papers, Logger: slog.New(slog.DiscardHandler),
+		State: settingtest.New(), Documents: papers, Logger: slog.New(slog.DiscardHandler),
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
 		Tell: func(_ context.Context, d doc.Deed) error {
 			if d.Status != http.StatusProcessing {

@@ -10,15 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
-
-type state struct{ *authtest.Memory }
-
-func (state) Watch(string) (<-chan struct{}, func()) { return nil, func() {} }
 
 // book is a document log, and an index that follows it only as far as somebody waits for it.
 type book struct {
@@ -91,7 +87,7 @@ func TestAnswer_FromTheSettingOn(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			address, got := mailbox(t)
-			log, kept := &book{applied: c.applied, stalls: c.stalls}, state{authtest.New()}
+			log, kept := &book{applied: c.applied, stalls: c.stalls}, settingtest.New()
 			log.receive("early")
 			now, end := time.Now().UTC(), record.Position{Log: "first", Seq: 2}
 			entry := map[string]any{"made": now, "from": end, "setting": Recipients{Address: address, From: "in@site.example", Answer: []string{smtpSource}, Private: []string{"127.0.0.1"}}}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -23,16 +24,6 @@ import (
 type Documents interface {
 	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-}
-
-// State is the replicated store that holds the bucket settings, with their secrets encrypted.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-	// Watch signals changes to entries of a kind until stop is called.
-	Watch(kind string) (changed <-chan struct{}, stop func())
 }
 
 // LocalStore is the node-local key-value store that records which objects were imported. If it is lost, the
@@ -70,7 +61,7 @@ type ImportedObject struct {
 type Config struct {
 	Self      string // ID of this node
 	Documents Documents
-	State     State
+	State     setting.Store
 	Notes     LocalStore
 	Members   Members
 	KnownType func(name string) bool

@@ -2,7 +2,6 @@ package bucket
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 
@@ -14,11 +13,11 @@ const webhookTarget = "recto"
 
 // loadSetting returns the stored setting of the named bucket and its version.
 func (b *Buckets) loadSetting(name string) (s storedSetting, version uint64, err error) {
-	raw, version, ok := b.cfg.State.Get(settingKind, name)
-	if !ok {
+	s, version, err = b.settings().At(name).Get()
+	if version == 0 {
 		return s, 0, bucketNotFoundError(name)
 	}
-	if json.Unmarshal(raw, &s) != nil {
+	if err != nil {
 		return s, 0, doc.Errorf(doc.Unavailable, "the setting cannot be opened on this member: set the bucket again, with its secret")
 	}
 	return s, version, nil

@@ -3,14 +3,13 @@ package bucket
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // settingKind is the kind under which bucket settings are stored in State, keyed by bucket name.
@@ -21,6 +20,11 @@ type storedSetting struct {
 	doc.BucketSetting
 	By string    `json:"by"`
 	At time.Time `json:"at"`
+}
+
+// settings returns the buckets' stored settings, by name.
+func (b *Buckets) settings() setting.Group[storedSetting] {
+	return setting.NewGroup[storedSetting](b.cfg.State, settingKind)
 }
 
 var validName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
@@ -79,12 +83,11 @@ func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by 
 	if !validName.MatchString(name) {
 		return out, doc.Errorf(doc.Invalid, "a bucket cannot be called %q: use small letters, digits and hyphens", name)
 	}
-	raw, version, ok := b.cfg.State.Get(settingKind, name)
-	var old storedSetting
-	if ok && s.Secret == "" && json.Unmarshal(raw, &old) == nil && sameServerAndKey(old.BucketSetting, s) {
+	old, version, err := b.settings().At(name).Get()
+	if version != 0 && err == nil && s.Secret == "" && sameServerAndKey(old.BucketSetting, s) {
 		s.Secret = old.Secret
 	}
-	s, err := b.validateSetting(s)
+	s, err = b.validateSetting(s)
 	if err != nil {
 		return out, err
 	}
@@ -93,10 +96,7 @@ func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by 
 	if out, err = b.testConnection(ctx, name, s); err != nil && (!anyway || doc.CodeOf(err) == doc.Invalid) {
 		return out, err
 	}
-	if raw, err = json.Marshal(storedSetting{s, by, time.Now().UTC()}); err != nil {
-		return out, fmt.Errorf("set bucket: %w", err)
-	}
-	return out, b.cfg.State.Put(ctx, settingKind, name, raw, version)
+	return out, b.settings().At(name).Put(ctx, storedSetting{s, by, time.Now().UTC()}, version)
 }
 
 // sameServerAndKey reports whether a and b have the same scheme, host and access key, so that a secret may be
@@ -147,11 +147,7 @@ func (b *Buckets) Pause(ctx context.Context, name string, paused bool) error {
 		return err
 	}
 	s.Paused = paused
-	raw, err := json.Marshal(s)
-	if err != nil {
-		return fmt.Errorf("set bucket: %w", err)
-	}
-	return b.cfg.State.Put(ctx, settingKind, name, raw, version)
+	return b.settings().At(name).Put(ctx, s, version)
 }
 
 // Figures returns this node's metrics for the buckets, by metric name and then bucket name.
@@ -169,10 +165,10 @@ func (b *Buckets) Figures() map[string]map[string]float64 {
 
 // Remove stops importing from a bucket and deletes its setting. It deletes no objects.
 func (b *Buckets) Remove(ctx context.Context, name string) error {
-	if _, _, ok := b.cfg.State.Get(settingKind, name); !ok {
+	if !b.settings().At(name).Exists() {
 		return bucketNotFoundError(name)
 	}
-	return b.cfg.State.Delete(ctx, settingKind, name)
+	return b.settings().At(name).Delete(ctx)
 }
 
 // List returns the status of all buckets as seen by this node, sorted by name.

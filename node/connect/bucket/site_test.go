@@ -17,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // site is documents and settings that all members of a test share.
@@ -24,7 +25,7 @@ type site struct {
 	t  *testing.T
 	mu sync.Mutex
 
-	settings *settings
+	settings *settingtest.Memory
 	records  map[doc.ID]doc.Record
 	reads    map[string]int // deliveries by key
 	refuse   error
@@ -42,7 +43,7 @@ type member struct {
 
 func newSite(t *testing.T, members int) *site {
 	t.Helper()
-	s := &site{t: t, settings: &settings{values: map[string][]byte{}}, records: map[doc.ID]doc.Record{}, reads: map[string]int{}}
+	s := &site{t: t, settings: settingtest.New(), records: map[doc.ID]doc.Record{}, reads: map[string]int{}}
 	for i := range members {
 		m := &member{site: s, id: string(rune('a' + i)), last: map[string]doc.Bucket{}}
 		db, err := cache.Open(filepath.Join(t.TempDir(), "cache.db"), cache.Options{})
@@ -194,56 +195,6 @@ func (s *site) findIn(bucket string) (doc.Record, bool) {
 		}
 	}
 	return doc.Record{}, false
-}
-
-// settings are those that members share.
-type settings struct {
-	mu       sync.Mutex
-	values   map[string][]byte
-	version  uint64
-	watchers []chan struct{}
-}
-
-func (s *settings) Get(_, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[key]
-	return v, s.version, ok
-}
-
-func (s *settings) List(string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return maps.Clone(s.values)
-}
-
-func (s *settings) Put(_ context.Context, _, key string, value []byte, _ uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.version++
-	s.values[key] = value
-	for _, w := range s.watchers {
-		signalNonBlocking(w)
-	}
-	return nil
-}
-
-func (s *settings) Delete(_ context.Context, _, key string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.values, key)
-	for _, w := range s.watchers {
-		signalNonBlocking(w)
-	}
-	return nil
-}
-
-func (s *settings) Watch(string) (<-chan struct{}, func()) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := make(chan struct{}, 1)
-	s.watchers = append(s.watchers, c)
-	return c, func() {}
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.SortedFunc(maps.Keys(m), cmp.Compare) }

@@ -13,9 +13,9 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -161,7 +161,7 @@ func TestGroupsAndLocks(t *testing.T) {
 
 func TestRenamedUserKeepsTheAccount(t *testing.T) {
 	t.Parallel()
-	ctx, d, people := t.Context(), startOpenLDAP(t), auth.New(auth.Config{}, authtest.New())
+	ctx, d, people := t.Context(), startOpenLDAP(t), auth.New(auth.Config{}, settingtest.New())
 	d.Readers = "*"
 	signIn := func(uid string) {
 		t.Helper()

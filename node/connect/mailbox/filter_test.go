@@ -6,7 +6,7 @@ import (
 
 	"github.com/emersion/go-imap/v2"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestFilter_Senders(t *testing.T) {
@@ -43,7 +43,7 @@ func TestFilter_LeavesTheRestAlone(t *testing.T) {
 		{s.setting(), func() int { _, seen := s.count(c, "INBOX", imap.FlagSeen); return seen }},
 		{graph.setting(), func() int { _, taken, _ := graph.count("inbox"); return taken }},
 	} {
-		d, kept := &door{names: map[[32]byte]string{}}, state{authtest.New()}
+		d, kept := &door{names: map[[32]byte]string{}}, settingtest.New()
 		var want []string
 		for _, n := range []string{"2", "1"} {
 			x.m.From, x.m.Subject = []string{"b.example"}, "rechnung "+n+"/ä"

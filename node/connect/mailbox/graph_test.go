@@ -16,9 +16,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // microsoft stands in for Microsoft Graph and the place where its tokens are issued, as both are documented: learn.microsoft.com,
@@ -302,7 +302,7 @@ func TestGraph_TakesEachMessageOnce(t *testing.T) {
 	s.messages["AAkALg/3+x="].text = letter(3, 3_000_000) // too large: it stops no other
 	s.busy, s.cut = 3, true
 	s.mu.Unlock()
-	d, kept := &door{names: map[[32]byte]string{}}, state{authtest.New()}
+	d, kept := &door{names: map[[32]byte]string{}}, settingtest.New()
 	m := s.setting()
 	m.Folder = "Eingang 2026"
 	one := run(t, d, kept, m)
@@ -336,7 +336,7 @@ func TestGraph_GoesOnBetweenTakingAndMarking(t *testing.T) {
 	t.Parallel()
 	s := newMicrosoft(t)
 	s.put("inbox", 0, "Blue")
-	kept := state{authtest.New()}
+	kept := settingtest.New()
 	m := s.setting()
 	note, err := json.Marshal(map[string]any{"of": "1970-01-01T00:00:01Z", "note": place{Taken: []string{"AAkALg/0+x=", "AAkALg/9+x="}}})
 	if err != nil {

@@ -16,20 +16,20 @@ import (
 
 	"github.com/emersion/go-imap/v2"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // fixture is a mailbox connection whose stored state outlives its runs.
 type fixture struct {
 	t      *testing.T
 	intake *door
-	state  state
+	state  *settingtest.Memory
 	saved  time.Time // when the setting was last edited; zero: never
 }
 
 func newFixture(t *testing.T) *fixture {
-	return &fixture{t: t, intake: &door{names: map[[32]byte]string{}}, state: state{authtest.New()}}
+	return &fixture{t: t, intake: &door{names: map[[32]byte]string{}}, state: settingtest.New()}
 }
 
 // runUntil runs the connection until done reports true for its error text. Each run retries the

@@ -23,10 +23,10 @@ import (
 	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapclient"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // server is a Dovecot of a test's own, on loopback.
@@ -206,10 +206,6 @@ func (s *server) count(c *imapclient.Client, folder string, flag imap.Flag) (all
 	return int(box.NumMessages), len(found.AllSeqNums())
 }
 
-type state struct{ *authtest.Memory }
-
-func (state) Watch(string) (<-chan struct{}, func()) { return nil, func() {} }
-
 // door takes messages, each once, and can be out of order.
 type door struct {
 	mu    sync.Mutex
@@ -246,13 +242,13 @@ func (d *door) all() (out []string) {
 }
 
 // run works for a mailbox as a node does, until it is stopped.
-func run(t *testing.T, d *door, kept state, m Mailbox) connect.Connection {
+func run(t *testing.T, d *door, kept *settingtest.Memory, m Mailbox) connect.Connection {
 	t.Helper()
 	return runSaved(t, d, kept, m, time.Time{})
 }
 
 // runSaved is run for a setting that was last edited at saved.
-func runSaved(t *testing.T, d *door, kept state, m Mailbox, saved time.Time) connect.Connection {
+func runSaved(t *testing.T, d *door, kept *settingtest.Memory, m Mailbox, saved time.Time) connect.Connection {
 	t.Helper()
 	raw, err := json.Marshal(map[string]any{"setting": m, "made": time.Unix(1, 0).UTC(), "saved": map[string]any{"at": saved}})
 	if err != nil {
@@ -285,7 +281,7 @@ func TestMailbox_TakesEachMessageOnce(t *testing.T) {
 	}
 	s.put(c, letter(3, 3_000_000)) // too large: it stops no other
 	s.put(c, letter(4, 10))
-	d, kept := &door{names: map[[32]byte]string{}, full: true}, state{authtest.New()}
+	d, kept := &door{names: map[[32]byte]string{}, full: true}, settingtest.New()
 	m := s.setting()
 	m.Type = "invoice"
 	one := run(t, d, kept, m)

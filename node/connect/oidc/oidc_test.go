@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 func TestAuthorize(t *testing.T) {
@@ -171,13 +171,9 @@ func TestClaimsFromTokenAndUserInfo(t *testing.T) {
 	}
 }
 
-type memoryState struct{ *authtest.Memory }
-
-func (memoryState) Watch(string) (<-chan struct{}, func()) { return nil, func() {} }
-
 func TestRecheck(t *testing.T) {
 	t.Parallel()
-	p, state := newFakeProvider(t), memoryState{authtest.New()}
+	p, state := newFakeProvider(t), settingtest.New()
 	people := auth.New(auth.Config{}, state)
 	// An account as an earlier release stored it: without a subject, last signed in days ago.
 	if err := state.Put(t.Context(), auth.KindUser, "carla", []byte(`{"name":"carla","role":"reviewer","from":"oidc:sso","epoch":1}`), 0); err != nil {
@@ -189,7 +185,7 @@ func TestRecheck(t *testing.T) {
 	recheck := func(secret string, signedIn time.Time) (stays bool, err error) {
 		t.Helper()
 		ctx, c := p.connect(t, secret)
-		if err := saveRefreshRecord(ctx, state, "sso", "carla", refreshRecord{Refresh: "r", Since: signedIn}); err != nil {
+		if err := refreshRecordOf(state, "sso", "carla").Set(ctx, refreshRecord{Refresh: "r", Since: signedIn}); err != nil {
 			t.Fatal(err)
 		}
 		err = c.recheck(ctx, state, people, "sso", auth.User{Name: "carla", Role: auth.Reviewer, From: "oidc:sso"})

@@ -3,7 +3,6 @@ package oidc
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"net/http"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -31,15 +31,9 @@ type refreshRecord struct {
 	Since   time.Time `json:"since"` // time of the sign-in
 }
 
-// saveRefreshRecord stores a user's refresh record in the shared state, replacing any earlier one.
-func saveRefreshRecord(ctx context.Context, s connect.State, provider, person string, t refreshRecord) error {
-	raw, err := json.Marshal(t)
-	if err != nil {
-		return err
-	}
-	key := provider + "/" + person
-	_, version, _ := s.Get(refreshRecordsKind, key)
-	return s.Put(ctx, refreshRecordsKind, key, raw, version)
+// refreshRecordOf returns the stored refresh record of a provider's user.
+func refreshRecordOf(state setting.Store, provider, user string) setting.Setting[refreshRecord] {
+	return setting.New[refreshRecord](state, refreshRecordsKind, provider+"/"+user)
 }
 
 // Run implements connect.System. It periodically rechecks signed-in users at the provider and signs out those who
@@ -74,11 +68,10 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 
 // recheck signs a user out unless the provider confirms the same role and scope.
 // An account of an earlier release is tied to the subject of its refresh token.
-func (c *client) recheck(ctx context.Context, state connect.State, people *auth.Auth, provider string, u auth.User) error {
-	key := provider + "/" + u.Name
-	raw, _, ok := state.Get(refreshRecordsKind, key)
-	var held refreshRecord
-	if !ok || json.Unmarshal(raw, &held) != nil {
+func (c *client) recheck(ctx context.Context, state setting.Store, people *auth.Auth, provider string, u auth.User) error {
+	stored := refreshRecordOf(state, provider, u.Name)
+	held, ok := stored.Lookup()
+	if !ok {
 		return nil
 	}
 	ended := time.Since(held.Since) > sessionLifetime
@@ -89,7 +82,7 @@ func (c *client) recheck(ctx context.Context, state connect.State, people *auth.
 		if err := people.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}); err != nil {
 			return err
 		}
-		return state.Delete(ctx, refreshRecordsKind, key)
+		return stored.Delete(ctx)
 	}
 	if held.Refresh == "" {
 		if time.Since(held.Since) > maxUncheckedSession {
@@ -113,13 +106,13 @@ func (c *client) recheck(ctx context.Context, state connect.State, people *auth.
 	}
 	if token.RefreshToken != "" && token.RefreshToken != held.Refresh {
 		held.Refresh = token.RefreshToken
-		if err := saveRefreshRecord(ctx, state, provider, u.Name, held); err != nil {
+		if err := stored.Set(ctx, held); err != nil {
 			return err
 		}
 	}
 	if _, tells := token.Extra("id_token").(string); !tells {
 		if ended {
-			return state.Delete(ctx, refreshRecordsKind, key) // the token will never reveal the subject
+			return stored.Delete(ctx) // the token will never reveal the subject
 		}
 		return nil
 	}

@@ -2,15 +2,14 @@ package oidc
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"slices"
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
 
-	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // signInRefused returns a Forbidden error with a message for the user. detail is the code by which an
@@ -42,25 +41,22 @@ const usedNoncesKind = "oidc-answer"
 
 // consumeNonce records a nonce as used. To prevent replay, it returns an error if any node has already accepted
 // the nonce.
-func consumeNonce(ctx context.Context, s connect.State, nonce string) error {
-	raw, err := json.Marshal(time.Now().UTC())
-	if err != nil {
-		return err
-	}
-	if err = s.Put(ctx, usedNoncesKind, nonce, raw, 0); doc.CodeOf(err) == doc.Conflict {
+func consumeNonce(ctx context.Context, s setting.Store, nonce string) error {
+	err := setting.New[time.Time](s, usedNoncesKind, nonce).Put(ctx, time.Now().UTC(), 0)
+	if doc.CodeOf(err) == doc.Conflict {
 		return signInRefused("used_before", "the provider's answer was used before: sign in again", nil)
 	}
 	return err
 }
 
 // pruneNonces deletes used nonces that are too old to be replayed.
-func pruneNonces(ctx context.Context, s connect.State, now time.Time) error {
-	for nonce, raw := range s.List(usedNoncesKind) {
-		var at time.Time
-		if json.Unmarshal(raw, &at) == nil && now.Sub(at) < sessionLifetime {
+func pruneNonces(ctx context.Context, s setting.Store, now time.Time) error {
+	nonces := setting.NewGroup[time.Time](s, usedNoncesKind)
+	for _, e := range nonces.List("") {
+		if e.Err == nil && now.Sub(e.Value) < sessionLifetime {
 			continue
 		}
-		if err := s.Delete(ctx, usedNoncesKind, nonce); err != nil {
+		if err := nonces.At(e.Key).Delete(ctx); err != nil {
 			return err
 		}
 	}

@@ -173,7 +173,7 @@ func (s signInHandler) handleCallback(r *api.Request) error {
 		s.site.Logger.Warn("a sign-on was refused", "provider", f.Provider, "why", doc.DetailOf(err), "error", err)
 		return err
 	}
-	if err := saveRefreshRecord(ctx, s.site.State, f.Provider, sess.Principal.Name, refreshRecord{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {
+	if err := refreshRecordOf(s.site.State, f.Provider, sess.Principal.Name).Set(ctx, refreshRecord{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {
 		return err
 	}
 	if err := r.SignIn(sess, nil); err != nil {

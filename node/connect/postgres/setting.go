@@ -2,7 +2,6 @@ package postgres
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // The setting is a single entry in the control state.
@@ -25,11 +25,16 @@ const (
 	failureTTL      = 2 * maxBackoff // a persisting failure recurs within this time
 )
 
-// setting is the stored database configuration, with who set it and when.
-type setting struct {
+// storedSetting is the stored database configuration, with who set it and when.
+type storedSetting struct {
 	DSN string    `json:"dsn"` // includes the password; never shown or logged
 	By  string    `json:"by"`
 	At  time.Time `json:"at"`
+}
+
+// stored returns the database setting's entry in the replicated state.
+func (s *Sink) stored() setting.Setting[storedSetting] {
+	return setting.New[storedSetting](s.cfg.State, settingKind, settingKey)
 }
 
 // Start applies the database setting, now and on every change, and runs the periodic status, reconciliation and
@@ -90,21 +95,17 @@ func (s *Sink) Stop() { s.tasks.Stop() }
 
 // applySetting switches to the currently configured database, or to none.
 func (s *Sink) applySetting() {
-	var now setting
-	raw, _, on := s.cfg.State.Get(settingKind, settingKey)
-	old := s.db.Load()
-	if on {
-		if err := json.Unmarshal(raw, &now); err != nil {
-			s.cfg.Logger.Error("the setting of the database cannot be read", "error", err)
-			return
-		}
-		if old != nil && old.dsn == now.DSN {
-			return
-		}
+	now, version, err := s.stored().Get()
+	if err != nil {
+		s.cfg.Logger.Error("the setting of the database cannot be read", "error", err)
+		return
+	}
+	on, old := version != 0, s.db.Load()
+	if on && old != nil && old.dsn == now.DSN {
+		return
 	}
 	var next *targetDB
 	if on {
-		var err error
 		if next, err = newTargetDB(now.DSN, s.cfg.Cluster); err != nil {
 			s.cfg.Logger.Error("the database that is set cannot be used on this member", "error", err)
 		} else {
@@ -128,12 +129,7 @@ func (s *Sink) Set(ctx context.Context, dsn string, anyway bool, by string) (doc
 	if doc.CodeOf(tried) == doc.Invalid || tried != nil && !anyway {
 		return out, tried
 	}
-	raw, err := json.Marshal(setting{DSN: dsn, By: by, At: time.Now().UTC()})
-	if err != nil {
-		return out, err
-	}
-	_, version, _ := s.cfg.State.Get(settingKind, settingKey)
-	if err := s.cfg.State.Put(ctx, settingKind, settingKey, raw, version); err != nil {
+	if err := s.stored().Set(ctx, storedSetting{DSN: dsn, By: by, At: time.Now().UTC()}); err != nil {
 		return out, err
 	}
 	out.On = true
@@ -158,7 +154,7 @@ func (s *Sink) createTables(ctx context.Context, dsn string) {
 
 // Off stops copying on all nodes. It deletes nothing from the database.
 func (s *Sink) Off(ctx context.Context) error {
-	return s.cfg.State.Delete(ctx, settingKind, settingKey)
+	return s.stored().Delete(ctx)
 }
 
 var errRollback = errors.New("only a trial")
@@ -205,7 +201,7 @@ func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
 func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	p := s.db.Load()
 	if p == nil {
-		if _, _, on := s.cfg.State.Get(settingKind, settingKey); on && s.log.Load() != nil {
+		if s.stored().Exists() && s.log.Load() != nil {
 			return doc.Postgres{On: true, State: doc.CopyAway, Behind: -1, Detail: "this member cannot use the address that is set: see that the files which it names are here, too; after a backup was restored, set it again"}
 		}
 		return doc.Postgres{}

@@ -19,17 +19,9 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
-
-// State is the replicated control state, which stores the database setting.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-	// Watch signals changes to values of a kind, until stop is called.
-	Watch(kind string) (changed <-chan struct{}, stop func())
-}
 
 // Log is the part of the document log that the sink needs.
 type Log interface {
@@ -49,7 +41,7 @@ type Log interface {
 // Config holds the dependencies of a Sink.
 type Config struct {
 	Cluster string // cluster ID; tables of another cluster are never changed
-	State   State
+	State   setting.Store
 	Types   func(context.Context) ([]doc.Type, error)
 	// Report is called periodically with the status of the copy, and once when copying is switched off.
 	Report func(doc.Postgres)

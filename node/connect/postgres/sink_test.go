@@ -13,58 +13,19 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 	"github.com/recto-edge/recto/node/sys/background"
 )
-
-// state is a control state in memory.
-type state struct {
-	mu      sync.Mutex
-	values  map[string][]byte
-	changed chan struct{}
-}
-
-func (s *state) Get(_, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[key]
-	return v, 1, ok
-}
-
-func (s *state) Put(_ context.Context, _, key string, value []byte, _ uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.values[key] = value
-	s.tell()
-	return nil
-}
-
-func (s *state) Delete(_ context.Context, _, key string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.values, key)
-	s.tell()
-	return nil
-}
-
-func (s *state) tell() {
-	select {
-	case s.changed <- struct{}{}:
-	default:
-	}
-}
-
-func (s *state) Watch(string) (<-chan struct{}, func()) { return s.changed, func() {} }
 
 // newSink gives one that is not started.
 func newSink(cluster string) *Sink {
 	return New(Config{
-		Cluster: cluster, State: &state{values: map[string][]byte{}, changed: make(chan struct{}, 1)},
+		Cluster: cluster, State: settingtest.New(),
 		Types:  func(context.Context) ([]doc.Type, error) { return nil, nil },
 		Report: func(doc.Postgres) {}, Logger: slog.New(slog.DiscardHandler),
 	})

@@ -19,11 +19,11 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // rig is a desk with one scanner, before a real store of files.
@@ -35,11 +35,6 @@ type rig struct {
 	fails error // what Submit answers
 }
 
-type state struct{ *authtest.Memory }
-
-// Watch implements connect.State.
-func (state) Watch(string) (<-chan struct{}, func()) { return nil, func() {} }
-
 type none struct{ connect.Connection }
 
 func (none) Start() {}
@@ -48,7 +43,7 @@ func (none) Stop()  {}
 func newRig(t *testing.T, address string) *rig {
 	t.Helper()
 	r := &rig{t: t, files: t.TempDir()}
-	s := state{authtest.New()}
+	s := settingtest.New()
 	if err := s.Put(t.Context(), kindName, "copier", fmt.Appendf(nil, `{"setting":{"address":%q}}`, address), 0); err != nil {
 		t.Fatal(err)
 	}

@@ -19,12 +19,12 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // rig is the servers for devices before a real intake and a real store of files.
@@ -80,7 +80,7 @@ func newRig(t *testing.T, change func(*connect.Intake, *intake.Config)) *rig {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := auth.New(auth.Config{Cost: auth.Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
+	a := auth.New(auth.Config{Cost: auth.Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, settingtest.New())
 	in := intake.Config{Store: blob.Plain{Store: files}, Log: r, MaxBytes: mostBytes}
 	d := connect.Intake{
 		Listen: doc.Listen{SMTP: "127.0.0.1:0", SFTP: "127.0.0.1:0", FTPS: "127.0.0.1:0"}, Member: "box1", Auth: a, MaxBytes: mostBytes,
@@ -112,7 +112,7 @@ func newRig(t *testing.T, change func(*connect.Intake, *intake.Config)) *rig {
 	log := &bytes.Buffer{}
 	none := func(context.Context, doc.Query) (doc.List, error) { return doc.List{}, nil }
 	one := func(_ context.Context, id doc.ID) (doc.Record, error) { d, _ := r.Known(id); return d, nil }
-	r.Stations = New(connect.Site{Deliver: d, Documents: none, Document: one, Types: types, State: state{authtest.New()}, Logger: slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
+	r.Stations = New(connect.Site{Deliver: d, Documents: none, Document: one, Types: types, State: settingtest.New(), Logger: slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
 	r.Start()
 	t.Cleanup(func() {
 		r.Stop()
@@ -217,9 +217,3 @@ func dial(t *testing.T, port string) net.Conn {
 func pdf(n, size int) []byte {
 	return fmt.Appendf(nil, "%%PDF-1.4\n%% %d %s\nstartxref\n0\n%%%%EOF\n", n, strings.Repeat("x", size))
 }
-
-// state is a shared state in memory.
-type state struct{ *authtest.Memory }
-
-// Watch implements connect.State.
-func (state) Watch(string) (<-chan struct{}, func()) { return nil, func() {} }

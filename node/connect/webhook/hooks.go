@@ -7,6 +7,7 @@ package webhook
 import (
 	"context"
 	"embed"
+	"encoding/json"
 	"sync"
 	"time"
 
@@ -57,8 +58,8 @@ func (h *Hooks) Stop() { h.readers.Stop() }
 // deliverAll runs one delivery loop per webhook while this node holds the leader task.
 func (h *Hooks) deliverAll(ctx context.Context) {
 	h.site.RunForEachSystem(ctx, settingKind, func(ctx context.Context, name string, raw []byte) {
-		s, err := decodeSetting(raw)
-		if err != nil {
+		var s storedSetting
+		if err := json.Unmarshal(raw, &s); err != nil {
 			h.site.Logger.Error("the setting of a webhook cannot be read", "webhook", name, "error", err)
 			return
 		}
@@ -67,7 +68,7 @@ func (h *Hooks) deliverAll(ctx context.Context) {
 }
 
 // deliver runs the delivery loop of one webhook until ctx is cancelled, restarting the loop after internal errors.
-func (h *Hooks) deliver(ctx context.Context, s setting) {
+func (h *Hooks) deliver(ctx context.Context, s storedSetting) {
 	defer h.setStatus(doc.Webhook{WebhookSetting: s.WebhookSetting}, true)
 	if s.Paused {
 		h.setStatus(webhookView(s, readDeliveryState(h.site.State, s)), false)

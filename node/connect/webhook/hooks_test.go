@@ -22,64 +22,8 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
-
-// state is a shared state in memory.
-type state struct {
-	mu     sync.Mutex
-	values map[string][]byte
-	watch  []chan struct{}
-}
-
-func (s *state) Get(kind, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[kind+"/"+key]
-	return v, 1, ok
-}
-
-func (s *state) List(kind string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := map[string][]byte{}
-	for k, v := range s.values {
-		if name, ok := strings.CutPrefix(k, kind+"/"); ok {
-			out[name] = v
-		}
-	}
-	return out
-}
-
-func (s *state) change(kind string, fn func()) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	fn()
-	for _, w := range s.watch {
-		if kind == settingKind {
-			select {
-			case w <- struct{}{}:
-			default:
-			}
-		}
-	}
-	return nil
-}
-
-func (s *state) Put(ctx context.Context, kind, key string, value []byte, _ uint64) error {
-	return s.change(kind, func() { s.values[kind+"/"+key] = value })
-}
-
-func (s *state) Delete(_ context.Context, kind, key string) error {
-	return s.change(kind, func() { delete(s.values, kind+"/"+key) })
-}
-
-func (s *state) Watch(string) (<-chan struct{}, func()) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	w := make(chan struct{}, 1)
-	s.watch = append(s.watch, w)
-	return w, func() {}
-}
 
 // log is a document log in memory.
 type log struct {
@@ -221,7 +165,7 @@ func start(t *testing.T) *site {
 	t.Helper()
 	l := &log{id: "first", more: make(chan struct{})}
 	s := &site{log: l, Hooks: New(connect.Site{
-		State: &state{values: map[string][]byte{}}, Log: l, Logger: slog.New(slog.DiscardHandler), Document: l.last,
+		State: settingtest.New(), Log: l, Logger: slog.New(slog.DiscardHandler), Document: l.last,
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
 	}, func(int) time.Duration { return 20 * time.Millisecond })}
 	s.Start()

@@ -20,7 +20,7 @@ import (
 )
 
 // newHTTPClient returns an HTTP client restricted by the webhook's connection policy.
-func newHTTPClient(s setting) (*http.Client, error) {
+func newHTTPClient(s storedSetting) (*http.Client, error) {
 	return dialTarget(s.WebhookSetting).Client(maxInFlight)
 }
 
@@ -30,7 +30,7 @@ func dialTarget(s doc.WebhookSetting) dial.Target {
 }
 
 // postSigned posts one signed message and returns the HTTP status. Any status outside 200 to 299 is an error.
-func postSigned(ctx context.Context, c *http.Client, s setting, id string, body []byte) (status int, err error) {
+func postSigned(ctx context.Context, c *http.Client, s storedSetting, id string, body []byte) (status int, err error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, s.URL, bytes.NewReader(body))
 	if err != nil {
 		return 0, err
@@ -63,7 +63,7 @@ func messageID(rec doc.Record, anew string) string {
 }
 
 // sendRevision builds and posts the message for a revision and returns the outcome.
-func sendRevision(ctx context.Context, c *http.Client, s setting, rec doc.Record, id string) (out doc.WebhookDelivery, err error) {
+func sendRevision(ctx context.Context, c *http.Client, s storedSetting, rec doc.Record, id string) (out doc.WebhookDelivery, err error) {
 	begun := time.Now()
 	out = doc.WebhookDelivery{Document: rec.ID, Revision: rec.Revision, State: rec.State, At: begun.UTC()}
 	body, err := buildMessage(rec, s.OnlySure)

@@ -2,12 +2,11 @@ package webhook
 
 import (
 	"context"
-	"encoding/json"
 	"time"
 
-	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 const (
@@ -61,11 +60,15 @@ func (r *dispatcher) loadState() {
 	}
 }
 
+// deliveryStateOf returns the stored delivery state of the named webhook.
+func deliveryStateOf(state setting.Store, name string) setting.Setting[deliveryState] {
+	return setting.New[deliveryState](state, progressKind, name)
+}
+
 // readDeliveryState returns a webhook's stored delivery state, or its initial state if none is stored.
-func readDeliveryState(state connect.State, s setting) deliveryState {
-	var p deliveryState
-	raw, _, ok := state.Get(progressKind, s.Name)
-	if !ok || json.Unmarshal(raw, &p) != nil || !p.Of.Equal(s.Made) {
+func readDeliveryState(state setting.Store, s storedSetting) deliveryState {
+	p, ok := deliveryStateOf(state, s.Name).Lookup()
+	if !ok || !p.Of.Equal(s.Made) {
 		return deliveryState{Of: s.Made, At: s.From, Seen: s.Made}
 	}
 	return p
@@ -77,13 +80,9 @@ func (r *dispatcher) saveState(ctx context.Context, now bool) {
 	if !r.dirty || !now && time.Since(r.saved) < savePeriod {
 		return
 	}
-	raw, err := json.Marshal(r.state)
-	if err == nil {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // a former leader's write is refused regardless of ctx
-		defer cancel()
-		_, version, _ := r.site.State.Get(progressKind, r.set.Name)
-		err = r.site.State.Put(ctx, progressKind, r.set.Name, raw, version)
-	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // a former leader's write is refused regardless of ctx
+	defer cancel()
+	err := deliveryStateOf(r.site.State, r.set.Name).Set(ctx, r.state)
 	r.saved = time.Now()
 	if err != nil {
 		r.site.Logger.Debug("how far a webhook is was not kept: messages may come twice", "webhook", r.set.Name, "error", err)
@@ -93,7 +92,7 @@ func (r *dispatcher) saveState(ctx context.Context, now bool) {
 }
 
 // webhookView returns a webhook's settings and delivery status for the API, without its secret.
-func webhookView(s setting, p deliveryState) doc.Webhook {
+func webhookView(s storedSetting, p deliveryState) doc.Webhook {
 	w := doc.Webhook{WebhookSetting: s.WebhookSetting, Off: p.Off, GivenUp: p.GivenUp, Trouble: p.Trouble, Latest: p.Latest}
 	if !p.TakenAt.IsZero() {
 		w.TakenAt = &p.TakenAt

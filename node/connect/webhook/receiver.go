@@ -34,7 +34,7 @@ const (
 type dispatcher struct {
 	site      connect.Site
 	backoff   func(tries int) time.Duration
-	set       setting
+	set       storedSetting
 	setStatus func(w doc.Webhook, gone bool)
 	http      *http.Client
 	state     deliveryState
@@ -54,7 +54,7 @@ type deliveryResult struct {
 	unknown bool // cancelled; the message may have been accepted
 }
 
-func newDispatcher(h *Hooks, s setting) *dispatcher {
+func newDispatcher(h *Hooks, s storedSetting) *dispatcher {
 	return &dispatcher{site: h.site, backoff: h.backoff, set: s, setStatus: h.setStatus, inFlight: map[uint64]bool{}, results: make(chan deliveryResult, maxInFlight)}
 }
 

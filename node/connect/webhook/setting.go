@@ -4,17 +4,15 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"net/url"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 const (
@@ -25,8 +23,8 @@ const (
 	secretBytes     = 32
 )
 
-// setting is a webhook's configuration as stored in the shared state.
-type setting struct {
+// storedSetting is a webhook's configuration as stored in the shared state.
+type storedSetting struct {
 	doc.WebhookSetting
 	Secrets []signingSecret `json:"secrets"` // newest first
 	Made    time.Time       `json:"made"`
@@ -47,10 +45,9 @@ type replayRequest struct {
 	Since *time.Time `json:"since,omitempty"`
 }
 
-func decodeSetting(raw []byte) (setting, error) {
-	var s setting
-	err := json.Unmarshal(raw, &s)
-	return s, err
+// settings returns the webhooks' stored configurations, by name.
+func (h *Hooks) settings() setting.Group[storedSetting] {
+	return setting.NewGroup[storedSetting](h.site.State, settingKind)
 }
 
 func newSecret() signingSecret {
@@ -90,36 +87,26 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 	if err := validateSetting(in); err != nil {
 		return doc.Webhook{}, err
 	}
-	if _, _, there := h.site.State.Get(settingKind, in.Name); there {
+	if h.settings().At(in.Name).Exists() {
 		return doc.Webhook{}, doc.Errorf(doc.Conflict, "there is a webhook %s already: remove it first, or choose another name", in.Name)
 	}
 	end, err := h.site.Log.End(ctx)
 	if err != nil {
 		return doc.Webhook{}, err
 	}
-	s := setting{WebhookSetting: in, Secrets: []signingSecret{newSecret()}, Made: time.Now().UTC(), By: by, From: end}
-	if err := h.putSetting(ctx, s, 0); err != nil {
+	s := storedSetting{WebhookSetting: in, Secrets: []signingSecret{newSecret()}, Made: time.Now().UTC(), By: by, From: end}
+	if err := h.settings().At(s.Name).Put(ctx, s, 0); err != nil {
 		return doc.Webhook{}, err
 	}
 	return doc.Webhook{WebhookSetting: in, Secret: s.Secrets[0].encoded()}, nil
 }
 
-// putSetting stores a webhook's configuration if the stored version matches; version 0 creates it.
-func (h *Hooks) putSetting(ctx context.Context, s setting, version uint64) error {
-	raw, err := json.Marshal(s)
-	if err != nil {
-		return fmt.Errorf("keep webhook %s: %w", s.Name, err)
-	}
-	return h.site.State.Put(ctx, settingKind, s.Name, raw, version)
-}
-
 // getSetting returns a webhook's configuration and its version. Errors: NotFound.
-func (h *Hooks) getSetting(name string) (setting, uint64, error) {
-	raw, version, ok := h.site.State.Get(settingKind, name)
-	if !ok {
-		return setting{}, 0, doc.Errorf(doc.NotFound, "there is no webhook %q: recto webhook ls shows them", name)
+func (h *Hooks) getSetting(name string) (storedSetting, uint64, error) {
+	s, version, err := h.settings().At(name).Get()
+	if version == 0 {
+		return storedSetting{}, 0, doc.Errorf(doc.NotFound, "there is no webhook %q: recto webhook ls shows them", name)
 	}
-	s, err := decodeSetting(raw)
 	return s, version, err
 }
 
@@ -128,7 +115,7 @@ func (h *Hooks) Remove(ctx context.Context, name string) error {
 	if _, _, err := h.getSetting(name); err != nil {
 		return err
 	}
-	return errors.Join(h.site.State.Delete(ctx, settingKind, name), h.site.State.Delete(ctx, progressKind, name))
+	return errors.Join(h.settings().At(name).Delete(ctx), deliveryStateOf(h.site.State, name).Delete(ctx))
 }
 
 // Rotate generates and returns a new secret. For one day, messages are also signed with the previous secret.
@@ -140,7 +127,7 @@ func (h *Hooks) Rotate(ctx context.Context, name string) (doc.Webhook, error) {
 	old := s.Secrets[0]
 	old.Until = time.Now().UTC().Add(rotationOverlap)
 	s.Secrets = []signingSecret{newSecret(), old}
-	if err := h.putSetting(ctx, s, version); err != nil {
+	if err := h.settings().At(s.Name).Put(ctx, s, version); err != nil {
 		return doc.Webhook{}, err
 	}
 	return doc.Webhook{WebhookSetting: s.WebhookSetting, Secret: s.Secrets[0].encoded()}, nil
@@ -154,7 +141,7 @@ func (h *Hooks) Replay(ctx context.Context, name string, in doc.WebhookReplay) e
 		return err
 	}
 	s.Again = replayRequest{At: time.Now().UTC(), Since: in.Since}
-	return h.putSetting(ctx, s, version)
+	return h.settings().At(s.Name).Put(ctx, s, version)
 }
 
 // Pause pauses or resumes delivery. On resuming, queued messages are sent however old they are.
@@ -166,15 +153,15 @@ func (h *Hooks) Pause(ctx context.Context, name string, paused bool) error {
 	if s.Paused = paused; !paused {
 		s.Again = replayRequest{At: time.Now().UTC()}
 	}
-	return h.putSetting(ctx, s, version)
+	return h.settings().At(s.Name).Put(ctx, s, version)
 }
 
 // List returns all webhooks with their delivery status, sorted by name.
 func (h *Hooks) List(ctx context.Context) ([]doc.Webhook, error) {
 	out := []doc.Webhook{}
-	for name, raw := range h.site.State.List(settingKind) {
-		s, err := decodeSetting(raw)
-		if err != nil {
+	for _, e := range h.settings().List("") {
+		name, s := e.Key, e.Value
+		if e.Err != nil {
 			out = append(out, doc.Webhook{WebhookSetting: doc.WebhookSetting{Name: name}, Behind: -1, Off: "its setting cannot be read on this member"})
 			continue
 		}
@@ -186,6 +173,5 @@ func (h *Hooks) List(ctx context.Context) ([]doc.Webhook, error) {
 		}
 		out = append(out, w)
 	}
-	slices.SortFunc(out, func(a, b doc.Webhook) int { return strings.Compare(a.Name, b.Name) })
 	return out, nil
 }

@@ -12,9 +12,9 @@ import (
 // Now returns the status of all webhooks from the shared state, without contacting any receiver.
 func (h *Hooks) Now(context.Context) []doc.Connection {
 	out := []doc.Connection{}
-	for name, raw := range h.site.State.List(settingKind) {
-		s, err := decodeSetting(raw)
-		if err != nil {
+	for _, e := range h.settings().List("") {
+		name, s := e.Key, e.Value
+		if e.Err != nil {
 			out = append(out, doc.Connection{
 				Kind: settingKind, Name: name, State: doc.ConnectionTrouble,
 				Cause: doc.NewCause("setting_unreadable", "its setting cannot be read on this member", "remove the webhook, and add it again"),
@@ -30,7 +30,7 @@ func (h *Hooks) Now(context.Context) []doc.Connection {
 const slowThreshold = 6 * time.Second
 
 // connectionStatus derives a webhook's connection status and backlog from its settings and delivery state.
-func connectionStatus(s setting, p deliveryState) doc.Connection {
+func connectionStatus(s storedSetting, p deliveryState) doc.Connection {
 	c := doc.Connection{Kind: settingKind, Name: s.Name, At: urlOrigin(s.URL), State: doc.ConnectionOK}
 	switch {
 	case s.Paused:

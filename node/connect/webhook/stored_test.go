@@ -6,19 +6,19 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // What an earlier version stored is understood whole: who is told, how far that is, and the secrets.
 func TestStoredByEarlierVersions(t *testing.T) {
 	t.Parallel()
 	const secret = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="
-	s := &state{values: map[string][]byte{
-		"webhook/erp": []byte(`{"name":"erp","url":"http://10.0.0.5/recto?token=abc","states":["done"],"types":["invoice"],"private":["10.0.0.5"],"secrets":[{"key":"` + secret + `","until":"0001-01-01T00:00:00Z"}],` +
-			`"made":"2026-12-19T10:00:00Z","by":"user:ada","from":{"Log":"first","Seq":7},"again":{"at":"0001-01-01T00:00:00Z"}}`),
-		"webhook-progress/erp": []byte(`{"of":"2026-12-19T10:00:00Z","at":{"Log":"first","Seq":9},"since":"0001-01-01T00:00:00Z","seen":"2026-12-19T11:00:00Z","replay":"0001-01-01T00:00:00Z",` +
-			`"waiting":[{"document":"` + string(idOf(1)) + `","seq":9,"tries":2,"made":"2026-12-19T11:00:00Z","since":"2026-12-19T11:00:01Z","next":"2026-12-19T11:02:00Z"}],"refused":["` + string(idOf(1)) + `"],` +
-			`"trouble":"the receiver answers 500 Internal Server Error","taken_at":"2026-12-19T10:30:00Z","given_up":0,"off":""}`),
-	}}
+	s := settingtest.New()
+	s.Seed("webhook", "erp", []byte(`{"name":"erp","url":"http://10.0.0.5/recto?token=abc","states":["done"],"types":["invoice"],"private":["10.0.0.5"],"secrets":[{"key":"`+secret+`","until":"0001-01-01T00:00:00Z"}],`+
+		`"made":"2026-12-19T10:00:00Z","by":"user:ada","from":{"Log":"first","Seq":7},"again":{"at":"0001-01-01T00:00:00Z"}}`))
+	s.Seed("webhook-progress", "erp", []byte(`{"of":"2026-12-19T10:00:00Z","at":{"Log":"first","Seq":9},"since":"0001-01-01T00:00:00Z","seen":"2026-12-19T11:00:00Z","replay":"0001-01-01T00:00:00Z",`+
+		`"waiting":[{"document":"`+string(idOf(1))+`","seq":9,"tries":2,"made":"2026-12-19T11:00:00Z","since":"2026-12-19T11:00:01Z","next":"2026-12-19T11:02:00Z"}],"refused":["`+string(idOf(1))+`"],`+
+		`"trouble":"the receiver answers 500 Internal Server Error","taken_at":"2026-12-19T10:30:00Z","given_up":0,"off":""}`))
 	h := New(connect.Site{State: s, Log: &log{id: "first"}, Logger: slog.New(slog.DiscardHandler)}, nil)
 	list, err := h.List(t.Context())
 	if err != nil || len(list) != 1 {

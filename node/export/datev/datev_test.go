@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 type shelf []doc.Record
@@ -87,19 +88,10 @@ func TestBatch(t *testing.T) {
 	}
 }
 
-type state struct{ raw []byte }
-
-func (s *state) Get(string, string) ([]byte, uint64, bool) { return s.raw, 0, s.raw != nil }
-
-func (s *state) Put(_ context.Context, _, _ string, value []byte, _ uint64) error {
-	s.raw = value
-	return nil
-}
-
 // What a bookkeeper said stays: accounts by supplier, and that accounts know their tax.
 func TestSettings(t *testing.T) {
 	t.Parallel()
-	s := Settings{&state{}}
+	s := Settings{settingtest.New()}
 	if err := s.Change(t.Context(), func(set *doc.Datev) { set.Consultant = 1001 }); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("half of it: %v", err)
 	}

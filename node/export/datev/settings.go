@@ -2,20 +2,13 @@ package datev
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// State is the cluster's replicated key-value state.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-}
 
 // The kind and key under which the settings are stored.
 const (
@@ -25,29 +18,23 @@ const (
 
 // Settings stores the DATEV settings that a bookkeeper entered in the web UI. The stored Year is the first day of
 // any one financial year.
-type Settings struct{ State State }
+type Settings struct{ State setting.Store }
 
 // Load returns the stored settings, or the zero value if there are none.
 func (s Settings) Load() (doc.Datev, error) {
-	set, _, err := s.loadWithVersion()
+	set, _, err := s.stored().Get()
 	return set, err
 }
 
-// loadWithVersion returns the stored settings and their version.
-func (s Settings) loadWithVersion() (set doc.Datev, version uint64, err error) {
-	raw, version, ok := s.State.Get(stateKind, stateKey)
-	if ok {
-		if err := json.Unmarshal(raw, &set); err != nil {
-			return set, version, fmt.Errorf("read the settings of bookings: %w", err)
-		}
-	}
-	return set, version, nil
+// stored returns the settings' entry in the replicated state.
+func (s Settings) stored() setting.Setting[doc.Datev] {
+	return setting.New[doc.Datev](s.State, stateKind, stateKey)
 }
 
 // Change applies change to the settings, validates the result and stores it. Errors: Invalid, Conflict (concurrent
 // update), Unavailable.
 func (s Settings) Change(ctx context.Context, change func(set *doc.Datev)) error {
-	set, version, err := s.loadWithVersion()
+	set, version, err := s.stored().Get()
 	if err != nil {
 		return err
 	}
@@ -56,11 +43,7 @@ func (s Settings) Change(ctx context.Context, change func(set *doc.Datev)) error
 	if err := b.prepare(&doc.Query{}); err != nil {
 		return err
 	}
-	raw, err := json.Marshal(set)
-	if err != nil {
-		return fmt.Errorf("write the settings of bookings: %w", err)
-	}
-	return s.State.Put(ctx, stateKind, stateKey, raw, version)
+	return s.stored().Put(ctx, set, version)
 }
 
 // SetVendor replaces a vendor's accounts in set. An empty Account removes the vendor.

@@ -1,13 +1,12 @@
 package budget
 
 import (
-	"encoding/json"
-	"fmt"
 	"maps"
 	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // The allocation table is one entry in the replicated state. It records how much of each spending limit each node
@@ -84,18 +83,16 @@ func (b allocations) resetTime(c doc.CloudCap) time.Time {
 	return t.AddDate(0, 0, 1)
 }
 
+// storedAllocations returns the allocation table's entry in the replicated state.
+func (p *Budget) storedAllocations() setting.Setting[allocations] {
+	return setting.New[allocations](p.cfg.State, allocationsKind, allocationsKey)
+}
+
 // loadAllocations returns the allocation table and its version.
 func (p *Budget) loadAllocations() (allocations, uint64, error) {
-	b := allocations{Drawn: map[string]map[string]int64{}}
-	raw, version, ok := p.cfg.State.Get(allocationsKind, allocationsKey)
-	if !ok {
-		return b, version, nil
-	}
-	if err := json.Unmarshal(raw, &b); err != nil {
-		return b, version, fmt.Errorf("read what was drawn: %w", err)
-	}
+	b, version, err := p.storedAllocations().Get()
 	if b.Drawn == nil {
 		b.Drawn = map[string]map[string]int64{}
 	}
-	return b, version, nil
+	return b, version, err
 }

@@ -9,20 +9,13 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// State is the cluster's replicated key-value store.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	// Put writes a value if its current version equals expect (0: the key must not exist). After any error but
-	// Conflict, the write may still have taken effect.
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-}
 
 // Config holds the node ID and dependencies of a Budget.
 type Config struct {
 	Member string // ID of this node
-	State  State
+	State  setting.Store
 	Now    func() time.Time // nil: time.Now
 }
 
@@ -182,12 +175,8 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int6
 		return nil, err
 	}
 	if !enough {
-		raw, err := json.Marshal(b)
-		if err != nil {
-			return nil, fmt.Errorf("draw money: %w", err)
-		}
 		p.mu.Unlock() // requests in flight may finish in the meantime
-		err = p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
+		err = p.storedAllocations().Put(ctx, b, version)
 		p.mu.Lock()
 		if err != nil {
 			return nil, err // if the write took effect anyway, the next attempt sees it

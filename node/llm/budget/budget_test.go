@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // world is the shared state as members see it: each up to a point of the log, with
@@ -30,6 +31,8 @@ func (w *world) apply(c cluster.Command) cluster.Result {
 
 // view is the state as one member knows it.
 type view struct {
+	setting.Store // nil: a Budget only calls Get and Put
+
 	w     *world
 	state *cluster.State
 	at    int

@@ -2,8 +2,7 @@ package budget
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
+	"errors"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -16,7 +15,7 @@ func (p *Budget) StartNextDay(ctx context.Context) error {
 	if err != nil || b.Day == "" || !b.advanceDay(utcDate(p.cfg.Now())) {
 		return err
 	}
-	return p.storeAllocations(ctx, b, version)
+	return p.storedAllocations().Put(ctx, b, version)
 }
 
 // ReleaseUnspent releases this node's unspent allocations at shutdown. Later reservations fail, because the released money
@@ -58,10 +57,10 @@ func (p *Budget) releaseAllocations(ctx context.Context, which func(b allocation
 	if !current {
 		return nil // nothing was allocated since start-up
 	}
-	for {
-		b, version, err := p.loadAllocations()
-		if err != nil {
-			return err
+	errUnchanged := errors.New("nothing to release")
+	err := p.storedAllocations().Update(ctx, func(b allocations, _ uint64, decodeErr error) (allocations, error) {
+		if decodeErr != nil {
+			return b, decodeErr
 		}
 		changed := false
 		p.mu.Lock()
@@ -73,20 +72,14 @@ func (p *Budget) releaseAllocations(ctx context.Context, which func(b allocation
 		}
 		p.mu.Unlock()
 		if !changed {
-			return nil
+			return b, errUnchanged
 		}
-		if err := p.storeAllocations(ctx, b, version); doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
-			return err
-		}
+		return b, nil
+	})
+	if errors.Is(err, errUnchanged) {
+		return nil
 	}
-}
-
-func (p *Budget) storeAllocations(ctx context.Context, b allocations, version uint64) error {
-	raw, err := json.Marshal(b)
-	if err != nil {
-		return fmt.Errorf("write what was drawn: %w", err)
-	}
-	return p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
+	return err
 }
 
 // Drawn returns, for each limit, the total allocated by all nodes and an upper bound on the amount spent. Other

@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -44,12 +45,12 @@ type Metrics interface {
 type Config struct {
 	Member  string // ID of this node
 	Dir     string // directory for this node's local state
-	State   State
+	State   setting.Store
 	Store   blob.Store
 	Purse   Budget
 	Silence func() time.Duration         // time since the last contact with the leader
 	Key     func(provider string) string // API key from this node's configuration
-	Secrets State                        // the cluster's encrypted settings; may be nil
+	Secrets setting.Store                // the cluster's encrypted settings; may be nil
 	// Duty reports whether this node currently holds the leader task. If it is nil, the node never does.
 	Duty func(context.Context) (duty context.Context, done func(), yes bool)
 	// Ask builds the LLM requests for a document, for a preview.

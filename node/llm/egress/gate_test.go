@@ -23,75 +23,8 @@ import (
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
-
-// shared is the state of all members, as one that is always up to date sees it.
-type shared struct {
-	mu      sync.Mutex
-	version uint64
-	values  map[string][]byte
-	at      map[string]uint64
-	waiting []chan struct{}
-}
-
-func newShared() *shared { return &shared{values: map[string][]byte{}, at: map[string]uint64{}} }
-
-func (s *shared) Get(kind, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[kind+" "+key]
-	return v, s.at[kind+" "+key], ok
-}
-
-func (s *shared) List(kind string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := map[string][]byte{}
-	for k, v := range s.values {
-		if key, ok := strings.CutPrefix(k, kind+" "); ok {
-			out[key] = v
-		}
-	}
-	return out
-}
-
-func (s *shared) Put(_ context.Context, kind, key string, value []byte, expect uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.at[kind+" "+key] != expect {
-		return doc.Errorf(doc.Conflict, "somebody was faster")
-	}
-	s.version++
-	s.values[kind+" "+key], s.at[kind+" "+key] = value, s.version
-	s.ring()
-	return nil
-}
-
-func (s *shared) Delete(_ context.Context, kind, key string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.values, kind+" "+key)
-	delete(s.at, kind+" "+key)
-	s.ring()
-	return nil
-}
-
-func (s *shared) ring() {
-	for _, c := range s.waiting {
-		select {
-		case c <- struct{}{}:
-		default:
-		}
-	}
-}
-
-func (s *shared) Watch(string) (<-chan struct{}, func()) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := make(chan struct{}, 1)
-	s.waiting = append(s.waiting, c)
-	return c, func() {}
-}
 
 // provider is one that answers on loopback, and keeps what it got.
 type provider struct {
@@ -134,7 +67,7 @@ func (p *provider) got() []string {
 type site struct {
 	t       *testing.T
 	dir     string
-	state   *shared
+	state   *settingtest.Memory
 	store   blob.Store
 	gate    *egress.Gate
 	purse   *budget.Budget
@@ -144,7 +77,7 @@ type site struct {
 
 func newSite(t *testing.T) *site {
 	t.Helper()
-	s := &site{t: t, dir: t.TempDir(), state: newShared(), out: newProvider(t)}
+	s := &site{t: t, dir: t.TempDir(), state: settingtest.New(), out: newProvider(t)}
 	var err error
 	if s.store, err = blob.OpenFiles(filepath.Join(s.dir, "blobs")); err != nil {
 		t.Fatal(err)

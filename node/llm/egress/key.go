@@ -2,11 +2,11 @@ package egress
 
 import (
 	"context"
-	"encoding/json"
 	"net/url"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // secretKind is the section of the encrypted settings that holds API keys, by provider name.
@@ -16,6 +16,11 @@ const secretKind = "cloud-key"
 type storedKey struct {
 	Key  string `json:"key"`
 	Host string `json:"host"`
+}
+
+// storedKeys returns the API keys in the cluster's encrypted settings.
+func (g *Gate) storedKeys() setting.Group[storedKey] {
+	return setting.NewGroup[storedKey](g.cfg.Secrets, secretKind)
 }
 
 // originOf returns the scheme and lower-case host of a provider's URL.
@@ -34,9 +39,7 @@ func (g *Gate) apiKey(p doc.Provider) string {
 		return key
 	}
 	for _, name := range []string{p.Name, p.Name + pendingKeySuffix} {
-		raw, _, ok := g.cfg.Secrets.Get(secretKind, name)
-		var s storedKey
-		if ok && json.Unmarshal(raw, &s) == nil && s.Host == originOf(p) {
+		if s, ok := g.storedKeys().At(name).Lookup(); ok && s.Host == originOf(p) {
 			return s.Key
 		}
 	}
@@ -65,12 +68,7 @@ func (g *Gate) SetKey(ctx context.Context, name, key string) error {
 		name += pendingKeySuffix
 	}
 	if key == "" {
-		return g.cfg.Secrets.Delete(ctx, secretKind, name)
+		return g.storedKeys().At(name).Delete(ctx)
 	}
-	raw, err := json.Marshal(storedKey{Key: key, Host: originOf(p)})
-	if err != nil {
-		return err
-	}
-	_, version, _ := g.cfg.Secrets.Get(secretKind, name)
-	return g.cfg.Secrets.Put(ctx, secretKind, name, raw, version)
+	return g.storedKeys().At(name).Set(ctx, storedKey{Key: key, Host: originOf(p)})
 }

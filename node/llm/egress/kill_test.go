@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 const childEnv = "RECTO_EGRESS_CHILD" // folder, blank, address of the provider
@@ -33,7 +34,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-func gateIn(dir string, state *shared) (*egress.Gate, error) {
+func gateIn(dir string, state *settingtest.Memory) (*egress.Gate, error) {
 	store, err := blob.OpenFiles(filepath.Join(dir, "blobs"))
 	if err != nil {
 		return nil, err
@@ -46,7 +47,7 @@ func gateIn(dir string, state *shared) (*egress.Gate, error) {
 
 // child asks without end, from several sides, until it is killed.
 func child(dir, url string) error {
-	g, err := gateIn(dir, newShared())
+	g, err := gateIn(dir, settingtest.New())
 	if err != nil {
 		return err
 	}
@@ -143,7 +144,7 @@ func TestGate_KilledAtAnyMoment(t *testing.T) {
 			t.Fatal(said.String())
 		}
 	}
-	g, err := gateIn(dir, newShared())
+	g, err := gateIn(dir, settingtest.New())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,22 +2,12 @@ package egress
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// State is the cluster's replicated key-value state.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-	Watch(kind string) (changed <-chan struct{}, stop func())
-}
 
 // The kind and keys that this package uses in State.
 const (
@@ -29,10 +19,10 @@ const (
 
 // Settings reads and changes the LLM settings and the emergency stop in the replicated state. It is safe for
 // concurrent use.
-type Settings struct{ state State }
+type Settings struct{ state setting.Store }
 
 // NewSettings returns the Settings stored in s.
-func NewSettings(s State) Settings { return Settings{s} }
+func NewSettings(s setting.Store) Settings { return Settings{s} }
 
 // defaultSettings returns the initial settings, in which no provider is configured.
 func defaultSettings() doc.CloudSettings {
@@ -41,83 +31,72 @@ func defaultSettings() doc.CloudSettings {
 	}
 }
 
+// stored returns the LLM settings' entry in the replicated state.
+func (s Settings) stored() setting.Setting[doc.CloudSettings] {
+	return setting.New[doc.CloudSettings](s.state, stateKind, keySettings)
+}
+
+// emergencyStop returns the emergency stop's entry in the replicated state.
+func (s Settings) emergencyStop() setting.Setting[doc.CloudStop] {
+	return setting.New[doc.CloudStop](s.state, stateKind, keyStop)
+}
+
 // Get returns the current settings.
 func (s Settings) Get() (doc.CloudSettings, error) {
-	out := defaultSettings()
-	raw, version, ok := s.state.Get(stateKind, keySettings)
-	if !ok {
-		return out, nil
+	stored, version, err := s.stored().Get()
+	return withRevision(stored, version), err
+}
+
+// withRevision returns the stored settings with their version as the revision, or the defaults if version is 0.
+func withRevision(stored doc.CloudSettings, version uint64) doc.CloudSettings {
+	if version == 0 {
+		return defaultSettings()
 	}
-	out = doc.CloudSettings{}
-	if err := json.Unmarshal(raw, &out); err != nil {
-		return out, fmt.Errorf("read the settings of models: %w", err)
-	}
-	out.Revision = version
-	return out, nil
+	stored.Revision = version
+	return stored
 }
 
 // Change applies change to the settings and stores the result if it is valid. It returns a Conflict error if
 // revision is not the current one. With revision 0 it uses the current settings and retries on conflicts.
 func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.CloudSettings) error) (doc.CloudSettings, error) {
-	for {
-		now, err := s.Get()
-		if err != nil {
-			return now, err
+	var now doc.CloudSettings
+	err := s.stored().Update(ctx, func(stored doc.CloudSettings, version uint64, decodeErr error) (doc.CloudSettings, error) {
+		if decodeErr != nil {
+			return now, decodeErr
 		}
+		now = withRevision(stored, version)
 		if revision != 0 && revision != now.Revision {
 			return now, doc.Errorf(doc.Conflict, "somebody changed these settings meanwhile: look again and repeat")
 		}
-		seen := now.Revision
 		now.Providers, now.Policy.Rules, now.Caps = slices.Clone(now.Providers), slices.Clone(now.Policy.Rules), slices.Clone(now.Caps)
 		if err := change(&now); err != nil {
 			return now, err
 		}
-		if err := Validate(now); err != nil {
-			return now, err
-		}
-		raw, err := json.Marshal(now)
-		if err != nil {
-			return now, fmt.Errorf("write the settings of models: %w", err)
-		}
-		err = s.state.Put(ctx, stateKind, keySettings, raw, seen)
-		if doc.CodeOf(err) == doc.Conflict && revision == 0 && ctx.Err() == nil {
-			continue
-		}
-		if err != nil {
-			return now, err
-		}
-		return s.Get()
+		return now, Validate(now)
+	})
+	if err != nil {
+		return now, err
 	}
+	return s.Get()
 }
 
 // Stop activates the emergency stop, which blocks outbound LLM requests on all nodes until Resume is called.
 func (s Settings) Stop(ctx context.Context, by string) error {
-	raw, err := json.Marshal(doc.CloudStop{By: by, At: time.Now().UTC()})
-	if err != nil {
-		return fmt.Errorf("stop: %w", err)
-	}
-	for {
-		_, version, _ := s.state.Get(stateKind, keyStop)
-		err := s.state.Put(ctx, stateKind, keyStop, raw, version)
-		if doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
-			return err
-		}
-	}
+	return s.emergencyStop().Overwrite(ctx, doc.CloudStop{By: by, At: time.Now().UTC()})
 }
 
 // Resume lifts the emergency stop.
 func (s Settings) Resume(ctx context.Context) error {
-	return s.state.Delete(ctx, stateKind, keyStop)
+	return s.emergencyStop().Delete(ctx)
 }
 
 // Stopped returns the active emergency stop, or nil if there is none.
 func (s Settings) Stopped() *doc.CloudStop {
-	raw, _, ok := s.state.Get(stateKind, keyStop)
-	if !ok {
+	out, version, err := s.emergencyStop().Get()
+	if version == 0 {
 		return nil
 	}
-	var out doc.CloudStop
-	if err := json.Unmarshal(raw, &out); err != nil {
+	if err != nil {
 		out.By = "somebody" // an unreadable record still counts as a stop
 	}
 	return &out

@@ -2,7 +2,6 @@ package service
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -83,7 +82,7 @@ func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings
 		cancel()
 	}
 	s.mu.Unlock()
-	return out, s.cfg.Gate.State.Delete(ctx, trialKind, name)
+	return out, s.evaluations().At(name).Delete(ctx)
 }
 
 // StepBack restores the providers as they were before the last approval. Calling it again undoes the rollback.
@@ -120,13 +119,13 @@ func (r combinedReviews) ReviewSamples(typeName, model string) ([]trust.Sample, 
 	}
 	r.s.mu.Lock()
 	defer r.s.mu.Unlock()
-	for name := range r.s.cfg.Gate.State.List(trialKind) {
-		raw, version, _ := r.s.cfg.Gate.State.Get(trialKind, name)
+	for _, name := range r.s.evaluations().Keys("") {
+		stored := r.s.evaluations().At(name)
+		version := stored.Version()
 		p, ok := r.s.approved[name]
 		if !ok || p.version != version {
-			var t evaluation
 			p = approvedEvaluation{version: version}
-			if json.Unmarshal(raw, &t) == nil && t.Approved {
+			if t, ok := stored.Lookup(); ok && t.Approved {
 				p.model, p.answers = t.Model, t.Answers
 			}
 			r.s.approved[name] = p

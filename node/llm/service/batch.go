@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 const (
@@ -77,37 +78,38 @@ func (s *Service) submitBatch(ctx context.Context, qs []deferredRequest, setting
 	}
 	id, err := s.batchAPI.Begin(ctx, qs[0].Provider, mark, b.Lines)
 	if doc.CodeOf(err) == doc.Invalid { // the provider rejects this batch or all batches
-		return errors.Join(s.recordBatchRejection(ctx, qs[0].Provider, doc.DetailOf(err)), s.cfg.Gate.State.Delete(ctx, batchKind, mark))
+		return errors.Join(s.recordBatchRejection(ctx, qs[0].Provider, doc.DetailOf(err)), s.batches().At(mark).Delete(ctx))
 	}
 	if err != nil {
 		return errors.Join(err, s.saveBatch(ctx, mark, b)) // it may have started; see recoverBatch
 	}
 	if id == "" {
-		return s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+		return s.batches().At(mark).Delete(ctx)
 	}
 	b.ID, b.Seen = id, time.Now().UTC()
 	s.cfg.Logger.Info("questions wait together for answers", "model", b.Provider, "documents", len(b.Lines), "due", b.Due)
 	return s.saveBatch(ctx, mark, b)
 }
 
+// batches returns the recorded batches, by tag.
+func (s *Service) batches() setting.Group[batchJob] {
+	return setting.NewGroup[batchJob](s.cfg.Gate.State, batchKind)
+}
+
 // saveBatch stores b in the shared state under the tag mark.
 func (s *Service) saveBatch(ctx context.Context, mark string, b batchJob) error {
-	raw, err := json.Marshal(b)
-	if err != nil {
-		return err
-	}
-	return updateState(ctx, s.cfg.Gate.State, batchKind, mark, func([]byte) ([]byte, error) { return raw, nil })
+	return s.batches().At(mark).Overwrite(ctx, b)
 }
 
 // pollBatches polls all recorded batches and returns the documents that are part of an unfinished batch.
 func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
 	under := map[doc.ID]bool{}
 	var failed error
-	for mark, raw := range s.cfg.Gate.State.List(batchKind) {
-		var b batchJob
-		if err := json.Unmarshal(raw, &b); err != nil {
-			return nil, err
+	for _, e := range s.batches().List("") {
+		if e.Err != nil {
+			return nil, e.Err
 		}
+		mark, b := e.Key, e.Value
 		ended, err := s.pollBatch(ctx, mark, b)
 		failed = errors.Join(failed, err)
 		for _, l := range b.Lines {
@@ -132,7 +134,7 @@ func (s *Service) pollBatch(ctx context.Context, mark string, b batchJob) (ended
 	p, ok := settings.Provider(b.Provider)
 	now := time.Now()
 	if !ok || now.After(b.Due.Add(24*time.Hour)) { // the outcome can no longer be determined
-		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+		return true, s.batches().At(mark).Delete(ctx)
 	}
 	late := now.Add(batchCancelMargin).After(b.Due) && !b.Ends
 	if now.Sub(b.Seen) < s.batchPoll && !late {
@@ -169,7 +171,7 @@ func (s *Service) recoverBatch(ctx context.Context, mark string, b batchJob, p d
 		return false, err
 	}
 	if !ok {
-		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+		return true, s.batches().At(mark).Delete(ctx)
 	}
 	b.ID, b.Seen = found.ID, time.Now().UTC()
 	return false, s.saveBatch(ctx, mark, b)
@@ -197,7 +199,7 @@ func (s *Service) collectBatch(ctx context.Context, mark string, b batchJob, p d
 		}
 	}
 	s.cfg.Logger.Info("a batch of questions has ended", "model", b.Provider, "state", state.Status, "questions", len(b.Lines), "answers", len(answers))
-	if err := s.cfg.Gate.State.Delete(ctx, batchKind, mark); err != nil {
+	if err := s.batches().At(mark).Delete(ctx); err != nil {
 		return err
 	}
 	if err := s.batchAPI.DeleteFiles(ctx, p, state); err != nil {
@@ -223,17 +225,18 @@ type batchRejection struct {
 // would send the same data out again.
 func (s *Service) recordBatchRejection(ctx context.Context, p doc.Provider, code string) error {
 	s.cfg.Logger.Warn("a provider refused questions that left together; it is asked singly from now on", "model", p.Name, "code", code)
-	raw, err := json.Marshal(batchRejection{time.Now().UTC(), code})
-	if err != nil {
-		return err
-	}
-	return updateState(ctx, s.cfg.Gate.State, batchRejectionKind, provider.OutageKey(p), func([]byte) ([]byte, error) { return raw, nil })
+	return s.batchRejectionOf(p).Overwrite(ctx, batchRejection{time.Now().UTC(), code})
+}
+
+// batchRejectionOf returns the stored batch rejection of p.
+func (s *Service) batchRejectionOf(p doc.Provider) setting.Setting[batchRejection] {
+	return setting.New[batchRejection](s.cfg.Gate.State, batchRejectionKind, provider.OutageKey(p))
 }
 
 // recentBatchRejection returns the unexpired batch rejection of p and reports whether there is one.
 func (s *Service) recentBatchRejection(p doc.Provider) (r batchRejection, ok bool) {
-	raw, _, ok := s.cfg.Gate.State.Get(batchRejectionKind, provider.OutageKey(p))
-	return r, ok && json.Unmarshal(raw, &r) == nil && time.Since(r.At) < batchRejectionTTL
+	r, ok = s.batchRejectionOf(p).Lookup()
+	return r, ok && time.Since(r.At) < batchRejectionTTL
 }
 
 // effectiveSettings returns the current LLM settings, with batching turned off for providers that recently

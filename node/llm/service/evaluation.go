@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 const (
@@ -55,22 +56,25 @@ func providerDigest(p doc.Provider) string {
 	return hex.EncodeToString(sum[:12])
 }
 
+// evaluations returns the latest evaluation of each model, by provider name.
+func (s *Service) evaluations() setting.Group[evaluation] {
+	return setting.NewGroup[evaluation](s.cfg.Gate.State, trialKind)
+}
+
 // loadEvaluation returns the latest evaluation of the named provider and reports whether there is one.
 func (s *Service) loadEvaluation(name string) (evaluation, bool) {
-	var t evaluation
-	raw, _, ok := s.cfg.Gate.State.Get(trialKind, name)
-	return t, ok && json.Unmarshal(raw, &t) == nil
+	return s.evaluations().At(name).Lookup()
 }
 
 // Trials returns the latest evaluation of each model, sorted by provider name. An evaluation whose node has
 // stopped sending heartbeats is reported as ended with an error.
 func (s *Service) Trials() ([]doc.ModelTrial, error) {
 	var out []doc.ModelTrial
-	for _, raw := range s.cfg.Gate.State.List(trialKind) {
-		var t evaluation
-		if err := json.Unmarshal(raw, &t); err != nil {
-			return nil, err
+	for _, e := range s.evaluations().List("") {
+		if e.Err != nil {
+			return nil, e.Err
 		}
+		t := e.Value
 		if !t.Ended && time.Since(t.Seen) > heartbeatTimeout {
 			t.Ended, t.Error = true, "the member that asked is gone: begin it again; what was answered costs nothing then"
 		}
@@ -251,15 +255,11 @@ func (s *Service) StartTrial(ctx context.Context, name, by string, w doc.TrialWi
 // saveEvaluation stores t in the shared state. Unless first is set, it returns errDropped instead of recreating an
 // evaluation that has been deleted.
 func (s *Service) saveEvaluation(ctx context.Context, t evaluation, first bool) error {
-	raw, err := json.Marshal(t)
-	if err != nil {
-		return err
-	}
-	return updateState(ctx, s.cfg.Gate.State, trialKind, t.Provider, func(old []byte) ([]byte, error) {
-		if old == nil && !first {
-			return nil, errDropped
+	return s.evaluations().At(t.Provider).Update(ctx, func(_ evaluation, version uint64, _ error) (evaluation, error) {
+		if version == 0 && !first {
+			return t, errDropped
 		}
-		return raw, nil
+		return t, nil
 	})
 }
 

@@ -3,7 +3,6 @@ package service
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"log/slog"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // troubleKind is the shared state kind under which model errors are stored.
@@ -21,14 +21,18 @@ const troubleKind = "model-trouble"
 // modelErrorStore implements llm.Notes by storing the current error of each model in the state that all nodes
 // share.
 type modelErrorStore struct {
-	state egress.State
+	state setting.Store
 	log   *slog.Logger
+}
+
+// errorOf returns the stored error of a model.
+func (n modelErrorStore) errorOf(model string) setting.Setting[provider.Outage] {
+	return setting.New[provider.Outage](n.state, troubleKind, model)
 }
 
 // Read implements llm.Notes.
 func (n modelErrorStore) Read(model string) (t provider.Outage, ok bool) {
-	raw, _, ok := n.state.Get(troubleKind, model)
-	return t, ok && json.Unmarshal(raw, &t) == nil
+	return n.errorOf(model).Lookup()
 }
 
 const errorWriteTimeout = 5 * time.Second
@@ -39,9 +43,9 @@ func (n modelErrorStore) Write(ctx context.Context, model string, t *provider.Ou
 	defer cancel()
 	var err error
 	if t == nil {
-		err = n.state.Delete(ctx, troubleKind, model)
+		err = n.errorOf(model).Delete(ctx)
 	} else {
-		err = updateState(ctx, n.state, troubleKind, model, func([]byte) ([]byte, error) { return json.Marshal(t) })
+		err = n.errorOf(model).Overwrite(ctx, *t)
 	}
 	if err != nil {
 		n.log.Info("how a model is could not be noted for the other members", "error", err)
@@ -154,7 +158,7 @@ func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error
 		return out, err
 	}
 	if _, refused := s.recentBatchRejection(p); refused {
-		if err := s.cfg.Gate.State.Delete(ctx, batchRejectionKind, provider.OutageKey(p)); err != nil {
+		if err := s.batchRejectionOf(p).Delete(ctx); err != nil {
 			return out, err
 		}
 	}

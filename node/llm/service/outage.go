@@ -2,10 +2,10 @@ package service
 
 import (
 	"context"
-	"encoding/json"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -33,33 +33,31 @@ type outage struct {
 // writes at most once per outageUpdateInterval.
 func (s *Service) recordOutage(ctx context.Context) {
 	now := time.Now().UTC()
-	o, ok := s.loadOutage()
+	o, ok := s.storedOutage().Lookup()
 	if ok && now.Sub(o.Last) < outageUpdateInterval {
 		return
 	}
-	err := updateState(context.WithoutCancel(ctx), s.cfg.Gate.State, outageKind, outageKey, func(old []byte) ([]byte, error) {
-		o := outage{Since: now}
-		if old != nil && json.Unmarshal(old, &o) != nil {
+	err := s.storedOutage().Update(context.WithoutCancel(ctx), func(o outage, version uint64, decodeErr error) (outage, error) {
+		if version == 0 || decodeErr != nil {
 			o.Since = now
 		}
 		o.Last = now
-		return json.Marshal(o)
+		return o, nil
 	})
 	if err != nil {
 		s.cfg.Logger.Info("that a document went unanswered was not noted; the next one tries again", "error", err)
 	}
 }
 
-// loadOutage returns the outage period from the shared state and reports whether there is one.
-func (s *Service) loadOutage() (o outage, ok bool) {
-	raw, _, ok := s.cfg.Gate.State.Get(outageKind, outageKey)
-	return o, ok && json.Unmarshal(raw, &o) == nil
+// storedOutage returns the outage period in the shared state.
+func (s *Service) storedOutage() setting.Setting[outage] {
+	return setting.New[outage](s.cfg.Gate.State, outageKind, outageKey)
 }
 
 // unansweredDocuments returns the unreviewed documents that got no LLM response during the recorded outage, newest
 // first.
 func (s *Service) unansweredDocuments(ctx context.Context) ([]doc.Record, error) {
-	o, ok := s.loadOutage()
+	o, ok := s.storedOutage().Lookup()
 	if !ok {
 		return nil, nil
 	}
@@ -98,8 +96,8 @@ func (s *Service) countUnanswered(ctx context.Context) int {
 		return known.n
 	}
 	found, err := s.unansweredDocuments(ctx)
-	if o, ok := s.loadOutage(); err == nil && ok && len(found) == 0 && time.Since(o.Last) > outageExpiry {
-		err = s.cfg.Gate.State.Delete(ctx, outageKind, outageKey) // otherwise each count would scan ever more documents
+	if o, ok := s.storedOutage().Lookup(); err == nil && ok && len(found) == 0 && time.Since(o.Last) > outageExpiry {
+		err = s.storedOutage().Delete(ctx) // otherwise each count would scan ever more documents
 	}
 	if err != nil {
 		return known.n

@@ -177,18 +177,3 @@ func (s *Service) Status() (doc.CloudStatus, error) {
 
 // errDropped indicates that the shared state entry to be updated has been deleted.
 var errDropped = errors.New("it was dropped meanwhile")
-
-// updateState replaces a shared state entry with fn(old), retrying on version conflicts. The old value is nil if
-// the entry does not exist.
-func updateState(ctx context.Context, state egress.State, kind, key string, fn func(old []byte) ([]byte, error)) error {
-	for {
-		old, version, _ := state.Get(kind, key)
-		next, err := fn(old)
-		if err != nil {
-			return err
-		}
-		if err = state.Put(ctx, kind, key, next, version); doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
-			return err
-		}
-	}
-}

@@ -26,61 +26,14 @@ import (
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
-
-// shared is the state of all members, as one that is always up to date sees it.
-type shared struct {
-	mu      sync.Mutex
-	version uint64
-	values  map[string][]byte
-	at      map[string]uint64
-}
-
-func (s *shared) Get(kind, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[kind+" "+key]
-	return v, s.at[kind+" "+key], ok
-}
-
-func (s *shared) List(kind string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := map[string][]byte{}
-	for k, v := range s.values {
-		if key, ok := strings.CutPrefix(k, kind+" "); ok {
-			out[key] = v
-		}
-	}
-	return out
-}
-
-func (s *shared) Put(_ context.Context, kind, key string, value []byte, expect uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.at[kind+" "+key] != expect {
-		return doc.Errorf(doc.Conflict, "somebody was faster")
-	}
-	s.version++
-	s.values[kind+" "+key], s.at[kind+" "+key] = value, s.version
-	return nil
-}
-
-func (s *shared) Delete(_ context.Context, kind, key string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.values, kind+" "+key)
-	delete(s.at, kind+" "+key)
-	return nil
-}
-
-func (s *shared) Watch(string) (<-chan struct{}, func()) { return make(chan struct{}), func() {} }
 
 // site is a member with documents in memory and a stand-in for a provider outside.
 type site struct {
 	*Service
 	t       *testing.T
-	state   *shared
+	state   *settingtest.Memory
 	store   blob.Store
 	server  *httptest.Server
 	standin *llmtest.Server
@@ -99,7 +52,7 @@ var receipt = func() doc.Type {
 func newSite(t *testing.T, cfg llmtest.Config) *site {
 	t.Helper()
 	s := &site{
-		t: t, state: &shared{values: map[string][]byte{}, at: map[string]uint64{}}, standin: llmtest.New(cfg),
+		t: t, state: settingtest.New(), standin: llmtest.New(cfg),
 		docs: map[doc.ID]doc.Record{}, words: map[doc.ID]doc.Reading{}, kept: map[string][]byte{},
 	}
 	s.server = httptest.NewServer(s.standin)

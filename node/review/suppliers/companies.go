@@ -3,8 +3,6 @@ package suppliers
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -29,12 +27,7 @@ func (b *Service) SetCompanies(ctx context.Context, all []site.Company) error {
 			return err
 		}
 	}
-	raw, err := json.Marshal(out)
-	if err != nil {
-		return fmt.Errorf("write who the site is: %w", err)
-	}
-	_, version, _ := b.cfg.State.Get(stateKind, keyCompanies)
-	if err := b.cfg.State.Put(ctx, stateKind, keyCompanies, raw, version); err != nil {
+	if err := b.storedCompanies().Set(ctx, out); err != nil {
 		return err
 	}
 	return b.reloadSuppliers(ctx)

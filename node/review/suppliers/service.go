@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -57,7 +58,7 @@ type Config struct {
 	List    List
 	Slots   Slots
 	Decider Decider
-	State   State
+	State   setting.Store
 	Objects Objects
 	Ours    []doc.Company // the organisation's companies, until they are set in the UI
 	Logger  *slog.Logger

@@ -13,14 +13,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// State is the replicated control state.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Watch(kind string) (changed <-chan struct{}, stop func())
-}
 
 // Objects is the object store for supplier lists and edits.
 type Objects interface {
@@ -126,14 +120,14 @@ func (b *Service) reloadSuppliers(ctx context.Context) error {
 	next := supplierSnapshot{companies: b.ours, list: old.list, edits: old.edits}
 	var complete bool
 	next.source.history, complete = b.history.status()
-	if raw, version, ok := b.cfg.State.Get(stateKind, keyCompanies); ok {
-		next.companies, next.source.companies = nil, version
-		if err := json.Unmarshal(raw, &next.companies); err != nil {
-			return fmt.Errorf("read who the site is: %w", err)
-		}
+	companies, version, err := b.storedCompanies().Get()
+	if err != nil {
+		return err
 	}
-	var err error
-	if next.manifest, next.source.suppliers, err = b.loadManifest(); err != nil {
+	if version != 0 {
+		next.companies, next.source.companies = companies, version
+	}
+	if next.manifest, next.source.suppliers, err = b.storedManifest().Get(); err != nil {
 		return err
 	}
 	if used := next.manifest.activeDigest(); used != old.manifest.activeDigest() {
@@ -177,16 +171,14 @@ func (b *Service) publish(k supplierSnapshot, old *supplierSnapshot) {
 	b.known.Store(&k)
 }
 
-// loadManifest returns the supplier manifest from the control state, with its version. The manifest is empty if
-// none is stored.
-func (b *Service) loadManifest() (h supplierManifest, version uint64, err error) {
-	raw, version, ok := b.cfg.State.Get(stateKind, keySuppliers)
-	if ok {
-		if err := json.Unmarshal(raw, &h); err != nil {
-			return h, version, fmt.Errorf("read which suppliers there are: %w", err)
-		}
-	}
-	return h, version, nil
+// storedCompanies returns the organisation's own companies in the control state.
+func (b *Service) storedCompanies() setting.Setting[[]site.Company] {
+	return setting.New[[]site.Company](b.cfg.State, stateKind, keyCompanies)
+}
+
+// storedManifest returns the supplier manifest in the control state.
+func (b *Service) storedManifest() setting.Setting[supplierManifest] {
+	return setting.New[supplierManifest](b.cfg.State, stateKind, keySuppliers)
 }
 
 // isDeleted reports whether a user has permanently deleted supplier s.

@@ -7,9 +7,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -166,7 +164,7 @@ func (b *Service) Forget(ctx context.Context, id string) error {
 	isHim := func(s site.Supplier) bool {
 		return k.resolve(idOf(s)) == id || site.NameKey(s.Name) == site.NameKey(who.Name) && !differentVAT(s.Identity, who.Identity)
 	}
-	h, _, err := b.loadManifest()
+	h, _, err := b.storedManifest().Get()
 	if err = errors.Join(err, b.deleteStagedLists(ctx)); err != nil {
 		return err
 	}
@@ -247,7 +245,7 @@ func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapsho
 		if h.Edits, err = b.storeObject(ctx, e); err != nil {
 			return err
 		}
-		err = b.saveManifest(ctx, h, version)
+		err = b.storedManifest().Put(ctx, h, version)
 		if doc.CodeOf(err) == doc.Conflict {
 			continue
 		}
@@ -257,15 +255,6 @@ func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapsho
 		return errors.Join(b.deleteUnreferenced(ctx, before, h), b.reloadSuppliers(ctx))
 	}
 	return doc.Errorf(doc.Unavailable, "too many people change suppliers at this moment: try again")
-}
-
-// saveManifest writes h to the control state if the stored version still equals version.
-func (b *Service) saveManifest(ctx context.Context, h supplierManifest, version uint64) error {
-	raw, err := json.Marshal(h)
-	if err != nil {
-		return fmt.Errorf("write which suppliers there are: %w", err)
-	}
-	return b.cfg.State.Put(ctx, stateKind, keySuppliers, raw, version)
 }
 
 // deleteUnreferenced deletes the objects that the manifest before refers to and the manifest now does not.

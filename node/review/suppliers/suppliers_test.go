@@ -14,35 +14,14 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
-// office is the control state and the objects of a site.
+// office holds the objects of a site.
 type office struct {
-	mu       sync.Mutex
-	state    map[string][]byte
-	versions map[string]uint64
-	objects  map[string][]byte
+	mu      sync.Mutex
+	objects map[string][]byte
 }
-
-func (o *office) Get(kind, key string) ([]byte, uint64, bool) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	v, ok := o.state[kind+"/"+key]
-	return v, o.versions[kind+"/"+key], ok
-}
-
-func (o *office) Put(_ context.Context, kind, key string, value []byte, expect uint64) error {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if key = kind + "/" + key; o.versions[key] != expect {
-		return doc.Errorf(doc.Conflict, "%s was changed", key)
-	}
-	o.state[key] = value
-	o.versions[key]++
-	return nil
-}
-
-func (o *office) Watch(string) (<-chan struct{}, func()) { return make(chan struct{}), func() {} }
 
 // cellar is where an office keeps its objects.
 type cellar struct{ *office }
@@ -83,10 +62,10 @@ func (c cellar) Keys(_ context.Context, prefix string) (out []string, err error)
 
 func officeBooks(t testing.TB) (*Service, *member, *office) {
 	t.Helper()
-	o := &office{state: map[string][]byte{}, versions: map[string]uint64{}, objects: map[string][]byte{}}
+	o := &office{objects: map[string][]byte{}}
 	m := &member{shelf: newShelf()}
 	d := &decision.Decider{Types: invoices{}, Records: m}
-	b, err := New(Config{Records: m, Slots: m.shelf, Decider: d, State: o, Objects: cellar{o}, Logger: slog.New(slog.DiscardHandler)})
+	b, err := New(Config{Records: m, Slots: m.shelf, Decider: d, State: settingtest.New(), Objects: cellar{o}, Logger: slog.New(slog.DiscardHandler)})
 	if err == nil {
 		d.Ledger, err = b, b.reloadSuppliers(t.Context())
 	}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Link is the header that chains an entry to the previous entry of the same node.
@@ -38,13 +39,6 @@ type Link struct {
 func Digest(entry []byte) string {
 	sum := sha256.Sum256(entry)
 	return hex.EncodeToString(sum[:])
-}
-
-// State is the replicated state that all nodes share.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
 }
 
 // Last is the most recent entry of a chain, as stored on the node's own disk.
@@ -68,7 +62,7 @@ type Config struct {
 	Member string
 	File   string // local file for the last entry
 	Store  blob.Store
-	State  State
+	State  setting.Store
 	Ends   Ends
 	Name   string // name of the log in messages, such as "the egress log"
 	// Later returns this node's last entry in the store if it is newer than behind, the last entry on disk, and
@@ -209,18 +203,13 @@ type End struct {
 type Ends struct{ Kind, Prefix string }
 
 // Of returns the published chain ends by node ID.
-func (e Ends) Of(s State) (map[string]End, error) {
+func (e Ends) Of(s setting.Store) (map[string]End, error) {
 	out := map[string]End{}
-	for key, raw := range s.List(e.Kind) {
-		member, ok := strings.CutPrefix(key, e.Prefix)
-		if !ok {
-			continue
+	for _, end := range setting.NewGroup[End](s, e.Kind).List(e.Prefix) {
+		if end.Err != nil {
+			return nil, end.Err
 		}
-		var end End
-		if err := json.Unmarshal(raw, &end); err != nil {
-			return nil, fmt.Errorf("read where the entries of %s end: %w", member, err)
-		}
-		out[member] = end
+		out[strings.TrimPrefix(end.Key, e.Prefix)] = end.Value
 	}
 	return out, nil
 }
@@ -235,13 +224,7 @@ func (w *Writer) PublishEnd(ctx context.Context) {
 	if known {
 		return
 	}
-	raw, err := json.Marshal(end)
-	if err == nil {
-		key := w.cfg.Ends.Prefix + w.cfg.Member
-		_, version, _ := w.cfg.State.Get(w.cfg.Ends.Kind, key)
-		err = w.cfg.State.Put(ctx, w.cfg.Ends.Kind, key, raw, version)
-	}
-	if err != nil {
+	if err := setting.New[End](w.cfg.State, w.cfg.Ends.Kind, w.cfg.Ends.Prefix+w.cfg.Member).Set(ctx, end); err != nil {
 		w.cfg.Logger.Warn("the other members do not know yet where the entries of this one end", "of", w.cfg.Name, "error", err)
 		return
 	}

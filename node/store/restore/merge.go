@@ -17,14 +17,14 @@ import (
 	"github.com/recto-edge/recto/node/doc/recovery"
 )
 
-// setting is the entries that are restored together or not at all. Most
+// entrySet is the entries that are restored together or not at all. Most
 // settings are one entry. A user or key includes its scope and credentials, so
 // that the account of one side never gets the scope or passkeys of the other.
-type setting []cluster.Entry
+type entrySet []cluster.Entry
 
 // group returns the settings among entries, by "kind/key".
-func group(entries []cluster.Entry) map[string]setting {
-	settings := map[string]setting{}
+func group(entries []cluster.Entry) map[string]entrySet {
+	settings := map[string]entrySet{}
 	for _, e := range entries {
 		kind, key := auth.AccountOf(e.Kind, e.Key)
 		settings[kind+"/"+key] = append(settings[kind+"/"+key], e)
@@ -33,7 +33,7 @@ func group(entries []cluster.Entry) map[string]setting {
 }
 
 // digest identifies the values of a setting. It is empty for a missing setting.
-func (s setting) digest() string {
+func (s entrySet) digest() string {
 	if len(s) == 0 {
 		return ""
 	}
@@ -61,7 +61,7 @@ func (m *merger) merge(present, backup []cluster.Entry) ([]cluster.Entry, error)
 	m.base, baseKey = findBaseline(present, m.source)
 	ours, theirs := group(present), group(backup)
 	next := baseline{Lineage: m.source.lineage, At: m.source.At, Digests: map[string]string{}}
-	merged := map[string]setting{}
+	merged := map[string]entrySet{}
 	ids := slices.AppendSeq(slices.Collect(maps.Keys(ours)), maps.Keys(theirs))
 	slices.Sort(ids)
 	for _, id := range slices.Compact(ids) {
@@ -88,7 +88,7 @@ func (m *merger) merge(present, backup []cluster.Entry) ([]cluster.Entry, error)
 		if err != nil {
 			return nil, fmt.Errorf("record the restored settings: %w", err)
 		}
-		merged[kindBaseline+"/"+baseKey] = setting{{Kind: kindBaseline, Key: baseKey, Value: raw, UpdatedAt: time.Now().UTC()}}
+		merged[kindBaseline+"/"+baseKey] = entrySet{{Kind: kindBaseline, Key: baseKey, Value: raw, UpdatedAt: time.Now().UTC()}}
 	}
 	return slices.Concat(slices.Collect(maps.Values(merged))...), nil
 }
@@ -105,7 +105,7 @@ func (m *merger) ruleFor(kind, key string) (r rule, name string) {
 }
 
 // choose returns the value of a setting after the restore, or nil for none.
-func (m *merger) choose(id string, r rule, ours, theirs setting) (setting, error) {
+func (m *merger) choose(id string, r rule, ours, theirs entrySet) (entrySet, error) {
 	switch {
 	case r.policy == nodeOnly, ours.digest() == theirs.digest():
 		return ours, nil
@@ -117,7 +117,7 @@ func (m *merger) choose(id string, r rule, ours, theirs setting) (setting, error
 		combined := ours[0]
 		var err error
 		combined.Value, err = r.combine(ours[0].Value, theirs[0].Value)
-		return setting{combined}, err
+		return entrySet{combined}, err
 	case r.policy == preferBackup, r.policy == union && ours == nil:
 		return theirs, nil
 	}
@@ -125,7 +125,7 @@ func (m *merger) choose(id string, r rule, ours, theirs setting) (setting, error
 }
 
 // report notes a setting whose value after the restore is not the backup's.
-func (m *merger) report(label, name string, chosen, theirs setting) {
+func (m *merger) report(label, name string, chosen, theirs entrySet) {
 	if label == "" || chosen.digest() == theirs.digest() {
 		return
 	}

@@ -21,15 +21,8 @@ import (
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// State is the replicated control state.
-type State interface {
-	Get(kind, key string) (value []byte, version uint64, ok bool)
-	List(kind string) map[string][]byte
-	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
-	Delete(ctx context.Context, kind, key string) error
-}
 
 // Control is the control plane, as far as a restore needs it.
 type Control interface {
@@ -40,7 +33,7 @@ type Control interface {
 // Target is the node that a backup is restored into.
 type Target struct {
 	Store   backup.Objects
-	State   State
+	State   setting.Store
 	Control Control
 	// Erased reports whether a document was erased on this node.
 	Erased func(doc.ID) bool

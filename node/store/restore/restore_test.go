@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cluster"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // fakeControl counts restores. The merge has its own tests.
@@ -75,7 +75,7 @@ func TestRestore(t *testing.T) {
 		{name: "too large to stage", backup: full, minFree: noSpace, stored: true},
 		{name: "too large to stage, base missing", backup: incremental, minFree: noSpace, code: doc.Conflict, stored: true},
 	} {
-		store, control, state := openStore(t), &fakeControl{}, authtest.New()
+		store, control, state := openStore(t), &fakeControl{}, settingtest.New()
 		if err := state.Put(t.Context(), kindHostKey, "ssh", []byte("sealed"), 0); err != nil {
 			t.Fatal(err)
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // lineage identifies the history of a control state by the sorted IDs of all
@@ -71,9 +72,9 @@ func (t Target) checkSource(contents backup.Contents, opts recovery.RestoreOptio
 		return from, nil // the base was made from this cluster's own objects
 	}
 	var until time.Time
-	for node, raw := range t.State.List(kindProgress) {
-		var p progress
-		if err := json.Unmarshal(raw, &p); err != nil {
+	for _, e := range setting.NewGroup[progress](t.State, kindProgress).List("") {
+		node, p := e.Key, e.Value
+		if e.Err != nil {
 			continue // restoring the base again replaces the damaged record
 		}
 		sameCluster := node == from.Node || from.lineage.includes(p.Lineage) || p.Lineage.includes(from.lineage)
@@ -94,11 +95,7 @@ func (t Target) recordProgress(ctx context.Context, from source) error {
 	if !from.extendsChain {
 		return nil
 	}
-	raw, err := json.Marshal(progress{Lineage: from.lineage, Until: from.At})
-	if err == nil {
-		_, version, _ := t.State.Get(kindProgress, from.Node)
-		err = t.State.Put(ctx, kindProgress, from.Node, raw, version)
-	}
+	err := setting.New[progress](t.State, kindProgress, from.Node).Set(ctx, progress{Lineage: from.lineage, Until: from.At})
 	if err != nil {
 		return fmt.Errorf("record the restored backup: %w", err)
 	}
