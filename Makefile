@@ -131,7 +131,7 @@ test: test-deps lint-deps minio azurite signon build ## Run all tests (installs 
 # The packages whose tests need no root, download, browser or server, and take a few seconds at most.
 SHORT := ./embedded/durable ./node ./node/auth/... ./node/compliance/... ./node/config ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
 	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
-	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... wipe) \
+	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... setting wipe) \
 	$(addprefix ./node/extract/,check fields finding flow forms items kind layout lesson locale page party site/... sums taxes ticks types value)
 .PHONY: test-short
 test-short: ## Unit tests and the repository's rules, without root, downloads or a browser
@@ -202,7 +202,7 @@ deliveries: test-deps build ## DELIVERIES=1000 files by mail, SFTP, FTP and HTTP
 DOCUMENTS ?= 100000
 .PHONY: postgres-faults
 postgres-faults: test-deps build ## Copies to Postgres over a line that breaks, while both sides are killed (DOCUMENTS=100000: 1,000 breaks, 20 kills of each)
-	RECTO_POSTGRES_FAULTS=$(DOCUMENTS) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run 'TestKills|TestFaults' -v ./node/connect/postgres ./node/api/postgres
+	RECTO_POSTGRES_FAULTS=$(DOCUMENTS) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run '^(TestKills|TestFaults)' -v ./node/connect/postgres ./node/connect/all
 
 # Fault runs build a binary of their own, whose clock can jump and whose reading can wait.
 CHAOS_SEEDS ?= 1000

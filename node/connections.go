@@ -32,7 +32,38 @@ func (n *Node) openConnectors() {
 	for _, k := range all.Kinds() {
 		site := n.connectorServices()
 		site.Logger = n.log.With("component", k.Name)
-		n.kinds = append(n.kinds, openConnector{k, k.Open(site)})
+		c := k.Open(site)
+		if replica, ok := c.(connect.Replica); ok {
+			n.record.AddSink(replica)
+		}
+		n.kinds = append(n.kinds, openConnector{k, c})
+	}
+}
+
+// replica returns the connection that keeps a copy of all documents, or nil if no kind provides one.
+func (n *Node) replica() connect.Replica {
+	for _, k := range n.kinds {
+		if replica, ok := k.Connection.(connect.Replica); ok {
+			return replica
+		}
+	}
+	return nil
+}
+
+// replicaPosition implements connect.Site.Copied.
+func (n *Node) replicaPosition(ctx context.Context) (at record.Position, since time.Time, on bool) {
+	if replica := n.replica(); replica != nil {
+		return replica.Copied(ctx)
+	}
+	return at, since, false
+}
+
+// notifyFollowers passes a revision to the connections that follow the document log on every node.
+func (n *Node) notifyFollowers(now doc.Record) {
+	for _, k := range n.kinds {
+		if follower, ok := k.Connection.(connect.Follower); ok {
+			follower.Changed(now)
+		}
 	}
 }
 
@@ -40,6 +71,8 @@ func (n *Node) openConnectors() {
 func (n *Node) connectorServices() connect.Site {
 	return connect.Site{
 		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.OnDuty, How: func() []doc.Connection { return n.connections.All() },
+		Records: n.record, Cluster: peerAdapter{n}, KnownType: n.types.Has, Local: func(name string) connect.LocalStore { return n.db.Notes(name) },
+		Ready: func() bool { return n.parts.ok(partIndex) && n.parts.ok(partLog) }, URL: func() string { return n.server.URL() },
 		Original: func(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 			o, err := n.content().Original(ctx, id)
 			return o.Body, err
@@ -48,7 +81,7 @@ func (n *Node) connectorServices() connect.Site {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})
 			return err
 		},
-		Journal: func() *audit.Log { return n.journal }, Alarms: n.alarms, Backup: n.Backup, Copied: func(ctx context.Context) (record.Position, time.Time, bool) { return n.postgres.Copied(ctx) },
+		Journal: func() *audit.Log { return n.journal }, Alarms: n.alarms, Backup: n.Backup, Copied: n.replicaPosition,
 		Waiting: func(context.Context) (connect.ReviewBacklog, error) { return connect.CountReviewBacklog(n.db.Index()) }, In: all.Translations, Deliver: connect.Intake{
 			Listen: n.cfg.Station, Member: n.cfg.Address().Called(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
 			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary,
@@ -71,12 +104,12 @@ func (n *Node) alarms() []doc.Alarm {
 	return out
 }
 
-// startConnectors returns a start-up step that starts the connectors whose Early flag equals early. Connectors
-// that deliver documents start early. An unreachable system never keeps the node from becoming ready.
-func (n *Node) startConnectors(early bool) func(context.Context) error {
+// startConnectors returns a start-up step that starts the connectors of a stage. An unreachable system
+// never keeps the node from becoming ready.
+func (n *Node) startConnectors(stage connect.Stage) func(context.Context) error {
 	return func(context.Context) error {
 		for _, k := range n.kinds {
-			if k.Early == early {
+			if k.Stage == stage {
 				k.Start()
 				n.onStop(k.Name, func(context.Context) error { k.Stop(); return nil })
 			}
@@ -85,8 +118,9 @@ func (n *Node) startConnectors(early bool) func(context.Context) error {
 	}
 }
 
-// connectorRoutes returns the API and page routes of all connectors.
-func (n *Node) connectorRoutes() (out []api.Route) {
+// connectorRoutes returns the API and page routes of all connectors, and their overview page.
+func (n *Node) connectorRoutes() []api.Route {
+	out := []api.Route{connect.OverviewRoute(n.connections.All)}
 	for _, k := range n.kinds {
 		out = append(out, k.Routes()...)
 	}
@@ -96,7 +130,7 @@ func (n *Node) connectorRoutes() (out []api.Route) {
 // startConnectionMonitor starts polling the status of all connections. It runs before the document log is opened,
 // which can take a long time.
 func (n *Node) startConnectionMonitor(context.Context) error {
-	parts := []connect.StatusFunc{connect.Postgres(n.postgres.Status), connect.BucketSource(n.buckets.List), n.gate.Now, n.watchedFolderStatus}
+	parts := []connect.StatusFunc{n.gate.Now, n.watchedFolderStatus}
 	for _, k := range n.kinds {
 		parts = append(parts, k.Now)
 	}

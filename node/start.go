@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -40,13 +41,12 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{"state of connections", n.startConnectionMonitor},
 		{"api", func(ctx context.Context) error { return n.startAPI(ctx, out) }},
 		{"recovery audit", n.startRecoveryAudit},
-		{"arrivals", n.startConnectors(true)},
+		{"arrivals", n.startConnectors(connect.BeforeBroker)},
 		{partBroker, n.startBroker},
 		{"members", n.startMembers},
-		{"postgres", n.startPostgres},
-		{"buckets", n.startBuckets},
+		{"followers of the log", n.startConnectors(connect.BeforeLog)},
 		{partLog, n.startLog},
-		{"connections", n.startConnectors(false)},
+		{"connections", n.startConnectors(connect.AfterLog)},
 		{partSuppliers, func(context.Context) error { n.books.Start(); return nil }},
 		{partWorkers, n.startWorkers},
 		{"folders", n.startFolders},

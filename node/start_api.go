@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,10 +13,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/api/buckets"
 	"github.com/recto-edge/recto/node/api/cloud"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
-	postgresapi "github.com/recto-edge/recto/node/api/postgres"
 	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
@@ -37,14 +36,12 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: cloud.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
 		More: slices.Concat(
 			cloud.Routes(n.gate, n.types.List),
-			buckets.Routes(n.buckets),
 			n.managementRoutes(),
 			suppliersapi.Routes(n.books),
 			exportsapi.Routes(exportAdapter{n}),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
 			n.connectorRoutes(),
 			n.reviewAndComplianceRoutes(),
-			postgresapi.Routes(n.postgres),
 		),
 	})
 	if err != nil {
@@ -56,9 +53,8 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	n.server = s
 	n.metrics.Watch(n.gauges())
 	n.metrics.Connections(n.connections.Figures)
-	n.metrics.Group("recto_bucket_", "bucket", telemetry.Buckets, n.buckets.Figures)
 	for _, k := range n.kinds {
-		n.metrics.Group("recto_"+k.Name+"_", k.Name, k.Figures, k.Values)
+		n.metrics.Group("recto_"+k.Name+"_", cmp.Or(k.Label, k.Name), k.Figures, k.Values)
 	}
 	served := make(chan error, 1)
 	go func() { served <- s.Serve() }() // waited for by the closer below
@@ -117,7 +113,6 @@ func (n *Node) gauges() telemetry.Gauges {
 			}
 			return out
 		},
-		Copy:        n.postgres.Gauges,
 		Unanswered:  n.gate.Waiting,
 		CacheHits:   func() float64 { return float64(n.db.Values().Stats().Hits) },
 		CacheMisses: func() float64 { return float64(n.db.Values().Stats().Misses) },

@@ -8,7 +8,6 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/bulk"
 	"github.com/recto-edge/recto/node/api/catalogue"
-	"github.com/recto-edge/recto/node/api/destinations"
 	"github.com/recto-edge/recto/node/api/learning"
 	"github.com/recto-edge/recto/node/api/people"
 	"github.com/recto-edge/recto/node/api/reports"
@@ -19,7 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/doctypes"
 )
 
-// managementRoutes returns the routes for users, document types, learning, bulk actions, reports, connections and
+// managementRoutes returns the routes for users, document types, learning, bulk actions, reports and
 // remote workers.
 func (n *Node) managementRoutes() []api.Route {
 	trials := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.ReadAgain, Through: func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error) {
@@ -29,7 +28,7 @@ func (n *Node) managementRoutes() []api.Route {
 		return n.models.Curve(ctx, typeName, n.db.Index())
 	}
 	return slices.Concat(people.Routes(people.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), catalogue.Routes(n.types, trials, documents{n}, n.auth.Named), learning.Routes(n.types, n.models, curve, n.auth.Named),
-		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), destinations.Routes(n.buckets, n.connectorServices()), workers.Routes(n.farm, n.record.Depth))
+		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), workers.Routes(n.farm, n.record.Depth))
 }
 
 // lastUsedSavePeriod is how often a node saves the last-used times of users and API keys.

@@ -5,8 +5,6 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/node/cache"
-	"github.com/recto-edge/recto/node/connect/bucket"
-	"github.com/recto-edge/recto/node/connect/postgres"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -26,9 +24,6 @@ type recordParts struct {
 	db     *cache.DB
 	pages  *pages.Store // full-text search index
 	record *record.Log
-
-	postgres *postgres.Sink
-	buckets  *bucket.Buckets
 }
 
 // startRecord opens the indexes and creates the document store, so that uploads can be accepted. startLog attaches
@@ -53,11 +48,10 @@ func (n *Node) startRecord(context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.secrets, n.buckets = settings, n.newBuckets(settings)
+	n.secrets = settings
 	n.auth.Seal(settings)
-	n.postgres = postgres.New(postgres.Config{Cluster: n.id.Cluster, State: settings, Types: n.types.List, Report: func(doc.Postgres) {}, Logger: n.log.With("component", "postgres")})
 	n.record = record.New(record.Config{
-		Sinks: []record.Sink{n.postgres}, Dir: n.cfg.Data, Cache: db, Store: n.store, Copies: copies,
+		Dir: n.cfg.Data, Cache: db, Store: n.store, Copies: copies,
 		Intake: intake.Config{
 			MaxBytes: n.cfg.Limits.MaxBytes, MinFree: n.cfg.Limits.MinFree, KnownType: n.types.Has,
 			Logger: n.log.With("component", "intake"),
@@ -86,8 +80,8 @@ func (n *Node) openLog(ctx context.Context) (*queue.Queue, error) {
 
 // reportLog records the health of the document log, or of a component derived from it, in the node's status.
 func (n *Node) reportLog(part record.Part, s record.State, detail string) {
-	if part == postgres.Name {
-		return // Postgres reports its own, more detailed status
+	if replica := n.replica(); replica != nil && string(part) == replica.Name() {
+		return // the connection reports its own, more detailed status
 	}
 	n.parts.set(string(part), string(s), detail)
 }
@@ -103,7 +97,7 @@ func (l logListener) Waiting(r doc.Record) { l.n.worker.ObserveRevision(r) }
 func (l logListener) Changed(before, now doc.Record) {
 	l.n.worker.ObserveRevision(now)
 	l.n.learner.Changed(before, now)
-	l.n.buckets.Changed(now)
+	l.n.notifyFollowers(now)
 	l.n.pages.Changed(now)
 }
 

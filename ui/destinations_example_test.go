@@ -14,17 +14,6 @@ func exampleDestinations(frame Frame) Destinations {
 	}}
 }
 
-func exampleBuckets(frame Frame) Buckets {
-	return Buckets{
-		Frame: frame, Error: "no", Away: true, Types: []Option{{Value: "invoice", Text: "Invoice"}}, Typed: BucketTyped{Name: "scans", After: []Option{{Value: "keep"}, {Value: "move", Selected: true}, {Value: "delete"}}},
-		Trial: &BucketTrial{Name: "scans", Why: "no right", Abilities: []Ability{{Name: "list", OK: true}, {Name: "write", Why: "no right"}, {Name: "versions"}, {Name: "locks"}, {Name: "events"}}},
-		List: []Bucket{
-			{Connection: Connection{Name: "scans", State: "ok", Why: "files that cannot be read: 1"}, Taken: 3, ListedAt: time.Now(), Notes: []string{"no tags"}, Unread: []Unread{{"a.pdf", "it is empty"}}},
-			{Connection: Connection{Name: "old", State: "paused"}}, {Connection: Connection{Name: "far", State: "trouble", Why: "no answer"}},
-		},
-	}
-}
-
 func exampleNamed(frame Frame) Named {
 	return Named{
 		Frame: frame, Kind: "example", At: "/destinations/example", Error: "no", Tried: "logs", Trouble: "no answer", List: []Connection{{Name: "logs", State: "ok"}, {Name: "old", State: "paused"}},

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
@@ -133,11 +134,11 @@ func (s *site) connected() connect.Site {
 	}
 }
 
-// connections are those of the site, and a database that has everything but a few changes.
+// connections are those of the site.
 func (s *site) connections() []doc.Connection {
-	out := connect.PostgresStatus(doc.Postgres{On: true, Place: "recto@db.clinic.example/reports", State: doc.CopyWorks, Behind: 3})
+	var out []doc.Connection
 	for _, b := range s.buckets.List(context.Background()) {
-		out = append(out, connect.BucketStatus(b))
+		out = append(out, bucket.ConnectionStatus(b))
 	}
 	if status, err := s.cloud.Status(); err == nil {
 		out = append(out, status.Models...)

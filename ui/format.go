@@ -5,7 +5,6 @@ import (
 	"html/template"
 	"math"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -42,7 +41,6 @@ func functions(m messages) template.FuncMap {
 		"ms":      func(n int) string { return m.decimal(milliseconds(n)) },
 		"minus":   func(a, b int) int { return a - b },
 		"pair":    func(a, b any) [2]any { return [2]any{a, b} },
-		"page":    func(name string) bool { return slices.Contains(pages, name) },
 		"list":    func(all ...any) []any { return all },
 		"act":     func(path, label, means, tone string) act { return act{path, label, means, tone} },
 		"lower":   strings.ToLower,

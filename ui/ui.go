@@ -44,8 +44,8 @@ var pages = []string{
 	PageTypes, PageType, PageStatus, PageCluster, PageInvite, PageConfirm, PageError,
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
 	PageTypeEdit, PageTypeChanges, PageTargets, PageModels, PageMany, PageReports,
-	PageQueue, PageReview, PageDestinations, PageBuckets,
-	PageStack, PageAudit, PagePostgres, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
+	PageQueue, PageReview, PageDestinations,
+	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 }
 
 // UI renders pages in one language. It is safe for concurrent use.

@@ -47,10 +47,10 @@ func example() map[string]any {
 		PageQueue:   exampleQueue(frame, row),
 		PageReview:  exampleReview(frame, cell),
 		PageError:   Error{Frame: frame, Status: 500, Message: "oops", RequestID: "id"},
-		PageCloud:   exampleCloud(frame), PagePostgres: examplePostgres(frame), PageSuppliers: exampleSuppliers(frame), PageSupplier: exampleSupplier(frame),
+		PageCloud:   exampleCloud(frame), PageSuppliers: exampleSuppliers(frame), PageSupplier: exampleSupplier(frame),
 		PagePeople: examplePeople(frame), PageKeys: exampleKeys(frame), PageSees: exampleSees(frame), PageAccount: Account{Frame: frame, Error: "no", Mismatch: true, Done: "password", Languages: []Option{{}}, Passkeys: []Passkey{{ID: "x", Name: "phone", AddedAt: time.Now()}}}, PageWelcome: Welcome{Name: "carla", Error: "no", Mismatch: true},
 
-		PageDestinations: exampleDestinations(frame), PageBuckets: exampleBuckets(frame), PageNamed: exampleNamed(frame),
+		PageDestinations: exampleDestinations(frame), PageNamed: exampleNamed(frame),
 		PageTypeEdit: exampleTypeEdit(frame), PageTypeChanges: exampleTypeChanges(frame), PageTargets: exampleTargets(frame),
 		PageModels: exampleModels(frame), PageMany: exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
 		PageDatev: Datev{Frame: frame, Month: "2026-11", Set: true, Bookings: 2, Vendors: []DatevVendor{{"Apex", "", 2}}, Left: []DatevLeft{{"x", "a.pdf", "doubled"}}, Error: "no"},

@@ -6,6 +6,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"maps"
 	"os"
 	"runtime/debug"
 	"slices"
@@ -58,12 +59,7 @@ func commands() []cli.Group {
 			llm.LLM,
 			llm.Egress,
 		}},
-		{Title: "Connections", Commands: slices.Concat(connections(), []cli.Command{
-			postgresCommand,
-			reconcileCommand,
-			bucketCommand,
-			smb.Setup,
-		})},
+		{Title: "Connections", Commands: append(connections(), smb.Setup)},
 		{Title: "Access and compliance", Commands: []cli.Command{
 			admin.Users,
 			admin.Keys,
@@ -92,59 +88,28 @@ func commands() []cli.Group {
 	}
 }
 
-// postgresCommand is the command "recto postgres".
-var postgresCommand = cli.Command{
-	Name:    "postgres",
-	Args:    "[SUBCOMMAND]",
-	Summary: "replicate all results to a PostgreSQL database",
-	Subcommands: []cli.Subcommand{
-		{Usage: "status", Summary: "show the state of the replication (default)"},
-		{Usage: "set DSN", Summary: "start replicating to this database; --file can replace DSN"},
-		{Usage: "test [DSN]", Summary: "test the connection, without changing the database"},
-		{Usage: "sql", Summary: "print the SQL that creates the roles and tables"},
-		{Usage: "off", Summary: "stop replicating; the data in the database remains"},
-	},
-	Run: runPostgres,
-}
-
-// reconcileCommand is the command "recto reconcile".
-var reconcileCommand = cli.Command{
-	Name:    "reconcile",
-	Summary: "compare the PostgreSQL replica with the documents, and repair it",
-	Run:     runReconcile,
-}
-
-// bucketCommand is the command "recto bucket".
-var bucketCommand = cli.Command{
-	Name:    "bucket",
-	Args:    "[SUBCOMMAND]",
-	Summary: "import documents from buckets on S3, MinIO or Azure",
-	Subcommands: []cli.Subcommand{
-		{Usage: "ls [NAME]", Summary: "list all buckets, or show the details of one (default)"},
-		{Usage: "add NAME URL", Summary: "add or change a bucket"},
-		{Usage: "test NAME", Summary: "test the connection and the permissions"},
-		{Usage: "events NAME", Summary: "print how to set up the server's event notifications"},
-		{Usage: "pause NAME", Summary: "pause importing"},
-		{Usage: "resume NAME", Summary: "resume importing"},
-		{Usage: "rm NAME", Summary: "stop importing; no object or document is deleted"},
-	},
-	Run: runBucket,
-}
-
 // connections returns the commands of all kinds of connection.
 func connections() (out []cli.Command) {
 	for _, k := range all.Kinds() {
-		out = append(out, cli.Command{
-			Name: k.Name, Args: k.Command.Args, Summary: k.Command.Summary, Subcommands: k.Command.Subcommands, FlagAliases: k.Command.FlagAliases,
-			Run: func(ctx context.Context, s cli.Session, args []string) error {
-				return k.Command.Run(ctx, connect.Shell{
-					Out: s.Out, Err: s.Err, Talk: s.Connect, UnknownSubcommand: s.UnknownSubcommand,
-					JSON: func(v any) error { return cli.PrintJSON(s.Out, v) },
-				}, args)
-			},
-		})
+		out = append(out, connectionCommand(k.Name, k.Command))
+		for _, name := range slices.Sorted(maps.Keys(k.MoreCommands)) {
+			out = append(out, connectionCommand(name, k.MoreCommands[name]))
+		}
 	}
 	return out
+}
+
+// connectionCommand converts the command of a kind of connection to a command of recto.
+func connectionCommand(name string, c connect.Command) cli.Command {
+	return cli.Command{
+		Name: name, Args: c.Args, Summary: c.Summary, Subcommands: c.Subcommands, FlagAliases: c.FlagAliases,
+		Run: func(ctx context.Context, s cli.Session, args []string) error {
+			return c.Run(ctx, connect.Shell{
+				In: s.In, Out: s.Out, Err: s.Err, Talk: s.Connect, UnknownSubcommand: s.UnknownSubcommand,
+				JSON: func(v any) error { return cli.PrintJSON(s.Out, v) },
+			}, args)
+		},
+	}
 }
 
 func main() {

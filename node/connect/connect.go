@@ -2,8 +2,10 @@ package connect
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"flag"
+	"fmt"
 	"io"
 	"io/fs"
 	"log/slog"
@@ -21,15 +23,27 @@ import (
 // Kind describes one type of connection to external systems, such as webhooks: its name, pages, command and
 // constructor. Each connection package declares a Kind.
 type Kind struct {
-	Name    string            // such as webhook; names its command, shared state entries, audit actions and metrics
-	Path    string            // path of its page: /destinations/webhooks
-	Files   fs.FS             // translations (en.json, de.json, fr.json) and a template for each of its pages
-	Command Command           // its subcommand: recto webhook
-	Figures map[string]string // help texts of its metrics, such as recto_webhook_waiting{webhook="erp"}
-	Open    func(Site) Connection
-	Early   bool   // it receives documents: it starts before the document log and stops with the API
-	Adds    string // path of a page on which users add documents through it; empty: none
+	Name         string             // such as webhook; names its command, shared state entries, audit actions and metrics
+	Path         string             // path of its page: /destinations/webhooks
+	Files        fs.FS              // translations (en.json, de.json, fr.json) and a template for each of its pages
+	Command      Command            // its subcommand: recto webhook
+	Figures      map[string]string  // help texts of its metrics, such as recto_webhook_waiting{webhook="erp"}
+	Label        string             // label of its metrics; empty: Name
+	MoreCommands map[string]Command // further commands, by name: recto reconcile
+	Open         func(Site) Connection
+	Stage        Stage  // when it starts
+	Adds         string // path of a page on which users add documents through it; empty: none
 }
+
+// Stage is the point in a node's start-up at which a connection starts. Connections stop in the reverse order.
+type Stage int
+
+// The stages.
+const (
+	AfterLog     Stage = iota // the document log is up; the default
+	BeforeLog                 // it must run for as long as the document log does, like a Replica or a Follower
+	BeforeBroker              // it receives documents as soon as the API does, and stops with the API
+)
 
 // Section returns the UI section that the kind adds to the web pages.
 func (k Kind) Section() ui.Section {
@@ -39,17 +53,38 @@ func (k Kind) Section() ui.Section {
 // Connection is the running instance of a Kind on a node.
 type Connection interface {
 	Routes() []api.Route // API routes and pages
-	Start()              // called once the document log is up; does not wait for the remote system
+	Start()              // called at the Stage of its Kind; does not wait for the remote system
 	Stop()
 	Now(ctx context.Context) []doc.Connection // last known status of each system; contacts none of them
 	Values() map[string]map[string]float64    // metrics by name and system, for the systems that this node serves
 }
 
+// Replica is implemented by a Connection that keeps a copy of all documents. The document log feeds it like the
+// archive, and retries the revisions that it refuses.
+type Replica interface {
+	record.Sink
+	// Copied returns the copy's log position and when it was written. If no copy is configured, on is false.
+	Copied(ctx context.Context) (at record.Position, since time.Time, on bool)
+}
+
+// Follower is implemented by a Connection that needs every revision on every node, not only on the leader.
+type Follower interface {
+	// Changed is called for each revision in log order, and must not block.
+	Changed(now doc.Record)
+}
+
 // Site holds the services that a node provides to its connections.
 type Site struct {
-	State    setting.Store // shared by all nodes; values are encrypted
-	Log      Log
-	Document func(ctx context.Context, id doc.ID) (doc.Record, error) // latest revision in this node's index
+	State   setting.Store // shared by all nodes; values are encrypted
+	Log     Log
+	Records *record.Log // the whole document store, with which a Replica compares its copy
+	Cluster Cluster
+	// Local returns the store of that name in this node's cache.
+	Local     func(name string) LocalStore
+	Ready     func() bool   // reports whether the document log is up and this node's index has caught up
+	URL       func() string // base URL of this node's API
+	KnownType func(name string) bool
+	Document  func(ctx context.Context, id doc.ID) (doc.Record, error) // latest revision in this node's index
 	// Documents lists the documents that match q, from this node's index.
 	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
 	// Original opens the file as it was uploaded. The caller must close it.
@@ -69,12 +104,32 @@ type Site struct {
 	In func(language string) Language
 	// Backup writes a full backup to w, or an incremental backup if after is not zero.
 	Backup func(ctx context.Context, w io.Writer, after time.Time) error
-	// Copied returns the log position up to which documents have been copied to PostgreSQL, and since when. If no
+	// Copied returns the log position up to which documents have been copied to the Replica, and since when. If no
 	// copy is configured, on is false.
 	Copied  func(ctx context.Context) (at record.Position, since time.Time, on bool)
 	Deliver Intake            // for kinds that receive documents
 	Journal func() *audit.Log // the audit log; nil: none
 	Logger  *slog.Logger
+}
+
+// Cluster gives a connection access to the other nodes.
+type Cluster interface {
+	ID() string   // of the cluster
+	Self() string // ID of this node
+	// AcceptingNodes returns the IDs of the nodes that currently accept documents.
+	AcceptingNodes() []string
+	// Broadcast sends message as JSON to the handler of path on all other live nodes, on a best-effort basis.
+	Broadcast(ctx context.Context, path string, message any)
+	// Handle registers the handler for the messages that other nodes broadcast to path.
+	Handle(path string, handle func(ctx context.Context, message json.RawMessage) error)
+}
+
+// LocalStore is a key-value store that belongs to one node. It is not replicated or backed up.
+type LocalStore interface {
+	Get(keys ...string) ([][]byte, error) // nil for missing keys
+	Put(notes map[string][]byte) error    // atomic; a nil value deletes the key
+	// After returns, in order, up to limit keys that have the prefix and sort after key.
+	After(prefix, key string, limit int) ([]string, error)
 }
 
 // Log is the document log.
@@ -105,8 +160,9 @@ type Subcommand struct {
 	Alias   string // former name, which still works but which help does not show
 }
 
-// Shell is the environment of a Command: its output streams and helper functions.
+// Shell is the environment of a Command: its standard streams and helper functions.
 type Shell struct {
+	In       io.Reader
 	Out, Err io.Writer
 	// Talk parses the flags, including those that more defines, and returns an API client and the remaining
 	// arguments, whose number must be between least and most.
@@ -115,6 +171,14 @@ type Shell struct {
 	JSON func(v any) error
 	// UnknownSubcommand prints that the arguments match no subcommand, lists the subcommands and returns ErrUsage.
 	UnknownSubcommand func() error
+}
+
+// PrintIfOK prints text to w if err is nil, and otherwise returns err.
+func PrintIfOK(w io.Writer, err error, text string) error {
+	if err == nil {
+		_, err = fmt.Fprintln(w, text)
+	}
+	return err
 }
 
 // ErrUsage is returned by a command that has already printed a usage message for invalid arguments.

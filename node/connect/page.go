@@ -18,6 +18,18 @@ const (
 	Base = "/destinations"
 )
 
+// OverviewRoute returns the route of the page that lists the connections that status returns, grouped by kind.
+func OverviewRoute(status func() []doc.Connection) api.Route {
+	return api.Route{Method: "GET", Path: Base, Perm: auth.Maintain, Page: true, Summary: "other systems, and how it stands with each", Handle: func(r *api.Request) error {
+		view := ui.Destinations{Frame: r.Frame(Menu), Of: map[string][]ui.Connection{}}
+		for _, c := range status() {
+			view.Of[c.Kind] = append(view.Of[c.Kind], api.ConnectionView(c))
+			view.Stopped = view.Stopped || c.Kind == doc.KindModel && c.State == doc.ConnectionPaused
+		}
+		return r.Render(ui.PageDestinations, view)
+	}}
+}
+
 // FormHandler handles a form submitted for the named system. It returns the URL to redirect to, or "" if it has
 // written the response.
 type FormHandler func(r *api.Request, name string, typed url.Values) (next string, err error)

@@ -101,7 +101,7 @@ func (t *Task) recordFailure(ctx context.Context, err error) {
 	}
 	var cause *doc.Cause
 	if !errors.As(err, &cause) {
-		cause = causeFromText(err.Error())
+		cause = CauseFromText(err.Error())
 	}
 	if t.progress.Cause == nil {
 		t.site.Logger.Warn("a connection does not work", slog.String("kind", t.kind), slog.String("name", t.name), slog.Any("error", err))
@@ -266,7 +266,7 @@ func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 		c := doc.Connection{Kind: s.Name, Name: name, State: doc.ConnectionOK}
 		e, _, err := s.loadEntry(name)
 		if err != nil {
-			c.State, c.Cause = doc.ConnectionTrouble, causeFromText(err.Error())
+			c.State, c.Cause = doc.ConnectionTrouble, CauseFromText(err.Error())
 			out = append(out, c)
 			continue
 		}

@@ -19,7 +19,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"github.com/recto-edge/recto/node/sys/telemetry"
+	"github.com/recto-edge/recto/node/connect/bucket"
 )
 
 // What programs of others use must stay: calls with their permission and JSON, commands with their
@@ -206,7 +206,7 @@ func TestPromise_Metrics(t *testing.T) {
 		all := strings.Join(have, "\n")
 		return !slices.ContainsFunc([]string{"recto_webhook_waiting{", "recto_postgres_behind{", "recto_documents_total{", "recto_documents_unanswered{", "part webhook erp", "part bucket scans", "part postgres"}, func(name string) bool { return !strings.Contains(all, name) })
 	})
-	for name := range telemetry.Buckets { // of buckets that could be listed
+	for name := range bucket.Kind.Figures { // of buckets that could be listed
 		have = append(have, "recto_bucket_"+name+"{bucket}")
 	}
 	promised(t, "metrics", have)

@@ -7,9 +7,11 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/alarm"
 	"github.com/recto-edge/recto/node/connect/backups"
+	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/connect/directory"
 	"github.com/recto-edge/recto/node/connect/mailbox"
 	"github.com/recto-edge/recto/node/connect/oidc"
+	"github.com/recto-edge/recto/node/connect/postgres"
 	"github.com/recto-edge/recto/node/connect/scanner"
 	"github.com/recto-edge/recto/node/connect/station"
 	"github.com/recto-edge/recto/node/connect/syslog"
@@ -21,6 +23,8 @@ import (
 // Kinds returns all kinds of connection. To add a kind, add it to this list.
 func Kinds() []connect.Kind {
 	return []connect.Kind{
+		bucket.Kind,
+		postgres.Kind,
 		station.Kind,
 		scanner.Kind,
 		mailbox.Kind,

@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -24,15 +25,6 @@ import (
 type Documents interface {
 	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-}
-
-// LocalStore is the node-local key-value store that records which objects were imported. If it is lost, the
-// document log restores most records, and objects imported again are detected as duplicates.
-type LocalStore interface {
-	Get(keys ...string) ([][]byte, error) // nil for missing keys
-	Put(notes map[string][]byte) error    // atomic; a nil value deletes the key
-	// After returns, in order, up to limit keys that have the prefix and sort after key.
-	After(prefix, key string, limit int) ([]string, error)
 }
 
 // Members gives access to the nodes that share the import work.
@@ -62,15 +54,15 @@ type Config struct {
 	Self      string // ID of this node
 	Documents Documents
 	State     setting.Store
-	Notes     LocalStore
+	// Notes records which objects were imported. If it is lost, the document log restores most records, and
+	// objects imported again are detected as duplicates.
+	Notes     connect.LocalStore
 	Members   Members
 	KnownType func(name string) bool
 	MaxBytes  int64         // size limit per object
 	URL       func() string // base URL of this node's API
 	// Ready reports whether this node has caught up with the existing documents.
-	Ready func() bool
-	// Report is called with a bucket's status whenever the status changes or the bucket is removed.
-	Report func(b doc.Bucket, gone bool)
+	Ready  func() bool
 	Look   time.Duration // polling interval for a small bucket without events; 0 means a minute
 	Logger *slog.Logger
 }
@@ -144,7 +136,6 @@ func (b *Buckets) applySettings() {
 		return !ok || string(raw) != w.raw
 	})
 	for _, name := range gone {
-		b.cfg.Report(doc.Bucket{Name: name}, true)
 		b.cfg.Logger.Info("no documents are taken from this bucket any more", "bucket", name)
 	}
 	b.mu.Lock()
@@ -158,28 +149,28 @@ func (b *Buckets) applySettings() {
 
 // HandlePeerMessage records the imports that another node reports in n or, if there are none, triggers a listing
 // of the bucket.
-func (b *Buckets) HandlePeerMessage(_ context.Context, n PeerMessage) (struct{}, error) {
+func (b *Buckets) HandlePeerMessage(_ context.Context, n PeerMessage) error {
 	for _, t := range n.Taken {
 		if err := b.index.recordImport(t.Place, t.Key, t.objectRecord, false); err != nil {
-			return struct{}{}, err
+			return err
 		}
 	}
 	b.mu.Lock()
 	w := b.open[n.Name]
 	b.mu.Unlock()
 	if w == nil {
-		return struct{}{}, bucketNotFoundError(n.Name)
+		return bucketNotFoundError(n.Name)
 	}
 	if len(n.Taken) == 0 {
 		w.triggerListing()
 	}
-	return struct{}{}, nil
+	return nil
 }
 
 // ScanNow makes all nodes list the named bucket now.
 func (b *Buckets) ScanNow(ctx context.Context, name string) error {
 	n := PeerMessage{Name: name}
-	if _, err := b.HandlePeerMessage(ctx, n); err != nil {
+	if err := b.HandlePeerMessage(ctx, n); err != nil {
 		return err
 	}
 	b.cfg.Members.Broadcast(ctx, n)

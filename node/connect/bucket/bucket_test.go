@@ -242,7 +242,7 @@ func TestBucket_Paused(t *testing.T) {
 	}
 	buckettest.Until(t, "the second is taken", func() bool { return s.taken()["b.pdf"] == 1 })
 	buckettest.Until(t, "the figures say so", func() bool {
-		f := m.Figures()
+		f := m.Values()
 		return f["taken"]["scans"] == 2 && f["waiting"]["scans"] == 0 && f["listed_seconds"]["scans"] < 60
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -16,7 +17,7 @@ import (
 //	d document place key   the objects that a document was imported from
 //	w place key            the time since which an object has pending work
 type objectIndex struct {
-	notes LocalStore
+	notes connect.LocalStore
 	mu    *sync.Mutex // serialises read-modify-write of a record
 }
 

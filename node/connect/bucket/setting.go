@@ -150,8 +150,8 @@ func (b *Buckets) Pause(ctx context.Context, name string, paused bool) error {
 	return b.settings().At(name).Put(ctx, s, version)
 }
 
-// Figures returns this node's metrics for the buckets, by metric name and then bucket name.
-func (b *Buckets) Figures() map[string]map[string]float64 {
+// Values returns this node's metrics for the buckets, by metric name and then bucket name.
+func (b *Buckets) Values() map[string]map[string]float64 {
 	out := map[string]map[string]float64{"waiting": {}, "taken": {}, "refused": {}, "listed_seconds": {}}
 	for _, s := range b.List(context.Background()) {
 		if s.ListedAt == nil {

@@ -38,14 +38,13 @@ type member struct {
 	site *site
 	id   string
 	down bool
-	last map[string]doc.Bucket
 }
 
 func newSite(t *testing.T, members int) *site {
 	t.Helper()
 	s := &site{t: t, settings: settingtest.New(), records: map[doc.ID]doc.Record{}, reads: map[string]int{}}
 	for i := range members {
-		m := &member{site: s, id: string(rune('a' + i)), last: map[string]doc.Bucket{}}
+		m := &member{site: s, id: string(rune('a' + i))}
 		db, err := cache.Open(filepath.Join(t.TempDir(), "cache.db"), cache.Options{})
 		if err != nil {
 			t.Fatal(err)
@@ -61,14 +60,7 @@ func (m *member) begin(db *cache.DB) {
 	m.Buckets = New(Config{
 		Self: m.id, Documents: m.site, State: m.site.settings, Notes: db.Notes("buckets"), Members: m, Look: time.Second,
 		KnownType: func(string) bool { return true }, MaxBytes: 1 << 20, Ready: func() bool { return true },
-		URL: func() string { return "https://recto.example" },
-		Report: func(b doc.Bucket, gone bool) {
-			m.site.mu.Lock()
-			defer m.site.mu.Unlock()
-			if m.last[b.Name] = b; gone {
-				delete(m.last, b.Name)
-			}
-		},
+		URL:    func() string { return "https://recto.example" },
 		Logger: slog.New(slog.DiscardHandler),
 	})
 	m.Start()
@@ -77,9 +69,12 @@ func (m *member) begin(db *cache.DB) {
 
 // shows is how a member sees a bucket.
 func (m *member) shows(name string) doc.Bucket {
-	m.site.mu.Lock()
-	defer m.site.mu.Unlock()
-	return m.last[name]
+	for _, b := range m.List(context.Background()) {
+		if b.Name == name {
+			return b
+		}
+	}
+	return doc.Bucket{}
 }
 
 func (m *member) AcceptingNodes() []string {
@@ -97,7 +92,7 @@ func (m *member) AcceptingNodes() []string {
 func (m *member) Broadcast(ctx context.Context, n PeerMessage) {
 	for _, o := range m.site.members {
 		if o != m && !o.down {
-			_, _ = o.HandlePeerMessage(ctx, n) // as between machines: who is away finds out by itself
+			_ = o.HandlePeerMessage(ctx, n) // as between machines: who is away finds out by itself
 		}
 	}
 }

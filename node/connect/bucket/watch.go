@@ -107,13 +107,11 @@ func signalNonBlocking(c chan struct{}) {
 	}
 }
 
-// updateStatus applies change to the bucket's status and reports the new status.
+// updateStatus applies change to the bucket's status.
 func (w *watcher) updateStatus(change func(*doc.Bucket)) {
 	w.mu.Lock()
+	defer w.mu.Unlock()
 	change(&w.status)
-	s := w.status
-	w.mu.Unlock()
-	w.b.cfg.Report(s, false)
 }
 
 // runScans repeatedly lists the bucket and imports new objects until ctx ends, backing off after errors.

@@ -107,7 +107,7 @@ func TestStatus_CountsWhatIsRefused(t *testing.T) {
 	if text := p.String(); p.Behind != 1 || !strings.HasPrefix(text, "1 revision behind, the oldest for 3 minutes; refused and retried: 1; document "+string(r.ID)) {
 		t.Errorf("%d: %s", p.Behind, text)
 	}
-	s.publishStatus(p)
+	s.lastStatus.Store(&p)
 	if g := s.Gauges(); g["revisions"] != 1 || g["seconds"] < 170 {
 		t.Errorf("%v", g)
 	}

@@ -61,16 +61,11 @@ func (s *Sink) Start(log Log) {
 		stillOff := !now.On && (before == nil || !before.On)
 		early := now.On && now.Behind < 0 && now.State == doc.CopyWorks // the log is not up yet
 		if !stillOff && !early {
-			s.publishStatus(now)
+			s.lastStatus.Store(&now)
 		}
 	})
 	s.tasks.Every(reconcilePeriod, s.autoReconcile)
 	s.tasks.Every(statusPeriod, s.syncTypeViews)
-}
-
-func (s *Sink) publishStatus(now doc.Postgres) {
-	s.lastStatus.Store(&now)
-	s.cfg.Report(now)
 }
 
 // Gauges returns the copy's lag at the last status check: the number of pending revisions and the age of the
@@ -117,7 +112,7 @@ func (s *Sink) applySetting() {
 		old.close()
 		if !on {
 			s.cfg.Logger.Info("documents are copied to no database any more", "was", old.name)
-			s.publishStatus(doc.Postgres{})
+			s.lastStatus.Store(&doc.Postgres{})
 		}
 	}
 }

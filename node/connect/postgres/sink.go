@@ -43,9 +43,7 @@ type Config struct {
 	Cluster string // cluster ID; tables of another cluster are never changed
 	State   setting.Store
 	Types   func(context.Context) ([]doc.Type, error)
-	// Report is called periodically with the status of the copy, and once when copying is switched off.
-	Report func(doc.Postgres)
-	Logger *slog.Logger
+	Logger  *slog.Logger
 }
 
 // Name is the name of the sink. It must never change.

@@ -27,7 +27,7 @@ func newSink(cluster string) *Sink {
 	return New(Config{
 		Cluster: cluster, State: settingtest.New(),
 		Types:  func(context.Context) ([]doc.Type, error) { return nil, nil },
-		Report: func(doc.Postgres) {}, Logger: slog.New(slog.DiscardHandler),
+		Logger: slog.New(slog.DiscardHandler),
 	})
 }
 

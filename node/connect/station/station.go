@@ -23,7 +23,7 @@ const kindName = "station"
 
 // Kind is the connection kind for devices that deliver documents.
 var Kind = connect.Kind{
-	Name: kindName, Path: setupPath, Files: texts, Command: command, Early: true,
+	Name: kindName, Path: setupPath, Files: texts, Command: command, Stage: connect.BeforeBroker,
 	Figures: map[string]string{
 		"open": "Open connections from devices, by protocol.", "received": "Files received from devices since the node started, by protocol.",
 		"refused": "Files from devices that were rejected since the node started, by protocol.",

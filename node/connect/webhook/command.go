@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"text/tabwriter"
 	"time"
@@ -67,35 +66,27 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 		if err == nil && d.Trouble != "" {
 			err = errors.New("the receiver did not accept the message: " + d.Trouble)
 		}
-		return printIfOK(s.Out, err, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
+		return connect.PrintIfOK(s.Out, err, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
 	case len(rest) != 2:
 	case subcommand == "test":
 		return runTest(ctx, s, c, rest[1])
 	case subcommand == "pause":
-		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], true), "delivery is paused; to resume, run: recto webhook resume "+rest[1])
+		return connect.PrintIfOK(s.Out, c.PauseWebhook(ctx, rest[1], true), "delivery is paused; to resume, run: recto webhook resume "+rest[1])
 	case subcommand == "resume":
-		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], false), "delivery was resumed, starting with the queued events")
+		return connect.PrintIfOK(s.Out, c.PauseWebhook(ctx, rest[1], false), "delivery was resumed, starting with the queued events")
 	case subcommand == "replay":
 		since, err := parseSince(f.since, time.Now())
 		if err == nil {
 			err = c.ReplayWebhook(ctx, rest[1], doc.WebhookReplay{Since: since})
 		}
-		return printIfOK(s.Out, err, "the events are being sent; see recto webhook ls")
+		return connect.PrintIfOK(s.Out, err, "the events are being sent; see recto webhook ls")
 	case subcommand == "secret":
 		w, err := c.RotateWebhook(ctx, rest[1])
-		return printIfOK(s.Out, err, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")
+		return connect.PrintIfOK(s.Out, err, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")
 	case subcommand == "rm":
-		return printIfOK(s.Out, c.RemoveWebhook(ctx, rest[1]), rest[1]+" was removed")
+		return connect.PrintIfOK(s.Out, c.RemoveWebhook(ctx, rest[1]), rest[1]+" was removed")
 	}
 	return s.UnknownSubcommand()
-}
-
-// printIfOK prints text if err is nil, and returns err otherwise.
-func printIfOK(w io.Writer, err error, text string) error {
-	if err == nil {
-		_, err = fmt.Fprintln(w, text)
-	}
-	return err
 }
 
 // runAdd creates a webhook, prints its secret and, unless JSON output is requested, sends a test message.

@@ -121,13 +121,18 @@ func New(cfg Config) *Log {
 		l.log.Warn("the list of refused revisions is damaged; comparing finds them again", "error", err)
 	}
 	for _, s := range append([]Sink{l.archive}, cfg.Sinks...) {
-		l.feeds = append(l.feeds, &feed{l: l, sink: s, recent: newUnverifiedSet()})
+		l.AddSink(s)
 	}
 	l.archiveFeed = l.feeds[0]
 	if l.index().Applied() == 0 && l.Known() {
 		l.completeAt.Store(logEndUnknown) // the index was lost
 	}
 	return l
+}
+
+// AddSink adds a sink to those of Config.Sinks. It must be called before any other use of the Log.
+func (l *Log) AddSink(s Sink) {
+	l.feeds = append(l.feeds, &feed{l: l, sink: s, recent: newUnverifiedSet()})
 }
 
 // errNotUp is returned until the log is up.

@@ -46,7 +46,6 @@ type Gauges struct {
 	CacheMisses func() float64
 	ByState     func() map[string]float64 // documents by state
 	Refused     func() map[string]float64 // documents that are put aside, by who refused them
-	Copy        func() map[string]float64 // how far the copy in a database is behind, by unit; none: it is off
 	Unanswered  func() map[string]float64 // documents that wait for the answer of a model, by what for
 }
 
@@ -57,12 +56,6 @@ func Floats[K ~string](counts map[K]int) map[string]float64 {
 		out[string(name)] = float64(n)
 	}
 	return out
-}
-
-// Buckets is what is shown of buckets, by name.
-var Buckets = map[string]string{
-	"waiting": "Objects in the bucket that are waiting to be imported.", "taken": "Objects in the bucket that have been imported.", "refused": "Objects in the bucket that cannot be imported.",
-	"listed_seconds": "Seconds since the bucket was last listed.",
 }
 
 // NewMetrics makes a registry with the process's own metrics and Recto's. They are served as Prometheus's text, in which
@@ -134,8 +127,6 @@ func (m *Metrics) Watch(g Gauges) {
 		desc: prometheus.NewDesc("recto_documents", "Stored documents, by state.", []string{"state"}, nil), read: g.ByState,
 	}, &labelled{
 		desc: prometheus.NewDesc("recto_refused_documents", "Documents that could not be copied and are being retried, by destination.", []string{"to"}, nil), read: g.Refused,
-	}, &labelled{
-		desc: prometheus.NewDesc("recto_postgres_behind", "Lag of the PostgreSQL replica, by unit: the number of pending revisions, and the age of the oldest in seconds.", []string{"unit"}, nil), read: g.Copy,
 	}, &labelled{
 		desc: prometheus.NewDesc("recto_documents_unanswered", "Documents waiting for an LLM response, by reason.", []string{"for"}, nil), read: g.Unanswered,
 	}, prometheus.NewCounterFunc(prometheus.CounterOpts{

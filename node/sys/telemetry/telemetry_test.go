@@ -47,7 +47,7 @@ func TestWhatIsWatchedIsThere(t *testing.T) {
 	t.Parallel()
 	one := func() map[string]float64 { return map[string]float64{"x": 1} }
 	m := telemetry.NewMetrics()
-	m.Watch(telemetry.Gauges{QueueDepth: one, ByState: one, Refused: one, Copy: one, Unanswered: one, CacheHits: func() float64 { return 1 }, CacheMisses: func() float64 { return 1 }})
+	m.Watch(telemetry.Gauges{QueueDepth: one, ByState: one, Refused: one, Unanswered: one, CacheHits: func() float64 { return 1 }, CacheMisses: func() float64 { return 1 }})
 	m.Connections(func() map[string]map[[2]string]float64 {
 		return map[string]map[[2]string]float64{"up": {{"a", "b"}: 1}, "waiting": {{"a", "b"}: 1}}
 	})
@@ -57,6 +57,9 @@ func TestWhatIsWatchedIsThere(t *testing.T) {
 	m.Asked("gpt", "answered", 1, 1, 1)
 	m.Group("recto_backups_", "backups", map[string]string{"age_seconds": "."}, func() map[string]map[string]float64 {
 		return map[string]map[string]float64{"age_seconds": {"nightly": 1}}
+	})
+	m.Group("recto_postgres_", "unit", map[string]string{"behind": "."}, func() map[string]map[string]float64 {
+		return map[string]map[string]float64{"behind": {"revisions": 1}}
 	})
 	got, err := m.Registry.Gather()
 	if err != nil {

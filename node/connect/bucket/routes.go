@@ -1,6 +1,4 @@
-// Package buckets serves the API routes that manage the S3 buckets from which documents are imported. No response
-// contains a secret.
-package buckets
+package bucket
 
 import (
 	"context"
@@ -8,11 +6,12 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Buckets manages the buckets from which documents are imported.
-type Buckets interface {
+// Manager is the part of Buckets that the routes use. Browser tests replace it with a fake.
+type Manager interface {
 	List(ctx context.Context) []doc.Bucket
 	// Set tests the connection and starts importing from a bucket. Errors: Invalid if the setting is wrong;
 	// Unavailable, with the reason, if the test fails and Anyway is false.
@@ -33,8 +32,16 @@ type Buckets interface {
 	ApplyEvents(ctx context.Context, name string) (doc.BucketEvents, error)
 }
 
-// Routes returns the API routes for buckets.
-func Routes(b Buckets) []api.Route {
+// Routes implements connect.Connection.
+func (c connection) Routes() []api.Route { return Routes(c.Buckets, c.site) }
+
+// Routes returns the API routes and the page for the buckets of b. No response contains a secret.
+func Routes(b Manager, site connect.Site) []api.Route {
+	return append(apiRoutes(b), pageHandlers{b, site}.routes()...)
+}
+
+// apiRoutes returns the API routes for the buckets of b.
+func apiRoutes(b Manager) []api.Route {
 	const all, one = "/api/v1/buckets", "/api/v1/buckets/:name"
 	return []api.Route{
 		{

@@ -1,4 +1,4 @@
-package postgres_test
+package all_test
 
 import (
 	"bytes"
@@ -39,7 +39,7 @@ func TestFaults_LeaveNoDifference(t *testing.T) {
 		t.Skip("minutes: make postgres-faults")
 	}
 	f := faults{documents: n / 10, rounds: n / 5000, cuts: n / 1000} // the log takes some hundred a second
-	srv := newServer(t, "shared_buffers=64MB")
+	srv := newPostgres(t, "shared_buffers=64MB")
 	name := srv.Database(t)
 	perDocument := 2000.0 // bytes, about
 	line := postgrestest.NewCutter(t, srv, 3000, 2*perDocument*float64(f.documents)/float64(f.cuts))

@@ -1,4 +1,4 @@
-package postgres_test
+package all_test
 
 import (
 	"bytes"
@@ -15,8 +15,8 @@ import (
 
 // What is set on one member holds for all. The one on duty copies; when it is gone,
 // another goes on, and erasing reaches the copy.
-func TestSite_GoesOnWithAnotherMember(t *testing.T) {
-	srv := newServer(t)
+func TestPostgres_GoesOnWithAnotherMember(t *testing.T) {
+	srv := newPostgres(t)
 	name := srv.Database(t)
 	dsn, ask := srv.DSN(name), func(sql string) string { return srv.Ask(t, name, sql) }
 	s := nodetest.Start(t, 3)
@@ -63,14 +63,14 @@ func TestSite_GoesOnWithAnotherMember(t *testing.T) {
 
 // A standby that is promoted while documents come gets all of them, by an address that names
 // both servers: when the old one is gone, and when it lives on and takes no writes.
-func TestSite_FollowsAPromotedStandby(t *testing.T) {
+func TestPostgres_FollowsAPromotedStandby(t *testing.T) {
 	s := nodetest.Start(t, 1)
-	first := newServer(t)
+	first := newPostgres(t)
 	second, err := first.Standby()
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { remove(t, second) })
+	t.Cleanup(func() { removePostgres(t, second) })
 	m, name := s.Members[0], first.Database(t)
 	dsn := fmt.Sprintf("host=%s,%s user=postgres dbname=%s target_session_attrs=read-write", first.Dir, second.Dir, name)
 	if _, err := m.SetPostgres(t.Context(), doc.PostgresSetting{DSN: dsn}); err != nil {
@@ -108,7 +108,7 @@ func TestSite_FollowsAPromotedStandby(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { remove(t, third) })
+	t.Cleanup(func() { removePostgres(t, third) })
 	dsn = strings.Replace(dsn, first.Dir, third.Dir, 1)
 	if _, err := m.SetPostgres(t.Context(), doc.PostgresSetting{DSN: dsn}); err != nil {
 		t.Fatal(err)
@@ -125,17 +125,17 @@ func TestSite_FollowsAPromotedStandby(t *testing.T) {
 	}
 }
 
-func newServer(t *testing.T, settings ...string) *postgrestest.Server {
+func newPostgres(t *testing.T, settings ...string) *postgrestest.Server {
 	t.Helper()
 	s, err := postgrestest.New(settings...)
 	if err != nil {
 		t.Fatalf("PostgreSQL 15 for tests (make test-deps installs it): %v", err)
 	}
-	t.Cleanup(func() { remove(t, s) })
+	t.Cleanup(func() { removePostgres(t, s) })
 	return s
 }
 
-func remove(t *testing.T, s *postgrestest.Server) {
+func removePostgres(t *testing.T, s *postgrestest.Server) {
 	if err := s.Remove(); err != nil {
 		t.Error(err)
 	}

@@ -1,4 +1,4 @@
-package postgres_test
+package all_test
 
 import (
 	"context"
@@ -15,8 +15,8 @@ import (
 
 // An admin connects a database, tries it, compares and ends it, in the browser and by
 // calls. No answer tells the password.
-func TestRoutes_AndPage(t *testing.T) {
-	srv := newServer(t)
+func TestPostgres_RoutesAndPage(t *testing.T) {
+	srv := newPostgres(t)
 	s := nodetest.Start(t, 1)
 	a, err := node.LocalAccess(s.Members[0].Data)
 	if err != nil {

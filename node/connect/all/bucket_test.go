@@ -1,4 +1,4 @@
-package buckets_test
+package all_test
 
 import (
 	"bytes"
@@ -21,7 +21,7 @@ import (
 
 // What is set on one member holds for all: each takes its share, and who is asked by the
 // server tells the others. The secret is in no answer and, but for its key, on no disk.
-func TestRoutes_OnSeveralMembers(t *testing.T) {
+func TestBucket_RoutesOnSeveralNodes(t *testing.T) {
 	srv := buckettest.NewServer(t)
 	s := nodetest.Start(t, 3)
 	set := srv.Bucket("inbox", "scans/", minio.MakeBucketOptions{})

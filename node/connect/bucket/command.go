@@ -1,4 +1,4 @@
-package main
+package bucket
 
 import (
 	"context"
@@ -10,11 +10,27 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
+
+// bucketCommand is the command "recto bucket".
+var bucketCommand = connect.Command{
+	Args:    "[SUBCOMMAND]",
+	Summary: "import documents from buckets on S3, MinIO or Azure",
+	Subcommands: []connect.Subcommand{
+		{Usage: "ls [NAME]", Summary: "list all buckets, or show the details of one (default)"},
+		{Usage: "add NAME URL", Summary: "add or change a bucket"},
+		{Usage: "test NAME", Summary: "test the connection and the permissions"},
+		{Usage: "events NAME", Summary: "print how to set up the server's event notifications"},
+		{Usage: "pause NAME", Summary: "pause importing"},
+		{Usage: "resume NAME", Summary: "resume importing"},
+		{Usage: "rm NAME", Summary: "stop importing; no object or document is deleted"},
+	},
+	Run: runBucket,
+}
 
 // bucketFlags holds the flags of "recto bucket".
 type bucketFlags struct {
@@ -25,27 +41,27 @@ type bucketFlags struct {
 
 // register defines the flags on fs.
 func (f *bucketFlags) register(fs *flag.FlagSet) {
-	fs.StringVar(&f.Key, "access-key", "", "ID of the key that may use the bucket; its secret is asked for. Azure needs only --secret")
-	fs.StringVar(&f.secret, "secret", "", "file with the key's secret; - reads it from the standard input")
-	fs.StringVar(&f.Kind, "kind", "", "s3 or azure (default: told by the address)")
-	fs.StringVar(&f.Region, "region", "", "region of the bucket (default: asked from the server)")
-	fs.StringVar(&f.trust, "trust", "", "PEM file of the server's certificate or its authority")
-	fs.StringVar(&f.Only, "only", "", "take only objects whose names match one of these patterns, like '*.pdf, *.tif' (default: all)")
-	fs.StringVar(&f.Type, "type", "", "document type of what is taken (default: recognised)")
-	fs.BoolVar(&f.Batch, "batch", false, "read these documents after all others")
-	fs.StringVar(&f.Results, "results", "", "where results go: beside (the default: FILE.recto.json), none, or a prefix like results/")
-	fs.StringVar(&f.After, "after", "", "what becomes of an object that was read: keep (the default), move or delete")
-	fs.StringVar(&f.MoveTo, "move-to", "", "prefix that objects are moved to with --after move")
-	fs.BoolVar(&f.NoTags, "no-tags", false, "do not tag objects with document, state and type")
-	fs.BoolVar(&f.Anyway, "anyway", false, "add a bucket although it cannot be used now")
-	fs.BoolVar(&f.apply, "apply", false, "events: set the server's notifications, where the key may")
-	fs.BoolVar(&f.asJSON, "json", false, "print JSON")
+	fs.StringVar(&f.Key, "access-key", "", "add: access key ID; you are prompted for its secret unless --secret is set. Azure needs only --secret")
+	fs.StringVar(&f.secret, "secret", "", "add: read the secret key from this file, or from standard input with -")
+	fs.StringVar(&f.Kind, "kind", "", "add: s3 or azure (default: detected from the URL)")
+	fs.StringVar(&f.Region, "region", "", "add: region of the bucket (default: requested from the server)")
+	fs.StringVar(&f.trust, "trust", "", "add: PEM file with the certificate of the server or of its certificate authority")
+	fs.StringVar(&f.Only, "only", "", "add: import only objects whose names match these patterns, such as '*.pdf, *.tif' (default: all)")
+	fs.StringVar(&f.Type, "type", "", "add: document type of the imported files (default: detected)")
+	fs.BoolVar(&f.Batch, "batch", false, "add: process these documents after all others")
+	fs.StringVar(&f.Results, "results", "", "add: where to write results: beside (default; as FILE.recto.json), none, or a prefix such as results/")
+	fs.StringVar(&f.After, "after", "", "add: what to do with an object after processing: keep (default), move or delete")
+	fs.StringVar(&f.MoveTo, "move-to", "", "add: prefix to which --after move moves objects")
+	fs.BoolVar(&f.NoTags, "no-tags", false, "add: do not tag objects with their document ID, state and type")
+	fs.BoolVar(&f.Anyway, "anyway", false, "add: save the bucket even if the connection test fails")
+	fs.BoolVar(&f.apply, "apply", false, "events: configure the server's notifications, if the access key permits it")
+	fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
 }
 
 // runBucket implements "recto bucket": it manages the buckets from which documents are imported.
-func runBucket(ctx context.Context, s cli.Session, args []string) error {
+func runBucket(ctx context.Context, s connect.Shell, args []string) error {
 	var f bucketFlags
-	c, rest, err := s.Connect(args, 0, 3, f.register)
+	c, rest, err := s.Talk(args, 0, 3, f.register)
 	if err != nil {
 		return err
 	}
@@ -71,14 +87,14 @@ func runBucket(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 		if f.asJSON {
-			return cli.PrintJSON(s.Out, out)
+			return s.JSON(out)
 		}
 		_, err = fmt.Fprint(s.Out, out.Text)
 		return err
 	case what == "pause" && n == 2:
-		return cli.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], true), "nothing is taken from there until: recto bucket resume "+rest[1])
+		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], true), "nothing is taken from there until: recto bucket resume "+rest[1])
 	case what == "resume" && n == 2:
-		return cli.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], false), "documents are taken from there again")
+		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], false), "documents are taken from there again")
 	case what == "events" && n == 2:
 		text, err := c.BucketEvents(ctx, rest[1])
 		if err != nil {
@@ -93,13 +109,12 @@ func runBucket(ctx context.Context, s cli.Session, args []string) error {
 		_, err := fmt.Fprintln(s.Out, "no more documents are taken from there; what is in the bucket stays, and so do the documents")
 		return err
 	}
-	fmt.Fprintln(s.Err, "recto bucket: use add NAME URL, ls [NAME], test NAME, events NAME [--apply], pause NAME, resume NAME or rm NAME")
-	return cli.ErrUsage
+	return s.UnknownSubcommand()
 }
 
 // addBucket reads the secret and CA certificate that f names, saves the bucket and prints the result of its
 // connection test.
-func addBucket(ctx context.Context, s cli.Session, c *client.Client, name string, f bucketFlags) error {
+func addBucket(ctx context.Context, s connect.Shell, c *client.Client, name string, f bucketFlags) error {
 	var err error
 	if f.Key != "" || f.secret != "" {
 		if f.Secret, err = readBucketSecret(s, f.Key, f.secret); err != nil {
@@ -130,12 +145,12 @@ func addBucket(ctx context.Context, s cli.Session, c *client.Client, name string
 
 // readBucketSecret reads an access key's secret from file, or from standard input if file is "" (with a prompt) or
 // "-". This keeps the secret out of the process list.
-func readBucketSecret(s cli.Session, key, file string) (string, error) {
+func readBucketSecret(s connect.Shell, key, file string) (string, error) {
 	const longest = 1 << 12
 	in := s.In
 	switch file {
 	case "":
-		terminal.Fprintf(s.Err, "secret of %s, then Enter and Ctrl-D (nothing: as before): ", key)
+		terminal.Fprintf(s.Err, "Enter the secret of access key %s (empty keeps the stored secret), then press Enter and Ctrl-D: ", key)
 	case "-":
 	default:
 		f, err := os.Open(file)
@@ -153,9 +168,9 @@ func readBucketSecret(s cli.Session, key, file string) (string, error) {
 }
 
 // printBucketTest prints the features that a bucket's connection test found, as a table or as JSON.
-func printBucketTest(s cli.Session, t doc.BucketTrial, asJSON bool) error {
+func printBucketTest(s connect.Shell, t doc.BucketTrial, asJSON bool) error {
 	if asJSON {
-		return cli.PrintJSON(s.Out, t)
+		return s.JSON(t)
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	for _, a := range t.Abilities {
@@ -169,7 +184,7 @@ func printBucketTest(s cli.Session, t doc.BucketTrial, asJSON bool) error {
 }
 
 // listBuckets prints all buckets or, if only holds a name, that bucket with its notes and unreadable objects.
-func listBuckets(ctx context.Context, s cli.Session, c *client.Client, only []string, asJSON bool) error {
+func listBuckets(ctx context.Context, s connect.Shell, c *client.Client, only []string, asJSON bool) error {
 	all, err := c.Buckets(ctx)
 	if err != nil {
 		return err
@@ -177,11 +192,11 @@ func listBuckets(ctx context.Context, s cli.Session, c *client.Client, only []st
 	if len(only) == 1 {
 		all = slices.DeleteFunc(all, func(b doc.Bucket) bool { return b.Name != only[0] })
 		if len(all) == 0 {
-			return fmt.Errorf("no bucket is called %q", only[0])
+			return fmt.Errorf("there is no bucket named %q: see recto bucket ls", only[0])
 		}
 	}
 	if asJSON {
-		return cli.PrintJSON(s.Out, all)
+		return s.JSON(all)
 	}
 	if len(all) == 0 {
 		_, err := fmt.Fprintln(s.Out, "documents are taken from no bucket: see recto bucket --help")

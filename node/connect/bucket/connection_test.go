@@ -1,15 +1,14 @@
-package connect_test
+package bucket
 
 import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // An object that can never be read is named and troubles nobody; results that cannot be written do.
-func TestOfBucket(t *testing.T) {
+func TestConnectionStatus(t *testing.T) {
 	t.Parallel()
 	listed := time.Now()
 	for name, c := range map[string]struct {
@@ -24,7 +23,7 @@ func TestOfBucket(t *testing.T) {
 		"no results":      {doc.Bucket{Notes: []string{"objects are not tagged: x", doc.ResultsWait + "the key may not write"}}, doc.ConnectionTrouble, true},
 	} {
 		c.b.ListedAt = &listed
-		if got := connect.BucketStatus(c.b); got.State != c.state || (got.Cause != nil) != c.cause {
+		if got := ConnectionStatus(c.b); got.State != c.state || (got.Cause != nil) != c.cause {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

@@ -1,7 +1,9 @@
-package destinations
+package bucket
 
 import (
+	"errors"
 	"net/url"
+	"time"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
@@ -11,24 +13,83 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-const bucketsPath = connect.Base + "/buckets"
+const (
+	pagePath     = connect.Base + "/buckets"
+	templateName = "buckets"
+)
 
-// bucketForms returns the routes of the forms that add, test, pause, resume and remove a bucket.
-func (p handlers) bucketForms() []api.Route {
-	const one, param = bucketsPath + "/:bucket", "bucket"
+// pageView is the data of the page for the buckets from which documents are imported.
+type pageView struct {
+	ui.Frame
+	List  []bucketRow
+	Error string
+	Trial *testResult // result of a connection test that was just run
+	Typed formValues
+	Types []ui.Option
+	Away  bool // the entered bucket is unreachable, but can be saved anyway
+}
+
+// bucketRow is the status of a bucket from which documents are imported.
+type bucketRow struct {
+	ui.Connection
+	Taken    int       // files imported
+	ListedAt time.Time // zero: not yet
+	Notes    []string
+	Unread   []skippedFile
+}
+
+// skippedFile is a file that cannot be imported, with the reason.
+type skippedFile struct{ Name, Why string }
+
+// formValues holds the values entered in the bucket form.
+type formValues struct {
+	Name, URL, Key, Type, MoveTo, CA string
+	Only                             string // file name patterns
+	After                            []ui.Option
+	NoResults, Batch                 bool
+}
+
+// More reports whether any field in the collapsed part of the form has a non-default value.
+func (t formValues) More() bool {
+	return t.Only+t.Type+t.MoveTo+t.CA != "" || t.NoResults || t.Batch || len(t.After) > 0 && !t.After[0].Selected
+}
+
+// testResult is the result of a bucket connection test.
+type testResult struct {
+	Name, Why string // Why: the first required capability that fails
+	Abilities []abilityRow
+}
+
+// abilityRow is the test result for one capability of a bucket's server.
+type abilityRow struct {
+	Name string
+	OK   bool
+	Why  string // why it fails
+}
+
+// pageHandlers implements the buckets page and its forms.
+type pageHandlers struct {
+	buckets Manager
+	site    connect.Site // supplies document types and connection states
+}
+
+// routes returns the routes of the page and of the forms that add, test, pause, resume and remove a bucket.
+func (p pageHandlers) routes() []api.Route {
+	const one, param = pagePath + "/:bucket", "bucket"
 	again := func(r *api.Request, _ url.Values, wrong string) error {
-		return p.renderBuckets(r, ui.Buckets{Error: wrong})
+		return p.renderBuckets(r, pageView{Error: wrong})
 	}
 	pause := func(paused bool) connect.FormHandler {
 		return func(r *api.Request, name string, _ url.Values) (string, error) {
-			return bucketsPath, p.buckets.Pause(r.Context(), name, paused)
+			return pagePath, p.buckets.Pause(r.Context(), name, paused)
 		}
 	}
 	return []api.Route{
+		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "buckets that documents are taken from", Handle: p.listBuckets},
 		forms.Form{
-			Path: bucketsPath, Action: "bucket.set", Summary: "take documents from a bucket, after a trial", Perm: auth.Maintain, Do: p.addBucket,
+			Path: pagePath, Action: "bucket.set", Summary: "take documents from a bucket, after a trial", Perm: auth.Maintain, Do: p.addBucket,
 			Again: func(r *api.Request, v url.Values, wrong string) error {
-				return p.renderBuckets(r, ui.Buckets{Error: wrong, Typed: bucketFormView(parseBucketForm(v), v.Get("name"))})
+				return p.renderBuckets(r, pageView{Error: wrong, Typed: bucketFormView(parseBucketForm(v), v.Get("name"))})
 			},
 		}.Route(),
 		connect.FormRoute(one+"/test", param, "bucket.test", "try a bucket", func(r *api.Request, name string, _ url.Values) (string, error) {
@@ -37,12 +98,12 @@ func (p handlers) bucketForms() []api.Route {
 			if err != nil {
 				return "", err
 			}
-			return "", p.renderBuckets(r, ui.Buckets{Trial: testResultView(name, t, why)})
+			return "", p.renderBuckets(r, pageView{Trial: testResultView(name, t, why)})
 		}, again),
 		connect.FormRoute(one+"/pause", param, "bucket.pause", "take nothing for now", pause(true), again),
 		connect.FormRoute(one+"/resume", param, "bucket.resume", "take documents again", pause(false), again),
 		connect.FormRoute(one+"/remove", param, "bucket.remove", "take no more documents from a bucket", func(r *api.Request, name string, _ url.Values) (string, error) {
-			return bucketsPath, p.buckets.Remove(r.Context(), name)
+			return pagePath, p.buckets.Remove(r.Context(), name)
 		}, again),
 	}
 }
@@ -60,8 +121,8 @@ func parseBucketForm(v url.Values) doc.BucketSetting {
 }
 
 // bucketFormView converts a bucket setting to the values of its form, without the secret.
-func bucketFormView(s doc.BucketSetting, name string) ui.BucketTyped {
-	out := ui.BucketTyped{Name: name, URL: s.URL, Key: s.Key, Only: s.Only, Type: s.Type, MoveTo: s.MoveTo, CA: s.CA, Batch: s.Batch, NoResults: s.Results == doc.ResultsNone}
+func bucketFormView(s doc.BucketSetting, name string) formValues {
+	out := formValues{Name: name, URL: s.URL, Key: s.Key, Only: s.Only, Type: s.Type, MoveTo: s.MoveTo, CA: s.CA, Batch: s.Batch, NoResults: s.Results == doc.ResultsNone}
 	for _, after := range []string{doc.ObjectStays, doc.ObjectMoves, doc.ObjectDeleted} {
 		out.After = append(out.After, ui.Option{Value: after, Selected: after == s.After || after == doc.ObjectStays && s.After == ""})
 	}
@@ -70,7 +131,7 @@ func bucketFormView(s doc.BucketSetting, name string) ui.BucketTyped {
 
 // addBucket tests and saves the bucket in the form, and renders the result. A bucket that fails the test is saved
 // only if the user insists.
-func (p handlers) addBucket(r *api.Request, v url.Values) (string, error) {
+func (p pageHandlers) addBucket(r *api.Request, v url.Values) (string, error) {
 	name, s := v.Get("name"), parseBucketForm(v)
 	if old, ok := p.findSetting(r, name); ok { // keep the settings that the form lacks
 		s.Region, s.Kind, s.Paused = old.Region, old.Kind, old.Paused
@@ -83,7 +144,7 @@ func (p handlers) addBucket(r *api.Request, v url.Values) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	view := ui.Buckets{Trial: testResultView(name, t, why)}
+	view := pageView{Trial: testResultView(name, t, why)}
 	if why != "" {
 		view.Typed, view.Away = bucketFormView(s, name), true
 	}
@@ -91,7 +152,7 @@ func (p handlers) addBucket(r *api.Request, v url.Values) (string, error) {
 }
 
 // findSetting returns the setting of the named bucket and reports whether the bucket exists.
-func (p handlers) findSetting(r *api.Request, name string) (doc.BucketSetting, bool) {
+func (p pageHandlers) findSetting(r *api.Request, name string) (doc.BucketSetting, bool) {
 	for _, b := range p.buckets.List(r.Context()) {
 		if b.Name == name {
 			return b.Setting, true
@@ -102,10 +163,10 @@ func (p handlers) findSetting(r *api.Request, name string) (doc.BucketSetting, b
 
 // testResultView converts the result of a bucket's connection test to its view model. why is the reason, if any,
 // that the test could not run.
-func testResultView(name string, t doc.BucketTrial, why string) *ui.BucketTrial {
-	out := &ui.BucketTrial{Name: name, Why: why}
+func testResultView(name string, t doc.BucketTrial, why string) *testResult {
+	out := &testResult{Name: name, Why: why}
 	for _, a := range t.Abilities {
-		v := ui.Ability{Name: a.Name, OK: a.OK}
+		v := abilityRow{Name: a.Name, OK: a.OK}
 		if !a.OK && !optionalFeatures[a.Name] {
 			v.Why = a.Text
 		}
@@ -122,8 +183,8 @@ var optionalFeatures = map[string]bool{"versions": true, "locks": true, "events"
 
 // listBuckets renders the buckets page, with the form filled in for the bucket named in the query parameter
 // "edit".
-func (p handlers) listBuckets(r *api.Request) error {
-	view := ui.Buckets{}
+func (p pageHandlers) listBuckets(r *api.Request) error {
+	view := pageView{}
 	if name := r.Query("edit"); name != "" {
 		if s, ok := p.findSetting(r, name); ok {
 			view.Typed = bucketFormView(s, name)
@@ -133,7 +194,7 @@ func (p handlers) listBuckets(r *api.Request) error {
 }
 
 // renderBuckets adds the list of buckets and the type options to view and renders the buckets page.
-func (p handlers) renderBuckets(r *api.Request, view ui.Buckets) (err error) {
+func (p pageHandlers) renderBuckets(r *api.Request, view pageView) (err error) {
 	view.Frame = r.Frame(connect.Menu)
 	if view.Typed.After == nil {
 		view.Typed = bucketFormView(doc.BucketSetting{}, "")
@@ -142,11 +203,29 @@ func (p handlers) renderBuckets(r *api.Request, view ui.Buckets) (err error) {
 		return err
 	}
 	for _, b := range p.buckets.List(r.Context()) {
-		v := ui.Bucket{Connection: p.site.Line(doc.KindBucket, b.Name, b.Setting.URL, b.Setting.Paused), Taken: max(b.Objects-b.Waiting-b.Refused, 0), ListedAt: timeOrZero(b.ListedAt), Notes: b.Notes}
+		v := bucketRow{Connection: p.site.Line(doc.KindBucket, b.Name, b.Setting.URL, b.Setting.Paused), Taken: max(b.Objects-b.Waiting-b.Refused, 0), ListedAt: timeOrZero(b.ListedAt), Notes: b.Notes}
 		for _, u := range b.Unread {
-			v.Unread = append(v.Unread, ui.Unread{Name: u.Key, Why: u.Why})
+			v.Unread = append(v.Unread, skippedFile{Name: u.Key, Why: u.Why})
 		}
 		view.List = append(view.List, v)
 	}
-	return r.Render(ui.PageBuckets, view)
+	return r.Render(templateName, view)
+}
+
+// timeOrZero returns *t, or the zero time if t is nil.
+func timeOrZero(t *time.Time) time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	return *t
+}
+
+// unavailableMessage returns the message of err if it is an Unavailable error, which the remote system caused. It
+// returns any other error unchanged.
+func unavailableMessage(err error) (string, error) {
+	var known *doc.Error
+	if errors.As(err, &known) && known.Code == doc.Unavailable {
+		return known.Message, nil
+	}
+	return "", err
 }

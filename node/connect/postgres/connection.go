@@ -1,0 +1,65 @@
+package postgres
+
+import (
+	"context"
+	"embed"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Kind is the connection kind for the PostgreSQL copy.
+var Kind = connect.Kind{
+	Name: doc.KindPostgres, Path: pagePath, Files: pageFiles, Stage: connect.BeforeLog,
+	Command: postgresCommand, MoreCommands: map[string]connect.Command{"reconcile": reconcileCommand},
+	Figures: map[string]string{"behind": "Lag of the PostgreSQL replica, by unit: the number of pending revisions, and the age of the oldest in seconds."},
+	Label:   "unit",
+	Open: func(s connect.Site) connect.Connection {
+		return connection{New(Config{Cluster: s.Cluster.ID(), State: s.State, Types: s.Types, Logger: s.Logger}), s.Records}
+	},
+}
+
+//go:embed *.json *.html
+var pageFiles embed.FS
+
+// connection runs a Sink as a connection of a node.
+type connection struct {
+	*Sink
+	records Log
+}
+
+var _ connect.Replica = connection{}
+
+// Start implements connect.Connection.
+func (c connection) Start() { c.Sink.Start(c.records) }
+
+// Values implements connect.Connection.
+func (c connection) Values() map[string]map[string]float64 {
+	return map[string]map[string]float64{"behind": c.Gauges()}
+}
+
+// Now implements connect.Connection. Unlike other kinds, it queries the database, with a timeout.
+func (c connection) Now(ctx context.Context) []doc.Connection { return connectionStatus(c.Status(ctx)) }
+
+// connectionStatus converts the detailed status of the copy to a list with one connection, or nil if copying is
+// off.
+func connectionStatus(p doc.Postgres) []doc.Connection {
+	if !p.On {
+		return nil
+	}
+	c := doc.Connection{Kind: doc.KindPostgres, Name: Name, At: p.Place, State: doc.ConnectionOK}
+	switch {
+	case p.State != doc.CopyWorks || p.Detail != "":
+		c.State, c.Cause = doc.ConnectionTrouble, connect.CauseFromText(p.Detail)
+	case p.Refused > 0:
+		c.State = doc.ConnectionTrouble
+		c.Cause = doc.NewCause("documents_refused", "documents that Postgres refuses: %[1]s", "recto doctor names them, and why", strconv.Itoa(p.Refused))
+	case p.Behind < 0:
+		c.State = doc.ConnectionStarting
+	}
+	if p.Behind != 0 {
+		c.Waits = &doc.Backlog{Count: p.Behind, Of: "changes", Oldest: p.Oldest}
+	}
+	return []doc.Connection{c}
+}

@@ -1,0 +1,138 @@
+package postgres
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+const (
+	templateName        = "postgres"
+	pagePath            = connect.Base + "/postgres"
+	maxDifferencesShown = 20 // documents listed after a reconciliation
+)
+
+// pageView is the data of the page that configures the PostgreSQL copy and shows its status.
+type pageView struct {
+	ui.Frame
+	On       bool
+	Place    string // database address; never includes a password
+	Works    bool
+	Detail   string // the cause of a failure, and the remedy
+	Behind   int64  // pending revisions; -1: unknown
+	Age      string // age of the oldest pending revision
+	CopiedAt time.Time
+	Refused  int
+
+	Compared *reconciliationView // nil: no reconciliation has run yet
+	Tried    string              // address of a successful connection test
+	Error    string
+	Anyway   bool // the last address was unreachable, and can be saved anyway
+}
+
+// reconciliationView is the result of reconciling the PostgreSQL copy with the documents.
+type reconciliationView struct {
+	Running, Check                 bool
+	At                             time.Time
+	Documents, Different, Repaired int
+	Error                          string
+	List                           []differenceRow // the first differences
+}
+
+// differenceRow is a document whose rows in the PostgreSQL copy were wrong or missing.
+type differenceRow struct {
+	Document, Why, Tables, Error string
+	Repaired                     bool
+}
+
+// pageRoutes returns the routes of the Postgres page and its forms.
+func (c connection) pageRoutes() []api.Route {
+	form := func(path, action, about string, do func(*api.Request, url.Values) (pageView, error)) api.Route {
+		return api.Route{Method: "POST", Path: pagePath + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Handle: func(r *api.Request) error {
+			v, err := r.Form()
+			if err != nil {
+				return err
+			}
+			view, err := do(r, v)
+			var known *doc.Error
+			switch {
+			case errors.As(err, &known):
+				view.Error = known.Message
+			case err != nil:
+				return err
+			case view.Tried == "":
+				return r.Redirect(pagePath)
+			}
+			return c.renderPage(r, view)
+		}}
+	}
+	return []api.Route{
+		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "the copy of documents in Postgres", Handle: func(r *api.Request) error { return c.renderPage(r, pageView{}) }},
+		form("", "postgres.set", "copy documents to a database", func(r *api.Request, v url.Values) (pageView, error) {
+			_, err := c.Set(r.Context(), strings.TrimSpace(v.Get("dsn")), v.Get("anyway") != "", r.Who().String())
+			return pageView{Anyway: doc.CodeOf(err) == doc.Unavailable}, err
+		}),
+		form("/test", "postgres.test", "try the database that is set", func(r *api.Request, _ url.Values) (pageView, error) {
+			p, err := c.Test(r.Context(), "")
+			return pageView{Tried: p.Place}, err
+		}),
+		form("/reconcile", "postgres.reconcile", "compare the copy with the documents", func(r *api.Request, v url.Values) (pageView, error) {
+			_, err := c.Reconcile(r.Context(), doc.ReconcileSetting{Check: v.Get("check") != ""})
+			return pageView{}, err
+		}),
+		form("/off", "postgres.off", "copy documents no more", func(r *api.Request, _ url.Values) (pageView, error) {
+			return pageView{}, c.Off(r.Context())
+		}),
+	}
+}
+
+// renderPage renders the Postgres page. view carries a form's result or error; renderPage adds the replica's
+// status.
+func (c connection) renderPage(r *api.Request, view pageView) error {
+	p := c.Status(r.Context())
+	view.Frame = r.Frame(connect.Menu)
+	view.On, view.Place, view.Works, view.Detail, view.Behind, view.Refused = p.On, p.Place, p.State == doc.CopyWorks, p.Detail, p.Behind, p.Refused
+	if view.Error != "" {
+		view.Tried = ""
+	}
+	if p.Oldest != nil {
+		view.Age = formatAge(time.Since(*p.Oldest))
+	}
+	if p.CopiedAt != nil {
+		view.CopiedAt = *p.CopiedAt
+	}
+	if result, err := c.Reconciled(); err == nil {
+		view.Compared = newReconciliationView(result)
+	}
+	return r.Render(templateName, view)
+}
+
+// newReconciliationView converts the result of a reconciliation to its view model.
+func newReconciliationView(c doc.Reconciled) *reconciliationView {
+	out := &reconciliationView{Running: c.Running, Check: c.Check, At: c.At, Documents: c.Documents, Different: c.Different, Repaired: c.Repaired, Error: c.Error}
+	for _, d := range c.List[:min(len(c.List), maxDifferencesShown)] {
+		out.List = append(out.List, differenceRow{Document: string(d.Document), Why: string(d.Why), Tables: strings.Join(d.Tables, ", "), Error: d.Error, Repaired: d.Repaired})
+	}
+	return out
+}
+
+// formatAge formats a duration with a language-neutral unit: d, h, min or s.
+func formatAge(d time.Duration) string {
+	switch {
+	case d >= 48*time.Hour:
+		return fmt.Sprintf("%d d", d/(24*time.Hour))
+	case d >= 2*time.Hour:
+		return fmt.Sprintf("%d h", d/time.Hour)
+	case d >= 2*time.Minute:
+		return fmt.Sprintf("%d min", d/time.Minute)
+	}
+	return fmt.Sprintf("%d s", max(d, 0)/time.Second)
+}

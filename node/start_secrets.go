@@ -1,0 +1,28 @@
+package node
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/recto-edge/recto/node/auth/secrets"
+	"github.com/recto-edge/recto/node/members"
+)
+
+// openSecretSettings returns the store for cluster-wide settings that contain encrypted secrets, and registers the
+// endpoint from which peers fetch the encryption keys.
+func (n *Node) openSecretSettings() (secrets.Settings, error) {
+	box, err := secrets.Open(n.cfg.Data, n.members.State(), peerAdapter{n}, n.log.With("component", "secrets"))
+	if err != nil {
+		return secrets.Settings{}, err
+	}
+	n.onStop("secrets", func(context.Context) error { box.Close(); return nil })
+	n.members.Handle("GET "+secrets.Path+"{key}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		key, err := box.Key(r.PathValue("key"))
+		if err != nil {
+			members.Refuse(w, err)
+			return
+		}
+		members.Answer(w, key)
+	}))
+	return box.Settings(), nil
+}
