@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/embedded/brokertest"
+	"github.com/recto-edge/recto/embedded/porttest"
 )
 
 // patience is how long a test waits for what must come.
@@ -95,7 +95,7 @@ func (l *lab) box(name string) *box {
 	l.t.Helper()
 	b := &box{lab: l}
 	b.cfg = Config{
-		Dir: filepath.Join(l.t.TempDir(), "control"), Name: name, NodeID: "n" + name, Listen: "127.0.0.1:0", Route: brokertest.FreeAddress(l.t),
+		Dir: filepath.Join(l.t.TempDir(), "control"), Name: name, NodeID: "n" + name, Listen: "127.0.0.1:0", Route: porttest.Addr(l.t),
 		API: "http://0.0.0.0:8420", Version: "2.0", Levels: [2]int{1, 2}, Skills: []string{"ocr"}, Workers: 2, timing: quick,
 		Dial: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			return l.wires.dial(ctx, name, addr)

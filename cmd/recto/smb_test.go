@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -33,13 +34,8 @@ func TestShare_ScansBecomeDocuments(t *testing.T) {
 	if err == nil || wrong != nil || me.Uid != "0" {
 		t.Skip("runs where root may start a server of its own, and no service is touched: in a container")
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	at := l.Addr().String()
+	at := porttest.Addr(t)
 	_, port, _ := net.SplitHostPort(at)
-	l.Close()
 	home, err := os.MkdirTemp("", "smb") // the names of Samba's sockets may not be long
 	if err != nil {
 		t.Fatal(err)

@@ -11,21 +11,18 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
-	"fmt"
 	"log/slog"
 	"math/big"
-	mrand "math/rand/v2"
-	"net"
 	"net/url"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/recto-edge/recto/embedded/broker"
+	"github.com/recto-edge/recto/embedded/porttest"
 )
 
 const (
@@ -161,33 +158,12 @@ func (m *Members) Peers(name string) []broker.Peer {
 	return out
 }
 
-// nextPort is where FreeAddress looks on. It lies below the ports that the system
-// gives to who asks for any, so that nobody is given one between a test's asking
-// and its using it.
-var nextPort atomic.Int32
-
-func init() { nextPort.Store(10000 + mrand.Int32N(15000)) }
-
-// FreeAddress gives an address on loopback whose port is free.
-func FreeAddress(t testing.TB) string {
-	t.Helper()
-	for range 1000 {
-		l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", nextPort.Add(1)))
-		if err == nil {
-			defer l.Close()
-			return l.Addr().String()
-		}
-	}
-	t.Fatal("no port is free")
-	return ""
-}
-
 // Config is how a member is opened; seed makes it a joiner.
 func (m *Members) Config(t testing.TB, name string, seed []string) broker.Config {
 	t.Helper()
 	m.mu.Lock()
 	if m.routes[name] == "" {
-		m.routes[name] = FreeAddress(t)
+		m.routes[name] = porttest.Addr(t)
 	}
 	if !slices.Contains(m.names, name) {
 		m.names = append(m.names, name)

@@ -28,6 +28,7 @@ import (
 
 	"github.com/minio/minio-go/v7"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
@@ -195,7 +196,7 @@ type listener struct {
 
 func (s *brokenSite) listen(handler http.HandlerFunc) *listener {
 	s.t.Helper()
-	l := &listener{t: s.t, url: "http://127.0.0.1:0", handler: handler}
+	l := &listener{t: s.t, url: "http://" + porttest.Addr(s.t), handler: handler}
 	l.start()
 	s.t.Cleanup(func() { l.server.Close() })
 	return l
@@ -207,7 +208,7 @@ func (l *listener) start() {
 	if err != nil {
 		l.t.Fatal(err)
 	}
-	l.url, l.server = "http://"+at.Addr().String(), &http.Server{ReadHeaderTimeout: time.Minute, Handler: l.handler}
+	l.server = &http.Server{ReadHeaderTimeout: time.Minute, Handler: l.handler}
 	go l.server.Serve(at)
 }
 

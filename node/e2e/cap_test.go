@@ -3,7 +3,6 @@ package e2e_test
 import (
 	"encoding/json"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"strconv"
@@ -12,41 +11,22 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 )
-
-// ports gives an address of this machine whose next port is free as well.
-func ports(t *testing.T) string {
-	t.Helper()
-	for range 100 {
-		a, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		port := a.Addr().(*net.TCPAddr).Port
-		b, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port+1))
-		_ = a.Close()
-		if err == nil {
-			_ = b.Close()
-			return fmt.Sprintf("127.0.0.1:%d", port)
-		}
-	}
-	t.Fatal("no two ports beside each other are free")
-	return ""
-}
 
 // threeProcesses is a cluster of real processes.
 func threeProcesses(t *testing.T) []*process {
 	t.Helper()
 	var all []*process
-	first := ports(t)
+	first := porttest.Addr(t)
 	for i := range 3 {
 		p := newProcess(t)
 		listen, join := first, ""
 		if i > 0 {
 			var token doc.JoinToken
 			all[0].ask(http.MethodPost, "/api/v1/cluster/tokens", "{}", http.StatusCreated, &token)
-			listen, join = ports(t), fmt.Sprintf("join = %q\ntoken = %q\n", first, token.Token)
+			listen, join = porttest.Addr(t), fmt.Sprintf("join = %q\ntoken = %q\n", first, token.Token)
 		}
 		p.configure(fmt.Sprintf("workers = 1\n[cluster]\nlisten = %q\nname = \"m%d\"\n%s", listen, i+1, join))
 		p.start()

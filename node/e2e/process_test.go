@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -17,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
@@ -27,6 +27,7 @@ type process struct {
 	t    *testing.T
 	data string
 	addr string
+	peer string // address for other nodes; empty: as configured
 	conf string // configuration file; empty: none
 	log  *bytes.Buffer
 	cmd  *exec.Cmd
@@ -55,15 +56,7 @@ const patience = 3 * time.Minute
 // newProcess prepares a node on a fresh data folder; start starts it.
 func newProcess(t *testing.T) *process {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	addr := l.Addr().String()
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
-	p := &process{t: t, data: filepath.Join(t.TempDir(), "data"), addr: addr, http: &http.Client{Timeout: 10 * time.Second}}
+	p := &process{t: t, data: filepath.Join(t.TempDir(), "data"), addr: porttest.Addr(t), peer: porttest.Addr(t), http: &http.Client{Timeout: 10 * time.Second}}
 	t.Cleanup(func() {
 		p.kill()
 		if t.Failed() && p.log != nil {
@@ -85,6 +78,9 @@ func (p *process) start() {
 		p.log = &bytes.Buffer{}
 	}
 	args := []string{"up", "--data", p.data, "--listen", p.addr}
+	if p.peer != "" {
+		args = append(args, "--peer-listen", p.peer)
+	}
 	if p.conf != "" {
 		args = append(args, "--config", p.conf)
 	}
@@ -108,6 +104,9 @@ func (p *process) kill() {
 // configure gives the node a configuration file.
 func (p *process) configure(text string) {
 	p.t.Helper()
+	if strings.Contains(text, "[cluster]") {
+		p.peer = ""
+	}
 	p.conf = filepath.Join(p.t.TempDir(), "recto.toml")
 	if err := os.WriteFile(p.conf, []byte(text), 0o600); err != nil {
 		p.t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -87,7 +88,7 @@ func TestKilledWithTheOnlyLog_AndRemoved(t *testing.T) {
 	for i := range boxes {
 		p := newProcess(t)
 		boxes[i] = p
-		conf := fmt.Sprintf("[cluster]\nname = \"box%d\"\nlisten = \"127.0.7.%d:0\"\n", i, i+1)
+		conf := fmt.Sprintf("[cluster]\nname = \"box%d\"\nlisten = \"127.0.7.%d:%d\"\n", i, i+1, porttest.Port(t))
 		if i > 0 {
 			code, body, err := boxes[0].call(http.MethodPost, "/api/v1/cluster/tokens", strings.NewReader("{}"))
 			var token doc.JoinToken

@@ -218,6 +218,9 @@ func TestImportsPointDownward(t *testing.T) {
 				t.Fatal(err)
 			}
 			own, ours := strings.CutPrefix(path, module)
+			if own == "embedded/porttest" && strings.HasSuffix(s.pkg, "test") {
+				continue // available to every test helper
+			}
 			if ours && !within(own, s.pkg) && !slices.ContainsFunc(rule, func(r string) bool {
 				return own == r || (r != "node" && within(own, r))
 			}) {

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/embedded/porttest"
 )
 
 // realm is a site as its admins would describe it to Keycloak: carla works in accounting, and groups are sent as Keycloak does it
@@ -34,7 +36,7 @@ func startKeycloak(p *process) keycloak {
 	if dir == "" {
 		p.t.Skip("it takes a minute to start, and Java: make keycloak")
 	}
-	k := keycloak{p, fmt.Sprintf("http://127.0.0.1:%d", port(p.t))}
+	k := keycloak{p, fmt.Sprintf("http://127.0.0.1:%d", porttest.Port(p.t))}
 	at, err := url.Parse(k.at)
 	if err != nil {
 		p.t.Fatal(err)

@@ -17,20 +17,10 @@ import (
 	"github.com/go-ldap/ldap/v3"
 	"github.com/pquerna/otp/totp"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
-
-// port is one that was free a moment ago.
-func port(t *testing.T) int {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port
-}
 
 // run starts a program that the site talks to, until the test ends.
 func run(t *testing.T, dir, stdin string, name string, args ...string) {
@@ -98,7 +88,7 @@ func house(p *process) (address, cert string, change func(dn string, attributes 
 	if err := os.Mkdir(dir+"/db", 0o700); err != nil {
 		t.Fatal(err)
 	}
-	at := fmt.Sprintf("127.0.0.1:%d", port(t))
+	at := porttest.Addr(t)
 	run(t, dir, "", bin, "-f", dir+"/slapd.conf", "-h", "ldap://"+at, "-d", "0")
 	pem, err := os.ReadFile(dir + "/cert.pem")
 	if err != nil {
@@ -230,7 +220,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 		}
 	}
 	known(`{"carla": ["accounting", "staff"]}`)
-	at := port(t)
+	at := porttest.Port(t)
 	run(t, lib, string(script), needs(t, "node"), "--input-type=module", "-", fmt.Sprint(at), people, "http://"+p.addr+"/login/back")
 	issuer := fmt.Sprintf("http://127.0.0.1:%d", at)
 	setting := `{"address":"` + issuer + `","client":"recto","client_secret":"a secret of the tests","operators":"accounting","private":["127.0.0.1"]}`

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -14,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
@@ -295,14 +295,7 @@ func newMinIO(t *testing.T) *minIO {
 		}
 		t.Skip("no MinIO server: make minio")
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	m := &minIO{t: t, bin: bin, dir: t.TempDir(), addr: l.Addr().String()}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	m := &minIO{t: t, bin: bin, dir: t.TempDir(), addr: porttest.Addr(t)}
 	m.start()
 	t.Cleanup(m.stop)
 	return m

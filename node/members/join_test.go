@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/embedded/porttest"
 )
 
 func TestJoinTargets(t *testing.T) {
@@ -46,14 +47,7 @@ type statefulSet struct {
 func newStatefulSet(t *testing.T, network string) *statefulSet {
 	s := &statefulSet{t: t, tokens: t.TempDir()}
 	for _, host := range []string{"1", "2", "3"} {
-		l, err := net.Listen("tcp", network+host+":0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.addrs = append(s.addrs, l.Addr().String())
-		if err := l.Close(); err != nil {
-			t.Fatal(err)
-		}
+		s.addrs = append(s.addrs, net.JoinHostPort(network+host, strconv.Itoa(porttest.Port(t))))
 	}
 	return s
 }

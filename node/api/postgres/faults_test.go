@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
@@ -144,14 +144,7 @@ type process struct {
 
 func newProcess(t *testing.T) *process {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	p := &process{t: t, bin: os.Getenv("RECTO_BIN"), data: filepath.Join(t.TempDir(), "data"), addr: l.Addr().String(), log: &bytes.Buffer{}}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	p := &process{t: t, bin: os.Getenv("RECTO_BIN"), data: filepath.Join(t.TempDir(), "data"), addr: porttest.Addr(t), log: &bytes.Buffer{}}
 	if p.bin == "" {
 		p.bin = filepath.Join(t.TempDir(), "recto")
 		if out, err := exec.Command("go", "build", "-o", p.bin, "../../../cmd/recto").CombinedOutput(); err != nil {
@@ -170,7 +163,7 @@ func newProcess(t *testing.T) *process {
 // start starts the node and waits until it answers.
 func (p *process) start() {
 	p.t.Helper()
-	p.cmd = exec.Command(p.bin, "up", "--data", p.data, "--listen", p.addr)
+	p.cmd = exec.Command(p.bin, "up", "--data", p.data, "--listen", p.addr, "--peer-listen", "127.0.0.1:0")
 	p.cmd.Stdout, p.cmd.Stderr = p.log, p.log
 	if err := child.Start(p.cmd); err != nil {
 		p.t.Fatal(err)

@@ -15,7 +15,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -25,6 +24,7 @@ import (
 	"github.com/pkg/sftp"
 	"golang.org/x/crypto/ssh"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/station"
@@ -117,7 +117,7 @@ func three(t *testing.T) []*box {
 	}
 	var all []*box
 	for n := 1; n <= 3; n++ {
-		b := &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", n)), peer: fmt.Sprintf("127.0.9.%d:0", n)}
+		b := &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", n)), peer: fmt.Sprintf("127.0.9.%d:%d", n, porttest.Port(t))}
 		if n > 1 {
 			first := all[0].open()
 			token, err := first.JoinToken(t.Context(), time.Hour)
@@ -128,13 +128,7 @@ func three(t *testing.T) []*box {
 			b.join = []string{"--join", all[0].peer, "--token", token.Token}
 		}
 		t.Cleanup(b.kill)
-		c := b.start()
-		v, err := c.Cluster(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
-		b.peer = v.Members[slices.IndexFunc(v.Members, func(m doc.Member) bool { return m.ID == v.Self })].Peer
-		c.Close()
+		b.start().Close()
 		all = append(all, b)
 	}
 	return all

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -13,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/syslog"
 	"github.com/recto-edge/recto/node/doc"
@@ -49,12 +49,7 @@ func newServer(t *testing.T, scheme string) *server {
 	if err != nil {
 		t.Fatalf("make a certificate: %v %s", err, out)
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.port = l.Addr().(*net.TCPAddr).Port
-	l.Close()
+	s.port = porttest.Port(t)
 	t.Cleanup(s.kill)
 	return s
 }

@@ -20,6 +20,7 @@ import (
 	trace "go.opentelemetry.io/proto/otlp/trace/v1"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/connect/traces"
@@ -241,7 +242,7 @@ func TestTraces_CostLittle(t *testing.T) {
 	}
 	nodes, clients := make([]*box, 2), make([]*client.Client, 2)
 	for i := range nodes {
-		nodes[i] = &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", i)), peer: fmt.Sprintf("127.0.9.%d:18421", 4+i)}
+		nodes[i] = &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", i)), peer: porttest.Addr(t)}
 		t.Cleanup(func() { nodes[i].kill() })
 		clients[i] = nodes[i].start()
 		defer clients[i].Close()

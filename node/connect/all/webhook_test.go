@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -28,13 +29,12 @@ type ear struct {
 func (e *ear) start(t *testing.T) {
 	t.Helper()
 	if e.addr == "" {
-		e.addr = "127.0.0.1:0"
+		e.addr = porttest.Addr(t)
 	}
 	l, err := net.Listen("tcp", e.addr)
 	if err != nil {
 		t.Fatal(err)
 	}
-	e.addr = l.Addr().String()
 	e.server = &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var m struct {
 			Type string

@@ -2,7 +2,6 @@ package directory
 
 import (
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/go-ldap/ldap/v3"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/doc"
@@ -107,16 +107,9 @@ func startOpenLDAP(t *testing.T) Directory {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
 	d := Directory{
-		Address: "ldap://" + l.Addr().String(), User: "cn=recto," + suffix, Password: "secret", Base: "ou=people," + suffix,
+		Address: "ldap://" + porttest.Addr(t), User: "cn=recto," + suffix, Password: "secret", Base: "ou=people," + suffix,
 		Groups: auth.Groups{Reviewers: "Accounting", Sees: "Personnel = contract"}, Private: []string{"127.0.0.1"}, Trust: string(cert),
-	}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
 	}
 	server := exec.Command("/usr/sbin/slapd", "-f", dir+"/slapd.conf", "-h", d.Address, "-d", "0")
 	if err := child.Start(server); err != nil {

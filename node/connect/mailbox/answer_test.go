@@ -7,7 +7,6 @@ import (
 	"io"
 	"mime"
 	"mime/quotedprintable"
-	"net"
 	"net/http"
 	"net/mail"
 	"os"
@@ -16,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/connect/alarm"
@@ -66,12 +66,7 @@ func mailServer(t *testing.T, dir string) (port string) {
 		}
 		t.Skip("a real mail server: apt-get install exim4-daemon-light")
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	number := l.Addr().(*net.TCPAddr).Port
-	l.Close()
+	number := porttest.Port(t)
 	people := ""
 	for _, name := range []string{"anna", "bert", "carla", "fine", "lists", "robot"} {
 		people += name + ": " + name + "\n"

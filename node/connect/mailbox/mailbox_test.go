@@ -23,6 +23,7 @@ import (
 	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapclient"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
@@ -102,12 +103,7 @@ func newServer(t *testing.T) *server {
 		t.Fatal(err)
 	}
 	s.cert = string(cert)
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.port = l.Addr().(*net.TCPAddr).Port
-	l.Close()
+	s.port = porttest.Port(t)
 	whose := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !strings.HasSuffix(r.URL.String(), "good") {
 			w.WriteHeader(http.StatusUnauthorized)

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/client"
@@ -94,9 +95,8 @@ func (s *Site) Add() *Member {
 // Invite prepares another member, to be started.
 func (s *Site) Invite() *Member {
 	s.t.Helper()
-	// An address of its own: no connection takes its port while the member is stopped.
 	i := len(s.Members) + 1
-	m := &Member{Name: fmt.Sprintf("box%d", i), peer: fmt.Sprintf("127.0.8.%d:0", i), site: s}
+	m := &Member{Name: fmt.Sprintf("box%d", i), peer: fmt.Sprintf("127.0.8.%d:%d", i, porttest.Port(s.t)), site: s}
 	m.Data = filepath.Join(s.dir, m.Name)
 	if up := s.Running(); len(up) > 0 {
 		token, err := up[0].JoinToken(s.t.Context(), time.Hour)

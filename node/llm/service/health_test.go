@@ -2,11 +2,13 @@ package service
 
 import (
 	"net"
+	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/provider"
@@ -163,13 +165,16 @@ func TestNow_AModelThatHangs(t *testing.T) {
 func TestNow_AServerThatStops(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, llmtest.Config{})
-	s.change(func(c *doc.CloudSettings) { c.Providers[0].LAN = true })
+	at := porttest.Addr(t)
+	server := serveAt(t, at, s.standin)
+	s.change(func(c *doc.CloudSettings) {
+		c.Providers[0].LAN, c.Providers[0].URL = true, strings.Replace(c.Providers[0].URL, s.server.URL, server.URL, 1)
+	})
 	s.probeLocalServers(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Fatalf("it runs, and is %+v", m)
 	}
-	at := s.server.Listener.Addr().String()
-	s.server.Close()
+	server.Close()
 	s.probeLocalServers(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Errorf("one knock in vain is trouble: %+v", m)
@@ -179,15 +184,7 @@ func TestNow_AServerThatStops(t *testing.T) {
 		t.Errorf("it says %+v", m)
 	}
 	s.read(s.add(1, "10.50").ID) // and this document notes it for all members
-	l, err := net.Listen("tcp", at)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.server = httptest.NewUnstartedServer(s.standin)
-	s.server.Listener.Close()
-	s.server.Listener = l
-	s.server.Start()
-	t.Cleanup(s.server.Close)
+	serveAt(t, at, s.standin)
 	s.probeLocalServers(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Errorf("it is back, and is %+v", m)
@@ -263,4 +260,17 @@ func TestWait_DueWhateverTheProviderDoes(t *testing.T) {
 			}
 		}
 	}
+}
+
+// serveAt serves h on addr until the test ends.
+func serveAt(t *testing.T, addr string, h http.Handler) *httptest.Server {
+	t.Helper()
+	l, err := net.Listen("tcp", addr)
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := &httptest.Server{Listener: l, Config: &http.Server{Handler: h, ReadHeaderTimeout: time.Minute}}
+	server.Start()
+	t.Cleanup(server.Close)
+	return server
 }

@@ -21,6 +21,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/blobtest"
@@ -231,16 +232,11 @@ func TestS3Answers(t *testing.T) {
 
 func TestS3NobodyThere(t *testing.T) {
 	t.Parallel()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	addr := l.Addr().String()
-	l.Close()
+	addr := porttest.Addr(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
 	s := blobtest.OpenS3(t, blob.S3Config{Endpoint: addr, Bucket: "bucket", AccessKey: blobtest.MinioUser, SecretKey: blobtest.MinioSecret, PlainHTTP: true, Spool: t.TempDir()})
-	err = blob.Check(ctx, s)
+	err := blob.Check(ctx, s)
 	if doc.CodeOf(err) != doc.Unavailable || ctx.Err() != nil {
 		t.Errorf("Check: %v; want unavailable within 30 s", err)
 	}

@@ -5,7 +5,6 @@ package buckettest
 import (
 	"context"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -18,6 +17,7 @@ import (
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -67,14 +67,7 @@ func newServerProcess(t *testing.T, name, variable, target string) (*serverProce
 		}
 		t.Skipf("no server at %s: run make %s", bin, target)
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	p := &serverProcess{t: t, Addr: l.Addr().String(), dir: t.TempDir(), stopSignal: syscall.SIGKILL}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	p := &serverProcess{t: t, Addr: porttest.Addr(t), dir: t.TempDir(), stopSignal: syscall.SIGKILL}
 	t.Cleanup(p.Kill)
 	return p, bin
 }

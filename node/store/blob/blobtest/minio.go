@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -14,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
@@ -72,14 +72,7 @@ func StartMinio(t *testing.T) *Minio { return LaunchMinio(t, MinioBinary(t)) }
 // LaunchMinio is like StartMinio but runs the binary bin with additional flags.
 func LaunchMinio(t *testing.T, bin string, flags ...string) *Minio {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	m := &Minio{bin: bin, flags: flags, dir: t.TempDir(), Addr: l.Addr().String()}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	m := &Minio{bin: bin, flags: flags, dir: t.TempDir(), Addr: porttest.Addr(t)}
 	m.Start(t)
 	t.Cleanup(m.Kill)
 	return m
