@@ -38,7 +38,7 @@ help: ## This list
 build-deps:
 	$(call debian,gcc libc6-dev ca-certificates)
 test-deps: build-deps
-	$(call debian,chromium poppler-utils qpdf postgresql-15 pgbouncer python3-openpyxl rsyslog rsyslog-gnutls curl swaks libnet-ssleay-perl lftp openssh-client rclone dovecot-imapd exim4-daemon-light samba smbclient sane-utils sane-airscan slapd)
+	$(call debian,chromium chromium-headless-shell poppler-utils qpdf postgresql-15 pgbouncer python3-openpyxl rsyslog rsyslog-gnutls curl swaks libnet-ssleay-perl lftp openssh-client rclone dovecot-imapd exim4-daemon-light samba smbclient sane-utils sane-airscan slapd)
 bench-deps: test-deps
 	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -16,6 +15,8 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // patience is how long a page may take for anything; the machine may be busy.
@@ -40,26 +41,10 @@ func TestMain(m *testing.M) {
 // openBrowser gives the Chromium that all tests share; each opens tabs of its own in it, which know nothing of others.
 func openBrowser(t *testing.T) context.Context {
 	t.Helper()
-	path := ""
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
-		if p, err := exec.LookPath(name); err == nil {
-			path = p
-			break
-		}
-	}
-	if path == "" {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no Chromium in PATH: make test-deps")
-		}
-		t.Skip("no Chromium in PATH: the pages are not tested")
-	}
+	path := browser.Find(t)
 	chromium.once.Do(func() {
-		// Without a locale, Chromium finds no file whose name has an umlaut.
-		opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.Flag("headless", "new"), chromedp.Flag("force-prefers-reduced-motion", true), chromedp.Env("LC_ALL=C.UTF-8"))
-		alloc, stop := chromedp.NewExecAllocator(context.Background(), opts...)
-		ctx, closeBrowser := chromedp.NewContext(alloc)
-		chromium.ctx, chromium.end = ctx, func() { closeBrowser(); stop() }
-		chromium.err = chromedp.Do(ctx)
+		chromium.ctx, chromium.end = browser.New(path)
+		chromium.err = chromedp.Do(chromium.ctx)
 	})
 	if chromium.err != nil {
 		t.Fatalf("start Chromium: %v", chromium.err)

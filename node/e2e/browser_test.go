@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -13,6 +12,8 @@ import (
 
 	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // tab is a page of a real browser.
@@ -24,18 +25,10 @@ type tab struct {
 // openTab starts a Chromium that ends with the test.
 func openTab(t *testing.T, limit time.Duration) *tab {
 	t.Helper()
-	path, err := exec.LookPath("chromium")
-	if err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no Chromium: make test-deps")
-		}
-		t.Skip("no Chromium in PATH")
-	}
-	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.Flag("headless", "new"), chromedp.Flag("force-prefers-reduced-motion", true))
-	alloc, stop := chromedp.NewExecAllocator(context.Background(), opts...)
-	ctx, closeTab := chromedp.NewContext(alloc)
+	path := browser.Find(t)
+	ctx, stop := browser.New(path)
 	ctx, cancel := context.WithTimeout(ctx, limit)
-	t.Cleanup(func() { cancel(); closeTab(); stop() })
+	t.Cleanup(func() { cancel(); stop() })
 	b := &tab{t, ctx}
 	b.leave()
 	return b

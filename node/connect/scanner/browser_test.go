@@ -4,7 +4,6 @@ import (
 	"context"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/scanner"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // A person scans a stack, then its back sides, takes a page out, and all of it is one document.
@@ -23,13 +23,7 @@ func TestScan_InTheBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a node and a browser")
 	}
-	path, err := exec.LookPath("chromium")
-	if err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no Chromium: make test-deps")
-		}
-		t.Skip("no Chromium in PATH")
-	}
+	path := browser.Find(t)
 	s := nodetest.New(t, nil)
 	m := s.Add()
 	address, more := scanner.NewCopier(t, 3)
@@ -40,11 +34,9 @@ func TestScan_InTheBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.Flag("headless", "new"))
-	alloc, stop := chromedp.NewExecAllocator(context.Background(), opts...)
-	ctx, closeTab := chromedp.NewContext(alloc)
+	ctx, stop := browser.New(path)
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
-	t.Cleanup(func() { cancel(); closeTab(); stop() })
+	t.Cleanup(func() { cancel(); stop() })
 	shot := func(name string) {
 		dir := os.Getenv("RECTO_SCREENSHOTS")
 		if dir == "" {

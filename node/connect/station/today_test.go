@@ -22,6 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 const samples = "../../../packaging/samples/"
@@ -91,13 +92,7 @@ func TestTablet_InTheBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a node and a browser")
 	}
-	path, err := exec.LookPath("chromium")
-	if err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no Chromium: make test-deps")
-		}
-		t.Skip("no Chromium in PATH")
-	}
+	path := browser.Find(t)
 	s := nodetest.New(t, nil)
 	m := s.Add()
 	key, err := m.NewKey(t.Context(), client.KeyRequest{Name: "Copier, 2nd floor", Role: "station"})
@@ -135,11 +130,9 @@ func TestTablet_InTheBrowser(t *testing.T) {
 		return settled
 	})
 
-	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.Flag("headless", "new"))
-	alloc, stop := chromedp.NewExecAllocator(context.Background(), opts...)
-	ctx, closeTab := chromedp.NewContext(alloc)
+	ctx, stop := browser.New(path)
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
-	t.Cleanup(func() { cancel(); closeTab(); stop() })
+	t.Cleanup(func() { cancel(); stop() })
 	shot := func(name string) {
 		dir := os.Getenv("RECTO_SCREENSHOTS")
 		if dir == "" {

@@ -1,0 +1,44 @@
+// Package browser starts Chromium for tests.
+package browser
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+)
+
+// Find returns the path of the browser. If none is installed, the test is skipped, or fails in CI.
+//
+// It prefers the headless shell, which renders pages with the same engine as Chromium but creates no window, toolbar
+// or address bar for each test. RECTO_BROWSER names another program, such as chromium.
+func Find(t testing.TB) string {
+	t.Helper()
+	names := []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"}
+	if name := os.Getenv("RECTO_BROWSER"); name != "" {
+		names = []string{name}
+	}
+	for _, name := range names {
+		if path, err := exec.LookPath(name); err == nil {
+			return path
+		}
+	}
+	if os.Getenv("CI") == "true" {
+		t.Fatalf("none of %q is in PATH: run make test-deps", names)
+	}
+	t.Skipf("none of %q is in PATH: run make test-deps", names)
+	return ""
+}
+
+// New returns the context of the first tab of the browser at path. The browser starts with the first action and
+// ends when stop is called.
+func New(path string) (ctx context.Context, stop func()) {
+	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox,
+		chromedp.Flag("headless", "new"), chromedp.Flag("force-prefers-reduced-motion", true),
+		chromedp.Env("LC_ALL=C.UTF-8")) // without a locale, Chromium cannot open files with non-ASCII names
+	allocator, stopAllocator := chromedp.NewExecAllocator(context.Background(), opts...)
+	ctx, closeBrowser := chromedp.NewContext(allocator)
+	return ctx, func() { closeBrowser(); stopAllocator() }
+}
