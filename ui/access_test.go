@@ -42,6 +42,7 @@ const dim = focusable + `.filter((e) => {
 // Every page works at 320 pixels, has targets that a finger meets, texts that stand out from their ground, and a
 // name for everything that can have the focus, which shows where it is.
 func TestPagesAreForEverybody(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	b := openTab(t, openBrowser(t), s)
 	b.signIn()

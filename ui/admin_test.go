@@ -85,6 +85,7 @@ var _ api.Reviews = erasing{}
 
 // The slider says what a target means before it is set; a model is taken back by one click.
 func TestTargetsAndModels(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
@@ -107,6 +108,7 @@ func TestTargetsAndModels(t *testing.T) {
 
 // Many documents at once: ticked, kept ticked, read again, erased after a question.
 func TestManyDocumentsAtOnce(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
@@ -135,6 +137,7 @@ func TestManyDocumentsAtOnce(t *testing.T) {
 
 // What the report shows can be taken along as CSV.
 func TestReportsAsCSV(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	_, secret, err := s.auth.CreateKey(t.Context(), "user:anna", "bookkeeping", "reader", time.Time{})
 	if err != nil {
@@ -155,6 +158,7 @@ func TestReportsAsCSV(t *testing.T) {
 
 // The pages of who runs the site, at every look; in German too, whose words are longer.
 func TestAdminPagesLook(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	if _, err := s.auth.AddUser(t.Context(), "carla.von-und-zu-hohenstein@example.org", auth.Reviewer); err != nil {

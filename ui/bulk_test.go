@@ -44,6 +44,7 @@ func (s *site) many() bulk.Ports {
 
 // What waits is handed on, approved where nothing is open, and read as another type, many at once.
 func TestMany_OfWhatWaits(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	b := openTab(t, openBrowser(t), s)
 	b.signIn()
@@ -81,6 +82,7 @@ func TestMany_OfWhatWaits(t *testing.T) {
 
 // A list that somebody needs again is kept under a name, in three steps, and goes with one.
 func TestViewsAreKept(t *testing.T) {
+	t.Parallel()
 	_, b := signedIn(t)
 	b.open("/documents?state=review&order=amount")
 	b.do("keep it", chromedp.Click(chromedp.CSS(`.kept summary`)), chromedp.SendKeys(chromedp.CSS(`.kept [name=name]`), "Largest first\r"))

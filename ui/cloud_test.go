@@ -120,6 +120,7 @@ func (a *asked) StepBack(context.Context) (doc.CloudSettings, error) {
 // A model is tried before it is switched on: first what that costs, then how it answered, field by
 // field; approved it is on, and one click puts everything back.
 func TestCloud_TrialOfAModel(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
@@ -151,6 +152,7 @@ func TestCloud_TrialOfAModel(t *testing.T) {
 
 // Before a large drop the page says what it would cost, and whether a cap is in its way.
 func TestCloud_Forecast(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
@@ -174,6 +176,7 @@ func containsAll(text string, parts ...string) bool {
 // After an outage the page says what was wrong and since when, how far the model's proof is, and one click asks again
 // about all documents that went unanswered.
 func TestCloud_AfterAnOutage(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	since := time.Now().Add(-time.Hour)

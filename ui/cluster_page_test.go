@@ -24,6 +24,7 @@ func (s *site) wants(t *testing.T, want ...string) {
 
 // The page follows the cluster by itself, and an alarm shows on every page.
 func TestClusterIsLive(t *testing.T) {
+	t.Parallel()
 	s, b := signedIn(t)
 	b.open("/cluster")
 	b.until("one machine, room for two", `document.querySelectorAll('.member').length === 1 && document.querySelectorAll('.picture-box[data-mood=none]').length === 2`)
@@ -51,6 +52,7 @@ func TestClusterIsLive(t *testing.T) {
 }
 
 func TestAddAMachine(t *testing.T) {
+	t.Parallel()
 	s, b := signedIn(t)
 	b.open("/cluster")
 	b.do("add", chromedp.Click(chromedp.CSS(`form[action="/cluster/add"] button`)))
@@ -69,6 +71,7 @@ func TestAddAMachine(t *testing.T) {
 
 // Whoever runs no scripts can do all of it, and is told what it means first.
 func TestClusterWithoutScripts(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	s.change(func(v *doc.ClusterView) { *v = troubled(3) })
 	p := openPlain(t, s)

@@ -31,6 +31,7 @@ const bill = `((lean) => {
 
 // Rows are found on scans, each value one piece of the page, and neither the total nor what stands below it is a row.
 func TestReview_RowsOnAScan(t *testing.T) {
+	t.Parallel()
 	c := openTab(t, openBrowser(t), openSite(t, false))
 	c.open("/login") // has the scripts, too
 	c.do("load the modules", chromedp.Evaluate[chromedp.Void](`void (async () => {

@@ -28,6 +28,7 @@ func (c *clerk) checked() {
 
 // Whether a file is one document is asked after its values. However often somebody presses Enter, nothing is cut.
 func TestReview_EnterCutsNothing(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t, several)
 	first := c.current()
 	c.until("a value is first", `document.activeElement.matches('[data-entry]')`)
@@ -45,6 +46,7 @@ func TestReview_EnterCutsNothing(t *testing.T) {
 
 // "One document" is kept with the file, and nobody is asked again.
 func TestReview_OneDocumentIsKept(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t, several)
 	first := c.current()
 	c.key("not before it was asked", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
@@ -69,6 +71,7 @@ func TestReview_OneDocumentIsKept(t *testing.T) {
 // A file is cut as proposed with one key, and undo puts it together again. "Look" shows the pages, where Enter
 // cuts nothing either.
 func TestReview_CutAsProposed(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t, several)
 	first := c.current()
 	c.checked()

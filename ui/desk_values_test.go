@@ -20,6 +20,7 @@ func entry(field string) string {
 
 // A sum that does not add up says with which figures. A click on one leads to it, and the sum is gone when it holds.
 func TestReview_SaysTheSum(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
 		r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), func(f doc.Field) bool { return f.Name == "due_total" })
 		f := r.Field("gross_total")
@@ -39,6 +40,7 @@ func TestReview_SaysTheSum(t *testing.T) {
 
 // What Recto is not sure of is not under "Sure": it is folded away with its number, and a click on the page finds it.
 func TestReview_InDoubtIsNotSure(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	folded := `document.querySelector('.doubt')`
 	c.until("a value in doubt that nobody needs is folded away", folded+`.querySelector('[data-item=buyer_vat_id]') && !`+folded+`.open && `+folded+`.querySelector('summary .figure').textContent === '1'`)
@@ -60,6 +62,7 @@ func TestReview_InDoubtIsNotSure(t *testing.T) {
 
 // A click into a value selects it, so that typing replaces it. A date is taken without the time beside it.
 func TestReview_ClicksIntoValues(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t, func(_ *doc.Result, pages []doc.Page) {
 		for i, w := range pages[0].Words {
 			if w.Text == "INV-2023-00789" {
@@ -77,6 +80,7 @@ func TestReview_ClicksIntoValues(t *testing.T) {
 
 // "This is a …": the type is chosen on the page, which shows the document as that at once.
 func TestReview_ChooseTheType(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
 		r.Warnings = []string{"the document type is not certain: it is invoice with a probability of 60 %", "page 1: 280 words of the text layer cannot be seen on the page and were left out"}
 	})
@@ -93,6 +97,7 @@ func TestReview_ChooseTheType(t *testing.T) {
 
 // The list of keys on the desk has the desk's own.
 func TestReview_KeysOfItsOwn(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	c.do("help", chromedp.Click(chromedp.CSS(`.desk [data-shortcuts]`)))
 	c.until("it lists them", `document.querySelector('[data-shortcuts-dialog]').open && ['F2', 'F4', 'F8', 'Ctrl'].every((key) => [...document.querySelectorAll('.keys kbd')].some((k) => k.textContent === key))`)
@@ -101,6 +106,7 @@ func TestReview_KeysOfItsOwn(t *testing.T) {
 
 // Keys work while the pictures of a fresh document are still being drawn.
 func TestReview_KeysBeforePictures(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	s.mu.Lock()
 	s.drawing = make(chan struct{})
@@ -126,6 +132,7 @@ func TestReview_KeysBeforePictures(t *testing.T) {
 
 // While the node is away the page says why it stays, and counts each document once, however often somebody presses.
 func TestReview_AwayIsSaid(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	c.until("two are ready", fmt.Sprintf(`performance.getEntriesByType('resource').some((r) => r.name.endsWith('/pages/2.jpg') && !r.name.includes(%q))`, c.current()))
 	total := eval[int](c.tab, `Number(document.querySelector('[data-desk]').dataset.left)`)
@@ -156,6 +163,7 @@ func TestReview_AwayIsSaid(t *testing.T) {
 
 // A row that was deleted by mistake comes back with Ctrl+Z, and a new row gets the focus.
 func TestReview_RowsComeBack(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	rows := `[...document.querySelectorAll('[data-dock=line_items] tbody tr')].map((r) => [...r.querySelectorAll('[data-entry]')].map((e) => e.value).join()).join(';')`
 	c.do("to the table", chromedp.Focus(chromedp.CSS(`[data-table=line_items]`)))
@@ -174,6 +182,7 @@ func TestReview_RowsComeBack(t *testing.T) {
 
 // What a person goes through, and what they put off, stays the same after undo.
 func TestReview_UndoKeepsTheWay(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	c.open("/review")
 	c.do("only invoices", chromedp.Click(chromedp.CSS(`form:has([name=type][value=invoice]) button`)))
@@ -201,6 +210,7 @@ func TestReview_UndoKeepsTheWay(t *testing.T) {
 
 // The next document is ready with all of its pages.
 func TestReview_NextPagesAreReady(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	first := c.current()
 	c.until("the second page of another document is there", fmt.Sprintf(`performance.getEntriesByType('resource').some((r) => r.name.endsWith('/pages/2.jpg') && !r.name.includes(%q))`, first))
@@ -210,6 +220,7 @@ func TestReview_NextPagesAreReady(t *testing.T) {
 
 // A finished document that was changed by mistake is finished again after undo, with what it said before.
 func TestReview_UndoOfAFinishedDocument(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	id := s.ids[invoiceName]
 	c.open("/review/" + string(id))

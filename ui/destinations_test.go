@@ -13,6 +13,7 @@ import (
 
 // An admin connects a bucket that is away at first, pauses it and takes it away again.
 func TestABucketIsConnected(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
@@ -42,6 +43,7 @@ func TestABucketIsConnected(t *testing.T) {
 
 // A receiver is added, its secret shown once, and a message sent again.
 func TestAReceiverIsTold(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	var got atomic.Int64

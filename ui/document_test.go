@@ -43,6 +43,7 @@ func openDocument(t *testing.T, name string) (*site, *tab) {
 }
 
 func TestValueAndBoxLightEachOther(t *testing.T) {
+	t.Parallel()
 	_, b := openDocument(t, invoiceName)
 	b.hover(`#field-f1`)
 	b.until("the box of the hovered value lights up", lit(`.box[data-field=f1]`))
@@ -72,6 +73,7 @@ func TestValueAndBoxLightEachOther(t *testing.T) {
 }
 
 func TestZoomAndWords(t *testing.T) {
+	t.Parallel()
 	_, b := openDocument(t, invoiceName)
 	width := `document.querySelector('#page-1 img').getBoundingClientRect().width`
 	fit := eval[float64](b, width)
@@ -93,6 +95,7 @@ func TestZoomAndWords(t *testing.T) {
 }
 
 func TestReadingIsLive(t *testing.T) {
+	t.Parallel()
 	s, b := openDocument(t, "lieferschein.pdf")
 	b.until("the feed is open", `!document.querySelector('[data-link]').hidden`)
 	id := s.ids["lieferschein.pdf"]
@@ -112,6 +115,7 @@ func TestReadingIsLive(t *testing.T) {
 }
 
 func TestPasswordAndReadAgain(t *testing.T) {
+	t.Parallel()
 	s, b := openDocument(t, "contract-locked.pdf")
 	b.do("unlock", chromedp.SendKeys(chromedp.CSS(`.inline-form input`), "hunter2\r"))
 	b.until("in line again", `document.querySelector('.doc-title .badge')?.dataset.state === 'queued'`)
@@ -130,6 +134,7 @@ func TestPasswordAndReadAgain(t *testing.T) {
 // What happens between the making of a page and the moment it begins to listen
 // is sent to nobody: the page must find it by itself.
 func TestReadFasterThanThePageListens(t *testing.T) {
+	t.Parallel()
 	s, b := openDocument(t, receiptName)
 	id, res := s.ids[receiptName], load(t, "receipt").Result
 	b.until("the feed is open", `!document.querySelector('[data-link]').hidden`)
@@ -144,6 +149,7 @@ func TestReadFasterThanThePageListens(t *testing.T) {
 }
 
 func TestNextToCheckAndBack(t *testing.T) {
+	t.Parallel()
 	_, b := openDocument(t, invoiceName)
 	b.do("next", chromedp.KeyEvent("n"))
 	b.until("the first doubtful value that an invoice needs", `document.activeElement.id === 'field-f9'`)
@@ -159,6 +165,7 @@ func TestNextToCheckAndBack(t *testing.T) {
 
 // A page that says that something is not there does not ask for it again and again.
 func TestAnErrorIsNotAskedAgain(t *testing.T) {
+	t.Parallel()
 	s, b := openDocument(t, receiptName)
 	b.open("/documents/0123456789abcdefghjkmnpqrs")
 	b.until("the feed is open", `!document.querySelector('[data-link]').hidden`)

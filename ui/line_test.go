@@ -16,6 +16,7 @@ import (
 
 // The line breaks at each document, at another moment each time: none is lost and none approved twice.
 func TestReview_TheLineBreaksAgainAndAgain(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	l := line.Open(t, strings.TrimPrefix(s.url, "http://"))
 	s.url = "http://" + l.Addr()
@@ -58,6 +59,7 @@ func TestReview_TheLineBreaksAgainAndAgain(t *testing.T) {
 
 // A document that was decided is not offered again after a reload, although the node does not know yet.
 func TestReview_DecidedIsNotOfferedAgain(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	dialogs := chromedp.Events(c.ctx, page.JavascriptDialogOpening) // the page warns who leaves it now
 	go func() {

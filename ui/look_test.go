@@ -20,6 +20,7 @@ var looks = []struct {
 // Every page at every look: nothing sticks out sideways, nothing complains,
 // nothing comes from elsewhere. RECTO_SCREENSHOTS keeps the pictures.
 func TestPagesLook(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)

@@ -64,6 +64,7 @@ func clickWord(b *tab, p doc.Page, text string) {
 
 // Three documents and clicks on their values make a type that reads a fourth one.
 func TestATypeFromThreeExamples(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	pages := map[string]doc.Page{
@@ -136,6 +137,7 @@ func TestATypeFromThreeExamples(t *testing.T) {
 // A type that is described in words has its values shown on the example; one that is not found there is clicked. Once it is
 // saved, the example is read as what it is.
 func TestATypeFromWords(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	page := weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn")

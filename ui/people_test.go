@@ -15,6 +15,7 @@ import (
 // An admin adds a colleague, who chooses a password nobody else knows, and both see
 // what their roles allow.
 func TestAColleagueJoins(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	anna := openTab(t, browser, s)
@@ -62,6 +63,7 @@ func TestAColleagueJoins(t *testing.T) {
 
 // A new key is shown once, with lines that work as they stand.
 func TestAKeyIsReadyToUse(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)

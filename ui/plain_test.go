@@ -64,6 +64,7 @@ func openPlain(t *testing.T, s *site) plain {
 
 // Everything a person can do works with forms and links alone.
 func TestPagesWorkWithoutScripts(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	p := openPlain(t, s)
 	receipt := "/documents/" + string(s.ids[receiptName])
@@ -118,6 +119,7 @@ func TestPagesWorkWithoutScripts(t *testing.T) {
 
 // The first admin is made with the one-time link, once.
 func TestSetup(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, false)
 	token, err := s.auth.Invite(t.Context())
 	if err != nil {
@@ -145,6 +147,7 @@ func TestSetup(t *testing.T) {
 
 // The sign-in page sends nobody to another site.
 func TestSignInStaysHere(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	for _, next := range []string{"https://evil.example/", "//evil.example/", `/\evil.example`, "javascript:alert(1)", "/%2f/evil.example/..//", "", "evil"} {
 		p := openPlain(t, s)
@@ -159,6 +162,7 @@ func TestSignInStaysHere(t *testing.T) {
 
 // An address that leads nowhere gets a page, too, and a program its JSON.
 func TestErrorsArePages(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	p := openPlain(t, s)
 	p.post("/login", url.Values{"name": {"anna"}, "password": {password}})

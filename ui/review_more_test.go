@@ -19,6 +19,7 @@ import (
 
 // What people type is understood in their own notation: the cases of testdata/typed.json.
 func TestReview_TypedValues(t *testing.T) {
+	t.Parallel()
 	c := openTab(t, openBrowser(t), openSite(t, false))
 	c.open("/login") // has the scripts, too
 	raw, err := os.ReadFile(filepath.Join("testdata", "typed.json"))
@@ -54,6 +55,7 @@ func text(s *string) string {
 
 // A table is corrected by keys alone, and its sum follows.
 func TestReview_TableByKeys(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
 	c.do("to the table", chromedp.Focus(chromedp.CSS(`[data-table=line_items]`)))
@@ -83,6 +85,7 @@ func TestReview_TableByKeys(t *testing.T) {
 // The session ends while somebody works: the password is asked for over the page, and what was
 // decided is sent then.
 func TestReview_SignedOutMeanwhile(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
 	c.until("the next is ready", `performance.getEntriesByType('resource').filter((r) => r.name.includes('/review/')).length >= 3`)
@@ -103,6 +106,7 @@ func TestReview_SignedOutMeanwhile(t *testing.T) {
 
 // Two people decide on one document: the slower one sees both answers and chooses with two keys.
 func TestReview_TwoPeopleOneDocument(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
 	theirs := "100"
@@ -128,6 +132,7 @@ func TestReview_TwoPeopleOneDocument(t *testing.T) {
 
 // Everything goes with plain forms too.
 func TestReview_WithoutScripts(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	p := openPlain(t, s)
 	p.post("/login", url.Values{"name": {"anna"}, "password": {password}})
@@ -165,6 +170,7 @@ func TestReview_WithoutScripts(t *testing.T) {
 
 // The next document is painted at once, document after document.
 func TestReview_NextIsThereAtOnce(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	var slowest time.Duration
 	for range 4 {
@@ -187,6 +193,7 @@ func TestReview_NextIsThereAtOnce(t *testing.T) {
 
 // The workplace and the first pages at every look.
 func TestReview_Looks(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
@@ -211,6 +218,7 @@ func TestReview_Looks(t *testing.T) {
 
 // Who is about to press a button can do so, though the page shows meanwhile what else came.
 func TestFocusStaysWhenMoreComes(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	c.open("/review")
 	c.focused()

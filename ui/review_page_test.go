@@ -15,6 +15,7 @@ import (
 
 // Dragging over words takes them, line by line; Escape lets go.
 func TestReview_DragTakesWords(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	c.do("to the buyer", chromedp.Focus(chromedp.CSS(`[data-item=buyer_name] [data-entry]`)))
 	c.until("the page went there", `document.activeElement.closest('[data-item]').dataset.item === 'buyer_name'`)
@@ -40,6 +41,7 @@ func held(p *input.DispatchMouseEventParams) { p.Buttons = 1 }
 
 // Words are chosen with the keyboard alone.
 func TestReview_WordsByKeys(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	c.until("the amount due is first", typed("134.60"))
 	c.key("to the page", kb.F2)
@@ -59,6 +61,7 @@ func TestReview_WordsByKeys(t *testing.T) {
 
 // A table of twelve rows that was not found: a click for each column, and three keys.
 func TestReview_RowsLikeThis(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t, func(r *doc.Result, pages []doc.Page) {
 		var fields []doc.Field
 		for _, f := range r.Fields {
@@ -131,6 +134,7 @@ func (c *clerk) approve(id doc.ID) {
 // After a document one quiet line says what was learned. A minute before others can get the document that
 // somebody left open, the page says so; any key keeps it.
 func TestReview_SaysWhatWasLearnedAndWhenAClaimEnds(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	c.approve(c.current())
 	c.until("it says what was learned", `document.querySelector('[data-learned]').textContent === 'Recto has learned that Apex Solutions writes the day first.'`)
@@ -144,6 +148,7 @@ func TestReview_SaysWhatWasLearnedAndWhenAClaimEnds(t *testing.T) {
 
 // Accepted documents that were chosen at random are looked at value by value.
 func TestReview_Samples(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	invoice := load(t, "invoice")
 	var id doc.ID
@@ -182,6 +187,7 @@ func TestReview_Samples(t *testing.T) {
 
 // The new pages at every look.
 func TestReview_MoreLooks(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	b := openTab(t, openBrowser(t), s)
 	b.signIn()

@@ -12,6 +12,7 @@ import (
 
 // A prefetched document is logged as opened only once it is displayed.
 func TestReview_PrefetchIsNotLoggedAsOpened(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	logged := func(action string, atLeast int) (ids []doc.ID) {
 		t.Helper()

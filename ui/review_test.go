@@ -112,6 +112,7 @@ func (c *clerk) nextAfter(id doc.ID) {
 
 // Two values corrected by clicking them on the page, and on to the next document.
 func TestReview_TwoClicksThreeKeys(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
 	c.until("the amount due is to be checked first", typed("134.60"))
@@ -144,6 +145,7 @@ func TestReview_TwoClicksThreeKeys(t *testing.T) {
 
 // What was typed is there after a reload, and after the node was away when it was approved.
 func TestReview_NothingTypedIsLost(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
 	c.key("type", "9")
@@ -176,6 +178,7 @@ func TestReview_NothingTypedIsLost(t *testing.T) {
 
 // Who reloads right after a key finds all that was typed, not only what the browser had time to keep.
 func TestReview_ReloadInMidTyping(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	c.do("type and reload", chromedp.Evaluate[chromedp.Void](`void (() => {
 		const entry = document.querySelector('[data-item=invoice_number] [data-entry]');

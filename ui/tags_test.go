@@ -12,6 +12,7 @@ import (
 
 // Enter under "More" does what the field is for, and never approves. A document that gets a tag stays on the desk.
 func TestReview_EnterUnderMore(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
 	say := func(field, typed string) {

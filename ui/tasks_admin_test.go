@@ -62,6 +62,7 @@ func (a *admin) took(most int) {
 
 // A type with five fields comes from three examples, is tried and saved, in 25 actions.
 func TestAdmin_NewTypeFromThreeExamples(t *testing.T) {
+	t.Parallel()
 	s, a := openAdmin(t)
 	first, third := weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn"), weighing("4471-C", "20,300 kg", "yes", "Weight of goods", "Cora Lund")
 	names := []string{"weighed-1.pdf", "weighed-2.pdf", "weighed-3.pdf"}
@@ -103,6 +104,7 @@ func TestAdmin_NewTypeFromThreeExamples(t *testing.T) {
 
 // A type that was changed is put back in three clicks.
 func TestAdmin_PutATypeBack(t *testing.T) {
+	t.Parallel()
 	s, a := openAdmin(t)
 	before, err := s.types.Get(t.Context(), "receipt")
 	if err != nil {
@@ -126,6 +128,7 @@ func TestAdmin_PutATypeBack(t *testing.T) {
 // The first page says whether anything is wrong and what models outside cost, without a click; where none
 // is asked it says nothing of them.
 func TestAdmin_SeesTroubleAndCostsAtOnce(t *testing.T) {
+	t.Parallel()
 	s, a := openAdmin(t)
 	a.begin("/")
 	duties := `document.querySelector('[data-live=duties]').innerText`
@@ -153,6 +156,7 @@ func TestAdmin_SeesTroubleAndCostsAtOnce(t *testing.T) {
 
 // The trail says who was added and which documents were erased, one by one.
 func TestAdmin_DeedsSayWhatTheyWereDoneTo(t *testing.T) {
+	t.Parallel()
 	s, a := signedIn(t)
 	a.open("/people")
 	a.do("add a colleague", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "jonas\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
@@ -176,6 +180,7 @@ func TestAdmin_DeedsSayWhatTheyWereDoneTo(t *testing.T) {
 
 // Who changed the target of invoices in May is in a file after four actions.
 func TestAdmin_WhoChangedATarget(t *testing.T) {
+	t.Parallel()
 	s, a := openAdmin(t)
 	deed := func(name, action, about string, month time.Month, day int) {
 		s.deeds = append(s.deeds, doc.Deed{At: time.Date(2026, month, day, 9, 0, 0, 0, time.UTC), Name: name, Action: action, About: about, Status: 200})

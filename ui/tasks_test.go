@@ -76,6 +76,7 @@ func (s *site) wait(round int) []doc.ID {
 
 // What a clerk does all day takes few keys, in each language, light and dark, on a desk and on a phone.
 func TestReview_Tasks(t *testing.T) {
+	t.Parallel()
 	s, c := openDesk(t)
 	ways := []way{{"en", "light", 1440}, {"de", "dark", 390}, {"fr", "light", 1440}}
 	if os.Getenv("RECTO_WAY") != "" {

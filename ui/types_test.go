@@ -32,6 +32,7 @@ func (d drafts) AnswerAs(_ context.Context, r doc.Record, t doc.Type) (doc.Resul
 
 // A changed type is tried on the documents that are there, stored, and put back.
 func TestATypeIsChangedInTheBrowser(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
@@ -83,6 +84,7 @@ func TestATypeIsChangedInTheBrowser(t *testing.T) {
 
 // A click on a value of an example makes a field with the words that lead to it.
 func TestATypeFromAnExample(t *testing.T) {
+	t.Parallel()
 	browser := openBrowser(t)
 	s := openSite(t, true)
 	b := openTab(t, browser, s)

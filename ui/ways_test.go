@@ -48,6 +48,7 @@ func typed(value string) string {
 
 // Models outside are stopped from anywhere in two clicks.
 func TestAdmin_StopTheCloud(t *testing.T) {
+	t.Parallel()
 	s, a := openAdmin(t)
 	s.cloud.mu.Lock()
 	s.cloud.settings.Providers[0].On = true
@@ -65,6 +66,7 @@ func TestAdmin_StopTheCloud(t *testing.T) {
 
 // A wrong row is deleted, one is added and ten are pasted from a spreadsheet: a chord each.
 func TestReview_DeleteAddPasteRows(t *testing.T) {
+	t.Parallel()
 	_, c := openDesk(t)
 	rows := `document.querySelectorAll('[data-dock=line_items] tbody tr').length`
 	c.do("to the table", chromedp.Focus(chromedp.CSS(`[data-table=line_items]`)), chromedp.Evaluate[chromedp.Void](`void document.querySelector('[data-table=line_items] [data-open-table]').click()`))
@@ -84,6 +86,7 @@ func TestReview_DeleteAddPasteRows(t *testing.T) {
 
 // On a laptop an admin sees the whole menu, in every language.
 func TestMenuFitsOnALaptop(t *testing.T) {
+	t.Parallel()
 	_, a := openAdmin(t)
 	for _, language := range []string{"en", "de", "fr"} {
 		a.takes(way{language, "light", 1280})

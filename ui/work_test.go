@@ -47,6 +47,7 @@ func (s *site) arrival(b *tab) doc.ID {
 }
 
 func TestUploadShowsProgressAndAnswer(t *testing.T) {
+	t.Parallel()
 	s, b := signedIn(t)
 	b.until("the feed is open", `!document.querySelector('[data-link]').hidden`)
 	b.do("choose files", chromedp.SetUploadFiles(chromedp.CSS(`[data-drop-files]`), []string{write(t, "quittung märz.pdf", "%PDF-1.7 one"), write(t, "empty.pdf", "")}))
@@ -87,6 +88,7 @@ func TestUploadShowsProgressAndAnswer(t *testing.T) {
 
 // The first document takes the place of the welcome, while one looks on.
 func TestFirstDocumentEndsTheWelcome(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, false)
 	if _, err := s.auth.CreateUser(t.Context(), "anna", password, auth.Admin); err != nil {
 		t.Fatal(err)
@@ -103,6 +105,7 @@ func TestFirstDocumentEndsTheWelcome(t *testing.T) {
 // Who may deliver but not read hears no events, and still sees how far each file
 // is, on the next page too, and what is wrong with it.
 func TestAStationSeesHowItsFilesStand(t *testing.T) {
+	t.Parallel()
 	s := openSite(t, true)
 	if _, err := s.auth.CreateUser(t.Context(), "stan", password, auth.Station); err != nil {
 		t.Fatal(err)
@@ -140,6 +143,7 @@ func TestAStationSeesHowItsFilesStand(t *testing.T) {
 }
 
 func TestSearchFilterAndPaging(t *testing.T) {
+	t.Parallel()
 	s, b := signedIn(t)
 	b.open("/documents")
 	rows := `document.querySelectorAll('.rows tbody tr').length`
@@ -177,6 +181,7 @@ func TestSearchFilterAndPaging(t *testing.T) {
 }
 
 func TestThemeIsKept(t *testing.T) {
+	t.Parallel()
 	_, b := signedIn(t)
 	b.scheme("light")
 	ground := `getComputedStyle(document.documentElement).backgroundColor`
@@ -199,6 +204,7 @@ func TestThemeIsKept(t *testing.T) {
 // Signing out ends it; who is not signed in is asked to, and goes on where they
 // wanted to go.
 func TestSignOutAndIn(t *testing.T) {
+	t.Parallel()
 	s, b := signedIn(t)
 	b.do("sign out", chromedp.Click(chromedp.CSS(`form[action="/logout"] button`)))
 	b.until("the sign-in page", `location.pathname === '/login'`)
@@ -214,6 +220,7 @@ func TestSignOutAndIn(t *testing.T) {
 // Everything that can be used can be reached with Tab alone, and shows that it
 // has the focus.
 func TestKeyboardReachesEverything(t *testing.T) {
+	t.Parallel()
 	s, b := signedIn(t)
 	s.change(func(v *doc.ClusterView) { *v = troubled(3) })
 	for _, path := range []string{"/", "/documents?q=deichmann", "/documents/" + string(s.ids[invoiceName]), "/cluster", "/cluster/members/n2/remove"} {
@@ -248,6 +255,7 @@ func TestKeyboardReachesEverything(t *testing.T) {
 // A browser keeps six connections to a site for all of its tabs: one that nobody looks at
 // keeps none, and what it missed is there when somebody does.
 func TestHiddenTabsKeepNoConnection(t *testing.T) {
+	t.Parallel()
 	s, b := signedIn(t)
 	b.open("/documents")
 	listening := func(want int) {

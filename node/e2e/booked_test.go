@@ -15,6 +15,7 @@ import (
 // TestAnInvoiceIsBookedOnce delivers each invoice twice at the same moment, in two files and to two members,
 // while one of three goes away: of every pair one is done, and a person is asked about the other.
 func TestAnInvoiceIsBookedOnce(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}

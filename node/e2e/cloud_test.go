@@ -72,6 +72,7 @@ func (b *bill) total() (owed float64, n int) {
 // Three members ask at the same time, one of them ends and comes back meanwhile, and they
 // never owe more than the cap. Then one of them stops everything, and all do.
 func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}

@@ -20,6 +20,7 @@ import (
 // repeats what was not acknowledged, while the node is killed with SIGKILL 20
 // times. Every acknowledged document is there exactly once, and read.
 func TestKilledTwentyTimes_LosesNothing(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts and kills real processes")
 	}
@@ -118,6 +119,7 @@ func (p *process) fill(n int) map[doc.ID]string {
 // TestLogDamaged_ComesBack deletes the whole log, then flips one bit of it. Each
 // time the next start repairs the log from the files by itself.
 func TestLogDamaged_ComesBack(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts and kills real processes")
 	}

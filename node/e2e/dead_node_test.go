@@ -17,6 +17,7 @@ import (
 // The founder dies before the others have recorded that its files are replicated. A backup
 // is possible and marked as incomplete, the founder can be removed, and the audit log shows it.
 func TestSite_DeadFounderCanBeRemoved(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}

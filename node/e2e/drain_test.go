@@ -12,6 +12,7 @@ import (
 // A member that was drained is started again, as for an upgrade: that it takes no
 // documents is all that it lacks.
 func TestDrainedMember_SaysOnlyThatItIsDraining(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts two nodes")
 	}

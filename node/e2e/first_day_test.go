@@ -11,6 +11,7 @@ import (
 // browser: follow the link the console shows, make an account, add a file, look
 // at its fields on the page. RECTO_SCREENSHOTS keeps a picture.
 func TestFirstDay(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, 3*patience)
 	sample, err := filepath.Abs("../../packaging/samples/e-invoice.pdf")
 	if err != nil {

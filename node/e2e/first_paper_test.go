@@ -144,6 +144,7 @@ const sheetsOfKind = 4
 // TestFirstPaper drops kinds of paper that no type is for into the browser, and goes on as the pages say: a model of the
 // site reads each whole, a person corrects and approves, and the third paper is read without a question.
 func TestFirstPaper(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, 3*patience)
 	all, said := llmtest.Labels{}, llmtest.Labels{} // what is right, and what the model says
 	for _, kind := range firstKinds() {

@@ -17,6 +17,7 @@ import (
 // TestFullDisk_CostsNoDocument fills the disk to its last byte while documents wait
 // to be read. When there is room again, all of them are read without a person's help.
 func TestFullDisk_CostsNoDocument(t *testing.T) {
+	t.Parallel()
 	p := newProcess(t)
 	if err := os.MkdirAll(p.data, 0o700); err != nil {
 		t.Fatal(err)

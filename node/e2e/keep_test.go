@@ -20,6 +20,7 @@ import (
 
 // TestNobodyErasesBeforeItsTime sets a time on the page, and finds that neither people nor programs erase a document before it.
 func TestNobodyErasesBeforeItsTime(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, patience)
 	p := newProcess(t)
 	p.start()

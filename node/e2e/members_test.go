@@ -81,6 +81,7 @@ func (l *load) count() int {
 // One member after the other fails, is replaced, and leaves, while documents come:
 // none that was acknowledged is lost, and who was removed stays out.
 func TestSite_GrowsLosesReplacesAndShrinks(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}
@@ -144,6 +145,7 @@ func TestSite_GrowsLosesReplacesAndShrinks(t *testing.T) {
 // After all were stopped they come back together, in the same moment, before anybody
 // has an account: nothing is lost, and everybody serves.
 func TestSite_ComesBackAsAWhole(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}
@@ -168,6 +170,7 @@ func TestSite_ComesBackAsAWhole(t *testing.T) {
 // Two of three are lost for good: the one that is left says what it gives up, becomes
 // a cluster of its own with all documents, and grows again.
 func TestSite_RecoversAlone(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}
@@ -202,6 +205,7 @@ func TestSite_RecoversAlone(t *testing.T) {
 // Documents are called safe when they are on the disks that they should be on, and never
 // before: with two members and with three. Then the first one's disk may be lost.
 func TestSite_NothingIsCalledSafeTooEarly(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}

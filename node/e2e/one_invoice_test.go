@@ -92,6 +92,7 @@ func TestOneInvoiceOnManyPapers(t *testing.T) {
 // TestANewSiteSetsItselfUp does what an admin does on the first day: say who the site is, and drop the list of its suppliers on
 // the page. RECTO_SCREENSHOTS keeps pictures.
 func TestANewSiteSetsItselfUp(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, patience)
 	p := newProcess(t)
 	p.start()

@@ -14,6 +14,7 @@ import (
 // TestPasskeys adds a passkey as a person does, signs in with it and without a password, and finds that a password alone is
 // not enough once the site requires a second factor.
 func TestPasskeys(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, patience)
 	p := newProcess(t)
 	p.start()

@@ -14,6 +14,7 @@ const readmeRoot = "../.."
 
 // TestManualCommands runs the shell commands of each introductory page against a new node.
 func TestManualCommands(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts nodes and runs OCR")
 	}

@@ -21,6 +21,7 @@ import (
 // being copied to those who came. The others make a new one from the files; when the
 // first one is back, all that was acknowledged is there, on every member.
 func TestSite_LosesTheOnlyMemberWithTheLog(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}
@@ -77,6 +78,7 @@ func TestSite_LosesTheOnlyMemberWithTheLog(t *testing.T) {
 // The first member is killed while it alone has the log, and removed for good: the others
 // make a new log without waiting for it, and read what they took meanwhile.
 func TestKilledWithTheOnlyLog_AndRemoved(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts and kills real processes")
 	}

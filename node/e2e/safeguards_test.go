@@ -62,6 +62,7 @@ func TestSafeguards_Approvals(t *testing.T) {
 
 // A clerk who keeps pressing the key that approves does not approve an invoice to another company.
 func TestSafeguards_FindingInTheBrowser(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, patience)
 	s := newControlledSite(t)
 	s.person(s.key("admin", ""), "anna", "reviewer", "")

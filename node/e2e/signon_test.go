@@ -199,6 +199,7 @@ func TestADirectoryLetsPeopleIn(t *testing.T) {
 // TestAProviderLetsPeopleIn signs somebody in on the page of a real OpenID provider, in a real browser, and expels them when
 // the provider knows them no more.
 func TestAProviderLetsPeopleIn(t *testing.T) {
+	t.Parallel()
 	lib, err := filepath.Abs("../../.cache/oidc")
 	if err != nil {
 		t.Fatal(err)
@@ -264,6 +265,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 
 // TestTwoSteps switches the second factor on as a person does, and signs in with it.
 func TestTwoSteps(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, patience)
 	p := newProcess(t)
 	p.start()

@@ -18,6 +18,7 @@ import (
 // What a site does, it does with one member and with three, whichever of them is
 // asked: the scenarios are the same.
 func TestSite(t *testing.T) {
+	t.Parallel()
 	for _, n := range []int{1, 3} {
 		t.Run(fmt.Sprintf("%d", n), func(t *testing.T) {
 			if n > 1 && testing.Short() {

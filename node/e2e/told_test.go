@@ -28,6 +28,7 @@ func (l letters) Data(r io.Reader) error {
 // TestTold_WhatWaits: somebody who reads German sets up the morning's mail in the browser. What is wrong with the setting is
 // said, and nothing has to be typed again.
 func TestTold_WhatWaits(t *testing.T) {
+	t.Parallel()
 	got := make(letters, 9)
 	server := smtp.NewServer(got)
 	l, err := net.Listen("tcp", "127.0.0.1:0")

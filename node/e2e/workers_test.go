@@ -66,6 +66,7 @@ func (f *farmhands) read() (n int) {
 // TestWorkers_ComeAndGo: workers join, leave and are killed at random while documents come. Each document is there and
 // was read once. RECTO_WORKERS=10m tries that with ten workers at three nodes, and compares how much they read.
 func TestWorkers_ComeAndGo(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several processes")
 	}

@@ -18,6 +18,7 @@ import (
 
 // One member sends, and all of them say that the receiver fails, since when, and that it is well again.
 func TestSite_AllMembersSayWhatIsBroken(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}

@@ -185,6 +185,7 @@ func (a *address) serve(dice *rand.Rand) {
 // Devices deliver by all ways while members are killed and lines are cut, and repeat what was not answered. What they
 // were told is true: each file is there, whole, once.
 func TestStation_KillsAndCutsLoseNothing(t *testing.T) {
+	t.Parallel()
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("kills real processes: RECTO_BIN names them")
 	}

@@ -46,6 +46,7 @@ func memory(t *testing.T, pid int, figure string) int {
 // Devices are in the middle of large files by all ways at the same moment, and one of them is slow. Memory does not grow with
 // the files, and the slow one gets its turn.
 func TestStation_ManyAtOnce(t *testing.T) {
+	t.Parallel()
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("measures a real process: RECTO_BIN names it")
 	}

@@ -166,6 +166,7 @@ func TestTraces_ReachPostgres(t *testing.T) {
 // TestTraces_ThroughKills delivers documents to three members that are killed again and again, so that what they were
 // reading is given out anew. Of 1,000 documents 999 have one whole trace. RECTO_TRACES says how many there are.
 func TestTraces_ThroughKills(t *testing.T) {
+	t.Parallel()
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("kills real processes: RECTO_BIN names them")
 	}

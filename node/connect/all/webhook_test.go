@@ -63,6 +63,7 @@ func (e *ear) vendor(id doc.ID) string {
 
 // What is read while receiver and node are away is told when they are back.
 func TestSite_TellsAReceiverThatWasKilled(t *testing.T) {
+	t.Parallel()
 	s := nodetest.Start(t, 1)
 	m := s.Members[0]
 	invoice, err := os.ReadFile("../../../packaging/samples/e-invoice.pdf")

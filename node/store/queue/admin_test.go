@@ -37,6 +37,7 @@ func (c *cluster) settledOn(name string, n int) {
 // One of three is lost for good; a new one takes its place under another name; then
 // one of the old ones leaves in good order. Nothing is lost meanwhile.
 func TestReplaceAndLeave(t *testing.T) {
+	t.Parallel()
 	onlyLong(t)
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
@@ -80,6 +81,7 @@ func TestReplaceAndLeave(t *testing.T) {
 // Two of three are lost for good: the one that is left becomes a cluster of its own,
 // with all that was acknowledged, and grows again.
 func TestRescue(t *testing.T) {
+	t.Parallel()
 	onlyLong(t)
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
@@ -125,6 +127,7 @@ func TestRescue(t *testing.T) {
 // that has it goes on, and when it is the one that is away nothing is appended and
 // nothing lost.
 func TestTwoMembers(t *testing.T) {
+	t.Parallel()
 	onlyLong(t)
 	c := newCluster(t, "a", "b")
 	holder := c.leader()

@@ -103,6 +103,7 @@ func spawn(t *testing.T, dir, role string, line func(string) bool) {
 // Every document that was acknowledged is there after SIGKILL, exactly once, and
 // the log takes new ones.
 func TestKilledWhileAppending(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	acked := map[int]bool{}
 	for round := range 3 {
@@ -147,6 +148,7 @@ func TestKilledWhileAppending(t *testing.T) {
 // The job of a killed worker comes again soon, as the next attempt and with the
 // revision the dead one wrote.
 func TestKilledWhileWorking(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	q, b := open(t, dir, nil)
 	appendOK(t, q, record(1))
@@ -174,6 +176,7 @@ func TestKilledWhileWorking(t *testing.T) {
 // last sequence goes back. Consumers are moved back with it, so that what is
 // appended from then on is worked on.
 func TestFlippedBitCutsTheLog(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	q, b := open(t, dir, nil)
 	const n = 200

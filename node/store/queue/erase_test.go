@@ -10,6 +10,7 @@ import (
 )
 
 func TestErase_LeavesTheTombstoneAndNoBytes(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	q, _ := open(t, dir, nil)
 	ctx := timeout(t)

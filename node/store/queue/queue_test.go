@@ -120,6 +120,7 @@ func bounds(t testing.TB, q *queue.Queue) (first, last uint64) {
 }
 
 func TestAppendComparesRevisions(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	ctx := timeout(t)
 	r1 := record(1)
@@ -172,6 +173,7 @@ func TestAppendComparesRevisions(t *testing.T) {
 }
 
 func TestInvalidAndTooLarge(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	bad := record(1)
 	bad.ID = "../../etc"
@@ -187,6 +189,7 @@ func TestInvalidAndTooLarge(t *testing.T) {
 
 // Concurrent appends share syncs, and each gets its own answer.
 func TestConcurrentAppends(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	const n = 300
 	seqs := make([]uint64, n)
@@ -213,6 +216,7 @@ func TestConcurrentAppends(t *testing.T) {
 // Of many who append the same revision number exactly one wins; the others get a
 // conflict although they share batches with innocent documents, who all succeed.
 func TestOneWinnerAmongWriters(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	r1 := record(0)
 	appendOK(t, q, r1)
@@ -249,6 +253,7 @@ func TestOneWinnerAmongWriters(t *testing.T) {
 }
 
 func TestAppendBatchKeepsChains(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	var recs []doc.Record
 	for i := range 100 {
@@ -275,6 +280,7 @@ func TestAppendBatchKeepsChains(t *testing.T) {
 }
 
 func TestFull(t *testing.T) {
+	t.Parallel()
 	full := false
 	q, _ := open(t, t.TempDir(), func(c *queue.Config) { c.MaxBytes = 64 << 10; c.Full = func() bool { return full } })
 	var err error
@@ -292,6 +298,7 @@ func TestFull(t *testing.T) {
 }
 
 func TestUnavailableWhileBrokerIsAway(t *testing.T) {
+	t.Parallel()
 	q, b := open(t, t.TempDir(), func(c *queue.Config) { c.Timeout = 300 * time.Millisecond })
 	b.Close()
 	_, err := q.Append(timeout(t), record(1))
@@ -304,6 +311,7 @@ func TestUnavailableWhileBrokerIsAway(t *testing.T) {
 // The broker's limit follows the free space of the disk and may be smaller at the
 // next start; a log whose limit follows it stays usable.
 func TestLimitsShrink(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for i, limit := range []int64{200 << 20, 100 << 20} {
 		b, err := broker.Open(timeout(t), broker.Config{Dir: dir, ServerName: "n1", ClusterName: "test", MaxStore: limit})
@@ -325,6 +333,7 @@ func TestLimitsShrink(t *testing.T) {
 }
 
 func TestLogIDStaysWithTheLog(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	q, b := open(t, dir, nil)
 	id := q.LogID()
@@ -350,6 +359,7 @@ func TestLogIDStaysWithTheLog(t *testing.T) {
 }
 
 func TestEvents(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	events, cancel, err := q.SubscribeEvents(4)
 	if err != nil {
@@ -375,6 +385,7 @@ func TestEvents(t *testing.T) {
 }
 
 func TestFollowResumesAndNoticesACut(t *testing.T) {
+	t.Parallel()
 	q, b := open(t, t.TempDir(), nil)
 	for i := range 600 {
 		if i%200 == 0 {
@@ -438,6 +449,7 @@ func TestFollowResumesAndNoticesACut(t *testing.T) {
 // A durable consumer gets every revision in order, waits out errors, and goes on
 // where it was.
 func TestDurable(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	run := func(upTo uint64, fail func() error) (got []uint64) {
 		t.Helper()
@@ -634,6 +646,7 @@ func TestHandedOut(t *testing.T) {
 
 // A log that lost much gets it back with few syncs, and keeps what it knows better.
 func TestRestoreAll(t *testing.T) {
+	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	const known, documents = 3, 300
 	later := next(t, record(known), doc.StateReading, "worker")
