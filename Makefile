@@ -9,10 +9,12 @@ GO      ?= go
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 BUNDLE_KEY ?=
 LDFLAGS := -s -w -X main.version=$(VERSION) -X main.built=$(shell git log -1 --format=%cI 2>/dev/null) $(if $(BUNDLE_KEY),-X main.maker=$(shell tail -n 1 $(BUNDLE_KEY).pub))
-GOFLAGS_BUILD := -trimpath -ldflags '$(LDFLAGS)'
+GOFLAGS_BUILD := -ldflags '$(LDFLAGS)'
 # apt-get needs root; sudo is used where we are not root.
 SUDO    := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 export CGO_ENABLED := 1
+# The build, the tests and the linters share compiled packages only if all of them use the same flags.
+export GOFLAGS := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
 
 include embedded/onnx/runtime.mk
 include embedded/compiled.mk
@@ -119,24 +121,37 @@ demo: build ## Start a node, read the sample documents, print their fields, leav
 demo-stop: ## Stop the demo node (its data stays in .cache/demo)
 	@if [ -f .cache/demo/pid ]; then kill "$$(cat .cache/demo/pid)" 2>/dev/null || true; rm -f .cache/demo/pid; echo stopped; fi
 
-# The packages that take longest begin first. They start browsers and processes, and wait for them most of the
-# time: the others run meanwhile, and so does lint, which gets what is left of the processors.
-.PHONY: test
-test: test-deps lint-deps minio azurite signon build ## Run all tests (installs what they need)
+.PHONY: test test-unit test-system test-race vet
+test: test-deps lint-deps minio azurite signon build ## Run the linters and all tests, in stages (installs what they need)
+	@packaging/stages.sh $(CACHE)/test vet test-unit,lint,apidiff test-race test-system
+
+vet: ## go vet; the test targets do not repeat it
 	$(GO) vet ./... && $(GO) vet -tags chaos ./node/e2e
-	@nice -n 19 $(MAKE) --no-print-directory --keep-going lint apidiff > $(CACHE)/lint.log 2>&1 & lint=$$!; \
-	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -p 3 -timeout 40m ./ui ./node/e2e ./node/store/blob/copies ./node/store/queue ./...; tests=$$?; \
-	wait $$lint; lint=$$?; cat $(CACHE)/lint.log; exit $$((tests | lint))
+
+# System tests start nodes, clusters or a browser. In each stage the packages that take longest are named first.
+GO_TEST      = RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -vet=off -timeout 30m
+LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | sed 's|^[^/]*/[^/]*/[^/]*|.|'
+IS_SYSTEM   := /nodetest(/browser)?[] ]|/brokertest[] ]|^\./(cluster|lab/chaos)[ ]
+test-unit: test-deps minio azurite signon build ## Stage 1 of make test: unit tests, and tests against single servers
+	@$(GO_TEST) -p 4 -parallel 4 ./node/store/blob/copies $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
+
+test-race: ## Stage 2 of make test: the short tests under the race detector
+	@$(GO_TEST) -race -short -p 3 $(RACE)
+
+test-system: test-deps minio azurite signon build ## Stage 3 of make test: whole nodes, clusters and the browser
+	@$(GO_TEST) -p 3 -parallel 4 ./node/e2e ./ui ./lab/chaos ./node/store/queue $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1)
 
 # The packages whose tests need no root, download, browser or server, and take a few seconds at most.
-SHORT := ./embedded/durable ./node ./node/auth/... ./node/compliance/... ./node/config ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
+RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
 	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
 	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... wipe) \
 	$(addprefix ./node/extract/,check fields finding flow forms items kind layout lesson locale page party site/... sums taxes ticks types value)
+# These link the engines and most libraries, which would double what is compiled for the race detector.
+SHORT := $(RACE) ./node ./node/auth/secrets ./node/config
 .PHONY: test-short
 test-short: ## Unit tests and the repository's rules, without root, downloads or a browser
-	$(GO) test $(TEST_LDFLAGS) -short $(SHORT)
-	$(GO) test $(TEST_LDFLAGS) -short -run 'TestImports|TestLibraries|TestPackages|TestFiles|TestForbidden|TestOnly|TestConnectionsStandAlone' ./node/e2e
+	$(GO) test $(TEST_LDFLAGS) -vet=off -short $(SHORT)
+	$(GO) test $(TEST_LDFLAGS) -vet=off -short -run 'TestImports|TestLibraries|TestPackages|TestFiles|TestForbidden|TestOnly|TestConnectionsStandAlone' ./node/e2e
 
 SEEDS ?= 30
 .PHONY: safeguards
