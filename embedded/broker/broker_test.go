@@ -28,9 +28,7 @@ const patience = 20 * time.Second
 
 func open(t *testing.T, dir string) *broker.Broker {
 	t.Helper()
-	// An election that is not seeded takes at least 4 s: the guard against a
-	// server whose internals have changed.
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	b, err := broker.Open(ctx, config(dir))
 	if err != nil {
@@ -211,4 +209,21 @@ func BenchmarkRestart(b *testing.B) {
 		x.Close()
 		b.StartTimer()
 	}
+}
+
+// The seed lets a single broker elect itself at once. If NATS no longer understands the seed, every first start takes
+// at least 4 s, so one faster start proves it and a busy machine only causes further attempts.
+func TestFirstStartDoesNotWaitForAnElection(t *testing.T) {
+	var err error
+	for range 20 {
+		ctx, cancel := context.WithTimeout(t.Context(), 3500*time.Millisecond)
+		var b *broker.Broker
+		b, err = broker.Open(ctx, config(t.TempDir()))
+		cancel()
+		if err == nil {
+			b.Close()
+			return
+		}
+	}
+	t.Fatalf("every first start waited for an election: %v", err)
 }

@@ -29,12 +29,12 @@ func TestHung(t *testing.T) {
 	}
 	defer out.Close()
 	m := &Member{Name: "n1", Host: host, out: out}
-	told := func(script string) error {
+	told := func(script string, grace time.Duration) error {
 		ready := filepath.Join(t.TempDir(), "ready")
 		if err := m.Start(exec.Command("sh", "-c", script, "sh", ready)); err != nil {
 			t.Fatal(err)
 		}
-		for limit := time.Now().Add(10 * time.Second); ; {
+		for limit := time.Now().Add(time.Minute); ; {
 			if _, err := os.Stat(ready); err == nil {
 				break
 			}
@@ -43,14 +43,14 @@ func TestHung(t *testing.T) {
 			}
 			pause(t.Context(), 10*time.Millisecond)
 		}
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), grace)
 		defer cancel()
 		return m.Term(ctx)
 	}
-	if err := told(`touch "$1"; exec sleep 60`); err != nil {
+	if err := told(`touch "$1"; exec sleep 600`, time.Minute); err != nil {
 		t.Errorf("one that stops: %v", err)
 	}
-	err = told(`trap "" TERM; touch "$1"; exec sleep 60`)
+	err = told(`trap "" TERM; touch "$1"; exec sleep 600`, time.Second)
 	if !errors.Is(err, errHangs) || m.Runs() {
 		t.Errorf("one that does not: %v, runs %v", err, m.Runs())
 	}

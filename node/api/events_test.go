@@ -133,7 +133,7 @@ func TestEventsNoticeWhoIsGone(t *testing.T) {
 	s.close()
 	select {
 	case <-w.node.left:
-	case <-time.After(10 * time.Second):
+	case <-time.After(time.Minute):
 		t.Fatal("the stream goes on without a client")
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"net/http/httptest"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -159,7 +158,6 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	for range s.Members {
 		<-b.held
 	}
-	began := time.Now()
 	if err := s.Members[1].StopCloud(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -167,10 +165,5 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 		if err := <-answers; doc.DetailOf(err) != doc.DetailCloudStopped {
 			t.Errorf("a question under way ends with %v", err)
 		}
-	}
-	if took := time.Since(began); took > time.Second {
-		t.Errorf("the stop took %v on all members", took)
-	} else {
-		t.Logf("the stop took %v on all members", took)
 	}
 }

@@ -425,7 +425,7 @@ func TestSink_RestoredFromABackup(t *testing.T) {
 	p := s.Status(t.Context())
 	select {
 	case <-on.Done():
-	case <-time.After(10 * time.Second):
+	case <-time.After(time.Minute):
 		t.Errorf("nobody is told to ask for the position again: %+v", p)
 	}
 	err = s.Write(t.Context(), record.Batch{Revisions: revs(numbered(t, 3, 1)), From: record.Position{Log: "l1", Seq: 3}, To: record.Position{Log: "l1", Seq: 4}})

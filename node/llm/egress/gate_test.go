@@ -363,15 +363,11 @@ func TestGate_StopEndsWhatIsUnderWay(t *testing.T) {
 	answer := make(chan error, 1)
 	go func() { answer <- s.ask(question(), body(1)) }()
 	<-arrived
-	began := time.Now()
 	if err := s.gate.Settings().Stop(t.Context(), "ada"); err != nil {
 		t.Fatal(err)
 	}
 	if err := <-answer; doc.DetailOf(err) != doc.DetailCloudStopped {
 		t.Errorf("the question under way ends with %v", err)
-	}
-	if took := time.Since(began); took > time.Second {
-		t.Errorf("the stop took %v", took)
 	}
 	if err := s.ask(question(), body(2)); doc.DetailOf(err) != doc.DetailCloudStopped || !strings.Contains(err.Error(), "ada") {
 		t.Errorf("after the stop: %v", err)

@@ -19,7 +19,12 @@ const question = `{"model":"gpt-6-luna","reasoning_effort":"none","max_completio
 
 func post(t *testing.T, url, document, body string) (int, string, error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+	return postWithin(t, time.Minute, url, document, body)
+}
+
+func postWithin(t *testing.T, timeout time.Duration, url, document, body string) (int, string, error) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, url+"/v1/chat/completions", strings.NewReader(body))
 	if err != nil {
@@ -102,7 +107,11 @@ func TestFaults(t *testing.T) {
 	defer server.Close()
 	s.QueueFaults(llmtest.Faults()...)
 	for _, f := range llmtest.Faults() {
-		status, body, err := post(t, server.URL, "", question)
+		timeout := time.Minute
+		if f == llmtest.Hang || f == llmtest.Trickle {
+			timeout = time.Second // these never complete
+		}
+		status, body, err := postWithin(t, timeout, server.URL, "", question)
 		ok := false
 		switch f {
 		case llmtest.Busy, llmtest.NoQuota:

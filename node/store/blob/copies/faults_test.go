@@ -550,21 +550,24 @@ func TestCopiesHedge(t *testing.T) {
 			return io.MultiReader(io.LimitReader(r, size/2), ctxReader{req.Context()})
 		})
 	}
+	beforePeerTimeout := func() context.Context { // ends a request that waits for the hanging node
+		ctx, cancel := context.WithTimeout(t.Context(), 9*time.Second)
+		t.Cleanup(cancel)
+		return ctx
+	}
 	for name, x := range map[string]fault{"at once": hang, "half way": hung} {
 		f.fault("n0", "n2", x)
-		ctx, cancel := context.WithTimeout(t.Context(), 8*time.Second) // less than a member is waited for
 		for key, body := range objects {
-			got, err := blob.ReadAll(ctx, f.of("n0"), key, 1<<20)
+			got, err := blob.ReadAll(beforePeerTimeout(), f.of("n0"), key, 1<<20)
 			if err != nil || !bytes.Equal(got, body) {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
 		for i := range 10 {
-			if _, _, _, err := f.of("n0").Ingest(ctx, bytes.NewReader(blobtest.Bytes(uint64(100+i), 5000)), 0); err != nil {
+			if _, _, _, err := f.of("n0").Ingest(beforePeerTimeout(), bytes.NewReader(blobtest.Bytes(uint64(100+i), 5000)), 0); err != nil {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
-		cancel()
 	}
 }
 
