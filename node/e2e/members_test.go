@@ -32,7 +32,7 @@ func startLoad(t *testing.T, s *nodetest.Site, what string) *load {
 	ctx, cancel := context.WithCancel(t.Context())
 	l := &load{stop: cancel}
 	var next atomic.Int64
-	pace := time.NewTicker(50 * time.Millisecond) // modest, so that the members and not the machine are tried
+	pace := time.NewTicker(200 * time.Millisecond) // modest, so that the members and not the machine are tried
 	l.done.Go(func() {
 		defer pace.Stop()
 		for ctx.Err() == nil {

@@ -124,14 +124,8 @@ func (p *process) within(patience time.Duration, what string, ok func() bool) {
 	p.t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for !ok() {
-		select {
-		case <-ctx.Done():
-			p.t.Fatalf("waited %v in vain until %s", patience, what)
-		case <-tick.C:
-		}
+	if !nodetest.Poll(ctx, ok) {
+		p.t.Fatalf("waited %v in vain until %s", patience, what)
 	}
 }
 

@@ -235,13 +235,24 @@ func (s *Site) Until(what string, ok func(ctx context.Context) bool) {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), Patience)
 	defer cancel()
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for !ok(ctx) {
+	if !Poll(ctx, func() bool { return ok(ctx) }) {
+		s.t.Fatalf("waited in vain until %s", what)
+	}
+}
+
+// Poll calls ok until it returns true or ctx ends, and reports whether ok returned true. The pause between calls
+// grows with the duration of a call, so that an expensive check leaves the processor to the node.
+func Poll(ctx context.Context, ok func() bool) bool {
+	const shortest, longest = 25 * time.Millisecond, 250 * time.Millisecond
+	for {
+		began := time.Now()
+		if ok() {
+			return true
+		}
 		select {
 		case <-ctx.Done():
-			s.t.Fatalf("waited in vain until %s", what)
-		case <-tick.C:
+			return false
+		case <-time.After(min(shortest+10*time.Since(began), longest)):
 		}
 	}
 }
