@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -20,6 +21,7 @@ import (
 // being copied to those who came. The others make a new one from the files; when the
 // first one is back, all that was acknowledged is there, on every member.
 func TestSite_LosesTheOnlyMemberWithTheLog(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}
@@ -76,6 +78,7 @@ func TestSite_LosesTheOnlyMemberWithTheLog(t *testing.T) {
 // The first member is killed while it alone has the log, and removed for good: the others
 // make a new log without waiting for it, and read what they took meanwhile.
 func TestKilledWithTheOnlyLog_AndRemoved(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts and kills real processes")
 	}
@@ -87,7 +90,7 @@ func TestKilledWithTheOnlyLog_AndRemoved(t *testing.T) {
 	for i := range boxes {
 		p := newProcess(t)
 		boxes[i] = p
-		conf := fmt.Sprintf("[cluster]\nname = \"box%d\"\nlisten = \"127.0.7.%d:0\"\n", i, i+1)
+		conf := fmt.Sprintf("[cluster]\nname = \"box%d\"\nlisten = \"127.0.7.%d:%d\"\n", i, i+1, porttest.Port(t))
 		if i > 0 {
 			code, body, err := boxes[0].call(http.MethodPost, "/api/v1/cluster/tokens", strings.NewReader("{}"))
 			var token doc.JoinToken

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/client"
@@ -94,9 +95,8 @@ func (s *Site) Add() *Member {
 // Invite prepares another member, to be started.
 func (s *Site) Invite() *Member {
 	s.t.Helper()
-	// An address of its own: no connection takes its port while the member is stopped.
 	i := len(s.Members) + 1
-	m := &Member{Name: fmt.Sprintf("box%d", i), peer: fmt.Sprintf("127.0.8.%d:0", i), site: s}
+	m := &Member{Name: fmt.Sprintf("box%d", i), peer: fmt.Sprintf("127.0.8.%d:%d", i, porttest.Port(s.t)), site: s}
 	m.Data = filepath.Join(s.dir, m.Name)
 	if up := s.Running(); len(up) > 0 {
 		token, err := up[0].JoinToken(s.t.Context(), time.Hour)
@@ -238,13 +238,24 @@ func (s *Site) Until(what string, ok func(ctx context.Context) bool) {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), Patience)
 	defer cancel()
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for !ok(ctx) {
+	if !Poll(ctx, func() bool { return ok(ctx) }) {
+		s.t.Fatalf("waited in vain until %s", what)
+	}
+}
+
+// Poll calls ok until it returns true or ctx ends, and reports whether ok returned true. The pause between calls
+// grows with the duration of a call, so that an expensive check leaves the processor to the node.
+func Poll(ctx context.Context, ok func() bool) bool {
+	const shortest, longest = 25 * time.Millisecond, 250 * time.Millisecond
+	for {
+		began := time.Now()
+		if ok() {
+			return true
+		}
 		select {
 		case <-ctx.Done():
-			s.t.Fatalf("waited in vain until %s", what)
-		case <-tick.C:
+			return false
+		case <-time.After(min(shortest+10*time.Since(began), longest)):
 		}
 	}
 }
