@@ -33,28 +33,28 @@ func (s *namedConnection[S]) Routes() []api.Route {
 		besides = s.Besides(s.site, s.activeSettings)
 	}
 	return slices.Concat(besides, []api.Route{
-		{Method: "GET", Path: all, Perm: auth.Maintain, Summary: "the systems of this kind that are set", Answer: []Setup{}, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: all, Perm: auth.Maintain, Summary: "List the " + s.Name + " connections", Answer: []Setup{}, Handle: func(r *api.Request) error {
 			list, err := s.listSystems()
 			if err != nil {
 				return err
 			}
 			return r.JSON(list)
 		}},
-		{Method: "PUT", Path: one, Perm: auth.Maintain, Action: s.Name + ".set", Summary: "add a system, or change it", Body: body, Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
+		{Method: "PUT", Path: one, Perm: auth.Maintain, Action: s.Name + ".set", Summary: "Create or update the named " + s.Name + " connection", Body: body, Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
 			return s.setSystem(r.Context(), name, *r.Input().(*S), r.Who().String())
 		})},
-		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: s.Name + ".remove", Summary: "remove a system", Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
+		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: s.Name + ".remove", Summary: "Delete the named " + s.Name + " connection", Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
 			return s.removeSystem(r.Context(), name)
 		})},
-		{Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: s.Name + ".test", Summary: "try a system", Answer: Trial{}, Handle: named(func(r *api.Request, name string) error {
+		{Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: s.Name + ".test", Summary: "Test the named " + s.Name + " connection", Answer: Trial{}, Handle: named(func(r *api.Request, name string) error {
 			out, err := s.testSystem(r.Context(), name)
 			if err != nil {
 				return err
 			}
 			return r.JSON(out)
 		})},
-		{Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: s.Name + ".pause", Summary: "tell it nothing for now; what is to be told waits", Status: http.StatusNoContent, Handle: pause(true)},
-		{Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: s.Name + ".resume", Summary: "go on, beginning with what waits", Status: http.StatusNoContent, Handle: pause(false)},
+		{Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: s.Name + ".pause", Summary: "Pause the named " + s.Name + " connection", Status: http.StatusNoContent, Handle: pause(true)},
+		{Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: s.Name + ".resume", Summary: "Resume the named " + s.Name + " connection", Status: http.StatusNoContent, Handle: pause(false)},
 	}, s.pageRoutes())
 }
 

@@ -38,37 +38,37 @@ func Routes(b Buckets) []api.Route {
 	const all, one = "/api/v1/buckets", "/api/v1/buckets/:name"
 	return []api.Route{
 		{
-			Method: "GET", Path: all, Perm: auth.StatusRead, Of: "*", Summary: "the buckets that documents are taken from, and how they are", Answer: []doc.Bucket{},
+			Method: "GET", Path: all, Perm: auth.StatusRead, Of: "*", Summary: "List import buckets", Answer: []doc.Bucket{},
 			Handle: func(r *api.Request) error { return r.JSON(b.List(r.Context())) },
 		},
 		{
-			Method: "PUT", Path: one, Perm: auth.Maintain, Action: "bucket.set", Summary: "take documents from a bucket, after a trial", Body: doc.BucketSetting{}, Answer: doc.BucketTrial{},
+			Method: "PUT", Path: one, Perm: auth.Maintain, Action: "bucket.set", Summary: "Create or update an import bucket", Body: doc.BucketSetting{}, Answer: doc.BucketTrial{},
 			Handle: withBucketName(func(r *api.Request, name string) error {
 				out, err := b.Set(r.Context(), name, *r.Input().(*doc.BucketSetting), r.Who().String())
 				return sendTestResult(r, out, err)
 			}),
 		},
 		{
-			Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "bucket.remove", Status: http.StatusNoContent, Summary: "take no more documents from a bucket; what is there stays",
+			Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "bucket.remove", Status: http.StatusNoContent, Summary: "Stop importing from a bucket",
 			Handle: withBucketName(func(r *api.Request, name string) error { return b.Remove(r.Context(), name) }),
 		},
 		{
-			Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "bucket.test", Summary: "what the server of a bucket can do", Answer: doc.BucketTrial{},
+			Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "bucket.test", Summary: "Test the connection to a bucket", Answer: doc.BucketTrial{},
 			Handle: withBucketName(func(r *api.Request, name string) error {
 				out, err := b.Test(r.Context(), name)
 				return sendTestResult(r, out, err)
 			}),
 		},
 		{
-			Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: "bucket.pause", Status: http.StatusNoContent, Summary: "take nothing for now; results are still written",
+			Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: "bucket.pause", Status: http.StatusNoContent, Summary: "Pause importing from a bucket",
 			Handle: withBucketName(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, true) }),
 		},
 		{
-			Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: "bucket.resume", Status: http.StatusNoContent, Summary: "take documents again",
+			Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: "bucket.resume", Status: http.StatusNoContent, Summary: "Resume importing from a bucket",
 			Handle: withBucketName(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, false) }),
 		},
 		{
-			Method: "PUT", Path: one + "/events", Perm: auth.Maintain, Action: "bucket.events", Summary: "have the server of a bucket tell of new objects, where its key may set that", Answer: doc.BucketEvents{},
+			Method: "PUT", Path: one + "/events", Perm: auth.Maintain, Action: "bucket.events", Summary: "Enable a bucket's event notifications", Answer: doc.BucketEvents{},
 			Handle: withBucketName(func(r *api.Request, name string) error {
 				out, err := b.ApplyEvents(r.Context(), name)
 				if err != nil {
@@ -78,11 +78,11 @@ func Routes(b Buckets) []api.Route {
 			}),
 		},
 		{
-			Method: "POST", Path: one + "/events", Perm: auth.Submit, Action: "bucket.event", Status: http.StatusNoContent, Summary: "look into a bucket now: for the notifications of its server, whatever they say",
+			Method: "POST", Path: one + "/events", Perm: auth.Submit, Action: "bucket.event", Status: http.StatusNoContent, Summary: "Receive a bucket's event notification",
 			Handle: withBucketName(func(r *api.Request, name string) error { return b.ScanNow(r.Context(), name) }),
 		},
 		{
-			Method: "GET", Path: one + "/events", Perm: auth.StatusRead, Summary: "how the server of a bucket is set up to tell of new objects", Media: "text/plain",
+			Method: "GET", Path: one + "/events", Perm: auth.StatusRead, Summary: "Get setup instructions for a bucket's event notifications", Media: "text/plain",
 			Handle: withBucketName(func(r *api.Request, name string) error {
 				text, err := b.Events(name)
 				if err != nil {

@@ -36,13 +36,13 @@ func Routes(c Replica) []api.Route {
 	const base = "/api/v1/postgres"
 	h := handlers{c}
 	return append([]api.Route{
-		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "how the copy of documents in Postgres is", Answer: doc.Postgres{}},
-		{Method: "PUT", Path: base, Perm: auth.Maintain, Action: "postgres.set", Handle: h.setDatabase, Summary: "copy documents to a Postgres database, after a trial", Body: doc.PostgresSetting{}, Answer: doc.Postgres{}},
-		{Method: "DELETE", Path: base, Perm: auth.Maintain, Action: "postgres.off", Handle: h.stopReplication, Status: http.StatusNoContent, Summary: "copy documents to Postgres no more; what is there stays"},
-		{Method: "POST", Path: base + "/test", Perm: auth.Maintain, Action: "postgres.test", Handle: h.testConnection, Summary: "try a Postgres database, or the one that is set, and change nothing", Body: doc.PostgresSetting{}, NoBody: true, Answer: doc.Postgres{}},
-		{Method: "GET", Path: base + "/sql", Perm: auth.StatusRead, Handle: h.getSetupSQL, Summary: "the SQL that makes roles and tables, for psql", Media: "application/sql"},
-		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: h.startReconciliation, Status: http.StatusAccepted, Summary: "begin to compare the copy in Postgres with the documents, and repair it", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.Reconciled{}},
-		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: h.getReconciliation, Summary: "how far comparing is, or what came of it", Answer: doc.Reconciled{}},
+		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the status of the Postgres replica", Answer: doc.Postgres{}},
+		{Method: "PUT", Path: base, Perm: auth.Maintain, Action: "postgres.set", Handle: h.setDatabase, Summary: "Configure the Postgres replica", Body: doc.PostgresSetting{}, Answer: doc.Postgres{}},
+		{Method: "DELETE", Path: base, Perm: auth.Maintain, Action: "postgres.off", Handle: h.stopReplication, Status: http.StatusNoContent, Summary: "Stop replicating to Postgres"},
+		{Method: "POST", Path: base + "/test", Perm: auth.Maintain, Action: "postgres.test", Handle: h.testConnection, Summary: "Test a Postgres connection", Body: doc.PostgresSetting{}, NoBody: true, Answer: doc.Postgres{}},
+		{Method: "GET", Path: base + "/sql", Perm: auth.StatusRead, Handle: h.getSetupSQL, Summary: "Get the SQL that sets up the Postgres replica", Media: "application/sql"},
+		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: h.startReconciliation, Status: http.StatusAccepted, Summary: "Start reconciling the Postgres replica", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.Reconciled{}},
+		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: h.getReconciliation, Summary: "Get the progress of the Postgres reconciliation", Answer: doc.Reconciled{}},
 	}, h.pageRoutes()...)
 }
 

@@ -86,13 +86,13 @@ func (d *scanService) Routes() []api.Route {
 			return d.render(r, pageView{Scanner: r.Query("scanner")})
 		}},
 		api.Route{Method: "GET", Path: scanPath + "/find", Perm: auth.Submit, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return r.Redirect(scanPath) }},
-		api.Route{Method: "GET", Path: scanPath + "/sheets/:sheet", Perm: auth.Submit, Media: "image/jpeg", Summary: "a page that was scanned and is not sent yet", Handle: d.handleImage},
+		api.Route{Method: "GET", Path: scanPath + "/sheets/:sheet", Perm: auth.Submit, Media: "image/jpeg", Summary: "Get the image of a scanned page before submission", Handle: d.handleImage},
 		form("", "scan pages", d.handleScan),
 		form("/stop", "stop a scan", func(r *api.Request, _ url.Values) error { d.trayFor(r.Who().String()).cancelScan(); return nil }),
 		form("/clear", "drop the pages that were scanned", func(r *api.Request, _ url.Values) error { d.trayFor(r.Who().String()).clear(); return nil }),
 		change("remove", "drop a page that was scanned"), change("earlier", "put a page before the one in front of it"),
 		send, search,
-		api.Route{Method: "POST", Path: "/api/v1/" + kindName + "-search", Perm: auth.Maintain, Action: "scanner.find", Summary: "search the network for scanners", Answer: []Found{}, Handle: func(r *api.Request) error {
+		api.Route{Method: "POST", Path: "/api/v1/" + kindName + "-search", Perm: auth.Maintain, Action: "scanner.find", Summary: "Discover scanners on the network", Answer: []Found{}, Handle: func(r *api.Request) error {
 			found, err := d.discoverNew(r.Context())
 			if err != nil {
 				return err

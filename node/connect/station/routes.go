@@ -28,14 +28,14 @@ type NewPassword struct {
 func (s *Stations) Routes() []api.Route {
 	const base = "/api/v1/stations"
 	return append(s.pageRoutes(), []api.Route{
-		{Method: "GET", Path: base, Perm: auth.Maintain, Summary: "how devices deliver, who may, and what came last", Answer: StationsView{}, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: base, Perm: auth.Maintain, Summary: "List scan stations and their upload protocols", Answer: StationsView{}, Handle: func(r *api.Request) error {
 			v, err := s.view()
 			if err != nil {
 				return err
 			}
 			return r.JSON(v)
 		}},
-		{Method: "POST", Path: base + "/:key/password", Perm: auth.Keys, Action: "station.password", Summary: "make a new short password for the devices of a station; the old one ends", Answer: NewPassword{}, Handle: func(r *api.Request) error {
+		{Method: "POST", Path: base + "/:key/password", Perm: auth.Keys, Action: "station.password", Summary: "Reset a scan station's password", Answer: NewPassword{}, Handle: func(r *api.Request) error {
 			key, err := r.Param("key")
 			if err != nil {
 				return err
