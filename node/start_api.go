@@ -13,8 +13,9 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/buckets"
-	"github.com/recto-edge/recto/node/api/cloud"
+	"github.com/recto-edge/recto/node/api/core"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
+	llmapi "github.com/recto-edge/recto/node/api/llm"
 	postgresapi "github.com/recto-edge/recto/node/api/postgres"
 	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
 	"github.com/recto-edge/recto/node/connect/all"
@@ -28,15 +29,15 @@ import (
 func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	n.openAuditLog()
 	n.openRetention()
-	s, err := api.New(api.Config{
+	s, err := core.NewServer(api.Config{
 		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, Sections: all.Sections(),
 		Addr: n.cfg.Listen, CertFile: n.cfg.TLSCert, KeyFile: n.cfg.TLSKey, CertDir: filepath.Join(n.cfg.Data, "tls"),
 		PlainHTTP: n.cfg.PlainHTTP, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),
 	}, n.auth, api.Ports{
-		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: cloud.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
+		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: llmapi.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
 		More: slices.Concat(
-			cloud.Routes(n.gate, n.types.List),
+			llmapi.Routes(n.gate, n.types.List),
 			buckets.Routes(n.buckets),
 			n.managementRoutes(),
 			suppliersapi.Routes(n.books),

@@ -7,11 +7,11 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/bulk"
-	"github.com/recto-edge/recto/node/api/catalogue"
 	"github.com/recto-edge/recto/node/api/destinations"
+	doctypesapi "github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/learning"
-	"github.com/recto-edge/recto/node/api/people"
 	"github.com/recto-edge/recto/node/api/reports"
+	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/api/workers"
 	"github.com/recto-edge/recto/node/auth/passkey"
 	"github.com/recto-edge/recto/node/connect"
@@ -28,7 +28,7 @@ func (n *Node) managementRoutes() []api.Route {
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {
 		return n.models.Curve(ctx, typeName, n.db.Index())
 	}
-	return slices.Concat(people.Routes(people.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), catalogue.Routes(n.types, trials, documents{n}, n.auth.Named), learning.Routes(n.types, n.models, curve, n.auth.Named),
+	return slices.Concat(users.Routes(users.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), doctypesapi.Routes(n.types, trials, documents{n}, n.auth.Named), learning.Routes(n.types, n.models, curve, n.auth.Named),
 		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), destinations.Routes(n.buckets, n.connectorServices()), workers.Routes(n.farm, n.record.Depth))
 }
 

@@ -10,13 +10,13 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/recto-edge/recto/node/api/cloud"
+	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // asked is a site with one model that is off, and reviewed documents to try it on.
 type asked struct {
-	cloud.Gate // what no test asks for
+	llmapi.Gate // what no test asks for
 
 	mu       sync.Mutex
 	settings doc.CloudSettings

@@ -17,13 +17,14 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/audit"
 	"github.com/recto-edge/recto/node/api/bulk"
-	"github.com/recto-edge/recto/node/api/catalogue"
-	"github.com/recto-edge/recto/node/api/cloud"
+	"github.com/recto-edge/recto/node/api/core"
 	"github.com/recto-edge/recto/node/api/destinations"
+	doctypesapi "github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/learning"
-	"github.com/recto-edge/recto/node/api/people"
+	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/api/reports"
 	"github.com/recto-edge/recto/node/api/reviewui"
+	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/auth/passkey"
@@ -88,13 +89,13 @@ func openSite(t *testing.T, filled bool) *site {
 		s.fill()
 	}
 	s.buckets, s.hooks, s.cloud = &buckets{}, webhook.New(s.connected(), nil), newAsked()
-	srv, err := api.New(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
-		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Costs: cloud.Costs(s.cloud),
-		More: slices.Concat(people.Routes(people.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), catalogue.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: drafts{s}}, documents{s}, s.auth.Named),
+	srv, err := core.NewServer(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
+		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Costs: llmapi.Costs(s.cloud),
+		More: slices.Concat(users.Routes(users.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), doctypesapi.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: drafts{s}}, documents{s}, s.auth.Named),
 			learning.Routes(s.types, models{s}, curve, s.auth.Named), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
 			destinations.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),
-			cloud.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Content: content{s}, People: s.auth})),
+			llmapi.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Content: content{s}, People: s.auth})),
 		Reviews: reviews{s.desk().Service},
 	})
 	if err != nil {

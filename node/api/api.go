@@ -8,6 +8,10 @@
 // acknowledged, that every error a user sees has a code and a request id, and
 // that no document content reaches a log. It never decides anything about
 // documents: each handler parses, calls one method of a port, and renders.
+//
+// This package holds what all routes share: the server, authentication, access
+// scopes, validation, audit events and errors. The routes themselves are in one
+// subpackage per feature, written against Route and Request (handler_*.go).
 package api
 
 import (
@@ -26,8 +30,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api/certs"
-	"github.com/recto-edge/recto/node/api/dedup"
-	"github.com/recto-edge/recto/node/api/wire"
+	"github.com/recto-edge/recto/node/api/listener"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -124,15 +127,15 @@ type Server struct {
 	json  []byte // spec, as served
 	ui    *ui.UI
 
-	guard *wire.TrackingListener // the bound listener; nil before Listen
-	certs *certs.Certificates    // nil: plain HTTP
+	guard *listener.TrackingListener // the bound listener; nil before Listen
+	certs *certs.Certificates        // nil: plain HTTP
 
 	open    context.Context // ends when Shutdown begins: event streams and waits stop
 	closing context.CancelFunc
 	base    context.Context // ends when Shutdown has ended: whatever still runs stops
 	cancel  context.CancelFunc
 	streams sync.WaitGroup // event streams being written
-	seen    dedup.RecentSet
+	seen    recentSet
 }
 
 // New makes a server over the node's ports. It neither binds nor spawns.
@@ -192,7 +195,7 @@ func (s *Server) Listen() error {
 	if err != nil {
 		return fmt.Errorf("listen on %s: %w", s.cfg.Addr, err)
 	}
-	s.guard = wire.NewTrackingListener(ln, s.cfg.Stall)
+	s.guard = listener.NewTrackingListener(ln, s.cfg.Stall)
 	return nil
 }
 
@@ -241,7 +244,7 @@ func (s *Server) Serve() error {
 	if s.guard == nil {
 		return errors.New("serve: Listen first")
 	}
-	err := s.app.Listener(s.listener())
+	err := s.app.Listener(s.netListener())
 	if s.open.Err() != nil || (err != nil && strings.Contains(err.Error(), net.ErrClosed.Error())) {
 		return nil
 	}

@@ -1,16 +1,13 @@
-// Package dedup deduplicates audit events for reads by remembering which ones occurred in the last few minutes.
-//
-// A page that requests a document repeatedly thus causes one audit event. Memory use is bounded.
-package dedup
+package api
 
 import (
 	"sync"
 	"time"
 )
 
-// RecentSet is a bounded set of the keys recorded in the last ten minutes. The zero value is ready to use, and it
-// is safe for concurrent use.
-type RecentSet struct {
+// recentSet is a bounded set of the keys recorded in the last ten minutes. It ensures that a page that requests a
+// document repeatedly causes one audit event. The zero value is ready to use, and it is safe for concurrent use.
+type recentSet struct {
 	mu sync.Mutex
 	at map[string]time.Time
 }
@@ -20,24 +17,24 @@ const (
 	maxKeys     = 20_000
 )
 
-// Has reports whether the key what was recorded within the deduplication window.
-func (s *RecentSet) Has(what string, now time.Time) bool {
+// Has reports whether key was recorded within the deduplication window.
+func (s *recentSet) Has(key string, now time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	last, ok := s.at[what]
+	last, ok := s.at[key]
 	return ok && now.Sub(last) < dedupWindow
 }
 
-// First records the key what and returns true, unless it was already recorded within the deduplication window.
-func (s *RecentSet) First(what string, now time.Time) bool {
+// First records key and returns true, unless it was already recorded within the deduplication window.
+func (s *recentSet) First(key string, now time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if last, ok := s.at[what]; ok && now.Sub(last) < dedupWindow {
+	if last, ok := s.at[key]; ok && now.Sub(last) < dedupWindow {
 		return false
 	}
 	if s.at == nil || len(s.at) >= maxKeys {
 		s.at = map[string]time.Time{} // causes a few redundant audit events
 	}
-	s.at[what] = now
+	s.at[key] = now
 	return true
 }

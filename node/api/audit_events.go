@@ -114,29 +114,14 @@ func (c *call) submittedRole() string {
 	return ""
 }
 
-// auditSignInName makes the account the subject of a sign-in's audit event, so that a failed attempt names it too.
-// A name that matches no account is omitted: it may be a password typed into the wrong field.
-func (c *call) auditSignInName(name string) { c.about = c.s.auth.UserName(name) }
-
-// actionSignInBegun is the audit action for a correct password when the second factor is still required.
-const actionSignInBegun = "session.begin"
-
-// actionSearch is the audit action of document lists. A list is audited only if it is a text or vendor search.
-const actionSearch = "document.search"
-
-// auditSearchResults adds the results of a search to its audit event. The search terms are omitted, because they
-// are document content and the audit log outlives the documents.
-func (c *call) auditSearchResults(q doc.Query, list doc.List) {
-	if q.Text != "" || q.Vendor != "" {
-		c.detail = doc.FoundDetail(list)
-	}
-}
+// ActionSearch is the audit action of document lists. A list is audited only if it is a text or vendor search.
+const ActionSearch = "document.search"
 
 // shouldAuditRead reports whether a read with this status is audited: it succeeded, or it was denied for lack of
 // permission or access scope.
 func (c *call) shouldAuditRead(status int) bool {
 	switch {
-	case c.route.sees == actionSearch:
+	case c.route.sees == ActionSearch:
 		return c.detail != ""
 	case status == fiber.StatusNotFound:
 		if id := c.document(); id.Valid() && sight.Of(c.ctx).Limited() && c.relative(id) == nil {
@@ -177,7 +162,7 @@ func (c *call) readEvents(at time.Time, status int) (out []doc.Deed) {
 		d.From, d.Detail = strings.Clone(d.From), c.detail // the event outlives the request
 		for _, id := range ids {
 			d := d
-			if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != actionSearch { // an export of several documents
+			if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != ActionSearch { // an export of several documents
 				d.About = c.exportSubject()
 			}
 			d.Status = cmp.Or(c.refused[id], d.Status)

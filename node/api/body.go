@@ -5,12 +5,21 @@ import (
 	"io"
 	"net"
 	"os"
+	"path"
+	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/gofiber/fiber/v2"
 
-	"github.com/recto-edge/recto/node/api/wire"
+	"github.com/recto-edge/recto/node/api/listener"
 	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	multipartForm = fiber.MIMEMultipartForm
+	maxName       = 255 // bytes of a file's name
 )
 
 // errTruncated is what reading a body gives when the sender stopped before the
@@ -93,7 +102,7 @@ func (b *body) Read(p []byte) (int, error) {
 // cut says whether the connection ended instead of the body: a body of unknown
 // size says itself where it ends, so nothing more needs to be received for that.
 func (b *body) cut() bool {
-	raw := wire.Unwrap(b.conn)
+	raw := listener.Unwrap(b.conn)
 	return raw == nil || raw.Ended()
 }
 
@@ -110,7 +119,7 @@ func (b *body) finish() (clean bool) {
 	if b.err == io.EOF {
 		return true
 	}
-	if raw := wire.Unwrap(b.conn); raw != nil {
+	if raw := listener.Unwrap(b.conn); raw != nil {
 		raw.Unread()
 	}
 	return false
@@ -126,4 +135,45 @@ func (b *body) small(limit int64) ([]byte, error) {
 		return nil, doc.Errorf(doc.TooLarge, "the request's body is larger than %d bytes", limit)
 	}
 	return raw, nil
+}
+
+// broken says why a form cannot be read on: because its sender stopped, or
+// because it is no form.
+func (c *call) broken(err error) error {
+	var coded *doc.Error
+	switch {
+	case errors.As(err, &coded):
+		return err
+	case c.in.err != nil && c.in.err != io.EOF:
+		return c.in.err
+	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, io.EOF):
+		return errTruncated
+	}
+	return &doc.Error{Code: doc.Invalid, Message: "the form is damaged", Err: err}
+}
+
+// FileTooLarge returns the error for an uploaded file of more than limit bytes.
+func FileTooLarge(limit int64) error {
+	return doc.Errorf(doc.TooLarge, "the file is larger than %d bytes, the limit of this node", limit)
+}
+
+// CleanFileName makes a label of what a sender calls a file: no folders, no control
+// characters, not too long. It is never used as a path.
+func CleanFileName(name string) string {
+	name = path.Base(strings.ReplaceAll(strings.ToValidUTF8(name, "\uFFFD"), `\`, "/"))
+	name = strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
+			return -1
+		}
+		return r
+	}, name)
+	for len(name) > maxName {
+		_, size := utf8.DecodeRuneInString(name)
+		name = name[size:] // the end holds the extension
+	}
+	name = strings.TrimSpace(name)
+	if name == "" || name == "." || name == ".." || name == "/" {
+		return "document"
+	}
+	return name
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/api/certs"
 )
 
-// listener hands out connections that bound how long a peer may keep them busy.
-func (s *Server) listener() net.Listener {
+// netListener hands out connections that bound how long a peer may keep them busy.
+func (s *Server) netListener() net.Listener {
 	if s.certs != nil {
 		return tls.NewListener(s.guard, s.certs.Config())
 	}

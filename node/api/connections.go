@@ -6,13 +6,6 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-func (s *Server) connectionRoutes() []route {
-	return []route{{
-		method: "GET", path: prefix + "/connections", perm: auth.StatusRead, answer: []doc.Connection{},
-		summary: "how the connections to other systems are: since when, why, what to do, and what waits", handler: func(c *call) error { return c.JSON(c.connections()) },
-	}}
-}
-
 // connections returns none to a caller with a limited scope: backlogs and errors count and name documents of all types.
 func (c *call) connections() []doc.Connection {
 	if c.s.ports.Connections == nil || c.limited() {
@@ -48,3 +41,6 @@ func ConnectionView(c doc.Connection) ui.Connection {
 	}
 	return out
 }
+
+// Connections returns the status of all connections to other systems, or none if the caller's access scope is limited.
+func (r *Request) Connections() []doc.Connection { return r.c.connections() }

@@ -12,11 +12,11 @@ func FuzzCleanName(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, sent string) {
-		got := cleanName(sent)
+		got := CleanFileName(sent)
 		if got == "" || got == "." || got == ".." || len(got) > maxName || !utf8.ValidString(got) || strings.ContainsAny(got, "/\\\x00\r\n") {
 			t.Errorf("%q became %q", sent, got)
 		}
-		if again := cleanName(got); again != got {
+		if again := CleanFileName(got); again != got {
 			t.Errorf("%q became %q, and that %q", sent, got, again)
 		}
 	})

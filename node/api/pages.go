@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"net/url"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -13,29 +14,6 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/ui"
 )
-
-// pageRoutes are the pages for people and their static files. Each is a line of
-// the same table as the rest: page true gives errors as pages and sends who is
-// not signed in to /login. Every page and form works without scripts; with
-// scripts, pages use the API like any other client.
-func (s *Server) pageRoutes() []route {
-	return append(s.clusterPages(), []route{
-		{method: "GET", path: "/static/*", perm: auth.Public, handler: s.static(s.ui.Static()), page: true, summary: "style and scripts"},
-		{method: "GET", path: "/setup", perm: auth.Public, handler: s.setupPage, page: true, summary: "the one-time link"},
-		{method: "POST", path: "/setup", perm: auth.Public, action: "user.setup", handler: s.setupForm, page: true, summary: "make the first admin"},
-		{method: "GET", path: "/login", perm: auth.Public, handler: s.loginPage, page: true, summary: "sign in"},
-		{method: "POST", path: "/login", perm: auth.Public, action: "session.open", handler: s.loginForm, page: true, summary: "sign in"},
-		{method: "POST", path: "/logout", perm: auth.Account, action: "session.close", handler: s.logoutForm, page: true, summary: "sign out"},
-		{method: "GET", path: "/", perm: auth.Known, handler: s.overviewPage, page: true, summary: "overview"},
-		{method: "POST", path: "/upload", perm: auth.Submit, action: "document.submit", handler: s.uploadForm, page: true, long: true, upload: multipartForm, summary: "add files"},
-		{method: "GET", path: "/documents", perm: auth.Read, sees: actionSearch, handler: s.documentsPage, page: true, summary: "documents"},
-		{method: "GET", path: "/documents/:id", perm: auth.Read, sees: "document.view", handler: s.documentPage, page: true, summary: "one document"},
-		{method: "POST", path: "/documents/:id/retry", perm: auth.Retry, action: "document.retry", handler: s.retryForm, page: true, summary: "read again"},
-		{method: "GET", path: "/types", perm: auth.TypesRead, handler: s.typesPage, page: true, summary: "document types"},
-		{method: "GET", path: "/types/:type", perm: auth.TypesRead, handler: s.typePage, page: true, summary: "one document type"},
-		{method: "GET", path: "/status", perm: auth.StatusRead, handler: s.statusPage, page: true, summary: "the node"},
-	}...)
-}
 
 // frame is what stands around every page.
 func (c *call) frame(section string) ui.Frame {
@@ -85,8 +63,8 @@ func (c *call) sentence(s string) string {
 	return s
 }
 
-// readable makes a title out of a name: gross_total becomes Gross total.
-func readable(name string) string {
+// Readable makes a title out of a name: gross_total becomes Gross total.
+func Readable(name string) string {
 	s := strings.TrimSpace(strings.NewReplacer("_", " ", ".", " ").Replace(name))
 	if s == "" {
 		return name
@@ -94,38 +72,35 @@ func readable(name string) string {
 	return strings.ToUpper(s[:1]) + s[1:]
 }
 
-// catalogue is the document types by name, for titles and choices.
-type catalogue struct {
-	list   []doc.Type
-	byName map[string]doc.Type
+// urgent counts the alarms that show on every page.
+func (c *call) urgent() int {
+	if c.s.ports.Member == nil || !c.who.May(auth.StatusRead) || c.limited() {
+		return 0
+	}
+	n := 0
+	for _, a := range c.s.ports.Member.Alarms() {
+		if a.Severity == SeverityCritical {
+			n++
+		}
+	}
+	return n
 }
 
-// catalogue gives all types; a person who may not see them, or a node that does
-// not have them right now, still gets a page.
-func (c *call) catalogue() catalogue {
-	k := catalogue{byName: map[string]doc.Type{}}
-	if !c.who.May(auth.TypesRead) {
-		return k
-	}
-	k.list, _ = c.s.ports.Types.List(c.ctx) // without: names instead of titles
-	for _, t := range k.list {
-		k.byName[t.Name] = t
-	}
-	return k
+// HeadlineOf is what a person knows a document by, from what is known of it whatever its type.
+func HeadlineOf(f doc.Facts) ui.Headline {
+	return ui.Headline{Who: f.Vendor, Amount: f.Gross, Currency: f.Currency, Number: f.Number, Day: f.Issued}
 }
 
-// title is what people call a type.
-func (k catalogue) title(name string) string {
-	if t, ok := k.byName[name]; ok && t.Title != "" {
-		return t.Title
+// Local gives the path of this server that target names, or "/": a link to the
+// sign-in page must not be able to send people elsewhere afterwards.
+func Local(target string) string {
+	u, err := url.Parse(target)
+	if err != nil || u.IsAbs() || u.Host != "" || !strings.HasPrefix(u.Path, "/") ||
+		strings.HasPrefix(u.Path, "//") || strings.ContainsAny(target, "\\\r\n\t") {
+		return "/"
 	}
-	return readable(name)
+	return u.RequestURI()
 }
 
-func (k catalogue) options(selected string) []ui.Option {
-	var out []ui.Option
-	for _, t := range k.list {
-		out = append(out, ui.Option{Value: t.Name, Text: k.title(t.Name), Selected: t.Name == selected})
-	}
-	return out
-}
+// SeverityCritical is the severity of alarms that cannot wait: they show on every page.
+const SeverityCritical = "critical"

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -208,4 +209,22 @@ type Ports struct {
 	Costs       func() (*ui.Costs, error)          // of models outside, nil while there are none; may be nil
 	Ours        func(ctx context.Context) *ui.Ours // asks who the site is; nil: nobody asks; may be nil
 	More        []Route                            // of the packages below this one
+}
+
+// Maintenance is the way to copies of everything the node keeps.
+type Maintenance interface {
+	// Backup writes a backup to w; with after, of what came since one that was begun then.
+	Backup(ctx context.Context, w io.Writer, after time.Time) error
+	// Restore brings a backup into the running node. A backup that was cut, or is
+	// none, is Invalid. An incremental backup whose base is missing is a Conflict.
+	Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOptions) (Restored, error)
+}
+
+// Restored says what a restore brought back.
+type Restored struct {
+	Objects   int `json:"objects"`   // in the backup
+	Documents int `json:"documents"` // in the blob store now
+	Returned  int `json:"returned"`  // documents the log did not know
+
+	Report *recovery.RestoreReport `json:"report,omitempty"` // what the node kept, and what must be set up again
 }

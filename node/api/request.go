@@ -16,7 +16,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 	"github.com/valyala/fasthttp"
 
-	"github.com/recto-edge/recto/node/api/wire"
+	"github.com/recto-edge/recto/node/api/listener"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -40,7 +40,7 @@ func (s *Server) handle(r *route) fiber.Handler {
 // unrouted answers what reached no route: no such path or method, and requests
 // that fasthttp itself refuses.
 func (s *Server) unrouted(fc *fiber.Ctx, err error) error {
-	r := &route{perm: auth.Public, page: !strings.HasPrefix(fc.Path(), prefix) && strings.Contains(fc.Get(fiber.HeaderAccept), "text/html")}
+	r := &route{perm: auth.Public, page: !strings.HasPrefix(fc.Path(), Prefix) && strings.Contains(fc.Get(fiber.HeaderAccept), "text/html")}
 	c, done := s.begin(fc, r)
 	defer done()
 	c.refuse(err)
@@ -75,7 +75,7 @@ func (s *Server) outermost(next fasthttp.RequestHandler) fasthttp.RequestHandler
 
 func refuseMethod(ctx *fasthttp.RequestCtx) {
 	ctx.SetConnectionClose()
-	if raw := wire.Unwrap(ctx.Conn()); raw != nil {
+	if raw := listener.Unwrap(ctx.Conn()); raw != nil {
 		raw.Unread()
 	}
 	f := protocol(fiber.ErrMethodNotAllowed, strings.ToLower(rand.Text()))

@@ -3,11 +3,10 @@ package api
 import (
 	"context"
 	"net/url"
-	"slices"
 
-	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -27,13 +26,13 @@ type route struct {
 	prefetch bool // the review screen may load it ahead: see readAction
 
 	summary string
-	params  []param // of the query, and path parameters that differ from pathParams
-	body    any     // a zero value of the JSON body; nil: none
-	noBody  bool    // with body: may be left out
-	upload  string  // description of a body the handler streams itself; "" otherwise
-	answer  any     // a zero value of the JSON answer; nil: see media
-	media   string  // content type of an answer that is not JSON
-	status  int     // of success; 0 means 200
+	params  []openapi.Parameter // of the query, and path parameters that differ from the usual ones
+	body    any                 // a zero value of the JSON body; nil: none
+	noBody  bool                // with body: may be left out
+	upload  string              // description of a body the handler streams itself; "" otherwise
+	answer  any                 // a zero value of the JSON answer; nil: see media
+	media   string              // content type of an answer that is not JSON
+	status  int                 // of success; 0 means 200
 
 	long bool // streams or waits: not bound by Config.Handle
 	page bool // for people: errors are pages, and who is not signed in is sent to /login
@@ -64,37 +63,18 @@ type call struct {
 	trail   auditTrail
 }
 
-// param is one parameter of a route.
-type param struct {
-	name, in, about string
-	schema          *openapi3.Schema
-	required        bool
-}
-
-func query(name, about string, schema *openapi3.Schema) param {
-	return param{name: name, in: openapi3.ParameterInQuery, about: about, schema: schema}
-}
-
-const prefix = "/api/v1"
+// Prefix is the path below which the JSON API is served.
+const Prefix = openapi.Prefix
 
 // routes is the whole table, in the order in which Fiber tries them.
 func (s *Server) routes() []route {
-	table := slices.Concat(
-		s.healthRoutes(),
-		s.documentRoutes(),
-		s.reviewRoutes(),
-		s.typeRoutes(),
-		s.modelRoutes(),
-		s.accountRoutes(),
-		s.userRoutes(),
-		s.keyRoutes(),
-		s.statusRoutes(),
-		s.connectionRoutes(),
-		s.clusterRoutes(),
-		s.maintenanceRoutes(),
-		s.pageRoutes(),
-		s.subpackageRoutes(),
-	)
+	table := []route{
+		{method: "GET", path: Prefix + "/openapi.json", perm: auth.Public, handler: s.openapi, summary: "Get this OpenAPI document", media: fiber.MIMEApplicationJSON},
+		{method: "GET", path: "/static/*", perm: auth.Public, handler: s.static(s.ui.Static()), page: true, summary: "style and scripts"},
+	}
+	for _, r := range s.ports.More {
+		table = append(table, r.toInternal())
+	}
 	for i, r := range table {
 		table[i].of = r.requiredScope()
 	}
@@ -111,4 +91,24 @@ func (s *Server) register(r route) {
 	if r.method == fiber.MethodGet {
 		s.app.Add(fiber.MethodHead, r.path, h)
 	}
+}
+
+// describe builds the OpenAPI document from the route table. Requests are validated against the document that is served.
+func (s *Server) describe() (err error) {
+	api := openapi.API{Version: s.cfg.Version, SessionCookie: s.cookie(), Failure: Failure{}}
+	for _, r := range s.table {
+		if !r.page {
+			api.Operations = append(api.Operations, openapi.Operation{
+				Method: r.method, Path: r.path, Perm: r.perm, Summary: r.summary, Params: r.params,
+				Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Response: r.answer, Media: r.media, Status: r.status,
+			})
+		}
+	}
+	s.spec, s.json, err = api.Document()
+	return err
+}
+
+func (s *Server) openapi(c *call) error {
+	c.Set(fiber.HeaderContentType, fiber.MIMEApplicationJSON)
+	return c.Send(s.json)
 }

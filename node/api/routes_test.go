@@ -10,6 +10,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -125,7 +126,7 @@ func TestDescriptionIsServedAndValid(t *testing.T) {
 		if r.page {
 			continue
 		}
-		item := spec.Paths.Value(template(r.path))
+		item := spec.Paths.Value(openapi.Template(r.path))
 		if item == nil || item.GetOperation(r.method) == nil || item.GetOperation(r.method).Summary == "" {
 			t.Errorf("%s %s is not described", r.method, r.path)
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/ui"
 )
 
 // The values of Route.Of besides the name of a document type.
@@ -79,21 +80,54 @@ func (c *call) checkScope() error {
 // limited reports whether some documents may be outside the caller's scope.
 func (c *call) limited() bool { return sight.Of(c.ctx).Limited() }
 
-// seesParts reports whether every document inside the file of rec is in the caller's scope.
-func (c *call) seesParts(rec doc.Record) bool {
-	return sight.Of(c.ctx).SeesParts(rec, func(id doc.ID) (doc.Record, bool) {
-		part, err := c.s.ports.Documents.Get(c.ctx, id)
+// known refuses document types that there are not: who sees only these would see nothing, and wonder.
+func (c *call) known(s sight.Sight) error {
+	for _, name := range s.Types {
+		if _, err := c.s.ports.Types.Get(c.ctx, name); err != nil {
+			return &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}
+		}
+	}
+	return nil
+}
+
+// relative names another document; one that cannot be looked up keeps its id, and one that who
+// asks may not see is nil.
+func (c *call) relative(id doc.ID) *ui.Link {
+	if id == "" {
+		return nil
+	}
+	link := &ui.Link{ID: string(id), Name: string(id)}
+	rec, err := c.s.ports.Documents.Get(c.ctx, id)
+	if doc.CodeOf(err) == doc.NotFound && sight.Of(c.ctx).Limited() {
+		return nil
+	}
+	if err == nil {
+		link.Name, link.State = rec.Name, string(rec.State)
+	}
+	return link
+}
+
+// ScopeLimited reports whether some documents may be outside the caller's access scope.
+func (r *Request) ScopeLimited() bool { return r.c.limited() }
+
+// DocumentLink returns a link to document id, or nil if id is empty or outside the caller's access scope.
+func (r *Request) DocumentLink(id doc.ID) *ui.Link { return r.c.relative(id) }
+
+// CanSeeParts reports whether every document inside the file of rec is in the caller's scope.
+func (r *Request) CanSeeParts(rec doc.Record) bool {
+	return sight.Of(r.c.ctx).SeesParts(rec, func(id doc.ID) (doc.Record, bool) {
+		part, err := r.c.s.ports.Documents.Get(r.c.ctx, id)
 		return part, err == nil
 	})
 }
 
-// checkOriginal refuses the download of a file with attachments that are outside the caller's scope.
-func (c *call) checkOriginal() error {
-	if !c.limited() {
+// CheckOriginal refuses the download of a file with attachments that are outside the caller's scope.
+func (r *Request) CheckOriginal() error {
+	if !r.c.limited() {
 		return nil
 	}
-	rec, err := c.s.ports.Documents.Get(c.ctx, c.document())
-	if err == nil && !c.seesParts(rec) {
+	rec, err := r.c.s.ports.Documents.Get(r.c.ctx, r.Document())
+	if err == nil && !r.CanSeeParts(rec) {
 		return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who sees all of them")
 	}
 	return err

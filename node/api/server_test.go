@@ -76,7 +76,7 @@ func start(t *testing.T, edit ...func(*Config)) *world {
 	if _, err := w.auth.CreateUser(t.Context(), "anna", goodPassword, auth.Operator); err != nil {
 		t.Fatal(err)
 	}
-	srv, err := New(cfg, w.auth, w.node.ports())
+	srv, err := NewServer(cfg, w.auth, w.node.ports())
 	if err != nil {
 		t.Fatal(err)
 	}

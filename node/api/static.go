@@ -1,12 +1,15 @@
 package api
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"io/fs"
 	"mime"
 	"net/url"
 	"path"
+	"strings"
 	"sync"
 
 	"github.com/gofiber/fiber/v2"
@@ -29,20 +32,43 @@ func (s *Server) static(files fs.FS) handler {
 		}
 		tag, ok := tags.Load(name)
 		if !ok {
-			tag, _ = tags.LoadOrStore(name, sum(raw))
+			tag, _ = tags.LoadOrStore(name, ETag(raw))
 		}
 		same := c.unchanged(tag.(string))
 		c.Set(fiber.HeaderCacheControl, "public, max-age=31536000, immutable")
 		if same {
 			return nil
 		}
-		c.Set(fiber.HeaderContentType, orDefault(mime.TypeByExtension(path.Ext(name)), fiber.MIMEOctetStream))
+		c.Set(fiber.HeaderContentType, cmp.Or(mime.TypeByExtension(path.Ext(name)), fiber.MIMEOctetStream))
 		return c.Send(raw)
 	}
 }
 
-// sum is a short digest for ETags.
-func sum(b []byte) string {
+// ETag is a short digest for ETags.
+func ETag(b []byte) string {
 	d := sha256.Sum256(b)
 	return hex.EncodeToString(d[:16])
+}
+
+// unchanged sets the ETag and answers 304 when the client has it already. What
+// it guards may be kept by the browser of the one who asked, and asked for again.
+func (c *call) unchanged(digest string) bool {
+	tag := fmt.Sprintf("%q", digest)
+	c.Set(fiber.HeaderETag, tag)
+	c.Set(fiber.HeaderCacheControl, "private, no-cache")
+	for _, have := range strings.Split(c.Get(fiber.HeaderIfNoneMatch), ",") {
+		if strings.TrimPrefix(strings.TrimSpace(have), "W/") == tag {
+			c.Status(fiber.StatusNotModified)
+			return true
+		}
+	}
+	return false
+}
+
+func attachment(name string) string {
+	v := mime.FormatMediaType("attachment", map[string]string{"filename": name})
+	if v == "" {
+		return "attachment"
+	}
+	return v
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3filter"
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -24,7 +25,7 @@ import (
 // the document does not know is refused: a misspelt filter must not silently
 // mean "all".
 func (c *call) validate() error {
-	path := c.s.spec.Paths.Value(template(c.route.path))
+	path := c.s.spec.Paths.Value(openapi.Template(c.route.path))
 	if path == nil || c.route.page {
 		return nil // pages are not described; they check their own input
 	}
@@ -66,7 +67,7 @@ func (c *call) validate() error {
 
 func (c *call) knownParams(values url.Values) error {
 	for name, v := range values {
-		if !slices.ContainsFunc(c.route.params, func(p param) bool { return p.in == openapi3.ParameterInQuery && p.name == name }) {
+		if !slices.ContainsFunc(c.route.params, func(p openapi.Parameter) bool { return p.In == openapi3.ParameterInQuery && p.Name == name }) {
 			return doc.Errorf(doc.Invalid, "unknown parameter %q", name)
 		}
 		if len(v) > 1 {
@@ -119,7 +120,7 @@ func invalid(where string, err error) error {
 			where += " at /" + strings.Join(at, "/")
 		}
 		text = schema.Reason
-		if form, ok := forms[schema.Schema.Pattern]; ok && schema.SchemaField == "pattern" {
+		if form, ok := openapi.PatternHints[schema.Schema.Pattern]; ok && schema.SchemaField == "pattern" {
 			text = form
 		}
 	case errors.As(err, &parse):

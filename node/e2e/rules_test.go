@@ -408,11 +408,11 @@ func TestForbiddenCalls(t *testing.T) {
 
 // ownContexts are the places in which the API leaves the sight of who asks behind, with why that is right.
 var ownContexts = map[string]string{
-	"node/api/api.go":          "the server's own context, which sees nothing",
-	"node/api/openapi.go":      "checks the description",
-	"node/api/audit_events.go": "writes down who saw what",
-	"node/api/documents.go":    "whoever names a delivery had its bytes, and hears how it stands",
-	"node/api/request.go":      "puts the sight of who asks into the context",
+	"node/api/api.go":                 "the server's own context, which sees nothing",
+	"node/api/openapi/openapi.go":     "checks the description",
+	"node/api/audit_events.go":        "writes down who saw what",
+	"node/api/documents/documents.go": "whoever names a delivery had its bytes, and hears how it stands",
+	"node/api/request.go":             "puts the sight of who asks into the context",
 }
 
 // What a route gives out is looked up with the request's context, which carries what who asks may see. A context of its own

@@ -1,4 +1,5 @@
-package api
+// Package backup serves the API routes that download a backup and restore one into a running node.
+package backup
 
 import (
 	"context"
@@ -8,50 +9,44 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
 )
 
-// Maintenance is the way to copies of everything the node keeps.
-type Maintenance interface {
-	// Backup writes a backup to w; with after, of what came since one that was begun then.
-	Backup(ctx context.Context, w io.Writer, after time.Time) error
-	// Restore brings a backup into the running node. A backup that was cut, or is
-	// none, is Invalid. An incremental backup whose base is missing is a Conflict.
-	Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOptions) (Restored, error)
+// server holds the services that the handlers of Routes call.
+type server struct {
+	ports api.Ports
 }
 
-// Restored says what a restore brought back.
-type Restored struct {
-	Objects   int `json:"objects"`   // in the backup
-	Documents int `json:"documents"` // in the blob store now
-	Returned  int `json:"returned"`  // documents the log did not know
-
-	Report *recovery.RestoreReport `json:"report,omitempty"` // what the node kept, and what must be set up again
+// Routes returns the backup and restore routes.
+func Routes(ports api.Ports) []api.Route {
+	s := &server{ports: ports}
+	return s.maintenanceRoutes()
 }
 
 const tarMedia = "application/x-tar"
 
-func (s *Server) maintenanceRoutes() []route {
-	return []route{
+func (s *server) maintenanceRoutes() []api.Route {
+	return []api.Route{
 		{
-			method: "POST", path: prefix + "/backup", perm: auth.Maintain, handler: s.backup, long: true, action: "backup",
-			summary: "everything the node keeps, as a tar stream", media: tarMedia,
-			params: []param{query("after", "only what came since a backup that was begun then, its at in end.json: 2026-12-20T02:00:00Z", openapi3.NewDateTimeSchema())},
+			Method: "POST", Path: api.Prefix + "/backup", Perm: auth.Maintain, Handle: s.backup, Long: true, Action: "backup",
+			Summary: "everything the node keeps, as a tar stream", Media: tarMedia,
+			Query: []api.Query{{Name: "after", About: "only what came since a backup that was begun then, its at in end.json: 2026-12-20T02:00:00Z", Schema: openapi3.NewDateTimeSchema()}},
 		},
 		{
-			method: "POST", path: prefix + "/restore", perm: auth.Maintain, handler: s.restore, long: true, action: "restore",
-			summary: "bring a backup into the running node", upload: tarMedia, answer: Restored{},
-			params: []param{
-				query("more", "what was saved after this one follows: leave settings and lists as they are until then", openapi3.NewBoolSchema()),
-				query("without_base", "accept an incremental backup whose base has not been restored", openapi3.NewBoolSchema()),
+			Method: "POST", Path: api.Prefix + "/restore", Perm: auth.Maintain, Handle: s.restore, Long: true, Action: "restore",
+			Summary: "bring a backup into the running node", Upload: tarMedia, Answer: api.Restored{},
+			Query: []api.Query{
+				{Name: "more", About: "what was saved after this one follows: leave settings and lists as they are until then", Schema: openapi3.NewBoolSchema()},
+				{Name: "without_base", About: "accept an incremental backup whose base has not been restored", Schema: openapi3.NewBoolSchema()},
 			},
 		},
 	}
 }
 
-func (s *Server) backup(c *call) error {
+func (s *server) backup(c *api.Request) error {
 	var after time.Time
 	if text := c.Query("after"); text != "" {
 		var err error
@@ -59,20 +54,22 @@ func (s *Server) backup(c *call) error {
 			return doc.Errorf(doc.Invalid, "after: write the time as 2026-12-20T02:00:00Z")
 		}
 	}
-	return c.stream(tarMedia, "recto-backup.tar", func(ctx context.Context, w io.Writer) error {
+	return c.Stream(tarMedia, "recto-backup.tar", func(ctx context.Context, w io.Writer) error {
 		return s.ports.Maintenance.Backup(ctx, w, after)
 	})
 }
 
-func (s *Server) restore(c *call) error {
+func (s *server) restore(c *api.Request) error {
 	opts := recovery.RestoreOptions{More: c.QueryBool("more"), WithoutBase: c.QueryBool("without_base")}
-	out, err := s.ports.Maintenance.Restore(c.ctx, c.in, opts)
+	out, err := s.ports.Maintenance.Restore(c.Context(), c.Body(), opts)
+	detail := ""
 	if out.Report != nil {
-		c.detail = out.Report.Summary()
+		detail = out.Report.Summary()
 	}
 	if opts.WithoutBase {
-		c.detail = strings.TrimSuffix("without base; "+c.detail, "; ")
+		detail = strings.TrimSuffix("without base; "+detail, "; ")
 	}
+	c.Detail(detail)
 	if err != nil {
 		return err
 	}

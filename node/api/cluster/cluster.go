@@ -1,4 +1,4 @@
-package api
+package cluster
 
 import (
 	"strings"
@@ -7,6 +7,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -17,27 +18,27 @@ const (
 	maxTokenTTL     = 7 * 24 * time.Hour
 )
 
-func (s *Server) clusterRoutes() []route {
+func (s *server) clusterRoutes() []api.Route {
 	if s.ports.Cluster == nil {
 		return nil
 	}
-	const base = prefix + "/cluster"
-	return []route{
-		{method: "GET", path: base, perm: auth.StatusRead, handler: s.cluster, summary: "the members, what is being done, and what an admin should know", answer: doc.ClusterView{}},
+	const base = api.Prefix + "/cluster"
+	return []api.Route{
+		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: s.cluster, Summary: "the members, what is being done, and what an admin should know", Answer: doc.ClusterView{}},
 		{
-			method: "POST", path: base + "/tokens", perm: auth.Members, action: "member.invite", handler: s.createToken, status: fiber.StatusCreated,
-			summary: "let one new machine in: its command is shown this once", body: TokenRequest{}, noBody: true, answer: doc.JoinToken{},
+			Method: "POST", Path: base + "/tokens", Perm: auth.Members, Action: "member.invite", Handle: s.createToken, Status: fiber.StatusCreated,
+			Summary: "let one new machine in: its command is shown this once", Body: TokenRequest{}, NoBody: true, Answer: doc.JoinToken{},
 		},
 		{
-			method: "POST", path: base + "/members/:member/drain", perm: auth.Members, action: "member.drain", handler: s.drain, status: fiber.StatusNoContent,
-			summary: "have a member finish its work and take no more, or take work again", body: DrainRequest{},
+			Method: "POST", Path: base + "/members/:member/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drain, Status: fiber.StatusNoContent,
+			Summary: "have a member finish its work and take no more, or take work again", Body: DrainRequest{},
 		},
 		{
-			method: "DELETE", path: base + "/members/:member", perm: auth.Members, action: "member.remove", handler: s.removeMember, status: fiber.StatusAccepted,
-			summary: "have a member leave for good; GET /cluster tells how it goes on",
-			params:  []param{query("force", "give up what only this member holds; only for one that is down", openapi3.NewBoolSchema())},
+			Method: "DELETE", Path: base + "/members/:member", Perm: auth.Members, Action: "member.remove", Handle: s.removeMember, Status: fiber.StatusAccepted,
+			Summary: "have a member leave for good; GET /cluster tells how it goes on",
+			Query:   []api.Query{{Name: "force", About: "give up what only this member holds; only for one that is down", Schema: openapi3.NewBoolSchema()}},
 		},
-		{method: "POST", path: base + "/finalise", perm: auth.Members, action: "cluster.finalise", handler: s.finalise, status: fiber.StatusNoContent, summary: "put the features of an upgrade into use, once all members have it; there is no way back"},
+		{Method: "POST", Path: base + "/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finalise, Status: fiber.StatusNoContent, Summary: "put the features of an upgrade into use, once all members have it; there is no way back"},
 	}
 }
 
@@ -54,8 +55,8 @@ type (
 )
 
 // view gives the cluster, its lists never null.
-func (c *call) view() (doc.ClusterView, error) {
-	v, err := c.s.ports.Cluster.View(c.ctx)
+func (s *server) view(c *api.Request) (doc.ClusterView, error) {
+	v, err := s.ports.Cluster.View(c.Context())
 	if err != nil {
 		return v, err
 	}
@@ -74,8 +75,8 @@ func orEmpty[T any](list []T) []T {
 	return list
 }
 
-func (s *Server) cluster(c *call) error {
-	v, err := c.view()
+func (s *server) cluster(c *api.Request) error {
+	v, err := s.view(c)
 	if err != nil {
 		return err
 	}
@@ -83,12 +84,12 @@ func (s *Server) cluster(c *call) error {
 }
 
 // member gives the member that the path names by its name or its ID.
-func (c *call) member() (doc.Member, error) {
-	name, err := c.param("member")
+func (s *server) member(c *api.Request) (doc.Member, error) {
+	name, err := c.Param("member")
 	if err != nil {
 		return doc.Member{}, err
 	}
-	v, err := c.view()
+	v, err := s.view(c)
 	if err != nil {
 		return doc.Member{}, err
 	}
@@ -126,12 +127,12 @@ func findMember(members []doc.Member, name string) (doc.Member, error) {
 	return doc.Member{}, doc.Errorf(doc.Conflict, "%d members are called %s: name the one you mean by its id, %s or %s", len(here), name, here[0].ID, here[1].ID)
 }
 
-func (s *Server) createToken(c *call) error {
-	ttl, err := tokenTTL(c.input.(*TokenRequest).TTL)
+func (s *server) createToken(c *api.Request) error {
+	ttl, err := tokenTTL(c.Input().(*TokenRequest).TTL)
 	if err != nil {
 		return err
 	}
-	t, err := s.ports.Cluster.Token(c.ctx, ttl, c.who.String())
+	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Who().String())
 	if err != nil {
 		return err
 	}
@@ -149,24 +150,26 @@ func tokenTTL(text string) (time.Duration, error) {
 	return ttl, nil
 }
 
-func (s *Server) drain(c *call) error {
-	on := c.input.(*DrainRequest).On
+func (s *server) drain(c *api.Request) error {
+	on := c.Input().(*DrainRequest).On
 	if on == nil {
 		return doc.Errorf(doc.Invalid, "say on: true to drain the member, false to have it take work again")
 	}
-	m, err := c.member()
+	m, err := s.member(c)
 	if err != nil {
 		return err
 	}
-	return s.ports.Cluster.Drain(c.ctx, m.ID, *on, c.who.String())
+	return s.ports.Cluster.Drain(c.Context(), m.ID, *on, c.Who().String())
 }
 
-func (s *Server) removeMember(c *call) error {
-	m, err := c.member()
+func (s *server) removeMember(c *api.Request) error {
+	m, err := s.member(c)
 	if err != nil {
 		return err
 	}
-	return s.ports.Cluster.Remove(c.ctx, m.ID, RemoveOptions{Force: c.QueryBool("force"), By: c.who.String()})
+	return s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: c.QueryBool("force"), By: c.Who().String()})
 }
 
-func (s *Server) finalise(c *call) error { return s.ports.Cluster.Finalise(c.ctx, c.who.String()) }
+func (s *server) finalise(c *api.Request) error {
+	return s.ports.Cluster.Finalise(c.Context(), c.Who().String())
+}

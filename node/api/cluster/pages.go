@@ -1,51 +1,33 @@
-package api
+package cluster
 
 import (
 	"slices"
 
-	"github.com/gofiber/fiber/v2"
-
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
 
-// severe is the severity of alarms that cannot wait: they show on every page.
-const severe = "critical"
-
-func (s *Server) clusterPages() []route {
+func (s *server) clusterPages() []api.Route {
 	if s.ports.Cluster == nil {
 		return nil
 	}
 	const member = "/cluster/members/:member"
-	return []route{
-		{method: "GET", path: "/cluster", perm: auth.StatusRead, handler: s.clusterPage, page: true, summary: "the machines"},
-		{method: "GET", path: "/cluster/add", perm: auth.Members, handler: s.invitePage, page: true, summary: "add a machine"},
-		{method: "POST", path: "/cluster/add", perm: auth.Members, action: "member.invite", handler: s.inviteForm, page: true, summary: "make the command that adds a machine"},
-		{method: "POST", path: member + "/drain", perm: auth.Members, action: "member.drain", handler: s.drainForm, page: true, summary: "drain a machine, or let it work again"},
-		{method: "GET", path: member + "/remove", perm: auth.Members, handler: s.removePage, page: true, summary: "ask before a machine is removed"},
-		{method: "POST", path: member + "/remove", perm: auth.Members, action: "member.remove", handler: s.removeForm, page: true, summary: "remove a machine"},
-		{method: "GET", path: "/cluster/finalise", perm: auth.Members, handler: s.finalisePage, page: true, summary: "ask before an upgrade is finalised"},
-		{method: "POST", path: "/cluster/finalise", perm: auth.Members, action: "cluster.finalise", handler: s.finaliseForm, page: true, summary: "finalise an upgrade"},
+	return []api.Route{
+		{Method: "GET", Path: "/cluster", Perm: auth.StatusRead, Handle: s.clusterPage, Page: true, Summary: "the machines"},
+		{Method: "GET", Path: "/cluster/add", Perm: auth.Members, Handle: s.invitePage, Page: true, Summary: "add a machine"},
+		{Method: "POST", Path: "/cluster/add", Perm: auth.Members, Action: "member.invite", Handle: s.inviteForm, Page: true, Summary: "make the command that adds a machine"},
+		{Method: "POST", Path: member + "/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drainForm, Page: true, Summary: "drain a machine, or let it work again"},
+		{Method: "GET", Path: member + "/remove", Perm: auth.Members, Handle: s.removePage, Page: true, Summary: "ask before a machine is removed"},
+		{Method: "POST", Path: member + "/remove", Perm: auth.Members, Action: "member.remove", Handle: s.removeForm, Page: true, Summary: "remove a machine"},
+		{Method: "GET", Path: "/cluster/finalise", Perm: auth.Members, Handle: s.finalisePage, Page: true, Summary: "ask before an upgrade is finalised"},
+		{Method: "POST", Path: "/cluster/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finaliseForm, Page: true, Summary: "finalise an upgrade"},
 	}
 }
 
-// urgent counts the alarms that show on every page.
-func (c *call) urgent() int {
-	if c.s.ports.Member == nil || !c.who.May(auth.StatusRead) || c.limited() {
-		return 0
-	}
-	n := 0
-	for _, a := range c.s.ports.Member.Alarms() {
-		if a.Severity == severe {
-			n++
-		}
-	}
-	return n
-}
-
-func (s *Server) clusterPage(c *call) error {
-	v, err := c.view()
+func (s *server) clusterPage(c *api.Request) error {
+	v, err := s.view(c)
 	if err != nil {
 		return err
 	}
@@ -54,7 +36,7 @@ func (s *Server) clusterPage(c *call) error {
 		names[m.ID] = m.Name
 	}
 	view := ui.Cluster{
-		Frame: c.frame("cluster"), ID: v.ID, Advice: v.Advice, Goal: v.Goal, Level: v.Level, LevelUp: v.LevelUp,
+		Frame: c.Frame("cluster"), ID: v.ID, Advice: v.Advice, Goal: v.Goal, Level: v.Level, LevelUp: v.LevelUp,
 		Log:    ui.LogState{Replicas: v.Log.Replicas, Want: v.Log.Want, Leader: names[v.Log.Leader], Works: v.Log.Works, LastSeq: v.Log.LastSeq},
 		Copies: ui.CopiesState{Kind: v.Copies.Kind, Whole: v.Copies.Whole, Want: v.Copies.Want, Due: v.Copies.Due, Checked: v.Copies.Checked, Healed: v.Copies.Healed, Round: v.Copies.Round},
 	}
@@ -66,7 +48,7 @@ func (s *Server) clusterPage(c *call) error {
 		if name, ok := names[who]; ok {
 			who = name
 		}
-		view.Alarms = append(view.Alarms, ui.Alarm{Critical: a.Severity == severe, Member: who, Text: a.Text})
+		view.Alarms = append(view.Alarms, ui.Alarm{Critical: a.Severity == api.SeverityCritical, Member: who, Text: a.Text})
 	}
 	slices.SortStableFunc(view.Alarms, func(a, b ui.Alarm) int {
 		switch {
@@ -87,7 +69,7 @@ func (s *Server) clusterPage(c *call) error {
 			view.Members = append(view.Members, memberView(m, v))
 		}
 	}
-	return c.render(ui.PageCluster, view)
+	return c.Render(ui.PageCluster, view)
 }
 
 // indexSlack is how many messages an index may lack before that is worth a word:
@@ -107,12 +89,12 @@ func memberView(m doc.Member, v doc.ClusterView) ui.Member {
 	return out
 }
 
-func (s *Server) invitePage(c *call) error {
-	return c.render(ui.PageInvite, ui.Invite{Frame: c.frame("cluster")})
+func (s *server) invitePage(c *api.Request) error {
+	return c.Render(ui.PageInvite, ui.Invite{Frame: c.Frame("cluster")})
 }
 
-func (s *Server) inviteForm(c *call) error {
-	v, err := c.values()
+func (s *server) inviteForm(c *api.Request) error {
+	v, err := c.Form()
 	if err != nil {
 		return err
 	}
@@ -120,53 +102,50 @@ func (s *Server) inviteForm(c *call) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Invite{Frame: c.frame("cluster")}
-	t, err := s.ports.Cluster.Token(c.ctx, ttl, c.who.String())
+	view := ui.Invite{Frame: c.Frame("cluster")}
+	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Who().String())
 	if err != nil {
-		if view.Error, err = c.changeable(err); err != nil {
+		if view.Error, err = s.changeable(c, err); err != nil {
 			return err
 		}
-		return c.render(ui.PageInvite, view)
+		return c.Render(ui.PageInvite, view)
 	}
 	view.Command, view.Expires, view.Note = t.Command, t.Expires, t.Note
-	return c.render(ui.PageInvite, view)
+	return c.Render(ui.PageInvite, view)
 }
 
 // changeable gives the text of an error that a person can do something about
 // right where they are, and sets the status; other errors it gives back.
-func (c *call) changeable(err error) (string, error) {
+func (s *server) changeable(c *api.Request, err error) (string, error) {
 	switch doc.CodeOf(err) {
 	case doc.Conflict, doc.Invalid, doc.Unavailable:
-		f := fail(err, c.id)
-		c.Status(f.status)
-		f.headers(c.Ctx)
-		return c.sentence(f.body.Message), nil
+		return c.ShowError(err), nil
 	}
 	return "", err
 }
 
-func (s *Server) drainForm(c *call) error {
-	v, err := c.values()
+func (s *server) drainForm(c *api.Request) error {
+	v, err := c.Form()
 	if err != nil {
 		return err
 	}
-	m, err := c.member()
+	m, err := s.member(c)
 	if err != nil {
 		return err
 	}
-	if err := s.ports.Cluster.Drain(c.ctx, m.ID, v.Get("on") == "true", c.who.String()); err != nil {
+	if err := s.ports.Cluster.Drain(c.Context(), m.ID, v.Get("on") == "true", c.Who().String()); err != nil {
 		return err
 	}
-	return c.Redirect("/cluster", fiber.StatusSeeOther)
+	return c.Redirect("/cluster")
 }
 
 // removal is the page that says what removing a member means.
-func (c *call) removal() (ui.Confirm, doc.Member, error) {
-	name, err := c.param("member")
+func (s *server) removal(c *api.Request) (ui.Confirm, doc.Member, error) {
+	name, err := c.Param("member")
 	if err != nil {
 		return ui.Confirm{}, doc.Member{}, err
 	}
-	v, err := c.view()
+	v, err := s.view(c)
 	if err != nil {
 		return ui.Confirm{}, doc.Member{}, err
 	}
@@ -175,7 +154,7 @@ func (c *call) removal() (ui.Confirm, doc.Member, error) {
 		return ui.Confirm{}, m, err
 	}
 	view := ui.Confirm{
-		Frame: c.frame("cluster"), What: "remove", Name: m.Name, Self: m.ID == v.Self, Down: !m.Up,
+		Frame: c.Frame("cluster"), What: "remove", Name: m.Name, Self: m.ID == v.Self, Down: !m.Up,
 		Action: "/cluster/members/" + m.ID + "/remove",
 	}
 	for _, other := range v.Members {
@@ -186,51 +165,51 @@ func (c *call) removal() (ui.Confirm, doc.Member, error) {
 	return view, m, nil
 }
 
-func (s *Server) removePage(c *call) error {
-	view, _, err := c.removal()
+func (s *server) removePage(c *api.Request) error {
+	view, _, err := s.removal(c)
 	if err != nil {
 		return err
 	}
-	return c.render(ui.PageConfirm, view)
+	return c.Render(ui.PageConfirm, view)
 }
 
-func (s *Server) removeForm(c *call) error {
-	v, err := c.values()
+func (s *server) removeForm(c *api.Request) error {
+	v, err := c.Form()
 	if err != nil {
 		return err
 	}
-	view, m, err := c.removal()
+	view, m, err := s.removal(c)
 	if err != nil {
 		return err
 	}
 	view.Force = v.Get("force") == "true"
-	if err := s.ports.Cluster.Remove(c.ctx, m.ID, RemoveOptions{Force: view.Force, By: c.who.String()}); err != nil {
-		if view.Error, err = c.changeable(err); err != nil {
+	if err := s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: view.Force, By: c.Who().String()}); err != nil {
+		if view.Error, err = s.changeable(c, err); err != nil {
 			return err
 		}
-		return c.render(ui.PageConfirm, view)
+		return c.Render(ui.PageConfirm, view)
 	}
-	return c.Redirect("/cluster", fiber.StatusSeeOther)
+	return c.Redirect("/cluster")
 }
 
-func (s *Server) finalisePage(c *call) error {
-	v, err := c.view()
+func (s *server) finalisePage(c *api.Request) error {
+	v, err := s.view(c)
 	if err != nil {
 		return err
 	}
-	return c.render(ui.PageConfirm, ui.Confirm{Frame: c.frame("cluster"), What: "finalise", Level: v.LevelUp, Action: "/cluster/finalise"})
+	return c.Render(ui.PageConfirm, ui.Confirm{Frame: c.Frame("cluster"), What: "finalise", Level: v.LevelUp, Action: "/cluster/finalise"})
 }
 
-func (s *Server) finaliseForm(c *call) error {
-	if err := s.ports.Cluster.Finalise(c.ctx, c.who.String()); err != nil {
-		view := ui.Confirm{Frame: c.frame("cluster"), What: "finalise", Action: "/cluster/finalise"}
-		if view.Error, err = c.changeable(err); err != nil {
+func (s *server) finaliseForm(c *api.Request) error {
+	if err := s.ports.Cluster.Finalise(c.Context(), c.Who().String()); err != nil {
+		view := ui.Confirm{Frame: c.Frame("cluster"), What: "finalise", Action: "/cluster/finalise"}
+		if view.Error, err = s.changeable(c, err); err != nil {
 			return err
 		}
-		if v, err := c.view(); err == nil {
+		if v, err := s.view(c); err == nil {
 			view.Level = v.LevelUp
 		}
-		return c.render(ui.PageConfirm, view)
+		return c.Render(ui.PageConfirm, view)
 	}
-	return c.Redirect("/cluster", fiber.StatusSeeOther)
+	return c.Redirect("/cluster")
 }

@@ -1,32 +1,41 @@
-package api
+package doctypes
 
 import (
 	"strings"
 
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
 
-func (s *Server) typesPage(c *call) error {
-	list, err := s.ports.Types.List(c.ctx)
+func (s *server) typePages() []api.Route {
+	return []api.Route{
+		{Method: "GET", Path: "/types", Perm: auth.TypesRead, Handle: s.typesPage, Page: true, Summary: "document types"},
+		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Handle: s.typePage, Page: true, Summary: "one document type"},
+	}
+}
+
+func (s *server) typesPage(c *api.Request) error {
+	list, err := s.ports.Types.List(c.Context())
 	if err != nil {
 		return err
 	}
-	view := ui.Types{Frame: c.frame("types")}
+	view := ui.Types{Frame: c.Frame("types")}
 	for _, t := range list {
 		view.List = append(view.List, typeView(t))
 	}
-	return c.render(ui.PageTypes, view)
+	return c.Render(ui.PageTypes, view)
 }
 
-func (s *Server) typePage(c *call) error {
-	t, err := s.ports.Types.Get(c.ctx, c.Params("type"))
+func (s *server) typePage(c *api.Request) error {
+	t, err := s.ports.Types.Get(c.Context(), c.RawParam("type"))
 	if err != nil {
 		return err
 	}
 	view := typeView(t)
-	view.Frame, view.Again = c.frame("types"), c.QueryInt("again")
-	return c.render(ui.PageType, view)
+	view.Frame, view.Again = c.Frame("types"), c.QueryInt("again")
+	return c.Render(ui.PageType, view)
 }
 
 func typeView(t doc.Type) ui.Type {
@@ -38,7 +47,7 @@ func typeView(t doc.Type) ui.Type {
 		v.Fields[i].Needed = t.Needs(v.Fields[i].Name)
 	}
 	if v.Caption == "" {
-		v.Caption = readable(t.Name)
+		v.Caption = api.Readable(t.Name)
 	}
 	return v
 }
@@ -51,7 +60,7 @@ func specs(fields []doc.FieldSpec) []ui.Spec {
 			Pattern: f.Pattern, Hint: f.Hint, Columns: specs(f.Columns),
 		}
 		if v.Title == "" {
-			v.Title = readable(f.Name)
+			v.Title = api.Readable(f.Name)
 		}
 		for _, label := range f.Labels {
 			if avoid, ok := strings.CutPrefix(label, "!"); ok {
@@ -63,29 +72,4 @@ func specs(fields []doc.FieldSpec) []ui.Spec {
 		out = append(out, v)
 	}
 	return out
-}
-
-func (s *Server) statusPage(c *call) error {
-	st, err := s.nodeStatus(c)
-	if err != nil {
-		return err
-	}
-	view := ui.Status{
-		Frame: c.frame("status"), Name: st.Name, Standing: string(st.Standing), Node: st.Node, Commit: st.Commit, StartedAt: st.StartedAt,
-		Ready: st.Ready, Missing: st.Missing, Models: st.Models,
-		MaxBytes: st.Limits.MaxBytes, MaxPages: st.Limits.MaxPages, MaxPixels: st.Limits.MaxPixels,
-	}
-	view.Version = st.Version
-	connected := map[string]bool{}
-	for _, x := range c.connections() {
-		connected[x.Part()] = true
-		view.Connections = append(view.Connections, ConnectionView(x))
-	}
-	for _, e := range st.Engines {
-		if connected[e.Name] {
-			continue
-		}
-		view.Engines = append(view.Engines, ui.Engine{Name: e.Name, Version: e.Version, State: e.State, Detail: e.Detail})
-	}
-	return c.render(ui.PageStatus, view)
 }

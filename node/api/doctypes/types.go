@@ -1,24 +1,38 @@
-package api
+package doctypes
 
 import (
+	"slices"
+
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func (s *Server) typeRoutes() []route {
-	const base = prefix + "/types"
-	return []route{
-		{method: "GET", path: base, perm: auth.TypesRead, handler: s.types, summary: "all document types", answer: []doc.Type{}},
-		{method: "GET", path: base + "/:type", perm: auth.TypesRead, handler: s.getType, summary: "one document type", answer: doc.Type{}},
-		{method: "PUT", path: base + "/:type", perm: auth.TypesWrite, action: "type.put", handler: s.putType, summary: "add or replace a document type", body: doc.Type{}, answer: doc.Type{}},
-		{method: "DELETE", path: base + "/:type", perm: auth.TypesWrite, action: "type.delete", handler: s.deleteType, summary: "remove a document type", status: fiber.StatusNoContent},
+// server holds the services that the handlers of CoreRoutes call.
+type server struct {
+	ports api.Ports
+}
+
+// CoreRoutes returns the API routes that list, store and delete document types, and the pages that show them.
+func CoreRoutes(ports api.Ports) []api.Route {
+	s := &server{ports: ports}
+	return slices.Concat(s.typeRoutes(), s.typePages())
+}
+
+func (s *server) typeRoutes() []api.Route {
+	const base = api.Prefix + "/types"
+	return []api.Route{
+		{Method: "GET", Path: base, Perm: auth.TypesRead, Handle: s.types, Summary: "all document types", Answer: []doc.Type{}},
+		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "one document type", Answer: doc.Type{}},
+		{Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType, Summary: "add or replace a document type", Body: doc.Type{}, Answer: doc.Type{}},
+		{Method: "DELETE", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.delete", Handle: s.deleteType, Summary: "remove a document type", Status: fiber.StatusNoContent},
 	}
 }
 
-func (s *Server) types(c *call) error {
-	types, err := s.ports.Types.List(c.ctx)
+func (s *server) types(c *api.Request) error {
+	types, err := s.ports.Types.List(c.Context())
 	if err != nil {
 		return err
 	}
@@ -28,17 +42,17 @@ func (s *Server) types(c *call) error {
 	return c.JSON(types)
 }
 
-func (s *Server) getType(c *call) error {
-	t, err := s.ports.Types.Get(c.ctx, c.Params("type"))
+func (s *server) getType(c *api.Request) error {
+	t, err := s.ports.Types.Get(c.Context(), c.RawParam("type"))
 	if err != nil {
 		return err
 	}
 	return c.JSON(t)
 }
 
-func (s *Server) putType(c *call) error {
-	t := c.input.(*doc.Type)
-	name := c.Params("type")
+func (s *server) putType(c *api.Request) error {
+	t := c.Input().(*doc.Type)
+	name := c.RawParam("type")
 	if t.Name == "" {
 		t.Name = name
 	}
@@ -48,12 +62,12 @@ func (s *Server) putType(c *call) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
-	if err := s.ports.Types.Put(c.ctx, *t, c.who.String()); err != nil {
+	if err := s.ports.Types.Put(c.Context(), *t, c.Who().String()); err != nil {
 		return err
 	}
 	return c.JSON(t)
 }
 
-func (s *Server) deleteType(c *call) error {
-	return s.ports.Types.Delete(c.ctx, c.Params("type"), c.who.String())
+func (s *server) deleteType(c *api.Request) error {
+	return s.ports.Types.Delete(c.Context(), c.RawParam("type"), c.Who().String())
 }

@@ -1,16 +1,15 @@
-package api
+package documents
 
 import (
-	"fmt"
+	"cmp"
 	"io"
-	"mime"
 	"strconv"
-	"strings"
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
-	"github.com/recto-edge/recto/node/api/schemas"
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -23,73 +22,69 @@ const (
 	maxWidth = 8000
 )
 
-func (s *Server) documentRoutes() []route {
-	const base = prefix + "/documents"
-	deliver := []param{
-		query("type", "document type; left out: recognised", pathParams["type"].schema),
-		query("priority", "who is read first", prioritySchema()),
-		query("split", "never: keep a file of several documents in one piece", splitSchema()),
-		query("wait", "answer with the records once they are settled, after this long at the latest: 30s, 2m", openapi3.NewStringSchema().WithMaxLength(16)),
+func (s *server) documentRoutes() []api.Route {
+	const base = api.Prefix + "/documents"
+	deliver := []api.Query{
+		{Name: "type", About: "document type; left out: recognised", Schema: openapi.PathSchema("type")},
+		{Name: "priority", About: "who is read first", Schema: openapi.PrioritySchema()},
+		{Name: "split", About: "never: keep a file of several documents in one piece", Schema: openapi.SplitSchema()},
+		{Name: "wait", About: "answer with the records once they are settled, after this long at the latest: 30s, 2m", Schema: openapi3.NewStringSchema().WithMaxLength(16)},
 	}
-	name := param{name: "id", in: openapi3.ParameterInPath, about: "here: name of the file", schema: openapi3.NewStringSchema().WithMaxLength(1024)}
-	return []route{
+	name := openapi.Parameter{Name: "id", In: openapi3.ParameterInPath, About: "File name, not a document ID.", Schema: openapi3.NewStringSchema().WithMaxLength(1024)}
+	return []api.Route{
 		{
-			method: "POST", path: base, perm: auth.Submit, action: "document.submit", handler: s.upload, long: true, status: fiber.StatusAccepted,
-			summary: "deliver files as multipart/form-data; fields type, priority and split go before the files", params: deliver,
-			upload: multipartForm, answer: []doc.Receipt{},
+			Method: "POST", Path: base, Perm: auth.Submit, Action: "document.submit", Handle: s.upload, Long: true, Status: fiber.StatusAccepted,
+			Summary: "deliver files as multipart/form-data; fields type, priority and split go before the files", Query: deliver,
+			Upload: fiber.MIMEMultipartForm, Answer: []doc.Receipt{},
 		},
 		{
-			method: "PUT", path: base + "/:id", perm: auth.Submit, action: "document.submit", handler: s.put, long: true, status: fiber.StatusAccepted,
-			summary: "deliver one file as the body", params: append(deliver[:len(deliver):len(deliver)], name),
-			upload: fiber.MIMEOctetStream, answer: doc.Receipt{},
+			Method: "PUT", Path: base + "/:id", Perm: auth.Submit, Action: "document.submit", Handle: s.put, Long: true, Status: fiber.StatusAccepted,
+			Summary: "deliver one file as the body", Query: deliver, Params: []openapi.Parameter{name},
+			Upload: fiber.MIMEOctetStream, Answer: doc.Receipt{},
 		},
 		{
-			method: "GET", path: base, perm: auth.Read, sees: actionSearch, handler: s.list, summary: "list documents, newest first", answer: doc.List{},
-			params: append(listParams(),
-				query("q", "words that must all occur in name, id and values, or on the pages; those in quotes stand side by side", openapi3.NewStringSchema().WithMaxLength(200)),
-				query("state", "only documents in this state", openapi3.NewStringSchema().WithEnum(schemas.Enum(doc.States)...)),
-				query("type", "only documents of this type", pathParams["type"].schema),
-				query("channel", "only documents that came this way", openapi3.NewStringSchema().WithMaxLength(64)),
-				query("reviewed", "only documents that a person has looked at", openapi3.NewBoolSchema()),
-				query("cursor", "next of the page before", openapi3.NewStringSchema().WithMaxLength(512)),
-				query("limit", "at most this many; 50 when left out", openapi3.NewIntegerSchema().WithMin(1).WithMax(maxList)),
-				query("count", "count what matches up to this many, which is quicker; all when left out", openapi3.NewIntegerSchema().WithMin(1)),
+			Method: "GET", Path: base, Perm: auth.Read, Sees: api.ActionSearch, Handle: s.list, Summary: "list documents, newest first", Answer: doc.List{},
+			Query: append(api.Filters(),
+				api.Query{Name: "order", About: "Sort order. Default: newest first.", Schema: openapi3.NewStringSchema().WithEnum(openapi.Enum(doc.Orders)...)},
+				api.Query{Name: "cursor", About: "next of the page before", Schema: openapi3.NewStringSchema().WithMaxLength(512)},
+				api.Query{Name: "limit", About: "at most this many; 50 when left out", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(maxList)},
+				api.Query{Name: "count", About: "count what matches up to this many, which is quicker; all when left out", Schema: openapi3.NewIntegerSchema().WithMin(1)},
 			),
 		},
-		{method: "GET", path: base + "/:id", perm: auth.Read, sees: "document.view", handler: s.get, summary: "the latest revision of a document with its result", answer: doc.Record{}},
-		{method: "GET", path: base + "/:id/state", perm: auth.Submit, handler: s.standing, summary: "how a delivered document stands, for whoever may deliver but not read", answer: Standing{}},
-		{method: "GET", path: base + "/:id/revisions", perm: auth.Read, sees: "document.view", handler: s.revisions, summary: "all revisions, oldest first", answer: []doc.Record{}},
-		{method: "GET", path: base + "/:id/original", perm: auth.Read, sees: "document.download", handler: s.original, long: true, summary: "the bytes as they were delivered", media: fiber.MIMEOctetStream},
+		{Method: "GET", Path: base + "/:id", Perm: auth.Read, Sees: "document.view", Handle: s.get, Summary: "the latest revision of a document with its result", Answer: doc.Record{}},
+		{Method: "GET", Path: base + "/:id/state", Perm: auth.Submit, Handle: s.standing, Summary: "how a delivered document stands, for whoever may deliver but not read", Answer: Standing{}},
+		{Method: "GET", Path: base + "/:id/revisions", Perm: auth.Read, Sees: "document.view", Handle: s.revisions, Summary: "all revisions, oldest first", Answer: []doc.Record{}},
+		{Method: "GET", Path: base + "/:id/original", Perm: auth.Read, Sees: "document.download", Handle: s.original, Long: true, Summary: "the bytes as they were delivered", Media: fiber.MIMEOctetStream},
 		{
-			method: "GET", path: base + "/:id/pages/:n.jpg", perm: auth.Read, sees: "document.view", prefetch: true, handler: s.image, summary: "the upright picture of a page", media: "image/jpeg",
-			params: []param{query("width", "pixels; left out: as it was read", openapi3.NewIntegerSchema().WithMin(minWidth).WithMax(maxWidth))},
+			Method: "GET", Path: base + "/:id/pages/:n.jpg", Perm: auth.Read, Sees: "document.view", Prefetch: true, Handle: s.image, Summary: "the upright picture of a page", Media: "image/jpeg",
+			Query: []api.Query{{Name: "width", About: "pixels; left out: as it was read", Schema: openapi3.NewIntegerSchema().WithMin(minWidth).WithMax(maxWidth)}},
 		},
-		{method: "GET", path: base + "/:id/pages/:n/words", perm: auth.Read, sees: "document.view", handler: s.words, summary: "the words of a page with boxes and confidences", answer: doc.Page{}},
+		{Method: "GET", Path: base + "/:id/pages/:n/words", Perm: auth.Read, Sees: "document.view", Handle: s.words, Summary: "the words of a page with boxes and confidences", Answer: doc.Page{}},
 		{
-			method: "POST", path: base + "/:id/retry", perm: auth.Retry, action: "document.retry", handler: s.retry, status: fiber.StatusAccepted,
-			summary: "have a settled document read again", body: RetryRequest{}, noBody: true, answer: doc.Record{},
+			Method: "POST", Path: base + "/:id/retry", Perm: auth.Retry, Action: "document.retry", Handle: s.retry, Status: fiber.StatusAccepted,
+			Summary: "have a settled document read again", Body: RetryRequest{}, NoBody: true, Answer: doc.Record{},
 		},
 	}
 }
 
-func (s *Server) list(c *call) error {
-	q, err := c.listQuery()
+func (s *server) list(c *api.Request) error {
+	q, err := c.Documents()
 	if err != nil {
 		return err
 	}
-	list, err := s.ports.Documents.List(c.ctx, q)
+	list, err := s.ports.Documents.List(c.Context(), q)
 	if err != nil {
 		return err
 	}
-	c.auditSearchResults(q, list)
+	c.AuditSearch(q, list)
 	if list.Documents == nil {
 		list.Documents = []doc.Summary{}
 	}
 	return c.JSON(list)
 }
 
-func (s *Server) get(c *call) error {
-	rec, err := s.ports.Documents.Get(c.ctx, c.document())
+func (s *server) get(c *api.Request) error {
+	rec, err := s.ports.Documents.Get(c.Context(), c.Document())
 	if err != nil {
 		return err
 	}
@@ -107,16 +102,16 @@ type Standing struct {
 
 // standing needs no permission to read: an ID is made from the bytes, so who
 // names one has had them, and would hear the same by delivering them again.
-func (s *Server) standing(c *call) error {
-	rec, err := s.ports.Documents.Get(sight.Whole(c.ctx), c.document())
+func (s *server) standing(c *api.Request) error {
+	rec, err := s.ports.Documents.Get(sight.Whole(c.Context()), c.Document())
 	if err != nil {
 		return err
 	}
 	return c.JSON(Standing{ID: rec.ID, Revision: rec.Revision, State: rec.State, Reason: rec.Reason})
 }
 
-func (s *Server) revisions(c *call) error {
-	recs, err := s.ports.Documents.Revisions(c.ctx, c.document())
+func (s *server) revisions(c *api.Request) error {
+	recs, err := s.ports.Documents.Revisions(c.Context(), c.Document())
 	if err != nil {
 		return err
 	}
@@ -130,9 +125,9 @@ type RetryRequest struct {
 	Model    string `json:"model,omitempty"`    // digest of a model of fields, "shipped" or "rules"
 }
 
-func (s *Server) retry(c *call) error {
-	in := c.input.(*RetryRequest)
-	rec, err := s.ports.Documents.Retry(c.ctx, c.document(), RetryOptions{Type: in.Type, Password: in.Password, Model: in.Model, By: c.who.String()})
+func (s *server) retry(c *api.Request) error {
+	in := c.Input().(*RetryRequest)
+	rec, err := s.ports.Documents.Retry(c.Context(), c.Document(), api.RetryOptions{Type: in.Type, Password: in.Password, Model: in.Model, By: c.Who().String()})
 	if err != nil {
 		return err
 	}
@@ -141,21 +136,21 @@ func (s *Server) retry(c *call) error {
 
 // original streams the bytes. They come from outside, so a browser is told to
 // save them and never to run them as part of this site.
-func (s *Server) original(c *call) error {
-	if err := c.checkOriginal(); err != nil {
+func (s *server) original(c *api.Request) error {
+	if err := c.CheckOriginal(); err != nil {
 		return err
 	}
-	o, err := s.ports.Content.Original(c.ctx, c.document())
+	o, err := s.ports.Content.Original(c.Context(), c.Document())
 	if err != nil {
 		return err
 	}
-	if c.unchanged(o.SHA256) {
+	if c.NotModified(o.SHA256) {
 		return o.Body.Close()
 	}
-	c.Set(fiber.HeaderContentType, orDefault(o.ContentType, fiber.MIMEOctetStream))
-	c.Set(fiber.HeaderContentDisposition, attachment(o.Name))
-	c.Set(fiber.HeaderContentSecurityPolicy, "default-src 'none'; sandbox")
-	c.Context().SetBodyStream(&exact{ReadCloser: o.Body, left: o.Size}, int(o.Size)) // closed by fasthttp
+	c.SetHeader(fiber.HeaderContentType, cmp.Or(o.ContentType, fiber.MIMEOctetStream))
+	c.SetDownloadName(o.Name)
+	c.SetHeader(fiber.HeaderContentSecurityPolicy, "default-src 'none'; sandbox")
+	c.SendReader(&exact{ReadCloser: o.Body, left: o.Size}, o.Size)
 	return nil
 }
 
@@ -176,36 +171,27 @@ func (e *exact) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func attachment(name string) string {
-	v := mime.FormatMediaType("attachment", map[string]string{"filename": name})
-	if v == "" {
-		return "attachment"
-	}
-	return v
-}
-
-func (s *Server) image(c *call) error {
-	n, err := c.page()
+func (s *server) image(c *api.Request) error {
+	n, err := s.page(c)
 	if err != nil {
 		return err
 	}
-	jpeg, err := s.ports.Content.PageImage(c.ctx, c.document(), n, c.QueryInt("width"))
+	jpeg, err := s.ports.Content.PageImage(c.Context(), c.Document(), n, c.QueryInt("width"))
 	if err != nil {
 		return err
 	}
-	if c.unchanged(sum(jpeg)) {
+	if c.NotModified(api.ETag(jpeg)) {
 		return nil
 	}
-	c.Set(fiber.HeaderContentType, "image/jpeg")
-	return c.Send(jpeg)
+	return c.Send("image/jpeg", jpeg)
 }
 
-func (s *Server) words(c *call) error {
-	n, err := c.page()
+func (s *server) words(c *api.Request) error {
+	n, err := s.page(c)
 	if err != nil {
 		return err
 	}
-	page, err := s.ports.Content.Page(c.ctx, c.document(), n)
+	page, err := s.ports.Content.Page(c.Context(), c.Document(), n)
 	if err != nil {
 		return err
 	}
@@ -216,25 +202,10 @@ func (s *Server) words(c *call) error {
 }
 
 // page gives the path parameter n, which validate has found to be a number.
-func (c *call) page() (int, error) {
-	n, err := strconv.Atoi(c.Params("n"))
+func (s *server) page(c *api.Request) (int, error) {
+	n, err := strconv.Atoi(c.RawParam("n"))
 	if err != nil {
-		return 0, doc.Errorf(doc.Invalid, "page %q is no number", c.Params("n"))
+		return 0, doc.Errorf(doc.Invalid, "page %q is no number", c.RawParam("n"))
 	}
 	return n, nil
-}
-
-// unchanged sets the ETag and answers 304 when the client has it already. What
-// it guards may be kept by the browser of the one who asked, and asked for again.
-func (c *call) unchanged(digest string) bool {
-	tag := fmt.Sprintf("%q", digest)
-	c.Set(fiber.HeaderETag, tag)
-	c.Set(fiber.HeaderCacheControl, "private, no-cache")
-	for _, have := range strings.Split(c.Get(fiber.HeaderIfNoneMatch), ",") {
-		if strings.TrimPrefix(strings.TrimSpace(have), "W/") == tag {
-			c.Status(fiber.StatusNotModified)
-			return true
-		}
-	}
-	return false
 }

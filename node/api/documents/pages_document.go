@@ -1,4 +1,4 @@
-package api
+package documents
 
 import (
 	"cmp"
@@ -6,10 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gofiber/fiber/v2"
-
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/ui"
 )
@@ -21,35 +19,35 @@ const sizedPages = 20
 // relatives bounds how many children are looked up by name.
 const relatives = 100
 
-func (s *Server) documentPage(c *call) error {
-	id := c.document()
+func (s *server) documentPage(c *api.Request) error {
+	id := c.Document()
 	if !id.Valid() {
 		return doc.Errorf(doc.NotFound, "there is no document at this address")
 	}
-	rec, err := s.ports.Documents.Get(c.ctx, id)
+	rec, err := s.ports.Documents.Get(c.Context(), id)
 	if err != nil {
 		return err
 	}
-	types := c.catalogue()
+	types := s.catalogue(c)
 	view := ui.Document{
-		Frame: c.frame("documents"), ID: string(id), Name: rec.Name, State: string(rec.State), Revision: rec.Revision,
-		Settled: rec.State.Settled(), SHA256: rec.SHA256, Size: rec.Size, Channel: rec.Channel, Sender: c.s.auth.Named(rec.Sender),
+		Frame: c.Frame("documents"), ID: string(id), Name: rec.Name, State: string(rec.State), Revision: rec.Revision,
+		Settled: rec.State.Settled(), SHA256: rec.SHA256, Size: rec.Size, Channel: rec.Channel, Sender: s.auth.Named(rec.Sender),
 		Priority: string(rec.Priority), ReceivedAt: rec.ReceivedAt, UpdatedAt: rec.UpdatedAt, Attempts: rec.Attempts, Tags: rec.Tags,
-		Choices: types.options(""), Parent: c.relative(rec.Parent), Again: c.QueryInt("again"), HiddenParts: !c.seesParts(rec),
+		Choices: types.options(""), Parent: c.DocumentLink(rec.Parent), Again: c.QueryInt("again"), HiddenParts: !c.CanSeeParts(rec),
 	}
 	if rec.Reason != nil {
-		view.Reason = &ui.Reason{Code: string(rec.Reason.Code), Detail: rec.Reason.Detail, Message: c.sentence(rec.Reason.Message)}
+		view.Reason = &ui.Reason{Code: string(rec.Reason.Code), Detail: rec.Reason.Detail, Message: c.Said(rec.Reason.Message)}
 	}
 	for i, child := range rec.Children {
 		if i == relatives {
 			break
 		}
-		if link := c.relative(child); link != nil {
+		if link := c.DocumentLink(child); link != nil {
 			view.Children = append(view.Children, *link)
 		}
 	}
 	for _, t := range rec.Twins {
-		if link := c.relative(t.ID); link != nil {
+		if link := c.DocumentLink(t.ID); link != nil {
 			view.Twins = append(view.Twins, ui.Twin{Link: *link, Answer: cmp.Or(string(t.Answer), "open")})
 		}
 	}
@@ -59,31 +57,14 @@ func (s *Server) documentPage(c *call) error {
 		}
 	}
 	if rec.Result != nil {
-		c.result(&view, *rec.Result, types)
+		s.result(c, &view, *rec.Result, types)
 	}
-	view.History = c.history(id)
-	return c.render(ui.PageDocument, view)
-}
-
-// relative names another document; one that cannot be looked up keeps its id, and one that who
-// asks may not see is nil.
-func (c *call) relative(id doc.ID) *ui.Link {
-	if id == "" {
-		return nil
-	}
-	link := &ui.Link{ID: string(id), Name: string(id)}
-	rec, err := c.s.ports.Documents.Get(c.ctx, id)
-	if doc.CodeOf(err) == doc.NotFound && sight.Of(c.ctx).Limited() {
-		return nil
-	}
-	if err == nil {
-		link.Name, link.State = rec.Name, string(rec.State)
-	}
-	return link
+	view.History = s.history(c, id)
+	return c.Render(ui.PageDocument, view)
 }
 
 // result fills in what was read.
-func (c *call) result(v *ui.Document, r doc.Result, types catalogue) {
+func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types catalogue) {
 	kind := types.byName[r.Type]
 	v.Type, v.TypeConfidence = r.Type, r.TypeConfidence
 	v.TypeDoubt = v.State == string(doc.StateReview) && r.TypeInDoubt()
@@ -95,7 +76,7 @@ func (c *call) result(v *ui.Document, r doc.Result, types catalogue) {
 	}
 	v.Route, v.Cached, v.Models = string(r.Route), r.Cached, r.Models
 	for _, n := range r.Notices() {
-		said := c.sentence(n.Text)
+		said := c.Said(n.Text)
 		if v.State == string(doc.StateReview) && n.Asks {
 			v.Warnings = append(v.Warnings, said)
 		} else {
@@ -137,18 +118,18 @@ func (c *call) result(v *ui.Document, r doc.Result, types catalogue) {
 			v.Missing = append(v.Missing, titleOf(spec, spec.Name))
 		}
 	}
-	v.Pages = c.sheets(r.Pages, b)
+	v.Pages = s.sheets(c, r.Pages, b)
 }
 
 // sheets are the pages with their boxes.
-func (c *call) sheets(n int, b *boxes) []ui.Page {
+func (s *server) sheets(c *api.Request, n int, b *boxes) []ui.Page {
 	var out []ui.Page
 	find := search.Parse(c.Query("find"))
 	for i := 1; i <= n; i++ {
 		p := ui.Page{Number: i, Boxes: b.byPage[i]}
 		if i <= sizedPages || len(find) > 0 {
 			// A page whose size is not known is shown all the same.
-			if page, err := c.s.ports.Content.Page(c.ctx, c.document(), i); err == nil {
+			if page, err := s.ports.Content.Page(c.Context(), c.Document(), i); err == nil {
 				p.Width, p.Height, p.Turned, p.Blank, p.Warnings = page.Width, page.Height, page.Rotation, page.Blank, page.Warnings
 				for _, at := range find.Boxes(page.Words) {
 					p.Found = append(p.Found, ui.NewBox("", "", "", at, 1, false))
@@ -160,17 +141,17 @@ func (c *call) sheets(n int, b *boxes) []ui.Page {
 	return out
 }
 
-func (c *call) history(id doc.ID) []ui.Revision {
-	recs, err := c.s.ports.Documents.Revisions(c.ctx, id)
+func (s *server) history(c *api.Request, id doc.ID) []ui.Revision {
+	recs, err := s.ports.Documents.Revisions(c.Context(), id)
 	if err != nil {
 		return nil // the document is what people came for
 	}
 	var out []ui.Revision
 	var before *doc.Result
 	for _, r := range recs {
-		v := ui.Revision{Number: r.Revision, State: string(r.State), By: c.s.auth.Named(r.By), At: r.UpdatedAt}
+		v := ui.Revision{Number: r.Revision, State: string(r.State), By: s.auth.Named(r.By), At: r.UpdatedAt}
 		if r.Reason != nil {
-			v.Reason = c.sentence(r.Reason.Message)
+			v.Reason = c.Said(r.Reason.Message)
 		}
 		if r.Result != nil {
 			if before != nil {
@@ -188,7 +169,7 @@ func (c *call) history(id doc.ID) []ui.Revision {
 func changed(before, now doc.Result) string {
 	var names []string
 	for _, f := range slices.Concat(now.Fields, before.Fields) {
-		if name := readable(f.Name); !slices.Contains(names, name) && !slices.Equal(now.Values(f.Name), before.Values(f.Name)) {
+		if name := api.Readable(f.Name); !slices.Contains(names, name) && !slices.Equal(now.Values(f.Name), before.Values(f.Name)) {
 			names = append(names, name)
 		}
 	}
@@ -196,18 +177,18 @@ func changed(before, now doc.Result) string {
 }
 
 // retryForm has a document read again: as another type, or with a password.
-func (s *Server) retryForm(c *call) error {
-	id := c.document()
+func (s *server) retryForm(c *api.Request) error {
+	id := c.Document()
 	if !id.Valid() {
 		return doc.Errorf(doc.NotFound, "there is no document at this address")
 	}
-	v, err := c.values()
+	v, err := c.Form()
 	if err != nil {
 		return err
 	}
-	o := RetryOptions{Type: v.Get("type"), Password: v.Get("password"), By: c.who.String()}
-	if _, err := s.ports.Documents.Retry(c.ctx, id, o); err != nil {
+	o := api.RetryOptions{Type: v.Get("type"), Password: v.Get("password"), By: c.Who().String()}
+	if _, err := s.ports.Documents.Retry(c.Context(), id, o); err != nil {
 		return err
 	}
-	return c.Redirect("/documents/"+string(id), fiber.StatusSeeOther)
+	return c.Redirect("/documents/" + string(id))
 }

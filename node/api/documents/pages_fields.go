@@ -1,9 +1,11 @@
-package api
+package documents
 
 import (
 	"fmt"
 	"slices"
 
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
@@ -15,7 +17,7 @@ func titleOf(spec doc.FieldSpec, name string) string {
 	if spec.Title != "" {
 		return spec.Title
 	}
-	return readable(name)
+	return api.Readable(name)
 }
 
 // field is the view of one value; its box goes to its page under the same key.
@@ -83,15 +85,46 @@ func columnsOf(f doc.Field, spec doc.FieldSpec) []doc.FieldSpec {
 	return append(out, extra...)
 }
 
-// HeadlineOf is what a person knows a document by, from what is known of it whatever its type.
-func HeadlineOf(f doc.Facts) ui.Headline {
-	return ui.Headline{Who: f.Vendor, Amount: f.Gross, Currency: f.Currency, Number: f.Number, Day: f.Issued}
-}
-
 // known is HeadlineOf a row of a list.
 func known(s doc.Summary) (h ui.Headline) {
 	if s.Facts != nil {
-		h = HeadlineOf(*s.Facts)
+		h = api.HeadlineOf(*s.Facts)
 	}
 	return h
+}
+
+// catalogue is the document types by name, for titles and choices.
+type catalogue struct {
+	list   []doc.Type
+	byName map[string]doc.Type
+}
+
+// catalogue gives all types; a person who may not see them, or a node that does
+// not have them right now, still gets a page.
+func (s *server) catalogue(c *api.Request) catalogue {
+	k := catalogue{byName: map[string]doc.Type{}}
+	if !c.Who().May(auth.TypesRead) {
+		return k
+	}
+	k.list, _ = s.ports.Types.List(c.Context()) // without: names instead of titles
+	for _, t := range k.list {
+		k.byName[t.Name] = t
+	}
+	return k
+}
+
+// title is what people call a type.
+func (k catalogue) title(name string) string {
+	if t, ok := k.byName[name]; ok && t.Title != "" {
+		return t.Title
+	}
+	return api.Readable(name)
+}
+
+func (k catalogue) options(selected string) []ui.Option {
+	var out []ui.Option
+	for _, t := range k.list {
+		out = append(out, ui.Option{Value: t.Name, Text: k.title(t.Name), Selected: t.Name == selected})
+	}
+	return out
 }

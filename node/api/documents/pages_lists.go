@@ -1,10 +1,11 @@
-package api
+package documents
 
 import (
 	"slices"
 
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
@@ -20,13 +21,23 @@ const (
 // channels are the ways in that the list offers to filter by.
 var channels = []string{"http", "folder", "cli", "archive", "batch"}
 
-func (s *Server) overviewPage(c *call) error {
-	types := c.catalogue()
-	view := ui.Overview{Frame: c.frame("overview"), Counts: map[string]int{}, Origin: c.BaseURL()}
+func (s *server) documentPages() []api.Route {
+	return []api.Route{
+		{Method: "GET", Path: "/", Perm: auth.Known, Handle: s.overviewPage, Page: true, Summary: "overview"},
+		{Method: "POST", Path: "/upload", Perm: auth.Submit, Action: "document.submit", Handle: s.uploadForm, Page: true, Long: true, Upload: fiber.MIMEMultipartForm, Summary: "add files"},
+		{Method: "GET", Path: "/documents", Perm: auth.Read, Sees: api.ActionSearch, Handle: s.documentsPage, Page: true, Summary: "documents"},
+		{Method: "GET", Path: "/documents/:id", Perm: auth.Read, Sees: "document.view", Handle: s.documentPage, Page: true, Summary: "one document"},
+		{Method: "POST", Path: "/documents/:id/retry", Perm: auth.Retry, Action: "document.retry", Handle: s.retryForm, Page: true, Summary: "read again"},
+	}
+}
+
+func (s *server) overviewPage(c *api.Request) error {
+	types := s.catalogue(c)
+	view := ui.Overview{Frame: c.Frame("overview"), Counts: map[string]int{}, Origin: c.Origin()}
 	view.Types = types.options("")
-	if c.who.May(auth.StatusRead) {
+	if c.Who().May(auth.StatusRead) {
 		view.Missing = s.ports.Status.Missing()
-		o, err := s.ports.Status.Overview(c.ctx)
+		o, err := s.ports.Status.Overview(c.Context())
 		if err != nil {
 			return err
 		}
@@ -35,43 +46,43 @@ func (s *Server) overviewPage(c *call) error {
 			view.Counts[string(state)] = n
 		}
 	}
-	if s.ports.Costs != nil && c.who.May(auth.Maintain) {
+	if s.ports.Costs != nil && c.Who().May(auth.Maintain) {
 		var err error
 		if view.Costs, err = s.ports.Costs(); err != nil { // the rest of the page matters more
-			s.log.Warn("what models cost is not shown", "error", err)
+			c.Config().Logger.Warn("what models cost is not shown", "error", err)
 		}
 	}
-	if s.ports.Ours != nil && c.who.May(auth.Suppliers) && !c.limited() {
-		view.Ours = s.ports.Ours(c.ctx)
+	if s.ports.Ours != nil && c.Who().May(auth.Suppliers) && !c.ScopeLimited() {
+		view.Ours = s.ports.Ours(c.Context())
 	}
-	if c.who.May(auth.Read) {
-		list, err := s.ports.Documents.List(c.ctx, doc.Query{Limit: latestRows})
+	if c.Who().May(auth.Read) {
+		list, err := s.ports.Documents.List(c.Context(), doc.Query{Limit: latestRows})
 		if err != nil {
 			return err
 		}
-		view.Latest = c.rows(list, types)
+		view.Latest = s.rows(c, list, types)
 	}
-	return c.render(ui.PageOverview, view)
+	return c.Render(ui.PageOverview, view)
 }
 
 // uploadForm takes files from a browser that runs no scripts.
-func (s *Server) uploadForm(c *call) error {
+func (s *server) uploadForm(c *api.Request) error {
 	receipts, err := s.receive(c)
 	if err != nil {
 		return err
 	}
 	to := "/"
-	if c.who.May(auth.Read) {
+	if c.Who().May(auth.Read) {
 		to = "/documents"
 		if len(receipts) == 1 {
 			to += "/" + string(receipts[0].ID)
 		}
 	}
-	return c.Redirect(to, fiber.StatusSeeOther)
+	return c.Redirect(to)
 }
 
-func (s *Server) documentsPage(c *call) error {
-	q, err := c.listQuery()
+func (s *server) documentsPage(c *api.Request) error {
+	q, err := c.Documents()
 	if err != nil {
 		return err
 	}
@@ -79,24 +90,24 @@ func (s *Server) documentsPage(c *call) error {
 	if q.State != "" && !slices.Contains(doc.States, q.State) {
 		return doc.Errorf(doc.Invalid, "there is no state %q", q.State)
 	}
-	list, err := s.ports.Documents.List(c.ctx, q)
+	list, err := s.ports.Documents.List(c.Context(), q)
 	if err != nil {
 		return err
 	}
-	c.auditSearchResults(q, list)
-	types := c.catalogue()
+	c.AuditSearch(q, list)
+	types := s.catalogue(c)
 	view := ui.Documents{
 		Unread: list.Unread,
-		Frame:  c.frame("documents"), TypeList: types.options(q.Type),
+		Frame:  c.Frame("documents"), TypeList: types.options(q.Type),
 		Query: ui.Query{
 			Text: q.Text, State: string(q.State), Type: q.Type, Channel: q.Channel, Cursor: q.Cursor, Bucket: q.Bucket, Tag: q.Tag, From: c.Query("from"), To: c.Query("to"),
 			Vendor: q.Vendor, IssuedFrom: q.IssuedFrom, IssuedTo: q.IssuedTo, Least: q.Least, Most: q.Most, Order: string(q.Order),
 		},
-		Pick: c.who.May(auth.Retry) || c.who.May(auth.Erase),
-		Rows: c.rows(list, types), Matched: list.Matched, More: list.More, Next: list.Next,
+		Pick: c.Who().May(auth.Retry) || c.Who().May(auth.Erase),
+		Rows: s.rows(c, list, types), Matched: list.Matched, More: list.More, Next: list.Next,
 	}
-	if c.who.May(auth.Account) {
-		for _, v := range s.auth.Views(c.who.ID) {
+	if c.Who().May(auth.Account) {
+		for _, v := range s.auth.Views(c.Who().ID) {
 			view.Views = append(view.Views, ui.View{Name: v.Name, Query: v.Query, Shown: view.Query.Is(v.Query)})
 		}
 	}
@@ -113,15 +124,15 @@ func (s *Server) documentsPage(c *call) error {
 	for _, ch := range known {
 		view.Channels = append(view.Channels, ui.Option{Value: ch, Selected: ch == q.Channel})
 	}
-	return c.render(ui.PageDocuments, view)
+	return c.Render(ui.PageDocuments, view)
 }
 
-func (c *call) rows(list doc.List, types catalogue) []ui.Row {
+func (s *server) rows(c *api.Request, list doc.List, types catalogue) []ui.Row {
 	out := make([]ui.Row, 0, len(list.Documents))
 	for _, d := range list.Documents {
 		row := ui.Row{
 			ID: string(d.ID), Name: d.Name, State: string(d.State), Channel: d.Channel, Headline: d.Headline, Known: known(d),
-			Reason: c.sentence(d.Reason), Pages: d.Pages, Size: d.Size, ReceivedAt: d.ReceivedAt, Revision: d.Revision, Tags: d.Tags,
+			Reason: c.Said(d.Reason), Pages: d.Pages, Size: d.Size, ReceivedAt: d.ReceivedAt, Revision: d.Revision, Tags: d.Tags,
 			Find: c.Query("q"), Lowest: d.Lowest, HasLowest: d.Lowest > 0 && d.State == doc.StateReview, // of a finished one nobody has to look at it
 		}
 		if d.Type != "" {

@@ -1,76 +1,88 @@
-package api
+package learning
 
 import (
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func (s *Server) modelRoutes() []route {
-	const base = prefix + "/types/:type"
-	return []route{
+// server holds the services that the handlers of CoreRoutes call.
+type server struct {
+	ports api.Ports
+}
+
+// CoreRoutes returns the API routes for models and accuracy targets.
+func CoreRoutes(ports api.Ports) []api.Route {
+	s := &server{ports: ports}
+	return s.modelRoutes()
+}
+
+func (s *server) modelRoutes() []api.Route {
+	const base = api.Prefix + "/types/:type"
+	return []api.Route{
 		{
-			method: "GET", path: base + "/models", perm: auth.TypesRead, handler: s.models, answer: doc.ModelList{},
-			summary: "the models of a type with their figures, and what the background training does",
+			Method: "GET", Path: base + "/models", Perm: auth.TypesRead, Handle: s.models, Answer: doc.ModelList{},
+			Summary: "the models of a type with their figures, and what the background training does",
 		},
 		{
-			method: "POST", path: base + "/train", perm: auth.TypesWrite, action: "model.train", handler: s.train, status: fiber.StatusAccepted,
-			summary: "train on all reviewed documents of the type, in the background", answer: doc.ModelList{},
+			Method: "POST", Path: base + "/train", Perm: auth.TypesWrite, Action: "model.train", Handle: s.train, Status: fiber.StatusAccepted,
+			Summary: "train on all reviewed documents of the type, in the background", Answer: doc.ModelList{},
 		},
 		{
-			method: "POST", path: base + "/models/:model/activate", perm: auth.Learn, action: "model.activate", handler: s.activate,
-			summary: "make a model the live one", answer: doc.ModelList{},
+			Method: "POST", Path: base + "/models/:model/activate", Perm: auth.Learn, Action: "model.activate", Handle: s.activate,
+			Summary: "make a model the live one", Answer: doc.ModelList{},
 		},
 		{
-			method: "GET", path: base + "/targets", perm: auth.TypesRead, handler: s.targets, answer: doc.TargetReport{},
-			summary: "what is asked of accepted values, and the promise that follows for each field",
+			Method: "GET", Path: base + "/targets", Perm: auth.TypesRead, Handle: s.targets, Answer: doc.TargetReport{},
+			Summary: "what is asked of accepted values, and the promise that follows for each field",
 		},
 		{
-			method: "PUT", path: base + "/targets", perm: auth.Learn, action: "targets.put", handler: s.putTargets, body: doc.Targets{}, answer: doc.TargetReport{},
-			summary: "say how many of the accepted values may be wrong",
+			Method: "PUT", Path: base + "/targets", Perm: auth.Learn, Action: "targets.put", Handle: s.putTargets, Body: doc.Targets{}, Answer: doc.TargetReport{},
+			Summary: "say how many of the accepted values may be wrong",
 		},
 	}
 }
 
-func (s *Server) models(c *call) error {
-	out, err := s.ports.Models.Models(c.ctx, c.Params("type"))
+func (s *server) models(c *api.Request) error {
+	out, err := s.ports.Models.Models(c.Context(), c.RawParam("type"))
 	if err != nil {
 		return err
 	}
 	return c.JSON(out)
 }
 
-func (s *Server) train(c *call) error {
-	out, err := s.ports.Models.Train(c.ctx, c.Params("type"), c.who.String())
+func (s *server) train(c *api.Request) error {
+	out, err := s.ports.Models.Train(c.Context(), c.RawParam("type"), c.Who().String())
 	if err != nil {
 		return err
 	}
 	return c.JSON(out)
 }
 
-func (s *Server) activate(c *call) error {
-	model, err := c.param("model")
+func (s *server) activate(c *api.Request) error {
+	model, err := c.Param("model")
 	if err != nil {
 		return err
 	}
-	out, err := s.ports.Models.Activate(c.ctx, c.Params("type"), model, c.who.String())
-	if err != nil {
-		return err
-	}
-	return c.JSON(out)
-}
-
-func (s *Server) targets(c *call) error {
-	out, err := s.ports.Models.Targets(c.ctx, c.Params("type"))
+	out, err := s.ports.Models.Activate(c.Context(), c.RawParam("type"), model, c.Who().String())
 	if err != nil {
 		return err
 	}
 	return c.JSON(out)
 }
 
-func (s *Server) putTargets(c *call) error {
-	out, err := s.ports.Models.PutTargets(c.ctx, c.Params("type"), *c.input.(*doc.Targets), c.who.String())
+func (s *server) targets(c *api.Request) error {
+	out, err := s.ports.Models.Targets(c.Context(), c.RawParam("type"))
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}
+
+func (s *server) putTargets(c *api.Request) error {
+	out, err := s.ports.Models.PutTargets(c.Context(), c.RawParam("type"), *c.Input().(*doc.Targets), c.Who().String())
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,8 @@
-package api
+// Package openapi generates the OpenAPI document of the HTTP API from its routes and Go types.
+package openapi
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -9,38 +11,72 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"github.com/recto-edge/recto/node/api/schemas"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// Prefix is the path below which the JSON API is served.
+const Prefix = "/api/v1"
+
+// API is the input from which the OpenAPI document is generated.
+type API struct {
+	Version       string
+	SessionCookie string // name of the cookie
+	Failure       any    // a zero value of the body of error responses
+	Operations    []Operation
+}
+
+// Operation is one method of one path.
+type Operation struct {
+	Method       string
+	Path         string // in Fiber's syntax: /api/v1/documents/:id
+	Perm         auth.Permission
+	Summary      string
+	Params       []Parameter
+	Body         any // a zero value of the JSON request body; nil: none
+	BodyOptional bool
+	Upload       string // content type of a streamed request body
+	Response     any    // a zero value of the JSON response; nil: see Media
+	Media        string // content type of a response that is not JSON
+	Status       int    // on success; 0 means 200
+}
+
+// Parameter is a path, query or header parameter.
+type Parameter struct {
+	Name, In, About string
+	Schema          *openapi3.Schema
+}
+
+// PathSchema returns the schema of the path parameter with the given name, such as "id" or "type".
+func PathSchema(name string) *openapi3.Schema { return pathParams[name].Schema }
+
 // pathParams are the parameters in paths, by name.
-var pathParams = map[string]param{
-	"id":     {about: "id of a document", schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
-	"n":      {about: "number of a page, 1 for the first", schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(1_000_000)},
-	"type":   {about: "name of a document type", schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
-	"model":  {about: "a model: its digest, the first 8 or more of its hexadecimal digits, or shipped", schema: openapi3.NewStringSchema().WithPattern("^(shipped|([a-z0-9_-]+@sha256:)?[0-9a-f]{8,64})$")},
-	"user":   {about: "name of a user", schema: openapi3.NewStringSchema().WithMaxLength(63)},
-	"member": {about: "a member: its name or its id", schema: openapi3.NewStringSchema().WithMaxLength(63)},
-	"name":   {about: "what it is called", schema: openapi3.NewStringSchema().WithMaxLength(255)},
-	"key":    {about: "id of an API key", schema: openapi3.NewStringSchema().WithPattern("^[0-9a-z]{1,32}$")},
+var pathParams = map[string]Parameter{
+	"id":     {About: "id of a document", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
+	"n":      {About: "number of a page, 1 for the first", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(1_000_000)},
+	"type":   {About: "name of a document type", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
+	"model":  {About: "a model: its digest, the first 8 or more of its hexadecimal digits, or shipped", Schema: openapi3.NewStringSchema().WithPattern("^(shipped|([a-z0-9_-]+@sha256:)?[0-9a-f]{8,64})$")},
+	"user":   {About: "name of a user", Schema: openapi3.NewStringSchema().WithMaxLength(63)},
+	"member": {About: "a member: its name or its id", Schema: openapi3.NewStringSchema().WithMaxLength(63)},
+	"name":   {About: "what it is called", Schema: openapi3.NewStringSchema().WithMaxLength(255)},
+	"key":    {About: "id of an API key", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-z]{1,32}$")},
 }
 
-// forms says in words what the patterns above ask for.
-var forms = map[string]string{
-	pathParams["id"].schema.Pattern:    "this is no id of a document: it has 26 letters and digits, as the list shows them",
-	pathParams["type"].schema.Pattern:  "this is no name of a document type: use lower-case letters, digits and _, starting with a letter",
-	pathParams["model"].schema.Pattern: "this names no model: use its digest, or at least 8 of its digits, or shipped",
-	pathParams["key"].schema.Pattern:   "this is no id of a key: it has small letters and digits, as the list of keys shows them",
+// PatternHints says in words what the patterns above ask for.
+var PatternHints = map[string]string{
+	pathParams["id"].Schema.Pattern:    "this is no id of a document: it has 26 letters and digits, as the list shows them",
+	pathParams["type"].Schema.Pattern:  "this is no name of a document type: use lower-case letters, digits and _, starting with a letter",
+	pathParams["model"].Schema.Pattern: "this names no model: use its digest, or at least 8 of its digits, or shipped",
+	pathParams["key"].Schema.Pattern:   "this is no id of a key: it has small letters and digits, as the list of keys shows them",
 }
 
-// describe makes the OpenAPI document from the route table. Requests are checked
+// Document makes the OpenAPI document from the route table. Requests are checked
 // against the same document that is served.
-func (s *Server) describe() error {
+func (a API) Document() (spec *openapi3.T, raw []byte, err error) {
 	t := &openapi3.T{
 		OpenAPI: "3.0.3",
 		Info: &openapi3.Info{
-			Title: "Recto", Version: orDefault(s.cfg.Version, "dev"),
+			Title: "Recto", Version: cmp.Or(a.Version, "dev"),
 			Description: "Documents in, typed fields out. Every error is a Failure with a code of a closed set.",
 		},
 		Paths: openapi3.NewPaths(),
@@ -48,45 +84,34 @@ func (s *Server) describe() error {
 			Schemas: openapi3.Schemas{},
 			SecuritySchemes: openapi3.SecuritySchemes{
 				"key":     &openapi3.SecuritySchemeRef{Value: openapi3.NewSecurityScheme().WithType("http").WithScheme("bearer")},
-				"session": &openapi3.SecuritySchemeRef{Value: openapi3.NewSecurityScheme().WithType("apiKey").WithIn("cookie").WithName(s.cookie())},
+				"session": &openapi3.SecuritySchemeRef{Value: openapi3.NewSecurityScheme().WithType("apiKey").WithIn("cookie").WithName(a.SessionCookie)},
 			},
 		},
 	}
-	g := generator{schemas.New(t.Components.Schemas)}
-	for i := range s.table {
-		r := &s.table[i]
-		if r.page {
-			continue
-		}
+	g := generator{newSchemaGenerator(t.Components.Schemas), a.Failure}
+	for i := range a.Operations {
+		r := &a.Operations[i]
 		op, err := g.operation(r)
 		if err != nil {
-			return fmt.Errorf("%s %s: %w", r.method, r.path, err)
+			return nil, nil, fmt.Errorf("%s %s: %w", r.Method, r.Path, err)
 		}
-		t.AddOperation(template(r.path), r.method, op)
+		t.AddOperation(Template(r.Path), r.Method, op)
 	}
-	raw, err := t.MarshalJSON()
+	raw, err = t.MarshalJSON()
 	if err != nil {
-		return fmt.Errorf("encode: %w", err)
+		return nil, nil, fmt.Errorf("encode: %w", err)
 	}
-	if s.spec, err = openapi3.NewLoader().LoadFromData(raw); err != nil { // resolves references
-		return fmt.Errorf("load: %w", err)
+	if spec, err = openapi3.NewLoader().LoadFromData(raw); err != nil { // resolves references
+		return nil, nil, fmt.Errorf("load: %w", err)
 	}
-	if err := s.spec.Validate(context.Background()); err != nil {
-		return fmt.Errorf("validate: %w", err)
+	if err := spec.Validate(context.Background()); err != nil {
+		return nil, nil, fmt.Errorf("validate: %w", err)
 	}
-	s.json = raw
-	return nil
+	return spec, raw, nil
 }
 
-func orDefault(s, def string) string {
-	if s == "" {
-		return def
-	}
-	return s
-}
-
-// template is a Fiber path as OpenAPI writes it: :id becomes {id}.
-func template(path string) string {
+// Template is a Fiber path as OpenAPI writes it: :id becomes {id}.
+func Template(path string) string {
 	parts := strings.Split(path, "/")
 	for i, p := range parts {
 		if name, tail := paramName(p); name != "" {
@@ -108,23 +133,26 @@ func paramName(segment string) (name, tail string) {
 	return rest, ""
 }
 
-type generator struct{ schemas schemas.Generator }
+type generator struct {
+	schemas schemaGenerator
+	failure any
+}
 
-func (g generator) operation(r *route) (*openapi3.Operation, error) {
+func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	op := openapi3.NewOperation()
-	op.Summary = r.summary
-	op.OperationID = strings.ToLower(r.method) + strings.NewReplacer(prefix, "", "/", "_", ":", "", ".", "_", "-", "_").Replace(r.path)
-	op.Tags = []string{strings.SplitN(strings.TrimPrefix(strings.TrimPrefix(r.path, prefix), "/"), "/", 2)[0]}
-	op.Description = "Needs: " + string(r.perm) + "."
-	if r.perm != auth.Public {
+	op.Summary = r.Summary
+	op.OperationID = strings.ToLower(r.Method) + strings.NewReplacer(Prefix, "", "/", "_", ":", "", ".", "_", "-", "_").Replace(r.Path)
+	op.Tags = []string{strings.SplitN(strings.TrimPrefix(strings.TrimPrefix(r.Path, Prefix), "/"), "/", 2)[0]}
+	op.Description = "Needs: " + string(r.Perm) + "."
+	if r.Perm != auth.Public {
 		op.Security = openapi3.NewSecurityRequirements().
 			With(openapi3.NewSecurityRequirement().Authenticate("key")).
 			With(openapi3.NewSecurityRequirement().Authenticate("session"))
 	}
 	for _, p := range r.allParams() {
 		op.AddParameter(&openapi3.Parameter{
-			Name: p.name, In: p.in, Description: p.about, Schema: p.schema.NewRef(),
-			Required: p.required || p.in == openapi3.ParameterInPath,
+			Name: p.Name, In: p.In, Description: p.About, Schema: p.Schema.NewRef(),
+			Required: p.In == openapi3.ParameterInPath,
 		})
 	}
 	if err := g.requestBody(op, r); err != nil {
@@ -134,73 +162,73 @@ func (g generator) operation(r *route) (*openapi3.Operation, error) {
 }
 
 // allParams gives the route's own parameters and those of its path.
-func (r *route) allParams() []param {
-	out := append([]param(nil), r.params...)
-	for _, segment := range strings.Split(r.path, "/") {
+func (r *Operation) allParams() []Parameter {
+	out := append([]Parameter(nil), r.Params...)
+	for _, segment := range strings.Split(r.Path, "/") {
 		name, _ := paramName(segment)
 		if name == "" || hasParam(out, name) {
 			continue
 		}
 		p, ok := pathParams[name]
 		if !ok { // of a package below this one
-			p = param{about: name, schema: openapi3.NewStringSchema().WithMaxLength(255)}
+			p = Parameter{About: name, Schema: openapi3.NewStringSchema().WithMaxLength(255)}
 		}
-		p.name, p.in = name, openapi3.ParameterInPath
+		p.Name, p.In = name, openapi3.ParameterInPath
 		out = append(out, p)
 	}
 	return out
 }
 
-func hasParam(ps []param, name string) bool {
+func hasParam(ps []Parameter, name string) bool {
 	for _, p := range ps {
-		if p.name == name {
+		if p.Name == name {
 			return true
 		}
 	}
 	return false
 }
 
-func (g generator) requestBody(op *openapi3.Operation, r *route) error {
+func (g generator) requestBody(op *openapi3.Operation, r *Operation) error {
 	switch {
-	case r.upload != "":
+	case r.Upload != "":
 		media := openapi3.NewMediaType().WithSchema(openapi3.NewStringSchema().WithFormat("binary"))
-		if r.upload == multipartForm {
+		if r.Upload == "multipart/form-data" {
 			media = openapi3.NewMediaType().WithSchema(openapi3.NewObjectSchema().
 				WithProperty("type", openapi3.NewStringSchema()).
-				WithProperty("priority", prioritySchema()).
-				WithProperty("split", splitSchema()).
+				WithProperty("priority", PrioritySchema()).
+				WithProperty("split", SplitSchema()).
 				WithProperty("file", openapi3.NewArraySchema().WithItems(openapi3.NewStringSchema().WithFormat("binary"))))
 		}
-		body := openapi3.NewRequestBody().WithContent(openapi3.Content{r.upload: media}).WithRequired(true)
+		body := openapi3.NewRequestBody().WithContent(openapi3.Content{r.Upload: media}).WithRequired(true)
 		op.RequestBody = &openapi3.RequestBodyRef{Value: body}
-	case r.body != nil:
-		schema, err := g.schemas.Of(r.body)
+	case r.Body != nil:
+		schema, err := g.schemas.Of(r.Body)
 		if err != nil {
 			return err
 		}
-		body := openapi3.NewRequestBody().WithJSONSchemaRef(schema).WithRequired(!r.noBody)
+		body := openapi3.NewRequestBody().WithJSONSchemaRef(schema).WithRequired(!r.BodyOptional)
 		op.RequestBody = &openapi3.RequestBodyRef{Value: body}
 	}
 	return nil
 }
 
-func (g generator) answers(op *openapi3.Operation, r *route) error {
+func (g generator) answers(op *openapi3.Operation, r *Operation) error {
 	ok := openapi3.NewResponse().WithDescription("done")
 	switch {
-	case r.answer != nil:
-		schema, err := g.schemas.Of(r.answer)
+	case r.Response != nil:
+		schema, err := g.schemas.Of(r.Response)
 		if err != nil {
 			return err
 		}
 		ok = ok.WithJSONSchemaRef(schema)
-	case r.media != "":
-		ok = ok.WithContent(openapi3.Content{r.media: openapi3.NewMediaType().WithSchema(openapi3.NewStringSchema())})
+	case r.Media != "":
+		ok = ok.WithContent(openapi3.Content{r.Media: openapi3.NewMediaType().WithSchema(openapi3.NewStringSchema())})
 	}
-	status := r.status
+	status := r.Status
 	if status == 0 {
 		status = http.StatusOK
 	}
-	bad, err := g.schemas.Of(Failure{})
+	bad, err := g.schemas.Of(g.failure)
 	if err != nil {
 		return err
 	}
@@ -208,7 +236,7 @@ func (g generator) answers(op *openapi3.Operation, r *route) error {
 		openapi3.WithStatus(status, &openapi3.ResponseRef{Value: ok}),
 		openapi3.WithName("default", openapi3.NewResponse().WithDescription("an error").WithJSONSchemaRef(bad)),
 	)
-	if r.upload != "" && hasParam(r.params, "wait") {
+	if r.Upload != "" && hasParam(r.Params, "wait") {
 		records, err := g.schemas.Of([]doc.Record{})
 		if err != nil {
 			return err
@@ -220,10 +248,12 @@ func (g generator) answers(op *openapi3.Operation, r *route) error {
 	return nil
 }
 
-func splitSchema() *openapi3.Schema {
+// SplitSchema returns the schema of an upload's split option.
+func SplitSchema() *openapi3.Schema {
 	return openapi3.NewStringSchema().WithEnum(string(doc.SplitNever))
 }
 
-func prioritySchema() *openapi3.Schema {
-	return openapi3.NewStringSchema().WithEnum(schemas.Enum(doc.Priorities)...)
+// PrioritySchema returns the schema of an upload's priority.
+func PrioritySchema() *openapi3.Schema {
+	return openapi3.NewStringSchema().WithEnum(Enum(doc.Priorities)...)
 }

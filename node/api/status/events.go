@@ -1,61 +1,51 @@
-package api
+package status
 
 import (
 	"bufio"
 	"context"
 	"encoding/json"
 	"fmt"
-	"log/slog"
 	"time"
 
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-func (s *Server) statusRoutes() []route {
-	rs := []route{
+func (s *server) statusRoutes() []api.Route {
+	rs := []api.Route{
 		{
-			method: "GET", path: prefix + "/events", perm: auth.Read, handler: s.events, long: true, media: "text/event-stream",
-			summary: "changes as they happen: events revision and progress, after one hello",
-			params:  []param{query("id", "of one document only", pathParams["id"].schema)},
+			Method: "GET", Path: api.Prefix + "/events", Perm: auth.Read, Handle: s.events, Long: true, Media: "text/event-stream",
+			Summary: "changes as they happen: events revision and progress, after one hello",
+			Query:   []api.Query{{Name: "id", About: "of one document only", Schema: openapi.PathSchema("id")}},
 		},
-		{method: "GET", path: prefix + "/overview", perm: auth.StatusRead, handler: s.overview, summary: "counts of documents", answer: doc.Overview{}},
-		{method: "GET", path: prefix + "/status", perm: auth.StatusRead, handler: s.status, summary: "the node: versions, engines, limits", answer: NodeStatus{}},
-		{method: "GET", path: prefix + "/openapi.json", perm: auth.Public, handler: s.openapi, summary: "this description", media: fiber.MIMEApplicationJSON},
+		{Method: "GET", Path: api.Prefix + "/overview", Perm: auth.StatusRead, Handle: s.overview, Summary: "counts of documents", Answer: doc.Overview{}},
+		{Method: "GET", Path: api.Prefix + "/status", Perm: auth.StatusRead, Handle: s.status, Summary: "the node: versions, engines, limits", Answer: api.NodeStatus{}},
 	}
 	return rs
 }
 
 // events streams changes. A client that comes back after a break gets no
 // replay: hello tells it to look at the current state, which is all it missed.
-func (s *Server) events(c *call) error {
-	ctx, cancel := context.WithCancel(c.lasting())
+func (s *server) events(c *api.Request) error {
+	ctx, cancel := context.WithCancel(c.LastingContext())
 	ch, err := s.ports.Events.Subscribe(ctx, doc.ID(c.Query("id")))
 	if err != nil {
 		cancel()
 		return err
 	}
-	c.Set(fiber.HeaderContentType, "text/event-stream")
-	c.Set("X-Accel-Buffering", "no") // proxies must not collect events
+	c.SetHeader(fiber.HeaderContentType, "text/event-stream")
+	c.SetHeader("X-Accel-Buffering", "no") // proxies must not collect events
 	if c.Method() == fiber.MethodHead {
 		cancel()
 		return nil
 	}
-	still, who, sees := c.still, c.who, sight.Of(ctx)
-	f := &feed{events: ch, still: func() bool { return still() && s.auth.AccessScope(who).Equal(sees) }, beat: s.cfg.Heartbeat}
-	id, log := c.id, s.log
-	s.streams.Add(1)
-	c.Context().SetBodyStreamWriter(func(w *bufio.Writer) { // runs on after this handler: uses nothing of c
-		defer s.streams.Done()
+	f := &feed{events: ch, still: c.AccessCheck(), beat: c.Config().Heartbeat}
+	c.StreamEvents(func(w *bufio.Writer) { // runs on after this handler: uses nothing of c
 		defer cancel()
-		defer func() {
-			if p := recover(); p != nil {
-				log.Error("event stream panicked", slog.String("request_id", id), slog.Any("panic", p))
-			}
-		}()
 		f.run(ctx, w)
 	})
 	return nil
@@ -117,15 +107,15 @@ func encodeEvent(e doc.Event) []byte {
 	return fmt.Appendf(nil, "id: %s-%d\nevent: %s\ndata: %s\n\n", e.ID, e.Revision, kind, data)
 }
 
-func (s *Server) overview(c *call) error {
-	o, err := s.ports.Status.Overview(c.ctx)
+func (s *server) overview(c *api.Request) error {
+	o, err := s.ports.Status.Overview(c.Context())
 	if err != nil {
 		return err
 	}
 	return c.JSON(o)
 }
 
-func (s *Server) status(c *call) error {
+func (s *server) status(c *api.Request) error {
 	st, err := s.nodeStatus(c)
 	if err != nil {
 		return err
@@ -133,15 +123,10 @@ func (s *Server) status(c *call) error {
 	return c.JSON(st)
 }
 
-func (s *Server) nodeStatus(c *call) (NodeStatus, error) {
-	st, err := s.ports.Status.Status(c.ctx)
+func (s *server) nodeStatus(c *api.Request) (api.NodeStatus, error) {
+	st, err := s.ports.Status.Status(c.Context())
 	if s.ports.Member != nil {
 		st.Standing = s.ports.Member.Standing()
 	}
 	return st, err
-}
-
-func (s *Server) openapi(c *call) error {
-	c.Set(fiber.HeaderContentType, fiber.MIMEApplicationJSON)
-	return c.Send(s.json)
 }

@@ -1,4 +1,4 @@
-package api
+package status
 
 import (
 	"bytes"
@@ -6,18 +6,19 @@ import (
 
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func (s *Server) healthRoutes() []route {
-	rs := []route{
-		{method: "GET", path: "/healthz", perm: auth.Public, handler: s.healthz, summary: "the process answers", answer: Health{}},
-		{method: "GET", path: "/readyz", perm: auth.Public, handler: s.readyz, summary: "503 names what is missing", answer: Health{}},
+func (s *server) healthRoutes() []api.Route {
+	rs := []api.Route{
+		{Method: "GET", Path: "/healthz", Perm: auth.Public, Handle: s.healthz, Summary: "the process answers", Answer: Health{}},
+		{Method: "GET", Path: "/readyz", Perm: auth.Public, Handle: s.readyz, Summary: "503 names what is missing", Answer: Health{}},
 	}
-	if s.cfg.Metrics != nil {
-		rs = append(rs, route{
-			method: "GET", path: "/metrics", perm: auth.StatusRead, handler: s.metrics(), summary: "Prometheus metrics", media: "text/plain",
+	if s.metricsHandler != nil {
+		rs = append(rs, api.Route{
+			Method: "GET", Path: "/metrics", Perm: auth.StatusRead, Handle: s.metrics(), Summary: "Prometheus metrics", Media: "text/plain",
 		})
 	}
 	return rs
@@ -29,37 +30,39 @@ type Health struct {
 	Missing []string `json:"missing,omitempty"`
 }
 
-func (s *Server) healthz(c *call) error { return c.JSON(Health{Status: "ok"}) }
+func (s *server) healthz(c *api.Request) error { return c.JSON(Health{Status: "ok"}) }
 
 // readyz tells a load balancer whether to send anybody here: not to a member that
 // has no part in the cluster's work any more, even while it still answers.
-func (s *Server) readyz(c *call) error {
+func (s *server) readyz(c *api.Request) error {
 	if s.ports.Member != nil {
 		switch standing := s.ports.Member.Standing(); standing {
 		case doc.MemberDraining, doc.MemberLeaving, doc.MemberRemoved:
 			h := Health{Status: string(standing), Missing: append([]string{"this member is " + string(standing)}, s.ports.Status.Missing()...)}
-			return c.Status(fiber.StatusServiceUnavailable).JSON(h)
+			c.SetStatus(fiber.StatusServiceUnavailable)
+			return c.JSON(h)
 		}
 	}
 	if missing := s.ports.Status.Missing(); len(missing) > 0 {
-		return c.Status(fiber.StatusServiceUnavailable).JSON(Health{Status: "not ready", Missing: missing})
+		c.SetStatus(fiber.StatusServiceUnavailable)
+		return c.JSON(Health{Status: "not ready", Missing: missing})
 	}
 	return c.JSON(Health{Status: "ok"})
 }
 
 // metrics asks the node's handler, which speaks net/http. It gets the headers
 // that decide the form of its answer, and no body.
-func (s *Server) metrics() handler {
-	return func(c *call) error {
-		req, err := http.NewRequestWithContext(c.ctx, http.MethodGet, c.route.path, nil)
+func (s *server) metrics() func(*api.Request) error {
+	return func(c *api.Request) error {
+		req, err := http.NewRequestWithContext(c.Context(), http.MethodGet, "/metrics", nil)
 		if err != nil {
 			return err
 		}
-		req.Header.Set(fiber.HeaderAccept, c.Get(fiber.HeaderAccept))
+		req.Header.Set(fiber.HeaderAccept, c.Header(fiber.HeaderAccept))
 		out := &collected{header: http.Header{}, status: http.StatusOK}
-		s.cfg.Metrics.ServeHTTP(out, req)
-		c.Set(fiber.HeaderContentType, out.header.Get(fiber.HeaderContentType))
-		return c.Status(out.status).Send(out.body.Bytes())
+		s.metricsHandler.ServeHTTP(out, req)
+		c.SetStatus(out.status)
+		return c.Send(out.header.Get(fiber.HeaderContentType), out.body.Bytes())
 	}
 }
 

@@ -1,45 +1,58 @@
-package api
+package users
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-func (s *Server) accountRoutes() []route {
-	return []route{
-		{method: "POST", path: prefix + "/setup", perm: auth.Public, action: "user.setup", handler: s.setup, summary: "make the first admin with the one-time token", body: SetupRequest{}, answer: Identity{}, status: fiber.StatusCreated},
-		{method: "POST", path: prefix + "/login", perm: auth.Public, action: "session.open", handler: s.login, summary: "sign in: answers with a session cookie", body: LoginRequest{}, answer: Identity{}},
-		{method: "POST", path: prefix + "/logout", perm: auth.Account, action: "session.close", handler: s.logout, summary: "end this session", status: fiber.StatusNoContent},
-		{method: "GET", path: prefix + "/me", perm: auth.Known, handler: s.me, summary: "who is asking", answer: Identity{}},
-		{method: "PUT", path: prefix + "/me/password", perm: auth.Account, action: "user.password", handler: s.ownPassword, summary: "change the own password: ends all sessions and opens a new one", body: PasswordRequest{}, answer: Identity{}},
-		{method: "DELETE", path: prefix + "/me/sessions", perm: auth.Account, action: "session.close_all", handler: s.closeAll, summary: "sign out everywhere", status: fiber.StatusNoContent},
+// server holds the services that the handlers of CoreRoutes call.
+type server struct {
+	auth *auth.Auth
+}
+
+// CoreRoutes returns the sign-in pages and the API routes for sessions, users and API keys.
+func CoreRoutes(a *auth.Auth) []api.Route {
+	s := &server{auth: a}
+	return slices.Concat(s.accountRoutes(), s.userRoutes(), s.keyRoutes(), s.signInPages())
+}
+
+func (s *server) accountRoutes() []api.Route {
+	return []api.Route{
+		{Method: "POST", Path: api.Prefix + "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setup, Summary: "make the first admin with the one-time token", Body: SetupRequest{}, Answer: Identity{}, Status: fiber.StatusCreated},
+		{Method: "POST", Path: api.Prefix + "/login", Perm: auth.Public, Action: "session.open", Handle: s.login, Summary: "sign in: answers with a session cookie", Body: LoginRequest{}, Answer: Identity{}},
+		{Method: "POST", Path: api.Prefix + "/logout", Perm: auth.Account, Action: "session.close", Handle: s.logout, Summary: "end this session", Status: fiber.StatusNoContent},
+		{Method: "GET", Path: api.Prefix + "/me", Perm: auth.Known, Handle: s.me, Summary: "who is asking", Answer: Identity{}},
+		{Method: "PUT", Path: api.Prefix + "/me/password", Perm: auth.Account, Action: "user.password", Handle: s.ownPassword, Summary: "change the own password: ends all sessions and opens a new one", Body: PasswordRequest{}, Answer: Identity{}},
+		{Method: "DELETE", Path: api.Prefix + "/me/sessions", Perm: auth.Account, Action: "session.close_all", Handle: s.closeAll, Summary: "sign out everywhere", Status: fiber.StatusNoContent},
 	}
 }
 
-func (s *Server) userRoutes() []route {
-	const base = prefix + "/users"
-	return []route{
-		{method: "GET", path: base, perm: auth.Users, handler: s.users, summary: "all users", answer: []auth.User{}},
-		{method: "POST", path: base, perm: auth.Users, action: "user.create", handler: s.createUser, summary: "add a user; without a password they choose one with a link", body: UserRequest{}, answer: auth.User{}, status: fiber.StatusCreated},
-		{method: "PUT", path: base + "/:user", perm: auth.Users, action: "user.change", handler: s.changeUser, summary: "change role or password: ends the user's sessions", body: UserChange{}, status: fiber.StatusNoContent},
-		{method: "POST", path: base + "/:user/link", perm: auth.Users, action: "user.link", handler: s.linkUser, summary: "make a one-time link with which a user chooses a password", answer: UserLink{}, status: fiber.StatusCreated},
-		{method: "DELETE", path: base + "/:user/second", perm: auth.Users, action: "user.second_off", handler: s.dropSecond, summary: "take a user's second factor away, whose phone is lost", status: fiber.StatusNoContent},
-		{method: "DELETE", path: base + "/:user", perm: auth.Users, action: "user.delete", handler: s.deleteUser, summary: "remove a user", status: fiber.StatusNoContent},
+func (s *server) userRoutes() []api.Route {
+	const base = api.Prefix + "/users"
+	return []api.Route{
+		{Method: "GET", Path: base, Perm: auth.Users, Handle: s.users, Summary: "all users", Answer: []auth.User{}},
+		{Method: "POST", Path: base, Perm: auth.Users, Action: "user.create", Handle: s.createUser, Summary: "add a user; without a password they choose one with a link", Body: UserRequest{}, Answer: auth.User{}, Status: fiber.StatusCreated},
+		{Method: "PUT", Path: base + "/:user", Perm: auth.Users, Action: "user.change", Handle: s.changeUser, Summary: "change role or password: ends the user's sessions", Body: UserChange{}, Status: fiber.StatusNoContent},
+		{Method: "POST", Path: base + "/:user/link", Perm: auth.Users, Action: "user.link", Handle: s.linkUser, Summary: "make a one-time link with which a user chooses a password", Answer: UserLink{}, Status: fiber.StatusCreated},
+		{Method: "DELETE", Path: base + "/:user/second", Perm: auth.Users, Action: "user.second_off", Handle: s.dropSecond, Summary: "take a user's second factor away, whose phone is lost", Status: fiber.StatusNoContent},
+		{Method: "DELETE", Path: base + "/:user", Perm: auth.Users, Action: "user.delete", Handle: s.deleteUser, Summary: "remove a user", Status: fiber.StatusNoContent},
 	}
 }
 
-func (s *Server) keyRoutes() []route {
-	const base = prefix + "/api-keys"
-	return []route{
-		{method: "GET", path: base, perm: auth.Keys, handler: s.keys, summary: "all API keys, without secrets", answer: []auth.Key{}},
-		{method: "POST", path: base, perm: auth.Keys, action: "key.create", handler: s.createKey, summary: "make an API key; its secret is shown this once", body: KeyRequest{}, answer: NewKey{}, status: fiber.StatusCreated},
-		{method: "DELETE", path: base + "/:key", perm: auth.Keys, action: "key.delete", handler: s.deleteKey, summary: "remove an API key", status: fiber.StatusNoContent},
+func (s *server) keyRoutes() []api.Route {
+	const base = api.Prefix + "/api-keys"
+	return []api.Route{
+		{Method: "GET", Path: base, Perm: auth.Keys, Handle: s.keys, Summary: "all API keys, without secrets", Answer: []auth.Key{}},
+		{Method: "POST", Path: base, Perm: auth.Keys, Action: "key.create", Handle: s.createKey, Summary: "make an API key; its secret is shown this once", Body: KeyRequest{}, Answer: NewKey{}, Status: fiber.StatusCreated},
+		{Method: "DELETE", Path: base + "/:key", Perm: auth.Keys, Action: "key.delete", Handle: s.deleteKey, Summary: "remove an API key", Status: fiber.StatusNoContent},
 	}
 }
 
@@ -104,71 +117,65 @@ type (
 )
 
 // identity renders who is asking.
-func (c *call) identity() error {
-	id := Identity{Kind: c.who.Kind, Name: c.who.Name, Role: c.who.Role, Permissions: c.who.Role.Permissions()}
-	if c.session != nil {
-		id.Expires = &c.session.Expires
+func (s *server) identity(c *api.Request) error {
+	id := Identity{Kind: c.Who().Kind, Name: c.Who().Name, Role: c.Who().Role, Permissions: c.Who().Role.Permissions()}
+	if c.Session() != nil {
+		id.Expires = &c.Session().Expires
 	}
 	return c.JSON(id)
 }
 
-// enter makes sess the session of this call and hands out its cookie.
-func (c *call) enter(sess auth.Session) {
-	c.session, c.who = &sess, sess.Principal
-	c.signIn(sess)
-}
-
-func (s *Server) setup(c *call) error {
-	in := c.input.(*SetupRequest)
-	sess, err := s.auth.Setup(c.ctx, in.Token, in.Name, in.Password)
+func (s *server) setup(c *api.Request) error {
+	in := c.Input().(*SetupRequest)
+	sess, err := s.auth.Setup(c.Context(), in.Token, in.Name, in.Password)
 	if err != nil {
 		return err
 	}
-	c.enter(sess)
-	return c.identity()
+	c.StartSession(sess)
+	return s.identity(c)
 }
 
-func (s *Server) login(c *call) error {
-	in := c.input.(*LoginRequest)
-	c.auditSignInName(in.Name)
-	sess, err := s.auth.Login(c.ctx, in.Name, in.Password, c.IP())
+func (s *server) login(c *api.Request) error {
+	in := c.Input().(*LoginRequest)
+	c.AuditSignInName(in.Name)
+	sess, err := s.auth.Login(c.Context(), in.Name, in.Password, c.From())
 	var half *auth.MFARequiredError
 	if errors.As(err, &half) && in.Code != "" {
-		sess, err = s.auth.ConfirmTOTP(c.ctx, half.Token, in.Code, c.IP())
+		sess, err = s.auth.ConfirmTOTP(c.Context(), half.Token, in.Code, c.From())
 	}
 	if err != nil {
 		return err
 	}
-	c.enter(sess)
-	return c.identity()
+	c.StartSession(sess)
+	return s.identity(c)
 }
 
-func (s *Server) logout(c *call) error {
-	c.signOut()
-	return s.auth.Logout(c.ctx, c.session.Token)
+func (s *server) logout(c *api.Request) error {
+	c.SignOut()
+	return s.auth.Logout(c.Context(), c.Session().Token)
 }
 
-func (s *Server) me(c *call) error { return c.identity() }
+func (s *server) me(c *api.Request) error { return s.identity(c) }
 
-func (s *Server) ownPassword(c *call) error {
-	in := c.input.(*PasswordRequest)
-	if err := s.auth.ChangePassword(c.ctx, c.who.ID, in.Old, in.New, c.IP()); err != nil {
+func (s *server) ownPassword(c *api.Request) error {
+	in := c.Input().(*PasswordRequest)
+	if err := s.auth.ChangePassword(c.Context(), c.Who().ID, in.Old, in.New, c.From()); err != nil {
 		return err
 	}
-	sess, err := s.auth.OpenSession(c.ctx, c.who.ID)
+	sess, err := s.auth.OpenSession(c.Context(), c.Who().ID)
 	if err != nil {
 		return err
 	}
-	c.enter(sess)
-	return c.identity()
+	c.StartSession(sess)
+	return s.identity(c)
 }
 
-func (s *Server) closeAll(c *call) error {
-	c.signOut()
-	return s.auth.SignOutEverywhere(c.ctx, c.who.ID)
+func (s *server) closeAll(c *api.Request) error {
+	c.SignOut()
+	return s.auth.SignOutEverywhere(c.Context(), c.Who().ID)
 }
 
-func (s *Server) users(c *call) error {
+func (s *server) users(c *api.Request) error {
 	users, err := s.auth.ListUsers()
 	if err != nil {
 		return err
@@ -176,11 +183,11 @@ func (s *Server) users(c *call) error {
 	return c.JSON(users)
 }
 
-func (s *Server) createUser(c *call) error {
-	in := c.input.(*UserRequest)
-	add := func() (auth.User, error) { return s.auth.CreateUser(c.ctx, in.Name, in.Password, in.Role) }
+func (s *server) createUser(c *api.Request) error {
+	in := c.Input().(*UserRequest)
+	add := func() (auth.User, error) { return s.auth.CreateUser(c.Context(), in.Name, in.Password, in.Role) }
 	if in.Password == "" {
-		add = func() (auth.User, error) { return s.auth.AddUser(c.ctx, in.Name, in.Role) }
+		add = func() (auth.User, error) { return s.auth.AddUser(c.Context(), in.Name, in.Role) }
 	}
 	u, err := add()
 	if err != nil {
@@ -189,21 +196,21 @@ func (s *Server) createUser(c *call) error {
 	return c.JSON(u)
 }
 
-func (s *Server) linkUser(c *call) error {
-	name, err := c.param("user")
+func (s *server) linkUser(c *api.Request) error {
+	name, err := c.Param("user")
 	if err != nil {
 		return err
 	}
-	link, err := s.auth.NewLink(c.ctx, name)
+	link, err := s.auth.NewLink(c.Context(), name)
 	if err != nil {
 		return err
 	}
-	return c.JSON(UserLink{URL: c.BaseURL() + link.Path(), Expires: link.Expires})
+	return c.JSON(UserLink{URL: c.Origin() + link.Path(), Expires: link.Expires})
 }
 
-func (s *Server) changeUser(c *call) error {
-	in := c.input.(*UserChange)
-	name, err := c.param("user")
+func (s *server) changeUser(c *api.Request) error {
+	in := c.Input().(*UserChange)
+	name, err := c.Param("user")
 	if err != nil {
 		return err
 	}
@@ -211,33 +218,33 @@ func (s *Server) changeUser(c *call) error {
 		return doc.Errorf(doc.Invalid, "give a password, a role, or both")
 	}
 	if in.Role != nil {
-		if err := s.auth.SetRole(c.ctx, name, *in.Role); err != nil {
+		if err := s.auth.SetRole(c.Context(), name, *in.Role); err != nil {
 			return err
 		}
 	}
 	if in.Password != nil {
-		return s.auth.SetPassword(c.ctx, name, *in.Password)
+		return s.auth.SetPassword(c.Context(), name, *in.Password)
 	}
 	return nil
 }
 
-func (s *Server) deleteUser(c *call) error {
-	name, err := c.param("user")
+func (s *server) deleteUser(c *api.Request) error {
+	name, err := c.Param("user")
 	if err != nil {
 		return err
 	}
-	return s.auth.DeleteUser(c.ctx, name)
+	return s.auth.DeleteUser(c.Context(), name)
 }
 
-func (s *Server) dropSecond(c *call) error {
-	name, err := c.param("user")
+func (s *server) dropSecond(c *api.Request) error {
+	name, err := c.Param("user")
 	if err != nil {
 		return err
 	}
-	return s.auth.ResetSecondFactors(c.ctx, name)
+	return s.auth.ResetSecondFactors(c.Context(), name)
 }
 
-func (s *Server) keys(c *call) error {
+func (s *server) keys(c *api.Request) error {
 	keys, err := s.auth.ListKeys()
 	if err != nil {
 		return err
@@ -245,44 +252,36 @@ func (s *Server) keys(c *call) error {
 	return c.JSON(keys)
 }
 
-func (s *Server) createKey(c *call) error {
-	in := c.input.(*KeyRequest)
+func (s *server) createKey(c *api.Request) error {
+	in := c.Input().(*KeyRequest)
 	var expires time.Time
 	if in.ExpiresAt != nil {
 		expires = *in.ExpiresAt
 	}
-	key, secret, err := s.auth.CreateKey(c.ctx, c.who.String(), in.Name, in.Role, expires)
+	key, secret, err := s.auth.CreateKey(c.Context(), c.Who().String(), in.Name, in.Role, expires)
 	if err != nil {
 		return err
 	}
 	if in.Sees != nil { // nobody has the secret yet
-		c.detail = string(in.Role) + ": " + in.Sees.String()
-		err := c.known(*in.Sees)
+		c.Detail(string(in.Role) + ": " + in.Sees.String())
+		err := c.Known(*in.Sees)
 		if err == nil {
-			err = s.auth.SetKeyScope(c.ctx, key.ID, *in.Sees)
+			err = s.auth.SetKeyScope(c.Context(), key.ID, *in.Sees)
 		}
 		if err != nil {
-			return errors.Join(err, s.auth.DeleteKey(c.ctx, key.ID))
+			return errors.Join(err, s.auth.DeleteKey(c.Context(), key.ID))
 		}
 		key.Sees = in.Sees
 	}
 	out := NewKey{Key: key, Secret: secret}
 	if in.Role == auth.Station || len(in.From) > 0 {
-		if out.Login, out.Password, err = s.auth.IssueStationLogin(c.ctx, key.ID, in.From); err != nil {
-			return errors.Join(err, s.auth.DeleteKey(c.ctx, key.ID))
+		if out.Login, out.Password, err = s.auth.IssueStationLogin(c.Context(), key.ID, in.From); err != nil {
+			return errors.Join(err, s.auth.DeleteKey(c.Context(), key.ID))
 		}
 	}
 	return c.JSON(out)
 }
 
-// known refuses document types that there are not: who sees only these would see nothing, and wonder.
-func (c *call) known(s sight.Sight) error {
-	for _, name := range s.Types {
-		if _, err := c.s.ports.Types.Get(c.ctx, name); err != nil {
-			return &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}
-		}
-	}
-	return nil
+func (s *server) deleteKey(c *api.Request) error {
+	return s.auth.DeleteKey(c.Context(), c.RawParam("key"))
 }
-
-func (s *Server) deleteKey(c *call) error { return s.auth.DeleteKey(c.ctx, c.Params("key")) }

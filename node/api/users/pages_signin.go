@@ -1,90 +1,100 @@
-package api
+package users
 
 import (
 	"errors"
-	"net/url"
-	"strings"
 
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
 
-func (s *Server) setupPage(c *call) error {
-	return c.render(ui.PageSetup, ui.Setup{Token: c.Query("token"), Done: !s.auth.NeedsSetup()})
+func (s *server) signInPages() []api.Route {
+	return []api.Route{
+		{Method: "GET", Path: "/setup", Perm: auth.Public, Handle: s.setupPage, Page: true, Summary: "the one-time link"},
+		{Method: "POST", Path: "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setupForm, Page: true, Summary: "make the first admin"},
+		{Method: "GET", Path: "/login", Perm: auth.Public, Handle: s.loginPage, Page: true, Summary: "sign in"},
+		{Method: "POST", Path: "/login", Perm: auth.Public, Action: "session.open", Handle: s.loginForm, Page: true, Summary: "sign in"},
+		{Method: "POST", Path: "/logout", Perm: auth.Account, Action: "session.close", Handle: s.logoutForm, Page: true, Summary: "sign out"},
+	}
 }
 
-func (s *Server) setupForm(c *call) error {
-	v, err := c.values()
+func (s *server) setupPage(c *api.Request) error {
+	return c.Render(ui.PageSetup, ui.Setup{Token: c.Query("token"), Done: !s.auth.NeedsSetup()})
+}
+
+func (s *server) setupForm(c *api.Request) error {
+	v, err := c.Form()
 	if err != nil {
 		return err
 	}
 	view := ui.Setup{Token: v.Get("token"), Name: v.Get("name")}
 	if v.Get("password") != v.Get("again") {
 		view.Mismatch = true
-		c.Status(fiber.StatusBadRequest)
-		return c.render(ui.PageSetup, view)
+		c.SetStatus(fiber.StatusBadRequest)
+		return c.Render(ui.PageSetup, view)
 	}
-	sess, err := s.auth.Setup(c.ctx, view.Token, view.Name, v.Get("password"))
+	sess, err := s.auth.Setup(c.Context(), view.Token, view.Name, v.Get("password"))
 	if err != nil {
-		if view.Error, err = c.answerable(err); err != nil {
+		if view.Error, err = s.answerable(c, err); err != nil {
 			return err
 		}
-		return c.render(ui.PageSetup, view)
+		return c.Render(ui.PageSetup, view)
 	}
-	c.enter(sess)
-	return c.Redirect("/", fiber.StatusSeeOther)
+	c.StartSession(sess)
+	return c.Redirect("/")
 }
 
-func (s *Server) loginPage(c *call) error {
-	return c.render(ui.PageLogin, ui.Login{Next: Local(c.Query("next")), NeedsSetup: s.auth.NeedsSetup(), With: s.auth.Providers(), Passkeys: s.auth.AnyPasskey()})
+func (s *server) loginPage(c *api.Request) error {
+	return c.Render(ui.PageLogin, ui.Login{Next: api.Local(c.Query("next")), NeedsSetup: s.auth.NeedsSetup(), With: s.auth.Providers(), Passkeys: s.auth.AnyPasskey()})
 }
 
-func (s *Server) loginForm(c *call) error {
-	v, err := c.values()
+func (s *server) loginForm(c *api.Request) error {
+	v, err := c.Form()
 	if err != nil {
 		return err
 	}
-	view := ui.Login{Next: Local(v.Get("next")), Name: v.Get("name"), NeedsSetup: s.auth.NeedsSetup(), With: s.auth.Providers(), Passkeys: s.auth.AnyPasskey()}
-	c.auditSignInName(view.Name)
+	view := ui.Login{Next: api.Local(v.Get("next")), Name: v.Get("name"), NeedsSetup: s.auth.NeedsSetup(), With: s.auth.Providers(), Passkeys: s.auth.AnyPasskey()}
+	c.AuditSignInName(view.Name)
 	var sess auth.Session
 	if view.Half = v.Get("half"); view.Half != "" {
-		sess, err = s.auth.ConfirmTOTP(c.ctx, view.Half, v.Get("code"), c.IP())
+		sess, err = s.auth.ConfirmTOTP(c.Context(), view.Half, v.Get("code"), c.From())
 	} else {
-		sess, err = s.auth.Login(c.ctx, view.Name, v.Get("password"), c.IP())
+		sess, err = s.auth.Login(c.Context(), view.Name, v.Get("password"), c.From())
 	}
 	var half *auth.MFARequiredError
 	if errors.As(err, &half) { // the password was right: the page asks for the code alone
-		c.did, view.Half, view.OnlyKey = actionSignInBegun, half.Token, half.Passkey
-		return c.render(ui.PageLogin, view)
+		c.SetAuditAction(actionSignInBegun)
+		view.Half, view.OnlyKey = half.Token, half.Passkey
+		return c.Render(ui.PageLogin, view)
 	}
 	var missing *auth.EnrolmentRequiredError
 	if errors.As(err, &missing) {
-		c.did = actionSignInBegun
+		c.SetAuditAction(actionSignInBegun)
 		view.Enrol, view.Key, view.Picture = missing.Token, missing.Key, ui.PNG(missing.Picture)
-		return c.render(ui.PageLogin, view)
+		return c.Render(ui.PageLogin, view)
 	}
 	if doc.CodeOf(err) == doc.Unauthorized {
 		view.Half = "" // it took too long: from the beginning
 	}
 	if err != nil {
-		if view.Error, err = c.answerable(err); err != nil {
+		if view.Error, err = s.answerable(c, err); err != nil {
 			return err
 		}
-		return c.render(ui.PageLogin, view)
+		return c.Render(ui.PageLogin, view)
 	}
-	c.enter(sess)
+	c.StartSession(sess)
 	if view.Next == "/" && sess.Principal.Kind == auth.ByKey { // the tablet beside a copier
 		view.Next = "/station"
 	}
-	return c.Redirect(view.Next, fiber.StatusSeeOther)
+	return c.Redirect(view.Next)
 }
 
 // answerable gives the text of an error that a person can answer by typing
 // something else, and sets the status; other errors it gives back.
-func (c *call) answerable(err error) (string, error) {
+func (s *server) answerable(c *api.Request, err error) (string, error) {
 	var throttled *auth.Throttled
 	switch doc.CodeOf(err) {
 	case doc.Unauthorized, doc.Forbidden, doc.Invalid:
@@ -93,28 +103,15 @@ func (c *call) answerable(err error) (string, error) {
 			return "", err
 		}
 	}
-	f := fail(err, c.id)
-	c.Status(f.status)
-	if f.status != fiber.StatusUnauthorized { // no WWW-Authenticate: it is for programs
-		f.headers(c.Ctx)
-	}
-	return c.sentence(f.body.Message), nil
+	return c.ShowError(err), nil
 }
 
-func (s *Server) logoutForm(c *call) error {
+func (s *server) logoutForm(c *api.Request) error {
 	if err := s.logout(c); err != nil {
 		return err
 	}
-	return c.Redirect("/login", fiber.StatusSeeOther)
+	return c.Redirect("/login")
 }
 
-// Local gives the path of this server that target names, or "/": a link to the
-// sign-in page must not be able to send people elsewhere afterwards.
-func Local(target string) string {
-	u, err := url.Parse(target)
-	if err != nil || u.IsAbs() || u.Host != "" || !strings.HasPrefix(u.Path, "/") ||
-		strings.HasPrefix(u.Path, "//") || strings.ContainsAny(target, "\\\r\n\t") {
-		return "/"
-	}
-	return u.RequestURI()
-}
+// actionSignInBegun is the audit action for a correct password when the second factor is still required.
+const actionSignInBegun = "session.begin"

@@ -1,0 +1,144 @@
+package doctypes
+
+import (
+	_ "embed"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Users can describe a type before they have an example document: "Payslips: employee, month, net pay, and all
+// deductions as a table". describe.json holds the keywords for parsing such descriptions, for all languages
+// together.
+
+//go:embed describe.json
+var describeJSON []byte
+
+// descriptionKeywords returns the parsed content of describe.json.
+var descriptionKeywords = sync.OnceValue(func() (w struct {
+	Table, Between, Before []string
+	Kinds                  map[doc.FieldType][]string
+}) {
+	if err := json.Unmarshal(describeJSON, &w); err != nil {
+		panic("catalogue: describe.json: " + err.Error())
+	}
+	return w
+})
+
+// parseDescription builds a draft type from a description. The text before the colon is the title, and the rest
+// lists the fields.
+func parseDescription(text string) doc.Type {
+	title, list, ok := strings.Cut(strings.Join(strings.Fields(text), " "), ":")
+	if !ok {
+		title, list = "", title
+	}
+	t := doc.Type{Title: strings.TrimSpace(title)}
+	if t.Title != "" {
+		t.Keywords = []string{t.Title}
+	}
+	t.Fields = parseFieldList(list, false)
+	return t
+}
+
+// parseFieldList builds field specifications from a free-text list. If columns is set, the items are table columns
+// and cannot be tables themselves.
+func parseFieldList(list string, columns bool) []doc.FieldSpec {
+	var out []doc.FieldSpec
+	taken := map[string]bool{}
+	for _, piece := range splitFieldList(list) {
+		f := doc.FieldSpec{Type: doc.Text}
+		rest, inner, ok := cutTable(piece)
+		switch {
+		case ok && !columns:
+			piece, f.Type = rest, doc.Table
+			if f.Columns = parseFieldList(inner, true); len(f.Columns) == 0 {
+				f.Columns = []doc.FieldSpec{{Name: "description", Type: doc.Text}, {Name: "amount", Type: doc.Money}}
+			}
+		case inner != "": // the printed label: "net pay (Auszahlung)"
+			piece, f.Labels = rest, []string{inner}
+		}
+		words := strings.Fields(piece)
+		for len(words) > 1 && slices.Contains(descriptionKeywords().Before, strings.ToLower(words[0])) {
+			words = words[1:]
+		}
+		if piece = strings.Trim(strings.Join(words, " "), " .;"); piece == "" {
+			continue
+		}
+		first := []rune(piece)
+		first[0] = unicode.ToUpper(first[0])
+		f.Title, f.Name, f.Labels = string(first), slug(piece, taken), append(f.Labels, string(first))
+		taken[f.Name] = true
+		if f.Type != doc.Table {
+			f.Type = guessFieldType(piece)
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+// splitFieldList splits a list at commas, semicolons and words such as "and", except inside brackets.
+func splitFieldList(list string) []string {
+	var out []string
+	depth, from := 0, 0
+	cut := func(at, next int) {
+		out = append(out, strings.TrimSpace(list[from:at]))
+		from = next
+	}
+	for i := 0; i < len(list); i++ {
+		switch list[i] {
+		case '(':
+			depth++
+		case ')':
+			depth--
+		case ',', ';':
+			if depth == 0 {
+				cut(i, i+1)
+			}
+		case ' ':
+			word, _, _ := strings.Cut(list[i+1:], " ")
+			if depth == 0 && i > from && slices.Contains(descriptionKeywords().Between, strings.ToLower(word)) {
+				cut(i, i+1+len(word))
+			}
+		}
+	}
+	cut(len(list), len(list))
+	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
+}
+
+var brackets = regexp.MustCompile(`\s*\(([^()]*)\)\s*`)
+
+// cutTable reports whether a list item describes a table. It also returns the item without its table keywords and
+// brackets, and the text inside the brackets.
+func cutTable(piece string) (rest, columns string, ok bool) {
+	for _, words := range descriptionKeywords().Table {
+		if i := strings.Index(strings.ToLower(piece), words); i >= 0 && i+len(words) <= len(piece) {
+			piece, ok = piece[:i]+piece[i+len(words):], true
+			break
+		}
+	}
+	if m := brackets.FindStringSubmatch(piece); m != nil {
+		columns, piece = m[1], brackets.ReplaceAllString(piece, " ")
+		ok = ok || strings.Contains(columns, ",")
+	}
+	return piece, columns, ok
+}
+
+// guessFieldType infers a field's type from the keywords in its description. The last keyword wins: a "customer
+// number" is a number. The default is Text.
+func guessFieldType(piece string) doc.FieldType {
+	text := " " + strings.ToLower(piece) + " "
+	best, at := doc.Text, -1
+	for _, kind := range fieldTypes {
+		for _, word := range descriptionKeywords().Kinds[kind] {
+			if i := strings.LastIndex(text, " "+word+" "); i >= 0 && i+len(word) > at {
+				best, at = kind, i+len(word)
+			}
+		}
+	}
+	return best
+}

@@ -1,0 +1,42 @@
+package doctypes
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestDescribe(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"Payslips: employee, month, net pay, and all deductions as a table":                     "Payslips: employee name, month text, net_pay money, deductions table(description text, amount money)",
+		"Lieferscheine: Kunde, Lieferdatum, Kundennummer und alle Positionen (Artikel, Menge)":  "Lieferscheine: kunde name, lieferdatum text, kundennummer text, positionen table(artikel text, menge number)",
+		"Factures d'eau : numéro de client, date, montant et les relevés (jour, m3) en tableau": "Factures d'eau: numero_de_client name, date date, montant money, releves table(jour date, m3 text)",
+		"Lohnzettel: net pay (Auszahlung)":                                                      "Lohnzettel: net_pay money",
+		"customer number; due date":                                                             ": customer_number identifier, due_date date",
+		"":                                                                                      ": ",
+		"Waybill: from, until, <script>":                                                        "Waybill: from date, until date, script text",
+	} {
+		d := parseDescription(text)
+		if got := d.Title + ": " + write(d.Fields); got != want {
+			t.Errorf("%q:\n got %s\nwant %s", text, got, want)
+		}
+		if d.Name = "x"; len(d.Fields) > 0 && d.Validate() != nil {
+			t.Errorf("%q: %v", text, d.Validate())
+		}
+	}
+}
+
+func write(fields []doc.FieldSpec) string {
+	var out []string
+	for _, f := range fields {
+		s := fmt.Sprint(f.Name, " ", f.Type)
+		if f.Type == doc.Table {
+			s += "(" + write(f.Columns) + ")"
+		}
+		out = append(out, s)
+	}
+	return strings.Join(out, ", ")
+}

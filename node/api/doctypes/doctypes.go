@@ -1,0 +1,191 @@
+// Package doctypes serves the pages and API routes that manage document types: editing, dry runs on existing
+// documents, history and reverting.
+//
+// A type edited on a page always gets a dry run before it is saved. Properties that the form does not show are
+// preserved, and the pages work without JavaScript.
+package doctypes
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// menuSection is the menu entry that these pages belong to.
+const menuSection = "types"
+
+// dryRunTimeout limits a dry run. The results obtained by then are shown.
+const dryRunTimeout = 20 * time.Second
+
+// Types stores document types and their history.
+type Types interface {
+	Get(ctx context.Context, name string) (doc.Type, error)
+	Put(ctx context.Context, t doc.Type, by string) error
+	Delete(ctx context.Context, name, by string) error
+	// Changes returns a type's history, newest first. The oldest entry of a built-in type has no time.
+	Changes(ctx context.Context, name string) ([]doc.TypeChange, error)
+	// PutBack reverts a type to the version with the given digest.
+	PutBack(ctx context.Context, name, digest, by string) error
+}
+
+// DryRunner tests draft document types on existing documents, and reprocesses documents once a type is saved.
+type DryRunner interface {
+	// Try compares the current extraction with the extraction under draft, on documents of the type or, for a new
+	// type, of the type like. When ctx ends, it returns the results so far.
+	Try(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeTrial, error)
+	// Draft completes a described type with the labels and field types that its values have in an example
+	// document.
+	Draft(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
+	// ReadAgain reprocesses the waiting documents that may be of the saved type, except those in but, and returns
+	// their number.
+	ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error)
+}
+
+// Documents provides the example documents for a new type.
+type Documents interface {
+	List(ctx context.Context, q doc.Query) (doc.List, error)
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	// Retry reprocesses a document.
+	Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (doc.Record, error)
+}
+
+// handlers implements the document type routes.
+type handlers struct {
+	types       Types
+	dryRunner   DryRunner
+	documents   Documents
+	displayName func(by string) string
+}
+
+// TrialRequest is the request body for a dry run of a document type.
+type TrialRequest struct {
+	Type doc.Type `json:"type"`
+	Like string   `json:"like,omitempty"` // for a new type: run on documents of this type
+	// Examples are documents for which every extracted value is returned.
+	Examples []doc.ID `json:"examples,omitempty"`
+}
+
+// Routes returns the pages and API routes for document types. named returns the display name of a change's author.
+func Routes(types Types, trials DryRunner, documents Documents, named func(by string) string) []api.Route {
+	p := handlers{types, trials, documents, named}
+	const base = "/api/v1/types/:type"
+	return []api.Route{
+		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Summary: "change a document type", Handle: p.editPage},
+		{Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a document type", Handle: p.submitForm},
+		{Method: "GET", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Long: true, Summary: "a new document type", Handle: p.newTypePage},
+		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a new document type", Handle: p.submitForm},
+		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "how a type changed", Handle: p.historyPage},
+		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "put a type back", Handle: p.revertForm},
+		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "how a document type changed, the latest first", Answer: []doc.TypeChange{}, Handle: p.listChanges},
+		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "read documents that are there as with another type, and keep nothing of it", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: p.dryRunJSON},
+	}
+}
+
+// listChanges responds with the history of the type named in the path as JSON.
+func (p handlers) listChanges(r *api.Request) error {
+	name, err := r.Param("type")
+	if err != nil {
+		return err
+	}
+	changes, err := p.types.Changes(r.Context(), name)
+	if err != nil {
+		return err
+	}
+	return r.JSON(changes)
+}
+
+// dryRunJSON runs a dry run of the type in the JSON body and responds with the result.
+func (p handlers) dryRunJSON(r *api.Request) error {
+	name, err := r.Param("type")
+	if err != nil {
+		return err
+	}
+	in := r.Input().(*TrialRequest)
+	if in.Type.Name != name {
+		return doc.Errorf(doc.Invalid, "the body says type %q, the address %q", in.Type.Name, name)
+	}
+	if len(in.Examples) > maxExamplesPerType || slices.ContainsFunc(in.Examples, func(id doc.ID) bool { return !id.Valid() }) {
+		return doc.Errorf(doc.Invalid, "give at most %d examples, each the ID of a document", maxExamplesPerType)
+	}
+	out, err := p.dryRun(r, in.Type, in.Like, in.Examples)
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// dryRun tests draft on existing documents for at most dryRunTimeout, storing nothing.
+func (p handlers) dryRun(r *api.Request, draft doc.Type, like string, examples []doc.ID) (doc.TypeTrial, error) {
+	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
+	defer cancel()
+	return p.dryRunner.Try(ctx, draft, like, examples...)
+}
+
+// historyPage renders a type's history, with the option to revert to each version.
+func (p handlers) historyPage(r *api.Request) error {
+	name, err := r.Param("type")
+	if err != nil {
+		return err
+	}
+	all, err := p.types.Changes(r.Context(), name)
+	if err != nil {
+		return err
+	}
+	view := ui.TypeChanges{Frame: r.Frame(menuSection), Name: name, Caption: typeTitle(all[0].Type)}
+	now, err := p.types.Get(r.Context(), name)
+	if err == nil {
+		view.Caption = typeTitle(now)
+	}
+	current := false
+	for i, c := range all {
+		v := ui.TypeChange{Digest: c.Digest, By: p.displayName(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
+		// After a type is deleted the built-in version is current, even if someone once saved an identical one.
+		if !current && err == nil && !c.Removed && c.Digest == now.Revision() && (!all[0].Removed || v.Shipped) {
+			v.Current, current = true, true
+		}
+		if i+1 < len(all) && !c.Removed {
+			v.What = summariseChanges(all[i+1].Type, c.Type)
+		}
+		view.List = append(view.List, v)
+	}
+	return r.Render(ui.PageTypeChanges, view)
+}
+
+// revertForm reverts the type named in the path to the version that the form names.
+func (p handlers) revertForm(r *api.Request) error {
+	name, err := r.Param("type")
+	if err != nil {
+		return err
+	}
+	v, err := r.Form()
+	if err != nil {
+		return err
+	}
+	if err := p.types.PutBack(r.Context(), name, v.Get("digest"), r.Who().String()); err != nil {
+		return err
+	}
+	return r.Redirect("/types/" + name + "/changes")
+}
+
+// typeTitle returns the title of t, or else one derived from its name.
+func typeTitle(t doc.Type) string {
+	if t.Title != "" {
+		return t.Title
+	}
+	return titleFromName(t.Name)
+}
+
+// titleFromName derives a title from a name: gross_total becomes Gross total.
+func titleFromName(name string) string {
+	s := strings.ReplaceAll(name, "_", " ")
+	if s == "" {
+		return ""
+	}
+	return strings.ToUpper(s[:1]) + s[1:]
+}

@@ -1,0 +1,170 @@
+package doctypes
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// editPage renders the edit form of the type named in the path.
+func (p handlers) editPage(r *api.Request) error {
+	name, err := r.Param("type")
+	if err != nil {
+		return err
+	}
+	t, err := p.types.Get(r.Context(), name)
+	if err != nil {
+		return err
+	}
+	return p.renderForm(r, typeFormView(t))
+}
+
+// renderForm renders the type edit form, with an empty row added for a new field and for a new column of each
+// table.
+func (p handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
+	view.Frame = r.Frame(menuSection)
+	if view.New && r.Who().May(auth.Read) {
+		sheets, err := p.examplePages(r)
+		if err != nil {
+			return err
+		}
+		view.Sheets = sheets
+	}
+	view.Fields = append(view.Fields, ui.FieldEdit{Key: strconv.Itoa(len(view.Fields)), Kinds: fieldTypeOptions(doc.Text, false), Empty: true})
+	for i := range view.Fields {
+		if f := &view.Fields[i]; f.Table {
+			f.Columns = append(f.Columns, ui.FieldEdit{Key: f.Key + "." + strconv.Itoa(len(f.Columns)), Kinds: fieldTypeOptions(doc.Text, true), Empty: true})
+		}
+	}
+	return r.Render(ui.PageTypeEdit, view)
+}
+
+// submitForm handles the type edit form: it moves or removes a field, runs a dry run, or saves the type. A draft
+// is saved only if this exact revision has had a dry run; otherwise the dry run is shown first.
+func (p handlers) submitForm(r *api.Request) error {
+	v, err := r.Form()
+	if err != nil {
+		return err
+	}
+	name, err := r.Param("type")
+	if err != nil {
+		return err
+	}
+	base, fresh := doc.Type{}, name == ""
+	if !fresh {
+		if base, err = p.types.Get(r.Context(), name); err != nil {
+			return err
+		}
+	}
+	draft := parseTypeForm(v, base)
+	do, at, _ := strings.Cut(v.Get("do"), ":")
+	saves := do == "save" && v.Get("tried") == draft.Revision()
+	if !saves {
+		r.SetAuditAction("type.try")
+	}
+	if do == "up" || do == "drop" {
+		draft.Fields = moveOrDropField(draft.Fields, do, at)
+		return p.renderDraft(r, draft, fresh, ui.TypeEdit{})
+	}
+	if fresh {
+		if _, err := p.types.Get(r.Context(), draft.Name); err == nil {
+			return p.renderDraftError(r, draft, fresh, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", draft.Name))
+		}
+	}
+	if err := cmp.Or(draft.Validate(), validateSumChecks(draft)); err != nil {
+		return p.renderDraftError(r, draft, fresh, err)
+	}
+	if saves {
+		if !fresh && draft.Revision() == base.Revision() { // an unchanged built-in type keeps receiving updates
+			return r.Redirect("/types/" + draft.Name)
+		}
+		if err := p.types.Put(r.Context(), draft, r.Who().String()); err != nil {
+			return err
+		}
+		return p.reprocessAfterSave(r, draft, fresh)
+	}
+	r.AuditViews(exampleIDs(r)...)
+	trial, err := p.dryRun(r, draft, v.Get("like"), exampleIDs(r))
+	if err != nil {
+		return p.renderDraftError(r, draft, fresh, err)
+	}
+	return p.renderDraft(r, draft, fresh, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()})
+}
+
+// renderDraftError renders the form again with draft and the message of err. It returns errors that the user
+// cannot correct.
+func (p handlers) renderDraftError(r *api.Request, draft doc.Type, fresh bool, err error) error {
+	text, err := r.FormError(err)
+	if err != nil {
+		return err
+	}
+	return p.renderDraft(r, draft, fresh, ui.TypeEdit{Error: text})
+}
+
+// renderDraft renders the form with draft, and with the error or dry run result in with. fresh marks a new type.
+func (p handlers) renderDraft(r *api.Request, draft doc.Type, fresh bool, with ui.TypeEdit) error {
+	view := typeFormView(draft)
+	view.New, view.Error, view.Trial, view.Tried = fresh, with.Error, with.Trial, with.Tried
+	return p.renderForm(r, view)
+}
+
+// moveOrDropField returns fields with one field removed, if do is "drop", or else moved up. at is the field's
+// index, optionally followed by a dot and a column index.
+func moveOrDropField(fields []doc.FieldSpec, do, at string) []doc.FieldSpec {
+	first, rest, inner := strings.Cut(at, ".")
+	i, err := strconv.Atoi(first)
+	if err != nil || i < 0 || i >= len(fields) {
+		return fields
+	}
+	fields = slices.Clone(fields)
+	switch {
+	case inner:
+		fields[i].Columns = moveOrDropField(fields[i].Columns, do, rest)
+	case do == "drop":
+		return slices.Delete(fields, i, i+1)
+	case i > 0:
+		fields[i-1], fields[i] = fields[i], fields[i-1]
+	}
+	return fields
+}
+
+// dryRunView converts the result of a dry run of draft to its view model.
+func dryRunView(t doc.TypeTrial, draft doc.Type) *ui.Trial {
+	out := &ui.Trial{Documents: t.Documents, Of: t.Of, Same: t.Same, Better: t.Better, Worse: t.Worse, Different: t.Different}
+	if x := t.Through; x != nil && x.Documents > 0 {
+		out.Latest, out.Through, out.ThroughBefore = x.Documents, x.Now, x.Before
+	}
+	for _, d := range t.Read {
+		out.Readers = append(out.Readers, ui.Link{ID: string(d.ID), Name: d.Name})
+	}
+	for i, spec := range draft.Fields {
+		row := ui.ReadField{Title: fieldTitle(spec), Table: spec.Type == doc.Table}
+		for _, d := range t.Read {
+			f := d.Fields[i]
+			row.Values = append(row.Values, ui.ReadValue{Text: f.Now, Missing: f.Verdict == doc.Worse, Sure: f.Verdict == doc.Better})
+		}
+		out.Read = append(out.Read, row)
+	}
+	for _, d := range t.Changed {
+		v := ui.Tried{ID: string(d.ID), Name: d.Name, Verdict: string(d.Verdict)}
+		for _, f := range d.Fields {
+			title := titleFromName(f.Name)
+			if spec, ok := draft.Field(f.Name); ok {
+				title = fieldTitle(spec)
+			}
+			x := ui.TriedField{Title: title, Before: f.Before, Now: f.Now, Verdict: string(f.Verdict)}
+			if f.Label != nil {
+				x.Said, x.Label = true, *f.Label
+			}
+			v.Fields = append(v.Fields, x)
+		}
+		out.Changed = append(out.Changed, v)
+	}
+	return out
+}

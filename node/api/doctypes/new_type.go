@@ -1,0 +1,171 @@
+package doctypes
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// newTypePage renders the form for a new type. The fields come from the user's description, or else from an LLM's
+// description of the first example document. With examples, the fields get the labels found there and the
+// extracted values are shown beside them.
+func (p handlers) newTypePage(r *api.Request) error {
+	examples := exampleIDs(r)
+	text := r.Query("describe")
+	if text == "" && len(examples) > 0 && r.Who().May(auth.Read) {
+		d, err := p.documents.Get(r.Context(), examples[0])
+		if err != nil {
+			return err
+		}
+		if d.Result != nil && d.Result.Guess != nil {
+			text = d.Result.Guess.About
+		}
+	}
+	text = text[:min(len(text), maxDescription)]
+	view := ui.TypeEdit{New: true}
+	if text != "" {
+		draft := parseDescription(text)
+		var with ui.TypeEdit
+		if len(examples) > 0 && len(draft.Fields) > 0 && r.Who().May(auth.Read) {
+			r.AuditViews(examples...)
+			draft, with = p.refineWithExamples(r, draft, examples)
+		}
+		view = typeFormView(draft)
+		view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", with.Trial, with.Tried, with.Error
+	}
+	view.Describe, view.Described = true, text
+	if len(examples) == 0 && r.Who().May(auth.Read) {
+		latest, err := p.documents.List(r.Context(), doc.Query{Limit: maxExampleCandidates})
+		if err != nil {
+			return err
+		}
+		for _, d := range latest.Documents {
+			if d.Pages > 0 {
+				view.Examples = append(view.Examples, ui.Link{ID: string(d.ID), Name: cmp.Or(d.Headline, d.Name)})
+			}
+		}
+	}
+	return p.renderForm(r, view)
+}
+
+const maxDescription = 4000 // bytes
+
+// refineWithExamples adds the labels found in the examples to a described type and runs a dry run on them. It
+// returns the refined draft and a view with the result or an error.
+func (p handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit) {
+	draft.Name = slug(draft.Title, nil)
+	wrong := func(err error) (doc.Type, ui.TypeEdit) {
+		text, err := r.FormError(err)
+		if err != nil {
+			text = ""
+		}
+		return draft, ui.TypeEdit{Error: text}
+	}
+	for _, id := range examples {
+		better, err := p.dryRunner.Draft(r.Context(), draft, id)
+		if err != nil {
+			return wrong(err)
+		}
+		draft = better
+	}
+	if draft.Title == "" {
+		return draft, ui.TypeEdit{}
+	}
+	draft.Fields = normaliseLikeForm(draft.Fields)
+	trial, err := p.dryRun(r, draft, "", examples)
+	if err != nil {
+		return wrong(err)
+	}
+	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()}
+}
+
+// normaliseLikeForm returns fields as the unedited form would submit them, so that the revision that had the dry
+// run can be saved directly.
+func normaliseLikeForm(fields []doc.FieldSpec) []doc.FieldSpec {
+	out := slices.Clone(fields)
+	for i := range out {
+		f := &out[i]
+		if f.Title == titleFromName(f.Name) {
+			f.Title = ""
+		}
+		f.Labels, f.Columns = slices.Clone(f.Labels), normaliseLikeForm(f.Columns)
+		for k, l := range f.Labels {
+			f.Labels[k] = strings.Join(strings.Fields(strings.ReplaceAll(l, ",", " ")), " ")
+		}
+	}
+	return out
+}
+
+const (
+	maxExampleCandidates = 12 // recent documents offered as examples
+	maxExamplesPerType   = 3
+	maxExamplePages      = 4 // clickable pages per example
+)
+
+// exampleIDs returns the example documents for a new type from the query: the parameter "from" and the documents
+// selected in the list.
+func exampleIDs(r *api.Request) []doc.ID {
+	var out []doc.ID
+	for i := -1; i < maxExampleCandidates && len(out) < maxExamplesPerType; i++ {
+		name := "from"
+		if i >= 0 {
+			name = "d" + strconv.Itoa(i)
+		}
+		if id := doc.ID(r.Query(name)); id.Valid() && !slices.Contains(out, id) {
+			out = append(out, id)
+		}
+	}
+	return out
+}
+
+// examplePages returns the pages of the example documents on which the user can click values.
+func (p handlers) examplePages(r *api.Request) ([]ui.ExampleSheet, error) {
+	var out []ui.ExampleSheet
+	for _, id := range exampleIDs(r) {
+		d, err := p.documents.Get(r.Context(), id)
+		if err != nil {
+			return nil, err
+		}
+		s := ui.ExampleSheet{ID: string(id), Name: d.Name, Pages: []int{1}}
+		for n := 2; d.Result != nil && n <= min(d.Result.Pages, maxExamplePages); n++ {
+			s.Pages = append(s.Pages, n)
+		}
+		out = append(out, s)
+	}
+	return out, nil
+}
+
+// reprocessAfterSave reprocesses a new type's examples as that type, and the waiting documents that may be of type
+// t, if the caller is permitted to. It then redirects.
+func (p handlers) reprocessAfterSave(r *api.Request, t doc.Type, fresh bool) error {
+	if !r.Who().May(auth.Retry) {
+		return r.Redirect("/types/" + t.Name)
+	}
+	next, by := "/types/"+t.Name, r.Who().String()
+	var examples []doc.ID
+	if fresh {
+		examples = exampleIDs(r)
+	}
+	for i, id := range examples {
+		if _, err := p.documents.Retry(r.Context(), id, api.RetryOptions{Type: t.Name, By: by}); err != nil && doc.CodeOf(err) != doc.Conflict { // Conflict: already being processed
+			return err
+		}
+		if i == 0 {
+			next = "/documents/" + string(id)
+		}
+	}
+	n, err := p.dryRunner.ReadAgain(r.Context(), t.Name, by, examples...)
+	if err != nil {
+		return err
+	}
+	if n > 0 {
+		next += "?again=" + strconv.Itoa(n)
+	}
+	return r.Redirect(next)
+}

@@ -1,0 +1,162 @@
+package api
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"strings"
+
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// SetHeader sets a response header.
+func (r *Request) SetHeader(name, value string) { r.c.Set(name, value) }
+
+// JSON sends v as the JSON response.
+func (r *Request) JSON(v any) error { return r.c.JSON(v) }
+
+// Send sends raw as the response, with the content type media.
+func (r *Request) Send(media string, raw []byte) error {
+	r.c.Set(fiber.HeaderContentType, media)
+	return r.c.Send(raw)
+}
+
+// Stream sends what write produces as a download called name. The route must be Long. If write fails, the
+// connection is aborted, so that the client cannot mistake a partial file for a complete one.
+func (r *Request) Stream(media, name string, write func(context.Context, io.Writer) error) error {
+	return r.c.stream(media, name, write)
+}
+
+// Sections returns the UI sections that other packages contribute.
+func (r *Request) Sections() []ui.Section { return r.c.s.cfg.Sections }
+
+// Frame returns the layout data common to all pages. section is the active menu entry.
+func (r *Request) Frame(section string) ui.Frame { return r.c.frame(section) }
+
+// Render renders the named UI page with view as the response.
+func (r *Request) Render(page string, view any) error { return r.c.render(page, view) }
+
+// Redirect responds with 303 See Other, as is usual after a form submission.
+func (r *Request) Redirect(to string) error { return r.c.Redirect(to, fiber.StatusSeeOther) }
+
+// Said translates one of the node's English messages into the user's language.
+func (r *Request) Said(text string) string { return r.c.sentence(text) }
+
+// LabelTranslator returns a function that translates the labels of exported files into language. If language is
+// empty or unsupported, the user's language is used.
+func (r *Request) LabelTranslator(language string) func(group, word string) string {
+	if !ui.Speaks(language) {
+		language = r.c.language()
+	}
+	return r.c.s.ui.In(language).Word
+}
+
+// EscapeFormula prefixes s with an apostrophe if a spreadsheet would otherwise interpret it as a formula (CSV
+// injection).
+func EscapeFormula(s string) string {
+	if s != "" && strings.ContainsAny(s[:1], "=+-@\t\r") {
+		return "'" + s
+	}
+	return s
+}
+
+// stream sends what write produces as a download called name. write runs in its own goroutine, and its failure
+// aborts the connection.
+func (c *call) stream(media, name string, write func(context.Context, io.Writer) error) error {
+	c.Set(fiber.HeaderContentType, media)
+	c.Set(fiber.HeaderContentDisposition, attachment(name))
+	r, w := io.Pipe()
+	s, id, path := c.s, c.id, c.route.path
+	ctx, cancel := context.WithCancel(c.lasting())
+	s.streams.Add(1)
+	go func() { // ends when write returns or fasthttp closes the reader
+		defer s.streams.Done()
+		defer cancel()
+		defer func() {
+			if p := recover(); p != nil { // a panic here would otherwise crash the process
+				s.log.Error("answer panicked", slog.String("request_id", id), slog.String("route", path), slog.Any("panic", p))
+				_ = w.CloseWithError(io.ErrUnexpectedEOF)
+			}
+		}()
+		err := write(ctx, w)
+		if err != nil {
+			s.log.Error("answer broke off", slog.String("request_id", id), slog.String("route", path), slog.Any("error", err))
+		}
+		_ = w.CloseWithError(err) // nil: the end of the stream
+	}()
+	c.Context().SetBodyStream(r, -1)
+	return nil
+}
+
+// FormError returns the translated message of an error that the user can correct in a form, and sets the response
+// status. It returns any other error unchanged.
+func (r *Request) FormError(err error) (string, error) {
+	var throttled *auth.Throttled
+	switch doc.CodeOf(err) {
+	case doc.Unauthorized, doc.Invalid, doc.Conflict, doc.NotFound, doc.Unavailable:
+	default:
+		if !errors.As(err, &throttled) {
+			return "", err
+		}
+	}
+	f := fail(err, r.c.id)
+	if f.status == fiber.StatusUnauthorized { // the user is signed in; only the input is wrong
+		f.status = fiber.StatusForbidden
+	}
+	r.c.Status(f.status)
+	f.headers(r.c.Ctx)
+	return r.c.sentence(f.body.Message), nil
+}
+
+// Reason returns the translated message of err, without changing the response status.
+func (r *Request) Reason(err error) string { return r.c.sentence(fail(err, r.c.id).body.Message) }
+
+// ShowError sets the response status and headers for err and returns its translated message, for a page that
+// displays the error next to a form.
+func (r *Request) ShowError(err error) string {
+	f := fail(err, r.c.id)
+	r.c.Status(f.status)
+	if f.status != fiber.StatusUnauthorized { // WWW-Authenticate is meant for programs
+		f.headers(r.c.Ctx)
+	}
+	return r.c.sentence(f.body.Message)
+}
+
+// SetStatus sets the HTTP status of the response.
+func (r *Request) SetStatus(status int) { r.c.Status(status) }
+
+// SetDownloadName makes a browser save the response as a file with the given name.
+func (r *Request) SetDownloadName(name string) {
+	r.c.Set(fiber.HeaderContentDisposition, attachment(name))
+}
+
+// NotModified sets the ETag header to digest and reports whether the client already has that version, in which case
+// the status is 304 and the handler must send no body.
+func (r *Request) NotModified(digest string) bool { return r.c.unchanged(digest) }
+
+// SendReader sends size bytes of body as the response, and closes body afterwards.
+func (r *Request) SendReader(body io.ReadCloser, size int64) {
+	r.c.Context().SetBodyStream(body, int(size))
+}
+
+// StreamEvents sends what write produces as the response. write runs after the handler has returned and must not
+// use the Request. Shutdown waits for write, which should therefore end with LastingContext.
+func (r *Request) StreamEvents(write func(*bufio.Writer)) {
+	s, id := r.c.s, r.c.id
+	s.streams.Add(1)
+	r.c.Context().SetBodyStreamWriter(func(w *bufio.Writer) {
+		defer s.streams.Done()
+		defer func() {
+			if p := recover(); p != nil {
+				s.log.Error("event stream panicked", slog.String("request_id", id), slog.Any("panic", p))
+			}
+		}()
+		write(w)
+	})
+}

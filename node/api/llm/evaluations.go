@@ -1,0 +1,125 @@
+package llm
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// evaluationRoutes returns the API routes for evaluating a model before it is enabled.
+func (h handlers) evaluationRoutes() []api.Route {
+	one := cloudPath + "/providers/:name/trial"
+	return []api.Route{
+		{Method: "POST", Path: one + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "say about how many reviewed documents a model would be asked, and what that may cost; nothing leaves", Body: doc.TrialWish{}, NoBody: true, Answer: doc.TrialPlan{}},
+		{Method: "POST", Path: one, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "ask a model about reviewed documents, in the background; GET /api/v1/cloud says how far it is", Body: doc.TrialWish{}, NoBody: true, Answer: doc.ModelTrial{}},
+		{Method: "POST", Path: one + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveTrial), Summary: "switch a model on as it was tried", Answer: doc.CloudSettings{}},
+		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.DropTrial), Summary: "drop a changed model, or a new one that is off, and its trial", Answer: doc.CloudSettings{}},
+		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "put the models back as they were before the last approval", Answer: doc.CloudSettings{}, Handle: func(r *api.Request) error {
+			out, err := h.StepBack(r.Context())
+			if err != nil {
+				return err
+			}
+			return r.JSON(out)
+		}},
+	}
+}
+
+// providerActionJSON returns a handler that calls do for the provider named in the path and responds with the
+// resulting settings.
+func (h handlers) providerActionJSON(do func(ctx context.Context, provider string) (doc.CloudSettings, error)) func(*api.Request) error {
+	return func(r *api.Request) error {
+		name, err := r.Param("name")
+		if err != nil {
+			return err
+		}
+		out, err := do(r.Context(), name)
+		if err != nil {
+			return err
+		}
+		return r.JSON(out)
+	}
+}
+
+// evaluationOptions returns the evaluation options in the JSON body, or the zero value if there is no body.
+func evaluationOptions(r *api.Request) doc.TrialWish {
+	if w, ok := r.Input().(*doc.TrialWish); ok && w != nil {
+		return *w
+	}
+	return doc.TrialWish{}
+}
+
+// planEvaluation responds with the number of documents that evaluating a provider would use, and the possible
+// cost. Nothing is sent.
+func (h handlers) planEvaluation(r *api.Request) error {
+	name, err := r.Param("name")
+	if err != nil {
+		return err
+	}
+	out, err := h.PlanTrial(r.Context(), name, evaluationOptions(r))
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// startEvaluation starts evaluating the provider named in the path in the background and responds with the
+// evaluation's status.
+func (h handlers) startEvaluation(r *api.Request) error {
+	name, err := r.Param("name")
+	if err != nil {
+		return err
+	}
+	out, err := h.StartTrial(r.Context(), name, r.Who().String(), evaluationOptions(r))
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// planEvaluationForm renders the page with the size and maximum cost of an evaluation, without starting it.
+func (h handlers) planEvaluationForm(r *api.Request, _ url.Values) error {
+	name, err := r.Param("name")
+	if err != nil {
+		return err
+	}
+	p, err := h.PlanTrial(r.Context(), name, doc.TrialWish{})
+	if err != nil {
+		return err
+	}
+	if err := h.renderPage(r, ui.Cloud{Plan: &ui.TrialPlan{Name: name, Documents: p.Documents, Of: p.Of, Most: formatMicros(p.Most, p.Currency), Why: p.Why}}); err != nil {
+		return err
+	}
+	return errRendered
+}
+
+// providerActionForm returns a form handler that calls do for the provider named in the path.
+func (h handlers) providerActionForm(do func(ctx context.Context, provider string) (doc.CloudSettings, error)) func(*api.Request, url.Values) error {
+	return func(r *api.Request, _ url.Values) error {
+		name, err := r.Param("name")
+		if err == nil {
+			_, err = do(r.Context(), name)
+		}
+		return err
+	}
+}
+
+// evaluationViews converts the model evaluations in st to their view models.
+func evaluationViews(st doc.CloudStatus) []ui.ModelTrial {
+	var out []ui.ModelTrial
+	for _, t := range st.Trials {
+		v := ui.ModelTrial{
+			Name: t.Provider, Model: t.Model, At: t.At, Documents: t.Documents, Asked: t.Asked, Ended: t.Ended, Approved: t.Approved,
+			Cost: formatMicros(t.Cost.Micros, st.Settings.Currency), Error: t.Error,
+		}
+		for _, f := range t.Fields {
+			v.Fields = append(v.Fields, ui.AnsweredField{Type: f.Type, Field: f.Field, Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})
+		}
+		out = append(out, v)
+	}
+	return out
+}

@@ -1,0 +1,236 @@
+// Package llm serves the page and API routes for LLM providers and for the egress ledger, which records outbound
+// requests. Only callers with the Maintain permission can change settings or see the bytes that were sent.
+package llm
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Gate controls and records outbound LLM requests.
+type Gate interface {
+	Status() (doc.CloudStatus, error)
+	// Set replaces the settings. It fails with Conflict if their revision is not the current one.
+	Set(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings, error)
+	Stop(ctx context.Context, by string) error
+	Resume(ctx context.Context) error
+	// SetKey stores a provider's API key, encrypted, for all nodes. An empty key removes it.
+	SetKey(ctx context.Context, provider, key string) error
+	// Trial tests the connection with one LLM request that contains no document data.
+	Trial(ctx context.Context, provider string) (doc.CloudTrial, error)
+	// Proofs reports how far reviews have validated each model's responses.
+	Proofs(ctx context.Context) ([]doc.ModelProof, error)
+	// Share returns how many documents needed an LLM request, by type and week.
+	Share(ctx context.Context, weeks int) (doc.AskedShare, error)
+	// AskAgain retries all documents whose LLM requests got no response.
+	AskAgain(ctx context.Context) (doc.AskedAgain, error)
+
+	Evaluator
+	// Departures returns egress ledger entries, newest first, for one document or, if id is empty, for all.
+	Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Departure, error)
+	// Departure returns one ledger entry and, while they are retained, the bytes that were sent.
+	Departure(ctx context.Context, id string) (doc.Departure, []byte, error)
+	Check(ctx context.Context) (doc.LedgerCheck, error)
+	// Preview returns what would be sent for a document now.
+	Preview(ctx context.Context, id doc.ID) (doc.Preview, error)
+}
+
+// Evaluator evaluates models on reviewed documents, approves or discards them, and forecasts costs.
+type Evaluator interface {
+	PlanTrial(ctx context.Context, provider string, w doc.TrialWish) (doc.TrialPlan, error)
+	StartTrial(ctx context.Context, provider, by string, w doc.TrialWish) (doc.ModelTrial, error)
+	ApproveTrial(ctx context.Context, provider string) (doc.CloudSettings, error)
+	DropTrial(ctx context.Context, provider string) (doc.CloudSettings, error)
+	// StepBack undoes the last approval.
+	StepBack(ctx context.Context) (doc.CloudSettings, error)
+	// Forecast estimates the cost of a number of documents. An empty docType means all types.
+	Forecast(ctx context.Context, docType string, documents int) (doc.ModelForecast, error)
+}
+
+const (
+	cloudPath  = "/api/v1/cloud"
+	egressPath = "/api/v1/egress"
+
+	maxLedgerEntries = 1000
+
+	defaultUsageWeeks = 8
+	maxUsageWeeks     = 52
+)
+
+// Types returns the document types that egress rules can name.
+type Types func(context.Context) ([]doc.Type, error)
+
+// Routes returns the API routes and the settings page for LLM providers and the egress ledger.
+func Routes(g Gate, types Types) []api.Route {
+	h := handlers{g, types}
+	return slices.Concat(h.pageRoutes(), h.evaluationRoutes(), []api.Route{
+		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "models that are asked: settings, caps, warnings", Answer: doc.CloudStatus{}},
+		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "what a number of documents would cost, by what those of the last 30 days did", Answer: doc.ModelForecast{}, Query: []api.Query{
+			{Name: "documents", About: "how many"}, {Name: "type", About: "only by documents of this type"},
+		}},
+		{Method: "GET", Path: cloudPath + "/proofs", Perm: auth.StatusRead, Long: true, Handle: h.getValidation, Summary: "how far reviews prove what models answer, by type of document, and how many are missing", Answer: []doc.ModelProof{}},
+		{Method: "GET", Path: cloudPath + "/asked", Perm: auth.StatusRead, Long: true, Handle: h.getUsage, Summary: "how many documents were read, and about how many of these models were asked, by type and week", Answer: doc.AskedShare{}, Query: []api.Query{
+			{Name: "weeks", About: "how many, with this one; 8 unless said, 52 at most"},
+		}},
+		{Method: "POST", Path: cloudPath + "/again", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "ask again about all documents that models did not answer while they were away", Answer: doc.AskedAgain{}},
+		{Method: "PUT", Path: cloudPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "change which models are asked, what may leave and what it may cost", Body: doc.CloudSettings{}, Answer: doc.CloudSettings{}},
+		{Method: "POST", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.stop", Handle: h.stopEgress, Status: http.StatusNoContent, Summary: "let nothing leave any more, on all members at once"},
+		{Method: "DELETE", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.resume", Handle: h.resumeEgress, Status: http.StatusNoContent, Summary: "end a stop"},
+		{Method: "PUT", Path: cloudPath + "/providers/:name/key", Perm: auth.Maintain, Action: "cloud.key", Handle: h.setProviderKey, Status: http.StatusNoContent, Summary: "give all members the key of a model, sealed", Body: doc.CloudKey{}},
+		{Method: "POST", Path: cloudPath + "/providers/:name/test", Perm: auth.Maintain, Action: "cloud.test", Long: true, Handle: h.testProvider, Summary: "ask a model one question that belongs to no document", Answer: doc.CloudTrial{}},
+
+		{Method: "GET", Path: egressPath, Perm: auth.Maintain, Handle: h.listLedgerEntries, Summary: "what left the site, newest first", Answer: []doc.Departure{}, Query: []api.Query{
+			{Name: "document", About: "only what left for this document"}, {Name: "limit", About: "how many at most; 50 unless said, 1000 at most"},
+		}},
+		{Method: "GET", Path: egressPath + "/check", Perm: auth.Maintain, Long: true, Handle: h.checkLedger, Summary: "read the whole ledger and say whether it is whole", Answer: doc.LedgerCheck{}},
+		{Method: "GET", Path: egressPath + "/preview/:id", Perm: auth.Maintain, Sees: "document.view", Long: true, Handle: h.previewEgress, Summary: "what would leave for a document now, byte by byte; nothing does", Answer: doc.Preview{}},
+		{Method: "GET", Path: egressPath + "/entries/:name", Perm: auth.Maintain, Sees: "document.view", Handle: h.getLedgerEntry, Summary: "one entry of the ledger, with the bytes that left while they are kept", Answer: doc.DepartureBody{}},
+	})
+}
+
+// handlers implements the LLM and egress ledger routes.
+type handlers struct {
+	Gate
+	types Types
+}
+
+// getStatus responds with the LLM settings, spending limits and warnings as JSON.
+func (h handlers) getStatus(r *api.Request) error {
+	out, err := h.Gate.Status()
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// setSettings replaces the LLM settings with the JSON body and responds with the result.
+func (h handlers) setSettings(r *api.Request) error {
+	out, err := h.Set(r.Context(), *r.Input().(*doc.CloudSettings))
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// stopEgress stops all outbound LLM requests on all nodes.
+func (h handlers) stopEgress(r *api.Request) error { return h.Stop(r.Context(), r.Who().String()) }
+
+// resumeEgress allows outbound LLM requests again after a stop.
+func (h handlers) resumeEgress(r *api.Request) error { return h.Resume(r.Context()) }
+
+// setProviderKey stores the API key in the JSON body for the provider named in the path.
+func (h handlers) setProviderKey(r *api.Request) error {
+	name, err := r.Param("name")
+	if err != nil {
+		return err
+	}
+	return h.SetKey(r.Context(), name, r.Input().(*doc.CloudKey).Key)
+}
+
+// testProvider runs a connection test of the provider named in the path and responds with the result.
+func (h handlers) testProvider(r *api.Request) error {
+	name, err := r.Param("name")
+	if err != nil {
+		return err
+	}
+	out, err := h.Trial(r.Context(), name)
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// getValidation responds with how far reviews have validated each model's responses.
+func (h handlers) getValidation(r *api.Request) error {
+	out, err := h.Proofs(r.Context())
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// getUsage responds with how many documents needed an LLM request, by type and week.
+func (h handlers) getUsage(r *api.Request) error {
+	weeks := defaultUsageWeeks
+	if s := r.Query("weeks"); s != "" {
+		n, err := strconv.Atoi(s)
+		if err != nil || n < 1 || n > maxUsageWeeks {
+			return doc.Errorf(doc.Invalid, "weeks: %q is no number from 1 to %d", s, maxUsageWeeks)
+		}
+		weeks = n
+	}
+	out, err := h.Share(r.Context(), weeks)
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// retryUnanswered retries the documents whose LLM requests got no response and responds with their number.
+func (h handlers) retryUnanswered(r *api.Request) error {
+	out, err := h.AskAgain(r.Context())
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// listLedgerEntries responds with the newest egress ledger entries, optionally for one document.
+func (h handlers) listLedgerEntries(r *api.Request) error {
+	limit, id := 50, doc.ID(r.Query("document"))
+	if s := r.Query("limit"); s != "" {
+		n, err := strconv.Atoi(s)
+		if err != nil || n < 1 || n > maxLedgerEntries {
+			return doc.Errorf(doc.Invalid, "limit: %q is no number from 1 to %d", s, maxLedgerEntries)
+		}
+		limit = n
+	}
+	if id != "" && !id.Valid() {
+		return doc.Errorf(doc.Invalid, "document: %q is no ID of a document", id)
+	}
+	out, err := h.Departures(r.Context(), id, limit)
+	if err != nil {
+		return err
+	}
+	if out == nil {
+		out = []doc.Departure{}
+	}
+	return r.JSON(out)
+}
+
+// getLedgerEntry responds with one egress ledger entry and the bytes that were sent, if they are still retained.
+func (h handlers) getLedgerEntry(r *api.Request) error {
+	name, err := r.Param("name")
+	if err != nil {
+		return err
+	}
+	d, body, err := h.Departure(r.Context(), name)
+	if err != nil {
+		return err
+	}
+	return r.JSON(doc.DepartureBody{Departure: d, Body: body})
+}
+
+// checkLedger verifies the egress ledger's integrity and responds with the result.
+func (h handlers) checkLedger(r *api.Request) error {
+	out, err := h.Check(r.Context())
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// previewEgress responds with what would be sent to an LLM for the document in the path. Nothing is sent.
+func (h handlers) previewEgress(r *api.Request) error {
+	out, err := h.Preview(r.Context(), r.Document())
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}

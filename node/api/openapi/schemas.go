@@ -1,0 +1,78 @@
+package openapi
+
+import (
+	"fmt"
+	"reflect"
+
+	"github.com/getkin/kin-openapi/openapi3"
+	"github.com/getkin/kin-openapi/openapi3gen"
+
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// schemaGenerator generates the schemas of one OpenAPI document. Each struct has one schema, registered under
+// the struct's name, and unknown properties are errors.
+type schemaGenerator struct {
+	gen   *openapi3gen.Generator
+	named openapi3.Schemas
+}
+
+// newSchemaGenerator returns a schemaGenerator that registers the schemas of structs in named.
+func newSchemaGenerator(named openapi3.Schemas) schemaGenerator {
+	return schemaGenerator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(customize)), named}
+}
+
+// Of returns the schema of v's type. A struct is returned as a reference to its named schema.
+func (g schemaGenerator) Of(v any) (*openapi3.SchemaRef, error) {
+	t := reflect.TypeOf(v)
+	if t.Kind() == reflect.Slice {
+		item, err := g.Of(reflect.Zero(t.Elem()).Interface())
+		if err != nil {
+			return nil, err
+		}
+		array := openapi3.NewArraySchema()
+		array.Items = item
+		return array.NewRef(), nil
+	}
+	ref, err := g.gen.NewSchemaRefForValue(v, g.named)
+	if err != nil {
+		return nil, fmt.Errorf("schema of %s: %w", t, err)
+	}
+	if t.Kind() != reflect.Struct {
+		return ref, nil
+	}
+	if g.named[t.Name()] == nil {
+		g.named[t.Name()] = openapi3.NewSchemaRef("", ref.Value)
+	}
+	return openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value), nil
+}
+
+// customize adds what Go's types cannot express: the values of enumerations, and that unknown properties are
+// errors.
+func customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.Schema) error {
+	switch t {
+	case reflect.TypeFor[doc.State]():
+		schema.Enum = Enum(doc.States)
+	case reflect.TypeFor[doc.Priority]():
+		schema.Enum = Enum(doc.Priorities)
+	case reflect.TypeFor[doc.MemberState]():
+		schema.Enum = Enum(doc.MemberStates)
+	case reflect.TypeFor[auth.Role]():
+		schema.Enum = Enum(auth.Roles)
+	}
+	if t.Kind() == reflect.Struct && schema.Type.Is(openapi3.TypeObject) {
+		no := false
+		schema.AdditionalProperties = openapi3.BoolSchema{Has: &no}
+	}
+	return nil
+}
+
+// Enum converts string constants to the enum list of a schema.
+func Enum[T ~string](values []T) []any {
+	var out []any
+	for _, v := range values {
+		out = append(out, string(v))
+	}
+	return out
+}

@@ -1,0 +1,88 @@
+package users
+
+import (
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// expiryWarningPeriod is how long before its expiry an API key is highlighted.
+const expiryWarningPeriod = 14 * 24 * time.Hour
+
+// keyLifetimeDays are the lifetimes offered for a new API key. 0 means no expiry.
+var keyLifetimeDays = []int{0, 30, 90, 365}
+
+// keysPage renders the API keys, newest first.
+func (p handlers) keysPage(r *api.Request) error { return p.renderKeys(r, ui.Keys{}) }
+
+// renderKeys adds the list of API keys to view and renders the keys page.
+func (p handlers) renderKeys(r *api.Request, view ui.Keys) error {
+	list, err := p.auth.ListKeys()
+	if err != nil {
+		return err
+	}
+	slices.Reverse(list)
+	view.Frame = r.Frame(menuSection)
+	if view.Roles == nil {
+		view.Roles, view.Periods = roleOptions(auth.Station), lifetimeOptions("")
+	}
+	now := time.Now()
+	for _, k := range list {
+		until := timeOrZero(k.ExpiresAt)
+		view.List = append(view.List, ui.Key{
+			ID: k.ID, Name: k.Name, Role: string(k.Role), By: p.auth.Named(k.CreatedBy), MadeAt: k.CreatedAt, Until: until, UsedAt: timeOrZero(k.UsedAt),
+			Sees: p.scopeSize(k.Sees), Admin: k.Role == auth.Admin, Old: !until.IsZero() && until.Before(now), Soon: !until.IsZero() && until.Before(now.Add(expiryWarningPeriod)),
+		})
+	}
+	return r.Render(ui.PageKeys, view)
+}
+
+// lifetimeOptions returns the options of the key lifetime selector.
+func lifetimeOptions(selected string) []ui.Option {
+	var out []ui.Option
+	for _, n := range keyLifetimeDays {
+		out = append(out, ui.Option{Value: strconv.Itoa(n), Selected: strconv.Itoa(n) == selected})
+	}
+	return out
+}
+
+// renderKeysWithError renders the keys page with the user's input and the error message wrong.
+func (p handlers) renderKeysWithError(r *api.Request, typed url.Values, wrong string) error {
+	view := ui.Keys{Error: wrong}
+	if typed.Has("name") { // the form for a new key
+		view.Name, view.Roles, view.Periods = typed.Get("name"), roleOptions(auth.Role(typed.Get("role"))), lifetimeOptions(typed.Get("days"))
+	}
+	return p.renderKeys(r, view)
+}
+
+// createKey creates an API key from the form and renders the keys page with its secret, which is shown only once.
+func (p handlers) createKey(r *api.Request, typed url.Values) (string, error) {
+	n, err := strconv.Atoi(typed.Get("days"))
+	if err != nil || !slices.Contains(keyLifetimeDays, n) {
+		return "", doc.Errorf(doc.Invalid, "choose how long the key is good")
+	}
+	var expires time.Time
+	if n > 0 {
+		expires = time.Now().AddDate(0, 0, n)
+	}
+	key, secret, err := p.auth.CreateKey(r.Context(), r.Who().String(), typed.Get("name"), auth.Role(typed.Get("role")), expires)
+	if err != nil {
+		return "", err
+	}
+	return "", p.renderKeys(r, ui.Keys{New: &ui.Secret{Name: key.Name, Role: string(key.Role), Secret: secret, Origin: r.Origin()}})
+}
+
+// removeKey deletes the API key named in the path and returns the URL to redirect to.
+func (p handlers) removeKey(r *api.Request, _ url.Values) (string, error) {
+	id, err := r.Param("key")
+	if err != nil {
+		return "", err
+	}
+	return "/keys", p.auth.DeleteKey(r.Context(), id)
+}
