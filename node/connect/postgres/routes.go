@@ -12,13 +12,13 @@ import (
 func (c connection) Routes() []api.Route {
 	const base = "/api/v1/postgres"
 	return append([]api.Route{
-		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: c.getStatus, Summary: "how the copy of documents in Postgres is", Answer: doc.Postgres{}},
-		{Method: "PUT", Path: base, Perm: auth.Maintain, Action: "postgres.set", Handle: c.setDatabase, Summary: "copy documents to a Postgres database, after a trial", Body: doc.PostgresSetting{}, Answer: doc.Postgres{}},
-		{Method: "DELETE", Path: base, Perm: auth.Maintain, Action: "postgres.off", Handle: c.stopReplication, Status: http.StatusNoContent, Summary: "copy documents to Postgres no more; what is there stays"},
-		{Method: "POST", Path: base + "/test", Perm: auth.Maintain, Action: "postgres.test", Handle: c.testConnection, Summary: "try a Postgres database, or the one that is set, and change nothing", Body: doc.PostgresSetting{}, NoBody: true, Answer: doc.Postgres{}},
-		{Method: "GET", Path: base + "/sql", Perm: auth.StatusRead, Handle: c.getSetupSQL, Summary: "the SQL that makes roles and tables, for psql", Media: "application/sql"},
-		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: c.startReconciliation, Status: http.StatusAccepted, Summary: "begin to compare the copy in Postgres with the documents, and repair it", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.Reconciled{}},
-		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: c.getReconciliation, Summary: "how far comparing is, or what came of it", Answer: doc.Reconciled{}},
+		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: c.getStatus, Summary: "Get the status of the Postgres replica", Answer: doc.Postgres{}},
+		{Method: "PUT", Path: base, Perm: auth.Maintain, Action: "postgres.set", Handle: c.setDatabase, Summary: "Configure the Postgres replica", Body: doc.PostgresSetting{}, Answer: doc.Postgres{}},
+		{Method: "DELETE", Path: base, Perm: auth.Maintain, Action: "postgres.off", Handle: c.stopReplication, Status: http.StatusNoContent, Summary: "Stop replicating to Postgres"},
+		{Method: "POST", Path: base + "/test", Perm: auth.Maintain, Action: "postgres.test", Handle: c.testConnection, Summary: "Test a Postgres connection", Body: doc.PostgresSetting{}, NoBody: true, Answer: doc.Postgres{}},
+		{Method: "GET", Path: base + "/sql", Perm: auth.StatusRead, Handle: c.getSetupSQL, Summary: "Get the SQL that sets up the Postgres replica", Media: "application/sql"},
+		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: c.startReconciliation, Status: http.StatusAccepted, Summary: "Start reconciling the Postgres replica", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.Reconciled{}},
+		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: c.getReconciliation, Summary: "Get the progress of the Postgres reconciliation", Answer: doc.Reconciled{}},
 	}, c.pageRoutes()...)
 }
 

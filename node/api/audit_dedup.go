@@ -1,0 +1,40 @@
+package api
+
+import (
+	"sync"
+	"time"
+)
+
+// recentSet is a bounded set of the keys recorded in the last ten minutes. It ensures that a page that requests a
+// document repeatedly causes one audit event. The zero value is ready to use, and it is safe for concurrent use.
+type recentSet struct {
+	mu sync.Mutex
+	at map[string]time.Time
+}
+
+const (
+	dedupWindow = 10 * time.Minute
+	maxKeys     = 20_000
+)
+
+// Has reports whether key was recorded within the deduplication window.
+func (s *recentSet) Has(key string, now time.Time) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	last, ok := s.at[key]
+	return ok && now.Sub(last) < dedupWindow
+}
+
+// First records key and returns true, unless it was already recorded within the deduplication window.
+func (s *recentSet) First(key string, now time.Time) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if last, ok := s.at[key]; ok && now.Sub(last) < dedupWindow {
+		return false
+	}
+	if s.at == nil || len(s.at) >= maxKeys {
+		s.at = map[string]time.Time{} // causes a few redundant audit events
+	}
+	s.at[key] = now
+	return true
+}

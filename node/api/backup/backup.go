@@ -1,0 +1,77 @@
+// Package backup serves the API routes that download a backup and restore one into a running node.
+package backup
+
+import (
+	"context"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/getkin/kin-openapi/openapi3"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/recovery"
+)
+
+// server holds the services that the handlers of Routes call.
+type server struct {
+	ports api.Ports
+}
+
+// Routes returns the backup and restore routes.
+func Routes(ports api.Ports) []api.Route {
+	s := &server{ports: ports}
+	return s.maintenanceRoutes()
+}
+
+const tarMedia = "application/x-tar"
+
+func (s *server) maintenanceRoutes() []api.Route {
+	return []api.Route{
+		{
+			Method: "POST", Path: api.Prefix + "/backup", Perm: auth.Maintain, Handle: s.backup, Long: true, Action: "backup",
+			Summary: "everything the node keeps, as a tar stream", Media: tarMedia,
+			Query: []api.Query{{Name: "after", About: "only what came since a backup that was begun then, its at in end.json: 2026-12-20T02:00:00Z", Schema: openapi3.NewDateTimeSchema()}},
+		},
+		{
+			Method: "POST", Path: api.Prefix + "/restore", Perm: auth.Maintain, Handle: s.restore, Long: true, Action: "restore",
+			Summary: "bring a backup into the running node", Upload: tarMedia, Answer: api.Restored{},
+			Query: []api.Query{
+				{Name: "more", About: "what was saved after this one follows: leave settings and lists as they are until then", Schema: openapi3.NewBoolSchema()},
+				{Name: "without_base", About: "accept an incremental backup whose base has not been restored", Schema: openapi3.NewBoolSchema()},
+			},
+		},
+	}
+}
+
+func (s *server) backup(c *api.Request) error {
+	var after time.Time
+	if text := c.Query("after"); text != "" {
+		var err error
+		if after, err = time.Parse(time.RFC3339Nano, text); err != nil {
+			return doc.Errorf(doc.Invalid, "after: write the time as 2026-12-20T02:00:00Z")
+		}
+	}
+	return c.Stream(tarMedia, "recto-backup.tar", func(ctx context.Context, w io.Writer) error {
+		return s.ports.Maintenance.Backup(ctx, w, after)
+	})
+}
+
+func (s *server) restore(c *api.Request) error {
+	opts := recovery.RestoreOptions{More: c.QueryBool("more"), WithoutBase: c.QueryBool("without_base")}
+	out, err := s.ports.Maintenance.Restore(c.Context(), c.Body(), opts)
+	detail := ""
+	if out.Report != nil {
+		detail = out.Report.Summary()
+	}
+	if opts.WithoutBase {
+		detail = strings.TrimSuffix("without base; "+detail, "; ")
+	}
+	c.Detail(detail)
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}

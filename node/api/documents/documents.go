@@ -1,0 +1,211 @@
+package documents
+
+import (
+	"cmp"
+	"io"
+	"strconv"
+
+	"github.com/getkin/kin-openapi/openapi3"
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+)
+
+// The bounds of a list and of a page image.
+const (
+	maxList  = 500
+	minWidth = 16
+	maxWidth = 8000
+)
+
+func (s *server) documentRoutes() []api.Route {
+	const base = api.Prefix + "/documents"
+	deliver := []api.Query{
+		{Name: "type", About: "document type; left out: recognised", Schema: openapi.PathSchema("type")},
+		{Name: "priority", About: "who is read first", Schema: openapi.PrioritySchema()},
+		{Name: "split", About: "never: keep a file of several documents in one piece", Schema: openapi.SplitSchema()},
+		{Name: "wait", About: "answer with the records once they are settled, after this long at the latest: 30s, 2m", Schema: openapi3.NewStringSchema().WithMaxLength(16)},
+	}
+	name := openapi.Parameter{Name: "id", In: openapi3.ParameterInPath, About: "File name, not a document ID.", Schema: openapi3.NewStringSchema().WithMaxLength(1024)}
+	return []api.Route{
+		{
+			Method: "POST", Path: base, Perm: auth.Submit, Action: "document.submit", Handle: s.upload, Long: true, Status: fiber.StatusAccepted,
+			Summary: "deliver files as multipart/form-data; fields type, priority and split go before the files", Query: deliver,
+			Upload: fiber.MIMEMultipartForm, Answer: []doc.Receipt{},
+		},
+		{
+			Method: "PUT", Path: base + "/:id", Perm: auth.Submit, Action: "document.submit", Handle: s.put, Long: true, Status: fiber.StatusAccepted,
+			Summary: "deliver one file as the body", Query: deliver, Params: []openapi.Parameter{name},
+			Upload: fiber.MIMEOctetStream, Answer: doc.Receipt{},
+		},
+		{
+			Method: "GET", Path: base, Perm: auth.Read, Sees: api.ActionSearch, Handle: s.list, Summary: "list documents, newest first", Answer: doc.List{},
+			Query: append(api.Filters(),
+				api.Query{Name: "order", About: "Sort order. Default: newest first.", Schema: openapi3.NewStringSchema().WithEnum(openapi.Enum(doc.Orders)...)},
+				api.Query{Name: "cursor", About: "next of the page before", Schema: openapi3.NewStringSchema().WithMaxLength(512)},
+				api.Query{Name: "limit", About: "at most this many; 50 when left out", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(maxList)},
+				api.Query{Name: "count", About: "count what matches up to this many, which is quicker; all when left out", Schema: openapi3.NewIntegerSchema().WithMin(1)},
+			),
+		},
+		{Method: "GET", Path: base + "/:id", Perm: auth.Read, Sees: "document.view", Handle: s.get, Summary: "the latest revision of a document with its result", Answer: doc.Record{}},
+		{Method: "GET", Path: base + "/:id/state", Perm: auth.Submit, Handle: s.standing, Summary: "how a delivered document stands, for whoever may deliver but not read", Answer: Standing{}},
+		{Method: "GET", Path: base + "/:id/revisions", Perm: auth.Read, Sees: "document.view", Handle: s.revisions, Summary: "all revisions, oldest first", Answer: []doc.Record{}},
+		{Method: "GET", Path: base + "/:id/original", Perm: auth.Read, Sees: "document.download", Handle: s.original, Long: true, Summary: "the bytes as they were delivered", Media: fiber.MIMEOctetStream},
+		{
+			Method: "GET", Path: base + "/:id/pages/:n.jpg", Perm: auth.Read, Sees: "document.view", Prefetch: true, Handle: s.image, Summary: "the upright picture of a page", Media: "image/jpeg",
+			Query: []api.Query{{Name: "width", About: "pixels; left out: as it was read", Schema: openapi3.NewIntegerSchema().WithMin(minWidth).WithMax(maxWidth)}},
+		},
+		{Method: "GET", Path: base + "/:id/pages/:n/words", Perm: auth.Read, Sees: "document.view", Handle: s.words, Summary: "the words of a page with boxes and confidences", Answer: doc.Page{}},
+		{
+			Method: "POST", Path: base + "/:id/retry", Perm: auth.Retry, Action: "document.retry", Handle: s.retry, Status: fiber.StatusAccepted,
+			Summary: "have a settled document read again", Body: RetryRequest{}, NoBody: true, Answer: doc.Record{},
+		},
+	}
+}
+
+func (s *server) list(c *api.Request) error {
+	q, err := c.Documents()
+	if err != nil {
+		return err
+	}
+	list, err := s.ports.Documents.List(c.Context(), q)
+	if err != nil {
+		return err
+	}
+	c.AuditSearch(q, list)
+	if list.Documents == nil {
+		list.Documents = []doc.Summary{}
+	}
+	return c.JSON(list)
+}
+
+func (s *server) get(c *api.Request) error {
+	rec, err := s.ports.Documents.Get(c.Context(), c.Document())
+	if err != nil {
+		return err
+	}
+	return c.JSON(rec)
+}
+
+// Standing is what a sender hears of a document: how far it is, and why it went
+// no further. Nothing that was read is in it.
+type Standing struct {
+	ID       doc.ID     `json:"id"`
+	Revision uint64     `json:"revision"`
+	State    doc.State  `json:"state"`
+	Reason   *doc.Error `json:"reason,omitempty"` // why it is held or failed
+}
+
+// standing needs no permission to read: an ID is made from the bytes, so who
+// names one has had them, and would hear the same by delivering them again.
+func (s *server) standing(c *api.Request) error {
+	rec, err := s.ports.Documents.Get(sight.Whole(c.Context()), c.Document())
+	if err != nil {
+		return err
+	}
+	return c.JSON(Standing{ID: rec.ID, Revision: rec.Revision, State: rec.State, Reason: rec.Reason})
+}
+
+func (s *server) revisions(c *api.Request) error {
+	recs, err := s.ports.Documents.Revisions(c.Context(), c.Document())
+	if err != nil {
+		return err
+	}
+	return c.JSON(recs)
+}
+
+// RetryRequest is the body of POST /documents/{id}/retry; all of it may be left out.
+type RetryRequest struct {
+	Type     string `json:"type,omitempty"`
+	Password string `json:"password,omitempty"` // of an encrypted file
+	Model    string `json:"model,omitempty"`    // digest of a model of fields, "shipped" or "rules"
+}
+
+func (s *server) retry(c *api.Request) error {
+	in := c.Input().(*RetryRequest)
+	rec, err := s.ports.Documents.Retry(c.Context(), c.Document(), api.RetryOptions{Type: in.Type, Password: in.Password, Model: in.Model, By: c.Who().String()})
+	if err != nil {
+		return err
+	}
+	return c.JSON(rec)
+}
+
+// original streams the bytes. They come from outside, so a browser is told to
+// save them and never to run them as part of this site.
+func (s *server) original(c *api.Request) error {
+	if err := c.CheckOriginal(); err != nil {
+		return err
+	}
+	o, err := s.ports.Content.Original(c.Context(), c.Document())
+	if err != nil {
+		return err
+	}
+	if c.NotModified(o.SHA256) {
+		return o.Body.Close()
+	}
+	c.SetHeader(fiber.HeaderContentType, cmp.Or(o.ContentType, fiber.MIMEOctetStream))
+	c.SetDownloadName(o.Name)
+	c.SetHeader(fiber.HeaderContentSecurityPolicy, "default-src 'none'; sandbox")
+	c.SendReader(&exact{ReadCloser: o.Body, left: o.Size}, o.Size)
+	return nil
+}
+
+// exact ends a stream that is shorter than it said with an error, so that the
+// connection breaks instead of passing off half a file as a whole one.
+type exact struct {
+	io.ReadCloser
+	left int64
+}
+
+// Read implements io.Reader.
+func (e *exact) Read(p []byte) (int, error) {
+	n, err := e.ReadCloser.Read(p)
+	e.left -= int64(n)
+	if err == io.EOF && e.left > 0 {
+		err = io.ErrUnexpectedEOF
+	}
+	return n, err
+}
+
+func (s *server) image(c *api.Request) error {
+	n, err := s.page(c)
+	if err != nil {
+		return err
+	}
+	jpeg, err := s.ports.Content.PageImage(c.Context(), c.Document(), n, c.QueryInt("width"))
+	if err != nil {
+		return err
+	}
+	if c.NotModified(api.ETag(jpeg)) {
+		return nil
+	}
+	return c.Send("image/jpeg", jpeg)
+}
+
+func (s *server) words(c *api.Request) error {
+	n, err := s.page(c)
+	if err != nil {
+		return err
+	}
+	page, err := s.ports.Content.Page(c.Context(), c.Document(), n)
+	if err != nil {
+		return err
+	}
+	if page.Words == nil {
+		page.Words = []doc.Word{}
+	}
+	return c.JSON(page)
+}
+
+// page gives the path parameter n, which validate has found to be a number.
+func (s *server) page(c *api.Request) (int, error) {
+	n, err := strconv.Atoi(c.RawParam("n"))
+	if err != nil {
+		return 0, doc.Errorf(doc.Invalid, "page %q is no number", c.RawParam("n"))
+	}
+	return n, nil
+}

@@ -1,0 +1,194 @@
+package documents
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/search"
+	"github.com/recto-edge/recto/ui"
+)
+
+// sizedPages bounds for how many pages a document's page states their sizes; the
+// boxes of later ones appear with their pictures.
+const sizedPages = 20
+
+// relatives bounds how many children are looked up by name.
+const relatives = 100
+
+func (s *server) documentPage(c *api.Request) error {
+	id := c.Document()
+	if !id.Valid() {
+		return doc.Errorf(doc.NotFound, "there is no document at this address")
+	}
+	rec, err := s.ports.Documents.Get(c.Context(), id)
+	if err != nil {
+		return err
+	}
+	types := s.catalogue(c)
+	view := ui.Document{
+		Frame: c.Frame("documents"), ID: string(id), Name: rec.Name, State: string(rec.State), Revision: rec.Revision,
+		Settled: rec.State.Settled(), SHA256: rec.SHA256, Size: rec.Size, Channel: rec.Channel, Sender: s.auth.Named(rec.Sender),
+		Priority: string(rec.Priority), ReceivedAt: rec.ReceivedAt, UpdatedAt: rec.UpdatedAt, Attempts: rec.Attempts, Tags: rec.Tags,
+		Choices: types.options(""), Parent: c.DocumentLink(rec.Parent), Again: c.QueryInt("again"), HiddenParts: !c.CanSeeParts(rec),
+	}
+	if rec.Reason != nil {
+		view.Reason = &ui.Reason{Code: string(rec.Reason.Code), Detail: rec.Reason.Detail, Message: c.Said(rec.Reason.Message)}
+	}
+	for i, child := range rec.Children {
+		if i == relatives {
+			break
+		}
+		if link := c.DocumentLink(child); link != nil {
+			view.Children = append(view.Children, *link)
+		}
+	}
+	for _, t := range rec.Twins {
+		if link := c.DocumentLink(t.ID); link != nil {
+			view.Twins = append(view.Twins, ui.Twin{Link: *link, Answer: cmp.Or(string(t.Answer), "open")})
+		}
+	}
+	for _, reason := range rec.ReviewReasons {
+		if finding := (ui.Finding{Code: string(reason.Code)}); reason.Code.IsControl() && !slices.Contains(view.Findings, finding) {
+			view.Findings = append(view.Findings, finding)
+		}
+	}
+	if rec.Result != nil {
+		s.result(c, &view, *rec.Result, types)
+	}
+	view.History = s.history(c, id)
+	return c.Render(ui.PageDocument, view)
+}
+
+// result fills in what was read.
+func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types catalogue) {
+	kind := types.byName[r.Type]
+	v.Type, v.TypeConfidence = r.Type, r.TypeConfidence
+	v.TypeDoubt = v.State == string(doc.StateReview) && r.TypeInDoubt()
+	if v.Unknown = v.TypeDoubt && r.NoTypeFits(kind); v.Unknown && r.Guess != nil {
+		v.Guess = r.Guess.About
+	}
+	if r.Type != "" {
+		v.TypeTitle = types.title(r.Type)
+	}
+	v.Route, v.Cached, v.Models = string(r.Route), r.Cached, r.Models
+	for _, n := range r.Notices() {
+		said := c.Said(n.Text)
+		if v.State == string(doc.StateReview) && n.Asks {
+			v.Warnings = append(v.Warnings, said)
+		} else {
+			v.Notes = append(v.Notes, said)
+		}
+	}
+	for stage, ms := range r.TimingsMS {
+		v.Timings = append(v.Timings, ui.Timing{Stage: stage, MS: ms})
+	}
+	slices.SortFunc(v.Timings, func(a, b ui.Timing) int {
+		return cmp.Or(cmp.Compare(b.MS, a.MS), cmp.Compare(a.Stage, b.Stage))
+	})
+	b := &boxes{byPage: map[int][]ui.Box{}}
+	found := map[string]bool{}
+	for i, f := range r.Fields {
+		found[f.Name] = true
+		spec, _ := kind.Field(f.Name)
+		if !f.Accepted && kind.Needs(f.Name) && !slices.Contains(v.Doubtful, titleOf(spec, f.Name)) {
+			v.Doubtful = append(v.Doubtful, titleOf(spec, f.Name))
+		}
+		if f.Type == doc.Table || len(f.Rows) > 0 {
+			v.Tables = append(v.Tables, b.table(i, f, spec))
+			continue
+		}
+		field := b.field(fmt.Sprintf("f%d", i), f, spec, false)
+		field.Accepted = f.Accepted || !kind.Needs(f.Name) // what the type does not need is for nobody to check
+		switch {
+		case !field.Accepted:
+			v.ToCheck++
+		case !f.Accepted:
+			field.Doubt = "spare"
+		case f.Passed:
+			field.Doubt = "passed"
+		}
+		v.Fields = append(v.Fields, field)
+	}
+	for _, spec := range kind.Fields {
+		if kind.Wants(spec) && !found[spec.Name] {
+			v.Missing = append(v.Missing, titleOf(spec, spec.Name))
+		}
+	}
+	v.Pages = s.sheets(c, r.Pages, b)
+}
+
+// sheets are the pages with their boxes.
+func (s *server) sheets(c *api.Request, n int, b *boxes) []ui.Page {
+	var out []ui.Page
+	find := search.Parse(c.Query("find"))
+	for i := 1; i <= n; i++ {
+		p := ui.Page{Number: i, Boxes: b.byPage[i]}
+		if i <= sizedPages || len(find) > 0 {
+			// A page whose size is not known is shown all the same.
+			if page, err := s.ports.Content.Page(c.Context(), c.Document(), i); err == nil {
+				p.Width, p.Height, p.Turned, p.Blank, p.Warnings = page.Width, page.Height, page.Rotation, page.Blank, page.Warnings
+				for _, at := range find.Boxes(page.Words) {
+					p.Found = append(p.Found, ui.NewBox("", "", "", at, 1, false))
+				}
+			}
+		}
+		out = append(out, p)
+	}
+	return out
+}
+
+func (s *server) history(c *api.Request, id doc.ID) []ui.Revision {
+	recs, err := s.ports.Documents.Revisions(c.Context(), id)
+	if err != nil {
+		return nil // the document is what people came for
+	}
+	var out []ui.Revision
+	var before *doc.Result
+	for _, r := range recs {
+		v := ui.Revision{Number: r.Revision, State: string(r.State), By: s.auth.Named(r.By), At: r.UpdatedAt}
+		if r.Reason != nil {
+			v.Reason = c.Said(r.Reason.Message)
+		}
+		if r.Result != nil {
+			if before != nil {
+				v.Changed = changed(*before, *r.Result)
+			}
+			before = r.Result
+		}
+		out = append(out, v)
+	}
+	slices.Reverse(out)
+	return out
+}
+
+// changed names the fields whose values differ.
+func changed(before, now doc.Result) string {
+	var names []string
+	for _, f := range slices.Concat(now.Fields, before.Fields) {
+		if name := api.Readable(f.Name); !slices.Contains(names, name) && !slices.Equal(now.Values(f.Name), before.Values(f.Name)) {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// retryForm has a document read again: as another type, or with a password.
+func (s *server) retryForm(c *api.Request) error {
+	id := c.Document()
+	if !id.Valid() {
+		return doc.Errorf(doc.NotFound, "there is no document at this address")
+	}
+	v, err := c.Form()
+	if err != nil {
+		return err
+	}
+	o := api.RetryOptions{Type: v.Get("type"), Password: v.Get("password"), By: c.Who().String()}
+	if _, err := s.ports.Documents.Retry(c.Context(), id, o); err != nil {
+		return err
+	}
+	return c.Redirect("/documents/" + string(id))
+}

@@ -1,0 +1,90 @@
+package learning
+
+import (
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// server holds the services that the handlers of CoreRoutes call.
+type server struct {
+	ports api.Ports
+}
+
+// CoreRoutes returns the API routes for models and accuracy targets.
+func CoreRoutes(ports api.Ports) []api.Route {
+	s := &server{ports: ports}
+	return s.modelRoutes()
+}
+
+func (s *server) modelRoutes() []api.Route {
+	const base = api.Prefix + "/types/:type"
+	return []api.Route{
+		{
+			Method: "GET", Path: base + "/models", Perm: auth.TypesRead, Handle: s.models, Answer: doc.ModelList{},
+			Summary: "the models of a type with their figures, and what the background training does",
+		},
+		{
+			Method: "POST", Path: base + "/train", Perm: auth.TypesWrite, Action: "model.train", Handle: s.train, Status: fiber.StatusAccepted,
+			Summary: "train on all reviewed documents of the type, in the background", Answer: doc.ModelList{},
+		},
+		{
+			Method: "POST", Path: base + "/models/:model/activate", Perm: auth.Learn, Action: "model.activate", Handle: s.activate,
+			Summary: "make a model the live one", Answer: doc.ModelList{},
+		},
+		{
+			Method: "GET", Path: base + "/targets", Perm: auth.TypesRead, Handle: s.targets, Answer: doc.TargetReport{},
+			Summary: "what is asked of accepted values, and the promise that follows for each field",
+		},
+		{
+			Method: "PUT", Path: base + "/targets", Perm: auth.Learn, Action: "targets.put", Handle: s.putTargets, Body: doc.Targets{}, Answer: doc.TargetReport{},
+			Summary: "say how many of the accepted values may be wrong",
+		},
+	}
+}
+
+func (s *server) models(c *api.Request) error {
+	out, err := s.ports.Models.Models(c.Context(), c.RawParam("type"))
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}
+
+func (s *server) train(c *api.Request) error {
+	out, err := s.ports.Models.Train(c.Context(), c.RawParam("type"), c.Who().String())
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}
+
+func (s *server) activate(c *api.Request) error {
+	model, err := c.Param("model")
+	if err != nil {
+		return err
+	}
+	out, err := s.ports.Models.Activate(c.Context(), c.RawParam("type"), model, c.Who().String())
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}
+
+func (s *server) targets(c *api.Request) error {
+	out, err := s.ports.Models.Targets(c.Context(), c.RawParam("type"))
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}
+
+func (s *server) putTargets(c *api.Request) error {
+	out, err := s.ports.Models.PutTargets(c.Context(), c.RawParam("type"), *c.Input().(*doc.Targets), c.Who().String())
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}
