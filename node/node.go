@@ -140,7 +140,7 @@ func Run(ctx context.Context, cfg config.Config, build Build, out, errOut io.Wri
 	if os.Getenv("GOMEMLIMIT") == "" {
 		heap := background.New()
 		defer heap.Stop()
-		heap.Every(memlimit.Period, new(memlimit.Limiter).Look)
+		heap.Every(memlimit.Period, new(memlimit.Limiter).Adjust)
 	}
 	log := telemetry.NewLogger(errOut, cfg.Log.Format, cfg.Log.Level)
 	n, err := New(cfg, build, log)

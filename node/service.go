@@ -93,7 +93,7 @@ type reviews struct {
 func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	rec, err := r.n.record.Get(ctx, id)
 	if err == nil {
-		err = r.n.keeper.May(ctx, rec, by)
+		err = r.n.keeper.AuthoriseErasure(ctx, rec, by)
 	}
 	if err != nil {
 		return doc.Record{}, err

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,10 +13,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/api/buckets"
-	"github.com/recto-edge/recto/node/api/cloud"
+	"github.com/recto-edge/recto/node/api/core"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
-	postgresapi "github.com/recto-edge/recto/node/api/postgres"
+	llmapi "github.com/recto-edge/recto/node/api/llm"
 	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
@@ -28,23 +28,21 @@ import (
 func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	n.openAuditLog()
 	n.openRetention()
-	s, err := api.New(api.Config{
+	s, err := core.NewServer(api.Config{
 		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, Sections: all.Sections(),
 		Addr: n.cfg.Listen, CertFile: n.cfg.TLSCert, KeyFile: n.cfg.TLSKey, CertDir: filepath.Join(n.cfg.Data, "tls"),
 		PlainHTTP: n.cfg.PlainHTTP, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),
 	}, n.auth, api.Ports{
-		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: cloud.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
+		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: llmapi.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
 		More: slices.Concat(
-			cloud.Routes(n.gate, n.types.List),
-			buckets.Routes(n.buckets),
+			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),
 			suppliersapi.Routes(n.books),
 			exportsapi.Routes(exportAdapter{n}),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
 			n.connectorRoutes(),
 			n.reviewAndComplianceRoutes(),
-			postgresapi.Routes(n.postgres),
 		),
 	})
 	if err != nil {
@@ -56,9 +54,8 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	n.server = s
 	n.metrics.Watch(n.gauges())
 	n.metrics.Connections(n.connections.Gauges)
-	n.metrics.Group("recto_bucket_", "bucket", telemetry.Buckets, n.buckets.Figures)
 	for _, k := range n.kinds {
-		n.metrics.Group("recto_"+k.Name+"_", k.Name, k.Figures, k.Values)
+		n.metrics.Group("recto_"+k.Name+"_", cmp.Or(k.Label, k.Name), k.Figures, k.Values)
 	}
 	served := make(chan error, 1)
 	go func() { served <- s.Serve() }() // waited for by the closer below
@@ -72,6 +69,9 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 
 // Routes returns all API and page routes. Call it only after the node has started.
 func (n *Node) Routes() []api.Route { return n.server.Table() }
+
+// Metrics returns the node's metrics. All of them are registered only after the node has started.
+func (n *Node) Metrics() *telemetry.Metrics { return n.metrics }
 
 // printBanner prints the node's URL to out and, on the first start, the one-time link for creating the first
 // account.
@@ -114,7 +114,6 @@ func (n *Node) gauges() telemetry.Gauges {
 			}
 			return out
 		},
-		Copy:        n.postgres.Gauges,
 		Unanswered:  n.gate.Waiting,
 		CacheHits:   func() float64 { return float64(n.db.Values().Stats().Hits) },
 		CacheMisses: func() float64 { return float64(n.db.Values().Stats().Misses) },

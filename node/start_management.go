@@ -7,11 +7,10 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/bulk"
-	"github.com/recto-edge/recto/node/api/catalogue"
-	"github.com/recto-edge/recto/node/api/destinations"
+	doctypesapi "github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/learning"
-	"github.com/recto-edge/recto/node/api/people"
 	"github.com/recto-edge/recto/node/api/reports"
+	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/api/workers"
 	"github.com/recto-edge/recto/node/auth/passkey"
 	"github.com/recto-edge/recto/node/connect"
@@ -19,7 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/doctypes"
 )
 
-// managementRoutes returns the routes for users, document types, learning, bulk actions, reports, connections and
+// managementRoutes returns the routes for users, document types, learning, bulk actions, reports and
 // remote workers.
 func (n *Node) managementRoutes() []api.Route {
 	dryRunner := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.ReadAgain, Through: func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error) {
@@ -28,8 +27,8 @@ func (n *Node) managementRoutes() []api.Route {
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {
 		return n.models.Curve(ctx, typeName, n.db.Index())
 	}
-	return slices.Concat(people.Routes(people.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), catalogue.Routes(n.types, dryRunner, documents{n}, n.auth.Named), learning.Routes(n.types, n.models, curve, n.auth.Named),
-		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), destinations.Routes(n.buckets, n.connectorServices()), workers.Routes(n.farm, n.record.Depth))
+	return slices.Concat(users.Routes(users.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), doctypesapi.Routes(n.types, dryRunner, documents{n}, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
+		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), workers.Routes(n.farm, n.record.Depth))
 }
 
 // lastUsedSavePeriod is how often a node saves the last-used times of users and API keys.

@@ -8,10 +8,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // buckets are some that a test made up: their server is another test's matter.
@@ -93,31 +94,6 @@ func dayOfBuckets() []doc.Bucket {
 	}
 }
 
-// told is a shared state that says when it changed.
-type told struct {
-	*authtest.Memory
-	changed chan struct{}
-}
-
-func (s told) poke() {
-	select {
-	case s.changed <- struct{}{}:
-	default:
-	}
-}
-
-func (s told) Put(ctx context.Context, kind, key string, raw []byte, expect uint64) error {
-	defer s.poke()
-	return s.Memory.Put(ctx, kind, key, raw, expect)
-}
-
-func (s told) Delete(ctx context.Context, kind, key string) error {
-	defer s.poke()
-	return s.Memory.Delete(ctx, kind, key)
-}
-
-func (s told) Watch(string) (<-chan struct{}, func()) { return s.changed, func() {} }
-
 // history is the site's documents as a log.
 type history struct{ *site }
 
@@ -153,16 +129,16 @@ func (l history) Lag(context.Context, record.Position) (record.Lag, error) { ret
 // connected is what the site lends to its connections.
 func (s *site) connected() connect.Site {
 	return connect.Site{
-		State: told{authtest.New(), make(chan struct{}, 1)}, Log: history{s}, Document: documents{s}.Get, Types: s.types.List, How: s.connections,
+		State: settingtest.New(), Log: history{s}, Document: documents{s}.Get, Types: s.types.List, How: s.connections,
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true }, Logger: slog.New(slog.DiscardHandler),
 	}
 }
 
-// connections are those of the site, and a database that has everything but a few changes.
+// connections are those of the site.
 func (s *site) connections() []doc.Connection {
-	out := connect.PostgresStatus(doc.Postgres{On: true, Place: "recto@db.clinic.example/reports", State: doc.CopyWorks, Behind: 3})
+	var out []doc.Connection
 	for _, b := range s.buckets.List(context.Background()) {
-		out = append(out, connect.BucketStatus(b))
+		out = append(out, bucket.ConnectionStatus(b))
 	}
 	if status, err := s.cloud.Status(); err == nil {
 		out = append(out, status.Models...)

@@ -17,20 +17,22 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/audit"
 	"github.com/recto-edge/recto/node/api/bulk"
-	"github.com/recto-edge/recto/node/api/catalogue"
-	"github.com/recto-edge/recto/node/api/cloud"
-	"github.com/recto-edge/recto/node/api/destinations"
+	"github.com/recto-edge/recto/node/api/core"
+	doctypesapi "github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/learning"
-	"github.com/recto-edge/recto/node/api/people"
+	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/api/reports"
 	"github.com/recto-edge/recto/node/api/reviewui"
+	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/auth/passkey"
+	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/connect/webhook"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -77,10 +79,10 @@ func openSite(t *testing.T, filled bool) *site {
 		images: map[doc.ID][]string{}, bodies: map[doc.ID][]byte{}, subs: map[chan doc.Event]doc.ID{}, arrived: make(chan doc.ID, 16),
 		members: alone(), target: 0.98,
 	}
-	s.types = doctypes.New(authtest.New())
-	state := authtest.New()
+	s.types = doctypes.New(settingtest.New())
+	state := settingtest.New()
 	s.auth = auth.New(auth.Config{Cost: auth.Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, state)
-	s.auth.Seal(state)
+	s.auth.SetSecretStore(state)
 	if filled {
 		if _, err := s.auth.CreateUser(t.Context(), "anna", password, auth.Admin); err != nil {
 			t.Fatal(err)
@@ -88,13 +90,13 @@ func openSite(t *testing.T, filled bool) *site {
 		s.fill()
 	}
 	s.buckets, s.hooks, s.cloud = &buckets{}, webhook.New(s.connected(), nil), newAsked()
-	srv, err := api.New(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
-		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Costs: cloud.Costs(s.cloud),
-		More: slices.Concat(people.Routes(people.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), catalogue.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: drafts{s}}, documents{s}, s.auth.Named),
-			learning.Routes(s.types, models{s}, curve, s.auth.Named), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
-			destinations.Routes(s.buckets, s.connected()), s.hooks.Routes(),
+	srv, err := core.NewServer(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{bucket.Kind.Section(), webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
+		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Costs: llmapi.Costs(s.cloud),
+		More: slices.Concat(users.Routes(users.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), doctypesapi.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: drafts{s}}, documents{s}, s.auth.DisplayName),
+			learning.Routes(s.types, models{s}, curve, s.auth.DisplayName), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
+			[]api.Route{connect.OverviewRoute(s.connections)}, bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),
-			cloud.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Content: content{s}, People: s.auth})),
+			llmapi.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Content: content{s}, People: s.auth})),
 		Reviews: reviews{s.desk().Service},
 	})
 	if err != nil {

@@ -35,8 +35,10 @@ type ExternalAuthenticator struct {
 	Providers func() []string
 }
 
-// Ask registers an authenticator for users without a local password. It must be called before the first sign-in.
-func (a *Auth) Ask(authenticator ExternalAuthenticator) { a.outside = append(a.outside, authenticator) }
+// AddAuthenticator registers an authenticator for users without a local password. It must be called before the first sign-in.
+func (a *Auth) AddAuthenticator(authenticator ExternalAuthenticator) {
+	a.outside = append(a.outside, authenticator)
+}
 
 // Providers returns the sorted names of all single sign-on providers.
 func (a *Auth) Providers() (names []string) {

@@ -156,7 +156,7 @@ func (a *Auth) Reconfirm(ctx context.Context, u User, ext ExternalUser) (bool, e
 	if errors.Is(err, errNameTaken) {
 		return false, nil
 	}
-	return u.Same(ext), err
+	return u.HasSameAccess(ext), err
 }
 
 // AccountOf maps an entry of the shared state to the user or API key that it belongs to: for example, a passkey

@@ -139,7 +139,7 @@ func TestLastUseAndNames(t *testing.T) {
 	for id, want := range map[string]string{
 		"user:anna": "anna", by: "copier", p.String(): "carla (copier)", "worker": "worker", "key:gone": "key:gone", "": "",
 	} {
-		if got := other.Named(id); got != want {
+		if got := other.DisplayName(id); got != want {
 			t.Errorf("%q is named %q, want %q", id, got, want)
 		}
 	}

@@ -18,9 +18,9 @@ const (
 
 const settingMFAPolicy = "second_factor"
 
-// Demand returns the setting that specifies who must have a second factor, or the strictest policy if the stored
+// MFAPolicy returns the setting that specifies who must have a second factor, or the strictest policy if the stored
 // setting is unreadable.
-func (a *Auth) Demand() MFAPolicy {
+func (a *Auth) MFAPolicy() MFAPolicy {
 	var policy MFAPolicy
 	if _, _, err := a.load(KindSetting, settingMFAPolicy, &policy); err != nil {
 		return MFAForAll // corrupt setting: fail closed
@@ -50,7 +50,7 @@ func (a *Auth) requiresMFA(acc account) bool {
 	if acc.From != "" || a.sealed == nil {
 		return false
 	}
-	policy := a.Demand()
+	policy := a.MFAPolicy()
 	return policy == MFAForAll || policy == MFAForAdmins && acc.Role == Admin
 }
 

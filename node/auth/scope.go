@@ -182,9 +182,9 @@ func (g Groups) AccessScope(groups []string) sight.Sight {
 	return out.Clean()
 }
 
-// Same reports whether the external user ext still has the role and access scope that were stored for u at
+// HasSameAccess reports whether the external user ext still has the role and access scope that were stored for u at
 // sign-in.
-func (u User) Same(ext ExternalUser) bool {
+func (u User) HasSameAccess(ext ExternalUser) bool {
 	var s sight.Sight
 	if u.Sees != nil {
 		s = *u.Sees

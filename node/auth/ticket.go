@@ -24,8 +24,8 @@ func (a *Auth) HasPasskey(name string) bool {
 // AnyPasskey reports whether any user has a passkey.
 func (a *Auth) AnyPasskey() bool { return len(a.store.List(KindPasskey)) > 0 }
 
-// Local returns Conflict if the named user is an external user, whose sign-in only the identity provider controls.
-func (a *Auth) Local(name string) error {
+// RequireLocalUser returns Conflict if the named user is an external user, whose sign-in only the identity provider controls.
+func (a *Auth) RequireLocalUser(name string) error {
 	acc, _, err := a.account(name)
 	if err != nil {
 		return err

@@ -8,15 +8,16 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // auditPollInterval is the minimum interval between reads of the audit log for one system.
 const auditPollInterval = 3 * time.Second
 
-// Deeds returns the audit events since the previous call, including those written while the external system was
+// NextAuditEvents returns the audit events since the previous call, including those written while the external system was
 // unreachable, and a cursor to pass to AckAuditEvents. A newly added system starts at the time it was added. Calls
 // within auditPollInterval return nothing.
-func (t *Task) Deeds(ctx context.Context) ([]doc.Deed, audit.Cursor, error) {
+func (t *Task) NextAuditEvents(ctx context.Context) ([]doc.Deed, audit.Cursor, error) {
 	if t.site.Journal == nil || time.Since(t.lastAuditPoll) < auditPollInterval {
 		return nil, audit.Cursor{}, nil
 	}
@@ -51,4 +52,4 @@ func (t *Task) Name() string { return t.name }
 func (t *Task) People() *auth.Auth { return t.site.Deliver.Auth }
 
 // State returns the replicated state that all nodes share.
-func (t *Task) State() State { return t.site.State }
+func (t *Task) State() setting.Store { return t.site.State }

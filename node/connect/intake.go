@@ -59,8 +59,8 @@ func (t *Task) Original(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 	return t.site.Original(ctx, id)
 }
 
-// Skipped logs that the item at location, such as a file or a message, could not be imported and remains in the
+// LogSkipped logs that the item at location, such as a file or a message, could not be imported and remains in the
 // external system.
-func (t *Task) Skipped(location string, err error) {
+func (t *Task) LogSkipped(location string, err error) {
 	t.site.Logger.Warn("document not imported", "kind", t.kind, "name", t.name, "where", location, "error", err)
 }

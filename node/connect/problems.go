@@ -23,8 +23,8 @@ type Language interface {
 	Day(at time.Time) string
 }
 
-// In returns the UI translations for a language, for use in notifications.
-func (t *Task) In(language string) Language { return t.site.In(language) }
+// Translations returns the UI translations for a language, for use in notifications.
+func (t *Task) Translations(language string) Language { return t.site.In(language) }
 
 // ReviewBacklog counts the documents that need a user's attention: those in review and those that failed.
 type ReviewBacklog struct {
@@ -73,5 +73,5 @@ func (t *Task) Problems() []Problem {
 	return out
 }
 
-// Waiting returns the current numbers of documents in review and of failed documents.
-func (t *Task) Waiting(ctx context.Context) (ReviewBacklog, error) { return t.site.Waiting(ctx) }
+// ReviewBacklog returns the current numbers of documents in review and of failed documents.
+func (t *Task) ReviewBacklog(ctx context.Context) (ReviewBacklog, error) { return t.site.Waiting(ctx) }

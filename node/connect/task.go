@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -51,12 +52,16 @@ type Task struct {
 	dirty         bool
 }
 
+// checkpointOf returns the stored progress of a system.
+func (s Site) checkpointOf(kind, name string) setting.Setting[checkpoint] {
+	return setting.New[checkpoint](s.State, kind+progressSuffix, name)
+}
+
 // loadCheckpoint returns the saved delivery progress of the named external system. If there is none for a system
 // added at addedAt, it returns a new checkpoint at log position from.
 func (s Site) loadCheckpoint(kind, name string, addedAt time.Time, from record.Position) checkpoint {
-	var p checkpoint
-	raw, _, ok := s.State.Get(kind+progressSuffix, name)
-	if !ok || json.Unmarshal(raw, &p) != nil || !p.Of.Equal(addedAt) {
+	p, ok := s.checkpointOf(kind, name).Lookup()
+	if !ok || !p.Of.Equal(addedAt) {
 		return checkpoint{Of: addedAt, At: from, Seen: addedAt}
 	}
 	return p
@@ -70,8 +75,7 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 		return // Now reports this
 	}
 	t := &Task{site: s.site, kind: s.Name, name: name, settingsSaved: e.lastSaved(), progress: s.site.loadCheckpoint(s.Name, name, e.Made, e.From)}
-	_, _, ranBefore := s.site.State.Get(s.Name+progressSuffix, name)
-	t.first = !ranBefore
+	t.first = !s.site.checkpointOf(s.Name, name).Exists()
 	defer func() { t.saveCheckpoint(ctx, true) }()
 	for backoff := time.Second; ctx.Err() == nil; backoff = min(2*backoff, maxRetryDelay) {
 		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
@@ -97,7 +101,7 @@ func (t *Task) recordFailure(ctx context.Context, err error) {
 	}
 	var cause *doc.Cause
 	if !errors.As(err, &cause) {
-		cause = causeFromText(err.Error())
+		cause = CauseFromText(err.Error())
 	}
 	if t.progress.Cause == nil {
 		t.site.Logger.Warn("connection failed", slog.String("kind", t.kind), slog.String("name", t.name), slog.Any("error", err))
@@ -111,7 +115,7 @@ var errLogReset = errors.New("the document log was recreated: restarting")
 // Next returns the next revision from the document log for the external system. If none is available, it waits up
 // to timeout and returns with ok false. After an error, Run should return so that it is restarted.
 func (t *Task) Next(ctx context.Context, timeout time.Duration) (rev record.Revision, ok bool, err error) {
-	t.Works(ctx)
+	t.Heartbeat(ctx)
 	for {
 		if len(t.ahead) == 0 {
 			revs, from, err := t.site.Log.Behind(ctx, t.read)
@@ -166,16 +170,16 @@ func IsLogReset(err error) bool { return errors.Is(err, errLogReset) }
 // leader task.
 func (t *Task) SkipToSettingsChange() time.Time {
 	t.progress.At, t.dirty = t.settingsSaved.End, true
-	t.Again()
+	t.Rewind()
 	return t.settingsSaved.At
 }
 
-// Again makes Next deliver again all revisions that have not been acknowledged with Ack.
-func (t *Task) Again() { t.read, t.ahead = t.progress.At, nil }
+// Rewind makes Next deliver again all revisions that have not been acknowledged with Ack.
+func (t *Task) Rewind() { t.read, t.ahead = t.progress.At, nil }
 
-// Told records that the external system has received all revisions up to seq. Later revisions are delivered again
+// Ack records that the external system has received all revisions up to seq. Later revisions are delivered again
 // after a failure.
-func (t *Task) Told(seq uint64) { t.progress.At.Seq, t.dirty = seq, true }
+func (t *Task) Ack(seq uint64) { t.progress.At.Seq, t.dirty = seq, true }
 
 // PostgresPosition returns the sequence number up to which all revisions have been copied to PostgreSQL, and since
 // when. If no copy is configured, on is false.
@@ -189,8 +193,8 @@ func (t *Task) PostgresPosition(ctx context.Context) (seq uint64, since time.Tim
 	return at.Seq, since, on
 }
 
-// Kept decodes the value last passed to SaveState into the pointer v, which is left unchanged if there is none.
-func (t *Task) Kept(v any) {
+// LoadState decodes the value last passed to SaveState into the pointer v, which is left unchanged if there is none.
+func (t *Task) LoadState(v any) {
 	if len(t.progress.Note) > 0 && json.Unmarshal(t.progress.Note, v) != nil {
 		t.site.Logger.Warn("cannot read saved connection state; starting afresh", "kind", t.kind, "name", t.name)
 	}
@@ -209,10 +213,10 @@ func (t *Task) SaveState(ctx context.Context, v any) bool {
 	return !t.dirty
 }
 
-// Works signals that the external system is working: it clears the system's error once the current run has lasted
+// Heartbeat signals that the external system is working: it clears the system's error once the current run has lasted
 // for stableAfter, and saves the progress periodically. Next calls it; systems that do not call Next must do so
 // themselves.
-func (t *Task) Works(ctx context.Context) {
+func (t *Task) Heartbeat(ctx context.Context) {
 	if t.progress.Cause != nil && time.Since(t.began) > stableAfter {
 		t.progress.Cause, t.dirty = nil, true
 	}
@@ -245,13 +249,9 @@ func (t *Task) saveCheckpoint(ctx context.Context, force bool) {
 	if !t.dirty || !force && time.Since(t.saved) < savePeriod {
 		return
 	}
-	raw, err := json.Marshal(t.progress)
-	if err == nil {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // the write is still refused once leadership has ended
-		defer cancel()
-		_, version, _ := t.site.State.Get(t.kind+progressSuffix, t.name)
-		err = t.site.State.Put(ctx, t.kind+progressSuffix, t.name, raw, version)
-	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // the write is still refused once leadership has ended
+	defer cancel()
+	err := t.site.checkpointOf(t.kind, t.name).Set(ctx, t.progress)
 	t.saved = time.Now()
 	if err != nil {
 		t.site.Logger.Debug("saving connection progress failed; events may be delivered twice", "kind", t.kind, "name", t.name, "error", err)
@@ -264,11 +264,11 @@ func (t *Task) saveCheckpoint(ctx context.Context, force bool) {
 // Connection.
 func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 	var out []doc.Connection
-	for name := range s.site.State.List(s.Name) {
+	for _, name := range s.systems(s.site).Keys("") {
 		c := doc.Connection{Kind: s.Name, Name: name, State: doc.ConnectionOK}
 		e, _, err := s.loadEntry(name)
 		if err != nil {
-			c.State, c.Cause = doc.ConnectionTrouble, causeFromText(err.Error())
+			c.State, c.Cause = doc.ConnectionTrouble, CauseFromText(err.Error())
 			out = append(out, c)
 			continue
 		}

@@ -114,7 +114,7 @@ func (x *trouble) kill() {
 
 func (x *trouble) cut() {
 	away := time.Duration(100+x.random.IntN(1400)) * time.Millisecond
-	x.after(400*time.Millisecond, func() { x.line.Cut(); <-time.After(away); x.line.Mend() })
+	x.after(400*time.Millisecond, func() { x.line.Cut(); <-time.After(away); x.line.Restore() })
 }
 
 // TestClerk_LosesNothing has somebody type into documents and approve them while the node is killed

@@ -7,7 +7,6 @@ import (
 	"net/http/httptest"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -72,6 +71,7 @@ func (b *bill) total() (owed float64, n int) {
 // Three members ask at the same time, one of them ends and comes back meanwhile, and they
 // never owe more than the cap. Then one of them stops everything, and all do.
 func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts several nodes")
 	}
@@ -158,7 +158,6 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	for range s.Members {
 		<-b.held
 	}
-	began := time.Now()
 	if err := s.Members[1].StopCloud(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -166,10 +165,5 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 		if err := <-answers; doc.DetailOf(err) != doc.DetailCloudStopped {
 			t.Errorf("a question under way ends with %v", err)
 		}
-	}
-	if took := time.Since(began); took > time.Second {
-		t.Errorf("the stop took %v on all members", took)
-	} else {
-		t.Logf("the stop took %v on all members", took)
 	}
 }

@@ -19,7 +19,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"github.com/recto-edge/recto/node/sys/telemetry"
+	"github.com/recto-edge/recto/node/connect/bucket"
 )
 
 // What programs of others use must stay: calls with their permission and JSON, commands with their
@@ -138,7 +138,29 @@ func TestPromise_Commands(t *testing.T) {
 			have = append(have, "recto "+name+" "+string(f[1]))
 		}
 	}
-	promised(t, "commands", have)
+	promised(t, "commands", append(have, acceptedAliases(t, bin, have)...))
+}
+
+// acceptedAliases returns the promised commands and flags that help no longer shows but that the binary accepts.
+func acceptedAliases(t *testing.T, bin string, shown []string) (accepted []string) {
+	t.Helper()
+	raw, err := os.ReadFile(filepath.Join("testdata", "promise", "commands.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.SplitSeq(strings.TrimSpace(string(raw)), "\n") {
+		if slices.Contains(shown, line) {
+			continue
+		}
+		args := strings.Fields(line)[1:] // the command, and optionally a flag and the type of its value
+		if len(args) == 3 {
+			args[2] = "0" // valid for every type
+		}
+		if exec.Command(bin, append(args, "--help")...).Run() == nil {
+			accepted = append(accepted, line)
+		}
+	}
+	return accepted
 }
 
 // TestPromise_Metrics also holds what the parts of a node are called in its status.
@@ -184,7 +206,7 @@ func TestPromise_Metrics(t *testing.T) {
 		all := strings.Join(have, "\n")
 		return !slices.ContainsFunc([]string{"recto_webhook_waiting{", "recto_postgres_behind{", "recto_documents_total{", "recto_documents_unanswered{", "part webhook erp", "part bucket scans", "part postgres"}, func(name string) bool { return !strings.Contains(all, name) })
 	})
-	for name := range telemetry.Buckets { // of buckets that could be listed
+	for name := range bucket.Kind.Figures { // of buckets that could be listed
 		have = append(have, "recto_bucket_"+name+"{bucket}")
 	}
 	promised(t, "metrics", have)

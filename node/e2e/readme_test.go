@@ -14,6 +14,7 @@ const readmeRoot = "../.."
 
 // TestManualCommands runs the shell commands of each introductory page against a new node.
 func TestManualCommands(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("starts nodes and runs OCR")
 	}
@@ -33,6 +34,13 @@ func TestManualCommands(t *testing.T) {
 			"4gnqqx70rx1peavfy2bf32yj49  done",        // review
 			",Café Feiste,",                           // export
 			`"state":"done"`, `"value":"Café Feiste"`, // curl
+		}},
+		{"docs/tutorial.md", []string{
+			"review: missing_field net_weight",                                  // first ticket
+			"j2zpqg7amwfg3f43xt59pt47r9  done",                                  // review
+			"4rcpb3x2m3nqh6nazteqazc752  review  weighing", "net_weight  16920", // second ticket
+			"Payload", "learned", // models
+			",WT-7738,2026-03-17,16920,", ",WT-7711,2026-03-14,13440,", // export
 		}},
 		{"docs/api.md", []string{
 			`"name":"gross_total","value":"110.26"`,    // PUT

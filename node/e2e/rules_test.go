@@ -21,7 +21,7 @@ const module = "github.com/recto-edge/recto/"
 // layers says which of our own packages a package may import. The longest
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
-	"cmd":                       {"node", "node/config", "node/client", "cmd/recto/doctor", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "cmd/recto/bundle", "node/store/backup", "node/sys/terminal"},
+	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal"},
 	"cluster":                   {},
 	"embedded":                  {"embedded/durable", "embedded/wasmcode"},
 	"embedded/precompile":       {"embedded/pdfium", "embedded/zxing"},
@@ -44,9 +44,8 @@ var layers = map[string][]string{
 	"node/api/bulk":             {"node/doc", "node/auth", "node/api", "node/review", "ui"},
 	"node/api/certs":            {"embedded/durable"},
 	"node/api/exports":          {"node/doc", "node/auth", "node/api", "node/export/datev", "ui"},
-	"node/api/destinations":     {"node/doc", "node/auth", "node/api", "node/connect", "ui"},
-	"node/export":               {"node/doc"},
-	"node/connect":              {"node/doc", "node/compliance/audit", "node/store/record", "node/sys/background", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui"},
+	"node/export":               {"node/doc", "node/store/setting"},
+	"node/connect":              {"node/doc", "node/store/setting", "node/compliance/audit", "node/store/record", "node/sys/background", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui"},
 	"node/connect/backups":      {"node/doc", "node/store/backup", "node/sys/background", "node/connect", "embedded/durable"},
 	"node/connect/dial":         {"node/doc"},
 	"node/api/reviewui":         {"node/doc", "node/auth", "node/api", "node/review", "ui"},
@@ -54,38 +53,38 @@ var layers = map[string][]string{
 	"node/worker/remote":        {"node/doc", "node/worker", "node/reader", "node/extract", "node/store/blob", "node/auth", "node/members", "node/sys/memlimit", "node/sys/background", "cluster"},
 	"node/intake":               {"node/doc", "embedded/durable"},
 	"node/sys/background":       {},
-	"node/compliance/retention": {"node/doc", "node/sys/background"},
+	"node/compliance/retention": {"node/doc", "node/store/setting", "node/sys/background"},
 	"node/api/retention":        {"node/doc", "node/auth", "node/api", "node/compliance/retention", "ui"},
-	"node/store/hashchain":      {"node/doc", "node/store/blob", "embedded/durable"},
-	"node/compliance/audit":     {"node/doc", "node/store/blob", "node/sys/background", "node/store/hashchain"},
+	"node/store/hashchain":      {"node/doc", "node/store/setting", "node/store/blob", "embedded/durable"},
+	"node/compliance/audit":     {"node/doc", "node/store/setting", "node/store/blob", "node/sys/background", "node/store/hashchain"},
 	"cmd/recto/bundle":          {"node/doc"},
 	"node/store/backup":         {"node/doc", "node/store/blob"},
-	"node/store/restore":        {"node/doc", "node/store/backup", "node/store/blob", "node/auth", "node/compliance/retention", "cluster", "embedded/durable"},
+	"node/store/restore":        {"node/doc", "node/store/setting", "node/store/backup", "node/store/blob", "node/auth", "node/compliance/retention", "cluster", "embedded/durable"},
 	"node/store/record":         {"node/doc", "node/intake", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background", "embedded/durable"},
 	"node/store/queue":          {"node/doc"},
 	"node/store/blob":           {"node/doc", "embedded/durable", "node/store/blob"},
+	"node/store/setting":        {"node/doc", "cluster"}, // only settingtest imports cluster
 	"node/store/wipe":           {"node/sys/background"},
 	"node/cache":                {"node/doc", "node/store/search", "node/store/wipe", "embedded/durable"},
 	"node/store/search":         {"node/doc"},
 	"node/store/search/pages":   {"node/doc", "node/store/search", "node/sys/background", "node/store/wipe"},
-	"node/auth":                 {"node/doc"},
-	"node/auth/passkey":         {"node/doc", "node/auth"},
+	"node/auth":                 {"node/doc", "node/store/setting"},
+	"node/auth/passkey":         {"node/doc", "node/store/setting", "node/auth"},
 	"node/api/suppliers":        {"node/doc", "node/auth", "node/api", "node/extract/site", "ui"},
 	"node/review/decision":      {"node/doc"},
-	"node/review/suppliers":     {"node/doc", "node/review/decision", "node/extract", "node/sys/background"},
-	"node/learn":                {"node/doc", "node/extract"},
-	"node/doctypes":             {"node/doc", "node/extract/types"},
-	"node/review":               {"node/doc", "node/review/decision", "node/extract"},
+	"node/review/suppliers":     {"node/doc", "node/store/setting", "node/review/decision", "node/extract", "node/sys/background"},
+	"node/learn":                {"node/doc", "node/store/setting", "node/extract"},
+	"node/doctypes":             {"node/doc", "node/store/setting", "node/extract/types"},
+	"node/review":               {"node/doc", "node/store/setting", "node/review/decision", "node/extract"},
 	"node/llm/provider":         {"node/doc"},
-	"node/llm/egress":           {"node/doc", "node/store/blob", "node/sys/background", "node/store/hashchain"},
-	"node/llm/budget":           {"node/doc"},
+	"node/llm/egress":           {"node/doc", "node/store/setting", "node/store/blob", "node/sys/background", "node/store/hashchain"},
+	"node/llm/budget":           {"node/doc", "node/store/setting"},
 	"node/llm/llmtest":          {"node/doc", "node/extract"},
 	"node/llm/redact":           {"node/doc", "node/extract/value"},
 	"node/llm/fill":             {"node/doc", "node/extract", "node/llm/redact"},
-	"node/llm/service":          {"node/doc", "node/extract", "node/llm/fill", "node/llm/egress", "node/llm/provider", "node/llm/budget", "node/sys/background"},
-	"node/connect/postgres":     {"node/doc", "node/store/record", "node/sys/background"},
-	"node/auth/secrets":         {"node/doc", "node/sys/background", "embedded/durable"},
-	"node/connect/bucket":       {"node/doc", "node/sys/background", "node/store/blob/s3err"},
+	"node/llm/service":          {"node/doc", "node/store/setting", "node/extract", "node/llm/fill", "node/llm/egress", "node/llm/provider", "node/llm/budget", "node/sys/background"},
+	"node/auth/secrets":         {"node/doc", "node/store/setting", "node/sys/background", "embedded/durable"},
+	"node/connect/bucket":       {"node/doc", "node/store/setting", "node/sys/background", "node/store/blob/s3err", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui"},
 	"node/members":              {"node/doc", "node/store/queue", "node/store/blob", "node/sys/background", "node/members", "cluster", "embedded/broker", "embedded/durable"},
 	"node/members/plan":         {"node/doc"},
 	"node/sys/telemetry":        {},
@@ -218,6 +217,9 @@ func TestImportsPointDownward(t *testing.T) {
 				t.Fatal(err)
 			}
 			own, ours := strings.CutPrefix(path, module)
+			if own == "embedded/porttest" && strings.HasSuffix(s.pkg, "test") {
+				continue // available to every test helper
+			}
 			if ours && !within(own, s.pkg) && !slices.ContainsFunc(rule, func(r string) bool {
 				return own == r || (r != "node" && within(own, r))
 			}) {
@@ -408,11 +410,11 @@ func TestForbiddenCalls(t *testing.T) {
 
 // ownContexts are the places in which the API leaves the sight of who asks behind, with why that is right.
 var ownContexts = map[string]string{
-	"node/api/api.go":          "the server's own context, which sees nothing",
-	"node/api/openapi.go":      "checks the description",
-	"node/api/audit_events.go": "writes down who saw what",
-	"node/api/documents.go":    "whoever names a delivery had its bytes, and hears how it stands",
-	"node/api/request.go":      "puts the sight of who asks into the context",
+	"node/api/api.go":                 "the server's own context, which sees nothing",
+	"node/api/openapi/openapi.go":     "checks the description",
+	"node/api/audit_events.go":        "writes down who saw what",
+	"node/api/documents/documents.go": "whoever names a delivery had its bytes, and hears how it stands",
+	"node/api/request.go":             "puts the sight of who asks into the context",
 }
 
 // What a route gives out is looked up with the request's context, which carries what who asks may see. A context of its own

@@ -17,20 +17,10 @@ import (
 	"github.com/go-ldap/ldap/v3"
 	"github.com/pquerna/otp/totp"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
-
-// port is one that was free a moment ago.
-func port(t *testing.T) int {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port
-}
 
 // run starts a program that the site talks to, until the test ends.
 func run(t *testing.T, dir, stdin string, name string, args ...string) {
@@ -98,7 +88,7 @@ func house(p *process) (address, cert string, change func(dn string, attributes 
 	if err := os.Mkdir(dir+"/db", 0o700); err != nil {
 		t.Fatal(err)
 	}
-	at := fmt.Sprintf("127.0.0.1:%d", port(t))
+	at := porttest.Addr(t)
 	run(t, dir, "", bin, "-f", dir+"/slapd.conf", "-h", "ldap://"+at, "-d", "0")
 	pem, err := os.ReadFile(dir + "/cert.pem")
 	if err != nil {
@@ -209,6 +199,7 @@ func TestADirectoryLetsPeopleIn(t *testing.T) {
 // TestAProviderLetsPeopleIn signs somebody in on the page of a real OpenID provider, in a real browser, and expels them when
 // the provider knows them no more.
 func TestAProviderLetsPeopleIn(t *testing.T) {
+	t.Parallel()
 	lib, err := filepath.Abs("../../.cache/oidc")
 	if err != nil {
 		t.Fatal(err)
@@ -230,7 +221,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 		}
 	}
 	known(`{"carla": ["accounting", "staff"]}`)
-	at := port(t)
+	at := porttest.Port(t)
 	run(t, lib, string(script), needs(t, "node"), "--input-type=module", "-", fmt.Sprint(at), people, "http://"+p.addr+"/login/back")
 	issuer := fmt.Sprintf("http://127.0.0.1:%d", at)
 	setting := `{"address":"` + issuer + `","client":"recto","client_secret":"a secret of the tests","operators":"accounting","private":["127.0.0.1"]}`
@@ -274,6 +265,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 
 // TestTwoSteps switches the second factor on as a person does, and signs in with it.
 func TestTwoSteps(t *testing.T) {
+	t.Parallel()
 	b := openTab(t, patience)
 	p := newProcess(t)
 	p.start()

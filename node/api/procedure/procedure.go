@@ -239,7 +239,7 @@ func (s Site) addAccessControl(d *templateData, word func(group, word string) st
 	for _, k := range keys {
 		d.Keys = append(d.Keys, principalEntry{Name: k.Name, Role: word("people", "is_"+string(k.Role)), Sees: sees(k.Sees), Until: k.ExpiresAt})
 	}
-	d.Demand = string(s.Auth.Demand())
+	d.Demand = string(s.Auth.MFAPolicy())
 	return nil
 }
 

@@ -87,7 +87,7 @@ func (p Pages) Routes() []api.Route {
 // getRetention responds with the retention rules, due documents, legal holds and pending erasures that the caller
 // may see.
 func (p Pages) getRetention(r *api.Request) error {
-	out := Outlook{Holds: p.Keeper.Holds(r.Context()), Waiting: p.Keeper.Waiting(r.Context())}
+	out := Outlook{Holds: p.Keeper.Holds(r.Context()), Waiting: p.Keeper.PendingErasures(r.Context())}
 	var err error
 	if out.Keeping, err = p.Keeper.Rules(); err != nil {
 		return err
@@ -222,7 +222,7 @@ func (p Pages) renderPage(r *api.Request, _ url.Values, wrong string) error {
 	for _, h := range p.Keeper.Holds(r.Context()) {
 		v.Holds = append(v.Holds, ui.Held{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
 	}
-	for _, w := range p.Keeper.Waiting(r.Context()) {
+	for _, w := range p.Keeper.PendingErasures(r.Context()) {
 		v.Waiting = append(v.Waiting, ui.Held{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
 	}
 	return r.Render(ui.PageRetention, v)

@@ -22,12 +22,13 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Keys registers, lists and verifies the passkeys of all users. It is safe for concurrent use.
 type Keys struct {
 	Auth  *auth.Auth
-	Store auth.Store
+	Store setting.Store
 }
 
 // Offer is the WebAuthn challenge that is sent to the browser to begin a registration or sign-in.
@@ -83,10 +84,7 @@ func (h userRecord) WebAuthnCredentials() []webauthn.Credential {
 // reaches Recto; the record offers only the credentials created for it. The record is empty if none is stored or
 // it is unreadable.
 func (k Keys) load(user, host string) (record userRecord, version uint64) {
-	raw, version, ok := k.Store.Get(auth.KindPasskey, user)
-	if !ok || json.Unmarshal(raw, &record) != nil {
-		record = userRecord{}
-	}
+	record, version, _ = k.records().At(user).Get()
 	record.name, record.site = user, host
 	return record, version
 }
@@ -95,13 +93,14 @@ func (k Keys) load(user, host string) (record userRecord, version uint64) {
 // no passkeys left.
 func (k Keys) save(ctx context.Context, record userRecord, version uint64) error {
 	if len(record.Keys) == 0 {
-		return k.Store.Delete(ctx, auth.KindPasskey, record.name)
+		return k.records().At(record.name).Delete(ctx)
 	}
-	raw, err := json.Marshal(record)
-	if err != nil {
-		return err
-	}
-	return k.Store.Put(ctx, auth.KindPasskey, record.name, raw, version)
+	return k.records().At(record.name).Put(ctx, record, version)
+}
+
+// records returns the stored passkey records, by user name.
+func (k Keys) records() setting.Group[userRecord] {
+	return setting.NewGroup[userRecord](k.Store, auth.KindPasskey)
 }
 
 // relyingParty returns the WebAuthn relying party and host name for the origin at which the browser reaches Recto.
@@ -161,14 +160,14 @@ func (k Keys) newOffer(ctx context.Context, purpose string, options any, state c
 	return Offer{Ticket: ticket, Options: string(raw)}, err
 }
 
-// Begin starts adding a passkey for a signed-in local user and returns the challenge for the browser. origin is
+// BeginRegistration starts adding a passkey for a signed-in local user and returns the challenge for the browser. origin is
 // the URL at which the browser reaches Recto.
-func (k Keys) Begin(ctx context.Context, user, origin string) (Offer, error) {
+func (k Keys) BeginRegistration(ctx context.Context, user, origin string) (Offer, error) {
 	w, host, err := relyingParty(origin)
 	if err != nil {
 		return Offer{}, err
 	}
-	if err := k.Auth.Local(user); err != nil {
+	if err := k.Auth.RequireLocalUser(user); err != nil {
 		return Offer{}, err
 	}
 	h, _ := k.load(user, host)
@@ -190,9 +189,9 @@ func (k Keys) Begin(ctx context.Context, user, origin string) (Offer, error) {
 
 var errPasskeyRejected = doc.Errorf(doc.Invalid, "this passkey was not accepted: try again")
 
-// Add verifies the browser's response to the challenge from Begin, whose ticket it must return, and stores the new
+// FinishRegistration verifies the browser's response to the challenge from Begin, whose ticket it must return, and stores the new
 // passkey under the given name.
-func (k Keys) Add(ctx context.Context, user, origin, ticket, response, name string) error {
+func (k Keys) FinishRegistration(ctx context.Context, user, origin, ticket, response, name string) error {
 	w, host, err := relyingParty(origin)
 	if err != nil {
 		return err
@@ -240,9 +239,9 @@ func (k Keys) Remove(ctx context.Context, user, id string) error {
 	return k.save(ctx, h, version)
 }
 
-// Ask starts a passkey sign-in and returns the challenge for the browser. No user name is needed, because the
+// BeginLogin starts a passkey sign-in and returns the challenge for the browser. No user name is needed, because the
 // device identifies the user.
-func (k Keys) Ask(ctx context.Context, origin string) (Offer, error) {
+func (k Keys) BeginLogin(ctx context.Context, origin string) (Offer, error) {
 	w, _, err := relyingParty(origin)
 	if err != nil {
 		return Offer{}, err
@@ -275,7 +274,7 @@ func (k Keys) FinishLogin(ctx context.Context, origin, ticket, response string) 
 	var h userRecord
 	var version uint64
 	_, credential, err := w.ValidatePasskeyLogin(func(_, handle []byte) (webauthn.User, error) {
-		for user := range k.Store.List(auth.KindPasskey) {
+		for _, user := range k.records().Keys("") {
 			if h, version = k.load(user, host); len(handle) > 0 && bytes.Equal(h.ID, handle) {
 				return h, nil
 			}

@@ -50,7 +50,7 @@ func (j *Log) findLaterEntry(ctx context.Context, onDisk hashchain.Last) (*hashc
 // inserted.
 func (j *Log) Check(ctx context.Context) (doc.JournalCheck, error) {
 	var out doc.JournalCheck
-	if err := j.chain.Settle(ctx); err != nil {
+	if err := j.chain.Flush(ctx); err != nil {
 		return out, err
 	}
 	published, err := ends.Of(j.cfg.State)

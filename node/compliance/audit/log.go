@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/hashchain"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -24,7 +25,7 @@ type Config struct {
 	Store  blob.Store
 	Member string // name of the writing node
 	File   string // local file that holds the last entry
-	State  hashchain.State
+	State  setting.Store
 	Logger *slog.Logger
 }
 
@@ -94,7 +95,7 @@ func (j *Log) Ready(ctx context.Context) error {
 	if !failed {
 		return nil
 	}
-	if err := j.chain.Settle(ctx); err != nil {
+	if err := j.chain.Flush(ctx); err != nil {
 		return doc.Errorf(doc.Unavailable, "the audit log is unavailable, so changes are disabled: %w", err)
 	}
 	j.mu.Lock()

@@ -31,7 +31,7 @@ func (k *Manager) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
 // outlookAt returns, for each retention rule and as of now, how many documents have expired, how many expire at
 // the end of the year, and when the next automatic erasure is due.
 func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
-	s, _, err := k.loadRules()
+	s, _, err := k.rules().Get()
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
 	if !isLeader {
 		return
 	}
-	s, _, err := k.loadRules()
+	s, _, err := k.rules().Get()
 	for _, r := range s.Rules {
 		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(noticePeriod)) {
 			err = k.eraseExpiredByRule(leaderCtx, s.Keeping, r, now)

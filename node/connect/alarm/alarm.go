@@ -25,18 +25,18 @@ var texts embed.FS
 
 // Kind registers alerts as a kind of connection.
 var Kind = connect.Named[Recipients]{
-	Name: "alarm", Summary: "notify people of problems by mail or chat", Texts: texts, Apart: true,
+	Name: "alarm", Summary: "send alerts about problems by email or chat", Texts: texts, Apart: true,
 	Fields: []connect.Field{
-		{Name: "address", Example: "smtp://mail.example:587", Form: connect.Text},
-		{Name: "to", Example: "it@site.example, anna@site.example", Form: connect.List},
-		{Name: "from", Example: "recto@site.example", Form: connect.Text},
-		{Name: "user", Example: "recto", Form: connect.Text},
-		{Name: "password", Form: connect.Secret},
-		{Name: "daily", Example: "08:00", Form: connect.Text},
-		{Name: "answer", Example: "invoices, smtp", Form: connect.List, About: "comma-separated mailboxes whose senders get a reply when a file cannot be read; smtp for email that was delivered to Recto"},
+		{Name: "address", Example: "smtp://mail.example:587", Form: connect.Text, About: "URL of a mail server or chat webhook"},
+		{Name: "to", Example: "it@site.example, anna@site.example", Form: connect.List, About: "comma-separated email addresses of the recipients"},
+		{Name: "from", Example: "recto@site.example", Form: connect.Text, About: "email address of the sender"},
+		{Name: "user", Example: "recto", Form: connect.Text, About: "user name for the mail server"},
+		{Name: "password", Form: connect.Secret, About: "password for the mail server"},
+		{Name: "daily", Example: "08:00", Form: connect.Text, About: "time of day at which to send a daily summary, such as 08:00"},
+		{Name: "answer", Example: "invoices, smtp", Form: connect.List, About: "comma-separated mailboxes whose senders get an automatic reply if a file cannot be read; smtp means email delivered directly to Recto"},
 		{Name: "language", Example: "en", Form: connect.Text, About: "language of the messages: en, de or fr"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 
@@ -129,14 +129,14 @@ type alertState struct {
 // fails.
 func (a Recipients) Run(ctx context.Context, t *connect.Task) error {
 	var state alertState
-	t.Kept(&state)
-	in := translator{t.In(a.Language)}
+	t.LoadState(&state)
+	in := translator{t.Translations(a.Language)}
 	tracker := problemTracker{in: in, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
 	for ctx.Err() == nil {
 		if err := a.pollAutoReplies(ctx, t, &state); err != nil {
 			return err
 		}
-		if t.Works(ctx); strings.HasPrefix(a.Address, "smtp") && len(a.To) == 0 {
+		if t.Heartbeat(ctx); strings.HasPrefix(a.Address, "smtp") && len(a.To) == 0 {
 			continue // configured for auto-replies only
 		}
 		now := time.Now()
@@ -221,7 +221,7 @@ func (w problemTracker) diffProblems(current []connect.Problem, reported map[str
 
 // sendDailySummary sends a summary of the review backlog and current problems, unless there is nothing to report.
 func (a Recipients) sendDailySummary(ctx context.Context, t *connect.Task, tr translator, now time.Time) error {
-	backlog, err := t.Waiting(ctx)
+	backlog, err := t.ReviewBacklog(ctx)
 	if err != nil {
 		return err
 	}

@@ -63,14 +63,14 @@ func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, state 
 		}
 		err = a.replyIfUnreadable(ctx, t, state, rev.Record)
 		if doc.CodeOf(err) == doc.Unavailable { // a node problem, which the alerts must go on to report
-			t.Again()
+			t.Rewind()
 			background.Pause(ctx, time.Until(until))
 			return nil
 		}
 		if err != nil {
 			return err
 		}
-		t.Told(rev.Seq)
+		t.Ack(rev.Seq)
 	}
 	return nil
 }

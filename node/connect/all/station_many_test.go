@@ -22,7 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// mostGrowth is how much more memory Recto may need while fifty devices deliver large files, in MB: docs/stations.md says so.
+// mostGrowth is how much more memory Recto may need while fifty devices deliver large files, in MB: docs/reference/limits.md says so.
 const mostGrowth = 192
 
 // memory gives a figure of a process, in MB: VmRSS is what it has, VmHWM the most that it had.
@@ -46,6 +46,7 @@ func memory(t *testing.T, pid int, figure string) int {
 // Devices are in the middle of large files by all ways at the same moment, and one of them is slow. Memory does not grow with
 // the files, and the slow one gets its turn.
 func TestStation_ManyAtOnce(t *testing.T) {
+	t.Parallel()
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("measures a real process: RECTO_BIN names it")
 	}

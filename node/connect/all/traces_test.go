@@ -20,6 +20,7 @@ import (
 	trace "go.opentelemetry.io/proto/otlp/trace/v1"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/recto-edge/recto/embedded/porttest"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/connect/traces"
@@ -165,6 +166,7 @@ func TestTraces_ReachPostgres(t *testing.T) {
 // TestTraces_ThroughKills delivers documents to three members that are killed again and again, so that what they were
 // reading is given out anew. Of 1,000 documents 999 have one whole trace. RECTO_TRACES says how many there are.
 func TestTraces_ThroughKills(t *testing.T) {
+	t.Parallel()
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("kills real processes: RECTO_BIN names them")
 	}
@@ -241,7 +243,7 @@ func TestTraces_CostLittle(t *testing.T) {
 	}
 	nodes, clients := make([]*box, 2), make([]*client.Client, 2)
 	for i := range nodes {
-		nodes[i] = &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", i)), peer: fmt.Sprintf("127.0.9.%d:18421", 4+i)}
+		nodes[i] = &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", i)), peer: porttest.Addr(t)}
 		t.Cleanup(func() { nodes[i].kill() })
 		clients[i] = nodes[i].start()
 		defer clients[i].Close()

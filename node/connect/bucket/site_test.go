@@ -17,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // site is documents and settings that all members of a test share.
@@ -24,7 +25,7 @@ type site struct {
 	t  *testing.T
 	mu sync.Mutex
 
-	settings *settings
+	settings *settingtest.Memory
 	records  map[doc.ID]doc.Record
 	reads    map[string]int // deliveries by key
 	refuse   error
@@ -37,14 +38,13 @@ type member struct {
 	site *site
 	id   string
 	down bool
-	last map[string]doc.Bucket
 }
 
 func newSite(t *testing.T, members int) *site {
 	t.Helper()
-	s := &site{t: t, settings: &settings{values: map[string][]byte{}}, records: map[doc.ID]doc.Record{}, reads: map[string]int{}}
+	s := &site{t: t, settings: settingtest.New(), records: map[doc.ID]doc.Record{}, reads: map[string]int{}}
 	for i := range members {
-		m := &member{site: s, id: string(rune('a' + i)), last: map[string]doc.Bucket{}}
+		m := &member{site: s, id: string(rune('a' + i))}
 		db, err := cache.Open(filepath.Join(t.TempDir(), "cache.db"), cache.Options{})
 		if err != nil {
 			t.Fatal(err)
@@ -60,14 +60,7 @@ func (m *member) begin(db *cache.DB) {
 	m.Buckets = New(Config{
 		Self: m.id, Documents: m.site, State: m.site.settings, Notes: db.Notes("buckets"), Members: m, Look: time.Second,
 		KnownType: func(string) bool { return true }, MaxBytes: 1 << 20, Ready: func() bool { return true },
-		URL: func() string { return "https://recto.example" },
-		Report: func(b doc.Bucket, gone bool) {
-			m.site.mu.Lock()
-			defer m.site.mu.Unlock()
-			if m.last[b.Name] = b; gone {
-				delete(m.last, b.Name)
-			}
-		},
+		URL:    func() string { return "https://recto.example" },
 		Logger: slog.New(slog.DiscardHandler),
 	})
 	m.Start()
@@ -76,9 +69,12 @@ func (m *member) begin(db *cache.DB) {
 
 // shows is how a member sees a bucket.
 func (m *member) shows(name string) doc.Bucket {
-	m.site.mu.Lock()
-	defer m.site.mu.Unlock()
-	return m.last[name]
+	for _, b := range m.List(context.Background()) {
+		if b.Name == name {
+			return b
+		}
+	}
+	return doc.Bucket{}
 }
 
 func (m *member) AcceptingNodes() []string {
@@ -96,7 +92,7 @@ func (m *member) AcceptingNodes() []string {
 func (m *member) Broadcast(ctx context.Context, n PeerMessage) {
 	for _, o := range m.site.members {
 		if o != m && !o.down {
-			_, _ = o.HandlePeerMessage(ctx, n) // as between machines: who is away finds out by itself
+			_ = o.HandlePeerMessage(ctx, n) // as between machines: who is away finds out by itself
 		}
 	}
 }
@@ -194,56 +190,6 @@ func (s *site) findIn(bucket string) (doc.Record, bool) {
 		}
 	}
 	return doc.Record{}, false
-}
-
-// settings are those that members share.
-type settings struct {
-	mu       sync.Mutex
-	values   map[string][]byte
-	version  uint64
-	watchers []chan struct{}
-}
-
-func (s *settings) Get(_, key string) ([]byte, uint64, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, ok := s.values[key]
-	return v, s.version, ok
-}
-
-func (s *settings) List(string) map[string][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return maps.Clone(s.values)
-}
-
-func (s *settings) Put(_ context.Context, _, key string, value []byte, _ uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.version++
-	s.values[key] = value
-	for _, w := range s.watchers {
-		signalNonBlocking(w)
-	}
-	return nil
-}
-
-func (s *settings) Delete(_ context.Context, _, key string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.values, key)
-	for _, w := range s.watchers {
-		signalNonBlocking(w)
-	}
-	return nil
-}
-
-func (s *settings) Watch(string) (<-chan struct{}, func()) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := make(chan struct{}, 1)
-	s.watchers = append(s.watchers, c)
-	return c, func() {}
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.SortedFunc(maps.Keys(m), cmp.Compare) }

@@ -14,7 +14,7 @@ import (
 // registerPasswordSignIn registers a password check with package auth that tries each configured directory in name
 // order. It adds no routes.
 func registerPasswordSignIn(site connect.Site, get func() map[string]Directory) []api.Route {
-	site.Deliver.Auth.Ask(auth.ExternalAuthenticator{Password: func(ctx context.Context, login, password string) (auth.ExternalUser, error) {
+	site.Deliver.Auth.AddAuthenticator(auth.ExternalAuthenticator{Password: func(ctx context.Context, login, password string) (auth.ExternalUser, error) {
 		directories := get()
 		err := doc.Errorf(doc.NotFound, "the user was not found in any directory")
 		for _, name := range slices.Sorted(maps.Keys(directories)) {

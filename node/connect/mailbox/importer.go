@@ -168,7 +168,7 @@ func (im *importer) recordFailure(ctx context.Context, msg message, cause error)
 	msg.retryAt = time.Now().Add(min(pollInterval<<min(msg.Attempts-1, 10), maxRetryDelay))
 	if msg.Attempts == 1 {
 		msg.Name = sanitiseText(cmp.Or(im.source.describe(ctx, msg.ID), "ID "+msg.ID))
-		im.task.Skipped("message "+msg.ID, cause)
+		im.task.LogSkipped("message "+msg.ID, cause)
 	}
 	if msg.Attempts >= flagAfter && !msg.Flagged && !msg.Imported && !im.suspectsOutage() {
 		msg.Flagged = im.source.flag(ctx, msg.ID) == nil // the state names the message in any case
@@ -273,7 +273,7 @@ func (m Mailbox) submit(ctx context.Context, t *connect.Task, body io.Reader) (r
 	case in.err != nil:
 		return false, in.err
 	case code == doc.Invalid || code == doc.TooLarge || code == doc.Conflict:
-		t.Skipped(m.folderName(), err)
+		t.LogSkipped(m.folderName(), err)
 		return true, nil
 	}
 	return false, intakeError{err}

@@ -3,7 +3,6 @@ package oidc
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"net/http"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -31,15 +31,9 @@ type refreshRecord struct {
 	Since   time.Time `json:"since"` // time of the sign-in
 }
 
-// saveRefreshRecord stores a user's refresh record in the shared state, replacing any earlier one.
-func saveRefreshRecord(ctx context.Context, s connect.State, provider, user string, rec refreshRecord) error {
-	raw, err := json.Marshal(rec)
-	if err != nil {
-		return err
-	}
-	key := provider + "/" + user
-	_, version, _ := s.Get(refreshRecordsKind, key)
-	return s.Put(ctx, refreshRecordsKind, key, raw, version)
+// refreshRecordOf returns the stored refresh record of a provider's user.
+func refreshRecordOf(state setting.Store, provider, user string) setting.Setting[refreshRecord] {
+	return setting.New[refreshRecord](state, refreshRecordsKind, provider+"/"+user)
 }
 
 // Run implements connect.System. It periodically rechecks signed-in users at the provider and signs out those who
@@ -72,64 +66,63 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 	}
 }
 
-// recheck uses a user's refresh token to check the account at the OIDC provider, and signs the user out unless the
-// role and access scope are unchanged. It also binds an account from an earlier release to the token's subject.
-func (c *client) recheck(ctx context.Context, state connect.State, accounts *auth.Auth, provider string, u auth.User) error {
-	key := provider + "/" + u.Name
-	raw, _, ok := state.Get(refreshRecordsKind, key)
-	var rec refreshRecord
-	if !ok || json.Unmarshal(raw, &rec) != nil {
+// recheck signs a user out unless the provider confirms the same role and scope.
+// An account of an earlier release is tied to the subject of its refresh token.
+func (c *client) recheck(ctx context.Context, state setting.Store, people *auth.Auth, provider string, u auth.User) error {
+	stored := refreshRecordOf(state, provider, u.Name)
+	held, ok := stored.Lookup()
+	if !ok {
 		return nil
 	}
-	sessionExpired := time.Since(rec.Since) > sessionLifetime
-	if _, identified := accounts.ExternalLogin(u.Name); sessionExpired && (identified || rec.Refresh == "") {
+	ended := time.Since(held.Since) > sessionLifetime
+	if _, identified := people.ExternalLogin(u.Name); ended && (identified || held.Refresh == "") {
 		return nil // not signed in
 	}
-	signOut := func() error {
-		if err := accounts.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}); err != nil {
+	expel := func() error {
+		if err := people.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}); err != nil {
 			return err
 		}
-		return state.Delete(ctx, refreshRecordsKind, key)
+		return stored.Delete(ctx)
 	}
-	if rec.Refresh == "" {
-		if time.Since(rec.Since) > maxUncheckedSession {
-			return signOut()
+	if held.Refresh == "" {
+		if time.Since(held.Since) > maxUncheckedSession {
+			return expel()
 		}
 		return nil
 	}
 	if c.rejected != nil {
 		return c.rejected
 	}
-	token, err := c.refresh(ctx, rec.Refresh)
+	token, err := c.refresh(ctx, held.Refresh)
 	var refusal *oauth2.RetrieveError
 	switch {
 	case clientRejected(err):
 		c.rejected = doc.NewCause("wrong_secret", "the provider does not accept the client ID and secret", "an admin has to check them")
 		return c.rejected
 	case errors.As(err, &refusal) && refusal.Response != nil && slices.Contains([]int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, refusal.Response.StatusCode):
-		return signOut()
+		return expel()
 	case err != nil:
 		return explainError(err)
 	}
-	if token.RefreshToken != "" && token.RefreshToken != rec.Refresh {
-		rec.Refresh = token.RefreshToken
-		if err := saveRefreshRecord(ctx, state, provider, u.Name, rec); err != nil {
+	if token.RefreshToken != "" && token.RefreshToken != held.Refresh {
+		held.Refresh = token.RefreshToken
+		if err := stored.Set(ctx, held); err != nil {
 			return err
 		}
 	}
-	if _, hasIDToken := token.Extra("id_token").(string); !hasIDToken {
-		if sessionExpired {
-			return state.Delete(ctx, refreshRecordsKind, key) // the token will never reveal the subject
+	if _, tells := token.Extra("id_token").(string); !tells {
+		if ended {
+			return stored.Delete(ctx) // the token will never reveal the subject
 		}
 		return nil
 	}
-	ext, denied := c.userFromToken(ctx, token, "", u.From)
-	if denied != nil && (ext.Subject == "" || doc.CodeOf(denied) != doc.Forbidden) {
+	g, denied := c.userFromToken(ctx, token, "", u.From)
+	if denied != nil && (g.Subject == "" || doc.CodeOf(denied) != doc.Forbidden) {
 		return denied // a fault of the provider, not of the user
 	}
-	same, err := accounts.Reconfirm(ctx, u, ext)
+	same, err := people.Reconfirm(ctx, u, g)
 	if err == nil && (denied != nil || !same) { // a user with other rights can sign in again at once
-		return signOut()
+		return expel()
 	}
 	return err
 }

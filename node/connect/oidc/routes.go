@@ -50,7 +50,7 @@ type signInHandler struct {
 // routes registers the providers with package auth and returns the login and callback routes.
 func routes(site connect.Site, get func() map[string]Provider) []api.Route {
 	s := signInHandler{site, get}
-	site.Deliver.Auth.Ask(auth.ExternalAuthenticator{Providers: func() []string { return slices.Sorted(maps.Keys(get())) }})
+	site.Deliver.Auth.AddAuthenticator(auth.ExternalAuthenticator{Providers: func() []string { return slices.Sorted(maps.Keys(get())) }})
 	return []api.Route{
 		{Method: "GET", Path: loginPath, Perm: auth.Public, Page: true, Summary: "leave for the page of a provider to sign in there", Handle: s.handleLogin},
 		{Method: "GET", Path: callbackPath, Perm: auth.Public, Page: true, Action: "session.open", Summary: "come back from a provider, signed in", Handle: s.handleCallback},
@@ -173,7 +173,7 @@ func (s signInHandler) handleCallback(r *api.Request) error {
 		s.site.Logger.Warn("single sign-on refused", "provider", f.Provider, "why", doc.DetailOf(err), "error", err)
 		return err
 	}
-	if err := saveRefreshRecord(ctx, s.site.State, f.Provider, sess.Principal.Name, refreshRecord{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {
+	if err := refreshRecordOf(s.site.State, f.Provider, sess.Principal.Name).Set(ctx, refreshRecord{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {
 		return err
 	}
 	if err := r.SignIn(sess, nil); err != nil {

@@ -2,7 +2,6 @@ package postgres
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // The setting is a single entry in the control state.
@@ -25,11 +25,16 @@ const (
 	failureTTL      = 2 * maxBackoff // a persisting failure recurs within this time
 )
 
-// setting is the stored database configuration, with who set it and when.
-type setting struct {
+// storedSetting is the stored database configuration, with who set it and when.
+type storedSetting struct {
 	DSN string    `json:"dsn"` // includes the password; never shown or logged
 	By  string    `json:"by"`
 	At  time.Time `json:"at"`
+}
+
+// stored returns the database setting's entry in the replicated state.
+func (s *Sink) stored() setting.Setting[storedSetting] {
+	return setting.New[storedSetting](s.cfg.State, settingKind, settingKey)
 }
 
 // Start applies the database setting, now and on every change, and runs the periodic status, reconciliation and
@@ -56,17 +61,11 @@ func (s *Sink) Start(log Log) {
 		stillOff := !status.On && (before == nil || !before.On)
 		early := status.On && status.Behind < 0 && status.State == doc.CopyWorks // the log is not up yet
 		if !stillOff && !early {
-			s.publishStatus(status)
+			s.lastStatus.Store(&status)
 		}
 	})
 	s.tasks.Every(reconcilePeriod, s.autoReconcile)
 	s.tasks.Every(statusPeriod, s.syncTypeViews)
-}
-
-// publishStatus stores status as the latest state of the PostgreSQL copy and passes it to Config.Report.
-func (s *Sink) publishStatus(status doc.Postgres) {
-	s.lastStatus.Store(&status)
-	s.cfg.Report(status)
 }
 
 // Gauges returns the copy's lag at the last status check: the number of pending revisions and the age of the
@@ -91,21 +90,17 @@ func (s *Sink) Stop() { s.tasks.Stop() }
 
 // applySetting switches to the currently configured database, or to none.
 func (s *Sink) applySetting() {
-	var current setting
-	raw, _, on := s.cfg.State.Get(settingKind, settingKey)
-	old := s.db.Load()
-	if on {
-		if err := json.Unmarshal(raw, &current); err != nil {
-			s.cfg.Logger.Error("cannot decode the database setting", "error", err)
-			return
-		}
-		if old != nil && old.dsn == current.DSN {
-			return
-		}
+	current, version, err := s.stored().Get()
+	if err != nil {
+		s.cfg.Logger.Error("cannot decode the database setting", "error", err)
+		return
+	}
+	on, old := version != 0, s.db.Load()
+	if on && old != nil && old.dsn == current.DSN {
+		return
 	}
 	var next *targetDB
 	if on {
-		var err error
 		if next, err = newTargetDB(current.DSN, s.cfg.Cluster); err != nil {
 			s.cfg.Logger.Error("cannot use the configured database on this node", "error", err)
 		} else {
@@ -117,7 +112,7 @@ func (s *Sink) applySetting() {
 		old.close()
 		if !on {
 			s.cfg.Logger.Info("replication to Postgres stopped", "was", old.name)
-			s.publishStatus(doc.Postgres{})
+			s.lastStatus.Store(&doc.Postgres{})
 		}
 	}
 }
@@ -129,12 +124,7 @@ func (s *Sink) Set(ctx context.Context, dsn string, force bool, by string) (doc.
 	if doc.CodeOf(testErr) == doc.Invalid || testErr != nil && !force {
 		return out, testErr
 	}
-	raw, err := json.Marshal(setting{DSN: dsn, By: by, At: time.Now().UTC()})
-	if err != nil {
-		return out, err
-	}
-	_, version, _ := s.cfg.State.Get(settingKind, settingKey)
-	if err := s.cfg.State.Put(ctx, settingKind, settingKey, raw, version); err != nil {
+	if err := s.stored().Set(ctx, storedSetting{DSN: dsn, By: by, At: time.Now().UTC()}); err != nil {
 		return out, err
 	}
 	out.On = true
@@ -159,7 +149,7 @@ func (s *Sink) createTables(ctx context.Context, dsn string) {
 
 // Off stops copying on all nodes. It deletes nothing from the database.
 func (s *Sink) Off(ctx context.Context) error {
-	return s.cfg.State.Delete(ctx, settingKind, settingKey)
+	return s.stored().Delete(ctx)
 }
 
 var errRollback = errors.New("connection test rolled back")
@@ -206,7 +196,7 @@ func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
 func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	p := s.db.Load()
 	if p == nil {
-		if _, _, on := s.cfg.State.Get(settingKind, settingKey); on && s.log.Load() != nil {
+		if s.stored().Exists() && s.log.Load() != nil {
 			return doc.Postgres{On: true, State: doc.CopyAway, Behind: -1, Detail: "this node cannot use the configured address: check that any files it refers to exist on this node too; after restoring a backup, set the address again"}
 		}
 		return doc.Postgres{}

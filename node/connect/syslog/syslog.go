@@ -31,11 +31,11 @@ var texts embed.FS
 
 // Kind is the connection kind for syslog servers.
 var Kind = connect.Named[Syslog]{
-	Name: "syslog", Summary: "send document events and the audit log to log servers", Texts: texts,
+	Name: "syslog", Summary: "send document events and the audit log to syslog servers", Texts: texts,
 	Fields: []connect.Field{
-		{Name: "address", Example: "tls://logs.example:6514", Form: connect.Text},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private addresses that it may connect to: 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's certificate"},
+		{Name: "address", Example: "tls://logs.example:6514", Form: connect.Text, About: "URL of the syslog server"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 
@@ -51,7 +51,7 @@ const (
 // reportedStates are the document states for which a message is sent.
 var reportedStates = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}
 
-var errEnded = doc.NewCause("connection_ended", "the log server ended the connection", "see its own log")
+var errEnded = doc.NewCause("connection_ended", "the log server ended the connection", "see the directory server's log")
 
 // Syslog holds the settings of a connection to one syslog server.
 type Syslog struct {
@@ -139,7 +139,7 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 	}
 	var unconfirmed []sent // may be lost if this connection fails
 	for {
-		events, cursor, err := t.Deeds(ctx)
+		events, cursor, err := t.NextAuditEvents(ctx)
 		if err != nil {
 			return err
 		}
@@ -167,7 +167,7 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 				return dial.Explain(err)
 			}
 		}
-		unconfirmed = append(unconfirmed, sent{func() { t.Told(rev.Seq) }, time.Now()})
+		unconfirmed = append(unconfirmed, sent{func() { t.Ack(rev.Seq) }, time.Now()})
 	}
 }
 

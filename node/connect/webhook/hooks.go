@@ -7,6 +7,7 @@ package webhook
 import (
 	"context"
 	"embed"
+	"encoding/json"
 	"sync"
 	"time"
 
@@ -19,8 +20,8 @@ import (
 var Kind = connect.Kind{
 	Name: settingKind, Path: pagePath, Files: texts, Command: command,
 	Figures: map[string]string{
-		"waiting": "Messages that the receiver did not take and gets again.", "failed": "Messages that were given up.",
-		"oldest_seconds": "Age of the oldest message that waits.",
+		"waiting": "Messages that the receiver did not accept and that will be retried.", "failed": "Messages that failed and are no longer retried.",
+		"oldest_seconds": "Age of the oldest message that is waiting for a retry.",
 	},
 	Open: func(s connect.Site) connect.Connection { return New(s, nil) },
 }
@@ -57,8 +58,8 @@ func (h *Hooks) Stop() { h.readers.Stop() }
 // deliverAll runs one delivery loop per webhook while this node holds the leader task.
 func (h *Hooks) deliverAll(ctx context.Context) {
 	h.site.RunForEachSystem(ctx, settingKind, func(ctx context.Context, name string, raw []byte) {
-		s, err := decodeSetting(raw)
-		if err != nil {
+		var s storedSetting
+		if err := json.Unmarshal(raw, &s); err != nil {
 			h.site.Logger.Error("cannot decode webhook settings", "webhook", name, "error", err)
 			return
 		}
@@ -67,7 +68,7 @@ func (h *Hooks) deliverAll(ctx context.Context) {
 }
 
 // deliver runs the delivery loop of one webhook until ctx is cancelled, restarting the loop after internal errors.
-func (h *Hooks) deliver(ctx context.Context, s setting) {
+func (h *Hooks) deliver(ctx context.Context, s storedSetting) {
 	defer h.setStatus(doc.Webhook{WebhookSetting: s.WebhookSetting}, true)
 	if s.Paused {
 		h.setStatus(webhookView(s, readDeliveryState(h.site.State, s)), false)

@@ -155,7 +155,7 @@ func (h *Hooks) render(r *api.Request, v pageView) error {
 		v.States = append(v.States, ui.Option{Value: string(s), Selected: true})
 	}
 	for _, w := range list {
-		l := webhookRow{Connection: h.site.Line(settingKind, w.Name, w.URL, w.Paused)}
+		l := webhookRow{Connection: h.site.StatusRow(settingKind, w.Name, w.URL, w.Paused)}
 		if w.TakenAt != nil {
 			l.TakenAt = *w.TakenAt
 		}

@@ -127,9 +127,9 @@ func (g *Gate) admitBatchLine(ctx context.Context, p doc.Provider, l *doc.BatchL
 	return nil
 }
 
-// Look sends a batch management request without document data, such as a status query, and returns the response
+// CallBatchAPI sends a batch management request without document data, such as a status query, and returns the response
 // body. path is relative to the provider's base URL, and reason is recorded in the egress log.
-func (g *Gate) Look(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) ([]byte, error) {
+func (g *Gate) CallBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) ([]byte, error) {
 	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, err
 	}

@@ -121,7 +121,7 @@ func documentSegmentID(id doc.ID) doc.ID { return doc.ID(documentSegment(id)) }
 // Check verifies the whole egress log and reports missing or altered entries.
 func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 	var out doc.LedgerCheck
-	if err := g.ledger.Settle(ctx); err != nil {
+	if err := g.ledger.Flush(ctx); err != nil {
 		return out, err
 	}
 	heads, err := ledgerHeads.Of(g.cfg.State)

@@ -20,9 +20,9 @@ type BatchGate interface {
 	// Upload sends the permitted requests as one file and records in each line its egress log entry or why it was
 	// blocked. It returns the provider's file ID, or "" if no request may be sent.
 	Upload(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (file string, err error)
-	// Look makes a request about a file or batch and returns the response body. The request contains no document
+	// CallBatchAPI makes a request about a file or batch and returns the response body. The request contains no document
 	// data; reason is recorded in the egress log.
-	Look(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) ([]byte, error)
+	CallBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) ([]byte, error)
 	// RecordOutcome records the outcome of one line and returns its cost.
 	RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error)
 }
@@ -92,8 +92,8 @@ func (s Batches) Begin(ctx context.Context, p doc.Provider, tag string, lines []
 	return b.ID, err
 }
 
-// Of returns the current status of the batch job with the given ID.
-func (s Batches) Of(ctx context.Context, p doc.Provider, id string) (Batch, error) {
+// Status returns the current status of the batch job with the given ID.
+func (s Batches) Status(ctx context.Context, p doc.Provider, id string) (Batch, error) {
 	return s.callBatchAPI(ctx, p, http.MethodGet, "/batches/"+url.PathEscape(id), nil, "check the batch status")
 }
 
@@ -105,7 +105,7 @@ func (s Batches) Cancel(ctx context.Context, p doc.Provider, id string) error {
 
 // callBatchAPI makes a request to the batch API and decodes the Batch in the response.
 func (s Batches) callBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) (b Batch, err error) {
-	raw, err := s.gate.Look(ctx, p, method, path, body, reason)
+	raw, err := s.gate.CallBatchAPI(ctx, p, method, path, body, reason)
 	if err == nil && (json.Unmarshal(raw, &b) != nil || b.ID == "") {
 		err = doc.Errorf(doc.Unavailable, "%s did not return a valid batch API response", p.Name)
 	}
@@ -115,7 +115,7 @@ func (s Batches) callBatchAPI(ctx context.Context, p doc.Provider, method, path 
 // Find returns the batch job that was submitted with tag, among the provider's latest 100 batches, or false if
 // there is none.
 func (s Batches) Find(ctx context.Context, p doc.Provider, tag string) (Batch, bool, error) {
-	raw, err := s.gate.Look(ctx, p, http.MethodGet, "/batches?limit=100", nil, "look for a batch created before this node stopped")
+	raw, err := s.gate.CallBatchAPI(ctx, p, http.MethodGet, "/batches?limit=100", nil, "look for a batch created before this node stopped")
 	var list struct {
 		Data []Batch `json:"data"`
 	}
@@ -139,7 +139,7 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 		if file == "" {
 			continue
 		}
-		raw, err := s.gate.Look(ctx, p, http.MethodGet, "/files/"+url.PathEscape(file)+"/content", nil, "download the batch responses")
+		raw, err := s.gate.CallBatchAPI(ctx, p, http.MethodGet, "/files/"+url.PathEscape(file)+"/content", nil, "download the batch responses")
 		if err != nil {
 			return nil, err
 		}
@@ -224,7 +224,7 @@ func (s Batches) DeleteFiles(ctx context.Context, p doc.Provider, b Batch) error
 		if file == "" {
 			continue
 		}
-		if _, err := s.gate.Look(ctx, p, http.MethodDelete, "/files/"+url.PathEscape(file), nil, "delete a batch file that is no longer needed"); err != nil {
+		if _, err := s.gate.CallBatchAPI(ctx, p, http.MethodDelete, "/files/"+url.PathEscape(file), nil, "delete a batch file that is no longer needed"); err != nil {
 			return err
 		}
 	}

@@ -145,8 +145,8 @@ func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
 	}
 }
 
-// Trouble returns the recorded outage of a provider's model, or false if there is none.
-func (c *Client) Trouble(p doc.Provider) (Outage, bool) { return c.outages.Read(OutageKey(p)) }
+// CurrentOutage returns the recorded outage of a provider's model, or false if there is none.
+func (c *Client) CurrentOutage(p doc.Provider) (Outage, bool) { return c.outages.Read(OutageKey(p)) }
 
 // ClearOutage clears the recorded outage of a provider's model, which also closes its circuit breaker. Call it
 // after the problem has been fixed.

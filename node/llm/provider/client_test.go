@@ -140,7 +140,7 @@ func TestAsk_LeavesAloneWhoDoesNotAnswer(t *testing.T) {
 			t.Errorf("answered %v", err)
 		}
 	}
-	trouble, ok := client.Trouble(p)
+	trouble, ok := client.CurrentOutage(p)
 	if len(g.sent) != 4 || !ok || trouble.Cause.Code != "model_failed" || time.Since(trouble.Since) > time.Minute {
 		t.Errorf("sent %d times, want 4; trouble: %+v", len(g.sent), trouble)
 	}
@@ -160,7 +160,7 @@ func TestAsk_GateSaysNo(t *testing.T) {
 			t.Errorf("answered %v", err)
 		}
 	}
-	if trouble, ok := client.Trouble(p); ok {
+	if trouble, ok := client.CurrentOutage(p); ok {
 		t.Errorf("left alone: %+v", trouble)
 	}
 }
@@ -175,7 +175,7 @@ func TestAsk_SaysWhatIsWrong(t *testing.T) {
 		s, _, client, p := setUp(t)
 		s.QueueFaults(f, f)
 		_, err := client.Ask(t.Context(), p, question())
-		trouble, ok := client.Trouble(p)
+		trouble, ok := client.CurrentOutage(p)
 		if err == nil || !ok || trouble.Cause.Code != want || trouble.Cause.Why == "" || trouble.Cause.Do == "" {
 			t.Errorf("%s: %v, %+v", f, err, trouble)
 		}
@@ -191,7 +191,7 @@ func TestAsk_SaysWhatIsWrong(t *testing.T) {
 		if _, err := client.Test(t.Context(), p, question()); err != nil {
 			t.Errorf("%s: the test failed: %v", f, err)
 		}
-		if trouble, ok := client.Trouble(p); ok {
+		if trouble, ok := client.CurrentOutage(p); ok {
 			t.Errorf("%s: still %+v", f, trouble)
 		}
 	}
@@ -207,7 +207,7 @@ func TestAsk_GivenUp(t *testing.T) {
 		ctx, cancel := context.WithTimeoutCause(t.Context(), 200*time.Millisecond, cause)
 		defer cancel()
 		_, err := client.Ask(ctx, p, question())
-		if _, ok := client.Trouble(p); err == nil || !strings.Contains(err.Error(), "in time") || ok != known {
+		if _, ok := client.CurrentOutage(p); err == nil || !strings.Contains(err.Error(), "in time") || ok != known {
 			t.Errorf("%v: %v, in trouble: %v", cause, err, ok)
 		}
 	}
@@ -228,7 +228,7 @@ func TestAsk_SeesAll(t *testing.T) {
 			t.Errorf("a question longer than the context: %q, %v", got.Text, err)
 		}
 	}
-	if trouble, ok := client.Trouble(p); !ok || trouble.Cause.Code != "model_context" || g.outcomes[1].Error == "" {
+	if trouble, ok := client.CurrentOutage(p); !ok || trouble.Cause.Code != "model_context" || g.outcomes[1].Error == "" {
 		t.Errorf("nobody is told: %+v, %+v", trouble, g.outcomes)
 	}
 	p.Model = "small-local"

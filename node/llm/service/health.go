@@ -3,7 +3,6 @@ package service
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"log/slog"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // troubleKind is the shared state kind under which model errors are stored.
@@ -21,14 +21,18 @@ const troubleKind = "model-trouble"
 // modelErrorStore implements provider.OutageStore by storing the current outage of each model in the state that
 // all nodes share.
 type modelErrorStore struct {
-	state egress.State
+	state setting.Store
 	log   *slog.Logger
+}
+
+// errorOf returns the stored error of a model.
+func (n modelErrorStore) errorOf(model string) setting.Setting[provider.Outage] {
+	return setting.New[provider.Outage](n.state, troubleKind, model)
 }
 
 // Read returns the recorded outage of a model, or false if there is none. It implements provider.OutageStore.
 func (n modelErrorStore) Read(model string) (outage provider.Outage, ok bool) {
-	raw, _, ok := n.state.Get(troubleKind, model)
-	return outage, ok && json.Unmarshal(raw, &outage) == nil
+	return n.errorOf(model).Lookup()
 }
 
 const errorWriteTimeout = 5 * time.Second
@@ -40,9 +44,9 @@ func (n modelErrorStore) Write(ctx context.Context, model string, outage *provid
 	defer cancel()
 	var err error
 	if outage == nil {
-		err = n.state.Delete(ctx, troubleKind, model)
+		err = n.errorOf(model).Delete(ctx)
 	} else {
-		err = updateState(ctx, n.state, troubleKind, model, func([]byte) ([]byte, error) { return json.Marshal(outage) })
+		err = n.errorOf(model).Overwrite(ctx, *outage)
 	}
 	if err != nil {
 		n.log.Info("cannot share model outage with other nodes", "error", err)
@@ -76,7 +80,7 @@ func (s *Service) Now(ctx context.Context) []doc.Connection {
 		if c.Cause != nil {
 			c.State = doc.ConnectionTrouble
 		}
-		if t, ok := s.models.Trouble(p); ok && c.Cause == nil {
+		if t, ok := s.models.CurrentOutage(p); ok && c.Cause == nil {
 			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &t.Since, &t.Cause
 		}
 		if since, unreachable := s.doors.unreachableSince(p); unreachable && c.State == doc.ConnectionOK {
@@ -156,7 +160,7 @@ func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error
 		return out, err
 	}
 	if _, refused := s.recentBatchRejection(p); refused {
-		if err := s.cfg.Gate.State.Delete(ctx, batchRejectionKind, provider.OutageKey(p)); err != nil {
+		if err := s.batchRejectionOf(p).Delete(ctx); err != nil {
 			return out, err
 		}
 	}

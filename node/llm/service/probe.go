@@ -47,7 +47,7 @@ func (s *Service) probeLocalServers(ctx context.Context) {
 			defer cancel()
 			if s.Ping(ctx, p) == nil {
 				_, wasUnreachable := s.doors.unreachableSince(p)
-				if t, ok := s.models.Trouble(p); wasUnreachable && ok && t.Cause.Code == "model_away" {
+				if t, ok := s.models.CurrentOutage(p); wasUnreachable && ok && t.Cause.Code == "model_away" {
 					s.models.ClearOutage(ctx, p)
 				}
 				return

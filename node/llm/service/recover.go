@@ -29,7 +29,7 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 		return
 	}
 	for _, p := range settings.Providers {
-		t, ok := s.models.Trouble(p)
+		t, ok := s.models.CurrentOutage(p)
 		absent := slices.Contains([]string{"model_away", "model_unknown", "model_strange"}, t.Cause.Code)
 		unresponsive := slices.Contains([]string{"model_busy", "model_failed", "model_slow"}, t.Cause.Code)
 		if !p.On || !ok || !absent && (!unresponsive || s.models.latency.hasInFlight(p)) {
@@ -48,7 +48,7 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 			})
 			continue
 		}
-		raw, err := s.Look(ctx, p, http.MethodGet, "/models", nil, "check whether the model is available again")
+		raw, err := s.CallBatchAPI(ctx, p, http.MethodGet, "/models", nil, "check whether the model is available again")
 		if err == nil && listsModel(raw, p) {
 			s.models.ClearOutage(ctx, p)
 		}

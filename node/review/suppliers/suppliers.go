@@ -7,9 +7,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -167,7 +165,7 @@ func (b *Service) Forget(ctx context.Context, id string) error {
 	isSameSupplier := func(s site.Supplier) bool {
 		return k.resolve(idOf(s)) == id || site.NameKey(s.Name) == site.NameKey(deleted.Name) && !differentVAT(s.Identity, deleted.Identity)
 	}
-	h, _, err := b.loadManifest()
+	h, _, err := b.storedManifest().Get()
 	if err = errors.Join(err, b.deleteStagedLists(ctx)); err != nil {
 		return err
 	}
@@ -248,7 +246,7 @@ func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapsho
 		if h.Edits, err = b.storeObject(ctx, e); err != nil {
 			return err
 		}
-		err = b.saveManifest(ctx, h, version)
+		err = b.storedManifest().Put(ctx, h, version)
 		if doc.CodeOf(err) == doc.Conflict {
 			continue
 		}
@@ -258,15 +256,6 @@ func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapsho
 		return errors.Join(b.deleteUnreferenced(ctx, before, h), b.reloadSuppliers(ctx))
 	}
 	return doc.Errorf(doc.Unavailable, "too many concurrent supplier changes: try again")
-}
-
-// saveManifest writes h to the control state if the stored version still equals version.
-func (b *Service) saveManifest(ctx context.Context, h supplierManifest, version uint64) error {
-	raw, err := json.Marshal(h)
-	if err != nil {
-		return fmt.Errorf("encode supplier manifest: %w", err)
-	}
-	return b.cfg.State.Put(ctx, stateKind, keySuppliers, raw, version)
 }
 
 // deleteUnreferenced deletes the stored supplier lists and edits that the manifest before refers to and the

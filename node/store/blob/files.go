@@ -124,8 +124,8 @@ func (s *Files) commit(p *durable.Pending, key string) error {
 		}
 	}
 	err := s.makeDir(filepath.Dir(s.path(key)))
-	if err == nil && kept && s.shared.On() {
-		err = s.lately.Came(key, true)
+	if err == nil && kept && s.shared.Enabled() {
+		err = s.lately.Add(key, true)
 	}
 	if err != nil {
 		return FileError(err)

@@ -23,7 +23,7 @@ func (s *Files) EnableGroupCommit() error {
 func (s *Files) journalConfig() syncs.Config {
 	return syncs.Config{
 		Dir: filepath.Join(s.root, journalDir), Temp: s.Temp(), FS: s.fsys, Path: s.path,
-		Came: func(key string) error { return s.lately.Came(key, false) },
+		Came: func(key string) error { return s.lately.Add(key, false) },
 		Wanted: func(key string, of time.Time) (bool, error) {
 			erased, err := s.ErasedAt(key)
 			return CheckKey(key) == nil && erased < of.Unix(), err
@@ -33,7 +33,7 @@ func (s *Files) journalConfig() syncs.Config {
 
 // FlushJournal makes the objects in the journal durable at their final paths.
 func (s *Files) FlushJournal() error {
-	if err := s.shared.Settle(); err != nil {
+	if err := s.shared.Flush(); err != nil {
 		return fmt.Errorf("flush journal: %w", FileError(err))
 	}
 	return nil

@@ -99,7 +99,7 @@ func (s *S3) Prepare(ctx context.Context) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("prepare bucket: %w", s.codes.Of("", s.explainHeadError(ctx, err)))
+		return fmt.Errorf("prepare bucket: %w", s.codes.TranslateError("", s.explainHeadError(ctx, err)))
 	}
 	return nil
 }
@@ -134,7 +134,7 @@ func (s *S3) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, 
 	opts.PartSize = s3PartSize
 	up, err := s.c.PutObject(ctx, s.bucket, s.cfg.Prefix+key, io.NewSectionReader(body, 0, size), size, opts)
 	if err != nil {
-		return false, s.codes.Of(key, err)
+		return false, s.codes.TranslateError(key, err)
 	}
 	if err := CheckStoredSize(up.Size, size); err != nil {
 		return false, err
@@ -169,7 +169,7 @@ func (s *S3) PutBytes(ctx context.Context, key string, body []byte, progress fun
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("put %s: %w", key, s.codes.Of(key, err))
+		return fmt.Errorf("put %s: %w", key, s.codes.TranslateError(key, err))
 	}
 	return nil
 }
@@ -197,10 +197,10 @@ func (s *S3) Fetch(ctx context.Context, key string, progress func()) (File, erro
 	}
 	obj, err := s.c.GetObject(ctx, s.bucket, s.cfg.Prefix+key, minio.GetObjectOptions{})
 	if err != nil {
-		return nil, s.codes.Of(key, err)
+		return nil, s.codes.TranslateError(key, err)
 	}
 	defer obj.Close()
-	return DownloadToSpool(s.cfg.Spool, key, obj, progress, func(err error) error { return s.codes.Of(key, err) })
+	return DownloadToSpool(s.cfg.Spool, key, obj, progress, func(err error) error { return s.codes.TranslateError(key, err) })
 }
 
 // Stat returns the size and modification time of the object at key, or NotFound. It implements Store.
@@ -210,7 +210,7 @@ func (s *S3) Stat(ctx context.Context, key string) (Info, error) {
 	}
 	info, err := s.c.StatObject(ctx, s.bucket, s.cfg.Prefix+key, minio.StatObjectOptions{})
 	if err != nil {
-		return Info{}, s.codes.Of(key, s.explainNotFound(ctx, s.explainHeadError(ctx, err)))
+		return Info{}, s.codes.TranslateError(key, s.explainNotFound(ctx, s.explainHeadError(ctx, err)))
 	}
 	return Info{Key: key, Size: info.Size, Modified: info.LastModified}, nil
 }
@@ -229,7 +229,7 @@ func (s *S3) List(ctx context.Context, prefix, after string, fn func(Info) error
 	}
 	for o := range s.c.ListObjectsIter(ctx, s.bucket, opts) {
 		if o.Err != nil {
-			return fmt.Errorf("list objects: %w", s.codes.Of("", o.Err))
+			return fmt.Errorf("list objects: %w", s.codes.TranslateError("", o.Err))
 		}
 		key := strings.TrimPrefix(o.Key, s.cfg.Prefix)
 		if CheckKey(key) != nil {

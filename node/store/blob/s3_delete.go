@@ -22,7 +22,7 @@ func (s *S3) Delete(ctx context.Context, key string) error {
 		return err
 	}
 	var versioned bool
-	err := s.codes.Of(key, s.c.RemoveObject(s3err.WithVersionedFlag(ctx, &versioned), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{}))
+	err := s.codes.TranslateError(key, s.c.RemoveObject(s3err.WithVersionedFlag(ctx, &versioned), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{}))
 	if doc.CodeOf(err) == doc.NotFound {
 		return nil
 	}
@@ -50,7 +50,7 @@ func (s *S3) deleteVersions(ctx context.Context, key string) error {
 			continue
 		}
 		err := s.c.RemoveObject(ctx, s.bucket, name, minio.RemoveObjectOptions{VersionID: o.VersionID})
-		if err == nil || doc.CodeOf(s.codes.Of(key, err)) == doc.NotFound {
+		if err == nil || doc.CodeOf(s.codes.TranslateError(key, err)) == doc.NotFound {
 			continue
 		}
 		if _, until, queryErr := s.c.GetObjectRetention(ctx, s.bucket, name, o.VersionID); queryErr == nil && until != nil && until.After(time.Now()) {
@@ -70,8 +70,8 @@ func (s *S3) versionsRemainError(key string, err error) error {
 		return &doc.Error{Code: doc.Forbidden, Err: err, Message: "bucket " + s.bucket + " keeps earlier versions of " + key +
 			", which Recto cannot remove from Google Cloud Storage: run gcloud storage rm --all-versions gs://" + s.bucket + "/" + s.cfg.Prefix + key + ", and disable versioning"}
 	}
-	if errors.Is(err, context.Canceled) || doc.CodeOf(s.codes.Of(key, err)) == doc.Unavailable && minio.ToErrorResponse(err).Code != minio.AccessDenied {
-		return s.codes.Of(key, err)
+	if errors.Is(err, context.Canceled) || doc.CodeOf(s.codes.TranslateError(key, err)) == doc.Unavailable && minio.ToErrorResponse(err).Code != minio.AccessDenied {
+		return s.codes.TranslateError(key, err)
 	}
 	return &doc.Error{Code: doc.Forbidden, Err: err, Message: "bucket " + s.bucket + " keeps earlier versions of " + key +
 		", and key id " + s.cfg.AccessKey + " may not remove them: allow it s3:ListBucketVersions and s3:DeleteObjectVersion"}

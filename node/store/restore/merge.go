@@ -17,14 +17,14 @@ import (
 	"github.com/recto-edge/recto/node/doc/recovery"
 )
 
-// setting is the entries that are restored together or not at all. Most
+// entrySet is the entries that are restored together or not at all. Most
 // settings are one entry. A user or key includes its scope and credentials, so
 // that the account of one side never gets the scope or passkeys of the other.
-type setting []cluster.Entry
+type entrySet []cluster.Entry
 
 // group returns the settings among entries, by "kind/key".
-func group(entries []cluster.Entry) map[string]setting {
-	settings := map[string]setting{}
+func group(entries []cluster.Entry) map[string]entrySet {
+	settings := map[string]entrySet{}
 	for _, e := range entries {
 		kind, key := auth.AccountOf(e.Kind, e.Key)
 		settings[kind+"/"+key] = append(settings[kind+"/"+key], e)
@@ -33,7 +33,7 @@ func group(entries []cluster.Entry) map[string]setting {
 }
 
 // digest identifies the values of a setting. It is empty for a missing setting.
-func (s setting) digest() string {
+func (s entrySet) digest() string {
 	if len(s) == 0 {
 		return ""
 	}
@@ -62,7 +62,7 @@ func (m *merger) merge(present, backup []cluster.Entry) ([]cluster.Entry, error)
 	m.base, baseKey = findBaseline(present, m.source)
 	local, fromBackup := group(present), group(backup)
 	next := baseline{Lineage: m.source.lineage, At: m.source.At, Digests: map[string]string{}}
-	merged := map[string]setting{}
+	merged := map[string]entrySet{}
 	ids := slices.AppendSeq(slices.Collect(maps.Keys(local)), maps.Keys(fromBackup))
 	slices.Sort(ids)
 	for _, id := range slices.Compact(ids) {
@@ -89,7 +89,7 @@ func (m *merger) merge(present, backup []cluster.Entry) ([]cluster.Entry, error)
 		if err != nil {
 			return nil, fmt.Errorf("record the restored settings: %w", err)
 		}
-		merged[kindBaseline+"/"+baseKey] = setting{{Kind: kindBaseline, Key: baseKey, Value: raw, UpdatedAt: time.Now().UTC()}}
+		merged[kindBaseline+"/"+baseKey] = entrySet{{Kind: kindBaseline, Key: baseKey, Value: raw, UpdatedAt: time.Now().UTC()}}
 	}
 	return slices.Concat(slices.Collect(maps.Values(merged))...), nil
 }
@@ -107,7 +107,7 @@ func (m *merger) ruleFor(kind, key string) (r rule, name string) {
 
 // choose returns the value of the setting id after the restore, or nil for none, by applying the rule r to the
 // node's value and the backup's.
-func (m *merger) choose(id string, r rule, local, fromBackup setting) (setting, error) {
+func (m *merger) choose(id string, r rule, local, fromBackup entrySet) (entrySet, error) {
 	switch {
 	case r.policy == nodeOnly, local.digest() == fromBackup.digest():
 		return local, nil
@@ -119,7 +119,7 @@ func (m *merger) choose(id string, r rule, local, fromBackup setting) (setting, 
 		combined := local[0]
 		var err error
 		combined.Value, err = r.combine(local[0].Value, fromBackup[0].Value)
-		return setting{combined}, err
+		return entrySet{combined}, err
 	case r.policy == preferBackup, r.policy == union && local == nil:
 		return fromBackup, nil
 	}
@@ -128,7 +128,7 @@ func (m *merger) choose(id string, r rule, local, fromBackup setting) (setting, 
 
 // report adds a setting to m.kept if chosen, its value after the restore, differs from the backup's. label is its
 // kind in the report; settings without a label are not reported.
-func (m *merger) report(label, name string, chosen, fromBackup setting) {
+func (m *merger) report(label, name string, chosen, fromBackup entrySet) {
 	if label == "" || chosen.digest() == fromBackup.digest() {
 		return
 	}

@@ -68,9 +68,9 @@ func (w *Limiter) shouldRelease(allocated, unused uint64) bool {
 	return w.quiet >= idleSamples && unused >= minReleaseBytes
 }
 
-// Look samples the heap, updates the soft memory limit and, if the process is idle, returns unused memory to the
+// Adjust samples the heap, updates the soft memory limit and, if the process is idle, returns unused memory to the
 // OS.
-func (w *Limiter) Look(context.Context) {
+func (w *Limiter) Adjust(context.Context) {
 	samples := []metrics.Sample{
 		{Name: "/gc/heap/live:bytes"}, {Name: "/gc/heap/allocs:bytes"},
 		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},

@@ -59,7 +59,7 @@ func (w Worker) Run(ctx context.Context) error {
 	heap := background.New()
 	defer heap.Stop()
 	if os.Getenv("GOMEMLIMIT") == "" {
-		heap.Every(memlimit.Period, new(memlimit.Limiter).Look)
+		heap.Every(memlimit.Period, new(memlimit.Limiter).Adjust)
 	}
 	c := newNodeClient(w.Join, pin, key, w.Slots)
 	defer c.http.CloseIdleConnections()

@@ -84,8 +84,8 @@ func (l *Proxy) Cut() {
 	}
 }
 
-// Mend ends a simulated network partition, so that the proxy forwards connections again.
-func (l *Proxy) Mend() {
+// Restore ends a simulated network partition, so that the proxy forwards connections again.
+func (l *Proxy) Restore() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.partitioned = false

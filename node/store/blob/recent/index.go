@@ -74,9 +74,9 @@ func (b *Index) readKeys(path string, fn func(string)) error {
 	return lines.Err()
 }
 
-// Came appends to today's file the key of an object that is about to be stored. If sync is set, the key is durable
+// Add appends to today's file the key of an object that is about to be stored. If sync is set, the key is durable
 // when Add returns; otherwise it becomes durable with the next sync of the whole file system.
-func (b *Index) Came(key string, sync bool) error {
+func (b *Index) Add(key string, sync bool) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if today := time.Now().UTC().Format(time.DateOnly); today != b.day {

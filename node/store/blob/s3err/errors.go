@@ -32,9 +32,9 @@ type Server struct {
 	KeyID                    string
 }
 
-// Of converts err, from an operation on key, into a *doc.Error with advice for the operator. It returns nil,
+// TranslateError converts err, from an operation on key, into a *doc.Error with advice for the operator. It returns nil,
 // cancellation and already coded errors unchanged.
-func (e Server) Of(key string, err error) error {
+func (e Server) TranslateError(key string, err error) error {
 	var coded *doc.Error
 	if err == nil || errors.As(err, &coded) || errors.Is(err, context.Canceled) {
 		return err

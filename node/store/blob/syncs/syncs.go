@@ -71,8 +71,8 @@ func Recover(cfg Config) error {
 	return j.journal.Close()
 }
 
-// On reports whether the journal is in use.
-func (j *Journal) On() bool { return j.journal != nil }
+// Enabled reports whether the journal is in use.
+func (j *Journal) Enabled() bool { return j.journal != nil }
 
 // Commit makes the small file p durable under key through the journal, and reports whether it handled p. If it
 // returns false, p is unchanged and the caller must commit it directly.
@@ -129,9 +129,9 @@ func (j *Journal) mkdirAll(dir string) error {
 	return err
 }
 
-// Settle makes the journalled files durable at their final paths, so that their journal entries are no longer
+// Flush makes the journalled files durable at their final paths, so that their journal entries are no longer
 // needed.
-func (j *Journal) Settle() error {
+func (j *Journal) Flush() error {
 	if j.journal == nil {
 		return nil
 	}
@@ -156,7 +156,7 @@ func (j *Journal) Forget(key string) error {
 	if !journalled {
 		return nil
 	}
-	return j.Settle()
+	return j.Flush()
 }
 
 // encodeEntry returns the journal entry for file p, or nil if the file is too large. The format is:

@@ -1,0 +1,38 @@
+package admin
+
+import (
+	"flag"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc/sight"
+)
+
+// scopeFlags holds the flags that set the access scope of a user or an API key.
+type scopeFlags struct{ types, sources string }
+
+// register defines the flags on fs.
+func (f *scopeFlags) register(fs *flag.FlagSet) {
+	fs.StringVar(&f.types, "types", "", "limit access to these comma-separated document types (default: all documents)")
+	fs.StringVar(&f.sources, "sources", "", "allow access to all documents from these comma-separated sources: key:ID, user:NAME, folder:PATH, bucket:NAME or mailbox:NAME")
+}
+
+// scope returns the access scope that the flags describe.
+func (f *scopeFlags) scope() sight.Sight {
+	return sight.Sight{Types: strings.Split(f.types, ","), Sources: strings.Split(f.sources, ",")}.Clean()
+}
+
+// describeScope returns the types and sources of an access scope as text, or "all documents" if it is unlimited.
+func describeScope(scope sight.Sight) string {
+	if !scope.Limited() {
+		return "all documents"
+	}
+	return strings.Join(append(scope.Types, scope.Sources...), ", ")
+}
+
+// describeOptionalScope is like describeScope, and treats nil as unlimited.
+func describeOptionalScope(scope *sight.Sight) string {
+	if scope == nil {
+		return "all documents"
+	}
+	return describeScope(*scope)
+}

@@ -1,0 +1,180 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/cmd/recto/doctor"
+	"github.com/recto-edge/recto/node"
+	"github.com/recto-edge/recto/node/config"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/telemetry"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// config gives the node's configuration: the file, then the flags over it.
+type configFlags struct {
+	file, data, listen string
+	plain              bool
+	folder, logLevel   string
+	cluster            config.Cluster
+	station            doc.Listen
+}
+
+func (f *configFlags) load() (config.Config, error) {
+	cfg := config.Default()
+	if home := os.Getenv("RECTO_HOME"); home != "" {
+		cfg.Data = home
+	}
+	if f.file != "" {
+		var err error
+		if cfg, err = config.Load(f.file); err != nil {
+			return cfg, err
+		}
+	}
+	if f.data != "" {
+		cfg.Data = f.data
+	}
+	if f.listen != "" {
+		cfg.Listen = f.listen
+	}
+	if f.plain {
+		cfg.PlainHTTP = true
+	}
+	if f.folder != "" {
+		cfg.Folder = append(cfg.Folder, config.Folder{Path: f.folder})
+	}
+	if f.logLevel != "" {
+		cfg.Log.Level = f.logLevel
+	}
+	for _, o := range []struct{ from, to *string }{
+		{&f.cluster.Listen, &cfg.Cluster.Listen}, {&f.cluster.Advertise, &cfg.Cluster.Advertise}, {&f.cluster.Name, &cfg.Cluster.Name},
+		{&f.cluster.Join, &cfg.Cluster.Join}, {&f.cluster.Token, &cfg.Cluster.Token},
+		{&f.station.SMTP, &cfg.Station.SMTP}, {&f.station.SFTP, &cfg.Station.SFTP}, {&f.station.FTPS, &cfg.Station.FTPS},
+	} {
+		if *o.from != "" {
+			*o.to = *o.from
+		}
+	}
+	return cfg, cfg.Validate()
+}
+
+func runUp(ctx context.Context, s cli.Session, args []string) error {
+	var f configFlags
+	fs := s.Flags()
+	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
+	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	fs.StringVar(&f.listen, "listen", "", "address of the API and web interface; non-loopback addresses use TLS (default: 127.0.0.1:8420)")
+	fs.BoolVar(&f.plain, "plain-http", false, "serve HTTP without TLS on non-loopback addresses too")
+	fs.StringVar(&f.folder, "folder", "", "import files from this watched folder (absolute path)")
+	fs.StringVar(&f.station.SMTP, "smtp", "", "accept documents by email (SMTP) at this address, such as 0.0.0.0:2525")
+	fs.StringVar(&f.station.SFTP, "sftp", "", "accept documents by SFTP at this address, such as 0.0.0.0:2222")
+	fs.StringVar(&f.station.FTPS, "ftps", "", "accept documents by FTPS at this address, such as 0.0.0.0:2121")
+	fs.StringVar(&f.logLevel, "log", "", "log level: debug, info, warn or error")
+	fs.StringVar(&f.cluster.Join, "join", "", "at the first start, join the cluster of the nodes at these comma-separated addresses (host:port)")
+	fs.StringVar(&f.cluster.Token, "token", "", "with --join: the token from recto token create, or the path of a file that contains it")
+	fs.StringVar(&f.cluster.Name, "name", "", "display name of this machine (default: its host name)")
+	fs.StringVar(&f.cluster.Listen, "peer-listen", "", "address for traffic from other nodes, which also use the next port (default: the host of --listen, port 8421)")
+	fs.StringVar(&f.cluster.Advertise, "peer-advertise", "", "host or host:port at which other nodes reach this node (default: detected)")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
+		return err
+	}
+	cfg, err := f.load()
+	if err != nil {
+		return err
+	}
+	return node.Run(ctx, cfg, node.Build{Version: s.Version}, s.Out, s.Err)
+}
+
+func runWorker(ctx context.Context, s cli.Session, args []string) error {
+	w := node.Worker{Version: s.Version}
+	var level, format string
+	fs := s.Flags()
+	fs.StringVar(&w.Join, "join", os.Getenv("RECTO_JOIN"), "comma-separated cluster addresses (host:port) of nodes (default: $RECTO_JOIN)")
+	fs.StringVar(&w.Token, "token", "", "the token from recto token create --worker (default: $RECTO_TOKEN)")
+	fs.StringVar(&w.Name, "name", "", "display name of this machine (default: its host name)")
+	fs.IntVar(&w.Slots, "workers", 0, "number of documents to process concurrently (default: one per core, fewer if memory is short)")
+	fs.DurationVar(&w.Drain, "drain", time.Minute, "how long shutdown waits for documents in progress; unfinished documents return to the queue")
+	fs.StringVar(&w.Dir, "cache", "", "folder for compiled engines and temporary files (default: the user's cache folder)")
+	fs.StringVar(&level, "log", "info", "log level: debug, info, warn or error")
+	fs.StringVar(&format, "log-format", "text", "log format: text or json")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
+		return err
+	}
+	if w.Token == "" {
+		w.Token = os.Getenv("RECTO_TOKEN")
+	}
+	if w.Join == "" || w.Token == "" {
+		fmt.Fprintln(s.Err, "recto worker: --join and --token are required: recto token create --worker NAME prints both")
+		return cli.ErrUsage
+	}
+	w.Slots = config.Config{Workers: w.Slots}.WorkersOrCores()
+	if w.Dir == "" {
+		dir, err := os.UserCacheDir()
+		if err != nil {
+			dir = os.TempDir()
+		}
+		w.Dir = filepath.Join(dir, "recto")
+	}
+	return node.RunWorker(ctx, w, telemetry.NewLogger(s.Err, format, level))
+}
+
+func runDoctor(ctx context.Context, s cli.Session, args []string) error {
+	var f configFlags
+	fs := s.Flags()
+	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
+	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	asJSON := fs.Bool("json", false, "print the result as JSON")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
+		return err
+	}
+	if f.file == "" && f.data == "" && os.Getenv("RECTO_HOME") == "" {
+		f.data = cli.LocalData()
+	}
+	cfg, err := f.load()
+	if err != nil {
+		return err
+	}
+	findings := doctor.Examine(ctx, cfg)
+	if *asJSON {
+		return cli.PrintJSON(s.Out, findings)
+	}
+	bad := 0
+	for _, d := range findings {
+		terminal.Fprintf(s.Out, "%-4s %-12s %s\n", d.Verdict, d.Part, d.Text)
+		if d.Verdict == doctor.Bad {
+			bad++
+		}
+	}
+	if bad > 0 {
+		return fmt.Errorf("%d of %d checks failed", bad, len(findings))
+	}
+	return nil
+}
+
+func runRebuild(ctx context.Context, s cli.Session, args []string) error {
+	var f configFlags
+	fs := s.Flags()
+	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
+	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	if _, err := s.Parse(fs, args, 0, 0); err != nil {
+		return err
+	}
+	cfg, err := f.load()
+	if err != nil {
+		return err
+	}
+	p := cli.Progress(s.Err)
+	defer p.Done()
+	report, err := node.Rebuild(ctx, cfg, func(stage string, n, of int) { p.Show(stage, n, of) })
+	if err != nil {
+		return err
+	}
+	p.Done()
+	fmt.Fprintf(s.Out, "%d documents in the blob store: %d were missing in the log and are back, index and results rebuilt\n", report.Documents, report.Restored)
+	return nil
+}

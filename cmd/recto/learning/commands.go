@@ -1,0 +1,54 @@
+// Package learning implements the commands that manage document types, extraction models and accuracy targets.
+package learning
+
+import "github.com/recto-edge/recto/cmd/recto/cli"
+
+// Types is the command "recto types".
+var Types = cli.Command{
+	Name:    "types",
+	Args:    "[SUBCOMMAND]",
+	Summary: "list, show, add or delete document types",
+	Subcommands: []cli.Subcommand{
+		{Usage: "NAME", Summary: "print the definition of a type as JSON; without NAME, list all types"},
+		{Usage: "put FILE", Summary: "add or replace the type that a JSON file defines"},
+		{Usage: "delete NAME", Summary: "delete a type"},
+	},
+	Run: runTypes,
+}
+
+// Models is the command "recto models".
+var Models = cli.Command{
+	Name:    "models",
+	Args:    "TYPE [SUBCOMMAND]",
+	Summary: "list, train or activate the extraction models of a document type",
+	Subcommands: []cli.Subcommand{
+		{Usage: "train", Summary: "train a model on the reviewed documents of the type"},
+		{Usage: "activate DIGEST", Summary: "use the model with this digest"},
+	},
+	Run: runModels,
+}
+
+// Targets is the command "recto targets".
+var Targets = cli.Command{
+	Name:    "targets",
+	Args:    "TYPE [PRECISION | FIELD=PRECISION]…",
+	Summary: "show or set the accuracy targets of a document type",
+	Run:     runTargets,
+}
+
+// Eval is the command "recto eval".
+var Eval = cli.Command{
+	Name:        "eval",
+	Args:        "DIR",
+	Summary:     "measure accuracy on a folder of documents with a labels.jsonl file",
+	FlagAliases: map[string]string{"deal": "seed"},
+	Run:         runEval,
+}
+
+// Train is the command "recto train".
+var Train = cli.Command{
+	Name:    "train",
+	Args:    "DIR…",
+	Summary: "train an extraction model on folders of documents with a labels.jsonl file",
+	Run:     runTrain,
+}

@@ -1,0 +1,175 @@
+package cluster
+
+import (
+	"strings"
+	"time"
+
+	"github.com/getkin/kin-openapi/openapi3"
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// How long what lets a machine in may hold.
+const (
+	defaultTokenTTL = time.Hour
+	maxTokenTTL     = 7 * 24 * time.Hour
+)
+
+func (s *server) clusterRoutes() []api.Route {
+	if s.ports.Cluster == nil {
+		return nil
+	}
+	const base = api.Prefix + "/cluster"
+	return []api.Route{
+		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: s.cluster, Summary: "the members, what is being done, and what an admin should know", Answer: doc.ClusterView{}},
+		{
+			Method: "POST", Path: base + "/tokens", Perm: auth.Members, Action: "member.invite", Handle: s.createToken, Status: fiber.StatusCreated,
+			Summary: "let one new machine in: its command is shown this once", Body: TokenRequest{}, NoBody: true, Answer: doc.JoinToken{},
+		},
+		{
+			Method: "POST", Path: base + "/members/:member/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drain, Status: fiber.StatusNoContent,
+			Summary: "have a member finish its work and take no more, or take work again", Body: DrainRequest{},
+		},
+		{
+			Method: "DELETE", Path: base + "/members/:member", Perm: auth.Members, Action: "member.remove", Handle: s.removeMember, Status: fiber.StatusAccepted,
+			Summary: "have a member leave for good; GET /cluster tells how it goes on",
+			Query:   []api.Query{{Name: "force", About: "give up what only this member holds; only for one that is down", Schema: openapi3.NewBoolSchema()}},
+		},
+		{Method: "POST", Path: base + "/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finalise, Status: fiber.StatusNoContent, Summary: "put the features of an upgrade into use, once all members have it; there is no way back"},
+	}
+}
+
+// The bodies of cluster routes.
+type (
+	// TokenRequest says how long a new machine has to join.
+	TokenRequest struct {
+		TTL string `json:"ttl,omitempty"` // 30m, 2h; default 1h, at most 168h
+	}
+	// DrainRequest switches draining.
+	DrainRequest struct {
+		On *bool `json:"on"` // false: take work again; never left out
+	}
+)
+
+// view gives the cluster, its lists never null.
+func (s *server) view(c *api.Request) (doc.ClusterView, error) {
+	v, err := s.ports.Cluster.View(c.Context())
+	if err != nil {
+		return v, err
+	}
+	v.Members, v.Steps, v.Alarms = orEmpty(v.Members), orEmpty(v.Steps), orEmpty(v.Alarms)
+	for i := range v.Members {
+		m := &v.Members[i]
+		m.Missing, m.Skills = orEmpty(m.Missing), orEmpty(m.Skills)
+	}
+	return v, nil
+}
+
+func orEmpty[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
+}
+
+func (s *server) cluster(c *api.Request) error {
+	v, err := s.view(c)
+	if err != nil {
+		return err
+	}
+	return c.JSON(v)
+}
+
+// member gives the member that the path names by its name or its ID.
+func (s *server) member(c *api.Request) (doc.Member, error) {
+	name, err := c.Param("member")
+	if err != nil {
+		return doc.Member{}, err
+	}
+	v, err := s.view(c)
+	if err != nil {
+		return doc.Member{}, err
+	}
+	return findMember(v.Members, name)
+}
+
+// findMember looks for an ID first, then for a name; a member that is still there
+// goes before one of the same name that was removed.
+func findMember(members []doc.Member, name string) (doc.Member, error) {
+	var here, gone []doc.Member
+	var names []string
+	for _, m := range members {
+		switch {
+		case m.ID == name:
+			return m, nil
+		case m.State == doc.MemberRemoved:
+			if strings.EqualFold(m.Name, name) {
+				gone = append(gone, m)
+			}
+			continue
+		case strings.EqualFold(m.Name, name):
+			here = append(here, m)
+		}
+		names = append(names, m.Name)
+	}
+	if len(here) == 0 {
+		here = gone
+	}
+	switch len(here) {
+	case 0:
+		return doc.Member{}, doc.Errorf(doc.NotFound, "there is no node %q; the nodes are %s", name, strings.Join(names, ", "))
+	case 1:
+		return here[0], nil
+	}
+	return doc.Member{}, doc.Errorf(doc.Conflict, "%d nodes are named %s: use the node ID instead, %s or %s", len(here), name, here[0].ID, here[1].ID)
+}
+
+func (s *server) createToken(c *api.Request) error {
+	ttl, err := tokenTTL(c.Input().(*TokenRequest).TTL)
+	if err != nil {
+		return err
+	}
+	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Who().String())
+	if err != nil {
+		return err
+	}
+	return c.JSON(t)
+}
+
+func tokenTTL(text string) (time.Duration, error) {
+	if text == "" {
+		return defaultTokenTTL, nil
+	}
+	ttl, err := time.ParseDuration(text)
+	if err != nil || ttl < time.Minute || ttl > maxTokenTTL {
+		return 0, doc.Errorf(doc.Invalid, "ttl %q: use a time between 1m and 168h, such as 30m or 2h", text)
+	}
+	return ttl, nil
+}
+
+func (s *server) drain(c *api.Request) error {
+	on := c.Input().(*DrainRequest).On
+	if on == nil {
+		return doc.Errorf(doc.Invalid, "the field \"on\" is required: true drains the node, false lets it accept work again")
+	}
+	m, err := s.member(c)
+	if err != nil {
+		return err
+	}
+	return s.ports.Cluster.Drain(c.Context(), m.ID, *on, c.Who().String())
+}
+
+func (s *server) removeMember(c *api.Request) error {
+	m, err := s.member(c)
+	if err != nil {
+		return err
+	}
+	return s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: c.QueryBool("force"), By: c.Who().String()})
+}
+
+func (s *server) finalise(c *api.Request) error {
+	return s.ports.Cluster.Finalise(c.Context(), c.Who().String())
+}

@@ -1,0 +1,215 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+func (s *server) clusterPages() []api.Route {
+	if s.ports.Cluster == nil {
+		return nil
+	}
+	const member = "/cluster/members/:member"
+	return []api.Route{
+		{Method: "GET", Path: "/cluster", Perm: auth.StatusRead, Handle: s.clusterPage, Page: true, Summary: "the machines"},
+		{Method: "GET", Path: "/cluster/add", Perm: auth.Members, Handle: s.invitePage, Page: true, Summary: "add a machine"},
+		{Method: "POST", Path: "/cluster/add", Perm: auth.Members, Action: "member.invite", Handle: s.inviteForm, Page: true, Summary: "make the command that adds a machine"},
+		{Method: "POST", Path: member + "/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drainForm, Page: true, Summary: "drain a machine, or let it work again"},
+		{Method: "GET", Path: member + "/remove", Perm: auth.Members, Handle: s.removePage, Page: true, Summary: "ask before a machine is removed"},
+		{Method: "POST", Path: member + "/remove", Perm: auth.Members, Action: "member.remove", Handle: s.removeForm, Page: true, Summary: "remove a machine"},
+		{Method: "GET", Path: "/cluster/finalise", Perm: auth.Members, Handle: s.finalisePage, Page: true, Summary: "ask before an upgrade is finalised"},
+		{Method: "POST", Path: "/cluster/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finaliseForm, Page: true, Summary: "finalise an upgrade"},
+	}
+}
+
+func (s *server) clusterPage(c *api.Request) error {
+	v, err := s.view(c)
+	if err != nil {
+		return err
+	}
+	names := map[string]string{}
+	for _, m := range v.Members {
+		names[m.ID] = m.Name
+	}
+	view := ui.Cluster{
+		Frame: c.Frame("cluster"), ID: v.ID, Advice: v.Advice, Goal: v.Goal, Level: v.Level, LevelUp: v.LevelUp,
+		Log:    ui.LogState{Replicas: v.Log.Replicas, Want: v.Log.Want, Leader: names[v.Log.Leader], Works: v.Log.Works, LastSeq: v.Log.LastSeq},
+		Copies: ui.CopiesState{Kind: v.Copies.Kind, Whole: v.Copies.Whole, Want: v.Copies.Want, Due: v.Copies.Due, Checked: v.Copies.Checked, Healed: v.Copies.Healed, Round: v.Copies.Round},
+	}
+	for _, w := range v.Workers {
+		view.Workers = append(view.Workers, ui.Worker{Name: w.Name, Busy: w.Busy, Slots: w.Slots})
+	}
+	for _, a := range v.Alarms {
+		who := a.Member
+		if name, ok := names[who]; ok {
+			who = name
+		}
+		view.Alarms = append(view.Alarms, ui.Alarm{Critical: a.Severity == api.SeverityCritical, Member: who, Text: a.Text})
+	}
+	slices.SortStableFunc(view.Alarms, func(a, b ui.Alarm) int {
+		switch {
+		case a.Critical == b.Critical:
+			return 0
+		case a.Critical:
+			return -1
+		}
+		return 1
+	})
+	for _, st := range v.Steps {
+		view.Steps = append(view.Steps, ui.Step{Text: st.Text, Done: st.Done, Error: st.Error})
+	}
+	for _, m := range v.Members {
+		if m.State == doc.MemberRemoved {
+			view.Removed = append(view.Removed, memberView(m, v))
+		} else {
+			view.Members = append(view.Members, memberView(m, v))
+		}
+	}
+	return c.Render(ui.PageCluster, view)
+}
+
+// indexSlack is how many messages an index may lack before that is worth a word:
+// it follows the log by a moment.
+const indexSlack = 100
+
+func memberView(m doc.Member, v doc.ClusterView) ui.Member {
+	out := ui.Member{
+		ID: m.ID, Name: m.Name, State: string(m.State), Role: m.Role, Self: m.ID == v.Self, Up: m.Up, Ready: m.Ready,
+		Since: m.Since, SeenAt: m.SeenAt, Peer: m.Peer, Version: m.Version, Missing: m.Missing, Skills: m.Skills,
+		Workers: m.Workers, Busy: m.Busy, DiskUsed: m.DiskUsed, DiskFree: m.DiskFree, Skew: m.ClockSkew, CertUntil: m.CertUntil,
+		LogCopy: m.LogCopy, LogSeq: m.LogSeq, LogBehind: m.LogBehind, IndexSeq: m.IndexSeq, CopiesDue: m.CopiesDue, Note: m.Note,
+	}
+	if last := v.Log.LastSeq; last > m.IndexSeq+indexSlack {
+		out.IndexBehind = last - m.IndexSeq
+	}
+	return out
+}
+
+func (s *server) invitePage(c *api.Request) error {
+	return c.Render(ui.PageInvite, ui.Invite{Frame: c.Frame("cluster")})
+}
+
+func (s *server) inviteForm(c *api.Request) error {
+	v, err := c.Form()
+	if err != nil {
+		return err
+	}
+	ttl, err := tokenTTL(v.Get("ttl"))
+	if err != nil {
+		return err
+	}
+	view := ui.Invite{Frame: c.Frame("cluster")}
+	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Who().String())
+	if err != nil {
+		if view.Error, err = s.changeable(c, err); err != nil {
+			return err
+		}
+		return c.Render(ui.PageInvite, view)
+	}
+	view.Command, view.Expires, view.Note = t.Command, t.Expires, t.Note
+	return c.Render(ui.PageInvite, view)
+}
+
+// changeable gives the text of an error that a person can do something about
+// right where they are, and sets the status; other errors it gives back.
+func (s *server) changeable(c *api.Request, err error) (string, error) {
+	switch doc.CodeOf(err) {
+	case doc.Conflict, doc.Invalid, doc.Unavailable:
+		return c.ShowError(err), nil
+	}
+	return "", err
+}
+
+func (s *server) drainForm(c *api.Request) error {
+	v, err := c.Form()
+	if err != nil {
+		return err
+	}
+	m, err := s.member(c)
+	if err != nil {
+		return err
+	}
+	if err := s.ports.Cluster.Drain(c.Context(), m.ID, v.Get("on") == "true", c.Who().String()); err != nil {
+		return err
+	}
+	return c.Redirect("/cluster")
+}
+
+// removal is the page that says what removing a member means.
+func (s *server) removal(c *api.Request) (ui.Confirm, doc.Member, error) {
+	name, err := c.Param("member")
+	if err != nil {
+		return ui.Confirm{}, doc.Member{}, err
+	}
+	v, err := s.view(c)
+	if err != nil {
+		return ui.Confirm{}, doc.Member{}, err
+	}
+	m, err := findMember(v.Members, name)
+	if err != nil {
+		return ui.Confirm{}, m, err
+	}
+	view := ui.Confirm{
+		Frame: c.Frame("cluster"), What: "remove", Name: m.Name, Self: m.ID == v.Self, Down: !m.Up,
+		Action: "/cluster/members/" + m.ID + "/remove",
+	}
+	for _, other := range v.Members {
+		if other.ID != m.ID && other.State != doc.MemberRemoved && other.State != doc.MemberLeaving {
+			view.Left++
+		}
+	}
+	return view, m, nil
+}
+
+func (s *server) removePage(c *api.Request) error {
+	view, _, err := s.removal(c)
+	if err != nil {
+		return err
+	}
+	return c.Render(ui.PageConfirm, view)
+}
+
+func (s *server) removeForm(c *api.Request) error {
+	v, err := c.Form()
+	if err != nil {
+		return err
+	}
+	view, m, err := s.removal(c)
+	if err != nil {
+		return err
+	}
+	view.Force = v.Get("force") == "true"
+	if err := s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: view.Force, By: c.Who().String()}); err != nil {
+		if view.Error, err = s.changeable(c, err); err != nil {
+			return err
+		}
+		return c.Render(ui.PageConfirm, view)
+	}
+	return c.Redirect("/cluster")
+}
+
+func (s *server) finalisePage(c *api.Request) error {
+	v, err := s.view(c)
+	if err != nil {
+		return err
+	}
+	return c.Render(ui.PageConfirm, ui.Confirm{Frame: c.Frame("cluster"), What: "finalise", Level: v.LevelUp, Action: "/cluster/finalise"})
+}
+
+func (s *server) finaliseForm(c *api.Request) error {
+	if err := s.ports.Cluster.Finalise(c.Context(), c.Who().String()); err != nil {
+		view := ui.Confirm{Frame: c.Frame("cluster"), What: "finalise", Action: "/cluster/finalise"}
+		if view.Error, err = s.changeable(c, err); err != nil {
+			return err
+		}
+		if v, err := s.view(c); err == nil {
+			view.Level = v.LevelUp
+		}
+		return c.Render(ui.PageConfirm, view)
+	}
+	return c.Redirect("/cluster")
+}

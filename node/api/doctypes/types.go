@@ -1,0 +1,73 @@
+package doctypes
+
+import (
+	"slices"
+
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// server holds the services that the handlers of CoreRoutes call.
+type server struct {
+	ports api.Ports
+}
+
+// CoreRoutes returns the API routes that list, store and delete document types, and the pages that show them.
+func CoreRoutes(ports api.Ports) []api.Route {
+	s := &server{ports: ports}
+	return slices.Concat(s.typeRoutes(), s.typePages())
+}
+
+func (s *server) typeRoutes() []api.Route {
+	const base = api.Prefix + "/types"
+	return []api.Route{
+		{Method: "GET", Path: base, Perm: auth.TypesRead, Handle: s.types, Summary: "all document types", Answer: []doc.Type{}},
+		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "one document type", Answer: doc.Type{}},
+		{Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType, Summary: "add or replace a document type", Body: doc.Type{}, Answer: doc.Type{}},
+		{Method: "DELETE", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.delete", Handle: s.deleteType, Summary: "remove a document type", Status: fiber.StatusNoContent},
+	}
+}
+
+func (s *server) types(c *api.Request) error {
+	types, err := s.ports.Types.List(c.Context())
+	if err != nil {
+		return err
+	}
+	if types == nil {
+		types = []doc.Type{}
+	}
+	return c.JSON(types)
+}
+
+func (s *server) getType(c *api.Request) error {
+	t, err := s.ports.Types.Get(c.Context(), c.RawParam("type"))
+	if err != nil {
+		return err
+	}
+	return c.JSON(t)
+}
+
+func (s *server) putType(c *api.Request) error {
+	t := c.Input().(*doc.Type)
+	name := c.RawParam("type")
+	if t.Name == "" {
+		t.Name = name
+	}
+	if t.Name != name {
+		return doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", t.Name, name)
+	}
+	if err := t.Validate(); err != nil {
+		return err
+	}
+	if err := s.ports.Types.Put(c.Context(), *t, c.Who().String()); err != nil {
+		return err
+	}
+	return c.JSON(t)
+}
+
+func (s *server) deleteType(c *api.Request) error {
+	return s.ports.Types.Delete(c.Context(), c.RawParam("type"), c.Who().String())
+}

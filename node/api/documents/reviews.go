@@ -1,0 +1,74 @@
+package documents
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/getkin/kin-openapi/openapi3"
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func (s *server) reviewRoutes() []api.Route {
+	const base = api.Prefix + "/documents/:id"
+	return []api.Route{
+		{
+			Method: "POST", Path: base + "/review", Perm: auth.Review, Action: "document.review", Handle: s.review,
+			Summary: "say what is right on a document that has been read: correct fields, approve the rest", Body: doc.Correction{}, Answer: doc.Record{},
+			Params: []openapi.Parameter{{
+				Name: fiber.HeaderIfMatch, In: openapi3.ParameterInHeader, Schema: openapi3.NewStringSchema().WithMaxLength(32),
+				About: "revision the reviewer looked at, as an alternative to revision in the body; 409 when there is a newer one",
+			}},
+		},
+		{
+			Method: "POST", Path: base + "/compare", Perm: auth.Review, Action: "document.compare", Handle: s.compare,
+			Summary: "read a document with several models; nothing of it is kept", Body: CompareRequest{}, Answer: doc.Comparison{},
+		},
+		{
+			Method: "DELETE", Path: base, Perm: auth.Erase, Action: "document.erase", Handle: s.erase,
+			Summary: "remove a document for good, and forget what was learned from it; a tombstone without content stays", Answer: doc.Record{},
+		},
+	}
+}
+
+func (s *server) review(c *api.Request) error {
+	in := c.Input().(*doc.Correction)
+	if tag := strings.Trim(strings.TrimPrefix(c.Header(fiber.HeaderIfMatch), "W/"), `" `); tag != "" {
+		n, err := strconv.ParseUint(tag, 10, 64)
+		if err != nil || in.Revision != 0 && in.Revision != n {
+			return doc.Errorf(doc.Invalid, "If-Match: use the number of the revision you reviewed; it must match the revision in the body, if there is one")
+		}
+		in.Revision = n
+	}
+	rec, err := s.ports.Reviews.Review(c.Context(), c.Document(), *in, c.Who().String())
+	if err != nil {
+		return err
+	}
+	c.SetHeader(fiber.HeaderETag, strconv.Quote(strconv.FormatUint(rec.Revision, 10)))
+	return c.JSON(rec)
+}
+
+// CompareRequest is the body of POST /documents/{id}/compare.
+type CompareRequest struct {
+	Models []string `json:"models"` // digests, "live", "shipped" or "rules"
+}
+
+func (s *server) compare(c *api.Request) error {
+	out, err := s.ports.Reviews.Compare(c.Context(), c.Document(), c.Input().(*CompareRequest).Models)
+	if err != nil {
+		return err
+	}
+	return c.JSON(out)
+}
+
+func (s *server) erase(c *api.Request) error {
+	rec, err := s.ports.Reviews.Erase(c.Context(), c.Document(), c.Who().String())
+	if err != nil {
+		return err
+	}
+	return c.JSON(rec)
+}

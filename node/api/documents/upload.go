@@ -1,0 +1,243 @@
+package documents
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"mime"
+	"mime/multipart"
+	"regexp"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	channelHTTP = "http"
+	maxField    = 256 // bytes of a form field that is no file
+)
+
+var traceForm = regexp.MustCompile(`^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$`)
+
+// delivery is what the request says about all its files.
+func (s *server) delivery(c *api.Request) doc.Delivery {
+	d := doc.Delivery{
+		Channel: channelHTTP, Sender: c.Who().String(),
+		Type: c.Query("type"), Priority: doc.Priority(cmp.Or(c.Query("priority"), string(doc.Normal))), Split: doc.Splitting(c.Query("split")),
+	}
+	if tp := c.Header("traceparent"); traceForm.MatchString(tp) {
+		d.Traceparent = tp
+	}
+	return d
+}
+
+// put takes one file as the body.
+func (s *server) put(c *api.Request) error {
+	wait, err := s.wait(c)
+	if err != nil {
+		return err
+	}
+	if media, _, _ := mime.ParseMediaType(c.Header(fiber.HeaderContentType)); media == fiber.MIMEMultipartForm {
+		return doc.Errorf(doc.Invalid, "PUT takes the bytes of one file as the body; to send a form use POST")
+	}
+	name, err := c.Param("id")
+	if err != nil {
+		return err
+	}
+	if c.ContentLength() > c.Config().MaxBytes {
+		return api.FileTooLarge(c.Config().MaxBytes)
+	}
+	d := s.delivery(c)
+	d.Name = api.CleanFileName(name)
+	r, err := s.submit(c, c.Body(), d)
+	if err != nil {
+		return err
+	}
+	if settled, ok := s.await(c, []doc.Receipt{r}, wait); ok {
+		c.SetStatus(fiber.StatusOK)
+		return c.JSON(settled[0])
+	}
+	c.SetHeader(fiber.HeaderLocation, api.Prefix+"/documents/"+string(r.ID))
+	return c.JSON(r)
+}
+
+// upload answers for the files of a form.
+func (s *server) upload(c *api.Request) error {
+	wait, err := s.wait(c)
+	if err != nil {
+		return err
+	}
+	receipts, err := s.receive(c)
+	if err != nil {
+		return err
+	}
+	if settled, ok := s.await(c, receipts, wait); ok {
+		c.SetStatus(fiber.StatusOK)
+		return c.JSON(settled)
+	}
+	return c.JSON(receipts)
+}
+
+// receive takes the files of a form as they arrive. It gives their receipts when
+// all of them are durable, or none.
+func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
+	media, params, err := mime.ParseMediaType(c.Header(fiber.HeaderContentType))
+	if err != nil || media != fiber.MIMEMultipartForm || params["boundary"] == "" {
+		return nil, doc.Errorf(doc.Invalid, "send files as %s, or one file as the body of PUT %s/documents/{name}", fiber.MIMEMultipartForm, api.Prefix)
+	}
+	form := &form{reader: multipart.NewReader(c.Body(), params["boundary"]), delivery: s.delivery(c), s: s}
+	for {
+		part, err := form.reader.NextRawPart()
+		if errors.Is(err, io.EOF) && !c.BodyTruncated() {
+			break
+		}
+		if err != nil {
+			return nil, c.UploadError(err)
+		}
+		if err := form.take(c, part); err != nil {
+			return nil, err
+		}
+	}
+	if len(form.receipts) == 0 {
+		return nil, doc.Errorf(doc.Invalid, "the form contains no file")
+	}
+	return form.receipts, nil
+}
+
+// form is an upload in progress.
+type form struct {
+	s        *server
+	reader   *multipart.Reader
+	delivery doc.Delivery
+	receipts []doc.Receipt
+}
+
+func (f *form) take(c *api.Request, part *multipart.Part) error {
+	if part.FileName() == "" {
+		return f.field(c, part)
+	}
+	if len(f.receipts) == c.Config().MaxFiles {
+		return doc.Errorf(doc.TooLarge, "more than %d files in one upload", c.Config().MaxFiles)
+	}
+	d := f.delivery
+	d.Name = api.CleanFileName(part.FileName())
+	r, err := f.s.submit(c, part, d)
+	if err != nil {
+		return err
+	}
+	f.receipts = append(f.receipts, r)
+	return nil
+}
+
+// field takes a form field that says something about the files after it.
+func (f *form) field(c *api.Request, part *multipart.Part) error {
+	raw, err := io.ReadAll(io.LimitReader(part, maxField+1))
+	if err != nil {
+		return c.UploadError(err)
+	}
+	value := string(raw)
+	switch name := part.FormName(); {
+	case len(raw) > maxField:
+		return doc.Errorf(doc.Invalid, "form field %q is too long", name)
+	case len(f.receipts) > 0:
+		return doc.Errorf(doc.Invalid, "form field %q must come before the files", name)
+	case value == "":
+	case name == "type" && regexp.MustCompile(openapi.PathSchema("type").Pattern).MatchString(value):
+		f.delivery.Type = value
+	case name == "priority" && slices.Contains(doc.Priorities, doc.Priority(value)):
+		f.delivery.Priority = doc.Priority(value)
+	case name == "split" && doc.Splitting(value) == doc.SplitNever:
+		f.delivery.Split = doc.SplitNever
+	case name == "type", name == "priority", name == "split":
+		return doc.Errorf(doc.Invalid, "form field %s: invalid value %q", name, value)
+	default:
+		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, and files", name)
+	}
+	return nil
+}
+
+// submit hands one file to intake. A file counts as delivered only when its
+// sender's last byte was seen, whatever intake says.
+func (s *server) submit(c *api.Request, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
+	f := &file{src: r, max: c.Config().MaxBytes}
+	receipt, err := s.ports.Documents.Submit(c.Context(), f, d)
+	switch {
+	case f.err != nil && f.err != io.EOF:
+		return doc.Receipt{}, c.UploadError(f.err)
+	case err != nil:
+		return doc.Receipt{}, err
+	case f.err == nil:
+		return doc.Receipt{}, fmt.Errorf("intake acknowledged a file it has not read to its end (%d bytes)", f.read)
+	}
+	return receipt, nil
+}
+
+// file bounds one file of an upload and remembers how it ended.
+type file struct {
+	src       io.Reader
+	read, max int64
+	err       error
+}
+
+// Read implements io.Reader.
+func (f *file) Read(p []byte) (int, error) {
+	if f.err != nil {
+		return 0, f.err
+	}
+	n, err := f.src.Read(p)
+	f.read += int64(n)
+	if f.read > f.max {
+		err = api.FileTooLarge(f.max)
+	}
+	f.err = err
+	return n, err
+}
+
+// wait reads ?wait: a duration, or seconds. Waiting shows the result, so it
+// needs the permission to read.
+func (s *server) wait(c *api.Request) (time.Duration, error) {
+	v := c.Query("wait")
+	if v == "" {
+		return 0, nil
+	}
+	if !c.Who().May(auth.Read) {
+		return 0, doc.Errorf(doc.Forbidden, "the role %s may upload documents but not read results: omit wait", c.Who().Role)
+	}
+	d, err := time.ParseDuration(v)
+	if n, nerr := strconv.Atoi(v); nerr == nil {
+		d, err = time.Duration(n)*time.Second, nil
+	}
+	if err != nil || d < 0 || d > c.Config().MaxWait {
+		return 0, doc.Errorf(doc.Invalid, "wait: use a time up to %s, such as 30s", c.Config().MaxWait)
+	}
+	return d, nil
+}
+
+// await waits for all documents to settle and says whether they did. Everything
+// is durable by then, so trouble while waiting only means that the receipts are
+// the answer.
+func (s *server) await(c *api.Request, receipts []doc.Receipt, d time.Duration) ([]doc.Record, bool) {
+	if d <= 0 {
+		return nil, false
+	}
+	ctx, cancel := context.WithTimeout(c.LastingContext(), d)
+	defer cancel()
+	out := make([]doc.Record, 0, len(receipts))
+	for _, r := range receipts {
+		rec, err := s.ports.Events.Wait(ctx, r.ID)
+		if err != nil || !rec.State.Settled() {
+			return nil, false
+		}
+		out = append(out, rec)
+	}
+	return out, true
+}

@@ -1,0 +1,53 @@
+package api
+
+import (
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/ui"
+)
+
+// Origin returns the scheme and host at which the caller reached the server.
+func (r *Request) Origin() string { return r.c.BaseURL() }
+
+// From returns the IP address that the request came from.
+func (r *Request) From() string { return r.c.IP() }
+
+// SignIn gives the browser the new session sess, unless err is non-nil, and returns err. It accepts both results
+// of the call that opened the session.
+func (r *Request) SignIn(sess auth.Session, err error) error {
+	if err == nil {
+		r.c.enter(sess)
+	}
+	return err
+}
+
+// Known returns an error if the access scope names a document type that does not exist.
+func (r *Request) Known(s sight.Sight) error { return r.c.known(s) }
+
+// SignOut makes the browser discard its session.
+func (r *Request) SignOut() { r.c.signOut() }
+
+// language returns the user's chosen UI language, or else the best match for the Accept-Language header.
+func (c *call) language() string {
+	if c.who.Kind == auth.ByPassword {
+		if chosen := c.s.auth.Language(c.who.ID); ui.Speaks(chosen) {
+			return chosen
+		}
+	}
+	return ui.Choose(c.Get(fiber.HeaderAcceptLanguage))
+}
+
+// StartSession makes session the request's session and sends its cookie.
+func (r *Request) StartSession(session auth.Session) { r.c.enter(session) }
+
+// Session returns the caller's session, or nil if the request has none.
+func (r *Request) Session() *auth.Session { return r.c.session }
+
+// AccessCheck returns a function that reports whether the caller's credentials are still valid and their access scope
+// is unchanged. The function may be called after the handler has returned.
+func (r *Request) AccessCheck() func() bool {
+	credentialsValid, accounts, caller, scope := r.c.still, r.c.s.auth, r.c.who, sight.Of(r.c.ctx)
+	return func() bool { return credentialsValid() && accounts.AccessScope(caller).Equal(scope) }
+}
