@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -32,11 +33,16 @@ func TestNoTextIsMissing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	isServerMessage := func(key, _ string) bool { // TestMessagesAreTranslated in node/e2e checks these
+		return strings.HasPrefix(key, serverGroup) || strings.HasPrefix(key, formerGroup) || strings.HasPrefix(key, shownGroup)
+	}
+	maps.DeleteFunc(english, isServerMessage)
 	for _, language := range Languages[1:] {
 		own, err := readMessages(language)
 		if err != nil {
 			t.Fatal(err)
 		}
+		maps.DeleteFunc(own, isServerMessage)
 		for key, text := range english {
 			if own[key] == "" && text != "" {
 				t.Errorf("%s lacks %q: %s", language, key, text)

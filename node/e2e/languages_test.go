@@ -167,7 +167,7 @@ func TestSentencesAreKnown(t *testing.T) {
 					return true
 				}
 				if sample := verbs.Replace(text); strings.HasPrefix(german.Said(sample), "Technische Meldung") {
-					t.Errorf("%s: no text below \"sentence\" for %q", s.fset.Position(n.Pos()), text)
+					t.Errorf("%s: no entry in ui/messages/en.server.json for %q", s.fset.Position(n.Pos()), text)
 				}
 			}
 			return true

@@ -18,7 +18,7 @@ func (s *Service) Compare(ctx context.Context, id doc.ID, models []string) (doc.
 		return doc.Comparison{}, err
 	}
 	if record.Result == nil {
-		return doc.Comparison{}, doc.Errorf(doc.Conflict, "document %s has not been processed yet (%s)", id, record.State)
+		return doc.Comparison{}, doc.Errorf(doc.Conflict, "document %s has not been read yet (%s)", id, record.State)
 	}
 	if len(models) == 0 || len(models) > maxCompared {
 		return doc.Comparison{}, doc.Errorf(doc.Invalid, "specify 1 to %d models", maxCompared)

@@ -268,7 +268,7 @@ func (s *Service) checkRemovals(ctx context.Context, file doc.Record) error {
 			continue
 		}
 		if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) == doc.NotFound {
-			return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who sees all of them")
+			return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 		}
 		if err := s.checkHold(id); err != nil {
 			return err

@@ -167,7 +167,7 @@ type unreadableFile struct {
 }
 
 // skippedFilePhrases are substrings of the notices about e-mail attachments that were not imported.
-var skippedFilePhrases = []string{"was left out", "is cut off or damaged", "there is no file in it that Recto reads"}
+var skippedFilePhrases = []string{"was left out", "is cut off or damaged", "it contains no file that Recto can read"}
 
 const reasonPasswordProtected = "it is protected by a password: send it without one"
 

@@ -32,6 +32,9 @@ func TestKindsSpeakAllLanguages(t *testing.T) {
 			if err := json.Unmarshal(raw, &own); err != nil {
 				t.Fatalf("%s, %s: %v", k.Name, language, err)
 			}
+			for _, group := range []string{"server", "server_former", "message"} {
+				delete(own, group) // TestMessagesAreTranslated in node/e2e checks these
+			}
 			texts[language] = own
 		}
 		for _, name := range []string{"title", "heading", "lead", "add", "none"} {

@@ -51,7 +51,7 @@ const (
 // reportedStates are the document states for which a message is sent.
 var reportedStates = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}
 
-var errEnded = doc.NewCause("connection_ended", "the log server ended the connection", "see the directory server's log")
+var errEnded = doc.NewCause("connection_ended", "the log server ended the connection", "see its own log")
 
 // Syslog holds the settings of a connection to one syslog server.
 type Syslog struct {

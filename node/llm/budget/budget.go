@@ -126,7 +126,7 @@ func (p *Budget) reserve(ctx context.Context, caps doc.CloudCaps, docType, sourc
 	}
 	if !hasOverall {
 		return nil, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap,
-			Message: "no overall spending limit is set for LLM requests: set one with recto llm caps, for example recto llm caps month=10"}
+			Message: "no overall spending limit is set for LLM requests: set one with recto llm limits, for example recto llm limits month=10"}
 	}
 	applicable = withTrackingLimits(applicable)
 	unlock, err := p.lockAllocation(ctx)
@@ -235,7 +235,7 @@ func (b allocations) limitReachedError(c doc.CloudCap) error {
 	}
 	until := b.resetTime(c)
 	return &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Until: &until, Message: fmt.Sprintf(
-		"the spending limit of %s per %s%s has been reached: wait until %s, or raise it with recto llm caps",
+		"the spending limit of %s per %s%s has been reached: wait until %s, or raise it with recto llm limits",
 		FormatMicros(c.Micros), c.Per, scope, until.Format("2006-01-02 15:04 MST"))}
 }
 

@@ -82,7 +82,7 @@ func (g *Gate) Status() (doc.CloudStatus, error) {
 		}
 	}
 	if external := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); external >= 0 && !slices.ContainsFunc(s.Caps, isGlobalCap) {
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is enabled, but no overall spending limit is set: recto llm caps month=10", s.Providers[external].Name))
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is enabled, but no overall spending limit is set: recto llm limits month=10", s.Providers[external].Name))
 	}
 	if out.Caps, err = g.cfg.Purse.Drawn(s.Caps); err != nil {
 		return out, err

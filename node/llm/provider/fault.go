@@ -76,7 +76,7 @@ func contextOverflowFault(p doc.Provider) *fault {
 func notModelServerFault(p doc.Provider) *fault {
 	return &fault{
 		err:   &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudAway, Message: "the response is not from a language model: check that the URL is that of a model server"},
-		cause: doc.NewCause("model_strange", "no language model responds at the URL of %[1]s", "correct the URL, which often ends in /v1: recto llm add %[1]s --at …", p.Name),
+		cause: doc.NewCause("model_strange", "no language model responds at the URL of %[1]s", "correct the URL, which often ends in /v1: recto llm add %[1]s --endpoint …", p.Name),
 	}
 }
 
@@ -140,7 +140,7 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault 
 			doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm key %[1]s", p.Name))
 	case f.status == http.StatusNotFound:
 		return permanentFault("the provider has no such model or URL: check the model name and the URL",
-			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto llm add %[1]s --model … --at …", p.Name, p.Model))
+			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto llm add %[1]s --model … --endpoint …", p.Name, p.Model))
 	case f.status == http.StatusTooManyRequests:
 		busy := transientFault("the provider is busy", doc.NewCause("model_busy", "%[1]s is rate-limiting requests", "if this continues, raise the account's rate limit at the provider", p.Name))
 		busy.retryDelay = retryAfter(f.header, time.Now())

@@ -24,7 +24,7 @@ func (s *Service) ApproveTrial(ctx context.Context, name string) (doc.CloudSetti
 			return doc.CloudSettings{}, err
 		}
 		if len(reviewed) > 0 {
-			return doc.CloudSettings{}, doc.Errorf(doc.Conflict, "%s has not been evaluated with its current settings: run recto llm trial %s", name, name)
+			return doc.CloudSettings{}, doc.Errorf(doc.Conflict, "%s has not been evaluated with its current settings: run recto llm evaluate %s", name, name)
 		}
 		evaluated = false
 	}
@@ -68,7 +68,7 @@ func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings
 		case !known:
 			return doc.Errorf(doc.NotFound, "there is no model called %s: see recto llm ls", name)
 		case live.On:
-			return doc.Errorf(doc.Conflict, "%s is enabled and has no pending change: disable it with recto llm off %s, or undo the last approval with recto llm back", name, name)
+			return doc.Errorf(doc.Conflict, "%s is enabled and has no pending change: disable it with recto llm off %s, or undo the last approval with recto llm rollback", name, name)
 		default:
 			settings.Providers = withoutProvider(settings.Providers, name)
 		}

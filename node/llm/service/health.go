@@ -135,7 +135,7 @@ func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
 	case !slices.ContainsFunc(st.Settings.Policy.Rules, allows):
 		return doc.NewCause("model_no_rule", "%[1]s is enabled, but no policy rule allows sending data", "set one with recto llm policy invoice=text", p.Name)
 	case !slices.ContainsFunc(st.Settings.Caps, forAll):
-		return doc.NewCause("model_no_cap", "%[1]s is enabled, but no overall spending limit is set", "set one with recto llm caps month=10", p.Name)
+		return doc.NewCause("model_no_cap", "%[1]s is enabled, but no overall spending limit is set", "set one with recto llm limits month=10", p.Name)
 	}
 	return nil
 }

@@ -77,7 +77,7 @@ func copying(all []doc.Member, rest time.Duration) string {
 	}
 	text := fmt.Sprintf("%s must not fail yet: %s still being copied to the other nodes.", strings.Join(names, " and "), what)
 	if rest > 0 {
-		text += " That takes " + approxDuration(rest) + " more."
+		text += " That takes about " + approxDuration(rest) + " more."
 	}
 	return text
 }

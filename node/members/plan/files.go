@@ -23,7 +23,7 @@ func FileReplicationSteps(v doc.ClusterView, remaining time.Duration) []doc.Clus
 		step.Done = float64(v.Copies.Copied) / float64(v.Copies.Bytes)
 	}
 	if remaining > 0 {
-		step.Text += ", " + approxDuration(remaining) + " more"
+		step.Text += ", about " + approxDuration(remaining) + " more"
 	}
 	return []doc.ClusterStep{step}
 }

@@ -72,7 +72,7 @@ func (m *maker) awaitHolders(unreachable []string, allLeaving bool) bool {
 	}
 	if m.f.Unled < timeout {
 		done := float64(m.f.Unled) / float64(timeout)
-		m.say(nil, done, "", "the document log is waiting for %s; otherwise it will be rebuilt from the files in %s", names, approxDuration(timeout-m.f.Unled))
+		m.say(nil, done, "", "the document log is waiting for %s; otherwise it will be rebuilt from the files in about %s", names, approxDuration(timeout-m.f.Unled))
 		return true // a leaving node keeps its broker until then
 	}
 	return m.say(&Action{Kind: Renew}, unknown, "", "rebuilding the document log from the files")
@@ -88,10 +88,10 @@ func (m *maker) outdatedNode() string {
 	return ""
 }
 
-// approxDuration formats d in rounded minutes, such as "about 3 minutes".
+// approxDuration formats d in rounded minutes, such as "3 minutes".
 func approxDuration(d time.Duration) string {
 	if d <= 90*time.Second {
-		return "about a minute"
+		return "a minute"
 	}
-	return fmt.Sprintf("about %d minutes", int((d + 30*time.Second).Minutes()))
+	return fmt.Sprintf("%d minutes", int((d + 30*time.Second).Minutes()))
 }

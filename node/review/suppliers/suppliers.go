@@ -24,7 +24,7 @@ const pageSize = 50
 func (b *Service) Suppliers(text, cursor string) (doc.SupplierPage, error) {
 	from, err := strconv.Atoi(cmp.Or(cursor, "0"))
 	if err != nil || from < 0 {
-		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "%q is not a valid cursor for this list", cursor)
+		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", cursor)
 	}
 	v := b.overview()
 	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Total: len(v.entries), Unproven: v.unproven, Lists: slices.Clone(v.known.manifest.Kept)}
