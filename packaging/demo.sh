@@ -29,5 +29,5 @@ echo
 "$bin" ls --data "$home/data"
 echo
 echo "The UI is up at http://$addr (process $(cat "$home/pid"), data in $home/data)."
-grep -ho 'http[^ ]*/setup?token=[^ ]*' "$log" | tail -1 | sed 's/^/Make your account with this one-time link: /' || true
+grep -ho 'http[^ ]*/setup?token=[^ ]*' "$log" | tail -1 | sed 's/^/Create your account with this one-time link: /' || true
 echo "Stop it with: make demo-stop"

@@ -12,6 +12,6 @@ func exampleCloud(frame Frame) Cloud {
 		},
 		Models:  []CloudModel{{Name: "lan", Model: "small", At: "10.0.0.5", On: true, LAN: true}, {Name: "far", Model: "large", At: "api.example", In: "1.00", Out: "2.00"}, {Name: "odd", Changed: true}},
 		Presets: []Option{{Value: "gpt-4o"}}, Rules: []CloudRule{{"invoice", "text"}}, Types: []Option{{Value: "invoice", Text: "Invoice"}}, Caps: []CloudCap{{"month", "10.00", "0.01"}},
-		Left: []Departure{{At: time.Now(), Document: "x", Fields: "total", Model: "large", Bytes: 900, Cost: "0.01"}, {Error: "no answer in time"}, {Open: true}},
+		Left: []Departure{{At: time.Now(), Document: "x", Fields: "total", Model: "large", Bytes: 900, Cost: "0.01"}, {Error: "the request timed out"}, {Open: true}},
 	}
 }

@@ -164,7 +164,7 @@ func TestCloud_Forecast(t *testing.T) {
 	}
 	b.shot("cloud-forecast")
 	b.open("/cloud?documents=many")
-	if text := eval[string](b, `document.querySelector('[role=alert]').textContent`); !containsAll(text, `"many" is no number of documents`) {
+	if text := eval[string](b, `document.querySelector('[role=alert]').textContent`); !containsAll(text, `"many" is not a valid number of documents`) {
 		t.Errorf("bad input gives %q", text)
 	}
 }
@@ -183,13 +183,13 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 	s.cloud.mu.Lock()
 	s.cloud.settings.Providers[0].On, s.cloud.unanswered = true, 1204
 	s.cloud.models = []doc.Connection{{
-		Kind: doc.KindModel, Name: "far", State: doc.ConnectionTrouble, Since: &since, Cause: doc.NewCause("model_key", "%[1]s does not accept the key", "set another with recto cloud key %[1]s", "far"),
+		Kind: doc.KindModel, Name: "far", State: doc.ConnectionTrouble, Since: &since, Cause: doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm key %[1]s", "far"),
 	}}
 	s.cloud.mu.Unlock()
 	b := openTab(t, browser, s)
 	b.signIn()
 	b.open("/cloud")
-	if text := eval[string](b, `document.querySelector('[data-state=trouble]').textContent`); !containsAll(text, "does not accept the key", "since") {
+	if text := eval[string](b, `document.querySelector('[data-state=trouble]').textContent`); !containsAll(text, "rejected the API key", "since") {
 		t.Errorf("the model says %q", text)
 	}
 	if text := eval[string](b, `document.querySelector('#proof').textContent`); !containsAll(text, "11 of 12 right, from 7 suppliers", "13 more suppliers") {

@@ -31,7 +31,7 @@ func (b *buckets) List(context.Context) []doc.Bucket {
 func (b *buckets) abilities() []doc.Ability {
 	return []doc.Ability{
 		{Name: "list", OK: true, Need: true}, {Name: "read", OK: true, Need: true}, {Name: "write", OK: true, Need: true},
-		{Name: "tags", Text: "minio.example does not let key \"recto\" tag objects: give it that right"}, {Name: "versions"}, {Name: "events", OK: true},
+		{Name: "tags", Text: "minio.example does not allow key \"recto\" to tag objects: grant that permission"}, {Name: "versions"}, {Name: "events", OK: true},
 	}
 }
 
@@ -56,7 +56,7 @@ func (b *buckets) change(name string, fn func(*doc.Bucket)) error {
 	defer b.mu.Unlock()
 	i := slices.IndexFunc(b.list, func(o doc.Bucket) bool { return o.Name == name })
 	if i < 0 {
-		return doc.Errorf(doc.NotFound, "no bucket is called %q", name)
+		return doc.Errorf(doc.NotFound, "there is no bucket named %q", name)
 	}
 	fn(&b.list[i])
 	return nil
@@ -89,7 +89,7 @@ func dayOfBuckets() []doc.Bucket {
 			Name: "post", Setting: doc.BucketSetting{URL: "https://storage.clinic.example/scans/mailroom/second-floor/"}, Objects: 96, Refused: 2, ListedAt: &at,
 			Unread: []doc.Unread{{Key: "mailroom/second-floor/Überweisung + Anlage 100%.pdf", Why: "the object is empty"}, {Key: "mailroom/video.mov", Why: "the object is larger than limits.max_bytes allows"}},
 		},
-		{Name: "lab", Setting: doc.BucketSetting{URL: "https://clinic.blob.core.windows.net/lab/", Kind: "azure"}, Away: "clinic.blob.core.windows.net does not accept the key of account \"clinic\": set the bucket again"},
+		{Name: "lab", Setting: doc.BucketSetting{URL: "https://clinic.blob.core.windows.net/lab/", Kind: "azure"}, Away: "clinic.blob.core.windows.net does not accept the key of account \"clinic\": configure the bucket again"},
 		{Name: "archive", Setting: doc.BucketSetting{URL: "https://minio.clinic.example:9000/archive/", Paused: true}},
 	}
 }

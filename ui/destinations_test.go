@@ -20,11 +20,11 @@ func TestABucketIsConnected(t *testing.T) {
 	b.signIn()
 	b.open("/destinations/buckets")
 	s.buckets.mu.Lock()
-	s.buckets.away = "minio.example does not answer: check that it runs"
+	s.buckets.away = "minio.example is unreachable: check that it is running"
 	s.buckets.mu.Unlock()
 	b.do("add a bucket", chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "scans"), chromedp.SendKeys(chromedp.CSS(`#add [name=key]`), "recto"), chromedp.SendKeys(chromedp.CSS(`#add [name=secret]`), "tea for two"),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=url]`), "minio.example:9000/inbox/scans/\r"), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
-	if text := eval[string](b, `document.querySelector('.notice.bad').textContent`); !strings.Contains(text, "does not answer") {
+	if text := eval[string](b, `document.querySelector('.notice.bad').textContent`); !strings.Contains(text, "is unreachable") {
 		t.Errorf("it says %q", text)
 	}
 	if url := eval[string](b, `document.querySelector('#add [name=url]').value`); url != "https://minio.example:9000/inbox/scans/" {

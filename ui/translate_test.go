@@ -13,17 +13,19 @@ func TestSentencesAreTranslated(t *testing.T) {
 	for _, x := range []struct{ said, language, want string }{
 		{"user name or password is wrong", "de", "Name oder Passwort ist falsch"},
 		{"password is too short: use at least 12 characters, a few words are fine", "fr", "Le mot de passe est trop court : au moins 12 caractères, quelques mots conviennent"},
-		{"document 0abc was changed meanwhile by anna (it is at revision 4 now): reload it", "de", "anna hat dieses Dokument inzwischen geändert: Bitte neu laden"},
-		{"document 0abc was changed meanwhile by anna (it is at revision 4 now): reload it", "en", "anna changed this document meanwhile: reload it"},
+		{"document 0abc has been changed by anna (it is now at revision 4): reload it", "de", "anna hat dieses Dokument inzwischen geändert: Bitte neu laden"},
+		{"document 0abc has been changed by anna (it is now at revision 4): reload it", "en", "anna has changed this document meanwhile: reload it"},
 		{"it was delivered before: see\nMay", "fr", "Déjà livré : see\nMay"},
+		{"page 3: the JPEG is damaged; parts of the image may be missing", "de", "Seite 3: Das JPEG ist nicht ganz in Ordnung; Teile des Bildes können fehlen"},
+		// Stored documents may contain the former wording.
 		{"page 3: the JPEG is not quite in order; parts of the picture may be missing", "de", "Seite 3: Das JPEG ist nicht ganz in Ordnung; Teile des Bildes können fehlen"},
 		{"another document may begin on page 2, with a probability of 85 %: the file was not split", "de", "Auf Seite 2 beginnt vielleicht ein anderes Dokument: Die Datei wurde nicht getrennt"},
 		{`there is no user "carl 100%s"`, "de", `Es gibt niemanden namens "carl 100%s"`},
-		{"document 0abc is reading: it can be reviewed once it has been read", "fr", "Ce document pourra être vérifié dès qu’il sera lu"},
-		{"minio.example:9000 does not answer: check that it runs, the address, and whether it speaks https", "de", "minio.example:9000 antwortet nicht: Prüfen Sie, ob der Server läuft, die Adresse und ob er https spricht"},
-		{`there is no database books at db.example: a DBA makes it with CREATE DATABASE books (SQLSTATE 3D000)`, "fr", "Il n’y a pas de base books sur db.example : un DBA la crée avec CREATE DATABASE books (SQLSTATE 3D000)"},
-		{`db.example does not know the key "recto"`, "en", `db.example does not know the key "recto"`},
-		{"better: on 42 documents of 17 vendors it reads 0.210 more fields right a document (90 % interval 0.050 to 0.400)", "de", "besser: bei 42 Dokumenten von 17 Lieferanten liest es je Dokument 0.210 Felder mehr richtig (zu 90 % zwischen 0.050 und 0.400)"},
+		{"document 0abc is reading: it can be reviewed once it has been processed", "fr", "Ce document pourra être vérifié dès qu’il sera lu"},
+		{"minio.example:9000 is unreachable: check that it is running, that the address is correct, and that it supports https", "de", "minio.example:9000 antwortet nicht: Prüfen Sie, ob der Server läuft, die Adresse und ob er https spricht"},
+		{`there is no database books at db.example: ask a DBA to run CREATE DATABASE books (SQLSTATE 3D000)`, "fr", "Il n’y a pas de base books sur db.example : un DBA la crée avec CREATE DATABASE books (SQLSTATE 3D000)"},
+		{`db.example does not recognise the access key "recto"`, "en", `db.example does not recognise the access key "recto"`},
+		{"better: on 42 documents from 17 vendors it extracts 0.210 more correct fields per document (90 % interval 0.050 to 0.400)", "de", "besser: bei 42 Dokumenten von 17 Lieferanten liest es je Dokument 0.210 Felder mehr richtig (zu 90 % zwischen 0.050 und 0.400)"},
 		{"something new", "de", "something new"},
 	} {
 		if got := u.In(x.language).Said(x.said); got != x.want {

@@ -97,7 +97,7 @@ func TestWaiting(t *testing.T) {
 	if code != cli.ExitOK || !strings.Contains(out, `"steps":null`) || !strings.Contains(out, `"whole":true`) {
 		t.Errorf("nodes --wait: %d %s %s", code, out, errOut)
 	}
-	for _, want := range []string{"no room on attic", "attic does not answer", "files are compared"} {
+	for _, want := range []string{"no room on attic", "attic is unreachable", "files are being compared"} {
 		if !strings.Contains(errOut, want) {
 			t.Errorf("nodes --wait does not say %q: %s", want, errOut)
 		}

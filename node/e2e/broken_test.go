@@ -310,7 +310,7 @@ func (s *brokenSite) buckets() []breakage {
 	wrong := setting
 	wrong.Secret, wrong.Anyway = "another-secret", true
 	return []breakage{
-		{"MinIO stopped", "bucket/scans", "does not answer", func() { srv.Kill() }, func() { srv.Start() }},
+		{"MinIO stopped", "bucket/scans", "is unreachable", func() { srv.Kill() }, func() { srv.Start() }},
 		{"bucket key wrong", "bucket/scans", "secret", func() { s.set(http.MethodPut, "buckets/scans", wrong) }, func() { s.set(http.MethodPut, "buckets/scans", setting) }},
 		{"bucket deleted", "bucket/scans", "there is no bucket", func() {
 			if err := srv.RemoveBucket(s.t.Context(), "scans"); err != nil {
@@ -356,6 +356,6 @@ func (s *brokenSite) models() []breakage {
 		{"model refuses its key", "model/cellar", "key", answer(http.StatusUnauthorized), answer(http.StatusOK)},
 		{"model is busy", "model/cellar", "rate", answer(http.StatusTooManyRequests), answer(http.StatusOK)},
 		{"model hangs", "model/cellar", "in time", func() { go answer(hangs)() }, func() { model.server.Close(); model.start(); answer(http.StatusOK)() }},
-		{"model stopped, unasked", "model/cellar", "cannot be reached", func() { model.server.Close() }, model.start},
+		{"model stopped, unasked", "model/cellar", "is unreachable", func() { model.server.Close() }, model.start},
 	}
 }

@@ -120,7 +120,7 @@ func TestCloud_ManyDocumentsKeepOneCap(t *testing.T) {
 			answered++
 		case r.State == doc.StateHeld && r.Reason.Detail == doc.DetailCloudCap && r.Reason.Until != nil:
 			waits++
-		case r.State == doc.StateReview && strings.Contains(strings.Join(r.Result.Warnings, " "), "the cap of"):
+		case r.State == doc.StateReview && strings.Contains(strings.Join(r.Result.Warnings, " "), "the spending limit of"):
 			people++
 		default:
 			t.Errorf("%s is %s without a reason: %+v, %v", r.Name, r.State, r.Reason, r.Result.Warnings)

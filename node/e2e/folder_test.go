@@ -48,6 +48,6 @@ func TestWatchedFolder_OneFileOneDocument(t *testing.T) {
 	})
 	p.until("the status names the subfolder that nobody reads", func() bool {
 		code, status, err := p.call(http.MethodGet, "/api/v1/status", nil)
-		return err == nil && code == http.StatusOK && strings.Contains(string(status), "old/ is not read")
+		return err == nil && code == http.StatusOK && strings.Contains(string(status), "old/ is not imported")
 	})
 }

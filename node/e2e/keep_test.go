@@ -123,7 +123,7 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 	w.send(otto, "POST", one+"/review", `{"approve":true}`, http.StatusOK)
 	w.send(otto, "POST", one+"/retry", `{"type":"contract"}`, http.StatusAccepted)
 	is(kept, "contract")
-	if said := w.send(admin, "DELETE", one, "", http.StatusConflict); !strings.Contains(said, "was done as invoice") {
+	if said := w.send(admin, "DELETE", one, "", http.StatusConflict); !strings.Contains(said, "was completed as invoice") {
 		t.Errorf("as another type: %s", said)
 	}
 	w.send(otto, "POST", "/retention/hold", "reason=lawsuit&document="+string(kept), http.StatusOK)

@@ -139,7 +139,7 @@ func TestReview_CorrectsFindsAgainAndKeepsHistory(t *testing.T) {
 	}
 	at := "/api/v1/documents/" + string(rec.ID) + "/review"
 	for bad, says := range map[string]string{
-		`{"fields":{"amount":"soon"}}`:                 "an amount, as 1234.56",
+		`{"fields":{"amount":"soon"}}`:                 "an amount, such as 1234.56",
 		`{"fields":{"total":"1.00"}}`:                  "it has: company, amount",
 		`{"fields":{"amount":""}}`:                     "null",
 		`{"type":"nonsense"}`:                          "nonsense",
@@ -338,7 +338,7 @@ func (p *process) forgets(t *testing.T, id doc.ID, model string) {
 	live := p.models
 	p.start()
 	p.ready()
-	if strings.Contains(p.log.String(), "not what it was") || p.record(id).State != doc.StateErased {
+	if strings.Contains(p.log.String(), "log does not match") || p.record(id).State != doc.StateErased {
 		t.Errorf("after the restart: %s, log %s", p.record(id).State, p.log)
 	}
 	p.until("the reviews are known again", func() bool { return live().Reviewed == 29 })
@@ -399,7 +399,7 @@ func TestLearning_CutModelIsRefused(t *testing.T) {
 	}
 	p.start()
 	p.ready()
-	if l = p.models(); l.Live != doc.AsRules || !strings.Contains(l.Warning, "cut") {
+	if l = p.models(); l.Live != doc.AsRules || !strings.Contains(l.Warning, "truncated") {
 		t.Errorf("live %s, warning %q", l.Live, l.Warning)
 	}
 	var st struct {
@@ -414,7 +414,7 @@ func TestLearning_CutModelIsRefused(t *testing.T) {
 		t.Errorf("the status says nothing of it: %+v", st.Engines)
 	}
 	code, body, err := p.call(http.MethodPost, "/api/v1/types/slip/models/"+hex+"/activate", nil)
-	if err != nil || code != http.StatusBadRequest || !strings.Contains(string(body), "cut") {
+	if err != nil || code != http.StatusBadRequest || !strings.Contains(string(body), "truncated") {
 		t.Errorf("a cut model: %d %s %v", code, body, err)
 	}
 	if l = p.models(); l.Live != doc.AsRules {
@@ -445,7 +445,7 @@ func TestTargets_AreSetAndExplained(t *testing.T) {
 		t.Errorf("targets %+v", r.Targets)
 	}
 	code, raw, err := p.call(http.MethodPut, "/api/v1/types/twice", strings.NewReader(`{"name":"twice","fields":[{"name":"a","type":"text"},{"name":"a","type":"text"}]}`))
-	if err != nil || code != http.StatusBadRequest || !strings.Contains(string(raw), "named twice") {
+	if err != nil || code != http.StatusBadRequest || !strings.Contains(string(raw), "duplicate name") {
 		t.Errorf("a type with two fields of one name: %d %s %v", code, raw, err)
 	}
 }
@@ -470,7 +470,7 @@ func TestLearning_SaysWhyThereIsNoModel(t *testing.T) {
 		rec := p.deliver(fmt.Sprintf("s%d.pdf", n), "slip", body)
 		p.review(rec.ID, fmt.Sprintf(`{"fields":{"amount":%q,"company":%q},"approve":true}`, amount, slipVendors[0]))
 	}
-	tells("of one vendor")
+	tells("from one vendor")
 	if l := p.models(); l.Live != doc.AsRules || len(l.Models) != 1 {
 		t.Errorf("models %+v", l)
 	}

@@ -51,7 +51,7 @@ func TestTwoNodesInOneFolder_AreRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, err := exec.Command(bin, "up", "--data", p.data, "--listen", "127.0.0.1:0").CombinedOutput()
-	if err == nil || !strings.Contains(string(out), "another node runs in") {
+	if err == nil || !strings.Contains(string(out), "another node is running in") {
 		t.Errorf("second node: %v %s", err, out)
 	}
 	if _, ok := p.upload("one.xml", invoiceXML("ONE")); !ok {
