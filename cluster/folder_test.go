@@ -278,7 +278,7 @@ func TestRecoverRefuses(t *testing.T) {
 	if _, err := Join(within(t), b.cfg, a.Peer(), a.token()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := PlanRecovery(within(t), b.cfg); err == nil || !strings.Contains(err.Error(), "another one") {
+	if _, err := PlanRecovery(within(t), b.cfg); err == nil || !strings.Contains(err.Error(), "on another node") {
 		t.Fatalf("one that has no log yet: %v", err)
 	}
 }

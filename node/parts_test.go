@@ -37,7 +37,7 @@ func TestStopOrLeave(t *testing.T) {
 	cancel()
 	var stacks strings.Builder
 	err := n.stopOrLeave(ctx, &stacks)
-	if err == nil || !strings.Contains(err.Error(), "broker cannot be stopped") {
+	if err == nil || !strings.Contains(err.Error(), "broker did not stop") {
 		t.Errorf("got %v", err)
 	}
 	if !strings.Contains(stacks.String(), "TestStopOrLeave") {

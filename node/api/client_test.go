@@ -231,7 +231,7 @@ func TestClientTrust(t *testing.T) {
 		t.Errorf("by fingerprint: %v", err)
 	}
 	wrong := "sha256:" + strings.Repeat("00", 32)
-	if _, err := w.client(auth.Reader, client.TLS{Fingerprint: wrong}).Me(t.Context()); err == nil || !strings.Contains(err.Error(), "another key") {
+	if _, err := w.client(auth.Reader, client.TLS{Fingerprint: wrong}).Me(t.Context()); err == nil || !strings.Contains(err.Error(), "does not match the pinned fingerprint") {
 		t.Errorf("wrong fingerprint: %v", err)
 	}
 	for _, bad := range []client.TLS{{Fingerprint: "abc"}, {CAFile: "/nowhere"}, {CAFile: filepath.Join(dir, certs.KeyName)}} {

@@ -157,7 +157,7 @@ func TestRequestsThatAreWrong(t *testing.T) {
 		{"POST", "/api/v1/users", `{"name":"anna","password":"` + goodPassword + `","role":"reader"}`, 409, "anna"},
 		{"POST", "/api/v1/api-keys", `{"name":"x","role":"reader","expires_at":"tomorrow"}`, 400, "expires_at"},
 		{"PUT", "/api/v1/users/nobody", `{"role":"reader"}`, 404, "nobody"},
-		{"PUT", "/api/v1/users/anna", `{}`, 400, "give"},
+		{"PUT", "/api/v1/users/anna", `{}`, 400, "specify"},
 		{"GET", "/api/v1/events?id=x", "", 400, "id"},
 	} {
 		a := w.as(auth.Admin, tt.method, tt.path, tt.body)

@@ -289,9 +289,9 @@ func TestWrongNamesAreExplained(t *testing.T) {
 	t.Parallel()
 	w := start(t)
 	for path, want := range map[string]string{
-		"/api/v1/documents/abc":            "no id of a document",
-		"/api/v1/types/My-Type":            "no name of a document type",
-		"/api/v1/documents?type=My%20Type": "no name of a document type",
+		"/api/v1/documents/abc":            "invalid document ID",
+		"/api/v1/types/My-Type":            "invalid document type name",
+		"/api/v1/documents?type=My%20Type": "invalid document type name",
 	} {
 		a := w.as(auth.Admin, "GET", path, "")
 		if a.StatusCode != 400 || !strings.Contains(a.text, want) || strings.Contains(a.text, "regular expression") {

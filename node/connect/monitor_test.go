@@ -86,7 +86,7 @@ func TestBoard_AllMembersSayTheSame(t *testing.T) {
 			if len(all) != 4 || !c.Broken() || c.Since == nil || c.Since.Sub(began) > 3*time.Second || c.Since.Before(began.Add(-time.Second)) || c.Waits == nil {
 				t.Errorf("%s: %d connections, %+v", id, len(all), c)
 			}
-			if want := "the disk is full: make room; since " + c.Since.Format("2006-01-02 15:04:05") + " UTC; 3 changes wait"; c.Text != want {
+			if want := "the disk is full: make room; since " + c.Since.Format("2006-01-02 15:04:05") + " UTC; 3 changes waiting"; c.Text != want {
 				t.Errorf("%s says %q, want %q", id, c.Text, want)
 			}
 			if f := b.Gauges(); f["up"][[2]string{"postgres", "postgres"}] != 0 || f["up"][[2]string{"folder", "/scans"}] != 1 || f["waiting"][[2]string{"postgres", "postgres"}] != 3 {

@@ -12,12 +12,12 @@ func TestConnection_SaysWhyWhatToDoAndWhatWaits(t *testing.T) {
 	t.Parallel()
 	refused := doc.NewCause("key_refused", "%[1]s does not accept the key", "set another with: recto cloud key %[1]s", "openai 100%[1]s")
 	for want, c := range map[string]doc.Connection{
-		"works":                    {State: doc.ConnectionOK},
-		"paused; 1 message waits":  {State: doc.ConnectionPaused, Waits: &doc.Backlog{Count: 1, Of: "messages"}},
-		"trouble; 12 changes wait": {State: doc.ConnectionTrouble, Waits: &doc.Backlog{Count: 12, Of: "changes"}},
-		"switched off":             {State: doc.ConnectionOff},
-		"the disk is full":         {State: doc.ConnectionTrouble, Cause: doc.NewCause("full", "the disk is full", "")},
-		"works; how many files wait is not known":                                                    {State: doc.ConnectionOK, Waits: &doc.Backlog{Count: -1, Of: "files"}},
+		"works":                                  {State: doc.ConnectionOK},
+		"paused; 1 message waiting":              {State: doc.ConnectionPaused, Waits: &doc.Backlog{Count: 1, Of: "messages"}},
+		"trouble; 12 changes waiting":            {State: doc.ConnectionTrouble, Waits: &doc.Backlog{Count: 12, Of: "changes"}},
+		"switched off":                           {State: doc.ConnectionOff},
+		"the disk is full":                       {State: doc.ConnectionTrouble, Cause: doc.NewCause("full", "the disk is full", "")},
+		"works; unknown number of files waiting": {State: doc.ConnectionOK, Waits: &doc.Backlog{Count: -1, Of: "files"}},
 		"openai 100%[1]s does not accept the key: set another with: recto cloud key openai 100%[1]s": {State: doc.ConnectionTrouble, Cause: refused},
 	} {
 		if got := c.String(); got != want {

@@ -94,7 +94,7 @@ s = b["documents"]
 head = [c.value for c in s[1]]
 cell = dict(zip(head, s[2]))
 for name in ("total", "seller_name"):
-    assert cell[name].comment and "In doubt" in cell[name].comment.text and cell[name].fill.fgColor.rgb == "FFFFE699", name
+    assert cell[name].comment and "Unverified" in cell[name].comment.text and cell[name].fill.fgColor.rgb == "FFFFE699", name
 assert cell["total"].number_format == "#,##0.00" and cell["number"].comment is None and cell["number"].fill.fill_type is None
 assert b["line_items"]["D2"].comment and not b["line_items"]["C2"].comment
 `

@@ -22,12 +22,12 @@ func TestTroublesOfAFolderAreTold(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.after(0)
-	if len(told) != 1 || !strings.HasPrefix(told[0], "archive 2024/ is not read") || strings.Contains(told[0], "empty") {
+	if len(told) != 1 || !strings.HasPrefix(told[0], "archive 2024/ is not imported") || strings.Contains(told[0], "empty") {
 		t.Fatalf("%q", told)
 	}
 	b.door.err = fmt.Errorf("open: %w", fs.ErrPermission)
 	b.after(3 * time.Second)
-	if len(told) != 2 || !strings.Contains(told[1], "invoice/new.txt: this user may not read or move it") {
+	if len(told) != 2 || !strings.Contains(told[1], "invoice/new.txt: permission denied: give the user that runs Recto") {
 		t.Fatalf("%q", told)
 	}
 	b.door.err = nil
@@ -52,7 +52,7 @@ func TestFileThatGrowsPageByPage(t *testing.T) {
 		b.after(5 * time.Second)
 	}
 	b.after(time.Minute)
-	if len(b.door.got) != 2 || !strings.HasSuffix(b.door.got[1], "one two three") || !strings.Contains(told, "scan.txt was taken before its last page") {
+	if len(b.door.got) != 2 || !strings.HasSuffix(b.door.got[1], "one two three") || !strings.Contains(told, "scan.txt was imported before its last page") {
 		t.Errorf("%q, told %q", b.door.got, told)
 	}
 	b.write("next.txt", "one") // now the folder knows its scanner

@@ -89,12 +89,12 @@ func TestVerdict_SaysWhatGoesLive(t *testing.T) {
 		says      string
 	}{
 		"proven":                                 {0.1, 0.3, live, 0, true, "better"},
-		"not proven":                             {-0.1, 0.3, live, 0, false, "aside"},
-		"the same as a model":                    {0, 0, live, 0, false, "aside"},
+		"not proven":                             {-0.1, 0.3, live, 0, false, "not activated"},
+		"the same as a model":                    {0, 0, live, 0, false, "not activated"},
 		"the same as the rules":                  {0, 0, nil, 0, true, "rules"},
-		"worse than the rules":                   {-0.2, 0.1, nil, 0, false, "aside"},
+		"worse than the rules":                   {-0.2, 0.1, nil, 0, false, "not activated"},
 		"trained on what is erased":              {-0.1, 0.3, live, 2, true, "erased"},
-		"trained on what is erased, and no help": {-0.3, -0.1, live, 2, false, "aside"},
+		"trained on what is erased, and no help": {-0.3, -0.1, live, 2, false, "not activated"},
 	} {
 		better, why := goesLive(doc.Gain{Documents: 9, Vendors: 6, Low: c.low, High: c.high}, c.live, c.gone)
 		if better != c.better || !strings.Contains(why, c.says) {

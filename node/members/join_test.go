@@ -90,7 +90,7 @@ func TestJoin_OnlyTheFirstNodeFoundsACluster(t *testing.T) {
 	s.writeToken(0, unknownToken)
 	s.mustRefuse(0, dir, "does not found a cluster")
 	s.writeToken(0, unknownToken[:20])
-	s.mustRefuse(0, dir, "not a whole join token")
+	s.mustRefuse(0, dir, "the join token is incomplete")
 	if err := os.Rename(s.tokenFile(0), s.tokenFile(2)); err != nil {
 		t.Fatal(err)
 	}
@@ -122,7 +122,7 @@ func TestJoin_FirstNodeWithAnEmptyDiskRejoins(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = survivor.Close() })
-	s.mustRefuse(0, dir, "a node answers at "+s.addrs[2])
+	s.mustRefuse(0, dir, "a node is running at "+s.addrs[2])
 
 	token, _, err := survivor.Token(t.Context(), time.Hour)
 	if err != nil {

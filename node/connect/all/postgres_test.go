@@ -61,12 +61,12 @@ func TestPostgres_RoutesAndPage(t *testing.T) {
 
 	call("GET", "", "", 200, `"on":false`)
 	call("GET", "/sql", "", 200, "CREATE SCHEMA")
-	call("PUT", "", `{}`, 400, "name a database")
+	call("PUT", "", `{}`, 400, "specify a database")
 	call("PUT", "", `{"dsn": "`+away+`"}`, 503, "cannot be reached")
-	call("POST", "/reconcile", "", 400, "no database is set")
-	call("GET", "/reconcile", "", 404, "nothing was compared")
+	call("POST", "/reconcile", "", 400, "no database is configured")
+	call("GET", "/reconcile", "", 404, "no reconciliation has run")
 	send("GET", page, "", "", 200, "Connect a database")
-	form("", url.Values{"dsn": {"nonsense"}}, "write postgres://")
+	form("", url.Values{"dsn": {"nonsense"}}, "use the form postgres://")
 	form("", url.Values{"dsn": {away}}, `name="anyway"`)
 	form("", url.Values{"dsn": {dsn}}, "postgres@"+srv.Dir)
 	s.Until("the copy is up to date", func(ctx context.Context) bool {

@@ -53,7 +53,7 @@ func TestBackups_InABucket(t *testing.T) {
 	s := Schedule{Address: "http://" + server.Addr + "/" + cfg.Bucket + "/recto/", AccessKey: cfg.AccessKey, Secret: cfg.SecretKey, Private: []string{"127.0.0.1"}}
 	keepsAndRestores(t, s)
 	s.Secret = "wrong"
-	if err := s.Test(t.Context()); err == nil || !strings.Contains(err.Error(), "what the access key may do") {
+	if err := s.Test(t.Context()); err == nil || !strings.Contains(err.Error(), "the permissions of the access key") {
 		t.Errorf("with a wrong secret: %v", err)
 	}
 }

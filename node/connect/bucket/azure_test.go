@@ -37,7 +37,7 @@ func TestAzure_OneDocumentABlob(t *testing.T) {
 	buckettest.Until(t, "new content is taken", func() bool { return s.taken()["in/"+odd[0]] == 2 })
 
 	srv.Kill()
-	buckettest.Until(t, "that it is away is seen", func() bool { return strings.Contains(s.members[0].shows("scans").Away, "does not answer") })
+	buckettest.Until(t, "that it is away is seen", func() bool { return strings.Contains(s.members[0].shows("scans").Away, "is unreachable") })
 	srv.Start()
 	put("in/later.pdf", "later")
 	buckettest.Until(t, "it is back", func() bool { return s.taken()["in/later.pdf"] == 1 })

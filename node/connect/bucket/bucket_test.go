@@ -128,7 +128,7 @@ func TestBucket_AwayAndBack(t *testing.T) {
 	s.add("two", other.Bucket("two", "", minio.MakeBucketOptions{}))
 	m := s.members[0]
 	srv.Kill()
-	buckettest.Until(t, "it is seen", func() bool { return strings.Contains(m.shows("one").Away, "does not answer") })
+	buckettest.Until(t, "it is seen", func() bool { return strings.Contains(m.shows("one").Away, "is unreachable") })
 	other.Put("two", "b.pdf", "b")
 	buckettest.Until(t, "the other one goes on", func() bool { return s.taken()["b.pdf"] == 1 })
 	srv.Start()
@@ -234,7 +234,7 @@ func TestBucket_Paused(t *testing.T) {
 	if err := m.ScanNow(t.Context(), "scans"); err != nil {
 		t.Fatal(err)
 	}
-	if m.shows("scans").String() != "is paused: nothing is taken" || s.taken()["b.pdf"] != 0 {
+	if m.shows("scans").String() != "is paused: nothing is imported" || s.taken()["b.pdf"] != 0 {
 		t.Errorf("paused, %+v, taken %v", m.shows("scans"), s.taken())
 	}
 	if err := m.Pause(t.Context(), "scans", false); err != nil {
@@ -295,7 +295,7 @@ func TestBucket_SetsNotifications(t *testing.T) {
 	srv.Kill()
 	srv.Env = []string{"MINIO_NOTIFY_WEBHOOK_ENABLE_recto=on", "MINIO_NOTIFY_WEBHOOK_ENDPOINT_recto=" + ear.URL}
 	srv.Start()
-	for _, want := range []string{"now sends", "Nothing was to be done"} {
+	for _, want := range []string{"now notifies", "No change was needed"} {
 		if out, err := m.ApplyEvents(t.Context(), "scans"); err != nil || !out.Set || !strings.Contains(out.Text, want) {
 			t.Errorf("with a target: %+v, %v", out, err)
 		}

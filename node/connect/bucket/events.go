@@ -79,19 +79,20 @@ func (b *Buckets) Events(name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	head := fmt.Sprintf(`Recto looks into the bucket at least once a minute, and misses nothing without this. To have
-it look at once, let the server send a POST to any node whenever something is put there:
+	head := fmt.Sprintf(`Notifications are optional: Recto lists the bucket at least once a minute and misses no objects.
+For immediate imports, configure the server to send a POST request to any node whenever an object is added:
 
   %s
-  Authorization: Bearer KEY        make the key with: recto keys create bucket --role station
+  Authorization: Bearer KEY        create the key with: recto keys create bucket --role station
 
-What the message says does not matter.
+The request body is ignored.
 `, b.eventsURL(name))
 	if a.kind == kindAzure {
 		return head, nil
 	}
 	return head + fmt.Sprintf(`
-MinIO tells Recto by itself; "recto bucket test %s" says whether it does. Where that is not allowed, with mc:
+MinIO can notify Recto directly; "recto bucket test %s" reports whether it does.
+If direct notifications are not permitted, configure a webhook with the MinIO client (mc):
 
 %s  mc event add SERVER/%s %s --event put --prefix %q
 `, name, targetCommands(b.eventsURL(name)), a.bucket, webhookARN(s.Region), a.prefix), nil

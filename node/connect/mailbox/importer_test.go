@@ -102,7 +102,7 @@ func TestGraph_OutageIsNotBlamedOnMessages(t *testing.T) {
 		s.put("inbox", n)
 	}
 	s.with(func() { s.failsAfterListing = true })
-	f.runUntil(s.setting(), "the outage is reported", func(problem string) bool { return strings.Contains(problem, "the mail server answers") })
+	f.runUntil(s.setting(), "the outage is reported", func(problem string) bool { return strings.Contains(problem, "the mail server responded") })
 	if failed := f.stored().Failed; len(failed) > 0 {
 		t.Errorf("the outage was blamed on %+v", failed)
 	}

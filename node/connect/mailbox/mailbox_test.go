@@ -340,10 +340,10 @@ func TestMailbox_SignsInWithATokenAndSaysWhatIsWrong(t *testing.T) {
 	for want, m := range map[string]Mailbox{
 		"":                          m,
 		"the token has expired":     change(func(m *Mailbox) { m.RefreshToken = "old" }),
-		"refuses the sign-in":       change(func(m *Mailbox) { m.ClientSecret = "bad" }),
-		"check user name":           change(func(m *Mailbox) { m.TokenURL, m.Password = "", "wrong" }),
+		"rejected the sign-in":      change(func(m *Mailbox) { m.ClientSecret = "bad" }),
+		"check the user name":       change(func(m *Mailbox) { m.TokenURL, m.Password = "", "wrong" }),
 		"Mailbox doesn't exist":     change(func(m *Mailbox) { m.Folder = "nowhere" }),
-		"the setting does not name": change(func(m *Mailbox) { m.Private = nil }),
+		"the settings do not allow": change(func(m *Mailbox) { m.Private = nil }),
 	} {
 		err := m.Test(t.Context())
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {

@@ -75,7 +75,7 @@ func TestSink_WaitsForRoom(t *testing.T) {
 	if err := s.Write(t.Context(), next); !errors.Is(err, record.ErrAway) || !strings.Contains(err.Error(), "disk of Postgres") {
 		t.Errorf("on a full disk: %v", err)
 	}
-	if p := s.Status(t.Context()); p.State != doc.CopyAway || !strings.Contains(p.Detail, "make room") {
+	if p := s.Status(t.Context()); p.State != doc.CopyAway || !strings.Contains(p.Detail, "free some space") {
 		t.Errorf("status %+v", p)
 	}
 	if err := os.Remove(filler); err != nil {

@@ -104,7 +104,7 @@ func TestStatus_CountsWhatIsRefused(t *testing.T) {
 	var log Log = refusing{list: []record.Refused{{Sink: Name, ID: r.ID, Reason: err.Error(), Since: time.Now().Add(-3 * time.Minute)}}}
 	s.log.Store(&log)
 	p := s.Status(t.Context())
-	if text := p.String(); p.Behind != 1 || !strings.HasPrefix(text, "1 revision behind, the oldest for 3 minutes; refused and retried: 1; document "+string(r.ID)) {
+	if text := p.String(); p.Behind != 1 || !strings.HasPrefix(text, "1 revision behind, the oldest for 3 minutes; rejected and being retried: 1; document "+string(r.ID)) {
 		t.Errorf("%d: %s", p.Behind, text)
 	}
 	s.lastStatus.Store(&p)

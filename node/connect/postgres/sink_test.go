@@ -268,7 +268,7 @@ func TestSink_SaysWhoseFaultItIs(t *testing.T) {
 
 	db.Do(t, name, "ALTER TABLE recto.fields DROP COLUMN page")
 	err = s.Write(t.Context(), b)
-	if away := s.Check(t.Context()); err == nil || away == nil || !strings.Contains(away.Error(), "not as Recto made them") {
+	if away := s.Check(t.Context()); err == nil || away == nil || !strings.Contains(away.Error(), "differ from those that Recto created") {
 		t.Errorf("a column is gone: %v, %v; want no document blamed", err, away)
 	}
 }
@@ -356,7 +356,7 @@ func TestSink_RefusesTablesOfOthers(t *testing.T) {
 	}
 	same(t, name, "SELECT count(*) FROM recto.headers", "1")
 	db.Do(t, name, "INSERT INTO recto.versions (version) VALUES (99)")
-	if _, err := at(t, db.DSN(name)).Position(t.Context()); err == nil || !strings.Contains(err.Error(), "newer Recto (version 99, this one knows 2): upgrade this member") {
+	if _, err := at(t, db.DSN(name)).Position(t.Context()); err == nil || !strings.Contains(err.Error(), "newer Recto (schema version 99; this node supports 2): upgrade this node") {
 		t.Errorf("newer tables: %v", err)
 	}
 }

@@ -118,7 +118,7 @@ func TestFiles_HabitsOfDevices(t *testing.T) {
 	if err := put("/SCN_0001.pdf", pdf(3, 10)); err != nil { // the counter began again
 		t.Error(err)
 	}
-	if err := put("/half.pdf", pdf(4, 10_000)[:5000]); err == nil || !strings.Contains(err.Error(), "not whole") {
+	if err := put("/half.pdf", pdf(4, 10_000)[:5000]); err == nil || !strings.Contains(err.Error(), "is incomplete") {
 		t.Errorf("half a file: %v", err)
 	}
 	if err := put("/scan.bmp", append([]byte("BM"), make([]byte, 4000)...)); err == nil || !strings.Contains(err.Error(), "this is a BMP") {
@@ -203,7 +203,7 @@ func TestFiles_RefusesWithAReason(t *testing.T) {
 		change     func(*connect.Intake, *intake.Config)
 	}{
 		{"too large", "larger than 1 MB", func(d *connect.Intake, in *intake.Config) { d.MaxBytes, in.MaxBytes = 2_000_000, 2_000_000 }},
-		{"a full disk", "disk of Recto is full", func(_ *connect.Intake, in *intake.Config) { in.MinFree = 1 << 60 }},
+		{"a full disk", "Recto's disk is full", func(_ *connect.Intake, in *intake.Config) { in.MinFree = 1 << 60 }},
 	} {
 		r := newRig(t, c.change)
 		file := write(t, "scan.pdf", pdf(1, 4_000_000))

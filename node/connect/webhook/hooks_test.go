@@ -493,7 +493,7 @@ func TestRedirectsAndAddressesThatAreNotNamed(t *testing.T) {
 	if _, err := s.Add(t.Context(), doc.WebhookSetting{Name: "inside", URL: url, Private: []string{"127.0.9.9"}}, "ada"); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := s.Test(t.Context(), "inside"); err != nil || got.Status != 0 || !strings.Contains(got.Trouble, "no public address") || b.asked != 1 {
+	if got, err := s.Test(t.Context(), "inside"); err != nil || got.Status != 0 || !strings.Contains(got.Trouble, "not a public address") || b.asked != 1 {
 		t.Errorf("%+v, %v, asked %d times", got, err, b.asked)
 	}
 	for _, bad := range []doc.WebhookSetting{

@@ -157,9 +157,9 @@ func TestDecodeModelRefuses(t *testing.T) {
 		file []byte
 		say  string
 	}{
-		"empty":          {nil, "no model file"},
-		"something else": {[]byte("%PDF-1.7"), "no model file"},
-		"cut":            {b[:len(b)/2], "cut"},
+		"empty":          {nil, "not a model file"},
+		"something else": {[]byte("%PDF-1.7"), "not a model file"},
+		"cut":            {b[:len(b)/2], "truncated"},
 		"one bit":        {flipped(b), ""},
 		"other format":   {edited(`"format":1`, `"format":2`), "another version"},
 		"other columns":  {edited(`"columns":"`, `"columns":"x`), "another version"},

@@ -206,14 +206,14 @@ func TestLoadRefuses(t *testing.T) {
 	for name, c := range map[string]struct{ lines, want string }{
 		"nothing":           {"\n", "labels.jsonl is empty"},
 		"no JSON":           {`{"id":`, "line 1"},
-		"a list":            {"[\n{\"id\":\"a\"}\n]", "line 1: each line is a JSON object"},
+		"a list":            {"[\n{\"id\":\"a\"}\n]", "line 1: the line is not a JSON object"},
 		"no id":             {`{"fields":{}}`, "line 1: there is no id"},
-		"outside file":      {`{"id":"a","file":"../../etc/passwd","fields":{}}`, "not below the folder"},
-		"file away":         {"{\"id\":\"a\"}\n\n{\"id\":\"b\",\"file\":\"gone.pdf\"}", `line 3: file "gone.pdf" is not there`},
-		"boxes away":        {`{"id":"a","boxes":"gone.txt"}`, `line 1: boxes "gone.txt" is not there`},
-		"the same id twice": {"{\"id\":\"a\"}\n{\"id\":\"b\"}\n{\"id\":\"a\"}", `line 3: id "a" stands in line 1 already`},
-		"a field twice":     {`{"id":"a","fields":{"x":[{"k":1},{"k":2}],"total":"1","date":"2","total":"3"}}`, `line 1: the name "total" stands twice`},
-		"a cell twice":      {`{"id":"a","fields":{"items":[{"qty":"1","qty":"2"}]}}`, `the name "qty" stands twice`},
+		"outside file":      {`{"id":"a","file":"../../etc/passwd","fields":{}}`, "outside the folder"},
+		"file away":         {"{\"id\":\"a\"}\n\n{\"id\":\"b\",\"file\":\"gone.pdf\"}", `line 3: file "gone.pdf" does not exist`},
+		"boxes away":        {`{"id":"a","boxes":"gone.txt"}`, `line 1: boxes "gone.txt" does not exist`},
+		"the same id twice": {"{\"id\":\"a\"}\n{\"id\":\"b\"}\n{\"id\":\"a\"}", `line 3: id "a" already occurs on line 1`},
+		"a field twice":     {`{"id":"a","fields":{"x":[{"k":1},{"k":2}],"total":"1","date":"2","total":"3"}}`, `line 1: the key "total" occurs twice`},
+		"a cell twice":      {`{"id":"a","fields":{"items":[{"qty":"1","qty":"2"}]}}`, `the key "qty" occurs twice`},
 	} {
 		_, err := eval.Load(labels(t, c.lines))
 		if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), c.want) {

@@ -71,11 +71,11 @@ func TestFoldsRefuse(t *testing.T) {
 		k     int
 		want  string
 	}{
-		"one vendor":        {vendors(12), 3, "all 12 cases are of one vendor"},
-		"too few vendors":   {vendors(5, 5), 3, "2 vendors cannot be parted into 3 folds"},
-		"no vendor known":   {unknown, 2, "no vendor is known"},
-		"nothing":           {nil, 2, "no vendor is known"},
-		"one fold":          {vendors(2, 2), 1, "two are the least"},
+		"one vendor":        {vendors(12), 3, "all 12 cases are from one vendor"},
+		"too few vendors":   {vendors(5, 5), 3, "2 vendors cannot be split into 3 folds"},
+		"no vendor known":   {unknown, 2, "cases has a known vendor"},
+		"nothing":           {nil, 2, "cases has a known vendor"},
+		"one fold":          {vendors(2, 2), 1, "at least two are required"},
 		"one and a nothing": {append(vendors(3), eval.Case{ID: "x"}), 3, "2 vendors cannot"},
 	} {
 		_, err := eval.Folds(c.cases, c.k, 1, nil)

@@ -69,9 +69,9 @@ func TestAsk_EachFault(t *testing.T) {
 	}{
 		llmtest.None: {1, "", ""}, llmtest.Busy: {2, "", ""}, llmtest.Broken: {2, "", ""}, llmtest.Overload: {2, "", ""}, llmtest.Reset: {2, "", ""},
 		llmtest.Hang: {2, "", ""}, llmtest.Trickle: {2, "", ""},
-		llmtest.NoQuota: {1, doc.Unavailable, "no money left"},
-		llmtest.HTML:    {1, doc.Invalid, "no answer of a model"}, llmtest.Empty: {1, doc.Invalid, "no answer of a model"},
-		llmtest.Cut: {1, doc.Invalid, "cut off"}, llmtest.Schema: {1, doc.Invalid, "form"},
+		llmtest.NoQuota: {1, doc.Unavailable, "no credit left"},
+		llmtest.HTML:    {1, doc.Invalid, "not from a language model"}, llmtest.Empty: {1, doc.Invalid, "not from a language model"},
+		llmtest.Cut: {1, doc.Invalid, "truncated"}, llmtest.Schema: {1, doc.Invalid, "requested schema"},
 		llmtest.Refusal: {1, doc.Invalid, "refused"}, llmtest.Filter: {1, doc.Invalid, "filter"},
 	} {
 		t.Run("after "+string(f), func(t *testing.T) {
@@ -207,7 +207,7 @@ func TestAsk_GivenUp(t *testing.T) {
 		ctx, cancel := context.WithTimeoutCause(t.Context(), 200*time.Millisecond, cause)
 		defer cancel()
 		_, err := client.Ask(ctx, p, question())
-		if _, ok := client.CurrentOutage(p); err == nil || !strings.Contains(err.Error(), "in time") || ok != known {
+		if _, ok := client.CurrentOutage(p); err == nil || !strings.Contains(err.Error(), "timed out") || ok != known {
 			t.Errorf("%v: %v, in trouble: %v", cause, err, ok)
 		}
 	}
@@ -224,7 +224,7 @@ func TestAsk_SeesAll(t *testing.T) {
 	}
 	q.User = strings.Repeat("1|10,20|Delivered without charge as agreed on the day before\n", 800) + q.User
 	for range 3 {
-		if got, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "longer than its context") {
+		if got, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") {
 			t.Errorf("a question longer than the context: %q, %v", got.Text, err)
 		}
 	}
@@ -243,7 +243,7 @@ func TestAsk_SeesAll(t *testing.T) {
 	}))
 	defer llama.Close()
 	p.URL = llama.URL + "/v1"
-	if _, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "longer than its context") || asked != 1 {
+	if _, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") || asked != 1 {
 		t.Errorf("asked %d times a server that has no room: %v", asked, err)
 	}
 }
@@ -258,7 +258,7 @@ func TestAsk_ModelsThatThink(t *testing.T) {
 		model       string
 		first, next int // questions that arrive for the first answer, and for the next one
 		says        string
-	}{{"thinks-local", 1, 1, ""}, {"plain-local", 2, 1, ""}, {"thinks-always", 1, 1, "no room to answer"}} {
+	}{{"thinks-local", 1, 1, ""}, {"plain-local", 2, 1, ""}, {"thinks-always", 1, 1, "used all its output tokens for reasoning"}} {
 		p.Model = x.model
 		for i, want := range []int{x.first, x.next} {
 			before := len(s.Requests())

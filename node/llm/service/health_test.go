@@ -53,7 +53,7 @@ func TestNow_AKeyThatIsRefused(t *testing.T) {
 		if err != nil || len(p.Sendings) != 1 || p.Sendings[0].Refused != "" {
 			t.Errorf("the preview shows %+v, %v", p, err)
 		}
-		if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_key" || m.Since == nil || !strings.Contains(m.Text, "recto cloud key far") {
+		if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_key" || m.Since == nil || !strings.Contains(m.Text, "recto llm key far") {
 			t.Errorf("it says %+v", m)
 		}
 	}
@@ -85,7 +85,7 @@ func TestAskAgain(t *testing.T) {
 	if st, err := s.Status(); err != nil || st.Unanswered != len(ids)-1 {
 		t.Errorf("%d unanswered, %v", st.Unanswered, err)
 	}
-	if _, err := s.AskAgain(t.Context()); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "does not accept the key") {
+	if _, err := s.AskAgain(t.Context()); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "rejected the API key") {
 		t.Errorf("while the key is refused: %v", err)
 	}
 	if got, err := s.Trial(t.Context(), "far"); err != nil || !got.Right {

@@ -25,7 +25,7 @@ func TestOutage_NoDocumentFails(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 12*time.Second) // a provider that hangs takes all the time there is
 			defer cancel()
 			out, wait := s.Complete(ctx, before, *before.Result, func(context.Context) (doc.Reading, error) { return s.words[before.ID], nil }, func() {})
-			if wait != nil || out.Route != doc.RouteReview || len(out.Fields) != len(before.Result.Fields) || !strings.Contains(strings.Join(out.Warnings, " "), "gave no answer") {
+			if wait != nil || out.Route != doc.RouteReview || len(out.Fields) != len(before.Result.Fields) || !strings.Contains(strings.Join(out.Warnings, " "), "did not respond") {
 				t.Errorf("%s, %v, %q", out.Route, wait, out.Warnings)
 			}
 			for i, x := range out.Fields {

@@ -76,16 +76,16 @@ func TestAdvice(t *testing.T) {
 		all  []doc.Member
 		want string
 	}{
-		{some(1), "One member"},
-		{some(2), "Two members"},
+		{some(1), "One node"},
+		{some(2), "Two nodes"},
 		{some(2, 1), "Too few"},
 		{some(3), "any one of them may fail"},
-		{some(3, 2), "No other member may fail as long as this is away: m2."},
+		{some(3, 2), "No other node may fail. Unreachable: m2."},
 		{some(3, 0, 1), "Too few"},
-		{some(4, 3), "No other member"},
+		{some(4, 3), "No other node"},
 		{some(5), "any two of them"},
-		{some(5, 4), "One more member may fail"},
-		{some(5, 0, 4), "No other member may fail as long as this is away: m0, m4."},
+		{some(5, 4), "One more node may fail"},
+		{some(5, 0, 4), "No other node may fail. Unreachable: m0, m4."},
 	} {
 		if got := plan.Advice(doc.ClusterView{Members: c.all, Copies: doc.CopiesView{Whole: true}}, 0); !strings.Contains(got, c.want) {
 			t.Errorf("%d: %q, want %q in it", len(c.all)-1, got, c.want)
@@ -101,7 +101,7 @@ func TestAdviceWhileGrowing(t *testing.T) {
 		all = append(all, doc.Member{Name: name, State: doc.MemberActive, Up: true})
 	}
 	all[1].Needed = "the document log is"
-	const want = "b must not fail yet: the document log is still being copied to the other members."
+	const want = "b must not fail yet: the document log is still being copied to the other nodes."
 	if got := plan.Advice(doc.ClusterView{Members: all}, 0); got != want {
 		t.Errorf("got %q", got)
 	}
@@ -117,7 +117,7 @@ func TestAdvice_WithoutCopiesOfTheLog(t *testing.T) {
 	for _, name := range []string{"a", "b", "c"} {
 		v.Members = append(v.Members, doc.Member{Name: name, State: doc.MemberActive, Up: true})
 	}
-	for replicas, want := range map[int]string{0: "No member may fail", 1: "No member may fail", 3: "any one of them may fail"} {
+	for replicas, want := range map[int]string{0: "No node may fail", 1: "No node may fail", 3: "any one of them may fail"} {
 		v.Log.Replicas = replicas
 		if got := plan.Advice(v, 0); !strings.Contains(got, want) {
 			t.Errorf("%d copies: %q", replicas, got)
@@ -131,8 +131,8 @@ func TestAlarmsOfAMemberThatIsDown(t *testing.T) {
 	for _, c := range []struct {
 		leader, want, not string
 	}{
-		{"a", "remove this one", "once most members answer"},
-		{"", "once most members answer", "remove"},
+		{"a", "remove this one", "once a majority of the nodes is reachable"},
+		{"", "once a majority of the nodes is reachable", "remove"},
 	} {
 		v := doc.ClusterView{Leader: c.leader, Members: []doc.Member{
 			{ID: "a", Name: "a", Role: "voter", State: doc.MemberActive, Up: true}, {ID: "b", Name: "b", Role: "voter", State: doc.MemberActive}, {ID: "c", Name: "c", Role: "standby", State: doc.MemberJoining, Up: true},

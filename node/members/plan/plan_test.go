@@ -47,7 +47,7 @@ func TestPlan(t *testing.T) {
 			d := member("d", doc.MemberJoining)
 			d.Vote, d.Broker = plan.Standby, plan.Behind
 			f.Members = append(f.Members, d)
-		}, says: "catches up"},
+		}, says: "is catching up"},
 		{name: "a new one that went away does not hold up a removal", change: func(f *plan.Facts) {
 			d := member("d", doc.MemberJoining)
 			d.Up = false
@@ -73,7 +73,7 @@ func TestPlan(t *testing.T) {
 			want: &plan.Action{Kind: plan.Reset, Member: "c"}},
 		{name: "a bad replica while another one is away", change: func(f *plan.Facts) {
 			f.Members[2].Bad, f.Members[1].Broker = true, plan.Behind
-		}, says: "waits to be replaced"},
+		}, says: "is waiting to be replaced"},
 		{name: "the only one with the log is away", change: func(f *plan.Facts) { f.Replicas, f.Unled, f.Members[2].Up = 0, time.Minute, false },
 			says: "in about 2 minutes"},
 		{name: "it stays away", change: func(f *plan.Facts) { f.Replicas, f.Unled, f.Members[2].Up = 0, 3*time.Minute, false },
@@ -94,7 +94,7 @@ func TestPlan(t *testing.T) {
 		}, says: "needs a leader first"},
 		{name: "a member could not go on with a new log", change: func(f *plan.Facts) {
 			f.Replicas, f.Unled, f.Members[2].Up, f.Members[2].Renews = 0, time.Hour, false, false
-		}, says: "waits for c"},
+		}, says: "is waiting for c"},
 		{name: "all are there and elect a leader", change: func(f *plan.Facts) { f.Replicas, f.Unled = 0, time.Minute }},
 		{name: "it comes back while the log is made anew", change: func(f *plan.Facts) { f.Replicas, f.Unled, f.Members[2].Out = 0, time.Second, true },
 			want: &plan.Action{Kind: plan.Renew}},

@@ -255,7 +255,7 @@ func TestS3ConnectionBreaksInMidObject(t *testing.T) {
 	if doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("Open: %v (%s); want unavailable", err, doc.CodeOf(err))
 	}
-	blobtest.WantInText(t, err, "broke off")
+	blobtest.WantInText(t, err, "was lost during a transfer")
 }
 
 func TestS3ExpiredCertificate(t *testing.T) {

@@ -116,7 +116,7 @@ func TestS3ServerKilledInMidUpload(t *testing.T) {
 		if doc.CodeOf(err) != doc.Unavailable {
 			t.Fatalf("Ingest of %d bytes into a dying server: %v; want unavailable", size, err)
 		}
-		blobtest.WantInText(t, err, "does not answer")
+		blobtest.WantInText(t, err, "is unreachable")
 		if err := blob.Check(t.Context(), direct); doc.CodeOf(err) != doc.Unavailable {
 			t.Errorf("Check of a dead server: %v; want unavailable", err)
 		}
@@ -195,14 +195,14 @@ func TestS3Answers(t *testing.T) {
 		want   doc.Code
 		text   string
 	}{
-		"disk full":     {507, "XMinioStorageFull", doc.Full, "no room left"},
-		"bucket quota":  {400, "XMinioAdminBucketQuotaExceeded", doc.Full, "no room left"},
-		"quota":         {403, "QuotaExceeded", doc.Full, "no room left"},
+		"disk full":     {507, "XMinioStorageFull", doc.Full, "no space left"},
+		"bucket quota":  {400, "XMinioAdminBucketQuotaExceeded", doc.Full, "no space left"},
+		"quota":         {403, "QuotaExceeded", doc.Full, "no space left"},
 		"clock":         {403, "RequestTimeTooSkewed", doc.Unavailable, "clocks"},
 		"region":        {400, "AuthorizationHeaderMalformed", doc.Unavailable, "blob.s3.region"},
 		"policy":        {403, "AccessDenied", doc.Unavailable, "policy"},
-		"busy":          {503, "SlowDown", doc.Unavailable, "cannot serve right now (SlowDown)"},
-		"disk fills up": {500, "InternalError", doc.Full, "no room left"},
+		"busy":          {503, "SlowDown", doc.Unavailable, "is temporarily unavailable (SlowDown)"},
+		"disk fills up": {500, "InternalError", doc.Full, "no space left"},
 		"unknown":       {418, "Teapot", doc.Unavailable, "Teapot"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -240,7 +240,7 @@ func TestS3NobodyThere(t *testing.T) {
 	if doc.CodeOf(err) != doc.Unavailable || ctx.Err() != nil {
 		t.Errorf("Check: %v; want unavailable within 30 s", err)
 	}
-	blobtest.WantInText(t, err, addr, "does not answer")
+	blobtest.WantInText(t, err, addr, "is unreachable")
 }
 
 func TestS3BadConfig(t *testing.T) {
@@ -270,7 +270,7 @@ func TestS3OverTLS(t *testing.T) {
 	if doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("Check of an unknown certificate: %v; want unavailable", err)
 	}
-	blobtest.WantInText(t, err, "not trusted", "blob.s3.ca_file")
+	blobtest.WantInText(t, err, "untrusted certificate", "blob.s3.ca_file")
 	cfg.CAFile = ca
 	s := blobtest.PrepareS3(t, cfg)
 	if err := blob.Check(t.Context(), s); err != nil {

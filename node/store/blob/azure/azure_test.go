@@ -56,7 +56,7 @@ func TestAzure(t *testing.T) {
 	if err := blob.Check(t.Context(), made); doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("without a server: %v", err)
 	} else {
-		blobtest.WantInText(t, err, "does not answer")
+		blobtest.WantInText(t, err, "is unreachable")
 	}
 }
 

@@ -45,7 +45,7 @@ func TestCopiesOfTwoNeedBoth(t *testing.T) {
 	if doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("Ingest: %v; want unavailable", err)
 	}
-	blobtest.WantInText(t, err, "box-n1", "bring back")
+	blobtest.WantInText(t, err, "box-n1", "back online")
 	if err := blob.Check(t.Context(), f.of("n0")); doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("Check: %v; want unavailable", err)
 	}

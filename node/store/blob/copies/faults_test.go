@@ -255,7 +255,7 @@ func TestCopiesDrainedOfADeadMember(t *testing.T) {
 	g.tell()
 	g.repair()
 	d, err := g.of("n0").Drained(t.Context(), "n1")
-	if err != nil || d.Safe || !strings.Contains(d.Why, "nowhere else") {
+	if err != nil || d.Safe || !strings.Contains(d.Why, "the only copy") {
 		t.Errorf("Drained: %+v, %v", d, err)
 	}
 }
