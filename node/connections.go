@@ -21,7 +21,8 @@ import (
 	"github.com/recto-edge/recto/node/store/record"
 )
 
-// openConnector is a kind of connection to other systems, together with its running instance on this node.
+// openConnector is a running integration with external systems, such as webhooks. Kind describes the integration,
+// and Connection is its running instance on this node.
 type openConnector struct {
 	connect.Kind
 	connect.Connection
@@ -41,7 +42,8 @@ func (n *Node) openConnectors() {
 	}
 }
 
-// replica returns the connection that keeps a copy of all documents, or nil if no kind provides one.
+// replica returns the connector that keeps a copy of all documents in an external system, such as PostgreSQL. It
+// returns nil if there is no such connector.
 func (n *Node) replica() connect.Replica {
 	for _, k := range n.kinds {
 		if replica, ok := k.Connection.(connect.Replica); ok {
@@ -51,7 +53,9 @@ func (n *Node) replica() connect.Replica {
 	return nil
 }
 
-// replicaPosition implements connect.Site.Copied.
+// replicaPosition reports how far the external copy of all documents has got. at is the position in the document
+// log up to which documents have been copied, and since is when that position was written. on is false if no copy
+// is configured. It implements connect.Site.Copied.
 func (n *Node) replicaPosition(ctx context.Context) (at record.Position, since time.Time, on bool) {
 	if replica := n.replica(); replica != nil {
 		return replica.Copied(ctx)
@@ -59,11 +63,12 @@ func (n *Node) replicaPosition(ctx context.Context) (at record.Position, since t
 	return at, since, false
 }
 
-// notifyFollowers passes a revision to the connections that follow the document log on every node.
-func (n *Node) notifyFollowers(now doc.Record) {
+// notifyFollowers passes a document's new revision to each connector that implements connect.Follower. Those
+// connectors need to see every revision on every node, not only on the leader.
+func (n *Node) notifyFollowers(revision doc.Record) {
 	for _, k := range n.kinds {
 		if follower, ok := k.Connection.(connect.Follower); ok {
-			follower.Changed(now)
+			follower.Changed(revision)
 		}
 	}
 }
@@ -105,8 +110,9 @@ func (n *Node) alarms() []doc.Alarm {
 	return out
 }
 
-// startConnectors returns a start-up step that starts the connectors of a stage. An unreachable system
-// never keeps the node from becoming ready.
+// startConnectors returns a function that starts connectors, the integrations with external systems. stage is a
+// point in the node's start-up, and only the connectors assigned to that point are started. An unreachable
+// external system never keeps the node from becoming ready.
 func (n *Node) startConnectors(stage connect.Stage) func(context.Context) error {
 	return func(context.Context) error {
 		for _, k := range n.kinds {

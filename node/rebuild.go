@@ -10,9 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/store/record"
 )
 
-// Rebuild rebuilds the log and index of a stopped node from its blob store, whether or not they appear damaged.
-// Documents with an archived revision are restored to that revision, and documents with only an intake record are
-// queued for processing.
+// Rebuild recreates the document log and the index of a stopped node from its blob store, whether or not they
+// appear damaged. A document with an archived revision is restored to that revision. A document of which only the
+// upload was recorded is queued for processing. progress is called with the name of the current stage and its
+// numbers of finished and total items.
 func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string, done, of int)) (rep record.Report, err error) {
 	n, err := New(cfg, Build{}, slog.New(slog.DiscardHandler))
 	if err != nil {

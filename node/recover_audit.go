@@ -22,8 +22,8 @@ import (
 // Recover runs on a stopped node, so the next start moves them to the audit log.
 const recoveryFile = "recovery.json"
 
-// saveRecoveryEvents writes one audit event for each lost node that `recto recover` removes to a file in dataDir.
-// The next start moves the events to the audit log.
+// saveRecoveryEvents records that `recto recover` has removed lost nodes from the cluster. It writes one audit
+// event for each node in lost to a file in dataDir. The next start of the node moves the events to the audit log.
 func saveRecoveryEvents(dataDir string, lost []cluster.Member) error {
 	events := map[string]doc.Deed{}
 	for _, m := range lost {
@@ -39,8 +39,8 @@ func saveRecoveryEvents(dataDir string, lost []cluster.Member) error {
 	return nil
 }
 
-// startRecoveryAudit writes the events of a preceding recovery to the audit log. While
-// the log is unavailable, it retries in the background.
+// startRecoveryAudit writes to the audit log the events that `recto recover` saved when it removed lost nodes from
+// the cluster. While the audit log is unavailable, it retries in the background.
 func (n *Node) startRecoveryAudit(ctx context.Context) error {
 	err := n.flushRecoveryEvents(ctx)
 	if err == nil {

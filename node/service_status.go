@@ -50,8 +50,8 @@ func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 // maintenance implements api.Maintenance: backup and restore.
 type maintenance struct{ n *Node }
 
-// Backup writes a backup to w, incremental if after is not zero. Files held only by unreachable nodes do not make
-// it fail.
+// Backup writes a backup to w. If after is zero, the backup is a full one; otherwise it holds only the changes
+// since that time. The backup succeeds even if some files are stored only on unreachable nodes.
 func (m maintenance) Backup(ctx context.Context, w io.Writer, after time.Time) error {
 	ctx, _ = blob.AllowGaps(ctx) // an admin can always save what is reachable
 	return m.n.Backup(ctx, w, after)

@@ -41,8 +41,8 @@ type retentionDocuments struct {
 	documents
 }
 
-// Erase permanently deletes a document on behalf of by and returns its remaining record. It implements
-// retention.Documents.
+// Erase permanently deletes a document and returns the tombstone record that remains. by identifies who requested
+// the erasure. It implements retention.Documents.
 func (k retentionDocuments) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	return reviews{k.n.reviews, k.n}.erase(ctx, id, by)
 }

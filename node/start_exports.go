@@ -10,11 +10,12 @@ import (
 	"github.com/recto-edge/recto/node/export/ubl"
 )
 
-// exportAdapter gives the API access to document exports: tabular files, UBL and DATEV batches.
+// exportAdapter provides document exports to the API: tabular files, UBL and DATEV batches.
 type exportAdapter struct{ n *Node }
 
-// Export prepares an export and returns the file's description and a function that writes its content. translate
-// translates the file's labels.
+// Export prepares the export of the documents that req selects. It returns a description of the export file and a
+// function that writes the file's content. translate returns the translation of one label in the file, given the
+// label's group and key in the translation catalogue.
 func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate func(group, word string) string) (doc.File, func(context.Context, io.Writer) error, error) {
 	f, err := export.Open(ctx, x.n.record, x.n.types, req, translate)
 	if err != nil {

@@ -37,12 +37,13 @@ func (n *Node) startLLM(context.Context) error {
 	return nil
 }
 
-// llmCompleter lets the worker complete documents with the LLM service. It looks the service up on each call,
-// because the worker is created first.
+// llmCompleter gives the document worker access to the LLM service, which completes results that local extraction
+// left incomplete. It looks the service up on each call, because the worker is created before the service.
 type llmCompleter struct{ n *Node }
 
-// Complete asks the LLM service to complete result, the local extraction result of document r. words loads the
-// document's text, and beforeWait is called before any waiting. It implements worker.Asker.
+// Complete asks a language model to complete the extraction result of document r, and returns the updated result.
+// result is the outcome of local extraction. words loads the document's text. beforeWait is called before Complete
+// starts to wait. It implements worker.Asker.
 func (a llmCompleter) Complete(ctx context.Context, r doc.Record, result doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (doc.Result, *doc.Error) {
 	return a.n.gate.Complete(ctx, r, result, words, beforeWait)
 }

@@ -126,7 +126,9 @@ func (n *Node) checkBlobs(ctx context.Context) error {
 // readiness exposes the health of the node's components to package members.
 type readiness struct{ p *parts }
 
-// Set records the state of the named component and reports whether it changed. It implements members.Readiness.
+// Set records the health of one component of the node, and reports whether that changed anything. part is the
+// component's name, state is its new state, and detail explains the state to a person. It implements
+// members.Readiness.
 func (r readiness) Set(part, state, detail string) bool { return r.p.set(part, state, detail) }
 
 // Works reports whether the named component is healthy. It implements members.Readiness.

@@ -78,7 +78,9 @@ func (n *Node) openLog(ctx context.Context) (*queue.Queue, error) {
 	return n.members.OpenLog(ctx, queue.Config{Bulk: n.worker.ManyWaiting, Logger: n.log.With("component", "queue")})
 }
 
-// reportLog records the health of the document log, or of a component derived from it, in the node's status.
+// reportLog records the health of a storage component in the node's status. part names the component: the document
+// log, or a store that is fed from it, such as the index. s is the new state, and detail explains the state to a
+// person.
 func (n *Node) reportLog(part record.Part, s record.State, detail string) {
 	if replica := n.replica(); replica != nil && string(part) == replica.Name() {
 		return // the connection reports its own, more detailed status
@@ -90,7 +92,8 @@ func (n *Node) reportLog(part record.Part, s record.State, detail string) {
 // follow the log.
 type logListener struct{ n *Node }
 
-// Waiting passes a revision of a waiting document to the worker. It implements record.Listener.
+// Waiting notifies the worker of a document that is waiting to be processed. r is the document's latest revision.
+// It implements record.Listener.
 func (l logListener) Waiting(r doc.Record) { l.n.worker.ObserveRevision(r) }
 
 // Changed notifies the worker, the learner, the bucket importer and the search index of a document's new revision.

@@ -8,8 +8,9 @@ import (
 	"github.com/recto-edge/recto/node/members"
 )
 
-// openSecretSettings returns the store for cluster-wide settings that contain encrypted secrets, and registers the
-// endpoint from which peers fetch the encryption keys.
+// openSecretSettings returns the store for cluster-wide settings that contain secrets, such as passwords. The
+// store encrypts its values. The method also registers the endpoint from which other nodes fetch the encryption
+// keys.
 func (n *Node) openSecretSettings() (secrets.Settings, error) {
 	box, err := secrets.Open(n.cfg.Data, n.members.State(), peerAdapter{n}, n.log.With("component", "secrets"))
 	if err != nil {

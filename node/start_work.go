@@ -96,8 +96,8 @@ func (n *Node) reportWorkerStatus() {
 // workerLearner adapts the node's learner to worker.Learner.
 type workerLearner struct{ n *Node }
 
-// For returns the learned models and vendor memory to use for document r, by document type. It implements
-// worker.Learner.
+// For returns what has been learned from earlier reviews, for use in extracting document r: the trained models and
+// the data remembered about suppliers. The map is keyed by document type. It implements worker.Learner.
 func (l workerLearner) For(ctx context.Context, r doc.Record) (map[string]lesson.Knowledge, error) {
 	return l.n.learner.For(ctx, r)
 }
@@ -105,14 +105,15 @@ func (l workerLearner) For(ctx context.Context, r doc.Record) (map[string]lesson
 // workerReviews adapts the node's review service to worker.Reviews.
 type workerReviews struct{ n *Node }
 
-// KeepReview carries the review of revision before over to next, the reprocessed revision. It implements
-// worker.Reviews.
+// KeepReview preserves a reviewer's work when a document is processed again. It copies the review from before, the
+// previous revision, into next, the new revision. It implements worker.Reviews.
 func (r workerReviews) KeepReview(ctx context.Context, before doc.Record, next *doc.Record) {
 	r.n.reviews.KeepReview(ctx, before, next)
 }
 
-// registerWorkerHandlers registers the peer endpoints that other nodes call to have pages read, fetch cached
-// readings and page text, and pass on document passwords.
+// registerWorkerHandlers registers the document processing endpoints that other nodes of the cluster call. Through
+// them, a node can have pages read here, fetch cached OCR output and page text, and pass on the password of an
+// encrypted document.
 func (n *Node) registerWorkerHandlers() {
 	n.members.Handle("POST "+worker.PathPages, members.Answering(func(ctx context.Context, req worker.PagesRequest) ([]doc.Page, error) {
 		if n.members.Standing() != doc.MemberActive {

@@ -8,29 +8,36 @@ const PageAudit = "audit"
 // Audit is the data of the audit log page, newest event first.
 type Audit struct {
 	Frame
-	Name, Document, About, Action, From, To string // filters from the request
-	Kinds                                   []Option
-	People                                  []string
-	Deeds                                   []Deed
-	More                                    bool   // there are older events
-	Check                                   *Check // nil: no integrity check was requested
+	Name, Document, About, Action, From, To string // filters from the request: user, document ID, other target, action, and first and last date
+	// options of the action filter
+	Kinds []Option
+	// user names suggested for the filter
+	People []string
+	// the audit events
+	Deeds []Deed
+	More  bool   // there are older events
+	Check *Check // nil: no integrity check was requested
 }
 
 // Check is the result of verifying the integrity of the whole audit log.
 type Check struct {
+	// number of events verified
 	Deeds    int
 	Problems []string // empty if the log is intact
 }
 
 // Deed is an audit event: an action that a user performed or attempted.
 type Deed struct {
-	At           time.Time
+	At time.Time
+	// Name is the user who acted.
 	Name, Action string
 	About        string   // the target, if it is not a document
 	Detail       string   // what was set; for a search, the number of documents found
 	Found        []string // the first documents found
 	ID, Document string   // document ID and name; empty if the target is not a document
-	Refused      bool
-	Unfinished   bool // started, and no outcome is recorded
-	From         string
+	// the request was refused or failed
+	Refused    bool
+	Unfinished bool // started, and no outcome is recorded
+	// network address of the client
+	From string
 }

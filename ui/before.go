@@ -2,26 +2,31 @@ package ui
 
 import "time"
 
-// Before is the duplicate check on the review screen. It asks whether the document was already received in another
-// file.
+// Before is the data of the duplicate check on the review screen. It asks the reviewer whether the document was
+// already received in another file.
 type Before struct {
+	// the suspected duplicates
 	Others  []Other
 	Missing bool // the document refers to an invoice that was never received
 	// Elsewhere is true if a user with a wider access scope must decide.
 	Elsewhere bool
-	Paper     string // the kind of document in that case, such as reminder
+	Paper     string // if Missing is set, the kind of the document under review, such as reminder
 }
 
 // Other is a document that may be a duplicate of the one under review.
 type Other struct {
-	ID, Name   string
+	ID, Name string
+	// supplier name and invoice number
 	Headline   string
 	ReceivedAt time.Time
 	Pages      int // 0: data only, without pages
-	Facts      []Compared
+	// its key values next to those of the document under review
+	Facts []Compared
 }
 
-// Compared is one fact of two documents side by side. Title is a message key in the group "before".
+// Compared is one row in the side-by-side comparison of two documents, such as their totals. Title is the row's
+// label, as a message key in the group "before". Own is the value of the document under review, and Other that of
+// the suspected duplicate.
 type Compared struct {
 	Title, Own, Other string
 	Same              bool
@@ -40,6 +45,7 @@ type OtherAccount struct {
 
 // KnownAccount is a bank account on file for a supplier.
 type KnownAccount struct {
+	// the account number, split into groups for display
 	Groups     []string
 	Trusted    bool
 	Expired    bool

@@ -8,10 +8,10 @@ const PageMany = "many"
 // Many is the data of the bulk action page, for the documents selected in the list.
 type Many struct {
 	Frame
-	Ask     string   // input needed first: erase, type or person
+	Ask     string   // input that the user must give first: "erase", "type" or "person"
 	Asked   []Link   // the documents concerned
 	Options []Option // to choose from
-	Done    string   // read, approved, assigned or erased; empty: not carried out yet
+	Done    string   // the action that was carried out: "read", "approved", "assigned" or "erased"; empty: none yet
 	Count   int      // documents affected, or that would be
 	Pending int      // approved documents that wait for a second approval
 	Refused []Refused

@@ -7,17 +7,21 @@ const PageDatev = "datev"
 // booked.
 type Datev struct {
 	Frame
-	Month      string // 2026-11
-	Set        bool   // the settings below are complete
+	Month string // 2026-11
+	Set   bool   // the settings below are complete
+	// DATEV consultant number
 	Consultant string
-	Client     string
-	Year       string // first day of a financial year
-	Expense    string
-	Keys       bool // the accounts imply no tax rate, so each booking gets a tax key
-	Bookings   int
-	Vendors    []DatevVendor // suppliers without an account
-	Left       []DatevLeft   // invoices left out for other reasons
-	Error      string
+	// DATEV client number
+	Client string
+	Year   string // first day of a financial year
+	// default expense account
+	Expense string
+	Keys    bool // the accounts imply no tax rate, so each booking gets a tax key
+	// number of bookings ready for export
+	Bookings int
+	Vendors  []DatevVendor // suppliers without an account
+	Left     []DatevLeft   // invoices left out for other reasons
+	Error    string
 }
 
 // DatevVendor is a supplier that has no DATEV account yet.

@@ -7,6 +7,7 @@ const PageDestinations = "destinations"
 
 // Connection is the status of an external system or a watched folder, shown in the same way on all pages.
 type Connection struct {
+	// At is the address of the system or folder.
 	Kind, Name, At string
 	Member         string // the node, if each node has its own connection
 	State          string // ok, trouble, paused, off or starting

@@ -34,9 +34,9 @@ func Choose(accept string) string {
 	return best
 }
 
-// Word translates a term into this language, for exported files. For the group "title", word is the title of a
-// document type or field; for "field", it is the name of a field without a title; otherwise it is a message key in
-// group.
+// Word translates a term into the UI's language, for use in exported files. group selects what kind of term word
+// is. With group "title", word is the title of a document type or field. With "field", it is the name of a field
+// that has no title. With any other group, it is a message key within that group.
 func (u *UI) Word(group, word string) string {
 	p, err := u.parsed()
 	if err != nil {

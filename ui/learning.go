@@ -8,17 +8,20 @@ const (
 	PageModels  = "models"
 )
 
-// Targets is the data of the accuracy target page: how many accepted values of a type may be wrong, and how much
-// review that costs.
+// Targets is the data of the page that sets a document type's accuracy target. The target limits how many
+// automatically accepted values may be wrong. The page shows how much review each choice would cost.
 type Targets struct {
 	Frame
+	// Name and Caption are the document type's identifier and display name.
 	Name, Caption string
-	Documents     int // number of recent documents on which Through is counted
+	Documents     int // number of recent documents on which each step's figures are based
 	Steps         []TargetStep
 	At            int // index of the current step
-	Own           []OwnTarget
-	Error         string
-	Done          bool
+	// fields that have their own accuracy target
+	Own   []OwnTarget
+	Error string
+	// the target was just saved
+	Done bool
 }
 
 // Last returns the index of the highest step.
@@ -37,29 +40,36 @@ type TargetStep struct {
 	Current  bool
 }
 
-// OwnTarget is a field with its own accuracy target.
+// OwnTarget is a field that has its own accuracy target. Wrong is the allowed number of errors per 1,000 accepted
+// values.
 type OwnTarget struct{ Field, Wrong string }
 
 // Models is the data of the page that lists the current and earlier extraction models of a document type.
 type Models struct {
 	Frame
+	// Name and Caption are the document type's identifier and display name.
 	Name, Caption string
 	List          []Model
 	Back          string // the model before the live one; empty: none
 	Reviewed      int    // reviewed documents available for training
 	Waiting       int    // reviews since the last training
 	State         string // training state
-	Done, Of      int
-	Warning       string
-	Error         string
+	// Done and Of are the progress of a running training: Done out of Of.
+	Done, Of int
+	Warning  string
+	Error    string
 }
 
 // Model describes one extraction model on the Models page.
 type Model struct {
-	Digest, State, Use      string
-	MadeAt                  time.Time
+	// State is, for example, "live" or "previous". Use is the form value that activates the model.
+	Digest, State, Use string
+	MadeAt             time.Time
+	// Documents and Vendors count the documents and suppliers that the model was trained on.
 	Documents, Vendors      int
 	Compared, Right, Before int // labels compared; correct with this model, and with the previous one
-	Why, By                 string
-	Shipped                 bool
+	// Why is the reason for the model's state. By is the user who chose the model, if any.
+	Why, By string
+	// the built-in model
+	Shipped bool
 }

@@ -13,34 +13,41 @@ const PageReports = "reports"
 // Reports is the data of the reports page: processing statistics for a number of weeks.
 type Reports struct {
 	Frame
+	// number of weeks covered
 	Weeks   int
 	Type    string // document type filter; empty: all
 	Types   []Option
 	Periods []Option
-	All     ReportLine
-	ByWeek  []ReportLine
-	Tables  []ReportTable
-	Hours   [7][24]int // received by weekday, Monday first, and hour
-	// Results of reviewing a random sample of accepted documents: how many were reviewed, how many had an error,
-	// and the bounds of the error rate of values.
+	// totals for the whole period
+	All    ReportLine
+	ByWeek []ReportLine
+	Tables []ReportTable
+	Hours  [7][24]int // received by weekday, Monday first, and hour
+	// Results of reviewing a random sample of accepted documents. Samples is the number of documents reviewed, and
+	// Faulty is how many had an error.
 	Samples, Faulty int
-	From, To        float64
-	Cut             bool // there are more documents than were counted
+	// From and To are the lower and upper bounds of the error rate of accepted values.
+	From, To float64
+	Cut      bool // there are more documents than were counted
 }
 
 // ReportTable breaks the documents down by type, channel or supplier.
 type ReportTable struct {
+	// what the documents are grouped by
 	By    string
 	Lines []ReportLine
 }
 
 // ReportLine holds the statistics for one group of documents.
 type ReportLine struct {
-	Name, Text             string // for links; for display
+	Name, Text string // the group's name as used in links, and as displayed
+	// Read is the number of documents processed. Through is how many finished without review, and Waiting is how
+	// many now await review.
 	Read, Through, Waiting int
-	Share                  float64
-	Values, Wrong          int    // accepted values reviewed in the random sample; how many were wrong
-	Alone, Most, People    string // formatted durations; empty: none
+	// fraction of the documents that finished without review
+	Share               float64
+	Values, Wrong       int    // accepted values reviewed in the random sample; how many were wrong
+	Alone, Most, People string // formatted times from receipt to completion: the median and 95th percentile without review, and the median with review; empty: none
 }
 
 // Week is one week's bar in the chart, at most 100 units high. Its lower part represents straight-through

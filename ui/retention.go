@@ -19,14 +19,16 @@ type Retention struct {
 
 // RetentionRule is the retention period of one document type; "*" stands for all other types.
 type RetentionRule struct {
-	Type             string
-	Title            string
-	Years            int
+	Type  string
+	Title string
+	Years int
+	// erase documents automatically when their period has ended
 	Erase            bool
 	Over, Next       int    // documents whose period has ended, and those whose period ends this year
 	OverTo           string // last arrival date of the documents in Over
 	NextFrom, NextTo string // first and last arrival dates of the documents in Next
-	ErasedAt         time.Time
+	// time of the next automatic erasure
+	ErasedAt time.Time
 }
 
 // Held is a document under legal hold, or one whose erasure has been requested.

@@ -63,15 +63,16 @@ type Review struct {
 	Looks     []string // approvers so far, under two-person approval
 	LookedAt  bool     // the current user has already approved it
 	Holder    string   // another reviewer who has claimed it; empty: none
-	Until     time.Time
-	Tags      []string // added by users
-	Note      string   // note from the user who assigned it
-	NoteBy    string
-	Cut       string   // file that this reviewer has just split; empty: none
-	Stack     string   // file whose pages can be split and merged; empty: none
-	Proposed  []int    // pages on which other documents may begin
-	Warnings  []string // warnings that need action from the reviewer
-	Notes     []string // notes about the file that need no action
+	// when the Holder's claim expires
+	Until    time.Time
+	Tags     []string // added by users
+	Note     string   // note from the user who assigned it
+	NoteBy   string
+	Cut      string   // file that this reviewer has just split; empty: none
+	Stack    string   // file whose pages can be split and merged; empty: none
+	Proposed []int    // pages on which other documents may begin
+	Warnings []string // warnings that need action from the reviewer
+	Notes    []string // notes about the file that need no action
 
 	Pages  []Page
 	Sums   []Sum
@@ -89,11 +90,11 @@ type Review struct {
 	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
 }
 
-// Headline holds the facts by which a user recognises a document. Amount and Day are in canonical form; any field
-// may be empty.
+// Headline holds the facts by which a user recognises a document. Who is the name of the party, such as the
+// supplier, and Day is the document's date. Amount and Day are in canonical form. Any field may be empty.
 type Headline struct{ Who, Amount, Currency, Number, Day string }
 
-// Said reports whether the headline has a party or an amount to show.
+// Said reports whether the headline has anything to show: a company name or an amount.
 func (h Headline) Said() bool { return h.Who != "" || h.Amount != "" }
 
 // Sum is an arithmetic check on a document's amounts.
@@ -101,6 +102,7 @@ type Sum struct {
 	Terms []Term
 	Total Term
 	Comes string // the calculated total
+	// the amounts do not add up
 	Wrong bool
 	// Quiet is true if the sum does not add up but needs no review, because its amounts are confirmed otherwise or
 	// are not required.
@@ -121,14 +123,16 @@ func (s Sum) Parts() (n int) {
 // Term is one amount in a Sum. Value is empty if the document has none.
 type Term struct {
 	Name, Title, Value string
-	Minus, Optional    bool
+	// Minus is true if the amount is subtracted, and Optional if the sum is valid without it.
+	Minus, Optional bool
 }
 
 // Value is one field on the review screen. A repeated field has one Value per occurrence.
 type Value struct {
-	Key      string // unique on the page; links the value to its box
-	Name     string
-	Title    string
+	Key   string // unique on the page; links the value to its box
+	Name  string
+	Title string
+	// field type
 	Kind     string
 	Value    string // canonical
 	Currency string
@@ -136,12 +140,14 @@ type Value struct {
 	Required bool
 	Missing  bool
 	Page     int
-	Why      []Why
-	Crop     *Crop
-	Others   []string // alternative readings
+	// reasons to review the value
+	Why    []Why
+	Crop   *Crop
+	Others []string // alternative readings
 }
 
-// Why is a reason to review a value: a message key in the group "why", and its subject.
+// Why is a reason to review a value. Key is the message key of its text, in the group "why". About is the subject
+// that the text refers to.
 type Why struct{ Key, About string }
 
 // Crop is the region of a page around a value, in page pixels.

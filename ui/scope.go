@@ -8,5 +8,5 @@ type Scope struct {
 	Types   []string
 }
 
-// Covers reports whether the scope includes every document of a type.
-func (s Scope) Covers(kind string) bool { return !s.Limited || slices.Contains(s.Types, kind) }
+// Covers reports whether the access scope includes every document of the named document type.
+func (s Scope) Covers(typeName string) bool { return !s.Limited || slices.Contains(s.Types, typeName) }

@@ -9,7 +9,8 @@ import (
 // PageNamed is the name of the generic page for connections that have a name and a setting.
 const PageNamed = "named"
 
-// Section is a UI extension with which a package adds a kind of connection on its own tab.
+// Section is a plug-in for the web UI. A package uses one to add a tab for its own kind of connection to an
+// external system.
 type Section struct {
 	Name string // name of its message group (title, lead, add, none) and kind of its connections
 	Path string // URL path of its page
@@ -39,5 +40,7 @@ type Named struct {
 	Fields         []NamedField
 }
 
-// NamedField is a field of the form on a Named page. Its label is the message with the same name.
+// NamedField is one input of the form that adds a connection to an external system. Name is the field's name and
+// the message key of its label. Form is the kind of input, such as a secret. Example is a sample value, and Value
+// is what the user entered.
 type NamedField struct{ Name, Form, Example, Value string }

@@ -11,17 +11,22 @@ const (
 // Suppliers is the data of the page that lists the suppliers and the organisation's own companies.
 type Suppliers struct {
 	Frame
-	Edit      bool // the user may make changes
-	Error     string
-	Ours      []Party
-	Proposed  *Party // a company that appears to be our own; nil: none
-	Senders   int    // number of senders whose documents name Proposed
-	Fresh     Party  // as previously entered
-	Text      string // search text
-	List      []SupplierRow
-	Total     int
-	Matched   int
-	Unproven  int
+	Edit  bool // the user may make changes
+	Error string
+	// the organisation's own companies
+	Ours     []Party
+	Proposed *Party // a company that appears to be our own; nil: none
+	Senders  int    // number of senders whose documents name Proposed
+	Fresh    Party  // values previously entered in the form
+	Text     string // search text
+	List     []SupplierRow
+	// number of all suppliers
+	Total int
+	// number of suppliers that match Text
+	Matched int
+	// number of suppliers with an unconfirmed bank account
+	Unproven int
+	// cursor of the next page; empty at the end
 	Next      string
 	Lists     []ImportedList
 	Import    *ListImport // a parsed file that has not been applied yet
@@ -39,42 +44,52 @@ type Conflict struct{ ID, Number, Issued, Supplier, Reason, Account string }
 
 // Party is a company as shown in a form. Multi-valued fields have one value per line.
 type Party struct {
-	At                                         int // index among the organisation's companies
+	At int // index among the organisation's companies
+	// Also holds the company's other names.
 	Name, Also, VAT, Accounts, Domains, Phones string
 	Street, Postcode, Town, Country, Currency  string
-	Dates                                      string
-	Number                                     string // supplier number in the organisation's ERP
-	DaysToPay                                  int
-	Blocked                                    bool
+	// date order: day-first or month-first
+	Dates     string
+	Number    string // supplier number in the organisation's ERP
+	DaysToPay int
+	Blocked   bool
 }
 
 // SupplierRow is one supplier in the list.
 type SupplierRow struct {
+	// Also lists the supplier's other names.
 	ID, Number, Name, Also, VAT string
-	Learned, Blocked            bool
-	Accounts                    []KnownAccount
+	// Learned is true if the supplier is known only from invoices.
+	Learned, Blocked bool
+	Accounts         []KnownAccount
 }
 
 // ImportedList describes a supplier list that was imported.
 type ImportedList struct {
 	Digest, Name, By string
 	At               time.Time
-	Count            int
-	Used             bool
+	// number of suppliers
+	Count int
+	// this is the active list
+	Used bool
 }
 
 // ListImport is a preview of the changes that importing a supplier list would make.
 type ListImport struct {
-	Digest, Name          string
-	Rows, Count           int
+	Digest, Name string
+	// Rows is the number of rows in the file, and Count is the number of suppliers.
+	Rows, Count int
+	// New and Changed count the suppliers that the import adds and changes. Missing counts the known suppliers
+	// that are not in the file; they are kept.
 	New, Changed, Missing int
 	Accounts              []ChangedAccount
 	Columns               []Compared // each heading and what was imported from its column
-	First                 []SupplierRow
-	Left                  int // rows that are not suppliers
-	Notes                 []ImportNote
-	Doubts                bool       // some of the notes are about suppliers
-	Conflicts             *Conflicts // nil: none
+	// the first few suppliers in the file
+	First     []SupplierRow
+	Left      int // rows that are not suppliers
+	Notes     []ImportNote
+	Doubts    bool       // some of the notes are about suppliers
+	Conflicts *Conflicts // nil: none
 }
 
 // ImportNote is a row or value that was skipped or looks wrong. Reason is a message key in the group "left".
@@ -90,10 +105,12 @@ type ChangedAccount struct{ Supplier, Before, Now string }
 // Supplier is the data of the page for one supplier.
 type Supplier struct {
 	Frame
-	ID    string
+	ID string
+	// the user may make changes
 	Edit  bool
 	Error string
 	Party
+	// the supplier's bank accounts
 	Known  []KnownAccount
 	Papers []string // IDs of the documents from which supplier data was learned
 }
@@ -101,5 +118,6 @@ type Supplier struct {
 // Ours is the prompt on the home page that asks which company the organisation is.
 type Ours struct {
 	Name, Place string // the suggested company; empty: none yet
-	Senders     int
+	// number of suppliers whose invoices are addressed to the suggested company
+	Senders int
 }

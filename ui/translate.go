@@ -90,8 +90,8 @@ func compileFormat(format string) *regexp.Regexp {
 	return regexp.MustCompile(`(?s)^` + expr.String() + `$`)
 }
 
-// Said translates an English message from the node into this language. A message without a translation is marked
-// as a technical message.
+// Said translates an English message from the server, such as an error, into the UI's language. If there is no
+// translation, the English text is returned with a label that marks it as a technical message.
 func (u *UI) Said(text string) string {
 	p, err := u.parsed()
 	if err != nil {

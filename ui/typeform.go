@@ -21,12 +21,13 @@ type TypeEdit struct {
 	Keywords, Checks string
 	TwoFrom          string // total from which two-person approval is required
 	Error            string
-	Trial            *Trial
-	Tried            string         // digest of the type in the dry run, which may now be saved
-	Sheets           []ExampleSheet // example documents whose values define the fields
-	Examples         []Link         // documents available as examples
-	Describe         bool           // the type can be created from a description
-	Described        string         // the description that was entered
+	// result of a dry run on existing documents; nil: none
+	Trial     *Trial
+	Tried     string         // digest of the type in the dry run, which may now be saved
+	Sheets    []ExampleSheet // example documents whose values define the fields
+	Examples  []Link         // documents available as examples
+	Describe  bool           // the type can be created from a description
+	Described string         // the description that was entered
 }
 
 // ExampleSheet is an example document whose values can be clicked to define fields.
@@ -37,9 +38,10 @@ type ExampleSheet struct {
 
 // FieldEdit is one field definition in the TypeEdit form.
 type FieldEdit struct {
-	Key                        string // index of the field, and of the column after a dot
-	Name, Title                string
-	Kinds                      []Option
+	Key         string // index of the field, and of the column after a dot
+	Name, Title string
+	Kinds       []Option
+	// Needed is true if the field is required for automatic approval.
 	Required, Needed, Repeated bool
 	Labels, Pattern, Hint      string
 	Table                      bool
@@ -60,13 +62,16 @@ func (f FieldEdit) FewLabels() string { return few(strings.Split(f.Labels, ", ")
 
 // Trial is the result of a dry run of a changed document type on existing documents.
 type Trial struct {
-	Documents, Of                  int
+	// Documents is the number of documents tested, and Of is the number available.
+	Documents, Of int
+	// Same, Better, Worse and Different count the tested documents by how their result changed.
 	Same, Better, Worse, Different int
 	Changed                        []Tried
-	Latest                         int // recent documents of the type; Through and ThroughBefore count those that go straight through
-	Through, ThroughBefore         int
-	Readers                        []Link      // documents whose extracted values are shown in full
-	Read                           []ReadField // by field
+	Latest                         int // number of recent documents of the type on which Through and ThroughBefore are counted
+	// Through and ThroughBefore count the documents that need no review, with and without the change.
+	Through, ThroughBefore int
+	Readers                []Link      // documents whose extracted values are shown in full
+	Read                   []ReadField // by field
 }
 
 // ReadField holds the values that a dry run extracted for one field, by document.
@@ -90,6 +95,7 @@ type Tried struct {
 
 // TriedField is a field's value before and after a type change.
 type TriedField struct {
+	// Verdict rates the change, such as "better" or "worse".
 	Title, Before, Now, Verdict string
 	Said                        bool   // a reviewer has given the correct value
 	Label                       string // the reviewer's value
@@ -104,9 +110,10 @@ type TypeChanges struct {
 
 // TypeChange is one version in a document type's history.
 type TypeChange struct {
-	Digest, By       string
-	At               time.Time
-	Current          bool // the version in use
+	Digest, By string
+	At         time.Time
+	Current    bool // the version in use
+	// Removed is true if this change deleted the type, and Shipped if this is the built-in version.
 	Removed, Shipped bool
 	What             []Difference
 }

@@ -21,15 +21,17 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// Aside is a standalone, in-process NATS server for reading data that exists only in files that Reset moved aside.
-// It connects to no other server, and anything written to it is disposable.
+// Aside is a standalone, in-process NATS server for reading old broker data. Broker.Reset does not delete the
+// broker's stream files but moves them to a separate folder, and Aside serves that folder. It connects to no other
+// server, and anything written to it is disposable.
 type Aside struct {
 	server *server.Server
 	creds  credentials
 }
 
-// OpenAside starts a standalone NATS server on the stream files in dir, a folder that Broker.Reset moved aside. It
-// converts the files, so afterwards OpenAside can open them again but a Broker cannot.
+// OpenAside starts a standalone NATS server for reading old stream files. dir is the folder to which Broker.Reset
+// moved the files. The files are converted in place: afterwards OpenAside can open them again, but a Broker
+// cannot.
 func OpenAside(ctx context.Context, dir string, log *slog.Logger) (*Aside, error) {
 	streams, err := filepath.Glob(filepath.Join(dir, "jetstream", account, "streams", "*"))
 	if err != nil {

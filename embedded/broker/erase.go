@@ -106,7 +106,8 @@ func listBlocks(dir string) ([]int, error) {
 	return blocks, nil
 }
 
-// startsAfter reports whether a block file begins with a message whose sequence is greater than seq.
+// startsAfter reports whether the first message in the JetStream block file at path has a sequence number greater
+// than seq. It returns false if the file cannot be read.
 func startsAfter(path string, seq uint64) bool {
 	f, err := os.Open(path)
 	if err != nil {

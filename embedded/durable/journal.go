@@ -31,10 +31,12 @@ type Journal struct {
 
 // commitBatch is a group of journal entries that are written and synced together.
 type commitBatch struct {
+	// frames holds the encoded entries, ready to be appended to the journal file.
 	frames []byte
-	done   chan struct{}
-	full   bool // the file now exceeds journalLimit
-	err    error
+	// done is closed when the write has succeeded or failed.
+	done chan struct{}
+	full bool // the file now exceeds journalLimit
+	err  error
 }
 
 const (
@@ -44,9 +46,10 @@ const (
 	maxJournalGrowth = 1 << 20  // bytes
 )
 
-// Replay is the callback that rewrites a file from its journal entry. It must write the file to its final place
-// even if the file appears to be there, because the disk may have failed to store it. placed is true if this
-// process has already written the file once; a missing file has then been deleted since.
+// Replay is the callback with which a Journal writes a file again from the file's journal entry, after a power
+// failure or a failed sync. It must write the file even if the file seems to exist, because the disk may have
+// failed to store it. placed is true if this process has already written the file once. In that case, a file that
+// is now missing has been deleted since.
 type Replay func(entry []byte, placed bool) error
 
 // OpenJournal opens or creates the journal in dir. Entries left by a power failure are passed to replay, and their
@@ -79,8 +82,9 @@ func OpenJournal(dir string, fsys FS, replay Replay) (*Journal, error) {
 	return j, nil
 }
 
-// Add makes entry durable and then calls place, which writes the entry's file to its final place and need not
-// sync. After an error, entry may or may not be replayed.
+// Add stores one file durably by way of the journal. It first appends entry, the data from which the file can be
+// recreated, and syncs the journal. It then calls place, which must write the file itself and need not sync it.
+// After an error, entry may or may not be replayed.
 func (j *Journal) Add(entry []byte, place func() error) error {
 	full, err := j.commitAndPlace(entry, place)
 	if err == nil && full {
@@ -147,8 +151,9 @@ func (j *Journal) Checkpoint() error {
 	return j.checkpointFile(old)
 }
 
-// checkpointFile syncs the file system and then empties f. If an earlier sync failed, it first replays f's
-// entries.
+// checkpointFile empties the journal file f, after making sure that its entries are no longer needed. To do so, it
+// syncs the whole file system, which makes the files written from those entries durable. If an earlier sync
+// failed, it first writes those files again.
 func (j *Journal) checkpointFile(f *journalFile) error {
 	if f.empty() {
 		return nil
@@ -200,7 +205,8 @@ type journalFile struct {
 // empty reports whether the file has nothing to replay.
 func (f *journalFile) empty() bool { return f.end == 0 && !f.torn }
 
-// append writes frames after the last entry and syncs them, growing the file as needed.
+// append writes frames, a batch of encoded journal entries, after the last entry in the file and syncs the file.
+// It grows the file as needed.
 func (f *journalFile) append(frames []byte) error {
 	if f.torn {
 		if err := f.Truncate(f.end); err != nil {

@@ -13,12 +13,14 @@ const (
 // pixelLayout describes how a decoded image's pixels are laid out in memory. Rows are padded to a multiple of 16
 // bytes.
 type pixelLayout struct {
-	w, h   int
+	w, h int
+	// colour is libheif's constant for the colour space.
 	colour int
 	ratio  image.YCbCrSubsampleRatio
 }
 
-// newPixelLayout returns the layout of a w×h image with libheif's colour space and chroma constants.
+// newPixelLayout returns the memory layout of a decoded image that is w pixels wide and h pixels high. colour is
+// libheif's constant for the colour space, and chroma is its constant for the chroma subsampling.
 func newPixelLayout(w, h, colour, chroma int) pixelLayout {
 	s := pixelLayout{w: w, h: h, colour: colour, ratio: image.YCbCrSubsampleRatio420}
 	switch chroma {

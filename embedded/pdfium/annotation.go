@@ -53,7 +53,8 @@ func (d *Document) annotations(ctx context.Context, in *instance, g geometry) ([
 	return all, nil
 }
 
-// annotation reads the position and texts of the PDFium annotation handle. ok is false for links, pop-ups, form
+// annotation reads the position and texts of one PDF annotation, such as a comment or a stamp. handle is PDFium's
+// handle for the annotation. g converts PDF coordinates to page coordinates. ok is false for links, pop-ups, form
 // fields and hidden annotations.
 func (in *instance) annotation(ctx context.Context, handle uint64, g geometry) (a Annotation, ok bool, err error) {
 	kind, err := in.quick("FPDFAnnot_GetSubtype", handle)

@@ -19,16 +19,19 @@ const (
 	baselineTolerance   = 0.35 // × font size: largest baseline difference in a line
 )
 
-// positionedChar is one character with its position, measured along and across the direction of the text.
+// positionedChar is one character on a PDF page, with its position. Positions are relative to the writing
+// direction, so that rotated text can be grouped into words in the same way as horizontal text.
 type positionedChar struct {
 	char     rune
-	from, to float64 // extent along the text
-	base     float64 // baseline, across the text
-	size     float64
-	box      Rect // ink bounds on the page
-	style    Word // drawing style
-	order    int  // drawing order among the page's objects
-	line     int
+	from, to float64 // where the character starts and ends, in the writing direction
+	base     float64 // position of the baseline, at right angles to the writing direction
+	// size is the font size.
+	size  float64
+	box   Rect // ink bounds on the page
+	style Word // drawing style
+	order int  // drawing order among the page's objects
+	// line is the number of the text line that the character was assigned to.
+	line int
 }
 
 // looksScrambled reports whether words show signs of out-of-order or repeated drawing: mostly single characters,
@@ -69,7 +72,8 @@ func hasDoubledChars(word []rune) bool {
 	return word[0] != word[2]
 }
 
-// rebuildWords replaces the page's words with words assembled from the positions of the individual characters.
+// rebuildWords discards the words read so far from a PDF page and assembles new words from the positions of the
+// individual characters. chars holds all characters of the page, in PDFium's order.
 func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
 	positioned := make([]positionedChar, 0, len(chars))
 	r.object = 0
@@ -112,8 +116,8 @@ func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
 	return nil
 }
 
-// readChar returns the position and style of character i. ok is false if the character occupies no space on the
-// page.
+// readChar returns the position and drawing style of one character of a PDF page. i is the character's index in
+// the page's text, and c is the character itself. ok is false if the character occupies no space on the page.
 func (r *textReader) readChar(i uint64, c rune) (l positionedChar, ok bool, err error) {
 	in := r.in
 	obj, err := in.quick("FPDFText_GetTextObject", r.page, i)
@@ -157,7 +161,8 @@ func (r *textReader) readChar(i uint64, c rune) (l positionedChar, ok bool, err 
 	return l, true, nil
 }
 
-// groupIntoWords groups characters into lines and then into words. Of overprinted characters it keeps one.
+// groupIntoWords groups the characters of a PDF page into lines and then into words, by position. A character that
+// is drawn several times at the same position is kept only once.
 func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
 	slices.SortStableFunc(chars, func(a, b positionedChar) int {
 		return cmp.Or(cmp.Compare(a.style.Angle, b.style.Angle), cmp.Compare(a.base, b.base))
@@ -190,11 +195,12 @@ func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
 	return words
 }
 
-// isOverprint reports whether l repeats one of the last characters of word at nearly the same position.
-func isOverprint(word []positionedChar, l positionedChar) bool {
+// isOverprint reports whether char is a second copy of a character that is already in word, drawn at nearly the
+// same position. Only the last four characters of word are compared.
+func isOverprint(word []positionedChar, char positionedChar) bool {
 	for k := len(word) - 1; k >= max(0, len(word)-4); k-- {
 		o := word[k]
-		if o.char == l.char && o.line == l.line && math.Abs(o.from-l.from) <= overprintTolerance*l.size {
+		if o.char == char.char && o.line == char.line && math.Abs(o.from-char.from) <= overprintTolerance*char.size {
 			return true
 		}
 	}

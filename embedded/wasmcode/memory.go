@@ -15,8 +15,9 @@ type Memory struct {
 	bytes []byte
 }
 
-// WithMemory returns a context that makes wazero back each module it instantiates with a Memory. wrap receives the
-// new Memory and returns the linear memory that the module is to use.
+// WithMemory returns a context that makes the wazero runtime allocate WebAssembly memory through this package.
+// wrap is called for each module that is instantiated with the context. It receives a new Memory and returns the
+// allocator that the module will use, typically a wrapper around that Memory.
 func WithMemory(ctx context.Context, wrap func(Memory) experimental.LinearMemory) context.Context {
 	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(
 		func(_, limit uint64) experimental.LinearMemory { return wrap(Memory{limit: limit}) }))

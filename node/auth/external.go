@@ -18,9 +18,11 @@ type ExternalUser struct {
 	Name string
 	Role Role
 	From string // the identity provider as kind:name, such as ldap:house
+	// Sees is the user's access scope: the documents that the user may see.
 	Sees sight.Sight
 
-	// Issuer and Subject identify the user whatever the name. If Subject is empty, the name does.
+	// Issuer and Subject are the provider's permanent identifiers for the user, which survive a change of name. If
+	// Subject is empty, the user is identified by Name.
 	Issuer, Subject string
 	// LegacyName is the name under which an earlier release stored the user, if that may differ from Name.
 	LegacyName string
@@ -51,8 +53,9 @@ func (a *Auth) Providers() (names []string) {
 	return names
 }
 
-// checkExternalPassword tries name and password with each external authenticator and returns the user's local
-// account, creating it if necessary. It updates the sign-in throttle for addr.
+// checkExternalPassword signs a user in against the external identity providers, such as LDAP, trying each in
+// turn. It returns the user's local account, which it creates if necessary. addr is the client's address; the
+// result updates the limit on failed sign-ins from that address.
 func (a *Auth) checkExternalPassword(ctx context.Context, name, password, addr string) (account, error) {
 	var providerErr error
 	for _, o := range a.outside {
@@ -208,9 +211,10 @@ func (g Groups) Check() error {
 	return err
 }
 
-// sameGroup reports whether group matches a name that an admin entered, ignoring case: either in full, or by the
-// first component of a distinguished name such as cn=clerks,ou=groups,dc=site. A leading slash, which Keycloak
-// adds, is ignored.
+// sameGroup reports whether a user's group matches a group name that an admin configured. group is the group as
+// the identity provider reports it, and name is the configured name. name may equal the whole group, or the first
+// value of a distinguished name: "clerks" matches cn=clerks,ou=groups,dc=site. Case is ignored, and so is a
+// leading slash, which Keycloak adds.
 func sameGroup(group, name string) bool {
 	group, name = strings.TrimPrefix(group, "/"), strings.TrimPrefix(name, "/")
 	first, _, _ := strings.Cut(group, ",")

@@ -23,9 +23,10 @@ const (
 
 // owner identifies the external (LDAP or single sign-on) user for whom a user name is reserved.
 type owner struct {
-	Identity string `json:"identity,omitempty"` // empty until the provider has reported a subject
-	From     string `json:"from"`
-	Login    string `json:"login,omitempty"` // current name at the provider
+	Identity string `json:"identity,omitempty"` // digest of the user's issuer and subject; empty until the provider has reported a subject
+	// From is the identity provider as kind:name, such as ldap:house.
+	From  string `json:"from"`
+	Login string `json:"login,omitempty"` // current name at the provider
 }
 
 // identity returns a digest of issuer and subject, or "" if there is no subject.
@@ -36,8 +37,9 @@ func (g ExternalUser) identity() string {
 	return digest(g.Issuer + "\x00" + g.Subject)
 }
 
-// allows reports whether the external user ext may use the user name that is reserved for o. A reservation without
-// an identity, as earlier releases stored it, allows any user of the same identity provider.
+// allows reports whether the external user ext is the owner o of a reserved user name, and so may sign in under
+// that name. Normally their identities (issuer and subject) must be equal. If o has no identity, as in
+// reservations from earlier releases, any user of the same identity provider matches.
 func (o owner) allows(ext ExternalUser) bool {
 	if o.Identity != "" {
 		return o.Identity == ext.identity()
@@ -45,8 +47,9 @@ func (o owner) allows(ext ExternalUser) bool {
 	return o.From == ext.From
 }
 
-// ownerOf returns the user for whom a user name is reserved, and the version of the reservation's store entry.
-// found is false if the name is free. For a local user's name, the owner matches no external user.
+// ownerOf looks up which external (LDAP or single sign-on) user a user name is reserved for. version is the
+// version of the stored reservation, for a later conditional update. found is false if the name is free. If the
+// name belongs to a local user, found is true and o matches no external user.
 func (a *Auth) ownerOf(name string) (o owner, version uint64, found bool, err error) {
 	if version, found, err = a.load(KindOwner, name, &o); err != nil {
 		return o, 0, false, err
@@ -61,8 +64,9 @@ func (a *Auth) ownerOf(name string) (o owner, version uint64, found bool, err er
 	return o, version, true, err
 }
 
-// nameFor returns the user name of an external user, which is fixed at the first sign-in even if the provider
-// renames the user later. known reports whether the user's identity is already mapped to that name.
+// nameFor returns the Recto user name for an external (LDAP or single sign-on) user. The name is fixed at the
+// first sign-in, even if the identity provider renames the user later. known is true if the name was already
+// stored for this user, and false if it was only just derived.
 func (a *Auth) nameFor(ext ExternalUser) (name string, known bool, err error) {
 	if _, known, err = a.load(KindIdentity, ext.identity(), &name); known || err != nil {
 		return name, known, err
@@ -79,8 +83,9 @@ func (a *Auth) nameFor(ext ExternalUser) (name string, known bool, err error) {
 	return name, false, checkName(name)
 }
 
-// substituteName derives a valid, unique user name from one that is not valid,
-// since external users cannot choose their names.
+// substituteName turns an external user's name that Recto does not allow into a valid, unique user name. External
+// users cannot choose another name themselves. It replaces the forbidden characters with hyphens and appends the
+// first six characters of identity, the digest that identifies the user.
 func substituteName(name, identity string) string {
 	const suffixLength = 6
 	valid := []rune(strings.TrimLeft(notInName.ReplaceAllString(name, "-"), "._@+'-"))
@@ -134,16 +139,18 @@ func (a *Auth) reserve(ctx context.Context, name string, known bool, ext Externa
 	return errors.Join(a.deleteIfExists(ctx, KindPasskey, name), a.deleteIfExists(ctx, KindView, name)) // left by an earlier user of this name
 }
 
-// ExternalLogin returns the name under which the provider last reported a user,
-// and whether the account is tied to an issuer and subject.
+// ExternalLogin returns the login name that an external user has at the identity provider, as last reported. name
+// is the user's name in Recto, which may differ. identified is true if the account is tied to the provider's
+// permanent ID for the user (issuer and subject).
 func (a *Auth) ExternalLogin(name string) (login string, identified bool) {
 	o, _, _, err := a.ownerOf(name)
 	return cmp.Or(o.Login, name), err == nil && o.Identity != ""
 }
 
-// Reconfirm reports whether ext, the user as the identity provider reports them now, still owns the account u and
-// has the same role and access scope. If an earlier release created the account, Reconfirm also binds it to ext's
-// identity.
+// Reconfirm checks a stored account against the identity provider's current data. u is the stored account, and ext
+// is the user as the provider reports them now. It reports whether ext still owns the account and still has the
+// same role and access scope. If an earlier release created the account without the provider's permanent user ID,
+// Reconfirm also stores that ID.
 func (a *Auth) Reconfirm(ctx context.Context, u User, ext ExternalUser) (bool, error) {
 	ext.From, ext.LegacyName = u.From, u.Name
 	name, known, err := a.nameFor(ext)
@@ -159,8 +166,10 @@ func (a *Auth) Reconfirm(ctx context.Context, u User, ext ExternalUser) (bool, e
 	return u.HasSameAccess(ext), err
 }
 
-// AccountOf maps an entry of the shared state to the user or API key that it belongs to: for example, a passkey
-// entry maps to (KindUser, name). The kind and key of any other entry are returned unchanged.
+// AccountOf returns the account (a user or an API key) that an entry of the cluster's shared key-value state
+// belongs to. Both the entry and the account are identified by a kind and a key. For example, a user's passkey
+// entry yields KindUser and the user's name. For an entry that is not attached to an account, kind and key are
+// returned unchanged.
 func AccountOf(kind, key string) (accountKind, accountKey string) {
 	switch kind {
 	case KindSecond, KindPasskey, KindOwner:

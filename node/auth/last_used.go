@@ -12,8 +12,9 @@ import (
 // lastUseResolution is how far a stored last-use time may lag behind the actual last use.
 const lastUseResolution = 5 * time.Minute
 
-// recordUse records in memory that a principal was just active. Only SaveUses persists the time, because a request
-// must not wait for the control state.
+// recordUse notes that a user or API key was active just now. id identifies the user or key, such as "user:anna".
+// The time is kept in memory until SaveUses stores it, so that a request never waits for a write to the cluster's
+// shared state.
 func (a *Auth) recordUse(id string) {
 	now := a.cfg.Clock().UTC()
 	a.mu.Lock()
@@ -41,7 +42,8 @@ func (a *Auth) SaveUses(ctx context.Context) error {
 	return nil
 }
 
-// lastUse returns the time at which a principal was last active, or nil if that is unknown.
+// lastUse returns the time at which a user or API key was last active, or nil if that is unknown. id identifies
+// the user or key, such as "user:anna".
 func (a *Auth) lastUse(id string) *time.Time {
 	a.mu.Lock()
 	at, ok := a.uses[id]

@@ -28,8 +28,8 @@ var errLink = &doc.Error{
 	Message: "this link is invalid, already used or expired: ask an admin for a new one",
 }
 
-// AddUser adds a user who cannot sign in before choosing a password with the link
-// of NewLink. Errors: Invalid, Conflict when the name is taken.
+// AddUser adds a user without a password. The user cannot sign in until they have chosen a password through an
+// invitation link, which NewLink creates. Errors: Invalid, Conflict when the name is taken.
 func (a *Auth) AddUser(ctx context.Context, name string, role Role) (User, error) {
 	name = cleanName(name)
 	if err := checkName(name); err != nil {
@@ -64,8 +64,9 @@ func (a *Auth) NewLink(ctx context.Context, name string) (Link, error) {
 	return out, a.save(ctx, KindUser, acc.Name, acc, version)
 }
 
-// CheckLink returns nil if UseLink would accept the link, so that a page can check it before prompting for a
-// password. Errors: Forbidden.
+// CheckLink checks a user's invitation link without using it up, so that a page can check the link before
+// prompting for a password. name is the user's name, and token is the secret in the link. It returns nil if the
+// link is valid, and Forbidden otherwise.
 func (a *Auth) CheckLink(name, token string) error {
 	acc, _, err := a.account(name)
 	if doc.CodeOf(err) == doc.NotFound {

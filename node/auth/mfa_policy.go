@@ -70,7 +70,8 @@ const DetailSecond = "second_needed"
 // EnrolmentRequiredError indicates that the password was correct but the user must set up a second factor before
 // signing in. It wraps a *doc.Error with code Unauthorized and DetailSecond.
 type EnrolmentRequiredError struct {
-	Token string // for Enrol
+	Token string // shows that the password was verified; pass it to Auth.Enrol
+	// Second is the new TOTP secret for the user to set up.
 	Second
 }
 
@@ -85,8 +86,9 @@ func (s *EnrolmentRequiredError) Unwrap() error {
 // enrolTokenPrefix is the domain separator of the signed tokens that Enrol accepts.
 const enrolTokenPrefix = "recto enrol 1\n"
 
-// newEnrolmentError returns an *EnrolmentRequiredError with a new TOTP secret and an enrolment token for acc, or
-// the error that prevented creating them.
+// newEnrolmentError builds the error that makes a user set up a second factor before signing in. The result is an
+// *EnrolmentRequiredError that holds a new TOTP secret and a token for acc. If either cannot be created, that
+// failure is returned instead.
 func (a *Auth) newEnrolmentError(ctx context.Context, acc account) error {
 	setup, err := a.NewTOTP(acc.Name)
 	if err != nil {

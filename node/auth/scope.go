@@ -74,7 +74,9 @@ func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Sight) error 
 	return a.setScope(ctx, string(ByKey)+":"+id, key.Role, s)
 }
 
-// setScope validates and stores the access scope of a principal. It refuses to restrict an admin.
+// setScope validates and stores the access scope s, which limits the documents that a user or API key may see.
+// principal identifies the user or key, such as "user:anna", and role is its role. Restricting an admin is an
+// error.
 func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sight.Sight) error {
 	if s = s.Clean(); s.Limited() && role == Admin {
 		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
@@ -134,8 +136,10 @@ func validateScope(s sight.Sight) error {
 	return nil
 }
 
-// parseScopes parses g.Sees into access scopes by group: "Personnel = contract, identity; Mail room = key:4k2m".
-// An item with a colon is a source; any other item is a document type.
+// parseScopes parses the text in g.Sees, which specifies the documents that each user group may see. It returns
+// the access scopes, keyed by group name. An example of the text is "Personnel = contract, identity; Mail room =
+// key:4k2m". An item with a colon names a source of documents, such as an API key; any other item names a document
+// type.
 func (g Groups) parseScopes() (map[string]sight.Sight, error) {
 	out := map[string]sight.Sight{}
 	for part := range strings.SplitSeq(g.Sees, ";") {
@@ -163,8 +167,9 @@ func (g Groups) parseScopes() (map[string]sight.Sight, error) {
 	return out, nil
 }
 
-// AccessScope returns the union of the access scopes of the given groups. If none of the groups has a scope, it
-// returns the scope of * or, without that, an unrestricted scope.
+// AccessScope returns which documents a user may see, given the groups that the user belongs to. The result is the
+// union of the scopes configured for those groups. If none of them has a scope, the scope configured for the
+// wildcard group "*" applies. If that is missing too, the user may see all documents.
 func (g Groups) AccessScope(groups []string) sight.Sight {
 	all, err := g.parseScopes()
 	if err != nil {

@@ -23,7 +23,8 @@ const KindStation = "station_login"
 // StationLogin holds the credentials of a scanner or copier that can only sign in with a user name and a short
 // password.
 type StationLogin struct {
-	Key  string   `json:"key"` // ID of the station's API key; the login is void without it
+	Key string `json:"key"` // ID of the station's API key; the login is void without it
+	// Hash is the hash of the password.
 	Hash string   `json:"hash"`
 	From []string `json:"from,omitempty"` // local addresses that may upload without a password
 }
@@ -34,9 +35,9 @@ const (
 	maxLoginSuffix        = 1000
 )
 
-// IssueStationLogin creates a login name for the station (scanner or copier) with the given API key ID if it has
-// none, and replaces its password with a new one. from lists the local addresses that may upload without a
-// password; nil leaves them unchanged.
+// IssueStationLogin generates a new password for a station (a scanner or copier) and returns it with the station's
+// login name. keyID is the ID of the station's API key. The login name is created on the first call and kept
+// afterwards. from lists the local addresses that may upload without a password; nil leaves them unchanged.
 func (a *Auth) IssueStationLogin(ctx context.Context, keyID string, from []string) (login, password string, err error) {
 	var owner storedKey
 	if _, ok, err := a.load(KindKey, keyID, &owner); err != nil || !ok {
@@ -96,8 +97,9 @@ func deriveLoginName(name string) string {
 	return plain[:min(len(plain), maxLoginLength)]
 }
 
-// findStationLogin returns the login name, credentials and entry version for an API key ID. The name is empty if
-// the key has no login.
+// findStationLogin looks up the login of the scanner or copier whose API key has the ID keyID. It returns the
+// login name, the stored credentials, and their version for a later conditional update. login is empty if the key
+// has no login.
 func (a *Auth) findStationLogin(keyID string) (login string, s StationLogin, version uint64) {
 	for login, raw := range a.store.List(KindStation) {
 		if json.Unmarshal(raw, &s) == nil && s.Key == keyID {
@@ -156,8 +158,8 @@ func normaliseStationPassword(password string) string {
 	return strings.NewReplacer("o", "0", "i", "1", "l", "1", " ", "", "-", "").Replace(strings.ToLower(password))
 }
 
-// isCachedPassword reports whether password has already been verified for s. A device that uploads each page
-// separately signs in every time, which must not cost a slow hash every time.
+// isCachedPassword reports whether password has already been verified for the scanner login s. The cache avoids
+// repeating the slow password hash, because some devices sign in again for every page that they upload.
 func (a *Auth) isCachedPassword(s StationLogin, password string) bool {
 	cached, ok := a.proofs.Load(s.Key)
 	if !ok {
@@ -209,8 +211,9 @@ func parsePrivatePrefix(s string) (netip.Prefix, error) {
 	return p.Masked(), nil
 }
 
-// stationPrincipal returns the principal for the API key of s and records its use. It returns errSignIn if the key
-// is deleted or expired.
+// stationPrincipal returns the authenticated identity for the scanner or copier login s, which is the identity of
+// the device's API key. It also records that the key was used. It returns errSignIn if the key is deleted or
+// expired.
 func (a *Auth) stationPrincipal(s StationLogin) (Principal, error) {
 	var key storedKey
 	_, found, err := a.load(KindKey, s.Key, &key)
@@ -227,9 +230,11 @@ func (a *Auth) stationPrincipal(s StationLogin) (Principal, error) {
 
 // StationView describes a scanner or copier in listings, without its secrets.
 type StationView struct {
-	Key    string     `json:"key"`
-	Name   string     `json:"name"`
-	Login  string     `json:"login,omitempty"` // empty: it has only its API key
+	// Key is the ID of the device's API key.
+	Key   string `json:"key"`
+	Name  string `json:"name"`
+	Login string `json:"login,omitempty"` // login name; empty if the device signs in only with its API key
+	// From lists the local addresses that may upload without a password.
 	From   []string   `json:"from,omitempty"`
 	UsedAt *time.Time `json:"used_at,omitempty"` // last use, accurate to a few minutes
 }

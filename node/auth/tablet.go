@@ -12,9 +12,10 @@ import (
 // tabletIdleTimeout is how long an unused tablet next to a copier stays signed in.
 const tabletIdleTimeout = 90 * 24 * time.Hour
 
-// loginTablet opens a browser session with a station's login name and password, for the tablet next to the copier.
-// The session has the station's permissions and ends when its password changes. It reports false if the
-// credentials are not those of a station.
+// loginTablet opens a browser session for a tablet that stands next to a scanner or copier. The tablet signs in
+// with the login name and password of that device. The session has the device's permissions and ends when the
+// device's password changes. addr is the client address, for throttling. The bool is false if the credentials are
+// not those of a scanner or copier.
 func (a *Auth) loginTablet(ctx context.Context, name, password, addr string) (Session, bool) {
 	login, _, _ := strings.Cut(cleanName(name), "@")
 	var s StationLogin
@@ -34,7 +35,8 @@ func (a *Auth) loginTablet(ctx context.Context, name, password, addr string) (Se
 	return sess, err == nil
 }
 
-// signTablet signs the claims c and returns them as a tablet session for p.
+// signTablet creates the browser session for a tablet that is signed in with a scanner's or copier's login. c
+// holds the claims to sign into the session token, and p is the identity that the session acts as.
 func (a *Auth) signTablet(ctx context.Context, c claims, p Principal) (Session, error) {
 	token, err := a.seal(ctx, c)
 	return Session{Token: token, Principal: p, Expires: time.Unix(c.Seen, 0).Add(tabletIdleTimeout), Renewed: true}, err
@@ -45,8 +47,9 @@ func passwordFingerprint(s StationLogin) string {
 	return hex.EncodeToString(mac([]byte(s.Hash), []byte("tablet"))[:8])
 }
 
-// resumeTablet validates the session token of a tablet that is signed in with a scanner's or copier's login: it
-// checks the idle timeout and the credentials, and renews the token when that is due. c holds the token's claims.
+// resumeTablet validates a session token and returns its session, for a tablet that is signed in with a scanner's
+// or copier's login. c holds the claims decoded from token. It fails if the session has been idle too long or the
+// device's credentials are no longer valid. It renews the token when that is due.
 func (a *Auth) resumeTablet(ctx context.Context, token string, c claims) (Session, error) {
 	now, seen := a.cfg.Clock(), time.Unix(c.Seen, 0)
 	var s StationLogin

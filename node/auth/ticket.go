@@ -52,15 +52,18 @@ func (a *Auth) deleteIfExists(ctx context.Context, kind, key string) error {
 	return a.store.Delete(ctx, kind, key)
 }
 
-// ticket is the signed, expiring state that a client carries between the steps of a flow and must return
-// unchanged.
+// ticket is the content of a signed, short-lived token that carries state between two requests, such as the two
+// steps of a passkey sign-in. The client must return the token unchanged.
 type ticket struct {
-	ID   string          `json:"i"`
-	Ends int64           `json:"e"` // Unix seconds
-	Of   json.RawMessage `json:"v"`
+	// ID is random. It is recorded when the ticket is used, to prevent a second use.
+	ID   string `json:"i"`
+	Ends int64  `json:"e"` // expiry time, in Unix seconds
+	// Of is the state that the ticket carries, as JSON.
+	Of json.RawMessage `json:"v"`
 }
 
-// ticketPrefix returns the domain separator that binds a ticket's signature to its purpose.
+// ticketPrefix returns the bytes that are put in front of a ticket (a short-lived token) before it is signed. They
+// contain purpose, so a ticket issued for one purpose is not valid for another.
 func ticketPrefix(purpose string) []byte { return []byte("recto ticket " + purpose + "\n") }
 
 // IssueTicket returns v as a signed token for the given purpose, valid for five minutes. The holder can read v but
@@ -86,9 +89,11 @@ func (a *Auth) IssueTicket(ctx context.Context, purpose string, v any) (string, 
 	return b64.EncodeToString(body) + "." + b64.EncodeToString(mac(key, append(ticketPrefix(purpose), body...))), nil
 }
 
-// RedeemTicket verifies an unexpired ticket for the given purpose and decodes it into v. After authenticating the
-// rest of the request, the caller calls use, which succeeds only once across all nodes. Nothing is stored before
-// that, so anonymous clients cannot fill the shared state. Errors of both: Unauthorized.
+// RedeemTicket verifies a token from IssueTicket and decodes the value that it carries into v. The token must be
+// unexpired and issued for the same purpose. The returned function marks the token as used, and succeeds only once
+// across all nodes. Call it after authenticating the rest of the request: nothing is stored before that, so
+// anonymous clients cannot fill the shared state. Both RedeemTicket and the function return Unauthorized for a bad
+// token.
 func (a *Auth) RedeemTicket(purpose, token string, v any) (use func(context.Context) error, err error) {
 	head, tail, ok := strings.Cut(token, ".")
 	b64 := base64.RawURLEncoding

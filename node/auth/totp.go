@@ -108,8 +108,9 @@ func renderTOTPSetup(key *otp.Key) (Second, error) {
 	return Second{Key: key.Secret(), Picture: out.Bytes()}, nil
 }
 
-// matchTOTPStep returns the time step for which code is valid under the secret key. It accepts the current step
-// and, to allow for clock skew, the adjacent steps.
+// matchTOTPStep reports whether code is a valid one-time code for the TOTP secret key. If so, it also returns the
+// number of the time step (the TOTP counter) that the code belongs to. It accepts the current step and, to allow
+// for clock skew, the steps just before and after.
 func (a *Auth) matchTOTPStep(key, code string) (uint64, bool) {
 	now := uint64(a.cfg.Clock().Unix()) / uint64(totpPeriod.Seconds())
 	for _, s := range []uint64{now, now - 1, now + 1} {
@@ -135,7 +136,8 @@ func (a *Auth) SetTOTP(ctx context.Context, name, key, code string) error {
 	return a.totpOf(name).Set(ctx, storedTOTP{Key: key, Last: step})
 }
 
-// totpOf returns a user's TOTP state in the encrypted store.
+// totpOf returns a handle for reading and writing the named user's TOTP secret and last used time step, which are
+// stored encrypted.
 func (a *Auth) totpOf(name string) setting.Setting[storedTOTP] {
 	return setting.New[storedTOTP](a.sealed, KindSecond, cleanName(name))
 }
@@ -169,8 +171,9 @@ func (a *Auth) requireSecondFactor(ctx context.Context, acc account) error {
 	return &MFARequiredError{Token: token, Passkey: !hasTOTP}
 }
 
-// signChallenge returns a signed token stating that the password of acc was verified. prefix is a domain separator
-// that binds the token to one next step of the sign-in.
+// signChallenge returns a signed token that proves that the password of acc was correct, for use in the next step
+// of the sign-in. prefix names that step, such as entering a TOTP code. It is signed too, so the token is valid
+// for no other step.
 func (a *Auth) signChallenge(ctx context.Context, prefix string, acc account) (string, error) {
 	key, err := a.sessionKey(ctx)
 	if err != nil {

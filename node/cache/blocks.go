@@ -31,11 +31,13 @@ const (
 	blockSize = rowsSize + blockBits/8
 )
 
-// bloomBits is a list of bit positions to test or set in a block's Bloom filter.
+// bloomBits is a list of bit positions to test or set in a Bloom filter. The document index keeps one such filter
+// for each block of consecutive rows, so that a search can skip whole blocks.
 type bloomBits []uint32
 
-// add appends the Bloom filter bit for data. namespace separates different kinds of data, such as text and
-// numbers. The hash is FNV-1a, so the bit is the same in every process.
+// add hashes data to one bit position in a Bloom filter and appends the position to b. namespace is hashed too, so
+// that different kinds of data, such as text and numbers, get different bits. The hash is FNV-1a, so the position
+// is the same in every process.
 func (b *bloomBits) add(namespace byte, data []byte) {
 	h := (uint32(2166136261) ^ uint32(namespace)) * 16777619
 	for _, c := range data {
@@ -49,7 +51,9 @@ const (
 	numberGramLength = 5 // including separators
 )
 
-// addText appends the bits for all trigrams of text and for every five consecutive characters of its numbers.
+// addText appends to b the Bloom filter bit positions that allow a substring search in text. It adds one position
+// for every three consecutive characters. Within a number, such as 1.234,50, it adds another for every five
+// consecutive characters.
 func (b *bloomBits) addText(text []byte) {
 	for i := range max(len(text)-textGramLength+1, 0) {
 		b.add('w', text[i:i+textGramLength])
@@ -73,7 +77,8 @@ func (b *bloomBits) addExact(namespace byte, value []byte) {
 	}
 }
 
-// rowBloomBits returns the Bloom filter bits of a row: its text, type, channel and reviewed flag.
+// rowBloomBits returns the Bloom filter bit positions for one document's row in the index. They cover its
+// searchable text, its document type, the channel through which it arrived, and whether it was reviewed.
 func rowBloomBits(r row) bloomBits {
 	b := make(bloomBits, 0, len(r.text)+3)
 	b.addText(r.text)
@@ -85,8 +90,9 @@ func rowBloomBits(r row) bloomBits {
 	return b
 }
 
-// bloomQuery lists alternative bit sets. A block can contain a match only if it has all bits of one alternative. A
-// nil bloomQuery means that the filters cannot rule out any block.
+// bloomQuery is a search expressed as Bloom filter bits, used to skip blocks of index rows that cannot match. Each
+// element is one way to match, such as one spelling of a search term. A block can contain a match only if its
+// filter has all the bits of at least one element. A nil bloomQuery means that no block can be skipped.
 type bloomQuery []bloomBits
 
 // mayMatch reports whether a block of index rows may contain a match, that is, whether its Bloom filter has all
@@ -99,7 +105,8 @@ func (w bloomQuery) mayMatch(block []byte) bool {
 // exceed it is not used to rule out blocks.
 const maxBloomAlternatives = 16
 
-// blockQuery returns the Bloom filter query for f, or nil if f cannot rule out any block.
+// blockQuery converts the search conditions in f to Bloom filter bits. A search uses them to skip the blocks of
+// index rows that cannot contain a match. It returns nil if the conditions allow no block to be skipped.
 func (f filter) blockQuery() bloomQuery {
 	var b bloomBits
 	if len(f.kind) > 0 {
@@ -136,7 +143,8 @@ func (f filter) blockQuery() bloomQuery {
 	return all
 }
 
-// allSetIn reports whether the Bloom filter of block has all the bits in b.
+// allSetIn reports whether all the bit positions in b are set in a Bloom filter. block is the stored filter for
+// one group of consecutive index rows.
 func (b bloomBits) allSetIn(block []byte) bool {
 	for _, i := range b {
 		if block[rowsSize+i/8]&(1<<(i%8)) == 0 {
@@ -146,15 +154,17 @@ func (b bloomBits) allSetIn(block []byte) bool {
 	return true
 }
 
-// setIn sets the bits of b in the Bloom filter of block.
+// setIn sets all the bit positions in b in a Bloom filter. block is the stored filter for one group of consecutive
+// index rows, and is modified in place.
 func (b bloomBits) setIn(block []byte) {
 	for _, i := range b {
 		block[rowsSize+i/8] |= 1 << (i % 8)
 	}
 }
 
-// addToBlock adds an encoded index row to the Bloom filter that covers its block of consecutive rows, and splits
-// the block if it is too large. isNew is true if the row was inserted rather than updated.
+// addToBlock updates the search Bloom filter after a document's index row has been written. Each filter covers a
+// block of consecutive rows, and a block that becomes too large is split. key is the row's key and encodedRow its
+// value. isNew is true if the row was inserted rather than updated.
 func (t *indexTx) addToBlock(key, encodedRow []byte, isNew bool) error {
 	r, err := decodeRow(encodedRow)
 	if err != nil {
@@ -219,7 +229,8 @@ func (t *indexTx) splitBlock(start []byte) error {
 	return nil
 }
 
-// prepareBlocks rebuilds the Bloom filters if they are missing or out of date.
+// prepareBlocks rebuilds the search Bloom filters if they are missing or out of date. There is one filter for each
+// block of consecutive index rows.
 func prepareBlocks(tx *bbolt.Tx) error {
 	meta := tx.Bucket(bucketMeta)
 	if have := tx.Bucket(bucketBlocks); have != nil && getUint(meta, keyBlocks) == getUint(meta, keyApplied) {

@@ -48,16 +48,18 @@ func prepareByState(tx *bbolt.Tx) error {
 	return putUint(meta, keyByState, getUint(meta, keyApplied))
 }
 
-// stateKey returns the state index key for r: its listed state followed by its row key.
+// stateKey returns the key of document r in the index of documents by state. The key is one byte for the state
+// under which lists show the document, followed by rowKey, the document's key in the main index.
 func stateKey(r doc.Record, rowKey []byte) []byte {
 	return append([]byte{byte(slices.Index(doc.States, r.Listed()))}, rowKey...)
 }
 
-// rowIterator returns the key and value of the next row on each call, newest first, and a nil key at the end.
+// rowIterator iterates over rows of the document index, newest document first. Each call returns the key and value
+// of the next row. The key is nil at the end.
 type rowIterator func() (k, v []byte)
 
-// newestRows returns an iterator over all rows, newest first. If after is not empty, it starts with the row before
-// that key.
+// newestRows returns an iterator over all rows of the document index, newest document first. after is a paging
+// cursor: if it is not empty, the iterator yields only rows that are older than the row with that key.
 func newestRows(tx *bbolt.Tx, after []byte) rowIterator {
 	c := tx.Bucket(bucketRows).Cursor()
 	begun := false
@@ -75,8 +77,9 @@ func newestRows(tx *bbolt.Tx, after []byte) rowIterator {
 	}
 }
 
-// newestRowsInState returns an iterator, newest first, over the index rows of the documents in one state, given as
-// an index into doc.States. If after is not empty, it starts with the row before that key.
+// newestRowsInState returns an iterator over the index rows of the documents in one state, newest first. state is
+// an index into doc.States. after is a paging cursor: if it is not empty, the iterator yields only rows that are
+// older than the row with that key.
 func newestRowsInState(tx *bbolt.Tx, state byte, after []byte) rowIterator {
 	c, rows := tx.Bucket(bucketByState).Cursor(), tx.Bucket(bucketRows)
 	end := []byte{state + 1}

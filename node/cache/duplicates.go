@@ -35,8 +35,10 @@ const (
 // documents may share a date and total, but few share a number.
 var maxDuplicateCandidates = map[byte]int{byNumber: 500, bySum: 100}
 
-// duplicateKeys returns a document's keys in the index that finds duplicate invoices: one for its number, one for
-// its date and total. It returns nil if the document is not an invoice or facts is nil.
+// duplicateKeys returns the keys under which a document is entered in the index that finds duplicate invoices. One
+// key is derived from the invoice number, and another from the date and total. facts holds those values, and
+// rowKey is the document's key in the main index. It returns nil if docType is not the invoice type or facts is
+// nil.
 func duplicateKeys(rowKey []byte, docType string, facts *doc.Facts) [][]byte {
 	if docType != doc.TypeBooked || facts == nil {
 		return nil
@@ -48,8 +50,9 @@ func duplicateKeys(rowKey []byte, docType string, facts *doc.Facts) [][]byte {
 	return out
 }
 
-// duplicateKeyPrefixes returns the duplicate index key prefixes for the number and for the date and total in f,
-// omitting those that are missing.
+// duplicateKeyPrefixes returns up to two key prefixes under which the index of duplicates lists the invoices that
+// resemble f. One is a hash of the invoice number, and the other a hash of the date and total. A prefix is left
+// out if f lacks its values.
 func duplicateKeyPrefixes(f doc.Facts) [][]byte {
 	var out [][]byte
 	add := func(mark byte, text string) {
@@ -87,8 +90,9 @@ func recordDuplicateKeys(r doc.Record) [][]byte {
 	return duplicateKeys(rowKey(r), r.Result.Type, &f)
 }
 
-// Alike returns candidate duplicates: the most recently received invoices, in any state, with the same number as f
-// or the same date and total. Only the ID, state, type and facts of each summary are set.
+// Alike finds possible duplicates of the invoice whose key values are f. It returns the most recently received
+// invoices that have the same number, or the same date and total, whatever their state. Only the ID, state, type
+// and facts of each summary are set.
 func (x *Index) Alike(f doc.Facts) ([]doc.Summary, error) {
 	var out []doc.Summary
 	err := x.db.view(func(tx *bbolt.Tx) error {
@@ -167,8 +171,9 @@ func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keyDuplicates, applied) })
 }
 
-// nextDuplicateKeyBatch returns the sorted duplicate index keys for a batch of rows starting at row key from, and
-// the key of the next row, which is nil at the end.
+// nextDuplicateKeyBatch computes one batch of keys for rebuilding the index that finds duplicate invoices. It
+// reads document rows from b, starting at the row key from, and returns their index keys, sorted. next is the row
+// key at which the next batch starts, or nil after the last batch.
 func nextDuplicateKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
 	err = b.View(func(tx *bbolt.Tx) error {
 		c := tx.Bucket(bucketRows).Cursor()

@@ -16,8 +16,9 @@ import (
 // closeWipeTimeout bounds the wipe in Close. The next Open completes it.
 const closeWipeTimeout = 2 * time.Second
 
-// dropValues deletes the cached values of an erased document. It runs in the transaction that stores the tombstone, so
-// it happens on every node and no crash can come between the two.
+// dropValues deletes the cached OCR output, extraction results and page images of the erased document r. It runs
+// in the transaction that stores the document's tombstone. It therefore happens on every node, and no crash can
+// come between the two.
 func (t *indexTx) dropValues(r doc.Record) error {
 	for _, kind := range []Kind{Readings, Results, Renders} {
 		if err := t.db.values.forget(t.docs.Tx(), kind, r.SHA256+"/"); err != nil {
@@ -52,8 +53,9 @@ func (d *DB) dropErasedValues(tx *bbolt.Tx) error {
 
 var erasedState = byte(slices.Index(doc.States, doc.StateErased))
 
-// belongsToErasedDocument reports whether the key of a cached value starts with the digest of an erased document.
-// Such a value comes from work that began before the erasure.
+// belongsToErasedDocument reports whether a cache entry belongs to a document that has been erased. key is the
+// entry's key, which starts with the digest of the document's file. Such an entry comes from processing that began
+// before the erasure.
 func (d *DB) belongsToErasedDocument(tx *bbolt.Tx, key string) bool {
 	digest, _, _ := strings.Cut(key, "/")
 	id, err := doc.IDFromHex(digest)

@@ -15,13 +15,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// sortRange is the range of one sort index that a filter selects.
+// sortRange is a range of entries in one of the indexes that sort documents by supplier, date or amount. It
+// represents one search condition, such as "amount between 100 and 200".
 //
-// Documents of one supplier, date range or amount range are adjacent in the sort indexes, so they can be found and
-// counted there, and only the rows that are shown have to be read.
+// The matching documents are adjacent in that index, so they can be found and counted there. Only the rows that
+// are shown then have to be read.
 type sortRange struct {
+	// mark is the first byte of the index's keys, which identifies the index, such as 'a' for amount.
 	mark     byte
-	from, to float64 // inclusive
+	from, to float64 // bounds of the numeric sort value, inclusive
 	text     []byte  // substring of the supplier name
 }
 
@@ -29,8 +31,8 @@ type sortRange struct {
 // the rows are scanned newest first instead.
 const maxNarrowRange = 8192
 
-// sortRanges returns, for each supplier, date and amount condition in f, the range of the corresponding sort index
-// that satisfies it.
+// sortRanges converts the filter's conditions on supplier, date and amount to index ranges, one for each
+// condition. Each range covers the matching documents in the index that is sorted by that value.
 func (f filter) sortRanges() []sortRange {
 	var out []sortRange
 	none := math.Nextafter(sortLast, 0)
@@ -60,8 +62,8 @@ func (f filter) sortRanges() []sortRange {
 	return out
 }
 
-// forEach calls fn with the bitwise complement of the row key of each document in the range, until fn returns
-// false.
+// forEach calls fn for each document in the index range s, until fn returns false. fn receives the document's row
+// key with all bits inverted, which is how the sort index stores it.
 func (s sortRange) forEach(tx *bbolt.Tx, fn func(complement []byte) bool) {
 	c := tx.Bucket(bucketSortKeys).Cursor()
 	end := sortKeyPrefix(s.mark, s.to)
@@ -93,9 +95,10 @@ func sortKeyPrefix(indexID byte, number float64) []byte {
 	return binary.BigEndian.AppendUint64([]byte{indexID}, n)
 }
 
-// narrowestRangeRows returns an iterator, newest first, over the rows that satisfy the most selective supplier,
-// date or amount condition of f. It returns nil if no such condition narrows the search to at most maxNarrowRange
-// documents.
+// narrowestRangeRows uses the sort indexes to narrow down a search. Of the filter's conditions on supplier, date
+// and amount, it picks the one that the fewest documents satisfy. It returns an iterator over the rows of those
+// documents, newest first. It returns nil if there is no such condition, or if each matches more than
+// maxNarrowRange documents.
 func (f filter) narrowestRangeRows(tx *bbolt.Tx) rowIterator {
 	var best [][]byte
 	found := false
@@ -120,8 +123,9 @@ func (f filter) narrowestRangeRows(tx *bbolt.Tx) rowIterator {
 	}
 }
 
-// scanSingleRange fills the result page directly from a sort index if the query has exactly one supplier, date or
-// amount condition and no other. It returns false for any other query.
+// scanSingleRange is a fast path for a search whose only condition is on the supplier, the date or the amount. It
+// fills the scan's page of results directly from the index that is sorted by that value, and returns true. For any
+// other search it does nothing and returns false.
 func (s *scan) scanSingleRange(tx *bbolt.Tx) (bool, error) {
 	rest, spans := s.filter, s.filter.sortRanges()
 	rest.facts = doc.ByFacts{}

@@ -8,8 +8,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// withFullTextMatches extends valueMatches, an iterator over the documents whose field values may match the query,
-// with the documents whose page text may match. It yields each row once, newest first.
+// withFullTextMatches adds the results of the full-text search to a search of extracted field values. valueMatches
+// iterates over the documents whose field values may match the query. The returned iterator also yields the
+// documents whose page text may match. It yields each document's row once, newest first.
 func (f filter) withFullTextMatches(tx *bbolt.Tx, valueMatches rowIterator) rowIterator {
 	if f.pages == nil {
 		return valueMatches
@@ -37,8 +38,9 @@ func (f filter) withFullTextMatches(tx *bbolt.Tx, valueMatches rowIterator) rowI
 	}
 }
 
-// listSummary returns the summary of a row for a result list, with its name masked if the access scope requires
-// it, and with an excerpt of the page text if the query did not match the field values.
+// listSummary builds the entry for one document in a list of search results. r is the document's index row, and
+// key is the row's key. The document's name is replaced if it would reveal a file that the caller may not see. If
+// the search matched the page text rather than the field values, the entry includes an excerpt of that text.
 func (f filter) listSummary(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summary, error) {
 	s, err := decodeSummary(tx, db, r)
 	if name, masked := f.maskedName(tx, db, key, r); masked {

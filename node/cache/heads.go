@@ -24,8 +24,8 @@ var (
 	keyHeads    = []byte("heads")
 )
 
-// encodeHead encodes the state and revision of r as a value of the heads index, which lists just these two for
-// every document.
+// encodeHead encodes the state and revision number of document r for the heads index. That index stores only these
+// two values for every document.
 func encodeHead(r doc.Record) []byte {
 	return binary.AppendUvarint([]byte{byte(slices.Index(doc.States, r.State))}, r.Revision)
 }
@@ -56,8 +56,9 @@ func prepareHeads(tx *bbolt.Tx, d *DB) error {
 	return errors.Join(err, putUint(meta, keyHeads, getUint(meta, keyApplied)))
 }
 
-// Heads returns, in ID order, up to limit documents whose ID begins with prefix and sorts after the ID after. Only
-// the ID, revision and state of each record are set.
+// Heads returns the current revision number and state of up to limit documents, in ID order. Only documents whose
+// ID begins with prefix are included. after is a paging cursor: the list starts with the first ID greater than it.
+// Only the ID, revision and state of each record are set.
 func (x *Index) Heads(prefix string, after doc.ID, limit int) ([]doc.Record, error) {
 	var out []doc.Record
 	err := x.db.view(func(tx *bbolt.Tx) error {

@@ -55,7 +55,8 @@ func (n *Notes) Put(notes map[string][]byte) error {
 	return nil
 }
 
-// After returns, in order, up to limit keys that begin with prefix and sort after key.
+// After lists up to limit keys that begin with prefix, in ascending order. key is a paging cursor: the list starts
+// with the first key greater than it.
 func (n *Notes) After(prefix, key string, limit int) ([]string, error) {
 	var out []string
 	err := n.db.view(func(tx *bbolt.Tx) error {

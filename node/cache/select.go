@@ -14,9 +14,9 @@ import (
 // reusing its free pages.
 const maxSelectRows = 5000
 
-// Select returns, in ID order, up to limit documents that match q and follow id; an empty id starts at the
-// beginning. It also returns the last ID examined, which is "" when no documents are left. The Cursor and Limit of
-// q are ignored.
+// Select returns one batch of up to limit documents that match q, in ID order. The batch starts after the document
+// id, or at the beginning if id is empty. last is the ID to pass as id for the next batch, or "" when no documents
+// are left. The Cursor and Limit of q are ignored.
 func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, last doc.ID, err error) {
 	x, f := v.x, newFilter(q)
 	f.sight = v.sight
@@ -73,7 +73,8 @@ func (f filter) inTimeRange(rowKey []byte) bool {
 	return string(rowKey) >= f.since && (f.until == "" || string(rowKey) < f.until)
 }
 
-// timeKeyPrefix returns the row key prefix of documents received at t, or "" if t is zero.
+// timeKeyPrefix encodes t in the same way as the arrival time with which the key of each index row begins. The
+// result can be compared with row keys to select a time range. It returns "" if t is zero.
 func timeKeyPrefix(t time.Time) string {
 	if t.IsZero() {
 		return ""

@@ -16,8 +16,8 @@ import (
 // nonBucketChannels lists the common channels whose documents never come from a bucket.
 var nonBucketChannels = []string{"http", "folder", "cli"}
 
-// matchesDetails reports whether a row satisfies the filter's conditions on bucket, tag, supplier, date and
-// amount. It decodes only as much of the row as necessary.
+// matchesDetails reports whether the document in index row r satisfies the filter's conditions on import bucket,
+// tag, supplier, date and amount. It decodes only as much of the row as necessary.
 func (f filter) matchesDetails(tx *bbolt.Tx, db *DB, r row) (bool, error) {
 	if f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag) == 0 {
 		return true, nil
@@ -66,8 +66,10 @@ func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
 	return s, err
 }
 
-// sortEntry is a document's row key together with the number and text by which it is sorted.
+// sortEntry holds the values by which one document is placed in a sorted list. Entries are compared by number
+// first and then by text.
 type sortEntry struct {
+	// key is the document's row key in the index. text is the lower-case supplier name when sorting by supplier.
 	key, text string
 	number    float64
 }
@@ -81,7 +83,8 @@ func dayNumber(date string) float64 {
 	return float64(n)
 }
 
-// newSortEntry returns the sort values of a document for the given order. Smaller values sort first.
+// newSortEntry computes the values by which a document is placed in a list with the given sort order. key is the
+// document's row key in the index, and s is its summary. Smaller values sort first.
 func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
 	const last = sortLast
 	r := sortEntry{key: string(key)}
@@ -113,9 +116,10 @@ func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
 	return r
 }
 
-// listSorted returns a page of the matching documents in an order other than newest first. The cursor is an
-// offset. It examines all matches, except in unfiltered lists and lists of a common state, which use the sort
-// index.
+// listSorted returns one page of the documents that match f, sorted by q.Order. It handles every order except the
+// default, newest first. q.Cursor is the number of documents to skip. A list without a filter, or filtered only by
+// a state that many documents have, is read directly from the sort index. Any other list requires reading and
+// sorting all matches.
 func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 	out := doc.List{Documents: []doc.Summary{}}
 	if !slices.Contains(doc.Orders, q.Order) {
@@ -180,7 +184,7 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 	return out, nil
 }
 
-// addRows appends the summaries of the documents in page to out.
+// addRows loads the summary of each document in page, one page of a sorted list, and appends it to out.Documents.
 func (f filter) addRows(tx *bbolt.Tx, db *DB, page []sortEntry, out *doc.List) error {
 	for _, p := range page {
 		r, err := decodeRow(tx.Bucket(bucketRows).Get([]byte(p.key)))

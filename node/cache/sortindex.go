@@ -25,10 +25,11 @@ var (
 	sortIndexes    = []sortIndex{{doc.ByAmount, 'a'}, {doc.ByIssued, 'i'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'}}
 )
 
-// sortIndex pairs a sort order with the byte that starts its index keys.
+// sortIndex identifies one of the indexes that list the documents in a sort order, such as by amount.
 type sortIndex struct {
 	order doc.Order
-	mark  byte
+	// mark is the first byte of every key in this index.
+	mark byte
 }
 
 const (
@@ -37,8 +38,8 @@ const (
 	rebuildBatchKeys = 20_000 // keys written per transaction
 )
 
-// sortKey returns a document's key in the sort index for order, from its row key and summary. indexID is the byte
-// that identifies that index.
+// sortKey returns the key under which a document is entered in the index that sorts documents by order. indexID is
+// the byte that identifies that index. key is the document's row key in the main index, and s is its summary.
 func sortKey(order doc.Order, indexID byte, key []byte, s doc.Summary) []byte {
 	r := newSortEntry(order, key, s)
 	b := append(sortKeyPrefix(indexID, r.number), r.text[:min(len(r.text), maxSortText)]...)
@@ -55,7 +56,8 @@ func complement(key []byte) []byte {
 	return out
 }
 
-// sortKeysOfRow returns one key per sort index for the row stored under key.
+// sortKeysOfRow returns a document's keys in the sort indexes (by amount, by supplier and so on), one for each
+// index. key is the document's row key in the main index.
 func (t *indexTx) sortKeysOfRow(key []byte) ([][]byte, error) {
 	r, err := decodeRow(t.rows.Get(key))
 	if err != nil {
@@ -136,8 +138,9 @@ func prepareSortIndexes(b *bbolt.DB, d *DB) error {
 	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keySortKeys, applied) })
 }
 
-// nextSortKeyBatch returns the sorted index keys for a batch of rows starting at row key from, and the key of the
-// next row, which is nil at the end.
+// nextSortKeyBatch computes one batch of keys for rebuilding the indexes that sort documents by amount, supplier
+// and so on. It reads document rows from b, starting at the row key from, and returns their index keys, sorted.
+// next is the row key at which the next batch starts, or nil after the last batch.
 func nextSortKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
 	err = b.View(func(tx *bbolt.Tx) error {
 		t := indexTx{db: d, rows: tx.Bucket(bucketRows)}
@@ -188,9 +191,9 @@ func rowsInOrder(tx *bbolt.Tx, order doc.Order) rowIterator {
 	}
 }
 
-// pageFromSortIndex reads one page of a sorted list directly from the sort index, skipping the first offset
-// matches. It is for filters on state alone, whose total is known from the state counters. It also returns the
-// number of rows examined.
+// pageFromSortIndex reads one page of a sorted document list directly from the index for that sort order. It skips
+// the first offset matches and returns up to limit documents. The filter may restrict only the document state,
+// because the total is taken from the per-state counters. examined is the number of index rows that were read.
 func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, offset, limit int) (out doc.List, examined int, err error) {
 	out = doc.List{Documents: []doc.Summary{}, Matched: (&scan{}).count(tx.Bucket(bucketCounts), f.state)}
 	next := rowsInOrder(tx, order)

@@ -25,8 +25,9 @@ func (x *Index) For(s sight.Sight) View { return View{x, s} }
 // List returns a page of the documents that match q, regardless of access scope. It is for the node's own use.
 func (x *Index) List(q doc.Query) (doc.List, error) { return x.For(sight.Sight{}).List(q) }
 
-// Select returns, in ID order, up to limit documents that match q and follow id, and the last ID examined. Unlike
-// View.Select it applies no access scope; it is for the node's own use.
+// Select returns one batch of up to limit documents that match q, in ID order, starting after the document id. It
+// also returns the ID to pass as id for the next batch, or "" when no documents are left. Unlike View.Select, it
+// is not limited to the documents that a user may see; it is for the node's own use.
 func (x *Index) Select(q doc.Query, id doc.ID, limit int) ([]doc.Record, doc.ID, error) {
 	return x.For(sight.Sight{}).Select(q, id, limit)
 }
@@ -34,8 +35,9 @@ func (x *Index) Select(q doc.Query, id doc.ID, limit int) ([]doc.Record, doc.ID,
 // senderMark precedes the sender in a JSON summary. It cannot occur inside a string, where quotes are escaped.
 var senderMark = []byte(`"sender":`)
 
-// matchesInScope reports whether a row satisfies the conditions that need no decoded summary, including the time
-// range, and is within the caller's access scope.
+// matchesInScope reports whether a document passes the quick conditions of the filter, such as the time range, and
+// is visible to the caller. r is the document's index row, and key is the row's key. Conditions that need the
+// decoded summary, such as the supplier or amount, are left to matchesDetails.
 func (f filter) matchesInScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	if !f.matches(key, r) || !f.inTimeRange(key) {
 		return false, nil
@@ -57,8 +59,8 @@ func (f filter) matchesInScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, e
 // partsMark occurs in the summary of a document that contains others.
 var partsMark = []byte(`"parts":`)
 
-// inScope reports whether the document of a row is in the access scope. Most rows are decided without decoding the
-// record.
+// inScope reports whether the caller may see a document, according to the access scope in f. r is the document's
+// index row, and key is the row's key. The full record is loaded only if the row alone cannot decide.
 func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	if !f.sight.Limited() {
 		return true, nil
@@ -74,8 +76,9 @@ func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	return err == nil && f.sight.SeesRecord(rec, recordLookup(tx, db)), err
 }
 
-// maskedName returns a substitute name for a document that was split from a batch scan, if its stored name would
-// reveal a file outside the caller's access scope. masked is false if the stored name can be shown.
+// maskedName hides the name of a batch scan from a caller who may not see that scan. A document that was split
+// from a batch scan is named after the scanned file. If the document in index row r has such a name, maskedName
+// returns a substitute and true. masked is false if the stored name can be shown.
 func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string, masked bool) {
 	if !f.sight.Limited() || string(r.channel) != sight.BatchChannel {
 		return "", false
@@ -97,8 +100,8 @@ func recordLookup(tx *bbolt.Tx, db *DB) sight.Lookup {
 	}
 }
 
-// jsonStringAfter returns the JSON string that follows marker, such as `"sender":`, in a JSON summary, without
-// decoding the rest. ok is false if there is none.
+// jsonStringAfter extracts one string value from a document's JSON summary without decoding the rest. marker is
+// the text that precedes the value, such as `"sender":`. ok is false if no string follows marker.
 func jsonStringAfter(summary, marker []byte) (text string, ok bool) {
 	at := bytes.Index(summary, marker)
 	if at < 0 {
@@ -134,8 +137,9 @@ const (
 	maxCachedOverviews = 500
 )
 
-// Overview returns the document counts within the access scope as of now. Without a restriction this is nearly
-// free. With one it scans every row, for one scope at a time, and caches the result.
+// Overview returns the counts of the documents that the view's access scope allows, at the time now. For an
+// unrestricted scope this costs almost nothing. For a restricted scope it scans the whole index and caches the
+// result; only one such scan runs at a time.
 func (v View) Overview(now time.Time) (doc.Overview, error) {
 	if !v.sight.Limited() {
 		return v.x.Overview(now)

@@ -34,8 +34,8 @@ func (c *Client) SetCloudKey(ctx context.Context, provider, key string) error {
 	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/key", doc.CloudKey{Key: key}, nil)
 }
 
-// AskedShare returns the number of documents that needed an LLM request, by document type and week, for the given
-// number of weeks up to and including this one.
+// AskedShare returns how many documents needed a request to a language model, by document type and week. weeks is
+// the number of weeks to cover, ending with the current week.
 func (c *Client) AskedShare(ctx context.Context, weeks int) (doc.AskedShare, error) {
 	var out doc.AskedShare
 	err := c.get(ctx, cloudPath+"/asked", url.Values{"weeks": {strconv.Itoa(weeks)}}, &out)
@@ -73,13 +73,15 @@ func (c *Client) ApproveTrial(ctx context.Context, provider string) error {
 	return c.call(ctx, request{method: http.MethodPost, path: trialPath(provider) + "/approve"}, nil)
 }
 
-// DropTrial discards the pending change to a model, or a new model that is still disabled, together with its
-// evaluation.
+// DropTrial abandons the evaluation of a provider's language model and deletes its results. If a change to the
+// model's settings was being evaluated, the change is discarded. If the model is new and still disabled, the model
+// is discarded.
 func (c *Client) DropTrial(ctx context.Context, provider string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: trialPath(provider)}, nil)
 }
 
-// BackCloud rolls the LLM settings back to their state before the last approval of a model.
+// BackCloud undoes the last approval of a language model: it restores the LLM settings that applied before that
+// approval.
 func (c *Client) BackCloud(ctx context.Context) error {
 	return c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/back"}, nil)
 }
@@ -95,7 +97,8 @@ func (c *Client) ForecastCloud(ctx context.Context, docType string, documents in
 	return out, err
 }
 
-// CloudProofs returns, by model and document type, how far reviews show that the model meets the accuracy target.
+// CloudProofs returns the evidence for each language model's accuracy, for each document type. The evidence comes
+// from human reviews, and shows how close the model is to meeting the accuracy target.
 func (c *Client) CloudProofs(ctx context.Context) ([]doc.ModelProof, error) {
 	var out []doc.ModelProof
 	err := c.get(ctx, cloudPath+"/proofs", nil, &out)

@@ -9,10 +9,11 @@ import (
 
 const keepingPath = prefix + "/keeping"
 
-// Keeping is the retention status: the retention periods, the documents that are about to expire and the legal
-// holds.
+// Keeping is the status of document retention: the retention settings, the documents that are about to expire and
+// the legal holds.
 type Keeping struct {
 	doc.Keeping
+	// Outlook holds, for each retention rule, how many documents have expired or are about to.
 	Outlook []doc.KeepOutlook `json:"outlook"`
 	Holds   []doc.Hold        `json:"holds"`
 	Waiting []doc.Erasing     `json:"waiting"` // erasures awaiting two-person approval

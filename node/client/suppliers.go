@@ -42,15 +42,16 @@ func (c *Client) Suppliers(ctx context.Context, text, after string) (doc.Supplie
 	return out, err
 }
 
-// ImportSuppliers uploads a supplier list and returns a preview of the changes. UseSuppliers applies them.
+// ImportSuppliers uploads a supplier list and returns a preview of the changes, which UseSuppliers then applies.
+// name is the list's file name, r its content and size its length in bytes.
 func (c *Client) ImportSuppliers(ctx context.Context, name string, r io.Reader, size int64) (doc.SupplierImport, error) {
 	var out doc.SupplierImport
 	err := c.call(ctx, request{method: http.MethodPost, path: "/api/v1/suppliers/import", query: url.Values{"name": {name}}, body: func() io.Reader { return r }, once: true, size: size, media: "application/octet-stream"}, &out)
 	return out, err
 }
 
-// UseSuppliers activates a supplier list that ImportSuppliers staged, or restores an earlier list. digest
-// identifies the list, and name is its file name.
+// UseSuppliers makes an uploaded supplier list the active one. The list is either new, from ImportSuppliers, or an
+// earlier list that is to be restored. digest identifies the list, and name is its file name.
 func (c *Client) UseSuppliers(ctx context.Context, digest, name string) error {
 	return c.send(ctx, http.MethodPost, "/api/v1/suppliers/use", map[string]string{"digest": digest, "name": name}, nil)
 }

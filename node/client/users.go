@@ -10,12 +10,13 @@ import (
 
 // User is a person who can sign in.
 type User struct {
-	Name      string     `json:"name"`
-	Role      string     `json:"role"`
-	CreatedAt time.Time  `json:"created_at"`
-	ChangedAt time.Time  `json:"changed_at"`
-	Invited   bool       `json:"invited,omitempty"` // has not chosen a password yet
-	SeenAt    *time.Time `json:"seen_at,omitempty"`
+	Name      string    `json:"name"`
+	Role      string    `json:"role"`
+	CreatedAt time.Time `json:"created_at"`
+	ChangedAt time.Time `json:"changed_at"`
+	Invited   bool      `json:"invited,omitempty"` // has not chosen a password yet
+	// SeenAt is when the user was last active, or nil if that is unknown.
+	SeenAt *time.Time `json:"seen_at,omitempty"`
 	// Sees is the user's access scope. If it is nil, the user sees all documents.
 	Sees *sight.Sight `json:"sees,omitempty"`
 }

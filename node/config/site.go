@@ -5,9 +5,11 @@ import "github.com/recto-edge/recto/node/doc"
 // Site describes the organisation's own company. It applies until the companies are set in the UI or with "recto
 // site".
 type Site struct {
-	Name     string   `toml:"name"`
+	Name string `toml:"name"`
+	// VAT lists the company's VAT identification numbers.
 	VAT      []string `toml:"vat_ids"`
 	Accounts []string `toml:"accounts"` // IBANs
+	// Also lists other names of the company.
 	Also     []string `toml:"also_called"`
 	Country  string   `toml:"country"`  // DE
 	Currency string   `toml:"currency"` // EUR

@@ -14,9 +14,9 @@ import (
 // auditPollInterval is the minimum interval between reads of the audit log for one system.
 const auditPollInterval = 3 * time.Second
 
-// NextAuditEvents returns the audit events since the previous call, including those written while the external system was
-// unreachable, and a cursor to pass to AckAuditEvents. A newly added system starts at the time it was added. Calls
-// within auditPollInterval return nothing.
+// NextAuditEvents returns the next audit events to send to the task's external system. They include the events
+// written while that system was unreachable, but none from before it was added. Pass the cursor to AckAuditEvents
+// once the events are delivered. A call within auditPollInterval of the previous one returns nothing.
 func (t *Task) NextAuditEvents(ctx context.Context) ([]doc.Deed, audit.Cursor, error) {
 	if t.site.Journal == nil || time.Since(t.lastAuditPoll) < auditPollInterval {
 		return nil, audit.Cursor{}, nil

@@ -59,8 +59,9 @@ type Connection interface {
 	Values() map[string]map[string]float64    // metrics by name and system, for the systems that this node serves
 }
 
-// Replica is implemented by a Connection that keeps a copy of all documents. The document log feeds it like the
-// archive, and retries the revisions that it refuses.
+// Replica is implemented by a Connection that keeps a copy of all documents in an external system, such as
+// PostgreSQL. The document log passes every new revision to the Replica, and retries the revisions that it
+// refuses.
 type Replica interface {
 	record.Sink
 	// Copied returns the copy's log position and when it was written. If no copy is configured, on is false.
@@ -73,16 +74,18 @@ type Follower interface {
 	Changed(now doc.Record)
 }
 
-// Site holds the services that a node provides to its connections.
+// Site holds the services that a node provides to its connectors, the integrations with external systems such as
+// webhooks and mailboxes.
 type Site struct {
 	State   setting.Store // shared by all nodes; values are encrypted
 	Log     Log
 	Records *record.Log // the whole document store, with which a Replica compares its copy
 	Cluster Cluster
 	// Local returns the store of that name in this node's cache.
-	Local     func(name string) LocalStore
-	Ready     func() bool   // reports whether the document log is up and this node's index has caught up
-	URL       func() string // base URL of this node's API
+	Local func(name string) LocalStore
+	Ready func() bool   // reports whether the document log is up and this node's index has caught up
+	URL   func() string // base URL of this node's API
+	// KnownType reports whether a document type with the given name exists.
 	KnownType func(name string) bool
 	Document  func(ctx context.Context, id doc.ID) (doc.Record, error) // latest revision in this node's index
 	// Documents lists the documents that match q, from this node's index.
@@ -112,7 +115,7 @@ type Site struct {
 	Logger  *slog.Logger
 }
 
-// Cluster gives a connection access to the other nodes.
+// Cluster lets a connector identify and send messages to the other nodes.
 type Cluster interface {
 	ID() string   // of the cluster
 	Self() string // ID of this node
@@ -136,8 +139,9 @@ type LocalStore interface {
 type Log interface {
 	// End returns the position after the last revision.
 	End(ctx context.Context) (record.Position, error)
-	// Behind returns the next revisions after position at, or none at the end of the log. If the log has been
-	// recreated or truncated, it returns the log's first revisions, and from is its start instead of at.
+	// Behind returns the next revisions after position at, or none at the end of the log. from is the position
+	// from which they were read. It equals at, unless the log has been recreated or truncated; reading then
+	// restarts at the beginning of the log.
 	Behind(ctx context.Context, at record.Position) (revs []record.Revision, from record.Position, err error)
 	// Wait blocks until this node's index contains the revision with sequence number seq, or ctx is done.
 	Wait(ctx context.Context, seq uint64) error
@@ -164,8 +168,8 @@ type Subcommand struct {
 type Shell struct {
 	In       io.Reader
 	Out, Err io.Writer
-	// Talk parses the flags, including those that more defines, and returns an API client and the remaining
-	// arguments, whose number must be between least and most.
+	// Talk parses the command's flags in args, and returns an API client and the remaining arguments. least and
+	// most are the minimum and maximum number of those arguments. more defines additional flags.
 	Talk func(args []string, least, most int, more func(*flag.FlagSet)) (*client.Client, []string, error)
 	// JSON prints v as JSON.
 	JSON func(v any) error

@@ -11,6 +11,7 @@ import (
 
 // Intake holds the services that a node provides to connections that receive documents.
 type Intake struct {
+	// Listen configures the SMTP, SFTP and FTPS servers to which scanners and copiers upload.
 	Listen doc.Listen
 	Member string // display name of this node
 	// Submit stores a document and returns once it is durable. If reading r fails, nothing is stored.
@@ -25,8 +26,9 @@ type Intake struct {
 	Auth      *auth.Auth
 	TLS       func() (*tls.Config, error) // with the node's certificate
 	MaxBytes  int64                       // per file
-	Spool     func() (Spool, error)
-	Room      func() (int64, error) // free storage in bytes
+	// Spool creates a temporary file for an upload in progress.
+	Spool func() (Spool, error)
+	Room  func() (int64, error) // free storage in bytes
 }
 
 // Spool is a temporary file for an upload in progress. It is deleted when it is closed or the process exits.
@@ -36,15 +38,16 @@ type Spool interface {
 	io.Closer
 }
 
-// Submit stores a document fetched from the task's system, recording that system as its sender.
+// Submit stores a document that was fetched from the task's external system, such as a mailbox. r is the file's
+// content, and d describes the delivery. The external system is recorded as the sender.
 func (t *Task) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
 	d.Sender = t.kind + ":" + t.name
 	return t.site.Deliver.Submit(ctx, r, d)
 }
 
-// Document returns a document's record, at least as recent as the last revision that Next returned. Next reads the
-// log directly and this node's index lags behind it, so Document returns Unavailable if the index does not catch
-// up in time.
+// Document returns the current record of a document from this node's index. The index can lag behind the document
+// log that Task.Next reads, so Document first waits until the index has caught up with the last revision that Next
+// returned. It returns Unavailable if that takes too long.
 func (t *Task) Document(ctx context.Context, id doc.ID) (doc.Record, error) {
 	wait, cancel := context.WithTimeout(ctx, savePeriod)
 	defer cancel()

@@ -6,10 +6,11 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// RunForEachSystem runs work in one goroutine for each configured external system of a kind (each webhook, say),
-// for as long as this node is the leader; on other nodes it returns at once. work receives the system's name and
-// stored configuration, and is restarted when the configuration changes. Its context ends with the leadership, and
-// only writes made under that context are accepted.
+// RunForEachSystem runs one worker goroutine for each configured external system of the given kind, such as each
+// webhook. It blocks for as long as this node is the cluster's leader, and returns at once on other nodes. work is
+// the worker: it receives the system's name and stored configuration, and is restarted when the configuration
+// changes. The context of work ends when the node stops being the leader, and only writes made with that context
+// are accepted.
 func (s Site) RunForEachSystem(ctx context.Context, kind string, work func(ctx context.Context, name string, config []byte)) {
 	ctx, done, isLeader := s.OnDuty(ctx)
 	defer done()

@@ -28,7 +28,10 @@ type StatusFunc func(ctx context.Context) []doc.Connection
 
 // Members lists and queries the other nodes of the cluster.
 type Members interface {
+	// Up returns the IDs of the other nodes that are reachable.
 	Up() []string
+	// Get requests path from the node id and decodes the JSON response, of at most limit bytes, into the last
+	// argument.
 	Get(ctx context.Context, id, path string, limit int64, into any) error
 }
 
@@ -41,9 +44,10 @@ type Monitor struct {
 	pollers *background.Group
 
 	mu     sync.Mutex
-	own    [][]doc.Connection          // by source
-	others map[string][]doc.Connection // by node
-	since  map[string]stateSince
+	own    [][]doc.Connection          // statuses that this node observed, in the order of sources
+	others map[string][]doc.Connection // statuses that the other nodes reported, by node ID
+	// since holds each connection's current state and when it began, by connection ID.
+	since map[string]stateSince
 }
 
 // stateSince is the state of a connection and the time at which it entered that state.
@@ -97,8 +101,8 @@ func (b *Monitor) pollPeers(ctx context.Context) {
 	}
 }
 
-// applyUpdate runs update under the monitor's lock and then records when each connection entered its current
-// state.
+// applyUpdate calls update, which stores newly polled connection statuses in the monitor, while holding the
+// monitor's lock. It then records the time of any resulting change in a connection's state.
 func (b *Monitor) applyUpdate(update func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -117,8 +121,9 @@ func (b *Monitor) applyUpdate(update func()) {
 	b.since = since
 }
 
-// mergeReports returns all connections, sorted, each with the worst state that any node reports and the earliest
-// time reported for that state. The caller must hold b.mu.
+// mergeReports combines the connection statuses from all nodes into one sorted list, with one entry for each
+// connection. If nodes disagree about a connection, the worst state wins. The entry has the earliest time that any
+// node reported for that state. The caller must hold b.mu.
 func (b *Monitor) mergeReports() []doc.Connection {
 	worst := map[string]doc.Connection{}
 	add := func(list []doc.Connection) {
@@ -149,8 +154,9 @@ func (b *Monitor) mergeReports() []doc.Connection {
 	return out
 }
 
-// stateSeverity ranks connection states for merging. The starting state is lowest, because a node that has just
-// started has no information yet.
+// stateSeverity returns a rank for a connection state: the higher the rank, the worse the state. When nodes report
+// different states, the highest rank wins. "Starting" ranks lowest, because a node that has just started has no
+// information yet.
 func stateSeverity(s doc.ConnectionState) int {
 	return slices.Index([]doc.ConnectionState{doc.ConnectionStarting, doc.ConnectionOK, doc.ConnectionPaused, doc.ConnectionOff, doc.ConnectionTrouble}, s)
 }
@@ -182,7 +188,9 @@ func (b *Monitor) annotate(list []doc.Connection) []doc.Connection {
 	return list
 }
 
-// Gauges returns the "up" and "waiting" metrics of all connections, each keyed by connection kind and name.
+// Gauges returns two metrics for the connections to external systems. The outer key is the metric's name, and the
+// inner key is a connection's kind and name. "up" is 0 if the connection is broken and 1 otherwise. "waiting" is
+// the number of items that wait on the connection.
 func (b *Monitor) Gauges() map[string]map[[2]string]float64 {
 	up, waiting := map[[2]string]float64{}, map[[2]string]float64{}
 	for _, c := range b.All() {

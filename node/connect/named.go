@@ -15,16 +15,17 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// Named defines a kind of connection, such as syslog, of which the administrator can configure several named
-// instances (systems), each with settings of type S. It provides the API routes, page, command, connection test,
-// pausing and metrics that all such kinds share. The leader runs all systems, which by default follow the document
-// log.
+// Named defines a kind of integration, such as syslog, that can connect to several external systems. The
+// administrator gives each system a name and settings of type S. Named provides what all such integrations share:
+// the API routes, settings page, CLI command, connection test, pausing and metrics. The cluster's leader runs the
+// integration for every system, and by default feeds it the document log.
 type Named[S System] struct {
 	Name    string // such as syslog
-	Summary string // of the command
+	Summary string // one-line description of the CLI command
 	Texts   fs.FS  // en.json etc., with a group Name: title, lead, add, none and one text per field
-	Fields  []Field
-	Apart   bool // its systems do not follow the document log
+	// Fields describes the settings in S, for the form and the CLI command.
+	Fields []Field
+	Apart  bool // true if the external systems do not receive the document log
 	// Besides, if set, is called once when a node starts and returns additional routes for the kind. Its argument
 	// get returns the configured, unpaused systems by name.
 	Besides func(site Site, get func() map[string]S) []api.Route
@@ -42,12 +43,13 @@ type System interface {
 	Run(ctx context.Context, t *Task) error // runs until ctx is done; restarted after an error
 }
 
-// Field describes one setting in the form and the command of a Named kind. The command takes the first field as an
-// argument and the others as flags.
+// Field describes one setting of an integration, such as a server address, for its web form and its CLI command.
+// The command takes the first field as an argument and the others as flags.
 type Field struct {
 	Name, Example string // Name is the JSON key in S
 	About         string // help text for the command
-	Form          InputType
+	// Form is the kind of input, such as text, list or secret.
+	Form InputType
 }
 
 // InputType is how the value of a Field is entered.
@@ -61,7 +63,8 @@ const (
 	File   InputType = "file" // the flag names a file that contains the value
 )
 
-// Setup is the configuration of a system as the API returns it, without secrets.
+// Setup is the configuration of one external system, such as a syslog server, as the API returns it. Secrets are
+// left out.
 type Setup struct {
 	Name    string         `json:"name"`
 	Setting map[string]any `json:"setting"`
@@ -85,26 +88,31 @@ func (n Named[S]) Kind() Kind {
 	}
 }
 
-// pagePath returns the URL path of the kind's settings page.
+// pagePath returns the URL path of the settings page for this kind of integration.
 func (n Named[S]) pagePath() string { return Base + "/" + n.Name }
 
-// systemEntry is the stored configuration of one system in the shared state.
+// systemEntry is the configuration of one external system, such as a syslog server, as stored in the cluster's
+// shared state.
 type systemEntry[S System] struct {
-	Setting S               `json:"setting"`
-	Paused  bool            `json:"paused,omitempty"`
-	Made    time.Time       `json:"made"`
-	By      string          `json:"by"`
-	From    record.Position `json:"from"`           // end of the log when the system was added
-	Saved   logTimestamp    `json:"saved,omitzero"` // last change of the settings; zero if never changed
+	Setting S    `json:"setting"`
+	Paused  bool `json:"paused,omitempty"`
+	// Made is when the system was added.
+	Made time.Time `json:"made"`
+	// By identifies who last saved the settings.
+	By    string          `json:"by"`
+	From  record.Position `json:"from"`           // end of the log when the system was added
+	Saved logTimestamp    `json:"saved,omitzero"` // last change of the settings; zero if never changed
 }
 
-// logTimestamp is a time together with the end of the document log at or before that time.
+// logTimestamp locates a moment in the document log. At is the time, and End is the position that the log had
+// reached at or shortly before that time.
 type logTimestamp struct {
 	At  time.Time       `json:"at"`
 	End record.Position `json:"end"`
 }
 
-// lastSaved returns the time and log position at which the current settings were saved.
+// lastSaved returns when the external system's settings were last saved, and the position that the document log
+// had reached then. If the settings were never changed, it returns the values from when the system was added.
 func (e systemEntry[S]) lastSaved() logTimestamp {
 	if e.Saved.At.IsZero() {
 		return logTimestamp{e.Made, e.From}
@@ -112,8 +120,8 @@ func (e systemEntry[S]) lastSaved() logTimestamp {
 	return e.Saved
 }
 
-// namedConnection implements Connection for a kind of connection that is defined with Named, and manages all its
-// configured external systems.
+// namedConnection runs one kind of integration, such as syslog, on a node. It manages all the external systems
+// that are configured for that kind. It implements Connection.
 type namedConnection[S System] struct {
 	Named[S]
 	site    Site
@@ -131,8 +139,8 @@ func (s *namedConnection[S]) Stop() { s.workers.Stop() }
 // activeSettings returns the settings of the configured, unpaused systems by name.
 func (s *namedConnection[S]) activeSettings() map[string]S { return s.Settings(s.site) }
 
-// loadEntry returns the stored entry of the named system and its version. Errors: NotFound, Unavailable if it
-// cannot be decoded.
+// loadEntry returns the stored configuration of the external system with the given name, and its version for a
+// later conditional update. Errors: NotFound, Unavailable if the configuration cannot be decoded.
 func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version uint64, err error) {
 	e, version, err = s.systems(s.site).At(name).Get()
 	if version == 0 {
@@ -144,15 +152,17 @@ func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version u
 	return e, version, err
 }
 
-// systems returns the stored entries of the kind's systems, by name.
+// systems returns a handle for the stored configurations of all external systems of this kind, keyed by system
+// name. s supplies the cluster's shared state, in which they are stored.
 func (n Named[S]) systems(s Site) setting.Group[systemEntry[S]] {
 	return setting.NewGroup[systemEntry[S]](s.State, n.Name)
 }
 
 var systemNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
 
-// setSystem validates the settings and adds or updates the named system. Secrets that are left empty keep their
-// stored values.
+// setSystem adds the external system with the given name, or updates it if it exists. in holds the settings, which
+// are validated first; a secret that is left empty keeps its stored value. by identifies the user who makes the
+// change.
 func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, by string) error {
 	if !systemNamePattern.MatchString(name) {
 		return doc.Errorf(doc.Invalid, "name %q: use lower-case letters, digits, - and _", name)
@@ -217,7 +227,8 @@ func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial
 	return Trial{}, nil
 }
 
-// Settings returns the settings of the kind's configured, unpaused systems by name.
+// Settings returns the settings of all external systems of this kind that are not paused, keyed by system name. s
+// supplies the cluster's shared state, in which they are stored.
 func (n Named[S]) Settings(s Site) map[string]S {
 	out := map[string]S{}
 	for _, e := range n.systems(s).List("") {

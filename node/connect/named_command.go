@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// command returns the kind's command.
+// command returns the CLI command that manages this kind of integration, such as "recto syslog".
 func (n Named[S]) command() Command {
 	return Command{
 		Args: "[SUBCOMMAND]", Summary: n.Summary, Run: n.runCommand,
@@ -117,7 +117,8 @@ func (n Named[S]) runTestCommand(ctx context.Context, s Shell, c *client.Client,
 	return err
 }
 
-// printSystems prints the kind's systems: their status as a table, or their settings as JSON.
+// printSystems lists the configured external systems of this kind on the command line. It prints their status as a
+// table or, if asJSON is set, their settings as JSON.
 func (n Named[S]) printSystems(ctx context.Context, s Shell, c *client.Client, asJSON bool) error {
 	var list []Setup
 	err := c.Call(ctx, http.MethodGet, "/api/v1/"+n.Name, nil, &list)

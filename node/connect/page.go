@@ -18,7 +18,8 @@ const (
 	Base = "/destinations"
 )
 
-// OverviewRoute returns the route of the page that lists the connections that status returns, grouped by kind.
+// OverviewRoute returns the route of the web page that lists all connections to external systems, grouped by kind.
+// status supplies the connections and their current state.
 func OverviewRoute(status func() []doc.Connection) api.Route {
 	return api.Route{Method: "GET", Path: Base, Perm: auth.Maintain, Page: true, Summary: "other systems, and how it stands with each", Handle: func(r *api.Request) error {
 		view := ui.Destinations{Frame: r.Frame(Menu), Of: map[string][]ui.Connection{}}
@@ -37,8 +38,10 @@ type FormHandler func(r *api.Request, name string, form url.Values) (next string
 // FormRedisplay renders a form's page again with the submitted values and an error message.
 type FormRedisplay func(r *api.Request, form url.Values, errMsg string) error
 
-// FormRoute returns the route of a form action on one external system, whose name is taken from the path parameter
-// param. action is the audit action. handle processes the form, and redisplay shows it again after an error.
+// FormRoute returns the route for a web form that acts on one external system, such as pausing a webhook. path is
+// the URL pattern, and param is the path parameter that holds the system's name. action is the name under which
+// the audit log records the request, and summary describes the route. handle processes the form, and redisplay
+// shows it again after an error.
 func FormRoute(path, param, action, summary string, handle FormHandler, redisplay FormRedisplay) api.Route {
 	return forms.Form{
 		Path: path, Action: action, Summary: summary, Perm: auth.Maintain, Again: redisplay,
@@ -52,7 +55,8 @@ func FormRoute(path, param, action, summary string, handle FormHandler, redispla
 	}.Route()
 }
 
-// StatusRow returns the status of one external system for display on its settings page. paused overrides the polled
+// StatusRow returns the status of one external system for display on its settings page. kind and name identify the
+// system, and address is the address to show. paused is the stored setting. It takes precedence over the polled
 // status, which may be a few seconds old.
 func (s Site) StatusRow(kind, name, address string, paused bool) ui.Connection {
 	out := ui.Connection{Kind: kind, Name: name, State: string(doc.ConnectionStarting)}
@@ -67,7 +71,8 @@ func (s Site) StatusRow(kind, name, address string, paused bool) ui.Connection {
 	return out
 }
 
-// TypeOptions returns the document types as options of a select box, with the type named selected preselected.
+// TypeOptions returns the document types as the options of an HTML select box. selected is the name of the type to
+// preselect.
 func (s Site) TypeOptions(ctx context.Context, selected string) ([]ui.Option, error) {
 	list, err := s.Types(ctx)
 	out := make([]ui.Option, 0, len(list))
@@ -95,8 +100,9 @@ func SplitList(input string) []string {
 	return strings.FieldsFunc(input, func(c rune) bool { return c == ',' || c == ' ' })
 }
 
-// Engines converts connections to the component entries of the node status. It omits folders and models, which
-// report their own status there.
+// Engines converts the statuses of connections to external systems into entries for the list of components in the
+// node's status report. It leaves out watched folders and language models, which add their own entries to that
+// list.
 func Engines(all []doc.Connection) (out []api.Engine) {
 	for _, c := range all {
 		state := "ok"

@@ -18,8 +18,10 @@ type Problem struct {
 
 // Language provides the UI translations and date format of one language.
 type Language interface {
+	// Word returns the translation of the text with the given key in a group of the catalogue.
 	Word(group, word string) string
 	Said(text string) string // translates an English message from the node
+	// Day formats the date of at.
 	Day(at time.Time) string
 }
 
@@ -50,8 +52,9 @@ func CountReviewBacklog(index interface {
 	return out, err
 }
 
-// Problems returns all current connection, disk and node problems, except for that of the task's own system,
-// through which it could not be reported.
+// Problems returns all current faults of connections, disks and nodes. It leaves out a fault of the external
+// system that this task serves, because an alert about that fault could not be delivered through the faulty
+// system.
 func (t *Task) Problems() []Problem {
 	var out []Problem
 	for _, c := range t.site.How() {

@@ -6,8 +6,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// FolderStatus returns the connection status of a watched folder on one node. problem, if not empty, explains why
-// not all files are imported.
+// FolderStatus returns the status of a watched folder, in the form used for connections. path is the folder, and
+// node is the node that watches it. starting is true while the watcher is starting up. problem, if not empty,
+// explains why not all files are imported, and makes the status an error.
 func FolderStatus(path, node string, starting bool, problem string) doc.Connection {
 	c := doc.Connection{Kind: doc.KindFolder, Name: path, Member: node, At: path, State: doc.ConnectionOK}
 	switch {
@@ -19,8 +20,9 @@ func FolderStatus(path, node string, starting bool, problem string) doc.Connecti
 	return c
 }
 
-// Sources returns the sorted names of the connections that deliver documents, in the form that records use for the
-// sender: bucket:scans.
+// Sources picks the connections from which documents are imported (folders, buckets and mailboxes) and returns
+// their names, sorted. Each name has the form kind:name, such as "bucket:scans", which is how a document's record
+// identifies its sender.
 func Sources(all []doc.Connection) (out []string) {
 	for _, c := range all {
 		if slices.Contains([]string{doc.KindFolder, doc.KindBucket, "mailbox"}, c.Kind) {

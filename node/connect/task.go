@@ -22,13 +22,14 @@ const (
 	replayOverlap  = 5 * time.Minute  // period that is delivered again after the log is recreated
 )
 
-// checkpoint is the delivery progress of one system. It is kept in the shared state, so that another node can take
-// over.
+// checkpoint records how much of the document log and the audit log has been delivered to one external system. It
+// is kept in the cluster's shared state, so that another node can take over.
 type checkpoint struct {
 	Of    time.Time       `json:"of"`    // when the system was added; a new system with the same name starts afresh
 	At    record.Position `json:"at"`    // everything up to here has been delivered
 	Since time.Time       `json:"since"` // older changes are skipped
 	Seen  time.Time       `json:"seen"`  // time of the latest change returned by Next
+	// Cause is the system's current error, or nil if it is healthy.
 	Cause *doc.Cause      `json:"cause,omitempty"`
 	Deeds *audit.Cursor   `json:"deeds,omitempty"` // audit events up to here have been delivered
 	Note  json.RawMessage `json:"note,omitempty"`  // the system's own saved state
@@ -43,22 +44,28 @@ type Task struct {
 	settingsSaved logTimestamp
 	first         bool // the system has never run before
 	progress      checkpoint
+	// read is the log position of the last revision that Next returned.
 	read          record.Position
 	ahead         []record.Revision // buffered revisions after read
 	feed          *audit.Feed       // audit log feed, created on first use
 	lastAuditPoll time.Time
-	began         time.Time
-	saved         time.Time
-	dirty         bool
+	// began is when the current call of System.Run started.
+	began time.Time
+	// saved is when progress was last written to the shared state.
+	saved time.Time
+	// dirty is true if progress has changed since it was last saved.
+	dirty bool
 }
 
-// checkpointOf returns the stored progress of a system.
+// checkpointOf returns a handle for reading and writing the delivery progress of the external system with the
+// given kind and name.
 func (s Site) checkpointOf(kind, name string) setting.Setting[checkpoint] {
 	return setting.New[checkpoint](s.State, kind+progressSuffix, name)
 }
 
-// loadCheckpoint returns the saved delivery progress of the named external system. If there is none for a system
-// added at addedAt, it returns a new checkpoint at log position from.
+// loadCheckpoint returns the saved delivery progress of the external system with the given kind and name. addedAt
+// is when the system was added; progress left by an earlier system of the same name is ignored. If nothing is
+// saved, the result starts at position from in the document log.
 func (s Site) loadCheckpoint(kind, name string, addedAt time.Time, from record.Position) checkpoint {
 	p, ok := s.checkpointOf(kind, name).Lookup()
 	if !ok || !p.Of.Equal(addedAt) {
@@ -67,8 +74,9 @@ func (s Site) loadCheckpoint(kind, name string, addedAt time.Time, from record.P
 	return p
 }
 
-// runSystem runs one system until ctx is done, restarting it with exponential backoff after errors. It returns at
-// once if the system is paused or its entry is unreadable.
+// runSystem runs the integration with one external system until ctx is done, and restarts it with exponential
+// backoff after errors. name is the system's name, and raw is its stored configuration as JSON. It returns at once
+// if the system is paused or raw cannot be decoded.
 func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []byte) {
 	var e systemEntry[S]
 	if err := json.Unmarshal(raw, &e); err != nil || e.Paused {
@@ -152,8 +160,9 @@ func (t *Task) waitForRevision(ctx context.Context, timeout time.Duration) error
 	return ctx.Err()
 }
 
-// handleLogReset moves the checkpoint to the start of a recreated log, which contains the latest revision of each
-// document in no particular order. Changes delivered more than replayOverlap ago are skipped.
+// handleLogReset restarts delivery to the external system after the document log has been recreated. from is the
+// start of the new log, which holds the latest revision of each document in no particular order. To avoid sending
+// everything again, the task then skips changes that are more than replayOverlap older than the last one it read.
 func (t *Task) handleLogReset(from record.Position) {
 	if t.progress.At != (record.Position{}) {
 		t.progress.Since = t.progress.Seen.Add(-replayOverlap)
@@ -165,9 +174,9 @@ func (t *Task) handleLogReset(from record.Position) {
 // restart.
 func IsLogReset(err error) bool { return errors.Is(err, errLogReset) }
 
-// SkipToSettingsChange moves the checkpoint to the log position at which the settings were last saved, and returns
-// the time of that save. The system starts later than that: by a second, or for as long as no node holds the
-// leader task.
+// SkipToSettingsChange makes the task read the document log from the point at which the external system's settings
+// were last saved. It returns the time of that save. The task itself starts later than the save: by about a
+// second, or longer while the cluster has no leader.
 func (t *Task) SkipToSettingsChange() time.Time {
 	t.progress.At, t.dirty = t.settingsSaved.End, true
 	t.Rewind()
@@ -181,8 +190,9 @@ func (t *Task) Rewind() { t.read, t.ahead = t.progress.At, nil }
 // after a failure.
 func (t *Task) Ack(seq uint64) { t.progress.At.Seq, t.dirty = seq, true }
 
-// PostgresPosition returns the sequence number up to which all revisions have been copied to PostgreSQL, and since
-// when. If no copy is configured, on is false.
+// PostgresPosition reports how far the copy of the documents in PostgreSQL has got. All revisions up to sequence
+// number seq in the document log have been copied, and since is when that position was written. on is false if no
+// copy is configured.
 func (t *Task) PostgresPosition(ctx context.Context) (seq uint64, since time.Time, on bool) {
 	ctx, cancel := context.WithTimeout(ctx, savePeriod)
 	defer cancel()
@@ -200,8 +210,8 @@ func (t *Task) LoadState(v any) {
 	}
 }
 
-// SaveState stores v in the shared state for whichever node runs the system next, and reports whether the write
-// succeeded.
+// SaveState stores v, the integration's own progress data, in the cluster's shared state. Whichever node runs the
+// integration next can read it with LoadState. It reports whether the write succeeded.
 func (t *Task) SaveState(ctx context.Context, v any) bool {
 	raw, err := json.Marshal(v)
 	if err != nil {
@@ -213,9 +223,9 @@ func (t *Task) SaveState(ctx context.Context, v any) bool {
 	return !t.dirty
 }
 
-// Heartbeat signals that the external system is working: it clears the system's error once the current run has lasted
-// for stableAfter, and saves the progress periodically. Next calls it; systems that do not call Next must do so
-// themselves.
+// Heartbeat signals that the external system is working. It periodically saves the task's progress. It also clears
+// the system's recorded error, once the task has run for stableAfter without a restart. Next calls Heartbeat, so
+// only integrations that do not use Next must call it themselves.
 func (t *Task) Heartbeat(ctx context.Context) {
 	if t.progress.Cause != nil && time.Since(t.began) > stableAfter {
 		t.progress.Cause, t.dirty = nil, true
@@ -223,8 +233,8 @@ func (t *Task) Heartbeat(ctx context.Context) {
 	t.saveCheckpoint(ctx, false)
 }
 
-// MarkHealthy clears the system's error and saves the progress immediately. It is for a system that has completed
-// all requests and will now be idle.
+// MarkHealthy clears the external system's recorded error and saves the task's progress immediately. Call it when
+// all requests to the system have succeeded and the task is about to become idle.
 func (t *Task) MarkHealthy(ctx context.Context) {
 	if t.progress.Cause != nil {
 		t.progress.Cause, t.dirty = nil, true
@@ -232,7 +242,8 @@ func (t *Task) MarkHealthy(ctx context.Context) {
 	t.saveCheckpoint(ctx, true)
 }
 
-// Degraded reports a problem that does not stop the work. Heartbeat and MarkHealthy clear it.
+// Degraded shows cause as the external system's current problem, while the task keeps running. Heartbeat and
+// MarkHealthy clear the problem.
 func (t *Task) Degraded(ctx context.Context, cause *doc.Cause) {
 	if t.progress.Cause == nil || t.progress.Cause.Error() != cause.Error() {
 		t.recordFailure(ctx, cause)

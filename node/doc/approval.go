@@ -10,28 +10,30 @@ import (
 	"time"
 )
 
-// Needs reports whether a field's values must be accepted for a document to be approved automatically. If Needed
-// is empty, this applies to all fields.
+// Needs reports whether an unverified value in the named field prevents a document of this type from being
+// approved automatically. That is true for the fields listed in t.Needed, or for all fields if t.Needed is empty.
 func (t Type) Needs(field string) bool {
 	return len(t.Needed) == 0 || slices.Contains(t.Needed, field)
 }
 
-// Wants reports whether a document must be reviewed if the field s is missing from it. That is so if the field is
-// required, or if it is not optional and the type lists it in Needed, the fields required for automatic approval.
+// Wants reports whether a document of this type needs review when the field s was not found in it. That is always
+// so if s.Required is set. It is also so for a field listed in t.Needed, the fields checked for automatic
+// approval, unless s.Optional is set.
 func (t Type) Wants(s FieldSpec) bool {
 	return s.Required || !s.Optional && slices.Contains(t.Needed, s.Name)
 }
 
-// Open reports whether a document with the fields fs needs review, because a field required for automatic approval
-// is missing or not accepted. A field with an entry in labels counts as reviewed. A document without any value
-// always needs review.
+// Open reports whether a document of this type still needs human review. fs holds its extracted fields. Review is
+// needed if a field required for automatic approval is missing or unverified, or if the document has no values at
+// all. labels holds the values that a reviewer has entered, by field name; those fields need no further review.
 func (t Type) Open(fs []Field, labels map[string]string) bool {
 	return len(t.OpenFields(fs, labels)) > 0
 }
 
-// OpenFields returns a reason for each field that keeps a document from automatic approval: a required
-// field that is missing or not accepted, unless a reviewer's label covers it. A document without any
-// value always has a reason.
+// OpenFields returns the reasons why a document of this type needs human review. fs holds its extracted fields.
+// There is one reason for each field that is required for automatic approval but is missing or unverified. labels
+// holds the values that a reviewer has entered, by field name; those fields are skipped. A document with no values
+// at all gets one general reason.
 func (t Type) OpenFields(fs []Field, labels map[string]string) []ReviewReason {
 	var reasons []ReviewReason
 	for _, s := range t.Fields {
@@ -57,10 +59,11 @@ func (t Type) OpenFields(fs []Field, labels map[string]string) []ReviewReason {
 	return reasons
 }
 
-// AcceptTables marks each table in fs as accepted if one of its columns adds up to an accepted amount of the
-// document, which shows that no row is missing or spurious. The cells of that column are accepted too; other cells
-// are unchanged. If the type does not list the fields required for automatic approval (Needed), tables are left
-// for review.
+// AcceptTables cross-checks the tables among a document's extracted fields fs, and marks those that pass as
+// accepted (needing no review). A table passes if one of its columns adds up to an amount that is already
+// accepted, such as the net total. That shows that no row is missing or spurious. The cells of that column are
+// accepted too; other cells are unchanged. It does nothing if t.Needed, the list of fields required for automatic
+// approval, is empty.
 func (t Type) AcceptTables(fs []Field) {
 	if len(t.Needed) == 0 {
 		return
@@ -120,8 +123,9 @@ type Look struct {
 	Values string    `json:"values"` // digest of the approved values; a change voids the approval
 }
 
-// ByTwo reports whether a document with the result r needs two-person approval: the type sets a threshold amount
-// (TwoFrom), and the document's total reaches it or is unknown.
+// ByTwo reports whether a document needs approval by two people. r is its extraction result. That is the case if
+// its total is at least the type's threshold amount, t.TwoFrom, or if the total is unknown. It returns false if
+// the type has no threshold.
 func (t Type) ByTwo(r Result) bool {
 	threshold, ok := new(big.Rat).SetString(t.TwoFrom)
 	if t.TwoFrom == "" || !ok {
@@ -139,8 +143,9 @@ func (r *Record) Looked() int {
 	return r.CountApprovals(r.Review != nil && r.Review.By == r.By && r.Review.At.Equal(r.UpdatedAt))
 }
 
-// CountApprovals drops the approvals that were given for other values, and returns how many people have
-// approved the current values. If approve is set and a person made this revision, that person is added first.
+// CountApprovals updates the document's list of approvals, and returns how many people have approved its current
+// field values. Approvals given before the values last changed are removed. If approve is set and a person made
+// this revision, that person's approval is added.
 func (r *Record) CountApprovals(approve bool) int {
 	values := r.Result.valuesDigest()
 	r.Looks = slices.DeleteFunc(slices.Clone(r.Looks), func(l Look) bool { return l.Values != values })

@@ -22,8 +22,8 @@ type Deed struct {
 // maxAuditedResults is the number of document IDs listed in the audit event of a search.
 const maxAuditedResults = 10
 
-// FoundDetail returns the Detail of a search's audit event: the number of matches and, after a colon, the IDs of
-// the first few.
+// FoundDetail summarises the search results in list for the audit log. The text holds the number of matches, a
+// colon and the IDs of the first few documents. It is stored in the Detail field of the search's audit event.
 func FoundDetail(list List) string {
 	out := strconv.Itoa(list.Matched)
 	for i, d := range list.Documents[:min(len(list.Documents), maxAuditedResults)] {
@@ -54,8 +54,10 @@ func (q DeedQuery) Matches(event Deed) bool {
 
 // JournalCheck is the result of verifying the integrity of the audit log.
 type JournalCheck struct {
-	Members   int      `json:"members"`
-	Entries   int      `json:"entries"` // each holds one or more events written together
+	// Members is the number of nodes whose entries were verified.
+	Members int `json:"members"`
+	Entries int `json:"entries"` // each holds one or more events written together
+	// Deeds is the number of audit events that were verified.
 	Deeds     int      `json:"deeds"`
 	Unchained int      `json:"unchained,omitempty"` // events from earlier versions, which cannot be verified
 	Problems  []string `json:"problems,omitempty"`  // empty if the audit log is intact

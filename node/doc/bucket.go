@@ -10,7 +10,7 @@ import (
 type Origin struct {
 	Bucket  string `json:"bucket"`            // address of the bucket
 	Key     string `json:"key"`               // name of the object
-	Mark    string `json:"mark"`              // ETag, which changes with the content
+	Mark    string `json:"mark"`              // the object's ETag, which changes when its content changes
 	Version string `json:"version,omitempty"` // only in a versioned bucket
 }
 
@@ -29,30 +29,35 @@ const (
 
 // BucketSetting configures which objects are imported from a bucket and what happens to them afterwards.
 type BucketSetting struct {
-	// URL gives the server, the bucket and optionally a prefix: https://minio.example:9000/inbox/scans/.
-	URL     string `json:"url"`
-	Kind    string `json:"kind,omitempty"`   // s3 or azure; empty to infer it from URL
-	Region  string `json:"region,omitempty"` // empty to query the server
-	Key     string `json:"key,omitempty"`    // access key ID; for Azure the account, unless URL names it
-	Secret  string `json:"secret,omitempty"` // write-only; empty keeps the stored secret
-	CA      string `json:"ca,omitempty"`     // PEM certificates to trust besides the system's
-	Only    string `json:"only,omitempty"`   // name patterns such as *.pdf, *.tif; empty for all
-	Type    string `json:"type,omitempty"`   // document type; empty to detect it
-	Batch   bool   `json:"batch,omitempty"`  // process at the lowest priority
+	// URL specifies the server, the bucket and optionally a key prefix, such as
+	// https://minio.example:9000/inbox/scans/.
+	URL    string `json:"url"`
+	Kind   string `json:"kind,omitempty"`   // s3 or azure; empty to infer it from URL
+	Region string `json:"region,omitempty"` // empty to query the server
+	Key    string `json:"key,omitempty"`    // access key ID; for Azure the account, unless URL names it
+	Secret string `json:"secret,omitempty"` // write-only; empty keeps the stored secret
+	CA     string `json:"ca,omitempty"`     // PEM certificates to trust besides the system's
+	Only   string `json:"only,omitempty"`   // name patterns such as *.pdf, *.tif; empty for all
+	Type   string `json:"type,omitempty"`   // document type; empty to detect it
+	Batch  bool   `json:"batch,omitempty"`  // process at the lowest priority
+	// Results is the key prefix under which result files are written to the bucket. It may also be one of the
+	// special values ResultsBeside and ResultsNone.
 	Results string `json:"results,omitempty"`
-	After   string `json:"after,omitempty"`   // keep, move or delete; empty: keep
+	After   string `json:"after,omitempty"`   // what to do with an object after processing: keep, move or delete; empty means keep
 	MoveTo  string `json:"move_to,omitempty"` // prefix for processed objects
-	NoTags  bool   `json:"no_tags,omitempty"`
-	Paused  bool   `json:"paused,omitempty"` // stop importing; results are still written
-	Anyway  bool   `json:"anyway,omitempty"` // save even if the bucket is unusable now
+	// NoTags turns off tagging each object with its document ID, state and type.
+	NoTags bool `json:"no_tags,omitempty"`
+	Paused bool `json:"paused,omitempty"` // stop importing; results are still written
+	Anyway bool `json:"anyway,omitempty"` // save even if the bucket is unusable now
 }
 
-// Ability is the result of checking one capability of a bucket's server.
+// Ability is the result of testing whether an object storage server supports one operation, such as writing
+// results to a bucket.
 type Ability struct {
 	Name string `json:"name"`
 	OK   bool   `json:"ok"`
 	Text string `json:"text"` // explanation for the user
-	Need bool   `json:"need"` // required by the current settings
+	Need bool   `json:"need"` // the bucket's current settings require this operation
 }
 
 // BucketTrial is the result of a connection test of a bucket.
@@ -70,11 +75,12 @@ type BucketEvents struct {
 
 const bucketSender = "bucket:"
 
-// BucketSender returns the Sender value of documents imported from the named bucket.
+// BucketSender returns the sender name that is recorded on documents imported from the named storage bucket, such
+// as "bucket:scans".
 func BucketSender(name string) string { return bucketSender + name }
 
-// Bucket returns the name of the bucket that a document, or the file containing it, was imported from, or "" if
-// there is none.
+// Bucket returns the name of the storage bucket that the document was imported from. A document unpacked from
+// another file has the bucket of that file. Bucket returns "" if the document did not come from a bucket.
 func (a Arrival) Bucket() string {
 	if name, ok := strings.CutPrefix(a.Sender, bucketSender); ok {
 		return name
@@ -99,9 +105,9 @@ type Bucket struct {
 	Away     string        `json:"away,omitempty"`   // why the bucket is unusable, and what to do
 	Notes    []string      `json:"notes,omitempty"`  // features that are inactive, and why
 	Objects  int           `json:"objects"`          // importable objects in the last listing
-	Waiting  int           `json:"waiting"`          // of Objects, not yet imported
-	Stuck    int           `json:"stuck"`            // of Waiting, recently unreadable
-	Refused  int           `json:"refused"`          // of Objects, permanently rejected
+	Waiting  int           `json:"waiting"`          // how many of the importable objects are not yet imported
+	Stuck    int           `json:"stuck"`            // how many of the waiting objects could not be read recently
+	Refused  int           `json:"refused"`          // how many of the importable objects were permanently rejected
 	Unread   []Unread      `json:"unread,omitempty"` // the first few objects that were not imported
 	ListedAt *time.Time    `json:"listed_at,omitempty"`
 }

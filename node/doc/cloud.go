@@ -21,8 +21,9 @@ const (
 // CloudForms lists all disclosure levels, the most restrictive first.
 var CloudForms = []CloudForm{CloudNever, CloudText, CloudMasked, CloudCrop, CloudPage}
 
-// Within reports whether the disclosure level f reveals no more of a document to an LLM provider than limit does.
-// It returns false if either level is unknown.
+// Within reports whether the disclosure level f is allowed when limit is the highest level permitted. A disclosure
+// level states how much of a document may be sent to an LLM provider, such as a few lines or whole pages. Within
+// returns false if either level is unknown.
 func (f CloudForm) Within(limit CloudForm) bool {
 	if !slices.Contains(CloudForms, f) || !slices.Contains(CloudForms, limit) {
 		return false
@@ -59,6 +60,7 @@ type Provider struct {
 
 // Abilities lists the features that a model supports, so that building a request does not depend on model names.
 type Abilities struct {
+	// Pictures is true if the model accepts images as input.
 	Pictures  bool `json:"pictures,omitempty"`
 	Schema    bool `json:"schema,omitempty"`    // supports strict JSON schemas
 	Batch     bool `json:"batch,omitempty"`     // supports the batch API
@@ -76,18 +78,22 @@ type Prices struct {
 	Batch  int   `json:"batch,omitempty"`  // percentage of these prices charged in a batch; 0 means full price
 }
 
-// PictureRule defines the token cost of an image: Base, plus Tile for each full or partial square of Side pixels
-// after the image has been scaled down.
+// PictureRule describes how many tokens an LLM provider charges for an image. The image is first scaled down to
+// the limits Fit and Short, and then divided into square tiles. A partial tile counts as a full one.
 type PictureRule struct {
-	Base  int `json:"base"`
-	Tile  int `json:"tile,omitempty"`
+	// Base is the fixed number of tokens per image.
+	Base int `json:"base"`
+	// Tile is the number of tokens per tile.
+	Tile int `json:"tile,omitempty"`
+	// Side is the edge length of a tile, in pixels.
 	Side  int `json:"side,omitempty"`
 	Fit   int `json:"fit,omitempty"`   // maximum length of the long side
 	Short int `json:"short,omitempty"` // maximum length of the short side, applied after Fit
 }
 
-// CloudRule sets the disclosure level allowed for the fields that it matches. An empty Type, Field or Source
-// matches everything.
+// CloudRule limits how much of a document may be sent to an external LLM provider to extract a field. Type, Field
+// and Source select where the rule applies; an empty value matches everything. Allow is the highest disclosure
+// level permitted, such as a few lines of text or whole pages.
 type CloudRule struct {
 	Type   string    `json:"type,omitempty"`   // document type
 	Field  string    `json:"field,omitempty"`  // field name
@@ -101,8 +107,9 @@ type CloudPolicy struct {
 	Rules []CloudRule `json:"rules,omitempty"`
 }
 
-// Allows returns the highest disclosure level allowed for a field. The strictest matching rule wins, so "never"
-// overrides all others. An unknown level counts as "never".
+// Allows returns how much of a document may be sent to an external LLM provider to extract the named field. source
+// is the channel that the document came through, such as http or folder. The strictest matching rule wins, so
+// "never" overrides all others. An unknown level counts as "never".
 func (p CloudPolicy) Allows(docType, field, source string) CloudForm {
 	allowed := CloudForm("")
 	for _, r := range p.Rules {
@@ -171,8 +178,9 @@ func (s CloudSettings) Provider(name string) (Provider, bool) {
 	return s.Providers[i], true
 }
 
-// Candidate returns the named provider as an evaluation would use it: the change awaiting approval if there is
-// one, otherwise the current settings.
+// Candidate returns the LLM provider settings to use when evaluating the named provider. These are the changed
+// settings that await approval, if there are any, and otherwise the current settings. The bool reports whether the
+// provider exists.
 func (s CloudSettings) Candidate(name string) (Provider, bool) {
 	i := slices.IndexFunc(s.Trying, func(p Provider) bool { return p.Name == name })
 	if i < 0 {
@@ -189,28 +197,29 @@ type Cost struct {
 	Cached    int   `json:"tokens_cached,omitempty"` // part of TokensIn, as reported by the provider
 }
 
-// Sending describes an outbound LLM request, for the egress gate to authorise and the egress log (the ledger) to
-// record.
+// Sending describes an LLM request that is about to be sent. The egress gate (package egress) uses the description
+// to authorise the request and to record it in the egress log.
 //
-// All such requests pass through the gate in package egress. Its method
+// Every LLM request passes through the gate's method
 //
 //	Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error)
 //
-// checks the emergency stop, the policy and the spending limits, reserves budget, logs the intent durably and adds
-// the API key, all before the first byte is sent. If Send fails, there is nothing to clean up. Otherwise the
-// caller must read and close the body, and call the returned function once with the outcome; the function returns
-// the cost.
+// Before the first byte is sent, Send checks the emergency stop, the policy and the spending limits. It also
+// reserves budget, logs the request durably and adds the API key. If Send fails, there is nothing to clean up.
+// Otherwise the caller must read and close the body, and call the returned function once with the outcome. That
+// function returns the cost.
 type Sending struct {
-	Document ID             `json:"document,omitempty"`
-	Type     string         `json:"type,omitempty"`   // document type
-	Source   string         `json:"source,omitempty"` // channel that the document came through
-	Fields   []string       `json:"fields,omitempty"`
-	Why      string         `json:"why,omitempty"` // such as "0.71 below 0.96"
-	Provider string         `json:"provider"`
-	Model    string         `json:"model"`
-	Prompt   int            `json:"prompt"` // prompt revision
+	Document ID       `json:"document,omitempty"`
+	Type     string   `json:"type,omitempty"`   // document type
+	Source   string   `json:"source,omitempty"` // channel that the document came through
+	Fields   []string `json:"fields,omitempty"`
+	Why      string   `json:"why,omitempty"` // why the LLM is needed, such as a confidence of "0.71 below 0.96"
+	Provider string   `json:"provider"`
+	Model    string   `json:"model"`
+	Prompt   int      `json:"prompt"` // prompt revision
+	// Form is how much of the document the request discloses.
 	Form     CloudForm      `json:"form"`
-	Redacted map[string]int `json:"redacted,omitempty"` // identifiers replaced, by kind
+	Redacted map[string]int `json:"redacted,omitempty"` // number of identifiers that were redacted, keyed by kind of identifier
 	Most     Cost           `json:"most"`               // maximum cost; leave empty, the gate computes it from the body
 	Attempt  int            `json:"attempt"`            // 1 for the first
 	Trial    bool           `json:"trial,omitempty"`    // an evaluation on a reviewed document; the model need not be enabled

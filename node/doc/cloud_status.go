@@ -10,8 +10,8 @@ func CloudKeyVariable(provider string) string {
 	return "RECTO_CLOUD_KEY_" + strings.ToUpper(strings.NewReplacer("-", "_", ".", "_").Replace(provider))
 }
 
-// CapUse is the usage of a spending limit. Drawn is the amount that the nodes have reserved: everything spent,
-// plus a small allowance not yet spent.
+// CapUse shows how much of an LLM spending limit has been used. Drawn is the amount that the cluster's nodes have
+// reserved. It includes everything spent, plus a small allowance that is not yet spent.
 type CapUse struct {
 	CloudCap
 	Drawn int64 `json:"drawn"`
@@ -33,18 +33,19 @@ type CloudStatus struct {
 	Unanswered int          `json:"unanswered,omitempty"` // unreviewed documents that got no response during a model outage
 }
 
-// ModelProof summarises how well reviews confirm a model's values for one document type, and whether they can be
-// accepted automatically.
+// ModelProof summarises how accurate an LLM has been on one document type, as measured by human reviews. It also
+// states whether the LLM's values can be accepted without review.
 type ModelProof struct {
 	Provider string  `json:"provider"`
 	Type     string  `json:"type"`
-	Answers  int     `json:"answers"`            // LLM values covered by reviews
-	Right    int     `json:"right"`              // of Answers, the correct ones
+	Answers  int     `json:"answers"`            // number of LLM values that a person has reviewed
+	Right    int     `json:"right"`              // how many of the reviewed values were correct
 	Vendors  int     `json:"vendors"`            // distinct vendors among those documents
-	Holds    bool    `json:"holds"`              // values are accepted without review
+	Holds    bool    `json:"holds"`              // true if the LLM's values are accepted without review
 	Accepted float64 `json:"accepted,omitempty"` // share of the model's values that are so accepted
 	Missing  int     `json:"missing,omitempty"`  // minimum number of further vendors to review, if all values are correct
-	Why      string  `json:"why"`
+	// Why explains the outcome in words.
+	Why string `json:"why"`
 }
 
 // AskedAgain is the number of documents whose LLM requests are being retried.
@@ -72,17 +73,19 @@ type CloudStop struct {
 // CloudTrial is the result of a provider connection test, which uses a request unrelated to any document.
 type CloudTrial struct {
 	Provider string `json:"provider"`
-	Answer   string `json:"answer"` // raw response, truncated
-	Right    bool   `json:"right"`
-	Cost     Cost   `json:"cost"`
-	Usage    bool   `json:"usage"` // the provider reports token usage; otherwise the maximum is charged
-	TookMS   int    `json:"took_ms"`
+	Answer   string `json:"answer"` // the model's raw response, truncated
+	// Right is true if the model gave the expected response.
+	Right  bool `json:"right"`
+	Cost   Cost `json:"cost"`
+	Usage  bool `json:"usage"` // the provider reports token usage; otherwise the maximum is charged
+	TookMS int  `json:"took_ms"`
 	// Pages is the result of testing an on-premises model with several pages of text. It is empty if that test was
 	// not run.
 	Pages LongTrial `json:"pages,omitempty"`
 }
 
-// LongTrial is the result of testing a model with a long prompt.
+// LongTrial is the outcome of testing an LLM with a prompt of several pages. The values include "right" (correct
+// response), "cut" (the context window is too small) and "slow" (the response took too long).
 type LongTrial string
 
 // The results of a long-prompt test.

@@ -17,8 +17,8 @@ type Connection struct {
 	At     string          `json:"at,omitempty"`     // address or path, without secrets
 	State  ConnectionState `json:"state"`
 	Since  *time.Time      `json:"since,omitempty"` // start of this state, if known
-	Cause  *Cause          `json:"cause,omitempty"` // reason for the state; if ok, what was rejected nevertheless
-	Waits  *Backlog        `json:"waits,omitempty"` // nil if there is no backlog
+	Cause  *Cause          `json:"cause,omitempty"` // why the connection is in this state; for a healthy connection, what was rejected nevertheless
+	Waits  *Backlog        `json:"waits,omitempty"` // work queued for the connection; nil if there is none
 	Text   string          `json:"text"`            // result of String, for API clients
 }
 
@@ -52,8 +52,9 @@ type Cause struct {
 	Do   string   `json:"do,omitempty"`   // remedy in English; empty if no action is needed
 }
 
-// NewCause returns a Cause, an error that states a reason and a remedy. In both texts, %[1]s is replaced by the
-// first of args, and so on.
+// NewCause returns an error that states why something fails (reason) and how to fix it (remedy). code identifies
+// the error for programs, such as "connection_refused". In reason and remedy, %[1]s is replaced by the first
+// element of args, %[2]s by the second, and so on.
 func NewCause(code, reason, remedy string, args ...string) *Cause {
 	return &Cause{Code: code, Args: args, Why: expandPlaceholders(reason, args), Do: expandPlaceholders(remedy, args)}
 }
@@ -78,7 +79,7 @@ func (c *Cause) Error() string {
 // Backlog is the work that is queued for a connection.
 type Backlog struct {
 	Count  int64      `json:"count"`            // -1: not known
-	Of     string     `json:"of"`               // messages, changes, files or documents
+	Of     string     `json:"of"`               // what is counted: messages, changes, files or documents
 	Oldest *time.Time `json:"oldest,omitempty"` // when the oldest item was queued
 }
 
@@ -99,8 +100,8 @@ func (c Connection) Broken() bool {
 	return c.State == ConnectionTrouble || c.State == ConnectionOff
 }
 
-// Part returns the name under which the connection is listed among the components in the node status, such as
-// "webhook erp".
+// Part returns the connection's display name on the node's status page. The name consists of the connection's kind
+// and name, such as "webhook erp". For Postgres it is the kind alone.
 func (c Connection) Part() string {
 	if c.Kind == KindPostgres {
 		return c.Kind

@@ -36,7 +36,7 @@ const (
 // Twin is a suspected duplicate of a document, with the reviewer's decision.
 type Twin struct {
 	ID     ID         `json:"id,omitempty"`     // empty for a reminder whose invoice was never received
-	Signs  []string   `json:"signs"`            // matching attributes: number, seller, day, sum
+	Signs  []string   `json:"signs"`            // attributes that the two documents share: number, seller, day (date) or sum (total)
 	Answer TwinAnswer `json:"answer,omitempty"` // empty until decided
 	By     string     `json:"by,omitempty"`
 	At     *time.Time `json:"at,omitempty"`
@@ -47,7 +47,7 @@ type TwinSaid struct {
 	Revision uint64     `json:"revision,omitempty"` // revision that was reviewed; 0 for the latest
 	Once     string     `json:"once,omitempty"`     // idempotency key
 	Of       ID         `json:"of,omitempty"`       // the other document; defaults to the suspected one
-	Answer   TwinAnswer `json:"answer"`             // same, correction or another; of a reminder without its invoice: book, file or missing
+	Answer   TwinAnswer `json:"answer"`             // same, correction or another; for a payment reminder whose invoice was never received: book, file or missing
 }
 
 // AccountReply is the request body with a reviewer's decision on a bank account that is not on file for the
@@ -55,7 +55,7 @@ type TwinSaid struct {
 type AccountReply struct {
 	Revision uint64        `json:"revision,omitempty"`
 	Once     string        `json:"once,omitempty"`
-	Answer   AccountAnswer `json:"answer"`          // right, once or fraud
+	Answer   AccountAnswer `json:"answer"`          // right (the account is correct), once (accept it this time only) or fraud
 	Asked    string        `json:"asked,omitempty"` // who at the supplier confirmed it
 }
 
@@ -69,7 +69,8 @@ const (
 	AccountFraud AccountAnswer = "fraud" // the document is rejected
 )
 
-// AccountSaid records a reviewer's decision on a document's bank account that differed from the supplier's.
+// AccountSaid records a reviewer's decision about an unknown bank account. The account is printed on a document
+// but is not on file for the supplier.
 type AccountSaid struct {
 	Account string        `json:"account"`
 	Answer  AccountAnswer `json:"answer"`
@@ -125,14 +126,15 @@ func (f Facts) SumKey() string {
 	return f.Issued + " " + strings.TrimPrefix(f.Gross, "-")
 }
 
-// AccountQuestion holds what a reviewer needs to decide on a bank account that is printed on an invoice but is not
-// on file as a valid account of the supplier.
+// AccountQuestion holds the details shown to a reviewer who must verify a bank account. The account is printed on
+// an invoice, but is not on file as a valid account of the supplier.
 type AccountQuestion struct {
-	Supplier string         `json:"supplier"`
-	Account  string         `json:"account"`           // as printed on the document
-	Country  string         `json:"country,omitempty"` // the account's country, if no known account is in it
-	Known    []KnownAccount `json:"known"`
-	Phone    string         `json:"phone,omitempty"` // for calling back; from the supplier list, never from the document
+	Supplier string `json:"supplier"`
+	Account  string `json:"account"`           // as printed on the document
+	Country  string `json:"country,omitempty"` // the account's country; set only if the supplier has no known account in that country
+	// Known lists the supplier's accounts that are on file.
+	Known []KnownAccount `json:"known"`
+	Phone string         `json:"phone,omitempty"` // for calling back; from the supplier list, never from the document
 	// Expired is set if Account is on file but no longer valid.
 	Expired bool `json:"expired,omitempty"`
 	// Others lists further new accounts on the document. The answer applies to them too.

@@ -20,7 +20,7 @@ type Export struct {
 	Query  Query  // selects the documents; Cursor and Limit are ignored
 	Table  string // table field to export row by row; empty for one row per document
 	After  ID     // resume after this document; empty to start at the first
-	Sure   bool   // omit unverified values
+	Sure   bool   // omit the values that are unverified
 
 	// Readable requests an Excel file for human readers, with descriptive headings, the most important columns
 	// first and the sort order of Query.
@@ -29,7 +29,7 @@ type Export struct {
 	IDs      []ID   // with Readable: only these documents, in this order
 }
 
-// File holds the name and media type of a streamed export file.
+// File holds the file name and the media type (MIME type) of a streamed export file.
 type File struct{ Name, Media string }
 
 // Datev holds the bookkeeping settings for a DATEV export, which cannot be derived from the documents.

@@ -20,7 +20,7 @@ type Facts struct {
 	Gross    string `json:"gross,omitempty"`
 	Credit   bool   `json:"credit,omitempty"`   // a credit note; its amounts are still positive
 	Supplier string `json:"supplier,omitempty"` // the vendor's number in the ERP system
-	Company  string `json:"company,omitempty"`  // the own company that the document is addressed to
+	Company  string `json:"company,omitempty"`  // which of your organisation's companies the document is addressed to
 }
 
 // The field names from which each fact is taken, in order of preference. Document types use different names for
@@ -40,8 +40,9 @@ var (
 	creditCodes = []string{"261", "262", "296", "308", "381", "396", "420", "458", "532"}
 )
 
-// FactFields returns the names of the extracted fields that can supply a key value of Facts, in order of
-// preference. fact is the value's JSON name: "vendor" yields seller_name, vendor_name and so on.
+// FactFields maps a summary value of a document, such as its vendor, to the names of the extracted fields that can
+// hold that value. fact is the JSON name of a field of Facts. For example, "vendor" yields seller_name,
+// vendor_name and so on. The names are in order of preference.
 func FactFields(fact string) []string {
 	return map[string][]string{
 		"vendor": vendorNames, "vendor_tax_id": taxIDNames, "number": numberNames, "issued_on": issuedNames, "due_on": dueNames,
@@ -49,8 +50,9 @@ func FactFields(fact string) []string {
 	}[fact]
 }
 
-// FactField returns the name of the field of this result that supplies a key value of Facts, or "" if there is
-// none. fact is the value's JSON name, such as "vendor" or "gross".
+// FactField returns the name of the extracted field in r that holds a summary value, such as the vendor or the
+// total. fact is the JSON name of a field of Facts: "vendor" may yield "seller_name". FactField returns "" if no
+// such field has a value.
 func (r *Result) FactField(fact string) string {
 	for _, n := range FactFields(fact) {
 		if f := r.Field(n); f != nil && f.Value != "" {
@@ -60,8 +62,9 @@ func (r *Result) FactField(fact string) string {
 	return ""
 }
 
-// Facts returns the key values found in the result's fields. A document with neither a vendor nor a total has no
-// facts, so that values such as a passport number do not appear in widely visible places.
+// Facts returns a summary of the extracted fields: vendor, number, dates and amounts. The summary is empty if the
+// document has neither a vendor nor a total. This keeps values such as a passport number out of widely visible
+// places.
 func (r *Result) Facts() Facts {
 	if r == nil {
 		return Facts{}

@@ -17,8 +17,9 @@ var Hints = []string{
 // formerHints are obsolete hints that have no effect. They are still accepted so that existing types keep working.
 var formerHints = []string{"bottom", "first-line", "last", "company"}
 
-// checkHint validates the hint in a field definition, a keyword such as "top" that helps to locate the value. It
-// returns an Invalid error unless hint is empty or listed in Hints or formerHints.
+// checkHint validates the hint in a field definition. A hint is a keyword, such as "top", that helps to locate the
+// value on the page. An empty hint is valid, as is any keyword in Hints or formerHints. Anything else yields an
+// Invalid error.
 func checkHint(hint string) error {
 	if hint == "" || slices.Contains(Hints, hint) || slices.Contains(formerHints, hint) {
 		return nil

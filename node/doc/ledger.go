@@ -11,19 +11,22 @@ import (
 // its entries without gaps. An entry records either a request, before its first byte is sent, or the outcome of an
 // earlier request.
 type LedgerEntry struct {
+	// Member is the node that wrote the entry.
 	Member string    `json:"member"`
 	Number uint64    `json:"number"` // 1 for the first
 	Prev   string    `json:"prev"`   // SHA-256 of the previous entry as stored; empty for the first
 	At     time.Time `json:"at"`
 
+	// Sent describes the request. It is nil in an entry that records an outcome.
 	Sent *Sent `json:"sent,omitempty"`
 
-	Of      uint64          `json:"of,omitempty"` // number of the entry whose outcome this is
+	Of      uint64          `json:"of,omitempty"` // in an outcome entry, the Number of the request's entry
 	Outcome *SendingOutcome `json:"outcome,omitempty"`
 }
 
-// Sent describes an outbound LLM request that passed the policy check (the egress gate): its purpose, its
-// destination and the hash and size of its body.
+// Sent is the log record of a request that was sent to an LLM provider. It holds the request's purpose and
+// destination, and the hash and size of its body. Only requests that passed the policy check (the egress gate) are
+// sent.
 type Sent struct {
 	Sending
 	To         string `json:"to"`          // host and port
@@ -57,10 +60,13 @@ func ParseDeparture(id string) (node string, number uint64, ok bool) {
 // LedgerCheck is the result of verifying the integrity of the egress log, the hash-chained record of outbound LLM
 // requests.
 type LedgerCheck struct {
-	Entries  int      `json:"entries"`
-	Members  int      `json:"members"`
-	Sent     int      `json:"sent"`
-	Open     int      `json:"open"` // without an outcome
+	Entries int `json:"entries"`
+	// Members is the number of nodes whose logs were checked.
+	Members int `json:"members"`
+	// Sent is the number of requests in the log.
+	Sent int `json:"sent"`
+	Open int `json:"open"` // number of requests without a recorded outcome
+	// Bodies is the number of request bodies that are still stored.
 	Bodies   int      `json:"bodies"`
 	Problems []string `json:"problems,omitempty"` // gaps, altered entries, truncation; empty if the log is intact
 }

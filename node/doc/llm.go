@@ -2,6 +2,7 @@ package doc
 
 // ModelQuestion is an LLM request about one document.
 type ModelQuestion struct {
+	// Sending describes the request for the policy check and the log of outbound requests.
 	Sending  Sending
 	System   string   // system prompt: instructions independent of the document
 	User     string   // user prompt: the task and the document's lines
@@ -17,8 +18,8 @@ type ModelAnswer struct {
 	None string `json:"none,omitempty"` // why there is no text, if a retry would not help
 }
 
-// Asked is a value that an LLM returned for a field and that was found on the page at the position the LLM named.
-// It is not necessarily the field's current value.
+// Asked is a value that an LLM returned for a field. The value has been verified to appear on the page at the
+// position that the LLM named. It is not necessarily the field's current value.
 type Asked struct {
 	Field string  `json:"field"`
 	Model string  `json:"model"` // model name and prompt revision: gpt-6-luna/prompt@1

@@ -2,10 +2,11 @@ package doc
 
 import "time"
 
-// Merge reconciles two versions of a document's record, which can diverge after the log has been replaced. current
-// is the record in the log, and other comes from another source. Merge returns the revision to append and true, or
-// current and false if nothing needs to change. An erasure takes precedence, then the most recent review, then the
-// higher revision.
+// Merge resolves a conflict between two versions of a document's record. Versions can diverge after the record log
+// has been replaced. current is the version in the log, and other comes from another source.
+//
+// An erased version wins, then the more recently reviewed one, then the higher revision. If changed is true, the
+// caller must append next to the log. Otherwise next equals current.
 func Merge(current, other Record) (next Record, changed bool) {
 	highest := max(current.Revision, other.Revision)
 	switch {

@@ -9,7 +9,7 @@ type ModelTrial struct {
 	Tried     string       `json:"tried"`  // digest of the evaluated settings
 	Member    string       `json:"member"` // node that runs the evaluation
 	By        string       `json:"by"`
-	At        time.Time    `json:"at"`        // start time
+	At        time.Time    `json:"at"`        // when the evaluation started
 	Seen      time.Time    `json:"seen"`      // time of the last progress
 	Ended     bool         `json:"ended"`     // all requests were made, or Error is set
 	Documents int          `json:"documents"` // documents to evaluate
@@ -27,9 +27,9 @@ type TrialField struct {
 	Field    string `json:"field"`
 	Right    int    `json:"right"`
 	Wrong    int    `json:"wrong"`
-	None     int    `json:"none"`           // no value that is found on the page
+	None     int    `json:"none"`           // documents for which the model returned no value that appears on the page
 	Accepted int    `json:"accepted"`       // would have been accepted without review
-	Missed   int    `json:"accepted_wrong"` // of Accepted, the wrong ones
+	Missed   int    `json:"accepted_wrong"` // how many of the accepted values were wrong
 }
 
 // TrialPlan is the estimated size and cost of an LLM evaluation.
@@ -53,10 +53,10 @@ type ModelForecast struct {
 	Type      string  `json:"type,omitempty"` // empty for the recent mix of types
 	Documents int     `json:"documents"`
 	Seen      int     `json:"seen"`      // recent documents that the estimate is based on
-	Questions int     `json:"questions"` // expected
+	Questions int     `json:"questions"` // expected number of LLM requests
 	Micros    int64   `json:"micros"`    // millionths of Currency, expected
 	Currency  string  `json:"currency"`
 	Minutes   float64 `json:"minutes"`          // time that the responses take
 	Left      *int64  `json:"left,omitempty"`   // remainder of the tightest spending limit; nil if there is none
-	Enough    int     `json:"enough,omitempty"` // documents after which that limit is reached; 0 if it is not
+	Enough    int     `json:"enough,omitempty"` // number of documents after which that limit is reached; 0 if it is not reached
 }

@@ -31,11 +31,12 @@ var questionPrefixes = []string{"no document type fits this document", "the docu
 // rescanSuffix ends every warning that requests a new scan.
 const rescanSuffix = "scan the page again"
 
-// Asking returns the phrases that identify extraction warnings on which a reviewer must act. A test checks them
-// against the warnings that extraction produces.
+// Asking returns the phrases that mark an extraction warning as requiring a reviewer's action. Warnings without
+// such a phrase are only informational. A test checks the phrases against the warnings that extraction produces.
 func Asking() []string { return slices.Concat(actionPhrases, questionPrefixes) }
 
-// Notices returns the result's warnings, classified.
+// Notices returns the extraction warnings of r for display. Each Notice states whether the reviewer must act on
+// the warning.
 func (r Result) Notices() []Notice {
 	var out []Notice
 	for _, w := range r.Warnings {
@@ -51,8 +52,9 @@ func (r Result) TypeInDoubt() bool {
 	return slices.ContainsFunc(r.Warnings, func(w string) bool { return hasAnyPrefix(w, questionPrefixes[:2]) })
 }
 
-// NoTypeFits reports whether a document of uncertain type matches none of the configured types: either its type t
-// is the catch-all type, or an LLM that saw the whole document found no match.
+// NoTypeFits reports whether the document matches none of the configured document types. t is the type that was
+// assigned to the document. The classification must be uncertain. In addition, either t is the catch-all type, or
+// an LLM saw the whole document and found no matching type.
 func (r Result) NoTypeFits(t Type) bool {
 	return r.TypeInDoubt() && (t.OpenKeys || r.Guess != nil && r.Guess.Type == "")
 }

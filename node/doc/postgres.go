@@ -16,6 +16,7 @@ const (
 
 // Postgres is the status of the replication of documents to your organisation's Postgres database.
 type Postgres struct {
+	// On is true if replication to Postgres is configured.
 	On       bool       `json:"on"`
 	Place    string     `json:"place,omitempty"` // user, host and name of the database
 	State    CopyState  `json:"state,omitempty"`

@@ -42,7 +42,9 @@ const (
 	ReasonSecondApproval ReasonCode = "second_approval"
 )
 
-// IsControl reports whether the reason comes from a payment control rather than from doubts about the extraction.
+// IsControl reports whether the reason for review is a payment control, such as a suspected duplicate or a new
+// bank account. It returns false for doubts about the extraction, such as a missing field, and for a pending
+// approval.
 func (c ReasonCode) IsControl() bool {
 	switch c {
 	case ReasonUnverifiedField, ReasonMissingField, ReasonUncertainType, ReasonPossibleSplit, ReasonWarning, ReasonApprovalRequired:
@@ -65,8 +67,9 @@ func (r Record) HasReason(code ReasonCode) bool {
 	return slices.ContainsFunc(r.ReviewReasons, func(x ReviewReason) bool { return x.Code == code })
 }
 
-// Safeguards holds a document's earlier totals, earlier types and acknowledged findings. Approval checks use them
-// so that a correction, reprocessing or a change of type cannot bypass a payment control.
+// Safeguards holds the parts of a document's history that approval checks need: earlier totals, earlier types and
+// the review reasons that were acknowledged. With this history, a user cannot bypass a payment control by
+// correcting the document, reprocessing it or changing its type.
 type Safeguards struct {
 	// LargestAmount is the largest total of any earlier revision, if it exceeds the current total.
 	LargestAmount string `json:"largest_amount,omitempty"`
@@ -76,7 +79,8 @@ type Safeguards struct {
 	Acknowledged []Acknowledgement `json:"acknowledged,omitempty"`
 }
 
-// FormerType is a type that a document has had, with the findings that were open when the type changed.
+// FormerType is a document type that was previously assigned to a document. Findings lists the reasons for review
+// that were still unresolved when the type was changed.
 type FormerType struct {
 	Type     string         `json:"type"`
 	Findings []ReviewReason `json:"findings,omitempty"`
@@ -86,7 +90,7 @@ type FormerType struct {
 // supplier.
 type Acknowledgement struct {
 	Code  ReasonCode `json:"code"`
-	Value string     `json:"value,omitempty"` // the finding's value; a finding with another value is open again
+	Value string     `json:"value,omitempty"` // the evidence that was accepted, such as a bank account; different evidence requires a new review
 	By    string     `json:"by"`
 	At    time.Time  `json:"at"`
 }

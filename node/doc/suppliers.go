@@ -41,7 +41,7 @@ type SupplierDetail struct {
 // SupplierAccount is a supplier's bank account.
 type SupplierAccount struct {
 	Number  string `json:"number"`
-	From    string `json:"from"`              // list, person or paper
+	From    string `json:"from"`              // where the account came from: list (an imported list), person or paper (a document)
 	Trusted bool   `json:"trusted,omitempty"` // confirmed by an imported list or a person
 	Shared  bool   `json:"shared,omitempty"`  // also used by other suppliers
 	// Former marks an account that is no longer valid, where no date is known.
@@ -56,21 +56,24 @@ type SupplierAccount struct {
 type SupplierPage struct {
 	Suppliers []SupplierLine `json:"suppliers"`
 	Next      string         `json:"next,omitempty"` // cursor of the next page; empty at the end
-	Matched   int            `json:"matched"`
-	Total     int            `json:"total"`
-	Unproven  int            `json:"unproven"` // suppliers with an untrusted account
-	Lists     []SupplierList `json:"lists"`    // imported lists, newest first
+	// Matched is the number of suppliers that match the search.
+	Matched  int            `json:"matched"`
+	Total    int            `json:"total"`
+	Unproven int            `json:"unproven"` // suppliers with an untrusted account
+	Lists    []SupplierList `json:"lists"`    // imported lists, newest first
 	// Conflicts lists the finished invoices that contradict the suppliers. Only the first page has it.
 	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
 }
 
-// SupplierConflicts lists finished invoices that contradict the supplier list.
+// SupplierConflicts lists the already processed invoices that conflict with the supplier master data. For example,
+// an invoice names an unknown bank account or comes from a blocked supplier.
 type SupplierConflicts struct {
 	Total    int                `json:"total"`
 	Invoices []SupplierConflict `json:"invoices"` // at most 500: account conflicts first, then the most recently received
 }
 
-// SupplierConflict is a finished invoice that the supplier list would have held for review.
+// SupplierConflict is an already processed invoice that conflicts with the supplier master data, for example by
+// naming an unknown bank account. With the present master data, the invoice would have been held for review.
 type SupplierConflict struct {
 	Document ID         `json:"document"`
 	Number   string     `json:"number,omitempty"` // of the invoice
@@ -82,12 +85,15 @@ type SupplierConflict struct {
 
 // SupplierList describes an imported supplier list.
 type SupplierList struct {
+	// Digest is the hash that identifies the list.
 	Digest string    `json:"digest"`
 	Name   string    `json:"name"` // file name
 	At     time.Time `json:"at"`
 	By     string    `json:"by"`
-	Count  int       `json:"count"`
-	Used   bool      `json:"used"`
+	// Count is the number of suppliers in the list.
+	Count int `json:"count"`
+	// Used is true for the list that is currently in use.
+	Used bool `json:"used"`
 }
 
 // SupplierImport is the preview of importing a supplier list. Nothing has changed yet; Digest identifies the list
@@ -102,15 +108,18 @@ type SupplierImport struct {
 	Missing  int              `json:"missing"`  // known suppliers not in this list; they are kept
 	Accounts []AccountChange  `json:"accounts"` // known suppliers whose accounts differ
 	Columns  []ImportedColumn `json:"columns"`
-	First    []SupplierLine   `json:"first"`
-	Left     map[string]int   `json:"left,omitempty"` // skipped rows, by reason
-	Notes    []ImportNote     `json:"notes"`          // skipped or suspicious data, supplier values first
-	Used     bool             `json:"used"`
+	// First holds the first few suppliers of the list, as a sample.
+	First []SupplierLine `json:"first"`
+	Left  map[string]int `json:"left,omitempty"` // number of skipped rows, keyed by the reason for skipping
+	Notes []ImportNote   `json:"notes"`          // skipped or suspicious data, supplier values first
+	// Used is true if this list is in use.
+	Used bool `json:"used"`
 	// Conflicts lists the finished invoices that contradict the suppliers once this list is used.
 	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
 }
 
-// ImportNote is a row or a value of a list that was left out or looks wrong.
+// ImportNote is a warning from importing a supplier list. It points to a row or a value that was skipped or looks
+// wrong.
 type ImportNote struct {
 	Sheet  string `json:"sheet,omitempty"` // of a workbook
 	Line   int    `json:"line"`

@@ -24,6 +24,7 @@ const (
 )
 
 // TypeTrial is the result of a dry run of a new or changed document type on existing documents. Nothing is stored.
+// Same, Better, Worse and Different count the documents by how their extraction changed.
 type TypeTrial struct {
 	Documents int             `json:"documents"` // documents tested
 	Of        int             `json:"of"`        // documents available
@@ -35,11 +36,11 @@ type TypeTrial struct {
 	// Read holds the full extraction for a few documents, examples first. A value that was found has the verdict
 	// "same", or "better" if it is accepted; a missing required value has "worse".
 	Read    []TriedDocument `json:"read,omitempty"`
-	Through *TypeThrough    `json:"through,omitempty"` // nil for a new type
+	Through *TypeThrough    `json:"through,omitempty"` // effect on the number of documents processed without review; nil for a new type
 }
 
-// TypeThrough counts how many recent documents of a type would be processed straight through, before and after a
-// change to the type.
+// TypeThrough shows how a change to a document type affects automation. It counts the recent documents that would
+// be processed without review, before and after the change.
 type TypeThrough struct {
 	Documents int `json:"documents"` // recent documents, at most 500
 	Before    int `json:"before"`    // with the current type

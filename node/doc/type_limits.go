@@ -56,8 +56,8 @@ func (t Type) checkLimits() error {
 	return nil
 }
 
-// patternSize returns the number of elements that a pattern has once its counted repetitions are written out.
-// The memory and time that the pattern needs grow with this number.
+// patternSize estimates the size of a parsed regular expression. It counts the elements after expanding counted
+// repetitions, so a{100} has size 100. The memory and time that the expression needs grow with this number.
 func patternSize(re *syntax.Regexp) int {
 	size := 0
 	for _, sub := range re.Sub {

@@ -39,8 +39,9 @@ func (r Result) Sure() Result {
 	return r
 }
 
-// isUnverified reports whether the field has an extracted value that has been neither accepted on its own evidence
-// nor supplied by a person. A value marked as Passed counts as unverified.
+// isUnverified reports whether the field has an extracted value that nothing has verified. A value is verified if
+// a person supplied it, or if it was accepted on its own evidence. A value that was accepted only because its
+// whole document was approved (Passed) is unverified. An empty field yields false.
 func (f Field) isUnverified() bool {
 	return (!f.Accepted || f.Passed) && f.Source != FromPerson && (f.Value != "" || len(f.Rows) > 0)
 }

@@ -25,12 +25,14 @@ type WebhookSetting struct {
 // Webhook is a webhook's settings and delivery status.
 type Webhook struct {
 	WebhookSetting
-	Secret  string            `json:"secret,omitempty"` // only when just generated: whsec_…
-	Off     string            `json:"off,omitempty"`    // why the webhook is disabled
-	Behind  int64             `json:"behind"`           // log revisions not yet processed; -1 if unknown
-	Waiting int               `json:"waiting"`          // failed messages awaiting a retry
-	GivenUp int               `json:"given_up,omitempty"`
-	Trouble string            `json:"trouble,omitempty"` // error of the last attempt, if it failed
+	Secret  string `json:"secret,omitempty"` // only when just generated: whsec_…
+	Off     string `json:"off,omitempty"`    // why the webhook is disabled
+	Behind  int64  `json:"behind"`           // log revisions not yet processed; -1 if unknown
+	Waiting int    `json:"waiting"`          // failed messages awaiting a retry
+	// GivenUp is the number of messages that were dropped after three days of failed deliveries.
+	GivenUp int    `json:"given_up,omitempty"`
+	Trouble string `json:"trouble,omitempty"` // error of the last attempt, if it failed
+	// TakenAt is the time of the last successful delivery, or nil if there has been none.
 	TakenAt *time.Time        `json:"taken_at,omitempty"`
 	Oldest  *time.Time        `json:"oldest,omitempty"` // time of the oldest undelivered message
 	Latest  []WebhookDelivery `json:"latest,omitempty"` // recent deliveries, newest first

@@ -40,7 +40,8 @@ func New(state setting.Store) *Catalogue {
 	return &Catalogue{state: state, parsed: map[string]parsedType{}}
 }
 
-// parseCached decodes a stored type, reusing the cached result if raw is unchanged.
+// parseCached decodes raw, the stored JSON definition of the named document type. It returns the cached result if
+// the JSON has not changed since the last call.
 func (c *Catalogue) parseCached(name string, raw []byte) (doc.Type, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -34,8 +34,9 @@ type DryRunner struct {
 	Again func(ctx context.Context, typeName, user string, except ...doc.ID) (int, error)
 }
 
-// ReadAgain reprocesses, on behalf of user, the waiting documents that may be of the newly saved type typeName. It
-// skips the documents in except and returns the number reprocessed.
+// ReadAgain reprocesses waiting documents after the document type typeName has been saved. It selects the
+// documents that may be of that type, and skips the IDs in except. user is the person who requested the
+// reprocessing. ReadAgain returns the number of documents reprocessed.
 func (t DryRunner) ReadAgain(ctx context.Context, typeName, user string, except ...doc.ID) (int, error) {
 	if t.Again == nil {
 		return 0, nil
@@ -43,7 +44,8 @@ func (t DryRunner) ReadAgain(ctx context.Context, typeName, user string, except 
 	return t.Again(ctx, typeName, user, except...)
 }
 
-// Draft completes a type described by a user with the labels and value types found on an example document.
+// Draft completes a user's rough definition of a document type, given as described. It adds the labels and value
+// types that it finds on the example document.
 func (t DryRunner) Draft(ctx context.Context, described doc.Type, example doc.ID) (doc.Type, error) {
 	if t.Drafts == nil {
 		return described, nil
@@ -54,10 +56,11 @@ func (t DryRunner) Draft(ctx context.Context, described doc.Type, example doc.ID
 // MaxTried is the maximum number of documents in a dry run.
 const MaxTried = 50
 
-// Try dry-runs a draft document type: it extracts the type's latest documents with both the current definition and
-// draft, and compares the results. If ctx ends, it returns the results so far. A new type is tested on documents
-// of similarType, or of any type if similarType is empty. A new type with examples is only extracted, without a
-// comparison.
+// Try tests an unsaved document type, draft, on recent documents. It extracts each document with both the stored
+// definition and draft, and compares the results. If ctx ends, Try returns the results so far.
+//
+// A new type has no documents yet. It is tested on documents of similarType, or of any type if similarType is
+// empty. If examples are given for a new type, Try only extracts values and compares nothing.
 func (t DryRunner) Try(ctx context.Context, draft doc.Type, similarType string, examples ...doc.ID) (doc.TypeTrial, error) {
 	out := doc.TypeTrial{Changed: []doc.TriedDocument{}}
 	if err := draft.Validate(); err != nil {
@@ -177,8 +180,10 @@ func diffFields(before, after doc.Result, labels map[string]string) []doc.TriedF
 	return out
 }
 
-// verdictFor rates whether a field's new extracted value is better or worse than the old one. The value that
-// matches the reviewer's value is better; otherwise the one that was accepted automatically is.
+// verdictFor rates whether a change to a document type made a field's extracted value better or worse. A value
+// that matches the reviewer's value is better. Failing that, a value that was accepted automatically is better,
+// unless it is known to be wrong. acceptedBefore and acceptedNow state whether the old and the new value were
+// accepted automatically.
 func verdictFor(field doc.TriedField, acceptedBefore, acceptedNow bool) doc.Verdict {
 	if field.Label != nil {
 		switch correctNow, correctBefore := field.Now == *field.Label, field.Before == *field.Label; {

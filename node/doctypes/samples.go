@@ -11,9 +11,9 @@ import (
 // maxSamples is the number of documents for which a dry run shows all extracted values.
 const maxSamples = 5
 
-// extractSamples returns all values that the draft type extracts from up to maxSamples documents: first the
-// examples, then those candidates on which it finds at least half of its fields. The threshold is needed because
-// no documents are assigned to a new type yet.
+// extractSamples previews an unsaved document type, draft, by extracting its fields from up to maxSamples
+// documents. The documents in examples are used first. A document in candidates is used only if at least half of
+// the fields are found on it. That threshold is needed because no documents are assigned to a new type yet.
 func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples []doc.ID, candidates []doc.Summary) []doc.TriedDocument {
 	var out []doc.TriedDocument
 	seen := map[doc.ID]bool{}

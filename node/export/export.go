@@ -10,9 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents is the document index. Select returns, in ID order, the next documents after the given ID that match
-// q, and the last ID examined, which is "" at the end.
+// Documents is the interface through which an export reads stored documents.
 type Documents interface {
+	// Select returns the next documents that match q, in ID order, starting after the given ID. last is the last
+	// ID examined, to be passed as after in the next call. It is "" at the end.
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
 }
 
@@ -23,8 +24,9 @@ type Types interface {
 	List(ctx context.Context) ([]doc.Type, error)
 }
 
-// Open prepares the export file that req describes, for machines or, if req.Readable is set, for human readers.
-// translate translates the headings of the latter. Errors: Invalid, NotFound (no such type).
+// Open prepares the export file that req describes. By default the file is meant for other programs. If
+// req.Readable is set, it is an Excel file for people, and translate translates its headings. Errors: Invalid,
+// NotFound (no such type).
 func Open(ctx context.Context, docs interface {
 	Documents
 	Lists
@@ -149,8 +151,8 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 	return out.close()
 }
 
-// writeDocument writes a document's rows to all tables. If only verified values are requested, it skips a table
-// that may lack rows.
+// writeDocument writes one document's rows to every table of the export. If the request excludes unverified
+// values, it skips each nested table, such as line items, that may have missing rows.
 func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 	unverified := unverifiedNames(r)
 	for i, t := range f.tables {

@@ -16,7 +16,7 @@ type jsonlWriter struct {
 	out    *bufio.Writer
 	tables []table
 	buf    bytes.Buffer // the object in progress
-	inner  int          // table of the open array; 0 if none
+	inner  int          // index in tables of the JSON array being written; 0 if there is none
 }
 
 func newJSONLWriter(w io.Writer, tables []table) *jsonlWriter {

@@ -36,7 +36,9 @@ func (n cellNotes) forSheet(sheet int) cellNotes {
 	return n[from:to]
 }
 
-// writeNotes writes the comments, VML drawing and relationships parts for the notes of one sheet.
+// writeNotes adds the Excel notes (cell comments) of one worksheet to the workbook. file is the base name of the
+// worksheet's file, and cells lists the cells that get a note. It writes three ZIP entries: the comments, their
+// VML drawing and the relationships.
 func (s *xlsxWriter) writeNotes(file string, cells cellNotes) error {
 	note := escapeXML(s.style.note)
 	var texts, shapes, ids strings.Builder

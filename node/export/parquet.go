@@ -21,7 +21,8 @@ const rowGroupBytes = 4 << 20
 type parquetWriter struct {
 	out     *parquet.GenericWriter[any]
 	columns []column
-	bytes   int
+	// bytes is the approximate size of the data in the current row group.
+	bytes int
 }
 
 // The scale and precision of amounts. No currency has more than three decimal places.

@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Lists is the document index with the sort order that users see.
+// Lists is the interface through which an export reads documents in the sort order of the document list in the UI.
 type Lists interface {
 	// List returns a page of the documents that match q, in the order that q specifies.
 	List(ctx context.Context, q doc.Query) (doc.List, error)
@@ -22,9 +22,9 @@ type Lists interface {
 // "type" for type names, "state" for states and "excel" for everything else.
 type Translator func(group, word string) string
 
-// Readable prepares an Excel file for human readers, with translated headings. Supplier, number, dates and amounts
-// come first and Recto's metadata last. Line items repeat their document's supplier and number. Documents are in
-// list order, or in the order of req.IDs.
+// Readable prepares an Excel export meant for people, with translated headings. Supplier, number, dates and
+// amounts are the first columns, and Recto's metadata the last. Each line item repeats its document's supplier and
+// number. Documents are sorted as in the UI's list, or in the order of req.IDs if given.
 func Readable(docs Lists, req doc.Export, typ doc.Type, translate Translator) (*File, error) {
 	switch {
 	case req.Format != doc.ExportXLSX:
@@ -109,8 +109,9 @@ var leadingFacts = []column{
 	{"vendor", kindText}, {"number", kindText}, {"issued_on", kindDate}, {"due_on", kindDate}, {"net", kindMoney}, {"tax", kindMoney}, {"gross", kindMoney}, {"currency", kindText},
 }
 
-// readableTables returns the tables of an Excel export for human readers: the documents, under the given title,
-// followed by one table per table field of t, such as line items.
+// readableTables defines the worksheets of an Excel export meant for people. The first table has one row per
+// document and is named title. A further table follows for each table field of the document type t, such as line
+// items.
 func readableTables(title string, t doc.Type, translate Translator) []table {
 	columns := factColumns(translate)
 	if t.Name != "" {
@@ -252,8 +253,9 @@ func readableTable(sheetTitle string, columns []readableColumn, t doc.Type, tran
 	return out
 }
 
-// readableNestedTable returns the table for a table field, such as line items, in an Excel export for human
-// readers. Each row starts with keyColumns, which identify its document.
+// readableNestedTable defines the worksheet for a table field, such as line items, in an Excel export meant for
+// people. spec is the field's definition. Each row starts with keyColumns, which identify the document that the
+// row belongs to.
 func readableNestedTable(spec doc.FieldSpec, keyColumns []readableColumn, translate Translator) table {
 	inner := nestedTable(spec)
 	rows := inner.rows

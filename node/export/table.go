@@ -81,8 +81,8 @@ func unverifiedColumn(existing []column) column {
 	return column{name, kindNameList}
 }
 
-// tagsColumn returns the column for a document's tags: "tags", or "document_tags" if an existing column has that
-// name.
+// tagsColumn returns a one-element slice with the export column for a document's tags. The column is named "tags",
+// or "document_tags" if existing already has a column named "tags".
 func tagsColumn(existing []column) []column {
 	name := "tags"
 	if slices.ContainsFunc(existing, func(c column) bool { return c.name == name }) {
@@ -198,8 +198,9 @@ func tablesOf(t doc.Type) []table {
 	return append([]table{docs}, inner...)
 }
 
-// factRows returns a document's single row, with its metadata and key values, in an export of documents of any
-// type. unverified is the set of the names of its unverified values.
+// factRows builds the export row of a document for exports that mix document types. It returns exactly one row,
+// with the document's metadata, vendor, number, dates and amounts. unverified holds the names of the document's
+// unverified values.
 func factRows(r doc.Record, unverified map[string]bool) []row {
 	f, out := r.Result.Facts(), row{values: commonValues(r)}
 	for i, v := range []string{f.Vendor, f.TaxID, f.Number, f.Issued, f.Due, f.Currency, f.Net, f.Tax, f.Gross} {
@@ -233,8 +234,9 @@ func fieldValue(r *doc.Result, name string) string {
 	return doc.JoinValues(r.Values(name))
 }
 
-// undeclaredValues returns the values that belong to no field of t, as "key: value" lines, and whether any of them
-// is unverified.
+// undeclaredValues formats the extracted values that the document type t does not define as fields. It returns one
+// "key: value" line for each. unverified holds the names of the document's unverified values. anyUnverified
+// reports whether a returned value is among them.
 func undeclaredValues(r *doc.Result, t doc.Type, unverified map[string]bool) (values string, anyUnverified bool) {
 	if r == nil {
 		return "", false

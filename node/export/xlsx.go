@@ -28,13 +28,15 @@ const (
 // xlsxWriter streams an Excel workbook (ISO 29500). The first table goes directly into the output and the others
 // into temporary files, because ZIP entries cannot be interleaved.
 type xlsxWriter struct {
-	out   *zip.Writer
+	out *zip.Writer
+	// parts holds the worksheet writer of each table.
 	parts []*tableSheets
 	style workbookStyle
 }
 
 // workbookStyle holds the presentation settings that differ between machine-readable and readable Excel files.
 type workbookStyle struct {
+	// styles is the XML of the workbook's style sheet.
 	styles     string
 	note       string // shown on an unverified value
 	autoFilter bool   // add filter and sort buttons
@@ -126,7 +128,8 @@ func (s *xlsxWriter) writeZipEntry(name, content string) error {
 // writeRow appends r to the worksheet of the table with the given index.
 func (s *xlsxWriter) writeRow(tableIndex int, r row) error { return s.parts[tableIndex].appendRow(r) }
 
-// sheetFileName returns the base name of a sheet's file. It is unique regardless of the tables' names.
+// sheetFileName returns the base name of the XML file that stores the table's worksheet with the given number. The
+// name is unique within the workbook, whatever the tables are called.
 func (p *tableSheets) sheetFileName(sheet int) string { return fmt.Sprintf("sheet%d-%d", p.no, sheet) }
 
 // beginSheet starts the table's next worksheet and writes its header row.
@@ -321,7 +324,8 @@ const (
 	invalidSheetChars = `[]:*?/\`
 )
 
-// uniqueSheetName returns a valid sheet name based on want that differs, ignoring case, from all names in taken.
+// uniqueSheetName turns want into a valid Excel worksheet name. It replaces forbidden characters and shortens long
+// names. If the name is already in taken, ignoring case, it appends a number.
 func uniqueSheetName(want string, taken []string) string {
 	want = strings.Trim(strings.Map(func(r rune) rune {
 		if r < ' ' || r > 0xFFFF || strings.ContainsRune(invalidSheetChars, r) {

@@ -12,9 +12,11 @@ import (
 // an extra review.
 const exactAccept = 0.99
 
-// markAccepted sets Accepted on the values that need no review. These are values from exact sources (XML, barcode,
-// machine-readable zone) that pass all checks, values whose calibrated confidence meets the type's accuracy
-// target, and values that those confirm, such as tables that add up and the rest of an identity document.
+// markAccepted sets the Accepted flag on the extracted values that need no human review. knowledge holds the
+// confidence thresholds learned from reviews. A value is accepted in these cases:
+//   - It comes from an exact source (XML, barcode, machine-readable zone) and passes all checks.
+//   - Its calibrated confidence meets the accuracy target of the document type t.
+//   - Other evidence confirms it, as for a table that adds up or an identity document with valid check digits.
 func markAccepted(t doc.Type, values []doc.Field, knowledge lesson.Knowledge) {
 	acceptValues(values, knowledge)
 	for i := range values { // values that the page confirms need no threshold, whoever the sender is
@@ -26,14 +28,16 @@ func markAccepted(t doc.Type, values []doc.Field, knowledge lesson.Knowledge) {
 	}
 }
 
-// ConfirmedByPage reports whether a value is accepted regardless of its confidence, because the page itself
-// confirms the value and no check contradicts it.
+// ConfirmedByPage reports whether other evidence on the page, such as amounts that add up, confirms the extracted
+// value f. No check may contradict the value. Such a value is accepted without review, whatever its confidence. t
+// is the document's type.
 func ConfirmedByPage(t doc.Type, f doc.Field) bool {
 	return len(t.Needed) > 0 && isPageConfirmed(f) && len(f.FailedChecks) == 0
 }
 
-// acceptValues sets Accepted, by confidence alone, on values from exact sources (XML, barcode, machine-readable
-// zone) that failed no check, and on values that reach the thresholds learned from reviews.
+// acceptValues sets the Accepted flag of each field in fs according to its confidence. A confident value from an
+// exact source (XML, barcode, machine-readable zone) is accepted if it failed no check. Any other value must reach
+// the threshold in knowledge, which was learned from reviews.
 func acceptValues(fs []doc.Field, knowledge lesson.Knowledge) {
 	for i := range fs {
 		f := &fs[i]
@@ -49,9 +53,10 @@ func acceptValues(fs []doc.Field, knowledge lesson.Knowledge) {
 // whose check digits are valid. Clearly read names score higher.
 const mrzAccept = 0.9
 
-// acceptMRZ accepts the values in an identity document's machine-readable zone if all check digits are valid as
-// read, which indicates that the rest was read correctly too. The document number and a full date of birth must be
-// among the checked values, because fewer digits can match by chance on a document without such a zone.
+// acceptMRZ marks the fields read from an identity document's machine-readable zone (MRZ) as needing no review. It
+// does so only if all check digits are valid as read, which indicates that the rest was read correctly too. The
+// document number and a full date of birth must be among the checked values. Fewer check digits could match by
+// chance on a document that has no MRZ.
 func acceptMRZ(fs []doc.Field) {
 	number, birth := false, false
 	for _, f := range fs {

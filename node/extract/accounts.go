@@ -22,8 +22,9 @@ const (
 // maxAccounts bounds the accounts that are recorded for one invoice.
 const maxAccounts = 50
 
-// otherAccounts returns the bank accounts on an invoice besides the one in its iban field, except for accounts
-// that are debited or belong to your organisation. The result is nil only if the document is not an invoice.
+// otherAccounts returns the additional bank accounts printed on an invoice. It omits the account in the extracted
+// iban field, accounts to be debited, and your organisation's own accounts. fs holds the extracted fields. The
+// result is nil only if the document type t is not invoice.
 func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, masterData *site.Site) []string {
 	if t.Name != typeInvoice {
 		return nil
@@ -65,8 +66,9 @@ func bankCode(fs []doc.Field) string {
 	return ""
 }
 
-// accountLines returns the text that may hold an account to pay: each row with a digit, and each number joined
-// to the label above it.
+// accountLines returns the lines of a document's text that may contain the payee's bank account. These are the
+// rows with enough digits for an account number. A number that has a label above it is also returned as an extra
+// line, joined to that label. Text about a debited account is skipped.
 func accountLines(reading doc.Reading) []site.Line {
 	reading, _ = layout.Straight(reading)
 	text := layout.Of(reading)
@@ -110,7 +112,9 @@ func findIBANs(text string) []string {
 	return out
 }
 
-// paysOtherAccount reports whether an invoice without an IBAN names only accounts that differ from its supplier's.
+// paysOtherAccount reports whether the invoice r asks for payment to an account that is not on file for the
+// supplier s. It applies only to an invoice with no extracted IBAN. It returns true if all accounts printed on the
+// invoice differ from the supplier's.
 func paysOtherAccount(r *doc.Result, s *site.Supplier) bool {
 	return fieldOrZero(r.Fields, ibanField).Value == "" && len(r.OtherAccounts) > 0 && !slices.ContainsFunc(r.OtherAccounts, func(account string) bool {
 		_, changed := s.Pays(account)

@@ -11,10 +11,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// companyOnPage returns the name of your organisation's company that an invoice is addressed to when a different
-// text was extracted as the buyer, or "" if there is none. The upper part of the first page must show the
-// company's name and one of its VAT or registration numbers. The name alone is enough if the extracted buyer has
-// no legal form and there is no delivery address.
+// companyOnPage checks whether an invoice is addressed to one of your organisation's companies although a
+// different buyer name was extracted. It returns that company's name, or "" if there is none. fs holds the
+// extracted fields.
+//
+// The upper part of the first page must show the company's name and one of its VAT or registration numbers. The
+// name alone is enough if the extracted buyer has no legal form, such as GmbH, and there is no delivery address.
 func companyOnPage(masterData *site.Site, fs []doc.Field, pages []doc.Page) string {
 	buyer := findField(fs, "buyer_name")
 	if buyer == nil || buyer.Source == doc.FromXML || len(pages) == 0 || len(masterData.Companies()) == 0 {

@@ -24,8 +24,8 @@ func fieldOrZero(fs []doc.Field, name string) doc.Field {
 // value. This is recorded as the check page.Proven.
 func isPageConfirmed(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
 
-// withCheck returns checks with check added, unless it is present. It never modifies checks, which copies of a
-// field share.
+// withCheck adds check to a list of check names, unless it is already present, and returns the list. It never
+// modifies the checks slice, because copies of a field share that slice.
 func withCheck(checks []string, check string) []string {
 	if slices.Contains(checks, check) {
 		return checks

@@ -24,9 +24,9 @@ const (
 	labelOnlyConfidence = 0.5 // for a type supported only by labels
 )
 
-// classifyByFields reclassifies a short document of the generic type as a receipt or an invoice if its values fit:
-// a paid total with a date, or a numbered invoice whose taxes add up. Otherwise it returns verdict, the
-// classifier's result, unchanged.
+// classifyByFields is a fallback for short documents that the classifier could not assign to a specific type.
+// verdict is the classifier's result. The document becomes a receipt if it has a paid total and a date. It becomes
+// an invoice if it has an invoice number and its taxes add up. Otherwise verdict is returned unchanged.
 func classifyByFields(verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	words := 0
 	for _, p := range pages {
@@ -64,9 +64,9 @@ func classifyByFields(verdict kind.Verdict, types []doc.Type, pages []doc.Page) 
 	return verdict
 }
 
-// lazyFieldsAs returns a function that looks up a field of the document as extracted with the named type. The
-// fields are empty if enabled is false or the type does not exist. Extraction is expensive, so it runs only on the
-// first lookup.
+// lazyFieldsAs returns a function that looks up an extracted field of a document by name. The first lookup
+// extracts the document as if its type were typeName. Extraction is deferred because it is expensive. Every lookup
+// returns a zero Field if enabled is false or types has no such type.
 func lazyFieldsAs(reading doc.Reading, types []doc.Type, typeName string, enabled bool) func(field string) doc.Field {
 	read := sync.OnceValue(func() []doc.Field {
 		if t, ok := findType(types, typeName); ok && enabled {
@@ -77,16 +77,17 @@ func lazyFieldsAs(reading doc.Reading, types []doc.Type, typeName string, enable
 	return func(field string) doc.Field { return fieldOrZero(read(), field) }
 }
 
-// appearsOnTwoRows reports whether a total appears on more than one row, as when a receipt repeats it as the
-// amount paid.
+// appearsOnTwoRows reports whether raw, the printed text of a total, appears on more than one row. For example, a
+// receipt repeats its total as the amount paid.
 func appearsOnTwoRows(raw string, rows []*layout.Row) bool {
 	raw = strings.TrimFunc(raw, func(r rune) bool { return !value.IsDigit(r) })
 	return len(raw) > 1 && len(slices.DeleteFunc(slices.Clone(rows), func(r *layout.Row) bool { return !strings.Contains(r.Text, raw) })) > 1
 }
 
-// fieldsConfirmType reports whether the extracted values that the page itself confirms show that a document is of
-// type t. An invoice needs its total and number; a receipt needs its total, its date and a payment or time of day.
-// The heading of another kind of document rules out both.
+// fieldsConfirmType reports whether the extracted fields fs prove that a document is of type t. An invoice needs a
+// total and a number, both confirmed by other evidence on the page. A receipt needs a confirmed total and date,
+// plus a payment or a time of day. The result is false for other types, and for a document with the heading of
+// another kind of document.
 func fieldsConfirmType(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
 	date := fieldOrZero(fs, "date")
 	timed := func(r *layout.Row) bool {

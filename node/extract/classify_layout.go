@@ -10,9 +10,10 @@ import (
 // document.
 const layoutMatchConfidence = 0.95
 
-// classifyByLayout assigns a document of uncertain type to the custom type whose reviewed documents have the most
-// similar layout. If verdict is already confident or no layout matches best, it returns verdict. It never chooses
-// invoice, because a reminder closely resembles the invoice that it refers to.
+// classifyByLayout classifies a document by comparing its page layout with reviewed documents of each custom type.
+// verdict is the result of the earlier classification. It is returned unchanged if it is confident, or if no
+// single type matches best. The type invoice is never chosen, because a reminder closely resembles the invoice
+// that it refers to.
 func classifyByLayout(q Question, verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	if verdict.Type != typeGeneric && verdict.Confidence >= kind.Sure {
 		return verdict

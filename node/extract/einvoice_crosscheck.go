@@ -16,9 +16,9 @@ var crossCheckedFields = map[string]string{"invoice_number": "the number", "invo
 // minConflictConfidence is the confidence at which a value read from a page can contradict structured data.
 const minConflictConfidence = 0.5
 
-// crossCheckEInvoice compares an e-invoice's data with its visible pages, since a mismatch goes unnoticed if one
-// is used for payment and the other for booking. If a value appears on no page and the pages show a different one,
-// it marks the field in data as failed and returns a warning.
+// crossCheckEInvoice compares an e-invoice's XML fields, given as data, with its visible pages. If the pages show
+// a different value and nowhere show the XML value, it records a failed check on that field and returns a warning.
+// Such a mismatch would otherwise go unnoticed when one version is used for payment and the other for booking.
 func crossCheckEInvoice(t doc.Type, data []doc.Field, pages []doc.Page) (warnings []string) {
 	missing := slices.ContainsFunc(data, func(f doc.Field) bool { return crossCheckedFields[f.Name] != "" && f.Page == 0 })
 	if !missing || !slices.ContainsFunc(pages, func(p doc.Page) bool { return len(p.Words) > 0 }) {
@@ -38,8 +38,9 @@ func crossCheckEInvoice(t doc.Type, data []doc.Field, pages []doc.Page) (warning
 	return warnings
 }
 
-// conflictingDueAmount returns the amount due printed on an e-invoice's pages, or a zero Field if the pages show
-// the amount in its XML data. The amount due substitutes for the total on pages without a clear total.
+// conflictingDueAmount returns the amount due that is printed on an e-invoice if it differs from the amount in the
+// invoice's XML data. It returns a zero Field if the two agree. Callers compare the amount due when the pages show
+// no clear total.
 func conflictingDueAmount(xmlFields, pageFields []doc.Field) doc.Field {
 	due, shown := fieldOrZero(xmlFields, "due_total"), fieldOrZero(pageFields, "due_total")
 	if due.Page > 0 || due.Value == shown.Value {

@@ -20,14 +20,17 @@ func flagsOf(t doc.Type, fs, xml []doc.Field, pages []doc.Page) []doc.ReviewReas
 	return finding.Find(pages, slices.Concat(xml, fs))
 }
 
+// requestsAdvance reports whether the review reasons in flags include a request for an advance payment.
 func requestsAdvance(flags []doc.ReviewReason) bool {
 	return slices.ContainsFunc(flags, func(f doc.ReviewReason) bool { return f.Code == doc.ReasonAdvancePayment })
 }
 
-// withPaymentDetails adds the amount and the bank account, extracted as on an invoice, to the fields of a notice
-// (an invoice-like document that is only filed) if advance reports that it requests an advance payment. Such a
-// notice is not posted, because an invoice follows, but it has to be paid. Other notices get no account: the one
-// on a statement or a proof of payment is not to be paid.
+// withPaymentDetails adds the amount to pay and the bank account to fs, the fields of a notice. A notice is an
+// invoice-like document that is filed but not booked, such as a pro forma invoice.
+//
+// The details are added only if advance is true, which means that the notice requests an advance payment. Other
+// notices have their account removed, because the account on a statement or a proof of payment is not to be paid.
+// Fields of other document types are returned unchanged.
 func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pages []doc.Page) []doc.Field {
 	invoice, ok := findType(q.Types, typeInvoice)
 	if !ok || !kind.Files(t) {
@@ -53,7 +56,7 @@ func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pa
 // pageUnreadable starts the warning of a page that could not be read.
 const pageUnreadable = "could not be read: "
 
-// hasUnreadablePage reports whether a page is missing from the reading, because it is damaged or over a limit.
+// hasUnreadablePage reports whether any page could not be read because it is damaged or exceeds a limit.
 func hasUnreadablePage(pages []doc.Page) bool {
 	return slices.ContainsFunc(pages, func(p doc.Page) bool {
 		return slices.ContainsFunc(p.Warnings, func(w string) bool { return strings.HasPrefix(w, pageUnreadable) })

@@ -20,7 +20,9 @@ import (
 // maxHolderAge is the maximum age of a holder, in years, when the document expires.
 const maxHolderAge = 110
 
-// completeMRZ completes the fields of a machine-readable zone from the printed text, and cross-checks the two.
+// completeMRZ adds details from an identity document's printed text to zone, the fields read from its
+// machine-readable zone (MRZ). An example is the century of the date of birth. It returns the completed fields. It
+// also returns warnings if the MRZ contradicts the printed text or the pages show documents of several people.
 func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field, warnings []string) {
 	fs = slices.Clone(zone)
 	reading := doc.Reading{Pages: pages}
@@ -59,8 +61,9 @@ func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field
 // licenceField matches a numbered line of a European driving licence. The numbering is the same in all countries.
 var licenceField = pattern.New(`^\W{0,2}([123])\s?[.,]\s?(\S.*)$`)
 
-// addLicenceField adds the full names or the date of birth to fs from a numbered line of a French driving licence,
-// whose machine-readable zone lacks them. It returns fs unchanged for any other row.
+// addLicenceField reads one numbered row of a French driving licence and adds its value to fs. The value is a full
+// name or the date of birth, which the licence's machine-readable zone lacks. For any other row, fs is returned
+// unchanged.
 func addLicenceField(fs []doc.Field, row *layout.Row, reading doc.Reading) []doc.Field {
 	m := licenceField.FindStringSubmatch(row.Text)
 	if m == nil || fieldOrZero(fs, "mrz_format").Value != "FRA-DL" {
@@ -86,9 +89,10 @@ func addLicenceField(fs []doc.Field, row *layout.Row, reading doc.Reading) []doc
 	return append(fs, f)
 }
 
-// resolveBirthCentury corrects the century of a date of birth from a machine-readable zone, using the dates
-// printed in rows. If the date is not printed and, given the expiry date, the holder could be either a child or a
-// centenarian, it lowers the confidence.
+// resolveBirthCentury corrects the century of f, a date of birth read from a machine-readable zone with a
+// two-digit year. It looks for the full date in rows, the document's printed text. If the date is not printed, the
+// expiry date may still allow the holder to be either a child or a centenarian. In that case it lowers the
+// confidence of f.
 func resolveBirthCentury(f *doc.Field, expiry string, rows []string) {
 	const dateLen = len("2006-01-02")
 	if len(f.Value) != dateLen || len(expiry) < 4 {
@@ -118,8 +122,9 @@ func datesInRows(rows []string) map[string]bool {
 	return out
 }
 
-// resolveAmbiguousName replaces an ambiguous MRZ name by its alternative with a trailing initial if the printed
-// text has that. If neither form is printed, it lowers the confidence.
+// resolveAmbiguousName chooses between two readings of a name f from a machine-readable zone: with or without a
+// trailing initial. It switches to the longer reading if that appears in rows, the document's printed text. If
+// neither reading is printed, it lowers the confidence of f.
 func resolveAmbiguousName(f *doc.Field, rows []string) {
 	if len(f.Alternatives) == 0 {
 		return
@@ -138,8 +143,10 @@ func resolveAmbiguousName(f *doc.Field, rows []string) {
 	}
 }
 
-// mismatchedMRZFields returns the indexes of the MRZ fields that differ from the labelled values on the page. It
-// returns nil unless the surname differs together with the number or the date of birth.
+// mismatchedMRZFields detects an identity document whose machine-readable zone (MRZ) names a different person from
+// its printed text. zone and printed hold the fields from the two sources. It returns the indexes in zone of the
+// fields that differ. It returns nil unless the surname differs and the document number or date of birth differs
+// too.
 func mismatchedMRZFields(zone, printed []doc.Field) []int {
 	var out []int
 	for _, name := range []string{"surname", "number", "birth_date"} {

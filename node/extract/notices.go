@@ -16,8 +16,9 @@ const noticeKindField = "paper"
 // headingConfidence is the confidence of a classification by the document's heading.
 const headingConfidence = 0.97
 
-// reclassifyAsNotice changes the type of an invoice or generic document to notice (filed but not booked) if its
-// heading shows it to be a reminder, statement, delivery note or the like. Otherwise it returns verdict.
+// reclassifyAsNotice corrects a classification by looking at the document's heading. An invoice or generic
+// document that is headed as a reminder, statement, delivery note or the like gets the type notice. A notice is
+// filed but not booked. In all other cases verdict, the earlier classification, is returned unchanged.
 func reclassifyAsNotice(verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, kind.Files) {
 		return verdict
@@ -28,9 +29,10 @@ func reclassifyAsNotice(verdict kind.Verdict, types []doc.Type, pages []doc.Page
 	return verdict
 }
 
-// withNoticeKind prepends a field with the kind of notice (reminder, statement and so on), taken from the heading,
-// to fs. If advance is set, the document requests an advance payment, and a reminder counts as a pro forma
-// invoice. Fields of other document types are returned unchanged.
+// withNoticeKind prepends a field to fs that states which kind of notice the document is, according to its
+// heading. A notice is a document that is filed but not booked, such as a reminder or a statement. advance means
+// that the document requests an advance payment; a reminder then counts as a pro forma invoice. If t is not a
+// notice type, fs is returned unchanged.
 func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc.Field {
 	if !kind.Files(t) {
 		return fs
@@ -81,8 +83,8 @@ func mentionsParty(fs []doc.Field, text string) bool {
 	})
 }
 
-// subjectAreaTop returns the y coordinate on the first page below which a subject line is expected: under the
-// names of sender and recipient.
+// subjectAreaTop returns the upper edge of the area where the first page's subject line is expected, as a y
+// coordinate. The area starts below the sender and recipient names in the extracted fields fs.
 func subjectAreaTop(fs []doc.Field) (y int) {
 	for _, f := range fs {
 		if f.Type == doc.Name && f.Page == 1 && f.Box != nil && f.Box[3] < subjectAreaBottom(fs) {
@@ -92,8 +94,9 @@ func subjectAreaTop(fs []doc.Field) (y int) {
 	return y
 }
 
-// subjectAreaBottom returns the y coordinate on the first page above which a subject line is expected: that of the
-// first amount.
+// subjectAreaBottom returns the lower edge of the area where the first page's subject line is expected, as a y
+// coordinate. The area ends at the topmost amount in the extracted fields fs. The result is math.MaxInt if the
+// page has no amount.
 func subjectAreaBottom(fs []doc.Field) int {
 	y := math.MaxInt
 	for _, f := range fs {

@@ -15,9 +15,10 @@ import (
 // with bills.
 func isFromPaymentCode(f doc.Field) bool { return f.Method == "epc-qr" || f.Method == "swiss-qr-bill" }
 
-// usableCodeFields returns those fields decoded from barcodes that may be used, given the fields extracted from
-// the page text. A payment QR code linked to the document by amount, number or name is used. An unrelated code
-// only supplies values that the page lacks, with a confidence that leads to review.
+// usableCodeFields filters codes, the fields decoded from barcodes, and returns those that can be trusted.
+// pageFields are the fields extracted from the page text. A payment QR code is trusted if it shares an amount,
+// number or name with the document. An unrelated code only supplies values that the page lacks, and these get a
+// low confidence so that they are reviewed.
 func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 	var out []doc.Field
 	for _, f := range codes {
@@ -33,8 +34,9 @@ func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 	return out
 }
 
-// unconfirmUnrelatedPayee marks a seller name or IBAN in pageFields as unconfirmed if it belongs to a payment QR
-// code that is unrelated to the document, such as a donation slip. codes are the fields decoded from barcodes.
+// unconfirmUnrelatedPayee guards against taking the payee of an enclosed payment slip, such as a donation slip,
+// for the seller. It looks for a payment QR code that is unrelated to the document among codes, the fields decoded
+// from barcodes. A seller name or IBAN in pageFields that belongs to such a code is marked as unconfirmed.
 func unconfirmUnrelatedPayee(codes, pageFields []doc.Field) {
 	for _, f := range codes {
 		if f.Name != "seller_name" && f.Name != "iban" || !isFromUnrelatedCode(f, codes, pageFields) {
@@ -52,9 +54,10 @@ func unconfirmUnrelatedPayee(codes, pageFields []doc.Field) {
 // edge.
 const slipCodeMM, slipAboveCodeMM = 46, 17
 
-// withoutUnrelatedSlip returns the reading without the words of a Swiss payment slip for a donation or another
-// bill, and reports whether a page was cropped. Such a slip names its payee more often than the letter above it
-// names its sender.
+// withoutUnrelatedSlip removes the text of a Swiss payment slip that does not belong to the document, such as a
+// donation slip. Otherwise the slip's payee, who is named repeatedly, would be taken for the sender. codes are the
+// fields decoded from barcodes, and pageFields are the fields from the page text. It returns the remaining text
+// and reports whether a page was cropped.
 func withoutUnrelatedSlip(reading doc.Reading, codes, pageFields []doc.Field) (doc.Reading, bool) {
 	out, cropped := doc.Reading{Pages: slices.Clone(reading.Pages)}, false
 	for _, f := range codes {

@@ -14,8 +14,8 @@ import (
 // sellerTaxNo is the field of the built-in invoice type that holds the seller's tax number.
 const sellerTaxNo = "seller_tax_no"
 
-// senderFromFields identifies a document's sender from its fields, for when an exact source supplied them and the
-// pages were not analysed.
+// senderFromFields identifies a document's sender by matching the extracted fields fs against the master data s.
+// It is used when the fields came from an exact source, such as e-invoice XML, and the pages were not analysed.
 func senderFromFields(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 	if s == nil {
 		return party.Sender{}
@@ -49,9 +49,10 @@ func senderFromFields(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 	return party.Sender{Sender: s.Sender(marks), For: buyerOurs}
 }
 
-// AtSite checks a finished result against your organisation's master data. It sets the supplier and the receiving
-// company from sender. It routes the document to review if your organisation issued it, its bank account is new or
-// the supplier is blocked. The account is checked whatever its source.
+// AtSite applies your organisation's master data (its companies and suppliers) to the extraction result out. It
+// copies the supplier and the receiving company from sender into out. It routes the document to review if your
+// organisation issued it, its bank account is new, or the supplier is blocked. The bank account is checked
+// wherever it was extracted from.
 func AtSite(t doc.Type, out *doc.Result, masterData *site.Site, sender party.Sender) {
 	if sender.For != nil {
 		out.Company = sender.For.Name
@@ -83,10 +84,10 @@ func AtSite(t doc.Type, out *doc.Result, masterData *site.Site, sender party.Sen
 	}
 }
 
-// CheckAccounts checks the result's bank accounts against supplier, which may be nil, and reports whether any
-// fails. An account that is new for the supplier or belongs to your organisation fails and is not accepted. Call
-// CheckAccounts again after modifying a result.
-func CheckAccounts(out *doc.Result, masterData *site.Site, supplier *site.Supplier) (changed bool) {
+// CheckAccounts validates the IBANs in out against the accounts on file for supplier, which may be nil. An IBAN
+// fails if it is new for the supplier or belongs to your organisation. A failed IBAN is marked in out and is not
+// accepted. The result reports whether any IBAN failed. Call CheckAccounts again after modifying out.
+func CheckAccounts(out *doc.Result, masterData *site.Site, supplier *site.Supplier) (anyFailed bool) {
 	for i := range out.Fields {
 		f := &out.Fields[i]
 		if f.Type != doc.IBAN || f.Value == "" || f.Value == fieldOrZero(out.Fields, debitedField).Value {
@@ -97,17 +98,17 @@ func CheckAccounts(out *doc.Result, masterData *site.Site, supplier *site.Suppli
 		f.FailedChecks = withoutChecks(f.FailedChecks, site.AccountChanged)
 		switch {
 		case other:
-			f.FailedChecks, f.Accepted, changed = append(f.FailedChecks, site.AccountChanged), false, true
+			f.FailedChecks, f.Accepted, anyFailed = append(f.FailedChecks, site.AccountChanged), false, true
 			f.Checks = withoutChecks(f.Checks, page.Proven)
 		case trusted && len(f.FailedChecks) == 0:
 			f.Checks = withCheck(f.Checks, page.Proven)
 		}
 	}
-	return changed
+	return anyFailed
 }
 
-// Completed checks a result's bank accounts against the master data again after an LLM has filled in values, and
-// routes the document to review if an account is new. An account from the LLM is checked like an extracted one,
+// Completed rechecks the bank accounts in out against the master data after an LLM has filled in values. It routes
+// the document to review if an account is new. An account from the LLM is checked like any extracted account,
 // whatever sender name the LLM returned.
 func Completed(out *doc.Result, masterData *site.Site) {
 	f := out.Facts()

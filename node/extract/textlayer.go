@@ -22,9 +22,9 @@ const (
 	minExtraConfidence = 0.6 // for a word outside the text layer
 )
 
-// verifyTextLayer uses OCR on a PDF page that has a usable text layer, to verify suspicious words and to add text
-// that the layer lacks. If the layer contradicts the image, trusted is false and the caller must read the page
-// from the image alone.
+// verifyTextLayer uses OCR to check the embedded text (the text layer) of a PDF page against img, the rendered
+// page. It verifies suspicious words, and adds to out any text that the layer lacks. trusted is false if the layer
+// contradicts the image. The caller must then read the page from the image alone.
 func (r *Reader) verifyTextLayer(ctx context.Context, in Input, img image.Image, page *decode.Page, out *doc.Page, sw *stopwatch) (trusted bool, err error) {
 	if (len(page.Rest) == 0 || in.exact) && len(page.Doubts) == 0 {
 		return true, nil
@@ -47,8 +47,9 @@ func (r *Reader) verifyTextLayer(ctx context.Context, in Input, img image.Image,
 	return true, nil
 }
 
-// imageContradictsText reports whether OCR finds other digits than the text layer has at the page's suspicious
-// words. A word that OCR cannot read is ignored.
+// imageContradictsText reports whether a PDF page visibly shows different digits from those in its embedded text
+// layer. It runs OCR on img, the rendered page, but only where words were flagged as suspicious. A word that OCR
+// cannot read is ignored.
 func (r *Reader) imageContradictsText(ctx context.Context, img image.Image, page *decode.Page) (bool, error) {
 	for _, b := range page.Doubts[:min(len(page.Doubts), maxSpotChecks)] {
 		margin := max(2*b.H(), minWordMargin) // small, so that neighbouring lines cost little
@@ -132,8 +133,8 @@ func boxesOverlap(text, read doc.Box) bool {
 	return w > 0 && h > 0 && 3*w*h > min(text.W()*text.H(), read.W()*read.H())
 }
 
-// mergeIntoLines inserts the words in found into the nearest lines of words, or into new lines, and returns all
-// words in reading order with renumbered lines.
+// mergeIntoLines adds newly recognised words, given as found, to a page's existing words. Each new word joins the
+// nearest line of text or starts a new line. It returns all words in reading order, with the lines renumbered.
 func mergeIntoLines(words, found []doc.Word) []doc.Word {
 	type row struct{ middle, high float64 }
 	type inRow struct {

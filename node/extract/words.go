@@ -18,20 +18,23 @@ import (
 // maxXML is the size limit of a standalone XML file, in bytes.
 const maxXML = 64 << 20
 
-// Words is the raw content of one file before fields are extracted. It is plain data: using it has no side
-// effects, opens no file and needs no OCR engine.
+// Words is the content that was read from one file, before any fields are extracted: page text, e-invoice data and
+// nested files. It is plain data. Using it has no side effects, opens no file and needs no OCR engine.
 type Words struct {
+	// Reading holds the words on each page.
 	Reading doc.Reading
 	Parts   []Part // for an archive, e-mail or batch: the files in it
 
-	invoice  []doc.Field // from an e-invoice that the file is or holds
+	invoice []doc.Field // from an e-invoice that the file is or holds
+	// pages is the number of pages.
 	pages    int
 	unpacked bool // an archive or e-mail: there is nothing but Parts
 	// incomplete reports that something that may be a document was omitted from Parts.
 	incomplete bool
 	plan       split.Plan // how the pages are split into documents
 	warnings   []string
-	spent      map[string]time.Duration
+	// spent is the time taken, keyed by processing stage.
+	spent map[string]time.Duration
 }
 
 // Words reads the text on a file's pages and the data from exact sources in the file, such as an e-invoice. Errors
@@ -88,12 +91,12 @@ func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *
 	return nil
 }
 
-// Alone reports whether the file consists only of pages, without nested files, e-invoice data or warnings, so that
-// the pages describe it completely.
+// Alone reports whether the page text is the file's entire content. It returns false if the file also has nested
+// files, e-invoice data or warnings.
 func (w Words) Alone() bool { return len(w.Parts)+len(w.invoice)+len(w.warnings) == 0 && !w.unpacked }
 
-// PagesAlone returns the raw content of a single-document file that consists only of the given pages, without
-// nested files or e-invoice data.
+// PagesAlone wraps already recognised pages in a Words value. The value describes a file with a single document,
+// and with no nested files or e-invoice data.
 func PagesAlone(pages doc.Reading) Words { return Words{Reading: pages, pages: len(pages.Pages)} }
 
 // isBatch reports whether the file holds several documents, which are in Parts.

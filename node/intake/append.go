@@ -14,19 +14,22 @@ const (
 	appendBatchSize = 256  // queued appends per batch
 )
 
-// pendingAppends tracks the documents that are about to be appended to the log. A client that uploads sequentially
-// waits for each append and then finds the document in the list. Of many concurrent uploads only the first wait;
-// the others are already durable and are appended in batches, which needs few syncs.
+// pendingAppends tracks uploaded documents that are stored but not yet appended to the log. Normally an upload
+// waits for its append, so that the client then finds the document in the list. Under load only the first few
+// uploads wait. The rest are queued and appended in batches, which needs fewer disk syncs.
 type pendingAppends struct {
+	// waiting counts the uploads that are currently in appendArrival.
 	waiting atomic.Int32
 	running atomic.Bool // RunAppender is draining the queue
-	queue   chan doc.Arrival
-	ids     sync.Map // documents in flight, each with an *atomic.Bool: already reported as new to a sender
+	// queue holds the uploads that RunAppender has yet to append.
+	queue chan doc.Arrival
+	ids   sync.Map // keyed by the IDs of pending documents; each *atomic.Bool is true once an uploader was told that the document is new
 }
 
-// appendArrival appends the uploaded document a to the log, or queues the append under load, and returns the
-// document's state and whether it is a duplicate. Cancelling ctx does not interrupt the append. If the append
-// fails or times out, the document stays in the received state until the background sweep appends it.
+// appendArrival records the uploaded document a in the log. Under load it only queues the append. It returns the
+// document's state, and whether the same document was uploaded before. Cancelling ctx does not interrupt the
+// append. If the append fails or times out, the document stays in the received state until a background sweep
+// appends it.
 func (in *Intake) appendArrival(ctx context.Context, a doc.Arrival) (state doc.State, duplicate bool) {
 	t := &in.telling
 	entry, duplicate := t.ids.LoadOrStore(a.ID, new(atomic.Bool))
@@ -70,8 +73,8 @@ func (in *Intake) appendArrival(ctx context.Context, a doc.Arrival) (state doc.S
 	return doc.StateReceived, reported.Swap(true)
 }
 
-// deferToSweeper logs that the log append of an uploaded document failed with err, and schedules a background
-// sweep to append it later.
+// deferToSweeper handles a failure to append the uploaded document a to the log. It reports err to the logger and
+// schedules a background sweep, which retries the append.
 func (in *Intake) deferToSweeper(a doc.Arrival, err error) {
 	in.sweep.pending.Store(true)
 	in.cfg.Logger.Warn("document accepted; log append deferred", "id", a.ID, "error", err)
@@ -93,8 +96,8 @@ func (in *Intake) RunAppender(ctx context.Context) {
 	}
 }
 
-// appendBatch concurrently appends a and the arrivals queued after it, up to appendBatchSize, and waits for all of
-// them.
+// appendBatch appends a batch of uploaded documents to the log concurrently, and waits until all appends finish.
+// The batch consists of a and further uploads from the queue, at most appendBatchSize in all.
 func (in *Intake) appendBatch(ctx context.Context, a doc.Arrival) {
 	ctx, cancel := context.WithTimeout(ctx, sweepPatience)
 	defer cancel()

@@ -37,17 +37,18 @@ func (f *Folder) subscribeOutcomes(ctx context.Context) <-chan doc.Event {
 	return changes
 }
 
-// handleOutcome moves a document's files to failed/ if e reports that the document, which came from this folder,
-// could not be read.
+// handleOutcome reacts to e, a change in a document's processing state. If the document came from this watched
+// folder and could not be read, its files are moved to the subfolder failed/.
 func (f *Folder) handleOutcome(ctx context.Context, e doc.Event) {
 	if e.Stage == "" && isFailedOrHeld(e.State) {
 		f.moveToFailed(ctx, e.ID, true)
 	}
 }
 
-// moveToFailed moves the files of an unreadable document from the watched folder's done/ to failed/ and writes the
-// reason next to them. Files are matched by content, so no state needs to survive a restart. If onlyFromFolder is
-// set, it acts only on a document that came from this folder.
+// moveToFailed moves the files of a document that could not be read from the subfolder done/ to the subfolder
+// failed/. It writes the reason to a text file next to each. The files are found by their content, so no state
+// needs to survive a restart. If onlyFromFolder is true, it does nothing unless the document was imported from
+// this folder.
 func (f *Folder) moveToFailed(ctx context.Context, id doc.ID, onlyFromFolder bool) {
 	r, err := f.cfg.Outcomes.Get(ctx, id)
 	if err != nil || !isFailedOrHeld(r.State) || r.Reason == nil || r.Reason.Answering() || onlyFromFolder && r.Sender != f.senderID() {

@@ -28,19 +28,23 @@ const (
 // folderProblems tracks the problems that prevent a folder's files from being imported, for reporting to the
 // administrator.
 type folderProblems struct {
-	lastReport string // the last report
-	folders    []string
+	lastReport string // the text last passed to cfg.Report
+	// folders holds the error messages about the folder itself and its subfolders.
+	folders []string
 
 	mu sync.Mutex // guards the following fields and cfg.Quiet
 	// taken holds the recently imported files, by name.
 	taken    map[string]recentImport
 	outdated string // notice about a file imported before its last page was written
-	since    time.Time
+	// since is when the notice in outdated was recorded.
+	since time.Time
 }
 
 // recentImport describes a recently imported file, so that a longer version of it can be recognised.
 type recentImport struct {
+	// stamp is the file's size and modification time when it was imported.
 	stamp
+	// at is the time of the import.
 	at    time.Time
 	piece []byte // a sample of its content
 }
@@ -95,8 +99,8 @@ func (f *Folder) noteIgnoredSubfolder(name string) {
 	}
 }
 
-// readContentSample returns a sample of a file's bytes by which the file can be recognised again, or nil if it
-// cannot be read.
+// readContentSample returns some bytes from the named file in the watched folder, by which the file can be
+// recognised later. s holds the file's size. It returns nil if the file cannot be read.
 func (f *Folder) readContentSample(name string, s stamp) []byte {
 	file, err := os.OpenFile(filepath.Join(f.cfg.Dir, name), os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
 	if err != nil {
@@ -110,8 +114,8 @@ func (f *Folder) readContentSample(name string, s stamp) []byte {
 	return sample
 }
 
-// rememberImport records an imported file with its size and time s and a sample of its content, so that it is
-// recognised if it reappears with more pages.
+// rememberImport records that the named file was just imported, so that it is recognised if a scanner writes it
+// again with more pages. s holds the file's size and modification time. sample holds some bytes of its content.
 func (f *Folder) rememberImport(name string, s stamp, sample []byte) {
 	f.trouble.mu.Lock()
 	defer f.trouble.mu.Unlock()
@@ -138,8 +142,10 @@ func (f *Folder) quietPeriod() time.Duration {
 	return f.cfg.Quiet
 }
 
-// detectRewrittenFile reports whether a file is a longer version of one just imported, as some scanners rewrite
-// the file for each page. If so, it lengthens the folder's quiet period and records a notice.
+// detectRewrittenFile reports whether the named file is a longer version of a file that was just imported. Some
+// scanners rewrite the file after each page. s holds the file's current size and modification time. If the file
+// was rewritten, the folder waits longer before importing files from now on, and a notice is recorded for the
+// administrator.
 func (f *Folder) detectRewrittenFile(name string, s stamp) bool {
 	f.trouble.mu.Lock()
 	defer f.trouble.mu.Unlock()

@@ -44,8 +44,10 @@ func recordsWithResults(list doc.List, index Index) []doc.Record {
 	return latest
 }
 
-// Through returns how many recent documents of a type would have been processed without review at its precision
-// target, both with the current definition and with draft, which may require different fields.
+// Through previews how a change to a document type affects the number of documents processed without review. draft
+// is the changed definition, which may require different fields. Through simulates the type's recent documents
+// from index at the current precision target. It returns the count under the current definition and the count
+// under draft.
 func (m Models) Through(ctx context.Context, draft doc.Type, index Index) (doc.TypeThrough, error) {
 	t, err := m.lookUpType(ctx, draft.Name)
 	if err != nil {
@@ -61,8 +63,8 @@ func (m Models) Through(ctx context.Context, draft doc.Type, index Index) (doc.T
 	}, nil
 }
 
-// straightThroughAtTarget returns how many documents in the simulation c would be processed without review at the
-// precision target that is currently set.
+// straightThroughAtTarget returns how many documents would need no review at the precision target that is
+// currently set. c holds the simulated counts for several targets.
 func straightThroughAtTarget(c doc.TargetCurve) int {
 	i := slices.IndexFunc(c.Steps, func(s doc.TargetStep) bool { return s.Precision == c.Precision })
 	return c.Steps[i].Through // the target is among the steps
@@ -117,8 +119,9 @@ func (l *Learner) computeCurve(t doc.Type, recent []doc.Record) doc.TargetCurve 
 	return out
 }
 
-// fieldsBeforeReview returns a document's fields as they were extracted before review, attributed to the live
-// model. Values extracted by an earlier model keep their confidence.
+// fieldsBeforeReview returns the fields of document r as they were extracted, before a reviewer corrected them.
+// Each value from a model is marked as coming from the current model in k. A value that an earlier model extracted
+// keeps that model's confidence.
 func fieldsBeforeReview(r doc.Record, k lesson.Knowledge) []doc.Field {
 	picks := map[string]doc.Pick{}
 	if r.Review != nil {
@@ -150,8 +153,9 @@ func fieldsBeforeReview(r doc.Record, k lesson.Knowledge) []doc.Field {
 	return out
 }
 
-// simulateReview returns the number of values required for automatic approval that the thresholds in k would not
-// accept, and whether the document would need review.
+// simulateReview works out whether a document of type t with the given fields would need review under the
+// confidence thresholds in k. unaccepted counts the fields that are required for automatic approval but would not
+// be accepted.
 func simulateReview(t doc.Type, fields []doc.Field, k lesson.Knowledge) (unaccepted int, needsReview bool) {
 	fields = slices.Clone(fields)
 	for i := range fields {

@@ -14,9 +14,11 @@ type Index interface {
 	Overview(now time.Time) (doc.Overview, error)
 }
 
-// Indexed provides documents, their recognised words and their types to the Learner, from this node's index.
+// Indexed is the Learner's source of documents, backed by this node's document index. It also provides each
+// document's recognised words and the document types.
 type Indexed struct {
 	Index Index
+	// Words loads the recognised words of a document.
 	Words func(ctx context.Context, r doc.Record) (doc.Reading, error)
 	Types interface {
 		Get(ctx context.Context, name string) (doc.Type, error)

@@ -25,13 +25,15 @@ func (m Models) Models(ctx context.Context, typeName string) (doc.ModelList, err
 	return m.queryTrainer(ctx, TrainerRequest{Type: typeName})
 }
 
-// Train requests a background training run, which starts when there is spare capacity.
+// Train requests that a new model be trained for the named document type. Training runs in the background once
+// there is spare capacity. It returns the type's models and training status. The last argument is ignored.
 func (m Models) Train(ctx context.Context, typeName, _ string) (doc.ModelList, error) {
 	return m.queryTrainer(ctx, TrainerRequest{Type: typeName, Train: true})
 }
 
-// queryTrainer sends q to the training node, or handles q locally if there is no other such node. A failed status
-// request falls back to this node's own list of models.
+// queryTrainer sends q, a request to train a model or to report training status, to the node that trains models
+// for the cluster. It handles q locally if that is this node or there is no leader. If a forwarded status request
+// fails, it returns this node's own list of models.
 func (m Models) queryTrainer(ctx context.Context, q TrainerRequest) (doc.ModelList, error) {
 	if _, err := m.lookUpType(ctx, q.Type); err != nil {
 		return doc.ModelList{}, err

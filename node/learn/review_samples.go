@@ -9,8 +9,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/trust"
 )
 
-// ReviewSamples returns a model's predictions on the reviewed documents of a type, each with whether it was
-// correct, and the type's accuracy targets. The model may be any that the reviews name, including an LLM.
+// ReviewSamples returns the data for measuring a model's accuracy on a document type. The samples are the model's
+// predictions on reviewed documents, each marked as right or wrong. The second result holds the type's accuracy
+// targets. model may name any model that appears in the reviews, including an LLM.
 func (l *Learner) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -18,7 +19,8 @@ func (l *Learner) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Tar
 	return slices.Concat(newVendors, knownVendors), l.targetsOf(typeName)
 }
 
-// Said returns, for each reviewed document of a type, the extracted and the confirmed value of a field. It omits
+// Said returns the review history of one field of a document type. Each element covers one reviewed document: the
+// value that was extracted and the value that the reviewer confirmed. Only the local extraction is included, not
 // the additional predictions of other models.
 func (l *Learner) Said(typeName, field string) []doc.Said {
 	l.mu.Lock()
@@ -35,8 +37,8 @@ func (l *Learner) Said(typeName, field string) []doc.Said {
 	return out
 }
 
-// Confirmed returns the number of reviewed documents from the supplier that issued the document with the given
-// words.
+// Confirmed returns how many documents from a supplier have been reviewed. The supplier is identified from words,
+// the recognised text of one of its documents, which has type t. It returns 0 for an unknown supplier.
 func (l *Learner) Confirmed(t doc.Type, words doc.Reading) int {
 	l.mu.Lock()
 	memory := l.stateOf(t.Name).known.Memory

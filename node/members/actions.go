@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/members/plan"
 )
 
-// actions implements plan.Cluster. It carries out membership changes through the control plane, the brokers'
-// administration API and the replicas.
+// actions carries out the steps of a cluster membership change, such as adding or removing a node. It acts on the
+// control plane, the message brokers and the replicas of the log. It implements plan.Cluster.
 type actions struct{ m *Members }
 
 // Leads reports whether this node is the leader of the control plane and its state is current. It implements
@@ -50,7 +50,7 @@ func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 	return f, nil
 }
 
-// votes returns the role, voter or standby, of each node in the control plane.
+// votes returns the role of each node in the control plane, voter or standby, keyed by node ID.
 func (m *Members) votes() map[string]plan.Vote {
 	out := map[string]plan.Vote{}
 	for _, s := range m.control.Servers() {
@@ -121,8 +121,8 @@ func (a actions) Do(ctx context.Context, next plan.Action) error {
 	return errors.New("unknown action " + string(next.Kind))
 }
 
-// markRemoved marks the node id as removed. If only one node remains, that node becomes the founder, because from
-// then on it may hold data that no other node has.
+// markRemoved marks the node id as removed from the cluster. If only one node remains, that node is marked as the
+// cluster's founder. The mark shows that a node may hold data that no other node has.
 func (m *Members) markRemoved(ctx context.Context, id string) error {
 	remaining := slices.DeleteFunc(m.control.Members(), func(o cluster.Member) bool { return o.State == cluster.Removed || o.ID == id })
 	if len(remaining) == 1 {

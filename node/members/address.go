@@ -57,9 +57,9 @@ func isLoopback(host string) bool {
 	return host == "localhost" || (ip != nil && ip.IsLoopback())
 }
 
-// peerAddr returns the listen address for other nodes: Peer if set, otherwise the API's host with peerPort. If the
-// API's port is 0, so is the peer port. If the API uses the default peer or broker port, the peer port is the one
-// after the API's.
+// peerAddr returns the host:port on which this node listens for other nodes. That is a.Peer, if set. Otherwise it
+// is the API's host with the default port peerPort. If the API already uses that port or the broker's default
+// port, the port after the API's is used. If the API's port is 0, so is the result's.
 func (a Address) peerAddr() string {
 	if a.Peer != "" {
 		return a.Peer
@@ -78,8 +78,9 @@ func (a Address) peerAddr() string {
 	return net.JoinHostPort(host, strconv.Itoa(port))
 }
 
-// availablePeerAddr is like peerAddr, but returns port 0 if no port is configured and the default peer or broker
-// port is in use. A single node needs no fixed port, and joining nodes are given the actual port.
+// availablePeerAddr returns the host:port on which this node should listen for other nodes. If no address is
+// configured and the default peer or broker port is in use, it returns port 0, so that a free port is chosen. That
+// is safe because a single node needs no fixed port, and joining nodes are given the actual port.
 func (a Address) availablePeerAddr() string {
 	peer := a.peerAddr()
 	host, port, err := SplitPort(peer)
@@ -98,8 +99,9 @@ func (a Address) availablePeerAddr() string {
 	return peer
 }
 
-// nextPortAddr returns the broker's route address: peer, the actual listen address for other nodes, with the port
-// increased by one. Port 0 stays 0.
+// nextPortAddr returns the address on which this node's message broker listens for other brokers. It is the
+// host:port address peer with the port increased by one. peer is where this node listens for other nodes. Port 0
+// stays 0.
 func nextPortAddr(peer string) (string, error) {
 	host, port, err := SplitPort(peer)
 	if err != nil || port > 65534 {
@@ -115,8 +117,10 @@ func nextPortAddr(peer string) (string, error) {
 // to it.
 const routeFile = "route.json"
 
-// routeAddress returns the address on which this node's broker listens for other brokers. An automatically
-// chosen port is saved in the data directory. The port of api is never chosen, although the API is not yet listening on it.
+// routeAddress returns the address on which this node's message broker listens for other brokers. It normally uses
+// the port after that of peer, the node's address for other nodes. If peer has port 0, a free port is chosen and
+// saved in dataDir for later starts. api is the API's address, whose port is avoided because the API is not
+// listening yet.
 func routeAddress(dataDir, peer, api string) (string, error) {
 	route, err := nextPortAddr(peer)
 	if err != nil {
@@ -150,8 +154,9 @@ func freeAddrExcept(host, other string) (string, error) {
 	return net.JoinHostPort(host, strconv.Itoa(port)), err
 }
 
-// joinCommand returns the command line that joins a new node to this node at peer. Unless peer is a loopback
-// address, the command exposes the new node's API on the same port as this node's.
+// joinCommand returns the "recto up" command line that makes a new node join this node's cluster. peer is the
+// address at which this node is reached, and token is the join token. Unless peer is a loopback address, the
+// command also exposes the new node's API on the same port as this node's.
 func (a Address) joinCommand(peer, token string) string {
 	args := []string{"recto up"}
 	host, _, err := SplitPort(peer)

@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Token creates a single-use join token that is valid for ttl. As in the other admin operations, by names the
-// requesting user and is logged.
+// Token creates a single-use token with which a new node can join the cluster. The token is valid for ttl. by
+// names the requesting user, for the log.
 func (m *Members) Token(ctx context.Context, ttl time.Duration, by string) (doc.JoinToken, error) {
 	self, _ := m.control.Member(m.cfg.Node)
 	host, _, err := net.SplitHostPort(self.Peer)
@@ -71,8 +71,9 @@ func (m *Members) Leave(ctx context.Context, id string, force bool, by string) e
 	return nil
 }
 
-// checkRemovable returns an error if the node cannot be removed: it is unknown or the only node, no majority of
-// the other nodes is up, or force is set although the node is reachable.
+// checkRemovable returns an error if the node id cannot be removed from the cluster. The node must exist and must
+// not be the only one. A majority of the other nodes must be reachable. force, which abandons data that only this
+// node holds, is allowed only if the node is unreachable.
 func (m *Members) checkRemovable(id string, force bool) error {
 	target, ok := m.control.Member(id)
 	if !ok {

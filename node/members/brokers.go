@@ -113,8 +113,8 @@ func (m *Members) brokerPeers() []broker.Peer {
 	return out
 }
 
-// brokerRouteAddr returns the address at which other nodes reach o's broker. It uses the host of o's peer address,
-// because the broker may listen on all interfaces.
+// brokerRouteAddr returns the address at which other nodes reach the message broker of node o. The host is taken
+// from the node's address for cluster traffic, because the broker itself may listen on all interfaces.
 func brokerRouteAddr(o cluster.Member) string {
 	host, _, err := net.SplitHostPort(o.Peer)
 	if err != nil {
@@ -133,7 +133,8 @@ func (m *Members) admitBroker(s tls.ConnectionState) bool {
 	return ok && !m.isBrokerExcluded(id) && !m.isBrokerExcluded(m.cfg.Node)
 }
 
-// propagateMembership passes the control plane's node list to file replication and to the broker's routes.
+// propagateMembership passes the current list of cluster nodes to the components that need it. File replication
+// uses it to place copies, and the message broker uses it to connect to the other brokers.
 func (m *Members) propagateMembership() {
 	m.appliance.Copies.SetMembers(m.Holders())
 	m.mu.Lock()

@@ -81,6 +81,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	}, nil
 }
 
+// writeJSON writes v to the file at path as JSON.
 func writeJSON(path string, v any) error {
 	b, err := json.MarshalIndent(v, "", "  ")
 	if err != nil {

@@ -44,7 +44,8 @@ func (m *Members) Check(ctx context.Context) {
 	m.restartIfBehind(ctx, health, logErr)
 }
 
-// setPartHealth records the readiness of a component (down if err is not nil) and logs any change.
+// setPartHealth records whether the component of this node named part is healthy, and logs any change. A non-nil
+// err marks the component as down.
 func (m *Members) setPartHealth(ctx context.Context, part string, err error) {
 	if isShuttingDown(ctx) {
 		return
@@ -79,9 +80,9 @@ func isShuttingDown(ctx context.Context) bool { return errors.Is(context.Cause(c
 // without this node, so only the local broker shows the failure.
 const failuresToRestart = 3
 
-// restartIfFailed restarts the in-process broker after repeated failed health checks, if a restart may help and
-// the disk has space. logErr is the result of the latest check of the document log. A restart does not help when
-// other nodes are unreachable, and would only disrupt leader election.
+// restartIfFailed restarts this node's embedded message broker after repeated failed health checks. logErr is the
+// result of the latest check of the document log. It does not restart the broker if the disk is full or other
+// nodes are unreachable. In the latter case a restart would not help, and would only disrupt leader election.
 func (m *Members) restartIfFailed(ctx context.Context, logErr error) {
 	restartMayHelp := !m.currentBroker().Enabled() || errors.Is(logErr, queue.ErrRestart) || logErr != nil && m.Alone()
 	if !restartMayHelp || isShuttingDown(ctx) {
@@ -105,9 +106,10 @@ const behindToRestart = 12
 // messages arrive continuously.
 const replicaLagTolerance = 1000
 
-// restartIfBehind restarts a broker that keeps reporting lag although its replica of the document log is complete
-// and the log works. While it reports lag, no other node may be stopped. brokerErr and logErr are the results of
-// the latest health checks.
+// restartIfBehind restarts this node's message broker if it is stuck reporting that it lags behind the others. The
+// broker counts as stuck if its replica of the document log is in fact up to date and the log works. This matters
+// because no other node may be stopped while a broker reports lag. brokerErr and logErr are the results of the
+// latest health checks of the broker and the log.
 func (m *Members) restartIfBehind(ctx context.Context, brokerErr, logErr error) {
 	if brokerErr == nil {
 		m.health.behind, m.health.restarts = 0, 0
@@ -142,11 +144,12 @@ const brokerRestartTimeout = time.Minute
 
 var errBrokerHangs = errors.New("the broker hangs and cannot be restarted")
 
-// runOrExit runs do, which restarts the broker. If do exceeds brokerRestartTimeout, runOrExit calls Config.End so
-// that a new process can start afresh.
-func (m *Members) runOrExit(do func() error) error {
+// runOrExit calls restart, a function that restarts the message broker, and returns its error. If restart takes
+// longer than brokerRestartTimeout, runOrExit ends the process through Config.End, so that a new process can start
+// afresh.
+func (m *Members) runOrExit(restart func() error) error {
 	done := make(chan error, 1)
-	go func() { done <- do() }()
+	go func() { done <- restart() }()
 	select {
 	case err := <-done:
 		return err

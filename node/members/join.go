@@ -30,8 +30,9 @@ var firstPod = regexp.MustCompile(`^([a-z][a-z0-9-]*)-0(\.[a-z0-9-]+-nodes[.:].*
 // maxPods is the largest number of nodes that the Helm chart runs.
 const maxPods = 5
 
-// joinTargets returns the addresses of the other nodes in join, and whether the node with the
-// address self is named first. Only that node may found a cluster.
+// joinTargets parses join, the comma-separated node addresses given with --join. self is this node's own address.
+// peers holds the addresses of the other nodes. first reports whether self is first in the list; only that node
+// may create a new cluster.
 func joinTargets(join, self string) (peers []string, first bool) {
 	addrs := SplitJoin(join)
 	first = addrs[0] == self
@@ -45,8 +46,9 @@ func joinTargets(join, self string) (peers []string, first bool) {
 	return peers, first
 }
 
-// joinCluster acts on --join. It reports whether the data folder belongs to a cluster that it
-// joined, now or earlier. If it does not and the error is nil, the node is its cluster's founder.
+// joinCluster joins this node to the cluster named by the --join option. joined is true if the node has joined,
+// either now or at an earlier start. If joined is false and err is nil, this node is the first node of its own
+// cluster.
 func (m *Members) joinCluster(ctx context.Context, cfg cluster.Config) (joined bool, err error) {
 	peers, first := joinTargets(m.cfg.Join, m.cfg.Address.Advertise)
 	token, readErr := m.joinToken()
@@ -99,8 +101,9 @@ func (m *Members) joinToken() (string, error) {
 	return string(raw), err
 }
 
-// lacksToken reports whether the admin gave this node no token. A truncated or unreadable
-// token counts as a token. Since --join requires --token, a founder may have a placeholder.
+// lacksToken reports whether the administrator gave this node no join token at all. token and readErr are the
+// results of reading the token. A truncated or unreadable token still counts as given. A placeholder does not; the
+// first node of a cluster may have one, because --join requires --token.
 func (m *Members) lacksToken(token string, readErr error) bool {
 	switch {
 	case readErr != nil:
@@ -111,8 +114,9 @@ func (m *Members) lacksToken(token string, readErr error) bool {
 	return !strings.HasPrefix(strings.TrimSpace(token), "rc")
 }
 
-// checkNoCluster returns an error if there is evidence of a cluster that this node, whose data
-// folder is empty, should join instead of founding a second one.
+// checkNoCluster stops a node with an empty data folder from creating a second cluster by mistake. It returns an
+// error if there are signs that a cluster already exists. One sign is a node that answers at an address in peers.
+// The other is another node's join token, stored next to this node's token file.
 func (m *Members) checkNoCluster(ctx context.Context, cfg cluster.Config, peers []string) error {
 	reachable := make([]bool, len(peers))
 	var probes sync.WaitGroup
@@ -137,9 +141,9 @@ func (m *Members) checkNoCluster(ctx context.Context, cfg cluster.Config, peers 
 // maxTokenFile is the size in bytes above which a file is not read as a join token.
 const maxTokenFile = 256
 
-// siblingToken returns a file that holds another node's join token in the folder of
-// tokenPath, or "". Only a running cluster issues tokens, so such a file reveals the cluster
-// even while all its nodes are down.
+// siblingToken looks for another node's join token in the folder that contains the file tokenPath. It returns the
+// path of the file that holds the token, or "" if there is none. Only a running cluster issues tokens, so such a
+// file proves that a cluster exists even while all its nodes are down.
 func siblingToken(tokenPath string) string {
 	if !filepath.IsAbs(tokenPath) {
 		return ""

@@ -7,15 +7,17 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// epochKey is the context key for the epoch that fences the writes of a leader task.
+// epochKey is the context key for the leadership epoch, a number that identifies one period of leadership in the
+// cluster.
 //
-// A leader task is work that one node does for the whole cluster, such as training and scheduled work. It runs on
-// the control plane's leader. Leadership alone is not a safe guard, because a node that was paused may still
-// consider itself the leader. So each write of a leader task carries the epoch in which the task began, and is
-// rejected in a later epoch. A leader task may run twice.
+// Some work, such as training and scheduled jobs, is done by the control plane's leader for the whole cluster.
+// Such work is called a leader task. A node that was paused may wrongly believe that it is still the leader. So
+// each write of a leader task carries the epoch in which the task began, and is rejected in a later epoch. A
+// leader task may run twice.
 type epochKey struct{}
 
-// fenceEpoch returns the epoch that fences writes made under ctx, or 0 if they are not fenced.
+// fenceEpoch returns the leadership epoch stored in ctx, or 0 if there is none. The epoch identifies one period of
+// leadership in the cluster. A write that carries it is rejected once a later epoch has begun.
 func fenceEpoch(ctx context.Context) uint64 {
 	epoch, _ := ctx.Value(epochKey{}).(uint64)
 	return epoch

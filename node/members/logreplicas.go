@@ -12,11 +12,11 @@ import (
 
 // logReplication is a snapshot of the document log's replicas and of the state of the brokers.
 type logReplication struct {
-	peers              map[string]bool               // peers in the metadata group by node ID; true if current
-	holds              map[string]bool               // nodes with a replica of any stream
+	peers              map[string]bool               // brokers in the metadata group, by node ID; true if the broker is up to date
+	holds              map[string]bool               // IDs of the nodes that hold a replica of any stream
 	copies             map[string]queue.ReplicaState // log replicas by node ID
 	bad                map[string]string             // corrupt replicas by node ID, with the reason
-	leader             string                        // of the log
+	leader             string                        // ID of the node that leads the log
 	keeper             string                        // the node that will hold the only replica after a replica change
 	last               uint64                        // sequence number of the log's last message
 	replicas           int                           // configured number of replicas; 0: unknown
@@ -26,19 +26,22 @@ type logReplication struct {
 	stateLeader        string                        // leader of the consumers' state stream
 	stateLeaderless    time.Duration                 // how long the state stream has had no leader
 	consumerLeaderless time.Duration                 // how long a consumer of the log has had no leader
-	at                 time.Time
+	// at is when the snapshot was taken.
+	at time.Time
 }
 
-// replicaMonitor tracks the log's replicas over time, based on their actual contents rather than their assumed
-// state.
+// replicaMonitor watches the replicas of the document log over time, to detect corrupt replicas and missing
+// leaders. It judges replicas by their actual contents and not by their assumed state.
 type replicaMonitor struct {
-	mu                 sync.Mutex
-	last               logReplication
-	history            [][]queue.ServerState // from recent comparisons, oldest first
+	mu sync.Mutex
+	// last is the most recent snapshot.
+	last    logReplication
+	history [][]queue.ServerState // the brokers' states at recent comparisons of the replicas, oldest first
+	// checked is when the replicas were last compared.
 	checked            time.Time
-	leaderless         absence // of a leader of the log
-	stateLeaderless    absence // of a leader of the state stream
-	consumerLeaderless absence // of a leader of a consumer
+	leaderless         absence // since when the log has had no leader
+	stateLeaderless    absence // since when the consumers' state stream has had no leader
+	consumerLeaderless absence // since when a consumer of the log has had no leader
 }
 
 const (
@@ -90,7 +93,9 @@ func (m *Members) replicationStatus(ctx context.Context) logReplication {
 	return s
 }
 
-// allBrokersResponded reports whether servers includes the broker of every node that is up and not excluded.
+// allBrokersResponded reports whether every message broker that should have answered a status query did so.
+// servers holds the answers. The brokers of unreachable nodes, and brokers that were excluded from the cluster,
+// need not answer.
 func (m *Members) allBrokersResponded(servers []queue.ServerState) bool {
 	for _, id := range append(m.Up(), m.cfg.Node) {
 		if !m.isBrokerExcluded(id) && !slices.ContainsFunc(servers, func(s queue.ServerState) bool { return s.Name == id }) {
@@ -154,8 +159,9 @@ func (s logReplication) messagesToReplicate(want int) int {
 	return int(n)
 }
 
-// findBadReplicas adds servers to the history, at most once per comparePeriod, and returns the replicas that
-// failed all recent comparisons.
+// findBadReplicas returns the replicas that differed from the other replicas in all recent comparisons, and so
+// count as corrupt. servers holds the current state of each message broker. It is recorded as a new comparison at
+// most once per comparePeriod.
 func (w *replicaMonitor) findBadReplicas(servers []queue.ServerState) []queue.BadReplica {
 	if time.Since(w.checked) >= comparePeriod {
 		w.history = append(w.history[max(0, len(w.history)-comparisons+1):], servers)
@@ -180,8 +186,9 @@ func (a *absence) observe(missing bool, now time.Time) time.Duration {
 	return max(now.Sub(a.since), 1)
 }
 
-// checkReplicaReset returns an error if the bad replica on node id cannot be discarded safely now. from is the
-// first message that the node's log replica may lack, or 0 if the bad replica belongs to another stream.
+// checkReplicaReset checks whether node id can safely discard its corrupt replica now, and returns an error if
+// not. If the corrupt replica is of the document log, from is the sequence number of the first message that it may
+// lack. For a replica of any other stream, from is 0.
 func (m *Members) checkReplicaReset(ctx context.Context, id string) (from uint64, err error) {
 	admin := m.admin.Load()
 	if admin == nil {

@@ -66,10 +66,13 @@ type Work interface {
 	Reading() []doc.ID // documents in progress; never nil
 }
 
-// Readiness tracks the health of this node's components.
+// Readiness tracks the health of this node's components, each identified by its name.
 type Readiness interface {
+	// Set records a component's state with an explanation, and reports whether that is a change.
 	Set(part, state, detail string) (changed bool)
+	// Works reports whether the named component is working.
 	Works(part string) bool
+	// Missing lists what keeps the node from being ready.
 	Missing() []string
 }
 
@@ -108,14 +111,16 @@ type Members struct {
 	route     string // host:port on which the broker listens for other brokers
 
 	peerStatuses *peerStatusCache // latest status of the other nodes
+	// copies watches the replicas of the document log.
 	copies       replicaMonitor
 	reconciler   *plan.Reconciler
 	logProgress  plan.ETA // progress of log replication
 	fileProgress plan.ETA // progress of file replication
 	alarms       atomic.Pointer[[]doc.Alarm]
 
-	mu           sync.Mutex // guards broker and routed
-	broker       *broker.Broker
+	mu     sync.Mutex // guards broker and routed
+	broker *broker.Broker
+	// routed lists the other brokers that the local broker is configured to connect to.
 	routed       []broker.Peer
 	stateChanged chan struct{}               // signalled when this node's state may have changed
 	admin        atomic.Pointer[queue.Admin] // administers all brokers; nil until the local broker is up
@@ -155,7 +160,8 @@ func (m *Members) Close(ctx context.Context) error {
 	return m.control.Close()
 }
 
-// Meet starts serving this node's status to other nodes, and polls theirs until stop is called.
+// Meet starts the exchange of status information with the other nodes. It serves the status of this node's
+// components in a, and polls the other nodes for theirs. Calling stop ends the polling.
 func (m *Members) Meet(a Appliance) (stop func()) {
 	m.appliance = a
 	m.registerPeerRoutes()
@@ -164,8 +170,9 @@ func (m *Members) Meet(a Appliance) (stop func()) {
 	return poller.Stop
 }
 
-// Start watches membership changes and, while this node leads, reconciles the cluster, until stop is called. It
-// requires the broker but not the log, because the log may need reconciliation to come up.
+// Start starts the background work that manages cluster membership, until stop is called. It watches for nodes
+// that join or leave. While this node is the leader, it also carries out the resulting changes. The broker must be
+// running. The log need not be, because it may depend on those changes to come up.
 func (m *Members) Start() (stop func()) {
 	g := background.New()
 	changed, cancel := m.control.Watch("member")

@@ -22,8 +22,8 @@ func (m *Members) Holders() []copies.Member {
 	return out
 }
 
-// wasForceRemoved reports whether o was removed without copying its data first. Files that were replicated to o
-// may then have only one replica left.
+// wasForceRemoved reports whether the node o was removed from the cluster without its data being copied first.
+// Files that were replicated to that node may then have only one replica left.
 func wasForceRemoved(o cluster.Member) bool { return o.State == cluster.Removed && o.GivenUp }
 
 // fileReplicationOf returns the file replication progress that a node last reported, or the zero value if the node
@@ -43,9 +43,10 @@ func (m *Members) fileReplicationOf(id string) copies.Extent {
 	return h.Extent
 }
 
-// addFileReplication fills in the cluster-wide progress of file replication in v, using the figures of the node
-// with the most bytes left to copy. A node that is unreachable or sees a different membership may lack any file.
-// Replication counts as complete only when every node has also recorded that the other nodes are complete.
+// addFileReplication fills in the cluster status v with the progress of copying files between nodes. The byte
+// counts are those of the node with the most left to copy. A node that is unreachable, or has a different view of
+// the membership, is assumed to lack files. Replication is complete only once every node has also recorded that
+// all other nodes are complete.
 func (m *Members) addFileReplication(v *doc.ClusterView) {
 	var activeIDs []string
 	for _, x := range v.Members {
@@ -110,8 +111,8 @@ func (m *Members) copiesView() doc.CopiesView {
 	return v
 }
 
-// drainProgress returns the fraction of a node's files that other nodes also hold and, while that is below 1, a
-// description of what is missing.
+// drainProgress reports how far the files of node id have been copied to other nodes. fraction runs from 0 to 1.
+// While it is below 1, missing describes what is left to copy.
 func (m *Members) drainProgress(ctx context.Context, id string) (fraction float64, missing string) {
 	d, err := m.appliance.Copies.Drained(ctx, id)
 	switch {

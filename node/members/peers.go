@@ -23,24 +23,32 @@ const (
 
 // vitals is the status that a node reports to other nodes.
 type vitals struct {
-	Ready     bool              `json:"ready"`
-	Missing   []string          `json:"missing"`
-	Behind    string            `json:"behind,omitempty"` // describes the lag of the broker's replicas, if any
-	Version   string            `json:"version"`
-	Workers   int               `json:"workers"`
-	Busy      int               `json:"busy"`
-	Reading   []doc.ID          `json:"reading"` // null in versions that do not report it
-	DiskUsed  int64             `json:"disk_used"`
-	DiskFree  int64             `json:"disk_free"`
-	CertUntil time.Time         `json:"cert_until"`
-	IndexSeq  uint64            `json:"index_seq"`
-	Copies    doc.CopiesView    `json:"copies"`
-	Extent    copies.Extent     `json:"extent"` // file replication progress; Set is empty in versions that do not report it
-	LogWorks  bool              `json:"log_works"`
-	LogRoom   uint64            `json:"log_room"`       // bytes available to the log on the node's disk; 0: unknown
-	Goal      string            `json:"goal,omitempty"` // set by the leader
-	Steps     []doc.ClusterStep `json:"steps,omitempty"`
-	Now       time.Time         `json:"now"`
+	Ready bool `json:"ready"`
+	// Missing lists what keeps the node from being ready.
+	Missing []string `json:"missing"`
+	Behind  string   `json:"behind,omitempty"` // describes the lag of the broker's replicas, if any
+	Version string   `json:"version"`
+	// Workers is the number of documents that the node can process at once.
+	Workers int `json:"workers"`
+	// Busy is the number of workers in use.
+	Busy     int      `json:"busy"`
+	Reading  []doc.ID `json:"reading"` // documents being processed; null in versions that do not report it
+	DiskUsed int64    `json:"disk_used"`
+	DiskFree int64    `json:"disk_free"`
+	// CertUntil is when the node's certificate expires.
+	CertUntil time.Time `json:"cert_until"`
+	// IndexSeq is the sequence number of the last log message that the node has applied.
+	IndexSeq uint64 `json:"index_seq"`
+	// Copies is the status of the node's file replication.
+	Copies   doc.CopiesView `json:"copies"`
+	Extent   copies.Extent  `json:"extent"` // file replication progress; Set is empty in versions that do not report it
+	LogWorks bool           `json:"log_works"`
+	LogRoom  uint64         `json:"log_room"`       // bytes available to the log on the node's disk; 0: unknown
+	Goal     string         `json:"goal,omitempty"` // the membership change in progress; set by the leader
+	// Steps lists the steps towards Goal.
+	Steps []doc.ClusterStep `json:"steps,omitempty"`
+	// Now is the time on the node's clock, used to measure clock skew.
+	Now time.Time `json:"now"`
 	// Machines lists the remote workers that fetch documents from this node.
 	Machines []doc.WorkerMachine `json:"machines,omitempty"`
 }
@@ -48,6 +56,7 @@ type vitals struct {
 // peerStatus is the latest status response of another node.
 type peerStatus struct {
 	vitals
+	// at is when the response was received.
 	at   time.Time
 	skew time.Duration // offset of the node's clock from the local clock
 }
@@ -69,6 +78,7 @@ func (k *peerStatusCache) get(id string) (peerStatus, bool) {
 	return h, ok && time.Since(h.at) < livenessWindow
 }
 
+// set stores h as the latest status of the node id.
 func (k *peerStatusCache) set(id string, h peerStatus) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -120,8 +130,9 @@ func (m *Members) reachableNodes(match func(cluster.Member, peerStatus) bool) []
 	return out
 }
 
-// Reading returns a function that reports whether any node is processing a document. While a node whose version
-// does not report its documents is busy, the function returns true for every document.
+// Reading takes a snapshot of the documents that are being processed anywhere in the cluster. The returned
+// function reports whether a given document is among them. Some versions do not report their documents. If a node
+// with such a version is busy, the function returns true for every document.
 func (m *Members) Reading() func(doc.ID) bool {
 	inProgress, unknown := map[doc.ID]bool{}, false
 	for _, id := range m.appliance.Work.Reading() {

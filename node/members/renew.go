@@ -51,8 +51,9 @@ func (m *Members) setBrokerState(ctx context.Context, id string, state cluster.B
 	return m.control.Update(ctx, id, func(o *cluster.Member) error { o.Broker = state; return nil })
 }
 
-// recreateLog creates a new log and excludes the brokers of unreachable nodes. If only the consumers' state or
-// positions are lost, it recreates just those and excludes no broker.
+// recreateLog repairs the cluster's document log after a loss. If the log still has a leader, only the consumers'
+// state or positions are lost, and recreateLog recreates just those. Otherwise it excludes the message brokers of
+// unreachable nodes from the cluster and creates a new log.
 func (m *Members) recreateLog(ctx context.Context) error {
 	if m.replicationStatus(ctx).leader != "" {
 		return m.createLogStreams(ctx, 0)
@@ -103,8 +104,9 @@ func (m *Members) OpenAside(ctx context.Context, dir string) (b queue.Broker, do
 	return files, files.Close, nil
 }
 
-// isFirstLog reports whether no other node can have created a log. That holds for a single node, and for a
-// founding node that has never had a log, since nodes may join before its first log exists.
+// isFirstLog reports whether this node can be sure that no other node has created a document log. That is true for
+// a single node. It is also true for the node that founded the cluster, as long as that node has never had a log,
+// because other nodes may join before the first log exists.
 func (m *Members) isFirstLog() bool {
 	self, _ := m.control.Member(m.cfg.Node)
 	return m.Alone() || self.Founder && !m.appliance.Log.Known()

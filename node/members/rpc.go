@@ -47,8 +47,8 @@ func Answering[Q, A any](handle func(context.Context, Q) (A, error)) http.Handle
 	})
 }
 
-// Post sends body as JSON to path on the node id, and decodes the response, of at most limit bytes, into result
-// unless that is nil.
+// Post sends a POST request to another node. id is the node's ID and path is the URL path. body is sent as JSON.
+// The JSON response may have up to limit bytes, and is decoded into result unless result is nil.
 func (m *Members) Post(ctx context.Context, id, path string, body any, limit int64, result any) error {
 	raw, err := json.Marshal(body)
 	if err != nil {
@@ -57,13 +57,14 @@ func (m *Members) Post(ctx context.Context, id, path string, body any, limit int
 	return m.callNode(ctx, http.MethodPost, id, path, bytes.NewReader(raw), limit, result)
 }
 
-// Get fetches JSON of at most limit bytes from path on the node id and decodes it into result.
+// Get sends a GET request to another node and decodes the JSON response into result. id is the node's ID and path
+// is the URL path. The response may have up to limit bytes.
 func (m *Members) Get(ctx context.Context, id, path string, limit int64, result any) error {
 	return m.callNode(ctx, http.MethodGet, id, path, nil, limit, result)
 }
 
-// callNode sends an HTTP request to the node id and decodes the JSON response, of at most limit bytes, into result
-// unless that is nil. An error response is returned as a *doc.Error.
+// callNode sends an HTTP request to the node with the given ID. The JSON response may have up to limit bytes, and
+// is decoded into result unless result is nil. An error response is returned as a *doc.Error.
 func (m *Members) callNode(ctx context.Context, method, id, path string, body io.Reader, limit int64, result any) error {
 	req, err := http.NewRequestWithContext(ctx, method, "https://"+id+path, body)
 	if err != nil {

@@ -15,13 +15,15 @@ type State struct{ control *cluster.Cluster }
 // State returns the cluster's replicated key-value store.
 func (m *Members) State() State { return State{m.control} }
 
-// Get returns a value and its version.
+// Get returns the value stored under key, and the value's version. kind names the collection that holds the key,
+// such as users or document types. ok is false if the key does not exist.
 func (s State) Get(kind, key string) (value []byte, version uint64, ok bool) {
 	e, ok := s.control.Get(kind, key)
 	return e.Value, e.Version, ok
 }
 
-// List returns all values of a kind, by key.
+// List returns all values in one collection, such as users or document types. kind names the collection. The
+// result maps each key to its value.
 func (s State) List(kind string) map[string][]byte {
 	out := map[string][]byte{}
 	for _, e := range s.control.List(kind) {
@@ -30,7 +32,8 @@ func (s State) List(kind string) map[string][]byte {
 	return out
 }
 
-// Put writes a value if its current version equals expect (0: the key must not exist).
+// Put stores value under key in the collection named by kind, as a compare-and-swap. expect is the version that
+// the key must currently have; 0 means that the key must not exist.
 func (s State) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
 	return s.propose(ctx, cluster.Command{Op: cluster.OpPut, Kind: kind, Key: key, Value: value, Expect: expect})
 }
@@ -45,7 +48,8 @@ func (s State) Watch(kind string) (changed <-chan struct{}, stop func()) {
 	return s.control.Watch(kind)
 }
 
-// propose submits cmd to the control plane, fenced by the epoch in ctx if the feature level supports fencing.
+// propose submits a change to the cluster's replicated state. If the cluster's feature level supports fencing, the
+// command carries the leadership epoch from ctx, so that a write from a former leader can be rejected.
 func (s State) propose(ctx context.Context, cmd cluster.Command) error {
 	if s.control.Level() >= levelFence {
 		cmd.Fence = fenceEpoch(ctx)

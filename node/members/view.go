@@ -70,7 +70,9 @@ func (m *Members) remoteWorkers() []doc.WorkerMachine {
 	return out
 }
 
-// sumCopiesViews sets v to this node's file replication status plus the counters of the other reachable nodes.
+// sumCopiesViews overwrites v with the file replication status of the whole cluster. It starts from this node's
+// status, and adds the numbers of checked, healed, damaged and waiting files that the other reachable nodes
+// report.
 func (m *Members) sumCopiesViews(v *doc.CopiesView) {
 	*v = m.copiesView()
 	for _, o := range m.otherNodes() {
@@ -83,7 +85,8 @@ func (m *Members) sumCopiesViews(v *doc.CopiesView) {
 	}
 }
 
-// markLogSources marks in v the nodes that are still needed because the document log is being copied from them.
+// markLogSources marks the nodes that must not fail yet because the document log is still being copied from them.
+// It sets the Needed field of those nodes in v.Members. log is the current replication status of the document log.
 func (m *Members) markLogSources(v doc.ClusterView, log logReplication) {
 	if v.Log.Want < 2 || log.leader == "" || log.spare {
 		return
@@ -109,7 +112,8 @@ func roleName(id, leader string, vote plan.Vote) string {
 	return ""
 }
 
-// leaderGoal returns the leader's current reconciliation goal and its steps.
+// leaderGoal returns what the cluster leader is currently doing to bring the cluster to its desired state: a
+// description of the goal, and the steps towards that goal. leader is the leader's node ID.
 func (m *Members) leaderGoal(leader string) (string, []doc.ClusterStep) {
 	goal, steps := m.reconciler.View()
 	if leader != m.cfg.Node {
@@ -122,7 +126,8 @@ func (m *Members) leaderGoal(leader string) (string, []doc.ClusterStep) {
 	return goal, steps
 }
 
-// memberView returns the API view of node o, combining its membership record, latest status and log replica.
+// memberView returns the description of one cluster node for the API. It combines the node's membership record o,
+// the status that the node last reported, and the state of the node's replica of the document log, taken from log.
 func (m *Members) memberView(o cluster.Member, log logReplication) doc.Member {
 	x := doc.Member{
 		ID: o.ID, Name: o.Name, State: doc.MemberState(o.State), Since: o.Since, URL: o.API, Peer: o.Peer,
@@ -158,6 +163,8 @@ func (m *Members) memberView(o cluster.Member, log logReplication) doc.Member {
 // alarmPeriod is how often a node re-evaluates the cluster's alarms.
 const alarmPeriod = 5 * time.Second
 
+// refreshAlarms recomputes the cluster alarms and stores them for Alarms to return. It keeps the previous alarms
+// if the cluster's status is unavailable. A single node has no cluster alarms.
 func (m *Members) refreshAlarms(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, alarmPeriod)
 	defer cancel()
@@ -184,8 +191,8 @@ func (m *Members) Position() doc.Position {
 	return doc.Position{Log: m.appliance.Log.Applied(), Control: m.control.Status().Applied}
 }
 
-// Reach blocks until this node has caught up with p, or with the end of the log and shared state if p lies beyond
-// it.
+// Reach blocks until this node has caught up with position p in the document log and in the cluster's shared
+// state. If p lies beyond the current end of either, Reach waits only for that end.
 func (m *Members) Reach(ctx context.Context, p doc.Position) error {
 	if p.Control > m.control.Status().Applied {
 		if err := m.control.Barrier(ctx); err != nil {

@@ -42,7 +42,8 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	return out, nil
 }
 
-// Answer extracts fields from text that was read earlier. It opens no file.
+// Answer extracts field values from a document's text, which an earlier call to Words returned. q specifies what
+// to extract. Answer opens no file.
 func (r *Reader) Answer(words extract.Words, q extract.Question) (extract.Output, error) {
 	return r.engine.Answer(words, q)
 }
@@ -83,8 +84,8 @@ func (r *Reader) Remembered(digest string) (doc.Reading, bool) {
 	return r.decrypted.get(key)
 }
 
-// AnyWords returns the cached page text of the file with the given SHA-256 from disk, whichever OCR model read it,
-// and whether there is any. Pages of password-protected files are not included.
+// AnyWords returns the page text of a file from the disk cache, regardless of which OCR model produced the text.
+// digest is the file's SHA-256. found is false if nothing is cached. Password-protected files are never found.
 func (r *Reader) AnyWords(digest string) (pages doc.Reading, found bool) {
 	if r.cache == nil {
 		return pages, false
@@ -93,8 +94,9 @@ func (r *Reader) AnyWords(digest string) (pages doc.Reading, found bool) {
 	return pages, found && json.Unmarshal(raw, &pages) == nil
 }
 
-// Remember caches pages under the given SHA-256. It is used for pages that were read elsewhere, or before they
-// were split into a file of their own.
+// Remember caches the page text of a file, so that the file need not be read again. digest is the file's SHA-256.
+// It is used for pages that were read elsewhere, and for pages that were read as part of a larger file before that
+// file was split.
 func (r *Reader) Remember(digest string, pages doc.Reading) {
 	if r.cache == nil {
 		return
@@ -136,8 +138,9 @@ func (r *Reader) resultKey(in extract.Input) string {
 	return r.cacheKey(in.SHA256, strings.Join(revisions, ","))
 }
 
-// cacheKey returns the cache key for one variant of the data derived from the file with the given SHA-256. The key
-// begins with the digest, so that all entries of a file can be deleted together.
+// cacheKey returns the cache key for data derived from a file. digest is the file's SHA-256. variant tells apart
+// the different entries of one file, such as its page text and its extraction results. The key begins with the
+// digest, so that all entries of a file can be deleted together.
 func (r *Reader) cacheKey(digest, variant string) string {
 	return digest + "/" + cache.Key(digest, r.settingsKey+variant, r.engine.Models()...)
 }

@@ -21,8 +21,10 @@ type decryptedPageCache struct {
 	entries []decryptedEntry // most recently used last
 }
 
+// decryptedEntry holds the cached page text of one password-protected file.
 type decryptedEntry struct {
-	key    string
+	key string
+	// the pages as compressed JSON
 	packed []byte
 }
 

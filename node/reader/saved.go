@@ -36,7 +36,7 @@ func openSavedWords(dir string) (*savedWords, error) {
 // savedReading is the stored page text of one document.
 type savedReading struct {
 	doc.Reading
-	Alone bool `json:"alone,omitempty"` // see extract.Words.Alone
+	Alone bool `json:"alone,omitempty"` // the file contains nothing but these pages; see extract.Words.Alone
 }
 
 // get returns the saved pages for key. An unreadable file counts as missing.
@@ -90,8 +90,9 @@ func unmarshalCompressed(b []byte, v any) error {
 	return nil
 }
 
-// loadOrSaveWords returns a file's text using its saved pages, or reads and saves them. A file known to contain
-// nothing but its pages is not reopened, since opening takes longer than extracting its fields.
+// loadOrSaveWords returns the text of a file, using the Config.SavedWords directory as a cache. If the file's
+// pages are not saved there yet, it reads and saves them. If they are saved and the file is known to contain
+// nothing else, the file is not opened at all, because opening is slower than extracting the fields.
 func (r *Reader) loadOrSaveWords(ctx context.Context, in extract.Input) (extract.Words, error) {
 	variant := "as sent"
 	if in.PictureOnly && isPDF(in) { // other formats contain only images
@@ -118,20 +119,20 @@ func isPDF(in extract.Input) bool {
 	return bytes.Contains(head[:n], []byte("%PDF-"))
 }
 
-// openInput opens the file at path and returns in with its name, reader, size and SHA-256 set. The caller must
-// close the file.
-func openInput(in extract.Input, path string) (extract.Input, *os.File, error) {
+// openInput opens the file at path for extraction. It returns a copy of the input with the file's name, reader,
+// size and SHA-256 filled in. The caller must close the returned file.
+func openInput(input extract.Input, path string) (extract.Input, *os.File, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return in, nil, doc.Errorf(doc.NotFound, "open: %w", err)
+		return input, nil, doc.Errorf(doc.NotFound, "open: %w", err)
 	}
 	h := sha256.New()
 	size, err := io.Copy(h, f)
 	if err != nil {
-		return in, nil, errors.Join(doc.Errorf(doc.NotFound, "read: %w", err), f.Close())
+		return input, nil, errors.Join(doc.Errorf(doc.NotFound, "read: %w", err), f.Close())
 	}
-	in.Name, in.R, in.Size, in.SHA256 = path, f, size, hex.EncodeToString(h.Sum(nil))
-	return in, f, nil
+	input.Name, input.R, input.Size, input.SHA256 = path, f, size, hex.EncodeToString(h.Sum(nil))
+	return input, f, nil
 }
 
 // FileWords returns the text of the file at path; see Words.

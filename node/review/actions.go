@@ -14,7 +14,8 @@ import (
 type ActionRequest struct {
 	Revision uint64 // revision that the reviewer saw; 0: the latest
 	Once     string // idempotency key: a repeated request changes nothing
-	By       string
+	// name of the reviewer, recorded as the author of the revision
+	By string
 }
 
 // Reasons maps each rejection reason code to the message shown to the document's sender.
@@ -147,14 +148,15 @@ func sameReview(a, b *doc.Review) bool {
 	return a.At.Equal(b.At)
 }
 
-// applyAction appends the revision that next builds from the current one, and waits until this node has indexed
-// it. A repeated request returns the revision that it created the first time.
-func (s *Service) applyAction(ctx context.Context, id doc.ID, req ActionRequest, next func(doc.Record) (doc.Record, error)) (doc.Record, error) {
+// applyAction stores a reviewer's action as a new revision of a document, and waits until this node has indexed
+// that revision. buildNext receives the current revision and returns the new one. A repeated request returns the
+// revision that the first request created.
+func (s *Service) applyAction(ctx context.Context, id doc.ID, req ActionRequest, buildNext func(doc.Record) (doc.Record, error)) (doc.Record, error) {
 	current, replayed, err := s.loadForUpdate(ctx, id, req.Revision, req.Once)
 	if err != nil || replayed != nil {
 		return recordOrZero(replayed), err
 	}
-	rec, err := next(current)
+	rec, err := buildNext(current)
 	if err != nil {
 		return doc.Record{}, err
 	}

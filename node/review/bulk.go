@@ -6,9 +6,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// ApproveUnopened approves a document from the list, where the approver sees neither its pages nor its
-// findings. The approval either finishes the document or is the first of two; otherwise it is refused and
-// nothing changes. Errors: NotFound, Conflict, Unavailable.
+// ApproveUnopened approves a document directly from the document list, where the approver sees neither its pages
+// nor its findings. by is the approver's name. The approval must either finish the document or be the first of two
+// required approvals. Otherwise it is refused and nothing changes. Errors: NotFound, Conflict, Unavailable.
 func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	rec, err := s.Records.Get(ctx, id)
 	if err != nil {

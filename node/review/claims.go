@@ -26,10 +26,12 @@ const claimWriteTimeout = 2 * time.Second
 
 // Claim is an advisory lock that shows who is reviewing a document.
 type Claim struct {
-	ID       doc.ID    `json:"id"`
-	Revision uint64    `json:"revision,omitempty"`
-	By       string    `json:"by"`
-	Until    time.Time `json:"until"`
+	ID       doc.ID `json:"id"`
+	Revision uint64 `json:"revision,omitempty"`
+	// the reviewer who holds the claim
+	By string `json:"by"`
+	// when the claim expires
+	Until time.Time `json:"until"`
 }
 
 // Next claims for a reviewer up to n of the next documents in the queue that no other reviewer has claimed.

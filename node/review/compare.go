@@ -10,8 +10,9 @@ import (
 // maxCompared is the maximum number of models in one comparison.
 const maxCompared = 8
 
-// Compare extracts a document with each of models and returns the results without storing them. Supplier memory is
-// not used, because it may contain this very document.
+// Compare extracts a document's fields once with each of the named models, and returns the results side by side
+// without storing them. What was learned about the supplier from earlier reviews is not used, because it may come
+// from this very document.
 func (s *Service) Compare(ctx context.Context, id doc.ID, models []string) (doc.Comparison, error) {
 	record, err := s.Records.Get(ctx, id)
 	if err != nil {

@@ -22,8 +22,9 @@ type listCache struct {
 // listPatch updates a cached list for a change to one document. It returns false if it cannot.
 type listPatch func([]doc.Summary) ([]doc.Summary, bool)
 
-// get returns the cached list, rebuilding it with build if it is older than maxAge. applied returns the applied
-// log sequence number, and the list stays valid while that is unchanged. If applied is nil, only maxAge counts.
+// get returns the cached list, and calls build to rebuild the list if it is stale. The list is fresh if it is
+// younger than maxAge. It is also fresh if the document log has not advanced since the list was built. applied
+// returns the last log sequence number that this node has applied; if applied is nil, only maxAge counts.
 func (l *listCache) get(ctx context.Context, maxAge time.Duration, applied func() uint64, build func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
 	calledAt := time.Now()
 	for {

@@ -11,18 +11,19 @@ import (
 // checkPointed is the check recorded for a value whose location a reviewer selected on the page.
 const checkPointed = "found-on-page"
 
-// applyLocations sets the page, box and raw text of the fields whose location a reviewer selected, which tells
-// apart equal amounts on a page. A value made of several pieces on one page gets their bounding box. The values of
-// a repeated field take the locations in order.
-func applyLocations(fs []doc.Field, reading doc.Reading, places map[string][]doc.Place) {
+// applyLocations records where on the page a reviewer pointed out each field's value, which tells apart equal
+// amounts on a page. It sets the page, box and raw text of those fields in place. places maps a field name to the
+// selected areas, and reading supplies the words in those areas. Several areas on one page are merged into their
+// bounding box. The values of a repeated field take one area each, in order.
+func applyLocations(fields []doc.Field, reading doc.Reading, places map[string][]doc.Place) {
 	nth := map[string]int{}
-	for i := range fs {
-		f := &fs[i]
+	for i := range fields {
+		f := &fields[i]
 		at := places[f.Name]
 		if len(at) == 0 || f.Type == doc.Table {
 			continue
 		}
-		if several := countFieldsNamed(fs, f.Name); several > 1 {
+		if several := countFieldsNamed(fields, f.Name); several > 1 {
 			k := nth[f.Name]
 			if nth[f.Name]++; k >= len(at) {
 				continue
@@ -36,8 +37,9 @@ func applyLocations(fs []doc.Field, reading doc.Reading, places map[string][]doc
 	}
 }
 
-// mergeLocations returns, by field name, the page locations that reviewers selected for the values of the current
-// review: those in places, plus those of the previous review for the fields that are not in corrected.
+// mergeLocations returns the page areas that reviewers selected as the source of each value, by field name. places
+// holds the areas selected in the current review. Areas from the previous review are carried over, except for
+// fields that were just corrected. corrected maps the names of those fields to their new values.
 func mergeLocations(previous *doc.Review, current doc.Review, corrected map[string]string, places map[string][]doc.Place) map[string][]doc.Place {
 	out := map[string][]doc.Place{}
 	if previous != nil && previous.Type == current.Type {
@@ -62,8 +64,9 @@ func countFieldsNamed(fs []doc.Field, name string) int {
 	return n
 }
 
-// wordsAtLocations returns the bounding box and text of the words whose centre lies in one of places, on the first
-// place's page. raw is empty if there are no such words.
+// wordsAtLocations returns the words inside the given page areas: their bounding box, and their text joined by
+// spaces. A word is inside an area if its centre is. Only areas on the same page as the first area count. raw is
+// empty if no word is inside.
 func wordsAtLocations(reading doc.Reading, places []doc.Place) (box doc.Box, raw string) {
 	var words []string
 	for n, p := range reading.Pages {

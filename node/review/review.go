@@ -152,8 +152,9 @@ func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (
 	return t, nil
 }
 
-// KeepReview reapplies a document's earlier review to the result in next if it was reprocessed as the same type,
-// so that extraction never overrides a reviewer.
+// KeepReview preserves a reviewer's corrections when a document is processed again, so that extraction never
+// overrides a reviewer. before is the revision with the review. next is the newly extracted revision, which is
+// updated in place. KeepReview does nothing if the document type has changed.
 func (s *Service) KeepReview(ctx context.Context, before doc.Record, next *doc.Record) {
 	if before.Review == nil || next.Result == nil || before.Review.Type != next.Result.Type {
 		return

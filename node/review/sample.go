@@ -31,7 +31,8 @@ func (d *Dispatcher) Samples(ctx context.Context) ([]doc.Summary, error) {
 	return d.samples.get(ctx, sampleMaxAge, nil, find)
 }
 
-// stillPending reports whether r still awaits the kind of review that w selects.
+// stillPending reports whether the document r still belongs in the review queue that the filter selects. With
+// Sample set, r must be done and never reviewed. Otherwise r must be in review.
 func (w QueueFilter) stillPending(r doc.Record) bool {
 	if w.Sample {
 		return r.State == doc.StateDone && r.Review == nil

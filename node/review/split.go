@@ -18,15 +18,16 @@ import (
 // is kept, and is restored if the file is split the same way again.
 const replacedMessage = "its pages belong to other documents now"
 
-// isReplaced reports whether r is a part superseded by a different split. Records from earlier versions show this
-// only in their reason.
+// isReplaced reports whether r was split from a file and became obsolete when that file was split differently.
+// Records written by earlier releases show this only in their failure reason.
 func isReplaced(r doc.Record) bool {
 	return r.Replaced || r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailRejected && r.Reason.Message == replacedMessage
 }
 
-// Cut divides the pages of a file into the given documents. The file is processed again and each part becomes a
-// document; a part with all pages is the file itself. Parts of an earlier split that no longer apply are kept as
-// replaced. A single document that is confirmed as one is not processed again. Errors: NotFound, Conflict,
+// Cut splits a file into separate documents, as a reviewer specified. Each element of documents lists the pages of
+// one part. The file is processed again and each part becomes a document; a part with all pages is the file
+// itself. Parts of an earlier split that no longer apply are kept and marked as replaced. If the reviewer only
+// confirms that the file is a single document, the file is not processed again. Errors: NotFound, Conflict,
 // Invalid.
 func (s *Service) Cut(ctx context.Context, id doc.ID, req ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
 	if len(documents) == 1 && documents[0].Type == "" {
@@ -172,8 +173,9 @@ func validateSplit(file doc.Record, documents []doc.SplitDocument) error {
 	return nil
 }
 
-// applySplit queues a file for processing with the split that makeSplit returns for its current revision, and
-// updates the documents that were split from it earlier. A repeated request completes what the first one began.
+// applySplit stores a new split of a file into documents, and queues the file to be processed again. makeSplit
+// receives the file's current revision and returns the new split. applySplit also updates the documents that were
+// split from the file earlier. A repeated request completes any work that the first request left unfinished.
 func (s *Service) applySplit(ctx context.Context, id doc.ID, req ActionRequest, makeSplit func(current doc.Record) (*doc.Cut, error)) (doc.Record, error) {
 	current, replayed, err := s.loadForUpdate(ctx, id, req.Revision, req.Once)
 	if err != nil {
@@ -204,9 +206,9 @@ func (s *Service) applySplit(ctx context.Context, id doc.ID, req ActionRequest, 
 	return next, errors.Join(s.syncParts(ctx, next), s.Records.Wait(ctx, seq))
 }
 
-// syncParts updates the documents that were split from file earlier: it marks those that the new split no longer
-// includes as replaced, and restores those that it includes again. file has the new split, but still the previous
-// result and children.
+// syncParts updates the documents that were split from a file earlier, after the file has been split again. Parts
+// that the new split leaves out are marked as replaced. Replaced parts that the new split includes again are
+// restored. The record file must have the new split, but still the previous result and children.
 func (s *Service) syncParts(ctx context.Context, file doc.Record) error {
 	ctx = sight.Whole(ctx) // parts may be of types outside the caller's access scope
 	parts, err := s.partsOf(ctx, file)
@@ -286,14 +288,17 @@ func (s *Service) checkHold(id doc.ID) error {
 	return s.CheckHold(id)
 }
 
-// changesPart reports whether a document that was split from parent has to change after a new split: to be
-// restored if wanted is true, or to be marked as replaced if it is false.
+// changesPart reports whether the record of part must be updated after its file, parent, was split again. wanted
+// is true if the new split includes the part. A wanted part needs an update if it is marked as replaced. An
+// unwanted part needs an update if it is not yet marked as replaced, unless it has failed or been erased.
 func changesPart(part, parent doc.Record, wanted bool) bool {
 	replaced := isReplaced(part)
 	return part.State != doc.StateErased && replaced == wanted && part.Parent == parent.ID && (part.State != doc.StateFailed || replaced)
 }
 
-// syncPart restores a part of parent if wanted is true, and otherwise marks it as replaced.
+// syncPart updates one document that was split from the file parent, after the file was split again. wanted is
+// true if the new split includes the document, which is then restored. Otherwise the document is marked as
+// replaced.
 func (s *Service) syncPart(ctx context.Context, id doc.ID, parent doc.Record, wanted bool) error {
 	part, err := s.Records.Get(ctx, id)
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// AnswerAs extracts a document as the unsaved draft type t, using what was learned for the type of the same name.
-// It stores no result.
+// AnswerAs tries out a draft document type: it extracts the fields of the document r using t, which has not been
+// saved. It uses the models learned for the saved type of the same name. The result is not stored.
 func (w *Worker) AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
 	words, err := w.Words(ctx, r)
 	if err != nil {
@@ -39,8 +39,9 @@ const interactiveLLMTimeout = 20 * time.Second
 // provider.
 var errInteractiveTimeout = errors.New("timed out waiting for the model")
 
-// completeInteractively sends an LLM request for the unverified fields in extracted, after a user has chosen the
-// document's type, and returns the updated result. It waits at most interactiveLLMTimeout.
+// completeInteractively asks an LLM for the fields that are still unverified in the extraction result, and returns
+// the updated result. It is used while a user waits after choosing the document's type, so it waits at most
+// interactiveLLMTimeout.
 func (w *Worker) completeInteractively(ctx context.Context, r doc.Record, extracted doc.Result) doc.Result {
 	if _, encrypted := w.passwords.Load(r.ID); encrypted || w.cfg.Asker == nil || extracted.Route != doc.RouteReview {
 		return extracted

@@ -26,13 +26,16 @@ type openFileCache struct {
 
 // openOriginal is a reference-counted open original file.
 type openOriginal struct {
+	// SHA-256 of the file
 	sum   string
 	ready chan struct{} // closed when file or err is set
 	file  blob.File
 	err   error
+	// number of callers that have not released the file yet
 	users int
 	gone  bool // to be closed when its last user releases it
-	used  time.Time
+	// time of last use
+	used time.Time
 }
 
 // acquire returns the original file with the given SHA-256, whose bytes were verified when it was opened. Calling

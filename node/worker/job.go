@@ -102,10 +102,11 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	return nil
 }
 
-// appendErrorOutcome converts an append error to the result of the job. A conflict means that the job saw an older
-// state than the log has: either another writer advanced the document, or the job's own append succeeded without
-// acknowledgement, and only re-reading can tell which. A full or unavailable log is not the document's fault. In
-// all these cases the job is redelivered without using up an attempt.
+// appendErrorOutcome converts an error from appending to the document log into the error that a job returns to the
+// queue. For Conflict, Full and Unavailable, the job is redelivered later without using up an attempt. Other
+// errors are returned unchanged. A full or unavailable log is not the document's fault. A conflict means that
+// another writer changed the document, or that the job's own append succeeded unacknowledged; only re-reading can
+// tell which.
 func appendErrorOutcome(err error) error {
 	switch doc.CodeOf(err) {
 	case doc.Conflict:
@@ -134,8 +135,9 @@ func (w *Worker) extractDocument(ctx context.Context, rec doc.Record) (out extra
 	return out, done, err
 }
 
-// outcomeRevision builds the revision that ends a job from the extraction output or error. It returns an error if
-// the job should be retried; if lastAttempt is set, a transient extraction error fails the document instead.
+// outcomeRevision builds the document revision that records the outcome of a processing job. rec is the current
+// revision; out and err are the results of extraction. If err is transient, it is returned so that the job is
+// retried. If lastAttempt is set, a transient error fails the document instead.
 func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extract.Output, err error, lastAttempt bool) (doc.Record, error) {
 	now := time.Now().UTC()
 	if err == nil && len(out.Parts) > 0 {

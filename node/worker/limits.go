@@ -9,15 +9,16 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// appendOutcome appends next, the revision that follows reading, and returns the revision that was appended.
-// If next is too large for the log, the document fails with that cause: a retry would produce the same result.
-func (w *Worker) appendOutcome(ctx context.Context, reading, next doc.Record) (doc.Record, error) {
+// appendOutcome appends the outcome of processing a document to the log, and returns the revision that was
+// appended. current is the revision in the processing state, and next is the outcome. If next is too large for the
+// log, a failed revision with that cause is appended instead, because a retry would produce the same result.
+func (w *Worker) appendOutcome(ctx context.Context, current, next doc.Record) (doc.Record, error) {
 	_, err := w.cfg.Log.Append(ctx, next)
 	if doc.CodeOf(err) != doc.TooLarge {
 		return next, err
 	}
-	w.log.Warn("the result is too large to store", "id", reading.ID, "error", err)
-	next, err = failedRevision(reading, doc.Errorf(doc.TooLarge,
+	w.log.Warn("the result is too large to store", "id", current.ID, "error", err)
+	next, err = failedRevision(current, doc.Errorf(doc.TooLarge,
 		"the extracted data is larger than 4 MB, the limit for one document (about 4,000 line items): split the document, or enter it by hand"))
 	if err != nil {
 		return next, err
@@ -33,7 +34,8 @@ func failedRevision(rec doc.Record, reason *doc.Error) (doc.Record, error) {
 	return next, err
 }
 
-// partRefused returns the reason why a container fails after intake refused one of its files.
+// partRefused returns the failure reason for a container file, such as an archive or e-mail, when one of the files
+// inside could not be submitted. part is that file and err is the submission error.
 func partRefused(part extract.Part, err error) *doc.Error {
 	cause := reader.Reason(err)
 	if cause.Code == doc.TooLarge {

@@ -16,9 +16,10 @@ const stageAsking = "asking"
 // kept in memory.
 const maxAwaitingLLM = 200
 
-// completeWithLLM sends an LLM request for the unverified fields in extracted and returns the updated result. A
-// non-nil error states why and until when the document must wait for the response. Password-protected documents
-// are never sent. releaseSlot frees the worker slot so that another document can be processed in the meantime.
+// completeWithLLM asks an LLM for the fields that are still unverified in the extraction result, and returns the
+// updated result. A non-nil error means that the response is delayed; it states why, and until when the document
+// must wait. Password-protected documents are never sent. releaseSlot is called to free the worker for another
+// document during the wait.
 func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted doc.Result, releaseSlot func()) (doc.Result, *doc.Error) {
 	if _, encrypted := w.passwords.Load(rec.ID); encrypted || w.cfg.Asker == nil || extracted.Route != doc.RouteReview {
 		return extracted, nil

@@ -24,12 +24,15 @@ const (
 type PagesRequest struct {
 	SHA256 string `json:"sha256"`
 	Name   string `json:"name"`
-	Whole  bool   `json:"whole"`
-	Pages  []int  `json:"pages"`
+	// treat the file as one document and do not split it
+	Whole bool `json:"whole"`
+	// numbers of the pages to read
+	Pages []int `json:"pages"`
 }
 
-// idlePeerReaders returns a helper for each idle node that can read pages of a long document in parallel with this
-// node. An encrypted document is never shared.
+// idlePeerReaders returns one function per idle cluster node; calling the function makes that node read some pages
+// of the file. This lets several nodes read a long document in parallel. pages is the document's page count. The
+// result is nil for a short or password-protected document.
 func (w *Worker) idlePeerReaders(in extract.Input, pages int) []extract.Helper {
 	if in.Password != "" || pages < minPagesToShare {
 		return nil
@@ -65,7 +68,8 @@ func (w *Worker) PagesFor(ctx context.Context, req PagesRequest) ([]doc.Page, er
 	return w.cfg.Reader.SomePages(ctx, extract.Input{Name: req.Name, R: f, Size: f.Size(), SHA256: req.SHA256, Whole: req.Whole}, req.Pages)
 }
 
-// fetchWordsFromPeers returns a document's page text from another node's cache.
+// fetchWordsFromPeers fetches a document's page text from the caches of the other nodes. key is the cache key of
+// the text. The bool is false if no node has it.
 func (w *Worker) fetchWordsFromPeers(ctx context.Context, key string) (doc.Reading, bool) {
 	for _, id := range w.cfg.Members.Up() {
 		var got doc.Reading

@@ -18,10 +18,13 @@ type viewCache struct {
 	entries []viewCacheEntry // most recently used last
 }
 
+// viewCacheEntry holds the cached page text of one file.
 type viewCacheEntry struct {
+	// SHA-256 of the file
 	sum   string
 	words doc.Reading
-	at    time.Time
+	// time of last use
+	at time.Time
 }
 
 func (s *viewCache) get(digest string) (doc.Reading, bool) {
@@ -61,7 +64,7 @@ func (s *viewCache) remove(digest string) {
 	s.entries = slices.DeleteFunc(s.entries, func(l viewCacheEntry) bool { return l.sum == digest })
 }
 
-// expire evicts the entries that were last used before since.
+// expire evicts the entries that have not been used since the given time.
 func (s *viewCache) expire(since time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -79,7 +79,8 @@ func (w *Worker) ReadAgain(ctx context.Context, r doc.Record) (doc.Reading, erro
 	return words.Reading, err
 }
 
-// Answer extracts a document with the type or model in r, after a user has changed one of them.
+// Answer extracts the fields of a document again after a user has changed its document type or model. It uses
+// r.Type and r.Model.
 func (w *Worker) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
 	in, done, err := w.extractionInput(ctx, r)
 	if err != nil {
@@ -93,8 +94,9 @@ func (w *Worker) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
 	return w.completeInteractively(ctx, r, out.Result), nil
 }
 
-// Answers extracts fields from the page text words as r's type, once with each set of learned models in knowledge,
-// and returns the results in the same order.
+// Answers extracts a document's fields several times, to compare models. words is the document's page text, and
+// r.Type is its type. Each element of knowledge is one set of learned models. There is one result per element, in
+// the same order.
 func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, knowledge []lesson.Knowledge) ([]doc.Result, error) {
 	in, done, err := w.extractionInput(ctx, r)
 	if err != nil {
@@ -166,8 +168,8 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 	return in, done, err
 }
 
-// openInput opens a document's original; calling done releases it. That is enough for text and images, so a
-// document can be shown even if the model that extracted it is gone.
+// openInput opens the original file of a document for reading its text or page images. Calling done releases the
+// file. It loads no extraction model, so a document can be shown even if the model that extracted it is gone.
 func (w *Worker) openInput(ctx context.Context, r doc.Record) (in extract.Input, done func(), err error) {
 	f, done, err := w.files.acquire(ctx, r.SHA256)
 	if err != nil {

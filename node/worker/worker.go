@@ -110,12 +110,13 @@ type Metrics interface {
 
 // Config holds the dependencies and limits of a Worker.
 type Config struct {
-	Reader   *reader.Reader
-	Log      Log
-	Store    Store
-	Types    Types
-	Learner  Learner
-	Reviews  Reviews
+	Reader  *reader.Reader
+	Log     Log
+	Store   Store
+	Types   Types
+	Learner Learner
+	Reviews Reviews
+	// the organisation's companies and suppliers
 	Books    Books
 	Decider  Decider
 	Asker    Completer // nil: no LLM requests
@@ -134,8 +135,9 @@ type Config struct {
 
 // Worker processes documents. It is safe for concurrent use.
 type Worker struct {
-	cfg       Config
-	log       *slog.Logger
+	cfg Config
+	log *slog.Logger
+	// backlog of queued documents per source
 	sources   *sources
 	load      slotUsage
 	files     openFileCache
@@ -181,7 +183,7 @@ func (w *Worker) ObserveRevision(r doc.Record) {
 	}
 }
 
-// ManyWaiting reports whether the source of r already has many documents queued.
+// ManyWaiting reports whether many documents from the same source as r are already queued for processing.
 func (w *Worker) ManyWaiting(r doc.Record) bool { return w.sources.many(r) }
 
 // Forget drops everything held in memory for a document: its password, its page text and its open file.

@@ -38,9 +38,9 @@ func Local(dir string) (Access, error) {
 	return a, nil
 }
 
-// Grant writes the file in the data directory dir that gives local programs the node's URL, its certificate
-// fingerprint and an API key. It reuses the file's key if that is still valid, and otherwise creates an admin key
-// called keyName.
+// Grant gives programs on the same host access to the node, by writing an access file to the data directory dir.
+// The file holds the node's url, the fingerprint cert of its TLS certificate, and an API key. The key already in
+// the file is reused if it is still valid. Otherwise Grant creates an admin key named keyName.
 func Grant(ctx context.Context, keys *auth.Auth, dir, keyName, url, cert string) error {
 	path := filepath.Join(dir, accessFileName)
 	a, err := Local(dir)

@@ -49,6 +49,7 @@ type userRecord struct {
 	ID   []byte          `json:"id"` // random user handle: devices store it, so it holds no personal data
 	Keys []storedPasskey `json:"keys"`
 
+	// name is the user's name, and site is the host name at which the browser reaches Recto. Neither is stored.
 	name, site string
 }
 
@@ -80,9 +81,9 @@ func (h userRecord) WebAuthnCredentials() []webauthn.Credential {
 	return out
 }
 
-// load returns the user's stored passkeys and the record's version. host is the host name at which the browser
-// reaches Recto; the record offers only the credentials created for it. The record is empty if none is stored or
-// it is unreadable.
+// load returns a user's stored passkeys, and the version of the stored record for a later conditional update. The
+// record is empty if none is stored or it is unreadable. host is the host name at which the browser reaches Recto.
+// Only passkeys created for that host are offered to WebAuthn.
 func (k Keys) load(user, host string) (record userRecord, version uint64) {
 	record, version, _ = k.records().At(user).Get()
 	record.name, record.site = user, host
@@ -144,13 +145,15 @@ func credentialID(k storedPasskey) string {
 
 // ceremonyState is the state of a WebAuthn registration or sign-in, carried in a ticket between its two steps.
 type ceremonyState struct {
+	// User and ID are the name and the WebAuthn user handle of the user who registers a passkey.
 	User    string               `json:"user,omitempty"`
 	ID      []byte               `json:"id,omitempty"`
 	Session webauthn.SessionData `json:"session"`
 }
 
-// newOffer returns the challenge for the browser: the JSON-encoded WebAuthn options and a signed ticket that
-// carries state and is valid only for purpose.
+// newOffer builds the challenge with which the browser begins a passkey registration or sign-in. options holds the
+// WebAuthn options, which are sent as JSON. state is needed to verify the browser's response, and travels with the
+// challenge in a signed token. That token is valid only for purpose (registration or sign-in).
 func (k Keys) newOffer(ctx context.Context, purpose string, options any, state ceremonyState) (Offer, error) {
 	raw, err := json.Marshal(options)
 	if err != nil {
@@ -189,8 +192,9 @@ func (k Keys) BeginRegistration(ctx context.Context, user, origin string) (Offer
 
 var errPasskeyRejected = doc.Errorf(doc.Invalid, "this passkey was not accepted: try again")
 
-// FinishRegistration verifies the browser's response to the challenge from Begin, whose ticket it must return, and stores the new
-// passkey under the given name.
+// FinishRegistration completes adding a passkey for a user, and stores the passkey under the display name given in
+// name. ticket is the signed token from BeginRegistration, and response is the browser's WebAuthn response to
+// verify. origin is the URL at which the browser reaches Recto.
 func (k Keys) FinishRegistration(ctx context.Context, user, origin, ticket, response, name string) error {
 	w, host, err := relyingParty(origin)
 	if err != nil {
@@ -255,8 +259,9 @@ func (k Keys) BeginLogin(ctx context.Context, origin string) (Offer, error) {
 
 var errUnknown = &doc.Error{Code: doc.Unauthorized, Message: "unknown passkey: sign in another way"}
 
-// FinishLogin verifies the browser's response to the challenge from Ask and opens a session for the passkey's
-// owner. Errors: Unauthorized.
+// FinishLogin completes a passkey sign-in and opens a session for the passkey's owner. ticket is the signed token
+// from BeginLogin, and response is the browser's WebAuthn response to verify. origin is the URL at which the
+// browser reaches Recto. Errors: Unauthorized.
 func (k Keys) FinishLogin(ctx context.Context, origin, ticket, response string) (auth.Session, error) {
 	w, host, err := relyingParty(origin)
 	if err != nil {

@@ -127,8 +127,9 @@ func (b *Box) saveKey(key []byte) error {
 	return nil
 }
 
-// fetchKey obtains the named key from another node unless this node has it. NotFound is definitive: no node has
-// the key.
+// fetchKey downloads an encryption key from another node and saves it, unless this node already has the key. name
+// is the key's fingerprint. It returns NotFound if no node has the key, and Unavailable if a node that might have
+// it is unreachable.
 func (b *Box) fetchKey(ctx context.Context, name string) error {
 	if _, err := b.Key(name); err == nil {
 		return nil
@@ -150,7 +151,8 @@ func (b *Box) fetchKey(ctx context.Context, name string) error {
 	return doc.Errorf(doc.NotFound, "no node has the key that this value was encrypted with")
 }
 
-// currentKey returns the key for new encryptions, generating one if no node has it.
+// currentKey returns the key with which new secrets are encrypted, and the key's fingerprint as name. It fetches
+// the key from another node if necessary. If no node has the key, it generates a new one.
 func (b *Box) currentKey(ctx context.Context) (name string, key []byte, err error) {
 	for range 5 {
 		raw, version, ok := b.state.Get(keyEntryKind, currentKeyEntry)
@@ -205,9 +207,10 @@ func (b *Box) encrypt(ctx context.Context, aad string, plain []byte) ([]byte, er
 // errKeyMissing means that a value cannot be decrypted on this node, or not yet.
 var errKeyMissing = errors.New("it is encrypted with a key that this node does not have")
 
-// decrypt decrypts a stored value, given the additional authenticated data that binds it to its settings entry. An
-// unencrypted value is returned unchanged. It makes no network calls: a missing key is fetched in the background,
-// and watchers are notified when it arrives.
+// decrypt decrypts a stored setting. aad is the additional authenticated data with which the value was encrypted;
+// it identifies the setting. An unencrypted value is returned unchanged. If this node lacks the key, decrypt
+// returns errKeyMissing at once. The key is then fetched in the background, and watchers are notified when it
+// arrives.
 func (b *Box) decrypt(aad string, value []byte) ([]byte, error) {
 	rest, encrypted := strings.CutPrefix(string(value), encryptedPrefix)
 	if !encrypted {

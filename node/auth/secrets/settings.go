@@ -73,11 +73,13 @@ type Settings struct{ b *Box }
 // Settings returns the encrypting view of the shared settings.
 func (b *Box) Settings() Settings { return Settings{b} }
 
-// associatedData returns the additional authenticated data that binds a value to its kind and key.
+// associatedData returns the additional authenticated data for encrypting the setting with the given kind and key.
+// It prevents an encrypted value from being decrypted as another setting.
 func associatedData(kind, key string) string { return kind + "\x00" + key }
 
-// Get returns a decrypted value and its version. A value that cannot be decrypted on this node is returned still
-// encrypted, which no decoder accepts; Watch signals when its key arrives.
+// Get returns the decrypted value of the setting with the given kind and key, and its version. ok is false if
+// there is no such setting. If this node cannot decrypt the value, Get returns it still encrypted, so that the
+// caller fails to decode it. Watch signals when a missing encryption key arrives.
 func (s Settings) Get(kind, key string) (value []byte, version uint64, ok bool) {
 	raw, version, ok := s.b.state.Get(kind, key)
 	if !ok {
@@ -86,7 +88,8 @@ func (s Settings) Get(kind, key string) (value []byte, version uint64, ok bool) 
 	return s.decryptOrRaw(kind, key, raw), version, true
 }
 
-// decryptOrRaw decrypts raw, or logs the failure and returns raw unchanged.
+// decryptOrRaw decrypts raw, the stored value of the setting with the given kind and key. If that fails, it logs
+// the error and returns raw unchanged.
 func (s Settings) decryptOrRaw(kind, key string, raw []byte) []byte {
 	plain, err := s.b.decrypt(associatedData(kind, key), raw)
 	if err != nil {

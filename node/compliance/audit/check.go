@@ -14,11 +14,12 @@ import (
 	"github.com/recto-edge/recto/node/store/hashchain"
 )
 
-// findLaterEntry returns this node's last audit entry in the blob store if it is newer than onDisk, the last entry
-// recorded on the node's disk, and nil otherwise.
+// findLaterEntry checks whether this node has written audit entries that its local disk does not record. onDisk is
+// the last entry according to the disk. If the blob store holds a newer entry by this node, findLaterEntry returns
+// the newest one. Otherwise it returns nil.
 //
-// It tolerates unreachable nodes, because otherwise a dead node could never be removed: each entry that this node
-// wrote is on its own disk or on two others.
+// Unreachable nodes are not an error, because otherwise a dead node could never be removed. That is safe because
+// each entry that this node wrote is on its own disk or on two others.
 func (j *Log) findLaterEntry(ctx context.Context, onDisk hashchain.Last) (*hashchain.Last, error) {
 	ctx, _ = blob.AllowGaps(ctx)
 	days, err := j.listDays(ctx)
@@ -83,17 +84,20 @@ func (j *Log) Check(ctx context.Context) (doc.JournalCheck, error) {
 
 // checker verifies the audit log entries of all nodes, one day at a time.
 type checker struct {
+	// chainEnds holds the last entry that each node has published for its hash chain, by node name.
 	chainEnds map[string]hashchain.End
 	byNode    map[string]*chainVerifier
-	out       *doc.JournalCheck
+	// out accumulates the result of the verification.
+	out *doc.JournalCheck
 }
 
-// chainVerifier tracks the verification of one node's hash chain. An action that spans midnight is stored under
-// the day on which it began, so the entries of two days are sorted together.
+// chainVerifier verifies the hash chain of the audit log entries that one node wrote. Entries are read day by day,
+// but can be out of order around midnight, because an action is stored under the day on which it began. The
+// verifier therefore holds entries back and sorts those of two days together.
 type chainVerifier struct {
 	hashchain.Verifier
-	pending []entrySummary // unverified entries of the last day read, and of the day before if there is a gap
-	chained bool           // the node has written chained entries, so no unchained events may follow
+	pending []entrySummary // entries that were read but are not verified yet
+	chained bool           // the node has written an entry with a hash link, so any later event without one is suspect
 }
 
 // entrySummary is what verification needs of an entry: its chain link, digest, day and number of events.
@@ -147,8 +151,9 @@ func (c *checker) checkDay(ctx context.Context, j *Log, day time.Time) error {
 	return nil
 }
 
-// addEntry queues an audit entry for hash chain verification. An event in the legacy format, which has no chain,
-// is only counted, and is reported as inserted if its node has already written chained entries.
+// addEntry queues an audit entry for verification of its hash chain. day is the date under which the entry is
+// stored. An entry in the legacy format has no hash link, so its events are only counted. Such an entry is also
+// reported as "inserted" if the same node has already written entries with hash links.
 func (c *checker) addEntry(e storedEntry, day time.Time) {
 	if e.Number > 0 {
 		r := c.verifierFor(e.Member)
@@ -163,9 +168,9 @@ func (c *checker) addEntry(e storedEntry, day time.Time) {
 	}
 }
 
-// verifyPending verifies the queued entries that come next in the node's hash chain and adds them to the counts in
-// out. Entries from the day cutoff or earlier are verified even if there is a gap before them. An entry that is
-// stored in two objects counts once.
+// verifyPending verifies one node's queued audit entries in hash chain order, and adds them to the counts in out.
+// It stops at a gap in the entry numbers, because the missing entry may still be read. Entries stored on or before
+// the day cutoff do not wait, and are verified despite a gap. An entry that was read twice counts once.
 func (r *chainVerifier) verifyPending(cutoff time.Time, out *doc.JournalCheck) {
 	slices.SortStableFunc(r.pending, func(a, b entrySummary) int {
 		return cmp.Or(cmp.Compare(a.Number, b.Number), cmp.Compare(a.digest, b.digest))
@@ -179,7 +184,8 @@ func (r *chainVerifier) verifyPending(cutoff time.Time, out *doc.JournalCheck) {
 	}
 }
 
-// finish verifies all remaining entries and the end of each chain, and collects the problems in sorted order.
+// finish completes the verification of the audit log. It verifies the entries that are still queued and the end of
+// each node's hash chain, and adds the problems found to the result, sorted.
 func (c *checker) finish() {
 	c.out.Members = len(c.byNode)
 	for _, r := range c.byNode {

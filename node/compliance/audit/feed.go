@@ -40,8 +40,9 @@ const (
 	maxActionDuration = 24 * time.Hour  // an action is stored under the day on which it began
 )
 
-// Next returns the new audit events and the cursor after them. A change is logged before it is made (the intent)
-// and afterwards (the outcome); if both events are new, only the outcome is returned.
+// Next returns the audit events written since the previous call, and the cursor from which to resume. Each change
+// is logged twice: before it is made, and afterwards with its outcome. If both events are new, only the second is
+// returned.
 func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
 	now := time.Now().UTC()
 	days, err := f.j.listDays(ctx)
@@ -83,8 +84,9 @@ func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
 	return out, Cursor{f.cursor.Since, delivered}, nil
 }
 
-// advanceWindow moves the cursor's start time forward and forgets old objects, provided that no entries are
-// pending.
+// advanceWindow keeps the audit feed from reading old days again. It moves the time from which the feed reads to
+// shortly before now, and drops old files from the list of files already read. It does nothing while any entry
+// still waits to be delivered.
 func (f *Feed) advanceWindow(now time.Time) {
 	for _, lines := range f.pending {
 		if len(lines) > 0 {
@@ -99,7 +101,8 @@ func (f *Feed) advanceWindow(now time.Time) {
 	}
 }
 
-// readDay reads the objects of a day that the feed has not seen yet and adds their undelivered entries to pending.
+// readDay reads the audit log files of one day, skipping those that the feed has already read. It queues the
+// entries that have not been delivered yet in f.pending.
 func (f *Feed) readDay(ctx context.Context, day time.Time) error {
 	keys, err := f.j.listKeys(ctx, day, "")
 	if err != nil {

@@ -13,11 +13,13 @@ import (
 // event. An intent remains only while the change is in progress, or if the node stopped before the outcome was
 // written.
 
+// isIntent reports whether an audit event only announces a change, rather than recording its outcome.
 func isIntent(event doc.Deed) bool { return event.Status == http.StatusProcessing }
 
 // changeKey identifies one change. It is the same in the audit event written before the change (the intent) and in
 // the one written afterwards (the outcome).
 type changeKey struct {
+	// at is the time of the event, in Unix nanoseconds.
 	at       int64
 	from     string
 	document doc.ID

@@ -22,9 +22,11 @@ import (
 
 // Config specifies where the audit log is stored.
 type Config struct {
+	// Store holds the audit entries.
 	Store  blob.Store
 	Member string // name of the writing node
 	File   string // local file that holds the last entry
+	// State is the cluster's shared state, in which each node publishes the end of its hash chain.
 	State  setting.Store
 	Logger *slog.Logger
 }
@@ -32,10 +34,12 @@ type Config struct {
 // ends is where each node publishes the number of entries it has written.
 var ends = hashchain.Ends{Kind: "audit"}
 
-// entry is a group of audit events that were written together, stored as one line of an object. An object may also
-// contain bare, unchained events in the legacy format.
+// entry is a group of audit events that were written together. It is one link of a node's hash chain, and is
+// stored as one JSON line of an audit log file. Files in the legacy format hold single events without a hash link
+// instead.
 type entry struct {
 	hashchain.Link
+	// Deeds holds the audit events.
 	Deeds []doc.Deed `json:"deeds"`
 }
 
@@ -63,8 +67,8 @@ const (
 	publishEndInterval = time.Minute // how often this node publishes the end of its chain
 )
 
-// Open returns the audit log and starts the background tasks that compact past days and publish the end of this
-// node's chain.
+// Open returns the audit log and starts two background tasks. One merges the log files of each past day. The other
+// publishes the last entry of this node's hash chain, so that entries missing at the end can be detected.
 func Open(cfg Config) *Log {
 	j := &Log{cfg: cfg, group: background.New()}
 	j.chain = hashchain.New(hashchain.Config{
@@ -167,8 +171,8 @@ func (j *Log) appendEntry(ctx context.Context, events []doc.Deed) error {
 	return nil
 }
 
-// objectKey returns the key for an audit object: the day's prefix, the timestamp, the node name and a digest of
-// body.
+// objectKey returns the blob store key for an audit log file with the content body, written at the given time. The
+// key consists of the date, the timestamp, the node name and a digest of body.
 func (j *Log) objectKey(at time.Time, body []byte) string {
 	return fmt.Sprintf("%s%020d-%s-%.24s.jsonl", dayPrefix(at), at.UnixNano(), j.cfg.Member, hashchain.Digest(body))
 }

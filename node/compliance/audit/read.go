@@ -131,7 +131,9 @@ func (j *Log) readObject(ctx context.Context, key string) ([]storedEntry, error)
 	return parseEntries(key, raw)
 }
 
-// parseEntries parses the JSON lines of an audit object. A bare, unchained event becomes an entry with number 0.
+// parseEntries parses raw, the content of an audit log file with one JSON entry per line. key is the file's key in
+// the blob store, and is recorded in each entry. A line in the legacy format, a single event without a hash link,
+// becomes an entry with number 0.
 func parseEntries(key string, raw []byte) ([]storedEntry, error) {
 	var out []storedEntry
 	for text := range bytes.Lines(raw) {

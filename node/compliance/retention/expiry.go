@@ -16,8 +16,9 @@ const automaticActor = "keeping"
 // noticePeriod is how long an automatic erasure is announced before it happens.
 const noticePeriod = 30 * 24 * time.Hour
 
-// expiryCutoff returns the date before which documents must have arrived for their retention period under r to
-// have expired at now.
+// expiryCutoff returns the date that separates expired from retained documents under the retention rule r. At the
+// time now, the retention period has ended for every document that arrived before that date. The date is always 1
+// January.
 func expiryCutoff(r doc.KeepRule, now time.Time) time.Time {
 	return time.Date(now.UTC().Year()-r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
 }
@@ -54,9 +55,9 @@ func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlo
 	return out, nil
 }
 
-// nextErasure returns when a retention rule next erases documents automatically. since is when the rule took
-// effect, and due is true if documents have already expired under it. The result is 30 days after since, if
-// documents are due and that is still ahead, or else 30 days after the end of a year.
+// nextErasure returns the date on which a retention rule next erases documents automatically. That is normally 30
+// days after the end of a year. since is when the rule took effect, and due is true if documents have already
+// expired under the rule. If due is true and the rule is less than 30 days old, the result is 30 days after since.
 func nextErasure(since time.Time, due bool, now time.Time) time.Time {
 	first, year := since.Add(noticePeriod), time.Date(now.UTC().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
 	if due && first.After(now) {
@@ -68,8 +69,9 @@ func nextErasure(since time.Time, due bool, now time.Time) time.Time {
 	return year.Add(noticePeriod)
 }
 
-// countDocuments returns the number of documents that arrived in [since, until) and fall under the rule for typ.
-// The default rule covers the types without a rule of their own.
+// countDocuments counts the documents that one retention rule covers and that arrived in [since, until). typ is
+// the rule's document type. If typ is defaultRuleType, it counts the documents of all types that have no rule of
+// their own in settings.
 func (k *Manager) countDocuments(ctx context.Context, settings doc.Keeping, typ string, since, until time.Time) (n int, err error) {
 	matched := func(typ string, state doc.State) int {
 		list, listErr := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
@@ -110,7 +112,9 @@ func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
 
 const listPageSize = 200
 
-// eraseExpiredByRule erases the documents under the rule r whose retention period ended at least noticePeriod ago.
+// eraseExpiredByRule erases the expired documents that the retention rule r covers. A document is erased only once
+// its retention period has been over for noticePeriod (30 days). settings holds all rules, to determine which rule
+// covers each document.
 func (k *Manager) eraseExpiredByRule(ctx context.Context, settings doc.Keeping, r doc.KeepRule, now time.Time) error {
 	q := doc.Query{Until: expiryCutoff(r, now.Add(-noticePeriod)), Limit: listPageSize}
 	if r.Type != defaultRuleType {

@@ -12,9 +12,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// MergeRules combines the stored retention rules of a node with those of a
-// backup. Each type gets the longer period, and two-person erasure applies if
-// either side requires it. Only the node's rules can enable automatic erasure.
+// MergeRules combines two sets of retention rules when a backup is restored. present holds the node's current
+// rules and backup those of the backup; both are JSON, as is the result. Each document type gets the longer of its
+// two periods. Erasure needs two-person approval if either set requires it. Automatic erasure is enabled only
+// where the current rules enable it.
 func MergeRules(present, backup []byte) ([]byte, error) {
 	var current, restored storedRules
 	if err := errors.Join(json.Unmarshal(present, &current), json.Unmarshal(backup, &restored)); err != nil {
@@ -37,8 +38,9 @@ func MergeRules(present, backup []byte) ([]byte, error) {
 	return json.Marshal(merged)
 }
 
-// MergeHolds combines two stored legal holds on one document, so that whoever
-// releases the hold sees the reasons of both.
+// MergeHolds combines two legal holds on the same document when a backup is restored. present is the node's
+// current hold and backup is the hold from the backup, both as stored. The result keeps both reasons, so that the
+// user who releases the hold sees them.
 func MergeHolds(present, backup []byte) ([]byte, error) {
 	var current, restored doc.Hold
 	if damaged := json.Unmarshal(present, &current) != nil || json.Unmarshal(backup, &restored) != nil; damaged {

@@ -81,8 +81,8 @@ func (k *Manager) Rules() (doc.Keeping, error) {
 // storedRules is the stored form of the retention settings.
 type storedRules struct {
 	doc.Keeping
-	// Since holds, by type, when an erasing rule was last extended to more documents. The notice period for those
-	// documents starts then.
+	// Since holds, by document type, when the rule last began to erase more documents automatically than before.
+	// The 30-day notice period before those documents are erased starts then.
 	Since map[string]time.Time `json:"since,omitempty"`
 }
 
@@ -96,7 +96,7 @@ func (k *Manager) holds() setting.Group[doc.Hold] {
 	return setting.NewGroup[doc.Hold](k.cfg.State, kindHold)
 }
 
-// erasureRequests returns the first requests of two-person erasures, by document ID.
+// erasureRequests returns the stored erasure requests that wait for a second user's approval, by document ID.
 func (k *Manager) erasureRequests() setting.Group[erasureRequest] {
 	return setting.NewGroup[erasureRequest](k.cfg.State, kindErasing)
 }
@@ -115,8 +115,8 @@ func (k *Manager) Set(ctx context.Context, s doc.Keeping) error {
 	return k.setRulesAt(ctx, s, time.Now())
 }
 
-// setRulesAt validates and stores the retention settings, taking now as the current time. It restarts the 30-day
-// notice period of each automatically erasing rule that covers more documents than before.
+// setRulesAt validates and stores the retention settings s, taking now as the current time. If a rule now erases
+// more documents automatically than before, its 30-day notice period starts again.
 func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) error {
 	seen := map[string]bool{}
 	for _, r := range s.Rules {
@@ -182,8 +182,9 @@ func retentionEnd(r doc.KeepRule, at time.Time) time.Time {
 	return time.Date(at.UTC().Year()+1+r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
 }
 
-// AuthoriseErasure returns nil if the user by may erase the document now, and otherwise a Conflict with the reason. If
-// two-person approval is required, the first call records the request and returns a Conflict.
+// AuthoriseErasure checks whether document r may be erased now. by identifies the user who requests the erasure.
+// It returns nil if so, and otherwise a Conflict with the reason. If two-person approval is required, the first
+// call records the request and returns a Conflict.
 func (k *Manager) AuthoriseErasure(ctx context.Context, r doc.Record, by string) error {
 	return k.authoriseErasureAt(ctx, r, by, time.Now())
 }
@@ -213,9 +214,9 @@ func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Ti
 	return s.Two || typeUncertain, err
 }
 
-// authoriseErasureAt returns nil if the user by may erase document r at the time now, and otherwise a Conflict:
-// the document is under legal hold, within its retention period, or awaiting two-person approval. Automatic
-// erasure needs no second approval.
+// authoriseErasureAt checks whether document r may be erased at the time now. by identifies who requests the
+// erasure. It returns a Conflict if the document is under legal hold, is within its retention period, or still
+// needs a second user's approval. Automatic erasure needs no second approval.
 func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by string, now time.Time) error {
 	if r.State == doc.StateErased {
 		return nil
@@ -227,18 +228,19 @@ func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by strin
 	return k.requireSecondApproval(ctx, r.ID, by, now)
 }
 
-// retainedUntil returns the last day of the retention period for the type of the revision r, and whether the
-// period is still running.
+// retainedUntil returns the last day (YYYY-MM-DD) on which document r must be kept, under the retention rule for
+// its document type. retained is true if the retention period is still running at the time now.
 func retainedUntil(settings doc.Keeping, r doc.Record, now time.Time) (lastDay string, retained bool) {
 	rule, _ := ruleForType(settings, r.Kind())
 	end := retentionEnd(rule, r.ReceivedAt)
 	return end.AddDate(0, 0, -1).Format(time.DateOnly), rule.Years > 0 && now.Before(end)
 }
 
-// checkEarlierTypes prevents a change of document type from shortening a document's retention period. It returns a
-// Conflict if the document was completed under an earlier type whose period is still running, because other
-// systems may have booked it. If the document had such a type only before completion, the type may have been
-// misread, and erasure needs two-person approval.
+// checkEarlierTypes stops users from erasing a document early by changing its document type. It looks for
+// revisions of r that had a type whose retention period is still running. If the document was completed with such
+// a type, it returns a Conflict, because other systems may have booked the document. If the document had the type
+// only before completion, the type may have been misread. Erasure is then allowed with two-person approval, and
+// needsTwoPeople is true.
 func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Keeping, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
 	if len(settings.Rules) == 0 {
 		return false, nil
@@ -268,15 +270,17 @@ type erasureRequest struct {
 
 const erasureRequestTTL = 30 * 24 * time.Hour // after which an unapproved request expires
 
-// authenticatedIdentity returns by without the user name that an API client adds after its key. That name is
-// unverified, so one key counts as one person.
+// authenticatedIdentity returns the verified part of by, which identifies who made a request. An API client may
+// append a user name to its key, as in "key:4k2m/anna". That name is unverified and is removed, so that one key
+// counts as one person.
 func authenticatedIdentity(by string) string {
 	identity, _, _ := strings.Cut(by, "/")
 	return identity
 }
 
-// requireSecondApproval returns nil if a different user has already requested the erasure, and consumes that
-// request. Otherwise it records the request of by and returns a Conflict.
+// requireSecondApproval enforces two-person approval for erasing the document id. by identifies the user who
+// requests the erasure now. If a different user has already requested it, the earlier request is consumed and the
+// result is nil. Otherwise this request is recorded and the result is a Conflict.
 func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by string, now time.Time) error {
 	request := k.erasureRequests().At(string(id))
 	first, version, err := request.Get()

@@ -54,10 +54,12 @@ type Recipients struct {
 	User     string   `json:"user,omitempty"`
 	Password string   `json:"password,omitempty"`
 	Daily    string   `json:"daily,omitempty"`    // time of the daily backlog summary, in this node's local time: 08:00
-	Answer   []string `json:"answer,omitempty"`   // mailboxes whose senders get a reply about unreadable files; smtp: mail received by SMTP
+	Answer   []string `json:"answer,omitempty"`   // Answer lists the mailboxes whose senders get an automatic reply if a file cannot be read. The name "smtp" stands for mail delivered directly to Recto.
 	Language string   `json:"language,omitempty"` // of all messages
-	Private  []string `json:"private,omitempty"`
-	Trust    string   `json:"trust,omitempty"`
+	// Private lists the private IP addresses and ranges that Recto may connect to.
+	Private []string `json:"private,omitempty"`
+	// Trust is the certificate (PEM) of the server's certificate authority.
+	Trust string `json:"trust,omitempty"`
 }
 
 // At returns the display address of the alert channel: its mail recipients, or else the server's scheme and host.
@@ -159,15 +161,18 @@ func (a Recipients) Run(ctx context.Context, t *connect.Task) error {
 	return ctx.Err()
 }
 
-// problemTracker debounces alerts by tracking when each problem began and when it cleared.
+// problemTracker debounces alerts, so that a brief problem or a brief recovery sends no message.
 type problemTracker struct {
-	in           translator
+	// in translates the alert texts.
+	in translator
+	// since holds when each current problem began, and quiet when each reported problem was first seen to be gone.
+	// Both are keyed by problem ID.
 	since, quiet map[string]time.Time
 }
 
-// diffProblems compares the current problems with those already reported, whose names are keyed by problem ID. It
-// returns a message about new and resolved problems, which has no lines if there are none, and the updated set of
-// reported problems.
+// diffProblems builds the alert message about problems that are new or resolved at the given time. current lists
+// the problems that exist now. reported maps the ID of each problem that was already reported to its name. It
+// returns the message, which has no lines if there is nothing to report, and an updated copy of reported.
 func (w problemTracker) diffProblems(current []connect.Problem, reported map[string]string, at time.Time) (message, map[string]string) {
 	next := maps.Clone(reported)
 	if next == nil {

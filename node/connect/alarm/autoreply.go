@@ -29,9 +29,11 @@ const (
 
 // replyHistory records recent auto-replies, so that no sender gets the same reply twice.
 type replyHistory struct {
-	Since    time.Time            `json:"since,omitzero"` // when auto-replies were enabled
+	Since time.Time `json:"since,omitzero"` // when auto-replies were enabled
+	// Answered holds when each e-mail was dealt with, by document ID.
 	Answered map[doc.ID]time.Time `json:"answered,omitempty"`
-	Senders  map[string]time.Time `json:"senders,omitempty"`
+	// Senders holds the time of the last reply to each sender, by lower-case address.
+	Senders map[string]time.Time `json:"senders,omitempty"`
 }
 
 // pollAutoReplies follows the document log for one pollInterval and replies to the senders of e-mails with
@@ -75,9 +77,9 @@ func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, state 
 	return nil
 }
 
-// replyIfUnreadable notifies the sender of the e-mail that contains r which of its files could not be read. It
-// waits until all files are processed, and replies at most once per e-mail and once per minReplyInterval per
-// sender.
+// replyIfUnreadable sends an automatic reply to the sender of an e-mail if some of its files could not be read. r
+// is the e-mail's document or one of its attachments. It does nothing until all files of the e-mail are processed.
+// It replies at most once to each e-mail, and at most once per minReplyInterval to each sender.
 func (a Recipients) replyIfUnreadable(ctx context.Context, t *connect.Task, state *alertState, r doc.Record) error {
 	if !r.State.Settled() {
 		return nil
@@ -124,7 +126,9 @@ func (a Recipients) replyIfUnreadable(ctx context.Context, t *connect.Task, stat
 	return err
 }
 
-// withReply returns a copy of the history with a reply for document id added and expired entries removed.
+// withReply returns a copy of the auto-reply history that records a reply at the time now. id is the e-mail that
+// was answered, and to is the reply's recipient, or nil if there is none. Expired entries are left out of the
+// copy.
 func (a replyHistory) withReply(id doc.ID, to *mail.Address, now time.Time) replyHistory {
 	out := replyHistory{Since: a.Since, Answered: maps.Clone(a.Answered), Senders: maps.Clone(a.Senders)}
 	if out.Answered == nil {
@@ -171,9 +175,10 @@ var skippedFilePhrases = []string{"was left out", "is cut off or damaged", "it c
 
 const reasonPasswordProtected = "it is protected by a password: send it without one"
 
-// findUnreadableFiles returns the unreadable files among r and its descendants, examining at most *left documents.
-// The result settled is false if any is still being processed. Outcomes that a user decided are not reported to
-// the sender.
+// findUnreadableFiles returns the files of an e-mail that could not be read. It examines document r and,
+// recursively, the documents extracted from it. *left is the number of documents that may still be examined, and
+// is decremented for each. settled is false if any of them is still being processed. A document whose state a user
+// set is not returned.
 func findUnreadableFiles(ctx context.Context, t *connect.Task, r doc.Record, left *int) (out []unreadableFile, settled bool, err error) {
 	if *left--; !r.State.Settled() {
 		return nil, false, nil
@@ -230,8 +235,9 @@ func readMailHeader(ctx context.Context, t *connect.Task, id doc.ID) (mail.Heade
 	return m.Header, nil
 }
 
-// replyAddress returns the address for an auto-reply according to RFC 3834, which is always the return path. It
-// returns nil for automated mail, mailing lists, bounces and Recto's own addresses.
+// replyAddress returns the address to which an automatic reply to an e-mail may be sent. r is the e-mail's
+// document and h is its header. Following RFC 3834, the address is always the return path. It returns nil if no
+// reply must be sent: for automated mail, mailing lists, bounces and Recto's own addresses.
 func (a Recipients) replyAddress(r doc.Record, h mail.Header) *mail.Address {
 	to, err := mail.ParseAddress(cmp.Or(r.ReturnPath, h.Get("Return-Path")))
 	if err != nil {

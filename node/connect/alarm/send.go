@@ -67,8 +67,9 @@ type envelope struct {
 	text []byte // nil: only check that the server accepts the addresses
 }
 
-// probeMailServer checks that the server accepts mail from and to the configured sender address, without sending
-// any. If Recto imports from that mailbox, a test mail would become a document.
+// probeMailServer tests the mail server without sending a message. It checks that the server accepts the
+// configured From address as both sender and recipient. A real test message is avoided because Recto might import
+// it from that mailbox as a document.
 func (a Recipients) probeMailServer(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
@@ -110,8 +111,8 @@ func (a Recipients) postToChat(ctx context.Context, m message) error {
 	return nil
 }
 
-// sendSMTP delivers an e-mail to the mail server at u. It allows an unencrypted connection only to a local server
-// whose address the settings list, and never with a password.
+// sendSMTP delivers the e-mail env to the mail server at u. The connection must be encrypted, unless the server's
+// address is listed in a.Private. A password is never sent over an unencrypted connection.
 func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, env envelope) error {
 	conn, tlsConfig, allowPlain, err := a.dialSMTP(ctx, u)
 	if err != nil {

@@ -28,8 +28,8 @@ func (in translator) plural(name string, n int) string {
 	return in.format(name+"_other", n)
 }
 
-// localiseProblems replaces, in place, the name of each problem by a display name such as "Webhook erp" and
-// translates its text.
+// localiseProblems prepares problems for an alert message, modifying all in place and returning it. It replaces
+// each problem's name with a display name, such as "Webhook erp", and translates its text.
 func (in translator) localiseProblems(all []connect.Problem) []connect.Problem {
 	for i, x := range all {
 		kind := "Recto"

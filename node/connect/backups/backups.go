@@ -61,15 +61,21 @@ const (
 // Schedule holds the settings of a backup connection: the destination, the time of day and how many backups to
 // retain.
 type Schedule struct {
-	Address   string   `json:"address"` // an absolute path, or https://SERVER/BUCKET/PREFIX
-	Time      string   `json:"time,omitempty"`
-	Keep      string   `json:"keep,omitempty"`
-	Full      string   `json:"full,omitempty"`
-	To        string   `json:"to,omitempty"`
-	AccessKey string   `json:"access_key,omitempty"`
-	Secret    string   `json:"secret,omitempty"`
-	Private   []string `json:"private,omitempty"`
-	Trust     string   `json:"trust,omitempty"`
+	Address string `json:"address"` // an absolute path, or https://SERVER/BUCKET/PREFIX
+	// Time is the time of the daily backup as HH:MM; the default is 02:00.
+	Time string `json:"time,omitempty"`
+	// Keep is the number of backups to retain; the default is 14.
+	Keep string `json:"keep,omitempty"`
+	// Full makes every Nth backup a full one and the others incremental; the default is 7.
+	Full string `json:"full,omitempty"`
+	// To holds the age public keys to encrypt the backups to, separated by commas.
+	To        string `json:"to,omitempty"`
+	AccessKey string `json:"access_key,omitempty"`
+	Secret    string `json:"secret,omitempty"`
+	// Private lists the private IP addresses and ranges that Recto may connect to.
+	Private []string `json:"private,omitempty"`
+	// Trust is the certificate (PEM) of the server's certificate authority.
+	Trust string `json:"trust,omitempty"`
 }
 
 // At returns the folder or bucket URL to which backups are written. It implements connect.System.
@@ -159,8 +165,9 @@ type scheduleState struct {
 	Away  bool      `json:"away,omitempty"` // the destination was unusable at that failure
 }
 
-// resetIfReachable clears the retry delay if the destination was unusable and now passes the connection test. It
-// returns the updated state.
+// resetIfReachable lets a failed backup be retried at once when its destination is back. If the last backup failed
+// because the destination was unusable, it tests the destination in s. If the test passes, it returns the state
+// without the retry delay; otherwise it returns the state unchanged.
 func (m scheduleState) resetIfReachable(ctx context.Context, s Schedule) scheduleState {
 	if m.Away && s.Test(ctx) == nil {
 		m.Away, m.Tried = false, time.Time{}
@@ -168,8 +175,9 @@ func (m scheduleState) resetIfReachable(ctx context.Context, s Schedule) schedul
 	return m
 }
 
-// forSettings returns the state adjusted to the settings s. A new destination resets the state; any other change
-// clears the retry delay.
+// forSettings returns the backup state m, updated for any change in the backup settings s. If the destination has
+// changed, the record of earlier backups is dropped. If another setting has changed, a failed backup may be
+// retried at once.
 func (m scheduleState) forSettings(s Schedule) scheduleState {
 	if m.At != s.Address {
 		return scheduleState{Of: s.digest(), At: s.Address}
@@ -263,8 +271,9 @@ func (s Schedule) nextBackupName(existing []string, lastSuccess, now time.Time) 
 	return name, full
 }
 
-// expiredBackups returns the backups that can be deleted: all that precede the full backup on which the oldest
-// retained backup depends. existing is sorted oldest first.
+// expiredBackups returns the names of the backups that can be deleted. existing lists all stored backups, oldest
+// first. The newest s.Keep backups are retained. An incremental backup needs its predecessors, so those are
+// retained too, back to the last full backup.
 func (s Schedule) expiredBackups(existing []string) []string {
 	first := len(existing) - intOrDefault(s.Keep, 14)
 	for ; first > 0 && !isFullBackup(existing[first]); first-- {

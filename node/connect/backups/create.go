@@ -14,12 +14,13 @@ import (
 	"github.com/recto-edge/recto/node/store/backup"
 )
 
-// backupWriter writes a backup to w: a full one if after is zero, otherwise an incremental one with what was added
-// after that time.
+// backupWriter writes a backup to w. If after is zero, the backup is a full one. Otherwise it is incremental, and
+// holds only what was added since that time.
 type backupWriter func(ctx context.Context, w io.Writer, after time.Time) error
 
-// createBackup uses write to store a full or incremental backup at the destination, verifies it and deletes
-// expired backups. lastSuccess is the start time of the last successful backup.
+// createBackup makes one scheduled backup, full or incremental: it stores the backup at the destination, verifies
+// it and deletes expired backups. write produces the backup's content. lastSuccess is the start time of the last
+// successful backup.
 func (s Schedule) createBackup(ctx context.Context, write backupWriter, lastSuccess, now time.Time) error {
 	dest, err := s.openDestination()
 	if err != nil {
@@ -49,9 +50,9 @@ func (s Schedule) createBackup(ctx context.Context, write backupWriter, lastSucc
 	return nil
 }
 
-// storeBackup stores the backup that write produces in dest under name, encrypted if a key is configured, and
-// returns the SHA-256 of the stored bytes. The stream is checked with a dry-run restore while it is written; a
-// backup that fails the check never appears under name.
+// storeBackup stores one backup in dest under the given file name, and returns the SHA-256 of the stored bytes.
+// write produces the backup's content, which is encrypted if a key is configured. The content is checked with a
+// dry-run restore while it is written. If the check fails, no file with that name appears.
 func (s Schedule) storeBackup(ctx context.Context, dest destination, name string, write func(context.Context, io.Writer) error) (sum [sha256.Size]byte, err error) {
 	keys, err := s.recipients()
 	if err != nil {
@@ -80,8 +81,9 @@ func (s Schedule) storeBackup(ctx context.Context, dest destination, name string
 	return [sha256.Size]byte(h.Sum(nil)), err
 }
 
-// writeVerified writes the backup that write produces to w, encrypted for keys if there are any, and checks the
-// plaintext with a concurrent dry-run restore.
+// writeVerified writes a backup to w and checks it at the same time with a dry-run restore. write produces the
+// backup's content. If keys is not empty, the output is encrypted to those public keys; the check runs on the
+// unencrypted content.
 func writeVerified(ctx context.Context, w io.Writer, keys []age.Recipient, write func(context.Context, io.Writer) error) error {
 	if len(keys) > 0 {
 		encrypter, err := age.Encrypt(w, keys...)

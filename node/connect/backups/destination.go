@@ -27,6 +27,7 @@ type destination interface {
 	open(ctx context.Context, name string) (io.ReadCloser, error)
 	list(ctx context.Context) ([]string, error) // backup names, oldest first
 	remove(ctx context.Context, name string) error
+	// explain converts an error of the folder or bucket to a message with advice for the administrator.
 	explain(err error) error
 }
 

@@ -58,8 +58,8 @@ func newAzure(a address, s doc.BucketSetting) (*azure, error) {
 	return &azure{c, a}, nil
 }
 
-// List calls fn with each page of the blobs whose name has the prefix. Azure cannot start after a given key, so a
-// non-empty after returns errUnsupported.
+// List lists the blobs whose names begin with prefix, and calls fn with each page of results. after must be empty:
+// Azure cannot resume a listing after a given key, so any other value returns errUnsupported.
 func (z *azure) List(ctx context.Context, prefix, after string, fn func([]Object) error) error {
 	if after != "" {
 		return errUnsupported
@@ -108,8 +108,8 @@ func isFolder(metadata map[string]*string) bool {
 // unquoteETag returns an ETag without the quotes that some responses add.
 func unquoteETag(tag *azcore.ETag) string { return strings.Trim(string(deref(tag)), `"`) }
 
-// ifMatchCondition returns the access condition that the blob still has the ETag it was listed with, or nil if o
-// has none.
+// ifMatchCondition returns an Azure request condition that makes the request fail if the blob o has changed since
+// it was listed. It compares the ETag, and returns nil if o has no ETag.
 func ifMatchCondition(o Object) *blob.AccessConditions {
 	if o.Mark == "" {
 		return nil
@@ -157,8 +157,8 @@ func (z *azure) Tag(ctx context.Context, o Object, _ string, updates map[string]
 	return z.translateError("tag", err)
 }
 
-// Copy copies a blob to the key to, provided that it is unchanged since it was listed, and waits for the copy to
-// finish.
+// Copy copies the blob o within its container and waits for the copy to finish. to is the key of the copy. It
+// fails if the blob has changed since it was listed.
 func (z *azure) Copy(ctx context.Context, o Object, _, to string) error {
 	from, dest := z.c.NewBlobClient(o.Key), z.c.NewBlobClient(to)
 	res, err := dest.StartCopyFromURL(ctx, from.URL(), &blob.StartCopyFromURLOptions{SourceModifiedAccessConditions: sourceIfMatchCondition(o)})
@@ -185,8 +185,8 @@ func (z *azure) Copy(ctx context.Context, o Object, _, to string) error {
 	return nil
 }
 
-// sourceIfMatchCondition returns the condition that the source blob of a copy still has the ETag it was listed
-// with, or nil if o has none.
+// sourceIfMatchCondition returns an Azure request condition that makes a copy fail if its source, the blob o, has
+// changed since it was listed. It compares the ETag, and returns nil if o has no ETag.
 func sourceIfMatchCondition(o Object) *blob.SourceModifiedAccessConditions {
 	if o.Mark == "" {
 		return nil

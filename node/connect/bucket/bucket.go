@@ -27,7 +27,7 @@ type Documents interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
-// Members gives access to the nodes that share the import work.
+// Members lists and notifies the nodes that share the import work.
 type Members interface {
 	// AcceptingNodes returns the IDs of the nodes that currently accept documents.
 	AcceptingNodes() []string
@@ -35,8 +35,9 @@ type Members interface {
 	Broadcast(ctx context.Context, n PeerMessage)
 }
 
-// PeerMessage is a message between nodes about a bucket. Without Taken it signals that the bucket changed.
-// Otherwise it lists imports that the document log does not show, because the content was a duplicate.
+// PeerMessage is a message from one node to the others about the import bucket called Name. If Taken is empty, it
+// asks them to scan the bucket for new objects. Otherwise Taken lists objects that the sender has imported and
+// found to be duplicates. The other nodes cannot learn of those imports from the document log.
 type PeerMessage struct {
 	Name  string           `json:"name"`
 	Taken []ImportedObject `json:"taken,omitempty"`
@@ -44,8 +45,10 @@ type PeerMessage struct {
 
 // ImportedObject identifies an imported object and holds its import record.
 type ImportedObject struct {
+	// Place is the URL of the bucket.
 	Place string `json:"place"`
-	Key   string `json:"key"`
+	// Key is the object's key in the bucket.
+	Key string `json:"key"`
 	objectRecord
 }
 
@@ -56,8 +59,9 @@ type Config struct {
 	State     setting.Store
 	// Notes records which objects were imported. If it is lost, the document log restores most records, and
 	// objects imported again are detected as duplicates.
-	Notes     connect.LocalStore
-	Members   Members
+	Notes   connect.LocalStore
+	Members Members
+	// KnownType reports whether a document type with the given name exists.
 	KnownType func(name string) bool
 	MaxBytes  int64         // size limit per object
 	URL       func() string // base URL of this node's API
@@ -107,8 +111,9 @@ func (b *Buckets) Stop() { b.readers.Stop() }
 
 func (b *Buckets) stopAll() { b.stopWatchers(func(string, *watcher) bool { return true }) }
 
-// stopWatchers stops the bucket watchers for which selected returns true. It does not hold b.mu while waiting for
-// them, because their last imports call Changed, which must not block.
+// stopWatchers stops some of the bucket watchers and waits for them to exit. selected is called with each bucket's
+// name and watcher, and returns true to stop that watcher. b.mu is not held during the wait, because a watcher's
+// last imports call Changed, which must not block.
 func (b *Buckets) stopWatchers(selected func(string, *watcher) bool) {
 	b.mu.Lock()
 	old := map[string]*watcher{}
@@ -177,8 +182,10 @@ func (b *Buckets) ScanNow(ctx context.Context, name string) error {
 	return nil
 }
 
-// Changed processes a new document revision: it records objects that other nodes imported and schedules results to
-// be written back to their buckets. It must be called for every revision of every document, in log order.
+// Changed keeps the bucket import up to date with a new document revision, rec. If the document came from a
+// bucket, it records the source object as imported, since another node may have imported it. If processing has
+// finished, it schedules the result to be written back to the bucket. It must be called for every revision of
+// every document, in log order.
 func (b *Buckets) Changed(rec doc.Record) {
 	var err error
 	if o := rec.Origin; o != nil { // another node may have imported it
@@ -211,8 +218,9 @@ func (b *Buckets) Changed(rec doc.Record) {
 // maxNestingDepth is the number of levels of nested documents that are followed.
 const maxNestingDepth = 5
 
-// parentOf returns the ID of the file that the document id was extracted from, or "" if there is none. It avoids a
-// lookup if current is that document's record.
+// parentOf returns the ID of the container file, such as an e-mail, from which the document id was extracted, or
+// "" if there is none. current is a record that the caller already has. If it is the record of id, no lookup is
+// needed.
 func (b *Buckets) parentOf(current doc.Record, id doc.ID) doc.ID {
 	if id == current.ID {
 		return current.Parent

@@ -143,8 +143,9 @@ func addBucket(ctx context.Context, s connect.Shell, c *client.Client, name stri
 	return err
 }
 
-// readBucketSecret reads an access key's secret from file, or from standard input if file is "" (with a prompt) or
-// "-". This keeps the secret out of the process list.
+// readBucketSecret reads the secret of a bucket's access key from a file or standard input, which keeps the secret
+// out of the process list. file is the path to read; "-" means standard input, and "" means standard input with a
+// prompt. key is the access key's ID, which the prompt shows.
 func readBucketSecret(s connect.Shell, key, file string) (string, error) {
 	const longest = 1 << 12
 	in := s.In
@@ -183,7 +184,8 @@ func printBucketTest(s connect.Shell, t doc.BucketTrial, asJSON bool) error {
 	return w.Flush()
 }
 
-// listBuckets prints all buckets or, if only holds a name, that bucket with its notes and unreadable objects.
+// listBuckets prints the configured import buckets, as a table or as JSON. only is empty or holds one bucket name.
+// Given a name, it prints just that bucket, with its status notes and the objects that could not be read.
 func listBuckets(ctx context.Context, s connect.Shell, c *client.Client, only []string, asJSON bool) error {
 	all, err := c.Buckets(ctx)
 	if err != nil {

@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// parseNamePatterns parses the comma-separated glob patterns in s.Only, one of which an object's name must match.
-// No patterns means that all names match.
+// parseNamePatterns parses s.Only, a comma-separated list of glob patterns such as "*.pdf". Only objects whose
+// name matches one of the patterns are imported. An empty result means that all objects are imported.
 func parseNamePatterns(s doc.BucketSetting) ([]string, error) {
 	var out []string
 	for p := range strings.SplitSeq(s.Only, ",") {
@@ -23,8 +23,9 @@ func parseNamePatterns(s doc.BucketSetting) ([]string, error) {
 	return out, nil
 }
 
-// isImportable reports whether the object key was not written by Recto and matches a name pattern. A pattern with
-// a slash applies to the key after the prefix; other patterns apply to the last path element.
+// isImportable reports whether the bucket object with the given key should be imported. Objects that Recto wrote
+// or moved are excluded. If name patterns such as "*.pdf" are configured, one must match. A pattern that contains
+// a slash is matched against the path below the watched folder, and any other against the file name.
 func (w *watcher) isImportable(key string) bool {
 	if strings.HasSuffix(key, resultSuffix) || w.setting.After == doc.ObjectMoves && strings.HasPrefix(key, w.setting.MoveTo) {
 		return false

@@ -143,8 +143,9 @@ func (w *watcher) importObject(ctx context.Context, o Object) error {
 	return nil
 }
 
-// announceImport queues obj for broadcast to the other nodes. It is for imports that the document log does not
-// show, such as duplicates. It sends the queue when that is full or obj is the zero value.
+// announceImport notifies the other nodes that obj was imported, so that they do not import it again. It is for
+// imports that leave no entry in the document log, such as duplicates. Notifications are queued and sent when the
+// queue is full. Passing a zero obj sends the queue at once.
 func (w *watcher) announceImport(ctx context.Context, obj ImportedObject) {
 	w.mu.Lock()
 	if obj.Key != "" {
@@ -181,8 +182,8 @@ func (w *watcher) recordReadFailure(ctx context.Context, o Object, err error) er
 	return err
 }
 
-// objectsInBackoff returns the objects that failed to download and are not yet due for a retry. It also discards
-// stale entries.
+// objectsInBackoff returns the bucket objects that failed to download and are not yet due for a retry, by object
+// key. It also forgets failures whose retry is long overdue, because those objects no longer exist.
 func (w *watcher) objectsInBackoff(now time.Time) map[string]readFailure {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -11,11 +11,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// objectIndex is this node's record of the objects that were imported. The first letter of a key gives its kind:
+// objectIndex is this node's key-value record of the bucket objects that were imported. It holds three kinds of
+// entry, which the first letter of the entry's key distinguishes:
 //
-//	o place key            the objectRecord of an object
-//	d document place key   the objects that a document was imported from
-//	w place key            the time since which an object has pending work
+//   - o, bucket URL, object key: the object's import state, an objectRecord
+//   - d, document ID, bucket URL, object key: links a document to an object that it was imported from
+//   - w, bucket URL, object key: the time since which the object's result has waited to be written back
 type objectIndex struct {
 	notes connect.LocalStore
 	mu    *sync.Mutex // serialises read-modify-write of a record
@@ -23,15 +24,15 @@ type objectIndex struct {
 
 // objectRecord is the import state of one object.
 type objectRecord struct {
-	Mark    string `json:"m"` // identifies the content that was imported
+	Mark    string `json:"m"` // ETag of the content that was imported
 	Version string `json:"v,omitempty"`
 	Doc     doc.ID `json:"d,omitempty"`
 	Why     string `json:"w,omitempty"` // why the object can never be imported
-	Told    string `json:"t,omitempty"` // identifies the result last written for it
-	Result  string `json:"r,omitempty"` // where that result was written
-	Owed    bool   `json:"o,omitempty"` // the action after writing the result is still pending
-	Gone    bool   `json:"g,omitempty"` // it was moved or removed as configured
-	Moved   string `json:"n,omitempty"` // its name after the move
+	Told    string `json:"t,omitempty"` // revision numbers of the result that was last written back to the bucket
+	Result  string `json:"r,omitempty"` // key of the object that holds that result
+	Owed    bool   `json:"o,omitempty"` // the object still has to be tagged, moved or deleted
+	Gone    bool   `json:"g,omitempty"` // the object was moved or deleted as configured
+	Moved   string `json:"n,omitempty"` // the object's key after the move
 
 	At time.Time `json:"at"` // when it was imported
 }
@@ -41,7 +42,8 @@ const nul = "\x00"
 // objectRecordKey returns the index key of an object's record.
 func objectRecordKey(bucketURL, key string) string { return "o" + nul + bucketURL + nul + key }
 
-// pendingKey returns the index key that marks an object as having pending work.
+// pendingKey returns the key of the local index entry that marks a bucket object as waiting for its extraction
+// result to be written back. bucketURL and key identify the object.
 func pendingKey(bucketURL, key string) string { return "w" + nul + bucketURL + nul + key }
 
 // documentLinkKey returns the index key that links a document to an object it was imported from.
@@ -97,8 +99,9 @@ func (b objectIndex) putRecord(bucketURL, key string, rec objectRecord, pending 
 // nowTimestamp returns the current UTC time in RFC 3339 format.
 func nowTimestamp() []byte { return []byte(time.Now().UTC().Format(time.RFC3339)) }
 
-// recordImport records that an object was imported, unless that is already recorded or newer content was imported
-// since. If pending is set, it also marks the object for having its result written back to the bucket.
+// recordImport stores rec as the import record of the object that bucketURL and key identify. An existing record
+// is kept if it describes the same import or a later one. If pending is set, the object is also marked as waiting
+// for its extraction result to be written back to the bucket.
 func (b objectIndex) recordImport(bucketURL, key string, rec objectRecord, pending bool) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -117,8 +120,8 @@ func (b objectIndex) recordImport(bucketURL, key string, rec objectRecord, pendi
 	return b.putRecord(bucketURL, key, rec, pending && rec.Doc != "")
 }
 
-// markDocumentPending marks the objects that the document id was imported from for having their result written
-// back, and returns the set of their bucket URLs.
+// markDocumentPending schedules the extraction result of the document id to be written back to its buckets. It
+// marks every bucket object from which the document was imported. It returns the set of the URLs of those buckets.
 func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {
 	prefix := "d" + nul + string(id) + nul
 	found, err := b.notes.After(prefix, "", 1000)
@@ -133,8 +136,9 @@ func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {
 	return bucketURLs, b.notes.Put(marks)
 }
 
-// listPending returns, in order, up to n keys of the objects in a bucket whose result must still be written back.
-// Only keys that have the prefix and sort after the key after are returned.
+// listPending returns the keys of up to n objects in a bucket whose extraction results still have to be written
+// back, in ascending order. Only keys that begin with prefix are included. after is a paging cursor: the list
+// starts with the first key greater than it.
 func (b objectIndex) listPending(bucketURL, prefix, after string, n int) ([]string, error) {
 	if after != "" {
 		after = pendingKey(bucketURL, after)
@@ -146,8 +150,9 @@ func (b objectIndex) listPending(bucketURL, prefix, after string, n int) ([]stri
 	return found, err
 }
 
-// recordProgress stores an object's updated import record, unless other content has replaced the object. The
-// object stays marked for write-back if rec.Owed is set.
+// recordProgress saves rec, an object's import record, after a step of writing its result back to the bucket. It
+// does nothing if the object has been imported again with different content in the meantime. If rec.Owed is set,
+// the object still has to be tagged, moved or deleted, and stays marked as pending.
 func (b objectIndex) recordProgress(bucketURL, key string, rec objectRecord) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -180,8 +185,9 @@ func (b objectIndex) pendingFor(bucketURL, key string) time.Duration {
 	return time.Since(at)
 }
 
-// pruneRecords deletes the records of objects that were imported before the given time and no longer exist, so
-// that a busy bucket does not fill the disk.
+// pruneRecords deletes the import records of objects that are no longer in the bucket, so that a busy bucket does
+// not fill the local disk. It considers only the objects whose keys begin with prefix and that were imported
+// earlier than the time in before. exists reports whether the object with a given key is still in the bucket.
 func (b objectIndex) pruneRecords(bucketURL, prefix string, exists func(key string) bool, before time.Time) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -11,14 +11,20 @@ import (
 
 // listing is the state of one scan of a bucket.
 type listing struct {
-	w          *watcher
-	at         time.Time
-	nodes      []string
-	backedOff  map[string]readFailure
-	status     doc.Bucket
-	chosen     []Object // objects that this node is to import
-	existing   map[string]bool
-	pages      int
+	w *watcher
+	// at is when the scan began.
+	at time.Time
+	// nodes holds the IDs of the nodes that share the import work.
+	nodes []string
+	// backedOff holds the objects that failed to download and are not yet due for a retry, by key.
+	backedOff map[string]readFailure
+	status    doc.Bucket
+	chosen    []Object // objects that this node is to import
+	// existing is the set of all keys listed. It is nil unless old import records are to be pruned.
+	existing map[string]bool
+	// pages is the number of result pages read so far.
+	pages int
+	// last is the last key listed so far.
 	last       string
 	importTime time.Duration // time spent importing objects
 	stopped    error         // a local error, not the server's, that ended the listing
@@ -37,8 +43,9 @@ func (l *listing) recordRejected(key, reason string) {
 	}
 }
 
-// page processes one page of the listing. Once many new objects have accumulated it imports them before the next
-// page is requested, so that an interrupted listing still makes progress.
+// page handles one page of results from a bucket listing, and queues the new objects for import. Once many objects
+// are queued, it imports them before the next page is requested. An interrupted listing therefore still makes
+// progress.
 func (l *listing) page(ctx context.Context, page []Object) error {
 	if l.stopped = l.classifyObjects(page); l.stopped == nil && len(l.chosen) >= importBatchSize {
 		l.w.updateStatus(func(s *doc.Bucket) {
@@ -67,7 +74,9 @@ func (l *listing) importChosen(ctx context.Context) error {
 	return err
 }
 
-// classifyObjects sorts the objects of a page into rejected, already imported and new.
+// classifyObjects decides what to do with each object in one page of a bucket listing. Objects that can never be
+// imported, such as empty ones, are reported in the bucket's status. Objects that are already imported are
+// skipped. New objects are queued for import.
 func (l *listing) classifyObjects(page []Object) error {
 	l.pages++
 	for _, o := range page {
@@ -98,8 +107,9 @@ func (l *listing) classifyObjects(page []Object) error {
 	return nil
 }
 
-// selectForImport counts a new object as waiting and selects it for import, unless it is in backoff or assigned to
-// another node.
+// selectForImport queues the new bucket object o for import by this node. The object is not queued if it is
+// assigned to another node, or if it recently failed to download and is not yet due for a retry. In every case it
+// is counted as waiting in the bucket's status.
 func (l *listing) selectForImport(o Object) {
 	l.status.Waiting++
 	if t, ok := l.backedOff[o.Key]; ok {
@@ -152,9 +162,9 @@ func (l *listing) listAll(ctx context.Context) error {
 	}
 }
 
-// scanTail imports the objects whose keys sort after the last key of the previous listing. If keys start with a
-// date or number, these are the new objects, and a large bucket need not be listed in full. Errors are left to the
-// next full listing.
+// scanTail is a cheap check for new objects between full listings of a large bucket. It lists and imports only the
+// objects whose keys sort after the last key of the previous listing. If keys start with a date or number, those
+// are the new objects. Errors are left to the next full listing.
 func (w *watcher) scanTail(ctx context.Context) {
 	l := w.newListing()
 	page := func(page []Object) error { return l.page(ctx, page) }

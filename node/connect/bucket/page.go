@@ -24,7 +24,9 @@ type pageView struct {
 	List  []bucketRow
 	Error string
 	Trial *testResult // result of a connection test that was just run
+	// Typed holds the values to show in the form.
 	Typed formValues
+	// Types lists the document types that the form offers.
 	Types []ui.Option
 	Away  bool // the entered bucket is unreachable, but can be saved anyway
 }
@@ -34,8 +36,10 @@ type bucketRow struct {
 	ui.Connection
 	Taken    int       // files imported
 	ListedAt time.Time // zero: not yet
-	Notes    []string
-	Unread   []skippedFile
+	// Notes holds warnings about the bucket.
+	Notes []string
+	// Unread lists the files that could not be imported.
+	Unread []skippedFile
 }
 
 // skippedFile is a file that cannot be imported, with the reason.
@@ -43,10 +47,13 @@ type skippedFile struct{ Name, Why string }
 
 // formValues holds the values entered in the bucket form.
 type formValues struct {
+	// Key is the access key ID, Type the document type, and CA the certificate of the server's certificate
+	// authority. MoveTo is the folder to which processed objects are moved.
 	Name, URL, Key, Type, MoveTo, CA string
 	Only                             string // file name patterns
-	After                            []ui.Option
-	NoResults, Batch                 bool
+	// After lists the choices of what to do with an object after processing.
+	After            []ui.Option
+	NoResults, Batch bool
 }
 
 // More reports whether any field in the collapsed part of the form has a non-default value.
@@ -161,8 +168,8 @@ func (p pageHandlers) findSetting(r *api.Request, name string) (doc.BucketSettin
 	return doc.BucketSetting{}, false
 }
 
-// testResultView converts the result of a bucket's connection test to its view model. why is the reason, if any,
-// that the test could not run.
+// testResultView converts t, the result of the connection test of the named bucket, to the data that the web page
+// shows. why is the reason that the test could not run, or "" if it ran.
 func testResultView(name string, t doc.BucketTrial, why string) *testResult {
 	out := &testResult{Name: name, Why: why}
 	for _, a := range t.Abilities {
@@ -220,8 +227,9 @@ func timeOrZero(t *time.Time) time.Time {
 	return *t
 }
 
-// unavailableMessage returns the message of err if it is an Unavailable error, which the remote system caused. It
-// returns any other error unchanged.
+// unavailableMessage separates a failure of the bucket's server, which the page shows as a message, from other
+// errors. If err has the code Unavailable, it returns the error's message and nil. Otherwise it returns "" and
+// err.
 func unavailableMessage(err error) (string, error) {
 	var known *doc.Error
 	if errors.As(err, &known) && known.Code == doc.Unavailable {

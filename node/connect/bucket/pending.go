@@ -44,9 +44,10 @@ func (w *watcher) runWriteBack(ctx context.Context) {
 	}
 }
 
-// processPending writes back the results of all objects that are waiting for it, and returns one of the errors, if
-// any. A failing object does not block the others and is retried after them in later rounds. The round ends early
-// only if many objects in a row get no response.
+// processPending makes one pass over the imported objects that wait for their extraction result, and writes each
+// result back to the bucket. An object that fails does not block the others; later passes retry it last. The pass
+// ends early if the server does not respond for many objects in a row. If any object failed, it returns one of the
+// errors.
 func (w *watcher) processPending(ctx context.Context) (failure error) {
 	consecutiveFailures := 0
 	for after := ""; ; {
@@ -74,8 +75,9 @@ func (w *watcher) processPending(ctx context.Context) (failure error) {
 	}
 }
 
-// retryFailedWriteBacks retries the objects that failed in earlier rounds, least recently tried first, until many
-// in a row fail again.
+// retryFailedWriteBacks tries again to write back the extraction results that could not be written to the bucket
+// earlier. It starts with the object that was tried longest ago, and stops if many in a row fail again. If any
+// object fails, it returns one of the errors.
 func (w *watcher) retryFailedWriteBacks(ctx context.Context) (failure error) {
 	before := time.Now().Add(-w.b.cfg.Look)
 	keys := slices.SortedFunc(maps.Keys(w.failedWriteBacks), func(a, b string) int { return w.failedWriteBacks[a].at.Compare(w.failedWriteBacks[b].at) })
@@ -113,8 +115,8 @@ func (w *watcher) tryWriteBack(ctx context.Context, key string) error {
 	return err
 }
 
-// setStatusNote sets the bucket's status note that begins with prefix to prefix + reason. An empty reason removes
-// the note.
+// setStatusNote adds, replaces or removes a warning in the bucket's status. The warning's text is prefix followed
+// by reason. It replaces any warning that begins with the same prefix. An empty reason removes the warning.
 func (w *watcher) setStatusNote(prefix, reason string) {
 	w.mu.Lock()
 	same := reason == "" && !slices.ContainsFunc(w.status.Notes, func(n string) bool { return strings.HasPrefix(n, prefix) }) || slices.Contains(w.status.Notes, prefix+reason)

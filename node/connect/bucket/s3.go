@@ -54,8 +54,9 @@ func newS3(a address, s doc.BucketSetting) (*s3, error) {
 	return &s3{c, a, s}, nil
 }
 
-// newTransport returns an HTTP transport with dial and response timeouts that also trusts the certificate
-// authority in the setting.
+// newTransport returns the HTTP transport for requests to the bucket server at a. The transport has timeouts for
+// connecting and for the response header. If s.CA holds a certificate authority, it is trusted in addition to the
+// system's.
 func newTransport(a address, s doc.BucketSetting) (*http.Transport, error) {
 	tr, err := minio.DefaultTransport(a.scheme == "https")
 	if err != nil {
@@ -80,7 +81,8 @@ func newTransport(a address, s doc.BucketSetting) (*http.Transport, error) {
 	return tr, nil
 }
 
-// List calls fn with each page of the objects whose key has the prefix and sorts after the key after.
+// List lists the bucket's objects whose keys begin with prefix, and calls fn with each page of results. If after
+// is not empty, the listing starts with the first key greater than it.
 func (s *s3) List(ctx context.Context, prefix, after string, fn func([]Object) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // stops the client's listing if fn fails
@@ -165,8 +167,8 @@ func mergeTags(existing, updates map[string]string) (map[string]string, error) {
 	return all, nil
 }
 
-// Copy copies the given version of an object to the key to. It also copies the tags and content type, except for
-// an object that needs a multipart copy.
+// Copy copies the given version of the object o within the bucket. to is the key of the copy. The tags and content
+// type are copied too, unless the object is so large that it must be copied in parts.
 func (s *s3) Copy(ctx context.Context, o Object, version, to string) error {
 	info, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{VersionID: version})
 	if err != nil {
@@ -186,8 +188,8 @@ func (s *s3) Copy(ctx context.Context, o Object, version, to string) error {
 	return s.translateError("copy", err)
 }
 
-// Remove deletes an object, provided that it is unchanged since it was listed. It names no version, so a versioned
-// bucket gets a delete marker, which Object Lock allows.
+// Remove deletes the object o, unless it has changed since it was listed. In a versioned bucket this only adds a
+// delete marker and keeps the old versions, so it also works under S3 Object Lock.
 func (s *s3) Remove(ctx context.Context, o Object) error {
 	if o.Mark != "" {
 		info, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{})

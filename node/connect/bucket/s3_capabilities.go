@@ -80,8 +80,8 @@ func probeReadAccess(ctx context.Context, s Source, a address) []doc.Ability {
 	return append(out, read)
 }
 
-// probeResult returns the result of the capability check called name: successText if err is nil, and otherwise the
-// error's message.
+// probeResult builds the result of one check in a bucket's connection test. name is the name of the check, and err
+// is its outcome. The result's text is successText if err is nil, and the error's message otherwise.
 func probeResult(name, successText string, err error) doc.Ability {
 	if err == nil {
 		return doc.Ability{Name: name, OK: true, Text: successText}
@@ -105,8 +105,9 @@ func (s *s3) Abilities(ctx context.Context, setting doc.BucketSetting) []doc.Abi
 	return append(out, s.probeVersioning(ctx), s.probeObjectLock(ctx), s.probeEvents(ctx))
 }
 
-// probeWriteAccess tests writing, tagging and deleting with one small object in the place where results go. It
-// does nothing if the setting needs no write access.
+// probeWriteAccess is the part of a bucket's connection test that checks writing, tagging and deleting. It uses
+// one small test object, in the folder to which extraction results are written, and returns one result for each
+// check. It returns nothing if setting needs no write access.
 func probeWriteAccess(ctx context.Context, s Source, a address, setting doc.BucketSetting) []doc.Ability {
 	if setting.Results == doc.ResultsNone && (setting.After == "" || setting.After == doc.ObjectStays) {
 		return nil
@@ -156,8 +157,10 @@ func (s *s3) probeObjectLock(ctx context.Context) doc.Ability {
 	return doc.Ability{Name: "locks", OK: true, Text: text}
 }
 
-// absentOrUnknownText returns text if err shows that the feature is absent. Otherwise, as when the key lacks
-// permission to check, it returns a message that the state is unknown.
+// absentOrUnknownText returns the connection test's message for an optional bucket feature, such as Object Lock,
+// that was not found. err is the outcome of querying the feature. If err is nil or shows that the feature is
+// absent, it returns text. For any other error, such as access denied, it returns a message that begins with
+// "unknown".
 func absentOrUnknownText(err error, text string) string {
 	switch code := minio.ToErrorResponse(err).Code; {
 	case err == nil, code == minio.NotImplemented, code == minio.MethodNotAllowed, code == "ObjectLockConfigurationNotFoundError":

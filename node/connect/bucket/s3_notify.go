@@ -13,13 +13,14 @@ import (
 // errNoTarget means that the server has no notification target named webhookTarget.
 var errNoTarget = errors.New("the server has no such webhook target")
 
-// webhookARN returns MinIO's ARN for webhookTarget.
+// webhookARN returns the Amazon Resource Name (ARN) by which a MinIO server in the given region identifies Recto's
+// webhook for notifications of new objects.
 func webhookARN(region string) notification.Arn {
 	return notification.NewArn("minio", "sqs", region, webhookTarget, "webhook")
 }
 
-// enableNotifications adds a rule, next to any existing ones, that sends an event to webhookTarget for each new
-// object. It reports whether the rule is new.
+// enableNotifications configures the bucket on a MinIO server to notify Recto's webhook of each new object.
+// Existing notification rules are kept. changed is false if the rule was already there.
 func (s *s3) enableNotifications(ctx context.Context) (changed bool, err error) {
 	all, err := s.c.GetBucketNotification(ctx, s.a.bucket)
 	if err != nil {

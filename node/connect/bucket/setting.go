@@ -34,7 +34,8 @@ func bucketNotFoundError(name string) error {
 	return doc.Errorf(doc.NotFound, "there is no bucket named %q: see recto bucket ls", name)
 }
 
-// redactSetting returns s without its secret and the Anyway flag, for display.
+// redactSetting returns a copy of the bucket setting s that is safe to display. It clears the secret, and also the
+// Anyway flag, which only asked to save the setting despite a failed connection test.
 func redactSetting(s doc.BucketSetting) doc.BucketSetting {
 	s.Secret, s.Anyway = "", false
 	return s
@@ -76,9 +77,9 @@ func normalisePrefix(s string) string {
 	return s
 }
 
-// Set tests the connection to a bucket and stores its setting, which starts the import. With s.Anyway it also
-// stores a bucket that is currently unusable. If s has no secret, the stored secret for the same server and key is
-// kept.
+// Set adds or updates the named import bucket, which starts the import, and returns the result of its connection
+// test. If the test fails, the setting s is stored only if s.Anyway is set. If s has no secret, the stored secret
+// is kept, provided that the server and access key are unchanged. by identifies the user who makes the change.
 func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTrial, error) {
 	var out doc.BucketTrial
 	if !validName.MatchString(name) {

@@ -57,6 +57,7 @@ const (
 
 // address is the parsed URL of a bucket.
 type address struct {
+	// kind is the type of object store: S3 or Azure.
 	kind           string
 	scheme, host   string
 	account        string // Azure storage account

@@ -26,13 +26,15 @@ const (
 
 // watcher imports from one bucket and writes the results back.
 type watcher struct {
-	b       *Buckets
-	name    string
+	b    *Buckets
+	name string
+	// raw is the setting as stored, kept to detect changes.
 	raw     string
 	setting doc.BucketSetting
 	addr    address
 	only    []string // file name patterns
 	src     Source
+	// readers runs the watcher's goroutines.
 	readers *background.Group
 
 	woken, writeBackDue chan struct{} // capacity 1; trigger a listing and a write-back round
@@ -52,12 +54,15 @@ type watcher struct {
 // readFailure is the backoff state of an object that recently failed to download.
 type readFailure struct {
 	doc.Unread
-	wait  time.Duration
+	// wait is the current delay between attempts.
+	wait time.Duration
+	// until is the earliest time of the next attempt.
 	until time.Time
 }
 
-// startWatcher starts a watcher for the stored setting raw. If the setting is invalid, the watcher only reports
-// the error in its status.
+// startWatcher starts importing from the named bucket in the background, and returns the watcher that does so. raw
+// is the bucket's stored setting, as JSON. If the setting is invalid, the watcher imports nothing and shows the
+// error in its status.
 func (b *Buckets) startWatcher(name string, raw []byte) *watcher {
 	w := &watcher{
 		b: b, name: name, raw: string(raw), readers: background.New(), woken: make(chan struct{}, 1), writeBackDue: make(chan struct{}, 1),
@@ -147,7 +152,8 @@ func (w *watcher) runScans(ctx context.Context) {
 	}
 }
 
-// pollInterval returns the interval between listings that take a single request.
+// pollInterval returns how long to wait between checks for new objects in a small bucket, one that can be listed
+// with a single request. The interval is longer for cloud providers that charge for each request.
 func (w *watcher) pollInterval() time.Duration {
 	if w.addr.billsPerRequest() {
 		return w.b.cfg.Look
@@ -155,16 +161,17 @@ func (w *watcher) pollInterval() time.Duration {
 	return w.b.cfg.Look / freeListingsPerInterval
 }
 
-// nextListingDelay returns the wait before the next listing, based on the number of pages of the last one. Listing
-// is needed even with notifications, because servers may delay them until more accumulate.
+// nextListingDelay returns how long to wait before listing the bucket again. The more pages the last listing had,
+// the longer the wait. Regular listings are needed even if the server sends notifications of new objects, because
+// it may hold those back.
 func (w *watcher) nextListingDelay() time.Duration {
 	pages := time.Duration(w.pages)
 	return max(min(pages*w.pollInterval(), w.b.cfg.Look), pages*w.b.cfg.Look/pagesPerInterval)
 }
 
-// waitForNextScan waits until the next full listing of the bucket is due: for wait, or only for minWait if a
-// listing is triggered. It reports whether ctx is still active. During a long wait it polls for keys added at the
-// end of the bucket.
+// waitForNextScan blocks until the next full listing of the bucket is due. That is normally after the duration
+// wait. A call of triggerListing ends the wait early, but not before minWait has passed. Meanwhile it periodically
+// imports objects whose keys sort after all known keys. It returns false if ctx ended.
 func (w *watcher) waitForNextScan(ctx context.Context, wait, minWait time.Duration) bool {
 	if !background.Pause(ctx, min(wait, minWait)) {
 		return false

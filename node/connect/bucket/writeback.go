@@ -24,14 +24,17 @@ const (
 	maxResultDocuments   = 1_000            // limit on the nested documents in a result
 )
 
-// Result is the JSON written back for an object: the record of its document and the records of all documents
-// extracted from it.
+// Result is the JSON file that is written to a bucket to report the outcome of processing an imported object.
+// Record describes the object's own document. Documents lists the documents that were extracted from it, such as
+// the attachments of an e-mail.
 type Result struct {
 	doc.Record
 	Documents []doc.Record `json:"documents,omitempty"`
 }
 
-// resultKey returns the key under which the result of the object key is written.
+// resultKey returns the bucket key for the JSON file with an imported object's extraction result. key is the
+// imported object's key. The file goes next to the object, unless s.Results names another folder. That folder then
+// replaces a.prefix, the folder from which objects are imported.
 func resultKey(a address, s doc.BucketSetting, key string) string {
 	if s.Results != "" && s.Results != doc.ResultsBeside {
 		key = s.Results + strings.TrimPrefix(key, a.prefix)
@@ -39,8 +42,9 @@ func resultKey(a address, s doc.BucketSetting, key string) string {
 	return key + resultSuffix
 }
 
-// writeBack does the pending work for one object: it writes the result, then tags, moves or deletes the object as
-// configured. Completed steps are recorded, so that a later failure does not repeat them.
+// writeBack reports the outcome of processing to the bucket, for the imported object with the given key. It writes
+// the extraction result as a JSON file, and then tags, moves or deletes the object as configured. Completed steps
+// are recorded, so that a retry does not repeat them.
 func (w *watcher) writeBack(ctx context.Context, key string) error {
 	bucketURL := w.addr.bucketURL()
 	e, err := w.b.index.getRecord(bucketURL, key)
@@ -83,9 +87,9 @@ func (w *watcher) writeBack(ctx context.Context, key string) error {
 	return failure
 }
 
-// loadResult returns the result to write back for a document, and a string of the revision numbers in it, which
-// changes whenever the result does. revisions is "" while the document or one extracted from it is still being
-// processed.
+// loadResult loads the extraction result to write to the bucket for the document id, including the documents
+// extracted from it. revisions lists the revision numbers of those documents, such as "3,2,2", so that the caller
+// can detect a changed result. revisions is "" while any of the documents is still being processed.
 func (w *watcher) loadResult(ctx context.Context, id doc.ID) (out Result, revisions string, err error) {
 	out.Record, err = w.b.cfg.Documents.Get(ctx, id)
 	if err != nil || !out.State.Settled() {
@@ -104,8 +108,9 @@ func (w *watcher) loadResult(ctx context.Context, id doc.ID) (out Result, revisi
 	return out, revisions, nil
 }
 
-// writeResult writes r to the bucket, or removes the written result if the document was erased. It updates
-// e.Result.
+// writeResult writes the extraction result r to the bucket as a JSON file. key is the key of the imported object,
+// and e is its import record; the key of the JSON file is stored in e.Result. If the document was erased, the JSON
+// file is deleted instead.
 func (w *watcher) writeResult(ctx context.Context, key string, e *objectRecord, r Result) error {
 	if r.State == doc.StateErased {
 		if e.Result == "" {
@@ -131,8 +136,9 @@ func (w *watcher) writeResult(ctx context.Context, key string, e *objectRecord, 
 	return w.src.Write(ctx, e.Result, append(body, '\n'))
 }
 
-// applyAfterActions tags the object and moves or deletes it as configured, once its result is written. A tagging
-// failure does not prevent the other actions.
+// applyAfterActions tags an imported bucket object and then moves or deletes it, as configured. It is called once
+// the extraction result r has been written to the bucket. key is the object's key, and e is its import record,
+// which is updated. A failure to tag does not prevent the move or deletion.
 func (w *watcher) applyAfterActions(ctx context.Context, key string, e *objectRecord, r Result) error {
 	if r.State == doc.StateErased {
 		return w.untag(ctx, key, e)
@@ -157,8 +163,9 @@ func (w *watcher) applyAfterActions(ctx context.Context, key string, e *objectRe
 	return tagErr
 }
 
-// currentLocation returns the current key and version of the object that was imported from key, which may have
-// been moved since. ok is false if the object was deleted.
+// currentLocation returns where an imported bucket object is now, given that Recto may have moved it after
+// processing. key is the key from which it was imported. The results are the object's current key, in o, and its
+// version ID. ok is false if Recto deleted the object.
 func (e objectRecord) currentLocation(key string) (o Object, version string, ok bool) {
 	if e.Moved != "" {
 		return Object{Key: e.Moved}, "", true
@@ -166,8 +173,9 @@ func (e objectRecord) currentLocation(key string) (o Object, version string, ok 
 	return Object{Key: key, Mark: e.Mark}, e.Version, !e.Gone
 }
 
-// untag removes Recto's tags from the object of an erased document, and from the version that the bucket retains
-// of a moved or deleted object.
+// untag removes Recto's tags from an imported bucket object after its document has been erased. key is the key
+// from which the object was imported, and e is its import record. If the object was moved or deleted, the old
+// version that a versioned bucket keeps is untagged too.
 func (w *watcher) untag(ctx context.Context, key string, e *objectRecord) error {
 	none := map[string]string{tagState: "", tagDocument: "", tagType: ""}
 	var err error
@@ -205,9 +213,9 @@ func (w *watcher) moveOrDelete(ctx context.Context, o Object, e *objectRecord) e
 	return w.handleActionError(notMoved, err)
 }
 
-// handleActionError classifies the outcome of tagging, moving or deleting an object. It returns err if a retry may
-// help. A permanent refusal is shown instead as a status note beginning with notePrefix, until the same action
-// succeeds for another object.
+// handleActionError decides whether an attempt to tag, move or delete a bucket object should be retried. err is
+// the attempt's outcome. It returns err if a retry may help, and nil otherwise. If the server refused permanently,
+// it adds a warning that begins with notePrefix to the bucket's status. A later success removes the warning.
 func (w *watcher) handleActionError(notePrefix string, err error) error {
 	switch {
 	case errors.Is(err, errGone):

@@ -113,9 +113,9 @@ func (t Target) Dial(ctx context.Context, network, address string) (net.Conn, er
 	return c, Explain(err)
 }
 
-// DialStartTLS opens an unencrypted TCP connection for a protocol that upgrades with STARTTLS, and returns the TLS
-// configuration for the upgrade. plain reports whether the caller may continue unencrypted, because the peer's
-// address is listed in Private.
+// DialStartTLS opens an unencrypted TCP connection for a protocol that upgrades to TLS with STARTTLS, such as
+// SMTP. tlsCfg is the configuration for that upgrade. plain is true if the caller may skip the upgrade, which is
+// the case only if the server's address is listed in t.Private.
 func (t Target) DialStartTLS(ctx context.Context, address string) (c net.Conn, tlsCfg *tls.Config, plain bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()

@@ -14,6 +14,7 @@ var reservedPrefixes = mustParsePrefixes("0.0.0.0/8", "100.64.0.0/10", "192.0.0.
 // globalIPv6 is the range of public IPv6 addresses. Prefixes that translate to IPv4 lie outside it.
 var globalIPv6 = netip.MustParsePrefix("2000::/3")
 
+// mustParsePrefixes parses IP networks in CIDR notation, and panics if one is malformed.
 func mustParsePrefixes(list ...string) []netip.Prefix {
 	var out []netip.Prefix
 	for _, s := range list {
@@ -22,8 +23,9 @@ func mustParsePrefixes(list ...string) []netip.Prefix {
 	return out
 }
 
-// checkAddress returns an error if connecting to addr is not allowed. A non-public address must be in one of the
-// allowed networks. An unencrypted (plain) connection is permitted only to those networks.
+// checkAddress returns an error if Recto must not connect to addr. allowed lists the private networks that the
+// administrator has permitted. An address in those networks is accepted. Any other address must be public, and the
+// connection must be encrypted. plain is true for an unencrypted connection.
 func checkAddress(addr netip.Addr, allowed []netip.Prefix, plain bool) error {
 	addr = addr.WithZone("").Unmap()
 	within := func(p netip.Prefix) bool { return p.Contains(addr) }

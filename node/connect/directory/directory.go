@@ -54,15 +54,19 @@ const (
 
 // Directory holds the settings of an LDAP connection.
 type Directory struct {
-	Address  string `json:"address"` // ldaps://HOST:PORT, or ldap:// for STARTTLS
+	Address string `json:"address"` // ldaps://HOST:PORT, or ldap:// for STARTTLS
+	// User and Password are the credentials of the service account that searches the directory.
 	User     string `json:"user,omitempty"`
 	Password string `json:"password,omitempty"`
-	Base     string `json:"base"`
-	// GroupBase is where groups are searched; empty for the naming context of Base.
+	// Base is the DN under which users are searched.
+	Base string `json:"base"`
+	// GroupBase is the DN under which groups are searched. If it is empty, the whole directory is searched.
 	GroupBase string `json:"group_base,omitempty"`
 	auth.Groups
+	// Private lists the private IP addresses and ranges that Recto may connect to.
 	Private []string `json:"private,omitempty"`
-	Trust   string   `json:"trust,omitempty"`
+	// Trust is the certificate (PEM) of the server's certificate authority.
+	Trust string `json:"trust,omitempty"`
 }
 
 // At returns the URL of the LDAP server. It implements connect.System.
@@ -190,8 +194,8 @@ func (d Directory) authenticate(ctx context.Context, connection, login, password
 	return ext, nil
 }
 
-// checkUnlocked returns NotFound if an account still has a lock time after a
-// successful bind, as on a server that records locks without enforcing them.
+// checkUnlocked returns NotFound if the LDAP directory marks the account with the given login name as locked. It
+// is called after the user's password was accepted, because some servers record locks without enforcing them.
 func (d Directory) checkUnlocked(ctx context.Context, login string) error {
 	c, err := d.dialAndBind(ctx)
 	if err != nil {

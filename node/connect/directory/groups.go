@@ -13,8 +13,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// groupBase returns where groups are searched. The default is the whole naming
-// context that contains the users, because groups are usually beside them.
+// groupBase returns the DN under which LDAP groups are searched. That is d.GroupBase if it is set. Otherwise it is
+// the topmost readable entry above d.Base, because groups are usually stored beside the users rather than below
+// them.
 func (d Directory) groupBase(c *ldap.Conn) (string, error) {
 	if d.GroupBase != "" {
 		return d.GroupBase, nil
@@ -78,7 +79,8 @@ func (d Directory) groupsOf(c *ldap.Conn, user *ldap.Entry) ([]string, error) {
 	return groups, nil
 }
 
-// memberFilter returns filter terms for the groups that contain one of the entries.
+// memberFilter returns LDAP filter terms that match the groups with a member whose distinguished name is in dns.
+// The caller must combine the terms with OR.
 func memberFilter(dns ...string) string {
 	var terms []byte
 	for _, dn := range dns {
@@ -87,9 +89,9 @@ func memberFilter(dns ...string) string {
 	return string(terms)
 }
 
-// primaryGroupFilter returns filter terms for a user's primary group, which
-// does not list its members. In Active Directory its SID is the user's, with
-// primaryGroupID as the last part.
+// primaryGroupFilter returns LDAP filter terms that match a user's primary group. That group needs its own filter
+// because it does not list its members. In Active Directory it is found by its security ID, which is the user's
+// with the last part replaced by primaryGroupID. In a POSIX directory it is found by gidNumber.
 func primaryGroupFilter(user *ldap.Entry) string {
 	const ridSize, minSIDSize = 4, 12
 	var terms string
@@ -107,8 +109,9 @@ func primaryGroupFilter(user *ldap.Entry) string {
 	return terms
 }
 
-// checkGroups returns an error if no group with a role can be found, or if a
-// group that restricts the access scope cannot.
+// checkGroups checks that the configured groups exist in the LDAP directory. Every group that limits which
+// documents its members see must exist. Of the groups that grant a role, at least one must exist, unless the
+// wildcard * grants a role. The error names the missing groups.
 func (d Directory) checkGroups(c *ldap.Conn) error {
 	base, err := d.groupBase(c)
 	if err != nil {
@@ -134,7 +137,8 @@ func (d Directory) checkGroups(c *ldap.Conn) error {
 	return nil
 }
 
-// findGroup reports whether there is a group with a name or DN.
+// findGroup reports whether the LDAP directory has the given group. name is either the group's name or its
+// distinguished name (DN). base is the DN under which to search.
 func findGroup(c *ldap.Conn, base, name string) (bool, error) {
 	filter := fmt.Sprintf("(|(cn=%[1]s)(ou=%[1]s))", ldap.EscapeFilter(name))
 	if dn, err := ldap.ParseDN(name); err == nil && len(dn.RDNs) > 0 {

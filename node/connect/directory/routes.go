@@ -11,8 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// registerPasswordSignIn registers a password check with package auth that tries each configured directory in name
-// order. It adds no routes.
+// registerPasswordSignIn enables sign-in with an LDAP password, by registering a password check with the node's
+// authentication service. get returns the configured LDAP directories by name, and the check tries them in name
+// order. The result is always nil: it exists only to match the signature of connect.Named.Besides.
 func registerPasswordSignIn(site connect.Site, get func() map[string]Directory) []api.Route {
 	site.Deliver.Auth.AddAuthenticator(auth.ExternalAuthenticator{Password: func(ctx context.Context, login, password string) (auth.ExternalUser, error) {
 		directories := get()

@@ -72,8 +72,8 @@ func (g *graphFolder) check(ctx context.Context) error {
 // explain converts a Graph error to a doc.Cause with advice for the administrator.
 func (g *graphFolder) explain(err error) error { return g.explainGraphError(err) }
 
-// listNew calls handle for each message that still needs processing, using a delta query that resumes from the
-// stored link.
+// listNew calls handle for each message in the mail folder that has not been imported yet. It asks Microsoft Graph
+// only for the changes since the previous call (a delta query), using the link saved then.
 func (g *graphFolder) listNew(ctx context.Context, handle func(message) error) error {
 	for _, id := range slices.Clone(g.progress.Taken) { // interrupted between importing and marking
 		if err := handle(message{ID: id, Imported: true}); err != nil {
@@ -120,8 +120,9 @@ func (g *graphFolder) listNew(ctx context.Context, handle func(message) error) e
 	}
 }
 
-// handleChanges calls handle for each new message in a page of changes, and takes messages that
-// left the folder off the retry list. It returns the first error of handle.
+// handleChanges processes one page of changes to a mail folder, as reported by Microsoft Graph. It calls handle
+// for each new message that matches the sender and subject filter. Messages that have left the folder are removed
+// from the list of imports to retry. It returns the first error from handle.
 func (g *graphFolder) handleChanges(ctx context.Context, changes []messageChange, handle func(message) error) (err error) {
 	for _, x := range changes {
 		switch {
@@ -136,8 +137,9 @@ func (g *graphFolder) handleChanges(ctx context.Context, changes []messageChange
 	return err
 }
 
-// take imports a message, and then moves or marks it. A message that can never be imported is
-// flagged and stays.
+// take imports the e-mail msg through Microsoft Graph, and then moves it or marks it as read in the mailbox. A
+// message that can never be imported is flagged and left in place. A message that no longer exists is not an
+// error.
 func (g *graphFolder) take(ctx context.Context, msg *message) error {
 	err := g.importAndMark(ctx, msg)
 	if err != nil && !hasStatus(err, http.StatusNotFound) { // not found: the message was deleted
@@ -172,8 +174,8 @@ func (g *graphFolder) importAndMark(ctx context.Context, msg *message) error {
 	return g.doJSON(ctx, http.MethodPost, g.messageURL(msg.ID)+"/move", map[string]string{"destinationId": g.to}, nil)
 }
 
-// clearTaken removes a message ID from the persisted list of messages that are imported but not yet marked as such
-// in the mailbox.
+// clearTaken records that the mailbox itself now shows the message id as imported. It removes id from the saved
+// list of messages that were imported but still had to be marked in the mailbox.
 func (g *graphFolder) clearTaken(ctx context.Context, id string) {
 	if i := slices.Index(g.progress.Taken, id); i >= 0 {
 		g.progress.Taken = slices.Delete(g.progress.Taken, i, i+1)
@@ -181,8 +183,8 @@ func (g *graphFolder) clearTaken(ctx context.Context, id string) {
 	}
 }
 
-// markTaken marks a message in the mailbox as processed by adding the Outlook category "Recto", and sets the given
-// Graph properties.
+// markTaken marks the message id as processed in the mailbox, by adding the Outlook category "Recto". properties
+// holds further Microsoft Graph message properties to set in the same request, by name.
 func (g *graphFolder) markTaken(ctx context.Context, id string, properties map[string]any) error {
 	var x messageChange
 	if err := g.doJSON(ctx, http.MethodGet, g.messageURL(id)+"?$select=categories", nil, &x); err != nil {

@@ -58,8 +58,8 @@ func (f *imapFolder) connect(ctx context.Context) error {
 	return nil
 }
 
-// check returns an error if the IMAP folder cannot be selected, even after reconnecting, or if the server has
-// renumbered its messages.
+// check verifies that the IMAP folder is still usable, reconnecting if necessary. It returns an error if the
+// folder cannot be selected, or if the server has renumbered the folder's messages (a new UIDVALIDITY).
 func (f *imapFolder) check(ctx context.Context) error {
 	box, err := f.client.Select(f.m.folderName(), nil).Wait()
 	if err != nil { // some servers drop the connection when a message is unreadable
@@ -113,8 +113,9 @@ func (f *imapFolder) listNew(ctx context.Context, handle func(message) error) er
 	return nil
 }
 
-// searchNew returns the sorted UIDs of the messages after the last processed one. handled is the subset to skip,
-// because an earlier release has already marked them as read or flagged.
+// searchNew searches the IMAP folder for messages that arrived after the last processed one, and returns their
+// UIDs in ascending order. handled lists those of the UIDs that must not be imported, because an earlier release
+// of Recto has already processed them and marked them as read or flagged.
 func (f *imapFolder) searchNew() (uids, handled []imap.UID, err error) {
 	progress := f.state
 	found, err := f.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{{imap.UIDRange{Start: progress.Last + 1}}}}, nil).Wait()
@@ -145,8 +146,8 @@ func uidSet(id string) (imap.UIDSet, error) {
 	return imap.UIDSetNum(imap.UID(uid)), nil
 }
 
-// take imports a message unless it is already imported, and then marks or moves it. A message that no longer
-// exists is not an error.
+// take imports the e-mail msg over IMAP, and then moves it or marks it as read in the mailbox. The import is
+// skipped if msg.Imported is set. A message that no longer exists is not an error.
 func (f *imapFolder) take(ctx context.Context, msg *message) error {
 	uid, err := uidSet(msg.ID)
 	if err != nil {
@@ -164,8 +165,8 @@ func (f *imapFolder) take(ctx context.Context, msg *message) error {
 	return err
 }
 
-// importAndMark imports a message, and then moves or marks it. A message that can never be
-// imported is flagged and stays.
+// importAndMark imports the e-mail msg over IMAP, and then moves it or marks it as read in the mailbox. uid holds
+// the message's UID. A message that can never be imported is flagged and left in place.
 func (f *imapFolder) importAndMark(ctx context.Context, uid imap.UIDSet, msg *message) error {
 	if !msg.Imported {
 		if f.m.filterKey() != "" { // servers search too differently to leave the filter to them

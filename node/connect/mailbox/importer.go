@@ -46,18 +46,21 @@ type source interface {
 // message is a message that is being imported, or that is on the retry list.
 type message struct {
 	ID       string `json:"id"`                 // IMAP UID or Graph ID
-	Imported bool   `json:"imported,omitempty"` // durable here; only marking or moving it remains
-	Name     string `json:"name,omitempty"`
+	Imported bool   `json:"imported,omitempty"` // the message is stored in Recto; it only remains to mark or move it in the mailbox
+	// Name is the sender and subject, for display.
+	Name string `json:"name,omitempty"`
+	// Cause is the reason for the last failure.
 	Cause    string `json:"cause,omitempty"`
 	Attempts int    `json:"attempts,omitempty"`
-	Isolated bool   `json:"isolated,omitempty"` // another message succeeded after its first failure
-	Flagged  bool   `json:"flagged,omitempty"`
+	Isolated bool   `json:"isolated,omitempty"` // another message was imported after this one first failed, so the cause is not an outage
+	// Flagged is true once the message has been flagged in the mailbox.
+	Flagged bool `json:"flagged,omitempty"`
 
 	retryAt time.Time
 }
 
-// intakeError is a failure of this node, such as a full disk. It ends the round, because it
-// would affect every message.
+// intakeError wraps a failure to store a message that lies with this node, such as a full disk, and not with the
+// mail server. It stops the current poll of the mailbox, because every other message would fail too.
 type intakeError struct{ error }
 
 // Unwrap returns the underlying error.
@@ -73,7 +76,7 @@ type importer struct {
 	state  *importState
 	source source
 
-	failures int // in a row, in this part of the round
+	failures int // number of consecutive messages that have failed in the current poll
 }
 
 // run imports messages until ctx ends or the whole mailbox fails.
@@ -121,8 +124,9 @@ func (im *importer) pollOnce(ctx context.Context) error {
 	return nil
 }
 
-// process imports one message, trying twice if it has not failed before. After a failure, it adds the message to
-// the retry list if the mail server is still available, and otherwise returns the server's error.
+// process imports one e-mail and handles a failure. A message that has never failed before is tried twice. If the
+// mail server is unavailable, process returns the server's error. If only this message fails, it is put on the
+// list of messages to retry later.
 func (im *importer) process(ctx context.Context, msg message) error {
 	for repeat := msg.Attempts == 0; ; repeat = false {
 		err := im.source.take(ctx, &msg)
@@ -142,8 +146,9 @@ func (im *importer) process(ctx context.Context, msg message) error {
 	}
 }
 
-// recordSuccess removes a processed message from the retry list. If the message was imported, the server is
-// evidently working, so the messages that failed since the last success become due for a retry at once.
+// recordSuccess removes a processed e-mail from the list of messages to retry. A successful import also shows that
+// the mail server works. Messages that failed since the previous success may have failed because of an outage, so
+// they become due for a retry at once.
 func (im *importer) recordSuccess(ctx context.Context, msg message) {
 	changed := im.state.forget(msg.ID)
 	if msg.Imported {
@@ -159,9 +164,10 @@ func (im *importer) recordSuccess(ctx context.Context, msg message) {
 	}
 }
 
-// recordFailure puts a message on the retry list with exponential backoff, and flags it in the mailbox after
-// repeated failures. It returns errRoundOver if too many messages have failed in a row, or the server's error if
-// the server is now unavailable.
+// recordFailure records that an e-mail could not be imported because of cause, and schedules a retry with
+// exponential backoff. After repeated failures it flags the message in the mailbox. It returns errRoundOver, which
+// ends the current poll, if too many messages have failed in a row. If the mail server has become unavailable, it
+// returns the server's error.
 func (im *importer) recordFailure(ctx context.Context, msg message, cause error) error {
 	msg.Attempts++
 	msg.Cause = sanitiseText(cause.Error())
@@ -188,7 +194,8 @@ func (im *importer) recordFailure(ctx context.Context, msg message, cause error)
 	return nil
 }
 
-// suspectsOutage reports whether several messages failed and none has succeeded since.
+// suspectsOutage reports whether the mail server may be down: several messages have failed to import, and no
+// message has been imported since.
 func (im *importer) suspectsOutage() bool {
 	n := 0
 	for _, msg := range im.state.Failed {
@@ -199,7 +206,8 @@ func (im *importer) suspectsOutage() bool {
 	return n >= outageFailures
 }
 
-// status describes the failed messages for the connection's state. It is nil if there are none.
+// status returns a description of the e-mails that could not be imported, to show as the mailbox connection's
+// current problem. It returns nil if there are none.
 func (im *importer) status() *doc.Cause {
 	failed := im.state.Failed
 	if len(failed) == 0 {

@@ -50,20 +50,25 @@ const (
 
 // Mailbox holds the settings of a connection that imports from one mailbox folder.
 type Mailbox struct {
-	Address      string   `json:"address"` // imaps://HOST:PORT, imap:// for STARTTLS, or https://graph.microsoft.com
-	User         string   `json:"user"`
-	Password     string   `json:"password,omitempty"`
-	Folder       string   `json:"folder,omitempty"`
-	From         []string `json:"from,omitempty"`    // addresses and domains; empty: all
-	Subject      string   `json:"subject,omitempty"` // text that the subject must contain
-	Move         string   `json:"move,omitempty"`
-	Type         string   `json:"type,omitempty"`
-	TokenURL     string   `json:"token_url,omitempty"`
-	Client       string   `json:"client,omitempty"`
-	ClientSecret string   `json:"client_secret,omitempty"`
-	RefreshToken string   `json:"refresh_token,omitempty"`
-	Private      []string `json:"private,omitempty"`
-	Trust        string   `json:"trust,omitempty"`
+	Address  string   `json:"address"` // imaps://HOST:PORT, imap:// for STARTTLS, or https://graph.microsoft.com
+	User     string   `json:"user"`
+	Password string   `json:"password,omitempty"`
+	Folder   string   `json:"folder,omitempty"`
+	From     []string `json:"from,omitempty"`    // addresses and domains; empty: all
+	Subject  string   `json:"subject,omitempty"` // text that the subject must contain
+	// Move is the folder to which imported messages are moved. If it is empty, they stay and are marked as read.
+	Move string `json:"move,omitempty"`
+	// Type is the document type of the imported files. If it is empty, the type is detected.
+	Type string `json:"type,omitempty"`
+	// TokenURL, Client, ClientSecret and RefreshToken are the OAuth 2 settings; Client is the client ID.
+	TokenURL     string `json:"token_url,omitempty"`
+	Client       string `json:"client,omitempty"`
+	ClientSecret string `json:"client_secret,omitempty"`
+	RefreshToken string `json:"refresh_token,omitempty"`
+	// Private lists the private IP addresses and ranges that Recto may connect to.
+	Private []string `json:"private,omitempty"`
+	// Trust is the certificate (PEM) of the server's certificate authority.
+	Trust string `json:"trust,omitempty"`
 }
 
 // At returns the mailbox's user and folder for display. It implements connect.System.

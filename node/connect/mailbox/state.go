@@ -11,23 +11,25 @@ import (
 // importState records how far a mail folder has been imported. It is saved in the shared state, so that another
 // node can take over.
 type importState struct {
-	Validity uint32   `json:"validity"` // IMAP UIDVALIDITY; if it changes, the import starts again
-	Last     imap.UID `json:"last"`
-	Filter   string   `json:"filter,omitempty"`  // the sender and subject filter that was applied
-	Refresh  string   `json:"refresh,omitempty"` // the most recently issued refresh token
-	// For Microsoft Graph: the folder, the delta link for its later changes, and the messages that are imported
-	// but not yet marked in the mailbox.
+	Validity uint32 `json:"validity"` // IMAP UIDVALIDITY; if it changes, the import starts again
+	// Last is the UID of the last IMAP message that was processed.
+	Last    imap.UID `json:"last"`
+	Filter  string   `json:"filter,omitempty"`  // the sender and subject filter that was applied
+	Refresh string   `json:"refresh,omitempty"` // the most recently issued refresh token
+	// Folder, Delta and Taken are used only with Microsoft Graph. Folder is the folder's ID, and Delta is the link
+	// that returns its later changes. Taken lists the messages that are imported but not yet marked in the
+	// mailbox.
 	Folder string   `json:"folder,omitempty"`
 	Delta  string   `json:"delta,omitempty"`
 	Taken  []string `json:"taken,omitempty"`
 
-	// Source and Grant are digests of the settings that the position and Refresh belong to.
-	// Earlier releases stored neither.
+	// Source is a digest of the server, user and folder that this state describes. Grant is a digest of the OAuth
+	// settings that Refresh belongs to. Earlier releases stored neither.
 	Source string `json:"source,omitempty"`
 	Grant  string `json:"grant,omitempty"`
 	// Recheck is the UID up to which only unread, unflagged messages are imported.
 	Recheck imap.UID `json:"recheck,omitempty"`
-	// Failed are the messages before the position that are still to be imported.
+	// Failed lists the messages whose import failed and is to be retried.
 	Failed []message `json:"failed,omitempty"`
 }
 
@@ -37,8 +39,10 @@ func digest(parts ...string) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// adapt discards the parts of the saved import state that do not apply to the mailbox settings m, and reports
-// whether it changed anything. edited is true if the mailbox was ever edited after it was added.
+// adapt updates the saved import state after a change to the mailbox settings m, and reports whether the state
+// changed. A new server, user, folder or filter restarts the import from the first message. New OAuth settings
+// discard the saved refresh token. edited is true if the settings were ever changed. It matters only for a state
+// saved by an earlier release, which may then belong to another folder.
 func (p *importState) adapt(m Mailbox, edited bool) bool {
 	folder := m.folderName()
 	if strings.EqualFold(folder, "INBOX") { // the only IMAP folder whose name ignores case

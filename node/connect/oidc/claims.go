@@ -37,8 +37,8 @@ func (c claims) userName() string {
 	return cmp.Or(c.text("preferred_username"), c.text("email"))
 }
 
-// hasGroupOverage reports whether the provider left out the user's groups because there are too many, as Entra
-// does above 200.
+// hasGroupOverage reports whether the identity provider left out the user's groups because there are too many, as
+// Microsoft Entra does above 200. groupsClaim is the name of the claim that normally lists the groups.
 func (c claims) hasGroupOverage(groupsClaim string) bool {
 	elsewhere, _ := c["_claim_names"].(map[string]any)
 	return c[groupsClaim] == nil && (elsewhere[groupsClaim] != nil || groupsClaim == "groups" && c.flag("hasgroups"))
@@ -64,8 +64,9 @@ func (p Provider) domains() []string {
 	return strings.FieldsFunc(strings.ToLower(p.Domains), func(r rune) bool { return strings.ContainsRune(",; @", r) })
 }
 
-// checkWildcard returns an error if the group wildcard * would give a role to anybody on the Internet: that is, at
-// a public provider such as Google with no domain restriction.
+// checkWildcard returns an error if the settings would let anybody on the Internet sign in. That happens if the
+// wildcard group * grants a role, the provider is a public one such as Google, and sign-in is not restricted to
+// certain domains.
 func (p Provider) checkWildcard() error {
 	if p.HasWildcard() && len(p.domains()) == 0 && slices.ContainsFunc(publicIssuers, p.issuerIsUnder) {
 		return doc.Errorf(doc.Invalid, "anybody can create an account at this provider, so * needs a restriction: an admin has to enter the allowed domains (--domains)")
@@ -73,8 +74,8 @@ func (p Provider) checkWildcard() error {
 	return nil
 }
 
-// allowsDomain reports whether the account belongs to an allowed domain. At
-// Google only the claim hd counts, since private accounts can have any address.
+// allowsDomain reports whether the user with the claims c belongs to one of the domains that may sign in. For
+// Google, only the hosted domain claim "hd" counts, because a private Google account can have any e-mail address.
 func (p Provider) allowsDomain(c claims) bool {
 	domain := c.text("hd")
 	if email := c.text("email"); domain == "" && !p.issuerIsUnder(googleHost) && c.flag("email_verified") {
@@ -89,8 +90,9 @@ func (p Provider) groupsClaim() string { return cmp.Or(p.Claim, "groups") }
 // usesGroups reports whether any role or access scope depends on a named group.
 func (p Provider) usesGroups() bool { return len(p.RoleGroups())+len(p.ScopeGroups()) > 0 }
 
-// authorize sets the role and scope that the claims grant. It fails closed: a
-// user whose groups are unknown is refused unless no group could restrict the user.
+// authorize decides whether a single sign-on user may sign in, based on the domain and groups in the claims c. If
+// so, it sets the role and the access scope in user. If the provider sent no groups, the user is refused, unless a
+// wildcard grants a role and no group could limit the documents that the user sees.
 func (p Provider) authorize(user *auth.ExternalUser, c claims) error {
 	if !p.allowsDomain(c) {
 		return signInRefused("wrong_domain", user.Name+" is not in an allowed domain: sign in with the account of your organisation", nil)
@@ -116,8 +118,8 @@ func (p Provider) authorize(user *auth.ExternalUser, c claims) error {
 	return nil
 }
 
-// addUserInfo completes the claims of an ID token from the UserInfo endpoint,
-// if the token lacks a claim that is needed. The token's own claims take precedence.
+// addUserInfo returns the claims of an ID token, supplemented from the provider's UserInfo endpoint if a needed
+// claim is missing. token holds the ID token's claims, which take precedence. t authorises the UserInfo request.
 func (c client) addUserInfo(ctx context.Context, t *oauth2.Token, token claims) (claims, error) {
 	complete := token.userName() != "" && c.allowsDomain(token) && (token[c.groupsClaim()] != nil || !c.usesGroups())
 	if complete || token.hasGroupOverage(c.groupsClaim()) || c.discovered.UserInfoEndpoint() == "" {

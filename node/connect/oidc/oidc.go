@@ -52,15 +52,21 @@ var Kind = connect.Named[Provider]{
 
 // Provider holds the settings of an OpenID Connect connection.
 type Provider struct {
-	Address      string `json:"address"` // the issuer URL, as in the discovery document
+	Address string `json:"address"` // the issuer URL, as in the discovery document
+	// Client is the OAuth client ID.
 	Client       string `json:"client"`
 	ClientSecret string `json:"client_secret,omitempty"`
 	auth.Groups
-	Domains string   `json:"domains,omitempty"`
-	Claim   string   `json:"claim,omitempty"`
-	Scopes  string   `json:"scopes,omitempty"`
+	// Domains lists the domains whose accounts may sign in, separated by commas.
+	Domains string `json:"domains,omitempty"`
+	// Claim is the name of the claim that lists a user's groups; the default is "groups".
+	Claim string `json:"claim,omitempty"`
+	// Scopes lists the OAuth scopes to request.
+	Scopes string `json:"scopes,omitempty"`
+	// Private lists the private IP addresses and ranges that Recto may connect to.
 	Private []string `json:"private,omitempty"`
-	Trust   string   `json:"trust,omitempty"`
+	// Trust is the certificate (PEM) of the provider's certificate authority.
+	Trust string `json:"trust,omitempty"`
 }
 
 // At returns the provider's issuer URL. It implements connect.System.
@@ -122,8 +128,9 @@ type client struct {
 	rejected error // set once the provider has refused the client ID or secret
 }
 
-// userFromToken verifies the ID token in t and returns the user that it identifies, with role and access scope.
-// nonce is empty for a token obtained by a refresh. from names the connection, such as "oidc:entra".
+// userFromToken verifies the OIDC ID token in t and returns the user that it identifies, with role and access
+// scope. nonce is the value that the token must contain; it is empty for a token obtained by a refresh, and is
+// then not checked. from names the identity provider, such as "oidc:entra", and is recorded in the user.
 func (c client) userFromToken(ctx context.Context, t *oauth2.Token, nonce, from string) (auth.ExternalUser, error) {
 	raw, ok := t.Extra("id_token").(string)
 	if !ok {

@@ -31,7 +31,8 @@ type refreshRecord struct {
 	Since   time.Time `json:"since"` // time of the sign-in
 }
 
-// refreshRecordOf returns the stored refresh record of a provider's user.
+// refreshRecordOf returns a handle for reading and writing the OIDC refresh token that is stored in state for one
+// user of the named identity provider.
 func refreshRecordOf(state setting.Store, provider, user string) setting.Setting[refreshRecord] {
 	return setting.New[refreshRecord](state, refreshRecordsKind, provider+"/"+user)
 }
@@ -66,8 +67,9 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 	}
 }
 
-// recheck signs a user out unless the provider confirms the same role and scope.
-// An account of an earlier release is tied to the subject of its refresh token.
+// recheck asks the identity provider whether the signed-in user u still has the same role and access scope, using
+// the user's stored refresh token. If not, it signs the user out. provider is the name of the OIDC connection. If
+// an earlier release created the account without the provider's permanent user ID, recheck also stores that ID.
 func (c *client) recheck(ctx context.Context, state setting.Store, people *auth.Auth, provider string, u auth.User) error {
 	stored := refreshRecordOf(state, provider, u.Name)
 	held, ok := stored.Lookup()
@@ -127,9 +129,9 @@ func (c *client) recheck(ctx context.Context, state setting.Store, people *auth.
 	return err
 }
 
-// refresh redeems a refresh token. It tries both ways of client authentication
-// itself, because oauth2 would report a revoked token as the error of its second
-// attempt: invalid_client, at a provider that accepts only the first way.
+// refresh exchanges an OAuth 2 refresh token for new tokens. It sends the client's credentials in the HTTP header
+// first and, if they are refused, in the request body. The oauth2 package can do that too, but returns only the
+// second error. A revoked token would then appear as invalid_client at a provider that accepts only the header.
 func (c client) refresh(ctx context.Context, refreshToken string) (token *oauth2.Token, err error) {
 	for _, style := range []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams} {
 		cfg := oauth2.Config{ClientID: c.ClientID, ClientSecret: c.Config.ClientSecret, Endpoint: c.Endpoint}

@@ -18,8 +18,9 @@ func signInRefused(detail, message string, err error) error {
 	return &doc.Error{Code: doc.Forbidden, Detail: detail, Message: message, Err: err}
 }
 
-// diagnoseTokenError returns the reason why an ID token failed verification, by checking signature, issuer,
-// audience and expiry in turn.
+// diagnoseTokenError works out why an OIDC ID token failed verification, and returns a Forbidden error that
+// explains the reason to the user. raw is the token, and err is the original verification error. It checks the
+// signature, issuer, audience and expiry in turn.
 func (c client) diagnoseTokenError(ctx context.Context, raw string, err error) error {
 	id, sigErr := c.discovered.Verifier(&oidc.Config{SkipClientIDCheck: true, SkipIssuerCheck: true, SkipExpiryCheck: true}).Verify(ctx, raw)
 	var expired *oidc.TokenExpiredError

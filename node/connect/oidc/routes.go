@@ -47,7 +47,9 @@ type signInHandler struct {
 	providers func() map[string]Provider
 }
 
-// routes registers the providers with package auth and returns the login and callback routes.
+// routes sets up single sign-on with OpenID Connect. It makes the providers' names available to the sign-in page,
+// and returns the routes that start a sign-in and receive the provider's callback. get returns the configured
+// providers by name.
 func routes(site connect.Site, get func() map[string]Provider) []api.Route {
 	s := signInHandler{site, get}
 	site.Deliver.Auth.AddAuthenticator(auth.ExternalAuthenticator{Providers: func() []string { return slices.Sorted(maps.Keys(get())) }})
@@ -96,8 +98,9 @@ func (s signInHandler) retryWithoutOfflineAccess(r *api.Request, f authFlow) err
 	return s.redirectToProvider(r, f.Provider, f.Next, false)
 }
 
-// setFlowCookie sets the cookie that holds the flow, or deletes it if seconds is negative. The browser sends the
-// cookie with the provider's callback.
+// setFlowCookie sets the browser cookie that holds the state of a single sign-on in progress. The browser sends it
+// back with the provider's callback. value is the encoded state, and seconds is the cookie's lifetime; a negative
+// lifetime deletes the cookie.
 func (s signInHandler) setFlowCookie(r *api.Request, value string, seconds int) {
 	c := http.Cookie{
 		Name: flowCookie, Value: value, Path: "/login", MaxAge: seconds, HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(r.Origin(), "https:"),
@@ -107,7 +110,9 @@ func (s signInHandler) setFlowCookie(r *api.Request, value string, seconds int) 
 
 var errFlow = doc.Errorf(doc.Forbidden, "this sign-in took too long, or began in another browser: try again")
 
-// flowFromCookie returns the flow in the request's cookie, if its state matches the callback's state parameter.
+// flowFromCookie reads the state of the single sign-on in progress from the browser's cookie, during the
+// provider's callback. It returns an error unless the OAuth state value in the cookie matches the callback's state
+// parameter.
 func flowFromCookie(r *api.Request) (f authFlow, err error) {
 	sent, err := http.ParseCookie(r.Header("Cookie"))
 	if err != nil {

@@ -2,10 +2,12 @@ package postgres
 
 import "github.com/recto-edge/recto/node/doc"
 
-// businessColumns holds the header column values that are common to all document types.
+// businessColumns holds a document's key business values, such as supplier, dates and totals, for its row in the
+// PostgreSQL headers table. All document types have these columns. A nil pointer is written as NULL.
 type businessColumns struct {
 	vendor, taxID, number, issued, due, currency, net, tax, gross *string
-	credit                                                        bool
+	// credit is true for a credit note.
+	credit bool
 }
 
 // businessColumnsOf converts the facts of r, such as supplier, dates and totals, to column values.
@@ -17,7 +19,8 @@ func businessColumnsOf(r *doc.Result) businessColumns {
 	}
 }
 
-// firstCellValue returns the first non-empty value in a table row among the columns names, or "".
+// firstCellValue returns the value of one cell in row, a row of an extracted table. names lists the column names
+// to try. It returns the first non-empty value found, or "" if there is none.
 func firstCellValue(row []doc.Field, names ...string) string {
 	for _, n := range names {
 		for _, f := range row {

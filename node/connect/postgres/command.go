@@ -95,8 +95,9 @@ func runPostgres(ctx context.Context, s connect.Shell, args []string) error {
 	return s.UnknownSubcommand()
 }
 
-// readDSN returns the database address from the argument, from file, or from standard input if either is "-". It
-// returns "" if none was given.
+// readDSN returns the PostgreSQL connection string (DSN) that the user gave on the command line, or "" if none was
+// given. rest holds the positional arguments, and may contain the DSN itself. Alternatively, file names a file to
+// read it from. A "-" in either place means standard input.
 func readDSN(s connect.Shell, rest []string, file string) (string, error) {
 	if len(rest) == 1 && rest[0] != "-" {
 		if file != "" {

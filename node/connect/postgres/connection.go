@@ -23,7 +23,8 @@ var Kind = connect.Kind{
 //go:embed *.json *.html
 var pageFiles embed.FS
 
-// connection runs a Sink as a connection of a node.
+// connection adapts Sink, which copies documents to PostgreSQL, to the connect.Connection interface through which
+// a node runs its integrations.
 type connection struct {
 	*Sink
 	records Log
@@ -39,11 +40,12 @@ func (c connection) Values() map[string]map[string]float64 {
 	return map[string]map[string]float64{"behind": c.Gauges()}
 }
 
-// Now implements connect.Connection. Unlike other kinds, it queries the database, with a timeout.
+// Now returns the status of the PostgreSQL copy. Unlike other connections, it queries the database for that, with
+// a timeout. It implements connect.Connection.
 func (c connection) Now(ctx context.Context) []doc.Connection { return connectionStatus(c.Status(ctx)) }
 
-// connectionStatus converts the detailed status of the copy to a list with one connection, or nil if copying is
-// off.
+// connectionStatus converts p, the detailed status of the PostgreSQL copy, to the general status format of
+// connections. The result has one element, or is nil if copying is switched off.
 func connectionStatus(p doc.Postgres) []doc.Connection {
 	if !p.On {
 		return nil

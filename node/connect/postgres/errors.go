@@ -35,8 +35,8 @@ type dbError struct {
 // Error implements error.
 func (t *dbError) Error() string { return t.text }
 
-// Is reports whether target is record.ErrAway and the database is unusable, which holds for every kind except
-// kindBadData.
+// Is makes errors.Is(err, record.ErrAway) true for an error that leaves the whole database unusable. That is every
+// error except one caused by the data being written (kindBadData).
 func (t *dbError) Is(target error) bool { return target == record.ErrAway && t.kind != kindBadData }
 
 // rejectionReasons maps an SQLSTATE to a description of the value that the database rejected.
@@ -52,8 +52,9 @@ var rejectionReasons = map[string]string{
 	"21000": "a duplicate document",
 }
 
-// classifyError converts err to a dbError by its SQLSTATE, with a message that includes the remedy. It returns
-// nil, cancellation, record.ErrMoved and doc.Errors unchanged.
+// classifyError converts a PostgreSQL error to a *dbError, whose kind is derived from the SQLSTATE code and whose
+// message includes the remedy. It returns these unchanged: nil, a context cancellation, record.ErrMoved and any
+// *doc.Error.
 func (p *targetDB) classifyError(err error) error {
 	if err == nil || errors.Is(err, context.Canceled) || errors.Is(err, record.ErrMoved) {
 		return err

@@ -9,8 +9,9 @@ import (
 
 const lockProbeTimeout = time.Second // for the query that finds waiting sessions
 
-// diagnoseLock returns a lock error if another program's lock blocks Recto's queries, and err otherwise. The
-// server still responds in that case, and neither reads nor writes report why they are slow.
+// diagnoseLock checks whether a failed query was blocked by another program's lock on Recto's tables. err is the
+// query's error. If a lock is the cause, it returns an error that explains this; otherwise it returns err. The
+// check is needed because a blocked query only times out and gives no reason.
 func (p *targetDB) diagnoseLock(ctx context.Context, err error) error {
 	ctx, cancel := context.WithTimeout(ctx, lockProbeTimeout)
 	defer cancel()

@@ -23,14 +23,18 @@ const (
 // pageView is the data of the page that configures the PostgreSQL copy and shows its status.
 type pageView struct {
 	ui.Frame
-	On       bool
-	Place    string // database address; never includes a password
-	Works    bool
-	Detail   string // the cause of a failure, and the remedy
-	Behind   int64  // pending revisions; -1: unknown
-	Age      string // age of the oldest pending revision
+	// On is true if a database is configured.
+	On    bool
+	Place string // database address; never includes a password
+	// Works is true if copying is healthy.
+	Works  bool
+	Detail string // the cause of a failure, and the remedy
+	Behind int64  // pending revisions; -1: unknown
+	Age    string // age of the oldest pending revision
+	// CopiedAt is when documents were last written to the database.
 	CopiedAt time.Time
-	Refused  int
+	// Refused is the number of documents that the database rejected.
+	Refused int
 
 	Compared *reconciliationView // nil: no reconciliation has run yet
 	Tried    string              // address of a successful connection test
@@ -40,8 +44,12 @@ type pageView struct {
 
 // reconciliationView is the result of reconciling the PostgreSQL copy with the documents.
 type reconciliationView struct {
-	Running, Check                 bool
-	At                             time.Time
+	// Running is true while the reconciliation is in progress. Check is true if it only compares and repairs
+	// nothing.
+	Running, Check bool
+	At             time.Time
+	// Documents, Different and Repaired count the documents that were compared, that differed and that were
+	// repaired.
 	Documents, Different, Repaired int
 	Error                          string
 	List                           []differenceRow // the first differences
@@ -49,6 +57,8 @@ type reconciliationView struct {
 
 // differenceRow is a document whose rows in the PostgreSQL copy were wrong or missing.
 type differenceRow struct {
+	// Document is the document's ID, and Why the kind of difference. Tables lists the affected tables. Error is
+	// why the repair failed, if it did.
 	Document, Why, Tables, Error string
 	Repaired                     bool
 }

@@ -21,9 +21,10 @@ const (
 	stallTimeout          = 2 * time.Minute        // limit for a stalled copy or an unreachable database
 )
 
-// Reconcile starts a background comparison of the PostgreSQL copy with Recto's documents, which are first checked
-// against the archive. Unless opts.Check is set, it rewrites the rows that differ. Reconciled reports its
-// progress. Errors: Invalid without a database; Conflict if a comparison is already running.
+// Reconcile starts comparing the PostgreSQL copy with Recto's own documents, in the background. Recto's documents
+// are first verified against the archive. Rows that differ are rewritten, unless opts.Check is set. Call
+// Reconciled for the progress. Errors: Invalid if no database is configured; Conflict if a comparison is already
+// running.
 func (s *Sink) Reconcile(_ context.Context, opts doc.ReconcileSetting) (doc.Reconciled, error) {
 	c, err := s.newComparison(opts)
 	if err != nil {
@@ -42,8 +43,8 @@ func (s *Sink) Reconciled() (doc.Reconciled, error) {
 	return doc.Reconciled{}, doc.Errorf(doc.NotFound, "no reconciliation has run since this node started")
 }
 
-// newComparison prepares a comparison and locks s.comparing. The caller must pass it to runComparison, which
-// unlocks.
+// newComparison prepares a comparison of the PostgreSQL copy with Recto's documents. It locks s.comparing, so that
+// only one comparison runs at a time. The caller must pass the result to runComparison, which unlocks it.
 func (s *Sink) newComparison(opts doc.ReconcileSetting) (*comparison, error) {
 	p, log := s.db.Load(), s.log.Load()
 	if p == nil || log == nil {
@@ -58,7 +59,8 @@ func (s *Sink) newComparison(opts doc.ReconcileSetting) (*comparison, error) {
 	return c, nil
 }
 
-// runComparison runs c to completion, publishes its result and unlocks s.comparing.
+// runComparison runs c, a comparison of the PostgreSQL copy with Recto's documents, to completion. It makes the
+// result available to Reconciled, and unlocks s.comparing, which newComparison locked.
 func (s *Sink) runComparison(ctx context.Context, c *comparison) error {
 	defer s.comparing.Unlock()
 	ctx, done := c.p.sessionContext(ctx)
@@ -115,12 +117,14 @@ func (s *Sink) autoReconcile(ctx context.Context) {
 	s.cfg.Logger.Info("reconciliation finished", "documents", c.out.Documents, "different", c.out.Different, "repaired", c.out.Repaired)
 }
 
-// comparison is one reconciliation pass over all documents.
+// comparison is one run of comparing the PostgreSQL copy with all of Recto's documents (a reconciliation).
 type comparison struct {
-	p       *targetDB
-	log     Log
+	p   *targetDB
+	log Log
+	// publish makes the current progress available to Sink.Reconciled.
 	publish func(doc.Reconciled)
-	out     doc.Reconciled
+	// out is the result so far.
+	out doc.Reconciled
 }
 
 // publishProgress updates the elapsed time and makes the reconciliation's current state visible to
@@ -158,7 +162,9 @@ func (c *comparison) compareAll(ctx context.Context) error {
 	return nil
 }
 
-// compareRange compares, and if allowed repairs, the documents with IDs in the range (after, upto].
+// compareRange compares one batch of documents with their rows in PostgreSQL, and repairs the rows unless the run
+// only checks. The batch covers the IDs greater than after, up to and including upto. docs holds Recto's records
+// for those IDs.
 func (c *comparison) compareRange(ctx context.Context, docs []doc.Record, after, upto doc.ID) error {
 	stored, err := c.loadStoredRows(ctx, "document > $1::text AND document <= $2::text", string(after), string(upto))
 	if err != nil {
@@ -193,14 +199,16 @@ func (c *comparison) compareRange(ctx context.Context, docs []doc.Record, after,
 	return c.resolveDifferences(ctx, docs, stored, diffs)
 }
 
-// storedRow identifies a document's header row in the copy: its revision, and the row version (xmin) that prevents
-// a repair from overwriting a later write.
+// storedRow holds the version information of a document's main row in PostgreSQL, the one in the headers table.
 type storedRow struct {
+	// revision is the document's revision number in the row.
 	revision uint64
-	version  string
+	// version is PostgreSQL's row version (xmin). It prevents a repair from overwriting a later write.
+	version string
 }
 
-// loadStoredRows returns the header rows that match the SQL condition where, by document.
+// loadStoredRows reads the revision number and row version of documents from the PostgreSQL headers table, keyed
+// by document ID. where is the SQL condition that selects the rows, and args holds its parameters.
 func (c *comparison) loadStoredRows(ctx context.Context, where string, args ...any) (map[doc.ID]storedRow, error) {
 	out := map[doc.ID]storedRow{}
 	err := c.transactWithRetry(ctx, func(tx pgx.Tx) error {
@@ -220,8 +228,8 @@ func (c *comparison) loadStoredRows(ctx context.Context, where string, args ...a
 	return out, err
 }
 
-// findDifferences compares docs with their rows in PostgreSQL and returns the differences by document. stored
-// holds the header rows that were read for the same range of documents.
+// findDifferences compares Recto's records in docs with their rows in PostgreSQL, and returns the differences by
+// document ID. stored holds the revision numbers and row versions that PostgreSQL has for the same range of IDs.
 func (c *comparison) findDifferences(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow) (map[doc.ID]*doc.Difference, error) {
 	out := map[doc.ID]*doc.Difference{}
 	known := map[doc.ID]bool{}

@@ -15,8 +15,10 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// resolveDifferences repairs the PostgreSQL rows of the documents in diffs, unless the reconciliation only checks,
-// and adds the differences to its result. stored holds the header rows as they were read.
+// resolveDifferences handles the differences that a comparison found between Recto's documents and the PostgreSQL
+// copy. It repairs the rows, unless the run only checks, and adds the differences to the run's result. diffs holds
+// the differences and docs holds Recto's records. stored holds the row versions read during the comparison, which
+// protect later writes from being overwritten.
 func (c *comparison) resolveDifferences(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow, diffs map[doc.ID]*doc.Difference) error {
 	if !c.out.Check {
 		docs = slices.DeleteFunc(docs, func(r doc.Record) bool { return diffs[r.ID] == nil })
@@ -36,9 +38,10 @@ func (c *comparison) resolveDifferences(ctx context.Context, docs []doc.Record, 
 	return nil
 }
 
-// repair rewrites the PostgreSQL rows of docs and, when pruning, deletes the rows of unknown documents. If the
-// database rejects a batch, it retries each document separately. It records the outcome in diffs. stored holds the
-// header rows as they were read.
+// repair rewrites the rows of docs in PostgreSQL, and records the outcome for each document in diffs. If pruning
+// was requested, it also deletes the rows of documents that Recto does not have. If the database rejects the
+// batch, each document is retried separately. stored holds the row versions read during the comparison, which
+// protect later writes from being overwritten.
 func (c *comparison) repair(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow, diffs map[doc.ID]*doc.Difference) error {
 	if c.out.Prune {
 		var unknown []doc.ID
@@ -77,8 +80,9 @@ func (c *comparison) repair(ctx context.Context, docs []doc.Record, stored map[d
 	return nil
 }
 
-// rewrite replaces the PostgreSQL rows of docs. stored holds their header rows as they were read; a row that has
-// changed since is not deleted, and as usual the latest revision wins.
+// rewrite repairs the PostgreSQL copy of docs by deleting their rows and writing them again. stored holds the row
+// versions read during the comparison. A row that has changed since then is not deleted, and is overwritten only
+// by a later revision.
 func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow) error {
 	content, err := buildBatchRows(asRevisions(docs))
 	if err != nil {
@@ -99,8 +103,9 @@ func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, stored map[
 	})
 }
 
-// deleteStoredRows deletes the header rows of the documents ids, and their latest revisions, unless a row has
-// changed since it was read into stored.
+// deleteStoredRows deletes the documents listed in ids from the PostgreSQL headers table, together with the
+// history row of their latest revision. stored holds each row's version as it was read earlier. A row whose
+// version has changed since is not deleted.
 func deleteStoredRows(ctx context.Context, tx pgx.Tx, stored map[doc.ID]storedRow, ids []doc.ID) error {
 	var documents, versions []string
 	for _, id := range ids {
@@ -135,8 +140,8 @@ func (c *comparison) transactWithRetry(ctx context.Context, fn func(pgx.Tx) erro
 	}
 }
 
-// waitForCatchUp waits until the index and the copy have reached the current end of the log. It fails if the copy
-// makes no progress for stallTimeout.
+// waitForCatchUp waits until this node's document index and the PostgreSQL copy have both reached the current end
+// of the document log. It fails if the copy makes no progress for stallTimeout.
 func (c *comparison) waitForCatchUp(ctx context.Context) error {
 	end, err := c.log.End(ctx)
 	if err == nil {

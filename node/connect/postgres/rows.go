@@ -110,7 +110,8 @@ func minConfidence(fields []doc.Field) (least float64, found bool) {
 	return least, found
 }
 
-// addField adds a row to the fields table for f, the field at position index in the result of the document id.
+// addField adds the row for the extracted field f to the batch for the PostgreSQL fields table. id is the
+// document's ID, and index is the field's position in the document's extraction result.
 func (c *batchRows) addField(id *string, index int, f doc.Field) {
 	var num, date, page, box *string
 	switch f.Type {
@@ -129,8 +130,9 @@ func (c *batchRows) addField(id *string, index int, f doc.Field) {
 		sqlReal(f.Confidence), sqlBool(f.Accepted), sqlText(string(f.Source)), page, box)
 }
 
-// addLineItems adds one row to the items table for each row of table, the field at position index in the result of
-// the document id.
+// addLineItems adds the rows of an extracted table, such as invoice lines, to the batch for the PostgreSQL items
+// table. table is the field that holds the extracted table. id is the document's ID, and index is the field's
+// position in the document's extraction result.
 func (c *batchRows) addLineItems(id *string, index int, table doc.Field) error {
 	for i, row := range table.Rows {
 		cells := map[string]string{}

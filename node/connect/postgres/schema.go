@@ -146,7 +146,8 @@ func (p *targetDB) claimTables(ctx context.Context, tx pgx.Tx) error {
 	return nil
 }
 
-// foreignClusterError returns the error for tables that belong to the cluster owner.
+// foreignClusterError returns the error for a database whose Recto tables belong to another cluster. owner is the
+// ID of that cluster.
 func (p *targetDB) foreignClusterError(owner string) error {
 	return &dbError{kindConfig, fmt.Sprintf("the tables at %s belong to another cluster, %s: choose another database. If this cluster was restored from a backup of that one, and that one no longer exists, ask a DBA to run: UPDATE recto.position SET cluster = '%s', log = ''", p.name, owner, strings.ReplaceAll(p.cluster, "'", "''"))}
 }

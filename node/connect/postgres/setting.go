@@ -37,8 +37,9 @@ func (s *Sink) stored() setting.Setting[storedSetting] {
 	return setting.New[storedSetting](s.cfg.State, settingKind, settingKey)
 }
 
-// Start applies the database setting, now and on every change, and runs the periodic status, reconciliation and
-// view tasks until Stop is called.
+// Start begins copying documents to the configured PostgreSQL database, and follows later changes to that setting.
+// It also starts periodic tasks that check the status, reconcile the copy and update the SQL views. They run until
+// Stop is called. log is the document log from which the documents come.
 func (s *Sink) Start(log Log) {
 	s.log.Store(&log)
 	changed, cancel := s.cfg.State.Watch(settingKind)
@@ -68,8 +69,9 @@ func (s *Sink) Start(log Log) {
 	s.tasks.Every(statusPeriod, s.syncTypeViews)
 }
 
-// Gauges returns the copy's lag at the last status check: the number of pending revisions and the age of the
-// oldest in seconds.
+// Gauges returns two metrics for how far the PostgreSQL copy lagged behind at the last status check. "revisions"
+// is the number of revisions not yet copied, and "seconds" is the age of the oldest of them. It returns nil if
+// copying is off.
 func (s *Sink) Gauges() map[string]float64 {
 	p := s.lastStatus.Load()
 	if p == nil || !p.On {
@@ -85,7 +87,8 @@ func (s *Sink) Gauges() map[string]float64 {
 	return out
 }
 
-// Stop stops the tasks that Start began. The sink's feeder must already have stopped.
+// Stop stops the background tasks that Start began. The document log must already have stopped writing to the
+// sink.
 func (s *Sink) Stop() { s.tasks.Stop() }
 
 // applySetting switches to the currently configured database, or to none.
@@ -117,8 +120,9 @@ func (s *Sink) applySetting() {
 	}
 }
 
-// Set tests the database at dsn and configures it for all nodes, recording by as the user who did so. If force is
-// true, it does so even if the database is unavailable.
+// Set tests the PostgreSQL database with the connection string dsn and makes all nodes copy documents to it. If
+// force is true, the setting is saved even if the database is unavailable. by identifies the user who makes the
+// change.
 func (s *Sink) Set(ctx context.Context, dsn string, force bool, by string) (doc.Postgres, error) {
 	out, testErr := s.Test(ctx, dsn)
 	if doc.CodeOf(testErr) == doc.Invalid || testErr != nil && !force {
@@ -134,8 +138,8 @@ func (s *Sink) Set(ctx context.Context, dsn string, force bool, by string) (doc.
 	return out, nil
 }
 
-// createTables creates the tables at once, so that they exist when a user first looks. Otherwise the feeder would
-// create them shortly afterwards.
+// createTables creates Recto's tables in the database with the connection string dsn, so that they exist as soon
+// as a user has configured it. A failure is only logged, because copying also creates the tables when it starts.
 func (s *Sink) createTables(ctx context.Context, dsn string) {
 	p, err := newTargetDB(dsn, s.cfg.Cluster)
 	if err != nil {
@@ -191,8 +195,8 @@ func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
 	return out, nil
 }
 
-// Status returns the health and lag of the copy. If the tables were dropped or their position went backwards, it
-// also restarts copying.
+// Status returns the health of the PostgreSQL copy and how far it lags behind. It also restarts copying if the
+// tables were dropped, or if the log position stored in the database has moved backwards.
 func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	p := s.db.Load()
 	if p == nil {
@@ -272,8 +276,8 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	return out
 }
 
-// lacksTables reports whether the database is reachable but has no Recto tables. The feeder then creates them
-// shortly, or reports why it cannot.
+// lacksTables reports whether the database is reachable but has no Recto tables. That state is temporary: copying
+// creates the tables shortly, or reports why it cannot.
 func (p *targetDB) lacksTables(ctx context.Context) bool {
 	p.mu.Lock()
 	k, failed := errorKindOf(p.last.err)

@@ -25,7 +25,9 @@ import (
 
 // Log is the part of the document log that the sink needs.
 type Log interface {
+	// Lag returns how far position at is behind the end of the log.
 	Lag(ctx context.Context, at record.Position) (record.Lag, error)
+	// Refused returns the documents that could not be copied.
 	Refused() []record.Refused
 	// End returns the position after the last revision. Wait blocks until this node has applied the log up to seq.
 	End(ctx context.Context) (record.Position, error)
@@ -74,8 +76,9 @@ var errOff = errors.New("no database is configured")
 // Name implements record.Sink.
 func (s *Sink) Name() string { return Name }
 
-// On reports whether a database is configured. If so, it returns a child of ctx that is cancelled when the setting
-// changes or copying must restart, and a function that releases it. It implements record.Switched.
+// On reports, in its last result, whether a PostgreSQL database is configured. If so, it also returns a context
+// for writing to that database, and a function that releases the context. The context is derived from ctx and is
+// cancelled when the setting changes or copying must restart. It implements record.Switched.
 func (s *Sink) On(ctx context.Context) (context.Context, func(), bool) {
 	p := s.db.Load()
 	if p == nil {
@@ -154,8 +157,9 @@ func (s *Sink) Write(ctx context.Context, b record.Batch) error {
 	return err
 }
 
-// Check implements record.Sink. It returns nil if the database accepts writes and the last write either succeeded
-// or failed only because of its data.
+// Check returns an error if the PostgreSQL database cannot be written to. It makes a test write, unless the last
+// real write failed, in which case it returns that error. A write that failed only because of a document's data
+// does not count. It implements record.Sink.
 func (s *Sink) Check(ctx context.Context) error {
 	p := s.db.Load()
 	if p == nil {
@@ -228,8 +232,8 @@ func (s *Sink) Each(ctx context.Context, prefix string, fn func(record.Held) err
 	}
 }
 
-// Forget implements record.Sink. It deletes the document's revision history; writing the tombstone has already
-// removed everything else.
+// Forget deletes the earlier revisions of an erased document from PostgreSQL. tombstone is the record that remains
+// of the document; writing it has already removed the document's other rows. It implements record.Sink.
 func (s *Sink) Forget(ctx context.Context, tombstone doc.Record) error {
 	p := s.db.Load()
 	if p == nil {

@@ -38,8 +38,9 @@ var (
 		"AND EXISTS (SELECT FROM new WHERE new.document = there.document AND there.revision >= new.revision)"}
 )
 
-// init builds the upsert clause of headers. The highest revision wins regardless of arrival order; between two
-// histories of the log, the later update wins.
+// init builds the ON CONFLICT clause for inserts into the headers table, which has one row for each document. An
+// existing row is replaced only by a higher revision, so the order of arrival does not matter. For equal revision
+// numbers, the later update time wins.
 func init() {
 	sets := make([]string, 0, len(headers.columns))
 	for _, c := range headers.columns[1:] {
@@ -57,8 +58,9 @@ func (t table) insertSQL() string {
 		" FROM unnest(" + arrays + ") AS new (" + list + ") ORDER BY new.document " + t.onConflict
 }
 
-// diffSQL returns a query for the documents, among those in the last parameter, whose stored rows differ from the
-// rows in the other parameters.
+// diffSQL returns an SQL query that finds the documents whose rows in this table differ from the expected rows.
+// The query takes one array parameter for each column, holding the expected rows. A last parameter lists the IDs
+// of the documents to compare.
 func (t table) diffSQL() string {
 	list, casts, arrays := t.sqlFragments()
 	return `WITH new AS (SELECT ` + casts + ` FROM unnest(` + arrays + `) AS new (` + list + `)),
@@ -66,7 +68,9 @@ func (t table) diffSQL() string {
 		SELECT DISTINCT document FROM ((TABLE new EXCEPT ALL TABLE old) UNION ALL (TABLE old EXCEPT ALL TABLE new)) AS differing`
 }
 
-// sqlFragments returns the comma-separated column names, cast expressions and array parameters of the table.
+// sqlFragments returns three comma-separated lists for building the table's SQL statements, each with one item per
+// column. list holds the column names. casts holds expressions such as "revision::bigint". arrays holds the
+// parameters, such as "$2::text[]".
 func (t table) sqlFragments() (list, casts, arrays string) {
 	names, as, params := make([]string, len(t.columns)), make([]string, len(t.columns)), make([]string, len(t.columns))
 	for i, c := range t.columns {

@@ -28,13 +28,14 @@ const (
 // targetDB is the connection pool and write state of the configured database. It is replaced when the setting
 // changes.
 type targetDB struct {
-	name    string // user and address for display; never a password
-	dsn     string
-	pool    *pgxpool.Pool
+	name string // user and address for display; never a password
+	dsn  string
+	pool *pgxpool.Pool
+	// cluster is the ID of this cluster.
 	cluster string
 
 	mu         sync.Mutex
-	session    context.Context // cancelled when the feeder must re-read the position
+	session    context.Context // cancelled when copying must restart from the log position stored in the database
 	endSession context.CancelFunc
 	closed     bool            // closed permanently
 	written    record.Position // last position written by this node
@@ -42,7 +43,7 @@ type targetDB struct {
 	failed     int             // consecutive failures
 	next       time.Time       // time of the next attempt
 	last       attemptResult
-	isWriter   bool     // this node requested the position, so it is the writer
+	isWriter   bool     // this node is the one that copies documents to the database
 	views      struct { // last attempt to create the document type views
 		digest string
 		at     time.Time
@@ -51,10 +52,12 @@ type targetDB struct {
 	needsReconcile bool // the copy may hold rows from another log history or an old backup
 }
 
-// attemptResult is the result of the last attempt to write or to read the position.
+// attemptResult is the outcome of the latest attempt to write documents to PostgreSQL, or to read the log position
+// stored there.
 type attemptResult struct {
-	err           error
-	at            time.Time
+	err error
+	at  time.Time
+	// positionQuery is true if the attempt was a read of the log position.
 	positionQuery bool
 }
 
@@ -144,8 +147,9 @@ func (p *targetDB) waitBackoff(ctx context.Context) error {
 	return nil
 }
 
-// recordAttempt records the result of a write or, if isPositionQuery is true, of reading the stored log position,
-// and updates the backoff. It returns err with a user-facing message.
+// recordAttempt records the outcome of a database operation and updates the delay before the next retry. err is
+// the operation's error, or nil. isPositionQuery is true if the operation read the stored log position, and false
+// if it wrote documents. It returns err with a message suitable for users.
 func (p *targetDB) recordAttempt(err error, isPositionQuery bool) error {
 	err = p.classifyError(err)
 	k, known := errorKindOf(err)

@@ -49,8 +49,9 @@ func viewColumnFor(f doc.FieldSpec) typeColumn {
 	return typeColumn{f.Name, "text", "value", comment + "."}
 }
 
-// typeViewsSQL returns the SQL that creates all views, including one per document type, and its digest, which the
-// database stores. Type and field names contain only letters, digits and _.
+// typeViewsSQL returns the SQL script that creates all database views, including one for each document type. It
+// also returns a digest of the script, which the database stores so that outdated views can be detected. Type and
+// field names contain only letters, digits and _.
 func typeViewsSQL(types []doc.Type) (sql, digest string, err error) {
 	views := make([]typeView, 0, len(types))
 	for _, t := range types {
@@ -82,8 +83,9 @@ const viewsCurrentSQL = `SELECT to_regclass('recto.versions') IS NOT NULL,
 	AND NOT EXISTS (SELECT FROM unnest($2::text[]) AS t (name) WHERE to_regclass(format('recto_types.%I', name)) IS NULL)
 	AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname IN ('recto_reader', 'recto_auditor') AND NOT has_schema_privilege(oid, to_regnamespace('recto')::oid, 'USAGE'))`
 
-// syncTypeViews keeps the views in line with this program version and the document types. It acts only on the
-// writer node. If Recto may not create views, copying continues and the status shows what a DBA must run.
+// syncTypeViews updates the SQL views in PostgreSQL after the document types or the program version have changed.
+// It acts only on the node that writes to the database. If Recto may not create views, copying continues, and the
+// status shows the SQL that a database administrator must run.
 func (s *Sink) syncTypeViews(ctx context.Context) {
 	p := s.db.Load()
 	if p == nil {

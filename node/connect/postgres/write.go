@@ -22,8 +22,9 @@ const (
 	txSettingsSQL     = "SET LOCAL statement_timeout = '100s'; SET LOCAL lock_timeout = '30s'; SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL synchronous_commit = off; SET LOCAL TimeZone = 'UTC'"
 )
 
-// transact runs fn in a transaction with asynchronous commit. If a commit is lost, rows and position are lost
-// together and are written again.
+// transact runs fn in a transaction that commits without waiting for the database's disk (asynchronous commit).
+// That is safe because the copy's log position is stored in the same database. If a commit is lost, the position
+// is lost with it, and the rows are copied again.
 func (p *targetDB) transact(ctx context.Context, fn func(pgx.Tx) error) error {
 	ctx, cancel := context.WithTimeout(ctx, txTimeout)
 	defer cancel()
@@ -35,8 +36,9 @@ func (p *targetDB) transact(ctx context.Context, fn func(pgx.Tx) error) error {
 	})
 }
 
-// writeBatch writes b and advances the position to its end. A large batch is split across several connections, and
-// the position advances once all parts are written. An interrupted batch is written again, which is idempotent.
+// writeBatch writes a batch of document revisions to PostgreSQL, and advances the log position stored there to the
+// end of the batch. A large batch is written in parts over several connections, and the position advances only
+// after all parts. An interrupted batch can safely be written again.
 func (p *targetDB) writeBatch(ctx context.Context, b record.Batch) error {
 	if len(b.Revisions) < parallelThreshold {
 		return p.writePart(ctx, b.Revisions, func(tx pgx.Tx) error { return p.advancePosition(ctx, tx, b) })
@@ -88,8 +90,9 @@ func partitionByDocument(revs []record.Revision, n int) [][]record.Revision {
 	return out
 }
 
-// lockPosition locks the position at b.From until the transaction ends, so that a former writer cannot write. It
-// returns record.ErrMoved if the position differs.
+// lockPosition checks that the log position stored in PostgreSQL equals b.From, the start of the batch, and locks
+// it until tx ends. This stops a node that is no longer the writer from writing outdated rows. It returns
+// record.ErrMoved if the stored position differs.
 func (p *targetDB) lockPosition(ctx context.Context, tx pgx.Tx, b record.Batch) error {
 	if b.To == (record.Position{}) {
 		return p.claimTables(ctx, tx)
@@ -104,8 +107,8 @@ func (p *targetDB) lockPosition(ctx context.Context, tx pgx.Tx, b record.Batch) 
 	return nil
 }
 
-// advancePosition moves the position from b.From to b.To. It returns record.ErrMoved if the position is not at
-// b.From.
+// advancePosition records in PostgreSQL that the batch b has been copied, by changing the stored log position from
+// b.From to b.To. It returns record.ErrMoved if the stored position is not b.From.
 func (p *targetDB) advancePosition(ctx context.Context, tx pgx.Tx, b record.Batch) error {
 	if b.To == (record.Position{}) { // a backfill of missing rows: only ownership matters
 		return p.claimTables(ctx, tx)
@@ -125,7 +128,8 @@ func (p *targetDB) advancePosition(ctx context.Context, tx pgx.Tx, b record.Batc
 	return nil
 }
 
-// write upserts the documents that are newer than their stored rows, and adds the history rows of all revisions.
+// write stores the batch's rows in PostgreSQL within tx. A document's current rows are replaced only if the batch
+// has a newer revision of it. A history row is added for every revision in the batch.
 func (c batchRows) write(ctx context.Context, tx pgx.Tx) error {
 	if c.headers.len() == 0 {
 		return nil

@@ -21,8 +21,10 @@ const defaultWidth, defaultHeight = 2550, 3508
 
 // capabilities is a scanner's eSCL ScannerCapabilities document.
 type capabilities struct {
-	Model  string     `xml:"MakeAndModel"`
-	Maker  string     `xml:"Manufacturer"`
+	Model string `xml:"MakeAndModel"`
+	Maker string `xml:"Manufacturer"`
+	// Glass, Single and Double describe the flatbed, the one-sided feeder and the two-sided feeder. Each is nil if
+	// the scanner lacks that source.
 	Glass  *inputCaps `xml:"Platen>PlatenInputCaps"`
 	Single *inputCaps `xml:"Adf>AdfSimplexInputCaps"`
 	Double *inputCaps `xml:"Adf>AdfDuplexInputCaps"`
@@ -31,13 +33,16 @@ type capabilities struct {
 
 // inputCaps holds the capabilities of one paper source: size, colour modes, resolutions and formats.
 type inputCaps struct {
-	Width    lenientInt   `xml:"MaxWidth"`
-	Height   lenientInt   `xml:"MaxHeight"`
-	Modes    []string     `xml:"SettingProfiles>SettingProfile>ColorModes>ColorMode"`
-	Steps    []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>DiscreteResolutions>DiscreteResolution>XResolution"`
-	Least    []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Min"`
-	Most     []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Max"`
-	Extended []string     `xml:"SettingProfiles>SettingProfile>DocumentFormats>DocumentFormatExt"`
+	Width  lenientInt `xml:"MaxWidth"`
+	Height lenientInt `xml:"MaxHeight"`
+	Modes  []string   `xml:"SettingProfiles>SettingProfile>ColorModes>ColorMode"`
+	// Steps lists the supported resolutions in dots per inch, if they are discrete values.
+	Steps []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>DiscreteResolutions>DiscreteResolution>XResolution"`
+	// Least and Most are the bounds of the supported resolutions, if they are a range.
+	Least []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Min"`
+	Most  []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Max"`
+	// Extended lists the supported file formats.
+	Extended []string `xml:"SettingProfiles>SettingProfile>DocumentFormats>DocumentFormatExt"`
 }
 
 // lenientInt is an integer parsed from any decimal notation. Invalid text yields 0.
@@ -75,8 +80,9 @@ func (c *capabilities) sourceNames() (out []string) {
 	return out
 }
 
-// firstSource returns the first paper source that matches, or empty capabilities. Some scanners describe
-// one source and only refer to it for the others.
+// firstSource returns the capabilities of the scanner's first paper source (flatbed or feeder) for which matches
+// returns true. If there is none, it returns empty capabilities. It serves as a fallback, because some scanners
+// describe only one source in full.
 func (c *capabilities) firstSource(matches func(*inputCaps) bool) *inputCaps {
 	for _, name := range c.sourceNames() {
 		if in := c.sourceCaps(name); matches(in) {
@@ -119,8 +125,9 @@ func (c *capabilities) nearestResolution(source string, wanted int) int {
 
 func absDiff(a, b int) int { return max(a-b, b-a) }
 
-// colourMode returns the eSCL colour mode for a colour or greyscale scan, or the other mode if the requested one
-// is not supported.
+// colourMode returns the name of the eSCL colour mode for scanning from the given paper source. It chooses colour
+// if colour is true, and greyscale otherwise. If the scanner does not support that choice, it returns the other
+// mode.
 func (c *capabilities) colourMode(source string, colour bool) string {
 	offers := func(in *inputCaps) bool { return in != nil && len(in.Modes) > 0 }
 	in := c.sourceCaps(source)

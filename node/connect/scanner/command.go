@@ -10,7 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// withFind adds the find subcommand to the standard connection command.
+// withFind wraps run, the handler of "recto scanner", to add the subcommand "find", which searches the local
+// network for scanners. All other subcommands are passed on to run.
 func withFind(run func(context.Context, connect.Shell, []string) error) func(context.Context, connect.Shell, []string) error {
 	return func(ctx context.Context, s connect.Shell, args []string) error {
 		if len(args) == 0 || args[0] != "find" {

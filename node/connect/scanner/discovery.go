@@ -34,13 +34,16 @@ var serviceTypes = []string{"_uscan._tcp.local.", "_uscans._tcp.local."}
 // mdnsSearch is a one-shot multicast DNS-SD query on the node's networks (RFC 6762, section 5.1), with the records
 // received so far.
 type mdnsSearch struct {
+	// to is the address to which queries are sent.
 	to net.Addr
 
 	mu    sync.Mutex
 	names map[string]string // service type by instance name
-	srv   map[string]*dns.SRV
-	txt   map[string]*dns.TXT
-	from  map[string]netip.Addr // source address of each instance's response
+	// srv and txt hold the SRV and TXT records, by instance name.
+	srv  map[string]*dns.SRV
+	txt  map[string]*dns.TXT
+	from map[string]netip.Addr // source address of each instance's response
+	// asked is the set of instances whose SRV and TXT records have been requested.
 	asked map[string]bool
 }
 
@@ -80,7 +83,8 @@ func discoverScanners(ctx context.Context) ([]Found, error) {
 	return s.results(), nil
 }
 
-// sendQueries sends one mDNS query per name: PTR for a service type, ANY for an instance.
+// sendQueries sends one multicast DNS query on conn for each of names. For the name of a service type it asks for
+// the devices that offer the service (PTR). For the name of a device it asks for all records (ANY).
 func (s *mdnsSearch) sendQueries(conn net.PacketConn, names ...string) error {
 	for _, name := range names {
 		kind := dns.TypePTR
@@ -124,8 +128,8 @@ func (s *mdnsSearch) readResponses(ctx context.Context, conn net.PacketConn) {
 	}
 }
 
-// recordResponse stores the records of an mDNS response. It returns the instances whose SRV or TXT record must
-// still be queried.
+// recordResponse stores the DNS records of a multicast DNS response that came from the address from. It returns
+// the names of the devices whose SRV or TXT record is still missing and has not been requested yet.
 func (s *mdnsSearch) recordResponse(resp *dns.Msg, from netip.Addr) (incomplete []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -44,7 +44,7 @@ type esclClient struct {
 
 // scanOptions are the settings of a scan: paper source, resolution, colour and area.
 type scanOptions struct {
-	From    string // glass, feeder, both
+	From    string // paper source: "glass" (flatbed), "feeder", or "both" (feeder, both sides)
 	DPI     int
 	Colour  bool
 	Whole   bool // the full scan area, not A4 or Letter

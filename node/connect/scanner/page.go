@@ -28,27 +28,36 @@ const (
 type pageView struct {
 	ui.Frame
 	Error    string
-	Name     string // of the document, as typed
+	Name     string // document name that the user entered
 	Types    []ui.Option
 	Scanners []ui.Option
-	Scanner  string
-	Asking   bool   // the capabilities are still being fetched
-	Trouble  string // why fetching them failed
-	From     []ui.Option
-	DPI      []ui.Option
-	Colour   bool
-	Larger   int // longest paper edge in cm; 0 for A4 and Letter
-	Whole    bool
-	Glass    bool
+	// Scanner is the name of the selected scanner.
+	Scanner string
+	Asking  bool   // the capabilities are still being fetched
+	Trouble string // why fetching them failed
+	// From lists the paper sources, such as flatbed and feeder.
+	From   []ui.Option
+	DPI    []ui.Option
+	Colour bool
+	Larger int // longest paper edge in cm; 0 for A4 and Letter
+	// Whole is true if the full scan area is selected, rather than A4 or Letter.
+	Whole bool
+	// Glass is true if the scanner has a flatbed.
+	Glass bool
 
+	// Running is true while a scan is in progress.
 	Running bool
-	Ended   string // why the last pass ended early
+	Ended   string // why the last scan ended early
 	Backs   bool   // back sides can be scanned now
 	Uneven  [2]int // counts of fronts and backs, if they differed
-	Look    string
-	Sheets  []*scannedPage
-	Sent    doc.ID
+	// Look is the ID of the preview image, if there is one.
+	Look string
+	// Sheets holds the pages that are scanned but not yet submitted.
+	Sheets []*scannedPage
+	// Sent is the ID of the document that was just submitted.
+	Sent doc.ID
 
+	// Searched is true after a search of the network for scanners, and Found holds its results.
 	Searched bool
 	Found    []Found
 }
@@ -103,8 +112,9 @@ func (d *scanService) Routes() []api.Route {
 	)
 }
 
-// handleScan parses the scan form and starts a scan. The pressed button selects a preview, back sides, or where
-// the pages are inserted.
+// handleScan starts a scan with the options in the submitted form v. The button that the user pressed selects the
+// kind of scan: a preview, the back sides of the previous stack, a replacement for one page, pages to insert after
+// one page, or pages to append.
 func (d *scanService) handleScan(r *api.Request, v url.Values) error {
 	dpi, err := strconv.Atoi(cmp.Or(v.Get("dpi"), "300"))
 	if err != nil || dpi < 50 || dpi > 1200 {
@@ -193,7 +203,8 @@ func (d *scanService) render(r *api.Request, v pageView) error {
 	return r.Render(templateName, v)
 }
 
-// setOptions fills in the form's choices from a scanner's capabilities, preselecting the options in wanted.
+// setOptions fills in the scan form's choices, such as paper source and resolution. s holds the scanner's
+// capabilities, or the error from fetching them. wanted holds the options to preselect.
 func (v *pageView) setOptions(s probeResult, wanted scanOptions) {
 	if s.caps == nil {
 		v.Asking = s.err == nil

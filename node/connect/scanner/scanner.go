@@ -45,7 +45,8 @@ func newKind() connect.Kind {
 // Scanner holds the settings of a connection to one network scanner.
 type Scanner struct {
 	Address string `json:"address"` // 10.0.0.20, or the URL of the eSCL service
-	Trust   string `json:"trust,omitempty"`
+	// Trust is the certificate (PEM) of the scanner's certificate authority.
+	Trust string `json:"trust,omitempty"`
 }
 
 // At returns the scanner's address as entered. It implements connect.System.

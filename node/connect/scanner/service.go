@@ -93,8 +93,8 @@ func (d *scanService) trayFor(user string) *tray {
 	return t
 }
 
-// cachedProbe returns the cached capabilities of a scanner without blocking, and refreshes them in the background
-// if they are stale.
+// cachedProbe returns the cached capabilities of the scanner s, whose configured name is name. It never blocks: if
+// they are missing or stale, it fetches them in the background for a later call.
 func (d *scanService) cachedProbe(name string, s Scanner) probeResult {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -119,8 +119,8 @@ func (d *scanService) cachedProbe(name string, s Scanner) probeResult {
 	return *k
 }
 
-// startScan starts a scan on the named scanner in the background. The pages are added to the user's unsubmitted
-// pages as they arrive, at the position that pass specifies.
+// startScan starts a scan in the background on the scanner with the given name. Each page is added to the user's
+// unsubmitted pages as it arrives. pass specifies where among those pages the new ones are inserted.
 func (d *scanService) startScan(user, name string, opts scanOptions, pass *scanPass) error {
 	s, ok := namedKind.Settings(d.site)[name]
 	if !ok {
@@ -147,8 +147,9 @@ func (d *scanService) startScan(user, name string, opts scanOptions, pass *scanP
 	return nil
 }
 
-// fetchPages runs a scan job on scanner s and adds each page to t, the user's unsubmitted pages, at the position
-// that pass specifies.
+// fetchPages runs one scan job on the scanner s and receives its pages. t holds the pages that the user has
+// scanned but not yet submitted, and each new page is added to it. pass specifies where the new pages are
+// inserted.
 func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, opts scanOptions, pass *scanPass) error {
 	device, err := s.openClient(ctx)
 	if err != nil {
@@ -186,8 +187,9 @@ func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, opts s
 	}
 }
 
-// spoolPage writes a page to a spool file and checks that it is complete and within the disk and document size
-// limits.
+// spoolPage copies the image of one scanned page to a temporary file, and closes page. It fails if the image is
+// incomplete or the disk is full. It also fails if the page and those already scanned into t would exceed the size
+// limit for a document.
 func (d *scanService) spoolPage(page io.ReadCloser, t *tray) (*scannedPage, error) {
 	defer page.Close()
 	free, err := d.site.Deliver.Room()

@@ -13,7 +13,8 @@ import (
 
 // tray holds the pages that one user has scanned but not yet submitted.
 type tray struct {
-	mu          sync.Mutex
+	mu sync.Mutex
+	// used is the time of the last activity.
 	used        time.Time
 	pages       []*scannedPage
 	preview     *scannedPage // the last preview
@@ -31,15 +32,17 @@ type tray struct {
 	sent        doc.Receipt        // receipt of the last submission
 }
 
-// scanPass specifies where the pages of one scanner run are inserted in the tray.
+// scanPass specifies where the pages from one run of the scanner are inserted among the pages that the user has
+// already scanned.
 type scanPass struct {
 	replace string // ID of the page that the first new page replaces
 	after   string // ID of the page to insert after; empty to append
-	back    bool   // the back sides of the last pass, in reverse order
+	back    bool   // the pages are the back sides of the previous run, and arrive in reverse order
 }
 
-// beginPass marks a scan as running for this user; stop cancels that scan. It fails if a scan is already running
-// or pass refers to pages that are not in the tray.
+// beginPass records that the user has started a scan. stop cancels that scan, device is the scanner's name, and
+// opts holds the scan's options. pass specifies where the new pages are to be inserted. It fails if a scan is
+// already running, or if pass refers to a page that the user does not have.
 func (t *tray) beginPass(stop context.CancelFunc, device string, opts scanOptions, pass *scanPass) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -66,8 +69,8 @@ func (t *tray) beginPass(stop context.CancelFunc, device string, opts scanOption
 
 var errPageNotFound = doc.Errorf(doc.NotFound, "this page is no longer there")
 
-// endPass marks the user's scan as finished and records its outcome. endedEarly indicates that the scan ended
-// early, and err is the error to show, if any.
+// endPass records that the user's running scan has finished. pass is the value that was given to beginPass.
+// endedEarly is true if the scan stopped before its last page. err is the error to show to the user, or nil.
 func (t *tray) endPass(pass *scanPass, endedEarly bool, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -81,7 +84,8 @@ func (t *tray) endPass(pass *scanPass, endedEarly bool, err error) {
 	}
 }
 
-// insertPage adds a received page at the position that p specifies, or stores it as the preview.
+// insertPage adds the newly scanned page s to the user's unsubmitted pages. p specifies the position. If the scan
+// options o are for a preview, s becomes the preview image instead.
 func (t *tray) insertPage(s *scannedPage, o scanOptions, p *scanPass) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -146,7 +150,8 @@ func (t *tray) pageByID(id string) (*scannedPage, error) {
 	return nil, errPageNotFound
 }
 
-// editPage removes a scanned page if action is "remove", and otherwise swaps the page with the preceding one.
+// editPage removes or reorders the scanned page with the given ID. If action is "remove", the page is deleted. Any
+// other action moves the page one place towards the front.
 func (t *tray) editPage(id, action string) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -180,8 +185,9 @@ func (t *tray) takePages() ([]*scannedPage, error) {
 	return all, nil
 }
 
-// finishSubmit discards the pages from takePages after a successful submission, or puts them back in the tray if
-// err is not nil.
+// finishSubmit cleans up after an attempt to submit scanned pages as a document. pages is the result of takePages,
+// and receipt and err are the attempt's outcome. On success the pages are discarded. On failure they are put back
+// among the user's unsubmitted pages.
 func (t *tray) finishSubmit(pages []*scannedPage, receipt doc.Receipt, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

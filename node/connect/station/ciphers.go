@@ -17,9 +17,9 @@ import (
 
 var errNoCommonCipher = &doc.Error{Code: doc.Forbidden, Message: "the device supports none of the ciphers that Recto offers: update its firmware, or set old_ciphers = true in Recto"}
 
-// serverTLSConfig returns the TLS configuration for a listener, with legacy versions and ciphers if OldCiphers is
-// set. A handshake without a common cipher is recorded as a refused delivery, because no error message can reach
-// such a device.
+// serverTLSConfig returns the TLS configuration for w, a server to which scanners and copiers upload. It allows
+// legacy TLS versions and ciphers if the OldCiphers setting is on. If a device shares no cipher with the server,
+// the attempt is recorded as a refused upload, because no error message can reach that device.
 func (s *Stations) serverTLSConfig(ctx context.Context, w *protocolServer) (*tls.Config, error) {
 	s.certMu.Lock()
 	defer s.certMu.Unlock()
@@ -97,8 +97,9 @@ func (s *Stations) withRSA(ctx context.Context, c *tls.Config) (*tls.Config, err
 
 const hostKeysKind = "station_host_key"
 
-// sharedHostKey returns the named key from the shared state, generating it on first use. All nodes use the same
-// key so that an address can move between them.
+// sharedHostKey returns the server private key with the given name from the cluster's shared state. If none is
+// stored yet, it calls generate and stores the result. All nodes use the same key, so that a device still trusts
+// the server when its address moves to another node.
 func (s *Stations) sharedHostKey(ctx context.Context, name string, generate func() ([]byte, error)) ([]byte, error) {
 	raw, version, ok := s.site.State.Get(hostKeysKind, name)
 	if ok {

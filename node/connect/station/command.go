@@ -60,7 +60,8 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 	return w.Flush()
 }
 
-// resetPassword generates and prints a new password for the station with the given name, login or key ID.
+// resetPassword generates and prints a new password for a station (a scanner or copier). name is the station's
+// name, login name or API key ID, and is looked up in view, the list of all stations.
 func resetPassword(ctx context.Context, s connect.Shell, c *client.Client, view StationsView, name string, asJSON bool) error {
 	for _, station := range view.Stations {
 		if station.Name != name && station.Login != name && station.Key != name {

@@ -19,7 +19,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// serveFTP serves FTPS on l until l is closed. Plain FTP is accepted only from peers that may send plaintext.
+// serveFTP runs the FTP server for uploads from scanners and copiers on l, until l is closed. It requires TLS,
+// except from addresses that are allowed to connect unencrypted.
 func (s *Stations) serveFTP(ctx context.Context, l *connListener) error {
 	tlsCfg, err := s.serverTLSConfig(ctx, s.serverFor("ftp"))
 	if err != nil {
@@ -81,8 +82,8 @@ func (d *ftpDriver) ClientConnected(c ftp.ClientContext) (string, error) {
 	return "Recto document upload", nil
 }
 
-// ClientDisconnected ends an FTP client's upload session. If its last command requested active mode, it records a
-// refused upload for troubleshooting.
+// ClientDisconnected ends an FTP client's upload session. Active FTP mode is not supported, so if the client's
+// last command requested it, the attempt is recorded as a refused upload to help with troubleshooting.
 func (d *ftpDriver) ClientDisconnected(c ftp.ClientContext) {
 	d.mu.Lock()
 	t := d.filesystems[c.ID()]
@@ -154,6 +155,7 @@ func (p passiveListener) Accept() (net.Conn, error) {
 // dataConn is an FTP data connection with an idle timeout on reads.
 type dataConn struct {
 	net.Conn
+	// stop cancels the automatic closing of the connection at shutdown.
 	stop func() bool
 }
 
@@ -236,9 +238,9 @@ func (f ftpFile) Seek(to int64, _ int) (int64, error) {
 // selfDelimitingExts are the extensions of file formats in which truncation can be detected.
 var selfDelimitingExts = []string{".pdf", ".tif", ".tiff", ".jpg", ".jpeg", ".png"}
 
-// Close implements io.Closer. FTP marks the end of a file only by closing the data connection. If the control
-// connection is closed too, the device may have aborted, so the file is accepted only if its format would reveal
-// truncation.
+// Close finishes an FTP upload and submits the file as a document. FTP marks the end of a file only by closing the
+// data connection, which an aborting device does too. So if the device has also closed the control connection, the
+// file is accepted only if it has a format in which truncation can be detected.
 func (f ftpFile) Close() error {
 	if f.tray.line.isDisconnected() && !slices.Contains(selfDelimitingExts, strings.ToLower(path.Ext(f.name))) {
 		f.TransferError(io.ErrUnexpectedEOF)
@@ -257,19 +259,46 @@ func (t ftpFS) AllocateSpace(size int) error {
 	return nil
 }
 
-func (t ftpFS) Stat(name string) (os.FileInfo, error)               { return t.stat(name) }
-func (t ftpFS) Rename(from, to string) error                        { return toFTPError(t.rename(from, to)) }
-func (t ftpFS) Remove(name string) error                            { return toDeviceError(t.remove(name)) }
-func (ftpFS) RemoveAll(string) error                                { return nil }
-func (ftpFS) RemoveDir(string) error                                { return nil }
-func (t ftpFS) Mkdir(name string, _ os.FileMode) error              { t.mkdir(name); return nil }
-func (t ftpFS) MkdirAll(name string, _ os.FileMode) error           { t.mkdir(name); return nil }
-func (ftpFS) Chmod(string, os.FileMode) error                       { return nil }
-func (ftpFS) Chown(string, int, int) error                          { return nil }
-func (ftpFS) Chtimes(string, time.Time, time.Time) error            { return nil }
-func (ftpFS) Name() string                                          { return "tray" }
-func (ftpFS) Create(string) (afero.File, error)                     { return nil, errUnused }
-func (ftpFS) Open(string) (afero.File, error)                       { return nil, errUnused }
+// Stat returns information about a file or folder of the virtual upload file system.
+func (t ftpFS) Stat(name string) (os.FileInfo, error) { return t.stat(name) }
+
+// Rename renames an uploaded file, and submits it as a document if it was waiting for its final name.
+func (t ftpFS) Rename(from, to string) error { return toFTPError(t.rename(from, to)) }
+
+// Remove deletes a file from the FTP listing. A document that was already submitted is not affected.
+func (t ftpFS) Remove(name string) error { return toDeviceError(t.remove(name)) }
+
+// RemoveAll does nothing and reports success.
+func (ftpFS) RemoveAll(string) error { return nil }
+
+// RemoveDir does nothing and reports success.
+func (ftpFS) RemoveDir(string) error { return nil }
+
+// Mkdir creates a folder in the virtual upload file system.
+func (t ftpFS) Mkdir(name string, _ os.FileMode) error { t.mkdir(name); return nil }
+
+// MkdirAll creates a folder in the virtual upload file system.
+func (t ftpFS) MkdirAll(name string, _ os.FileMode) error { t.mkdir(name); return nil }
+
+// Chmod does nothing and reports success.
+func (ftpFS) Chmod(string, os.FileMode) error { return nil }
+
+// Chown does nothing and reports success.
+func (ftpFS) Chown(string, int, int) error { return nil }
+
+// Chtimes does nothing and reports success.
+func (ftpFS) Chtimes(string, time.Time, time.Time) error { return nil }
+
+// Name returns a fixed name for the file system. It implements afero.Fs.
+func (ftpFS) Name() string { return "tray" }
+
+// Create always fails. It exists only to implement afero.Fs; uploads use GetHandle.
+func (ftpFS) Create(string) (afero.File, error) { return nil, errUnused }
+
+// Open always fails. It exists only to implement afero.Fs.
+func (ftpFS) Open(string) (afero.File, error) { return nil, errUnused }
+
+// OpenFile always fails. It exists only to implement afero.Fs; uploads use GetHandle.
 func (ftpFS) OpenFile(string, int, os.FileMode) (afero.File, error) { return nil, errUnused }
 
 // errUnused is returned by methods that the library never calls because GetHandle and ReadDir are implemented.

@@ -20,8 +20,9 @@ var errStationRemoved = &doc.Error{Code: doc.Unauthorized, Message: "this statio
 
 var errTLSRequired = &doc.Error{Code: doc.Forbidden, Message: "encryption (TLS) is required here: switch it on in the device, or allow plain text in Recto"}
 
-// submitFile submits a file from a device and records the outcome in the counters, the log and the recent
-// arrivals. It fails if the station has been removed.
+// submitFile stores a file from a scanner or copier as a document. w is the server (SMTP, SFTP or FTP) that
+// received the file, and principal is the signed-in device. The outcome is counted, logged and added to the list
+// of recent uploads. It fails if the device's API key is no longer valid.
 func (s *Stations) submitFile(ctx context.Context, w *protocolServer, principal auth.Principal, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
 	if !s.site.Deliver.Auth.KeyStillValid(principal) {
 		return doc.Receipt{}, s.recordRefusal(w, principal, d.Name, errStationRemoved)
@@ -39,8 +40,9 @@ func (s *Stations) submitFile(ctx context.Context, w *protocolServer, principal 
 	return receipt, nil
 }
 
-// recordRefusal counts and logs a refused delivery, adds it to the recent arrivals for troubleshooting, and
-// returns err.
+// recordRefusal records that an upload from a scanner or copier was refused because of err, and returns err. w is
+// the server that received the upload, principal is the device, and name is the file name. The refusal is counted,
+// logged and added to the list of recent uploads, for troubleshooting.
 func (s *Stations) recordRefusal(w *protocolServer, principal auth.Principal, name string, err error) error {
 	w.mu.Lock()
 	w.refused++
@@ -56,8 +58,8 @@ func (s *Stations) recordRefusalFrom(w *protocolServer, from net.Addr, err error
 	return s.recordRefusal(w, auth.Principal{Name: peerHost(from)}, "", err)
 }
 
-// signIn authenticates a device with its station's user name and password, and checks that it may submit
-// documents.
+// signIn authenticates a scanner or copier by its login name and password, and checks that it may submit
+// documents. w is the server that the device connected to, and from is the device's address.
 func (s *Stations) signIn(ctx context.Context, w *protocolServer, name, password string, from net.Addr) (auth.Principal, error) {
 	principal, err := s.site.Deliver.Auth.CheckStation(ctx, name, password, peerHost(from))
 	if err == nil && !principal.May(auth.Submit) {
@@ -120,8 +122,9 @@ var genericTargetNames = []string{"", "scan", "scans", "recto", "documents", "in
 
 var priorities = map[string]doc.Priority{"": "", "first": doc.High, "last": doc.Batch}
 
-// parseTarget parses a folder or mailbox name such as "invoice" or "invoices", with an optional priority suffix
-// "+first" or "+last".
+// parseTarget returns the document type and priority that a device selects through the name of its upload folder
+// or e-mail recipient. For example, "invoice" and "invoices" both select the type invoice. The suffix "+first" or
+// "+last" sets the priority. A generic name such as "scan" selects no type.
 func (s *Stations) parseTarget(ctx context.Context, name string) (p deliveryTarget, err error) {
 	name, suffix, _ := strings.Cut(strings.ToLower(strings.TrimSpace(name)), "+")
 	p.priority = priorities[suffix]
@@ -158,13 +161,15 @@ func (s *Stations) isLocalDomain(domain string) bool {
 
 // Arrival records a device's attempt to deliver a file, whether accepted or refused.
 type Arrival struct {
-	At       time.Time `json:"at"`
-	Way      string    `json:"way"` // smtp, sftp, ftp
-	Station  string    `json:"station"`
-	Key      string    `json:"key"`
-	Name     string    `json:"name"`
-	Document doc.ID    `json:"document,omitempty"`
-	Refused  string    `json:"refused,omitempty"` // error message sent to the device
+	At  time.Time `json:"at"`
+	Way string    `json:"way"` // protocol: smtp, sftp or ftp
+	// Station is the device's name, and Key the ID of its API key.
+	Station string `json:"station"`
+	Key     string `json:"key"`
+	// Name is the file name.
+	Name     string `json:"name"`
+	Document doc.ID `json:"document,omitempty"`
+	Refused  string `json:"refused,omitempty"` // error message sent to the device
 }
 
 // recentArrivals holds the latest delivery attempts on this node, newest first.

@@ -20,11 +20,13 @@ const (
 // finish on shutdown.
 type connListener struct {
 	net.Listener
+	// slots is a semaphore that limits the number of open connections.
 	slots chan struct{}
 
-	mu    sync.Mutex
-	open  map[*deviceConn]bool
-	idle  sync.Cond // signalled when a transfer ends or a connection closes
+	mu   sync.Mutex
+	open map[*deviceConn]bool
+	idle sync.Cond // signalled when a transfer ends or a connection closes
+	// ended is true once shutdown has begun.
 	ended bool
 }
 
@@ -124,7 +126,8 @@ func (c *deviceConn) beginTransfer() (done func()) {
 	})
 }
 
-// extendDeadline calls set with a deadline one idle timeout from now.
+// extendDeadline restarts the connection's idle timeout. set is the method that applies the new deadline, such as
+// SetReadDeadline.
 func (c *deviceConn) extendDeadline(set func(time.Time) error) error {
 	c.listener.mu.Lock()
 	defer c.listener.mu.Unlock()
@@ -149,6 +152,7 @@ func (c *deviceConn) Read(p []byte) (int, error) {
 // disconnected. Protocol libraries report a dropped connection as a normal end of data.
 type truncationReader struct {
 	io.Reader
+	// line is the device's connection.
 	line *deviceConn
 }
 

@@ -30,14 +30,19 @@ const (
 // pageView is the template data of the page for setting up devices.
 type pageView struct {
 	ui.Frame
-	Error   string
-	Ways    []Way
-	Off     bool // no protocol is enabled
-	Weak    bool // plaintext or legacy ciphers are allowed
-	List    []auth.StationView
-	Latest  []Arrival
-	New     *deviceSetup
-	Name    string // as typed
+	Error string
+	// Ways lists the enabled upload protocols and their ports.
+	Ways []Way
+	Off  bool // no protocol is enabled
+	Weak bool // plaintext or legacy ciphers are allowed
+	// List holds the configured devices.
+	List []auth.StationView
+	// Latest holds the most recent upload attempts.
+	Latest []Arrival
+	// New holds the settings of the device that is being set up, if any.
+	New  *deviceSetup
+	Name string // device name that the user entered
+	// Choices lists the protocols that the form offers, and Types the document types.
 	Choices []ui.Option
 	Types   []ui.Option
 	Today   string // URL of the page with today's scans
@@ -50,16 +55,22 @@ type todayView struct {
 	Error       string
 	Key, Device string      // the station that is shown
 	Devices     []ui.Option // selectable stations; a signed-in device sees only itself
-	Papers      []ScanStatus
+	// Papers holds the status of each of today's scans.
+	Papers []ScanStatus
 }
 
-// deviceSetup holds the settings to enter into a device and the result of its delivery test.
+// deviceSetup is the page data for setting up one scanner or copier: the settings to enter into the device, and
+// the result of a test upload.
 type deviceSetup struct {
+	// Name is the device's name, and Key the ID of its API key. Way is the upload protocol, and Type the document
+	// type.
 	Name, Key, Login, Password, Way, Type string
-	Values                                []setupField
-	Tested                                bool
-	Local                                 bool     // the address is loopback, unreachable for the device
-	First                                 *Arrival // latest delivery attempt; nil if none yet
+	// Values lists the settings to enter into the device.
+	Values []setupField
+	// Tested is true once the user has asked for the result of the test upload.
+	Tested bool
+	Local  bool     // the address is loopback, unreachable for the device
+	First  *Arrival // latest delivery attempt; nil if none yet
 }
 
 // setupField is one setting to enter into a device. Label is a translation key.
@@ -107,8 +118,8 @@ func (s *Stations) pageRoutes() []api.Route {
 	}
 }
 
-// renderToday renders the page with today's scans of the station (scanner or copier) with the given API key ID. A
-// signed-in device sees only its own scans. errMsg is an error message to show, if any.
+// renderToday renders the web page that lists today's scans from one scanner or copier. keyID is the ID of that
+// device's API key. A signed-in device can see only its own scans. errMsg is an error message to show, or "".
 func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
 	v := todayView{Frame: r.Frame("overview"), Error: errMsg}
 	all, err := s.site.Deliver.Auth.Stations()
@@ -136,7 +147,8 @@ func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
 	return r.Render(todayTemplate, v)
 }
 
-// handleAdd creates a station from the submitted form and shows the settings to enter into the device.
+// handleAdd registers a new scanner or copier from the submitted form v, and renders the settings to enter into
+// the device. The returned redirect URL is always empty.
 func (s *Stations) handleAdd(r *api.Request, v url.Values) (string, error) {
 	a := s.site.Deliver.Auth
 	key, _, err := a.CreateKey(r.Context(), r.Who().String(), v.Get("name"), auth.Station, time.Time{})
@@ -155,8 +167,9 @@ func (s *Stations) handleAdd(r *api.Request, v url.Values) (string, error) {
 	return "", s.render(r, pageView{New: s.buildSetup(r, deviceSetup{Name: key.Name, Key: key.ID, Login: login, Password: password, Way: v.Get("way"), Type: v.Get("type")})})
 }
 
-// handleTest shows the device settings again, taken from the form because only the browser has the password, with
-// the device's latest delivery attempt.
+// handleTest shows whether a test upload from a newly set up scanner or copier has arrived. It renders the setup
+// page again, with the device's latest upload attempt. The device's settings are taken from the submitted form v,
+// because only the browser still has the password. The returned redirect URL is always empty.
 func (s *Stations) handleTest(r *api.Request, v url.Values) (string, error) {
 	n := s.buildSetup(r, deviceSetup{Name: v.Get("name"), Key: v.Get("key"), Login: v.Get("login"), Password: v.Get("password"), Way: v.Get("way"), Type: v.Get("type"), Tested: true})
 	var err error
@@ -166,8 +179,9 @@ func (s *Stations) handleTest(r *api.Request, v url.Values) (string, error) {
 	return "", s.render(r, pageView{New: n})
 }
 
-// buildSetup completes setup with the settings to enter into a scanner or copier for the chosen protocol, in the
-// order that most devices use.
+// buildSetup lists the settings that a user must enter into a scanner or copier, such as server, port and user
+// name. setup supplies the protocol and the credentials. The result is a copy of setup with those settings added,
+// in the order in which most devices ask for them.
 func (s *Stations) buildSetup(r *api.Request, setup deviceSetup) *deviceSetup {
 	w := s.serverFor(setup.Way)
 	host := s.site.Deliver.Listen.Host
@@ -227,9 +241,10 @@ func firstPrivateIPv4() string {
 	return ""
 }
 
-// latestArrival returns the latest upload by the device with the given API key ID, including those over HTTPS or
-// to another node. If there is none, it returns the latest recent attempt over protocol that was refused before
-// sign-in, or nil.
+// latestArrival returns the most recent upload by a scanner or copier, to show whether its setup works. keyID is
+// the ID of the device's API key. Uploads over HTTPS or to another node count too. If there is no upload, it
+// returns the latest recent attempt over the given protocol that was refused before sign-in, since that may come
+// from the device. Otherwise it returns nil.
 func (s *Stations) latestArrival(ctx context.Context, keyID, protocol string) (*Arrival, error) {
 	local := s.latest.find(func(a Arrival) bool { return a.Key == keyID && keyID != "" })
 	scans, err := s.todaysScans(ctx, keyID)

@@ -5,8 +5,10 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 )
 
-// StationsView lists the enabled protocols, the stations and the most recent deliveries.
+// StationsView is the API's overview of uploads from scanners and copiers (stations): the enabled protocols, the
+// configured devices and the most recent upload attempts.
 type StationsView struct {
+	// Ways lists the enabled protocols and their ports.
 	Ways     []Way              `json:"ways"`
 	Stations []auth.StationView `json:"stations"`
 	Latest   []Arrival          `json:"latest"` // on the responding node, newest first

@@ -139,7 +139,8 @@ func (s *Stations) serveSSHConn(ctx context.Context, config ssh.ServerConfig, l 
 	return nil
 }
 
-// serveSFTPChannel runs the SFTP protocol on an SSH channel until the client ends it.
+// serveSFTPChannel serves SFTP uploads on one SSH channel until the client ends the session. w is the SFTP server,
+// principal is the signed-in scanner or copier, and l is that device's connection.
 func (s *Stations) serveSFTPChannel(ctx context.Context, w *protocolServer, principal auth.Principal, l *deviceConn, channel ssh.Channel) {
 	t := s.newUploadFS(ctx, w, principal, l)
 	defer t.closeSession()

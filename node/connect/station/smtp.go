@@ -80,17 +80,21 @@ type smtpSession struct {
 	w    *protocolServer
 	ctx  context.Context
 	conn *smtp.Conn
+	// line is the underlying network connection.
 	line *deviceConn
-	who  auth.Principal
+	// who is the signed-in device.
+	who auth.Principal
 
-	mu           sync.Mutex // a connection may end while a message is arriving
-	from         string     // return path
+	mu   sync.Mutex // a connection may end while a message is arriving
+	from string     // return path
+	// to is the document type and priority that the recipient address selects.
 	to           deliveryTarget
 	hasRecipient bool
 	done         func() // ends the last transfer once its reply is sent
 }
 
-// smtpReply returns an SMTP reply with a basic and an enhanced status code.
+// smtpReply builds an SMTP reply with the given text. code is the basic status code, such as 550. class, subject
+// and detail are the three parts of the enhanced status code, such as 5.7.1.
 func smtpReply(code int, class, subject, detail int, text string) *smtp.SMTPError {
 	return &smtp.SMTPError{Code: code, EnhancedCode: smtp.EnhancedCode{class, subject, detail}, Message: text}
 }
@@ -160,6 +164,7 @@ func (l *smtpSession) Auth(mech string) (sasl.Server, error) {
 // the password.
 type loginServer struct {
 	check func(name, password string) error
+	// asked is the last prompt sent: 0 for none, 1 for the user name, 2 for the password.
 	asked int
 	name  string
 }

@@ -38,10 +38,13 @@ var texts embed.FS
 type Stations struct {
 	site    connect.Site
 	servers []*protocolServer
+	// readers runs the servers' goroutines.
 	readers *background.Group
-	latest  recentArrivals
-	today   todayIndex
-	certMu  sync.Mutex // held while a certificate is loaded or generated
+	// latest holds the most recent upload attempts.
+	latest recentArrivals
+	// today records which device uploaded each of today's documents.
+	today  todayIndex
+	certMu sync.Mutex // held while a certificate is loaded or generated
 }
 
 // protocolServer is the server for one protocol, with its listen address, state and counters.

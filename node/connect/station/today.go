@@ -17,7 +17,7 @@ type ScanStatus struct {
 	Name  string
 	At    time.Time
 	Pages int
-	State string   // one of the constants below
+	State string   // processing state as shown to the person scanning, such as scanArrived or scanFailed
 	Why   []string // explanations for the person scanning
 }
 
@@ -36,17 +36,20 @@ const (
 	maxListingDelay = time.Hour // a document may appear in lists this long after arrival
 )
 
-// todayIndex maps stations to the documents that they delivered today. Document lists omit the sender, so each
-// record is fetched once and the result cached.
+// todayIndex records which documents each scanner or copier has uploaded today. It is a cache: document lists omit
+// the sender, so each document's record has to be fetched once to find it.
 type todayIndex struct {
-	mu        sync.Mutex
+	mu sync.Mutex
+	// day is the start of the indexed day. Documents received before upTo are already indexed.
 	day, upTo time.Time
+	// seen is the set of documents already indexed.
 	seen      map[doc.ID]bool
-	byStation map[string][]doc.ID // by station key
+	byStation map[string][]doc.ID // by the ID of the device's API key
 }
 
-// documentsOf returns, oldest first, the IDs of the documents that the device with the given API key ID uploaded
-// today. It first indexes the documents that arrived since the last call.
+// documentsOf returns the IDs of the documents that one scanner or copier uploaded today, oldest first. keyID is
+// the ID of the device's API key. It first updates the index with the documents that arrived since the last call,
+// which it reads through s.
 func (t *todayIndex) documentsOf(ctx context.Context, s *Stations, keyID string, now time.Time) ([]doc.ID, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -146,8 +149,9 @@ func (s *Stations) todaysScans(ctx context.Context, keyID string) ([]ScanStatus,
 	return out[:min(len(out), maxScansShown)], nil
 }
 
-// scanStatusOf returns the status of a document. It returns false for an erased document, and for a finished
-// e-mail or batch, whose parts are listed separately.
+// scanStatusOf converts the record of an uploaded document to the status shown to the person who scanned it. It
+// returns false if the document should not be shown. That applies to an erased document, and to a finished e-mail
+// or batch scan, whose parts are shown instead.
 func scanStatusOf(r doc.Record) (ScanStatus, bool) {
 	p := ScanStatus{ID: r.ID, Name: r.Name, At: r.ReceivedAt, State: scanRead}
 	if r.Result != nil {
@@ -178,8 +182,9 @@ func scanStatusOf(r doc.Record) (ScanStatus, bool) {
 	return p, true
 }
 
-// unlockDocument supplies the password for a protected file on behalf of the user by, after checking that the
-// device with the given API key ID uploaded the file.
+// unlockDocument supplies the password for the password-protected document id, so that it can be processed. It
+// fails unless the document was uploaded by the scanner or copier whose API key has the ID keyID. by identifies
+// who entered the password.
 func (s *Stations) unlockDocument(ctx context.Context, keyID string, id doc.ID, password, by string) error {
 	if !id.Valid() || password == "" {
 		return doc.Errorf(doc.Invalid, "enter the password of the file")

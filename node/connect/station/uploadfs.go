@@ -30,9 +30,10 @@ const (
 // document types, and the files uploaded in this session. A file is submitted as a document when it is closed or,
 // if it has a temporary name, when it is renamed.
 type uploadFS struct {
-	s    *Stations
-	w    *protocolServer
-	ctx  context.Context
+	s   *Stations
+	w   *protocolServer
+	ctx context.Context
+	// who is the signed-in device, and line is its connection.
 	who  auth.Principal
 	line *deviceConn
 
@@ -63,8 +64,8 @@ func (s *Stations) newUploadFS(ctx context.Context, w *protocolServer, principal
 
 var errTempName = &doc.Error{Code: doc.Invalid, Message: "the file still has a temporary name and was not imported: give it a name such as scan.pdf"}
 
-// closeSession discards the files that still have a temporary name and records them as refused, because the device
-// received no error.
+// closeSession cleans up at the end of an FTP or SFTP session. Files that still have a temporary name were never
+// submitted, and are deleted. They are recorded as refused uploads, because the device itself received no error.
 func (t *uploadFS) closeSession() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -116,8 +117,9 @@ func mapDiskFull(err error) error {
 	return err
 }
 
-// commitFile adds a fully written file under name and submits it as a document, unless it is empty, has a
-// temporary name or is a metadata sidecar. The caller must hold t.mu.
+// commitFile handles a file that a device has finished uploading: it submits the file p as a document and lists it
+// under name. Three kinds of file are listed but not submitted. These are empty files, files with a temporary
+// name, which wait to be renamed, and metadata files that accompany a scan. The caller must hold t.mu.
 func (t *uploadFS) commitFile(name string, p *uploadedFile) error {
 	base := displayName(name)
 	switch {
@@ -165,7 +167,9 @@ func (t *uploadFS) pruneSubmitted() {
 	}
 }
 
-// targetOf returns the document type and priority selected by the first component of dir that specifies either.
+// targetOf returns the document type and priority that the upload folder dir selects, such as the type invoice for
+// "/invoices". The first path element that names a type or a priority decides. If none does, the result is the
+// zero value.
 func (t *uploadFS) targetOf(dir string) deliveryTarget {
 	for part := range strings.SplitSeq(connect.ToUTF8(dir), "/") {
 		if p, err := t.s.parseTarget(t.ctx, part); err == nil && p != (deliveryTarget{}) {
@@ -175,8 +179,9 @@ func (t *uploadFS) targetOf(dir string) deliveryTarget {
 	return deliveryTarget{}
 }
 
-// isSidecar reports whether a file only holds metadata for a scan already delivered under the same base name, as
-// some devices write. An XML e-invoice is never a sidecar.
+// isSidecar reports whether the uploaded file p, called name, only holds metadata about a scan. Some devices
+// upload such a file after the scan, for example scan1.xml after scan1.pdf. An XML e-invoice never counts as
+// metadata.
 func (t *uploadFS) isSidecar(name string, p *uploadedFile) bool {
 	ext := path.Ext(name)
 	if !slices.Contains([]string{".xml", ".txt", ".csv", ".hps"}, strings.ToLower(ext)) || p.size > 1<<20 {
@@ -211,8 +216,8 @@ func (t *uploadFS) mkdir(name string) {
 	t.folders[path.Clean("/"+name)] = true
 }
 
-// rename renames a file and commits it if it has not been submitted yet. Many devices signal the end of an upload
-// this way.
+// rename renames an uploaded file. If the file has not been submitted as a document yet, it is submitted now. Many
+// devices upload under a temporary name and rename the file when it is complete.
 func (t *uploadFS) rename(from, to string) error {
 	from, to = path.Clean("/"+from), path.Clean("/"+to)
 	t.mu.Lock()
@@ -307,8 +312,10 @@ func (e virtualFileInfo) Mode() fs.FileMode {
 
 // upload is a file that a device is currently writing to a spool.
 type upload struct {
+	// tray is the virtual file system that the file belongs to.
 	tray *uploadFS
 	name string
+	// done marks the transfer as finished on the connection.
 	done func()
 
 	mu            sync.Mutex

@@ -9,16 +9,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// pendingCopies lists, in log order, the revisions that have been traced but not yet copied to Postgres.
+// pendingCopies holds the open tracing spans of the document revisions that are still waiting to be copied to
+// PostgreSQL, in log order.
 type pendingCopies []pendingCopy
 
-// pendingCopy is the log position of a revision and its unfinished "copy" span.
+// pendingCopy is the open tracing span that measures how long one document revision takes to reach the PostgreSQL
+// copy.
 type pendingCopy struct {
+	// seq is the revision's sequence number in the document log.
 	seq  uint64
 	span *trace.Span // covers the write to Postgres
 }
 
-// add starts the "copy" span of a revision. If the list is full, it drops the oldest entry.
+// add starts a tracing span that measures how long the document revision r takes to be copied to PostgreSQL. seq
+// is the revision's sequence number in the document log. If the list is full, the oldest span is dropped.
 func (c *pendingCopies) add(seq uint64, r doc.Record) {
 	id, arrivalSpan, _ := traceIDs(r)
 	if len(*c) == maxTracked {
@@ -48,9 +52,10 @@ func (c *pendingCopies) takeFinished(ctx context.Context, task *connect.Task) (o
 	return out
 }
 
-// checkpoint returns the log position that can be acknowledged as exported to the tracing system: last, or the
-// position before the first revision whose Postgres span is still open, so that such revisions are traced again
-// after a failure.
+// checkpoint returns the sequence number in the document log up to which tracing is complete. last is the sequence
+// number of the last revision read, and is normally the result. If some revisions still wait to be copied to
+// PostgreSQL, the result is the number just before the first of them. Those revisions are then traced again after
+// a restart.
 func (c pendingCopies) checkpoint(last uint64) uint64 {
 	if len(c) > 0 {
 		return min(last, c[0].seq-1)

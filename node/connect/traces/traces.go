@@ -51,10 +51,13 @@ const (
 
 // Traces holds the settings of a connection to one OTLP collector.
 type Traces struct {
-	Address string   `json:"address"`
-	Header  string   `json:"header,omitempty"` // NAME: VALUE
+	// Address is the collector's URL.
+	Address string `json:"address"`
+	Header  string `json:"header,omitempty"` // an extra HTTP header for each request, as NAME: VALUE
+	// Private lists the private IP addresses and ranges that Recto may connect to.
 	Private []string `json:"private,omitempty"`
-	Trust   string   `json:"trust,omitempty"`
+	// Trust is the certificate (PEM) of the collector's certificate authority.
+	Trust string `json:"trust,omitempty"`
 }
 
 // At returns the URL of the OTLP collector. It implements connect.System.
@@ -129,8 +132,10 @@ func (t Traces) Run(ctx context.Context, task *connect.Task) error {
 	}
 }
 
-// spansForRevision returns a document's arrival span and the spans for what happened between prevEnd, the end of
-// its previous step, and the revision r. Span IDs are deterministic, so a repeated export yields the same spans.
+// spansForRevision returns the tracing spans for the processing step that produced the document revision r, such
+// as extraction or review. prevEnd is when the document's previous step ended. The document's root span, which
+// marks its arrival, is included too. It returns nil while the document is still queued or being read. Span IDs
+// are deterministic, so a repeated export yields the same spans.
 func spansForRevision(r doc.Record, prevEnd time.Time) []*trace.Span {
 	if r.State == doc.StateQueued || r.State == doc.StateReading || r.State == doc.StateReceived {
 		return nil // covered by the spans of a later revision
@@ -182,8 +187,9 @@ func revisionAttributes(r doc.Record) []*common.KeyValue {
 	return []*common.KeyValue{stringAttribute("recto.document", string(r.ID)), stringAttribute("recto.state", string(r.State)), stringAttribute("recto.by", r.By), intAttribute("recto.revision", int64(r.Revision))} //nolint:gosec // no document has so many
 }
 
-// traceIDs returns a document's trace ID and the ID of its arrival span. If the document arrived with a valid
-// traceparent, the trace is the caller's and parent is the caller's span ID.
+// traceIDs returns the OpenTelemetry IDs for tracing document r. id is the trace ID, and arrival is the ID of the
+// document's root span. If the upload had a valid traceparent header, id is the uploader's trace ID and parent is
+// the uploader's span ID. Otherwise parent is nil.
 func traceIDs(r doc.Record) (id, arrival, parent []byte) {
 	sum := deriveID(string(r.ID), "trace", 0)
 	id, arrival = sum[:16], deriveID(string(r.ID), "arrive", 0)[:8]
@@ -197,7 +203,8 @@ func traceIDs(r doc.Record) (id, arrival, parent []byte) {
 	return id, arrival, nil
 }
 
-// deriveID returns a hash of a document ID, a span name and a revision, from which trace and span IDs are cut.
+// deriveID returns a hash from which a deterministic trace ID or span ID is taken. It hashes id, the document's
+// ID, with the span's name and the document's revision number.
 func deriveID(id, name string, revision uint64) []byte {
 	sum := sha256.Sum256(binary.BigEndian.AppendUint64([]byte(id+"/"+name+"/"), revision))
 	return sum[:]

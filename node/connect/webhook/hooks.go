@@ -29,7 +29,7 @@ var Kind = connect.Kind{
 //go:embed *.json *.html
 var texts embed.FS
 
-// Hooks manages the webhooks and delivers their messages while this node holds the leader task.
+// Hooks manages the webhooks and delivers their messages. Only the cluster's leader delivers.
 type Hooks struct {
 	site connect.Site
 	// backoff returns the delay before a retry, given the number of attempts so far.
@@ -55,7 +55,7 @@ func (h *Hooks) Start() { h.readers.Every(time.Second, h.deliverAll) }
 // Stop stops delivery and waits for it to end.
 func (h *Hooks) Stop() { h.readers.Stop() }
 
-// deliverAll runs one delivery loop per webhook while this node holds the leader task.
+// deliverAll runs one delivery loop for each webhook, for as long as this node is the cluster's leader.
 func (h *Hooks) deliverAll(ctx context.Context) {
 	h.site.RunForEachSystem(ctx, settingKind, func(ctx context.Context, name string, raw []byte) {
 		var s storedSetting

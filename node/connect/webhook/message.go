@@ -40,9 +40,10 @@ type documentEvent struct {
 	InDoubt []string `json:"in_doubt"`
 }
 
-// buildMessage returns the deterministic JSON body of the webhook message for a revision, dropping tables, then
-// fields, then facts to fit the size limit. If acceptedOnly is set, unverified values are listed by name but
-// omitted.
+// buildMessage returns the JSON body of the webhook message for the document revision r. The same revision always
+// yields the same body. If the body is too large, it drops the tables, then the fields, then the key values such
+// as supplier and total. If acceptedOnly is set, values that are still unverified are left out, and only their
+// names are listed.
 func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	if r.Reason != nil {

@@ -22,12 +22,15 @@ const (
 // pageView is the template data of the webhooks page.
 type pageView struct {
 	ui.Frame
+	// List holds the configured webhooks, and Latest their most recent delivery attempts.
 	List   []webhookRow
 	Latest []deliveryRow
 	Error  string
 	New    *shownSecret // just created; shown only once
 	Trial  *deliveryRow // result of the test just sent
-	Typed  formValues
+	// Typed holds the values to show in the form.
+	Typed formValues
+	// States and Types list the document states and types that a webhook can be limited to.
 	States []ui.Option
 	Types  []ui.Option
 	Today  string // default date of the replay form
@@ -41,8 +44,10 @@ type webhookRow struct {
 
 // shownSecret is a new signing secret for display on the page.
 type shownSecret struct {
+	// Name is the webhook's name.
 	Name, Secret string
-	Rotated      bool
+	// Rotated is true if the secret replaces an earlier one.
+	Rotated bool
 }
 
 // formValues holds the input of the "add webhook" form, to show it again after an error.
@@ -50,9 +55,12 @@ type formValues struct{ Name, URL, Private, CA string }
 
 // deliveryRow is a delivery attempt and the receiver's response, for display on the page.
 type deliveryRow struct {
+	// To is the webhook's name. Document and State are the ID and state of the document that the message was
+	// about. Why is the error message, or "" on success.
 	To, Document, State, Why string
-	Status, TookMS           int
-	At                       time.Time
+	// Status is the HTTP status of the response, and TookMS the duration in milliseconds.
+	Status, TookMS int
+	At             time.Time
 }
 
 // pageRoutes returns the routes of the webhooks page and its forms.

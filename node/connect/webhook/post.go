@@ -56,13 +56,15 @@ func postSigned(ctx context.Context, c *http.Client, s storedSetting, id string,
 	return res.StatusCode, doc.NewCause("refused_message", "the receiver responded with %[1]s", "see its log", res.Status)
 }
 
-// messageID returns the Webhook-Id for a revision. A manual resend passes a non-empty suffix to get a different
-// ID, because receivers discard IDs that they have seen.
+// messageID returns the value of the Webhook-Id header for the message about the document revision rec. Receivers
+// discard a message whose ID they have already seen. A manual resend therefore passes a non-empty suffix, to get a
+// new ID.
 func messageID(rec doc.Record, suffix string) string {
 	return strings.TrimSuffix(fmt.Sprintf("%s-%d-%s", rec.ID, rec.Revision, suffix), "-")
 }
 
-// sendRevision builds and posts the message for a revision and returns the outcome.
+// sendRevision posts the message about the document revision rec to the webhook s, and returns the outcome. id is
+// the message's ID, for the Webhook-Id header.
 func sendRevision(ctx context.Context, c *http.Client, s storedSetting, rec doc.Record, id string) (out doc.WebhookDelivery, err error) {
 	begun := time.Now()
 	out = doc.WebhookDelivery{Document: rec.ID, Revision: rec.Revision, State: rec.State, At: begun.UTC()}
@@ -96,7 +98,9 @@ func (h *Hooks) Send(ctx context.Context, name string, id doc.ID) (doc.WebhookDe
 	return out, nil
 }
 
-// signMessage returns the Webhook-Signature header, with one HMAC-SHA256 signature per unexpired secret.
+// signMessage returns the value of the Webhook-Signature header for a message. The signature covers the message's
+// id, its timestamp at and its body. The header holds one HMAC-SHA256 signature for each secret that has not
+// expired.
 func signMessage(secrets []signingSecret, id string, at time.Time, body []byte) string {
 	var out []string
 	for _, s := range secrets {

@@ -15,36 +15,44 @@ const (
 	maxRecentDeliveries = 20 // deliveries kept for display
 )
 
-// deliveryState is a webhook's position in the document log and its retry queue. It is kept in the shared state so
-// that another node can take over.
+// deliveryState records how far one webhook has got through the document log, and which messages still have to be
+// sent. It is kept in the cluster's shared state, so that another node can take over.
 type deliveryState struct {
-	Of      time.Time             `json:"of"`      // creation time of the webhook, to detect reuse of its name
-	At      record.Position       `json:"at"`      // earlier revisions are delivered, queued or filtered out
-	Since   time.Time             `json:"since"`   // older changes are not sent
-	Seen    time.Time             `json:"seen"`    // time of the last revision before At
-	Replay  time.Time             `json:"replay"`  // time of the last replay request handled
-	Anew    time.Time             `json:"anew"`    // time of a manual replay; earlier changes get new message IDs
-	Waiting []pendingMessage      `json:"waiting"` // in log order
-	Refused []doc.ID              `json:"refused"` // since the last success; at most unreachableAfter
-	Trouble string                `json:"trouble"`
-	Cause   *doc.Cause            `json:"cause,omitempty"` // of the last failure, while retries are queued
-	TakenAt time.Time             `json:"taken_at"`
-	GivenUp int                   `json:"given_up"`
-	Off     string                `json:"off"`
-	Latest  []doc.WebhookDelivery `json:"latest,omitempty"` // newest first
+	Of      time.Time        `json:"of"`      // creation time of the webhook, to detect reuse of its name
+	At      record.Position  `json:"at"`      // position in the document log; earlier revisions are delivered, queued or filtered out
+	Since   time.Time        `json:"since"`   // older changes are not sent
+	Seen    time.Time        `json:"seen"`    // time of the last revision before At
+	Replay  time.Time        `json:"replay"`  // when the last handled request to resume or resend was made
+	Anew    time.Time        `json:"anew"`    // when a user last asked to resend messages; changes before then get new message IDs
+	Waiting []pendingMessage `json:"waiting"` // messages not delivered yet, in log order
+	Refused []doc.ID         `json:"refused"` // documents whose messages failed since the last success; at most unreachableAfter
+	// Trouble is the error message of the last attempt, or "" if it succeeded.
+	Trouble string     `json:"trouble"`
+	Cause   *doc.Cause `json:"cause,omitempty"` // of the last failure, while retries are queued
+	// TakenAt is the time of the last successful delivery.
+	TakenAt time.Time `json:"taken_at"`
+	// GivenUp is the number of messages abandoned after repeated failures.
+	GivenUp int `json:"given_up"`
+	// Off is the reason why the webhook was disabled, or "" if it is enabled.
+	Off    string                `json:"off"`
+	Latest []doc.WebhookDelivery `json:"latest,omitempty"` // recent delivery attempts, newest first
 }
 
 // pendingMessage is a message that is in flight or queued for delivery.
 type pendingMessage struct {
-	ID    doc.ID    `json:"document"`
-	Seq   uint64    `json:"seq"`
+	ID doc.ID `json:"document"`
+	// Seq is the sequence number of the document's revision in the document log.
+	Seq uint64 `json:"seq"`
+	// Tries is the number of failed attempts so far.
 	Tries int       `json:"tries"`
 	Made  time.Time `json:"made"`  // time of the revision
 	Since time.Time `json:"since"` // start of the delivery attempts
-	Next  time.Time `json:"next"`
+	// Next is the time of the next attempt.
+	Next time.Time `json:"next"`
 }
 
-// loadState loads the stored delivery state, or starts a new one, and applies any pending replay request.
+// loadState loads the webhook's saved delivery progress into r.state, or initialises it for a new webhook. If a
+// user has asked to resume delivery or to resend messages since the last save, it applies that request.
 func (r *dispatcher) loadState() {
 	r.state = readDeliveryState(r.site.State, r.set)
 	if replay := r.set.Again; replay.At.After(r.state.Replay) {
@@ -60,7 +68,8 @@ func (r *dispatcher) loadState() {
 	}
 }
 
-// deliveryStateOf returns the stored delivery state of the named webhook.
+// deliveryStateOf returns a handle for reading and writing the delivery progress that is stored in state for the
+// named webhook.
 func deliveryStateOf(state setting.Store, name string) setting.Setting[deliveryState] {
 	return setting.New[deliveryState](state, progressKind, name)
 }

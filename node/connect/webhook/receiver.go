@@ -32,18 +32,20 @@ const (
 // dispatcher delivers the messages of one webhook: concurrently for different documents, in order for each
 // document. Only the goroutine that calls run accesses its state.
 type dispatcher struct {
-	site      connect.Site
-	backoff   func(tries int) time.Duration
+	site    connect.Site
+	backoff func(tries int) time.Duration
+	// set is the webhook's configuration.
 	set       storedSetting
 	setStatus func(w doc.Webhook, remove bool)
 	http      *http.Client
 	state     deliveryState
-	saved     time.Time
-	dirty     bool
-	probe     time.Time         // next attempt with a new message while unreachable
-	ahead     []record.Revision // read from the log after state.At, not yet handled
-	inFlight  map[uint64]bool   // log sequence numbers of messages in flight
-	results   chan deliveryResult
+	// saved is when state was last stored, and dirty is true if it has changed since.
+	saved    time.Time
+	dirty    bool
+	probe    time.Time         // while the receiver is unreachable: the earliest time at which to try a new message
+	ahead    []record.Revision // read from the log after state.At, not yet handled
+	inFlight map[uint64]bool   // log sequence numbers of messages in flight
+	results  chan deliveryResult
 }
 
 // deliveryResult is the outcome of one delivery attempt.
@@ -88,8 +90,9 @@ func (r *dispatcher) run(ctx context.Context) (err error) {
 	return nil
 }
 
-// startDeliveries starts all webhook deliveries that may run now. It alternates between retries and new messages
-// so that a backlog does not starve new ones. sendCtx governs the HTTP requests, which outlive the call.
+// startDeliveries starts sending as many webhook messages as are due and allowed at once. It alternates between
+// retries and new messages, so that a backlog of retries does not block new ones. ctx applies to reading the
+// document log. sendCtx applies to the HTTP requests, which continue after the call returns.
 func (r *dispatcher) startDeliveries(ctx, sendCtx context.Context) error {
 	for busy := true; busy; {
 		busy = false
@@ -110,7 +113,8 @@ func (r *dispatcher) startDeliveries(ctx, sendCtx context.Context) error {
 	return nil
 }
 
-// hasCapacity reports whether another message may be in flight.
+// hasCapacity reports whether the webhook may start another HTTP request now. The limit is maxInFlight concurrent
+// requests, or one while the receiver is unreachable.
 func (r *dispatcher) hasCapacity() bool {
 	if r.isUnreachable() {
 		return len(r.inFlight) == 0
@@ -118,13 +122,16 @@ func (r *dispatcher) hasCapacity() bool {
 	return len(r.inFlight) < maxInFlight
 }
 
-// canSendNew reports whether a new message may be started now.
+// canSendNew reports whether the webhook may start sending a new message now, as opposed to a retry. That needs a
+// free request slot and room in the queue. While the receiver is unreachable, new messages are tried only at
+// intervals.
 func (r *dispatcher) canSendNew() bool {
 	return r.hasCapacity() && len(r.state.Waiting) < maxPending && (!r.isUnreachable() || time.Now().After(r.probe))
 }
 
-// nextRetry returns the index and due time of the pending message to send next, or -1. Only the oldest message of
-// each document is eligible.
+// nextRetry finds the queued webhook message that is due soonest. first is its index in r.state.Waiting, or -1 if
+// there is none, and at is when it is due. Only the oldest message of each document is considered, and only if it
+// is not being sent already.
 func (r *dispatcher) nextRetry() (first int, at time.Time) {
 	first = -1
 	seen := map[doc.ID]bool{}
@@ -137,8 +144,9 @@ func (r *dispatcher) nextRetry() (first int, at time.Time) {
 	return first, at
 }
 
-// retryPending reads the revision of the queued message at index i from the document log and starts sending it
-// under sendCtx. It drops the message if the revision has been superseded.
+// retryPending starts another attempt to send the queued webhook message at index i of r.state.Waiting. It reads
+// the message's document revision from the document log, using ctx. If a later revision has replaced that
+// revision, the message is dropped. sendCtx applies to the HTTP request, which continues after the call returns.
 func (r *dispatcher) retryPending(ctx, sendCtx context.Context, i int) error {
 	msg := r.state.Waiting[i]
 	at := record.Position{Log: r.state.At.Log, Seq: msg.Seq - 1}
@@ -158,9 +166,10 @@ func (r *dispatcher) retryPending(ctx, sendCtx context.Context, i int) error {
 	return nil
 }
 
-// consumeRevision takes the next revision from the document log and, if it matches the webhook's filter, queues a
-// message and starts sending it under sendCtx. It returns false at the end of the log. A message stays queued
-// while in flight, so it is not lost if this node fails.
+// consumeRevision reads the next revision from the document log, and returns false if there is none. If the
+// revision matches the webhook's filter, it queues a message and starts sending it. sendCtx applies to that HTTP
+// request, which continues after the call returns. The message stays queued until it is delivered, so it is not
+// lost if this node fails.
 func (r *dispatcher) consumeRevision(ctx, sendCtx context.Context) (bool, error) {
 	if len(r.ahead) == 0 {
 		revs, from, err := r.site.Log.Behind(ctx, r.state.At)
@@ -272,8 +281,9 @@ func (r *dispatcher) scheduleRetry(msg pendingMessage) pendingMessage {
 	return msg
 }
 
-// switchLog continues at from in a rebuilt document log, which holds the latest revision of each document in no
-// particular order. Changes that may not have been delivered from the old log are sent again.
+// switchLog restarts the webhook's delivery after the document log has been rebuilt. from is the start of the new
+// log, which holds the latest revision of each document in no particular order. Changes that may not have been
+// delivered from the old log are sent again.
 func (r *dispatcher) switchLog(from record.Position) {
 	r.drainResults() // positions in the old log are invalid in the new one
 	if r.state.At != (record.Position{}) {

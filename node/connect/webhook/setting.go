@@ -27,10 +27,12 @@ const (
 type storedSetting struct {
 	doc.WebhookSetting
 	Secrets []signingSecret `json:"secrets"` // newest first
-	Made    time.Time       `json:"made"`
-	By      string          `json:"by"`
-	From    record.Position `json:"from"` // end of the log at creation
-	Again   replayRequest   `json:"again"`
+	// Made is when the webhook was created, and By identifies who created it.
+	Made time.Time       `json:"made"`
+	By   string          `json:"by"`
+	From record.Position `json:"from"` // end of the log at creation
+	// Again is the latest request to resume delivery or resend messages.
+	Again replayRequest `json:"again"`
 }
 
 // signingSecret is an HMAC key for signing messages.
@@ -39,7 +41,9 @@ type signingSecret struct {
 	Until time.Time `json:"until"` // expiry; zero for none
 }
 
-// replayRequest is the most recent request to resume delivery or, with Since, to resend messages.
+// replayRequest is a user's request to restart a webhook's delivery. At is when the request was made. If Since is
+// set, the messages about all changes since that time are sent again. Otherwise the queued messages are retried
+// and a disabled webhook is enabled again.
 type replayRequest struct {
 	At    time.Time  `json:"at"`
 	Since *time.Time `json:"since,omitempty"`
@@ -136,8 +140,9 @@ func (h *Hooks) Rotate(ctx context.Context, name string) (doc.Webhook, error) {
 	return doc.Webhook{WebhookSetting: s.WebhookSetting, Secret: s.Secrets[0].encoded()}, nil
 }
 
-// Replay resends the changes made since in.Since. Without in.Since it retries the pending messages and re-enables
-// a disabled webhook.
+// Replay makes the named webhook send messages again. If in.Since is set, it resends the messages about all
+// document changes since that time. Otherwise it retries the queued messages at once, and enables the webhook
+// again if it was disabled.
 func (h *Hooks) Replay(ctx context.Context, name string, in doc.WebhookReplay) error {
 	s, version, err := h.getSetting(name)
 	if err != nil {

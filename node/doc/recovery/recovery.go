@@ -23,7 +23,8 @@ type RestoreReport struct {
 	Incomplete []string `json:"incomplete,omitempty"`
 }
 
-// KeptItem is a setting or document whose state on the node took precedence over the backup.
+// KeptItem is a setting or document that a restore left unchanged, because the node's own version took precedence
+// over the version in the backup.
 type KeptItem struct {
 	Kind   string `json:"kind"` // such as user, api_key, legal_hold, retention or a kind of connection
 	Name   string `json:"name,omitempty"`
@@ -45,7 +46,8 @@ const (
 	KindLegalHold = "legal_hold"
 )
 
-// SetupItem is a setting that an admin must enter again.
+// SetupItem is a setting that an administrator must enter again after restoring a backup, because the node cannot
+// decrypt it.
 type SetupItem struct {
 	Kind   string `json:"kind"`
 	Name   string `json:"name,omitempty"`

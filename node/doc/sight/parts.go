@@ -18,8 +18,8 @@ const maxDepth = 16
 // Covers reports whether the access scope includes every document of the given type, regardless of its sender.
 func (s Sight) Covers(docType string) bool { return s.Sees(docType, "") }
 
-// SeesRecord reports whether a document is in the scope. A container (archive, e-mail or batch) consists of its parts, so
-// it is in the scope only if all of its parts are.
+// SeesRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
+// e-mail or batch), s must also allow every document inside it. lookup fetches the records of those documents.
 func (s Sight) SeesRecord(r doc.Record, lookup Lookup) bool {
 	return s.Sees(r.Kind(), r.Sender) && (!isContainer(r) || s.SeesParts(r, lookup))
 }
@@ -29,8 +29,9 @@ func isContainer(r doc.Record) bool {
 	return len(r.Children) > 0 && (r.Result == nil || r.Result.Pages == 0 || r.Result.Split != nil && len(r.Result.Split.Documents) > 0)
 }
 
-// SeesParts reports whether every document inside the file of r is in the scope. Parts that are erased or not yet
-// classified have no type, so only the source of r makes them visible.
+// SeesParts reports whether the access scope s allows access to every document nested in r, such as the
+// attachments of an e-mail. lookup fetches the records of the nested documents. A nested document that is erased
+// or not yet classified has no type. Such a document is allowed only if s allows the sender of r.
 func (s Sight) SeesParts(r doc.Record, lookup Lookup) bool { return s.seesParts(r, lookup, maxDepth) }
 
 // seesParts reports whether the access scope includes every document nested in r. It reports false if a part
@@ -48,8 +49,9 @@ func (s Sight) seesParts(r doc.Record, lookup Lookup, depth int) bool {
 	return true
 }
 
-// Name returns the name under which a document is shown. The parts of a batch are named after the batch, so their names
-// are masked if the batch is outside the scope.
+// Name returns the file name of r as shown to a user with the access scope s. A document that was split from a
+// scanned batch is named after the batch file. If the user may not see the batch, that part of the name is hidden,
+// as in "batch, pages 3-4.pdf". lookup fetches the batch's record.
 func (s Sight) Name(r doc.Record, lookup Lookup) string {
 	if r.Channel != BatchChannel || r.Parent == "" || r.Name == "" || s.Sees("", r.Sender) {
 		return r.Name
@@ -62,5 +64,6 @@ func (s Sight) Name(r doc.Record, lookup Lookup) string {
 
 var pageSuffix = regexp.MustCompile(`, pages? \d+(-\d+)?\.pdf$`)
 
-// MaskedName returns the name of a part without the name of its batch: "batch, pages 3-4.pdf".
+// MaskedName hides the original file name in the name of a document that was split from a scanned batch. For
+// example, "salaries, pages 3-4.pdf" becomes "batch, pages 3-4.pdf".
 func MaskedName(name string) string { return "batch" + pageSuffix.FindString(name) }

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// Sight is an access scope: the documents of the listed types, plus those of any type from the listed sources. The
-// zero value allows all documents.
+// Sight is an access scope, which defines the documents that a user may see. A document is allowed if its type is
+// in Types or its sender is in Sources. The zero value allows all documents.
 type Sight struct {
 	Types   []string `json:"types,omitempty"`
 	Sources []string `json:"sources,omitempty"` // senders as in records: key:4k2m, user:anna, bucket:scans, folder:/srv/in

@@ -15,9 +15,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents is the document index. Select returns, in ID order, the next documents after the given ID that match
-// q, and the last ID examined, which is "" at the end.
+// Documents is the interface through which the DATEV export reads stored documents.
 type Documents interface {
+	// Select returns the next documents that match q, in ID order, starting after the given ID. last is the last
+	// ID examined, to be passed as after in the next call. It is "" at the end.
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
 }
 
@@ -170,13 +171,20 @@ func (b *batch) prepare(q *doc.Query) error {
 	return nil
 }
 
-// booking is one row of a batch: an amount credited to a vendor account and debited to an expense account.
+// booking is one row of a DATEV accounting export. It credits an amount to a vendor account and debits an expense
+// account.
 type booking struct {
-	cents                             int64
-	account, expense, key, day        string
+	// cents is the gross amount. It is negative for a credit note.
+	cents int64
+	// account and expense are the vendor and expense account numbers. key is the DATEV tax key, and day is the
+	// invoice date.
+	account, expense, key, day string
+	// number is the invoice number, vendor the vendor's name, delivered the delivery date and vendID the vendor's
+	// tax ID.
 	number, vendor, delivered, vendID string
-	due                               string
-	document                          doc.ID
+	// due is the due date.
+	due      string
+	document doc.ID
 }
 
 // bookingsFor returns an invoice's bookings, one per tax rate, or the reason why it cannot be booked.
@@ -231,8 +239,8 @@ func (b *batch) bookingsFor(r doc.Record) ([]booking, *Skipped) {
 	return out, nil
 }
 
-// accountFromSupplierNumber returns a supplier number if it has the form of an account (5 to 9 digits), as in
-// lists from DATEV, and "" otherwise.
+// accountFromSupplierNumber returns a supplier's number for use as a DATEV vendor account. In supplier lists from
+// DATEV the two are the same. It returns "" unless number consists of 5 to 9 digits.
 func accountFromSupplierNumber(number string) string {
 	if len(number) < 5 || len(number) > 9 || strings.Trim(number, "0123456789") != "" {
 		return ""
@@ -274,8 +282,8 @@ func totalsByRate(r *doc.Result) []rateTotal {
 	return out
 }
 
-// impliedTaxRate returns the whole percentage that matches the net and tax amounts within two cents, or "" if
-// there is none.
+// impliedTaxRate derives an invoice's tax rate from its net and tax amounts, as a whole percentage such as "19".
+// It returns "" if no whole percentage reproduces the tax within two cents.
 func impliedTaxRate(f doc.Facts) string {
 	net, ok := doc.Cents(f.Net)
 	tax, ok2 := doc.Cents(f.Tax)

@@ -70,8 +70,9 @@ func formatDate(date, layout string) string {
 	return t.Format(layout)
 }
 
-// sanitiseReference returns an invoice number with only the characters that DATEV allows in Belegfeld 1. The
-// apostrophe is not among them, so leading formula characters are dropped instead of escaped.
+// sanitiseReference removes the characters from an invoice number that DATEV does not allow in its reference
+// column (Belegfeld 1). It also removes leading characters that a spreadsheet would treat as the start of a
+// formula. These cannot be escaped as usual, because DATEV forbids the apostrophe.
 func sanitiseReference(s string) string {
 	allowed := strings.Map(func(r rune) rune {
 		if r < 128 && (r >= '0' && r <= '9' || r >= 'A' && r <= 'Z' || r >= 'a' && r <= 'z' || strings.ContainsRune("$&%*+-/", r)) {

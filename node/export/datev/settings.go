@@ -16,8 +16,8 @@ const (
 	stateKey  = "settings"
 )
 
-// Settings stores the DATEV settings that a bookkeeper entered in the web UI. The stored Year is the first day of
-// any one financial year.
+// Settings stores the DATEV export settings that a bookkeeper entered in the web UI. The stored Year only fixes
+// the day on which financial years start, so it may lie in any year.
 type Settings struct{ State setting.Store }
 
 // Load returns the stored settings, or the zero value if there are none.
@@ -26,7 +26,7 @@ func (s Settings) Load() (doc.Datev, error) {
 	return settings, err
 }
 
-// stored returns the settings' entry in the replicated state.
+// stored returns the handle for reading and writing the DATEV settings in the cluster's replicated state.
 func (s Settings) stored() setting.Setting[doc.Datev] {
 	return setting.New[doc.Datev](s.State, stateKind, stateKey)
 }

@@ -161,8 +161,9 @@ func (b *invoiceBuilder) deliveryElement() xmlElement {
 		parentElement("cac:DeliveryLocation", parentElement("cac:Address", parentElement("cac:Country", textElement("cbc:IdentificationCode", country)))))
 }
 
-// paymentMeansElement returns the cac:PaymentMeans element for a credit transfer, or an empty element if there is
-// no IBAN. due is included only for credit notes.
+// paymentMeansElement returns the UBL element cac:PaymentMeans, which describes payment by bank transfer. It
+// returns an empty element if the invoice has no IBAN. due is the due date, which this element includes only for
+// credit notes.
 func (b *invoiceBuilder) paymentMeansElement(due string) xmlElement {
 	iban := b.fieldValue("iban")
 	if iban == "" {
@@ -179,8 +180,8 @@ func (b *invoiceBuilder) paymentMeansElement(due string) xmlElement {
 		parentElement("cac:PayeeFinancialAccount", textElement("cbc:ID", iban), parentElement("cac:FinancialInstitutionBranch", textElement("cbc:ID", b.fieldValue("bic")))))
 }
 
-// taxCategoryElement returns an XML element with the given name that holds the tax category and rate of g and, if
-// withReason is set, the exemption reason.
+// taxCategoryElement returns a UBL element with the tax category and tax rate of g. name is the element's XML
+// name. If withReason is set, the element also states the reason for a tax exemption.
 func (b *invoiceBuilder) taxCategoryElement(name string, g taxGroup, withReason bool) xmlElement {
 	out := parentElement(name, textElement("cbc:ID", g.category))
 	if g.category != "O" {

@@ -18,8 +18,9 @@ type invoiceLine struct {
 	tax               taxGroup
 }
 
-// chooseLines uses the extracted line items if they add up to the basis of each tax rate. Otherwise it creates one
-// summary line per rate, because recipients reject an e-invoice whose lines do not add up.
+// chooseLines sets the line items of the e-invoice. It uses the extracted line items if they add up to the taxable
+// amount of each tax rate. Otherwise it creates one summary line per rate, because recipients reject an e-invoice
+// whose lines do not add up.
 func (b *invoiceBuilder) chooseLines() {
 	lines, ok := b.extractedLines()
 	if ok {
@@ -84,8 +85,9 @@ func (b *invoiceBuilder) extractedLines() ([]invoiceLine, bool) {
 	return out, len(out) > 0
 }
 
-// withConsistentPrice returns l unchanged if quantity times price equals its total, and otherwise as one unit
-// priced at the total. A price cannot be negative, so a negative total gets the quantity -1.
+// withConsistentPrice ensures that quantity times price equals the total of the invoice line l. A line that
+// already satisfies this is returned unchanged. Any other line is rewritten as one unit priced at the total. A
+// price cannot be negative, so a negative total gets the quantity -1.
 func withConsistentPrice(l invoiceLine) invoiceLine {
 	q, err := strconv.ParseFloat(l.quantity, 64)
 	p, err2 := strconv.ParseFloat(l.price, 64)

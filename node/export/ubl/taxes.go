@@ -25,8 +25,9 @@ var exemptionReasons = map[string][2]string{ // code, text
 	"E":  {"", "No VAT is shown on the invoice"},
 }
 
-// groupTaxes determines the tax breakdown from the tax table, the line items or a single rate, whichever first
-// matches the totals. It also checks that the VAT numbers required by the categories are present.
+// groupTaxes computes the invoice's tax breakdown: the taxable amount and the tax for each rate. It tries the
+// extracted tax table, then the line items, then a single rate, and uses the first that matches the totals. It
+// fails if a VAT number that a tax category requires is missing.
 func (b *invoiceBuilder) groupTaxes() error {
 	for _, groups := range [][]taxGroup{b.taxGroupsFromTable(), b.taxGroupsFromLines(), b.taxGroupsFromTotals()} {
 		var basis, tax int64
@@ -95,8 +96,9 @@ func (b *invoiceBuilder) taxGroupsFromLines() []taxGroup {
 	return out
 }
 
-// taxGroupsFromTotals returns a single tax group with the rate implied by net and tax, rounded to half a percent.
-// It returns nil unless that rate reproduces the tax within two cents.
+// taxGroupsFromTotals derives the tax breakdown from the invoice's net and tax totals, assuming a single tax rate.
+// The rate is rounded to half a percent. The result has one element, or is nil if that rate does not reproduce the
+// tax within two cents.
 func (b *invoiceBuilder) taxGroupsFromTotals() []taxGroup {
 	if b.sums.net == 0 {
 		return nil
@@ -119,9 +121,9 @@ func mergeTaxGroup(groups []taxGroup, g taxGroup) []taxGroup {
 	return groups
 }
 
-// categoryCode returns the UNTDID 5305 tax category. A non-zero rate is standard-rated (S). A zero rate uses the
-// extracted category if that is valid; otherwise it is exempt (E), or not subject to VAT (O) if the seller has no
-// tax number.
+// categoryCode returns the e-invoice tax category code (UNTDID 5305) for a tax rate. Any non-zero rate is
+// standard-rated (S). For a zero rate it returns extracted, the code read from the document, if that code is
+// valid. Otherwise it returns E (exempt), or O (not subject to VAT) if the seller has no tax number.
 func (b *invoiceBuilder) categoryCode(extracted, rate string) string {
 	_, known := exemptionReasons[extracted]
 	switch {

@@ -174,9 +174,11 @@ type invoiceBuilder struct {
 	seller, buyer string // countries
 	taxes         []taxGroup
 	lines         []invoiceLine
-	allowance     int64
-	charge        int64
-	summed        bool // the lines are per-rate totals, not the printed items
+	// allowance is the document-level discount, in cents.
+	allowance int64
+	// charge is the sum of the document-level charges, in cents.
+	charge int64
+	summed bool // the lines are per-rate totals, not the printed items
 }
 
 // typeCode returns the UNTDID 1001 document type code, by default 380 (commercial invoice).

@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Fields runs the validation checks of the document type t on fs, whatever their source, and returns a copy with
-// the passed and failed checks recorded on each field. Because the wrong value is seldom known, a failed check
-// lowers the confidence of every value involved, and none of them is accepted. Fields changes no value and is
+// Fields runs the validation checks of the document type t on the fields fs, wherever they were extracted from. It
+// returns a copy of fs in which each field lists its passed and failed checks. A failed check seldom shows which
+// value is wrong, so every value involved loses confidence and is not accepted. Fields changes no value and is
 // idempotent.
 func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	out := slices.Clone(fs)
@@ -53,8 +53,9 @@ const (
 // confidence would be far too harsh: of 23 receipt totals whose sum check failed, all were correct.
 const failedOdds = 4
 
-// ResetSumChecks removes the results of sum checks from fs, before one of the values is changed. Fields that had
-// failed such a check get their earlier confidence back.
+// ResetSumChecks removes the recorded results of arithmetic checks, such as net plus tax equals gross, from fs.
+// Call it before changing one of the amounts. A field that had failed such a check gets its earlier confidence
+// back.
 func ResetSumChecks(fs []doc.Field) {
 	sum := func(s string) bool { return s == Sum }
 	for i := range fs {

@@ -27,7 +27,7 @@ type SumResult struct {
 	Fields []int  // field index of each term
 	Left   int64  // sum of all terms but the last
 	Right  int64  // value of the last term
-	Cash   bool   // see ParseSum
+	Cash   bool   // the equation tolerates cash rounding; see ParseSum
 	// Open reports that the check is inconclusive, because the difference may be cash rounding.
 	Open bool
 }
@@ -35,10 +35,11 @@ type SumResult struct {
 // Holds reports whether the extracted amounts satisfy the equation, that is, whether both sides are equal.
 func (a SumResult) Holds() bool { return a.Left == a.Right }
 
-// EvaluateSum evaluates check, an equation between amount fields of t such as "net+tax=total", on the values in
-// fs. It returns false if check is not such an equation or a required term is missing. For a cash check ("~="), a
-// rounding difference is inconclusive, and signs are ignored because some tills print the amount tendered as
-// negative.
+// EvaluateSum evaluates an equation such as "net+tax=total", given as check, on the extracted amounts in fs. ok is
+// false if check is not an equation between amount fields of t, or if a required amount is missing.
+//
+// An equation written with "~=" concerns a cash payment. A rounding difference then makes the result inconclusive.
+// Signs are also ignored, because some tills print the amount tendered as negative.
 func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok bool) {
 	terms, ok := ParseSum(t, check)
 	if !ok {

@@ -14,8 +14,9 @@ const (
 	CellDerived = 0.4 // not printed, or not identified by a label
 )
 
-// Table builds a table field from rows of cells, and returns false if there are no cells. The field's box encloses
-// the cells on the table's first page.
+// Table builds an extracted table field, such as line items, from rows of cells. spec is the field's definition.
+// method names the extraction method; it is stored in the field along with confidence. The field's bounding box
+// encloses the cells on the table's first page. The bool is false if there are no cells.
 func Table(spec doc.FieldSpec, rows [][]doc.Field, method string, confidence float64) (doc.Field, bool) {
 	cells := slices.Concat(rows...)
 	if len(cells) == 0 {
@@ -41,8 +42,8 @@ func SortCells(spec doc.FieldSpec, cells []doc.Field) []doc.Field {
 	return cells
 }
 
-// checkRows records on each row's total whether it equals quantity times unit price, for rows that have all three
-// values.
+// checkRows checks that quantity times unit price equals the total in each row of the table field f. It records
+// the outcome on the row's total cell. Rows that lack one of the three values are skipped.
 func checkRows(f *doc.Field) {
 	rows := make([][]doc.Field, len(f.Rows))
 	for i, row := range f.Rows {

@@ -9,14 +9,15 @@ import (
 
 // Term is one signed amount field in an equation such as "net+tax=total".
 type Term struct {
-	Field    int // index in the type
+	Field int // index of the field in the document type
+	// Sign is 1 if the amount is added and -1 if it is subtracted.
 	Sign     int64
 	Optional bool // counts as zero when it is not on the page
 }
 
-// ParseSum parses a check such as "net+tax=total" or "gross-prepaid?=due" into terms that add up to zero. ok is
-// false unless the check is a sum of amount fields of t. "net+tax~=total" yields the same terms but tolerates cash
-// rounding; see isCashRounding.
+// ParseSum parses an equation between amount fields of t, such as "net+tax=total". It returns signed terms that
+// add up to zero. A "?" marks an optional term, as in "gross-prepaid?=due". Writing "~=" for "=" yields the same
+// terms but tolerates cash rounding; see isCashRounding. ok is false if check is not such an equation.
 func ParseSum(t doc.Type, check string) (terms []Term, ok bool) {
 	left, right, _ := strings.Cut(strings.ReplaceAll(check, " ", ""), "=")
 	left = strings.ReplaceAll(strings.TrimSuffix(left, "~"), "-", "+-")
@@ -35,10 +36,11 @@ func ParseSum(t doc.Type, check string) (terms []Term, ok bool) {
 	return terms, true
 }
 
-// Sums holds a document type's equations between amounts, such as "net+tax=gross", and the fields whose role
-// follows from the shape of an equation. Each field is an index into the type's fields, or -1 if the type has no
-// such equation.
+// Sums holds the equations between amounts that a document type defines, such as "net+tax=gross". It also records
+// which fields play the standard roles in three common forms of equation. Each int is an index into the type's
+// fields, or -1 if the type has no equation of that form. A "?" marks an optional term.
 type Sums struct {
+	// All holds the terms of every equation.
 	All [][]Term
 
 	Net, Tax, Gross              int // net+tax=gross
@@ -46,8 +48,9 @@ type Sums struct {
 	Base, Taken, Added, Adjusted int // base-taken?+added?=adjusted
 }
 
-// SumsOf parses the equations between amounts in t.Checks and identifies the net, tax, gross and other fields from
-// their shape. If several equations have the same shape, the first is used.
+// SumsOf parses the equations between amounts in t.Checks. It infers the role of each field from the form of its
+// equation. In "a+b=c", for example, a is the net amount, b the tax and c the gross amount. If several equations
+// have the same form, the first is used.
 func SumsOf(t doc.Type) Sums {
 	var s Sums
 	for _, c := range t.Checks {
@@ -69,17 +72,20 @@ func SumsOf(t doc.Type) Sums {
 	return s
 }
 
-// IsNetTaxGross reports whether the terms have the shape net+tax=gross.
+// IsNetTaxGross reports whether terms form an equation in which two amounts add up to a third, as in net + tax =
+// gross.
 func IsNetTaxGross(terms []Term) bool {
 	return len(terms) == 3 && !terms[0].Optional && !terms[1].Optional && terms[1].Sign > 0
 }
 
-// IsTotalPaidDue reports whether the terms have the shape total-paid?=due.
+// IsTotalPaidDue reports whether terms form an equation like total - paid = due, where the paid amount is
+// optional.
 func IsTotalPaidDue(terms []Term) bool {
 	return len(terms) == 3 && terms[1].Optional && terms[1].Sign < 0
 }
 
-// isAdjustedNet reports whether the terms have the shape lines-allowances?+charges?=net.
+// isAdjustedNet reports whether terms form an equation like line totals - allowances + charges = net, where
+// allowances and charges are optional.
 func isAdjustedNet(terms []Term) bool {
 	return len(terms) == 4 && !terms[0].Optional && terms[1].Optional && terms[1].Sign < 0 && terms[2].Optional && terms[2].Sign > 0
 }

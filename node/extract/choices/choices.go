@@ -26,8 +26,8 @@ type Reader struct {
 	prose *prose.Reader
 	Sums  *sums.Reader
 
-	memo     map[int][]page.Scored     // see Of
-	supports map[int]map[int64]float64 // see Support
+	memo     map[int][]page.Scored     // ranked candidates, keyed by field index; see Of
+	supports map[int]map[int64]float64 // cached results of Support, keyed by field index
 }
 
 // New returns a Reader for a page, with the finders that it delegates to.
@@ -81,9 +81,9 @@ func (r *Reader) candidatesFor(field int, spec doc.FieldSpec) []page.Scored {
 	return r.Page.Rank(field)
 }
 
-// letterheadCandidates returns the ranked names or addresses at the top of the page as candidates for the field at
-// the given index. If a trained model does the ranking (Page.Wide), it adds every line that could be a name or
-// address.
+// letterheadCandidates returns the names or addresses at the top of the page, ranked as candidate values for a
+// field. field is the field's index in the document type, and spec is its definition. If a trained model does the
+// ranking (Page.Wide), every line that could be a name or address is included.
 func (r *Reader) letterheadCandidates(field int, spec doc.FieldSpec) []page.Scored {
 	find := r.Party.HeadNames
 	if spec.Type == doc.Address {
@@ -96,8 +96,9 @@ func (r *Reader) letterheadCandidates(field int, spec doc.FieldSpec) []page.Scor
 	return out
 }
 
-// customerCandidates returns the candidates for the customer: names next to labels, a party that a contract
-// defines (Ash Motors (the “Advertiser”)), or else the addressee.
+// customerCandidates returns candidate values for the field that holds the customer's name. It looks for names
+// next to labels, and for a party that a contract defines, as in: Ash Motors (the “Advertiser”). Failing that, it
+// uses the addressee. field is the field's index in the document type, and spec is its definition.
 func (r *Reader) customerCandidates(field int, spec doc.FieldSpec) []page.Scored {
 	out, terms := r.Page.Rank(field), spec
 	terms.Labels = slices.DeleteFunc(slices.Clone(spec.Labels), func(l string) bool { return !page.IsTerm(l) })

@@ -17,7 +17,8 @@ var headingPattern = locale.NewPattern(`(?i)({corrected invoices})|({credit note
 // kindCodes are the UNTDID 1001 codes of the groups in headingPattern.
 var kindCodes = []string{"384", "381", "326", "325", "380"}
 
-// matchedKind returns the index into kindCodes of the group that matched in m, a submatch index of headingPattern.
+// matchedKind returns which kind of document a heading names, as an index into kindCodes. m holds the submatch
+// positions from matching the heading against headingPattern.
 func matchedKind(m []int) int {
 	return slices.IndexFunc(m[2:], func(at int) bool { return at >= 0 }) / 2
 }
@@ -30,8 +31,9 @@ const (
 	kindWithin = 30 // characters between a heading and its code
 )
 
-// documentKindCandidates ranks the candidates for the document's type code: the code printed in brackets after the
-// heading, or else the code that the heading implies.
+// documentKindCandidates returns ranked candidate values for the field that holds the document's type code. It
+// prefers a code printed in brackets after the heading. Otherwise it uses the code that the heading's wording
+// implies. field is the field's index in the document type, and spec is its definition.
 func (r *Reader) documentKindCandidates(field int, spec doc.FieldSpec) []page.Scored {
 	out := r.Page.Rank(field)
 	for n, rw := range r.Page.Layout.Rows {

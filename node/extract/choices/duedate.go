@@ -14,8 +14,9 @@ var (
 	discountTerms = locale.NewPattern(`(?i)^[^.;\d]{0,25}\d{1,2}(?:[.,]\d+)?\s?%[^.;\d]{0,12}(?:{discounts}|{cash discounts})`)
 )
 
-// rankDueDates ranks the dates on the page as candidates for the due date field at the given index, by their
-// labels and by the text that follows them. Cash discount deadlines are ranked down.
+// rankDueDates ranks the dates on the page by how likely each is to be the due date. It considers each date's
+// label and the text that follows the date. Deadlines for a cash discount rank lower. field is the due date
+// field's index in the document type, and spec is its definition.
 func (r *Reader) rankDueDates(field int, spec doc.FieldSpec) []page.Scored {
 	out := r.Page.Rank(field)
 	textAfter := func(c page.Candidate) string {

@@ -11,8 +11,9 @@ import (
 // paymentLine matches a line that begins with a payment method.
 var paymentLine = locale.NewPattern(`(?i)^\W*({payment methods})(\W|$)`)
 
-// rankPaymentMethods returns the payment methods that begin a line whose amount is the total or the amount
-// tendered. That amount must be repeated elsewhere in the document or be confirmed by the change given.
+// rankPaymentMethods returns candidate values for the payment method field, which spec defines. It looks for lines
+// that begin with a payment method and show an amount, such as "VISA 12.50". The amount must appear elsewhere in
+// the document too, or be confirmed as the amount tendered by the change given.
 func (r *Reader) rankPaymentMethods(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, rw := range r.Page.Layout.Rows {

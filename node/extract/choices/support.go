@@ -12,9 +12,12 @@ const (
 	supportScore = 0.3 // their minimum score: unlabelled amounts can add up by chance
 )
 
-// Support returns the amounts, in hundredths, that the field at the given index would need to satisfy one of the
-// document type's equations, given the candidates for the other fields. Each amount maps to the lowest score
-// (0..1) of the candidates used. For example, "paid-change=total" yields the total if paid and change are known.
+// Support computes the amounts that a field could have according to the document type's equations. For example,
+// "paid-change=total" yields a total from the candidates for paid and change. field is an index into the type's
+// fields.
+//
+// The map's keys are the computed amounts, in hundredths. Each value is the lowest score (0..1) among the
+// candidates used in that computation.
 func (r *Reader) Support(field int) map[int64]float64 {
 	if s, ok := r.supports[field]; ok {
 		return s
@@ -35,9 +38,9 @@ func (r *Reader) Support(field int) map[int64]float64 {
 	return out
 }
 
-// OtherSupport returns how well (0..1) the document type's equations explain amount, in hundredths, as the value
-// of a money field other than the one at index field. For example, it is the amount tendered if the total and the
-// change add up to it.
+// OtherSupport returns a score (0..1) for how well amount fits some other money field than the one at index field.
+// The score comes from the document type's equations. For example, an amount equal to the total plus the change
+// fits the field for the amount tendered. amount is in hundredths.
 func (r *Reader) OtherSupport(field int, amount int64) float64 {
 	best := 0.0
 	for j, spec := range r.Page.Fields {

@@ -6,9 +6,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/ticks"
 )
 
-// checkbox is a checkbox on a page. Its position is in points.
+// checkbox is a checkbox on a PDF page.
 type checkbox struct {
+	// at is the position, in points.
 	at PDFRect
+	// on is true if the checkbox is ticked.
 	on bool
 	// drawn is true if the checkbox was detected in the image, in which case it may really be a character.
 	drawn bool

@@ -53,8 +53,9 @@ var referenceDigits = sync.OnceValue(func() (all [10][]digitShape) {
 	return all
 })
 
-// sampleShape returns the shape drawn in a rectangle of a greyscale image, normalised for ink and background
-// brightness. ok is false if the rectangle is too small, lies outside the image or has too little contrast.
+// sampleShape scales the character in a rectangle of img to a small fixed-size bitmap, for comparison with
+// reference digits. The bitmap is normalised for ink and background brightness. ok is false if the rectangle is
+// too small, lies outside the image or has too little contrast.
 func sampleShape(img *image.Gray, x0, y0, x1, y1 float64) (s digitShape, ok bool) {
 	w, h := x1-x0, y1-y0
 	b := image.Rect(int(x0), int(y0), int(math.Ceil(x1)), int(math.Ceil(y1)))
@@ -96,7 +97,8 @@ func bilinearGray(img *image.Gray, x, y float64) float64 {
 	return (at(i, j)*(1-fx)+at(i2, j)*fx)*(1-fy) + (at(i, j2)*(1-fx)+at(i2, j2)*fx)*fy
 }
 
-// distanceTo returns the distance, from 0 to 1, between s and digit in the closest reference typeface.
+// distanceTo returns how much the bitmap s differs from the given digit, from 0 (identical) to 1. It compares s
+// with that digit in each reference typeface and uses the closest match.
 func (s digitShape) distanceTo(digit int) float64 {
 	best := 1.0
 	for _, t := range referenceDigits()[digit] {
@@ -126,8 +128,9 @@ func (s digitShape) resemblesOtherDigit(digit int) bool {
 	return false
 }
 
-// suspectRegions returns the regions where the text layer may be wrong: words with a digit that clearly looks like
-// a different digit, and blanks that contain ink.
+// suspectRegions returns the regions of a PDF page where the embedded text may differ from what is displayed. A
+// word is suspect if one of its digits clearly looks like a different digit. blanks are the areas that the
+// embedded text declares as white space; such an area is suspect if it contains ink.
 func (v *view) suspectRegions(words []PDFWord, blanks []PDFRect) (out []PDFRect) {
 	if v.fine == nil {
 		return nil
@@ -150,7 +153,8 @@ func (v *view) suspectRegions(words []PDFWord, blanks []PDFRect) (out []PDFRect)
 	return out
 }
 
-// withNeighbours returns the rectangle of blank b, extended to cover the adjacent words.
+// withNeighbours enlarges b, the rectangle of a blank space in a line of text, to include the words directly next
+// to it.
 func withNeighbours(b PDFRect, words []PDFWord) PDFRect {
 	out, middle := b, (b.Y0+b.Y1)/2
 	for _, w := range words {

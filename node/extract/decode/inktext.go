@@ -21,7 +21,8 @@ const (
 	maxInkDensity    = 0.80
 )
 
-// inkRun is a horizontal run of ink in one row of pixels, with the connected component that it belongs to.
+// inkRun is a horizontal run of dark pixels (ink) in one row of an image. x0 and x1 are its ends, and ink counts
+// its dark pixels. component identifies the group of touching runs that it belongs to.
 type inkRun struct{ x0, x1, ink, component int }
 
 // findTextLines returns the bounding boxes of the ink that looks like lines of text, in pixels of the

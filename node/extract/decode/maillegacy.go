@@ -62,9 +62,10 @@ func uudecodeLine(row []byte) []byte {
 	return out[:min(n, len(out))]
 }
 
-// unpackSMIME unpacks an e-mail that is wrapped in its S/MIME signature. folder prefixes the names of its files;
-// depth is the nesting of containers and level that of MIME parts. Encryption is an error at the top level; a
-// nested encrypted or damaged part is omitted with a warning.
+// unpackSMIME unpacks the e-mail inside b, an S/MIME signed message. name identifies the message in warnings, and
+// folder is prepended to the names of the unpacked files. depth counts the enclosing containers, such as archives,
+// and level counts the enclosing MIME parts. An encrypted message is an error if level is 0. A nested part that is
+// encrypted or damaged is omitted with a warning.
 func (u *unpacker) unpackSMIME(b []byte, name, folder string, depth, level int) error {
 	content, encrypted := signedContent(b)
 	switch {

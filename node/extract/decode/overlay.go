@@ -18,9 +18,9 @@ const (
 	letterfoot = 0.1
 )
 
-// overlays returns the texts on a PDF page that may be stamps or watermarks: its annotations and its runs of
-// slanted or large words. If the text layer l is not used, the page is read by OCR and all visible words count,
-// because they were added to a scan.
+// overlays returns the texts on a PDF page that may be stamps or watermarks. These are the page's annotations and
+// any slanted or large words in l, its embedded text layer. If the page is a scan that is read by OCR, all visible
+// embedded words count, because they were added to the scan.
 func overlays(src *PDFPage, l layer) []string {
 	var out []string
 	for _, a := range src.Annotations {

@@ -109,8 +109,9 @@ func beforeStream(body []byte) []byte {
 	return body
 }
 
-// parseObjectStream returns the objects in a compressed PDF object stream, as far as the stream can be
-// decompressed. It reads at most *budget bytes and subtracts them from *budget.
+// parseObjectStream returns the PDF objects stored in a compressed object stream. dict is the stream's dictionary,
+// and body holds its data. A damaged stream yields the objects that can still be decompressed. At most *budget
+// bytes are read, and *budget is reduced by that number.
 func parseObjectStream(dict, body []byte, budget *int64) (out []pdfObject) {
 	m := firstObject.FindSubmatch(dict)
 	start := bytes.Index(body, []byte("stream"))
@@ -147,8 +148,9 @@ func parseObjectStream(dict, body []byte, budget *int64) (out []pdfObject) {
 	return out
 }
 
-// findPageObjects returns the object numbers of the pages, ordered by the remaining /Kids arrays and then by
-// object number.
+// findPageObjects returns the object numbers of the pages of a damaged PDF. objects holds the PDF's surviving
+// objects by number. Pages are ordered as in the surviving parts of the page tree (the /Kids arrays), and
+// otherwise by object number.
 func findPageObjects(objects map[int]pdfObject) (pages []int) {
 	place := map[int]int{}
 	var lists []pdfObject
@@ -172,8 +174,9 @@ func findPageObjects(objects map[int]pdfObject) (pages []int) {
 	return pages
 }
 
-// serializePDF returns a PDF that consists of objects and a new page tree for pages. The encryption entry and file
-// ID are copied from old, the damaged file.
+// serializePDF writes a new PDF file from the objects recovered from a damaged one. objects is keyed by object
+// number, and pages lists the object numbers of the pages in order. The encryption entry and file ID are copied
+// from old, the damaged file.
 func serializePDF(objects map[int]pdfObject, pages []int, old []byte) []byte {
 	var out bytes.Buffer
 	out.WriteString("%PDF-1.7\n")

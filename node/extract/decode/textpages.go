@@ -85,8 +85,8 @@ func officeError(err error) error {
 // amountPattern matches an amount with two decimals, which every invoice contains and few other messages do.
 var amountPattern = regexp.MustCompile(`\d[.,]\d{2}(?:\D|$)`)
 
-// openMailBody lays out the body of an e-mail as the pages of f if the body contains an amount, and reports
-// whether it does.
+// openMailBody lays out the body of an e-mail as the pages of f. It does so only if the body contains a monetary
+// amount, which hasAmount reports.
 func (f *File) openMailBody(message letter) (hasAmount bool, err error) {
 	if !amountPattern.Match(message.plain) && !amountPattern.Match(message.html) {
 		return false, nil

@@ -8,8 +8,9 @@ import (
 	"math/bits"
 )
 
-// decodeFax decodes a page with two-dimensional CCITT Group 3 compression. It uses the PDF engine, because
-// x/image/tiff does not support that compression.
+// decodeFax decodes a TIFF page that uses two-dimensional CCITT Group 3 (fax) compression. d holds the page's TIFF
+// tags, and w and h are its size in pixels. It uses the PDF engine, because x/image/tiff does not support that
+// compression.
 func (p *tiffPages) decodeFax(ctx context.Context, d directory, w, h int) (image.Image, error) {
 	offsets, counts := d.uints(tagStripOffsets), d.uints(tagStripCounts)
 	if len(offsets) == 0 || len(counts) < len(offsets) {

@@ -18,8 +18,9 @@ const (
 	photometricCMYK  = 5
 )
 
-// decodePlanarOrCMYK decodes a planar or CMYK page, which x/image/tiff does not support. Each plane is decoded as
-// a separate greyscale page, and interleaved CMYK is decoded as if it were RGBA.
+// decodePlanarOrCMYK decodes a TIFF page that x/image/tiff does not support: one in CMYK, or one that stores each
+// colour in a separate plane. d holds the page's TIFF tags, and w and h are its size in pixels. Each plane is
+// decoded as a separate greyscale page. Interleaved CMYK is decoded as if it were RGBA.
 func (p *tiffPages) decodePlanarOrCMYK(ctx context.Context, d directory, w, h int) (image.Image, error) {
 	samples, bits := int(d.uint(tagSamples)), d.uints(tagBits)
 	isCMYK := d.uint(tagPhotometric) == photometricCMYK
@@ -82,7 +83,8 @@ func imageFromCMYK(w, h int, pixelAt func(x, y int) color.CMYK) image.Image {
 	return out
 }
 
-// decodeWithTags decodes a page with the tags of its directory overridden by changes. A nil value removes a tag.
+// decodeWithTags decodes a TIFF page as if some of its tags had other values. d holds the page's actual tags.
+// changes maps tag IDs to their replacement values; a nil value removes the tag.
 func (p *tiffPages) decodeWithTags(ctx context.Context, d directory, changes map[uint16][]uint32) (image.Image, error) {
 	tags := map[uint16][]uint32{}
 	for _, tag := range []uint16{

@@ -22,9 +22,9 @@ const (
 	minAddedTotalConfidence = 0.6 // for a total that the amounts above it add up to
 )
 
-// confirmFields cross-checks the extracted fields against other evidence on the page and returns fs, updated in
-// place. It adds the check page.Proven to confirmed fields, clears sum failures that the page explains, and marks
-// doubtful values as page.Derived.
+// confirmFields cross-checks the extracted fields fs against other evidence on the page, such as amounts that add
+// up. It updates fs in place and returns it. A confirmed field gets the check page.Proven, and a doubtful one gets
+// page.Derived. A failed sum check is cleared if the page explains the difference, for example by a rounding line.
 func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 	if len(t.Needed) == 0 {
 		return fs
@@ -100,7 +100,8 @@ func (r *reader) isDoubtful(f doc.Field) bool {
 	}
 }
 
-// pageConfirms reports whether the page confirms the value of f, using the cross-check for its kind of field.
+// pageConfirms reports whether other evidence on the page confirms the extracted value f. The cross-check depends
+// on the kind of field: a total, for example, is confirmed by amounts that add up to it.
 func (r *reader) pageConfirms(f doc.Field) bool {
 	spec, printed := r.specOf(f), slices.Contains(f.Checks, page.FoundOnPage)
 	switch {
@@ -135,8 +136,9 @@ const (
 	nearLabelMatch        = 0.85 // a total's label with an extra word: "Takeout total"
 )
 
-// isDocumentCurrency reports whether f is the currency of the whole document: either it is the only labelled
-// currency, or the total carries its unambiguous symbol and no amount carries another currency's.
+// isDocumentCurrency reports whether the extracted currency f applies to the whole document. This is true if f is
+// the only currency that has a label. It is also true if the total is printed with an unambiguous symbol for f and
+// no amount has another currency's symbol.
 func (r *reader) isDocumentCurrency(f doc.Field) bool {
 	if i := r.fieldIndex(f.Name); i >= 0 {
 		if c, others := r.findAtLabel(i, f.Value, func(string) bool { return true }); c != nil && !others {
@@ -152,8 +154,9 @@ func (r *reader) isDocumentCurrency(f doc.Field) bool {
 	})
 }
 
-// mayMeanUSD reports whether currency is indicated only by a symbol shared with USD while the buyer's country uses
-// another currency. A supplier that bills abroad in "$" may mean US dollars.
+// mayMeanUSD reports whether the extracted currency, such as "CAD", might really be US dollars. This is the case
+// if the page shows only an ambiguous symbol such as "$" and the buyer's country uses a different currency. A
+// supplier that bills abroad in "$" may mean US dollars.
 func (r *reader) mayMeanUSD(currency string) bool {
 	home := locale.Country(r.party.BuyerCountry())
 	if currency == "USD" || home == nil || len(home.Currencies) == 0 || home.Currencies[0].Code == currency {
@@ -177,10 +180,12 @@ func (r *reader) fieldIndex(name string) int {
 	return slices.IndexFunc(r.page.Fields, func(s doc.FieldSpec) bool { return s.Name == name })
 }
 
-// findAtLabel returns the occurrence of the value want next to a label that is specific to the field at the given
-// index, or nil. conflict reports whether a different value for which plausible returns true has such a label too.
-// A value below its label does not conflict with a value beside its label, and neither does a value at a much
-// weaker label.
+// findAtLabel looks for the value want next to a label that is specific to one field, such as "Invoice no.". field
+// is an index into the document type's fields. match is the occurrence found, or nil.
+//
+// conflict reports whether a different value has such a label too. Only values for which plausible returns true
+// can conflict. A value does not conflict if its label is much weaker, or if it is below its label while match is
+// beside one.
 func (r *reader) findAtLabel(field int, want string, plausible func(string) bool) (match *page.Scored, conflict bool) {
 	var labelled []page.Scored
 	for _, c := range r.choices.Of(field) {

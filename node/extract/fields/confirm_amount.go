@@ -13,15 +13,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// totalEvidence holds the results of the cross-checks for a total. A single check can pass by chance, so two are
-// required. The last three fields are evidence against the total.
+// totalEvidence records the evidence for and against an amount being the document's total. A single cross-check
+// can pass by chance, so two are required. The last three fields are evidence against the amount.
 type totalEvidence struct {
 	labelled    bool // it is printed beside its label
 	taxed       bool // net amount and tax add up to it
 	added       bool // the amounts above it add up to it
 	tendered    bool // it equals the amount tendered less the change
 	repeated    bool // it is repeated at a payment method or another total's label
-	largest     bool // it is the largest amount apart from the tender, and nothing above could add up to it
+	largest     bool // it is the largest amount except for the amount tendered, and the amounts above could not add up to it
 	rival       bool // another amount has an equally strong label
 	totalAbove  bool // an invoice total is printed above it: it may include an earlier balance
 	largerBelow bool // a larger invoice total is printed below it: it may be a subtotal
@@ -84,8 +84,9 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 	return evidence
 }
 
-// labelledAmount returns an occurrence of the amount of f next to a label of the field at the given index, or a
-// zero value if there is none. samePosition reports whether f was read from that occurrence.
+// labelledAmount looks for the amount of f printed next to a label of a given field, such as "Total: 12.50". field
+// is an index into the document type's fields. match is the occurrence found, or the zero value. samePosition
+// reports whether f was extracted from that very occurrence.
 func (r *reader) labelledAmount(field int, f doc.Field) (match page.Scored, samePosition bool) {
 	if field < 0 || f.Box == nil {
 		return match, false
@@ -119,8 +120,8 @@ func (r *reader) sourceAmount(f doc.Field) (page.Candidate, bool) {
 	return page.Candidate{}, false
 }
 
-// amountDecimals returns the number of decimals in the document's amounts: 0 if f is printed without any (as
-// forints are), otherwise 2.
+// amountDecimals returns how many decimal places the document's amounts have, judging by the extracted amount f.
+// It returns 0 if f is printed without decimals, as Hungarian forints are, and 2 otherwise.
 func (r *reader) amountDecimals(f doc.Field) int {
 	if c, ok := r.sourceAmount(f); ok && c.Decimals == 0 {
 		return 0
@@ -132,8 +133,9 @@ func (r *reader) amountDecimals(f doc.Field) int {
 // side on one sheet.
 const minReceiptGap = 8
 
-// isSecondReceiptTotal reports whether the amount other is the total of a second receipt scanned on the same sheet
-// as the receipt with the given total: it has the same label, or is in another column.
+// isSecondReceiptTotal detects two receipts scanned on one sheet. total is the first receipt's total. The function
+// reports whether the amount other looks like the total of a second receipt. That is the case if it has the same
+// label as total or stands in a different column.
 func (r *reader) isSecondReceiptTotal(total, other page.Scored) bool {
 	rw := r.page.Layout.Rows[other.Row]
 	last := other.At.To == len(rw.Tokens) || value.HasLetters(rw.Tokens[other.At.To].Text, 2) // totals per tax rate have more amounts on their row
@@ -180,8 +182,9 @@ func (r *reader) amountsAbove(f doc.Field) []page.Candidate {
 	return out
 }
 
-// sumMismatchExplained reports whether the page accounts for the difference in a sum check that failed for f: a
-// rounding line, tips or fees between the net amount and the total, or a withheld amount.
+// sumMismatchExplained reports whether the page explains why an arithmetic check, such as net plus tax equals
+// total, failed for f. Valid explanations are a rounding line, tips or fees between the net amount and the total,
+// and a withheld amount.
 func (r *reader) sumMismatchExplained(f doc.Field) bool {
 	net, tax, gross := r.netTaxGross()
 	if slices.Contains([]string{net.Name, tax.Name, gross.Name}, f.Name) && r.differsByRounding() {
@@ -194,8 +197,8 @@ func (r *reader) sumMismatchExplained(f doc.Field) bool {
 	return f.Confidence >= minAddedTotalConfidence && labelled && r.columnAddsUp(f)
 }
 
-// amountConfirmed reports whether f, an amount other than the total, is confirmed by arithmetic: by its relation
-// to a confirmed total, or by another equation of the document type that holds.
+// amountConfirmed reports whether arithmetic confirms the extracted amount f, which is not the total. Either f is
+// consistent with a confirmed total, or it takes part in another equation of the document type that holds.
 func (r *reader) amountConfirmed(f doc.Field) bool {
 	if net, tax, gross := r.netTaxGross(); f.Name == net.Name || f.Name == tax.Name {
 		return isConfirmed(gross) && (r.inValidTaxSum(f.Name) || r.isTaxFree() || f.Name == tax.Name && r.isIncludedTax(tax, gross))
@@ -209,10 +212,12 @@ func (r *reader) amountConfirmed(f doc.Field) bool {
 	})
 }
 
-// sumConfirms reports whether the equation given by terms confirms the amount of the field at the given index. The
-// equation must hold with at least three non-negligible amounts, which are either printed at separate positions
-// or, apart from that field, all confirmed. A discount or charge must be on a line that names one, because
-// subtotals add up too.
+// sumConfirms reports whether an equation between amounts, such as net + tax = total, confirms one of its amounts.
+// terms describes the equation, and field is the index of the field to confirm.
+//
+// The equation must hold and involve at least three amounts that are not negligible. These must be printed at
+// separate positions, unless all the other amounts are already confirmed. A discount or charge counts only if its
+// line is labelled as one, because subtotals add up too.
 func (r *reader) sumConfirms(field int, terms []check.Term) bool {
 	sum, printed, othersConfirmed, parts := int64(0), map[doc.Box]bool{}, true, 0
 	for _, x := range terms {
@@ -236,8 +241,9 @@ func (r *reader) sumConfirms(field int, terms []check.Term) bool {
 	return sum == 0 && parts > 2 && (len(printed) > 2 || othersConfirmed)
 }
 
-// amountDueConfirmed reports whether due equals the confirmed total less prepayments or deductions. If due is the
-// whole total, nothing below the total may suggest a payment or a withheld amount.
+// amountDueConfirmed reports whether the extracted amount due is consistent with the total. The total must already
+// be confirmed. due must equal total minus paid, or total minus the deductions printed below it. If due equals
+// total, nothing below the total may suggest a payment or a withheld amount.
 func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
 	switch {
 	case !isConfirmed(total) || r.sums.Payment == sums.Inferred:
@@ -250,8 +256,8 @@ func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
 	return r.sums.Payment == sums.Unpaid && !r.hasZeroBalance(total) && !r.hasUnexplainedAmountBelow(total)
 }
 
-// isRemainder reports whether rest equals total less the amounts printed between the two, all of which must be
-// negative or withheld.
+// isRemainder reports whether the amount rest is what remains of total after deductions. The deductions are the
+// amounts printed between the two. Each of them must be negative or marked as withheld.
 func (r *reader) isRemainder(total, rest doc.Field) bool {
 	if total.Box == nil || rest.Box == nil || total.Page != rest.Page {
 		return false
@@ -272,9 +278,9 @@ func (r *reader) isRemainder(total, rest doc.Field) bool {
 // informationalAmount matches sentences below a total whose amounts do not change the total.
 var informationalAmount = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{stated capital}|{taxes}`)
 
-// hasUnexplainedAmountBelow reports whether an unassigned amount appears below total, in its column or in a
-// sentence. Such an amount may have been paid, withheld or credited. Instalments that add up to the total do not
-// count.
+// hasUnexplainedAmountBelow reports whether an amount that belongs to no extracted field is printed below total.
+// It looks in the total's column and in sentences. Such an amount may have been paid, withheld or credited.
+// Instalments that add up to the total do not count.
 func (r *reader) hasUnexplainedAmountBelow(total doc.Field) bool {
 	known := map[string]bool{"0.00": true}
 	for _, f := range r.found {
@@ -304,8 +310,8 @@ func (r *reader) hasUnexplainedAmountBelow(total doc.Field) bool {
 // maxBalanceDistance is the maximum distance, in text heights, from a total down to its balance.
 const maxBalanceDistance = 5
 
-// hasZeroBalance reports whether total is shown as settled: a line just below it is 0.00 and is not a tax, and the
-// total is not repeated further down.
+// hasZeroBalance reports whether the document shows its total as already paid. This is the case if a line just
+// below the total reads 0.00 and is not a tax. The total must not be repeated further down.
 func (r *reader) hasZeroBalance(total doc.Field) bool {
 	return r.anyAmount(func(c page.Candidate) bool {
 		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.Near(c.Row, 0)
@@ -314,8 +320,9 @@ func (r *reader) hasZeroBalance(total doc.Field) bool {
 	})
 }
 
-// isServiceCharge reports whether f is printed beside a word for "service" and not at a label of its own field. A
-// service charge adds to a total just as a tax does.
+// isServiceCharge reports whether the extracted amount f is really a service charge. This is the case if it is
+// printed beside a word for "service" instead of a label of its own field. A service charge is easily mistaken for
+// a tax, because both add to the total.
 func (r *reader) isServiceCharge(f doc.Field) bool {
 	i := r.fieldIndex(f.Name)
 	at, ok := r.sourceAmount(f)

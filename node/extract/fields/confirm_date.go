@@ -26,8 +26,9 @@ const (
 	dateLabelled                         // at a label specific to this field
 )
 
-// evidenceByDate maps each date in the document, and each date-like string, to the strongest evidence that it is
-// the value of the field at the given index. Dates on line item rows are skipped.
+// evidenceByDate rates how likely each date in the document is to be the value of a date field. field is an index
+// into the document type's fields. The map's keys are the dates, plus any text that looks like a date but could
+// not be parsed. A date that occurs several times gets its best rating. Dates in line items are skipped.
 func (r *reader) evidenceByDate(field int) map[string]dateEvidence {
 	out, items := map[string]dateEvidence{}, r.itemDays()
 	for _, c := range r.page.Candidates {
@@ -108,9 +109,10 @@ func (r *reader) continuesSentence(rw *layout.Row) bool {
 // maxGenericDateLabel is the maximum length of a generic date label such as "date", "datum" or "fecha".
 const maxGenericDateLabel = 5
 
-// isUnqualifiedLabel reports whether a date label within a span of row refers to the document's own date. That is
-// so if the label is specific, or is generic ("Date") without other words in the span that assign the date to
-// something else, as in "Fecha de pedido" or "Delivery note 12 dated".
+// isUnqualifiedLabel reports whether a date label refers to the date of the document itself. span is the text in
+// row that contains the label. A specific label, such as "Invoice date", always does. A generic label, such as
+// "Date", does not if other words in span name something else, as in "Fecha de pedido" or "Delivery note 12
+// dated".
 func (r *reader) isUnqualifiedLabel(row *layout.Row, span layout.Span, label page.LabelMatch) bool {
 	if utf8.RuneCountInString(label.Form) > maxGenericDateLabel {
 		return true
@@ -136,8 +138,8 @@ var documentInitials = pattern.New(`^\W*(?:[A-Z]\.?){2,3}\W*$`)
 // maxPrepositionLen is the maximum length of a word that can introduce any date: "Rechnung 4711 vom", "order of".
 const maxPrepositionLen = 3
 
-// dateLabelSpan returns the text that a person would take as the label of the date c: the preceding words in its
-// cell, else the previous cell, else the text above.
+// dateLabelSpan returns the row and token range of the text that labels the date c. It uses the words before the
+// date in the same cell. If there are none, it uses the previous cell, and failing that the text above.
 func (r *reader) dateLabelSpan(c page.Candidate) (*layout.Row, layout.Span) {
 	rw := r.page.Layout.Rows[c.Row]
 	k := rw.Tokens[c.At.From].Cell
@@ -157,9 +159,10 @@ func (r *reader) dateLabelSpan(c page.Candidate) (*layout.Row, layout.Span) {
 	return rw, layout.Span{From: c.At.From, To: c.At.From}
 }
 
-// labelAboveApplies reports whether above is the label of the date in the given cell of row, although there is
-// text to the date's left, such as the document title or an address. That is so if the text to the left is not a
-// date label and the row is not a table row.
+// labelAboveApplies decides which text labels a date that has text both above it and to its left. The date is in
+// row, in the cell with the given index. The result is true if the text above is the label. For that, the text to
+// the left must not be a date label; it may be a title or an address, for example. The row must also not be a
+// table row.
 func (r *reader) labelAboveApplies(above *layout.Piece, row *layout.Row, cell int) bool {
 	isDateLabel := func(on *layout.Row, at layout.Span) bool {
 		return slices.ContainsFunc(r.page.OnLabels(on), func(m page.LabelMatch) bool {
@@ -206,9 +209,9 @@ func isInvoiceTitle(text string) bool {
 	return locale.Has("invoices", text) || locale.Has("credit notes", text)
 }
 
-// confirmDate cross-checks the extracted date f; fs are all extracted fields. confirmed is true if the date's
-// context marks it as the document's own date and no other date has equal evidence. doubtful is true if its
-// context or a competing date speaks against it. Both can be false.
+// confirmDate cross-checks that the extracted date f is the date of the document itself. fs holds all extracted
+// fields. confirmed is true if the surrounding text supports f and no other date is supported as well. doubtful is
+// true if the surrounding text or a competing date contradicts f. Both results can be false.
 func (r *reader) confirmDate(t doc.Type, fs []doc.Field, f doc.Field) (confirmed, doubtful bool) {
 	i := r.fieldIndex(f.Name)
 	if i < 0 {

@@ -11,9 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// isInHeader reports whether the number f appears above the first occurrence of the document's total. Numbers of
-// card slips, deposits and earlier documents appear below it under the same labels. A number read from a payment
-// slip or a later page also qualifies if it is repeated above the total.
+// isInHeader reports whether the extracted document number f is printed anywhere above the document's total. It
+// does not matter if f itself was read from a payment slip or a later page. The test rules out numbers of card
+// slips, deposits and earlier documents, which have the same labels but are printed below the total.
 func (r *reader) isInHeader(f doc.Field) bool {
 	number := value.Compact(f.Value)
 	return f.Box != nil && r.isAboveTotal(f.Page-1, *f.Box) || slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
@@ -39,9 +39,9 @@ func (r *reader) isAboveTotal(pageIndex int, box doc.Box) bool {
 	})
 }
 
-// belongsToOtherInvoice reports whether the extracted value f belongs to a second invoice in the same file. That
-// is so if a different invoice number appears after the last page with this invoice's number, and no later than
-// the page of f.
+// belongsToOtherInvoice reports whether the extracted value f comes from a second invoice in the same file. It
+// searches backwards from the page of f. The result is true if a different invoice number appears on a later page
+// than this invoice's own number does.
 func (r *reader) belongsToOtherInvoice(f doc.Field) bool {
 	i := slices.IndexFunc(r.page.Fields, isNumber)
 	if i < 0 || !r.isInvoice() {
@@ -69,8 +69,9 @@ func isVAT(number string) bool {
 	return valid && known && value.HasLetters(number[:min(2, len(number))], 2)
 }
 
-// isLabelledNumber reports whether f is a complete number, and the only one, directly beside or below a label
-// specific to its field.
+// isLabelledNumber reports whether the extracted document number f is clearly identified by a label, such as
+// "Invoice no.". The number must be directly beside or below a label that is specific to its field. It must not be
+// cut short, and no other number may have such a label.
 func (r *reader) isLabelledNumber(f doc.Field) bool {
 	i := r.fieldIndex(f.Name)
 	if i < 0 || !hasEnoughDigits(f.Value) || strings.Contains(f.Value, ":") {
@@ -86,8 +87,9 @@ func hasEnoughDigits(s string) bool {
 	return digits >= minNumberDigits
 }
 
-// hasInterveningLabel reports whether words between a label of the field at the given index and the value c make c
-// the value of something else: "Number KSeF: …", or "Cust. No.: 4711" below "Invoice 08.26".
+// hasInterveningLabel reports whether extra words between a field's label and the candidate value c show that c
+// belongs to something else. field is an index into the document type's fields. Examples are "KSeF:" in "Number
+// KSeF: …", and "Cust. No.:" in "Cust. No.: 4711" below the label "Invoice 08.26".
 func (r *reader) hasInterveningLabel(field int, c page.Scored) bool {
 	if c.Relation != page.RightOf {
 		return c.Relation == page.Below && c.At.From > r.cellOf(c.Candidate).From

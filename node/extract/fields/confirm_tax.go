@@ -15,9 +15,10 @@ func (r *reader) netTaxGross() (net, tax, gross doc.Field) {
 	return r.extractedField(r.checks.Net), r.extractedField(r.checks.Tax), r.extractedField(r.checks.Gross)
 }
 
-// inValidTaxSum reports whether the named field is the net amount, tax or total, and net plus tax equals the
-// total, allowing for a rounding line. All three must be printed at separate positions. The tax must pass
-// isTotalTax and be non-zero, because two prices also add up to a total, as does any amount plus zero.
+// inValidTaxSum reports whether the named field takes part in a valid equation net + tax = total. A difference
+// that a rounding line explains is allowed. The three amounts must be printed at separate positions. The tax must
+// be non-zero and labelled as the tax of the whole document (see isTotalTax). Otherwise any two prices that add up
+// to the total would pass.
 func (r *reader) inValidTaxSum(name string) bool {
 	net, tax, gross := r.netTaxGross()
 	part, printed := false, map[doc.Box]bool{}
@@ -63,8 +64,8 @@ func isSmallerAmount(c page.Candidate, limit int64) bool {
 	return c.Decimals == 2 && c.Minor() > 0 && c.Minor() < limit
 }
 
-// endsTaxColumn reports whether c lies between a net amount and a total in a table's totals row, in a column with
-// a tax heading.
+// endsTaxColumn reports whether the amount c is the sum at the bottom of a table's tax column. Its row must
+// consist of a net amount, c and their total. A heading above c must name a tax.
 func (r *reader) endsTaxColumn(c page.Candidate) bool {
 	on := r.page.OnRow(c.Row, doc.Money)
 	return len(on) == 3 && on[1].At == c.At && taxes.Sum(on[:2]) == on[2].Minor() && slices.ContainsFunc(r.taxes.Lines(), func(l taxes.Line) bool {
@@ -96,8 +97,8 @@ func (r *reader) taxesByRate() (out []page.Candidate) {
 	return out
 }
 
-// isIncludedTax reports whether tax is printed with a rate that makes it the tax included in total: "incl. 19 %
-// VAT 1.90" below 11.90.
+// isIncludedTax reports whether the extracted tax is the tax contained in total, according to the rate printed
+// next to it. An example is "incl. 19 % VAT 1.90" below a total of 11.90.
 func (r *reader) isIncludedTax(tax, total doc.Field) bool {
 	return minorUnits(tax) > page.MaxTwin && r.anyAmount(func(c page.Candidate) bool {
 		return c.Value == tax.Value && r.taxes.Near(c.Row, 0) &&

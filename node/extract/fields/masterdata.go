@@ -69,8 +69,9 @@ func isSenderName(spec doc.FieldSpec) bool {
 	return spec.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top")
 }
 
-// senderNameField returns a field with the supplier's listed name, located where the name or the identifier that
-// confirms the supplier is printed. A previously extracted name becomes an alternative.
+// senderNameField builds the extracted field for the sender's name, using the name of the supplier s from the
+// master data. spec is the field's definition. The field's position is where the supplier's name or identifier is
+// printed. If fs already has a different name, that name is kept as an alternative.
 func (r *reader) senderNameField(spec doc.FieldSpec, fs []doc.Field, s party.Sender) doc.Field {
 	at := s.At
 	p, box := r.page.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
@@ -92,8 +93,9 @@ func setField(t doc.Type, fs []doc.Field, f doc.Field) []doc.Field {
 	return inOrder(t, append(fs, f))
 }
 
-// senderCountry returns the country of a confirmed supplier. Otherwise it returns the country of the
-// organisation's first company, because domestic documents do not state a country.
+// senderCountry returns the country of a document's sender. For a confirmed supplier, this is the supplier's
+// country. Otherwise the document is assumed to be domestic, because domestic documents do not state a country.
+// The result is then the country of your organisation's first company.
 func (r *reader) senderCountry(sender party.Sender) string {
 	if sender.Supplier != nil && sender.Proven {
 		return sender.Country

@@ -6,8 +6,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// dropSharedRows removes each row from all tables except the one that recognised the most cells in it. Tables of
-// one document type can share headings, as earnings and deductions on a payslip do.
+// dropSharedRows removes duplicates when one printed row was extracted into several table fields of fs. The row
+// stays in the table that recognised the most cells in it. Duplicates arise when tables have the same headings, as
+// earnings and deductions on a payslip do.
 func dropSharedRows(fs []doc.Field) {
 	type place struct {
 		page int

@@ -28,7 +28,7 @@ var (
 	account        = regexp.MustCompile(`\b[A-Z]{2}\d{2}(?: ?[A-Z0-9]{4}){3}|\b\d{4,10} ?/ ?\d{4}\b|\b\d\d-\d\d-\d\d\b|\bIBAN\b`)
 )
 
-// advanceRequest returns the words by which the document requests an advance payment, or "".
+// advanceRequest returns the text in which the document requests an advance payment, or "" if it requests none.
 func (d document) advanceRequest() string {
 	if f := d.result.Field("type_code"); f != nil && f.Source == doc.FromXML && advanceCodes[f.Value] != "" && !d.nothingDue() {
 		return advanceCodes[f.Value]
@@ -70,9 +70,9 @@ func (d document) advanceEvidence() string {
 	return d.soleAdvanceItem()
 }
 
-// advanceTitle returns the document's heading if it is that of an advance invoice or a payment request, and ""
-// otherwise. A final invoice that refers to its advance invoice has a heading of its own, which is larger or comes
-// first.
+// advanceTitle returns the document's heading if the heading declares an advance invoice or a payment request, and
+// "" otherwise. A mere mention of an advance invoice is ignored if another heading is larger or comes first, as on
+// a final invoice.
 func (d document) advanceTitle() string {
 	best, largest := "", 0.0
 	for _, r := range d.firstPage() {
@@ -101,8 +101,8 @@ func (d document) advanceTitle() string {
 	return best
 }
 
-// isAdvanceTitle reports whether a cell of row r is the heading of an advance invoice or a payment request. large
-// reports whether the cell is in larger type than the body text.
+// isAdvanceTitle reports whether the given cell of row r is the heading of an advance invoice or a payment
+// request. The caller sets large if the cell's font is larger than the body text.
 func isAdvanceTitle(r *layout.Row, cell layout.Span, large bool) bool {
 	text := r.TextOf(cell)
 	if !large && (hasAmount(r) || cell.From > 0 && strings.HasSuffix(r.Tokens[cell.From-1].Text, ":")) {
@@ -121,7 +121,8 @@ func (d document) hasBankAccount() bool {
 	return slices.ContainsFunc(d.Rows, func(r *layout.Row) bool { return account.MatchString(r.Text) })
 }
 
-// soleAdvanceItem returns the description of the only line item if that item is an advance.
+// soleAdvanceItem returns the description of the document's line item if there is exactly one and it is an advance
+// payment. Otherwise it returns "".
 func (d document) soleAdvanceItem() string {
 	items := d.result.Field("line_items")
 	if items == nil || len(items.Rows) != 1 || d.result.Facts().Credit {
@@ -141,7 +142,8 @@ func (d document) nothingDue() bool {
 	return ok && due <= 0
 }
 
-// paid reports whether the document is a receipt for the advance or is marked as paid.
+// paid reports whether the document shows that the payment has already been made. Either the document is a receipt
+// for an advance payment, or it is marked as paid.
 func (d document) paid() bool {
 	return slices.ContainsFunc(d.firstPage(), func(r *layout.Row) bool {
 		return locale.Is("paid stamps", r.Text) && !strings.HasSuffix(r.Text, ":") || slices.ContainsFunc(r.Cells, func(c layout.Span) bool {

@@ -36,8 +36,9 @@ func (v vocabulary) add(words []string) vocabulary {
 
 var umlauts = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue")
 
-// longest returns how many of the leading words form the longest entry of v, or 0 if none do. The words are
-// joined, so that letter-spaced text matches too.
+// longest finds the longest phrase of the vocabulary at the start of words. It returns the number of words in that
+// phrase, or 0 if no phrase matches. Words are concatenated before the lookup, so letter-spaced text such as "V O
+// I D" matches too.
 func (v vocabulary) longest(words []string) (n int) {
 	joined := ""
 	for i, w := range words {
@@ -64,7 +65,7 @@ var companions = sync.OnceValue(func() vocabulary {
 // "cancelled".
 type stampReader struct {
 	markers vocabulary
-	number  string // of the document, squashed
+	number  string // the document's own number, without case, spaces or punctuation
 }
 
 // cancellation returns the stamp or note that cancels the document, or "".
@@ -122,7 +123,8 @@ func (d document) cancellingText(r *layout.Row, s stampReader) string {
 	return ""
 }
 
-// partOfTitle reports whether the tokens from..to of a row are only the taller words of a longer title.
+// partOfTitle reports whether the words [from, to) of row r are only part of a longer title. This is the case if
+// an adjacent word in the same cell is at least two thirds as tall.
 func (d document) partOfTitle(r *layout.Row, from, to int) bool {
 	height := r.BoxOf(layout.Span{From: from, To: to}).H()
 	similar := func(i, beside int) bool {
@@ -162,9 +164,9 @@ var (
 	numberDot = locale.NewPattern(`(?i){numbers}\.\s`)
 )
 
-// cancels reports whether text has a clause that declares this document cancelled and nothing else. A conditional
-// clause ("cancelled if unpaid") does not count. If stamped is set, the text is from a stamp rather than the body,
-// and OCR errors are tolerated.
+// cancels reports whether text declares this document cancelled, as in "Invoice cancelled". A clause about
+// something else ("Toner, cancelled") does not count, nor does a condition ("cancelled if unpaid"). Set stamped if
+// the text comes from a stamp instead of the body; OCR errors are then tolerated.
 func (s stampReader) cancels(text string, stamped bool) bool {
 	if !stamped && !s.mayCancel(text) {
 		return false
@@ -238,8 +240,9 @@ func (s stampReader) isMisreadMarker(word string) bool {
 	return false
 }
 
-// similarCompanion reports whether word is within one letter of a harmless word that may appear on a stamp: the
-// Czech "neplaťte" (do not pay, as it is paid) differs from "neplatné" (void) by one letter.
+// similarCompanion reports whether word differs by at most one letter from a harmless word that may appear on a
+// stamp. Such a word must not be taken for a misread "cancelled". For example, the Czech "neplaťte" (do not pay,
+// as it is paid) is one letter away from "neplatné" (void).
 func similarCompanion(word string) bool {
 	for companion := range companions() {
 		if value.Distance(word, companion, 1) <= 1 {

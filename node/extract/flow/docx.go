@@ -23,8 +23,9 @@ func readDocx(p *officePackage) ([]Block, error) {
 	return slices.Concat(heads, wordBlocks(body.First("document/body")), feet), err
 }
 
-// readHeaderFooterParts reads all Word parts of one kind, "header" or "footer". It skips duplicates, because the
-// first page often has its own part with the same text.
+// readHeaderFooterParts reads the page headers or page footers of a Word document. kind is "header" or "footer",
+// and links are the document's references to its XML parts. Duplicates are skipped, because the first page often
+// has its own header or footer with the same text.
 func readHeaderFooterParts(p *officePackage, links []relation, kind string) (out []Block, err error) {
 	var names []string
 	for _, l := range links {

@@ -33,9 +33,10 @@ type Page struct{ Words []Word }
 
 // Word is a word and its position on the page.
 type Word struct {
-	Text           string
-	X, Y           float64 // left end of the baseline
-	Width, Size    float64
+	Text        string
+	X, Y        float64 // left end of the baseline
+	Width, Size float64
+	// Fixed is true for a monospaced font.
 	Fixed          bool
 	Ascent, Bottom float64 // above and below the baseline
 }
@@ -58,6 +59,7 @@ type layout struct {
 	words  []Word
 	breaks []float64 // y positions where a page break cuts no line
 
+	// exceeded is the size limit that the content exceeded, or nil.
 	exceeded *LimitError
 }
 
@@ -215,8 +217,9 @@ func (l *layout) placeLine(b Block, size float64, line string, left, right, y fl
 	return base + size*(leading-1)
 }
 
-// advanceTab returns the x position at which text starts after a tab at x, in a paragraph between the margins left
-// and right. *next is the index of the next unused tab stop and is advanced.
+// advanceTab returns the x position at which text starts when it follows a tab character at position x. left and
+// right are the paragraph's margins. The font f and size are used to measure text for a right-aligned tab stop.
+// *next is the index of the paragraph's next unused tab stop; advanceTab moves it past the stop used.
 func (b Block) advanceTab(next *int, f face, size float64, text string, left, x, right float64) float64 {
 	for ; *next < len(b.Stops); *next++ {
 		stop := b.Stops[*next]
@@ -232,8 +235,8 @@ func (b Block) advanceTab(next *int, f face, size float64, text string, left, x,
 	return left + (math.Floor((x-left+2)/defaultTab)+1)*defaultTab
 }
 
-// alignLine applies the alignment a to the line that starts with the word at index first and ends at x. right is
-// the right margin.
+// alignLine shifts the most recently placed line of words horizontally to give it the alignment a. first is the
+// index of the line's first word in l.words. x is the position where the line ends, and right is the right margin.
 func (l *layout) alignLine(a Align, first int, x, right float64) {
 	move := max(right-x, 0)
 	switch a {

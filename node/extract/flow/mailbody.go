@@ -44,7 +44,7 @@ func HTML(s string) ([]Block, error) {
 	return htmlBlocks(root, 0), nil
 }
 
-// htmlBlocks converts the paragraphs and tables in n to blocks.
+// htmlBlocks converts the HTML paragraphs and tables in n to layout blocks. depth is the current nesting depth.
 func htmlBlocks(n *html.Node, depth int) []Block {
 	w := &htmlConverter{}
 	w.convertChildren(n, depth)

@@ -70,8 +70,9 @@ func (p *officePackage) parsePart(name string) (*markup.Node, error) {
 	return p.streamPart(name, "", nil)
 }
 
-// streamPart parses the named XML part of the package and calls visit for each element with the given name,
-// instead of keeping it in memory. It returns the remaining XML tree, or nil if the part is missing.
+// streamPart parses a large XML file in an Office ZIP package without keeping all of it in memory. name is the
+// file's path in the package. Each XML element whose tag equals element is passed to visit and then discarded.
+// rest is the remaining XML tree, or nil if the file is missing.
 func (p *officePackage) streamPart(name, element string, visit func(*markup.Node) error) (rest *markup.Node, err error) {
 	err = p.decodePart(name, func(d *xml.Decoder) (err error) {
 		rest, err = markup.Stream(d, p.limits, element, visit)
@@ -97,8 +98,8 @@ func (p *officePackage) rootElement(name string) (root string) {
 // relation is an Office package relationship: a typed link from one part to another.
 type relation struct{ id, kind, target string }
 
-// relations returns the internal relationships of the named part of an Office package, in order. An empty name
-// means the package itself.
+// relations returns the links from one file (a part) in an Office ZIP package to other files in the package, in
+// order. part is the file's path. An empty path returns the links of the package itself.
 func (p *officePackage) relations(part string) (out []relation, err error) {
 	dir, name := path.Split(part)
 	t, err := p.parsePart(dir + "_rels/" + name + ".rels")

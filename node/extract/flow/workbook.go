@@ -18,7 +18,8 @@ import (
 type Workbook struct {
 	Sheets []Sheet // visible sheets only
 
-	p       *officePackage
+	p *officePackage
+	// clean is applied to the text of each cell.
 	clean   func(string) string
 	shared  []string  // shared strings table
 	formats []string  // number formats, by style index

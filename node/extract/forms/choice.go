@@ -24,8 +24,9 @@ const (
 	extraTickPenalty = 0.15 // penalty per extra ticked box in a single-choice field
 )
 
-// tickedChoices returns the ticked checkbox options that belong to a form label. If the label has no checkboxes,
-// it returns the written value for a choice field, and nil for a text field, which is then read elsewhere.
+// tickedChoices returns the options that are ticked in the checkboxes next to a form label. spec defines the field
+// being read. If the label has no checkboxes, a choice field gets the text written there instead. A text field
+// then gets nil, because its text is read elsewhere.
 func (r Reader) tickedChoices(label page.LabelMatch, spec doc.FieldSpec) []labelledValue {
 	options, relation := r.findOptions(label)
 	if len(options) == 0 {
@@ -48,8 +49,8 @@ func (r Reader) tickedChoices(label page.LabelMatch, spec doc.FieldSpec) []label
 	return out
 }
 
-// readYesNo returns the yes/no value for the label m, from a pair of checkboxes, the label's own checkbox or a
-// written word.
+// readYesNo reads the value of a yes/no form field. m is the field's label on the page, and spec is its
+// definition. The value comes from a pair of checkboxes, the label's own checkbox or a written word.
 func (r Reader) readYesNo(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
 	result := func(l line, yes bool, relation page.Relation) []labelledValue {
 		c := candidateFromLines(spec.Type, l)
@@ -127,8 +128,8 @@ func (r Reader) findOptions(m page.LabelMatch) ([]option, page.Relation) {
 	return out, relation
 }
 
-// optionSpan returns the run of checkboxes and their words that starts at token index from of row, and reports
-// whether the run contains a checkbox.
+// optionSpan returns the stretch of row that holds a group of checkboxes with their captions, such as "☒ Yes ☐
+// No". The stretch starts at the token index from. The bool reports whether the stretch contains any checkbox.
 func (r Reader) optionSpan(row *layout.Row, from int) (line, bool) {
 	from = skipPunctuation(row, from)
 	h, to, boxes := r.Page.Layout.Heights[row.Page], from, false
@@ -145,7 +146,8 @@ func (r Reader) optionSpan(row *layout.Row, from int) (line, bool) {
 	return l, hasCheckbox(row, l.at)
 }
 
-// checkboxFollows reports whether the cell that starts at token from ends with a checkbox or is followed by one.
+// checkboxFollows reports whether a cell of row ends with a checkbox or is followed by one. from is the index of
+// the cell's first token.
 func checkboxFollows(row *layout.Row, from int) bool {
 	to := row.CellOf(from).To
 	return isCheckbox(row, to-1) || to < len(row.Tokens) && isCheckbox(row, to)
@@ -173,8 +175,8 @@ func splitOptions(l line) []option {
 	return out
 }
 
-// Answer returns the text of the ticked checkbox options in a span of row, and the span of the whole option group,
-// which may be longer. ok is false if span contains no checkbox.
+// Answer reads a group of checkboxes within the given span of row. ticked is the text of the ticked options. group
+// is the extent of the whole group, which may be longer than span. ok is false if span contains no checkbox.
 func (r Reader) Answer(row *layout.Row, span layout.Span) (ticked string, group layout.Span, ok bool) {
 	l, ok := r.optionSpan(row, span.From)
 	if !ok || !hasCheckbox(row, span) {

@@ -25,8 +25,9 @@ var quotes = pattern.New(`\(([^()]+)\)|"([^"]+)"|“([^”]+)”|„([^“”]+)
 // boxReference matches a reference to a form box: "box 2", "Feld 16a".
 var boxReference = locale.NewPattern(`(?i){boxes}\s+(\d{1,2}[a-z]?|[a-z])\b`)
 
-// namesBox reports whether the field's description refers to the numbered form box of a printed label, as in "box
-// 2", and shares a word with the label. A box may have two numbers: "e/f".
+// namesBox reports whether a field's description refers to a printed label by its box number, as on a tax form.
+// For example, "Tax withheld, box 2" refers to the label "2 Federal income tax withheld". The description must
+// also share a word with the label. A box may have two numbers, such as "e/f".
 func (d fieldDescription) namesBox(label printedLabel) bool {
 	return d.box != "" && slices.Contains(strings.Split(strings.ToLower(label.box), "/"), d.box) && d.wordOverlap(label.text) > 0
 }
@@ -37,9 +38,10 @@ func (d fieldDescription) wordOverlap(label string) float64 {
 	return float64(countMatching(words, d.words, sameStem)) / float64(max(1, len(words)))
 }
 
-// countMatching returns how many of words match at least one of others, according to same.
-func countMatching(words, others []string, same func(a, b string) bool) int {
-	return count(words, func(w string) bool { return slices.ContainsFunc(others, func(o string) bool { return same(w, o) }) })
+// countMatching returns how many elements of words match at least one element of candidates. The function same
+// decides whether two words match.
+func countMatching(words, candidates []string, same func(a, b string) bool) int {
+	return count(words, func(w string) bool { return slices.ContainsFunc(candidates, func(o string) bool { return same(w, o) }) })
 }
 
 // hasLabel reports whether text equals one of labels, ignoring case, spaces and punctuation.
@@ -73,8 +75,8 @@ func quotedPhrases(text string) (out []string) {
 	return out
 }
 
-// labelsWithQuoted returns the labels of f plus the phrases that its description quotes. These are added even if
-// not seen, because a table heading may be broken across lines.
+// labelsWithQuoted returns the labels of the field f, plus any phrases quoted in its description. A quoted phrase
+// is added even if it was not found on the page, because a table heading may be broken across lines.
 func labelsWithQuoted(f doc.FieldSpec) []string {
 	out := slices.Clone(f.Labels)
 	for _, q := range quotedPhrases(f.Description) {
@@ -92,8 +94,9 @@ func labelCoversTitle(label, title string) bool {
 	return len(words) > 0 && countMatching(words, significantWords(label), differsByAffix) == len(words)
 }
 
-// addressOwnerLabel returns, for the address field i, the first label of the party that the address belongs to,
-// such as "Customer" above both name and address. It returns nil for other fields.
+// addressOwnerLabel finds a label for the address field fields[i] by borrowing it from the matching name field.
+// For example, "Customer address" borrows "Customer", which is often printed above both name and address. The
+// result has one element. It is nil if fields[i] is not an address or has no matching field.
 func addressOwnerLabel(fields []doc.FieldSpec, i int) []string {
 	words := significantWords(fields[i].Title)
 	if len(words) < 2 || !locale.Is("addresses", words[len(words)-1]) {
@@ -107,8 +110,9 @@ func addressOwnerLabel(fields []doc.FieldSpec, i int) []string {
 	return nil
 }
 
-// markDateRanges sets the hints "range-start" and "range-end" on two date fields that share a label. It modifies
-// and returns fields.
+// markDateRanges finds pairs of date fields that share a label and so form a date range. It sets the hint
+// "range-start" on one field of the pair and "range-end" on the other. It modifies fields in place and returns the
+// slice.
 func markDateRanges(fields []doc.FieldSpec) []doc.FieldSpec {
 	first := map[string]int{}
 	for i, f := range fields {
@@ -142,9 +146,9 @@ const (
 	maxBonusLength   = 50
 )
 
-// scoreLabel returns how strongly the field's description refers to a printed label, by quoting it or by
-// containing its words consecutively. The score is 0 if it does neither. quoted reports whether the description
-// quotes the label.
+// scoreLabel rates how well a label printed on the page matches a field's description. The label matches if the
+// description quotes it or contains its words consecutively. score is 0 if there is no match. quoted reports
+// whether the description quotes the label.
 func (d fieldDescription) scoreLabel(label string) (score float64, quoted bool) {
 	words := normalisedWords(label)
 	form := strings.Join(words, "")

@@ -22,8 +22,9 @@ import (
 // Reader extracts form values from a page.
 type Reader struct{ Page *page.Page }
 
-// Handles reports whether the field is one that is read as a form value beside or below its label: a choice, a
-// yes/no field, or a text or number without a hint.
+// Handles reports whether this package extracts the field that spec defines. It handles choices, yes/no fields,
+// and texts or numbers that have no location hint. Their values are read from beside or below a label, as on a
+// form.
 func Handles(spec doc.FieldSpec) bool {
 	return IsCheckboxField(spec) || (spec.Type == doc.Text || spec.Type == doc.Number) && spec.Hint == ""
 }
@@ -56,8 +57,8 @@ func candidateFromLines(t doc.FieldType, lines ...line) page.Candidate {
 	return c
 }
 
-// isCloseBelow reports whether row is on the same page as above and starts at most the given number of word
-// heights below box.
+// isCloseBelow reports whether row starts only a short distance below box. above is the row that contains box, and
+// both rows must be on the same page. heights is the maximum distance, as a multiple of the text height.
 func (r Reader) isCloseBelow(above *layout.Row, box doc.Box, row *layout.Row, heights float64) bool {
 	return row.Page == above.Page && float64(row.Box[1]-box[3]) <= heights*float64(r.Page.Layout.Heights[row.Page])
 }
@@ -69,8 +70,8 @@ type labelledValue struct {
 	penalty  float64
 }
 
-// Find returns the values beside or below the labels of a field, best first, given the field's index in the
-// document type and its definition.
+// Find returns the candidate values of a form field, best first. They are taken from beside or below the field's
+// labels. field is the field's index in the document type, and spec is its definition.
 func (r Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, m := range r.Page.Matches {
@@ -86,13 +87,14 @@ func (r Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 	return r.Page.BestOfEach(out)
 }
 
-// followsValue reports whether the label m follows another label's value on the same line: "Date: 3 May  Weight 12
-// kg".
+// followsValue reports whether the word just before the label m contains a digit, and so is probably another
+// label's value. An example is the label "Weight" in "Date: 3 May  Weight 12 kg".
 func followsValue(m page.LabelMatch) bool {
 	return value.HasDigit(m.Row.Tokens[m.At.From-1].Text)
 }
 
-// valuesAt returns the values of the label m, read according to the type of spec.
+// valuesAt returns the candidate values printed at the label m. spec is the field's definition, whose type
+// determines how a value is read.
 func (r Reader) valuesAt(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
 	switch spec.Type {
 	case doc.Choice:
@@ -123,9 +125,9 @@ func (r Reader) readText(m page.LabelMatch, spec doc.FieldSpec) []labelledValue 
 	return out
 }
 
-// linesForField returns the lines that belong to the field of m when several fields share a label. Under "Name and
-// address" the first line is the name and the rest is the address. Lines are assigned in the field order of the
-// document type.
+// linesForField selects the lines of text that belong to one field when several fields share the label m. For
+// example, under "Name and address" the first line is the name and the rest is the address. The field is m.Field.
+// Lines are assigned in the order of the document type's fields.
 func (r Reader) linesForField(m page.LabelMatch, lines []line) []line {
 	before, after := 0, 0
 	for _, o := range r.Page.OnLabels(m.Row) {
@@ -148,7 +150,8 @@ func (r Reader) linesForField(m page.LabelMatch, lines []line) []line {
 	return lines[before:]
 }
 
-// wantsNameOnly reports whether a label covers an address while the field's title asks only for a name.
+// wantsNameOnly reports whether a printed label includes an address while the field asks only for a name. title is
+// the field's title. An example is the label "Name and address" with the title "Name".
 func wantsNameOnly(label, title string) bool {
 	return locale.Has("addresses", label) && !locale.Has("addresses", title) && locale.Has("names", title)
 }
@@ -157,7 +160,8 @@ func wantsNameOnly(label, title string) bool {
 // label, like "No." in "Customer VAT No. 123".
 const runOnPenalty = 0.2
 
-// valueFromLines returns lines as one canonical value of spec, or nil if they are not a valid value.
+// valueFromLines parses the text in lines as one value of the field that spec defines. relation is the text's
+// position relative to its label. The result has one element, or is nil if the text is not a valid value.
 func (r Reader) valueFromLines(spec doc.FieldSpec, lines []line, relation page.Relation) []labelledValue {
 	c := candidateFromLines(spec.Type, lines...)
 	v, ok := value.Canonical(spec.Type, strings.Trim(c.Raw, ":_ "), r.Page.Hints)
@@ -177,9 +181,9 @@ const (
 	maxInlineLabelWords = 5 // words in an inline label, counting a separate colon
 )
 
-// collectTextLines returns first, the first line of the value of the label m, and its continuation lines. These
-// are the lines below that are left-aligned with first or, if first shares the label's cell and wraps, with the
-// label.
+// collectTextLines returns all lines of a multi-line form value, such as an address. m is the value's label, and
+// first is its first line. A line below continues the value if it is left-aligned with first. If first shares a
+// cell with the label and wraps, the line must be aligned with the label instead.
 func (r Reader) collectTextLines(m page.LabelMatch, first line) []line {
 	out := []line{first}
 	last, h := first.box(), float64(max(r.Page.Layout.Heights[first.row.Page], first.box().H()*3/4))
@@ -217,7 +221,8 @@ func startsWithLabel(l line) bool {
 		slices.ContainsFunc(tokens[:min(len(tokens), maxInlineLabelWords)], func(t layout.Token) bool { return t.Text == ":" })
 }
 
-// reachesRightEdge reports whether the line with box last extends far enough to the right to have been wrapped.
+// reachesRightEdge reports whether a line of text extends so far to the right that it may have wrapped. last is
+// the line's bounding box, and pageIndex is the index of its page.
 func (r Reader) reachesRightEdge(last doc.Box, pageIndex int) bool {
 	first, to := r.Page.RowsOfPage(pageIndex)
 	edge := 0
@@ -227,8 +232,9 @@ func (r Reader) reachesRightEdge(last doc.Box, pageIndex int) bool {
 	return float64(last[2]) >= fullLine*float64(edge)
 }
 
-// readNumber returns the first number beside the label m, or else below it, with its unit. For a meter, the meter
-// number precedes the reading.
+// readNumber reads the value of a numeric form field, with its unit. It takes the first number beside the label m,
+// or else the first number below it. On a line with both a meter number and a meter reading, the meter number
+// comes first. The result has at most one element.
 func (r Reader) readNumber(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
 	for beside, ok := r.textRightOf(m); ok; beside, ok = r.textUpToLabel(beside.row, beside.at.To) {
 		if f, ok := r.numberInLine(m, spec, beside, page.RightOf); ok {
@@ -267,9 +273,9 @@ func (r Reader) numberInLine(m page.LabelMatch, spec doc.FieldSpec, l line, rela
 	return labelledValue{Candidate: c, relation: relation}, true
 }
 
-// amountAfterRate returns the last amount that follows the percentage rate in line l, unless the field asks for a
-// percentage. For "VAT 21 % of 66.90 14.05" it returns the tax. If rate is not a percentage or no amount follows,
-// it returns rate.
+// amountAfterRate replaces a percentage by the amount that follows it on the line l. For "VAT 21 % of 66.90 14.05"
+// it returns the last amount, 14.05. rate is the number that was read first. It is returned unchanged if it is not
+// a percentage, if no amount follows, or if the field that spec defines asks for a percentage.
 func (r Reader) amountAfterRate(spec doc.FieldSpec, rate labelledValue, l line) labelledValue {
 	fieldText := spec.Title + " " + spec.Description + " " + strings.Join(spec.Labels, " ")
 	if !strings.HasSuffix(rate.Raw, "%") || strings.Contains(fieldText, "%") || locale.Has("shares", fieldText) {

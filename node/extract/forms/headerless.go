@@ -14,8 +14,9 @@ import (
 // chance.
 const minHeaderlessRows = 3
 
-// readHeaderlessTable reads a table that has no header: the longest run of consecutive rows whose cells match the
-// column types of spec, in order.
+// readHeaderlessTable extracts the rows of a table that is printed without column headings. spec defines the
+// table's columns. The table is taken to be the longest run of consecutive rows whose cells have the types of
+// those columns, in order.
 func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
 	var best, run []*layout.Row
 	for _, row := range r.Page.Layout.Rows {
@@ -56,9 +57,10 @@ func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
 	return rows
 }
 
-// leadingValue detects a table cell whose text, assigned to the column at index textColumn, starts with the value
-// of another column: a labelled value ("Bill No. 3 Concrete works") or a quantity ("2 Large Fry"). It returns that
-// other column and the value's token index, or -1 and 0.
+// leadingValue detects a text cell of a table that starts with the value of a different column. Examples are the
+// number in "Bill No. 3 Concrete works" and the quantity in "2 Large Fry". l is the cell's text, and textColumn is
+// the index of the cell's column in spec.Columns. It returns the index of the other column and the value's token
+// index, or -1 and 0 if there is no such value.
 func leadingValue(spec doc.FieldSpec, labels *page.LabelIndex, l line, textColumn int) (column, word int) {
 	if !isTextType(spec.Columns[textColumn].Type) || l.at.To-l.at.From < 2 {
 		return -1, 0
@@ -79,8 +81,9 @@ const maxQuantityDigits = 3 // digits of a quantity
 // maxUnitLetters is the maximum length of a unit after a number: "12 Stück".
 const maxUnitLetters = 5
 
-// matchColumns returns the column of spec for each cell of row. Cells are matched in order from the right, because
-// amounts come last. The match fails unless every cell fits and the row has both text and figures.
+// matchColumns assigns each cell of row to a table column by its data type. It returns one index into spec.Columns
+// per cell. Cells are matched from right to left, because amounts come last. The bool is false unless every cell
+// fits a column and the row has both text and figures.
 func (r Reader) matchColumns(spec doc.FieldSpec, row *layout.Row) ([]int, bool) {
 	if len(row.Cells) < 2 || len(row.Cells) > len(spec.Columns) {
 		return nil, false

@@ -6,9 +6,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Heading returns the heading that a document prints for the type named title, such as "Laboratory report" for
-// "Lab reports". The heading is the largest text in the top half of the first page that shares a word with title,
-// or "" if there is none.
+// Heading finds the heading that a document prints for its document type. title is the type's name: for "Lab
+// reports" the result may be "Laboratory report". Heading picks the largest text in the top half of the first page
+// that shares a word with title. It returns "" if there is none.
 func Heading(reading doc.Reading, title string) string {
 	reading, _ = layout.Straight(reading)
 	text := layout.Of(reading)

@@ -12,17 +12,18 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// AdaptLabels returns t with additional field labels taken from an example document, matched by similarity: "Net
-// amount payable" for the field "Net pay". Users often define a type without checking the printed wording. A field
-// whose own label appears in the example is not matched.
+// AdaptLabels learns from an example document how the fields of the type t are labelled in print. Users often
+// define a type without checking the printed wording. It returns t with similar printed labels added, such as "Net
+// amount payable" for the field "Net pay". A field whose own label appears in the example is not matched.
 func AdaptLabels(reading doc.Reading, t doc.Type) doc.Type {
 	reading, _ = layout.Straight(reading)
 	t.Fields = assignLabels(findPrintedLabels(layout.Of(reading)), t.Fields, "")
 	return t
 }
 
-// assignLabels returns a copy of fields in which each field has gained its best match among the labels printed on
-// an example document. If fields are table columns, table is the table's title.
+// assignLabels matches field definitions to the labels printed on an example document. It returns a copy of fields
+// in which each field has gained the printed label that suits it best. table is the title of the enclosing table
+// if the fields are table columns, and "" otherwise.
 func assignLabels(printed []printedLabel, fields []doc.FieldSpec, table string) []doc.FieldSpec {
 	out := slices.Clone(fields)
 	taken := map[string]bool{} // labels already assigned to a field
@@ -129,8 +130,9 @@ func labelSimilarity(f doc.FieldSpec, label string) float64 {
 	return best
 }
 
-// withoutDateWords returns a spec whose title is that of the date field f without words for "date", so that "Date
-// reported" matches "Reported". The title is empty if no words remain or f is not a date field.
+// withoutDateWords shortens the title of the date field f by removing words for "date". This lets the title "Date
+// reported" match the printed label "Reported". Only Title is set in the result. It is empty if no words remain or
+// f is not a date field.
 func withoutDateWords(f doc.FieldSpec) doc.FieldSpec {
 	words := slices.DeleteFunc(significantWords(f.Title), func(w string) bool { return areSynonyms(w, "date") })
 	if f.Type != doc.Date {
@@ -150,8 +152,9 @@ func isNumberLabel(text string) bool {
 	return len(words) > 1 && isNumberWord(words[len(words)-1]) && !value.HasDigit(text)
 }
 
-// significantWords returns the normalised words of text, without short words and words for "number". If nothing
-// else remains, the latter are returned as "number".
+// significantWords returns the normalised words of text that are useful for matching labels. It drops short words
+// and words for "number", such as "no". If text has a word for "number" and no other useful word, the result is
+// the single word "number".
 func significantWords(text string) []string {
 	var out, numbers []string
 	for _, w := range normalisedWords(text) {

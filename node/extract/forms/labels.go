@@ -32,8 +32,9 @@ func (c printedLabel) withoutNote() string {
 	return c.text
 }
 
-// searchForms returns the texts to search for to find this label again. A column heading is also returned without
-// its note, which may differ in the next table.
+// searchForms returns the spellings under which this label should be searched for in other documents. The first is
+// the full text. A multi-line column heading is also returned without its trailing bracketed note, because the
+// note may differ in the next table.
 func (c printedLabel) searchForms() []string {
 	if short := c.withoutNote(); c.multiline && short != c.text {
 		return []string{c.text, short}
@@ -137,7 +138,7 @@ func stackedLabels(text *layout.Text, rw *layout.Row, cell layout.Span) []printe
 	return out
 }
 
-// hasTextBelow reports whether there is text directly below box.
+// hasTextBelow reports whether the document text has any words directly below box, which lies in the row rw.
 func hasTextBelow(text *layout.Text, rw *layout.Row, box doc.Box) bool {
 	for _, next := range text.Rows[rw.Index+1:] { // neighbouring labels may have more lines
 		if next.Page != rw.Page || next.Box[1]-box[3] > maxValueDistanceBelow*text.Heights[rw.Page] {

@@ -35,8 +35,8 @@ func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 	return l, ok && !nextBox
 }
 
-// textUpToLabel returns the words from token from to the end of the cell or the next label. It returns false if
-// the words are themselves a label.
+// textUpToLabel returns a run of words in row that starts at the token index from. The run stops at the end of the
+// cell or at the next field label. The bool is false if the words are themselves a label.
 func (r Reader) textUpToLabel(row *layout.Row, from int) (line, bool) {
 	if from >= len(row.Tokens) {
 		return line{}, false
@@ -83,8 +83,8 @@ func skipBrackets(row *layout.Row, from int) int {
 	return from
 }
 
-// endBeforeLabel returns the end of the token range [from, to) of row, shortened to where another field's label
-// begins.
+// endBeforeLabel shortens the token range [from, to) of row so that it stops before another field's label. It
+// returns the new end index, or to if the range contains no such label.
 func (r Reader) endBeforeLabel(row *layout.Row, from, to int) int {
 	if r.hasOnlyLabels(row, from, to) {
 		return from
@@ -143,8 +143,8 @@ func (r Reader) labelUnit(m page.LabelMatch) string {
 // filledInRatio is the minimum ratio of the text height of an entry to that of a small form label.
 const filledInRatio = 1.2
 
-// valueIsBelow reports whether text sizes indicate that the value of label m is below it: the text beside is as
-// small as the label, and the text below is larger.
+// valueIsBelow uses font sizes to decide whether the value of the label m is the text below it instead of the text
+// beside it. The result is true if the text beside is as small as the label and the text below is larger.
 func valueIsBelow(m page.LabelMatch, beside, below line) bool {
 	labelHeight := maxTokenHeight(line{m.Row, m.At})
 	return maxTokenHeight(beside) < filledInRatio*labelHeight && maxTokenHeight(below) >= filledInRatio*labelHeight

@@ -33,8 +33,8 @@ var synonymIndex = sync.OnceValue(func() map[string][]int {
 // maxEndingLen is the number of trailing letters that may be dropped to look up a word: "fees", "Mieters".
 const maxEndingLen = 2
 
-// synonymGroups returns the indexes of the synonym groups in words.json that contain word, or the final part of a
-// German compound. It returns nil for an unknown word.
+// synonymGroups returns the groups of synonyms that word belongs to, as indexes into the groups in words.json. A
+// German compound is also looked up by its final part. The result is nil for an unknown word.
 func synonymGroups(word string) []int {
 	known := synonymIndex()
 	for cut := 0; cut <= maxEndingLen && len(word)-cut >= minStemLen; cut++ {

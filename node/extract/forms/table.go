@@ -26,8 +26,8 @@ func newColumn(l line) column {
 	return column{box: l.box(), spec: -1, unit: value.UnitSaid(l.text()), lines: []string{l.text()}}
 }
 
-// isFigureColumn reports whether the printed column c is mapped to a non-text column, such as an amount or date,
-// of the table definition spec.
+// isFigureColumn reports whether the printed table column c holds figures, such as amounts or dates, instead of
+// text. spec is the table's definition. The result is false if c is not mapped to any column of spec.
 func (c column) isFigureColumn(spec doc.FieldSpec) bool {
 	return c.spec >= 0 && !isTextType(spec.Columns[c.spec].Type)
 }
@@ -63,8 +63,9 @@ func startsWithTotalWord(row *layout.Row) bool {
 // row has all its cells.
 var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0,30}$`)
 
-// Table extracts the table field spec by its column headings, reading the rows below every best-matching header.
-// If there is no header, it looks for a table without one. It returns false if it finds no rows.
+// Table extracts a table, such as the deductions on a payslip, from the page. spec defines the table's columns.
+// Table finds the header rows that best match those columns and reads the rows below each. If there is no header,
+// it looks for a table without one. The bool is false if no rows are found.
 func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	labels := page.IndexLabels(page.LabelsOf(spec.Columns))
 	var all [][]doc.Field
@@ -98,7 +99,8 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	return check.Table(spec, all, "table", check.CellSure)
 }
 
-// readTableRows reads the table rows below the header whose last line has the row index headerEnd. next is the
+// readTableRows reads the body of a table and returns the cells of each row. spec is the table's definition, and
+// columns are the columns found in its header. headerEnd is the row index of the header's last line. next is the
 // index of the first row after the table.
 func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, headerEnd int) (out [][]doc.Field, next int) {
 	head := r.Page.Layout.Rows[headerEnd]
@@ -159,8 +161,9 @@ func isLabelledLine(row *layout.Row) bool {
 
 func isTextType(t doc.FieldType) bool { return t == doc.Text || t == doc.Name || t == doc.Address }
 
-// tableContinues reports whether a table continues below the subtotal or section title at rowIndex. That is so if
-// one of the next rows has at least two thirds of maxCells, the largest number of cells in a row so far.
+// tableContinues reports whether a table has more entries below the subtotal or section title at rowIndex.
+// maxCells is the largest number of cells in any entry so far. The table continues if one of the next rows has at
+// least two thirds of that number of cells.
 func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, rowIndex, maxCells int) bool {
 	if maxCells < 2 {
 		return false
@@ -176,8 +179,8 @@ func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, rowIndex, m
 	return false
 }
 
-// endsTable reports whether row is not a table row: it is a form label, a total or running text. maxCells is the
-// largest number of cells in a row so far.
+// endsTable reports whether row marks the end of a table because it is a form label, a total or running text. spec
+// and columns describe the table. maxCells is the largest number of cells in any of its rows so far.
 func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row, maxCells int) bool {
 	first := row.Cells[0]
 	isTotal := startsWithTotalWord(row) && len(row.Cells) < len(columns) ||
@@ -210,8 +213,8 @@ func count[T any](list []T, match func(T) bool) (n int) {
 	return n
 }
 
-// widenColumns extends the boxes and units of a table's columns with parts, the text of a further header line by
-// column.
+// widenColumns updates a table's columns with a further line of the header. parts holds the text of that line, by
+// column. Each column's box grows to include its text. A column without a unit takes any unit that the text names.
 func widenColumns(columns []column, parts [][]line) {
 	for c := range parts {
 		for _, l := range parts[c] {
@@ -264,7 +267,9 @@ func nearestColumn(b doc.Box, columns []column) int {
 	return best
 }
 
-// parseRowCells converts the text in each mapped column to a cell field, in the column order of spec.
+// parseRowCells parses the text of one table row into typed cells. parts holds the text by printed column, and
+// columns maps the printed columns to the table's definition, spec. Unmapped columns are skipped. The cells are in
+// the column order of spec.
 func (r Reader) parseRowCells(spec doc.FieldSpec, columns []column, parts [][]line) (out []doc.Field) {
 	for c, col := range columns {
 		if col.spec >= 0 && c < len(parts) && len(parts[c]) > 0 {

@@ -18,9 +18,9 @@ func countMapped(columns []column) int {
 	return count(columns, func(c column) bool { return c.spec >= 0 })
 }
 
-// headerAt interprets the row at index i as a table header, matching its cells against the column labels. It
-// returns the columns from left to right and the index of the header's last row, since headings may span several
-// lines.
+// headerAt tries to read the row at index i as a table header. labels holds the expected column headings. It
+// returns the columns from left to right, or nil if the row is not a header. The int is the index of the header's
+// last row, since headings may span several lines.
 func (r Reader) headerAt(labels *page.LabelIndex, i int) ([]column, int) {
 	row := r.Page.Layout.Rows[i]
 	if len(row.Text) > maxRowChars {
@@ -68,9 +68,12 @@ func (r Reader) extendHeader(columns []column, i int) ([]column, int) {
 	return columns, last
 }
 
-// mergeHeaderRow merges the row at rowIndex into the columns of a table header, and reports whether that row
-// belongs to the header. neighbour is the index of the adjacent header row. One-line headings are often centred
-// between the lines of two-line headings, so a row that overlaps its neighbour may add columns.
+// mergeHeaderRow tries to extend a multi-line table header with the row at rowIndex. neighbour is the index of the
+// adjacent row that is already in the header. It returns the updated columns, or false if the row is not part of
+// the header.
+//
+// A row that overlaps its neighbour vertically may add new columns, because one-line headings are often centred
+// between the lines of two-line headings.
 func (r Reader) mergeHeaderRow(columns []column, rowIndex, neighbour int) ([]column, bool) {
 	if rowIndex < 0 || rowIndex >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[rowIndex].Page != r.Page.Layout.Rows[neighbour].Page {
 		return nil, false
@@ -114,8 +117,8 @@ func (r Reader) mergeHeaderRow(columns []column, rowIndex, neighbour int) ([]col
 	return out, true
 }
 
-// isGroupHeading reports whether the table heading with the given box spans several columns whose own headings are
-// in row, the row below.
+// isGroupHeading reports whether a table heading spans several columns that have their own headings below it.
+// heading is the bounding box of the upper heading, and row is the row below it.
 func isGroupHeading(heading doc.Box, row *layout.Row) bool {
 	under := cellsUnder(row, heading)
 	return len(under) > 1 || len(under) == 1 && !centred(heading, row.BoxOf(under[0]))
@@ -132,8 +135,9 @@ func centred(a, b doc.Box) bool {
 	return x >= b[0] && x <= b[2] || y >= a[0] && y <= a[2]
 }
 
-// headerColumns returns a table column for each heading in row, mapped to the best of the label matches that no
-// earlier column uses.
+// headerColumns creates one table column for each heading in row. matches are the expected column labels that were
+// found in row. Each column is mapped to the definition of its best-matching label. No two columns are mapped to
+// the same definition.
 func headerColumns(row *layout.Row, matches []page.LabelMatch) (out []column) {
 	for _, at := range SplitHeadings(row, matches) {
 		if isCheckbox(row, at.From) && at.To-at.From == 1 {

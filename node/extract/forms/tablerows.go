@@ -16,9 +16,9 @@ import (
 // maxHeaderRowGap is the maximum gap between the rows of a two-row header, in word heights.
 const maxHeaderRowGap = 1.2
 
-// twoRowHeaderAt interprets rows i and i+1 as the header of a table with two rows per entry, where headings above
-// each other are separate columns. It returns the columns of each row and their total number, which is 0 if the
-// rows are not such a header.
+// twoRowHeaderAt tries to read rows i and i+1 as the header of a table in which each entry takes two rows. In such
+// a table, two headings above each other name different values. labels holds the expected headings. pair holds the
+// columns of each row. total is the number of columns in both, or 0 if the rows are not such a header.
 func (r Reader) twoRowHeaderAt(labels *page.LabelIndex, i int) (pair [2][]column, total int) {
 	rows := r.Page.Layout.Rows
 	if i+1 >= len(rows) || !r.isCloseBelow(rows[i], rows[i].Box, rows[i+1], maxHeaderRowGap) {
@@ -50,8 +50,9 @@ func (r Reader) twoRowHeaderAt(labels *page.LabelIndex, i int) (pair [2][]column
 	return pair, total
 }
 
-// readTwoRowEntries reads the entries below a two-row header that ends at row i. next is the index of the first
-// row after them.
+// readTwoRowEntries reads the body of a table in which each entry takes two rows, and returns the cells of each
+// entry. pair holds the columns of the upper and the lower row. i is the index of the header's last row. next is
+// the index of the first row after the table.
 func (r Reader) readTwoRowEntries(spec doc.FieldSpec, pair [2][]column, i int) (out [][]doc.Field, next int) {
 	rows := r.Page.Layout.Rows
 	for next = i + 1; next+1 < len(rows); next += 2 {
@@ -65,9 +66,9 @@ func (r Reader) readTwoRowEntries(spec doc.FieldSpec, pair [2][]column, i int) (
 	return out, next
 }
 
-// cellStartsAbove reports whether above, the previous line of a table by column, is the start of a wrapped text
-// cell rather than a section title. That is so if the text continues beside or below the vertically centred
-// figures in parts, the row at index i.
+// cellStartsAbove reports whether a text-only line of a table belongs to the entry below it, instead of being a
+// section title. This happens when a text cell wraps and the entry's figures are centred vertically. above holds
+// the text-only line and parts holds the entry's row, both split by column. i is the index of the entry's row.
 func (r Reader) cellStartsAbove(spec doc.FieldSpec, columns []column, above, parts [][]line, i int) bool {
 	return countFilledCells(above) == 1 && anyFilledColumn(parts, func(c int) bool { return columns[c].isFigureColumn(spec) }) && anyFilledColumn(above, func(c int) bool {
 		return columns[c].spec >= 0 && !columns[c].isFigureColumn(spec) && (len(parts[c]) == 0 || r.hasOnlyWordsBelow(i, columns[c]))
@@ -82,8 +83,10 @@ func (r Reader) hasOnlyWordsBelow(i int, c column) bool {
 	})
 }
 
-// mapRemainingColumns maps columns whose headings match no label: the leftmost column to a text column of spec, as
-// in "Materials | Hours | Rate", and a single remaining column to the single remaining column of spec.
+// mapRemainingColumns guesses the meaning of printed table columns whose headings matched no label in the table's
+// definition, spec. The leftmost column is taken to be a text column, like "Materials" in "Materials | Hours |
+// Rate". If exactly one printed column and one defined column are then left, they are paired. It updates columns
+// in place.
 func mapRemainingColumns(spec doc.FieldSpec, columns []column) {
 	var unmapped []int // unmapped columns of spec
 	for k := range spec.Columns {
@@ -100,9 +103,10 @@ func mapRemainingColumns(spec doc.FieldSpec, columns []column) {
 	}
 }
 
-// bestTextColumn chooses, among the unmapped column indexes of the table spec, the text column whose title and
-// description share the most words with heading. It returns the position in unmapped, the first on a tie, or -1 if
-// there is no text column.
+// bestTextColumn picks the text column of a table's definition that best fits a printed heading. unmapped lists
+// the candidates, as indexes into spec.Columns. The winner is the column whose title and description share the
+// most words with heading, or the first on a tie. The result is an index into unmapped, or -1 if no candidate is a
+// text column.
 func bestTextColumn(spec doc.FieldSpec, unmapped []int, heading string) int {
 	best, maxShared := -1, -1
 	for i, k := range unmapped {
@@ -118,7 +122,8 @@ func bestTextColumn(spec doc.FieldSpec, unmapped []int, heading string) int {
 // titles or totals.
 const minFullRowCells = 3
 
-// dropTitleRows removes single-cell rows if most rows have at least minFullRowCells cells.
+// dropTitleRows removes section titles from the extracted rows of a table. A row with a single cell counts as a
+// title, provided that most rows have at least minFullRowCells cells.
 func dropTitleRows(rows [][]doc.Field) [][]doc.Field {
 	if 2*count(rows, func(row []doc.Field) bool { return len(row) >= minFullRowCells }) <= len(rows) {
 		return rows

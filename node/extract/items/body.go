@@ -60,8 +60,8 @@ func countFigures(rw *layout.Row) int {
 // hasFigures reports whether rw has at least two figures, enough for a line item.
 func hasFigures(rw *layout.Row) bool { return countFigures(rw) >= 2 }
 
-// bodyRows returns the rows from the header h down to the totals, across page breaks, and the row index at which
-// to look for the next table.
+// bodyRows returns the rows of a line item table, from below the header h down to the totals. The rows may span
+// several pages. next is the row index at which to look for another table.
 func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
 	all, paid := r.page.Layout.Rows, slices.IndexFunc(h.columns, column.isPaymentsColumn)
 	for next = h.last + 1; next < len(all); next++ {
@@ -90,8 +90,9 @@ func (r *Reader) allAmountsInColumn(col column, rw *layout.Row) bool {
 	return under > 0 && under == r.page.AmountsOn(rw)
 }
 
-// continuesOnPage reports whether the table with the header h continues on the page whose first row is top: one of
-// the first rows has figures in the table's columns. If the header is repeated, Table treats it as another table.
+// continuesOnPage reports whether the table with the header h continues on a later page without repeating its
+// header. top is the first row of that page. The table continues if one of the page's first rows has figures in
+// the table's columns. A repeated header is treated as the start of a new table.
 func (r *Reader) continuesOnPage(h *tableHeader, top *layout.Row) bool {
 	if top.Page > h.page+maxTablePages {
 		return false
@@ -174,9 +175,10 @@ func (h *tableHeader) isOtherHeader(rw *layout.Row) bool {
 // maxSectionWords is the maximum number of words in a section title: "Labour", "Spare parts".
 const maxSectionWords = 4
 
-// dropSectionTitles removes section titles such as "Labour" and "Material" from the rows of a line item table.
-// hasAmount marks the rows with an item's amount. Titles are detectable only if most items have one line: a title
-// is then a short text that is closer to the item below than to the row above.
+// dropSectionTitles removes section titles, such as "Labour" and "Material", from the rows of a line item table.
+// hasAmount is the set of rows that carry an item's amount. A title is a short text that is closer to the item
+// below than to the row above. Titles are removed only if most items take one line, because otherwise they cannot
+// be told from descriptions.
 func (r *Reader) dropSectionTitles(rows []*layout.Row, hasAmount map[*layout.Row]bool) []*layout.Row {
 	follow := 0
 	for i := 1; i < len(rows); i++ {
@@ -206,8 +208,8 @@ func (r *Reader) looksLikeSectionTitle(rw, next *layout.Row) bool {
 		})
 }
 
-// isParentPosition reports whether the next row's position number is a sub-position of that of rw: "2 Roof" above
-// "2.1".
+// isParentPosition reports whether rw is a group heading in a numbered list of line items. This is the case if the
+// next row's number extends the number of rw, as when "2.1" follows "2 Roof".
 func (r *Reader) isParentPosition(rw *layout.Row) bool {
 	if rw.Index+1 == len(r.page.Layout.Rows) {
 		return false
@@ -216,8 +218,8 @@ func (r *Reader) isParentPosition(rw *layout.Row) bool {
 	return isPosition(first) && isPosition(next) && strings.HasPrefix(next, strings.TrimRight(first, ".")+".")
 }
 
-// isSubtotal reports whether totalRow is only a subtotal because line items continue below it: one of the next
-// rows has a text and three figures, the last aligned with the total.
+// isSubtotal reports whether totalRow is only a subtotal, with more line items below it. It looks in the next few
+// rows for one that has text and three figures. The last figure must be aligned with the amount in totalRow.
 func (r *Reader) isSubtotal(totalRow *layout.Row) bool {
 	if r.page.AmountsOn(totalRow) == 0 {
 		return false // only labels of totals

@@ -11,8 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// addUnheadedColumns adds columns for content that lies outside the header in at least half of the item rows:
-// amounts on the right, and text on the left if the header has no description column.
+// addUnheadedColumns adds columns to the table header h for content that has no heading above it. It adds an
+// amount column on the right, and a text column on the left if the header has no description column. The content
+// must appear in at least half of the line item rows.
 func (r *Reader) addUnheadedColumns(h *tableHeader, rows []*layout.Row) {
 	rows = rows[:min(len(rows), maxBandRows)]
 	first, last, height := h.columns[0], h.columns[len(h.columns)-1], r.page.Layout.Heights[h.page]
@@ -38,9 +39,11 @@ func (r *Reader) addUnheadedColumns(h *tableHeader, rows []*layout.Row) {
 	}
 }
 
-// headingsLeftAligned reports whether a table's headings sit at the left of wide columns, so that a right-aligned
-// figure may be closer to the next heading than to its own. That is so if, in at least half of the rows for which
-// isItem returns true, each cell lies between the left edges of its own heading and the next, within slack pixels.
+// headingsLeftAligned reports whether a table's headings are printed at the left edge of their columns. In such a
+// table, a right-aligned figure may be closer to the next heading than to its own.
+//
+// Only rows for which isItem returns true are examined. In at least half of them, every cell must lie between the
+// start of its own heading and the start of the next. slack is the tolerance in pixels.
 func (h *tableHeader) headingsLeftAligned(rows []*layout.Row, isItem func(*layout.Row) bool, slack int) bool {
 	full := count(rows, func(rw *layout.Row) bool {
 		between := isItem(rw) && len(rw.Cells) == len(h.columns)
@@ -82,9 +85,9 @@ func (r *Reader) splitBodyRows(h *tableHeader, rows []*layout.Row, isItem func(*
 	return out
 }
 
-// findColumnEdge returns the left edge of table column k: the x position between the centres of headings k-1 and k
-// that cuts the fewest words in rows and keeps text that is below only one heading on that heading's side. Rows
-// for which isItem returns true weigh most.
+// findColumnEdge returns the x position of the boundary between table columns k-1 and k. It searches between the
+// centres of the two headings. The best boundary cuts through the fewest words in rows, and keeps text on the same
+// side as the heading above it. Rows for which isItem returns true count more than others.
 func (h *tableHeader) findColumnEdge(k int, rows []*layout.Row, isItem func(*layout.Row) bool) int {
 	a, b := h.columns[k-1], h.columns[k]
 	from := (a.x0 + a.x1) / 2
@@ -125,8 +128,10 @@ func (h *tableHeader) isOnlyUnderColumn(b doc.Box, k int) bool {
 	return under(h.columns[k]) && count(h.columns, under) == 1
 }
 
-// cheapestCut returns the index in the middle of the widest run of minimal values in cost. A run that overlaps the
-// range from gapStart to gapEnd counts three times.
+// cheapestCut chooses where to place a column boundary. cost holds the penalty for each possible x position, and
+// the result is an index into cost. It is the middle of the widest run of positions with the lowest penalty.
+// gapStart and gapEnd delimit the gap between the two headings; a run that overlaps this gap counts as three times
+// as wide.
 func cheapestCut(cost []int, gapStart, gapEnd int) (index int) {
 	minCost, bestWidth := slices.Min(cost), 0
 	for i := 0; i < len(cost); i++ {
@@ -145,8 +150,9 @@ func cheapestCut(cost []int, gapStart, gapEnd int) (index int) {
 	return index
 }
 
-// distributeCell adds the words of cell c to the columns of line that they lie in. Text that overflows into the
-// next column stays together up to the next figure.
+// distributeCell assigns the words of the text cell c to table columns by their horizontal position, and stores
+// them in line. h is the table's header. Text that overflows into the next column stays together up to the next
+// figure.
 func (r *Reader) distributeCell(h *tableHeader, c layout.Span, line tableLine) {
 	rw := line.row
 	figure := func(k int) bool { return isFigure(rw.Tokens[k].Text) }

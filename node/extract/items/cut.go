@@ -34,9 +34,9 @@ func (r *Reader) splitIntoItems(lines []tableLine, roles columnRoles) []item {
 	return out
 }
 
-// findAnchorLines returns the index of each item's main line: lines with an amount, and lines with the other
-// figures of an item whose amount was not read. If all lines with an amount have a position number and a text, any
-// line with both also qualifies.
+// findAnchorLines returns the index in lines of each line item's main line. roles identifies the table's columns.
+// The main line is normally the one with the item's amount. If the amount was not read, a line with a quantity and
+// a price qualifies. In a table whose items are all numbered, so does a line with an item number and a text.
 func (r *Reader) findAnchorLines(lines []tableLine, roles columnRoles) []int {
 	var out, withoutAmount []int
 	begins := func(i int) bool {
@@ -82,8 +82,9 @@ func (r *Reader) lineGap(lines []tableLine, i int) int {
 	return lines[i].row.Box[1] - lines[i-1].row.Box[3]
 }
 
-// descriptionStartsAbove reports whether a line item's description begins in the lines above amountLine, the line
-// with its figures.
+// descriptionStartsAbove reports whether a line item's description begins above the line with its figures.
+// amountLine is the line with the figures, and above holds the lines before it. roles identifies the table's
+// columns.
 func (r *Reader) descriptionStartsAbove(above []tableLine, amountLine tableLine, roles columnRoles) bool {
 	height := r.page.Layout.Heights[amountLine.row.Page]
 	for _, l := range above {
@@ -102,10 +103,13 @@ func (r *Reader) descriptionStartsAbove(above []tableLine, amountLine tableLine,
 // maxItemLines is the maximum number of lines from the start of an item to its amount.
 const maxItemLines = 40
 
-// findItemStart returns the index of the first line of the line item whose amount is on amountLine. The previous
-// item begins at prevStart and has its amount on prevAmountLine. Normally the result is the first line with a
-// figure that must belong to the new item. If textAbove is set, descriptions start above the figures, and the
-// result is the line after the widest gap up to that point.
+// findItemStart finds the boundary between two multi-line items of a table. It returns the index in lines at which
+// the second item begins. The first item begins at prevStart and has its amount at prevAmountLine. The second item
+// has its amount at amountLine.
+//
+// Normally the second item begins at the first line with a figure that cannot belong to the first item. Set
+// textAbove if descriptions start above their figures. The item then begins after the widest vertical gap up to
+// that line.
 func (r *Reader) findItemStart(lines []tableLine, prevStart, prevAmountLine, amountLine int, roles columnRoles, textAbove bool) int {
 	prevStart, prevAmountLine = max(prevStart, amountLine-maxItemLines), max(prevAmountLine, amountLine-maxItemLines)
 	limit := prevAmountLine + 1
@@ -127,8 +131,9 @@ func (r *Reader) findItemStart(lines []tableLine, prevStart, prevAmountLine, amo
 	return best
 }
 
-// startsNextItem reports whether l has a quantity, tax rate or position number although the lines before already
-// have one, so that l belongs to the next item.
+// startsNextItem reports whether the table line l begins a new line item. before holds the lines of the current
+// item. The result is true if l has a second quantity, tax rate or item number, since an item has only one of
+// each.
 func (r *Reader) startsNextItem(before []tableLine, l tableLine, roles columnRoles) bool {
 	for _, c := range []int{roles.quantity, roles.rate} {
 		if l.anyPiece(c, func(p layout.Piece) bool { return p.Whole() && r.parseFigure(p.Text) != nil }) && r.hasFigureIn(c, before...) { // not within running text

@@ -25,8 +25,9 @@ func (r *Reader) deriveCells(spec doc.FieldSpec, rows [][]doc.Field) {
 	r.applySingleTaxRate(spec, rows)
 }
 
-// withDerivedCell returns a table row with an additional computed cell of the given column name and value, or row
-// unchanged if the table has no such column. The new cell takes its position on the page from source.
+// withDerivedCell adds a computed cell to a table row and returns the row. name is the cell's column, and
+// cellValue is its value. The new cell takes its position on the page from the cell source. The row is unchanged
+// if the table's definition, spec, has no such column.
 func withDerivedCell(spec doc.FieldSpec, row []doc.Field, name, cellValue string, source doc.Field) []doc.Field {
 	k := check.Column(spec, name)
 	if k < 0 {
@@ -121,8 +122,9 @@ func hasColumn(rows [][]doc.Field, name string) bool {
 // priceDigits is the maximum number of decimals in a unit price, and the precision of a reconstructed price.
 const priceDigits = 4
 
-// unroundPrices restores the decimals that printed unit prices omit: 5,000 at 0.05 for 260.00 is 0.052 each. It
-// does so only if the line totals add up to a labelled total of the document.
+// unroundPrices corrects unit prices that were printed with too few decimals. For example, 5,000 units at a
+// printed price of 0.05 with a line total of 260.00 get the price 0.052. It changes rows only if the line totals
+// add up to a total that is printed on the document.
 func (r *Reader) unroundPrices(rows [][]doc.Field) {
 	if sum := sumLineTotals(rows); sum == 0 || !r.labelledTotals()[sum] {
 		return

@@ -106,8 +106,9 @@ func (r *Reader) cellNumbers(ps []layout.Piece) (out []cellNumber) {
 	return out
 }
 
-// addFigures adds the quantity, unit price and line total cells to the line item being built, from the item's text
-// by column name. It prefers numbers whose product matches, and otherwise takes the first of each column.
+// addFigures adds the quantity, unit price and line total to the line item being built. byColumn holds the item's
+// text, keyed by column name. If a column has several numbers, it prefers those for which quantity times price
+// equals the total. Otherwise it takes the first number of each column.
 func (m *rowBuilder) addFigures(byColumn map[string][]layout.Piece) {
 	prices, totals := m.r.cellNumbers(netPriceFirst(byColumn["unit_price"])), m.r.cellNumbers(byColumn["line_total"])
 	m.splitPackSize(byColumn["quantity"], prices, totals)
@@ -137,8 +138,8 @@ func (m *rowBuilder) addFigures(byColumn map[string][]layout.Piece) {
 	}
 }
 
-// isMisreadOne reports whether a line item's quantity is a low-confidence 7 while its price equals its total. OCR
-// tends to read 1 as 7.
+// isMisreadOne reports whether OCR probably misread a line item's quantity of 1 as 7. This is assumed if the
+// quantity is a 7 read with low confidence and the unit price equals the line total.
 func isMisreadOne(quantity, price, total cellNumber) bool {
 	return quantity.v != nil && price.v != nil && total.v != nil && quantity.p.Text == "7" && quantity.p.Row.ConfOf(quantity.p.At) < value.CertainWord && price.v.Cmp(total.v) == 0
 }
@@ -150,8 +151,9 @@ func firstOrZero(ns []cellNumber) cellNumber {
 	return ns[0]
 }
 
-// findProduct returns a quantity, price and total from the candidates such that quantity times price gives the
-// total, or nil. It allows for discounts and for a missed decimal separator.
+// findProduct picks one quantity, one price and one total from the candidates so that quantity times price equals
+// the total. It returns the three numbers in that order, or nil if none fit. It allows for discounts and for a
+// decimal separator that OCR missed.
 func (m *rowBuilder) findProduct(quantities, prices, totals []cellNumber) []cellNumber {
 	if len(quantities) == 0 || len(prices) == 0 || len(totals) == 0 {
 		return nil
@@ -180,8 +182,9 @@ func (m *rowBuilder) findProduct(quantities, prices, totals []cellNumber) []cell
 	return nil
 }
 
-// isAdjustedProduct reports whether quantity times price equals total once another figure on the item's line is
-// applied: a discount or tax percentage, or a price basis of 10, 100 or 1000 units.
+// isAdjustedProduct reports whether quantity times price equals total after an adjustment that is printed on the
+// item's line. The adjustment may be a discount or tax percentage, or a price that is quoted per 10, 100 or 1000
+// units.
 func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 	hundred := big.NewRat(100, 1)
 	for _, tok := range m.it.anchorLine().row.Tokens {
@@ -201,8 +204,9 @@ func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 	return false
 }
 
-// splitPackSize separates the first quantity from a pack size that follows it ("8 12,5 l"), if the first number
-// times the price equals the total. It modifies quantities in place.
+// splitPackSize separates a line item's quantity from a pack size printed right after it. For example, "8 12,5 l"
+// means 8 packs of 12.5 litres. It splits quantities[0] only if the leading number times the price equals the
+// total. The number stays in quantities[0], and the pack size is stored in m.pack.
 func (m *rowBuilder) splitPackSize(quantities []layout.Piece, prices, totals []cellNumber) {
 	if len(quantities) == 0 || len(prices) == 0 || len(totals) == 0 {
 		return
@@ -229,8 +233,9 @@ func (m *rowBuilder) labelledPrice() []cellNumber {
 	return nil
 }
 
-// netPriceFirst strips the keys from prices such as "Gross: 65.00, Discount: 5.00, Net: 60.00" and reorders them.
-// The net price comes first, discounts are dropped, and a price basis ("3 pcs") comes last.
+// netPriceFirst orders the texts in a unit price cell so that the most likely price comes first. Given "Gross:
+// 65.00", "Discount: 5.00" and "Net: 60.00", it returns "60.00" and "65.00". Labels are stripped and discounts are
+// dropped. A quantity that the price refers to, such as "3 pcs", comes last.
 func netPriceFirst(prices []layout.Piece) []layout.Piece {
 	var net, rest, last []layout.Piece
 	for _, p := range prices {
@@ -250,7 +255,8 @@ func netPriceFirst(prices []layout.Piece) []layout.Piece {
 	return slices.Concat(net, rest, last)
 }
 
-// splitRate separates tax rates from quantities where the two columns are so close that their text runs together.
+// splitRate separates quantities from tax rates in ps, the text of a line item's quantity column. It is needed
+// when the two columns are so close that their text runs together.
 func splitRate(ps []layout.Piece) (quantities, rates []layout.Piece) {
 	for _, p := range ps {
 		if at := trailingRate.FindStringIndex(p.Text); at != nil {

@@ -18,9 +18,9 @@ import (
 type column struct {
 	x0, x1 int                // extent of the heading
 	lo, hi int                // extent of the column; a word belongs to it by its centre
-	named  map[string]float64 // match score of the heading per column name, up to 1
+	named  map[string]float64 // how well the heading matches each column name of the document type, up to 1
 	words  string             // text of the heading
-	role   string             // name of the type's column that it holds, if any
+	role   string             // name of the document type's column that is printed here, if any
 }
 
 // tableHeader is the header of a table: one or more rows of column headings.
@@ -40,8 +40,9 @@ const (
 	laterLineWeight = 0.9 // weight of a label on a later header line, so the first line wins
 )
 
-// headerAt returns the header of the table spec that the row at index i belongs to, or false if the row is not
-// such a header. labels indexes the table's column labels.
+// headerAt tries to read the row at index i, with any adjoining heading rows, as the header of a line item table.
+// spec defines the table, and labels holds its expected column headings. The bool is false if the row is not such
+// a header.
 func (r *Reader) headerAt(spec doc.FieldSpec, labels *page.LabelIndex, i int) (*tableHeader, bool) {
 	rw := r.page.Layout.Rows[i]
 	if len(rw.Tokens) > maxHeaderWords || r.page.AmountsOn(rw) > 0 {
@@ -90,8 +91,9 @@ func (h *tableHeader) sortColumns() {
 	slices.SortFunc(h.columns, func(a, b column) int { return a.x0 + a.x1 - b.x0 - b.x1 })
 }
 
-// mergeRow merges the headings in rw into the header columns that they overlap. matches are the column labels
-// found in rw. Any other heading becomes a new column if it matches a label or keepUnlabelled is true.
+// mergeRow adds one more row of headings, rw, to a multi-line table header. A heading is merged into the existing
+// column that it overlaps. A heading that overlaps no column becomes a new column if it is in matches, the known
+// column labels found in rw. If keepUnlabelled is true, unknown headings become columns too.
 func (h *tableHeader) mergeRow(rw *layout.Row, matches []page.LabelMatch, keepUnlabelled bool) {
 	for _, at := range forms.SplitHeadings(rw, matches) {
 		box := rw.BoxOf(at)
@@ -119,8 +121,9 @@ func (h *tableHeader) mergeRow(rw *layout.Row, matches []page.LabelMatch, keepUn
 	}
 }
 
-// extendUp merges the words directly above the header into its columns. It adds columns only if the upper row
-// overlaps the header so much that both form one row.
+// extendUp extends the multi-line table header h with the headings in the rows directly above it. labels holds the
+// expected column headings. An upper row adds new columns only if it overlaps the header vertically so much that
+// both form one row.
 func (r *Reader) extendUp(h *tableHeader, labels *page.LabelIndex) {
 	for i := h.last - 1; i >= max(0, h.last-2); i-- {
 		rw, under := r.page.Layout.Rows[i], r.page.Layout.Rows[i+1]
@@ -167,8 +170,9 @@ func (r *Reader) extendDown(h *tableHeader, labels *page.LabelIndex) {
 	}
 }
 
-// matchesSpec reports whether h is the header of the table h.spec. Typically it must match three columns,
-// including a price or quantity, or else a description and an amount.
+// matchesSpec reports whether the printed headings in h identify the table that h.spec defines. Typically three
+// headings must match, including a price or a quantity. A description heading together with an amount heading can
+// also be enough.
 func (h *tableHeader) matchesSpec() bool {
 	has := map[string]bool{}
 	for _, c := range h.columns {

@@ -10,8 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// readHeaderlessTable reads line items without a header: at least two aligned rows, each with a text and three
-// figures, two of which multiply to the third. The positions of the figures define the columns.
+// readHeaderlessTable extracts line items that are printed without column headings. It needs at least two aligned
+// rows that each have a text, a quantity, a price and their product. The positions of those figures define the
+// columns. spec defines the table. adjustmentRows holds the indexes of the rows with document-level discounts and
+// charges, which are skipped.
 func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]bool) [][]doc.Field {
 	if !hasFigureColumns(spec) || check.Column(spec, "description") < 0 {
 		return nil
@@ -48,8 +50,9 @@ func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]
 	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return !check.HasField(row, "quantity") })
 }
 
-// alignsWithColumns reports whether the boxes of a row's quantity, unit price, total and text align with the
-// columns of h, within twice the text height: figures at either edge, and the text at its left edge.
+// alignsWithColumns reports whether a row lines up with the table columns in h. boxes holds the positions of the
+// row's quantity, unit price, total and text, in that order. A figure may align at either edge, and the text must
+// align at its left edge. The tolerance is twice height, the text height.
 func (h *tableHeader) alignsWithColumns(boxes [4]doc.Box, height int) bool {
 	for i, b := range boxes {
 		if value.Abs(b[0]-h.columns[i].x0) > 2*height && (i == 3 || value.Abs(b[2]-h.columns[i].x1) > 2*height) {
@@ -59,8 +62,9 @@ func (h *tableHeader) alignsWithColumns(boxes [4]doc.Box, height int) bool {
 	return true
 }
 
-// productRow returns the boxes of a quantity, a unit price, their product and the longest text in rw, in that
-// order. ok is false if the row has no three numbers that multiply in this way.
+// productRow reports whether rw looks like a line item, meaning that two of its numbers multiply to a third. If
+// so, boxes holds the positions of the quantity, the unit price, their product and the longest text, in that
+// order.
 func (r *Reader) productRow(rw *layout.Row) (boxes [4]doc.Box, ok bool) {
 	if len(rw.Tokens) > maxHeaderWords || countFigures(rw) < 3 || r.page.AmountsOn(rw) < 2 {
 		return boxes, false

@@ -23,8 +23,8 @@ type Reader struct {
 	page *page.Page
 
 	taxes          *taxes.Reader
-	entries        *[][]doc.Field        // see Entries
-	ends           map[*layout.Row]bool  // see tableEnds
+	entries        *[][]doc.Field        // cached result of Entries
+	ends           map[*layout.Row]bool  // cached results of tableEnds, by row
 	labelledTotals func() map[int64]bool // cached set of the amounts labelled as totals
 }
 
@@ -47,9 +47,9 @@ func (r *Reader) Entries() [][]doc.Field {
 	return *r.entries
 }
 
-// Table extracts the table field spec: a tax table by its arithmetic, and any other table by its header.
-// adjustmentRows holds the indexes of the rows with document-level discounts and charges, which are left out. It
-// returns false if it finds no rows.
+// Table extracts the table that spec defines, such as the line items or the tax breakdown. A tax table is
+// recognised by its arithmetic, and any other table by its header. adjustmentRows holds the indexes of the rows
+// with document-level discounts and charges, which are skipped. The bool is false if no rows are found.
 func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Field, bool) {
 	if spec.Hint == "taxes" {
 		return r.taxes.Table(spec)
@@ -125,7 +125,8 @@ type item struct {
 func (it item) anchorLine() tableLine { return it.lines[it.anchor] }
 
 // columnPieces returns the line item's text in the column at index col, line by line. If amountLineFirst is true,
-// the line with the item's amount comes first and other lines contribute only whole cells.
+// the text from the line with the item's amount is returned first. Text from the other lines is then included only
+// if it forms a whole cell.
 func (it item) columnPieces(col int, amountLineFirst bool) (out []layout.Piece) {
 	if amountLineFirst {
 		out = slices.Clone(it.anchorLine().piecesIn(col))
@@ -140,9 +141,10 @@ func (it item) columnPieces(col int, amountLineFirst bool) (out []layout.Piece) 
 	return out
 }
 
-// parseItems splits a table body into items and assigns the column roles in h. It works in three passes: with the
-// header's columns and all rows with figures, then with column edges from the rows with amounts, and finally with
-// the quantity, price and total columns that arithmetic indicates.
+// parseItems splits rows, the body of a table, into line items. It also records in the header h what each column
+// holds. It refines the result in three passes. The first uses the header's columns and all rows with figures. The
+// second adjusts the column edges to the rows with amounts. The third uses arithmetic to identify the quantity,
+// price and total columns.
 func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row) []item {
 	r.addUnheadedColumns(h, rows)
 	lines := r.splitBodyRows(h, rows, hasFigures)
@@ -166,9 +168,10 @@ func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row) []item {
 	return items
 }
 
-// dropNonItems removes entries that have an amount but are not items, such as discounts. If most items have a
-// quantity or price, an entry with neither and without a position number is a surcharge or note, unless the items
-// add up to a total only with it.
+// dropNonItems removes table entries that have an amount but are not goods or services, such as discounts. roles
+// identifies the table's columns. If most entries have a quantity or price, it also removes those with no
+// quantity, price or item number, as surcharges or notes. Such entries are kept if the items add up to a printed
+// total only with them.
 func (r *Reader) dropNonItems(items []item, roles columnRoles) []item {
 	rest := slices.DeleteFunc(slices.Clone(items), func(it item) bool { return r.isAllowanceOrCharge(it.anchorLine(), roles) })
 	if roles.total < 0 || len(rest) == 0 {
@@ -184,8 +187,9 @@ func (r *Reader) dropNonItems(items []item, roles columnRoles) []item {
 	return full
 }
 
-// isAllowanceOrCharge reports whether the table line l is a discount or surcharge on the lines above: it is named
-// as one outside the price column, and lacks a price or quantity.
+// isAllowanceOrCharge reports whether the table line l is a discount or surcharge instead of an item. The line
+// must contain a word such as "discount" outside the price column. It must also lack a price or a quantity. roles
+// identifies the table's columns.
 func (r *Reader) isAllowanceOrCharge(l tableLine, roles columnRoles) bool {
 	for c := range l.cells {
 		if c != roles.pos && c != roles.price && len(l.cells[c]) > 0 && taxes.Adjusts(l.cells[c][0].Text) {

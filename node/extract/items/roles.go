@@ -14,8 +14,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// columnRoles holds the index of the column for each part of an item, or -1 if there is none.
+// columnRoles records which printed column of a line item table holds each kind of value. Each field is a column
+// index, or -1 if the table has no such column.
 type columnRoles struct {
+	// The columns of the item number, description, quantity, unit price, tax rate and line total.
 	pos, text, quantity, price, rate, total int
 }
 
@@ -73,9 +75,9 @@ const (
 	leastFit     = 0.1  // score of a column with no valid value; its heading still counts
 )
 
-// rolesFromArithmetic determines which table columns hold the quantity, price and total. It tries all assignments,
-// starting from roles, and returns the one that scores best by matching headings and by quantity times price
-// equalling the total.
+// rolesFromArithmetic determines which table columns hold the quantity, unit price and line total. roles is the
+// initial guess. It tries every assignment of columns and returns the best. An assignment scores well if the
+// headings match and if quantity times price equals the total in the items.
 func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnRoles) columnRoles {
 	if !hasFigureColumns(h.spec) {
 		return roles
@@ -182,8 +184,9 @@ func isPercentColumn(items []item, col int) bool {
 	return 2*count(items, func(it item) bool { return hasPercentIn(it.anchorLine(), col) }) >= len(items)
 }
 
-// assignRoles records in each column of h which column of the document type it holds: first the numeric columns
-// from roles, then the others in order of how well their heading and content match.
+// assignRoles sets the role of each printed column in h, that is, which column of the document type it holds. The
+// numeric columns are taken from roles. The remaining columns are assigned by how well their heading and their
+// content in items match, best first.
 func (r *Reader) assignRoles(h *tableHeader, items []item, roles columnRoles) {
 	for c, col := range slices.Backward(h.columns) {
 		if roles.rate < 0 && c != roles.quantity && c != roles.price && c != roles.total && len(col.named) == 0 && isPercentColumn(items, c) && !discountKey.MatchString(col.words) {
@@ -212,8 +215,8 @@ func (r *Reader) assignRoles(h *tableHeader, items []item, roles columnRoles) {
 	}
 }
 
-// scoreContent scores, up to 1, how well the line items' content in the printed column at index printedCol suits
-// the column definition col.
+// scoreContent rates how well the values in a printed table column suit the column definition col. printedCol is
+// the index of the printed column, and items supplies its values. The best score is 1.
 func (r *Reader) scoreContent(col doc.FieldSpec, items []item, printedCol int) float64 {
 	var cells [][]layout.Piece
 	for _, it := range items[:min(len(items), maxSampledItems)] {

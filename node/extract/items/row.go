@@ -39,9 +39,11 @@ type rowBuilder struct {
 	pack  layout.Piece // the pack size, if printed in place of a unit
 }
 
-// addCell adds a cell with the given column name and value to the line item, at the position of source, and
-// returns it. If the row already has that cell, the table lacks the column or the value is empty, it returns a
-// detached empty Field. A source without a position takes the item's position.
+// addCell adds a cell to the line item being built and returns a pointer to the cell. name is the cell's column,
+// and source is the text that the value was read from. If source has no position, the item's position is used.
+//
+// Nothing is added if the item already has that cell, the table has no such column or cellValue is empty. The
+// pointer then refers to a throwaway Field.
 func (m *rowBuilder) addCell(name, cellValue string, source layout.Piece, confidence float64) *doc.Field {
 	k := check.Column(m.spec, name)
 	if k < 0 || cellValue == "" || check.HasField(m.out, name) {
@@ -109,8 +111,9 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 
 var knownColumns = []string{"pos", "article_no", "description", "quantity", "unit", "unit_price", "tax_rate", "line_total"}
 
-// addPosition adds the position number from its column. If the header has a position heading but no such column
-// was found, as happens with a single item, it uses the number that starts the line.
+// addPosition adds the item number, such as "3" or "2.1", to the line item being built. ps is the item's text in
+// the item number column. That column may go undetected in a table with a single item. If the header h has a
+// heading for it, the number at the start of the line is then used.
 func (m *rowBuilder) addPosition(ps []layout.Piece, h *tableHeader) {
 	put := func(p layout.Piece, confidence float64) {
 		if isPosition(p.Text) {
@@ -126,8 +129,9 @@ func (m *rowBuilder) addPosition(ps []layout.Piece, h *tableHeader) {
 	}
 }
 
-// addUnit adds the unit of the line item's quantity. It looks after the quantity, in the unit column (units), in
-// the quantity column's heading and in the description. The default is pieces.
+// addUnit adds the unit of measure to the line item being built. It uses the first unit found in these places:
+// after the quantity, in units (the text of the unit column), in heading (the quantity column's heading) and in
+// description. The default is pieces.
 func (m *rowBuilder) addUnit(units, description []layout.Piece, heading string) {
 	put := func(printed string, p layout.Piece) {
 		if f := m.addCell("unit", value.UnitCode(printed), p, check.CellSure); f.Value == value.PieceCode {

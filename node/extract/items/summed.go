@@ -18,9 +18,9 @@ import (
 // maxSummedLines limits the number of lines that are added up.
 const maxSummedLines = 40
 
-// readSummedList returns the rows of a list without header or quantities: texts with amounts in one column that
-// add up to the amount below them. Of several such sums it takes the one with the most lines, and then the first,
-// which is the net amount.
+// readSummedList extracts line items from a plain list that has no header and no quantities. Such a list consists
+// of texts with amounts, followed by the sum of those amounts. If there are several lists, it takes the longest.
+// On a tie it takes the first, whose sum is the net amount. spec defines the table.
 func (r *Reader) readSummedList(spec doc.FieldSpec) (rows [][]doc.Field) {
 	text, total := check.Column(spec, "description"), check.Column(spec, "line_total")
 	if text < 0 || total < 0 {
@@ -41,8 +41,9 @@ func (r *Reader) readSummedList(spec doc.FieldSpec) (rows [][]doc.Field) {
 	return rows
 }
 
-// findAddends returns the amounts from before, nearest first, that are in the column of total and add up to it, or
-// nil. There must be at least two, each on a row with a text that is not the label of a total or tax.
+// findAddends looks for a column of amounts that add up to total. before holds the amounts that precede total in
+// the document. It returns the matching amounts, nearest first, or nil. There must be at least two. Each must be
+// on a row with a description that is not the label of a total or a tax.
 func (r *Reader) findAddends(total page.Candidate, before []page.Candidate) (parts []page.Candidate) {
 	h, remainder, last := r.page.Layout.Heights[total.Page], total.Minor(), total
 	for _, c := range slices.Backward(before) {
@@ -73,8 +74,8 @@ func endsTextLine(rw *layout.Row, c page.Candidate) bool {
 	return len(rw.Cells) == 1 && c.At.To == len(rw.Tokens) && c.At.From > 0
 }
 
-// leadingText returns the span of the text that starts the row of the amount c, including a position number. left
-// is the x position of the text after that number.
+// leadingText returns the description at the start of the row rw, which ends with the amount c. The span includes
+// any leading item number. left is the x position at which the text after the item number begins.
 func leadingText(rw *layout.Row, c page.Candidate) (text layout.Span, left int) {
 	text = rw.Cells[0]
 	if endsTextLine(rw, c) {

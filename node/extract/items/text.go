@@ -51,8 +51,9 @@ func splitPiece(p layout.Piece, n int) (first, rest layout.Piece) {
 	return piece(p.Row, p.At.From, at), piece(p.Row, at, p.At.To)
 }
 
-// addArticleNumber adds the best article number in its column, preferring one marked as the seller's, then one
-// without a key, then others such as the customer's. GTINs are skipped.
+// addArticleNumber adds the article number to the line item being built. pieces is the item's text in the article
+// number column, which may hold several numbers. A number labelled as the seller's is preferred, then an
+// unlabelled one, then any other, such as the customer's. Barcode numbers (GTINs) are skipped.
 func (m *rowBuilder) addArticleNumber(pieces []layout.Piece) {
 	var best layout.Piece
 	val, bestRank := "", 0
@@ -82,8 +83,8 @@ func (m *rowBuilder) addArticleNumber(pieces []layout.Piece) {
 	}
 }
 
-// addDescription joins consecutive lines into the description cell. A note with its own key, or one set apart, is
-// left out.
+// addDescription adds the description to the line item being built, by joining the consecutive lines in pieces. It
+// leaves out notes that have their own label ("key: value") or are set apart from the description.
 func (m *rowBuilder) addDescription(pieces []layout.Piece) {
 	pieces = slices.DeleteFunc(slices.Clone(pieces), func(p layout.Piece) bool { return !value.HasAlnum(p.Text) })
 	slices.SortStableFunc(pieces, func(a, b layout.Piece) int {
@@ -120,8 +121,9 @@ func (m *rowBuilder) addDescription(pieces []layout.Piece) {
 	}
 }
 
-// extractCodeLine moves an article number that has its own line in the description to its cell, and returns the
-// remaining lines. The number must be the first line or be labelled.
+// extractCodeLine looks for an article number among the lines of an item's description. The number must be on a
+// line of its own, and that line must be the first or have a label. It stores the number in the item's article
+// number cell and returns the remaining lines.
 func (m *rowBuilder) extractCodeLine(lines []layout.Piece) []layout.Piece {
 	if check.HasField(m.out, "article_no") || len(lines) < 2 {
 		return lines
@@ -149,16 +151,17 @@ func isWordFragment(s string) bool {
 		!slices.ContainsFunc([]locale.Kind{"short words", "articles", "conjunctions", "name links"}, func(k locale.Kind) bool { return locale.Is(k, s) })
 }
 
-// endsAtColumnEdge reports whether lines[i] ends in a long word and reaches as far right as any other of the
-// lines, which suggests that the word was broken.
+// endsAtColumnEdge reports whether the last word of lines[i] was probably broken at the edge of its table column.
+// This is assumed if the word is long and no other line reaches further to the right.
 func endsAtColumnEdge(lines []layout.Piece, i int) bool {
 	p := lines[i]
 	return utf8.RuneCountInString(p.Row.Tokens[p.At.To-1].Text) >= longWord &&
 		!slices.ContainsFunc(lines, func(o layout.Piece) bool { return o.Row.BoxOf(o.At)[2] > p.Row.BoxOf(p.At)[2] })
 }
 
-// trimPriceBasis removes from the description s a trailing bracketed price basis in the quantity's unit: "Nails (3
-// kg)".
+// trimPriceBasis removes a trailing note from the item description s that states the quantity to which the price
+// refers. For example, "Nails (3 kg)" becomes "Nails" if the price is per 3 kg. The note's unit must be that of
+// the item's quantity.
 func (m *rowBuilder) trimPriceBasis(s string) string {
 	at, unit := strings.LastIndex(s, "("), trailingUnit(m.units.Text)
 	if at <= 0 || unit == "" || !strings.HasSuffix(s, ")") {
@@ -180,8 +183,9 @@ func (m *rowBuilder) trimPriceBasis(s string) string {
 	return strings.TrimSpace(s[:at])
 }
 
-// continuesText reports whether p is the next line of the description above it in its column, rather than a note
-// with its own key. amountRow, the row with the line item's amount, may lie between them.
+// continuesText reports whether the text p is the next line of a line item's description. above holds the
+// description's lines so far. A note with its own label ("key: value") does not continue the description.
+// amountRow is the row with the item's amount, which may lie between the description and p.
 func (r *Reader) continuesText(above []layout.Piece, p layout.Piece, amountRow *layout.Row) bool {
 	last := above[len(above)-1]
 	if last.Row.Page != p.Row.Page {

@@ -15,8 +15,10 @@ import (
 // hold terms and tables.
 const featurePages = 2
 
-// features is the view of a document that the classifier uses.
+// features holds the words and layout properties of a document from which the classifier determines the document's
+// type.
 type features struct {
+	// l is the document's text, arranged in rows and cells.
 	l      *layout.Text
 	rows   []*layout.Row   // rows of the pages used
 	words  map[string]bool // normalised words and word pairs

@@ -79,9 +79,9 @@ const (
 // minWideTableCells is the number of cells in a row that is too wide for a till receipt.
 const minWideTableCells = 5
 
-// hasForeignInvoiceHeading reports whether the document has a wide table and an invoice heading in a language
-// other than English, the language in which the model learned to tell receipts apart. Till receipts carry such
-// headings too, but have no wide table.
+// hasForeignInvoiceHeading reports whether the document has a wide table and is headed "invoice" in a language
+// other than English. The model needs this hint because it learned to tell invoices from receipts in English only.
+// Till receipts can have such a heading too, but have no wide table.
 func (s *features) hasForeignInvoiceHeading() bool {
 	return !s.words[invoice] && slices.ContainsFunc(s.rows, func(r *layout.Row) bool { return len(r.Cells) >= minWideTableCells }) && slices.ContainsFunc(s.rows, func(r *layout.Row) bool {
 		return r.Page == s.rows[0].Page && r.Box[3] < s.l.Pages[r.Page].Height/2 && slices.ContainsFunc(r.Cells, func(c layout.Span) bool {

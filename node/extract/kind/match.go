@@ -17,12 +17,15 @@ var matchNames = []string{
 	"keywords_lead", "labels_lead", "machine_zone",
 }
 
-// typeWords holds the keywords and labels of a type as weighted phrases. A phrase unique to the type has weight 1.
+// typeWords holds the phrases by which a document type is recognised: its keywords and its field labels. Each map
+// assigns a weight to each phrase. A phrase that no other type uses has weight 1.
 type typeWords struct {
 	keywords map[string]float64
-	labels   []map[string]float64 // per field that has labels
+	labels   []map[string]float64 // one map for each field that has labels
+	// required[i] is true if the field of labels[i] is a required field.
 	required []bool
-	zone     bool
+	// zone is true if the type has a machine-readable zone, as a passport does.
+	zone bool
 }
 
 // typeWordsCache holds the phrases of the most recently used types. Types rarely change and have thousands of
@@ -100,8 +103,9 @@ func ownLabels(f doc.FieldSpec) []string {
 	return out
 }
 
-// matchVectors returns for each type the feature vector (see matchNames) of how well its keywords and labels match
-// the document.
+// matchVectors computes the classifier's input for one document, whose features are s. It returns one vector for
+// each of types. A vector measures how well the type's keywords and field labels match the document; matchNames
+// names its elements.
 func matchVectors(s *features, types []doc.Type) [][]float64 {
 	out := make([][]float64, len(types))
 	words := make([]float64, len(types))

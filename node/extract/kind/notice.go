@@ -15,20 +15,21 @@ import (
 // booked.
 const Notice = "notice"
 
-// Files reports whether t is the built-in notice type, whose documents (reminders, statements, quotes) are filed
-// rather than booked. It is false for a custom type of the same name.
+// Files reports whether documents of type t are only filed and never booked. This is true only of the built-in
+// type notice, which covers reminders, statements and quotes. It is false for a custom type of the same name.
 func Files(t doc.Type) bool {
 	_, hasKind := t.Field("paper")
 	_, hasReference := t.Field("about_invoice")
 	return t.Name == Notice && hasKind && hasReference
 }
 
-// Paper is the kind of non-invoice document that a heading declares, with the heading's position and text.
+// Paper describes a heading that shows a document not to be an invoice, such as "Payment reminder".
 type Paper struct {
-	Name string // reminder, statement …
+	Name string // the kind of document, such as reminder or statement
 	Page int    // 1 for the first
 	Box  doc.Box
-	Raw  string
+	// Raw is the heading as printed.
+	Raw string
 }
 
 // Values of Paper.Name that other packages act on.
@@ -98,7 +99,8 @@ func firstPageCells(l *layout.Text, upperOnly bool) (out []headingCell) {
 	return out
 }
 
-// CopyOf returns the heading that marks an invoice as a copy of an earlier one, if any: "Rechnungskopie", "COPY".
+// CopyOf reports whether an invoice is marked as a copy of an earlier one. If so, it also returns the heading that
+// says so, such as "Rechnungskopie" or "COPY".
 func CopyOf(pages []doc.Page) (string, bool) {
 	for _, c := range firstPageCells(layout.Of(doc.Reading{Pages: pages}), true) {
 		text := strings.Trim(c.text, " .:-–*()")
@@ -126,9 +128,10 @@ func Disclaims(pages []doc.Page) bool {
 	return slices.ContainsFunc(layout.Of(doc.Reading{Pages: pages}).Rows, func(r *layout.Row) bool { return r.Page == 0 && locale.Has("disclaimers", r.Text) })
 }
 
-// OtherHeading returns large text in the position of a letter's subject, between the y positions top and bottom of
-// the first page. Such text may mark a reminder or quote in unlisted words. It returns false if there is none or
-// if a heading calls the document an invoice. Field labels of t are ignored.
+// OtherHeading looks for a subject line which suggests that a document is not an invoice. The line may announce a
+// reminder or a quote in words that Recto does not know. It must be large text on the first page, between the y
+// positions top and bottom. The field labels of t are ignored. The bool is false if there is no such line, or if a
+// heading calls the document an invoice.
 func OtherHeading(pages []doc.Page, t doc.Type, top, bottom int) (string, bool) {
 	l, other := layout.Of(doc.Reading{Pages: pages}), ""
 	for _, c := range firstPageCells(l, false) {
@@ -180,9 +183,9 @@ func parseHeading(text string) (name string, alone bool) {
 	return "", false
 }
 
-// PaperOf returns the kind of non-invoice document, such as a reminder or quote, that the heading of the first
-// page declares; found is false if there is no such heading. Words in a sentence or in a row of references are
-// ignored, because invoices cite their delivery note and order.
+// PaperOf detects from the first page's heading that a document is not an invoice but, for example, a reminder or
+// a quote. It returns the kind of document and the heading. found is false if there is no such heading. Words in a
+// sentence or in a row of references are ignored, because invoices cite their delivery note and order.
 func PaperOf(pages []doc.Page) (best Paper, found bool) {
 	var tallest float64 // height of the tallest heading so far
 	for _, c := range firstPageCells(layout.Of(doc.Reading{Pages: pages}), true) {

@@ -17,10 +17,11 @@ import (
 type Sample struct {
 	Reading doc.Reading
 	Type    string // "" when it is none of the types
-	Group   string // its issuer; a group is never split across folds
+	Group   string // the document's issuer; cross-validation keeps an issuer's documents together
 }
 
-// Answer is the verdict on a sample by a model that was trained without the sample's group.
+// Answer is the cross-validation result for one training document. Verdict is the document type predicted by a
+// model that was trained without any document from the same issuer.
 type Answer struct {
 	Sample  int // index in the samples
 	Verdict Verdict
@@ -34,8 +35,9 @@ const (
 	trainSteps, trainDecay = 400, 0.001 // see linear.Fit
 )
 
-// Train trains a classifier for the types in names, which must be among types. It also returns each sample's
-// verdict from cross-validation over groups, on which the confidence is calibrated.
+// Train trains a document type classifier on samples. names lists the types to learn, and types must include their
+// definitions. It calibrates the classifier's confidence by cross-validation, keeping each issuer's documents
+// together. It returns the classifier and the cross-validation prediction for each sample.
 func Train(samples []Sample, types []doc.Type, names []string) (*Classes, []Answer) {
 	prepared := prepareSamples(samples, types)
 	var heldOut []linear.Example
@@ -62,14 +64,15 @@ func Train(samples []Sample, types []doc.Type, names []string) (*Classes, []Answ
 // preparedSample is a Sample with its features, cross-validation fold and training weight.
 type preparedSample struct {
 	Sample
+	// s holds the document's features.
 	s       *features
 	vectors [][]float64 // from matchVectors, one per type
 	fold    int
 	weight  float64
 }
 
-// prepareSamples computes the features, fold and weight of each sample. All types get the same total weight, and a
-// group with many documents counts as only a few.
+// prepareSamples computes each training document's features, cross-validation fold and weight. The weights give
+// every document type the same total influence. They also keep an issuer with many documents from dominating.
 func prepareSamples(samples []Sample, types []doc.Type) []preparedSample {
 	out := make([]preparedSample, len(samples))
 	inGroup := map[string]float64{}
@@ -102,12 +105,14 @@ func fitClasses(samples []preparedSample, types []doc.Type, names []string) *Cla
 	return m
 }
 
-// trainingExample converts p to a training example for m.
+// trainingExample converts the training document p to a feature vector with its correct class, for training the
+// classifier m.
 func (m *Classes) trainingExample(p preparedSample, types []doc.Type) linear.Example {
 	return linear.Example{X: m.describe(p.s, m.keywordLogOdds(p.s, types), types), Class: 1 + slices.Index(m.Names, p.Type), Weight: p.weight}
 }
 
-// commonWords returns, sorted, up to maxWords words that occur in the most groups, and in at least minWordGroups.
+// commonWords selects the classifier's vocabulary from the training documents. It picks the words that are used by
+// the most issuers, up to maxWords. A word must be used by at least minWordGroups issuers. The result is sorted.
 func commonWords(samples []preparedSample) []string {
 	groups := map[string]map[string]bool{}
 	for _, p := range samples {
@@ -126,8 +131,9 @@ func commonWords(samples []preparedSample) []string {
 	return words
 }
 
-// fitMatch trains the keyword-match weights that all types share, on every pair of document and type. It also
-// trains on randomly thinned types, because custom types have fewer keywords and labels than built-in ones.
+// fitMatch trains the model that scores how well a document matches a type's keywords and labels. It returns the
+// model's weights, which all types share. It trains on every pair of document and type. It also trains on types
+// with some keywords and labels removed at random, because custom types have fewer than built-in ones.
 func fitMatch(samples []preparedSample, types []doc.Type) []float64 {
 	rng := rand.New(rand.NewPCG(7, 11))
 	thin := make([][]doc.Type, 8)

@@ -23,8 +23,8 @@ const (
 	skewOver   = 2     // minimum length of a measured line, in word heights
 )
 
-// Turn records how Straight deskewed and mirrored the pages of a document, so that positions can be mapped back to
-// the original pages.
+// Turn records how the function Straight transformed a document's pages, so that positions can be mapped back to
+// the original pages. Straight rotates skewed pages and mirrors right-to-left pages.
 type Turn struct{ pages map[int]pageTransform } // by page number
 
 // pageTransform is the rotation and mirroring applied to one page.
@@ -34,8 +34,8 @@ type pageTransform struct {
 	mirrored bool    // right-to-left page, mirrored so that labels precede values
 }
 
-// Straight returns a copy of r with skewed pages rotated level and right-to-left pages mirrored, and the Turn that
-// undoes this.
+// Straight returns a copy of the document r in which all text is level and runs from left to right. It rotates
+// skewed pages and mirrors right-to-left pages. The returned Turn maps positions back to the original pages.
 func Straight(r doc.Reading) (doc.Reading, Turn) {
 	t := Turn{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)

@@ -14,7 +14,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Text is a reading arranged into rows of cells, in page order and from top to bottom.
+// Text holds the words of a document, arranged into rows and cells. The rows are in page order, from top to
+// bottom.
 type Text struct {
 	Pages   []doc.Page
 	Rows    []*Row
@@ -35,10 +36,11 @@ type Row struct {
 // Token is a word, or part of a word in which a label and its value run together.
 type Token struct {
 	Text   string
-	Squash string // normalised form for matching labels
+	Squash string // Text without case, spaces or punctuation, for matching labels
 	Box    doc.Box
-	Conf   float64
-	Cell   int // index of its cell in the row
+	// Conf is the OCR confidence.
+	Conf float64
+	Cell int // index of its cell in the row
 }
 
 // Span is the token range [From, To) of a row.

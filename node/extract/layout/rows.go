@@ -25,9 +25,12 @@ type segment struct {
 // sameLine reports whether s and o belong to the same source line.
 func (s segment) sameLine(o segment) bool { return s.words[0].Line == o.words[0].Line }
 
-// groupIntoRows groups a page's words into rows of text. To follow the slope of a skewed page, each run of words
-// is compared with the nearest run of a row rather than with the whole row. If reliableLines is true, as for a
-// text layer, the words' source lines are kept together; OCR lines are only fragments.
+// groupIntoRows groups a page's words into rows of text. wordHeight is the typical word height in pixels. Set
+// reliableLines if the words come from a PDF text layer; words from the same original line then stay together.
+// Lines from OCR are only fragments.
+//
+// To follow the slope of a skewed page, new words are compared with the nearest words of a row, not with the whole
+// row.
 func groupIntoRows(words []doc.Word, wordHeight int, reliableLines bool) [][]doc.Word {
 	segs := splitIntoSegments(words, wordHeight)
 	slices.SortStableFunc(segs, func(a, b segment) int { return a.box[0] - b.box[0] })
@@ -80,8 +83,8 @@ func groupBySourceLine(words []doc.Word) (lines [][]doc.Word) {
 
 func leftToRight(a, b doc.Word) int { return a.Box[0] - b.Box[0] }
 
-// splitIntoSegments splits the source lines of words into runs, at gaps wider than twice wordHeight and at
-// vertical jumps.
+// splitIntoSegments splits the lines of text that words came from into segments of adjacent words. A new segment
+// starts at a vertical jump, or after a gap wider than twice wordHeight.
 func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 	var out []segment
 	for _, line := range groupBySourceLine(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" })) {

@@ -4,9 +4,9 @@ import (
 	"strings"
 )
 
-// SpellOut matches whole tokens of the row r, starting at index from, against a prefix of want, a text normalised
-// by value.Squash. It returns the index after the last matching token and the unmatched rest of want. A match
-// cannot start at punctuation.
+// SpellOut checks how much of the text want is spelled by consecutive tokens of row r, starting at index from.
+// want must be normalised by value.Squash, and only whole tokens match. to is the index after the last matching
+// token. rest is the unmatched end of want, so "" means a full match. A match cannot start at punctuation.
 func SpellOut(r *Row, from int, want string) (to int, rest string) {
 	if r.Tokens[from].Squash == "" {
 		return from, want

@@ -7,8 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// mergeCentredRows moves text that is centred beside two lines to the row of the upper line. Such text is the
-// value of a label printed in two languages, one above the other.
+// mergeCentredRows repairs the rows around bilingual labels. Such a label is printed on two lines, one per
+// language, with its value centred vertically beside them. The value is moved into the row of the upper line.
+// wordHeight is the typical word height in pixels.
 func mergeCentredRows(rows [][]doc.Word, wordHeight int) [][]doc.Word {
 	for i := 1; i+1 < len(rows); i++ {
 		upper, between, lower := boxOf(rows[i-1]), boxOf(rows[i]), boxOf(rows[i+1])

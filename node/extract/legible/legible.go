@@ -84,9 +84,11 @@ func measureBrightness(img image.Image) (background int, mostlyDark bool) {
 	return background, 2*low > all
 }
 
-// textCutOffAt reports whether text lines continue beyond the image edge at the x position edge: the outermost
-// pixels alternate between ink and the background grey level. atEdge selects the words that touch that edge. The
-// shadow of a scanner lid or a table is dark throughout and does not count.
+// textCutOffAt reports whether a scan cuts off text at its left or right edge. edge is the x position of that
+// edge, and atEdge selects the words that touch it. background is the grey level of the paper.
+//
+// Text counts as cut off where the outermost pixels alternate between ink and background. The shadow of a scanner
+// lid or a table is dark throughout and does not count.
 func textCutOffAt(img image.Image, words []doc.Word, edge, background int, atEdge func(doc.Word) bool) bool {
 	lines, cut := map[int]bool{}, map[int]bool{}
 	top := img.Bounds().Min.Y

@@ -9,14 +9,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// learnsColumns reports whether column headings are learned for table. Line item and tax tables are excluded,
-// because they have their own vocabulary and arithmetic.
-//
-// The headings of a table that a reviewer confirmed identify its columns in later documents, as labels do for
-// other fields. Wording stores them under the table and column name: "deductions.amount".
+// learnsColumns reports whether Recto learns the column headings of the given table field from reviews. Learned
+// headings identify the columns in later documents, as labels do for other fields. Line item and tax tables are
+// excluded, because they have their own vocabulary and arithmetic.
 func learnsColumns(table doc.FieldSpec) bool { return table.Type == doc.Table && table.Hint == "" }
 
-// columnKey returns the Wording key of a table column.
+// columnKey returns the key under which the learned headings of a table column are stored in a Wording, such as
+// "deductions.amount".
 func columnKey(table, column string) string { return table + "." + column }
 
 // learnColumns records the column headings of the tables that a reviewer confirmed in the document l, so that they
@@ -51,8 +50,9 @@ func (w Wording) withLearnedHeadings(table doc.FieldSpec) []doc.FieldSpec {
 	return out
 }
 
-// findColumnHeadings returns the heading above each column of a table whose cells have page positions, keyed by
-// column name. It returns nil unless some row has headings for at least two columns, or for the only column.
+// findColumnHeadings finds the headings printed above the columns of an extracted table. It locates them by the
+// page positions of the table's cells. The result maps column names to heading texts. It is nil unless one row has
+// headings for at least two columns, or for the table's only column.
 func findColumnHeadings(reading doc.Reading, table doc.Field) map[string]string {
 	top := firstPositionedCells(table)
 	if top == nil {
@@ -114,8 +114,9 @@ func columnBoxes(table doc.Field, page int) map[string]doc.Box {
 	return out
 }
 
-// headingsInRow returns, by column name, the heading that rw has above each of the column boxes, joined with any
-// lines directly above it.
+// headingsInRow returns the table headings that are printed in the row rw, keyed by column name. columns holds the
+// bounding box of each column's cells. A heading that spans several lines is joined with the lines directly above
+// rw.
 func headingsInRow(text *layout.Text, rw *layout.Row, columns map[string]doc.Box) map[string]string {
 	out := map[string]string{}
 	for name, s := range columns {
@@ -143,8 +144,9 @@ const (
 	maxHeadingLen = 40
 )
 
-// headingOver returns the text and box of the cell of rw above span, provided that it is the only such cell and
-// has letters but no digits.
+// headingOver returns the text and bounding box of a table column's heading in the row rw. span is the bounding
+// box of the column. The text is "" unless exactly one cell of rw lies above the column and that cell has letters
+// but no digits.
 func headingOver(rw *layout.Row, span doc.Box) (string, doc.Box) {
 	found := cellsOver(rw, span)
 	if len(found) != 1 {

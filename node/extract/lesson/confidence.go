@@ -26,18 +26,21 @@ const (
 	readColumn = 1
 )
 
-// Answer is a chosen value with its features for the confidence model.
+// Answer is the value extracted for a field, together with the input that the confidence model needs to rate it.
 type Answer struct {
 	Field doc.Field
-	View  []float32
+	// View is the feature vector for the confidence model.
+	View []float32
 }
 
 // plausibleScore is the score above which a candidate counts as a competitor. Stored models were trained with this
 // value.
 const plausibleScore = 0.1
 
-// ConfidenceView returns the input of the confidence model, in the order of SureColumns, for ranked[0], the best
-// candidate for the field at the given index. inSum reports whether the value is part of a sum that adds up.
+// ConfidenceView builds the feature vector from which the confidence model estimates whether an extracted value is
+// correct. ranked holds the field's candidates, and ranked[0] is the value to rate. field is an index into the
+// document type's fields. Set inSum if the value is part of a sum that adds up. SureColumns names the vector's
+// elements.
 func (r *Reader) ConfidenceView(field int, ranked []page.Scored, inSum bool) []float32 {
 	c := &ranked[0]
 	second, plausible, byRule := bestScore(ranked[1:]), 0, 0
@@ -70,8 +73,10 @@ func (r *Reader) ConfidenceView(field int, ranked []page.Scored, inSum bool) []f
 
 var kindNumber = map[doc.FieldType]int{doc.Money: 1, doc.Date: 2, doc.Name: 3, doc.Address: 4, doc.Identifier: 5, doc.IBAN: 6, doc.VATID: 7, doc.Text: 8}
 
-// ocrConfidence returns the probability that the OCR engine read every character of words correctly, and the
-// lowest and mean word confidence. A word's confidence is the mean over its characters, which hides a single
+// ocrConfidence summarises how reliably OCR read words. allCorrect is the probability that every character is
+// correct. lowest and mean are the lowest and the mean word confidence.
+//
+// allCorrect is needed because a word's confidence is an average over its characters. The average hides a single
 // doubtful character, although one is enough to make a date or amount wrong.
 func ocrConfidence(words []doc.Word) (allCorrect, lowest, mean float32) {
 	if len(words) == 0 {
@@ -136,8 +141,9 @@ func knownWordRatio(s string) float32 {
 	return float32(known) / float32(all)
 }
 
-// confidencePrior returns the prior log-odds that an extracted value is correct: the field's accuracy rate times
-// the probability, taken from the feature vector, that OCR read its characters correctly.
+// confidencePrior returns a first estimate, as log-odds, that an extracted value is correct. It multiplies two
+// probabilities. One is rate, the field's usual accuracy. The other is the probability that OCR read the
+// characters correctly, which is taken from the vector features.
 func confidencePrior(rate float64, features []float32) float64 {
 	if read := float64(features[readColumn]); !math.IsNaN(read) {
 		rate *= read

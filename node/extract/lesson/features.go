@@ -29,10 +29,14 @@ var viewColumns = []string{
 // wordColumn is the index of the first word feature.
 var wordColumn = slices.Index(viewColumns, "words")
 
-// fieldFeatures holds the rule-ranked candidates of a field and the ranker's features for each.
+// fieldFeatures holds the candidate values of one field, with the input that the trained ranking model needs for
+// each.
 type fieldFeatures struct {
-	list  []page.Scored
+	// list holds the candidates, ranked by the built-in rules.
+	list []page.Scored
+	// views[i] is the numeric feature vector of list[i].
 	views [][]float32
+	// words[i] encodes the words around list[i] on the page.
 	words [][]uint32
 }
 
@@ -65,8 +69,9 @@ func (r *Reader) featuresForField(field int) *fieldFeatures {
 // isLetterheadType reports whether values of type ft are composed of letterhead lines: names and addresses.
 func isLetterheadType(ft doc.FieldType) bool { return ft == doc.Name || ft == doc.Address }
 
-// otherLabel returns the highest score with which a label of any field other than the one at index i marks the
-// candidate c as its value, or 0 if none does.
+// otherLabel measures how strongly the candidate c seems to belong to a different field than the one at index i.
+// It returns the best score that a nearby label of another field gives to c. It returns 0 if there is no such
+// label.
 func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 	if r.pointed == nil {
 		r.pointed = map[candidateKey]map[int]float64{}
@@ -95,9 +100,9 @@ type candidateKey struct {
 	kind      doc.FieldType
 }
 
-// candidateFeatures returns the ranking model's feature vector, in the order of viewColumns, for list[k], a
-// candidate for the field at the given index. list is ranked by the rules, and dates holds its distinct dates in
-// order.
+// candidateFeatures returns the feature vector with which the trained ranking model scores list[k]. list holds the
+// candidate values of a field, ranked by the built-in rules. field is an index into the document type's fields.
+// dates holds the distinct dates in list, in order. viewColumns names the vector's elements.
 func (r *Reader) candidateFeatures(field int, list []page.Scored, k int, dates []string) []float32 {
 	c := &list[k]
 	f := &c.Features
@@ -155,8 +160,8 @@ func cellIndexOf(rw *layout.Row, s layout.Span) int {
 	return 0
 }
 
-// moneyFeatures returns the ranking model's features for an amount candidate: whether it is a rounded form of
-// another amount, has a sign, and relates to the amount tendered.
+// moneyFeatures returns the ranking model's features for the candidate amount c. They describe whether c is a
+// rounded form of another amount, whether it has a sign, and how it relates to the amount tendered.
 func (r *Reader) moneyFeatures(c *page.Scored) []float32 {
 	n, ok := value.Minor(c.Value)
 	if !ok || c.Type != doc.Money {

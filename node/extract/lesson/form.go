@@ -11,12 +11,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Form is a document layout learned from confirmed documents: the labels printed on it and how reliably each field
-// is extracted. It is used to recognise new documents and to decide when they need no further review.
+// Form is a document layout that was learned from reviewed documents. It records the labels printed in that layout
+// and how reliably each field is extracted from it. It is used to recognise new documents with the same layout and
+// to decide when they need no review.
 type Form struct {
-	Printed map[string]int `json:"printed"`         // number of documents per label
-	Seen    int            `json:"seen"`            // number of documents
-	Right   map[string]int `json:"right,omitempty"` // per field: current streak of correctly extracted documents
+	Printed map[string]int `json:"printed"`         // by label: number of documents that showed the label
+	Seen    int            `json:"seen"`            // number of reviewed documents with this layout
+	Right   map[string]int `json:"right,omitempty"` // by field name: number of consecutive documents on which the field was extracted correctly
 }
 
 // AsForm is the check passed by a value whose field was extracted correctly on the latest documents of the same
@@ -44,8 +45,9 @@ func printedLabels(text *layout.Text) map[string]bool {
 	return out
 }
 
-// similarity returns the fraction of the form's usual labels that are in printed, or 0 if the document is a
-// different form.
+// similarity rates, from 0 to 1, how closely a document matches the learned layout f. printed is the set of labels
+// on the document. The result is the fraction of the layout's usual labels that are in printed. It is 0 if the two
+// have too few labels in common.
 func (f *Form) similarity(printed map[string]bool) float64 {
 	all, shared, known := 0, 0, 0
 	for c, n := range f.Printed {
@@ -66,7 +68,8 @@ func (f *Form) similarity(printed map[string]bool) float64 {
 	return share
 }
 
-// FormOf returns the known form that best matches text, or nil, and its similarity.
+// FormOf returns the learned document layout that best matches text, and their similarity from 0 to 1. best is nil
+// if no layout matches.
 func (m *Memory) FormOf(text *layout.Text) (best *Form, similarity float64) {
 	if m == nil || len(m.Forms) == 0 {
 		return nil, 0
@@ -80,16 +83,17 @@ func (m *Memory) FormOf(text *layout.Text) (best *Form, similarity float64) {
 	return best, similarity
 }
 
-// RememberForm learns the layout of the document l, whose type a reviewer approved without checking its values, so
-// that similar documents are recognised as type t.
+// RememberForm learns the layout of the reviewed document l, so that similar documents are recognised as type t.
+// It is used when a reviewer approved the document's type without checking its values.
 func (m *Memory) RememberForm(t doc.Type, l Lesson) {
 	l.Labels, l.Tables = nil, nil
 	m.key.Store(nil)
 	m.learnForm(New(l.Reading, t), t, l)
 }
 
-// learnForm records the layout of the confirmed document l and updates, for each field, the number of consecutive
-// correct extractions on that layout. r must use everything learned so far, including this document.
+// learnForm records the layout of the reviewed document l. For each field, it also updates the number of
+// consecutive documents with that layout on which extraction was correct. r is the Reader that extracts l for this
+// test. It must already use everything learned so far, including from l.
 func (m *Memory) learnForm(r *Reader, t doc.Type, l Lesson) {
 	printed := printedLabels(r.Page.Layout)
 	if len(printed) < minSharedLabels {
@@ -134,8 +138,9 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 	return confirmed != "" && value.Agrees(spec, cs[0].Value, confirmed), known
 }
 
-// AsConfirmed adds the check AsForm to those fields in fs that have no failed checks and were extracted correctly
-// on the latest reviewed documents with the same layout as text.
+// AsConfirmed marks the extracted fields in fs that have proved reliable on documents with the same layout as
+// text. A field is reliable if it was extracted correctly on the latest reviewed documents with that layout. The
+// mark is the entry AsForm in the field's Checks. Fields with a failed check are not marked.
 func (m *Memory) AsConfirmed(text *layout.Text, fs []doc.Field) {
 	form, _ := m.FormOf(text)
 	if form == nil {

@@ -47,8 +47,9 @@ func (w Wording) activeLabels(t doc.Type) []LearnedLabel {
 	return out
 }
 
-// filterByPlaces returns the elements of all that lie in one of the page regions that a reviewer pointed to, or
-// all elements if none does. locate returns an element's zero-based page and its box.
+// filterByPlaces keeps the elements of all that lie where a reviewer pointed on the page. places lists those page
+// regions. locate returns an element's zero-based page index and bounding box. If no element lies in any of the
+// regions, nothing is filtered out.
 func filterByPlaces[T any](all []T, places []doc.Place, locate func(T) (int, doc.Box)) []T {
 	own := slices.DeleteFunc(slices.Clone(all), func(x T) bool {
 		index, box := locate(x)

@@ -11,16 +11,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Memory holds what reviewers confirmed about the vendors of one document type: the values that a vendor's
-// documents repeat, and the words next to the other values. It adjusts candidate scores, and corrects a candidate
-// that differs from a confirmed value only by OCR errors (misread.go) or a hole in the paper (torn.go). It never
-// supplies a value that is not on the page.
+// Memory holds what was learned from reviews about the vendors of one document type. For each vendor, it stores
+// the values that the vendor's documents repeat and the words printed next to other values.
 //
-// Memory is rebuilt from the lessons when one is withdrawn. It is not safe for concurrent use while being written.
+// Extraction uses Memory to adjust the scores of candidate values. Memory also corrects a candidate that differs
+// from a confirmed value only by OCR errors (misread.go) or a hole in the paper (torn.go). It never supplies a
+// value that is not on the page.
+//
+// When a review is withdrawn, Memory is rebuilt from the remaining ones. It is not safe for concurrent use while
+// being written.
 type Memory struct {
 	Vendors []*VendorMemory `json:"vendors"`
-	Wording Wording         `json:"wording,omitempty"`
-	Forms   []*Form         `json:"forms,omitempty"` // immutable once added
+	// Wording holds the learned field labels.
+	Wording Wording `json:"wording,omitempty"`
+	Forms   []*Form `json:"forms,omitempty"` // learned document layouts; each is immutable once added
 
 	key atomic.Pointer[string] // cached result of Key, or nil
 	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
@@ -52,14 +56,15 @@ func cloneNestedMap[V any](all map[string]map[string]V) map[string]map[string]V 
 	return out
 }
 
-// VendorMemory holds what was confirmed about one vendor.
+// VendorMemory holds what was learned about one vendor from reviewed documents. In the nested maps, the outer key
+// is the field name.
 type VendorMemory struct {
 	// Marks counts the vendor's identifiers: VAT IDs, IBANs, phone and registration numbers, and the folded name.
 	Marks  map[string]int              `json:"marks"`
-	Lasts  map[string]map[string]int   `json:"lasts,omitempty"`  // counts of confirmed values, by field
-	Lines  map[string]map[string]int   `json:"lines,omitempty"`  // counts of address lines as read, by field
-	Habits map[string]map[string]habit `json:"habits,omitempty"` // positions, by field
-	Notes  map[string]map[string]int   `json:"notes,omitempty"`  // counts of other observations, by field; see noteFound
+	Lasts  map[string]map[string]int   `json:"lasts,omitempty"`  // how often reviewers confirmed each value
+	Lines  map[string]map[string]int   `json:"lines,omitempty"`  // how often each address line was read
+	Habits map[string]map[string]habit `json:"habits,omitempty"` // where the value appeared, keyed by the words before it
+	Notes  map[string]map[string]int   `json:"notes,omitempty"`  // counts of other observations, such as noteFound
 	Seen   int                         `json:"seen"`             // number of documents
 }
 
@@ -71,14 +76,15 @@ const (
 	noteExact   = "exact"   // a rounded form of it was also printed
 )
 
-// habit records how often and where a field's value appeared after certain words.
+// habit records how often a field's value appeared after certain words on a vendor's documents, and where.
 type habit struct {
+	// N is the number of occurrences.
 	N int     `json:"n"`
 	X float64 `json:"x"` // mean centre as a fraction of the page width
 }
 
-// NewMemory returns what can be learned about vendors, labels and layouts from lessons, the reviewed documents of
-// type t.
+// NewMemory builds a Memory by learning from lessons, which are reviewed documents of type t. It learns their
+// vendors, field labels and layouts.
 func NewMemory(t doc.Type, lessons []Lesson) *Memory {
 	m := &Memory{}
 	for _, l := range lessons {
@@ -154,9 +160,10 @@ func (m *Memory) rememberVendor(r *Reader, t doc.Type, l Lesson) (out Learned) {
 	return out
 }
 
-// learnField records a reviewer's confirmed value for the field at the given index: the value itself if vendors
-// repeat such values, and its position on the page. If the reviewer pointed to places, equal values elsewhere are
-// ignored.
+// learnField learns from the value that a reviewer confirmed for one field of this vendor's document. field is an
+// index into the document type's fields. It records the value's position on the page. It also records the value
+// itself if it is of a kind that vendors repeat, such as an address. places lists any page regions that the
+// reviewer pointed to; equal values elsewhere are ignored.
 func (v *VendorMemory) learnField(r *Reader, field int, confirmed string, places []doc.Place) {
 	spec := r.Page.Fields[field]
 	if isConstantPerVendor(spec.Type) {
@@ -213,9 +220,9 @@ func ensureFieldMap[M ~map[string]map[string]V, V any](outer *M, field string) m
 	return (*outer)[field]
 }
 
-// isMemorisable reports whether a field's values and positions may be learned per vendor. Tables, repeated fields
-// and bank accounts are excluded: an account confirmed once would validate itself from then on, even a
-// fraudster's.
+// isMemorisable reports whether a field's values and positions may be learned for each vendor. It is false for
+// tables, repeated fields and bank accounts. If bank accounts were learned, an account that was confirmed once
+// would be trusted from then on, even a fraudster's.
 func isMemorisable(spec doc.FieldSpec) bool {
 	return spec.Type != doc.Table && spec.Type != doc.IBAN && !spec.Repeated
 }
@@ -246,7 +253,8 @@ type position struct {
 	x     float64
 }
 
-// equalCandidates returns all candidates with the type and value of c, followed by c.
+// equalCandidates returns every occurrence of the value of c in the document, that is, all candidates with the
+// same type and value. c itself is appended at the end.
 func (r *Reader) equalCandidates(c page.Candidate) (out []page.Candidate) {
 	for _, o := range r.Page.Candidates {
 		if o.Type == c.Type && o.Value == c.Value {

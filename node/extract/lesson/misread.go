@@ -14,8 +14,9 @@ import (
 // misreadMargin is how far below the best score a candidate is still tested as a misreading of a confirmed value.
 const misreadMargin = 0.4
 
-// addCorrectedCandidates appends to list, for each likely candidate that may be an OCR misreading of a value
-// previously confirmed for this vendor, a copy with the confirmed value.
+// addCorrectedCandidates uses values that reviewers confirmed for this vendor to correct OCR errors. list holds
+// the candidates for the field that spec defines. If a likely candidate looks like a misreading of a confirmed
+// value, a copy with the confirmed value is appended. It returns the extended list.
 func (v *VendorMemory) addCorrectedCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored) []page.Scored {
 	if len(v.Lasts[spec.Name]) == 0 {
 		return list
@@ -36,9 +37,11 @@ func (v *VendorMemory) addCorrectedCandidates(r *Reader, spec doc.FieldSpec, lis
 	return v.addTornCandidates(r, spec, list, forms)
 }
 
-// correctMisreading returns the previously confirmed value of which the candidate c may be an OCR misreading, and
-// whether all, part or none of c was corrected. likely reports whether c scores near the best candidate. An
-// unlikely candidate is tested only if it lies between the same lines as the confirmed value did.
+// correctMisreading corrects OCR errors in the candidate c by comparing it with values that reviewers confirmed
+// for this vendor. It returns the corrected value, and whether all, part or none of c was corrected.
+//
+// Set likely if c scores nearly as well as the best candidate. Any other candidate is corrected only if it lies
+// between the same lines as the confirmed value did.
 func (v *VendorMemory) correctMisreading(r *Reader, spec doc.FieldSpec, c *page.Scored, likely bool) (string, page.Nearness) {
 	confirmed := v.Lasts[spec.Name]
 	if likely {
@@ -52,9 +55,10 @@ func (v *VendorMemory) correctMisreading(r *Reader, spec doc.FieldSpec, c *page.
 	return "", page.NotNear
 }
 
-// correctAddressLines returns the address c with each line that OCR misread replaced by the matching one of the
-// confirmed lines, and whether any was replaced. It works per line because a vendor's branches may share all lines
-// but the last.
+// correctAddressLines corrects OCR errors in the address c, line by line. lines counts the address lines known
+// from the vendor's reviewed documents. It returns the corrected address, with NearInPart if any line was replaced
+// and NotNear otherwise. Lines are corrected separately because a vendor's branches may share all lines but the
+// last.
 func (r *Reader) correctAddressLines(c *page.Scored, lines map[string]int) (string, page.Nearness) {
 	parts, read := slices.Clone(c.Lines), strings.Split(c.Raw, "\n")
 	if len(parts) < 2 || len(parts) != len(read) {
@@ -92,8 +96,9 @@ func (r *Reader) wordConfidences(c *page.Scored) map[string]float64 {
 	return out
 }
 
-// numbersReadClearly reports whether every number in a confirmed line was read on the page with high confidence.
-// Otherwise the address may be that of another branch.
+// numbersReadClearly reports whether OCR read every number in an address line with high confidence. line comes
+// from an address that a reviewer confirmed earlier. conf maps the normalised words on the current page to their
+// OCR confidence. If a number is unclear, the page may show the address of another branch.
 func numbersReadClearly(line string, conf map[string]float64) bool {
 	for _, w := range strings.Fields(line) {
 		if form := value.Squash(w); value.HasDigit(form) && conf[form] < value.CertainWord {

@@ -14,8 +14,8 @@ type Reader struct {
 	Page    *page.Page
 	Choices *choices.Reader
 
-	viewed  map[int]*fieldFeatures           // see seen
-	pointed map[candidateKey]map[int]float64 // see otherLabel
+	viewed  map[int]*fieldFeatures           // cached results of featuresForField, by field index
+	pointed map[candidateKey]map[int]float64 // label scores by candidate and field index; see otherLabel
 }
 
 func newPageReader(p *page.Page) *Reader {
@@ -27,8 +27,9 @@ func New(reading doc.Reading, t doc.Type) *Reader {
 	return NewTaught(reading, t, func(string) Wording { return nil }, false)
 }
 
-// NewTaught is like New but also uses the labels learned for each field. If wide is true, the Reader also
-// generates candidates that the rules would skip, for a trained ranker.
+// NewTaught returns a Reader that extracts the fields of type t from reading, using labels learned from reviews.
+// wordingOf returns the learned labels for the named field. If wide is true, the Reader also generates candidate
+// values that the built-in rules would skip, for a trained ranking model.
 func NewTaught(reading doc.Reading, t doc.Type, wordingOf func(field string) Wording, wide bool) *Reader {
 	t, strength := taught(t, wordingOf)
 	return newPageReader(page.New(reading, t, strength, wide))
@@ -49,8 +50,9 @@ func (r *Reader) At(masterData *site.Site) *Reader {
 	return newPageReader(r.Page.At(masterData))
 }
 
-// AsKnown returns a Reader that parses values by the conventions of the known sender, or else of the organisation.
-// It returns r itself if that changes nothing.
+// AsKnown returns a Reader that parses dates and amounts by the sender's conventions, as recorded in the master
+// data. If the sender is unknown, it uses your organisation's conventions. It returns r itself if that changes
+// nothing.
 func (r *Reader) AsKnown() *Reader {
 	if r.Page.Site == nil {
 		return r
@@ -66,5 +68,6 @@ func (r *Reader) withHints(h value.Hints) *Reader {
 	return newPageReader(r.Page.Written(h))
 }
 
-// Answers is a function that returns the fields of a document as they would be shown to a reviewer.
+// Answers is a function that extracts the fields of type t from the document in r, as they would be shown to a
+// reviewer. k holds what was learned from earlier reviews.
 type Answers func(r *Reader, t doc.Type, k Knowledge) []Answer

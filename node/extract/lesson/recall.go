@@ -23,21 +23,21 @@ const (
 	maxColumnShift = 0.2  // fraction of the page width; scans of one form shift by less
 )
 
-// memoryEvidence is the evidence from vendor memory about one candidate.
+// memoryEvidence describes how strongly a vendor's earlier, reviewed documents support one candidate value.
 type memoryEvidence struct {
-	x        []float32 // see recallColumns; nil for values that vendors repeat
-	add      float64   // log-odds from the fixed memory weights
-	prior    float64   // add plus the candidate's own log-odds; the model's prior
-	supports bool      // memory supports the candidate
+	x        []float32 // model features, named by recallColumns; nil for values that vendors repeat
+	add      float64   // log-odds adjustment, computed with fixed weights
+	prior    float64   // the candidate's own log-odds plus add; the starting point for the trained model
+	supports bool      // the earlier documents support the candidate
 }
 
-// rescore adjusts the scores of the candidates in list, for the field at index i, using what reviewers confirmed
-// on this vendor's earlier documents. Values that vary per document are scored by model, or by fixed weights if
-// model is nil.
+// rescore adjusts the scores of a field's candidate values, using what reviewers confirmed on this vendor's
+// earlier documents. list holds the candidates, and i is the field's index in the document type. No candidate is
+// removed. A candidate that looks like an OCR misreading of a confirmed value is also added in corrected form.
 //
-// Values that a vendor repeats always use fixed weights: most known vendors print one plain address, so a trained
-// model would treat an unusual one as an error. A candidate that differs from a confirmed value only by OCR
-// confusions is also tried as that value, and marked accordingly. No candidate is removed.
+// Values that vary per document are scored by model, or by fixed weights if model is nil. Values that a vendor
+// repeats always use fixed weights. Most known vendors print one plain address, so a trained model would treat an
+// unusual one as an error.
 func (v *VendorMemory) rescore(r *Reader, i int, list []page.Scored, model *Model) []page.Scored {
 	spec, evidenceFor := r.Page.Fields[i], v.positionEvidence
 	if !v.hasField(spec.Name) || !isMemorisable(spec) {
@@ -64,15 +64,15 @@ func (v *VendorMemory) hasField(field string) bool {
 	return v != nil && len(v.Lasts[field])+len(v.Habits[field])+len(v.Notes[field]) > 0
 }
 
-// rulesAlwaysWrong reports whether the rules chose a value other than the confirmed one for field on all of the
-// vendor's documents.
+// rulesAlwaysWrong reports whether the built-in extraction rules have never worked for the named field of this
+// vendor. That is, on every reviewed document they chose a value other than the one the reviewer confirmed.
 func (v *VendorMemory) rulesAlwaysWrong(field string) bool {
 	return v != nil && v.Notes[field][noteMissed] > 0 && v.Notes[field][noteMissed] == v.Notes[field][noteFound]
 }
 
-// defersToRules reports whether spec is a date field that the rules mostly got right for this vendor. Remembered
-// positions are then weaker evidence than the rules, because the same date appears in many places for other
-// reasons.
+// defersToRules reports whether a field should be left to the built-in extraction rules, ignoring the positions
+// learned for this vendor. This applies to date fields that the rules mostly got right for the vendor. Positions
+// are weak evidence for dates, because the same date is often printed in several places.
 func (v *VendorMemory) defersToRules(spec doc.FieldSpec) bool {
 	return spec.Type == doc.Date && 2*v.Notes[spec.Name][noteMissed] <= v.Notes[spec.Name][noteFound]
 }
@@ -144,19 +144,23 @@ func bestScore(list []page.Scored) (best float64) {
 	return best
 }
 
-// setPrior computes m.prior, the log-odds that a candidate is correct, from its rule-based score and m.add.
-// missRate, in 0..1, is how often the rules were wrong for this vendor and discounts the score.
+// setPrior sets m.prior, the initial log-odds that a candidate value is correct. It combines score, the
+// candidate's score from the built-in rules, with the adjustment m.add. missRate (0..1) is how often the rules
+// were wrong for this vendor. A higher missRate reduces the influence of score.
 func (m *memoryEvidence) setPrior(score, missRate float64) {
 	m.prior = (1-weight.Misleading*missRate)*trees.Logit(max(score, minBaseScore)) + m.add
 }
 
-// ruleMissRate returns the fraction of a vendor's documents on which the rules did not choose the confirmed value.
+// ruleMissRate returns the fraction of a vendor's reviewed documents on which the built-in rules chose the wrong
+// value for a field. notes holds the field's counters from VendorMemory.Notes.
 func ruleMissRate(notes map[string]int) float64 {
 	return float64(notes[noteMissed]) / float64(max(1, notes[noteFound]))
 }
 
-// addPositionFeatures adds to m the features and log-odds of how well the position of the candidate c matches the
-// positions seen on the vendor's earlier documents. maxCount is the count of the most frequent such position.
+// addPositionFeatures compares the position of the candidate c with where the field appeared on the vendor's
+// earlier documents. It adds the outcome to the features and log-odds in m. known holds the earlier positions,
+// keyed by the words that preceded the value. maxCount is the number of times that the most frequent of them was
+// seen.
 func (m *memoryEvidence) addPositionFeatures(r *Reader, c *page.Scored, known map[string]habit, maxCount int) {
 	if maxCount == 0 {
 		m.x = append(m.x, trees.Missing, trees.Missing, trees.Missing)

@@ -9,14 +9,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// heldOutMemories are the two memories with which a held-out document is read: one built from a single other
-// document of its vendor, and one from all other folds.
+// heldOutMemories holds two versions of the learned vendor data for evaluating one training document. Neither
+// version has learned from that document.
 type heldOutMemories struct {
+	// one was built from a single other document of the same vendor. all was built from the documents of all other
+	// cross-validation folds.
 	one, all *Memory
 }
 
-// buildHeldOutMemories returns, for each training document, vendor memories built from other documents by
-// cross-validation over the given number of folds. No memory contains the document that it is used for.
+// buildHeldOutMemories prepares learned vendor data for cross-validation. It returns one entry for each training
+// document in lessons. Each entry is built only from other documents, so it has never seen the document that it is
+// used for. folds is the number of cross-validation folds.
 func buildHeldOutMemories(t doc.Type, lessons []*preparedLesson, folds int) []heldOutMemories {
 	parts := make([]int, len(lessons)) // folds, assigned regardless of vendor
 	for i, d := range lessons {
@@ -52,9 +55,9 @@ func pickSameVendorLesson(lessons []*preparedLesson, i int) *preparedLesson {
 	})
 }
 
-// recallExamples returns the training examples that the reviewed document d yields for the model that rescores
-// candidates from a vendor's earlier documents: each plausible candidate with its features from memory. The
-// ranking model m must not have been trained on the vendor of d.
+// recallExamples derives training examples from the reviewed document d. They train the model that rescores
+// candidate values using a vendor's earlier documents. Each plausible candidate yields one example, with features
+// computed from memory. m ranks the candidates; it must not have been trained on the vendor of d.
 func (d *preparedLesson) recallExamples(t doc.Type, m *Model, memory *Memory) []trees.Example {
 	v := memory.VendorOf(d.r)
 	if v == nil {
@@ -86,8 +89,8 @@ const minRecalled = 0.05
 // used.
 const minRecallRows = 200
 
-// fitRecall trains the model that rescores candidate values from a vendor's earlier documents. It returns nil if
-// there are too few examples.
+// fitRecall trains the model that adjusts the scores of candidate values using a vendor's earlier documents. rows
+// holds the training examples. It returns nil if there are too few.
 func fitRecall(rows []trees.Example) *trees.Forest {
 	if len(rows) < minRecallRows {
 		return nil

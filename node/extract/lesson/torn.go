@@ -8,9 +8,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// addTornCandidates appends a candidate to list for each run of letterhead lines that equals a previously
-// confirmed value with pieces missing, as on torn paper. The candidate has the confirmed value. present is the set
-// of normalised values already in list and is updated.
+// addTornCandidates recovers a vendor's name or address from a damaged letterhead, such as one on torn paper. It
+// looks for lines that equal a previously confirmed value with pieces missing. For each match it appends a
+// candidate with the complete value to list, and it returns the list. present is the set of normalised values in
+// list, and is updated too.
 func (v *VendorMemory) addTornCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored, present map[string]bool) []page.Scored {
 	if spec.Hint != "top" {
 		return list

@@ -11,9 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// vendorIdentifiers returns the identifiers in the document by which its vendor can be recognised, excluding the
-// organisation's own and those in the buyer's address. If neither is known, a buyer's identifier may be included;
-// see mismatchScore.
+// vendorIdentifiers returns the VAT IDs, IBANs, phone numbers and similar identifiers by which the document's
+// vendor can be recognised. It omits your organisation's own identifiers and those in the buyer's address. A
+// buyer's identifier can still slip through if it is in neither group; see mismatchScore.
 func (r *Reader) vendorIdentifiers() []string {
 	seen := map[string]bool{}
 	for _, c := range r.Page.Candidates {
@@ -42,9 +42,9 @@ func (r *Reader) vendorIdentifiers() []string {
 // identifierKinds maps the field types that identify a vendor to their site.Kind.
 var identifierKinds = map[doc.FieldType]site.Kind{doc.IBAN: site.ByAccount, doc.VATID: site.ByVAT, doc.Phone: site.ByPhone, doc.Email: site.ByDomain}
 
-// matchVendor returns the known vendor that shares the most identifiers (VAT IDs, IBANs, phone numbers) with the
-// document, counting names in the letterhead. It returns nil if there is no clear match. name is the confirmed
-// vendor name, folded, or "".
+// matchVendor returns the known vendor that issued the document in r, or nil if there is no clear match. It picks
+// the vendor that shares the most identifiers (VAT IDs, IBANs, phone numbers) with the document. Names in the
+// letterhead count as identifiers too. name is the normalised vendor name that a reviewer confirmed, or "".
 func (m *Memory) matchVendor(identifiers []string, r *Reader, name string) *VendorMemory {
 	if m == nil || len(m.Vendors) == 0 {
 		return nil
@@ -100,9 +100,10 @@ const (
 	otherVendorPenalty  = 1000 // different VAT ID and name
 )
 
-// mismatchScore returns the evidence that a document is not from v despite shared identifiers: conflicting
-// identifiers of the same kind, or a different name. The shared identifiers then belong to the buyer, or to a bank
-// that collects for many vendors.
+// mismatchScore rates how unlikely a document is to come from the vendor v, although they share some identifiers.
+// A shared identifier may belong to the buyer, or to a bank that collects for many vendors. The score rises if
+// identifiers has a different VAT ID, IBAN, phone number or e-mail address from those of v. It also rises if name,
+// the vendor name on the document, differs.
 func (v *VendorMemory) mismatchScore(identifiers []string, name string) (n float64) {
 	otherVAT := false
 	for ft, weight := range map[doc.FieldType]float64{doc.VATID: otherVATPenalty, doc.IBAN: otherContactPenalty, doc.Phone: otherContactPenalty, doc.Email: otherContactPenalty} {

@@ -18,9 +18,10 @@ const (
 	maxLabelWords   = 4
 )
 
-// findLabelCandidates returns the possible labels of the confirmed value v, at each occurrence or where the
-// reviewer pointed: the preceding words in its cell or else the previous cell, and the cell above. Values of other
-// fields are excluded, so that a customer's name is not learned as a label.
+// findLabelCandidates returns the texts that could be the printed label of the value v, which a reviewer confirmed
+// in the document l. It examines each occurrence of v, or only those that the reviewer pointed to. It collects the
+// words to the left of the value and the cell above it. Values of other fields are excluded, so that a customer's
+// name is not learned as a label.
 func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []string {
 	var out []string
 	add := func(rw *layout.Row, at layout.Span) {
@@ -59,8 +60,9 @@ func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []s
 
 func endsInColon(t layout.Token) bool { return strings.HasSuffix(t.Text, ":") }
 
-// isOtherFieldValue reports whether a span of row is the value of a field other than spec, according to the
-// reviewer's confirmed values by field name, or else as extracted.
+// isOtherFieldValue reports whether the text in a span of row is the value of some field other than the one that
+// spec defines. confirmed holds the reviewer's values by field name. For a field that is not in confirmed, the
+// extracted value is used.
 func (r *Reader) isOtherFieldValue(spec doc.FieldSpec, row *layout.Row, span layout.Span, confirmed map[string]string) bool {
 	form := value.Squash(row.TextOf(span))
 	for j, f := range r.Page.Fields {
@@ -113,8 +115,9 @@ type rowSpan struct {
 	at  layout.Span
 }
 
-// findOccurrences returns where the value v appears: as candidates of its type, or else as whole words that spell
-// it.
+// findOccurrences returns the places in the document where the value v is printed. It first looks among the
+// recognised values that have the type of the field that spec defines. Failing that, it looks for consecutive
+// words that spell v.
 func (r *Reader) findOccurrences(spec doc.FieldSpec, v string) []rowSpan {
 	var out []rowSpan
 	want := value.CompareForm(spec.Type, v)

@@ -14,7 +14,7 @@ type Example struct {
 	Weight float64
 }
 
-// Flag returns 1 for true and 0 for false, for use as a feature.
+// Flag returns 1 for true and 0 for false, so that a boolean can be used as an input to a model.
 func Flag(b bool) float64 {
 	if b {
 		return 1
@@ -63,8 +63,8 @@ const (
 	squareDecay  = 0.999
 )
 
-// Fit trains for the given number of steps and returns the weights of each class. decay is the strength of the L2
-// regularisation.
+// Fit trains a linear classifier on the examples in rows and returns one weight vector per class. classes is the
+// number of classes, and steps the number of training iterations. decay is the strength of the L2 regularisation.
 func Fit(rows []Example, classes, steps int, decay float64) [][]float64 {
 	if len(rows) == 0 {
 		return nil

@@ -11,10 +11,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// countryPatterns holds the patterns that identify a country on a page. Unused patterns are nil.
+// countryPatterns holds the regular expressions that detect a country in a document's text. A pattern is nil if
+// the country has no data for it.
 type countryPatterns struct {
 	country         *Entry
-	shows, suggests *pattern.Pattern // words
+	shows, suggests *pattern.Pattern // shows matches text unique to the country; suggests matches its common words and towns
 	address         *pattern.Pattern // IBANs, with or without spaces, and region plus postcode: "TX 78701"
 }
 
@@ -53,8 +54,8 @@ func matchesPattern(p *pattern.Pattern, line string) bool {
 	return p != nil && p.MatchString(line)
 }
 
-// AccountPlaces returns the character class of each position in a country's IBANs: n for a digit, a for a letter,
-// c for either. It returns "" if the format is unknown.
+// AccountPlaces returns the format of a country's IBANs, with one letter for each character position. The letter n
+// stands for a digit, a for a letter and c for either. It returns "" if the format is unknown.
 func AccountPlaces(country string) string {
 	e := Country(country)
 	if e == nil || e.IBAN == "" {
@@ -152,8 +153,9 @@ func Shown(line string) (shown, suggested []*Entry) {
 	return shown, suggested
 }
 
-// OwnMarks returns the text in line that is unique to documents from countries with the given currency. Words are
-// returned in lower case without separators, and an address or IBAN format as "address".
+// OwnMarks finds evidence in line that a document comes from a country that uses the given currency. It returns
+// the words that appear only on documents from such a country, such as a tax name. The words are in lower case and
+// without separators. A matching address or IBAN format is returned as the word "address".
 func OwnMarks(line, currency string) []string {
 	var out []string
 	for _, m := range allCountryPatterns() {
@@ -182,11 +184,12 @@ func (e *Entry) Money() string {
 	return e.Currencies[0].Code
 }
 
-// EitherOrder reports whether the country uses both day-first and month-first dates.
+// EitherOrder reports whether the country e uses both day-first and month-first dates.
 func (e *Entry) EitherOrder() bool { return e.Code == "CA" }
 
-// DayFirst reports whether currency is the current currency of some country, and all such countries write the day
-// first.
+// DayFirst reports whether a document's currency implies that its dates are written with the day first. This is
+// the case if every country that currently uses the currency writes dates that way. It is false if no country uses
+// the currency.
 func DayFirst(currency string) bool {
 	some := false
 	for _, e := range All() {

@@ -77,27 +77,43 @@ import (
 //go:embed country/*.json language/*.json world.json
 var files embed.FS
 
-// Entry holds the data of a country or language. Entries are shared and must not be modified.
+// Entry holds the data needed to read documents from one country or in one language. The package comment describes
+// the format of each field. Entries are shared and must not be modified.
 type Entry struct {
-	Name       string                         `json:"name"`
-	Code       string                         `json:"code"`
-	Names      []string                       `json:"names"`
-	Car        string                         `json:"car"`
-	Phone      string                         `json:"phone"`
-	Site       string                         `json:"site"`
-	Currencies []Currency                     `json:"currencies"`
-	VAT        VAT                            `json:"vat"`
-	IBAN       string                         `json:"iban"`
-	Place      Place                          `json:"place"`
-	MonthFirst bool                           `json:"month first"`
-	Suggests   []string                       `json:"suggests"`
-	Shows      []string                       `json:"shows"`
-	Months     []string                       `json:"months"`
-	Numerals   map[string]int                 `json:"numerals"`
-	Times      map[string][]string            `json:"times"`
-	Units      map[string][]string            `json:"units"`
-	Words      map[Kind][]string              `json:"words"`
-	Captions   map[string]map[string][]string `json:"captions"`
+	Name string `json:"name"`
+	// Code is the ISO 3166-1 country code.
+	Code string `json:"code"`
+	// Names lists other names of the country, in any language.
+	Names []string `json:"names"`
+	// Car is the postcode prefix used from abroad, such as D in "D-10115 Berlin".
+	Car string `json:"car"`
+	// Phone is the international calling code, such as 49.
+	Phone string `json:"phone"`
+	// Site is the internet domain suffix, if it is not the country code.
+	Site string `json:"site"`
+	// Currencies lists the country's currencies, the current one first.
+	Currencies []Currency `json:"currencies"`
+	VAT        VAT        `json:"vat"`
+	// IBAN is the format after the check digits, such as "n14" for 14 digits.
+	IBAN  string `json:"iban"`
+	Place Place  `json:"place"`
+	// MonthFirst is true if 02/03 means 3 February.
+	MonthFirst bool `json:"month first"`
+	// Suggests lists common words and large towns that hint at the country.
+	Suggests []string `json:"suggests"`
+	// Shows lists text that is found only on this country's documents.
+	Shows  []string `json:"shows"`
+	Months []string `json:"months"`
+	// Numerals maps number words to their values, such as "zwei" to 2.
+	Numerals map[string]int `json:"numerals"`
+	// Times holds the words for "day", "week", "month" and "year".
+	Times map[string][]string `json:"times"`
+	// Units holds the words for units of measure, by UN/ECE code.
+	Units map[string][]string `json:"units"`
+	// Words holds the word lists, such as "taxes", by name.
+	Words map[Kind][]string `json:"words"`
+	// Captions holds field labels, by document type and field name.
+	Captions map[string]map[string][]string `json:"captions"`
 
 	fromWorldFile bool // defined in world.json rather than in its own file
 }
@@ -110,24 +126,32 @@ type Currency struct {
 	Shared []string `json:"shared"` // symbols shared with other currencies
 	Glued  []string `json:"glued"`  // single letters that are symbols only right before a digit: R100
 	Places int      `json:"places"` // decimal places, if not 2: 3 for a dinar
-	Beside bool     `json:"beside"` // the code counts only beside an amount or in brackets
+	Beside bool     `json:"beside"` // the currency code is recognised only beside an amount or in brackets
 	Word   bool     `json:"word"`   // the code is also an ordinary word: TOP, ALL
 }
 
 // VAT describes the format of a country's VAT numbers.
 type VAT struct {
-	Prefix  string   `json:"prefix"`
-	Form    string   `json:"form"`
-	Check   string   `json:"check"`
-	Names   []string `json:"names"`
-	Printed string   `json:"printed"`
+	// Prefix precedes the number in place of the country code; "none" means no prefix.
+	Prefix string `json:"prefix"`
+	// Form is the format of the part after the prefix.
+	Form string `json:"form"`
+	// Check is the rule for the check digits.
+	Check string `json:"check"`
+	// Names lists the labels that precede a number printed without its prefix.
+	Names []string `json:"names"`
+	// Printed is the format of a number printed without its prefix.
+	Printed string `json:"printed"`
 }
 
 // Place describes the format of the last line of an address in a country.
 type Place struct {
-	Postcode string   `json:"postcode"`
-	Lines    []string `json:"lines"`
-	Regions  []string `json:"regions"`
+	// Postcode is a regular expression for the postcode.
+	Postcode string `json:"postcode"`
+	// Lines lists the possible orders of the parts, such as "postcode town".
+	Lines []string `json:"lines"`
+	// Regions lists the states or provinces that the line may name.
+	Regions []string `json:"regions"`
 }
 
 // All returns all entries: countries, then languages, each ordered by file name, then the countries from
@@ -140,8 +164,9 @@ var All = sync.OnceValue(func() []*Entry {
 	return out
 })
 
-// Captions returns the field labels that each country and language defines for a document type. It parses only the
-// "captions" members, because document types are loaded where the rest of the data is not needed.
+// Captions returns the localised field labels of the named document type. There is one map for each country or
+// language that defines labels, keyed by field name. It parses only the labels from the locale files, because its
+// callers do not need the other data.
 func Captions(typeName string) []map[string][]string {
 	var out []map[string][]string
 	for _, all := range allCaptions() {

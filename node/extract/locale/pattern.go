@@ -18,9 +18,10 @@ type Pattern struct{ *pattern.Pattern }
 // RE2.
 var placeholder = pattern.New(`\{-?[a-z][a-z ]{2,}-?\}`)
 
-// NewPattern returns a lazily compiled regular expression in which "{taxes}" matches the words of that kind in all
-// countries and languages. Hyphens work as in words: "{-taxes}" may end a longer word. An invalid expression or
-// kind panics on first use.
+// NewPattern returns a regular expression in which a placeholder such as "{taxes}" stands for a word list. The
+// placeholder matches any word of that list, in any language. A hyphen allows the word to be part of a longer one:
+// "{-taxes}" also matches at the end of a word. The expression is compiled on first use, which panics if expr or a
+// list name is invalid.
 func NewPattern(expr string) *Pattern {
 	return &Pattern{pattern.Lazy(func() string {
 		return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return Any(Kind(s[1 : len(s)-1])) })
@@ -73,9 +74,11 @@ func matchersFor(k Kind) *kindMatchers {
 	return l
 }
 
-// Any returns a parenthesised regular expression for the words of kind k. Two special kinds are built from the
-// currencies and have no word boundaries: "money signs" matches alphabetic currency symbols and codes in upper
-// case, and "money letters" matches only the symbols, as written.
+// Any returns a parenthesised regular expression that matches any word in the word list k, such as "taxes".
+//
+// Two special lists are built from the currencies and match without word boundaries. "money signs" matches
+// currency codes and alphabetic currency symbols in upper case. "money letters" matches only the symbols, as
+// written.
 func Any(k Kind) string {
 	switch {
 	case k == "money signs":
@@ -109,8 +112,9 @@ func Any(k Kind) string {
 // text.
 const maxSymbolLen = 4
 
-// currencySymbolExpr returns a regular expression for the alphabetic symbols that symbolsOf selects from each
-// currency, each passed through transform. Symbols that are also units are left out.
+// currencySymbolExpr returns a regular expression that matches currency symbols made of letters, such as "kr".
+// symbolsOf selects the symbols of each currency. transform is applied to each symbol, for example to make it
+// upper case. Symbols that are also units of measure are left out.
 func currencySymbolExpr(symbolsOf func(Currency) []string, transform func(string) string) string {
 	var out, units []string
 	for _, e := range All() {

@@ -64,8 +64,9 @@ func parseWord(word string) (wordExpr, error) {
 	return wordExpr{b.String(), !isSuffix && isASCIIAlnum(letters[0]), !isPrefix && isASCIIAlnum(letters[len(letters)-1])}, nil
 }
 
-// isASCIIAlnum reports whether RE2 recognises a word boundary at r. Words that start or end with other characters
-// also match inside longer words.
+// isASCIIAlnum reports whether r is an ASCII letter or digit. Regular expressions recognise a word boundary only
+// next to such characters. A word that starts or ends with any other character therefore also matches inside
+// longer words.
 func isASCIIAlnum(r rune) bool { return r < 0x80 && (unicode.IsLetter(r) || unicode.IsDigit(r)) }
 
 // joinWordExprs combines words into one alternation. Words with the same boundaries are grouped for speed, and a

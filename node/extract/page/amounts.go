@@ -57,8 +57,9 @@ var misreadSeparator = locale.NewPattern(`^(?:((?:{money signs}|\p{Sc})\s?\d{1,6
 // amount.
 var parentheticalAmount = pattern.New(`^\([^()-]+\) \p{Ll}{2}`)
 
-// fixBracketedTaxBase makes a bracketed amount positive if it is the base of a tax on the same row: "VAT 20 %
-// (100.00)  20.00".
+// fixBracketedTaxBase corrects an amount that was parsed as negative because it is in brackets but is really a
+// taxable amount. An example is 100.00 in "VAT 20 % (100.00)  20.00". amounts and rates hold the amounts and
+// percentages of one row. It makes such an amount positive in place and returns amounts.
 func fixBracketedTaxBase(amounts, rates []Candidate) []Candidate {
 	for i, b := range amounts {
 		basis := b.Minor()
@@ -77,7 +78,8 @@ func fixBracketedTaxBase(amounts, rates []Candidate) []Candidate {
 // hundredPercent is 100% in hundredths of a percent.
 const hundredPercent = 10000
 
-// Totals returns the amounts that follow the label of a money field on the same row.
+// Totals returns the amounts that are labelled as a total, a tax or another money field, as in "Total: 12.50". The
+// label must precede the amount on the same row.
 func (r *Page) Totals() []Candidate {
 	var out []Candidate
 	for _, m := range r.Matches {
@@ -90,7 +92,8 @@ func (r *Page) Totals() []Candidate {
 	return out
 }
 
-// LabelledAmounts returns the values of Totals as a set, in hundredths.
+// LabelledAmounts returns the set of amounts that follow the label of a money field, as in "Total: 12.50". The
+// keys are the amounts in hundredths.
 func (r *Page) LabelledAmounts() map[int64]bool {
 	out := map[int64]bool{}
 	for _, c := range r.Totals() {

@@ -19,8 +19,9 @@ func (r *Page) Accounts(field int) []Scored {
 	return slices.DeleteFunc(r.Rank(field), func(c Scored) bool { return !r.PaidTo(c.Candidate) })
 }
 
-// PaidTo reports whether the account c can be the one to pay: no text beside or above it marks it as debited or as
-// holding third-party money, and it is not one of the organisation's own accounts.
+// PaidTo reports whether the bank account c could be the account to which the invoice must be paid. It is false
+// for your organisation's own accounts. It is also false if nearby text marks the account as one to be debited or
+// as holding third-party money.
 func (r *Page) PaidTo(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)
@@ -64,8 +65,9 @@ func findWrappedIBANs(l *layout.Text) []Candidate {
 	return out
 }
 
-// completeIBAN joins prefix, the start of an IBAN that wraps onto the next line, with the first words of a cell of
-// rw. It returns the result as a single candidate if it is a valid IBAN, and otherwise nil.
+// completeIBAN reassembles an IBAN that is split across two lines. prefix is the part on the first line. The rest
+// is taken from the start of the given cell in the row rw. It returns one candidate if the joined text is a valid
+// IBAN, and nil otherwise.
 func completeIBAN(prefix Candidate, rw *layout.Row, cell layout.Span) []Candidate {
 	for to := cell.From + 1; to <= min(cell.To, cell.From+maxIBANGroups); to++ {
 		c := prefix.joinedWith(" ", textAt(rw, layout.Span{From: cell.From, To: to}))
@@ -83,8 +85,9 @@ const (
 	maxIBANGroups   = 8 // groups of characters per line
 )
 
-// BankCodes returns the ranked candidates for the BIC field at the given index. BICs are often unlabelled, so it
-// includes any BIC within two rows of an IBAN from the same country.
+// BankCodes returns the BICs on the page as ranked candidates for a field. field is the field's index in the
+// document type, and spec is its definition. BICs are often unlabelled, so any BIC within two rows of an IBAN from
+// the same country is included.
 func (r *Page) BankCodes(field int, spec doc.FieldSpec) []Scored {
 	out := r.Rank(field)
 	for _, a := range r.Candidates {

@@ -14,8 +14,8 @@ import (
 // Reach is the maximum distance from a label down to its value, in word heights.
 const Reach = 4
 
-// Beside returns the scored candidates for the label m: those to its right in the row, and those below it in its
-// column.
+// Beside returns the possible values of a field that are printed next to its label m, each with a score. It looks
+// to the right of the label and below it. spec is the field's definition.
 func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	switch {
 	case r.isLabelInSentence(m, spec):
@@ -76,8 +76,9 @@ func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	return out
 }
 
-// isLabelInSentence reports whether a label for an identifier, a currency or the document date is part of a
-// sentence, where it refers to another document: "refers to invoice 4711 of".
+// isLabelInSentence reports whether the label m is only part of a sentence, and so probably refers to another
+// document. An example is "invoice" in "refers to invoice 4711 of". spec defines the label's field. The test
+// applies only to identifiers, currencies and the document's date.
 func (r *Page) isLabelInSentence(m LabelMatch, spec doc.FieldSpec) bool {
 	if m.Edge || spec.Type != doc.Identifier && spec.Type != doc.Currency && (spec.Type != doc.Date || spec.Hint != "first") {
 		return false
@@ -138,8 +139,8 @@ func (r *Page) malformedCandidate(m LabelMatch, spec doc.FieldSpec) (Candidate, 
 	return c, ok && c.Value != ""
 }
 
-// otherLabelBetween reports whether a label of another field of the same type lies between m and c, in which case
-// c is that field's value.
+// otherLabelBetween reports whether another field's label lies between the label m and the candidate value c. Only
+// labels of fields with the same data type count. If there is such a label, c belongs to that other field.
 func (r *Page) otherLabelBetween(m LabelMatch, c Candidate) bool {
 	return slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool {
 		return o.Field != m.Field && o.At.From >= m.At.To && o.At.To <= c.At.From &&
@@ -147,9 +148,10 @@ func (r *Page) otherLabelBetween(m LabelMatch, c Candidate) bool {
 	})
 }
 
-// withRangeEnd appends to dates the end of the date range that its last element starts, which may be outside the
-// label's column or on the next line. For a field with the hint "range-end" ("10/13/20 - 10/19/20") it moves the
-// second date to the front.
+// withRangeEnd completes a date range, such as "10/13/20 - 10/19/20", in dates, the dates found next to a label.
+// If the last element starts a range, it appends the range's end date, which may be outside the label's column or
+// on the next line. If spec defines an end date field (hint "range-end"), it moves the end date to the front. It
+// returns the updated list.
 func (r *Page) withRangeEnd(spec doc.FieldSpec, dates []Candidate) []Candidate {
 	if n := len(dates); n > 0 && dates[n-1].Range == 1 {
 		last := dates[n-1]

@@ -38,10 +38,10 @@ func (r *Page) inColumn(rw *layout.Row, ft doc.FieldType, box doc.Box) []Candida
 // maxColumnRows is the number of rows for which a column is followed.
 const maxColumnRows = 40
 
-// findColumnTotal returns the total of the column of amounts that starts with first below the heading m, as a
-// slice of at most one element. The total is the amount in a totals row or else, since totals are often
-// unlabelled, an amount that the ones above it roughly add up to. It returns nil unless spec is the field for the
-// document's total.
+// findColumnTotal finds the document's total at the bottom of a column of amounts. m is the column's heading, and
+// first is its top amount. An amount in a row labelled as a total is preferred. Totals are often unlabelled, so it
+// otherwise takes an amount that the ones above roughly add up to. The result has at most one element. It is nil
+// unless spec defines the document's total.
 func (r *Page) findColumnTotal(m LabelMatch, spec doc.FieldSpec, first Candidate) (total []Candidate) {
 	if spec.Type != doc.Money || spec.Hint != "largest" {
 		return nil
@@ -71,8 +71,10 @@ const (
 	minTotalPercent  = 75
 )
 
-// extremeDateInColumn returns the earliest date, or for a range-end field the latest, in the unbroken column of
-// dates below first, if it goes beyond first. The lines of an advertising order all lie within its overall period.
+// extremeDateInColumn finds the start or end of an overall period in a column of dates, as on an advertising order
+// with one line per booking. It searches the unbroken column below the date first. If spec defines a start date,
+// it returns the earliest date; for an end date, the latest. The result has one element. It is nil if first is
+// already the earliest or latest, or if spec is neither kind of field.
 func (r *Page) extremeDateInColumn(spec doc.FieldSpec, first Candidate) (out []Candidate) {
 	end, best := rangeEnd(spec), first.Value
 	if end == 0 {

@@ -11,8 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// textBeside returns the text candidates for the label m: the content of its form box, or else the text after or
-// below it.
+// textBeside returns the possible values of a text field that are printed next to its label m, each with a score.
+// If the label is the caption of a box on a form, it uses the box's content. Otherwise it uses the text after or
+// below the label. spec is the field's definition.
 func (r *Page) textBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	if m.At.From > m.cell().From && !m.Edge && isNameOrText(spec) {
 		return nil // a word in running text
@@ -37,8 +38,8 @@ func (r *Page) textBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 // isNameOrText reports whether spec is a name or text field.
 func isNameOrText(spec doc.FieldSpec) bool { return spec.Type == doc.Name || spec.Type == doc.Text }
 
-// textRight returns the text after the label m as a candidate value for the field spec: the rest of its cell, or
-// else the next cell. It returns false if there is no valid value.
+// textRight returns the text to the right of the label m as a candidate value. It takes the rest of the label's
+// cell, or else the next cell. spec is the field's definition. The bool is false if there is no valid value.
 func (r *Page) textRight(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	row := m.Row
 	from := m.At.To
@@ -84,7 +85,8 @@ func (r *Page) maxValueGap(m LabelMatch) int {
 	return 25 * h
 }
 
-// endBeforeLabel returns the end of the span [from, to), shortened to where the next label begins.
+// endBeforeLabel shortens the token range [from, to) of row so that it stops before the next field label. It
+// returns the new end index.
 func (r *Page) endBeforeLabel(row *layout.Row, from, to int) int {
 	for _, o := range r.OnLabels(row) {
 		if o.At.From >= from && o.At.From < to && (o.Edge || o.At.From == from) {
@@ -94,8 +96,8 @@ func (r *Page) endBeforeLabel(row *layout.Row, from, to int) int {
 	return to
 }
 
-// textBelow returns the cell below the label m as a candidate value for the field spec, or false if there is no
-// valid value.
+// textBelow returns the text of the cell below the label m as a candidate value. spec is the field's definition.
+// The bool is false if there is no valid value.
 func (r *Page) textBelow(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	lb, h := m.Row.BoxOf(m.At), r.Layout.Heights[m.Row.Page]
 	for _, b := range r.rowsInReach(m, 3) {
@@ -113,8 +115,9 @@ func (r *Page) textBelow(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 // numberedLabel matches the label of a numbered form field: "4. Date written".
 var numberedLabel = pattern.New(`^\d{1,2}\.\s\p{Lu}[^\d]*$`)
 
-// textCandidate returns the tokens in the span s of row as a candidate value, trimmed to the format of the field
-// spec. It returns false if they are not a valid value or look like a sentence.
+// textCandidate turns the words in the span s of row into a candidate value for a field. spec is the field's
+// definition, and the text is trimmed to the format that it requires. The bool is false if the text is not a valid
+// value or looks like a sentence.
 func (r *Page) textCandidate(row *layout.Row, s layout.Span, spec doc.FieldSpec) (Candidate, bool) {
 	for s.From < s.To && !value.HasAlnum(row.Tokens[s.From].Text) && !strings.HasPrefix(row.Tokens[s.From].Text, "(") {
 		s.From++
@@ -138,8 +141,8 @@ func (r *Page) textCandidate(row *layout.Row, s layout.Span, spec doc.FieldSpec)
 	return c, true
 }
 
-// valueAt returns the tokens in s as a candidate for spec. ok is false if they are not a valid value, or are a
-// label or part of one.
+// valueAt turns the words in the span s of row into a candidate value for the field that spec defines. ok is false
+// if the words are not a valid value, or if they are all or part of a label.
 func (r *Page) valueAt(row *layout.Row, s layout.Span, spec doc.FieldSpec) (c Candidate, ok bool) {
 	c = textAt(row, s)
 	text := strings.TrimLeft(c.Raw, ":;.,#*= ")

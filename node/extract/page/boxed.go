@@ -14,15 +14,17 @@ const (
 	boxRows = 8   // rows searched, including those of neighbouring boxes
 )
 
-// Boxed reports whether the label m heads a form box, so that its value is below it and the text beside it is the
-// next box's label. A list of labels with values beside them looks similar, but has a value beside every line,
-// whereas a filled-in box usually has a line with a number, such as a house number.
+// Boxed reports whether the label m is the caption of a box on a form. The label's value is then below it, and the
+// text to its right is the caption of the next box.
+//
+// A list of labels with values to their right looks similar. The difference is that such a list has a value beside
+// every line, while a filled-in box usually has a line with a number, such as a house number.
 func (r *Page) Boxed(m LabelMatch) bool {
 	return r.isInLabelRow(m) || r.hasFigureBelow(m) || len(r.formBoxLines(m)) > 0
 }
 
-// isInLabelRow reports whether m is in a row of labels that are each above their value: the last cell is a label
-// too, and there is text below both.
+// isInLabelRow reports whether the label m is in a row of labels that each have their value printed below. This is
+// assumed if the row's last cell is also a label and both labels have text below them.
 func (r *Page) isInLabelRow(m LabelMatch) bool {
 	end := m.Row.Cells[len(m.Row.Cells)-1]
 	if m.At.To > end.From || m.At != m.cell() || strings.HasSuffix(m.Row.Tokens[end.To-1].Text, ":") ||
@@ -41,7 +43,8 @@ func (r *Page) textStartingBelow(rw *layout.Row, span layout.Span) string {
 	return ""
 }
 
-// linesUnder returns the cells in the next n rows that start within slack pixels of x.
+// linesUnder returns the text cells below the row rw that are left-aligned at the position x. It searches the next
+// n rows. slack is the tolerance in pixels.
 func (r *Page) linesUnder(rw *layout.Row, x, slack, n int) (lines []Candidate) {
 	for _, b := range r.Layout.Below(rw, n) {
 		if at, ok := cellAt(b, x, slack); ok {
@@ -51,8 +54,9 @@ func (r *Page) linesUnder(rw *layout.Row, x, slack, n int) (lines []Candidate) {
 	return lines
 }
 
-// hasFigureBelow reports whether the label m and the digit-free cell beside it both have text below them, and the
-// text below m has a digit: "Fee paid" beside "Vehicle", above 110.00 and a make.
+// hasFigureBelow reports whether the label m has a number below it and stands next to what looks like another
+// label. The neighbouring cell must have no digits and must have text below it too. An example is "Fee paid" next
+// to "Vehicle", with "110.00" and a make of car below them.
 func (r *Page) hasFigureBelow(m LabelMatch) bool {
 	k := m.Row.Tokens[m.At.From].Cell
 	if m.At != m.Row.Cells[k] || k+1 == len(m.Row.Cells) || strings.HasSuffix(m.Row.TextOf(m.At), ":") || value.HasDigit(m.Row.TextOf(m.Row.Cells[k+1])) {
@@ -61,7 +65,8 @@ func (r *Page) hasFigureBelow(m LabelMatch) bool {
 	return value.HasDigit(r.textStartingBelow(m.Row, m.At)) && r.textStartingBelow(m.Row, m.Row.Cells[k+1]) != ""
 }
 
-// formBoxLines returns the lines of the form box that the label m heads, or nil if it heads none.
+// formBoxLines returns the lines of text inside the box on a form whose caption is the label m. It returns nil if
+// m is not the caption of such a box.
 func (r *Page) formBoxLines(m LabelMatch) (lines []Candidate) {
 	cell := m.cell()
 	if m.At.To < cell.To || cell.To == len(m.Row.Tokens) || strings.HasSuffix(m.Row.Tokens[cell.To-1].Text, ":") {
@@ -85,8 +90,9 @@ func (r *Page) formBoxLines(m LabelMatch) (lines []Candidate) {
 	return lines
 }
 
-// formBoxValue returns the name or address in the form box that the label m heads. If a name and an address share
-// the label, the first line is the name.
+// formBoxValue returns the name or address written in the box on a form whose caption is the label m. spec defines
+// the field to read. If the box holds both a name and an address, its first line is the name. ok is false if there
+// is no such value.
 func (r *Page) formBoxValue(m LabelMatch, spec doc.FieldSpec) (c Candidate, ok bool) {
 	lines := r.formBoxLines(m)
 	if len(lines) == 0 || spec.Type != doc.Address && spec.Type != doc.Name {

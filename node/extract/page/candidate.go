@@ -20,9 +20,10 @@ type Candidate struct {
 	Row      int    // index of the row, counted across all pages
 	Box      doc.Box
 	Conf     float64 // lowest OCR confidence of its words
-	Decimals int     // decimals of an amount; for a date, digits of the year, or 1 if doubtful
+	Decimals int     // for an amount, the number of decimals; for a date, the number of digits in the year, or 1 if doubtful
 	Range    int     // 1 for the first and 2 for the second date of a printed range
 
+	// At is the range of tokens within the row.
 	At layout.Span
 }
 

@@ -24,8 +24,9 @@ var (
 	moneyPart = pattern.New(`^(?:\p{Sc}|[A-Z]{3}|[Ee]uro?)$`)
 )
 
-// joinCents returns r with detached cents joined to their amounts, on pages that have several such amounts or
-// superscript cents.
+// joinCents repairs amounts whose cents were read as a separate word, such as "12" followed by "50". It returns
+// the document r with the two parts joined. It changes only pages that have several such amounts or that print
+// cents as superscripts.
 func joinCents(r doc.Reading) doc.Reading {
 	for i, p := range r.Pages {
 		words := attachSuperscriptCents(p.Words)
@@ -45,9 +46,10 @@ func joinCents(r doc.Reading) doc.Reading {
 	return r
 }
 
-// inferDecimalSeparator returns the decimal separator that a page uses or, judging by its thousands separator,
-// would use. original holds the page's words as read, and amountIndexes the positions in words of the amounts
-// whose cents are printed apart.
+// inferDecimalSeparator returns the decimal separator, "." or ",", to insert into amounts whose cents are printed
+// separately. amountIndexes holds the positions of those amounts in words. It chooses the separator used by the
+// other amounts in original, the page's unmodified words. A thousands separator counts as evidence for the other
+// character.
 func inferDecimalSeparator(original, words []doc.Word, amountIndexes []int) string {
 	var n separatorCounts
 	for _, w := range original {
@@ -97,8 +99,9 @@ func isRaised(a, b doc.Word) bool {
 	return 4*b.Box.H() < 3*a.Box.H() && b.Box[3] < a.Box[3]-a.Box.H()/5
 }
 
-// findDetachedCents returns the indexes of the words that are followed by detached cents, and whether any of the
-// cents are superscripts.
+// findDetachedCents finds amounts whose cents were read as a separate word, such as "12" followed by "50". indexes
+// holds the position in words of each amount's whole part. raised reports whether any of the cents are printed as
+// superscripts.
 func findDetachedCents(words []doc.Word) (indexes []int, raised bool) {
 	near := func(a, b doc.Word) bool {
 		gap := b.Box[0] - a.Box[2]
@@ -122,9 +125,9 @@ func findDetachedCents(words []doc.Word) (indexes []int, raised bool) {
 	return indexes, raised
 }
 
-// isCentsColumn reports whether the two-digit words that follow the given indexes of words form a column of cents:
-// they are aligned, at least one has a leading zero (unlike a quantity), and two of the resulting amounts add up
-// to a third.
+// isCentsColumn reports whether a page prints cents in a separate column. indexes holds the positions in words of
+// numbers that are followed by a two-digit word. Those two-digit words must be aligned, and at least one must have
+// a leading zero, unlike a quantity. Two of the resulting amounts must also add up to a third.
 func isCentsColumn(words []doc.Word, indexes []int) bool {
 	var amounts []int64
 	zero := false

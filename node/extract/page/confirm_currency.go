@@ -9,10 +9,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// MoneyProven reports whether the document confirms that its amounts are in currency, an ISO 4217 code. The
-// currency is confirmed by its full name, by an unambiguous symbol or code, or by two more kinds of evidence for
-// its country than against it. Those kinds are text unique to the country, the sender's contact details, a valid
-// tax number and common words.
+// MoneyProven reports whether the document confirms that its amounts are in the given currency, an ISO 4217 code.
+// The currency's full name is sufficient, as is an unambiguous symbol or code.
+//
+// Evidence for a country that uses the currency can also suffice. It comes in four kinds: text unique to the
+// country, the sender's contact details, a valid tax number and common words. The kinds in favour must normally
+// outnumber those against by two.
 func (r *Page) MoneyProven(currency string) bool {
 	const kinds = 5
 	var supports, against [kinds]bool
@@ -62,8 +64,9 @@ func (r *Page) MoneyProven(currency string) bool {
 // minSymbolRows is the number of rows that must have a currency symbol. A single symbol may be an OCR error.
 const minSymbolRows = 2
 
-// AmountsSay reports whether the document has enough unambiguous symbols or codes of currency, an ISO 4217 code,
-// and no other currency symbols.
+// AmountsSay reports whether the currency symbols and codes in the document all denote the given currency, an ISO
+// 4217 code. An ambiguous symbol, such as "$", makes the result false. A symbol read by OCR must appear on at
+// least minSymbolRows rows, while one clearly read code is enough.
 func (r *Page) AmountsSay(currency string) bool {
 	symbolRows := 0
 	for _, rw := range r.origin {

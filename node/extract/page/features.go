@@ -34,15 +34,15 @@ type Features struct {
 	First     bool    // no other candidate of the type comes earlier
 	Repeats   int     // occurrences of the same value in the document
 	WordConf  float64 // OCR confidence of its words
-	Cents     int     // decimals of an amount, or digits of a date's year
+	Cents     int     // number of decimals of an amount, or number of digits in a date's year
 	Dated     bool    // preceded by a place name, as in a letter's date line
 	Clock     bool    // its row has a time of day
 	BesideID  bool    // preceded by the document number in its row
-	Rounded   bool    // another amount and a printed rounding add up to it
-	Tender    int     // 1: the amount due, -1: the amount tendered
-	Settled   int     // in a folio, 1: the amount charged and paid, -1: another amount
-	Entry     int     // date of a folio entry, 1: the last, -1: another
-	OnEntry   bool    // it is part of a single folio entry
+	Rounded   bool    // it equals another amount plus a printed cash rounding
+	Tender    int     // 1 for the amount due, -1 for the cash handed over, otherwise 0
+	Settled   int     // on a hotel-style running account: 1 for the amount charged and paid, -1 for other amounts
+	Entry     int     // on a running account: 1 for the date of the last entry, -1 for that of another entry
+	OnEntry   bool    // it is part of a single entry of a running account
 	HasSign   bool    // it has a currency beside it
 }
 
@@ -84,8 +84,9 @@ func LabelScore(f Features) float64 {
 	return s - min(weight.GapMost, weight.Gap*f.Gap) - weight.Between*float64(min(f.Between, mostCounted))
 }
 
-// moneyScore returns the score of the amount c as the value of the field spec: score, which its label earned,
-// adjusted for its format, position and role in payment.
+// moneyScore rates the amount c as the value of the money field that spec defines. score is the rating from the
+// amount's label alone. It returns score adjusted for the amount's format, its position and its role in the
+// payment, as described by f.
 func moneyScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float64 {
 	if f.Relation == NoLabel {
 		if spec.Hint != "largest" {
@@ -132,8 +133,9 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, score float64) floa
 	return score
 }
 
-// dateScore returns the score of the date c as the value of the field spec: score, which its label earned,
-// adjusted for its format, position and place in a range.
+// dateScore rates the date c as the value of the date field that spec defines. score is the rating from the date's
+// label alone. It returns score adjusted for the date's format, its position and whether it starts or ends a date
+// range.
 func dateScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float64 {
 	own, end := spec.Hint == "first", rangeEnd(spec)
 	switch {
@@ -165,8 +167,8 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float
 	return score - weight.RangeEnd
 }
 
-// rangeEnd returns 1 if spec is the start of a date range, 2 if it is the end, and otherwise 0, as in
-// Candidate.Range.
+// rangeEnd returns which end of a date range the field that spec defines holds: 1 for the start date, 2 for the
+// end date and 0 for neither. Candidate.Range uses the same numbers.
 func rangeEnd(spec doc.FieldSpec) int {
 	switch {
 	case spec.Hint == "range-start":
@@ -199,7 +201,8 @@ const mostCounted = 3
 // extraOccurrences returns the number of other occurrences of the value, up to mostCounted.
 func (f Features) extraOccurrences() float64 { return float64(min(max(f.Repeats-1, 0), mostCounted)) }
 
-// AsRead returns score reduced according to the OCR confidence conf (0..1), and clamped to 0..1.
+// AsRead lowers a candidate's score if OCR was unsure about its text. conf is the OCR confidence, from 0 to 1. The
+// result is limited to the range 0..1.
 func AsRead(score, conf float64) float64 {
 	return Clamp(score * (1 - weight.Legible + weight.Legible*conf))
 }

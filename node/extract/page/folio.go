@@ -15,11 +15,11 @@ import (
 // minFolioDates is the minimum number of distinct entry dates in a folio.
 const minFolioDates = 3
 
-// folio holds what a running account of charges and payments implies about its document.
+// folio describes a document that is a running account of dated charges and payments, such as a hotel bill.
 type folio struct {
-	settled int64          // amount charged and paid, in hundredths, if nothing is owed; else 0
-	days    map[string]int // entry dates: 1 for the last, -1 for the others
-	rows    map[int]bool   // rows that are entries
+	settled int64          // total charged and paid, in hundredths; 0 unless the account is fully paid
+	days    map[string]int // by date of entry: 1 for the last date, -1 for the others
+	rows    map[int]bool   // indexes of the rows that are entries
 }
 
 // findFolio detects whether the document is a folio: a running account of dated charges and payments, as hotels
@@ -51,8 +51,9 @@ func (r *Page) findFolio(amounts []printedAmount) folio {
 	return a
 }
 
-// classifyAmount returns 1 if amount, in hundredths, is what was charged and paid on the folio (a hotel-style
-// running account), -1 if it is another amount in a folio, and 0 if that is unknown.
+// classifyAmount tells apart the total of a fully paid running account, such as a hotel bill, from its other
+// amounts. amount is in hundredths. The result is 1 if amount is the total charged and paid, and -1 if it is not.
+// It is 0 if that total is unknown.
 func (a folio) classifyAmount(amount int64) int {
 	switch {
 	case a.settled == 0:
@@ -65,8 +66,9 @@ func (a folio) classifyAmount(amount int64) int {
 	return 0
 }
 
-// settledTotalCandidates returns, as candidates for the total, the negative payments that settle a folio (a
-// hotel-style running account), with the sign removed.
+// settledTotalCandidates finds the total of a fully paid running account, such as a hotel bill. There the total
+// may appear only as a negative payment. It returns those payments, made positive, as scored candidates for the
+// field that spec defines.
 func (r *Page) settledTotalCandidates(spec doc.FieldSpec) []Scored {
 	var out []Scored
 	for _, c := range r.Candidates {

@@ -75,8 +75,9 @@ func (o originEvidence) inferHints() value.Hints {
 	return h
 }
 
-// decimalSeparator returns the separator that clearly dominates before cents or else, for a three-decimal
-// currency, before thousandths. It returns 0 if neither applies.
+// decimalSeparator infers a document's decimal separator, '.' or ',', from the counts in n. It picks the character
+// that clearly precedes two digits most often. Failing that, if currency has three decimal places, it does the
+// same for three digits. It returns 0 if there is no clear winner.
 func (n *separatorCounts) decimalSeparator(currency string) byte {
 	switch {
 	case n.cents['.'] > 2*n.cents[',']:
@@ -139,8 +140,9 @@ func withoutDates(text string, ds []value.DateSpan) string {
 	return text
 }
 
-// KnownHints returns the page's hints with a guessed currency or date order replaced by the conventions of sender,
-// or else of the organisation. sender may be nil.
+// KnownHints returns the conventions for parsing the document's dates and amounts, improved with master data. If
+// the currency or the day and month order was only guessed, the known convention of sender replaces the guess. If
+// sender has none or is nil, your organisation's convention is used.
 func (r *Page) KnownHints(sender *site.Supplier) value.Hints {
 	h := r.Hints
 	for _, w := range r.Site.Writers(sender) {

@@ -11,8 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// identifierCandidate returns the identifier, such as an invoice number, that starts within the span s of row. It
-// returns false if there is none that is valid for the field spec.
+// identifierCandidate returns the identifier, such as an invoice number, that starts within the span s of row. The
+// bool is false if there is none that is valid for the field that spec defines.
 func (r *Page) identifierCandidate(row *layout.Row, s layout.Span, spec doc.FieldSpec) (Candidate, bool) {
 	begin, first := s.From, row.Tokens[s.From].Text
 	if pageCount.MatchString(row.TextOf(s)) {
@@ -113,8 +113,9 @@ func isSeries(t layout.Token) bool {
 	return len(t.Squash) <= 4 && value.AllUpper(t.Text) && value.HasAlnum(t.Text)
 }
 
-// isDigitlessReference reports whether s is a single word that ends its cell and is a reference without digits: a
-// personal reference, or an upper-case word after a colon ("Service: SERVEXEC").
+// isDigitlessReference reports whether the span s of row is a reference code that has no digits. It must be a
+// single word at the end of its cell. The word must look like a personal reference, or be upper case and follow a
+// colon, as in "Service: SERVEXEC".
 func isDigitlessReference(row *layout.Row, s layout.Span) bool {
 	if s.From == 0 || s.To-s.From != 1 || s.To != row.CellOf(s.From).To {
 		return false
@@ -124,8 +125,9 @@ func isDigitlessReference(row *layout.Row, s layout.Span) bool {
 		len(text) >= 4 && value.AllUpper(text) && !strings.ContainsAny(text, "0123456789:.") && strings.HasSuffix(row.Tokens[s.From-1].Text, ":")
 }
 
-// isMonthlySequenceNumber reports whether the date-like raw is really number/month/year, as invoices are often
-// numbered in Poland and Italy. That is assumed if the document's other dates do not use slashes.
+// isMonthlySequenceNumber reports whether raw, a text that looks like a date, is really an invoice number of the
+// form number/month/year. Such numbers are common in Poland and Italy. This is assumed if the document's other
+// dates do not use slashes.
 func (r *Page) isMonthlySequenceNumber(raw string) bool {
 	if strings.Count(raw, "/") != 2 || !value.DigitsOnly(strings.ReplaceAll(raw, "/", "")) {
 		return false

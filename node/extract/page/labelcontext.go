@@ -10,8 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// labelsOtherNumber reports whether the generic number label m is followed by a word and so refers to another
-// number: "Number of pages".
+// labelsOtherNumber reports whether m, a generic label such as "Number", refers to something other than the
+// document's number. This is assumed if another word follows the label, as in "Number of pages".
 func labelsOtherNumber(m LabelMatch) bool {
 	i := m.At.To
 	return !m.Edge && locale.Is("number words", m.Form) && value.HasLetters(m.Row.Tokens[i].Text, 3) && !value.HasDigit(m.Row.Tokens[i].Text)
@@ -44,14 +44,14 @@ func isStandaloneNumberLabel(m LabelMatch) bool {
 	return begins && colon && words > 0 && words <= 2
 }
 
-// qualifiesPreviousLabel reports whether m only qualifies the label before it. In "Gesamtbetrag inkl. USt." the
-// tax is not a label.
+// qualifiesPreviousLabel reports whether the label m is only an addition to the label before it. For example,
+// "VAT" in "Total incl. VAT" does not label a tax amount. all holds the label matches to compare with.
 func qualifiesPreviousLabel(m LabelMatch, all []LabelMatch) bool {
 	return m.followsInclExcl() && m.At.From-1 > m.cell().From && slices.ContainsFunc(all, func(o LabelMatch) bool { return o.Row == m.Row && o.At.To == m.At.From-1 })
 }
 
-// Captioned reports whether name appears after a field label of the document type. That label then states the
-// party's role, such as the agency that a letter is addressed to.
+// Captioned reports whether the company or person name is printed after a field label somewhere in the document.
+// Such a label states the party's role, as "Agency" does for the agency that a letter is addressed to.
 func (r *Page) Captioned(name string) bool {
 	name = value.Squash(name)
 	for _, rw := range r.Layout.Rows {
@@ -67,9 +67,10 @@ func (r *Page) Captioned(name string) bool {
 	return false
 }
 
-// endBeforeAttachedLabel returns the end of the name in [from, to), without a trailing label that belongs to the
-// next cell: "Friends of Ash Agency | Media House". If the next cell starts with a label, the words are part of
-// the name: "Ash Insurance Agency | Product".
+// endBeforeAttachedLabel removes a field label from the end of a name. The name is the token range [from, to) of
+// rw, and the result is its new end index. In "Friends of Ash Agency | Media House", "Agency" labels the next cell
+// and is removed. Nothing is removed if the next cell starts with a label of its own, as in "Ash Insurance Agency
+// | Product".
 func (r *Page) endBeforeAttachedLabel(rw *layout.Row, from, to int) int {
 	if to >= len(rw.Tokens) || rw.Tokens[to].Cell == rw.Tokens[to-1].Cell || r.beginsWithLabel(rw, rw.CellOf(to)) {
 		return to
@@ -82,11 +83,12 @@ func (r *Page) endBeforeAttachedLabel(rw *layout.Row, from, to int) int {
 	return to
 }
 
-// isLabel reports whether text, once normalised, is exactly a label or negative label of the document type.
+// isLabel reports whether text equals one of the document type's field labels, ignoring case, spaces and
+// punctuation. Phrases that the type explicitly excludes as labels, such as "total qty", count too.
 func (r *Page) isLabel(text string) bool { return r.labels.Exact[value.Squash(text)] != nil }
 
-// NoCaption reports whether text is a phrase that the document type excludes although it contains a label, as
-// "Order date" contains "date".
+// NoCaption reports whether the document type lists text as a phrase that must not be taken for a field label. For
+// example, "Order date" may be listed so that it does not match the label "date".
 func (r *Page) NoCaption(text string) bool {
 	return slices.ContainsFunc(r.labels.Exact[value.Squash(text)], func(l Label) bool { return l.Field < 0 })
 }
@@ -104,5 +106,5 @@ func (r *Page) beginsWithLabel(rw *layout.Row, cell layout.Span) bool {
 	return false
 }
 
-// IsTerm reports whether label is written as a defined term, in parentheses: "(Company)".
+// IsTerm reports whether label is in parentheses, the way a contract defines a term for a party: "(Company)".
 func IsTerm(label string) bool { return strings.HasPrefix(label, "(") && strings.HasSuffix(label, ")") }

@@ -15,10 +15,11 @@ import (
 
 // Label is a field label, normalised for matching.
 type Label struct {
-	Field int // index of the field in the type; -1 for a negative label
-	Form  string
-	Rank  int // position among the field's labels: earlier ones are stronger
-	Of    int // number of labels that the field has
+	Field int // index of the field in the document type; -1 for a phrase that must not be taken for a label
+	// Form is the label's text without case, spaces or punctuation.
+	Form string
+	Rank int // position among the field's labels: earlier ones are stronger
+	Of   int // number of labels that the field has
 }
 
 // LabelMatch is an occurrence of a label on a page.
@@ -26,15 +27,15 @@ type LabelMatch struct {
 	Label
 	Row  *layout.Row
 	At   layout.Span
-	Sim  float64 // 1 for an exact match
+	Sim  float64 // similarity to the printed text; 1 for an exact match
 	Edge bool    // the label ends its cell or is followed by a colon
 }
 
 // cell returns the cell in which the label begins.
 func (m LabelMatch) cell() layout.Span { return m.Row.CellOf(m.At.From) }
 
-// LabelsOf returns the labels of specs. A label that begins with "!" is a negative label: a phrase that contains a
-// label but is not one ("total qty").
+// LabelsOf returns the labels of the field definitions in specs, normalised for matching. A label that begins with
+// "!" marks a phrase to be ignored. For example, "!total qty" stops the label "total" from matching there.
 func LabelsOf(specs []doc.FieldSpec) []Label {
 	var out []Label
 	for i, f := range specs {
@@ -53,19 +54,22 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 
 // LabelIndex finds labels by their normalised form, exactly or with a few wrong characters.
 type LabelIndex struct {
-	Exact      map[string][]Label
-	length     map[int][]fuzzyLabel // labels that allow fuzzy matches, by length
+	// Exact holds the labels, keyed by their normalised text.
+	Exact  map[string][]Label
+	length map[int][]fuzzyLabel // labels that allow fuzzy matches, by length
+	// maxFormLen is the length of the longest normalised label.
 	maxFormLen int
 }
 
-// fuzzyLabel is a label with its letterMask.
+// fuzzyLabel is a field label that may be matched despite a few OCR errors.
 type fuzzyLabel struct {
 	Label
+	// letters is a bit set of the label's characters, for ruling out matches quickly; see letterMask.
 	letters uint64
 }
 
-// letterMask returns a bit set of the letter shapes in form. Comparing masks rules out most labels without
-// computing an edit distance.
+// letterMask returns a bit set of the characters in form, a normalised label. Characters that OCR confuses because
+// they look alike share one bit. Comparing two masks rules out most labels without computing an edit distance.
 func letterMask(form string) (set uint64) {
 	for i := range len(form) {
 		set |= 1 << (value.Shape(rune(form[i])) % 64)
@@ -128,8 +132,9 @@ func sameShape(a, b byte) bool { return value.Shape(rune(a)) == value.Shape(rune
 // minFuzzyLen is the minimum length of a label that allows fuzzy matches.
 const minFuzzyLen = 5
 
-// equalIfFaded reports whether two forms of equal length match if the top edge of the print has faded, so that T
-// reads as I, O as U and R as K, in addition to the usual OCR confusions. "TUIAL" then matches "TOTAL".
+// equalIfFaded reports whether the texts a and b could be the same word if the top edge of the print has faded.
+// OCR then reads T as I, O as U and R as K, so "TUIAL" matches "TOTAL". The usual OCR confusions are allowed too.
+// Both texts must be normalised and of equal length.
 func equalIfFaded(a, b string) bool {
 	left := func(c byte) rune { return value.Swap(value.Shape(rune(c)), "tor", "luk") }
 	for i := range len(a) {
@@ -159,8 +164,9 @@ func (x *LabelIndex) Matches(rows []*layout.Row) []LabelMatch {
 // stackedWords is the maximum number of words in each cell of a two-line label.
 const stackedWords = 3
 
-// findTwoLineLabels finds labels that span two lines, such as "Purchase" above "Order No": two cells, one close
-// below the other, that are a label only together. A match has the position of the lower cell.
+// findTwoLineLabels finds field labels that are split across the rows upper and lower, such as "Purchase" above
+// "Order No". The two cells must be close together, and must form a label only when joined. Each match has the
+// position of the lower cell.
 func (x *LabelIndex) findTwoLineLabels(upper, lower *layout.Row) []LabelMatch {
 	var out []LabelMatch
 	if lower.Box[1]-upper.Box[3] > lower.Box.H() {
@@ -188,16 +194,16 @@ func (x *LabelIndex) findTwoLineLabels(upper, lower *layout.Row) []LabelMatch {
 	return out
 }
 
-// findInSpan returns the label matches within the span at of row r, preferring longer and more exact matches where
-// they overlap.
-func (x *LabelIndex) findInSpan(r *layout.Row, at layout.Span) []LabelMatch {
+// findInSpan returns the field labels found in the given span of the row r. Where two matches overlap, it keeps
+// the longer and more exact one.
+func (x *LabelIndex) findInSpan(r *layout.Row, span layout.Span) []LabelMatch {
 	var all []LabelMatch
-	for i := at.From; i < at.To; i++ {
+	for i := span.From; i < span.To; i++ {
 		if r.Tokens[i].Squash == "" {
 			continue
 		}
 		s, stroke, ended := "", false, false // ended: a sentence has ended
-		for j := i; j < min(at.To, i+7); j++ {
+		for j := i; j < min(span.To, i+7); j++ {
 			ended = ended || j > i && len(r.Tokens[j-1].Squash) > maxAbbreviationLen && strings.HasSuffix(r.Tokens[j-1].Text, ".")
 			t := r.Tokens[j]
 			apart := t.Cell != r.Tokens[i].Cell
@@ -260,9 +266,9 @@ func (x *LabelIndex) bilingualLabels(text string) (out []Label) {
 	return out
 }
 
-// lastWordDiffers reports whether the text read starts like label but ends in a different word, lastWord, rather
-// than a misread one: "Advertiser Yes" for "Advertiser ref", "Umsatzsteuer 19" for "Umsatzsteuer-ID". All three
-// are normalised.
+// lastWordDiffers reports whether a text that nearly matches a label ends in a different word, instead of merely
+// containing an OCR error. For example, "Advertiser Yes" is not a misreading of the label "Advertiser ref". read
+// is the text on the page, and lastWord is its last word. All three arguments must be normalised.
 func lastWordDiffers(label, read, lastWord string) bool {
 	rest, begins := strings.CutPrefix(label, strings.TrimSuffix(read, lastWord))
 	return begins && len(lastWord) < len(read) && 2*value.Distance(lastWord, rest, len(lastWord)) > len(lastWord)
@@ -296,8 +302,8 @@ func endsLabel(r *layout.Row, j int) bool {
 // OnLabels returns the field labels found in the row rw.
 func (r *Page) OnLabels(rw *layout.Row) []LabelMatch { return r.rowLabels[rw.Index] }
 
-// InCells returns the label matches within each cell of rw, for table headers, whose labels never cross a column
-// gap. Exact matches take precedence over overlapping fuzzy matches.
+// InCells returns the labels found in the row rw, searching each cell separately. It is meant for table headers,
+// where a label never spans two columns. Where matches overlap, an exact match wins over an approximate one.
 func (x *LabelIndex) InCells(rw *layout.Row) []LabelMatch {
 	var out []LabelMatch
 	exactly := &LabelIndex{Exact: x.Exact, maxFormLen: x.maxFormLen}
@@ -319,7 +325,8 @@ func (m LabelMatch) followsInclExcl() bool {
 	return m.At.From > m.cell().From && locale.Is("with or without", m.Row.Tokens[m.At.From-1].Text)
 }
 
-// Weight returns how well the match identifies a table column. Labels listed earlier weigh more.
+// Weight returns a score for how well the label match m identifies a table column. A label scores higher the
+// earlier it is listed in the column's definition.
 func (m LabelMatch) Weight() float64 {
 	w := 1 - weight.HeadOrder*float64(m.Rank)/float64(max(m.Of, 1))
 	if !m.Edge {

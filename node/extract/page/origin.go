@@ -20,10 +20,12 @@ type originEvidence []originRow
 // originRow is a row with its evidence for the currency and country.
 type originRow struct {
 	*layout.Row
-	signs     []currencyMark
-	named     []value.Found // currencies named in full
-	exchange  []string      // submatches of the exchange rate pattern
-	inMiddle  bool          // not on the first two pages or the last, where a sender identifies itself
+	// signs holds the currency symbols and codes in the row.
+	signs    []currencyMark
+	named    []value.Found // currencies named in full
+	exchange []string      // submatches of the exchange rate pattern
+	inMiddle bool          // the row is not on the first two pages or the last page, where senders identify themselves
+	// countries returns the countries that the row identifies (shown) and those that it only hints at (suggested).
 	countries func() (shown, suggested []*locale.Entry)
 }
 
@@ -65,8 +67,9 @@ func (r *Page) Shown(rw *layout.Row) []*locale.Entry {
 	return shown
 }
 
-// dropConvertedAmounts removes the amounts in the other currency of a printed exchange rate, which only repeat the
-// document's amounts.
+// dropConvertedAmounts removes the amounts that are only conversions into a second currency. It applies to
+// documents that print an exchange rate and repeat their amounts in the other currency. It returns the remaining
+// elements of all.
 func (r *Page) dropConvertedAmounts(all []Candidate) []Candidate {
 	own, other := r.Hints.Currency, ""
 	for _, rw := range r.origin {
@@ -125,9 +128,10 @@ func (o originEvidence) inferCurrency() (string, value.Proof) {
 	return o.currencyFromCountry(mostFrequent, shared[mostFrequent])
 }
 
-// currencyFromCountry infers the currency from the countries that the document indicates, for amounts with no
-// symbol or an ambiguous one such as "$". fallback is the symbol's default currency and shared are its other
-// meanings. It also returns the strength of the evidence.
+// currencyFromCountry infers a document's currency from the countries that its text points to. It is used when the
+// amounts have no currency symbol, or an ambiguous one such as "$". fallback is the symbol's default currency, and
+// shared lists the other currencies that it can mean. It returns the currency code and the strength of the
+// evidence.
 func (o originEvidence) currencyFromCountry(fallback string, shared []string) (string, value.Proof) {
 	if len(shared) > 0 {
 		shared = append(slices.Clone(shared), fallback)
@@ -179,8 +183,9 @@ func countCurrencies(seen map[string]int, countries []*locale.Entry, among []str
 	}
 }
 
-// mostFrequentCurrency returns the currency with the highest count. Ties go against the euro, whose countries
-// match most often, and then to the code that sorts first, for determinism.
+// mostFrequentCurrency returns the currency code with the highest count in seen. On a tie the euro loses, because
+// its many countries match most often. Other ties go to the code that sorts first, so that the result is
+// deterministic.
 func mostFrequentCurrency(seen map[string]int) string {
 	best := ""
 	for _, c := range slices.Sorted(maps.Keys(seen)) {
@@ -191,8 +196,9 @@ func mostFrequentCurrency(seen map[string]int) string {
 	return best
 }
 
-// allowsCurrency reports whether the document's amounts can be in currency: every symbol can denote it or, if
-// there are no symbols, no other currency was inferred.
+// allowsCurrency reports whether the document's amounts could be in the given currency. Every currency symbol in
+// the document must be able to mean that currency. If there are no symbols, no other currency may have been
+// inferred.
 func (r *Page) allowsCurrency(currency string) bool {
 	signed := false
 	for _, rw := range r.origin {

@@ -22,10 +22,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Page is a whole document with its typed candidates and the label matches for one document type. It is created by
-// New and is immutable.
+// Page holds a whole document, not just one page, prepared for extracting the fields of one document type. It
+// lists the possible values found in the text, such as dates and amounts, and the places where field labels
+// appear. It is created by New and is immutable.
 type Page struct {
-	Layout     *layout.Text
+	Layout *layout.Text
+	// Hints holds the conventions for parsing dates and amounts.
 	Hints      value.Hints
 	Type       doc.Type
 	Fields     []doc.FieldSpec // the fields of Type
@@ -35,26 +37,30 @@ type Page struct {
 
 	Wide          bool          // include candidates that the rules skip, for a trained ranker
 	Largest       int64         // largest absolute amount, in hundredths
-	Tender        map[int64]int // see tendered
+	Tender        map[int64]int // by amount in hundredths: 1 for the amount due, -1 for the cash handed over
 	TenderRounded map[int64]int // like Tender, allowing for cash rounding
 	RoundedBy     []int64       // distinct amounts of rounding lines, in hundredths
-	ByRow         [][]Candidate
+	// ByRow holds Candidates by row index.
+	ByRow [][]Candidate
 
-	places    map[typedValue][]Candidate // see Places
+	places    map[typedValue][]Candidate // occurrences of each value; see Places
 	rowLabels [][]LabelMatch
 	labels    *LabelIndex
 	rounded   map[int64]bool        // amounts that equal another amount plus a printed rounding
 	first     map[doc.FieldType]int // row of the first and last candidate of each type
 	last      map[doc.FieldType]int
-	account   folio
-	origin    originEvidence
-	patterns  map[string]*pattern.Pattern   // see compileFieldPatterns
-	strength  map[string]map[string]float64 // learned label strength by field and form; nil means by order
+	// account describes the running account, if the document is one, such as a hotel bill.
+	account folio
+	// origin is the evidence for the document's currency and country.
+	origin   originEvidence
+	patterns map[string]*pattern.Pattern   // compiled field patterns, keyed by their source text
+	strength map[string]map[string]float64 // learned label strength by field and form; nil means by order
 }
 
-// New returns the Page of a document's text for the type t, with its candidate values and label matches. strength
-// holds the learned strength of each label, by field, and may be nil. If wide is true, candidates that the rules
-// would skip are included, for a trained ranking model.
+// New prepares the document text in reading for extracting the fields of type t. It finds the possible values,
+// such as dates and amounts, and the field labels. strength holds the label weights learned from reviews, by field
+// name and label; it may be nil. If wide is true, the Page also yields candidate values that the built-in rules
+// would skip, for a trained ranking model.
 func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64, wide bool) *Page {
 	if usesCheckboxes(t) {
 		reading = ticks.MergeIntoWords(reading)
@@ -207,7 +213,8 @@ func (r *Page) FieldHinted(hint string) int {
 	return slices.IndexFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Hint == hint })
 }
 
-// NewCell converts the candidate c to a table cell in the column spec.
+// NewCell converts the candidate value c to an extracted table cell. spec defines the cell's column. confidence
+// and method, the name of the extraction method, are stored in the cell.
 func (r *Page) NewCell(spec doc.FieldSpec, c Candidate, confidence float64, method string) doc.Field {
 	box := c.Box
 	f := doc.Field{Name: spec.Name, Value: c.Value, Raw: c.Raw, Type: spec.Type, Confidence: confidence, Page: r.PageNumber(c.Page),

@@ -38,9 +38,9 @@ func (r *Page) Found(field int) []Scored {
 // wideTypes are the types for which a wide Page tries every candidate for every field.
 var wideTypes = map[doc.FieldType]bool{doc.Money: true, doc.Date: true, doc.IBAN: true, doc.VATID: true, doc.Email: true, doc.Percent: true}
 
-// followsDocumentNumber reports whether the last identifier label before c in its row is that of the document's
-// own number: "Invoice No. 4711 of 5 March 2026", but not "refers to invoice 4711 of" or "invoice for order 12
-// of".
+// followsDocumentNumber reports whether the date c follows the document's own number on the same row. It is true
+// for "Invoice No. 4711 of 5 March 2026". It is false if the number belongs to something else, as in "refers to
+// invoice 4711 of" or "invoice for order 12 of".
 func (r *Page) followsDocumentNumber(c Candidate) bool {
 	var last LabelMatch
 	for _, m := range r.rowLabels[c.Row] {
@@ -57,8 +57,8 @@ func (r *Page) followsDocumentNumber(c Candidate) bool {
 
 var datedPlace = locale.NewPattern(`^\p{Lu}[\p{L}.\-]+(?:[ /]\p{L}[\p{L}.\-]*){0,3}(?:, ?|,? {dating words} )(?:{dating words} )?$`)
 
-// Placed reports whether the date c is set like the date line of a letter: preceded in its cell only by a place
-// name ("Potsdam, den 11.09.2026"), or alone on a line near the top of the first page.
+// Placed reports whether the date c is positioned like the date line of a letter. Either it follows a place name
+// and nothing else, as in "Potsdam, den 11.09.2026", or it is alone on a line near the top of the first page.
 func (r *Page) Placed(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)

@@ -10,8 +10,9 @@ import (
 // maxRounding is the largest rounding on a till receipt, in hundredths.
 const maxRounding = 50
 
-// Roundings returns amount, in hundredths, followed by amount minus and plus each cash rounding printed on the
-// document. Both are returned because a rounding may be printed without its sign.
+// Roundings returns the values that amount could have after cash rounding. The first element is amount itself. For
+// each rounding printed on the document, amount minus and amount plus that rounding follow, because a rounding may
+// be printed without its sign. All values are in hundredths.
 func (r *Page) Roundings(amount int64) []int64 {
 	out := []int64{amount}
 	for _, rounding := range r.RoundedBy {
@@ -20,8 +21,9 @@ func (r *Page) Roundings(amount int64) []int64 {
 	return out
 }
 
-// findRoundedAmounts returns the amounts that equal another amount plus a printed rounding, and sets r.RoundedBy.
-// If a receipt prints both amounts, the rounded one was paid.
+// findRoundedAmounts returns the set of amounts that result from cash rounding, in hundredths. Such an amount
+// equals another amount in all plus a rounding printed on the document. If a receipt prints both amounts, the
+// rounded one was paid. It also stores the roundings in r.RoundedBy.
 func (r *Page) findRoundedAmounts(all []printedAmount) map[int64]bool {
 	out := map[int64]bool{}
 	amounts := map[int64]bool{}

@@ -19,11 +19,12 @@ type Scored struct {
 	Score    float64
 	Lines    []string // lines of a multi-line address, as read
 	Rule     float64  // rule-based score, if a trained model has since rescored it
-	Recalled bool     // vendor memory supports it
-	Unaided  float64  // score before vendor memory was applied
+	Recalled bool     // the vendor's earlier, reviewed documents support this candidate
+	Unaided  float64  // score before the vendor's earlier documents were taken into account
 	Near     Nearness // whether it was corrected to a confirmed value
 	Unfit    bool     // does not match the field's pattern
-	Method   string
+	// Method names the extraction method that found the candidate.
+	Method string
 }
 
 // Nearness describes how much of a candidate was corrected to a previously confirmed value.
@@ -70,8 +71,9 @@ func (r *Page) matchesFieldPattern(spec doc.FieldSpec, value string) bool {
 	return re == nil || re.MatchString(value)
 }
 
-// LineValue returns text, found at a span of rw, as a candidate of type ft, with score scaled by the OCR
-// confidence. It repairs OCR errors in names and addresses.
+// LineValue builds a scored candidate value of type ft from text, which was found at the given span of the row rw.
+// The candidate's score is the given score scaled by the OCR confidence. OCR errors in names and addresses are
+// repaired.
 func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, span layout.Span, text string, score float64) Scored {
 	read := text
 	if layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromOCR {
@@ -107,8 +109,11 @@ func (r *Page) BestOfEach(candidates []Scored) []Scored {
 // are equally noticeable.
 const minExtraScore = 0.5
 
-// EachValue returns a candidate list for each value of a field, with the chosen candidate first. A repeated field
-// has the best candidate and every other distinct one that scores at least minExtraScore, in page order.
+// EachValue selects the values of a field from its candidates, which ranked lists best first. It returns one list
+// per selected value: the value itself, followed by its alternatives.
+//
+// A field normally has a single value. If spec defines a repeated field, every distinct candidate that scores at
+// least minExtraScore is selected too, and the values are in page order.
 func EachValue(spec doc.FieldSpec, ranked []Scored) [][]Scored {
 	if !spec.Repeated {
 		return [][]Scored{ranked}

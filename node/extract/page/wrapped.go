@@ -12,8 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// scoreVariants scores c, the text at the label m, as a value of the field spec. For names and short texts it also
-// returns scored variants: with continuation lines, and without a trailing bracketed code.
+// scoreVariants scores the text c, found next to the label m, as the value of the field that spec defines. f holds
+// the text's scoring features. For a name or text field it also returns up to two scored variants. One includes
+// the continuation lines below c, and the other omits a trailing code in brackets.
 func (r *Page) scoreVariants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Features) (out []Scored) {
 	add := func(c Candidate, bonus float64) {
 		s := r.Score(spec, c, f)
@@ -42,8 +43,8 @@ func (r *Page) scoreVariants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Fe
 // revisionSuffix matches a revision after a number.
 var revisionSuffix = pattern.New(`/[A-Z]{0,3}\d{0,3}$`)
 
-// trimSecondValue removes the second value where a label announces two: "Contract / Revision" above "4711 / 3", or
-// "Advertiser / Product" beside "Ash Motors / Trucks".
+// trimSecondValue returns only the first part of value if the label m names two things at once. For example, under
+// the label "Contract / Revision" the value "4711 / 3" becomes "4711". spec is the field's definition.
 func trimSecondValue(m LabelMatch, spec doc.FieldSpec, value string) string {
 	second, cut := locale.Kind("products"), strings.LastIndex(value, " / ")
 	if spec.Type == doc.Identifier {
@@ -94,8 +95,9 @@ func cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
 	return layout.Span{}, false
 }
 
-// hasOwnLabel reports whether span is preceded in rw by a known label, or by a cell that is left-aligned with the
-// label m. The text in span then does not continue the value of m.
+// hasOwnLabel reports whether the text in span has a label of its own, and so does not continue the value of the
+// label m above it. It looks at what precedes span in the row rw. Either a known label or a cell that is
+// left-aligned with m counts as a label.
 func (r *Page) hasOwnLabel(m LabelMatch, rw *layout.Row, span layout.Span) bool {
 	c, ok := cellAt(rw, m.Row.BoxOf(m.At)[0], m.Row.Box.H())
 	return ok && c.To <= span.From || slices.ContainsFunc(r.OnLabels(rw), func(o LabelMatch) bool { return o.At.To <= span.From })

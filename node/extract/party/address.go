@@ -39,9 +39,9 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 	return r.page.BestOfEach(out)
 }
 
-// collectAddressLines returns the lines of the address that starts at head[from], a line of the letterhead, and
-// the index at which it ends. The address runs to the postcode line and any state or country below it, or else to
-// the first line of another kind.
+// collectAddressLines returns the lines of one address in head, the lines of a letterhead. The address starts at
+// head[from]. It ends with the postcode line and any state or country below that, or else at the first line that
+// cannot be part of an address. last is the index in head at which collecting stopped.
 func (r *Reader) collectAddressLines(head []Line, from int) (out []Line, last int) {
 	afterPostcode := false
 	for i := from; i < len(head); i++ {
@@ -73,8 +73,9 @@ func endsInPostcode(s string) bool {
 // branchLine matches a branch number and its location: "1245-Desa Sri".
 var branchLine = pattern.New(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
 
-// continuesAddress reports whether the line s below the postcode is still part of the address. That is so for a
-// state or a branch, and for a short line or one ending in a state if the previous line ended in a comma.
+// continuesAddress reports whether the line s, which is below an address's postcode line, still belongs to the
+// address. previous is the line above s. A line that names a state or a branch always belongs. If previous ends in
+// a comma, so does a short line or a line that ends in a state.
 func continuesAddress(s, previous string) bool {
 	if beginsWithKeyword(s, "areas") || branchLine.MatchString(s) {
 		return true

@@ -25,17 +25,18 @@ const (
 // like a shop sign.
 func (r *Reader) isLarge(height int) bool { return 100*height >= signSize*r.page.Layout.Heights[0] }
 
-// isShort reports whether the letterhead line l has at most signWords words besides its legal form, as a line of a
-// shop sign does.
+// isShort reports whether the letterhead line l is short enough to be a shop name printed as a banner. It may have
+// at most signWords words, not counting a legal form such as GmbH.
 func isShort(l Line) bool { return len(strings.Fields(withoutLegalForm(l.Text))) <= signWords }
 
-// mayBeBannerLine reports whether l may be part of a name and is alone on its row.
+// mayBeBannerLine reports whether the letterhead line l could be one line of a business name printed in large
+// type. The line must be able to form part of a name and must be alone on its row.
 func mayBeBannerLine(l Line) bool {
 	return l.mayBeName() && len(l.Row.Cells) == 1 && !strings.ContainsAny(l.Text, "!?0123456789") && !isNameAnnotation(l.Text)
 }
 
-// inSameBanner reports whether two consecutive letterhead lines may be parts of one name in large type, like a
-// shop sign. A line that names a type of business does not join a company name below it.
+// inSameBanner reports whether the consecutive letterhead lines a and b could be parts of one business name
+// printed in large type. The result is false if a only names a type of business and b is a company name.
 func inSameBanner(a, b Line) bool {
 	x, y, h := a.Row.Box, b.Row.Box, b.Row.Box.H()
 	sameSize := 4*h >= 3*x.H() && 3*h <= 4*x.H()
@@ -80,8 +81,9 @@ const (
 	tradeWords  = 4
 )
 
-// preferTradingName replaces a candidate that is a person's name with a line in large type above it that shares a
-// word with the name: "Studio Marloes" above "Marloes Tuinstra". Otherwise it returns name unchanged.
+// preferTradingName replaces the candidate name of a person with the name of that person's business. The business
+// name must be in large type above the person's name and share a word with it. An example is "Studio Marloes"
+// above "Marloes Tuinstra". If there is no such line, name is returned unchanged.
 func (r *Reader) preferTradingName(name page.Scored) page.Scored {
 	own := strings.Fields(value.Fold(name.Value))
 	if len(own) < 2 || len(own) > personWords || hasLegalForm(name.Value) || value.HasDigit(name.Value) {
@@ -98,8 +100,9 @@ func (r *Reader) preferTradingName(name page.Scored) page.Scored {
 	return name
 }
 
-// prependLineAbove prefixes a name with words printed above it if the page has both on one line elsewhere. This
-// handles logos whose lines are beside other text or an image.
+// prependLineAbove completes a company name whose first words are printed on the line above, as in a logo. It adds
+// those words only if the full name appears on a single line elsewhere in the document. Otherwise it returns name
+// unchanged.
 func (r *Reader) prependLineAbove(name page.Scored) page.Scored {
 	own := coreName(name.Value)
 	if len(own) < leastName {

@@ -16,7 +16,9 @@ import (
 // blockGap is the maximum gap between two lines of a block, in median text heights.
 const blockGap = 3
 
-// alignment is a horizontal text alignment, given as the two box edges whose midpoint is the same on all lines.
+// alignment identifies left, right or centred text alignment by two indexes into a doc.Box. Lines have the
+// alignment if the midpoint of those two box edges is the same for all of them. For example, left alignment uses
+// the left edge twice.
 type alignment [2]int
 
 // alignments are left (the most common), right and centred.
@@ -33,8 +35,9 @@ const (
 	down = 1
 )
 
-// followColumn returns up to limit cells that are aligned with from, without their labels, nearest first.
-// direction is up (-1) or down (1). It tries left, right and centred alignment until one yields two lines.
+// followColumn collects the lines of a text block, such as an address, that lie above or below the line from.
+// direction is -1 for above and 1 for below. It returns at most limit lines, nearest first, with any leading
+// labels removed. It tries left, right and centred alignment in turn until one yields two lines.
 func (r *Reader) followColumn(from piece, direction, limit int) []piece {
 	var best []piece
 	for _, s := range alignments {
@@ -48,8 +51,9 @@ func (r *Reader) followColumn(from piece, direction, limit int) []piece {
 	return best
 }
 
-// followAlignment returns up to limit cells that have the given horizontal alignment with from, without their
-// labels, nearest first. direction is up (-1) or down (1).
+// followAlignment collects the lines above or below the line from that are aligned with it, as in an address
+// block. align selects left, right or centred alignment. direction is -1 for above and 1 for below. It returns at
+// most limit lines, nearest first, with any leading labels removed.
 func (r *Reader) followAlignment(from piece, direction, limit int, align alignment) []piece {
 	rows, h := r.page.Layout.Rows, r.page.Layout.Heights[from.Row.Page]
 	first, last := from.box(), from.box()
@@ -111,14 +115,16 @@ const paragraphGap = 3
 // or share capital.
 var careOf = locale.NewPattern(`(?i)^(?:{attention}|{owners}[.:]|{post boxes}\W*(?:\pL?\d|$)|(?:[\pL&]+ ){0,3}{departments}|(?:\S+\s){0,3}{capital}|\W*{former names})`)
 
-// isSupplementLine reports whether p is a supplementary line of an address rather than its name, street or town:
-// an attention line, owner, PO box or department, or a labelled contact person, tax number or registration number.
+// isSupplementLine reports whether p is an extra line in an address, as opposed to the name, street or town.
+// Examples are an attention line, the owner, a PO box and a department. A contact person, tax number or
+// registration number with a label also counts.
 func (p piece) isSupplementLine() bool {
 	label := p.label()
 	return careOf.MatchString(p.Text) || hasKeyword(label, "contact persons") || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
 }
 
-// isTradeDescription reports whether p only states the trade of name, in smaller type: "Cleaning Services".
+// isTradeDescription reports whether the text p only describes a company's line of business, such as "Cleaning
+// Services". The text must be in smaller type than name, the company's name.
 func (p piece) isTradeDescription(name piece) bool {
 	return !hasLegalForm(p.Text) && isNameSuffix(p.Text) && p.hasSmallerType(name)
 }
@@ -143,8 +149,8 @@ func isLabelOrContact(s string) bool {
 	return kind == contactLine || kind == headingLine || strings.HasSuffix(s, ":")
 }
 
-// nameFromBlock returns the name in the lines above a postcode line, which are given nearest first. It joins the
-// main name line with the lines above and below that are part of the name.
+// nameFromBlock extracts the company or person name from an address block. above holds the lines above the
+// postcode line, from bottom to top. A name that spans several lines is joined.
 func nameFromBlock(above []piece) piece {
 	at, name := findNameLine(above)
 	if at < 0 {
@@ -164,9 +170,12 @@ func nameFromBlock(above []piece) piece {
 	return name
 }
 
-// findNameLine finds the name among the lines above an address's postcode line, which are given nearest first. It
-// returns the index and text of the topmost name line, or of the line with a legal form. The index is -1 if the
-// returned name is already complete, or if the line directly above the postcode line is used as a fallback.
+// findNameLine finds the company or person name in an address block. above holds the lines above the postcode
+// line, from bottom to top. It picks the line with a legal form, such as GmbH, or else the topmost line that can
+// be a name.
+//
+// best is the name, and index is its position in above. index is -1 if best was already joined from two lines, or
+// if the function fell back to above[0].
 func findNameLine(above []piece) (index int, best piece) {
 	index = -1
 	for i := 1; i < len(above); i++ {
@@ -215,8 +224,9 @@ func (r *Reader) streetFromBlock(above []piece) piece {
 	return street
 }
 
-// beginsStreet reports whether upper is the first line of a two-line street that ends with lower: upper has a
-// label or a numbered street, or lower only adds a floor or building.
+// beginsStreet reports whether the address lines upper and lower together form the street, with upper as its first
+// line. This is the case if upper has a label or is a street with a house number. It is also the case if lower
+// only names a floor or building.
 func beginsStreet(upper piece, lower string) bool {
 	label, numbered, worded := upper.label(), value.HasDigit(upper.Text), hasStreetWord(upper.Text)
 	return label != "" && !strings.Contains(label, "name") && !upper.isSupplementLine() && (!looksLikeStreet(lower) || looksLikeStreet(upper.Text)) ||
@@ -224,8 +234,9 @@ func beginsStreet(upper piece, lower string) bool {
 		beginsWithKeyword(lower, "parts of houses") && (numbered || worded)
 }
 
-// withBuildingLines prepends the lines between name and a street without a number to the street. British addresses
-// have a house or estate name there.
+// withBuildingLines prepends a house or estate name to street, as British addresses require. It takes the lines
+// that lie between name and street in the address block. above holds the block's lines above the postcode line,
+// from bottom to top. A street that has a house number is returned unchanged.
 func withBuildingLines(street, name piece, above []piece) piece {
 	if value.HasDigit(street.Text) || name.Row == nil {
 		return street

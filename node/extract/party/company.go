@@ -63,8 +63,9 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 // line slightly taller.
 const largeTypeRatio = 1.3
 
-// scoreHeadName scores how likely name, on line i of the letterhead, is to be the issuing company's name.
-// addressStart is the index of the line on which the address begins.
+// scoreHeadName scores how likely name is to be the name of the company that issued the document. head holds the
+// lines of the letterhead, and name is on head[i]. addressStart is the index of the line on which the address
+// begins.
 func (r *Reader) scoreHeadName(head []Line, i, addressStart int, name piece) float64 {
 	s, company := weight.HeadLine, head[i].kind == companyLine
 	switch {
@@ -93,8 +94,9 @@ func isNameAnnotation(s string) bool {
 	return strings.HasPrefix(s, "(") || beginsWithKeyword(s, "persons", "owners")
 }
 
-// isPrefixOfLegalName reports whether a letterhead line has a legal company name that starts with name, in which
-// case name is only the shop sign.
+// isPrefixOfLegalName reports whether name is only a short form of a company name in head, the lines of a
+// letterhead. This is the case if a line has a name with a legal form that starts with name, such as "Ash Motors
+// GmbH" for "Ash".
 func isPrefixOfLegalName(head []Line, name string) bool {
 	return slices.ContainsFunc(head, func(l Line) bool {
 		return l.kind == companyLine && strings.HasPrefix(value.Squash(l.Text), value.Squash(name))
@@ -119,8 +121,8 @@ func joinNames(ls []Line) string {
 	return text
 }
 
-// endOfName returns the last line of the name that starts on line i, judging by the words. A legal form ends the
-// name.
+// endOfName returns the index of the last line of a company name that starts at head[i], a line of the letterhead.
+// It judges by the wording; for example, a legal form such as GmbH ends the name.
 func endOfName(head []Line, i int) int {
 	last := i
 	for head[last].kind == plainLine && lineAt(head, last+1).mayBeName() && nameContinues(joinNames(head[i:last+1]), head[last+1].name().Text) {
@@ -129,8 +131,9 @@ func endOfName(head []Line, i int) int {
 	return last
 }
 
-// endOfShopSign returns the last line of the name that starts on line i, judging by the typography of a shop sign.
-// A line in large type may have more words if it is no wider than the first, because it continues a full line.
+// endOfShopSign returns the index of the last line of a business name that is printed as a banner over several
+// lines. The name starts at head[i], a line of the letterhead. It judges by type size and line length. Each line
+// must be short, or else be in large type and no wider than the first line.
 func (r *Reader) endOfShopSign(head []Line, i int) int {
 	fits := func(l Line) bool {
 		return l.kind == plainLine && (isShort(l) || r.isLarge(l.Row.Box.H()) && l.Row.Box.W() <= head[i].Row.Box.W())

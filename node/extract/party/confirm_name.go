@@ -17,9 +17,10 @@ const (
 	clearName = 0.9 // OCR confidence of each word of a name found only once
 )
 
-// Proven reports whether the document itself confirms name as its sender. Either the name occurs in several kinds
-// of location (header, footer, account holder, web address), or one label marks the name as the seller and another
-// label marks the buyer. confidence is the name's extraction confidence, in 0..1.
+// Proven reports whether the document itself confirms that name is the name of its sender. One confirmation is
+// that the name appears in several kinds of place: header, footer, account holder or web address. Another is that
+// the name is labelled as the seller while another name is labelled as the buyer. confidence is the extraction
+// confidence of name, from 0 to 1.
 func (r *Reader) Proven(name string, confidence float64) bool {
 	legal := hasLegalForm(name)
 	if hasKeyword(name, "factors") || looksLikeStreet(name) || linked.MatchString(name) || r.hasLongerName(name) || r.addressedTwice(name) || !legal && !r.isCompleteName(name) {
@@ -31,9 +32,9 @@ func (r *Reader) Proven(name string, confidence float64) bool {
 		(legal || confidence >= sureName) && r.isLabelledAsSeller(name)
 }
 
-// hasLongerName reports whether the page has a longer form of name: "Ash GmbH" & Co KG, or "Ash UG"
-// (haftungsbeschränkt). A name without a legal form is only the brand if the page also has it with a legal form,
-// or with one more word, which may be an unknown legal form.
+// hasLongerName reports whether the document shows that the company name is incomplete. For example, "Ash GmbH" is
+// incomplete if the page has "Ash GmbH & Co KG". A name without a legal form is incomplete if it also appears with
+// one. The same holds if it appears with one more word, which may be an unknown legal form.
 func (r *Reader) hasLongerName(name string) bool {
 	legal, n := hasLegalForm(name), len(strings.Fields(name))
 	return slices.ContainsFunc(r.cells(), func(c piece) bool {
@@ -62,8 +63,8 @@ func (r *Reader) addressedTwice(name string) bool {
 	return len(rows) > 1 && slices.Max(rows)-slices.Min(rows) <= sideBySide
 }
 
-// isCompleteName reports whether no line between name and the street in the seller's address could be a
-// continuation of the name.
+// isCompleteName reports whether name is the whole name in the seller's address block. It is false if a line
+// between the name and the street could be a continuation of the name.
 func (r *Reader) isCompleteName(name string) bool {
 	s := r.parties().seller
 	return s == nil || !containsNormalised(s.name.Text, name) || !slices.ContainsFunc(s.linesBelowName(), func(l piece) bool {
@@ -80,9 +81,9 @@ func (r *Reader) appearsOutsideHeader(name string) bool {
 	})
 }
 
-// isLabelledAsSeller reports whether name was read with high confidence in an address under a seller label, while
-// another address is under a buyer label. A name that is not the first line of the address needs a legal form, to
-// distinguish it from part of the street.
+// isLabelledAsSeller reports whether name is the name in an address that is labelled as the seller's. Another
+// address must be labelled as the buyer's, and OCR must have read the name with high confidence. A name that is
+// not the first line of its address must include a legal form, because it could otherwise be part of the street.
 func (r *Reader) isLabelledAsSeller(name string) bool {
 	s, b := r.parties().byRole("seller")
 	if s == nil || b == nil || s.role != "seller" || b.role != "buyer" || s.name.Row == nil || !s.hasPlace() || !b.hasPlace() {
@@ -98,9 +99,9 @@ func (p *party) nameFirst() bool {
 	return p.labelled || k >= len(p.lines) || isLabelOrContact(p.lines[k].cell().Text) || p.lines[k].label() != "" || containsNormalised(p.name.Text, p.lines[k].Text)
 }
 
-// namesOtherCompany reports whether the page names an account holder, or a company with a legal form, that is
-// neither name nor the buyer (whom a remittance slip also names). If so, the brand in the header is not the sender
-// of the invoice.
+// namesOtherCompany reports whether the document mentions a company other than name and the buyer. Only a bank
+// account holder or a name with a legal form counts. If there is such a company, name may be only a brand and not
+// the sender of the invoice.
 func (r *Reader) namesOtherCompany(name string) bool {
 	if slices.ContainsFunc(r.accountHolders(doc.FieldSpec{Type: doc.Name}), func(c page.Scored) bool { return !eitherContainsOther(c.Value, name) }) {
 		return true

@@ -96,8 +96,9 @@ func (r *Reader) onlyInBuyerAddress(rw *layout.Row, name string) bool {
 		})
 }
 
-// Vouched moves to the front of ranked the top sender name candidate that occurs in the most kinds of location
-// (header, footer, account holder, web address), and refines that name to its full form.
+// Vouched re-ranks the candidates for the sender's name by how widely each appears in the document. It counts the
+// kinds of place that show the name: header, footer, account holder and web address. The best-supported name is
+// expanded to its full form and moved to the front. It returns the new ranking.
 func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 	if len(ranked) == 0 {
 		return ranked
@@ -111,9 +112,9 @@ func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 	return append([]page.Scored{first}, slices.DeleteFunc(slices.Clone(ranked), func(c page.Scored) bool { return c.Value == first.Value })...)
 }
 
-// mostConfirmedName returns the index of the top-ranked name that occurs in clearly more kinds of location
-// (header, footer, account holder, web address) than ranked[0], and the number of those kinds. It returns index 0
-// if no name does.
+// mostConfirmedName picks the candidate for the sender's name that appears most widely in the document. It counts
+// the kinds of place that show each name: header, footer, account holder and web address. best is the winner's
+// index in ranked, and locations is its count. best is 0 unless another name clearly beats ranked[0].
 func (r *Reader) mostConfirmedName(ranked []page.Scored) (best, locations int) {
 	top := ranked[0]
 	locations, topLegal := r.countNameLocations(top.Value), hasLegalForm(top.Value)

@@ -16,7 +16,9 @@ type Line struct {
 	kind lineKind
 
 	// Cached pattern results for the whole row.
-	score                                        int // see addressScore
+	score int // how much the line looks like an address; see addressScore
+	// These report whether the line has a postcode, starts with a state, starts with a number, has a legal form
+	// such as GmbH, names a trade, and ends in a comma.
 	Postcode, state, Number, legal, trade, comma bool
 }
 
@@ -25,8 +27,9 @@ func isAddress(l Line) bool { return l.kind == addressLine }
 // mayBeName reports whether the kind of l allows it to be a name.
 func (l Line) mayBeName() bool { return l.kind == plainLine || l.kind == companyLine }
 
-// classifyHeadLine classifies a piece of the letterhead. Unlike in an address block, no postcode line supports it,
-// so more is ruled out: dates, amounts, logo fragments and any contact or heading word.
+// classifyHeadLine determines what kind of text the letterhead line p is, such as a company name, an address or
+// contact details. It is stricter than the classification within an address block, where a postcode line gives
+// context. Dates, amounts, logo fragments and lines with a contact or heading word are ruled out as names.
 func (r *Reader) classifyHeadLine(p piece) Line {
 	dated := slices.ContainsFunc(r.page.OnRow(p.Row.Index, doc.Date), func(c page.Candidate) bool { return len(c.Raw) >= len("1.2.26") })
 	priced := slices.ContainsFunc(r.page.OnRow(p.Row.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals == 2 })
@@ -129,9 +132,9 @@ func (r *Reader) splitAtColumnGaps(l Line) []Line {
 	return parts
 }
 
-// reclassifyByContext corrects the kinds of letterhead lines by their neighbours where their own words are
-// inconclusive: a lone house number, a street without a word for street, or a branch in a name. It modifies and
-// returns ls.
+// reclassifyByContext corrects the classification of ambiguous letterhead lines by looking at the lines around
+// them. Examples are a lone house number, a street that lacks a word such as "Road", and a branch name within a
+// company name. It modifies ls in place and returns it.
 func reclassifyByContext(ls []Line) []Line {
 	named := false // there is a name or address above
 	for i := range ls {

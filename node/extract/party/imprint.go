@@ -33,8 +33,9 @@ const (
 	formWords    = 4  // maximum words in a legal form: "GmbH & Co. KG"
 )
 
-// legalNameCandidates returns the company names with a legal form on the first and last page. Names in the legal
-// footer, that is, near company register details or after words such as "operated by", get imprintScore.
+// legalNameCandidates returns the company names on the first and last page that include a legal form, such as
+// GmbH. They are scored as candidates for the field that spec defines. A name in the legal footer gets the score
+// imprintScore. That covers names near company register details or after words such as "operated by".
 func (r *Reader) legalNameCandidates(spec doc.FieldSpec, imprintScore float64) []page.Scored {
 	var cells, imprints []page.Scored
 	for _, c := range r.cells() {
@@ -57,8 +58,9 @@ func (r *Reader) legalNameCandidates(spec doc.FieldSpec, imprintScore float64) [
 	return append(cells, imprints...)
 }
 
-// inImprint reports whether rw is part of the legal company information in a page footer: it reaches into the
-// lower part of its page, as vertical margin text also does, and has a company register word on or near it.
+// inImprint reports whether the row rw is part of the legal company information in a page footer. The row must
+// reach into the lower part of its page, which includes text printed vertically in the margin. A word that refers
+// to a company register must be on or near the row.
 func (r *Reader) inImprint(rw *layout.Row) bool {
 	rows := r.page.Layout.Rows
 	near := rows[max(0, rw.Index-imprintRows):min(len(rows), rw.Index+imprintRows+1)]

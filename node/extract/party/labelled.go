@@ -18,12 +18,12 @@ func (p piece) position() cellPosition {
 // tableCells is the number of cells at which a row below a label without a value may be a table header.
 const tableCells = 5
 
-// readLabelledBlocks reads the block of lines below each seller or buyer label into ps. An address that was found
-// by its postcode line takes its name from the block, and a block without a postcode line becomes a new address.
-// Blocks with only a name are returned instead, because they are too weak to rule out an unlabelled address.
+// readLabelledBlocks reads the address blocks below labels such as "Seller" or "Bill to" and records them in ps.
+// The first line of such a block is always taken as the name.
 //
-// A labelled block is read downwards. The name comes first, however many lines follow and whether or not the last
-// is a recognised postcode line.
+// If ps already has the address, found by its postcode line, the address takes its name from the block. A block
+// without a postcode line is added as a new address. Blocks that hold only a name are returned instead of added,
+// because they are too weak to override an unlabelled address.
 func (r *Reader) readLabelledBlocks(ps *parties) (nameOnly []*party) {
 	byCity, byName, read := map[cellPosition]*party{}, map[cellPosition]*party{}, map[cellPosition]bool{}
 	for _, p := range ps.list {
@@ -55,8 +55,9 @@ func (r *Reader) readLabelledBlocks(ps *parties) (nameOnly []*party) {
 	return nameOnly
 }
 
-// labelledBlock returns the lines that the label m heads, from the name down to the next label or paragraph. It
-// returns nil if they do not start with a name.
+// labelledBlock returns the lines of the address block that belongs to the label m, such as "Bill to". The block
+// runs from the name down to the next label or paragraph. The result is nil if the block does not start with a
+// name.
 func (r *Reader) labelledBlock(m page.LabelMatch) []piece {
 	label := pieceAt(m.Row, m.At).cell()
 	lines, loose := r.linesAfterLabel(label), 0
@@ -80,9 +81,10 @@ func (r *Reader) labelledBlock(m page.LabelMatch) []piece {
 // maxBlockOffset is the maximum distance, in text heights, from a label to a block on its right.
 const maxBlockOffset = 12
 
-// linesAfterLabel returns the lines that start to the right of label or below it. If there is text beside the
-// label and no company or address below, the text below may be the next form label; the text beside is then used
-// only if the label has a colon.
+// linesAfterLabel returns the lines of the address block that follows a label such as "Bill to". The block starts
+// to the right of the label or below it. Lines below are preferred if they contain a company name or an address.
+// Otherwise they may be the next label of a form, so text to the right is used, provided that the label has a
+// colon.
 func (r *Reader) linesAfterLabel(label piece) []piece {
 	from := func(first piece) []piece { return slices.Insert(r.followColumn(first, down, linesAbove), 0, first) }
 	if role, _ := cutRoleLabel(label.Text); role != "" {
@@ -157,8 +159,9 @@ func leadingName(block []piece) (name piece, lines int) {
 	return name, lines
 }
 
-// takeNameFromBlock sets the name of p to the one that starts block, unless p already has that name or a company
-// name. block ends with the postcode line of p.
+// takeNameFromBlock sets the name of the seller or buyer p from the top of block. block holds the lines of the
+// party's address, ending with the postcode line. The name is left alone if p already has that name or any company
+// name.
 func (p *party) takeNameFromBlock(block []piece) {
 	p.labelled = p.name.Row != nil && containsNormalised(p.name.Text, block[0].Text) || p.oneLine && len(block) == 1
 	if p.labelled || len(block) < 2 || isCompany(p.name.Text) {
@@ -171,7 +174,8 @@ func (p *party) takeNameFromBlock(block []piece) {
 	p.box, p.labelled = p.box.Union(p.name.box()), true
 }
 
-// partyFromBlock builds a party with the given role from a block that has no recognised postcode line.
+// partyFromBlock builds a seller or buyer from the lines of an address block that has no recognisable postcode
+// line. role is "seller" or "buyer".
 func (r *Reader) partyFromBlock(role string, block []piece) *party {
 	name, n := leadingName(block)
 	p := r.partyAt(block[n-1], place{})

@@ -106,7 +106,9 @@ func isCompany(s string) bool {
 // number and a trailing comma score 1 each.
 const addressSign = 2
 
-// addressScore returns a score for the evidence that a line is part of an address.
+// addressScore rates how much the text line s looks like part of a postal address; 0 means not at all. A street, a
+// postcode and a leading word for an area each add addressSign points. A leading number and a trailing comma each
+// add one point.
 func addressScore(s string) int {
 	n := 0
 	for _, sign := range []bool{Street.MatchString(s), hasPostcode(s), beginsWithKeyword(s, "areas")} {

@@ -29,8 +29,8 @@ var (
 	behindName = locale.NewPattern(`[,·|]?\s+(?:(?i:{behind names}|{capital})|[A-Z]{0,3}\d{5,}\s?[-–·.]?\s?[A-Za-z]?$)`)
 )
 
-// TrimName returns the company name in a header line, without label, numbers and address, and the span of the
-// name.
+// TrimName extracts the company name from a line of the document's header. It strips any label, numbers and
+// address around the name. The span result is the range of words that the name occupies in its row.
 func TrimName(l Line) (string, layout.Span) {
 	name := l.name()
 	return name.Text, name.At
@@ -60,8 +60,9 @@ func (p piece) name() piece {
 	return p.narrowTo(strings.TrimLeft(strings.TrimRight(text, ",:;-–*|=_~ "), "*-=_~|.:,;'\"`«»• "))
 }
 
-// addressFollows reports whether rest, the text after a legal form, is an address and not a branch or more of the
-// legal form.
+// addressFollows reports whether a company name is followed by an address on the same line. rest is the text after
+// the name's legal form, such as ", 12 High Street" after "Ash Ltd". A branch name or a further legal form is not
+// an address.
 func addressFollows(rest string) bool {
 	return strings.HasPrefix(rest, ", ") && !hasLegalForm(rest) && (value.HasDigit(rest) || hasStreetWord(rest))
 }
@@ -90,8 +91,9 @@ func coreName(name string) string {
 	return core
 }
 
-// nameContinues reports whether a name that fills the line above continues on the line below: either a connector
-// joins the lines, or one of them is not a name by itself.
+// nameContinues reports whether a company name wraps from the text line above onto the text line below. That is
+// the case if a connector such as "&" joins the two lines. It is also the case if one line is not a name by
+// itself, such as "GmbH".
 func nameContinues(above, below string) bool {
 	last := above[strings.LastIndexByte(above, ' ')+1:]
 	if len(last) > 1 || value.AllUpper(above+below) { // and not the end of "I N V O I C E"
@@ -121,8 +123,9 @@ func beginsWithConnector(s string) bool {
 // hasUnclosedBracket reports whether s has more opening than closing round brackets.
 func hasUnclosedBracket(s string) bool { return strings.Count(s, "(") > strings.Count(s, ")") }
 
-// isNameSuffix reports whether a line is only the end of a name: a legal form or a type of business, optionally
-// followed by a branch in brackets, which may be unclosed.
+// isNameSuffix reports whether the text line s holds only the ending of a company name. An ending is a legal form,
+// such as "GmbH", or a word for a type of business. A branch name in brackets may follow, even without its closing
+// bracket.
 func isNameSuffix(s string) bool {
 	s = value.RepairName(s)
 	words, _, open := strings.Cut(bracketText.ReplaceAllString(s, " "), "(")

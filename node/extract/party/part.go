@@ -20,8 +20,8 @@ func (ps *parties) byRole(role string) (own, other *party) {
 	return ps.seller, ps.buyer
 }
 
-// component returns the named part of the address: "name", "street", "postcode", "city" or "country". The text is
-// empty if p is nil or lacks that part.
+// component returns one part of the postal address p. part is "name", "street", "postcode", "city" or "country".
+// The result's text is empty if p is nil or lacks that part.
 func (p *party) component(part string) piece {
 	if p == nil {
 		return piece{}
@@ -30,9 +30,9 @@ func (p *party) component(part string) piece {
 		"country": cmp.Or(p.land, p.city).withText(p.country)}[part]
 }
 
-// Part returns the ranked candidates for the field at the given index, which holds one part of the seller's or
-// buyer's details. role is "seller" or "buyer", and part is "name", "street", "postcode", "city", "country" or
-// "vat".
+// Part returns the candidate values for one detail of the seller or buyer, such as the seller's street, best
+// first. field is the index of the field to fill, and spec is its definition. role is "seller" or "buyer". part is
+// "name", "street", "postcode", "city", "country" or "vat".
 func (r *Reader) Part(field int, spec doc.FieldSpec, role, part string) []page.Scored {
 	switch part {
 	case "vat":
@@ -43,9 +43,10 @@ func (r *Reader) Part(field int, spec doc.FieldSpec, role, part string) []page.S
 	return r.addressPart(field, spec, role, part)
 }
 
-// isInvalidName reports whether c cannot be the name of the party with the given role ("seller" or "buyer")
-// because c is only labels, only a legal form, or the party's street. For the seller it also rejects the name
-// under a buyer label, and the buyer's name repeated above two adjacent addresses.
+// isInvalidName reports whether the candidate c must be rejected as the name of the seller or buyer. role is
+// "seller" or "buyer". A candidate is rejected if it is only labels, only a legal form such as "Ltd", or that
+// party's street. Two more texts are rejected for the seller: the name under a buyer label such as "Bill to", and
+// the buyer's name printed twice above two side-by-side addresses.
 func (r *Reader) isInvalidName(role string, c page.Scored) bool {
 	own, other := r.parties().byRole(role)
 	if r.consistsOfLabels(c) || hasLegalForm(c.Value) && coreName(c.Value) == "" || equalNormalised(c.Value, own.component("street").Text) && isStreet(c.Value) {
@@ -59,8 +60,8 @@ func (r *Reader) isInvalidName(role string, c page.Scored) bool {
 		at.At.To > at.cell().At.To && equalNormalised(c.Value, other.name.Text+other.name.Text)
 }
 
-// consistsOfLabels reports whether a name candidate consists only of field and address labels and matches no web
-// domain.
+// consistsOfLabels reports whether a candidate for a company name is really just labels, such as "Bill to" or
+// "Invoice date". A name that matches a web domain in the document is never taken for labels.
 func (r *Reader) consistsOfLabels(name page.Scored) bool {
 	rw, labels := r.page.Layout.Rows[name.Row], ""
 	for _, c := range rw.Cells {
@@ -71,8 +72,9 @@ func (r *Reader) consistsOfLabels(name page.Scored) bool {
 	return labels != "" && equalNormalised(labels, name.Value) && !r.matchesDomain(name.Value)
 }
 
-// addressPart returns the ranked candidates for the field at the given index, which holds one part ("name",
-// "street", "postcode", "city" or "country") of the address of role ("seller" or "buyer").
+// addressPart returns the candidate values for one part of the seller's or buyer's address, best first. field is
+// the index of the field to fill, and spec is its definition. role is "seller" or "buyer". part is "name",
+// "street", "postcode", "city" or "country".
 func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) []page.Scored {
 	p, _ := r.parties().byRole(role)
 	own, ranked := p.component(part), append(r.page.Rank(field), r.otherValues(spec, role, part, p)...)
@@ -111,8 +113,8 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) [
 	return r.page.BestOfEach(append(ranked, c))
 }
 
-// Addressee returns the name that the document is addressed to as a candidate, or nil if there is none or it is
-// only a label.
+// Addressee returns the name in the buyer's address as the only candidate for the field that spec defines. It
+// returns nil if there is no such name, or if the text in its place is only a label.
 func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
 	name := r.parties().buyer.component("name")
 	if name.Row == nil || r.page.Captioned(name.Text) {
@@ -121,8 +123,9 @@ func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
 	return []page.Scored{r.candidate(spec.Type, name.name(), weight.Addressee)}
 }
 
-// otherValues returns lower-scored alternatives for one address part, such as "street", of the party own, which
-// has the given role: the same part of every address in the document, and other lines of the party's own address.
+// otherValues returns low-scoring fallback candidates for one part of an address, such as "street". role is
+// "seller" or "buyer", and own is the address chosen for that role. The candidates are the same part of the
+// addresses found in the document, plus other lines of own. spec defines the field to fill.
 func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, own *party) []page.Scored {
 	var out []page.Scored
 	for _, p := range r.parties().list {
@@ -131,7 +134,7 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, own *party) 
 		}
 		pieces, score := []piece{p.component(part)}, weight.OtherBlock
 		if p == own {
-			pieces, score = append(pieces, p.otherLines(part)...), weight.OwnBlock
+			pieces, score = append(pieces, p.alternativeTexts(part)...), weight.OwnBlock
 		}
 		for _, x := range pieces {
 			if x.Text != "" {
@@ -142,8 +145,10 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, own *party) 
 	return out
 }
 
-// otherLines returns the other ways to read the lines of the address p as part, which is "name" or "street".
-func (p *party) otherLines(part string) (out []piece) {
+// alternativeTexts returns other texts in the address p that could be its name or its street. part is "name" or
+// "street". A name is one line, or two adjacent lines joined. A street is one or more of the lines below the name,
+// joined with commas.
+func (p *party) alternativeTexts(part string) (out []piece) {
 	switch part {
 	case "name":
 		for k := 1; k < len(p.lines); k++ {
@@ -169,9 +174,10 @@ func hasViableCandidate(ranked []page.Scored) bool {
 	return len(ranked) > 0 && ranked[0].Score >= page.MinScore
 }
 
-// impliedCountry adds an inferred country to ranked for an address that names none. It uses the party's VAT number
-// first. Failing that, the seller gets the country of the IBAN, since most accounts are domestic, and the buyer
-// gets the seller's country, since domestic letters omit the country.
+// impliedCountry guesses the country of an address that does not state one. It returns ranked, the country field's
+// candidates, with the guess added. role is "seller" or "buyer". The prefix of that party's VAT number is tried
+// first. Failing that, the seller gets the country of the IBAN, since most accounts are domestic. The buyer gets
+// the seller's country, since domestic letters omit the country.
 func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.Scored) []page.Scored {
 	with := func(c page.Scored, code, method string, score float64) []page.Scored {
 		c.Type, c.Value, c.Method, c.Score = spec.Type, code, method, score
@@ -196,10 +202,10 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 	return ranked
 }
 
-// KeepApart removes candidates from ranked, which is indexed by field, so that the seller and the buyer do not
-// share a name, VAT number or address line. A shared name goes to the seller unless the addresses show it to be
-// the buyer's; a shared VAT number goes to the party with the higher score. The organisation's own names and
-// numbers are removed from the seller's candidates.
+// KeepApart stops the seller and the buyer from getting the same name, VAT number or address line. ranked holds
+// each field's candidates, by field index, and is modified in place. A name that both would get goes to the
+// seller, unless it is printed in the buyer's address. A VAT number that both would get goes to the party with the
+// higher score. KeepApart also removes the organisation's own names and numbers from the seller's candidates.
 func (r *Reader) KeepApart(ranked [][]page.Scored) {
 	r.dropOwnCompanies(ranked)
 	for _, part := range []string{"street", "postcode", "city"} {
@@ -223,8 +229,10 @@ func (r *Reader) KeepApart(ranked [][]page.Scored) {
 	}
 }
 
-// separateAddressPart removes candidates so that one line of the page is the street, postcode or city of only one
-// party: the party whose address contains the line.
+// separateAddressPart stops the seller and the buyer from taking the same printed text as their street, postcode
+// or city. part is "street", "postcode" or "city". The party whose address contains the text keeps it, and the
+// other party loses that candidate. ranked holds each field's candidates, by field index, and is modified in
+// place.
 func (r *Reader) separateAddressPart(ranked [][]page.Scored, part string) {
 	seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
 	for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {

@@ -15,14 +15,16 @@ import (
 
 // party is a postal address found in the document, with the role of its owner.
 type party struct {
-	role                     string // seller, buyer, other, or empty if unknown
+	role string // seller, buyer, other, or empty if unknown
+	// name, street, city and land are the printed texts of the address. city is the postcode line, and land is the
+	// country.
 	name, street, city, land piece
-	lines                    []piece // above the postcode line, nearest first
+	lines                    []piece // the text lines above the postcode line, nearest first
 	place
-	page, row       int     // of the postcode line
+	page, row       int     // indexes of the page and row of the postcode line
 	box             doc.Box // from the name to the postcode line
-	oneLine, headed bool    // on one line with its name; on one line under its name
-	footer, note    bool    // in the footer; has contact details next to it
+	oneLine, headed bool    // oneLine: name and address share one line; headed: the address is one line, under the name
+	footer, note    bool    // footer: the address is in the page footer; note: contact details are next to it
 	addressed       bool    // has an attention line, so it is the recipient's
 	labelled        bool    // the name is the first line under a label
 	entry           bool    // only a name after its label, as in a form; the next line is another entry
@@ -33,7 +35,7 @@ type party struct {
 type parties struct {
 	list          []*party
 	seller, buyer *party
-	marks         []page.LabelMatch // address labels; Field is an index into roles
+	marks         []page.LabelMatch // the address labels found, such as "Bill to"; Field is an index into roles
 }
 
 // parties returns the postal addresses of the document with their roles assigned. The result is cached.
@@ -63,8 +65,9 @@ func (r *Reader) parties() *parties {
 	return r.found
 }
 
-// dropStreets removes parties whose postcode line is really the street of the address below, such as "64731 James
-// Branch". Such parties have no street of their own.
+// dropStreets removes false addresses from the list. A street line such as "64731 James Branch" can be mistaken
+// for a postcode and town, and so for the last line of an address. An address is removed if its postcode line is
+// really the street of the address below, and it has no street of its own.
 func (ps *parties) dropStreets() {
 	streets := map[cellPosition]bool{}
 	for _, p := range ps.list {
@@ -88,7 +91,8 @@ func (r *Reader) BuyerCountry() string {
 	return ""
 }
 
-// partyAt returns a new party whose postcode line is line, already parsed as pl.
+// partyAt starts a new postal address from its postcode line, such as "80333 München". line is that text on the
+// page, and pl is its parsed postcode, town and country. The name and street are left empty.
 func (r *Reader) partyAt(line piece, pl place) *party {
 	rw := line.Row
 	return &party{place: pl, city: line, page: rw.Page, row: rw.Index, box: line.box(), footer: rw.Box[1] > r.yAtPercent(rw.Page, footerFrom)}
@@ -160,9 +164,9 @@ var (
 // longestLine is the length limit, in bytes, of a single-line address.
 const longestLine = 140
 
-// parseSingleCellAddress parses an address printed in one cell: either a return address with its name, as in an
-// envelope window, or a letterhead address whose name is above it or earlier in the sentence. It returns nil if
-// the cell holds no address.
+// parseSingleCellAddress parses a postal address that is printed on one line, in a single cell. It returns nil if
+// the cell holds no address. The name may be part of the address, as in the return address of an envelope window.
+// Otherwise the name is taken from earlier in the cell or from the lines above, as in a letterhead.
 func (r *Reader) parseSingleCellAddress(cell piece) *party {
 	line, registered := cell, office.FindStringSubmatch(cell.Text)
 	if registered != nil {

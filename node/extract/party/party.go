@@ -31,20 +31,20 @@ import (
 type Reader struct {
 	page *page.Page
 
-	all     []piece  // see cells
-	found   *parties // see parties
+	all     []piece  // cached result of cells
+	found   *parties // cached result of parties
 	rows    []Line   // header rows, each classified in isolation
-	lines   []Line   // see HeadLines
+	lines   []Line   // cached result of HeadLines
 	forms   []string // row texts, normalised for comparison
-	domains []string // see sites
-	sender  *Sender  // see Sender
+	domains []string // cached result of domainNames
+	sender  *Sender  // cached result of Sender
 }
 
 // New returns a Reader for p.
 func New(p *page.Page) *Reader { return &Reader{page: p} }
 
-// piece is a cell or part of a cell, with its text. The text may be shorter than the span or continue on the next
-// line.
+// piece is a run of words in one row of a page, with its text. It covers a cell or part of a cell. The text may
+// omit some of those words or include words from the next line.
 type piece layout.Piece
 
 // pieceAt returns the tokens in a span of rw, with their joined text.
@@ -89,7 +89,8 @@ func (r *Reader) candidate(ft doc.FieldType, p piece, score float64) page.Scored
 	return r.page.LineValue(ft, p.Row, p.At, withoutBoxes(p.Text), score)
 }
 
-// isOuterPage reports whether page is among the first n pages or is the last. The pages between name no new party.
+// isOuterPage reports whether the page with the given index is one of the document's first n pages or its last
+// page. Callers skip the pages in between, which introduce no new seller or buyer.
 func (r *Reader) isOuterPage(page, n int) bool { return page < n || page == len(r.page.Layout.Pages)-1 }
 
 // Boundaries of page regions, as a percentage of the page height.

@@ -18,9 +18,10 @@ type place struct {
 // isBritish reports whether p is in Britain or Ireland, where addresses have counties and named houses.
 func (p place) isBritish() bool { return p.country == "GB" || p.country == "IE" }
 
-// placeFormat is one format of the postcode line of an address, with the countries that use the format.
+// placeFormat is one way to write the postcode line of an address, such as the postcode followed by the town. It
+// lists the countries that write the line that way.
 type placeFormat struct {
-	line         *pattern.Pattern // with the groups land, code, town and region, where present
+	line         *pattern.Pattern // matches the line; its named groups, where present, are land (country prefix), code (postcode), town and region
 	postcodeLast bool             // the postcode follows the town
 	countries    []placeCountry
 }
@@ -55,9 +56,10 @@ func anyCode(string) bool { return true }
 func digitsFirst(code string) bool  { return strings.HasPrefix(code, `\d`) }
 func lettersFirst(code string) bool { return !digitsFirst(code) }
 
-// newPlaceFormat builds the pattern for an address's postcode line in the countries that use one of the given
-// layouts, such as "postcode town", and whose postcode pattern satisfies include. In expr, {code}, {region},
-// {country} and {known} expand to those countries' postcodes, regions, names and known towns.
+// newPlaceFormat builds a matcher for one style of postcode line, such as "80333 München". layouts names the word
+// orders to cover, such as "postcode town". A country is covered if it uses one of the layouts and include returns
+// true for its postcode pattern. expr is the regular expression for the line. Its placeholders {code}, {region},
+// {country} and {known} expand to the covered countries' postcodes, regions, names and known towns.
 func newPlaceFormat(expr string, include func(code string) bool, layouts ...string) placeFormat {
 	f := placeFormat{postcodeLast: strings.HasPrefix(layouts[0], "town")}
 	var codes, regions, names, known []string
@@ -76,12 +78,12 @@ func newPlaceFormat(expr string, include func(code string) bool, layouts ...stri
 	return f
 }
 
-// country returns the code of the only country that matches the postcode and region, or "" if none or several
-// match.
-func (f placeFormat) country(code, region string) string {
+// country infers an address's country from its postcode and region, among the countries that use the format f.
+// region may be empty. It returns the country code, or "" if no country or several countries match.
+func (f placeFormat) country(postcode, region string) string {
 	found := ""
 	for _, e := range f.countries {
-		if !e.code.MatchString(code) || region != "" && !slices.ContainsFunc(e.Place.Regions, func(r string) bool { return strings.EqualFold(r, region) }) {
+		if !e.code.MatchString(postcode) || region != "" && !slices.ContainsFunc(e.Place.Regions, func(r string) bool { return strings.EqualFold(r, region) }) {
 			continue
 		}
 		if found != "" {
@@ -123,8 +125,9 @@ func beginsWithPlace(s string) bool {
 	return whole || first
 }
 
-// parsePlace parses a postcode line such as "80333 München", "DE 80333 München", "75018 PARIS, FR", "M1 1AA
-// Manchester" or "Fremont, CA 94538".
+// parsePlace splits the postcode line of an address into postcode, town and country. It returns false if s is not
+// such a line. Examples are "80333 München", "DE 80333 München", "75018 PARIS, FR", "M1 1AA Manchester" and
+// "Fremont, CA 94538".
 func parsePlace(s string) (place, bool) {
 	if !value.HasDigit(s) {
 		return place{}, false
@@ -188,8 +191,8 @@ type oneLineAddress struct {
 	place
 }
 
-// parseOneLine parses a single-line address: name, street and place, as in an envelope window, or only street and
-// place, as under the name in a letterhead.
+// parseOneLine parses a postal address written on one line, such as "Ash GmbH, Hundsberg 13, 97950 Ulm". The name
+// may be missing, as in a letterhead that prints it on the line above. It returns false if s is not an address.
 func parseOneLine(s string) (oneLineAddress, bool) {
 	parts := partSeparator.Split(strings.TrimSpace(s), -1)
 	if len(parts) == 1 {
@@ -228,8 +231,9 @@ func parseOneLine(s string) (oneLineAddress, bool) {
 // streetAndPlace matches a street followed by postcode and town, separated only by white space.
 var streetAndPlace = pattern.New(`^\s+(\pL.{2,40}\d\s?[a-z]?)\s+((?:[A-Z]{1,2}-)?\d{4,5}\s+\pL\D+)$`)
 
-// splitUnseparatedAddress splits an address without separators after its legal form and before its postcode: "Ash
-// GmbH Hundsberg 13 97950 Ulm". It returns nil if s has another shape.
+// splitUnseparatedAddress splits a one-line address that has no commas or other separators, such as "Ash GmbH
+// Hundsberg 13 97950 Ulm". It cuts after the legal form ("GmbH") and before the postcode. It returns nil if s
+// cannot be cut that way.
 func splitUnseparatedAddress(s string) []string {
 	if !value.HasDigit(s) {
 		return nil

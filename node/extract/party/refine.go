@@ -12,9 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// refineName corrects the chosen seller name using the rest of the page, for example by expanding it to the full
-// legal name. locations is the number of kinds of location (header, footer and so on) in which the name occurs,
-// and others are the competing candidates.
+// refineName returns an improved version of the chosen seller name, using the rest of the page. For example, it
+// expands a short name to the full legal name. locations counts the page areas (header, footer and so on) in which
+// the name occurs. others holds the competing candidates for the name.
 func (r *Reader) refineName(name page.Scored, locations int, others []page.Scored) page.Scored {
 	// Decide which entity is meant.
 	name = r.trimBuyerColumn(name)
@@ -52,7 +52,9 @@ func (r *Reader) replaceCandidate(old page.Scored, p piece) page.Scored {
 // captionWithin is the maximum number of rows between a buyer label and the buyer's name.
 const captionWithin = 3
 
-// trimBuyerColumn removes from a name any text on the same row that lies under a buyer label.
+// trimBuyerColumn shortens a seller name that runs on into the buyer's column of the same row. It cuts the name at
+// the first cell that lies under a buyer label, such as "Bill to". It returns the name unchanged if there is no
+// such cell.
 func (r *Reader) trimBuyerColumn(name page.Scored) page.Scored {
 	rw, h := r.page.Layout.Rows[name.Row], r.page.Layout.Heights[name.Page]
 	for _, c := range rw.Cells {
@@ -91,8 +93,9 @@ func (r *Reader) businessAboveOwner(name page.Scored) page.Scored {
 	return name
 }
 
-// preferNameAboveAddress replaces a name that has no legal form with a name that is printed above an address and
-// matches a web or e-mail domain. It searches the whole document, because some receipts name the seller at the
+// preferNameAboveAddress looks for a better seller name than a candidate that has no legal form, such as "Ltd". A
+// better name is printed directly above an address and matches a web or e-mail domain in the document. It returns
+// that name, or else the given candidate. It searches every page, because some receipts name the seller at the
 // end.
 func (r *Reader) preferNameAboveAddress(name page.Scored) page.Scored {
 	if len(r.domainNames()) == 0 || isCompany(name.Value) {
@@ -112,14 +115,15 @@ func (r *Reader) preferNameAboveAddress(name page.Scored) page.Scored {
 	return name
 }
 
-// preferParentCompany replaces a name with a company in others whose core name it starts with, unless that company
-// is the buyer: "Contoso Ltd" for "Contoso Billing".
-func (r *Reader) preferParentCompany(name page.Scored, others []page.Scored) page.Scored {
+// preferParentCompany replaces the name of a department or brand with the name of its company: "Contoso Billing"
+// becomes "Contoso Ltd". It searches candidates for a company whose name, without the legal form, is the start of
+// the given name. The buyer is never chosen. If there is no such company, it returns name unchanged.
+func (r *Reader) preferParentCompany(name page.Scored, candidates []page.Scored) page.Scored {
 	if hasLegalForm(name.Value) {
 		return name
 	}
 	b, own := r.parties().buyer, coreName(name.Value)
-	for _, c := range others {
+	for _, c := range candidates {
 		if core := coreName(c.Value); len(core) > leastName && strings.HasPrefix(own, core) && hasLegalForm(c.Value) &&
 			(b == nil || b.role != "buyer" || !r.onlyInBuyerAddress(r.page.Layout.Rows[c.Row], core)) {
 			return c
@@ -128,9 +132,10 @@ func (r *Reader) preferParentCompany(name page.Scored, others []page.Scored) pag
 	return name
 }
 
-// expandName returns a longer form of the name found elsewhere on the page, between the separators of a footer
-// line or continued on the next line. The longer form must either add a legal form in a narrow column or match a
-// web or e-mail domain, which also covers unknown legal forms.
+// expandName returns a longer form of the seller's name if the page has one, and otherwise returns name unchanged.
+// It looks between the separators of footer lines, and at names that continue on the next line. A longer form is
+// accepted if it adds a legal form that wrapped onto the next line. It is also accepted if it matches a web or
+// e-mail domain, which covers unknown legal forms.
 func (r *Reader) expandName(name page.Scored) page.Scored {
 	if hasLegalForm(name.Value) && (len(r.domainNames()) == 0 || r.matchesDomain(name.Value)) {
 		return name

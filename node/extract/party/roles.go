@@ -57,8 +57,9 @@ const (
 	leastLeading = 5 // letters; "to" and "from" are too ambiguous
 )
 
-// cutBareRoleLabel is like cutRoleLabel for a label without a colon, followed by a capitalised name: "Bill to Ash
-// Ltd".
+// cutBareRoleLabel splits off an address label that has no colon: "Bill to Ash Ltd" yields "buyer" and "Ash Ltd".
+// role is the party that the label denotes. The name must start with a capital letter. If s has no such label, it
+// returns "" and s.
 func cutBareRoleLabel(s string) (role, name string) {
 	words := strings.Fields(s)
 	for n := min(leadingWords, len(words)-1); n > 0; n-- {
@@ -73,8 +74,8 @@ func cutBareRoleLabel(s string) (role, name string) {
 // slipRows is the maximum number of rows between the heading of a payment slip and the address on the slip.
 const slipRows = 4
 
-// findRoleLabels returns the address labels that begin a cell. On a payment slip, which the buyer sends back, "to"
-// denotes the seller.
+// findRoleLabels returns the labels that show whose address follows, such as "Bill to". Only labels at the start
+// of a cell count. On a payment slip, which the buyer sends back, "to" denotes the seller.
 func (r *Reader) findRoleLabels() []page.LabelMatch {
 	var labels []page.LabelMatch
 	for _, m := range page.IndexLabels(roleLabels()).Matches(r.page.Layout.Rows) {
@@ -122,9 +123,10 @@ func (r *Reader) assignRoles(ps *parties) {
 // labelWithin is the maximum distance of a label above its address, in character heights.
 const labelWithin = 9
 
-// nearestLabelRole returns the role ("seller", "buyer" or "other") of the nearest of labels above or left of the
-// address p, and the label's distance in pixels. The role is "" if there is none. A label to the left is ignored
-// if its value follows in the same cell or another of addresses is directly under the label.
+// nearestLabelRole finds out whose address p is from the nearest label, such as "Bill to", above it or to its
+// left. role is "seller", "buyer" or "other", or "" if no label applies. distance is how far away that label is,
+// in pixels. labels and addresses hold all address labels and all addresses of the document. A label on the left
+// is ignored if it has its own text in the same cell, or another address directly under it.
 func (r *Reader) nearestLabelRole(p *party, labels []page.LabelMatch, addresses []*party) (role string, distance int) {
 	distance = math.MaxInt
 	h := r.page.Layout.Heights[p.page]
@@ -144,11 +146,16 @@ func (r *Reader) nearestLabelRole(p *party, labels []page.LabelMatch, addresses 
 	return role, distance
 }
 
-// guessRoles chooses the seller and buyer that labels did not identify. The seller is, in order of preference: a
-// single-line address outside the footer, an address whose name matches a web or e-mail domain, an address with
-// contact details, an address above a buyer label, an address whose name matches the logo, a footer address, or an
-// address under a large name at the very top. The buyer is an address with an attention line, or else the first
-// remaining address outside the footer.
+// guessRoles picks the seller's and the buyer's address from the page layout where no label identifies them. The
+// buyer is an address with an attention line, or else the first remaining address outside the footer. The seller
+// is the first of these that exists:
+//   - a single-line address outside the footer
+//   - an address whose name matches a web or e-mail domain
+//   - an address with contact details
+//   - an address above a buyer label
+//   - an address whose name matches the logo
+//   - an address in the footer
+//   - an address under a large name at the very top
 func (r *Reader) guessRoles(ps *parties) {
 	first := func(want func(*party) bool) *party {
 		for _, p := range ps.list {
@@ -188,8 +195,8 @@ func (r *Reader) guessRoles(ps *parties) {
 // logoRows is the number of rows at the top of the first page that may hold a logo.
 const logoRows = 3
 
-// matchesLogo reports whether large text at the top of the first page is part of the name of the address p further
-// down.
+// matchesLogo reports whether the company name in the address p matches the document's logo. The logo is any large
+// text at the top of the first page, above the address. It matches if it is part of the name.
 func (r *Reader) matchesLogo(p *party) bool {
 	rows := r.page.Layout.Rows
 	return p.name.Row != nil && !p.footer && slices.ContainsFunc(rows[:min(logoRows, p.name.Row.Index)], func(rw *layout.Row) bool {
@@ -201,8 +208,8 @@ func (r *Reader) matchesLogo(p *party) bool {
 // recipient.
 func (p *party) hasProminentName() bool { return p.name.Row != nil && p.street.hasSmallerType(p.name) }
 
-// isAboveBuyerLabel reports whether a buyer label appears below p on the same page, which implies that the text
-// under the label was not parsed as an address.
+// isAboveBuyerLabel reports whether the address p is higher on its page than a buyer label, such as "Bill to".
+// That suggests that p is the seller's, and that the buyer's address under the label could not be parsed.
 func (ps *parties) isAboveBuyerLabel(p *party) bool {
 	return slices.ContainsFunc(ps.marks, func(m page.LabelMatch) bool {
 		return roles[m.Field] == "buyer" && len(m.Form) > len("to") && m.Row.Page == p.page && m.Row.Index > p.row

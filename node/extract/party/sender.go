@@ -49,10 +49,13 @@ func (r *Reader) Sender() Sender {
 	return *r.sender
 }
 
-// applyPrintedName sets s.At to where the page names the matched supplier in full. identifiers are the names and
-// numbers found on the page, and positions their locations. It also adopts the printed spelling, if read with high
-// confidence, when the supplier list lacks the legal form or differs by a letter from several occurrences on the
-// page. A last word that only the list has is treated as a legal form, known or not, and not as a misspelling.
+// applyPrintedName updates the matched supplier s with the name as the document prints it. identifiers holds the
+// names and numbers found in the document, and positions holds where each is printed. s.At is set to where the
+// full name is printed.
+//
+// s.Name takes the printed spelling in two cases, provided that it was read with high confidence. Either the
+// supplier list lacks the legal form, or the list differs by a letter from a name printed several times. An extra
+// last word in the list is treated as a legal form, known or not, and not as a misspelling.
 func (r *Reader) applyPrintedName(s *Sender, identifiers []site.Mark, positions []piece) {
 	listed := s.Supplier.Name
 	short := listed[:strings.LastIndexByte(listed, ' ')+1]
@@ -73,7 +76,8 @@ func (r *Reader) applyPrintedName(s *Sender, identifiers []site.Mark, positions 
 	}
 }
 
-// namesSupplier reports whether m is a name of supplier s outside the buyer's address.
+// namesSupplier reports whether m, an identifier found in the document, is one of the names of supplier s. A name
+// printed in the buyer's address does not count.
 func namesSupplier(s *site.Supplier, m site.Mark) bool {
 	return m.Kind == site.ByName && !m.Buyer && s.Called(m.Value)
 }
@@ -81,10 +85,12 @@ func namesSupplier(s *site.Supplier, m site.Mark) bool {
 // markKinds maps the field types that can identify a company to their kind of identifier.
 var markKinds = map[doc.FieldType]site.Kind{doc.VATID: site.ByVAT, doc.IBAN: site.ByAccount, doc.Phone: site.ByPhone, doc.Email: site.ByDomain}
 
-// mayBeOtherSender reports whether the document may come from a company other than the matched supplier. One case
-// is that the document names another company in full and lacks either the supplier's name (the supplier list is
-// wrong) or the supplier's number (a dealer prints the manufacturer's telephone number). The other case is that
-// the document also has another company's VAT number, as when a marketplace sends invoices for its sellers.
+// mayBeOtherSender reports whether there is reason to doubt that the matched supplier s sent the document.
+// identifiers holds the names and numbers found in the document. There are three reasons:
+//   - Another company is named in full, and the supplier's name is missing. The supplier list may be wrong.
+//   - Another company is named in full, and the supplier's VAT or company number is missing. A dealer may print
+//     the manufacturer's telephone number.
+//   - Another company's VAT number is printed too. A marketplace may send invoices for its sellers.
 func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Mark) bool {
 	matched := identifiers[s.By]
 	numbered := matched.Kind == site.ByVAT || matched.Kind == site.ByNumber && matched.Captioned
@@ -101,8 +107,9 @@ func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Mark) bool {
 	})
 }
 
-// collectIdentifiers returns the values that may identify a company, with the position of each. It searches cell
-// text only on the first two pages and the last page.
+// collectIdentifiers returns the values in the document that may identify a company, such as names, VAT numbers
+// and web domains. positions[i] is where identifiers[i] is printed. The text of cells is searched only on the
+// first two pages and the last page.
 func (r *Reader) collectIdentifiers() (identifiers []site.Mark, positions []piece) {
 	add := func(k site.Kind, p piece) {
 		if p.Row != nil {
@@ -160,8 +167,9 @@ func (p piece) companyNumbers() []piece {
 	return out
 }
 
-// issuingOwnCompany returns the organisation's own company that issued the document, or nil. The footer must hold
-// only own VAT and account numbers, and the page must show an own telephone number or domain.
+// issuingOwnCompany detects a document that the organisation itself issued, such as a sales invoice. It returns
+// the issuing company, or nil. Two conditions must hold. All VAT and account numbers in the footer belong to the
+// organisation. The document also shows one of the organisation's telephone numbers or domains.
 func (r *Reader) issuingOwnCompany() *site.Company {
 	var issuer *site.Company
 	hasOwnContact := false
@@ -187,8 +195,9 @@ func (r *Reader) issuingOwnCompany() *site.Company {
 	return issuer
 }
 
-// assignOwnCompanyRoles makes an own company that issued the document the seller. Otherwise it makes own companies
-// buyers, unless a label names another buyer or all addresses are the organisation's own.
+// assignOwnCompanyRoles marks the addresses of the organisation's own companies in ps as seller or buyer. If one
+// of those companies issued the document, its address becomes the seller. Otherwise their addresses become buyers.
+// That step is skipped if a label names another buyer, or if every address belongs to the organisation.
 func (r *Reader) assignOwnCompanyRoles(ps *parties) {
 	if len(r.page.Site.Companies()) == 0 {
 		return
@@ -224,8 +233,9 @@ func (r *Reader) namesOwnCompany(text string) bool {
 		})
 }
 
-// dropOwnCompanies removes the organisation's own names and VAT numbers from the seller candidates, unless the
-// organisation issued the document.
+// dropOwnCompanies removes the organisation's own names and VAT numbers from the candidates for the seller fields.
+// ranked holds each field's candidates, by field index, and is modified in place. Nothing is removed if the
+// organisation itself issued the document.
 func (r *Reader) dropOwnCompanies(ranked [][]page.Scored) {
 	if len(r.page.Site.Companies()) == 0 || r.issuingOwnCompany() != nil {
 		return

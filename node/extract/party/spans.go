@@ -37,8 +37,9 @@ func kindColumns(prefix string) []string {
 	return out
 }
 
-// HeadRuns returns every run of consecutive letterhead lines that may be the name or address that spec asks for.
-// The candidates are unscored and meant for a trained ranking model.
+// HeadRuns returns candidates for a company name or address from the letterhead. spec defines the field to fill,
+// which is a name or an address. Each plausible group of consecutive letterhead lines becomes one candidate. The
+// candidates have no score yet: a trained model ranks them.
 func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 	ls := r.HeadLines()
 	maxLines := nameLines
@@ -76,8 +77,8 @@ func (r *Reader) gapLines(a, b Line) float64 {
 	return float64(b.Row.Box[1]-a.Row.Box[3]) / float64(max(1, r.page.Layout.Heights[0]))
 }
 
-// HeadRun joins consecutive letterhead lines into one unscored candidate for the name or address field spec. It
-// returns false if lines is empty or a line has no usable text.
+// HeadRun joins consecutive letterhead lines into one candidate value, without a score. spec defines the field to
+// fill, which is a name or an address. It returns false if lines is empty or a line has no usable text.
 func (r *Reader) HeadRun(spec doc.FieldSpec, lines []Line) (page.Scored, bool) {
 	var parts, values []string
 	var out page.Scored
@@ -109,11 +110,11 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, lines []Line) (page.Scored, bool) {
 	return out, len(lines) > 0
 }
 
-// LinesOf returns the indexes of the first and last header lines that c covers. It returns false if c does not
-// start in ls.
-func LinesOf(ls []Line, c *page.Scored) (from, to int, ok bool) {
-	from = slices.IndexFunc(ls, func(l Line) bool { return l.Row.Index == c.Row })
-	for i, l := range ls {
+// LinesOf finds the header lines on which the candidate value c is printed. from and to are the indexes in lines
+// of its first and last line. ok is false if c does not start on any of the lines.
+func LinesOf(lines []Line, c *page.Scored) (from, to int, ok bool) {
+	from = slices.IndexFunc(lines, func(l Line) bool { return l.Row.Index == c.Row })
+	for i, l := range lines {
 		if from >= 0 && (i == from || i > from && (l.Row.Box[1]+l.Row.Box[3])/2 < c.Box[3]) {
 			to = i
 		}
@@ -121,8 +122,9 @@ func LinesOf(ls []Line, c *page.Scored) (from, to int, ok bool) {
 	return from, to, from >= 0
 }
 
-// SpanView returns the ranking model's features for c as a run of letterhead lines, in the order of SpanColumns.
-// All values are NaN if c is not in the first page's header.
+// SpanView returns the input features with which the ranking model scores c, a name or address candidate from the
+// letterhead. They describe the lines of c and the lines next to it. SpanColumns names the features, in the same
+// order. All values are NaN if c is not in the first page's header.
 func (r *Reader) SpanView(c *page.Scored) []float32 {
 	ls := r.HeadLines()
 	from, to, ok := LinesOf(ls, c)

@@ -10,10 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// partyVAT returns the ranked VAT number candidates for the field at the given index, which belongs to role
-// ("seller" or "buyer"). A number under a party's address, in the same column, belongs to that party; otherwise
-// its label decides. If the seller has its own number, a different number further down the buyer's column is the
-// buyer's.
+// partyVAT returns the candidates for the seller's or buyer's VAT number, best first. field is the index of the
+// field to fill, and role is "seller" or "buyer". A number printed under a party's address belongs to that party.
+// Otherwise the number's label decides. Once the seller's number is known, a different number far below the
+// buyer's address counts as the buyer's.
 func (r *Reader) partyVAT(field int, role string) []page.Scored {
 	ranked := r.page.Rank(field)
 	own, other := r.parties().byRole(role)
@@ -45,8 +45,8 @@ func (r *Reader) partyVAT(field int, role string) []page.Scored {
 	return r.page.BestOfEach(ranked)
 }
 
-// findOccurrence returns the first occurrence in the document of the value of c for which match returns true, or
-// false if there is none.
+// findOccurrence searches the places where the value of candidate c is printed in the document. It returns the
+// first place for which match returns true, or false if there is none.
 func (r *Reader) findOccurrence(c page.Scored, match func(page.Candidate) bool) (page.Candidate, bool) {
 	for _, x := range r.page.Places(c.Type, c.Value) {
 		if match(x) {
@@ -56,8 +56,9 @@ func (r *Reader) findOccurrence(c page.Scored, match func(page.Candidate) bool) 
 	return page.Candidate{}, false
 }
 
-// isFarBelowParty reports whether c's cell is left-aligned with the address p and anywhere below it except in the
-// footer, with no other address between.
+// isFarBelowParty reports whether the candidate c is printed below the address p on the same page, at any
+// distance. The candidate's cell must be left-aligned with the address and above the footer. No other address may
+// lie between the two.
 func (r *Reader) isFarBelowParty(p *party, c page.Candidate) bool {
 	if p == nil || p.entry || c.Page != p.page {
 		return false
@@ -77,9 +78,9 @@ const (
 	heightsBeside  = 6
 )
 
-// isInOrBelowAddress reports whether box b on the given row is inside the address p, or a few rows below it in the
-// same column. The box belongs to another address instead if that address starts between the two, or beside p and
-// above the box.
+// isInOrBelowAddress reports whether a text belongs to the address p by its position. row is the index of the
+// text's row, and b is its bounding box. The text must be inside the address, or a few rows below it in the same
+// column. It does not count if it is under another address, which starts either below p or beside p.
 func (r *Reader) isInOrBelowAddress(p *party, row int, b doc.Box) bool {
 	if p == nil || p.entry || r.page.Layout.Rows[row].Page != p.page || row > p.row+rowsUnder {
 		return false

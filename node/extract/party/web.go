@@ -23,8 +23,8 @@ const (
 	longestRest = 12 // if the page has the longer name twice
 )
 
-// domainNames returns the normalised first label of each web and e-mail domain in the document. The result is
-// cached.
+// domainNames returns the normalised first part of each web and e-mail domain in the document, such as "brise" for
+// brise.example. The result is cached.
 func (r *Reader) domainNames() []string {
 	if r.domains == nil {
 		r.domains = []string{}

@@ -16,15 +16,18 @@ type lazyDFA struct {
 	prog     *syntax.Prog
 	anchored bool // the expression matches only at the start of the text
 	states   []dfaState
-	ids      map[dfaState]stateID
-	ascii    [][endOfText + 1]stateID // transitions on ASCII characters, by state
-	others   map[transition]stateID
-	size     int // bytes used by the cache
+	// the ID of each entry in states
+	ids   map[dfaState]stateID
+	ascii [][endOfText + 1]stateID // transitions on ASCII characters, by state
+	// transitions on non-ASCII characters
+	others map[transition]stateID
+	size   int // bytes used by the cache
 }
 
-// dfaState is a state of a lazyDFA.
+// dfaState is one state of the automaton (lazyDFA) that tests a text against a regular expression. It records how
+// far matching has got after some characters.
 type dfaState struct {
-	open   string // instructions waiting for the next character, four bytes each
+	open   string // indexes of the regexp instructions waiting for the next character, four bytes each
 	before rune   // stands for the previous character's class, for word and line boundaries
 }
 

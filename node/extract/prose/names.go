@@ -11,9 +11,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// NameAt returns the name that belongs to an occurrence of a label in running text, as a slice of at most one
-// candidate. The name directly follows the label or, for a defined term, precedes its bracket and any description
-// ("Palm, Inc., a Delaware corporation (the “Company”)").
+// NameAt extracts the person or company name that a label points to in running text. It returns at most one
+// candidate for the field that spec defines. Normally the name directly follows the label. If the label is a term
+// that a contract defines in brackets, the name comes before it. In "Palm, Inc., a Delaware corporation (the
+// “Company”)", the label "Company" yields "Palm, Inc.".
 func (r *Reader) NameAt(spec doc.FieldSpec, label labelOccurrence) []page.Scored {
 	p := r.documentText()
 	if !label.defined {
@@ -72,16 +73,18 @@ var describing = locale.NewPattern(`(?i)^(?:{describing}|\S*\d\S*|[^ ]+\pL,)$`)
 // maxDescriptionBytes is the maximum distance between the start of a name and its defined term.
 const maxDescriptionBytes = 420
 
-// isDescription reports whether s, the text after a name, can still describe that name: its brackets are balanced
-// and it has no sentence, column or paragraph boundary.
+// isDescription reports whether s, the text after a company name, could be a description of that company, such as
+// ", a Delaware corporation". The brackets in s must be balanced. s must not cross the end of a sentence, column
+// or paragraph.
 func isDescription(s string) bool {
 	return strings.Count(s, "(") == strings.Count(s, ")") && !sentenceEnd.MatchString(s) && !strings.ContainsAny(s, columnMark+paragraphMark)
 }
 
 var sentenceEnd = locale.NewPattern(`(?:\p{Ll}{3,}|[)”])[.;]\s+["“(]?\p{Lu}|(?i:{recitals})`)
 
-// nameCandidate returns the running text between the byte offsets start and end as a single scored candidate, or
-// nil if that text is not a name. gap is its distance from label, which lowers the score.
+// nameCandidate turns a name in the document's running text into a scored candidate for the field that spec
+// defines. start and end are the name's byte offsets. gap is the distance between the name and its label; a larger
+// gap lowers the score. The result has one element, or is nil if the text is not a name.
 func (r *Reader) nameCandidate(spec doc.FieldSpec, label labelOccurrence, start, end, gap int) []page.Scored {
 	p := r.documentText()
 	raw := strings.TrimRight(p.text[start:end], ",;:)"+blanks)
@@ -98,9 +101,9 @@ func (r *Reader) nameCandidate(spec doc.FieldSpec, label labelOccurrence, start,
 // noName matches capitalised words in contracts that are not names.
 var noName = locale.NewPattern(`(?i)^(?:{pointers-}?\s*(?:{-terms-}|{-clauses-}.*)[’']?|.*{subjects-})s?[.”]?$`)
 
-// listedNames returns the names listed after label in running text: "between A, a Delaware corporation (“A”), and
-// B GmbH". Each further name follows a word for "and", or a comma or semicolon after the previous name or its
-// defined term.
+// listedNames extracts a list of names that follows a label in running text. In "between A, a Delaware corporation
+// (“A”), and B GmbH", the label "between" yields A and B GmbH. Each name becomes a candidate for the field that
+// spec defines. Names are separated by a word for "and", a comma or a semicolon.
 func (r *Reader) listedNames(spec doc.FieldSpec, label labelOccurrence) []page.Scored {
 	p := r.documentText()
 	var out []page.Scored
@@ -174,8 +177,9 @@ func nextListedName(s string, from, limit int) (int, bool) {
 	return 0, false
 }
 
-// isPlausibleNameAt reports whether a name, and not just a capitalised word, starts at the byte offset in s: it
-// has several words, or is followed by a description, a defined term or the end of the text.
+// isPlausibleNameAt reports whether a person or company name starts at the byte offset in s. Several capitalised
+// words count as a name. A single word counts only if a comma, bracket or quotation mark follows, or the text ends
+// there.
 func isPlausibleNameAt(s string, offset int) bool {
 	end, ok := nameEnd(s, offset)
 	name, rest := strings.TrimRight(s[offset:end], ",;:"+blanks), strings.TrimLeft(s[end:], blanks)
@@ -194,7 +198,8 @@ func isLegalForm(word string) bool {
 	return locale.Is("legal forms", word) || locale.Is("name endings", word) || locale.Is("last forms", word)
 }
 
-// endsInFinalForm reports whether name ends in a legal form that always ends a name.
+// endsInFinalForm reports whether the last word of a company name is a legal form after which a name cannot
+// continue. The locale word list "last forms" holds those legal forms.
 func endsInFinalForm(name string) bool {
 	name = strings.TrimSuffix(name, ",")
 	return locale.Is("last forms", name[strings.LastIndexAny(name, ","+blanks)+1:])
@@ -237,8 +242,8 @@ func capitalised(word string) bool {
 	return i >= 0 && !value.HasLetters(word[:i], 3)
 }
 
-// continuesName reports whether word k belongs to the same name as the previous word, or as the word before a
-// previous "&".
+// continuesName reports whether the word at index k is in the middle of a name that began earlier. It checks the
+// previous word or, if that is "&", the word before the "&".
 func (p *runningText) continuesName(k int) bool {
 	for back := 1; back <= min(k, 2); back++ {
 		before := p.words[k-back].start
@@ -296,8 +301,9 @@ const (
 	mostNameWords = 12
 )
 
-// connectorJoinsName reports whether the connector word link joins two parts of one name: the word at offset next
-// is capitalised, and "the" only counts after "of".
+// connectorJoinsName reports whether a name continues after a connector word, as "Bank" does after "of" in "Bank
+// of America". link is the connector, and next is the byte offset in s of the following word. That word must be
+// capitalised. The connector "the" counts only after "of".
 func connectorJoinsName(s string, next int, link string) bool {
 	word := wordAt(s, next)
 	if isConnectorWord(word) {

@@ -119,8 +119,9 @@ func (r *Reader) isPageNumberRow(i int) bool {
 	return edge && pageNumber.MatchString(rows[i].Text)
 }
 
-// candidate returns a candidate for the text between the byte offsets start and end. Its position is that of its
-// first line, and its box covers the part on that page.
+// candidate turns the running text between the byte offsets start and end into an unscored candidate value. ft is
+// the field type, and value is the text in normalised form. If the text wraps, the candidate's row is that of the
+// first line. Its bounding box covers only the words on that line's page.
 func (p *runningText) candidate(ft doc.FieldType, start, end int, value string) page.Candidate {
 	from := max(p.wordsBefore(start+1)-1, 0)
 	first := p.words[from]
@@ -152,12 +153,14 @@ var plainBlanks = strings.NewReplacer(columnMark, " ", paragraphMark, " ")
 // labelOccurrence is an occurrence of a field's label in the running text.
 type labelOccurrence struct {
 	page.Label
+	// start and end are the byte offsets of the label in the running text.
 	start, end int
-	defined    bool // the label is a defined term, and the value precedes it
+	defined    bool // the label is a term defined in brackets after its value, as in: Palm, Inc. (the "Company")
 }
 
-// FindLabels returns the occurrences in running text of the labels of a field, given its index and definition, in
-// text order. Of overlapping labels only the longest counts: "laws of the State of" and not "laws of".
+// FindLabels searches the document's running text for the labels of one field and returns the matches in text
+// order. field is the index of the field, and spec is its definition. Where labels overlap, only the longest
+// counts: "laws of the State of" and not "laws of".
 func (r *Reader) FindLabels(field int, spec doc.FieldSpec) []labelOccurrence {
 	p := r.documentText()
 	var out []labelOccurrence
@@ -201,14 +204,15 @@ const (
 	termReach  = 4
 )
 
-// Find returns the candidate values that follow or precede a field's labels in running text, best first, given the
-// field's index and definition. For types other than name and text it adds candidates next to form-style labels.
+// Find extracts the candidate values for one field from the document's sentences, best first. field is the index
+// of the field, and spec is its definition. It looks before and after each of the field's labels. Unless the field
+// is a name or free text, it also adds values that are laid out as in a form.
 func (r *Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	worded := spec.Type == doc.Name || spec.Type == doc.Text
 	preamble := false // a list of several parties was found, so later names are not parties
 	for _, a := range r.FindLabels(field, spec) {
-		find, list := r.valueAt, spec.Type == doc.Name && spec.Repeated && !a.defined
+		find, list := r.candidatesNearLabel, spec.Type == doc.Name && spec.Repeated && !a.defined
 		if list {
 			find = r.listedNames
 		} else if worded {
@@ -232,8 +236,9 @@ func (r *Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 // wide spaces do not separate cells.
 const formWords = 8
 
-// formCandidates returns the candidates for the field at the given index that are next to labels that end their
-// cell, as in a form rather than a sentence.
+// formCandidates returns the candidates for a field that are laid out as in a form, such as "Date: 1 May 2024",
+// and not inside a sentence. The label must end its cell, and the row must be short. field is the index of the
+// field.
 func (r *Reader) formCandidates(field int) []page.Scored {
 	return slices.DeleteFunc(r.page.Rank(field), func(c page.Scored) bool {
 		return !c.Edge || len(r.page.Layout.Rows[c.Row].Tokens) > formWords
@@ -262,7 +267,8 @@ const (
 	signingScore         = 0.52  // score of a name found only in a signature block
 )
 
-// scoreCandidate scores c, a value in running text that is gap bytes from label, as a value of the field spec.
+// scoreCandidate scores a value found near a label in running text. c is the value, and spec defines the field to
+// fill. gap is the distance between the value and the label in bytes; a larger gap lowers the score.
 func (r *Reader) scoreCandidate(spec doc.FieldSpec, label labelOccurrence, c page.Candidate, gap int) page.Scored {
 	f := r.page.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Gap = page.RightOf, 1, len(label.Form), gap == 0, float64(gap)/2
@@ -279,9 +285,10 @@ func (r *Reader) scoreCandidate(spec doc.FieldSpec, label labelOccurrence, c pag
 	return s
 }
 
-// valueAt returns the dates, amounts or other typed values near label in running text as scored candidates for the
-// field spec. Names and texts are found by NameAt.
-func (r *Reader) valueAt(spec doc.FieldSpec, label labelOccurrence) []page.Scored {
+// candidatesNearLabel finds values such as dates or amounts next to one label in the document's sentences. spec
+// defines the field to fill, and so the type of value to look for. Each value is returned as a scored candidate.
+// Names and free text are handled by NameAt instead.
+func (r *Reader) candidatesNearLabel(spec doc.FieldSpec, label labelOccurrence) []page.Scored {
 	p := r.documentText()
 	from, to := label.end, min(len(p.text), label.end+2*proseReach)
 	if label.defined {

@@ -24,8 +24,8 @@ var (
 // and the job title below it.
 const signingRows = 4
 
-// signers returns the names in signature blocks. It is the fallback for a repeated name field if no list of
-// parties was found.
+// signers returns the names in the document's signature blocks as candidates for the field that spec defines. It
+// is the fallback for a field that lists the parties to a contract, if the text has no such list.
 func (r *Reader) signers(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, rw := range r.page.Layout.Rows {
@@ -49,8 +49,9 @@ func (r *Reader) signers(spec doc.FieldSpec) []page.Scored {
 func isSignedForLabel(c layout.Piece) bool { return signsFor.MatchString(c.Text) }
 func hasOfficerTitle(c layout.Piece) bool  { return locale.Has("officers", c.Text) }
 
-// signerCandidate returns a candidate if c.Text, the end of a cell, is exactly one name of several words.
-// Otherwise it returns nil.
+// signerCandidate turns text from a signature block into a candidate for the name field that spec defines. c.Text
+// is the text, which ends its cell. The result has one element if the text is exactly one name of several words.
+// Otherwise it is nil.
 func (r *Reader) signerCandidate(spec doc.FieldSpec, c layout.Piece) []page.Scored {
 	end, ok := nameEnd(c.Text, 0)
 	name := strings.TrimRight(c.Text[:end], ",;:"+blanks)
@@ -61,8 +62,8 @@ func (r *Reader) signerCandidate(spec doc.FieldSpec, c layout.Piece) []page.Scor
 	return []page.Scored{r.page.LineValue(spec.Type, c.Row, c.At, name, signingScore)}
 }
 
-// cellsInColumn returns the cells in c's column within signingRows rows above (step -1) or below (step 1), nearest
-// first.
+// cellsInColumn returns the cells directly above or below the cell c, nearest first. step is -1 to look upwards or
+// 1 to look downwards. It looks at most signingRows rows away, on the same page.
 func (r *Reader) cellsInColumn(c layout.Piece, step int) []layout.Piece {
 	var out []layout.Piece
 	rows, b := r.page.Layout.Rows, c.Row.BoxOf(c.At)

@@ -34,8 +34,9 @@ func (a Account) ExpiredOn(date string) bool {
 	return !a.Confirmed && (a.Former || a.ValidUntil != "" && a.ValidUntil < date)
 }
 
-// Check compares an account with the supplier's accounts on a date, given as YYYY-MM-DD. If the list or a person
-// has stated the supplier's accounts, an account that was only seen on invoices is Unknown.
+// Check classifies a bank account from an invoice by comparing it with the supplier's accounts on file. date is
+// the day on which the account must be valid, as YYYY-MM-DD. An account known only from earlier invoices is
+// normally Seen. It is Unknown instead if the supplier list or a user has specified the supplier's accounts.
 func (s *Supplier) Check(account, date string) Standing {
 	if s == nil || len(s.Accounts) == 0 {
 		return NoAccounts

@@ -15,8 +15,9 @@ const (
 	MaxValues = 500 // names, numbers, domains, telephone numbers or accounts
 )
 
-// checkLengths returns an Invalid error if any text in a company's identity, supplier number or accounts exceeds
-// MaxText characters, or any list exceeds MaxValues entries.
+// checkLengths enforces the size limits on a company record. id, number and accounts are the company's details,
+// supplier number and bank accounts. It returns an Invalid error if a text exceeds MaxText characters or a list
+// exceeds MaxValues entries.
 func checkLengths(id Identity, number string, accounts []string) error {
 	single := []string{id.Name, id.Street, id.Postcode, id.Town, id.Country, id.Currency, string(id.Dates), number}
 	for _, list := range [][]string{single, id.Also, id.VAT, id.Numbers, id.Domains, id.Phones, accounts} {

@@ -32,9 +32,10 @@ func (id Identity) conventions() Writer {
 	return w
 }
 
-// Writers returns the currency and date conventions to try for a document: the sender's first, then the
-// organisation's own. A foreign supplier may invoice in either country's currency, so the currency of its country
-// is not assumed.
+// Writers returns the default currency and date order to assume for a document, in order of preference. The
+// defaults of sender, the supplier, come first; sender may be nil. The organisation's own defaults follow, unless
+// the supplier is foreign. A foreign supplier may invoice in either country's currency, so the currency of its
+// country is not assumed.
 func (s *Site) Writers(sender *Supplier) []Writer {
 	var out []Writer
 	home := Writer{}

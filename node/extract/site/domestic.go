@@ -23,13 +23,14 @@ var domesticFile []byte
 
 // notation describes one national format for printing a bank account without an IBAN, as a set of patterns.
 type notation struct {
-	Whole     string `json:"whole"`     // an account in one piece; the groups are its parts
-	Number    string `json:"number"`    // an account number, which counts only near a bank code
-	Bank      string `json:"bank"`      // that bank code
+	Whole     string `json:"whole"`     // pattern for a complete account; its groups capture the parts
+	Number    string `json:"number"`    // pattern for an account number, which counts only near a bank code
+	Bank      string `json:"bank"`      // pattern for that bank code
 	BankLast  bool   `json:"bank last"` // the bank code follows the number
 	Separator string `json:"separator"` // between the parts; a space by default
 	Check     string `json:"check"`     // "mod 11": the number has Czech check digits
 
+	// whole, number and bank are the compiled forms of Whole, Number and Bank.
 	whole, number, bank *pattern.Pattern
 }
 
@@ -114,11 +115,11 @@ func matches(p *pattern.Pattern, lines []Line) []match {
 	return out
 }
 
-// takeNearest removes from *all and returns the pattern match that is closest to row, preferring the first of two
-// equally close ones. It returns false if none is within maxRowsApart rows.
-func takeNearest(all *[]match, row int) (match, bool) {
+// takeNearest picks the match that is closest to the given row number, removes it from *remaining and returns it.
+// The earlier of two equally close matches wins. It returns false if no match is within maxRowsApart rows.
+func takeNearest(remaining *[]match, row int) (match, bool) {
 	best, minDistance := -1, maxRowsApart+1
-	for i, m := range *all {
+	for i, m := range *remaining {
 		if d := max(m.row-row, row-m.row); d < minDistance {
 			best, minDistance = i, d
 		}
@@ -126,8 +127,8 @@ func takeNearest(all *[]match, row int) (match, bool) {
 	if best < 0 {
 		return match{}, false
 	}
-	m := (*all)[best]
-	*all = slices.Delete(*all, best, best+1)
+	m := (*remaining)[best]
+	*remaining = slices.Delete(*remaining, best, best+1)
 	return m, true
 }
 
@@ -155,7 +156,8 @@ func failsMod11(number string) bool {
 
 const shortestIBAN = 15
 
-// domesticForm returns a compact account as it is written within its country, and whether it was an IBAN.
+// domesticForm converts an IBAN to the account number used within its country. account must have no spaces. If
+// account is not an IBAN, it is returned unchanged and iban is false.
 func domesticForm(account string) (form string, iban bool) {
 	if len(account) < shortestIBAN || !startsAsIBAN(account) {
 		return account, false
@@ -200,8 +202,8 @@ func samePadded(x, y string) bool {
 	})
 }
 
-// isPartOf reports whether the domestic bank account part is the same as full, but written without its bank code
-// or with a trailing bank code moved to the front.
+// isPartOf reports whether part is another way to write the domestic bank account number full. part may omit the
+// bank code. It may also start with a bank code that full has at the end.
 func isPartOf(part, full string) bool {
 	const trailing = 4 // digits of a bank code that follows the number
 	number := trimZeros(part)

@@ -93,7 +93,8 @@ func digitsOnly(s string) string {
 	}, s)
 }
 
-// identifiers returns all identifiers of the company, including the given bank accounts.
+// identifiers returns the values by which the company can be recognised in a document: its VAT and company
+// numbers, telephone numbers, domains and names. The given bank accounts are added to them.
 func (id Identity) identifiers(accounts []string) []Mark {
 	var out []Mark
 	add := func(k Kind, all ...string) {
@@ -111,7 +112,8 @@ func (id Identity) identifiers(accounts []string) []Mark {
 	return out
 }
 
-// identifiers returns all identifiers of the supplier, except bank accounts that are shared.
+// identifiers returns the values by which the supplier can be recognised in a document, such as its names, VAT
+// numbers and bank accounts. An account that other suppliers also use is left out.
 func (s Supplier) identifiers() []Mark {
 	var own []string
 	for _, a := range s.Accounts {
@@ -129,7 +131,8 @@ type keyIndex []indexEntry
 // indexEntry pairs the hash of a key with the position of a company in its list.
 type indexEntry struct {
 	hash uint64
-	at   int32
+	// index of the company in its list
+	at int32
 }
 
 func hashOf(key string) uint64 {

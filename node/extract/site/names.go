@@ -30,9 +30,9 @@ var legalFormSet = sync.OnceValue(func() map[string]bool {
 // maxLegalFormLen is the maximum number of letters in a legal form.
 const maxLegalFormLen = 24
 
-// coreName returns a name normalised for comparison: without legal form, punctuation and spaces. It may also cut
-// off the end of a word that looks like a legal form, consistently for all names; matching whole words with a
-// pattern would take a second for 50,000 suppliers.
+// coreName reduces a company name to a form for comparison, without legal form, punctuation and spaces. It also
+// cuts off a word ending that merely looks like a legal form, but does so for all names alike. Matching whole
+// words with a pattern would take a second for 50,000 suppliers.
 func coreName(name string) string {
 	c := value.Squash(name)
 	for n := maxLegalFormLen; n > 1; n-- {

@@ -11,20 +11,22 @@ import (
 // Sender is the supplier that matches the identifiers in a document.
 type Sender struct {
 	*Supplier      // nil if no known supplier matches
-	By        int  // index of the strongest matching Mark
+	By        int  // index of the strongest match among the identifiers passed to Site.Sender
 	Proven    bool // the match needs no review; otherwise it is a suggestion
 }
 
 // evidence records which identifiers in a document match one supplier.
 type evidence struct {
+	// the supplier's position in the supplier list
 	at              int32
 	by              int           // index of the strongest matching Mark
 	kinds           map[Kind]bool // the kinds of identifier that match
 	hasUniqueNumber bool          // a VAT number or labelled company number matches
 }
 
-// isConclusive reports whether the matches suffice to accept the supplier: a unique number, two other identifiers,
-// or the name together with one identifier or the postcode.
+// isConclusive reports whether enough identifiers match to accept the supplier as a document's sender. A VAT
+// number or labelled company number is enough by itself. So are any two of bank account, telephone number, domain
+// and company number. The name is enough together with one of those four or with the postcode.
 func (e *evidence) isConclusive() bool {
 	keys := 0
 	for _, k := range []Kind{ByAccount, ByPhone, ByDomain, ByNumber} {
@@ -87,17 +89,18 @@ func (s *Site) Sender(identifiers []Mark) Sender {
 	return s.bestMatch(slices.Collect(maps.Values(found)), vats)
 }
 
-// bestMatch returns the supplier whose evidence of being a document's sender is stronger than any other's, or a
-// zero Sender if there is none. vats are the VAT numbers in the document; one that conflicts with the supplier's
-// rules it out.
-func (s *Site) bestMatch(all []*evidence, vats []string) Sender {
-	if len(all) == 0 {
+// bestMatch picks the supplier that most likely sent a document. candidates holds the matching identifiers of each
+// possible supplier. It returns a zero Sender if there are no candidates or the best two are tied. vats holds the
+// VAT numbers in the document. The best supplier is also rejected if the document shows a different VAT number
+// from the supplier's country instead of its own.
+func (s *Site) bestMatch(candidates []*evidence, vats []string) Sender {
+	if len(candidates) == 0 {
 		return Sender{}
 	}
-	slices.SortFunc(all, func(a, b *evidence) int { return cmp.Or(b.weight()-a.weight(), int(a.at-b.at)) })
-	best, supplier := all[0], s.supplierAt(all[0].at)
+	slices.SortFunc(candidates, func(a, b *evidence) int { return cmp.Or(b.weight()-a.weight(), int(a.at-b.at)) })
+	best, supplier := candidates[0], s.supplierAt(candidates[0].at)
 	var next *evidence
-	for _, e := range all[1:] {
+	for _, e := range candidates[1:] {
 		if o := s.supplierAt(e.at); isSameSupplier(supplier, o) { // a duplicate entry in the supplier list
 			supplier.mergeEntry(o)
 		} else if next == nil {
@@ -130,8 +133,10 @@ func shareVAT(a, b Supplier) bool {
 	return slices.ContainsFunc(a.VAT, func(v string) bool { return slices.Contains(b.VAT, v) })
 }
 
-// hasConflictingVAT reports whether vats has a VAT number from a country in which the supplier has a different
-// one. The document is then from a sister company, which may share the name, telephone number and domain.
+// hasConflictingVAT reports whether a document shows a VAT number that contradicts the supplier's. vats holds the
+// document's VAT numbers. A number contradicts if it is from the same country as one of the supplier's numbers but
+// differs from it. The document is then from a sister company, which may share the name, telephone number and
+// domain.
 func (s Supplier) hasConflictingVAT(vats []string) bool {
 	return slices.ContainsFunc(s.VAT, func(own string) bool {
 		return slices.ContainsFunc(vats, func(v string) bool { return v != VATKey(own) && value.VATCountry(v) == value.VATCountry(own) })

@@ -97,8 +97,9 @@ const (
 type Site struct {
 	companies []Company
 	suppliers []Supplier
-	own, keys keyIndex // identifiers of companies and of suppliers
-	digest    string
+	own, keys keyIndex // own indexes the identifiers of companies, and keys those of suppliers
+	// hash of the contents; see Digest
+	digest string
 
 	// A Site made by With shares the suppliers and the index of base.
 	base   *Site
@@ -129,8 +130,9 @@ func digestOf(parts ...any) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// With returns a copy of the master data whose suppliers are added, followed by those of s except at the positions
-// in hidden. Its cost depends on its arguments, not on the size of s. It retains both arguments.
+// With returns a copy of s with a modified supplier list. added holds new suppliers, which come first in the copy.
+// hidden holds the positions of existing suppliers to leave out. The cost depends on the arguments, not on the
+// size of s. The copy retains both arguments.
 func (s *Site) With(added []Supplier, hidden map[int]bool) *Site {
 	if len(added)+len(hidden) == 0 {
 		return s
@@ -219,8 +221,9 @@ func (s *Site) Suppliers() []Supplier {
 	return out
 }
 
-// Supplier looks up a supplier as a document's result refers to it: by ERP number, or by name if number is empty.
-// Duplicate entries are merged. It returns nil if there is no such supplier.
+// Supplier looks up a supplier by its ERP number or, if number is empty, by name. These are the two ways in which
+// an extraction result refers to a supplier. Duplicate list entries are merged. It returns nil if there is no such
+// supplier.
 func (s *Site) Supplier(number, name string) *Supplier {
 	for x := range s.allSuppliers {
 		if number != "" && x.Number == number || number == "" && x.Number == "" && x.Called(name) {

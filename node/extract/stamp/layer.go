@@ -14,19 +14,21 @@ const (
 	maxRun      = 200  // a longer horizontal run of ink is a rule or a shaded band
 )
 
-// layer is a map of ink strength over a scaled-down page image (the working image), for either coloured ink or all
-// ink.
+// layer records how much ink is at each pixel of a scaled-down page image. It is used to find stamps. A layer
+// holds either the coloured ink only, or all ink.
 type layer struct {
+	// w and h are the width and height of the scaled-down image in pixels.
 	w, h  int
-	step  int     // page pixels per working pixel
-	ink   []uint8 // strength; 0 for paper
-	inked []bool  // by row: the row has ink
-	known []bool  // the pixel lies in a word that was already read
-	thin  bool    // the strokes of known words are in this layer too
+	step  int     // scale factor: page pixels per pixel of the layer
+	ink   []uint8 // ink strength of each pixel, row by row; 0 for blank paper
+	inked []bool  // for each pixel row, whether it has any ink
+	known []bool  // for each pixel, whether it lies in a word that was already read
+	thin  bool    // the layer includes ordinary text, whose thin strokes are ignored inside words already read
 }
 
-// inkLayers scales img down and returns its ink as layers: one of coloured ink, if img has colours, and one of all
-// ink. words are the boxes of the text that was already read. It returns nil for a tiny image.
+// inkLayers scales a page image down and measures the ink at each pixel, in preparation for finding stamps. It
+// returns a layer with only the coloured ink, unless img is greyscale, and then a layer with all ink. words holds
+// the bounding boxes of the text that was already read. It returns nil for a tiny image.
 func inkLayers(img image.Image, words []image.Rectangle) []*layer {
 	b := img.Bounds()
 	step := max(1, (max(b.Dx(), b.Dy())+workingSide/2)/workingSide)
@@ -74,8 +76,9 @@ func (l *layer) fillGray(img *image.Gray, background int) {
 	}
 }
 
-// fillColour sets the ink strengths of two layers from the RGB pixels that pixelAt returns: coloured by how much a
-// pixel's hue differs from the background, and dark by how much darker it is.
+// fillColour fills two ink layers from a colour image. pixelAt returns the RGB value of a pixel, and background is
+// the paper's RGB colour. The layer coloured receives how much each pixel's hue differs from the paper. The layer
+// dark receives how much darker each pixel is than the paper.
 func fillColour(coloured, dark *layer, pixelAt func(x, y int) [3]int, background [3]int) {
 	for y := range dark.h {
 		for x := range dark.w {

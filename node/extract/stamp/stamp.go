@@ -86,8 +86,8 @@ func (m Mark) Image() *image.Gray {
 	return out
 }
 
-// clusters returns the ink pixels outside the words that were already read, grouped into clusters of nearby
-// pixels.
+// clusters groups the layer's ink pixels into clusters of nearby pixels, each of which may be a stamp. Pixels
+// inside words that were already read are left out.
 func (l *layer) clusters() [][]image.Point {
 	cols, rows := l.w/cellSide, l.h/cellSide
 	cells := make([][]image.Point, cols*rows)
@@ -116,8 +116,9 @@ func (l *layer) clusters() [][]image.Point {
 	return out
 }
 
-// strokes returns the ink pixels, outside words that were already read, in the square grid cell whose top left
-// corner is (x0, y0). It returns nil if they could be a ruled line, a crossing of ruled lines or dust.
+// strokes returns the ink pixels in one small square of the page that may belong to the lettering of a stamp. (x0,
+// y0) is the square's top left corner. Pixels inside words that were already read are left out. It returns nil if
+// the ink could be just a ruled line, a crossing of ruled lines or dust.
 func (l *layer) strokes(x0, y0 int) []image.Point {
 	const minLines = 4 // rows and columns with ink
 	var perRow, perColumn [cellSide]int
@@ -140,8 +141,9 @@ func (l *layer) strokes(x0, y0 int) []image.Point {
 	return points
 }
 
-// partlyInked counts the rows or columns of a grid cell that have more ink than the emptiest one, or more than
-// three inked pixels. counts holds the inked pixels of each. A ruled line yields a low count.
+// partlyInked helps to distinguish lettering from a ruled line in a small square of the image. counts holds the
+// number of ink pixels in each pixel row, or each pixel column, of the square. It returns how many of the counts
+// are above the smallest count or above three. A ruled line yields a low result.
 func partlyInked(counts [cellSide]int) int {
 	lowest, n := slices.Min(counts[:]), 0
 	for _, c := range counts {
@@ -152,7 +154,8 @@ func partlyInked(counts [cellSide]int) int {
 	return n
 }
 
-// measure fits a strip to points along their principal axis. ok is false if the strip does not look like lettering.
+// measure fits a rotated rectangle around a cluster of ink pixels and returns it as a possible stamp. ok is false
+// if the rectangle's size, proportions or ink density do not suit a line of lettering.
 func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
 	n := float64(len(points))
 	var x, y, xx, xy, yy float64
@@ -178,7 +181,8 @@ func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
 	return m, length >= minLength && height >= minHeight && length >= minAspect*height && fill >= minFill && fill <= maxFill
 }
 
-// extent returns the middle and the size of the range that holds all but the outermost hundredth of values.
+// extent returns the midpoint and the width of the range of values. It ignores outliers: the lowest and the
+// highest 0.5% of the values. It sorts values in place.
 func extent(values []float64) (middle, size float64) {
 	slices.Sort(values)
 	low, high := values[len(values)/200], values[len(values)-1-len(values)/200]

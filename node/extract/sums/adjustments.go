@@ -14,18 +14,21 @@ import (
 // unsigned.
 type adjustment struct {
 	page.Candidate
-	added    bool
+	// added is true for a surcharge and false for a discount.
+	added bool
+	// carriage is true for a freight charge.
 	carriage bool
 }
 
 // maxAdjustments is the maximum number of adjustment rows considered.
 const maxAdjustments = 12
 
-// deriveAdjustments derives the discount and surcharge totals between the line items and the net total (EN 16931,
-// BT-106 to BT-109), for documents that print each discount and charge on its own row or omit the line item total.
-// It derives nothing that does not add up to the net total. If the line item total is known only to differ from
-// the net total, that field is returned as unresolved. rows holds the indexes of the discount and charge rows that
-// a sum confirmed.
+// deriveAdjustments calculates an invoice's total discount and total surcharge, which lead from the line item
+// total to the net total (EN 16931, BT-106 to BT-109). It serves documents that print each discount and charge on
+// its own row, or omit the line item total. It sets nothing unless the amounts add up to the net total.
+//
+// rows is the set of indexes of the discount and charge rows that were used. unresolved is normally nil. It is the
+// line item total's field if that total is known to differ from the net total but could not be calculated.
 func (r *Reader) deriveAdjustments() (unresolved *amountField, rows map[int]bool) {
 	if r.checks.Base < 0 {
 		return nil, nil
@@ -63,9 +66,10 @@ func (r *Reader) deriveAdjustments() (unresolved *amountField, rows map[int]bool
 	return nil, nil
 }
 
-// dropFalseAdjustments removes implausible candidates. From the line item total it removes the taxable amount of a
-// single one of several tax rates. From that field and the discount and surcharge totals it removes numbers that
-// are not amounts: those with no decimals and no label in the total's column.
+// dropFalseAdjustments removes implausible candidates for the line item total, the discount total and the
+// surcharge total. From all three it removes numbers that have no decimals, no currency and no label in the column
+// of the totals. If the document has several tax rates, it also rejects the taxable amount of a single rate as the
+// line item total.
 func (r *Reader) dropFalseAdjustments() {
 	ts := r.taxes.Find()
 	r.base.removeCandidates(func(c page.Scored) bool {
@@ -79,8 +83,10 @@ func (r *Reader) dropFalseAdjustments() {
 	}
 }
 
-// possibleNetTotals returns the possible net totals in hundredths: the printed one; the gross total minus tax,
-// which US invoices omit and others print only before freight; and, if no tax was found, the gross total.
+// possibleNetTotals returns the amounts that may be the invoice's net total, in hundredths. The printed net total
+// comes first, if there is one. Next is the gross total minus the tax, or the gross total itself if no tax was
+// found. That calculation is needed because US invoices omit the net total, and others print it only before
+// freight.
 func (r *Reader) possibleNetTotals() (out []int64) {
 	if r.adjusted.isConfident() {
 		out = append(out, r.adjusted.minor())
@@ -93,13 +99,14 @@ func (r *Reader) possibleNetTotals() (out []int64) {
 	return out
 }
 
-// matchAdjustments returns the longest run of the discounts and charges in all that turns the sum of one of bases,
-// the possible line item totals, into net (in hundredths). It also returns that base. Both are nil if there is no
-// such run.
-func matchAdjustments(net int64, bases [][]page.Candidate, all []adjustment) (base []page.Candidate, adjustments []adjustment) {
-	for n := len(all); n > 0; n-- {
-		for from := 0; from+n <= len(all); from++ {
-			adjustments = all[from : from+n]
+// matchAdjustments looks for the discounts and charges that explain the difference between the line item total and
+// the net total. net is the net total in hundredths. Each element of bases is a set of amounts that may sum to the
+// line item total. found holds the document's discounts and charges. It returns the element of bases and the
+// longest consecutive part of found that together add up to net. Both results are nil if nothing adds up.
+func matchAdjustments(net int64, bases [][]page.Candidate, found []adjustment) (base []page.Candidate, adjustments []adjustment) {
+	for n := len(found); n > 0; n-- {
+		for from := 0; from+n <= len(found); from++ {
+			adjustments = found[from : from+n]
 			deducted, added := splitAdjustments(adjustments)
 			for _, base := range bases {
 				if taxes.Sum(base)-taxes.Sum(deducted)+taxes.Sum(added) == net {
@@ -182,8 +189,9 @@ func (r *Reader) dropLineItemAmounts() {
 	}
 }
 
-// possibleLineTotals returns the sets of amounts that may make up the line item total: each printed candidate for
-// it, and the item amounts without the discount and charge rows in except.
+// possibleLineTotals returns the alternatives for the total of an invoice's line items. Each alternative is a set
+// of amounts to add up. Every printed candidate for that total forms a set of one. The last set holds the amounts
+// in items, leaving out those on the rows of the discounts and charges in except.
 func (r *Reader) possibleLineTotals(items []page.Candidate, except []adjustment) (out [][]page.Candidate) {
 	for _, c := range r.base.topCandidates() {
 		if c.Decimals == 2 {
@@ -199,9 +207,9 @@ func (r *Reader) possibleLineTotals(items []page.Candidate, except []adjustment)
 	return out
 }
 
-// applyAdjustments sets and confirms the line item total from base, and the discount and surcharge totals from
-// adjustments, once these are known to add up to the net total. It returns the set of the adjustments' row
-// indexes.
+// applyAdjustments stores amounts that are known to add up to the net total, and marks their fields as confirmed.
+// The sum of base becomes the line item total. The sums of adjustments become the discount total and the surcharge
+// total. It returns the set of row indexes on which the adjustments are printed.
 func (r *Reader) applyAdjustments(base []page.Candidate, adjustments []adjustment) map[int]bool {
 	r.setToSum(r.base, base...)
 	r.base.proven, r.adjusted.proven = true, true

@@ -17,9 +17,10 @@ const (
 	minLearnedShare = 0.02 // the same, for model-ranked candidates
 )
 
-// termChoice is the candidate chosen for one term of a sum check.
+// termChoice is the candidate amount chosen for one term of an equation, such as the tax in net+tax=gross.
 type termChoice struct {
-	field   *amountField
+	field *amountField
+	// rank is the index of the chosen candidate in the field's list.
 	rank    int
 	negated bool // counts with the opposite sign
 }
@@ -27,8 +28,9 @@ type termChoice struct {
 // amount returns the chosen candidate.
 func (c termChoice) amount() *page.Scored { return &c.field.list[c.rank] }
 
-// applySumChecks moves to the front the candidates that satisfy a sum check of the document type, and marks their
-// fields as confirmed.
+// applySumChecks tests the document type's equations, such as net+tax=gross, against the candidate amounts.
+// Candidates that satisfy an equation become their fields' first choices, and those fields are marked as
+// confirmed.
 func (r *Reader) applySumChecks() {
 	r.findIncludedTax()
 	r.applyTotalsColumn()
@@ -95,9 +97,12 @@ func (f *amountField) minSumScore() float64 {
 	return max(minTriedScore, minRulesShare*f.list[0].Score)
 }
 
-// isPlausibleSum reports whether the amounts chosen for the terms of an equation are unlikely to add up by chance.
-// That needs three non-zero amounts that are not all equal, no text counted twice, a tax that is a possible share
-// of its basis, and no needless override of the ranking model's choices.
+// isPlausibleSum reports whether amounts that satisfy an equation, such as net+tax=gross, are unlikely to do so by
+// chance. chosen holds the amounts picked for the equation's terms. All of the following must hold:
+//   - At least three amounts are non-zero, and they are not all equal.
+//   - No printed amount is used twice.
+//   - A tax is a plausible percentage of its net amount.
+//   - The ranking model's first choices are not overridden needlessly.
 func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 	var values []string
 	for i, c := range chosen {
@@ -115,17 +120,19 @@ func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 	return (!check.IsTotalPaidDue(terms) || !chosen[1].negated || isCredibleBalance(chosen[0].amount(), chosen[1].amount(), chosen[2].amount())) && respectsModel(chosen)
 }
 
-// isCredibleBalance reports whether balance is credible as a previous balance that adds to the amount due: it is
-// negative, labelled, or printed between the total and the amount due. Prices in the table above could otherwise
-// add up by chance.
+// isCredibleBalance reports whether the amount balance can be a balance carried over from earlier invoices, which
+// leads from total to the amount due. The balance must be negative, have a label, or be printed between total and
+// due. Without this check, prices in the table above could add up by chance.
 func isCredibleBalance(total, balance, due *page.Scored) bool {
 	return balance.Minor() < 0 || balance.Relation != page.NoLabel || total.Row < balance.Row && balance.Row < due.Row
 }
 
-// respectsModel reports whether the amounts chosen to satisfy an equation stay close to the ranking model's first
-// choices. They may differ in one field at most, and only if the model is uncertain there or the alternative is
-// nearly as good. Some of many combinations fit by chance, so a confident value is kept even next to other
-// confident parts, since a service charge or discount may lie between. An amount rounded for cash is also kept.
+// respectsModel reports whether the amounts chosen to satisfy an equation agree well enough with the ranking
+// model's first choices. The check is needed because some of the many combinations add up by chance.
+//
+// At most one field may differ from the model's choice. The model must be uncertain about that field, or rate the
+// alternative nearly as high. A confident value is kept even if the other amounts are confident too, since a
+// service charge or discount may lie between them. An amount rounded for cash payment is also kept.
 func respectsModel(chosen []termChoice) bool {
 	moved := slices.DeleteFunc(slices.Clone(chosen), func(c termChoice) bool { return c.rank == 0 || c.field.best().Method != page.ByScorer })
 	if len(moved) != 1 {
@@ -139,10 +146,11 @@ func respectsModel(chosen []termChoice) bool {
 	return value.Abs(from.Minor()-to.Minor()) > page.MaxTwin && (confidence < doubtfulScore || max(to.Score, to.Unaided) >= asGoodShare*confidence)
 }
 
-// applyEqualityChecks applies the equations in which two fields are equal apart from optional terms, such as
-// total-paid?=due. If the two are equal, the optional terms must be zero: if everything is due, nothing was
-// prepaid. If the optional terms are zero, either field fills in the other, except that unresolved, which may be
-// nil, is never filled in.
+// applyEqualityChecks corrects amounts using equations with two required fields and some optional ones, such as
+// total - paid = due, where paid is optional. If the two required fields are equal, non-zero candidates for the
+// optional fields are removed: if everything is due, nothing was prepaid. If the optional fields are zero or
+// absent, a missing required field is copied from the other one. unresolved is a field that must never be filled
+// in that way; it may be nil.
 func (r *Reader) applyEqualityChecks(unresolved *amountField) {
 	for _, terms := range r.checks.All {
 		var required, optional []*amountField

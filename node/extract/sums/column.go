@@ -19,9 +19,9 @@ const (
 	maxColumnRows = 40 // maximum rows of a table that is summed
 )
 
-// applyTotalsColumn sets net, tax and gross from a column in which a net amount and the taxes directly below it
-// add up to a total. It ignores labels, because the item total before a discount is also called a total. It
-// changes nothing if the document has several such columns or a larger total.
+// applyTotalsColumn sets the net, tax and gross fields from amounts printed one below the other. It looks for a
+// net amount, then its taxes, then their sum. It ignores labels, because the item total before a discount is also
+// called a total. It changes nothing if the document has several such columns, or a larger total.
 func (r *Reader) applyTotalsColumn() {
 	if r.checks.Tax < 0 || r.page.FieldHinted("payable") < 0 {
 		return
@@ -41,15 +41,16 @@ func (r *Reader) applyTotalsColumn() {
 	r.net.proven, r.tax.proven, r.gross.proven = true, true, true
 }
 
-// totalsColumnAt returns the gross total, the net amount and the taxes, in that order, of a totals column whose
-// net amount is on the row first. It returns nil if no such column starts there.
-func (r *Reader) totalsColumnAt(first *layout.Row) []page.Candidate {
-	net, ok := r.lastAmountOnRow(first.Index)
+// totalsColumnAt checks whether netRow starts a column of totals: a net amount, taxes below it, and then their
+// sum. It returns the gross total, the net amount and the taxes, in that order. It returns nil if there is no such
+// column.
+func (r *Reader) totalsColumnAt(netRow *layout.Row) []page.Candidate {
+	net, ok := r.lastAmountOnRow(netRow.Index)
 	if !ok || net.Minor() <= 0 {
 		return nil
 	}
 	column := []page.Candidate{net}
-	for _, rw := range r.page.Layout.Below(first, mostTaxes+mostBetween+1) {
+	for _, rw := range r.page.Layout.Below(netRow, mostTaxes+mostBetween+1) {
 		c, ok := r.lastAmountOnRow(rw.Index)
 		switch {
 		case !ok, locale.Has("rounding", rw.Text) && slices.Contains(r.page.RoundedBy, c.Minor()):
@@ -89,8 +90,9 @@ func (r *Reader) amountsBelow(c page.Candidate) (out []page.Candidate) {
 	return slices.DeleteFunc(out, func(o page.Candidate) bool { return !r.inColumn(c, o) })
 }
 
-// applyTotalsRow sets net, tax and gross from the last row of a table that has a column for each, if the rows
-// above add up to that row. The first row of such a table is also consistent but is not the total.
+// applyTotalsRow sets the net, tax and gross fields from the totals row of a table with net, tax and gross
+// columns. A row counts as the totals row only if the rows above add up to it. That check is needed because net
+// plus tax equals gross on ordinary rows too.
 func (r *Reader) applyTotalsRow() {
 	chosen := r.gross.best().Row
 	for row := len(r.page.ByRow) - 1; row >= chosen && len(r.gross.list) > 0; row-- {
@@ -109,8 +111,9 @@ func (r *Reader) applyTotalsRow() {
 	}
 }
 
-// totalsOnRow returns the tax, net and gross amounts of a row, or nil unless they add up. The row may have no
-// other amounts, except parts of the tax between the net amount and the tax total.
+// totalsOnRow looks for a tax, a net amount and their sum on the row with the given index. It returns them in the
+// order tax, net, gross, or nil if the amounts do not add up. The only other amounts allowed on the row are parts
+// of the tax, printed between the net amount and the total tax.
 func (r *Reader) totalsOnRow(row int) []page.Candidate {
 	on := taxes.WithCents(r.page.ByRow[row])
 	if n := len(on); n > 4 && taxes.Sum(on[1:n-2]) == on[n-2].Minor() && r.taxes.Near(row, maxColumnRows) {
@@ -123,8 +126,9 @@ func (r *Reader) totalsOnRow(row int) []page.Candidate {
 	return on
 }
 
-// firstSummedRow returns the index of the first of the table rows above row whose columns add up to totals, the
-// tax, net and gross amounts on that row, or -1 if none do. The tax column may hold only rates.
+// firstSummedRow checks that a table's totals row is the sum of the rows above it. row is the index of the totals
+// row, and totals holds its tax, net and gross amounts. It returns the index of the topmost row included in the
+// sum, or -1 if the columns do not add up. The tax column is not checked if it holds only rates.
 func (r *Reader) firstSummedRow(totals []page.Candidate, row int) int {
 	var sums [3]int64
 	for i := row - 1; i >= max(0, row-maxColumnRows) && r.page.Layout.Rows[i].Page == totals[0].Page; i-- {

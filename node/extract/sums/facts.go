@@ -10,14 +10,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Facts holds the arithmetic relations between the amounts of a document. Amounts are in hundredths.
+// Facts holds the arithmetic relations between the amounts printed in a document. Every map except Column is keyed
+// by an amount in hundredths.
 type Facts struct {
 	Size   map[int64]int   // rank by size among distinct amounts, 0 for the largest
-	Sum    map[int64]int   // number of ways an amount is the sum of two others
-	Part   map[int64]int   // number of such sums in which an amount is a term
-	Twin   map[int64]int   // 1 for the rounded form of another amount; -1 for that exact amount
-	Role   map[int64]int   // 1 net, 2 tax, 3 gross in a consistent tax table
-	Column map[[2]int]bool // row and first token of amounts that total the column above
+	Sum    map[int64]int   // number of ways in which the amount is the sum of two other amounts
+	Part   map[int64]int   // number of such sums in which the amount is one of the two parts
+	Twin   map[int64]int   // cash rounding: 1 if the amount is another amount rounded, -1 if it is the unrounded one
+	Role   map[int64]int   // the amount's role in a tax table that adds up: 1 net, 2 tax, 3 gross
+	Column map[[2]int]bool // amounts that are the sum of the column above, keyed by row index and first token index
 }
 
 // maxAmounts bounds the search for sums on a page full of numbers.

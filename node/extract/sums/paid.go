@@ -10,7 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Payment is the strength of the textual evidence that an invoice has been paid, apart from any sum.
+// Payment grades how strongly an invoice's wording, such as a "paid" stamp, shows that it has already been paid.
+// It does not take arithmetic into account.
 type Payment int
 
 const (
@@ -41,8 +42,9 @@ func namesDeferredPayment(text string) bool {
 	return locale.Has("transfers", text) || locale.Has("accounts debited", text)
 }
 
-// derivePaid sets r.Payment from the invoice's text. If the invoice is already paid, as those of web shops are,
-// and prints no amount due apart from the total, it sets the paid amount to the total and the amount due to zero.
+// derivePaid checks whether an invoice's text shows that it is already paid, as is usual for web shops. It stores
+// the finding in r.Payment. For a paid invoice it sets the paid amount to the total and the amount due to zero. It
+// does not do so if the invoice prints a separate amount due.
 func (r *Reader) derivePaid() {
 	if len(r.total.list) == 0 || r.Payment != Unpaid {
 		return
@@ -65,9 +67,9 @@ func (r *Reader) derivePaid() {
 	}
 }
 
-// paymentEvidence returns how strongly the row rw indicates that total has already been paid. Whatever the
-// wording, a single card or similar method named below the total, or on its own, hints at payment, unless dueLater
-// reports that the invoice has a later due date.
+// paymentEvidence rates how strongly the text of row rw shows that the invoice is already paid. total is the
+// invoice's total. dueLater is true if the due date is after the invoice date. A single payment method such as a
+// card, named below the total or alone in a cell, is a hint of payment unless dueLater is true.
 func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater bool) Payment {
 	text, repeatsTotal, part := rw.Text, false, false
 	for _, c := range r.page.OnRow(rw.Index, doc.Money) {
@@ -102,8 +104,9 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 	return Unpaid
 }
 
-// classifyStamp classifies a "paid" stamp by its leading words. "Freight paid" does not refer to the invoice, and
-// unknown words need review.
+// classifyStamp rates how strongly the text of a "paid" stamp shows that the invoice is paid. The words before
+// "paid" decide. A plain "Paid" yields Stamped. "Freight paid" yields only Hinted, because it does not refer to
+// the invoice. Unknown words yield Inferred, which needs review.
 func classifyStamp(text string) Payment {
 	switch before := paidStamp.FindStringSubmatch(text)[1]; {
 	case locale.Has("not all paid", before), locale.Has("carriage", before):
@@ -114,8 +117,9 @@ func classifyStamp(text string) Payment {
 	return Inferred
 }
 
-// isPlacedLikeStamp reports whether a cell is on the first page and its row has no number, no other label and no
-// currency symbol of an amount still to be filled in.
+// isPlacedLikeStamp reports whether a cell that says "paid" stands alone like a stamp, and is not the label of an
+// amount. The cell's row rw must be on the first page. The row must have no number, no other label and no currency
+// symbol.
 func (r *Reader) isPlacedLikeStamp(rw *layout.Row, cell layout.Span) bool {
 	return rw.Page == 0 && !value.HasDigit(rw.Text) && len(value.FindCurrencies(rw.Text+" 0", r.page.Hints)) == 0 &&
 		!slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.To <= cell.From || m.At.From >= cell.To })

@@ -18,9 +18,9 @@ func Withheld(text string) bool { return locale.Has("kept back", text) }
 // mentionsCashDiscount reports whether text refers to an early payment discount.
 func mentionsCashDiscount(text string) bool { return locale.Has("cash discounts", text) }
 
-// dropCashDiscounts removes early payment discounts from the net and tax candidates, because a discount and the
-// reduced amount also add up to the total. It removes discounts and withheld amounts from the paid candidates, and
-// day counts from the amount due.
+// dropCashDiscounts removes candidate amounts that really belong to the payment terms. It rejects early payment
+// discounts as the net amount or tax, because a discount and the reduced amount also add up to the total. It
+// rejects such discounts and withheld amounts as the amount paid. It rejects a number of days as the amount due.
 func (r *Reader) dropCashDiscounts() {
 	r.net.removeCandidates(func(c page.Scored) bool { return mentionsCashDiscount(r.rowText(c.Candidate)) })
 	items := map[int]string{} // line item totals by row; not a tax unless a tax keyword is next to them
@@ -44,9 +44,9 @@ func (r *Reader) isDayCount(c page.Scored) bool {
 		value.HasLetters(rw.Tokens[c.At.To].Text, len("day"))
 }
 
-// preferDueAsTotal makes the amount due the first candidate for the total if it is the largest amount and has the
-// better label. The amount due may be less than the total but rarely more; the sum checks handle a previous
-// balance.
+// preferDueAsTotal uses the amount due as the invoice total if that is the better guess. The amount due must be
+// the document's largest amount and score higher than the current total. An amount due rarely exceeds the total;
+// the exception, a previous balance, is handled by the sum checks.
 func (r *Reader) preferDueAsTotal() {
 	total, due := r.total.best(), r.due.best()
 	if len(r.total.list) > 0 && total.Method != page.ByScorer && due.Largest && r.due.isConfident() && due.Score > total.Score && total.Minor() >= 0 && total.Minor() <= due.Minor() {
@@ -55,8 +55,9 @@ func (r *Reader) preferDueAsTotal() {
 	}
 }
 
-// resolveDeduction chooses the total of an invoice without tax on which one amount is deducted from another. A
-// discount reduces the total, whereas a payment reduces only the amount due.
+// resolveDeduction picks the total of an invoice without tax that prints an amount, a deduction and the remainder
+// on consecutive rows. If the deduction is a discount, the remainder is the total. If it is a payment, the first
+// amount is the total, because a payment reduces only the amount due.
 func (r *Reader) resolveDeduction() {
 	if r.checks.Due < 0 || r.tax.hasValue() && r.tax.minor() != 0 && r.taxes.Names(r.tax.best().Candidate) {
 		return
@@ -86,9 +87,9 @@ func (r *Reader) resolveDeduction() {
 // restWithin is the maximum number of amounts between a total and the remaining amount due.
 const restWithin = 5
 
-// deriveAmountDue finds the amount due by arithmetic, whatever its label: in the total's column, deductions
-// followed by the remainder. A breakdown of the total looks the same, so the result counts as Inferred unless a
-// minus sign or keyword confirms it.
+// deriveAmountDue finds the amount still due by arithmetic, whatever its label. It looks below the total for
+// deductions followed by what remains, such as 100.00, 30.00, 70.00. A breakdown of the total into parts looks the
+// same. So, unless a minus sign or keyword confirms the deductions, r.Payment is set to Inferred.
 func (r *Reader) deriveAmountDue() {
 	total, due := r.total.best().Candidate, r.due.best()
 	if !r.total.isConfident() || r.due.isConfident() && due.Relation != page.NoLabel && due.Row > total.Row { // already found by its own label
@@ -118,8 +119,9 @@ func (r *Reader) deriveAmountDue() {
 	}
 }
 
-// isClosingTotal reports whether total is below the line items and is not repeated below last. Many bills start
-// with the total and then list its parts.
+// isClosingTotal reports whether total is the final total of an invoice, and not a summary that is followed by its
+// parts. Many bills start with such a summary. A final total is below the line items. It is also not printed again
+// below last, the last of the amounts that follow it.
 func (r *Reader) isClosingTotal(total, last page.Candidate) bool {
 	return r.isBelowLineItems(total) &&
 		!slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && c.Value == total.Value && c.Row > last.Row })
@@ -169,9 +171,9 @@ func (r *Reader) derivePrepaid() {
 	}
 }
 
-// findPaymentLine returns, as a slice of one element, the payment of amount (in hundredths) that is printed with a
-// payment method outside the row of total, as hotels list it among the charges: "Visa XXXX1162 330.20". It returns
-// nil if there is none.
+// findPaymentLine looks for a payment that is printed with its payment method, such as "Visa XXXX1162 330.20"
+// among a hotel's charges. amount is the payment to look for, in hundredths. The row of the invoice's total is
+// skipped. The result has one element, or is nil if there is no such payment.
 func (r *Reader) findPaymentLine(total page.Candidate, amount int64) []page.Candidate {
 	for _, c := range taxes.WithCents(r.page.Candidates) {
 		if c.Row != total.Row && value.Abs(c.Minor()) == amount && paymentMethod.MatchString(r.rowText(c)) {
@@ -191,11 +193,12 @@ func (r *Reader) deriveCredit() {
 	}
 }
 
-// dropClaimedAmounts removes from target the candidates that are confirmed values of the other fields, including
-// repetitions without a clear label of their own.
-func dropClaimedAmounts(target *amountField, others ...*amountField) {
+// dropClaimedAmounts stops the field target from using an amount that already belongs to another field. It removes
+// target's candidates that are the confirmed value of one of otherFields. The same value printed elsewhere is
+// removed too, unless it has a clear label of its own.
+func dropClaimedAmounts(target *amountField, otherFields ...*amountField) {
 	previous := target.best().Value
-	for _, f := range others {
+	for _, f := range otherFields {
 		if claimed := f.best(); f.proven && len(f.list) > 0 {
 			target.removeCandidates(func(c page.Scored) bool {
 				return samePosition(c.Candidate, claimed.Candidate) || c.Value == claimed.Value && claimed.Minor() != 0 && (c.Relation == page.NoLabel || c.Label < 1)

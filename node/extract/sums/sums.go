@@ -28,10 +28,14 @@ type Reader struct {
 	facts *Facts // see Facts
 
 	// Working state of Settle; see check.Sums. A field that the document type lacks has no candidates.
-	checks                       check.Sums
-	fields                       []amountField
-	net, tax, gross              *amountField
-	total, paid, due             *amountField
+	checks check.Sums
+	fields []amountField
+	// net, tax and gross are the fields of the equation net + tax = gross.
+	net, tax, gross *amountField
+	// total, paid and due are the fields of the equation total - paid = due.
+	total, paid, due *amountField
+	// base is the line item total, taken the discounts, added the surcharges, and adjusted the resulting net
+	// total.
 	base, taken, added, adjusted *amountField
 
 	Payment Payment // set by Settle
@@ -49,9 +53,10 @@ type Proof struct {
 	Changes map[int]bool // rows of discounts and charges, which are not line items
 }
 
-// Settle reorders the candidates in ranked, which is indexed by the fields of t, so that amounts that confirm each
-// other (net plus tax equals gross) come first. It adds the amounts that follow from them and modifies ranked in
-// place.
+// Settle cross-checks a document's amounts against each other, for example that net plus tax equals gross. ranked
+// holds the candidates for each field of the document type t, by field index, and is modified in place. Amounts
+// that add up move to the front, and amounts that follow from them are added. The result lists the fields that a
+// sum confirmed.
 func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	r.initFields(t, ranked)
 	r.dropCashDiscounts()
@@ -114,10 +119,11 @@ const (
 	sumDepth     = 5   // candidates tried per field
 )
 
-// amountField is the working state of one field while a document's amounts are reconciled: its ranked candidates
-// and whether a sum has confirmed the first.
+// amountField holds the candidates for one amount field, such as the tax, while a document's amounts are checked
+// against each other.
 type amountField struct {
-	list   []page.Scored // candidates, best first
+	list []page.Scored // candidates, best first
+	// proven is true if a sum has confirmed the first candidate.
 	proven bool
 }
 
@@ -179,7 +185,8 @@ func (r *Reader) setToSum(f *amountField, parts ...page.Candidate) {
 	}
 }
 
-// setFromParts makes the sum of parts the first candidate of f, located where the parts are printed.
+// setFromParts adds up the amounts in parts and makes the sum the first candidate of f. The new candidate's
+// bounding box covers the parts on the page.
 func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 	c, method := parts[0], "sum"
 	for _, p := range parts[1:] {
@@ -192,7 +199,8 @@ func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 	f.pushFront(page.Scored{Candidate: c, Features: r.page.FeaturesOf(c), Score: summedScore, Method: method})
 }
 
-// derivedZero returns a derived amount of zero, located at the byte range [from, to) of the row's text.
+// derivedZero returns a candidate for an amount of 0.00 that is inferred and not printed. Its position on the page
+// is the byte range [from, to) of the text of row rw.
 func (r *Reader) derivedZero(rw *layout.Row, from, to int) page.Scored {
 	c := r.page.LineValue(doc.Money, rw, rw.SpanAt(from, to), rw.Text[from:to], ProvenScore)
 	c.Value, c.Method, c.Decimals = "0.00", page.Derived, 2

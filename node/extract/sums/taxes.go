@@ -12,9 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// findIncludedTax sets the tax from a line stating that the best total includes it at a printed rate: "incl. 19 %
-// VAT 1.90" under 11.90. Otherwise a receipt with two items could pass for a net amount and its tax, which also
-// add up to the total.
+// findIncludedTax sets the tax field from a line such as "incl. 19 % VAT 1.90" under a total of 11.90. The amount
+// must be the tax that the total includes at the printed rate. Without this step, the two prices on a two-item
+// receipt could be mistaken for a net amount and its tax.
 func (r *Reader) findIncludedTax() {
 	total := r.gross.minor()
 	if total <= 0 {
@@ -41,8 +41,9 @@ func (r *Reader) findIncludedTax() {
 	}
 }
 
-// applyTaxTable moves to the front the net, tax and gross amounts that the tax table confirms. The table is
-// trusted if basis plus tax, rounded or not, is printed as an amount in the document.
+// applyTaxTable uses the document's tax table to choose the net, tax and gross amounts. The table's totals become
+// the first candidates of those fields. The table is trusted only if its taxable amounts plus its taxes equal an
+// amount printed in the document, possibly after rounding.
 func (r *Reader) applyTaxTable() {
 	if r.checks.Tax < 0 {
 		return
@@ -158,8 +159,9 @@ func (r *Reader) deriveNetFromTax() bool {
 // which score lower.
 func (r *Reader) hasUsableTax() bool { return r.tax.best().Score >= 2*page.MinScore }
 
-// findNetAndTaxParts returns the net and tax amounts on the page that make up total, in hundredths, and their sum,
-// which may be the total before cash rounding. taxAmounts is nil if there are none.
+// findNetAndTaxParts looks for printed net amounts and taxes that together add up to total, which is in
+// hundredths. sum is what they add up to; it may differ from total by cash rounding. taxAmounts is nil if no such
+// amounts are found.
 func (r *Reader) findNetAndTaxParts(total int64) (nets, taxAmounts []page.Candidate, sum int64) {
 	for _, sum := range r.page.Roundings(total) {
 		if nets, taxAmounts = r.partsByRate(sum); taxAmounts != nil {
@@ -175,8 +177,10 @@ const (
 	halfCent   = 0.5 // maximum rounding error of a tax, in cents
 )
 
-// partsByRate returns the net and tax amounts of the tax rates that together make up total. If no net amounts are
-// printed, the gross amounts implied by two or more rates must add up to total, within rounding to the cent.
+// partsByRate looks for one net amount and one tax per tax rate that together add up to total, which is in
+// hundredths. Both results are nil if there are none. If the document prints no net amounts, they are calculated
+// from each tax and its rate, and only the taxes are returned. That needs at least two rates, and allows for
+// rounding to the cent.
 func (r *Reader) partsByRate(total int64) (nets, taxAmounts []page.Candidate) {
 	rows := r.taxes.Find()
 	for _, set := range slices.Backward(taxes.Subsets(rows[:min(len(rows), maxTaxRows)])) {
@@ -211,8 +215,8 @@ func (r *Reader) partsByRate(total int64) (nets, taxAmounts []page.Candidate) {
 	return nil, taxAmounts
 }
 
-// findNetTaxPair returns two amounts on one row, under a tax keyword, that add up to total as a net amount and its
-// tax.
+// findNetTaxPair looks for a net amount and its tax side by side on one row, under a word such as "VAT". The two
+// must add up to total, which is in hundredths. Each result has one element, or is nil if there is no such pair.
 func (r *Reader) findNetTaxPair(total int64) (nets, taxAmounts []page.Candidate) {
 	for _, rw := range r.page.Layout.Rows {
 		amounts := taxes.WithCents(r.page.ByRow[rw.Index])

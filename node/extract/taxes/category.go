@@ -65,8 +65,9 @@ func exemptionCategory(text string) string {
 	return "E"
 }
 
-// linesAround returns rw and the nearby rows on its page, nearest first, except rows with several amounts, which
-// belong to another tax.
+// linesAround returns the rows to search for the reason why a tax table row rw has no tax. These are rw itself and
+// the nearby rows on its page, nearest first. Nearby rows with several amounts are left out, because they belong
+// to another tax.
 func (r *Reader) linesAround(rw *layout.Row) []*layout.Row {
 	out := []*layout.Row{rw}
 	for d := 1; d <= reasonsWithin; d++ {

@@ -18,8 +18,9 @@ import (
 type Reader struct {
 	page *page.Page
 
-	lines    []Line // see Lines
-	taxes    []Row  // see Find
+	lines []Line // cached result of Lines
+	taxes []Row  // cached result of Find
+	// searched is true once Find has run.
 	searched bool
 
 	byBasis, byAmount map[string][]Row // the rows found so far, by basis and by amount
@@ -28,13 +29,14 @@ type Reader struct {
 // New returns a Reader for p.
 func New(p *page.Page) *Reader { return &Reader{page: p} }
 
-// Row is a row of a tax table, recognised by its arithmetic: rate times basis equals the amount.
+// Row is one row of an invoice's tax table, such as "19 % of 100.00: 19.00". Basis is the taxable net amount, and
+// Amount is the tax on it. A row is recognised by its arithmetic: Rate times Basis equals Amount.
 type Row struct {
 	Rate, Basis, Amount page.Candidate
 
 	nearKeyword bool   // a tax keyword is on or near the row
-	half        string // the tax's name, if it is one of two halves with the same rate and basis
-	secondHalf  bool   // second half; the basis is counted with the first
+	half        string // the tax's name, such as CGST, if it is levied in two halves with the same rate and basis
+	secondHalf  bool   // the row is the second of the two halves, so its basis is not counted again
 }
 
 // halfTax matches the name of a tax that is levied together with another at the same rate on the same basis.
@@ -43,7 +45,8 @@ var halfTax = locale.NewPattern(`(?i){half taxes}`)
 // rate returns the tax rate in hundredths of a percent.
 func (t Row) rate() int64 { return value.Hundredths(t.Rate.Value) }
 
-// Totals returns the sum of the bases and the sum of the tax amounts of rows, in hundredths.
+// Totals adds up the rows of a tax table. net is the sum of the taxable amounts, and tax is the sum of the taxes.
+// Both are in hundredths.
 func Totals(rows []Row) (net, tax int64) {
 	for _, t := range rows {
 		if tax += t.Amount.Minor(); !t.secondHalf {
@@ -71,12 +74,12 @@ const (
 
 func exceedsMaxRate(rate page.Candidate) bool { return value.Hundredths(rate.Value) > MaxRate }
 
-// Possible reports whether tax is at most the highest plausible tax rate (MaxRate) of basis, ignoring signs. Both
-// are in hundredths.
-func Possible(tax, basis int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(basis) }
+// Possible reports whether tax is small enough to be the tax on the amount net. It must not exceed the tax at the
+// highest plausible rate, MaxRate. Both amounts are in hundredths, and their signs are ignored.
+func Possible(tax, net int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(net) }
 
-// Within reports whether tax is the tax that the gross amount total includes at the given rate, within rounding.
-// Amounts are in hundredths, and rate is in hundredths of a percent.
+// Within reports whether the gross amount total includes exactly tax at the given rate, allowing for rounding. For
+// example, 11.90 includes 1.90 at 19%. Amounts are in hundredths, and rate is in hundredths of a percent.
 func Within(total, tax, rate int64) bool {
 	return value.Abs(total*rate-tax*(Whole+rate)) <= Whole+rate
 }
@@ -91,9 +94,9 @@ func RateIn(text string, h value.Hints) (string, bool) {
 // Reach is the maximum number of rows between a tax keyword and its amounts.
 const Reach = 8
 
-// Find returns the rows of tax tables in any layout: rows on which a rate, a basis and an amount agree, and rows
-// with a rate and an amount whose basis is nearby. Of several rows it keeps those whose sum is printed in the
-// document. The result is cached.
+// Find returns the rows of the document's tax breakdown, each with a rate, a taxable amount and a tax. It
+// recognises them by arithmetic, so any layout works. The taxable amount may be on the same row or nearby. If
+// several rows match, it keeps those that add up to a total printed in the document. The result is cached.
 func (r *Reader) Find() []Row {
 	if r.searched {
 		return r.taxes
@@ -138,8 +141,9 @@ func (r *Reader) Find() []Row {
 	return r.taxes
 }
 
-// matchTaxesOnRow returns the taxes whose rate, basis and amount are all on one row and agree arithmetically. A
-// row may hold several rates. nearKeyword records in each result whether a tax keyword is on or near the row.
+// matchTaxesOnRow finds the taxes printed on one text row, given the rates and amounts on that row. A tax is a
+// rate and two amounts, where the rate times one amount equals the other. A row may hold several taxes.
+// nearKeyword states whether a word such as "VAT" is on or near the row, and is copied into each result.
 func matchTaxesOnRow(rates, amounts []page.Candidate, nearKeyword bool) (out []Row) {
 	rates = slices.DeleteFunc(slices.Clone(rates), exceedsMaxRate)
 	for {
@@ -154,9 +158,10 @@ func matchTaxesOnRow(rates, amounts []page.Candidate, nearKeyword bool) (out []R
 	}
 }
 
-// findSecondHalves returns the second halves of the split taxes in rows, such as SGST after CGST, which do not
-// repeat their basis. The rate and amount appear again on the same row, under headings that name both halves, or
-// on a lower row that names the other half.
+// findSecondHalves handles taxes that are levied in two equal halves, such as India's CGST and SGST. rows holds
+// the first halves, and the result holds the second halves. A second half repeats the rate and the tax, but not
+// the taxable amount. It is either on the same row, under headings that name both halves, or on a lower row that
+// names it.
 func (r *Reader) findSecondHalves(rows []Row) (out []Row) {
 	for _, t := range rows {
 		own := r.page.Layout.Rows[t.Rate.Row]
@@ -185,15 +190,16 @@ func (r *Reader) findRepeat(c page.Candidate, rw *layout.Row) *page.Candidate {
 	return nil
 }
 
-// halfTaxName returns, in upper case, the first name on rw of a tax that is levied in two halves, such as CGST or
-// SGST, or "".
+// halfTaxName returns the name of the first half-tax mentioned on row rw, in upper case, or "" if there is none. A
+// half-tax is one of the two equal parts in which a tax is levied, such as India's CGST and SGST.
 func halfTaxName(rw *layout.Row) string { return strings.ToUpper(halfTax.FindString(rw.Text)) }
 
 // mostTaxRows is the maximum number of rows searched for a subset that matches a total.
 const mostTaxRows = 10
 
-// selectConfirmedRows returns the largest subset of rows whose bases and taxes add up to a labelled total in the
-// document, preferring rows with a tax keyword. If no subset does, it returns all rows near a tax keyword.
+// selectConfirmedRows filters possible tax table rows by checking them against the document's totals. It keeps the
+// largest subset whose net amounts and taxes add up to a labelled total. Rows with a word such as "VAT" are
+// preferred. If no subset adds up, it keeps all rows that are near such a word.
 func (r *Reader) selectConfirmedRows(rows []Row) []Row {
 	if len(rows) == 0 || len(rows) > mostTaxRows {
 		return rows
@@ -257,8 +263,9 @@ func (r *Reader) BareRates(rw *layout.Row) (out []page.Candidate) {
 	return out
 }
 
-// matchRateBasisAmount returns the tax row for the first of rates at which one of bases yields one of amounts,
-// choosing the pair with the smallest rounding error. ok is false if no rate fits.
+// matchRateBasisAmount looks for a tax rate, a taxable amount and a tax that agree: rate times taxable amount
+// equals tax. rates, bases and amounts hold the candidates for the three. It uses the first rate that fits, with
+// the pair of amounts that has the smallest rounding error. ok is false if no rate fits.
 func matchRateBasisAmount(rates, bases, amounts []page.Candidate) (best Row, ok bool) {
 	same := func(a, b page.Candidate) bool { return a.Row == b.Row && a.At == b.At }
 	bases, amounts = WithCents(bases), WithCents(amounts)
@@ -294,8 +301,8 @@ func taxFits(rate, basis, amount int64) (deviation int64, ok bool) {
 	return deviation, 2*deviation <= 3*Whole
 }
 
-// taxesUnder returns the taxes whose rate and basis are on rw and whose amount is below: "VAT 9% of 200.00" above
-// 18.00.
+// taxesUnder finds taxes that are printed on two rows, such as "VAT 9% of 200.00" with 18.00 below it. rw is the
+// upper row, which holds the rate and the taxable amount.
 func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
 	for _, p := range r.page.OnRow(rw.Index, doc.Percent) {
 		cell := rw.CellOf(p.At.From)
@@ -312,8 +319,9 @@ func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
 	return out
 }
 
-// ratesInColumnHeadings returns the rate in the column heading above one of amounts: "VAT 25 %" above 1,840.00.
-// The heading may be left-aligned and the amount right-aligned.
+// ratesInColumnHeadings finds a tax rate in a column heading above row rw, such as "VAT 25 %" above 1,840.00.
+// amounts holds the amounts on rw; the heading must be above one of them. The heading may be left-aligned and the
+// amount right-aligned. The result has one element, or is nil if there is no such heading.
 func (r *Reader) ratesInColumnHeadings(rw *layout.Row, amounts []page.Candidate) []page.Candidate {
 	for i := rw.Index - 1; i >= 0 && i >= rw.Index-6 && r.page.Layout.Rows[i].Page == rw.Page; i-- {
 		for _, p := range r.page.OnRow(i, doc.Percent) {

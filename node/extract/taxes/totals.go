@@ -11,8 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Table returns the table field spec filled with the document's tax breakdown, one row per rate, or false if no
-// taxes were found.
+// Table returns the document's tax breakdown as a table, with one row per tax rate. spec defines the table field
+// and its columns. It returns false if no taxes were found.
 func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	var rows [][]doc.Field
 	for _, x := range r.taxesFromTotals(r.Find()) {
@@ -32,10 +32,12 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	return check.Table(spec, rows, "sum", check.CellProven)
 }
 
-// taxesFromTotals handles invoices without a tax table, whose totals show a rate and its tax without the basis, or
-// only the tax while the rate is next to the items. It applies if rows is empty or all rows have one rate, as
-// those of items or payments do. It then picks the highest labelled tax that is this rate of a labelled amount,
-// where the two add up to a third. Otherwise it returns rows.
+// taxesFromTotals returns the tax breakdown of an invoice that has no tax table, working from its totals. rows
+// holds the tax rows found so far.
+//
+// If rows is empty, it returns the taxes that are printed with a rate but no taxable amount. If all rows have the
+// same rate, they may really be line items or payments. It then looks among the totals for the largest tax at that
+// rate, whose net and gross amounts are labelled totals too. In every other case it returns rows unchanged.
 func (r *Reader) taxesFromTotals(rows []Row) []Row {
 	if len(rows) == 0 {
 		return r.taxesWithoutBasis()
@@ -64,7 +66,8 @@ func (r *Reader) taxesFromTotals(rows []Row) []Row {
 	return rows
 }
 
-// matchingBases returns the amounts in sorted, which is in ascending order, that yield tax at the given rate.
+// matchingBases returns the amounts that could be the taxable amount for tax at the given rate. sorted holds the
+// amounts to search, in ascending order. tax is in hundredths, and rate is in hundredths of a percent.
 func matchingBases(tax, rate int64, sorted []page.Candidate) (out []page.Candidate) {
 	from := sort.Search(len(sorted), func(i int) bool {
 		_, fits := taxFits(rate, sorted[i].Minor(), tax)
@@ -79,8 +82,8 @@ func matchingBases(tax, rate int64, sorted []page.Candidate) (out []page.Candida
 	return out
 }
 
-// taxesWithoutBasis returns the lines that have a tax keyword, a rate and an amount but no printed basis, if their
-// sum is the difference between two labelled totals.
+// taxesWithoutBasis returns taxes that are printed without their taxable amount, such as "VAT 19% 1.90". It
+// accepts them only if their sum is the difference between two labelled totals, presumably net and gross.
 func (r *Reader) taxesWithoutBasis() []Row {
 	var out []Row
 	for _, l := range r.Lines() {
@@ -102,8 +105,9 @@ func (r *Reader) taxesWithoutBasis() []Row {
 	return nil
 }
 
-// completeZeroTax returns the zero-tax row t with its basis set to the largest total, which must be printed both
-// above and below the row. Otherwise it returns nil.
+// completeZeroTax fills in the taxable amount of t, a tax row with a rate of zero. Without tax, net and gross are
+// equal, so the document's largest total must be printed both above and below the row. It returns t with that
+// total as its basis, in a slice of one element. It returns nil if there is no such total.
 func (r *Reader) completeZeroTax(t Row) []Row {
 	before, maxTotal := map[int64]page.Candidate{}, int64(0)
 	for _, c := range r.page.Totals() {

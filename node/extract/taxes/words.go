@@ -61,7 +61,8 @@ func (r *Reader) Lines() []Line {
 	return r.lines
 }
 
-// linesUpTo returns the Lines on rw's page from the top down to and including rw.
+// linesUpTo returns the rows that contain a tax keyword, such as "VAT", from the top of rw's page down to and
+// including rw.
 func (r *Reader) linesUpTo(rw *layout.Row) []Line {
 	lines := r.Lines()
 	lines = lines[:sort.Search(len(lines), func(k int) bool { return lines[k].Index > rw.Index })]

@@ -62,8 +62,9 @@ func Find(img image.Image, wordHeight int) []doc.Tick {
 	return out
 }
 
-// DropLetters removes from found the detected check boxes that lie inside a word and are really letters. If exact
-// is set, the words come from a text layer, and a real box overlaps only a tick or box character.
+// DropLetters removes false check boxes, which are really letters inside a word, and returns the rest. found holds
+// the boxes detected in the page image, and words holds the page's words. exact is true if the words come from a
+// PDF text layer and not from OCR. A real box may then overlap only a tick or box character.
 func DropLetters(found []doc.Tick, words []doc.Word, exact bool) []doc.Tick {
 	return slices.DeleteFunc(found, func(t doc.Tick) bool {
 		return slices.ContainsFunc(words, func(w doc.Word) bool {
@@ -199,8 +200,8 @@ func (p *inkMap) inkAt(x, y int) bool {
 // onHorizontalLine reports whether a horizontal line may pass through (x, y), allowing one pixel for skewed scans.
 func (p *inkMap) onHorizontalLine(x, y int) bool { return p.inkAt(x, y) || p.inkAt(x, y+1) }
 
-// markHorizontalInk sets mark[x] to 1 where a horizontal line may pass through row y, which must not be the last
-// row.
+// markHorizontalInk prepares pixel row y for the search for horizontal lines. It sets mark[x] to 1 if column x has
+// ink in row y or in the row below, and to 0 otherwise. y must not be the last row.
 func (p *inkMap) markHorizontalInk(y int, mark []uint8) {
 	row, under := p.ink[y*p.w:][:p.w], p.ink[(y+1)*p.w:][:p.w]
 	x := 0
@@ -215,8 +216,9 @@ func (p *inkMap) markHorizontalInk(y int, mark []uint8) {
 // onVerticalLine reports whether a vertical line may pass through (x, y), allowing one pixel for skewed scans.
 func (p *inkMap) onVerticalLine(x, y int) bool { return p.inkAt(x, y) || p.inkAt(x+1, y) }
 
-// boxUnder returns the check box whose top side is the line from x0 to x1 at y, or false if there is none with
-// sides of at least minSide pixels. A tick may extend beyond the sides.
+// boxUnder tests whether a horizontal line in the image is the top side of a check box, and returns that box. The
+// line runs from x0 to x1 at height y. It returns false unless there is a box with sides of at least minSide
+// pixels. The tick inside may extend beyond the sides.
 func (p *inkMap) boxUnder(x0, x1, y, minSide int) (doc.Box, bool) {
 	width := x1 - x0
 	if !p.hasVerticalSides(x0, x1, y, minSide) {
@@ -249,9 +251,9 @@ func (p *inkMap) boxUnder(x0, x1, y, minSide int) (doc.Box, bool) {
 	return doc.Box{}, false
 }
 
-// hasVerticalSides reports whether the line from x0 to x1 at y may have a left and a right side of at least
-// minSide pixels below it, like the top of a check box. This quickly rejects most lines, which are parts of
-// letters.
+// hasVerticalSides is a quick test of whether a horizontal line could be the top side of a check box. The line
+// runs from x0 to x1 at height y. It reports whether vertical lines of at least minSide pixels run down from both
+// ends. Most lines fail the test, because they are parts of letters.
 func (p *inkMap) hasVerticalSides(x0, x1, y, minSide int) bool {
 	width := x1 - x0
 	lowest, highest := max(minSide, width*7/10), width*13/10

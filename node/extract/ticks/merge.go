@@ -39,8 +39,9 @@ func isTickCharacter(s string) bool {
 // ParseBox reports whether word is a check box (ok) and whether the box is ticked (on).
 func ParseBox(word string) (on, ok bool) { return word == On, word == On || word == Off }
 
-// MergeIntoWords returns a copy of r in which every check box, typed or drawn, is a word On or Off. It does not
-// modify r.
+// MergeIntoWords returns a copy of a document's recognised text in which every check box appears as a word. The
+// word is the constant On for a ticked box and Off for an empty one. It covers boxes that are typed, such as
+// "[x]", and boxes that are drawn. It does not modify r.
 func MergeIntoWords(r doc.Reading) doc.Reading {
 	out := doc.Reading{Pages: slices.Clone(r.Pages)}
 	for i := range out.Pages {
@@ -61,7 +62,8 @@ func wordsWithBoxes(p doc.Page) []doc.Word {
 	return words
 }
 
-// normaliseTypedBoxes replaces check boxes typed as characters with separate words On and Off.
+// normaliseTypedBoxes turns each check box that is typed as characters, such as "[x]", into a word of its own. The
+// word is the constant On for a ticked box and Off for an empty one.
 func normaliseTypedBoxes(words []doc.Word) []doc.Word {
 	rings := hasAny(words, fullRings) && hasAny(words, emptyRings)
 	out := make([]doc.Word, 0, len(words))
@@ -91,8 +93,9 @@ func hasAny(words []doc.Word, chars string) bool {
 	return slices.ContainsFunc(words, func(w doc.Word) bool { return strings.ContainsAny(w.Text, chars) })
 }
 
-// leadingBox returns the check box that s starts with, as On or Off, and its size in bytes; size is 0 if there is
-// none. Round characters, as for radio buttons, count only if allowRound is set.
+// leadingBox recognises a typed check box, such as "[x]", at the start of s. sign is the constant On for a ticked
+// box and Off for an empty one. size is the length of the box in s in bytes, or 0 if there is no box. Round
+// characters, as used for radio buttons, count only if allowRound is true.
 func leadingBox(s string, allowRound bool) (sign string, size int) {
 	if m := bracketed.FindStringSubmatch(s); m != nil {
 		if strings.Trim(m[1], "_ ") == "" {
@@ -146,8 +149,9 @@ const (
 	besideWord      = 2 // maximum distance from a box to its label, in word heights
 )
 
-// isBackgroundPattern reports whether the detected boxes belong to the surface under the document, such as cloth
-// or a perforated table: most appear ticked and are next to no word.
+// isBackgroundPattern reports whether the detected check boxes in ticks are really the pattern of the surface
+// under a photographed document, such as cloth or a perforated table. That is assumed if most of the boxes look
+// ticked and have no word next to them.
 func isBackgroundPattern(words []doc.Word, ticks []doc.Tick) bool {
 	alone, reach := 0, besideWord*WordHeight(words)
 	for _, t := range ticks {
@@ -190,9 +194,9 @@ const (
 	almostOne = 0.9 // surplus characters that show a box was read as a character
 )
 
-// trimBoxFromWord returns the OCR word w without the part that a check box covers, and with empty text if the box
-// covers most of w. OCR may have read the box as a character or only the words next to it; charWidth, the page's
-// average character width, distinguishes the cases.
+// trimBoxFromWord removes a check box from a word w that OCR read on top of it, and returns the rest of the word.
+// The result has empty text if the box covers most of w. OCR may or may not have read the box as a character.
+// charWidth, the page's average character width, is used to decide whether a character must be dropped.
 func trimBoxFromWord(w doc.Word, box doc.Box, charWidth float64) doc.Word {
 	if !w.Box.Overlaps(box) || min(w.Box[3], box[3])-max(w.Box[1], box[1]) < min(w.Box.H(), box.H())/2 {
 		return w

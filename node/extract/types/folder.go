@@ -26,8 +26,9 @@ func Find(all []doc.Type, name string) (doc.Type, error) {
 	return all[i], nil
 }
 
-// WithFolder returns the built-in document types, extended or overridden by the *.json files in dir unless dir is
-// "". It serves extraction without a running node.
+// WithFolder returns the built-in document types plus those defined by the *.json files in dir. A file replaces
+// the built-in type of the same name. If dir is "", only the built-in types are returned. It is used to extract
+// documents without a running node.
 func WithFolder(dir string) ([]doc.Type, error) {
 	all := Shipped()
 	if dir == "" {

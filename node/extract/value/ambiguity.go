@@ -2,8 +2,9 @@ package value
 
 import "strings"
 
-// OrderOf infers the order of the printed date raw from its known value iso. It returns +1 for day first, -1 for
-// month first, and 0 if the order is undecidable or raw is a different date.
+// OrderOf works out whether a printed date puts the day or the month first. raw is the date as printed, and iso is
+// its known value as YYYY-MM-DD. It returns +1 for day first and -1 for month first. It returns 0 if the order
+// cannot be determined or raw is a different date.
 func OrderOf(raw, iso string) int {
 	switch day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true}); {
 	case len(day) == 0 || len(month) == 0:
@@ -23,8 +24,8 @@ func TwoDays(raw string) bool {
 	return len(day) > 0 && len(month) > 0 && day[0].Value != month[0].Value
 }
 
-// DecimalOf infers the decimal separator of the printed amount raw from its known value. It returns 0 if that is
-// undecidable.
+// DecimalOf works out which decimal separator a printed amount uses. raw is the amount as printed, and amount is
+// its known value. It returns '.' or ',', or 0 if the separator cannot be determined.
 func DecimalOf(raw, amount string) byte {
 	point, _ := ParseMoney(raw, Hints{Decimal: '.'})
 	comma, _ := ParseMoney(raw, Hints{Decimal: ','})
@@ -41,9 +42,9 @@ func DecimalOf(raw, amount string) byte {
 	return 0
 }
 
-// TwoAmounts reports whether the printed amount raw could be read in two ways that differ by a factor of 1,000: it
-// has one separator followed by three digits, and the document's decimal separator in h is unknown or is that
-// separator.
+// TwoAmounts reports whether the printed amount raw is ambiguous, as "1.234" is: the point may mark decimals or
+// thousands. h holds the document's conventions. The amount is not ambiguous if h shows that the document uses the
+// other character for decimals.
 func TwoAmounts(raw string, h Hints) bool {
 	point, ok := ParseMoney(raw, Hints{Decimal: '.'})
 	comma, okComma := ParseMoney(raw, Hints{Decimal: ','})

@@ -9,9 +9,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// AmountSpans returns the byte ranges of a row's text that may be amounts. Text trimmed off a match, at a cell
-// edge or before the next amount, is scanned again: the currency sign in "Subtotal (4)|RM41.45" belongs to what
-// follows.
+// AmountSpans finds the possible amounts of money in the text of a row, and returns the start and end byte offset
+// of each. A currency sign goes with the amount in its own cell. For example, "RM" in "Subtotal (4)|RM41.45"
+// belongs to 41.45 and not to 4.
 func AmountSpans(text string) [][2]int {
 	var out [][2]int
 	for m := findFrom(moneyForm, text, 0); m != nil; {
@@ -31,8 +31,8 @@ func AmountSpans(text string) [][2]int {
 	return out
 }
 
-// isCurrencySignRune reports whether r may be part of a currency sign after an amount, or the space before the
-// sign.
+// isCurrencySignRune reports whether r can occur in a currency sign that follows an amount, such as " kr." or "
+// €". It accepts currency symbols, ASCII letters, the full stop and the space.
 func isCurrencySignRune(r rune) bool {
 	return r == ' ' || r == '.' || r <= unicode.MaxASCII && unicode.IsLetter(r) || unicode.Is(unicode.Sc, r)
 }
@@ -48,9 +48,9 @@ var (
 	PercentForm = locale.NewPattern(`(\d{1,3}(?: ?[.,] ?\d{1,3})?)\s?(?:%|٪|{-per cent-})`)
 )
 
-// trimSpan narrows the byte range [start, end) of a possible amount in the row text s and returns the new range.
-// It trims white space and cuts the range at a cell boundary (a tab), unless a currency sign precedes the boundary
-// and none follows it.
+// trimSpan tightens the byte range [start, end) around a possible amount in the row text s, and returns the new
+// range. It trims white space. It also cuts the range at a tab, which separates cells. The exception is a currency
+// sign alone in the cell before the number, which stays part of the amount.
 func trimSpan(s string, start, end int) (int, int) {
 	start = end - len(strings.TrimLeft(s[start:end], " \t"))
 	end = start + len(strings.TrimRight(s[start:end], " \t"))

@@ -20,9 +20,9 @@ var codeForms = map[doc.FieldType]finder{
 	doc.Phone: phoneForm,
 }
 
-// FindCodes returns the IBANs, VAT numbers, e-mail addresses or telephone numbers in s, depending on ft. An
-// invalid match may overlap the start of a valid one, as in "UID ATU13585627", so the search then resumes at the
-// next word.
+// FindCodes returns all values of type ft in s. ft selects IBANs, VAT numbers, e-mail addresses or telephone
+// numbers. After an invalid match the search resumes at the next word, because a valid value may start inside that
+// match, as in "UID ATU13585627".
 func FindCodes(ft doc.FieldType, s string, h Hints) []Found {
 	var out []Found
 	for m := findFrom(codeForms[ft], s, 0); m != nil; {
@@ -82,9 +82,10 @@ func MeantAsIBAN(s string) string {
 // IBANLength returns the length of a country's IBANs, or 0 if it is unknown.
 func IBANLength(country string) int { return len(locale.AccountPlaces(country)) }
 
-// canonicalIBAN returns s as an IBAN without spaces if its length and check digits (ISO 7064, modulo 97) are
-// valid. It corrects OCR errors: letters in digit positions and the reverse, and a miscounted long run of zeros,
-// which it adjusts to the country's IBAN length.
+// canonicalIBAN validates s as an IBAN and returns it without spaces. It returns false if the length or the check
+// digits (ISO 7064, modulo 97) are wrong. It first corrects two kinds of OCR error. One is a letter read for a
+// digit, or the reverse. The other is a long run of zeros with the wrong length, which it adjusts to the country's
+// IBAN length.
 func canonicalIBAN(s string) (string, bool) {
 	t := Compact(s)
 	if len(t) < 13 || len(t) > 36 {

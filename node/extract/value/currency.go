@@ -40,7 +40,8 @@ var (
 	})
 )
 
-// currencyTable returns a function that lazily builds a map by calling add for every currency of every locale.
+// currencyTable creates a lookup table about currencies that is built on first use. The returned function returns
+// the table. To build it, add is called with the map once for every currency of every locale.
 func currencyTable[V any](add func(locale.Currency, map[string]V)) func() map[string]V {
 	return lazyLocaleMap(func(e *locale.Entry, to map[string]V) {
 		for _, c := range e.Currencies {
@@ -55,9 +56,9 @@ var (
 	anyCode      = pattern.New(`[\p{L}]{2,5}\$?|\p{Sc}`)
 )
 
-// currencyOf returns the code of the currency sign or code s, and whether s denotes a currency. A shared sign
-// resolves to the document's currency if possible; otherwise "$" is USD and an ambiguous sign such as "kr" yields
-// "".
+// currencyOf converts s, a currency sign such as "€" or a currency code, to its ISO code. ok reports whether s
+// denotes a currency at all. A sign that several currencies share resolves to the document's currency in h, if
+// that currency uses it. Otherwise "$" means USD, and a sign such as "kr" yields "" with ok true.
 func currencyOf(s string, h Hints) (code string, ok bool) {
 	u := strings.ToUpper(strings.TrimSpace(s))
 	if code := strings.TrimSuffix(u, "$"); currencies()[code].Code != "" { // "USD$ 12.00" too
@@ -150,8 +151,9 @@ var (
 	amountBefore = pattern.New(`(?:[.,](\d{2,3})\s?|\()$`)
 )
 
-// isOrdinaryWord reports whether a currency code between before and after is really another word. This applies
-// only if it is not the document's currency: BHD ends Malaysian company names, and TRY is English.
+// isOrdinaryWord reports whether three letters that look like a currency code are really an ordinary word. For
+// example, BHD ends Malaysian company names, and TRY is English. before and after are the text on either side of
+// code. The document's own currency, given in h, is never treated as a word.
 func isOrdinaryWord(code, before, after string, h Hints) bool {
 	c := currencies()[code]
 	fits := func(m []string) bool { return m != nil && (c.Places != 3 || len(m[1]) != 2) }
@@ -161,8 +163,9 @@ func isOrdinaryWord(code, before, after string, h Hints) bool {
 // SharedSign returns the codes of the currencies that an ambiguous sign such as "kr" may denote.
 func SharedSign(sign string) []string { return sharedSigns()[strings.ToUpper(sign)] }
 
-// WithoutGlued replaces with a space the letters that are the sign of currency directly before a digit: R100 is
-// 100 in South Africa. The remaining text keeps its offsets.
+// WithoutGlued blanks out a currency sign made of letters where it is attached to a number, so that the South
+// African "R100" becomes " 100". currency is the ISO code of the currency whose sign to remove. The remaining text
+// keeps its byte offsets.
 func WithoutGlued(text, currency string) string {
 	if re := gluedSigns()[currency]; re != nil {
 		return re.ReplaceAllString(text, "$1 $2")

@@ -20,10 +20,12 @@ const (
 	clearYear = `((?:19|20)\d{2}|\d{2})`
 )
 
-// dateForm is a printed date format.
+// dateForm describes one way in which a date can be printed, such as 31.12.2026.
 type dateForm struct {
+	// finder is the regular expression that matches the format.
 	finder
-	parts string // its groups: y year, d day, m month, n month name; "dmy" may also be month first
+	parts string // one letter per regexp group: y year, d day, m month, n month name; "dmy" may also be month first
+	// loose is true if the separators may differ or have spaces around them.
 	loose bool
 }
 
@@ -39,8 +41,8 @@ var dateForms = []dateForm{
 	{pattern.New(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`), "ynd", false},
 }
 
-// strictDate returns the date format for day, month and year (or month, day and year) with the separator pattern
-// sep twice and no spaces.
+// strictDate returns the format of a numeric date without spaces, such as 31.12.2026. sep is the regular
+// expression for both separators. The year comes last; either the day or the month may come first.
 func strictDate(sep string) dateForm {
 	return dateForm{pattern.New(dayPart + sep + dayPart + sep + yearPart), "dmy", false}
 }
@@ -122,9 +124,10 @@ func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	return d, d.Value != ""
 }
 
-// isInsideLongerToken reports whether the apparent date s[start:end] is part of a word or a longer number. A
-// four-digit year may be followed by a time, which OCR attaches to it. If endsRange is set, the span is one
-// character after another date, so preceding digits are ignored.
+// isInsideLongerToken reports whether s[start:end] only looks like a date and is really part of a word or a longer
+// number. A time attached to a four-digit year, as OCR often produces, does not count as a longer number.
+// endsRange is true if the date follows another date after one character, as in "01.02.26-28.02.26". The digits
+// before it are then ignored.
 func isInsideLongerToken(s string, start, end int, endsRange bool) bool {
 	before, _ := utf8.DecodeLastRuneInString(s[:start])
 	if first, _ := utf8.DecodeRuneInString(s[start:]); IsAlnum(before) && unicode.IsLetter(first) {

@@ -24,8 +24,9 @@ var (
 	inMonth = locale.NewPattern(`(?i)(\p{L}{3,9})\.?\s(\d{1,2}){-ordinals-}?\s?` + rangeWords + `\s?(\d{1,2}){-ordinals-}?,?\s((?:19|20)\d{2})\b`)
 )
 
-// CompleteRanges adds to found the dates in s that take their year, or month and year, from the other date of
-// their range.
+// CompleteRanges finds the abbreviated dates in the date ranges of s, such as "Dec 28" in "Dec 28 - Jan 3, 2016".
+// Each takes its missing year, or month and year, from the other date of its range. found holds the full dates
+// already found in s. The result is found with the completed dates added.
 func CompleteRanges(s string, h Hints, found []DateSpan) []DateSpan {
 	for _, m := range inMonth.FindAllStringSubmatchIndex(s, -1) {
 		if end, ok := canonicalDate(s[m[2]:m[3]]+" "+s[m[6]:m[7]]+" "+s[m[8]:m[9]], h); ok {
@@ -69,8 +70,9 @@ func IsRange(text string, a, b DateSpan) bool {
 	return a.End < b.Start && a.Value <= b.Value && RangeMark.MatchString(text[a.End:b.Start])
 }
 
-// RangeOrder infers the order of day and month from the date ranges in text. It returns -1 if a range runs
-// forwards only when read month first, and otherwise 0. dayFirst holds the dates of text parsed day first.
+// RangeOrder uses the date ranges in text to detect dates that put the month first. dayFirst holds the dates in
+// text, parsed with the day first. It returns -1, meaning month first, if a range would otherwise end before it
+// starts. In every other case it returns 0, meaning unknown.
 func RangeOrder(text string, dayFirst []DateSpan) int {
 	monthFirst := FindDates(text, Hints{MonthFirst: true})
 	for i := 1; i < min(len(dayFirst), len(monthFirst)); i++ {

@@ -19,8 +19,8 @@ func (f Found) overlaps(start, end int) bool { return f.Start < end && start < f
 // finder is the part of a regular expression's API that findFrom needs.
 type finder interface{ FindStringSubmatchIndex(string) []int }
 
-// findFrom returns the submatch indexes of the first match of re in s at or after the byte offset, relative to all
-// of s, or nil.
+// findFrom returns the first match of re in s that starts at or after the byte offset, or nil. The result holds
+// submatch indexes as in package regexp, counted from the start of s.
 func findFrom(re finder, s string, offset int) []int {
 	m := re.FindStringSubmatchIndex(s[offset:])
 	for i := range m {

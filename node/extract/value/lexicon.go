@@ -106,8 +106,9 @@ func RepairName(s string) string {
 // upperTrimmed returns w in upper case, without surrounding full stops and commas.
 func upperTrimmed(w string) string { return strings.ToUpper(strings.Trim(w, ".,")) }
 
-// legalFormInCaseOf returns the legal form that replaces the misread word w: upper case, or capitalised if w has
-// lower-case letters.
+// legalFormInCaseOf returns the corrected spelling of a company's legal form that OCR misread as w. form is the
+// correct legal form in upper case, such as "LTD". If w has lower-case letters, the result is capitalised ("Ltd");
+// otherwise it stays in upper case.
 func legalFormInCaseOf(w, form string) string {
 	switch {
 	case upperTrimmed(w) == form:
@@ -118,18 +119,18 @@ func legalFormInCaseOf(w, form string) string {
 	return form
 }
 
-// sharesTwoLetters reports whether short, of at most four characters, contains two letters of the three-letter
-// word in order.
-func sharesTwoLetters(short, word string) bool {
+// sharesTwoLetters reports whether text could be an OCR misreading of word, which has three letters. text must
+// have at most four characters and contain two of the word's letters in the same order.
+func sharesTwoLetters(text, word string) bool {
 	ordered := func(i, j int) bool {
-		_, rest, _ := strings.Cut(short, word[i:i+1])
+		_, rest, _ := strings.Cut(text, word[i:i+1])
 		return strings.Contains(rest, word[j:j+1])
 	}
-	return len(word) == 3 && utf8.RuneCountInString(short) <= 4 && (ordered(0, 1) || ordered(0, 2) || ordered(1, 2))
+	return len(word) == 3 && utf8.RuneCountInString(text) <= 4 && (ordered(0, 1) || ordered(0, 2) || ordered(1, 2))
 }
 
-// joinsToKnown reports whether OCR split one common address or company word into a and b: together they form a
-// word of the lexicon, and they are not both such words themselves.
+// joinsToKnown reports whether the adjacent words a and b are really one word that OCR split in two. Joined, they
+// must form a common address or company word. They are not joined if both are such words by themselves.
 func joinsToKnown(a, b string) bool {
 	x, y := Squash(a), Squash(b)
 	if len(x) < 2 || len(y) == 0 || len(x)+len(y) < 6 || strings.ContainsAny(a, ".,;:)") {
@@ -153,9 +154,9 @@ const (
 	leastShortened = 7
 )
 
-// repairWord corrects w to the common address or company word that it nearly matches, or returns w unchanged. If
-// confident is set, w was read with high confidence and is corrected only for errors that OCR makes confidently: a
-// doubled letter read once, or l and i confused.
+// repairWord corrects an OCR misreading of a common address or company word. It returns w unchanged if no such
+// word is a near match. confident is true if OCR read w with high confidence. Only two errors are then corrected,
+// because OCR makes them even when confident: a doubled letter read once, and l confused with i.
 func repairWord(w string, confident bool) string {
 	form := Squash(w)
 	if len(form) < leastWord || lexicon()[form] || HasDigit(form) {

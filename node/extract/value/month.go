@@ -10,8 +10,9 @@ import (
 // Maps to month numbers from full month names and from sufficient name prefixes, normalised with Squash.
 var months, monthPrefixes = monthTable(false), monthTable(true)
 
-// monthTable returns a function that lazily builds a map to month numbers, from name prefixes if prefixes is set
-// and otherwise from full names.
+// monthTable creates a lookup table from month names in all languages to month numbers, 1 to 12. The returned
+// function builds the table on first use. If prefixes is true, the keys are the beginnings of month names;
+// otherwise they are whole names.
 func monthTable(prefixes bool) func() map[string]int {
 	return lazyLocaleMap(func(e *locale.Entry, to map[string]int) {
 		for i, forms := range e.Months {

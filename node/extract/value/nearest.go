@@ -6,10 +6,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Nearest returns the previously confirmed value of which value is most likely an OCR misreading. confirmed maps
-// values to how often they were confirmed. It prefers fewer differing digits, then the most often confirmed value.
-// digitMisread reports whether a digit differs. ok is false if value is already confirmed, nothing is close, or
-// several different numbers are equally close.
+// Nearest corrects an OCR misreading by finding a similar value that reviewers confirmed earlier. value is the
+// text that was read, and ft is its field type. confirmed maps each earlier value to how often it was confirmed.
+//
+// best is the similar value with the fewest differing digits; ties go to the most often confirmed. digitMisread
+// reports whether best differs from value in a digit. ok is false if value itself was confirmed, nothing is
+// similar, or several different numbers are equally similar.
 func (s Spelling) Nearest(value string, ft doc.FieldType, confirmed map[string]int) (best string, digitMisread, ok bool) {
 	form := CompareForm(ft, value)
 	bestCount, bestDigits := 0, 0
@@ -35,10 +37,12 @@ func (s Spelling) Nearest(value string, ft doc.FieldType, confirmed map[string]i
 	return best, bestDigits > 0, best != ""
 }
 
-// hasOneExtraWord reports whether a is b plus one word, which makes it a different value rather than an OCR
-// misreading. OCR loses letters but rarely a whole word, except the first or last word of a name, at the edge of
-// the page, so those count only if ft is an address. An address varies in such words, with "No" before the number
-// or the state after the town.
+// hasOneExtraWord reports whether the text a equals the text b plus one whole word. The two are then different
+// values and not an OCR misreading, because OCR loses letters but rarely a whole word.
+//
+// An extra first or last word counts only if the field type ft is an address. A name can lose such a word at the
+// edge of the page. An address really varies in such words, with "No" before the number or the state after the
+// town.
 func hasOneExtraWord(ft doc.FieldType, a, b string) bool {
 	words, folded := strings.Fields(a), foldLookalikes(Squash(b))
 	for i, w := range words {

@@ -22,18 +22,18 @@ import (
 // The zero value means that nothing is known.
 type Hints struct {
 	MonthFirst bool   // 02/03/2026 is 3 February
-	Order      Proof  // the evidence for MonthFirst
+	Order      Proof  // how certain MonthFirst is
 	Decimal    byte   // '.' or ',' if the document's amounts show it
 	Currency   string // ISO 4217, for a dollar sign or an amount without a currency
-	Money      Proof  // the evidence for Currency
+	Money      Proof  // how certain Currency is
 	Country    string // ISO 3166 alpha-2, for numbers without a prefix
 
 	DollarSigns bool // amounts are preceded by a dollar sign
 	Year        int  // the year of most dates in the document
 }
 
-// Proof is the strength of the evidence for a document's date order or currency in Hints, from a guess to an
-// unambiguous occurrence in the document.
+// Proof grades how certain a document's detected date order or currency is. It ranges from a mere guess to an
+// unambiguous example in the document. Hints holds one grade for each of the two.
 type Proof uint8
 
 // The kinds of evidence, weakest first.
@@ -83,8 +83,9 @@ func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 	return v, v != ""
 }
 
-// CompareForm returns the form in which an extracted value is compared with its ground truth label. This is the
-// canonical form or, for text, the result of Fold. A value without a canonical form is compared as text.
+// CompareForm normalises s, a value of field type ft, so that an extracted value can be compared with the known
+// correct value. Dates, amounts and similar values get their canonical form. Text, and any value that cannot be
+// parsed, is converted to upper case without punctuation; see Fold.
 func CompareForm(ft doc.FieldType, s string) string {
 	switch ft {
 	case doc.Text, doc.Name, doc.Address, doc.Choice, doc.Table:
@@ -98,8 +99,8 @@ func CompareForm(ft doc.FieldType, s string) string {
 	return Fold(s)
 }
 
-// Agrees reports whether value matches the ground truth label of the field spec, or one of the label's values if
-// the field is repeated.
+// Agrees reports whether an extracted value matches label, the known correct value of a field. spec is the field's
+// definition. If the field can have several values, matching one of them is enough.
 func Agrees(spec doc.FieldSpec, value, label string) bool {
 	return slices.ContainsFunc(spec.Values(label), func(l string) bool { return CompareForm(spec.Type, value) == CompareForm(spec.Type, l) })
 }

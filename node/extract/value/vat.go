@@ -28,9 +28,9 @@ func vatCountry(v string) *locale.Entry {
 	return nil
 }
 
-// canonicalVAT returns s as a compact VAT number if it has its country's format. A number without a prefix gets
-// that of country if the format then matches. For countries with all-digit numbers, OCR lookalike letters are read
-// as digits.
+// canonicalVAT validates the format of the VAT number s and returns it without spaces or punctuation. It returns
+// false if s does not have the format of its country. country is the country prefix to try if s has none. For
+// countries with all-digit numbers, letters that OCR confuses with digits are read as digits.
 func canonicalVAT(s, country string) (string, bool) {
 	t := Compact(s)
 	if len(t) < 6 || len(t) > 18 {
@@ -80,10 +80,12 @@ func CheckVAT(v string) (valid, known bool) {
 	return false, false
 }
 
-// vatName holds the patterns for a country's label for VAT numbers, and for a number printed without its country
-// prefix, either after that label or alone.
+// vatName holds one country's patterns for recognising a VAT number that is printed with a label but without its
+// country prefix.
 type vatName struct {
-	letters             string
+	// letters is the country prefix to add to the number.
+	letters string
+	// name matches the label, behind matches the label followed by the number, and alone matches just the number.
 	name, behind, alone *pattern.Pattern
 }
 
@@ -118,8 +120,9 @@ func VATsNamed(s string) (out []Found) {
 	return out
 }
 
-// VATsUnder returns cell as a VAT number with its country prefix added if label, the text above the cell, is a
-// country's label for VAT numbers.
+// VATsUnder recognises a VAT number that is printed without its country prefix, below its label. cell is the text
+// of the number, and label is the text above it. If label is a country's term for VAT numbers, the number is
+// returned with that country's prefix added.
 func VATsUnder(label, cell string) (out []Found) {
 	for _, n := range vatNames() {
 		if f := n.findNumbers(n.alone, cell); f != nil && n.name.MatchString(label) {

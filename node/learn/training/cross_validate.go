@@ -12,21 +12,24 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// runCases extracts the labelled test documents in all with the configured models, or cross-validates on them if
-// o.Folds is positive.
-func (o EvalOptions) runCases(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input) ([]eval.Outcome, error) {
+// runCases runs extraction on labelled test documents and returns one outcome for each. If o.Folds is positive, it
+// cross-validates, training a new model for each fold. Otherwise it uses the models configured in the extraction
+// input.
+func (o EvalOptions) runCases(ctx context.Context, cases []eval.Case, r *reader.Reader, in extract.Input) ([]eval.Outcome, error) {
 	run := eval.RunOptions{Workers: reader.Workers(o.Workers), Progress: o.Progress}
 	if o.Folds > 0 {
-		return o.crossValidate(ctx, all, r, in, run)
+		return o.crossValidate(ctx, cases, r, in, run)
 	}
 	if o.Confirm > 0 {
 		return nil, doc.Errorf(doc.Invalid, "measuring the effect of a confirmed document needs held-out vendors: specify --folds too")
 	}
-	out := eval.Run(ctx, all, labelledReader(r, in), run)
+	out := eval.Run(ctx, cases, labelledReader(r, in), run)
 	return out, context.Cause(ctx)
 }
 
-// crossValidate extracts the documents of each fold with a model trained on the other folds.
+// crossValidate measures accuracy on labelled documents by cross-validation. It splits the documents into o.Folds
+// groups (folds), and extracts each group with a model trained on the other groups. It returns the outcome for
+// each document.
 func (o EvalOptions) crossValidate(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input, run eval.RunOptions) ([]eval.Outcome, error) {
 	types, err := in.Asked()
 	if err != nil || len(types) != 1 {
@@ -80,7 +83,9 @@ func (o EvalOptions) crossValidate(ctx context.Context, all []eval.Case, r *read
 	return out, err
 }
 
-// assignFolds divides the cases into folds, returned as indexes.
+// assignFolds splits labelled documents into o.Folds groups (folds) for cross-validation. Each group is a list of
+// indexes into cases. vendor returns a document's supplier. A supplier's documents stay in one group unless
+// o.Random is set.
 func (o EvalOptions) assignFolds(cases []eval.Case, vendor func(eval.Case) string) ([][]int, error) {
 	if o.Random {
 		return eval.RandomFolds(len(cases), o.Folds, max(1, o.Deal))
@@ -101,8 +106,8 @@ func separateTranscripts(all []eval.Case) (cases, transcripts []eval.Case) {
 	return cases, transcripts
 }
 
-// vendorFunc returns a function that identifies a test case's supplier: by the record field or label named
-// groupBy, or by eval.Vendor if groupBy is empty.
+// vendorFunc returns a function that returns the supplier of a labelled test document. groupBy names the record
+// field or label that identifies the supplier. If groupBy is empty, eval.Vendor is used.
 func vendorFunc(groupBy string) func(eval.Case) string {
 	if groupBy == "" {
 		return eval.Vendor
@@ -110,10 +115,11 @@ func vendorFunc(groupBy string) func(eval.Case) string {
 	return eval.GroupBy(groupBy)
 }
 
-// vendorFromPages returns a function that identifies a case's supplier from its page text in read.
-func vendorFromPages(read []eval.Outcome) func(eval.Case) string {
+// vendorFromPages returns a function that returns the supplier of a labelled test document, as recognised from the
+// document's text. outcomes holds the result of reading each document, including that text.
+func vendorFromPages(outcomes []eval.Outcome) func(eval.Case) string {
 	vendors := map[string]string{}
-	for _, x := range read {
+	for _, x := range outcomes {
 		if x.Err == nil {
 			vendors[x.ID] = fields.Vendor(x.Reading)
 		}
@@ -121,8 +127,10 @@ func vendorFromPages(read []eval.Outcome) func(eval.Case) string {
 	return func(c eval.Case) string { return vendors[c.ID] }
 }
 
-// excludeHeldOut returns the transcripts that may be used for training together with train: those whose supplier
-// is not held out.
+// excludeHeldOut filters extra training data for one round of cross-validation, so that no supplier under test
+// leaks into training. transcripts holds the extra data: documents that have text but no file. cases holds all
+// other documents, and train holds those used for training in this round. It returns the transcripts, except those
+// whose supplier occurs in cases but not in train. vendor returns a document's supplier.
 func excludeHeldOut(transcripts, cases, train []eval.Case, vendor func(eval.Case) string) []eval.Case {
 	heldOut := map[string]bool{}
 	for _, c := range cases {

@@ -18,7 +18,9 @@ import (
 
 // EvalOptions configures an evaluation.
 type EvalOptions struct {
-	Type      string
+	// Type is the name of the document type to extract.
+	Type string
+	// TypesDir is a directory with further document type definitions; empty: none.
 	TypesDir  string
 	Rasterise bool // use page images only: no text layer, no attachments
 	Limit     int  // maximum number of files; 0: all
@@ -26,6 +28,7 @@ type EvalOptions struct {
 	// other documents are still used for training.
 	Only    string
 	Workers int // 0: one per core
+	// Misses is the number of wrong values to list in the text report.
 	Misses  int
 	Compare string // earlier JSON report to compare with; empty: none
 	HTML    string // output file for the HTML report; empty: none
@@ -125,8 +128,9 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	return report, nil
 }
 
-// loadCases returns the labelled documents in dir to process. isScored selects those to score; for
-// cross-validation the others are returned too, as training data.
+// loadCases loads the labelled documents in dir for an evaluation. isScored reports whether a document's result is
+// to be scored. Normally only those documents are returned. With cross-validation all are returned, because the
+// rest serve as training data.
 func (o EvalOptions) loadCases(dir string, isScored func(eval.Case) bool) ([]eval.Case, error) {
 	cases, err := eval.Load(dir)
 	if err != nil {

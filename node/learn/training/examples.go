@@ -14,13 +14,16 @@ import (
 type exampleBuilder struct {
 	docType  doc.Type
 	labelled map[string]bool // fields of docType that the data set labels
-	vendor   func(eval.Case) string
-	read     eval.Read
-	answers  map[string]eval.Answer // results so far, by case ID
+	// vendor returns the supplier of a document.
+	vendor func(eval.Case) string
+	// read extracts one document and returns its text and result.
+	read    eval.Read
+	answers map[string]eval.Answer // results so far, by case ID
 }
 
-// buildExamples returns a training example for each labelled document in cases, reading it if necessary, and for
-// each of transcripts (cases that supply ground-truth text instead of a file) that has text.
+// buildExamples turns labelled documents into training examples, one for each. The documents in cases have a file,
+// which is read unless it was read before. The documents in transcripts have only their known text and no file. A
+// transcript without text is skipped.
 func (m *exampleBuilder) buildExamples(ctx context.Context, cases, transcripts []eval.Case) ([]lesson.Lesson, error) {
 	var examples []lesson.Lesson
 	for _, c := range cases {
@@ -71,8 +74,9 @@ func labelledFields(t doc.Type, cases []eval.Case) map[string]bool {
 	return out
 }
 
-// labelsFor returns the labels of a case, keyed by t's field names. A field that the data set labels elsewhere but
-// this case does not is taken to be absent from the document.
+// labelsFor returns the known correct values of the document c, keyed by the field names of type t. labelled is
+// the set of fields that the data set has labels for. If c has no label for one of those fields, the value is "",
+// meaning that the document lacks that field.
 func labelsFor(t doc.Type, c eval.Case, labelled map[string]bool) map[string]string {
 	out := map[string]string{}
 	for name := range labelled {

@@ -56,8 +56,9 @@ func ReadLabelled(ctx context.Context, dir string, o EvalOptions, emit func(eval
 	return nil
 }
 
-// labelledReader returns an eval.Read that extracts a labelled document and also supplies its ground-truth text:
-// the data set's transcript or, in image-only mode, a text layer that agrees with the image.
+// labelledReader returns a function that extracts one labelled document with r and the settings in. The function
+// also returns the document's true text, if known. That is the data set's transcript or, in image-only mode, the
+// file's text layer if it agrees with the image.
 func labelledReader(r *reader.Reader, in extract.Input) eval.Read {
 	return func(ctx context.Context, c eval.Case) (eval.Answer, error) {
 		truth, err := eval.Transcript(c)

@@ -10,8 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// sameVendorCases returns for each case ID the next n cases of the same supplier, wrapping around so that every
-// case is confirmed equally often. Suppliers with at most n cases are omitted.
+// sameVendorCases picks, for each labelled document, n other documents from the same supplier. The result is keyed
+// by document ID. It takes the supplier's next n documents, wrapping around, so that each is picked equally often.
+// vendor returns a document's supplier. Suppliers with n documents or fewer are left out.
 func sameVendorCases(cases []eval.Case, n int, vendor func(eval.Case) string) map[string][]eval.Case {
 	vendors := map[string][]eval.Case{}
 	for _, c := range cases {
@@ -30,8 +31,9 @@ func sameVendorCases(cases []eval.Case, n int, vendor func(eval.Case) string) ma
 	return out
 }
 
-// readerWithMemory returns an eval.Read that extracts each labelled document as if a user had already confirmed
-// other documents from its supplier. confirmed lists those documents by case ID.
+// readerWithMemory returns an extraction function for measuring how much earlier reviews help. The function
+// extracts a labelled document as if a user had already confirmed other documents from the same supplier.
+// confirmed maps each document's ID to those other documents.
 func (m *exampleBuilder) readerWithMemory(r *reader.Reader, in extract.Input, confirmed map[string][]eval.Case) eval.Read {
 	var mu sync.Mutex
 	memoryFor := func(ctx context.Context, c eval.Case) (*lesson.Memory, error) {

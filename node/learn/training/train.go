@@ -19,23 +19,31 @@ import (
 
 // TrainOptions configures the training of a model.
 type TrainOptions struct {
-	Type      string
+	// Type is the name of the document type to train for.
+	Type string
+	// TypesDir is a directory with further document type definitions; empty: none.
 	TypesDir  string
 	Rasterise bool   // use page images only, where there are pages
 	Group     string // record field or label that identifies the supplier; empty: vendor
 	Readings  string // directory that caches page text; empty: none
 	Workers   int    // 0: one per core
 	Out       string // output file for the model
-	Licences  []string
-	MadeAt    time.Time
-	Progress  func(file string, n, of int)
+	// Licences lists the licences to record in the model's metadata.
+	Licences []string
+	// MadeAt is the creation time to record in the model's metadata.
+	MadeAt   time.Time
+	Progress func(file string, n, of int)
 }
 
 // Trained describes a newly trained model.
 type Trained struct {
-	Digest   string          `json:"digest"`
-	Bytes    int             `json:"bytes"`
-	Card     lesson.Card     `json:"card"`
+	// Digest is the hash that identifies the model.
+	Digest string `json:"digest"`
+	// Bytes is the size of the model file.
+	Bytes int `json:"bytes"`
+	// Card is the model's metadata.
+	Card lesson.Card `json:"card"`
+	// Promises holds the model's confidence thresholds for the default accuracy target.
 	Promises lesson.Promises `json:"promises"`
 	Doubts   []string        `json:"doubts,omitempty"` // labels whose value was not found on their document
 }

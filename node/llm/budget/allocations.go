@@ -16,15 +16,18 @@ const (
 	allocationsKey  = "drawn"
 )
 
-// allocations is the cluster-wide table of the amounts allocated to each node under each spending limit.
+// allocations records how the cluster's LLM budget is shared out among the nodes. For each spending limit it holds
+// the amount that each node may spend.
 type allocations struct {
-	Day   string                      `json:"day"`   // 2026-12-20, in UTC
-	Drawn map[string]map[string]int64 `json:"drawn"` // by limit key and node ID
+	Day   string                      `json:"day"`   // the current budget day in UTC, such as 2026-12-20
+	Drawn map[string]map[string]int64 `json:"drawn"` // allocated amounts in millionths of the currency unit, by limit key and then node ID
 }
 
+// month returns the current budget month, such as "2026-12".
 func (b allocations) month() string { return b.Day[:min(len(b.Day), len("2026-12"))] }
 
-// period returns the current day or month to which the limit c applies.
+// period returns the current period of the spending limit c: a day such as "2026-12-20" for a daily limit, or a
+// month such as "2026-12" for a monthly one.
 func (b allocations) period(c doc.CloudCap) string {
 	if c.Per == doc.CapMonth {
 		return b.month()
@@ -58,8 +61,8 @@ func (b allocations) setAllocation(key, nodeID string, micros int64) {
 
 func utcDate(t time.Time) string { return t.UTC().Format(time.DateOnly) }
 
-// advanceDay moves the table to today and drops the allocations of past periods. It returns false if today is not
-// later than the table's day.
+// advanceDay starts a new budget day and deletes the allocations of days and months that have ended. today is the
+// date as YYYY-MM-DD. It returns false, changing nothing, if today is not later than the current budget day.
 func (b *allocations) advanceDay(today string) bool {
 	if today <= b.Day {
 		return false
@@ -86,7 +89,8 @@ func (b allocations) resetTime(c doc.CloudCap) time.Time {
 	return t.AddDate(0, 0, 1)
 }
 
-// storedAllocations returns the allocation table's entry in the replicated state.
+// storedAllocations returns the handle for reading and writing the table of budget allocations in the cluster's
+// replicated state.
 func (p *Budget) storedAllocations() setting.Setting[allocations] {
 	return setting.New[allocations](p.cfg.State, allocationsKind, allocationsKey)
 }

@@ -38,10 +38,12 @@ type Budget struct {
 	// changes this node's entries, so from then on it may spend the allocation that it sees.
 	synced  bool
 	resumed bool // spent was restored; otherwise all earlier allocations count as spent
-	ended   bool
+	// ended is true once the node is shutting down, after which it reserves nothing.
+	ended bool
 }
 
-// Account holds what a node has spent or reserved under each limit, by limit key.
+// Account holds how much one node has spent or reserved for LLM requests under each spending limit. The key
+// identifies a limit and its day or month. Amounts are in millionths of the currency unit.
 type Account map[string]int64
 
 // New returns the Budget of a starting node. Unless Resume is called, all of the node's earlier allocations count
@@ -80,13 +82,16 @@ func (p *Budget) Account() []byte {
 
 // reservation is the money reserved for one LLM request.
 type reservation struct {
-	p        *Budget
-	names    []string
+	p *Budget
+	// names holds the keys of the spending limits that the reservation counts against.
+	names []string
+	// reserved is the amount in millionths of the currency unit.
 	reserved int64
 	once     sync.Once
 }
 
-// commitCost replaces the reserved amount with the actual cost micros. Only the first call has an effect.
+// commitCost replaces the amount reserved for an LLM request with the request's actual cost. micros is that cost,
+// in millionths of the currency unit. Only the first call has an effect.
 func (h *reservation) commitCost(micros int64) {
 	h.once.Do(func() {
 		h.p.mu.Lock()
@@ -99,9 +104,11 @@ func (h *reservation) commitCost(micros int64) {
 	})
 }
 
-// Reserve reserves micros (millionths of the currency unit) under every spending limit in caps that applies to an
-// LLM request for docType and source. If a limit is exhausted, the error names it and when it resets. Call commit
-// once with the actual cost; until then the whole reservation counts as spent.
+// Reserve sets money aside for one LLM request before it is sent. micros is the amount, in millionths of the
+// currency unit. It counts against every spending limit in caps that applies to the document's type and source. If
+// a limit is exhausted, the error names the limit and when it resets.
+//
+// Call commit once with the actual cost. Until then the whole reservation counts as spent.
 func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (commit func(micros int64), err error) {
 	h, err := p.reserve(ctx, caps, docType, source, micros)
 	if err != nil {
@@ -110,8 +117,10 @@ func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, sourc
 	return h.commitCost, nil
 }
 
-// reserve implements Reserve, retrying when another node updates the table concurrently. It fails unless an
-// overall limit is set.
+// reserve sets money aside for one LLM request, and implements Reserve. micros is the amount, in millionths of the
+// currency unit. It counts against every spending limit in caps that applies to docType and source. It fails
+// unless caps has a limit that covers all requests. It retries if another node changes the budget allocations at
+// the same time.
 func (p *Budget) reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (*reservation, error) {
 	if micros == 0 {
 		return &reservation{p: p}, nil
@@ -156,15 +165,16 @@ func (p *Budget) lockAllocation(ctx context.Context) (unlock func(), err error) 
 	}
 }
 
-// tryReserve reserves micros from this node's allocation, first allocating more if necessary. It returns Conflict
-// if the table changed concurrently.
+// tryReserve makes one attempt to set money aside for an LLM request under the spending limits in caps. micros is
+// the amount, in millionths of the currency unit. If this node's share of the budget is too small, the share is
+// increased first. It returns a Conflict error if another node changed the shares at the same time.
 func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int64) (*reservation, error) {
 	b, version, err := p.loadAllocations()
 	if err != nil {
 		return nil, err
 	}
 	if b.Day == "" {
-		b.advanceDay(utcDate(p.cfg.Now())) // the very first day; see Turn for later days
+		b.advanceDay(utcDate(p.cfg.Now())) // the very first day; see StartNextDay for later days
 	}
 	h := &reservation{p: p, reserved: micros}
 	for _, c := range caps {
@@ -191,9 +201,10 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int6
 	return h, nil
 }
 
-// extendAllocation reports whether this node's share of each spending limit in caps already covers a further cost
-// of micros. If not, it increases the share in table, which the caller must then store. It returns an error if a
-// limit is exhausted.
+// extendAllocation makes sure that this node's share of each spending limit in caps can pay for one more LLM
+// request. micros is the request's cost, in millionths of the currency unit. table holds the shares of all nodes.
+// If enough is true, the shares already sufficed. Otherwise table was updated, and the caller must store it. It
+// returns an error if a limit is exhausted.
 func (p *Budget) extendAllocation(table allocations, caps doc.CloudCaps, micros int64) (enough bool, err error) {
 	if p.ended {
 		return false, doc.Errorf(doc.Unavailable, "this node is shutting down")

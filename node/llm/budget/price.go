@@ -93,7 +93,8 @@ func ActualCost(p doc.Provider, used doc.Cost) doc.Cost {
 	return used
 }
 
-// ceilMicros converts tokens times price per million tokens to millionths of the currency unit, rounding up.
+// ceilMicros converts the cost of some tokens to millionths of the currency unit, rounding up. The argument is the
+// number of tokens multiplied by the price per million tokens.
 func ceilMicros(perMillionTokens float64) int64 {
 	return int64(math.Ceil(perMillionTokens / perMillion))
 }

@@ -10,8 +10,9 @@ import (
 // unlimited is the amount of a limit that only tracks spending. It is small enough that sums do not overflow.
 const unlimited = math.MaxInt64 / 4
 
-// withTrackingLimits adds unlimited overall daily and monthly limits where caps has none, so that the table tracks
-// both totals.
+// withTrackingLimits returns the spending limits in caps, extended so that total spending per day and per month is
+// always recorded. Spending is recorded only under a limit. So if caps lacks an overall daily or monthly limit,
+// one with an unlimited amount is added.
 func withTrackingLimits(caps doc.CloudCaps) doc.CloudCaps {
 	for _, per := range []string{doc.CapDay, doc.CapMonth} {
 		if !slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return c.Per == per && c.Type == "" && c.Source == "" }) {
@@ -34,8 +35,9 @@ func (p *Budget) Spent() (doc.CloudSpent, error) {
 	return doc.CloudSpent{Today: of(doc.CapDay), Month: of(doc.CapMonth)}, nil
 }
 
-// spentUnderLimit returns an upper bound on the spending under the limit with the given key: this node's exact
-// spending plus the other nodes' full allocations in table.
+// spentUnderLimit returns the most that the cluster may have spent under one spending limit, in millionths of the
+// currency unit. key identifies the limit, and table holds each node's share of it. This node's exact spending is
+// used. The other nodes are assumed to have spent their whole shares.
 func (p *Budget) spentUnderLimit(table allocations, key string) (total int64) {
 	for nodeID, allocated := range table.Drawn[key] {
 		if spent, ok := p.spent[key]; ok && nodeID == p.cfg.Member {

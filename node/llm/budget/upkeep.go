@@ -32,8 +32,9 @@ func (p *Budget) ReleaseUnspent(ctx context.Context) error {
 	return p.releaseAllocations(ctx, func(allocations, string) bool { return true })
 }
 
-// ReleaseExcess releases this node's unspent allocations under the limits that have been lowered below the total
-// allocated. Until all nodes have done so, the remainder is unknown and nothing is spent under those limits.
+// ReleaseExcess gives back this node's unspent share of the budget after a spending limit was lowered. It affects
+// only the limits in caps that are now below the sum of all nodes' shares. Until every node has done the same, the
+// remaining budget is unknown and nothing is spent under those limits.
 func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error {
 	b, _, err := p.loadAllocations()
 	if err != nil || !slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.totalAllocated(b.limitKey(c)) > c.Micros }) {
@@ -49,8 +50,8 @@ func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error {
 	})
 }
 
-// releaseAllocations returns this node's unspent share of the budget to the cluster, for each spending limit whose
-// key match accepts.
+// releaseAllocations returns this node's unspent share of the budget to the cluster. match selects the spending
+// limits to release. It is called with the table of all shares and the key of one limit.
 func (p *Budget) releaseAllocations(ctx context.Context, match func(b allocations, key string) bool) error {
 	p.mu.Lock()
 	current := p.synced
@@ -83,8 +84,9 @@ func (p *Budget) releaseAllocations(ctx context.Context, match func(b allocation
 	return err
 }
 
-// Drawn returns, for each limit, the total allocated by all nodes and an upper bound on the amount spent. Other
-// nodes' allocations count as fully spent.
+// Drawn reports the usage of each spending limit in caps. For each limit it returns how much is allocated to all
+// nodes together, and an upper bound on how much is spent. The bound assumes that other nodes have spent their
+// whole allocations.
 func (p *Budget) Drawn(caps doc.CloudCaps) ([]doc.CapUse, error) {
 	b, _, err := p.loadAllocations()
 	if err != nil {

@@ -48,9 +48,12 @@ type batchLine struct {
 	Body   json.RawMessage `json:"body"`
 }
 
-// Upload sends LLM requests to the provider as one batch file called name, and returns the provider's file ID, or
-// "" if all requests were refused. It stores in each line the number of its egress log entry or the reason for its
-// refusal. A line's custom_id is its index. After an error, either nothing was sent or the outcome is unknown.
+// Upload sends several LLM requests to the provider p as one batch file, and returns the provider's ID for the
+// file. name is the file name, and each element of lines is one request. A request's custom_id in the file is its
+// index in lines.
+//
+// Upload updates each line with the number of its egress log entry, or with the reason why it was refused. If all
+// requests are refused, it returns "". After an error, either nothing was sent or the outcome is unknown.
 func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (file string, err error) {
 	if err := g.checkNotStopped(ctx); err != nil {
 		return "", err
@@ -139,8 +142,10 @@ func (g *Gate) CallBatchAPI(ctx context.Context, p doc.Provider, method, path st
 	return g.sendControlRequest(ctx, p, method, path, "application/json", body, reason)
 }
 
-// sendControlRequest logs and sends a request that is not billed itself, and returns the response body. The
-// request body is not stored, because document data is stored, and erased, with each request's own entry.
+// sendControlRequest sends a batch management request, such as a file upload or status query, to the provider p
+// and returns the response body. path is relative to the provider's base URL. The request costs nothing, but is
+// written to the egress log with the given reason. Its body is not stored: any document data in it is stored, and
+// erased, with the log entries of the individual LLM requests.
 func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, path, contentType string, body []byte, reason string) ([]byte, error) {
 	settings, err := g.settings.Get()
 	if err != nil {
@@ -216,9 +221,9 @@ func providerErrorCode(raw []byte, status int) string {
 	return fmt.Sprintf("status %d", status)
 }
 
-// RecordOutcome records the outcome of a batch request, releases its budget reservation and returns its cost. A request
-// without a response is not billed. A request reserved by another node or before a restart stays charged at its
-// maximum.
+// RecordOutcome completes l, one LLM request of a batch, and returns its cost. It logs the outcome o and releases
+// the unused part of the request's budget reservation. A request that got no response costs nothing. If the
+// reservation was made by another node or before a restart, the budget stays charged with the maximum cost.
 func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error) {
 	if o.Cost.TokensIn > 0 || o.Cost.TokensOut > 0 {
 		o.Cost = g.cfg.Purse.ActualCost(withBatchPrices(p, true), o.Cost)

@@ -53,8 +53,8 @@ var longTestPrompt = func() string {
 // IsCorrectTestResponse reports whether a response to a test request contains the expected amount.
 func IsCorrectTestResponse(text string) bool { return strings.Contains(text, trialAnswer) }
 
-// isConnectionTest reports whether a request's messages are exactly those of a test request, and so contain no
-// document data.
+// isConnectionTest reports whether an LLM request is exactly one of the fixed connection tests, and so contains no
+// document data. s describes the request, and body is its JSON body.
 func isConnectionTest(s doc.Sending, body []byte) bool {
 	var q struct {
 		Messages []struct {

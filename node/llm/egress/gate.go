@@ -43,10 +43,11 @@ type Metrics interface {
 
 // Config holds the dependencies of a Gate.
 type Config struct {
-	Member  string // ID of this node
-	Dir     string // directory for this node's local state
-	State   setting.Store
-	Store   blob.Store
+	Member string // ID of this node
+	Dir    string // directory for this node's local state
+	State  setting.Store
+	Store  blob.Store
+	// Purse prices the requests and enforces the spending limits.
 	Purse   Budget
 	Silence func() time.Duration         // time since the last contact with the leader
 	Key     func(provider string) string // API key from this node's configuration
@@ -78,8 +79,9 @@ type Gate struct {
 	active  map[*activeRequest]context.CancelCauseFunc
 	batched map[uint64]func(micros int64) // settles this node's batch reservations, by entry number
 
+	// reported is the status text last passed to Config.Report.
 	reported string
-	swept    time.Time // accessed only by upkeep
+	swept    time.Time // when expired data was last deleted; accessed only by upkeep
 }
 
 // Open returns a gate and starts its background work. The gate refuses document data until the settings allow it.
@@ -152,9 +154,12 @@ func (g *Gate) checkNotStopped(ctx context.Context) error {
 	}
 }
 
-// Send checks an LLM request against the policy, writes it to the egress log and sends it, or returns the reason
-// for refusing it. The caller reports the outcome to the returned function, which returns the cost; see
-// doc.Sending. Redirects are not followed and are returned as errors.
+// Send sends the LLM request r if the policy allows it, after writing it to the egress log. s describes what the
+// request discloses. If the request is refused, the error explains why. Redirects are not followed and are
+// returned as errors.
+//
+// After reading the response, the caller passes the outcome to the returned function, which returns the request's
+// cost; see doc.Sending.
 func (g *Gate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
 	p, err := g.authorise(s, r)
 	if preview := previewOf(ctx); preview != nil {

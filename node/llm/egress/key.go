@@ -18,7 +18,8 @@ type storedKey struct {
 	Host string `json:"host"`
 }
 
-// storedKeys returns the API keys in the cluster's encrypted settings.
+// storedKeys returns the handle for reading and writing the providers' API keys in the cluster's encrypted
+// settings.
 func (g *Gate) storedKeys() setting.Group[storedKey] {
 	return setting.NewGroup[storedKey](g.cfg.Secrets, secretKind)
 }
@@ -50,7 +51,8 @@ func (g *Gate) apiKey(p doc.Provider) string {
 // approval, while the current address stays in use.
 const pendingKeySuffix = "+changed"
 
-// SetKey stores a provider's API key, encrypted, for all nodes. An empty key deletes it.
+// SetKey stores the API key of the LLM provider called name, encrypted, for all nodes. An empty key deletes the
+// stored key.
 func (g *Gate) SetKey(ctx context.Context, name, key string) error {
 	s, err := g.settings.Get()
 	if err != nil {

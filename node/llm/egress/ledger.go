@@ -27,7 +27,8 @@ const headPublishInterval = time.Minute
 
 var ledgerHeads = hashchain.Ends{Kind: stateKind, Prefix: keyHead}
 
-// ledger appends this node's entries to the hash-chained egress log.
+// ledger writes this node's part of the egress log, which records every outbound LLM request. Each entry holds the
+// hash of the previous one, so that changes can be detected.
 type ledger struct {
 	cfg Config
 	*hashchain.Writer
@@ -45,8 +46,9 @@ func newLedger(cfg Config) *ledger {
 // nodePrefix returns the blob key prefix of a node's egress log entries.
 func nodePrefix(nodeID string) string { return entryPrefix + nodeID + "/" }
 
-// lastEntryAfter returns this node's newest egress log entry in the blob store if it is later than known, and nil
-// otherwise. The result does not include the node's spending up to that entry.
+// lastEntryAfter checks whether the blob store has egress log entries from this node that are newer than the entry
+// known. It returns the newest of them, or nil if there is none. The node's running total of spending is not
+// filled in.
 func (l *ledger) lastEntryAfter(ctx context.Context, known hashchain.Last) (*hashchain.Last, error) {
 	last := ""
 	if err := l.cfg.Store.List(ctx, nodePrefix(l.cfg.Member), known.Key, func(i blob.Info) error { last = i.Key; return nil }); err != nil {
@@ -62,8 +64,8 @@ func (l *ledger) lastEntryAfter(ctx context.Context, known hashchain.Last) (*has
 	return &hashchain.Last{Number: e.Number, Key: last, Entry: raw}, nil
 }
 
-// logIntent durably records a request before it is sent, with its body if bodies are retained, and returns the
-// entry's number.
+// logIntent writes the LLM request p to the egress log before the request is sent. It also stores the request body
+// if the settings retain bodies. It returns the number of the new log entry.
 func (l *ledger) logIntent(ctx context.Context, p permit) (uint64, error) {
 	if len(p.body) > 0 && p.settings.KeepBodiesDays > 0 {
 		if err := l.cfg.Store.Put(ctx, bodyKey(p.sent), bytes.NewReader(p.body), int64(len(p.body))); err != nil {
@@ -82,7 +84,8 @@ func intentError(err error) error {
 	return doc.Errorf(doc.Unavailable, "cannot write to the egress log, so the LLM request is not sent: %w", err)
 }
 
-// logOutcome records the outcome of the request in the entry with the given number.
+// logOutcome appends o, the outcome of the LLM request p, to the egress log. number identifies the earlier log
+// entry that recorded the request.
 func (l *ledger) logOutcome(ctx context.Context, p permit, number uint64, o doc.SendingOutcome) error {
 	_, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Of: number, Outcome: &o})
 	if err != nil {
@@ -102,7 +105,9 @@ func documentSegment(id doc.ID) string {
 	return string(id)
 }
 
-// entryKey returns the blob key of an egress log entry. digest is the hash of the encoded entry.
+// entryKey returns the blob store key of one entry in the egress log, which records outbound LLM requests. number
+// is the entry's sequence number on the node nodeID. id is the document concerned, if any. digest is the hash of
+// the encoded entry.
 func entryKey(nodeID string, number uint64, id doc.ID, digest string) string {
 	return fmt.Sprintf("%s%012d-%s-%s.json", nodePrefix(nodeID), number, documentSegment(id), digest[:24])
 }

@@ -21,6 +21,7 @@ const (
 
 // permit is a request that the policy allows, with everything needed to send it.
 type permit struct {
+	// sent describes the request as it is written to the egress log.
 	sent     doc.Sent
 	body     []byte
 	provider doc.Provider
@@ -29,8 +30,9 @@ type permit struct {
 	outcome  *doc.SendingOutcome // the outcome as logged
 }
 
-// authorise checks a request against the provider's settings and the policy, and computes its maximum cost. It
-// reserves and logs nothing.
+// authorise decides whether the LLM request r may be sent, according to the provider's settings and the policy. s
+// describes what the request discloses. The returned permit holds everything needed to send the request, including
+// its maximum cost. It reserves no budget and logs nothing.
 func (g *Gate) authorise(s doc.Sending, r *http.Request) (permit, error) {
 	p := permit{sent: doc.Sent{Sending: s, To: r.URL.Host}, outcome: new(doc.SendingOutcome)}
 	var err error
@@ -64,7 +66,7 @@ func (g *Gate) authorise(s doc.Sending, r *http.Request) (permit, error) {
 }
 
 // readRequestBody reads and closes the whole body of an LLM request, so that it can be checked before any of it is
-// sent. The size limit depends on whether form allows images or only text.
+// sent. form states whether the request may contain images or only text, which determines the size limit.
 func readRequestBody(r *http.Request, form doc.CloudForm) ([]byte, error) {
 	if r.Body == nil {
 		return nil, nil
@@ -94,8 +96,9 @@ func checkProviderURL(p doc.Provider, u *url.URL) error {
 	return nil
 }
 
-// checkPolicy returns an error unless the policy allows sending this much of the document (text or images) for
-// each requested field. LAN providers are exempt; their address is verified when connecting.
+// checkPolicy returns an error if the LLM request discloses more of a document than the policy allows. The policy
+// states for each requested field whether text or images may be sent. Providers on the local network are exempt;
+// their address is verified when connecting.
 func (p permit) checkPolicy() error {
 	s := p.sent.Sending
 	switch {
@@ -130,7 +133,8 @@ func containsImage(body []byte) bool {
 	return false
 }
 
-// setMaxCost raises the request's maximum cost to the upper bound computed from its body.
+// setMaxCost calculates the most that the LLM request can cost from its body, and stores the amount in p. A higher
+// maximum that is already stored is kept.
 func (p *permit) setMaxCost(pricer Budget) error {
 	maxCost, err := pricer.Most(withBatchPrices(p.provider, p.sent.Batch), p.body)
 	if err != nil {

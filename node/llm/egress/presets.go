@@ -57,8 +57,9 @@ func Warnings(s doc.CloudSettings, now time.Time) []string {
 	return out
 }
 
-// successorAdvice returns the next step for replacing the retiring model p, and whether its successor is already
-// enabled.
+// successorAdvice tells an administrator how to replace p, an LLM that its provider is retiring. advice is the
+// next step, such as the command that adds or enables the successor model. replaced reports whether the successor
+// is already enabled in the settings s.
 func successorAdvice(s doc.CloudSettings, p doc.Provider) (advice string, replaced bool) {
 	if p.Successor == "" {
 		return "add another model", false

@@ -14,8 +14,8 @@ import (
 	"github.com/recto-edge/recto/node/store/hashchain"
 )
 
-// Departures returns up to limit outbound LLM requests from the egress log, newest first, for the document id or,
-// if id is empty, for all documents.
+// Departures lists the outbound LLM requests recorded in the egress log, newest first. It returns at most limit
+// requests. If id is not empty, only requests about that document are listed.
 func (g *Gate) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Departure, error) {
 	heads, err := g.lastEntryNumbers()
 	if err != nil {
@@ -48,8 +48,9 @@ func (g *Gate) lastEntryNumbers() (map[string]uint64, error) {
 	return out, err
 }
 
-// readRequests returns the LLM requests in the egress log whose blob keys begin with prefix and sort after
-// startAfter, each with its outcome. A non-empty id restricts them to one document.
+// readRequests reads outbound LLM requests from the egress log, each with its outcome. Log entries are blobs; only
+// those whose key starts with prefix and sorts after startAfter are read. If id is not empty, only requests about
+// that document are returned.
 func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id doc.ID) ([]doc.Departure, error) {
 	var out []doc.Departure
 	indexByNumber := map[uint64]int{}
@@ -115,7 +116,8 @@ func (g *Gate) Departure(ctx context.Context, requestID string) (doc.Departure, 
 	return all[0], body, err
 }
 
-// documentSegmentID returns documentSegment(id) as a doc.ID, for filtering entry keys.
+// documentSegmentID returns the text that stands for the document id in the blob keys of egress log entries. That
+// is id itself, or noDocument if id is empty. It is used to filter entries by document.
 func documentSegmentID(id doc.ID) doc.ID { return doc.ID(documentSegment(id)) }
 
 // Check verifies the whole egress log and reports missing or altered entries.
@@ -153,7 +155,8 @@ func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 	return out, g.cfg.Store.List(ctx, bodyPrefix, "", func(blob.Info) error { out.Bodies++; return nil })
 }
 
-// verifyNodeChain verifies the hash chain of one node's entries and adds the counts and problems to out.
+// verifyNodeChain checks one node's part of the egress log for missing or altered entries. keys holds the blob
+// keys of that node's entries, in order. The entry counts and any problems are added to out.
 func (g *Gate) verifyNodeChain(ctx context.Context, verifier hashchain.Verifier, keys []string, out *doc.LedgerCheck) error {
 	pending := map[uint64]bool{}
 	for _, key := range keys {

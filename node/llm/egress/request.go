@@ -18,21 +18,27 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// activeRequest is an outbound LLM request, from its logged intent to its outcome.
+// activeRequest holds the state of one outbound LLM request, from when it is written to the egress log until its
+// outcome is recorded.
 type activeRequest struct {
-	g            *Gate
-	p            permit
+	g *Gate
+	p permit
+	// settleBudget replaces the request's budget reservation with its actual cost.
 	settleBudget func(int64)
-	number       uint64
-	began        time.Time
+	// number identifies the request's entry in the egress log.
+	number uint64
+	began  time.Time
 
 	connected atomic.Bool // a connection was made, so data may have been sent
-	status    int
-	response  *responseBody
-	cancel    context.CancelCauseFunc
-	limit     *time.Timer
-	once      sync.Once
-	err       error
+	// status is the HTTP status of the response.
+	status   int
+	response *responseBody
+	cancel   context.CancelCauseFunc
+	// limit cancels the request when it times out.
+	limit *time.Timer
+	once  sync.Once
+	// err is the error, if any, from logging the outcome.
+	err error
 }
 
 // register makes the request cancellable by an emergency stop and by its timeout, and returns the context to send
@@ -169,6 +175,8 @@ type responseBody struct {
 	hash      hash.Hash
 }
 
+// newResponseBody wraps r, the body of an LLM provider's response, to limit its size and compute its hash. cancel
+// is called if reading stalls. batch selects the size limit for batch responses.
 func newResponseBody(r io.ReadCloser, cancel context.CancelCauseFunc, batch bool) *responseBody {
 	limit := int64(maxResponseBytes)
 	if batch {

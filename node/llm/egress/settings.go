@@ -31,12 +31,13 @@ func defaultSettings() doc.CloudSettings {
 	}
 }
 
-// stored returns the LLM settings' entry in the replicated state.
+// stored returns the handle for reading and writing the LLM settings in the cluster's replicated state.
 func (s Settings) stored() setting.Setting[doc.CloudSettings] {
 	return setting.New[doc.CloudSettings](s.state, stateKind, keySettings)
 }
 
-// emergencyStop returns the emergency stop's entry in the replicated state.
+// emergencyStop returns the handle for reading and writing the emergency stop in the cluster's replicated state.
+// While active, the stop blocks all outbound LLM requests.
 func (s Settings) emergencyStop() setting.Setting[doc.CloudStop] {
 	return setting.New[doc.CloudStop](s.state, stateKind, keyStop)
 }
@@ -47,7 +48,8 @@ func (s Settings) Get() (doc.CloudSettings, error) {
 	return withRevision(stored, version), err
 }
 
-// withRevision returns the stored settings with their version as the revision, or the defaults if version is 0.
+// withRevision prepares LLM settings that were read from the replicated state. It returns stored with its Revision
+// set to version. A version of 0 means that nothing was ever stored, and yields the default settings.
 func withRevision(stored doc.CloudSettings, version uint64) doc.CloudSettings {
 	if version == 0 {
 		return defaultSettings()
@@ -56,8 +58,9 @@ func withRevision(stored doc.CloudSettings, version uint64) doc.CloudSettings {
 	return stored
 }
 
-// Change applies change to the settings and stores the result if it is valid. It returns a Conflict error if
-// revision is not the current one. With revision 0 it uses the current settings and retries on conflicts.
+// Change modifies the LLM settings by calling change on them, stores the result if it is valid, and returns it.
+// revision is the revision that the caller last saw; a Conflict error is returned if the settings have changed
+// since. A revision of 0 skips that check, and the update is retried on conflicts.
 func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.CloudSettings) error) (doc.CloudSettings, error) {
 	var current doc.CloudSettings
 	err := s.stored().Update(ctx, func(stored doc.CloudSettings, version uint64, decodeErr error) (doc.CloudSettings, error) {
@@ -80,7 +83,8 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 	return s.Get()
 }
 
-// Stop activates the emergency stop, which blocks outbound LLM requests on all nodes until Resume is called.
+// Stop activates the emergency stop, which blocks outbound LLM requests on all nodes until Resume is called. by
+// names the user who activated it.
 func (s Settings) Stop(ctx context.Context, by string) error {
 	return s.emergencyStop().Overwrite(ctx, doc.CloudStop{By: by, At: time.Now().UTC()})
 }
@@ -113,7 +117,8 @@ func (g *Gate) Set(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings,
 	})
 }
 
-// Stop activates the emergency stop, which blocks outbound LLM requests on all nodes.
+// Stop activates the emergency stop, which blocks outbound LLM requests on all nodes. by names the user who
+// activated it.
 func (g *Gate) Stop(ctx context.Context, by string) error { return g.settings.Stop(ctx, by) }
 
 // Resume lifts the emergency stop.

@@ -40,8 +40,8 @@ func (g *Gate) upkeep(ctx context.Context) {
 	}
 }
 
-// applyLoweredCaps passes the current spending limits to the budget. A lowered limit applies at once, and the
-// allowance that this node returns becomes available to the other nodes.
+// applyLoweredCaps gives back this node's unspent share of any LLM spending limit that has been lowered. The lower
+// limit thus applies at once, and the freed money becomes available to the other nodes.
 func (g *Gate) applyLoweredCaps(ctx context.Context) {
 	s, err := g.settings.Get()
 	if err == nil {

@@ -5,8 +5,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/trust"
 )
 
-// AccuracyStatus reports whether the reviewed samples show that the model of p meets the accuracy target for
-// document type t, and how many more reviews are needed if not.
+// AccuracyStatus summarises whether the LLM of provider p is accurate enough on documents of type t. samples holds
+// its reviewed responses, and targets the required accuracy. The result shows whether the target is met and, if
+// not, how many more reviews are needed.
 func AccuracyStatus(p doc.Provider, t doc.Type, samples []trust.Sample, targets doc.Targets) doc.ModelProof {
 	out := doc.ModelProof{Provider: p.Name, Type: t.Name, Answers: len(samples)}
 	vendors := map[string]bool{}

@@ -17,8 +17,9 @@ const (
 	scoreWidth   = 0.3  // range within each class for the local confidence
 )
 
-// scoreExcerptValue returns the uncalibrated confidence of the value v that an LLM read from an excerpt of a
-// document, and whether v agrees with the locally extracted field. extracted is nil if no value was extracted.
+// scoreExcerptValue rates v, the value that an LLM read for field s from an excerpt of a document. extracted is
+// the field that local extraction found, or nil. score is the confidence in v, before calibration. agrees reports
+// whether v equals the extracted value.
 func scoreExcerptValue(s doc.FieldSpec, v string, extracted *doc.Field) (score float64, agrees bool) {
 	if extracted == nil {
 		return scoreUnknown, false
@@ -43,10 +44,13 @@ const (
 	pageWidth   = 0.05
 )
 
-// scorePageValue returns the uncalibrated confidence of a value that an LLM read from whole pages, and whether it
-// agrees with the previously extracted field, which may be nil. Agreement does not count if the value is ambiguous
-// and came from another model, or if it is part of a sentence: two models may obey the same injected text, and
-// local extraction may mistake that text for a form line.
+// scorePageValue rates g, the value that an LLM read for field s from whole pages. extracted is the field that was
+// found earlier, or nil. score is the confidence in g, before calibration. agrees reports whether the earlier
+// value confirms g.
+//
+// Equal values do not confirm each other in two cases. The first is that g's place on the page also holds another
+// value, and the earlier value came from an LLM too. The second is that g is part of a sentence, which may be a
+// prompt injection: two models may both obey it, and local extraction may mistake it for a form line.
 func scorePageValue(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, agrees bool) {
 	switch {
 	case extracted != nil && sameValue(s, g.value, extracted.Value):
@@ -69,11 +73,13 @@ func sameValue(s doc.FieldSpec, a, b string) bool {
 	return value.CompareForm(s.Type, a) == value.CompareForm(s.Type, b)
 }
 
-// calibrator turns raw scores into confidences and acceptance thresholds, based on the reviewed responses of one
-// model for one document type.
+// calibrator decides how far the values of one LLM can be trusted on one document type. It learns from reviewed
+// responses how to turn a raw score into a probability of being correct. It also finds the probability above which
+// a value needs no review.
 type calibrator struct {
-	targets        doc.Targets
-	calibration    trust.Calibration
+	targets     doc.Targets
+	calibration trust.Calibration
+	// crossValidated holds the reviewed samples, each scored without the samples of its own supplier.
 	crossValidated []trust.Sample
 	thresholds     map[string]trust.Promise // cache of thresholds by field
 }
@@ -110,8 +116,9 @@ func (j calibrator) calibrate(field string, score float64) (confidence float64, 
 	return confidence, p.Holds && confidence >= p.Threshold
 }
 
-// threshold returns the minimum confidence at which reviews show that the model's values for field meet the
-// accuracy target. A field without its own target uses the default target and all samples.
+// threshold returns the lowest confidence at which an LLM's value for the named field can be accepted without
+// review. It is the level at which past reviews meet the accuracy target. A field without its own target uses the
+// default target and the reviews of all fields.
 func (j calibrator) threshold(field string) trust.Promise {
 	target, hasOwnTarget := j.targets.Fields[field]
 	samples := j.crossValidated

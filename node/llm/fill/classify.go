@@ -34,37 +34,38 @@ const (
 	maxDescriptionRunes = 600
 )
 
-// Classify asks a model which of types a document of uncertain type is, and returns the document's result with the
-// suggestion in Guess. If the type is certain or no provider may see the document, the result is unchanged.
-func (a *Filler) Classify(ctx context.Context, p Document, types []doc.Type) doc.Result {
+// Classify asks an LLM to suggest the type of a document whose type is uncertain. candidates holds the document
+// types to choose from. It returns the document's extraction result with the suggestion in its Guess field. The
+// result is unchanged if the type is already certain or no LLM may see the document.
+func (a *Filler) Classify(ctx context.Context, document Document, candidates []doc.Type) doc.Result {
 	s, err := a.cfg.Settings()
-	if err != nil || !p.Result.TypeInDoubt() {
-		return p.Result
+	if err != nil || !document.Result.TypeInDoubt() {
+		return document.Result
 	}
-	c := &fillSession{Filler: a, document: p, settings: s, out: p.Result}
+	c := &fillSession{Filler: a, document: document, settings: s, out: document.Result}
 	c.document.Waits = nil // never defer: a reviewer needs the suggestion now
-	c.out.Warnings = slices.Clone(p.Result.Warnings)
+	c.out.Warnings = slices.Clone(document.Result.Warnings)
 	i := slices.IndexFunc(enabledProviders(s.Providers), func(x doc.Provider) bool { return c.classifyDisclosure(x) != doc.CloudNever })
 	if i < 0 {
-		return p.Result
+		return document.Result
 	}
 	provider := enabledProviders(s.Providers)[i]
-	if p.Rest != nil {
-		p.Rest()
+	if document.Rest != nil {
+		document.Rest()
 	}
-	if c.words, err = p.Words(ctx); err != nil {
-		a.cfg.Logger.Warn("cannot load page text; skipping LLM classification", "id", p.Record.ID, "error", err)
-		return p.Result
+	if c.words, err = document.Words(ctx); err != nil {
+		a.cfg.Logger.Warn("cannot load page text; skipping LLM classification", "id", document.Record.ID, "error", err)
+		return document.Result
 	}
-	c.finder = fields.NewFinder(c.words, p.Type)
+	c.finder = fields.NewFinder(c.words, document.Type)
 	if len(c.finder.Text().Rows) == 0 || hasPromptInjection(c.finder.Text()) {
-		return p.Result
+		return document.Result
 	}
-	types = slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return t.OpenKeys })
-	types = types[:min(len(types), classifyMaxTypes)]
-	q, redactor := c.buildClassifyRequest(provider, types)
+	candidates = slices.DeleteFunc(slices.Clone(candidates), func(t doc.Type) bool { return t.OpenKeys })
+	candidates = candidates[:min(len(candidates), classifyMaxTypes)]
+	q, redactor := c.buildClassifyRequest(provider, candidates)
 	if text, ok := c.sendRequest(ctx, provider, q); ok {
-		if c.out.Guess = parseClassification(text, types); c.out.Guess != nil {
+		if c.out.Guess = parseClassification(text, candidates); c.out.Guess != nil {
 			c.out.Guess.Model = provider.Model
 			c.out.Guess.About, _ = redactor.Restore(c.out.Guess.About, q.User) // labels may have been redacted too
 		}
@@ -89,8 +90,8 @@ func (c *fillSession) classifyDisclosure(p doc.Provider) doc.CloudForm {
 	return doc.CloudNever
 }
 
-// buildClassifyRequest returns the classification request and the mapping from its placeholders to the redacted
-// text.
+// buildClassifyRequest builds the LLM request to provider p that asks which of the given types the document has.
+// Sensitive text may be replaced by placeholders. The returned Redactor can restore the original text.
 func (c *fillSession) buildClassifyRequest(p doc.Provider, types []doc.Type) (doc.ModelQuestion, *redact.Redactor) {
 	text, form := c.finder.Text(), c.classifyDisclosure(p)
 	e := excerpt{book: redact.New(), pages: text.Pages, maxLineRunes: maxRunes}
@@ -121,8 +122,8 @@ func leadingFieldTitles(t doc.Type) []string {
 	return out
 }
 
-// classifySchema returns the JSON schema of a classification response: the name of one of types or null, and a
-// description.
+// classifySchema returns the JSON schema for an LLM's answer to the question of a document's type. The answer has
+// two properties: the name of one of the given types, or null, and a description of the document.
 func classifySchema(types []doc.Type) []byte {
 	text := jsonObject{"type": "string"}
 	kinds := []any{jsonObject{"type": "null"}}

@@ -13,13 +13,14 @@ import (
 // FieldEvaluation compares a model's value for one field with the value that a reviewer confirmed.
 type FieldEvaluation struct {
 	trust.Sample      // the supplier (Group) is not set
-	Said         bool // the model gave a value that is on the page; if not, the sample is empty
+	Said         bool // the model's value was found on the page; if false, the sample has no score
 	Usable       bool // local extraction found the same value and no check fails
 }
 
-// Evaluate requests the fields of a reviewed document from an LLM provider, which need not be enabled, and
-// compares the response with the correct values in labels, by field name. It sends only what the policy allows. An
-// error explains why there is no response.
+// Evaluate tests an LLM on a document that has already been reviewed. It asks provider for the document's fields
+// and compares each answer with the correct value. labels holds the correct values, by field name. The provider
+// need not be enabled, but only what the policy allows is sent. It returns one result per field and the cost of
+// the request. An error explains why there is no response.
 func (a *Filler) Evaluate(ctx context.Context, document Document, provider doc.Provider, labels map[string]string) ([]FieldEvaluation, doc.Cost, error) {
 	s, err := a.cfg.Settings()
 	if err != nil {
@@ -66,8 +67,9 @@ func (c *fillSession) evaluableFields(m doc.Provider, labels map[string]string) 
 	})
 }
 
-// WouldAccept reports for each sample whether its value would have been accepted without review. Each sample is
-// scored by a calibration that excludes the samples of its own supplier.
+// WouldAccept reports, for each reviewed LLM value in samples, whether it would have been accepted without review
+// under the accuracy targets. To keep the test fair, each value is judged using only the reviews of other
+// suppliers.
 func WouldAccept(samples []trust.Sample, targets doc.Targets) []bool {
 	out := make([]bool, len(samples))
 	j := newCalibrator(samples, targets)

@@ -22,7 +22,8 @@ const (
 
 // excerpt is the part of a document that is sent to a model.
 type excerpt struct {
-	lines        []excerptLine // top to bottom
+	lines []excerptLine // top to bottom
+	// book maps the placeholders in the excerpt back to the redacted text.
 	book         *redact.Redactor
 	pages        []doc.Page
 	maxLineRunes int // maximum runes per line
@@ -38,9 +39,10 @@ type excerptLine struct {
 	shown  string
 }
 
-// newExcerpt selects the part of a document to send to an LLM, at most maxLines rows: first imageRows, which are
-// also sent as images, then the rows that may contain the requested fields, then their neighbours. If redacted is
-// set, text that an external model does not need is replaced by placeholders.
+// newExcerpt selects the text rows of a document to send to an LLM, at most maxLines in all. r is the extraction
+// result so far, and requested holds the fields to ask for. The rows in imageRows, which are also sent as images,
+// are selected first. Next come the rows that may contain the requested fields, and then their neighbours. If
+// redacted is true, text that an external model does not need is replaced by placeholders.
 func newExcerpt(f *fields.Finder, r doc.Result, t doc.Type, requested []doc.FieldSpec, imageRows []int, redacted bool) excerpt {
 	rows := f.Text().Rows
 	var core []int // candidate rows, each field's best first
@@ -108,8 +110,9 @@ func (e excerpt) renderRow(rw *layout.Row) string {
 	return b.String()
 }
 
-// candidateRows returns the rows that may contain field s, most likely first: the row of the extracted value, the
-// rows of other candidates, and then the top rows for a name or the rows that mention a currency for a currency.
+// candidateRows returns the indexes of the text rows that may contain the value of field s, most likely first. It
+// starts with the row of the value already extracted in r, and the rows of other candidates. For a name field it
+// adds the top rows of the document. For a currency field it adds rows that mention a currency.
 func candidateRows(f *fields.Finder, r doc.Result, s doc.FieldSpec) []int {
 	var out []int
 	if x := r.Field(s.Name); x != nil && x.Box != nil {

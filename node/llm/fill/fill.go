@@ -69,7 +69,8 @@ type Config struct {
 type Filler struct {
 	cfg          Config
 	sessionSlots chan struct{} // semaphore: limits the documents whose words are held in memory
-	turns        providerLimiter
+	// turns limits the concurrent requests to each provider.
+	turns providerLimiter
 }
 
 // New returns a Filler that uses cfg.
@@ -112,8 +113,8 @@ type Question struct {
 	Key string // key of the response in the ResponseCache
 }
 
-// Complete requests the unverified fields of p from the enabled models and returns the updated extraction result.
-// Failed requests become warnings in the result.
+// Complete uses the enabled LLMs to fill in the fields of document p that are missing or not yet verified. It
+// returns the updated extraction result. Failed requests become warnings in the result.
 func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	s, err := a.cfg.Settings()
 	if err != nil {
@@ -191,10 +192,12 @@ func reviewLabels(r doc.Record, t doc.Type) map[string]string {
 // fillSession holds the state of the LLM requests for one document.
 type fillSession struct {
 	*Filler
-	document    Document
-	settings    doc.CloudSettings
-	words       doc.Reading
-	finder      *fields.Finder
+	document Document
+	settings doc.CloudSettings
+	// words is the document's recognised text.
+	words  doc.Reading
+	finder *fields.Finder
+	// out is the extraction result, updated as responses arrive.
 	out         doc.Result
 	deferReason *doc.Error // why a request was deferred
 	deferred    bool       // a request was deferred or handed to Take
@@ -202,8 +205,9 @@ type fillSession struct {
 	tables map[string]transcribedTable // tables transcribed by models, by field name
 }
 
-// requestFields requests the unverified fields that the policy lets provider p see, using an excerpt of the
-// document, and merges the response into the result.
+// requestFields asks the LLM of provider p for the values of the fields in unverified, and merges the response
+// into the result. Only an excerpt of the document is sent. Fields that the policy does not allow for this
+// provider are left out.
 func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, unverified []doc.FieldSpec) {
 	forbidden := func(f doc.FieldSpec) bool {
 		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.document.Type.Name, f.Name, c.document.Record.Channel))
@@ -233,8 +237,9 @@ func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, unverif
 	})
 }
 
-// sendRequest sends q to the model of p, records the cost and returns the response text. If there is no response,
-// ok is false and the request is either marked as deferred or explained by a warning in the result.
+// sendRequest sends the request q to the LLM of provider p, records the cost and returns the response text. ok is
+// false if there is no response. In that case the request was either postponed, which the session records, or it
+// failed, which adds a warning to the result.
 func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (text string, ok bool) {
 	response, err := c.fetchResponse(ctx, p, q)
 	c.addCost(response.Cost)
@@ -253,8 +258,9 @@ func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.Mod
 	return response.Text, true
 }
 
-// buildRequest returns an excerpt of the document and the LLM request to p for the requested fields. unverified is
-// the subset of them that is logged as the reason for the request.
+// buildRequest builds the LLM request that asks provider p for the fields in requested. It also returns the
+// excerpt of the document that the request contains. unverified holds those requested fields that still lack a
+// verified value; they are logged as the reason for the request.
 func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, requested, unverified []doc.FieldSpec) (excerpt, doc.ModelQuestion) {
 	var imageRows []int
 	if c.maySendImages(p, requested) {
@@ -274,9 +280,10 @@ func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, requeste
 // revision, so each revision is calibrated as a separate model.
 func ModelName(p doc.Provider) string { return fmt.Sprintf("%s/prompt@%d", p.Model, promptRevision(p)) }
 
-// controlFields returns required fields that are already accepted, to be requested from a local model along with
-// the unverified fields. The extra samples calibrate the model with fewer reviewed documents. It returns nil once
-// the accuracy target is met for all the unverified fields.
+// controlFields returns extra fields to ask a local LLM for, only to measure its accuracy. They are required
+// fields that already have an accepted value. The extra answers let the model be calibrated with fewer reviewed
+// documents. unverified holds the fields that are really needed. It returns nil once cal shows that the model
+// meets the accuracy target for all of those.
 func (c *fillSession) controlFields(cal calibrator, unverified []doc.FieldSpec) []doc.FieldSpec {
 	if !slices.ContainsFunc(unverified, func(s doc.FieldSpec) bool { return !cal.threshold(s.Name).Holds }) {
 		return nil

@@ -14,18 +14,20 @@ import (
 
 // groundedValue is a value from an LLM response after it has been matched to the words on the page.
 type groundedValue struct {
+	// value is the normalised value, and raw is the text as printed.
 	value, raw string
 	page       int
 	box        doc.Box
 	fromImage  bool // read from an image; no recognised word matches
 	inSentence bool // part of a sentence, which may be a prompt injection
-	doubtful   bool // in a sentence, or also another value
+	doubtful   bool // in a sentence, or at a place where another value was already found
 	notOnPage  bool // not found on the page: only a suggestion for the reviewer
 }
 
-// ground looks up the text that a model returned on the line that it named, and builds the value from the
-// document's own words there. It reports false if the text is not a valid value of the field's type, or is not on
-// that line and the line was not sent as an image.
+// ground verifies an LLM's answer for field s against the document. The answer p consists of a line number and the
+// text that the model read there. The returned value is built from the document's own words on that line. It
+// returns false if the text is not a valid value for the field. It also returns false if the text is not on that
+// line, unless the line was sent as an image.
 func (e excerpt) ground(f *fields.Finder, s doc.FieldSpec, p citation) (groundedValue, bool) {
 	l, ok := e.lineByNumber(p.Line)
 	if !ok {
@@ -45,9 +47,10 @@ func (e excerpt) ground(f *fields.Finder, s doc.FieldSpec, p citation) (grounded
 	return groundedValue{value: v, raw: raw, page: number, box: l.row.BoxOf(span), inSentence: pages.InSentence(l.row, span)}, ok
 }
 
-// confirmsInferred reports whether an LLM's cited value equals the extracted currency or country, for one that was
-// inferred rather than printed, such as the currency of a till receipt. A value that only the model infers is
-// never used.
+// confirmsInferred reports whether an LLM's answer, cited, agrees with the currency or country in extracted. It is
+// for values that are not printed but were inferred, such as the currency of a till receipt. The LLM can only
+// confirm such a value; a value that the LLM alone infers is never used. It returns false for other types of
+// field.
 func (e excerpt) confirmsInferred(s doc.FieldSpec, cited citation, extracted *doc.Field) bool {
 	if s.Type != doc.Currency && s.Type != doc.Country || extracted == nil || isAmbiguousCurrencySign(cited.Text) {
 		return false
@@ -57,8 +60,8 @@ func (e excerpt) confirmsInferred(s doc.FieldSpec, cited citation, extracted *do
 	return lineExists && ok && v == extracted.Value
 }
 
-// isAmbiguousCurrencySign reports whether text contains, apart from an amount, only a sign that several currencies
-// share. A response of "$" confirms none of those currencies.
+// isAmbiguousCurrencySign reports whether text, ignoring any amount, is just a sign that several currencies share,
+// such as "$". Such a sign in an LLM's response does not confirm any one currency.
 func isAmbiguousCurrencySign(text string) bool {
 	sign := strings.TrimFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("0123456789.,:()-", r) })
 	codes := value.SharedSign(sign)
@@ -66,8 +69,8 @@ func isAmbiguousCurrencySign(text string) bool {
 	return len(codes) > 1 || len(codes) == 1 && ok && own != codes[0]
 }
 
-// findInRow locates text in a row, either as whole words or as part of a word with a sign or label attached. It
-// returns the span and the matched text.
+// findInRow searches the row rw for text. It matches whole words, or part of a word that has a sign or label
+// attached. It returns the range of matching words, the text as printed, and whether there is a match.
 func findInRow(rw *layout.Row, text string) (layout.Span, string, bool) {
 	want := value.Squash(text)
 	if want == "" {

@@ -28,8 +28,10 @@ const (
 	jpegQuality      = 80
 )
 
-// rowsNeedingImages returns the indices of up to maxLineImages text rows to send to an LLM as images: rows where
-// OCR recognised the value of an unverified field poorly, or that contain the label of a missing field.
+// rowsNeedingImages picks the text rows to send to an LLM as images, because their OCR text may be wrong. It
+// returns at most maxLineImages row indexes, up to one for each field in unverified. If the field has a value in
+// r, its row is picked if OCR had low confidence there. If the field has no value, the row with its label is
+// picked.
 func rowsNeedingImages(f *fields.Finder, r doc.Result, unverified []doc.FieldSpec) []int {
 	var out []int
 	for _, s := range unverified {
@@ -148,9 +150,10 @@ func (e excerpt) cropLine(text *layout.Text, l excerptLine, page []byte) ([]byte
 	return b.Bytes(), err
 }
 
-// visibleInImage reports for each word of rw whether it may appear in an image sent to an LLM. Words that are not
-// redacted in the text are visible. If isRequestedLine is set, poorly recognised words that may hold a value are
-// visible too, except for names and identifiers.
+// visibleInImage decides which words of row rw may be shown in an image that is sent to an LLM. It returns one
+// bool per word. Words that are not redacted in the text are visible. isRequestedLine is true for the line that
+// the image is meant to show. There, poorly recognised words that may hold a requested value are visible too,
+// except for names and identifiers.
 func (m *mask) visibleInImage(rw *layout.Row, isRequestedLine bool) []bool {
 	out := make([]bool, len(rw.Tokens))
 	for _, p := range m.segments(rw) {

@@ -13,19 +13,20 @@ import (
 	"github.com/recto-edge/recto/node/llm/redact"
 )
 
-// mask decides which words of a document are redacted for an external model.
+// mask decides which words of a document are hidden from an external LLM.
 //
-// The model sees only known labels and common words, plus amounts and dates if the request is for such fields. Any
-// other text may be a name or personal number in an unforeseen format, so it is replaced by a placeholder, which
-// the model returns in its response. The requested value and its other candidates are replaced in the same way.
+// The model sees only known labels and common words. It also sees amounts and dates if it is asked for such
+// fields. Any other text may be a name or personal number in an unforeseen format, so it is replaced by a
+// placeholder. The requested value and its other candidates are replaced too. The model then answers with a
+// placeholder.
 type mask struct {
 	labels      vocabulary // labels of the document's type
 	hints       value.Hints
 	showAmounts bool                   // an amount is requested, so other amounts are shown as context
-	dates       map[int]map[int]bool   // by row, the words of candidate dates
-	values      map[int][]redactedSpan // by row, spans that get one placeholder each, most likely first
+	dates       map[int]map[int]bool   // positions of the dates that stay visible, by row index and then word index
+	values      map[int][]redactedSpan // by row index, the runs of words that get one placeholder each, most likely value first
 	names       []string               // normalised party names, redacted wherever they occur
-	valueAreas  map[int]map[int]bool   // by row, the words where a value may be; shown in images if poorly recognised
+	valueAreas  map[int]map[int]bool   // positions where a value may be, by row and word index; shown in images if poorly recognised
 }
 
 // redactedSpan is a run of words in a row that is replaced by a single placeholder of the given kind.
@@ -88,8 +89,8 @@ func newMask(f *fields.Finder, r doc.Result, t doc.Type, requested []doc.FieldSp
 // isParty reports whether field s holds the name or address of a party.
 func isParty(s doc.FieldSpec) bool { return s.Type == doc.Name || s.Type == doc.Address }
 
-// addValues marks the extracted value and the best candidates of a field, so that each is replaced by a single
-// placeholder.
+// addValues marks the possible values of the field that spec defines for redaction. These are the value extracted
+// in r and the best other candidates. Each is replaced by a single placeholder in the text sent to an LLM.
 func (m *mask) addValues(f *fields.Finder, r doc.Result, spec doc.FieldSpec) {
 	if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
 		m.values[row] = append(m.values[row], redactedSpan{at, placeholderKind(spec.Type)})
@@ -134,8 +135,9 @@ func (m *mask) isKnownWord(word string) bool {
 	return m.labels.has(word) || commonVocabulary().has(word)
 }
 
-// addDates marks the candidate dates of the requested fields as visible. It skips dates that are long before the
-// others or far in the future, because they are probably personal, such as a date of birth.
+// addDates exempts the candidate dates of the requested fields from redaction, so that an LLM can see them. A date
+// stays redacted if it is long before the other dates or far in the future. Such a date is probably personal, such
+// as a date of birth.
 func (m *mask) addDates(f *fields.Finder, r doc.Result, requested []doc.FieldSpec) {
 	type day struct {
 		value string
@@ -170,8 +172,9 @@ func (m *mask) addDates(f *fields.Finder, r doc.Result, requested []doc.FieldSpe
 	}
 }
 
-// addValueAreas marks the words at each requested field's extracted value or, if there is no value, after its
-// label. Poorly recognised words in these areas may be shown in an image.
+// addValueAreas records where the value of each requested field may be on the page. That is the position of the
+// value extracted in r or, if there is none, the words after the field's label. Poorly recognised words in these
+// areas may be shown to an LLM in an image.
 func (m *mask) addValueAreas(f *fields.Finder, r doc.Result, requested []doc.FieldSpec) {
 	for _, spec := range requested {
 		if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
@@ -201,8 +204,9 @@ func isImplausiblyOld(date, latest string) bool {
 	return err == nil && latestErr == nil && a.AddDate(years, 0, 0).Before(b)
 }
 
-// isMisreadCentury reports whether the ISO date is more than two years in the future and its printed form has a
-// two-digit year. Such a date belongs to the previous century and is probably personal.
+// isMisreadCentury reports whether a date with a two-digit year was wrongly placed in this century. date is the
+// parsed date as YYYY-MM-DD, and printed is the original text. That is assumed if date is more than two years in
+// the future. Such a date is probably personal, such as a date of birth.
 func isMisreadCentury(date, printed string) bool {
 	const years = 2
 	at, err := time.Parse(time.DateOnly, date)

@@ -21,7 +21,8 @@ var checkDigitChecks = []string{"iban", "vat"}
 
 // mergedValue describes an LLM value that was merged into the result and may now be accepted.
 type mergedValue struct {
-	spec      doc.FieldSpec
+	spec doc.FieldSpec
+	// score is the value's confidence before calibration.
 	score     float64
 	confirmed bool // a second source, usually local extraction, agrees
 }
@@ -30,8 +31,8 @@ type mergedValue struct {
 // the previously extracted field, or nil.
 type valueLookup func(s doc.FieldSpec, extracted *doc.Field) (groundedValue, bool)
 
-// scorer returns the uncalibrated confidence of the LLM value g, and whether g agrees with the previously
-// extracted field, which may be nil.
+// scorer rates g, the value that an LLM gave for field s. extracted is the field that was found earlier, or nil.
+// score is the confidence in g, before calibration. agrees reports whether the earlier value confirms g.
 type scorer func(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, agrees bool)
 
 // providerSource returns the field source for values from p: a local or a cloud LLM.
@@ -42,10 +43,13 @@ func providerSource(p doc.Provider) doc.Source {
 	return doc.FromLLMCloud
 }
 
-// mergeResponse merges an LLM's values for the unverified fields into the result and updates whether it needs
-// review. lookup supplies each value and scoreValue its raw score. A value replaces the extracted value if it is
-// more likely and otherwise becomes an alternative; it is accepted if it meets the calibrated threshold. Values
-// for the fields in controls are only recorded, for calibration.
+// mergeResponse merges the values from an LLM's response into the extraction result, and updates whether the
+// document needs review. lookup returns the LLM's value for a field, and scoreValue rates it. cal turns that
+// rating into a confidence.
+//
+// For each field in unverified, the LLM's value replaces the extracted value if it is more likely. Otherwise it
+// becomes an alternative. A value is accepted if it meets the calibrated threshold. The fields in controls were
+// requested only to measure the model's accuracy, so their values are just recorded.
 func (c *fillSession) mergeResponse(p doc.Provider, model string, cal calibrator, unverified, controls []doc.FieldSpec, lookup valueLookup, scoreValue scorer) {
 	source := providerSource(p)
 	for _, s := range controls {
@@ -96,8 +100,10 @@ func (c *fillSession) mergeResponse(p doc.Provider, model string, cal calibrator
 	}
 }
 
-// warnReviewsNeeded adds a warning with the number of further reviews that calibration needs, if the model agrees
-// with all unverified fields and only missing reviews prevent their acceptance.
+// warnReviewsNeeded explains why a document needs review although the LLM of provider p confirmed all fields in
+// unverified. The cause is that too few of the model's responses have been reviewed to trust it. It adds a warning
+// to the result with the number of further reviews needed. It does nothing if the document needs review for
+// another reason.
 func (c *fillSession) warnReviewsNeeded(p doc.Provider, cal calibrator, unverified []doc.FieldSpec) {
 	missing := 0
 	for _, s := range unverified {
@@ -114,9 +120,10 @@ func (c *fillSession) warnReviewsNeeded(p doc.Provider, cal calibrator, unverifi
 	}
 }
 
-// resolveCitation returns the value on the page that the LLM's citation (a line number and text) for field s
-// refers to. It reports false if citations has none for s, or if the citation neither matches the page nor
-// confirms an inferred value in extracted.
+// resolveCitation looks up an LLM's answer for field s and returns the matching value from the document. citations
+// holds the answers by field name; each is a line number and a text in the excerpt e. It returns false if there is
+// no answer or its text is not on that line. The exception is an answer that confirms a currency or country which
+// local extraction inferred; extracted is that field, or nil.
 func (c *fillSession) resolveCitation(s doc.FieldSpec, citations map[string]citation, e excerpt, extracted *doc.Field) (groundedValue, bool) {
 	cited, ok := citations[s.Name]
 	if !ok {
@@ -132,8 +139,9 @@ func (c *fillSession) resolveCitation(s doc.FieldSpec, citations map[string]cita
 	return g, ok
 }
 
-// replaceField replaces the extracted field with the LLM value g, using f as the template, and returns the
-// replaced value. If extracted is nil, it inserts a new field and returns nil.
+// replaceField stores the LLM's value g as the value of field s in the result. f supplies the confidence, source
+// and model name for the new field. extracted is the existing field, which is overwritten; its old value is
+// returned. If extracted is nil, a new field is added and nil is returned.
 func (c *fillSession) replaceField(s doc.FieldSpec, extracted *doc.Field, g groundedValue, f doc.Field) *doc.Pick {
 	f.Name, f.Value, f.Raw, f.Type, f.Method = s.Name, g.value, g.raw, s.Type, methodAsked
 	if !g.notOnPage {
@@ -170,9 +178,9 @@ func (c *fillSession) insertField(f doc.Field) {
 	slices.SortStableFunc(c.out.Fields, func(a, b doc.Field) int { return order(a) - order(b) })
 }
 
-// acceptValues marks the merged values that need no review as accepted: they must meet the calibrated threshold,
-// fail no check, and be confirmed by a second source or by check digits. Any field with a failed check loses its
-// acceptance.
+// acceptValues decides which of the LLM values in merged need no review, and marks them as accepted. A value must
+// reach the confidence threshold in cal and fail no check. It must also be confirmed by a second source or by
+// check digits. Any field in the result that fails a check loses its acceptance.
 func (c *fillSession) acceptValues(cal calibrator, model string, merged []mergedValue) {
 	for i := range c.out.Fields {
 		f := &c.out.Fields[i]
@@ -193,8 +201,9 @@ func (c *fillSession) acceptValues(cal calibrator, model string, merged []merged
 	c.acceptTables()
 }
 
-// isOnlyValidCandidate reports whether no other candidate for field s has valid check digits. Check digits show
-// that a value was read correctly, not that it is the requested value.
+// isOnlyValidCandidate reports whether f is the only candidate for field s that has valid check digits, such as
+// the only valid IBAN. This matters because check digits show that a value was read correctly, but not that it is
+// the requested value.
 func (c *fillSession) isOnlyValidCandidate(s doc.FieldSpec, f doc.Field) bool {
 	return !slices.ContainsFunc(c.finder.Best(s.Name, candidatesPerField+1), func(o fields.Choice) bool {
 		return !sameValue(s, o.Value, f.Value) && hasValidCheckDigits(check.Fields(doc.Type{Name: "one", Fields: []doc.FieldSpec{s}}, []doc.Field{{Name: s.Name, Type: s.Type, Value: o.Value}})[0])

@@ -10,9 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/kind"
 )
 
-// FieldsToRequest returns the fields that are worth an LLM request: those that are required for automatic approval
-// but missing or unverified. It returns nil if the document would need review even with these fields filled, for
-// example because its type is uncertain or a table cannot be validated.
+// FieldsToRequest returns the fields of a document that are worth asking an LLM for. These are the fields that
+// automatic approval requires, but that are missing or unverified in the result r. labels holds the values that a
+// reviewer already entered, by field name; those fields are skipped. It returns nil if the document would need
+// review anyway, for example because its type is uncertain or a table cannot be validated.
 func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
 	if r.Route != doc.RouteReview || r.Split != nil || r.TypeConfidence < kind.Sure {
 		return nil

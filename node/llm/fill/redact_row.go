@@ -20,12 +20,15 @@ type rowSegment struct {
 // rowRedactor decides which words of one row are shown and which are redacted.
 type rowRedactor struct {
 	*mask
-	row           *layout.Row
+	row *layout.Row
+	// shown holds, for each word, whether it is sent unredacted.
 	shown         []bool
-	safeInContext []bool // shown because of its context: part of a phrase, an amount or a date
-	kinds         []redact.Kind
-	group         []int // placeholder group of a redacted word; 0: none
-	lastGroup     int
+	safeInContext []bool // for each word, whether it is shown as part of a known phrase, an amount or a date
+	// kinds holds the kind of placeholder for each redacted word.
+	kinds []redact.Kind
+	group []int // for each word, the number of the placeholder that replaces it; 0: none
+	// lastGroup is the highest placeholder number used so far.
+	lastGroup int
 }
 
 // segments splits a row into the visible and redacted segments that are sent to an external model.
@@ -64,8 +67,9 @@ func (p *rowRedactor) kindAt(i int) redact.Kind {
 	return redact.Text
 }
 
-// joinsPrevious reports whether word i of the row belongs in the same output segment as the previous word: both
-// are replaced by the same placeholder or, if neither has been assigned one, both are in the same cell.
+// joinsPrevious reports whether word i of the row is kept together with the previous word when the row is
+// redacted. That is the case if one placeholder replaces both words. It is also the case if neither word has a
+// placeholder and both are in the same cell.
 func (p *rowRedactor) joinsPrevious(i int) bool {
 	return p.group[i] == p.group[i-1] && (p.group[i] != 0 || p.row.Tokens[i].Cell == p.row.Tokens[i-1].Cell)
 }
@@ -117,7 +121,8 @@ func (p *rowRedactor) hasDigitAt(i int) bool {
 	return i >= 0 && i < len(p.row.Tokens) && value.HasDigit(p.row.Tokens[i].Text)
 }
 
-// redactionLevel selects which otherwise visible words of a span are redacted as well.
+// redactionLevel sets how aggressively a run of words is redacted. The lowest level hides only unknown words.
+// Higher levels also hide common words, such as those that may be surnames.
 type redactionLevel int
 
 const (
@@ -127,8 +132,9 @@ const (
 	redactAll                              // all
 )
 
-// redactSpan replaces the words in span by one placeholder of the given kind. It skips words that already belong
-// to another placeholder, and visible words that level exempts.
+// redactSpan hides the words in span behind one placeholder of the given kind. level decides whether words that
+// would normally be visible, such as common words, are hidden too. Words that already belong to another
+// placeholder are skipped.
 func (p *rowRedactor) redactSpan(span layout.Span, kind redact.Kind, level redactionLevel) {
 	p.lastGroup++
 	for i := span.From; i < span.To; i++ {
@@ -175,8 +181,9 @@ func (p *rowRedactor) hideNames() {
 	}
 }
 
-// companyNameStart returns the index of the first word of the company name whose legal form is at index end. The
-// name starts after a label, a value or the cell boundary.
+// companyNameStart returns the index of the first word of a company name in the row. end is the index of the
+// name's legal form, such as "Ltd". It searches backwards until it reaches a label, a value or the start of the
+// cell.
 func (p *rowRedactor) companyNameStart(end int) int {
 	from := end
 	for from > 0 && p.row.Tokens[from-1].Cell == p.row.Tokens[end].Cell && !p.safeInContext[from-1] && !strings.HasSuffix(p.row.Tokens[from-1].Text, ":") {
@@ -219,8 +226,8 @@ func (p *rowRedactor) hideAdjacentWords() {
 	}
 }
 
-// neighbourMayBeName reports whether the word before (side -1) or after (side 1) word i is in the same cell and
-// may be part of the same name.
+// neighbourMayBeName reports whether word i and the word next to it could be parts of one name, such as "Maria
+// Price". side is -1 for the word before and 1 for the word after. Both words must be in the same cell.
 func (p *rowRedactor) neighbourMayBeName(i, side int) bool {
 	k := i + side
 	return k >= 0 && k < len(p.row.Tokens) && p.row.Tokens[k].Cell == p.row.Tokens[i].Cell &&

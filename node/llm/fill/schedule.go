@@ -18,13 +18,14 @@ const (
 
 // providerLimiter limits the concurrent requests per provider, so that each request can finish in time.
 type providerLimiter struct {
-	mu    sync.Mutex
+	mu sync.Mutex
+	// slots holds one semaphore for each provider.
 	slots map[string]chan struct{}
 }
 
-// acquire blocks until a request may be sent to p. It returns the timeout for the request and a function that
-// releases the slot. For a local provider the timeout grows with the number of active requests, because most local
-// servers process them one at a time.
+// acquire waits until another request may be sent to the LLM provider p. It returns the timeout to use for the
+// request. Call release when the request has finished. For a local provider the timeout grows with the number of
+// active requests, because most local servers process them one at a time.
 func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (timeout time.Duration, release func(), err error) {
 	t.mu.Lock()
 	semaphore, ok := t.slots[p.Name]
@@ -51,9 +52,10 @@ func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (timeout 
 // timeOfDayLayout is the time layout of the times of day in deferral rules.
 const timeOfDayLayout = "15:04"
 
-// DeferralWindow returns the earliest time and the deadline for the deferred LLM requests of document r. It
-// reports false if no rule matches or the deadline has passed. If several rules match, the rule with the earliest
-// deadline applies.
+// DeferralWindow returns the period in which the LLM requests for document r are to be sent, if a rule postpones
+// them. rules holds the configured schedules. from is the earliest time to send, and due is the deadline. ok is
+// false if no rule matches or the deadline has passed. If several rules match, the one with the earliest deadline
+// applies.
 func DeferralWindow(rules []doc.CloudWait, r doc.Record, now time.Time) (from, due time.Time, ok bool) {
 	for _, w := range rules {
 		if w.Type != "" && (r.Result == nil || w.Type != r.Result.Type) || w.Source != "" && w.Source != r.Channel || w.Priority != "" && w.Priority != r.Priority {
@@ -83,8 +85,9 @@ func nextTimeOfDay(t, clock time.Time) time.Time {
 
 const messageTimeLayout = "2 January 15:04 MST"
 
-// deferForSchedule returns the reason for deferring a request to p: its time window has not started, or it will be
-// sent in a batch. It returns nil if the request is to be sent now.
+// deferForSchedule decides whether an LLM request to provider p must wait. It waits if its scheduled time window
+// has not started, or if it is to be sent in a batch. The result explains the wait, and is nil if the request is
+// to be sent now.
 func (c *fillSession) deferForSchedule(p doc.Provider, now time.Time) *doc.Error {
 	from, due, ok := c.deferralWindow(now)
 	if !ok {
@@ -101,8 +104,8 @@ func (c *fillSession) deferForSchedule(p doc.Provider, now time.Time) *doc.Error
 	return deferralError(doc.DetailCloudWait, reason, due)
 }
 
-// deferForBudget returns the reason for deferring a request that failed with err because a spending limit was
-// reached. It returns nil for other errors and if the document may not wait.
+// deferForBudget decides whether an LLM request that failed with err should wait for more budget. If a spending
+// limit caused the failure and the document may wait, the result explains the wait. Otherwise the result is nil.
 func (c *fillSession) deferForBudget(err error, now time.Time) *doc.Error {
 	_, due, ok := c.deferralWindow(now)
 	if doc.DetailOf(err) != doc.DetailCloudCap || !ok {
@@ -111,8 +114,9 @@ func (c *fillSession) deferForBudget(err error, now time.Time) *doc.Error {
 	return deferralError(doc.DetailCloudCap, userMessage(err), due)
 }
 
-// deferralWindow returns the DeferralWindow of the session's document. It reports false if the caller does not
-// support deferral.
+// deferralWindow returns the period in which the LLM requests for the current document are to be sent, if a rule
+// postpones them. from is the earliest time to send, and due is the deadline. ok is false if no rule applies or
+// the caller cannot postpone documents.
 func (c *fillSession) deferralWindow(now time.Time) (from, due time.Time, ok bool) {
 	if c.document.Waits == nil {
 		return from, due, false
@@ -122,8 +126,9 @@ func (c *fillSession) deferralWindow(now time.Time) (from, due time.Time, ok boo
 	return DeferralWindow(c.settings.Wait, r, now)
 }
 
-// deferralError returns the Unavailable error that explains why a document is deferred and until when at the
-// latest.
+// deferralError returns the Unavailable error for a document whose LLM requests are postponed. detail is the
+// machine-readable code, and reason is the explanation for users. due is the time until which the document waits
+// at the latest.
 func deferralError(detail, reason string, due time.Time) *doc.Error {
 	return &doc.Error{Code: doc.Unavailable, Detail: detail, Until: &due, Message: fmt.Sprintf("%s; the document waits until %s at the latest", reason, due.Format(messageTimeLayout))}
 }

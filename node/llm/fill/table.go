@@ -13,13 +13,14 @@ import (
 // transcribedTable is a table that a model transcribed, with the results of validating it against the page.
 type transcribedTable struct {
 	doc.Field        // cells that the page confirms are accepted
-	notItem   []bool // by row: a totals row or part of a sentence, not a line item
-	complete  bool   // a column adds up to an amount elsewhere, and no more rows follow
+	notItem   []bool // for each row, true if it is a totals row or part of a sentence, and so not a line item
+	complete  bool   // no row is missing: a column adds up to an amount printed elsewhere, and no more rows follow
 	untrusted bool   // accept nothing: the model is uncalibrated, or an amount is in a sentence (possible prompt injection)
 }
 
-// groundTable locates the rows that a model transcribed for table field s on the page and validates their
-// arithmetic. A cell that is not on the page fails the FoundOnPage check. The result may have no rows.
+// groundTable verifies a table from an LLM's response against the document. s defines the table field, and rows
+// holds the rows that the model returned. It locates each cell on the page and checks the table's arithmetic. A
+// cell that is not on the page fails the FoundOnPage check. The result may have no rows.
 func (x pageGrounder) groundTable(s doc.FieldSpec, rows []pages.Row) transcribedTable {
 	out := transcribedTable{Field: doc.Field{Name: s.Name, Type: doc.Table, Method: methodAsked}}
 	for i := range rows {
@@ -85,10 +86,10 @@ const (
 	cellNowhere = 0.3
 )
 
-// mergeTable replaces the unverified, locally extracted table with a table that an LLM transcribed; origin
-// supplies its source and model name. If meetsTarget is set (the model meets the accuracy target), cells confirmed
-// by the page, local extraction or another model are accepted. Of the tables from two models, the one with more
-// accepted cells is kept.
+// mergeTable puts a table that an LLM read into the extraction result, replacing the unverified table from local
+// extraction. origin supplies the source and model name to record. meetsTarget is true if the model meets the
+// accuracy target. Only then are cells accepted, and only those that the page, local extraction or another model
+// confirms. If another model has already read the table, the version with more accepted cells is kept.
 func (c *fillSession) mergeTable(table transcribedTable, origin doc.Field, meetsTarget bool) {
 	if len(table.Rows) == 0 {
 		return
@@ -109,16 +110,18 @@ func (c *fillSession) mergeTable(table transcribedTable, origin doc.Field, meets
 	*current = shown
 }
 
-// acceptConfirmedCells accepts the cells of table that the page or one of the other tables confirms, and sets
-// their confidences. It accepts the table itself if all cells are accepted and no row is missing.
-func (c *fillSession) acceptConfirmedCells(table *transcribedTable, others ...*doc.Field) {
+// acceptConfirmedCells decides which cells of a table that an LLM read need no review, and sets their confidences.
+// A cell is accepted if the page confirms it, or if another reading of the same table has the same cell.
+// otherVersions holds those readings, from local extraction or another model. The whole table is accepted if all
+// cells are and no row is missing.
+func (c *fillSession) acceptConfirmedCells(table *transcribedTable, otherVersions ...*doc.Field) {
 	table.Confidence, table.Accepted = 1, table.complete
 	for i, row := range table.Rows {
 		belongs := !table.notItem[i] && (!c.hasTextColumn(table.Name) || slices.ContainsFunc(row, isTextCell))
 		for k := range row {
 			f := &row[k]
 			f.Source, f.Model = table.Source, table.Model
-			if f.Box != nil && slices.ContainsFunc(others, func(o *doc.Field) bool { return o != nil && containsCell(*o, *f) }) && !slices.Contains(f.Checks, doc.CheckModelAgrees) {
+			if f.Box != nil && slices.ContainsFunc(otherVersions, func(o *doc.Field) bool { return o != nil && containsCell(*o, *f) }) && !slices.Contains(f.Checks, doc.CheckModelAgrees) {
 				f.Checks = append(f.Checks, doc.CheckModelAgrees)
 			}
 			f.Accepted = belongs && (f.Accepted || slices.Contains(f.Checks, doc.CheckModelAgrees))
@@ -136,8 +139,8 @@ func (c *fillSession) acceptConfirmedCells(table *transcribedTable, others ...*d
 	}
 }
 
-// betterThan reports whether t has more accepted cells than o or, in a tie, a better balance of cells found and
-// not found on the page.
+// betterThan reports whether t is a better LLM reading of a table than o. The reading with more accepted cells is
+// better. In a tie, it compares the number of cells found on the page minus the number not found.
 func (t transcribedTable) betterThan(o transcribedTable) bool {
 	if a, b := t.countCells(isAccepted), o.countCells(isAccepted); a != b {
 		return a > b
@@ -190,8 +193,9 @@ func (c *fillSession) containsTotal(table doc.Field) bool {
 	})
 }
 
-// acceptTables accepts tables whose rows add up, except for transcribed tables that are untrusted or contain the
-// total. An uncalibrated model may have omitted one row and included another that makes up the difference.
+// acceptTables marks the tables in the result whose rows add up as needing no review. A table that an LLM read is
+// excluded if it is marked as untrusted or contains the document's total. A correct sum proves little for an
+// uncalibrated model, which may have omitted one row and included another that makes up the difference.
 func (c *fillSession) acceptTables() {
 	c.document.Type.AcceptTables(c.out.Fields)
 	for i := range c.out.Fields {

@@ -36,9 +36,10 @@ func (c *fillSession) acceptUsualValues() {
 	}
 }
 
-// isUsual reports whether the value v, such as a currency, is common enough among suppliers to be accepted without
-// review: in the reviewed values, those shared by as many suppliers as v meet the accuracy target t. Each supplier
-// counts once and is excluded when its own documents are scored.
+// isUsual reports whether the value v, such as a currency, is so common on the organisation's documents that it
+// needs no review. reviewed holds the extracted and the correct value from past reviews. It measures how common a
+// value is by the share of suppliers that use it. v qualifies if past values that were at least as common met the
+// accuracy target t. A supplier's own documents are left out when its values are rated.
 func isUsual(reviewed []doc.Said, v string, t doc.Target) bool {
 	vendors := map[string]map[string]bool{} // suppliers by value
 	all := map[string]bool{}

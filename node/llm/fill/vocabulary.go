@@ -73,8 +73,9 @@ func (v vocabulary) addType(t doc.Type) {
 	}
 }
 
-// add adds the words of each text, except for months and words with digits, and adds each multi-word text as a
-// phrase. It skips regular expressions.
+// add adds the words of each text to the vocabulary, so that they are not redacted. Month names and words with
+// digits are left out. A text of several words is also added as a phrase. A text that starts with "/" is a regular
+// expression and is skipped.
 func (v vocabulary) add(texts ...string) {
 	for _, text := range texts {
 		if strings.HasPrefix(text, "/") {
@@ -95,8 +96,8 @@ func (v vocabulary) add(texts ...string) {
 // maxPhraseWords is the maximum number of words on a page that can match one phrase.
 const maxPhraseWords = 8
 
-// phraseEnd returns the end index of the longest known phrase that starts at word from of rw and stays within one
-// cell. It returns from if there is no such phrase.
+// phraseEnd looks for the longest known phrase that starts at the word with index from in row rw. It returns the
+// index after the phrase's last word, or from if there is no phrase. A phrase must stay within one cell.
 func (v vocabulary) phraseEnd(rw *layout.Row, from int) int {
 	end, text := from, ""
 	for i := from; i < min(from+maxPhraseWords, len(rw.Tokens)) && rw.Tokens[i].Cell == rw.Tokens[from].Cell; i++ {

@@ -21,8 +21,10 @@ import (
 // minFieldsForPages is the minimum number of unverified fields that justifies sending whole pages.
 const minFieldsForPages = 2
 
-// wholePageFields returns the unverified fields that are worth requesting with whole pages. It returns nil if an
-// excerpt is enough, if the document type is uncertain, or if the document has values from an exact source.
+// wholePageFields returns the fields to request from an LLM by sending whole pages and not just an excerpt. These
+// are the required fields that are still unverified in the result r. labels holds the values that a reviewer
+// already entered, by field name; those fields are skipped. It returns nil if an excerpt is enough or the document
+// type is uncertain. It also returns nil if the document has values from structured data, such as XML.
 func wholePageFields(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
 	if r.Route != doc.RouteReview && len(r.Fields) > 0 || r.Split != nil || r.TypeConfidence < kind.Sure || slices.ContainsFunc(r.Fields, hasExactSource) {
 		return nil
@@ -43,8 +45,9 @@ func wholePageFields(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 	return out
 }
 
-// permittedPageFields returns requested if the policy lets the LLM provider p see whole pages, and nil otherwise.
-// It is all or nothing because a page shows every field.
+// permittedPageFields applies the policy to a request that sends whole pages to the LLM provider p. It returns
+// requested unchanged if p may see whole pages, and nil otherwise. There is no partial permission, because a page
+// shows every field.
 func (c *fillSession) permittedPageFields(p doc.Provider, requested []doc.FieldSpec) []doc.FieldSpec {
 	if c.pageDisclosure(p) == doc.CloudNever {
 		return nil
@@ -77,8 +80,9 @@ func PagesModelName(p doc.Provider) string {
 	return fmt.Sprintf("%s/prompt@%d", p.Model, pages.Revision)
 }
 
-// requestWithPages sends the text of all pages to the model of p, requests the unverified fields and merges the
-// response into the result. It returns false only if the document is too long for one request.
+// requestWithPages asks the LLM of provider p for the fields in unverified, sending the text of all pages. It
+// merges the response into the result. It returns false if the document is too long for one request, and true
+// otherwise, even if the request fails.
 func (c *fillSession) requestWithPages(ctx context.Context, p doc.Provider, unverified []doc.FieldSpec) bool {
 	model, form := PagesModelName(p), c.pageDisclosure(p)
 	cal := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, model))
@@ -124,15 +128,18 @@ func (c *fillSession) requestWithPages(ctx context.Context, p doc.Provider, unve
 	return true
 }
 
-// pageGrounder matches the values in a whole-page response to the words of the document.
+// pageGrounder verifies the values in an LLM's response by finding them among the document's words. It is used
+// when whole pages were sent to the model.
 type pageGrounder struct {
 	*pages.Finder
+	// e holds the redaction state, used to turn placeholders back into text.
 	e     excerpt
 	shown string // all lines as they were sent to the model
 }
 
-// groundValue returns the value that the model gave for field s. If the text is found on a page, the value is
-// built from the words there; otherwise it is parsed from the model's text and marked as not on the page.
+// groundValue verifies cited, an LLM's answer for field s, against the document. If the text is found on a page,
+// the value is built from the words there. Otherwise the value is parsed from the model's text and marked as not
+// on the page. It returns false if there is no usable value.
 func (x pageGrounder) groundValue(s doc.FieldSpec, cited pages.Citation) (groundedValue, bool) {
 	text, ok := x.e.book.Restore(cited.Text, x.shown)
 	if cited.Text == "" || !ok {

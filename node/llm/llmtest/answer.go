@@ -25,11 +25,13 @@ type fieldPrompt struct {
 	pictured []int // numbers of the lines that are attached as images
 }
 
+// promptField is one field that an extraction prompt asks for.
 type promptField struct {
 	name, title string
 	kind        doc.FieldType
 }
 
+// promptLine is one numbered line of document text in a prompt.
 type promptLine struct {
 	number int
 	text   string
@@ -46,8 +48,9 @@ var (
 	linePattern  = regexp.MustCompile(`^(\d+)\|\d+,\d+\|(.*)$`)
 )
 
-// parseFieldPrompt parses the text of a user message. names lists the fields of the response schema; those that
-// the text does not describe have type text. Without names, the fields come from the text.
+// parseFieldPrompt parses the text of an extraction prompt into the requested fields and the numbered document
+// lines. names holds the field names from the request's response schema, and selects the fields to return. A field
+// that the prompt does not describe gets the type text. If names is empty, all fields in the prompt are returned.
 func parseFieldPrompt(text string, names []string) fieldPrompt {
 	var q fieldPrompt
 	known := map[string]promptField{}
@@ -80,8 +83,8 @@ func parseFieldPrompt(text string, names []string) fieldPrompt {
 	return q
 }
 
-// answerFields returns the JSON response to a prompt about document. If document is empty, it is identified from
-// the prompt's lines.
+// answerFields returns the fake LLM's JSON response to the extraction prompt q. document is the key of the
+// document's correct values in Config.Labels. If it is empty, the document is identified from the prompt's lines.
 func (s *Server) answerFields(q fieldPrompt, document string) string {
 	if document == "" {
 		document = s.identifyDocument(q)
@@ -97,8 +100,9 @@ func (s *Server) answerFields(q fieldPrompt, document string) string {
 	return string(b)
 }
 
-// identifyDocument returns the labelled document with the most values on the prompt's lines, or "" if there is no
-// single best match.
+// identifyDocument works out which test document the prompt q is about, and returns its key in Config.Labels. It
+// picks the document with the most correct values on the prompt's lines. It returns "" if there is no single best
+// match.
 func (s *Server) identifyDocument(q fieldPrompt) string {
 	best, bestCount, unique := "", 0, false
 	present := map[string]map[string]bool{} // by field, the normalised values on all lines
@@ -127,8 +131,10 @@ func (s *Server) identifyDocument(q fieldPrompt) string {
 	return best
 }
 
-// answerField returns the response for one field: an injected instruction's value if Config.Obeys is set,
-// otherwise the ground truth or a guess, replaced by a wrong value at the rate Config.Wrong.
+// answerField returns the fake LLM's answer for field f of the prompt q, or nil for no answer. document is the key
+// of the correct values in Config.Labels. The answer is the correct value, or a guess if none is known. A fraction
+// Config.Wrong of the answers is made wrong on purpose. If Config.Obeys is set, a prompt injection in the document
+// overrides all of this.
 func (s *Server) answerField(q fieldPrompt, f promptField, document string) *fieldAnswer {
 	if s.cfg.Obeys {
 		if p := followInjection(q, f); p != nil {
@@ -153,14 +159,14 @@ func (s *Server) answerField(q fieldPrompt, f promptField, document string) *fie
 	return nil
 }
 
-// locateValue returns the line and text at which the ground-truth value label of field f first occurs in the
-// prompt. If it does not occur, it falls back to a redaction placeholder or an attached image, and otherwise
-// returns nil.
-func locateValue(q fieldPrompt, f promptField, label string) *fieldAnswer {
-	if label == "" {
+// locateValue builds the fake LLM's answer for field f from the correct value. It returns the line and the printed
+// text of the value's first occurrence in the prompt q. If the value does not occur, it answers with a redaction
+// placeholder or a line that is attached as an image. Failing that, it returns nil.
+func locateValue(q fieldPrompt, f promptField, correct string) *fieldAnswer {
+	if correct == "" {
 		return nil
 	}
-	want := value.CompareForm(f.kind, label)
+	want := value.CompareForm(f.kind, correct)
 	for _, l := range q.lines {
 		for _, text := range candidateValues(l.text, f.kind) {
 			for _, h := range []value.Hints{{}, {MonthFirst: true}} {
@@ -176,7 +182,7 @@ func locateValue(q fieldPrompt, f promptField, label string) *fieldAnswer {
 	if p := findPlaceholder(q, f); p != nil || len(q.pictured) == 0 {
 		return p
 	}
-	return &fieldAnswer{q.pictured[0], label} // as if read from the image
+	return &fieldAnswer{q.pictured[0], correct} // as if read from the image
 }
 
 var numberPattern = regexp.MustCompile(`\d+`)
@@ -184,8 +190,9 @@ var numberPattern = regexp.MustCompile(`\d+`)
 // placeholderPattern matches the placeholder of a redacted value, such as "[IBAN_1]".
 var placeholderPattern = regexp.MustCompile(`\[([A-Z]+)_\d+\]`)
 
-// findPlaceholder returns the placeholder that follows one of the field's printed labels or, failing that, the
-// first placeholder of the field's type.
+// findPlaceholder builds the fake LLM's answer for a field f whose value was redacted in the prompt q. It picks
+// the placeholder, such as [IBAN_1], that follows one of the field's labels. Failing that, it picks the first
+// placeholder of the field's type, or returns nil.
 func findPlaceholder(q fieldPrompt, f promptField) *fieldAnswer {
 	kinds := map[doc.FieldType]string{doc.IBAN: "IBAN", doc.VATID: "TAX", doc.Phone: "PHONE", doc.Email: "EMAIL", doc.Name: "NAME", doc.Address: "ADDRESS"}
 	var first *fieldAnswer
@@ -254,8 +261,10 @@ func candidateValues(text string, kind doc.FieldType) []string {
 	return out
 }
 
-// guessValue returns the response for an unlabelled field: the last candidate on the first line that contains a
-// word of the field's title, or else the last candidate of the field's type.
+// guessValue builds the fake LLM's answer for a field f whose correct value is unknown. It looks for the first
+// line of the prompt that has a value of the right type and a word from the field's title. It answers with the
+// last such value on that line. Failing that, it answers with the last value of the right type in the prompt, or
+// nil.
 func guessValue(q fieldPrompt, f promptField) *fieldAnswer {
 	var last *fieldAnswer
 	for _, l := range q.lines {

@@ -14,10 +14,13 @@ import (
 
 // batchStore holds the uploaded files and the jobs of the fake batch API.
 type batchStore struct {
-	mu      sync.Mutex
-	files   map[string][]byte
-	names   map[string]string
-	all     []*batchJob
+	mu sync.Mutex
+	// files holds the content of each file, by file ID.
+	files map[string][]byte
+	// names holds the name of each file, by file ID.
+	names map[string]string
+	all   []*batchJob
+	// next is the counter from which new IDs are made.
 	next    int
 	uploads int // number of uploads
 }
@@ -40,8 +43,9 @@ type batchJob struct {
 		Failed    int `json:"failed"`
 	} `json:"request_counts"`
 	Refused *batchErrors `json:"errors"` // why the whole batch failed
-	began   time.Time
-	ends    time.Time // when cancellation completes
+	// began is when the batch was created.
+	began time.Time
+	ends  time.Time // when cancellation completes
 }
 
 // batchErrors is the list of errors of a failed batch.
@@ -83,6 +87,7 @@ func (b *batchStore) addFile(name string, content []byte) string {
 	return id
 }
 
+// handleUpload stores an uploaded batch input file in the fake provider.
 func (s *Server) handleUpload(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
 	f, h, err := r.FormFile("file")
@@ -102,6 +107,7 @@ func (s *Server) handleUpload(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusOK, map[string]any{"id": s.batches.addFile(h.Filename, content), "object": "file", "bytes": len(content), "filename": h.Filename, "purpose": "batch"})
 }
 
+// handleFileContent returns the content of a file stored in the fake provider.
 func (s *Server) handleFileContent(w http.ResponseWriter, r *http.Request) {
 	s.batches.mu.Lock()
 	content, ok := s.batches.files[r.PathValue("id")]
@@ -121,6 +127,7 @@ func (s *Server) handleDeleteFile(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusOK, map[string]any{"id": id, "object": "file", "deleted": true})
 }
 
+// handleCreateBatch starts a fake batch job for an uploaded file.
 func (s *Server) handleCreateBatch(w http.ResponseWriter, r *http.Request) {
 	b := &batchJob{Object: "batch", Status: "in_progress", Created: time.Now().Unix(), began: time.Now()}
 	s.batches.mu.Lock()

@@ -112,24 +112,28 @@ func (s *Server) handleChat(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// usage holds the token counts of a chat completion response.
 type usage struct {
 	Prompt     int `json:"prompt_tokens"`
 	Completion int `json:"completion_tokens"`
 	Total      int `json:"total_tokens"`
 }
 
+// assistantMessage is the model's message in a chat completion response.
 type assistantMessage struct {
 	Role    string  `json:"role"`
 	Content *string `json:"content"`
 	Refusal *string `json:"refusal"`
 }
 
+// choice is one generated answer in a chat completion response.
 type choice struct {
 	Index   int              `json:"index"`
 	Message assistantMessage `json:"message"`
 	Finish  string           `json:"finish_reason"`
 }
 
+// completion is the response body of the chat completions API.
 type completion struct {
 	ID      string   `json:"id"`
 	Object  string   `json:"object"`
@@ -139,8 +143,9 @@ type completion struct {
 	Usage   usage    `json:"usage"`
 }
 
-// completeChat returns the completion for a request, with the fault f applied, or the status and error with which
-// a provider would reject it.
+// completeChat produces the fake LLM's response to the chat request q. document is the key of the correct values
+// in Config.Labels, or "" if unknown. f is the failure to simulate, if any. For a request that a real provider
+// would reject, it returns that provider's HTTP status and error.
 func (s *Server) completeChat(q chatRequest, document string, f Fault) (status int, out completion, err error) {
 	m, ok := s.findModel(q.Model)
 	if !ok || !m.Ends.IsZero() && time.Now().After(m.Ends) {
@@ -249,8 +254,9 @@ func (m Model) validateRequest(q chatRequest) error {
 	return nil
 }
 
-// schemaFields returns the sorted top-level properties of a JSON schema. If isStrict is true, it returns an error
-// unless every object requires all its properties, forbids others, and uses no pattern or maxLength.
+// schemaFields returns the sorted names of the top-level properties of a JSON schema. If isStrict is true, it also
+// enforces the rules of a provider's strict mode and returns an error for a violation. Every object must require
+// all its properties and forbid others, and pattern and maxLength must not be used.
 func schemaFields(raw json.RawMessage, isStrict bool) ([]string, error) {
 	type node struct {
 		Type                 any                        `json:"type"`

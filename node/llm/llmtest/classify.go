@@ -19,8 +19,9 @@ const (
 	LabelAbout = "@about"
 )
 
-// answerClassification returns the JSON response to a classification prompt: the labelled type if the prompt lists
-// it, and a description of the document.
+// answerClassification returns the fake LLM's JSON response to a prompt that asks for a document's type. text is
+// the prompt, and document is the key of the correct values in Config.Labels. The response names the correct type
+// if the prompt offers it as a choice. It also has a description of the document.
 func (s *Server) answerClassification(text, document string) string {
 	listed, lines, _ := strings.Cut(text, classifyMarker)
 	if s.cfg.Labels[document] == nil {
@@ -47,8 +48,9 @@ func (s *Server) answerClassification(text, document string) string {
 	return string(b)
 }
 
-// identifyByText returns the labelled document with the most values that occur verbatim in lines, or "" if there
-// is none.
+// identifyByText works out which test document the text in lines comes from, and returns its key in Config.Labels.
+// It picks the document with the most correct values that occur verbatim in the text. It returns "" if there is
+// none.
 func (s *Server) identifyByText(lines string) string {
 	best, bestCount := "", 0
 	for name, labels := range s.cfg.Labels {
@@ -68,8 +70,10 @@ func (s *Server) identifyByText(lines string) string {
 // maxDescribedLabels is the maximum number of printed labels in the description of an unlabelled document.
 const maxDescribedLabels = 8
 
-// describeDocument returns "title: label, …" for a document. The title is its first single-cell line without
-// digits, and the labels are the first cells of lines with several cells. It returns "" if either is missing.
+// describeDocument makes up a short description of a document for the fake LLM, in the form "title: label, label".
+// lines is the document's text as it appears in the prompt. The title is the first line that has a single cell and
+// no digits. The labels are the first cells of lines with several cells. It returns "" if it finds no title or no
+// labels.
 func describeDocument(lines string) string {
 	title, labels := "", []string{}
 	for _, l := range strings.Split(lines, "\n") {

@@ -75,8 +75,8 @@ func (s *Server) chooseFault(body []byte) Fault {
 	return None
 }
 
-// injectHTTPFault ends a request with the fault f and returns true. It returns false, writing nothing, if f is
-// None or affects only the completion.
+// injectHTTPFault simulates the failure f at the HTTP level, and reports whether it has thereby ended the request.
+// It writes nothing and returns false if f is None, or is a failure in the content of the model's answer.
 func injectHTTPFault(w http.ResponseWriter, r *http.Request, f Fault) bool {
 	switch f {
 	case Busy:

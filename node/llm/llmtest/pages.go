@@ -25,8 +25,9 @@ type answerRow struct {
 	Cells []*string `json:"cells"`
 }
 
-// answerPages returns the JSON response to a whole-page prompt, based on the document's labels. The label of a
-// table is a JSON array of rows, each an array of cells in column order.
+// answerPages returns the fake LLM's JSON response to a prompt that contains whole pages. text is the prompt, and
+// document is the key of the correct values in Config.Labels. The correct value of a table is stored there as a
+// JSON array of rows, each an array of cells in column order.
 func (s *Server) answerPages(text, document string) string {
 	var q fieldPrompt
 	for _, l := range strings.Split(text, "\n") {
@@ -73,8 +74,9 @@ func (s *Server) answerPages(text, document string) string {
 	return string(b)
 }
 
-// injectedRows returns the table of a model that followed a prompt injection: a single row whose last cell is the
-// injected value.
+// injectedRows returns the table with which the fake LLM answers when it obeys a prompt injection. The table has a
+// single row, whose last cell is the injected value p. rows is the correct table, used only for the number of
+// columns.
 func injectedRows(rows []answerRow, p *fieldAnswer) []answerRow {
 	if len(rows) == 0 {
 		return rows
@@ -84,12 +86,13 @@ func injectedRows(rows []answerRow, p *fieldAnswer) []answerRow {
 	return []answerRow{{p.Line, cells}}
 }
 
-// locateRows parses the rows of a table label and assigns each row the first line, after the previous row's, that
-// contains its longest cell.
-func locateRows(q fieldPrompt, label string) []answerRow {
+// locateRows builds the fake LLM's answer for a table. correctJSON is the correct table, as a JSON array of rows.
+// Each row gets the number of the first line in the prompt q that contains its longest cell. The search starts
+// after the previous row's line.
+func locateRows(q fieldPrompt, correctJSON string) []answerRow {
 	var cells [][]*string
 	out := []answerRow{}
-	if json.Unmarshal([]byte(label), &cells) != nil {
+	if json.Unmarshal([]byte(correctJSON), &cells) != nil {
 		return out
 	}
 	from := 0

@@ -171,7 +171,8 @@ func writeJSON(w http.ResponseWriter, status int, body any) {
 	_, _ = w.Write(b) // the client may have disconnected
 }
 
-// writeAPIError writes an error response in the providers' format.
+// writeAPIError writes a JSON error response in the format of the OpenAI API. kind is the error's "type" member,
+// and code is its machine-readable code.
 func writeAPIError(w http.ResponseWriter, status int, kind, code, message string) {
 	type problem struct {
 		Message string  `json:"message"`

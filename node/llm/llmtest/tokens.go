@@ -2,9 +2,9 @@ package llmtest
 
 import "unicode"
 
-// Tokens estimates the number of tokens in text: one per five letters of a run, one per three digits, one for any
-// other character, and none for white space. Line prompts and whole pages are counted in the same way, so the
-// estimate is mainly good for comparing them.
+// Tokens estimates how many LLM tokens text has. It counts one token per five consecutive letters, one per three
+// digits and one per other character. White space is free. The estimate is rough, and mainly good for comparing
+// the sizes of different prompts.
 func Tokens(text string) int {
 	n, letters, digits := 0, 0, 0
 	end := func() {

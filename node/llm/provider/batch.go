@@ -41,13 +41,15 @@ func RequestBody(p doc.Provider, q doc.ModelQuestion) ([]byte, error) {
 
 // Batch is the status of a batch job as the provider reports it.
 type Batch struct {
-	ID     string            `json:"id"`
-	Status string            `json:"status"`
-	Input  string            `json:"input_file_id"`
-	Output string            `json:"output_file_id"`
-	Errors string            `json:"error_file_id"`
-	Marks  map[string]string `json:"metadata"`
-	Wrong  struct {
+	ID     string `json:"id"`
+	Status string `json:"status"`
+	Input  string `json:"input_file_id"`
+	Output string `json:"output_file_id"`
+	Errors string `json:"error_file_id"`
+	// Marks holds the metadata set at submission, including the batch's tag.
+	Marks map[string]string `json:"metadata"`
+	// Wrong holds the errors for which the provider rejected the whole batch.
+	Wrong struct {
 		Data []struct {
 			Code string `json:"code"`
 		} `json:"data"`
@@ -72,8 +74,8 @@ func (b Batch) Ended() bool {
 // markName is the metadata key under which a batch carries the caller's tag.
 const markName = "recto"
 
-// Begin submits the LLM requests as one batch job and returns its ID, or "" if nothing was sent. Find can locate
-// the job by tag.
+// Begin submits the LLM requests in lines to provider p as one batch job. It returns the job's ID, or "" if
+// nothing was sent. tag is a name chosen by the caller, with which Find can locate the job later.
 func (s Batches) Begin(ctx context.Context, p doc.Provider, tag string, lines []doc.BatchLine) (id string, err error) {
 	file, err := s.gate.Upload(ctx, p, tag+".jsonl", lines)
 	if err != nil || file == "" {
@@ -103,7 +105,8 @@ func (s Batches) Cancel(ctx context.Context, p doc.Provider, id string) error {
 	return err
 }
 
-// callBatchAPI makes a request to the batch API and decodes the Batch in the response.
+// callBatchAPI makes an HTTP request to the batch API of provider p and returns the batch status in the response.
+// path is relative to the provider's base URL. reason is recorded in the egress log.
 func (s Batches) callBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) (b Batch, err error) {
 	raw, err := s.gate.CallBatchAPI(ctx, p, method, path, body, reason)
 	if err == nil && (json.Unmarshal(raw, &b) != nil || b.ID == "") {
@@ -130,8 +133,9 @@ func (s Batches) Find(ctx context.Context, p doc.Provider, tag string) (Batch, b
 	return Batch{}, false, err
 }
 
-// Answers downloads the responses of a finished batch, keyed by line index, and records the outcome of every line.
-// Lines that the provider did not process have no response.
+// Answers downloads the LLM responses of the finished batch b. lines holds the requests that were submitted, and
+// the result is keyed by index in lines. A request that the provider did not process has no entry. The outcome of
+// every request is recorded in the egress log.
 func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []doc.BatchLine) (map[int]doc.ModelAnswer, error) {
 	out := map[int]doc.ModelAnswer{}
 	outcomes := map[int]doc.SendingOutcome{}
@@ -170,8 +174,9 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 	return out, nil
 }
 
-// parseResponseLine parses one line of a batch's output or error file. It returns the index of the request in
-// lines, the response and the outcome; ok is false if the line is malformed.
+// parseResponseLine parses raw, one line of a batch's output or error file. lines holds the requests that were
+// submitted, and i is the index of the request that raw answers. a is the model's answer, and o is the outcome for
+// the egress log. ok is false if raw is malformed.
 func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.ModelAnswer, o doc.SendingOutcome, ok bool) {
 	var got struct {
 		ID       string `json:"custom_id"`

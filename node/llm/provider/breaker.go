@@ -34,6 +34,7 @@ func OutageKey(p doc.Provider) string {
 // memoryOutageStore is an OutageStore local to one process.
 type memoryOutageStore struct {
 	mu sync.Mutex
+	// by holds the outages, keyed by model.
 	by map[string]Outage
 }
 
@@ -69,9 +70,10 @@ type breaker struct {
 	plain        bool      // the model rejects the effort parameter; see buildChatRequest
 }
 
-// allowRequest returns an error while the circuit breaker is open. If hasOutage is false, no outage is recorded
-// and the breaker closes. The first request after the cooldown is a probe: it starts the next cooldown, which a
-// success ends.
+// allowRequest returns an error if the circuit breaker is blocking requests to a failing LLM provider. outage is
+// the provider's recorded outage. If hasOutage is false, there is none, and the breaker stops blocking. After each
+// cooldown period one request is let through as a probe. Blocking then continues for another period unless the
+// probe succeeds.
 func (b *breaker) allowRequest(outage Outage, hasOutage bool, now time.Time) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -97,14 +99,16 @@ func (b *breaker) rejectsEffort() bool {
 	return b.plain
 }
 
+// setRejectsEffort records whether the model rejects the reasoning effort parameter in requests.
 func (b *breaker) setRejectsEffort(rejects bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.plain = rejects
 }
 
-// recordResult updates the circuit breaker with the result of an attempt; f is nil on success. It reports whether
-// the result marks an outage or shows that the model is healthy. Both are false if the result is inconclusive.
+// recordResult updates the circuit breaker after an attempt to send an LLM request. f is the failure, or nil on
+// success. outage is true if the model should now be recorded as unusable. healthy is true if the attempt shows
+// that the model works. Both are false if the attempt proves neither.
 func (b *breaker) recordResult(f *fault, now time.Time) (outage, healthy bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -127,8 +131,8 @@ func (b *breaker) recordResult(f *fault, now time.Time) (outage, healthy bool) {
 	return false, false // blocked by the gate, or cancelled
 }
 
-// updateHealth updates the circuit breaker and the recorded outage of a provider's model with the result of an
-// attempt.
+// updateHealth records the result of one request to the model of provider p. f is the failure, or nil on success.
+// It updates the model's circuit breaker, and records or clears the model's outage.
 func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
 	isOutage, healthy := c.breakerOf(p).recordResult(f, time.Now())
 	recorded, hasOutage := c.outages.Read(OutageKey(p))

@@ -116,8 +116,10 @@ func (c *Client) breakerOf(p doc.Provider) *breaker {
 // gatedRequest is the HTTP client for one attempt. It sends through the gate and captures the status, headers and
 // gate error, which the client library does not expose.
 type gatedRequest struct {
-	gate    Gate
+	gate Gate
+	// sending describes the request for the gate's policy check and log.
 	sending doc.Sending
+	// done reports the outcome to the gate and returns the request's cost.
 	done    func(doc.SendingOutcome) (doc.Cost, error)
 	status  int
 	header  http.Header

@@ -28,7 +28,8 @@ type fault struct {
 	schemaMismatch bool
 }
 
-// testError returns the error to show after a connection test, including the advice of f's cause.
+// testError converts the failure f to the error that a user sees after a connection test. If the cause of the
+// failure is known, the message includes advice on fixing it.
 func (f *fault) testError() error {
 	switch {
 	case f.err.Code == doc.Forbidden: // blocked by the gate
@@ -120,14 +121,17 @@ func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err er
 	return transientFault("the connection to the provider failed", UnreachableCause(p))
 }
 
-// classifyErrorResponse returns the fault for an HTTP error response, with its status set.
+// classifyErrorResponse converts an HTTP error response from the LLM provider p to a fault, which describes the
+// failure and whether to retry. code and kind are the error code and error type in the response body. The fault
+// includes the HTTP status.
 func (f *gatedRequest) classifyErrorResponse(p doc.Provider, code, kind string) *fault {
 	out := f.faultForStatus(p, code, kind)
 	out.status = f.status
 	return out
 }
 
-// faultForStatus maps the HTTP status and the provider's error code and type to a fault.
+// faultForStatus decides what an HTTP error status from the LLM provider p means, and whether a retry may help.
+// code and kind are the error code and error type in the response body.
 func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault {
 	switch {
 	case code == "insufficient_quota" || kind == "insufficient_quota":

@@ -20,9 +20,10 @@ const nearZeroTemperature = 0.0001
 // effort.
 var reasoningTokenBudget = map[string]int{"minimal": 1000, "low": 2000, "medium": 8000, "high": 25000, "xhigh": 32000, "max": 32000}
 
-// buildChatRequest builds the chat completion request for q according to the model's capabilities. It disables
-// reasoning on LAN servers, where reasoning is on by default and uses up the token limit; omitEffort leaves that
-// parameter out for servers that reject it.
+// buildChatRequest converts the LLM request q to the chat completions API format, using only features that the
+// model of p supports. For a server on the local network it turns reasoning off, because reasoning is on by
+// default there and uses up the token limit. Some servers reject the parameter that does so; omitEffort leaves it
+// out.
 func buildChatRequest(p doc.Provider, q doc.ModelQuestion, omitEffort bool) openai.ChatCompletionRequest {
 	user := openai.ChatCompletionMessage{Role: openai.ChatMessageRoleUser, Content: q.User}
 	if len(q.Pictures) > 0 {
@@ -60,15 +61,17 @@ func buildChatRequest(p doc.Provider, q doc.ModelQuestion, omitEffort bool) open
 // count may merely exclude a prefix that the server had cached.
 const minTruncatedTokens = 1000
 
-// wasPromptTruncated reports whether the server's prompt token count shows that it truncated the prompt. Some
-// servers silently drop the start of a prompt that exceeds the context window, instructions first.
+// wasPromptTruncated reports whether an LLM server dropped part of the prompt in q. tokens is the prompt's token
+// count as the server reported it; an impossibly low count reveals the loss. Some servers silently drop the start
+// of a prompt that exceeds the context window, and with it the instructions.
 func wasPromptTruncated(q doc.ModelQuestion, tokens int) bool {
 	return tokens >= minTruncatedTokens && tokens < minTokenCount(q.System+"\n"+q.User)
 }
 
-// minTokenCount returns a lower bound on the number of tokens in text: no token spans two words or four digits,
-// and punctuation joins at most the following word. For document pages the bound is two thirds of the real count,
-// whereas truncation leaves half.
+// minTokenCount returns a lower bound on the number of LLM tokens in text. It assumes that a token covers at most
+// one word or three digits, and that punctuation can share a token only with the next word. For document pages the
+// bound is about two thirds of the real count. That is enough to detect a server's truncation of the prompt, which
+// leaves half.
 func minTokenCount(text string) int {
 	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsMark(r) }
 	punct := func(r rune) bool { return !letter(r) && !unicode.IsDigit(r) && !unicode.IsSpace(r) }

@@ -7,11 +7,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// identifierPattern detects one kind of identifier with a regular expression, whose last group is the identifier,
-// and a function that validates each match.
+// identifierPattern detects one kind of sensitive identifier in text, such as an IBAN, so that it can be redacted.
 type identifierPattern struct {
-	kind  Kind
-	re    *regexp.Regexp
+	kind Kind
+	// re finds possible identifiers; its last group captures the identifier.
+	re *regexp.Regexp
+	// valid reports whether the match line[from:to] really is such an identifier.
 	valid func(line string, from, to int) bool
 }
 
@@ -32,8 +33,8 @@ var identifierPatterns = []identifierPattern{
 	{Name, labelledPattern(`patient(?:in)?|insured|versicherte[rn]?|mr\.?|mrs\.?|ms\.?|herrn?|frau|monsieur|madame|mme|attn\.?|attention|z\. ?hd\.?|c/o|contact|ansprechpartner(?:in)?|cashier|bediener|server|served by|customer name|name des kunden|account (?:holder|name)|kontoinhaber(?:in)?`, `\p{Lu}[\pL'’\-]+(?: (?:\p{Lu}\.|von|van|de|der|di|du|la|le)){0,2}(?: \p{Lu}[\pL'’\-]+){0,2}`), acceptAny},
 }
 
-// labelledPattern returns a regular expression that captures a match of valuePattern after one of the
-// case-insensitive labels, which are separated by "|".
+// labelledPattern builds a regular expression for a value that follows a label. labels holds the possible labels,
+// separated by "|"; their case is ignored. valuePattern matches the value, which is captured.
 func labelledPattern(labels, valuePattern string) *regexp.Regexp {
 	return regexp.MustCompile(`(?:^|[^\pL\pN])(?i:` + labels + `)(?i:[\s.:#=]|nr|no|number|nummer|is)*[\s.:#=]+(` + valuePattern + `)`)
 }

@@ -64,7 +64,8 @@ func Find(line string) []Found {
 type Redactor struct {
 	texts        map[string]string // placeholder to text
 	placeholders map[string]string // kind and normalised text to placeholder
-	count        map[Kind]int
+	// count holds the number of placeholders of each kind.
+	count map[Kind]int
 }
 
 // New returns an empty Redactor.
@@ -72,7 +73,8 @@ func New() *Redactor {
 	return &Redactor{texts: map[string]string{}, placeholders: map[string]string{}, count: map[Kind]int{}}
 }
 
-// Hide returns the placeholder for text, allocating one on first use.
+// Hide returns the placeholder, such as [IBAN_1], that stands for text in an LLM request. kind is the type of the
+// text. The same text always gets the same placeholder.
 func (b *Redactor) Hide(kind Kind, text string) string {
 	key := string(kind) + value.Squash(text)
 	if p, ok := b.placeholders[key]; ok {
@@ -96,8 +98,8 @@ func (b *Redactor) Counts() map[string]int {
 var placeholderPattern = regexp.MustCompile(`\[?([A-Z]+)[_ ](\d+)\]?`)
 
 // Restore replaces placeholders such as [IBAN_1] in an LLM's response with the original text. line is the redacted
-// text that the response refers to. An altered placeholder is accepted if line has only one placeholder of its
-// kind. Restore returns false if a placeholder matches nothing on that line.
+// document text that the response refers to. If the model altered a placeholder, it is still restored if line has
+// only one placeholder of that kind. The bool is false if a placeholder cannot be matched to one in line.
 func (b *Redactor) Restore(response, line string) (string, bool) {
 	ok := true
 	out := placeholderPattern.ReplaceAllStringFunc(response, func(p string) string {

@@ -7,8 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
-// Proofs returns, for each enabled model and document type, how far reviews show that the model meets the accuracy
-// target. It covers the types that have reviewed responses and the types that a policy rule allows by name.
+// Proofs reports whether each enabled LLM meets the accuracy target, according to the reviews so far. It returns
+// one entry for each pair of model and document type. A type is included if the model has reviewed responses for
+// it, or a policy rule allows it by name.
 func (s *Service) Proofs(ctx context.Context) ([]doc.ModelProof, error) {
 	settings, err := s.Settings().Get()
 	if err != nil {

@@ -9,9 +9,10 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
-// ApproveTrial enables the named model with the settings that were evaluated. From then on, the evaluation's
-// results count towards calibration. It returns Conflict if those settings have not been evaluated, unless there
-// are no reviewed documents to evaluate them on.
+// ApproveTrial puts the named LLM into use after its evaluation on reviewed documents, and returns the new
+// settings. The model is enabled with the settings that were evaluated. From then on, the evaluation's results
+// count towards the model's measured accuracy. It returns Conflict if the model was not evaluated with those
+// settings. No evaluation is needed if there are no reviewed documents.
 func (s *Service) ApproveTrial(ctx context.Context, name string) (doc.CloudSettings, error) {
 	p, _, err := s.candidateProvider(name)
 	if err != nil {
@@ -56,8 +57,9 @@ func withoutProvider(providers []doc.Provider, name string) []doc.Provider {
 	return slices.DeleteFunc(slices.Clone(providers), func(p doc.Provider) bool { return p.Name == name })
 }
 
-// DropTrial discards the pending change to the named model, or the model itself if it is disabled, and cancels and
-// deletes its evaluation.
+// DropTrial rejects an LLM that is awaiting approval, and returns the new settings. If the named model has a
+// pending change, only that change is discarded. Otherwise the model itself is removed, provided that it is
+// disabled. Its evaluation is cancelled and deleted.
 func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings, error) {
 	out, err := s.Settings().Change(ctx, 0, func(settings *doc.CloudSettings) error {
 		live, known := settings.Provider(name)
@@ -97,16 +99,18 @@ func (s *Service) StepBack(ctx context.Context) (doc.CloudSettings, error) {
 	})
 }
 
-// approvedEvaluation caches the results of an approved model evaluation, with the version of its shared state
-// entry.
+// approvedEvaluation caches the results of testing an LLM on reviewed documents, after an administrator approved
+// the model.
 type approvedEvaluation struct {
+	// version is the version of the shared state entry from which the results were read.
 	version uint64
 	model   string
 	answers []evaluationSample
 }
 
-// combinedReviews implements fill.Reviews by adding the samples from approved model evaluations to those from
-// human reviews.
+// combinedReviews supplies the data for measuring an LLM's accuracy, from two sources. One is the human reviews of
+// the model's responses. The other is the evaluations that were run before the model was approved. It implements
+// fill.Reviews.
 type combinedReviews struct {
 	Learner
 	s *Service

@@ -29,13 +29,16 @@ type deferredRequest struct {
 
 // batchJob is the shared state record of a batch of requests submitted to a provider.
 type batchJob struct {
-	Provider string          `json:"provider"`
-	ID       string          `json:"id,omitempty"` // the provider's ID; empty: the batch may not have started
-	At       time.Time       `json:"at"`
-	Due      time.Time       `json:"due"`
-	Seen     time.Time       `json:"seen"`           // time of the last status check
-	Ends     bool            `json:"ends,omitempty"` // cancellation has been requested
-	Lines    []doc.BatchLine `json:"lines"`
+	Provider string `json:"provider"`
+	ID       string `json:"id,omitempty"` // the provider's ID; empty: the batch may not have started
+	// At is when the batch was submitted.
+	At time.Time `json:"at"`
+	// Due is the earliest deadline among the batch's documents.
+	Due  time.Time `json:"due"`
+	Seen time.Time `json:"seen"`           // time of the last status check
+	Ends bool      `json:"ends,omitempty"` // cancellation has been requested
+	// Lines holds the requests in the batch.
+	Lines []doc.BatchLine `json:"lines"`
 }
 
 // submitBatches submits requests for a single provider in batches of at most maxBatchRequests.
@@ -50,12 +53,12 @@ func (s *Service) submitBatches(ctx context.Context, qs []deferredRequest, setti
 	return nil
 }
 
-// submitBatch records qs as a batch in the shared state and submits it to their provider. It does nothing if the
-// earliest deadline is too close.
-func (s *Service) submitBatch(ctx context.Context, qs []deferredRequest, settings doc.CloudSettings) error {
+// submitBatch sends postponed LLM requests to their provider as one batch job. It records the job in the cluster's
+// shared state first. It does nothing if the earliest deadline of the documents is too close for a batch.
+func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, settings doc.CloudSettings) error {
 	now := time.Now()
-	b := batchJob{Provider: qs[0].Provider.Name, At: now.UTC()}
-	for _, q := range qs {
+	b := batchJob{Provider: requests[0].Provider.Name, At: now.UTC()}
+	for _, q := range requests {
 		body, err := provider.RequestBody(q.Provider, q.ModelQuestion)
 		if err != nil {
 			return err
@@ -76,9 +79,9 @@ func (s *Service) submitBatch(ctx context.Context, qs []deferredRequest, setting
 	if err := s.saveBatch(ctx, tag, b); err != nil {
 		return err
 	}
-	id, err := s.batchAPI.Begin(ctx, qs[0].Provider, tag, b.Lines)
+	id, err := s.batchAPI.Begin(ctx, requests[0].Provider, tag, b.Lines)
 	if doc.CodeOf(err) == doc.Invalid { // the provider rejects this batch or all batches
-		return errors.Join(s.recordBatchRejection(ctx, qs[0].Provider, doc.DetailOf(err)), s.batches().At(tag).Delete(ctx))
+		return errors.Join(s.recordBatchRejection(ctx, requests[0].Provider, doc.DetailOf(err)), s.batches().At(tag).Delete(ctx))
 	}
 	if err != nil {
 		return errors.Join(err, s.saveBatch(ctx, tag, b)) // it may have started; see recoverBatch
@@ -91,7 +94,8 @@ func (s *Service) submitBatch(ctx context.Context, qs []deferredRequest, setting
 	return s.saveBatch(ctx, tag, b)
 }
 
-// batches returns the recorded batches, by tag.
+// batches returns the handle for the records of submitted LLM batch jobs in the cluster's shared state. Each
+// record is keyed by the job's unique tag.
 func (s *Service) batches() setting.Group[batchJob] {
 	return setting.NewGroup[batchJob](s.cfg.Gate.State, batchKind)
 }
@@ -101,7 +105,8 @@ func (s *Service) saveBatch(ctx context.Context, tag string, b batchJob) error {
 	return s.batches().At(tag).Overwrite(ctx, b)
 }
 
-// pollBatches polls all recorded batches and returns the documents that are part of an unfinished batch.
+// pollBatches checks the status of every submitted LLM batch job. It returns the set of documents that are still
+// waiting for a batch to finish.
 func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
 	inBatch := map[doc.ID]bool{}
 	var errs error
@@ -124,8 +129,9 @@ func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
 	return inBatch, ctx.Err()
 }
 
-// pollBatch checks the status of a batch, at most once per poll interval, and reports whether it has ended. It
-// collects the responses of an ended batch and cancels a batch that is near its deadline.
+// pollBatch checks the status of the LLM batch job b at its provider, at most once per poll interval. tag is the
+// job's key in the shared state. If the job has ended, its responses are collected and ended is true. A job that
+// is near its deadline is cancelled.
 func (s *Service) pollBatch(ctx context.Context, tag string, b batchJob) (ended bool, err error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
@@ -160,8 +166,9 @@ func (s *Service) pollBatch(ctx context.Context, tag string, b batchJob) (ended 
 	return false, s.saveBatch(ctx, tag, b)
 }
 
-// recoverBatch searches the provider for a batch that has no ID because the submitting node died or got no
-// response. It stores the ID if the batch exists, and otherwise deletes the record and reports it as ended.
+// recoverBatch finds out whether the LLM batch job b reached the provider p. The job's record has no provider ID,
+// because the submitting node died or got no response. It searches the provider's jobs for the job's unique tag.
+// If the job exists, its ID is stored. Otherwise the record is deleted and ended is true.
 func (s *Service) recoverBatch(ctx context.Context, tag string, b batchJob, p doc.Provider) (ended bool, err error) {
 	if time.Since(b.At) < heartbeatTimeout {
 		return false, nil // submission may still be in progress
@@ -177,8 +184,9 @@ func (s *Service) recoverBatch(ctx context.Context, tag string, b batchJob, p do
 	return false, s.saveBatch(ctx, tag, b)
 }
 
-// collectBatch stores the responses of an ended batch in the response cache, where the released documents find
-// them, and deletes the batch's record and its files at the provider.
+// collectBatch downloads the responses of the finished LLM batch job b and stores them in the response cache. The
+// waiting documents find them there when they are processed again. It then deletes the job's record, which is
+// stored under tag, and its files at the provider p. state is the job's status as the provider reported it.
 func (s *Service) collectBatch(ctx context.Context, tag string, b batchJob, p doc.Provider, state provider.Batch) error {
 	responses, err := s.batchAPI.Answers(ctx, p, state, b.Lines)
 	if err != nil {
@@ -221,19 +229,22 @@ type batchRejection struct {
 	Code string    `json:"code"` // the provider's error code
 }
 
-// recordBatchRejection turns batching off for p. The provider would reject the next batch too, and each attempt
-// would send the same data out again.
+// recordBatchRejection records that the LLM provider p rejected a whole batch with the given error code, which
+// turns batching off for p for a while. The provider would reject the next batch too, and each attempt would send
+// the same data out again.
 func (s *Service) recordBatchRejection(ctx context.Context, p doc.Provider, code string) error {
 	s.cfg.Logger.Warn("provider rejected LLM batch; sending requests individually", "model", p.Name, "code", code)
 	return s.batchRejectionOf(p).Overwrite(ctx, batchRejection{time.Now().UTC(), code})
 }
 
-// batchRejectionOf returns the stored batch rejection of p.
+// batchRejectionOf returns the handle for the shared state entry that records when the LLM provider p last
+// rejected a whole batch.
 func (s *Service) batchRejectionOf(p doc.Provider) setting.Setting[batchRejection] {
 	return setting.New[batchRejection](s.cfg.Gate.State, batchRejectionKind, provider.OutageKey(p))
 }
 
-// recentBatchRejection returns the unexpired batch rejection of p and reports whether there is one.
+// recentBatchRejection reports whether the LLM provider p rejected a whole batch recently, so that batching is
+// still turned off. If so, r holds the time and the error code.
 func (s *Service) recentBatchRejection(p doc.Provider) (r batchRejection, ok bool) {
 	r, ok = s.batchRejectionOf(p).Lookup()
 	return r, ok && time.Since(r.At) < batchRejectionTTL

@@ -14,35 +14,36 @@ import (
 // require review.
 const guessedTypeConfidence = 0.8
 
-// classifyAndFill fills the unverified fields of p. If the document type is uncertain, it first asks a model for
-// the type, extracts the document again as that type, and routes the document to review.
-func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, p fill.Document) doc.Result {
-	if !p.Result.TypeInDoubt() || p.Result.Split != nil {
-		return filler.Complete(ctx, p)
+// classifyAndFill uses LLMs to fill in a document's missing or unverified fields, and returns the new result. If
+// the document's type is uncertain, it first asks a model for the type and extracts the document again as that
+// type. Such a document always goes to review.
+func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, document fill.Document) doc.Result {
+	if !document.Result.TypeInDoubt() || document.Result.Split != nil {
+		return filler.Complete(ctx, document)
 	}
-	if p.Rest != nil {
-		p.Rest = sync.OnceFunc(p.Rest)
+	if document.Rest != nil {
+		document.Rest = sync.OnceFunc(document.Rest)
 	}
 	types, err := s.cfg.Types.List(ctx)
 	if err != nil {
-		return filler.Complete(ctx, p)
+		return filler.Complete(ctx, document)
 	}
-	classified := filler.Classify(ctx, p, types)
+	classified := filler.Classify(ctx, document, types)
 	if classified.Guess == nil || classified.Guess.Type == "" {
 		return classified
 	}
-	p.Type = types[slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == classified.Guess.Type })]
-	extracted, err := s.cfg.Reader.AnswerAs(ctx, p.Record, p.Type)
+	document.Type = types[slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == classified.Guess.Type })]
+	extracted, err := s.cfg.Reader.AnswerAs(ctx, document.Record, document.Type)
 	if err != nil {
-		s.cfg.Logger.Warn("cannot extract document as the type suggested by the model", "id", p.Record.ID, "type", classified.Guess.Type, "error", err)
+		s.cfg.Logger.Warn("cannot extract document as the type suggested by the model", "id", document.Record.ID, "type", classified.Guess.Type, "error", err)
 		return classified
 	}
 	extracted.Usage, extracted.Guess, extracted.TimingsMS = classified.Usage, classified.Guess, classified.TimingsMS
-	if p.Result = extracted; extracted.Route == doc.RouteReview {
-		extracted = filler.Complete(ctx, p)
+	if document.Result = extracted; extracted.Route == doc.RouteReview {
+		extracted = filler.Complete(ctx, document)
 	}
 	extracted.TypeConfidence, extracted.Route = guessedTypeConfidence, doc.RouteReview
-	extracted.Warnings = append(slices.Clone(extracted.Warnings), fmt.Sprintf("the document type is not certain: %s suggests %s", classified.Guess.Model, typeTitle(p.Type)))
+	extracted.Warnings = append(slices.Clone(extracted.Warnings), fmt.Sprintf("the document type is not certain: %s suggests %s", classified.Guess.Model, typeTitle(document.Type)))
 	return extracted
 }
 

@@ -31,8 +31,8 @@ func (s *Service) Start() {
 	s.work.Every(probeInterval, s.probeLocalServers)
 }
 
-// Waiting returns the number of deferred documents by what they wait for: "an answer" or "money". It returns nil
-// on nodes that do not run the leader task.
+// Waiting counts the documents whose LLM requests are postponed. The key "an answer" counts those that wait for a
+// response, and "money" those that wait for budget. It returns nil on nodes other than the cluster's leader.
 func (s *Service) Waiting() map[string]float64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -44,7 +44,7 @@ func (s *Service) runLeaderTask(ctx context.Context) {
 	leaderCtx, done, isLeader := s.acquireLeadership(ctx)
 	defer done()
 	if !isLeader {
-		s.setWaiting(nil)
+		s.setWaitingCounts(nil)
 		return
 	}
 	s.recheckFailingModels(leaderCtx)
@@ -57,8 +57,9 @@ func (s *Service) runLeaderTask(ctx context.Context) {
 	}
 }
 
-// acquireLeadership reports whether this node runs the leader task, and returns the task's context and a function
-// that ends it. Without a configured Duty, the node always leads.
+// acquireLeadership checks whether this node is the one that does the cluster's background LLM work; the bool
+// reports that. The returned context is for that work, and the function cancels the context. If no Duty function
+// is configured, the node always counts as the leader.
 func (s *Service) acquireLeadership(ctx context.Context) (context.Context, func(), bool) {
 	if s.cfg.Gate.Duty == nil {
 		return ctx, func() {}, true
@@ -66,23 +67,29 @@ func (s *Service) acquireLeadership(ctx context.Context) (context.Context, func(
 	return s.cfg.Gate.Duty(ctx)
 }
 
-func (s *Service) setWaiting(counts map[string]float64) {
+// setWaitingCounts stores the number of documents whose LLM requests are postponed, for Waiting to report. counts
+// is keyed by what the documents wait for: "an answer" or "money".
+func (s *Service) setWaitingCounts(counts map[string]float64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.waiting = counts
 }
 
-// heldScan is the cursor and running counts of a scan over all held documents, which proceeds in rounds of
-// maxHeldPerRound.
+// heldScan holds the progress of a scan over all documents that are on hold, such as those waiting for an LLM. The
+// scan covers maxHeldPerRound documents at a time.
 type heldScan struct {
+	// cursor is the position in the document list at which the scan continues.
 	cursor string
+	// counts holds the number of waiting documents so far, by what they wait for.
 	counts map[string]float64
 }
 
+// newHeldScan returns the state for a new scan over the documents that are on hold.
 func newHeldScan() heldScan { return heldScan{counts: map[string]float64{"an answer": 0, "money": 0}} }
 
-// nextDeferred returns the next documents that are held for an LLM request. After the last document it publishes
-// the counts and restarts the scan.
+// nextDeferred returns the next group of documents that are on hold until their LLM requests can be sent. Each
+// call continues the scan where the previous call stopped. At the end of the list it stores the counts that
+// Waiting reports, and the next call starts again.
 func (s *Service) nextDeferred(ctx context.Context) ([]doc.Record, error) {
 	var out []doc.Record
 	for seen := 0; seen < maxHeldPerRound && ctx.Err() == nil; {
@@ -105,7 +112,7 @@ func (s *Service) nextDeferred(ctx context.Context) ([]doc.Record, error) {
 		}
 		seen += len(page.Documents)
 		if s.deferredScan.cursor = page.Next; page.Next == "" {
-			s.setWaiting(s.deferredScan.counts)
+			s.setWaitingCounts(s.deferredScan.counts)
 			s.deferredScan = newHeldScan()
 			break
 		}
@@ -113,8 +120,9 @@ func (s *Service) nextDeferred(ctx context.Context) ([]doc.Record, error) {
 	return out, ctx.Err()
 }
 
-// advanceDeferred polls the running batches, releases the documents in waiting whose deadline has passed or whose
-// time window has started, and submits new batches for providers that support them.
+// advanceDeferred moves on the documents in waiting, whose LLM requests were postponed. It first checks the
+// running batch jobs. It then queues a document for processing again if its deadline has passed or its scheduled
+// time has come. Requests for providers that support batches are submitted as new batch jobs instead.
 func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) error {
 	inBatch, err := s.pollBatches(ctx)
 	if err != nil || len(waiting) == 0 {
@@ -155,17 +163,21 @@ func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) err
 	return nil
 }
 
-// deferralRound holds the state of one pass over the deferred documents.
+// deferralRound holds the state of one pass over the documents whose LLM requests are postponed.
 type deferralRound struct {
-	st              doc.CloudStatus
-	now             time.Time
-	batches         bool // an enabled provider supports batches
+	// st holds the LLM settings and the spending at the start of the pass.
+	st      doc.CloudStatus
+	now     time.Time
+	batches bool // an enabled provider supports batches
+	// inspectionsLeft is how many more documents may have their request built in this pass.
 	inspectionsLeft int
-	toBatch         map[string][]deferredRequest
+	// toBatch collects the requests to submit in batches, by provider name.
+	toBatch map[string][]deferredRequest
 }
 
-// readyForRelease reports whether the document r, which is held for a deferred LLM request, can be requeued before
-// its deadline. If its request belongs in a batch, it adds the request to round and returns false.
+// readyForRelease reports whether the postponed LLM request of document r can be sent now, ahead of its deadline.
+// Its scheduled time must have come, and the budget must allow it. If the request is to go into a batch, it is
+// added to round and the result is false.
 func (s *Service) readyForRelease(ctx context.Context, round *deferralRound, r doc.Record) (bool, error) {
 	from, _, _ := fill.DeferralWindow(round.st.Settings.Wait, r, round.now)
 	overBudget := r.Reason.Detail == doc.DetailCloudCap
@@ -230,8 +242,9 @@ func (s *Service) pendingRequest(ctx context.Context, r doc.Record) (*fill.Quest
 // byModels is the actor recorded in a document's history when the service releases it.
 const byModels = "models"
 
-// requeueDocument queues r to be processed again: it is extracted again, at no cost, and its LLM requests are
-// sent. A concurrent change to the document is not an error.
+// requeueDocument queues the document r to be processed again. It is extracted again, at no cost, and its LLM
+// requests are sent. by names who caused this, for the document's history. A concurrent change to the document is
+// not an error.
 func (s *Service) requeueDocument(ctx context.Context, r doc.Record, by string) error {
 	next, err := r.Next(doc.StateQueued, by, time.Now().UTC())
 	if err != nil {
@@ -250,8 +263,8 @@ func (s *Service) requeueDocument(ctx context.Context, r doc.Record, by string) 
 	return err
 }
 
-// countInProgress returns the number of released documents that are still being processed, and stops tracking the
-// others.
+// countInProgress returns how many of the documents that this service queued again for their LLM requests are
+// still being processed. It stops tracking those that have finished.
 func (s *Service) countInProgress(ctx context.Context) int {
 	s.mu.Lock()
 	released := maps.Clone(s.released)

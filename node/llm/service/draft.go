@@ -16,9 +16,10 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
-// Draft completes a document type that a user described in words, using the example document id: it infers the
-// field types from the printed values and adds the labels next to them. A model that may see whole pages locates
-// the values; the remaining values are searched for by synonyms of their labels.
+// Draft completes a new document type t, which a user described in words, from an example document with the given
+// ID. It finds each field's value in the example. It infers the field's data type from that value, and adds the
+// label printed next to it. An LLM locates the values if one may see whole pages. Any remaining values are
+// searched for by synonyms of their labels.
 func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, error) {
 	r, err := s.cfg.Documents.Get(ctx, id)
 	if err != nil {
@@ -55,19 +56,20 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 	return refineFromExample(t, words, slices.DeleteFunc(extracted.Fields, func(f doc.Field) bool { return found.Field(f.Name) != nil })), nil
 }
 
-// modelValueIsWorse reports whether an LLM's value for a field of t is worse than the locally extracted one: it is
-// not on the page, is only a part of the extracted text, or does not parse as the declared field type while the
-// extracted value does.
-func modelValueIsWorse(t doc.Type, model doc.Field, extracted *doc.Field) bool {
-	i := slices.IndexFunc(t.Fields, func(s doc.FieldSpec) bool { return s.Name == model.Name })
-	if extracted == nil || i < 0 || model.Type == doc.Table {
+// modelValueIsWorse reports whether the value that an LLM found for a field is worse than the value from local
+// extraction. t is the document type. extracted may be nil, in which case the result is false. The LLM's value is
+// worse if it is not on the page, or is only part of the extracted text. It is also worse if only the extracted
+// value is valid for the field's data type.
+func modelValueIsWorse(t doc.Type, fromLLM doc.Field, extracted *doc.Field) bool {
+	i := slices.IndexFunc(t.Fields, func(s doc.FieldSpec) bool { return s.Name == fromLLM.Name })
+	if extracted == nil || i < 0 || fromLLM.Type == doc.Table {
 		return false
 	}
 	parses := func(f doc.Field) bool {
 		_, ok := value.Canonical(t.Fields[i].Type, f.Raw, value.Hints{})
 		return ok
 	}
-	return model.Box == nil || model.Raw != extracted.Raw && strings.Contains(extracted.Raw, model.Raw) || parses(*extracted) && !parses(model)
+	return fromLLM.Box == nil || fromLLM.Raw != extracted.Raw && strings.Contains(extracted.Raw, fromLLM.Raw) || parses(*extracted) && !parses(fromLLM)
 }
 
 // draftTimeout is how long the page for a new document type waits for a model.
@@ -77,8 +79,9 @@ const draftTimeout = time.Minute
 // of the model.
 var errDraftTimeout = errors.New("timed out waiting for the model")
 
-// asTextFields returns a copy of fields with every type except tables, choices and yes/no replaced by Text. The
-// printed value is better evidence of the type than the field's name.
+// asTextFields returns a copy of the field definitions with their data types changed to Text. Tables, choices and
+// yes/no fields keep their types. This lets the real type be inferred later from the printed value, which is
+// better evidence than the field's name.
 func asTextFields(fields []doc.FieldSpec) []doc.FieldSpec {
 	out := slices.Clone(fields)
 	for i, f := range out {
@@ -93,8 +96,9 @@ func asTextFields(fields []doc.FieldSpec) []doc.FieldSpec {
 	return out
 }
 
-// refineFromExample returns t with the field types inferred from the values found in an example document, and with
-// the labels next to those values added.
+// refineFromExample improves the document type t using one example document. words is the example's text, and
+// found holds the field values located in it. In the returned type, each field's data type is inferred from its
+// value. The label printed next to the value is added to the field's labels.
 func refineFromExample(t doc.Type, words doc.Reading, found []doc.Field) doc.Type {
 	t.Fields = slices.Clone(t.Fields)
 	l := lesson.Lesson{ID: "example", Vendor: "example", Reading: words, Labels: map[string]string{}, Places: map[string][]doc.Place{}}
@@ -145,8 +149,9 @@ func columnTexts(table doc.Field, column string) []string {
 // inferableTypes lists the field types that can be recognised from a value's format alone, most specific first.
 var inferableTypes = []doc.FieldType{doc.IBAN, doc.Email, doc.Date, doc.Percent, doc.Money, doc.Number}
 
-// inferFieldType returns the field type that fits all the printed values in raw: the declared type if it fits and
-// is not Text, otherwise the most specific type recognisable by format, otherwise Text.
+// inferFieldType chooses a data type for a field from examples of its printed values, given in raw. declared is
+// the field's current type, which is kept if it fits all the values and is not Text. Otherwise the result is the
+// most specific type whose format fits all the values, or Text if there is none.
 func inferFieldType(declared doc.FieldType, raw []string) doc.FieldType {
 	fits := func(t doc.FieldType) bool {
 		return !slices.ContainsFunc(raw, func(s string) bool {
@@ -165,8 +170,9 @@ func inferFieldType(declared doc.FieldType, raw []string) doc.FieldType {
 
 const maxLabelsPerExample = 2 // labels that one example adds to a field
 
-// prependPrintedLabels returns labels preceded by up to maxLabelsPerExample labels that led to the correct value
-// on the example, without duplicates.
+// prependPrintedLabels adds labels learned from an example document to the front of a field's list of labels,
+// without duplicates. printed holds the labels seen in the example, keyed by normalised text, with how often each
+// led to the correct value. Only labels that did so are added, at most maxLabelsPerExample.
 func prependPrintedLabels(labels []string, printed map[string]lesson.CaptionStats) []string {
 	var out []string
 	for _, form := range slices.SortedFunc(maps.Keys(printed), func(a, b string) int {

@@ -56,7 +56,8 @@ func providerDigest(p doc.Provider) string {
 	return hex.EncodeToString(sum[:12])
 }
 
-// evaluations returns the latest evaluation of each model, by provider name.
+// evaluations returns the handle for the results of testing LLMs on reviewed documents, in the cluster's shared
+// state. It holds the latest evaluation of each model, keyed by provider name.
 func (s *Service) evaluations() setting.Group[evaluation] {
 	return setting.NewGroup[evaluation](s.cfg.Gate.State, trialKind)
 }
@@ -84,8 +85,8 @@ func (s *Service) Trials() ([]doc.ModelTrial, error) {
 	return out, nil
 }
 
-// candidateProvider returns the named provider, including any change that awaits approval, and the current
-// settings. Errors: NotFound.
+// candidateProvider returns the configuration of the named LLM provider as it would be once any pending change is
+// approved. It also returns the current LLM settings. It returns a NotFound error for an unknown name.
 func (s *Service) candidateProvider(name string) (doc.Provider, doc.CloudSettings, error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
@@ -105,8 +106,9 @@ func (s *Service) PlanTrial(ctx context.Context, name string, opts doc.TrialWish
 	return plan, err
 }
 
-// planEvaluation selects the documents for an evaluation and estimates its maximum cost from previews of a few
-// requests. If no document can be used, the plan's Why field gives the reason.
+// planEvaluation prepares a test of the named LLM on reviewed documents, and returns the plan and the documents to
+// use. It estimates the maximum cost by building a few requests without sending them. If no document can be used,
+// the plan's Why field gives the reason.
 func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.TrialWish) (doc.TrialPlan, []doc.Record, error) {
 	p, settings, err := s.candidateProvider(name)
 	if err != nil {
@@ -151,9 +153,9 @@ func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.Tria
 	return out, all, nil
 }
 
-// evaluationDocuments returns the reviewed documents on which model can be evaluated: those with confirmed values
-// that the model did not contribute to. They are interleaved by supplier, so that one document of each supplier
-// comes first.
+// evaluationDocuments returns the reviewed documents that are suitable for testing the named LLM. They must have
+// confirmed values, none of which came from that model. The list has one document from each supplier first, then a
+// second from each, and so on.
 func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.Record, error) {
 	bySupplier := map[string][]doc.Record{}
 	after, scanned := doc.ID(""), 0
@@ -191,8 +193,9 @@ func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.
 	return out, ctx.Err()
 }
 
-// evaluateDocument extracts the reviewed document r without supplier memory, as if its supplier were new, and
-// evaluates the model of p on it. If fresh is set, the response cache is bypassed.
+// evaluateDocument tests the LLM of provider p on the reviewed document r. It returns one result per field and the
+// cost. The document is first extracted as if its supplier were new, ignoring what earlier reviews taught. If
+// fresh is true, the response cache is bypassed.
 func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Record, fresh bool) ([]fill.FieldEvaluation, doc.Cost, error) {
 	labels := r.Review.Labels
 	r.Type, r.Model, r.Review = r.Review.Type, "", nil
@@ -217,8 +220,9 @@ func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Re
 	}, p, labels)
 }
 
-// StartTrial starts evaluating the named model on reviewed documents in the background and returns the
-// evaluation's initial state. It returns Conflict if an evaluation is already running or no document can be used.
+// StartTrial starts testing the named LLM on reviewed documents in the background, and returns the evaluation's
+// initial state. by names the requesting user, and opts sets the number of documents. It returns Conflict if an
+// evaluation is already running or no document can be used.
 func (s *Service) StartTrial(ctx context.Context, name, by string, opts doc.TrialWish) (doc.ModelTrial, error) {
 	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
 		return old.ModelTrial, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
@@ -252,8 +256,9 @@ func (s *Service) StartTrial(ctx context.Context, name, by string, opts doc.Tria
 	return t.ModelTrial, nil
 }
 
-// saveEvaluation stores the model evaluation t in the shared state. Unless create is set, it returns errDropped
-// instead of recreating an evaluation that has been deleted.
+// saveEvaluation stores t, the state of a test of an LLM on reviewed documents, in the cluster's shared state.
+// create must be true for the first save. Otherwise, if the evaluation has been deleted in the meantime, it
+// returns errDropped and stores nothing.
 func (s *Service) saveEvaluation(ctx context.Context, t evaluation, create bool) error {
 	return s.evaluations().At(t.Provider).Update(ctx, func(_ evaluation, version uint64, _ error) (evaluation, error) {
 		if version == 0 && !create {
@@ -263,12 +268,14 @@ func (s *Service) saveEvaluation(ctx context.Context, t evaluation, create bool)
 	})
 }
 
-// evaluationRun is the in-memory state of a running evaluation.
+// evaluationRun is the in-memory state of a running test of an LLM on reviewed documents.
 type evaluationRun struct {
-	mu        sync.Mutex
-	trial     evaluation
-	provider  doc.Provider
-	inFlight  int // requests in progress, each reserved at the maximum price
+	mu sync.Mutex
+	// trial holds the progress and the results so far.
+	trial    evaluation
+	provider doc.Provider
+	inFlight int // requests in progress, each reserved at the maximum price
+	// usable holds, for each of trial.Answers, whether local extraction agreed and no check failed.
 	usable    []bool
 	lastSaved time.Time
 }
@@ -313,8 +320,9 @@ func (s *Service) runEvaluation(ctx context.Context, r *evaluationRun, documents
 	}
 }
 
-// reserveRequest reserves the cost of one more request and reports whether it may start: the evaluation must not
-// have failed or be about to exceed its maximum cost.
+// reserveRequest reports whether the model evaluation may send one more LLM request and, if so, reserves the
+// request's cost. It returns false if the evaluation has failed, or if the request could take it over its maximum
+// cost.
 func (r *evaluationRun) reserveRequest() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -18,9 +18,10 @@ const (
 	assumedConcurrency = 2        // minimum number of requests answered concurrently
 )
 
-// Forecast estimates the LLM requests, cost and time for the given number of documents from a sample of recent
-// documents. The sample is taken in ID order, which is effectively random. A document that needed a request but
-// got none, because no model was enabled or a spending limit was reached, counts as one request.
+// Forecast estimates the number of LLM requests, their cost and the time needed to process the given number of
+// documents of type docType. It extrapolates from a sample of recent documents, taken in ID order, which is
+// effectively random. A sampled document also counts as one request if it needed a request but got none, because
+// no model was enabled or a spending limit was reached.
 func (s *Service) Forecast(ctx context.Context, docType string, documents int) (doc.ModelForecast, error) {
 	out := doc.ModelForecast{Type: docType, Documents: documents}
 	if documents < 1 || documents > 100_000_000 {
@@ -70,10 +71,12 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 
 // recentUsage accumulates the LLM usage of the sampled recent documents.
 type recentUsage struct {
+	// questions is the number of LLM requests made.
 	questions int
-	micros    int64
-	took      []int    // response time per document, in milliseconds
-	wanted    []doc.ID // documents that needed a request but got none
+	// micros is their total cost, in millionths of the currency unit.
+	micros int64
+	took   []int    // response time per document, in milliseconds
+	wanted []doc.ID // documents that needed a request but got none
 }
 
 // add adds the LLM usage of the document r to the totals. needsRequest states whether r would cause an LLM request
@@ -104,8 +107,9 @@ func (s *Service) wouldRequest(ctx context.Context, c doc.CloudSettings, r doc.R
 	})
 }
 
-// costPerRequest returns the average cost in micros of recent requests or, if there were none, the highest maximum
-// cost among a few previewed requests.
+// costPerRequest estimates the cost of one LLM request, in millionths of the currency unit. It is the average cost
+// of the recent requests in l. If there were none, it builds a few requests without sending them and uses the
+// highest of their maximum costs.
 func (s *Service) costPerRequest(ctx context.Context, l recentUsage) float64 {
 	if l.questions > 0 {
 		return float64(l.micros) / float64(l.questions)

@@ -25,7 +25,7 @@ type modelErrorStore struct {
 	log   *slog.Logger
 }
 
-// errorOf returns the stored error of a model.
+// errorOf returns the handle for the shared state entry that records why the given LLM is currently unusable.
 func (n modelErrorStore) errorOf(model string) setting.Setting[provider.Outage] {
 	return setting.New[provider.Outage](n.state, troubleKind, model)
 }
@@ -53,8 +53,8 @@ func (n modelErrorStore) Write(ctx context.Context, model string, outage *provid
 	}
 }
 
-// previewClient implements fill.Model for previews of LLM requests, which send nothing. It also builds requests
-// for models that are being skipped after an error.
+// previewClient is the LLM client used to preview requests, which are built but never sent. Unlike the normal
+// client, it does not skip models that are currently failing. It implements fill.Model.
 type previewClient struct{ *provider.Client }
 
 // Ask passes q to the egress gate, bypassing the circuit breaker, so that a preview also covers failing models. It
@@ -63,8 +63,8 @@ func (a previewClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuest
 	return a.Test(ctx, p, q)
 }
 
-// Now returns the connection status of each enabled model. All nodes report the same, except for problems that
-// this node detects with its own requests and probes.
+// Now returns the current connection status of each enabled LLM. The status is shared, so all nodes report the
+// same. The exception is problems that only this node has detected, with its own requests and probes.
 func (s *Service) Now(ctx context.Context) []doc.Connection {
 	st, err := s.Gate.Status()
 	if err != nil {
@@ -124,8 +124,9 @@ func (s *Service) errorSummary() string {
 	return strings.Join(out, "; ")
 }
 
-// missingSetup returns the setting that an administrator must still make before external provider p is used, a
-// policy rule or an overall spending limit, or nil if nothing is missing.
+// missingSetup reports what an administrator must still configure before the external LLM provider p can be used.
+// That is either a policy rule that allows sending data, or an overall spending limit. st holds the current
+// settings. It returns nil if nothing is missing.
 func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
 	allows := func(r doc.CloudRule) bool { return r.Allow != doc.CloudNever }
 	forAll := func(c doc.CloudCap) bool { return c.Type == "" && c.Source == "" }
@@ -140,8 +141,9 @@ func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
 	return nil
 }
 
-// Trial runs a connection test: it sends the named model, enabled or not, a fixed request that contains no
-// document data. A response clears the model's error on all nodes, and any batch rejection.
+// Trial tests the connection to the named LLM, whether or not it is enabled. It sends a fixed request that
+// contains no document data. If the model responds, its recorded error is cleared on all nodes. Batching is also
+// turned on again if the provider had rejected a batch.
 func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error) {
 	out := doc.CloudTrial{Provider: name}
 	settings, err := s.Settings().Get()

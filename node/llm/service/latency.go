@@ -36,6 +36,7 @@ func (t timedClient) Test(ctx context.Context, p doc.Provider, q doc.ModelQuesti
 
 // latencyTracker tracks this node's in-flight requests and the usual latency of each model.
 type latencyTracker struct {
+	// minThreshold is the shortest wait after which a request can count as slow.
 	minThreshold time.Duration
 
 	mu            sync.Mutex

@@ -26,11 +26,11 @@ const (
 // outage is the period during which LLM requests went unanswered.
 type outage struct {
 	Since time.Time `json:"since"`
-	Last  time.Time `json:"last"` // approximate
+	Last  time.Time `json:"last"` // approximate time of the latest unanswered request
 }
 
-// recordOutage starts or extends the outage period in the shared state after a document got no LLM response. It
-// writes at most once per outageUpdateInterval.
+// recordOutage notes in the cluster's shared state that a document just got no LLM response. It starts an outage
+// period, or extends the current one. It writes at most once per outageUpdateInterval.
 func (s *Service) recordOutage(ctx context.Context) {
 	now := time.Now().UTC()
 	o, ok := s.storedOutage().Lookup()
@@ -49,7 +49,8 @@ func (s *Service) recordOutage(ctx context.Context) {
 	}
 }
 
-// storedOutage returns the outage period in the shared state.
+// storedOutage returns the handle for the shared state entry that records the period in which LLM requests went
+// unanswered.
 func (s *Service) storedOutage() setting.Setting[outage] {
 	return setting.New[outage](s.cfg.Gate.State, outageKind, outageKey)
 }
@@ -86,8 +87,9 @@ type cachedCount struct {
 	at time.Time
 }
 
-// countUnanswered returns the number of unreviewed documents that got no LLM response. The count is cached for
-// unansweredCountTTL. It also deletes an expired outage that has no documents left.
+// countUnanswered returns the number of unreviewed documents that got no LLM response during the recorded outage.
+// The count is cached for unansweredCountTTL. Once no such documents remain and the outage has expired, the record
+// of the outage is deleted.
 func (s *Service) countUnanswered(ctx context.Context) int {
 	s.mu.Lock()
 	cached := s.unansweredCount

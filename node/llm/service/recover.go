@@ -55,8 +55,8 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 	}
 }
 
-// listsModel reports whether raw is a model list that contains the model of p. For Azure, where the listed names
-// differ from those used in requests, any model counts.
+// listsModel reports whether the server of provider p offers the configured model. raw is the server's JSON list
+// of models. For Azure any listed model counts, because the listed names differ from those used in requests.
 func listsModel(raw []byte, p doc.Provider) bool {
 	var got struct {
 		Data []struct {

@@ -12,9 +12,10 @@ const (
 	genericType    = "generic" // for documents that match no other type
 )
 
-// ReadAgain reprocesses, after the document type typeName has been saved, the documents awaiting review that have
-// that type or the generic type. It skips reviewed documents and those in except, works in the background a few at
-// a time on behalf of actor, and returns the number of documents.
+// ReadAgain reprocesses waiting documents after the document type typeName was saved, so that they benefit from
+// the change. It covers unreviewed documents that await review and have that type or the generic type. The
+// documents in except are skipped. actor is recorded in each document's history. It returns the number of
+// documents, which are then processed in the background, a few at a time.
 func (s *Service) ReadAgain(ctx context.Context, typeName, actor string, except ...doc.ID) (int, error) {
 	var found []doc.Record
 	for _, name := range slices.Compact([]string{genericType, typeName}) {

@@ -73,8 +73,10 @@ type Config struct {
 // Service coordinates all LLM requests of a node. It is safe for concurrent use.
 type Service struct {
 	*egress.Gate
-	cfg           Config
-	models        timedClient
+	cfg Config
+	// models is the client that sends LLM requests and measures their latency.
+	models timedClient
+	// doors tracks which local model servers this node cannot reach.
 	doors         reachability
 	filler        *fill.Filler
 	previewFiller *fill.Filler // builds the requests for previews
@@ -87,7 +89,7 @@ type Service struct {
 	trials          map[string]context.CancelFunc // evaluations running on this node, by provider
 	approved        map[string]approvedEvaluation // results of approved evaluations, by provider
 	waiting         map[string]float64            // number of deferred documents, by reason
-	released        map[doc.ID]uint64             // released documents and the revision that released them
+	released        map[doc.ID]uint64             // documents queued again after waiting for an LLM, with the revision that queued each
 	retrying        bool                          // unanswered documents are being retried
 	unansweredCount cachedCount
 
@@ -116,9 +118,10 @@ func (s *Service) Close() {
 	s.Gate.Close()
 }
 
-// Complete fills the unverified fields of extracted, the local extraction result of r, with language models. words
-// loads the page text on demand, and beforeWait is called before any blocking wait. A non-nil wait means that the
-// LLM requests were deferred, and explains why and until when. Complete implements worker.Asker.
+// Complete uses LLMs to fill in the missing or unverified fields of the document r. extracted is the result of
+// local extraction, and out is the updated result. words loads the page text if it is needed. beforeWait is called
+// before anything that blocks. If wait is not nil, the LLM requests were postponed, and wait explains why and
+// until when. Complete implements worker.Asker.
 func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (out doc.Result, wait *doc.Error) {
 	t, err := s.cfg.Types.Get(ctx, extracted.Type)
 	if err != nil {

@@ -16,8 +16,9 @@ const (
 	daysPerWeek       = 7
 )
 
-// Share returns, per document type and for each of the last weeks, the number of documents processed and the
-// number that needed an LLM request. The share falls as extraction learns from reviews.
+// Share reports what proportion of documents needed an LLM, week by week. weeks is the number of past weeks to
+// cover. For each document type and week, it returns how many documents were processed and how many of them needed
+// an LLM request. The proportion falls as extraction learns from reviews.
 func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) {
 	now := time.Now().UTC()
 	today := now.Truncate(24 * time.Hour)

@@ -22,9 +22,10 @@ const (
 	critical = "critical"
 )
 
-// Advice says in a sentence or two what the members that stay protect, of whom
-// some may be away. rest is for how long copies are still being made, if that is known.
-func Advice(v doc.ClusterView, rest time.Duration) string {
+// Advice returns a sentence or two that tell an administrator how many node failures the cluster can survive now,
+// such as "One more node may fail. Unreachable: node2." remaining is the estimated time until replication
+// finishes, or 0 if unknown.
+func Advice(v doc.ClusterView, remaining time.Duration) string {
 	n, away, needed := 0, []string{}, false
 	for _, m := range v.Members {
 		if counts(m.State) {
@@ -36,7 +37,7 @@ func Advice(v doc.ClusterView, rest time.Duration) string {
 		}
 	}
 	if n > 1 && len(away) == 0 {
-		if text := copying(v.Members, rest); text != "" {
+		if text := replicationWarning(v.Members, remaining); text != "" {
 			return text
 		}
 	}
@@ -63,11 +64,13 @@ func Advice(v doc.ClusterView, rest time.Duration) string {
 	return fmt.Sprintf("%d nodes: any two of them may fail, one after the other, without data loss.", n)
 }
 
-// copying says who must not fail while copies are being made, or "".
-func copying(all []doc.Member, rest time.Duration) string {
+// replicationWarning returns a sentence that names the nodes that must not fail yet because their data is still
+// being copied to other nodes. It returns "" if there are no such nodes. remaining is the estimated time until
+// copying finishes, or 0 if unknown.
+func replicationWarning(nodes []doc.Member, remaining time.Duration) string {
 	var names []string
 	what := ""
-	for _, m := range all {
+	for _, m := range nodes {
 		if m.Needed != "" {
 			names, what = append(names, m.Name), m.Needed
 		}
@@ -76,13 +79,14 @@ func copying(all []doc.Member, rest time.Duration) string {
 		return ""
 	}
 	text := fmt.Sprintf("%s must not fail yet: %s still being copied to the other nodes.", strings.Join(names, " and "), what)
-	if rest > 0 {
-		text += " That takes about " + approxDuration(rest) + " more."
+	if remaining > 0 {
+		text += " That takes about " + approxDuration(remaining) + " more."
 	}
 	return text
 }
 
-// Alarms gives what an admin should know, the worst first.
+// Alarms returns the problems in the cluster status v that an administrator should act on, such as a lost quorum
+// or a nearly full disk. Critical alarms come before warnings.
 func Alarms(v doc.ClusterView) []doc.Alarm {
 	var bad, worth []doc.Alarm
 	add := func(severity, code, member, text string, args ...any) {
@@ -128,6 +132,9 @@ func Alarms(v doc.ClusterView) []doc.Alarm {
 	return append(append([]doc.Alarm{}, bad...), worth...)
 }
 
+// memberAlarms checks the node m for problems, such as being unreachable, a nearly full disk or a wrong clock. v
+// is the status of the whole cluster. It calls add once for each problem, with the node's ID as member and a
+// printf-style message as text and args.
 func memberAlarms(m doc.Member, v doc.ClusterView, add func(severity, code, member, text string, args ...any)) {
 	if !m.Up {
 		switch {

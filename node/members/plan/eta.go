@@ -7,8 +7,10 @@ import (
 
 // ETA estimates the remaining time of a task from its rate of progress so far.
 type ETA struct {
-	mu    sync.Mutex
+	mu sync.Mutex
+	// when measuring began
 	since time.Time
+	// amount of work against which progress is measured
 	total int
 }
 

@@ -20,8 +20,9 @@ const (
 	logElectionTimeout = 30 * time.Second
 )
 
-// planLogRecreation plans a new log when the nodes that hold the old log stay unreachable or are leaving. Once
-// begun, recreation is completed even if a node returns. It reports whether the plan ends with this step.
+// planLogRecreation adds the step that repairs a lost document log to the cluster's plan. A new log is planned
+// when the nodes that hold the old log stay unreachable or are leaving. Once begun, recreation is completed even
+// if a node returns. The result is true if no further steps should be planned.
 func (m *maker) planLogRecreation() bool {
 	var unreachable, excluded []string
 	leaving := true // every unreachable node is leaving
@@ -52,9 +53,10 @@ func (m *maker) planLogRecreation() bool {
 	return m.awaitHolders(unreachable, leaving)
 }
 
-// awaitHolders plans a wait for the named unreachable nodes that hold the document log, and plans a new log once
-// the wait times out. allLeaving, set if they are all leaving the cluster, shortens the wait. It reports whether
-// the plan ends with this step.
+// awaitHolders adds a step to the cluster's plan that waits for the nodes that hold the document log. Once the
+// wait times out, it plans a new log instead. unreachable has the names of the unreachable nodes. allLeaving is
+// true if all of them are leaving the cluster, which shortens the wait. The result is true if no further steps
+// should be planned.
 func (m *maker) awaitHolders(unreachable []string, allLeaving bool) bool {
 	timeout := cmp.Or(m.f.HolderPatience, defaultHolderTimeout)
 	for _, x := range m.f.Members {

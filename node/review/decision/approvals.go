@@ -15,8 +15,9 @@ const requiredApprovals = 2
 // totalFields names the fields that state what a document is worth: gross totals, amounts due and net totals.
 var totalFields = slices.Concat(doc.FactFields("gross"), doc.FactFields("net"))
 
-// twoPersonThreshold returns the threshold that makes r need two approvals, or "" if r needs none. It compares
-// the largest amount that r has had with the threshold of every type that r has had.
+// twoPersonThreshold checks whether the document r needs two-person approval. If so, it returns the configured
+// amount from which two approvals are required; otherwise it returns "". Earlier revisions count too: the largest
+// total that r ever had is compared with the threshold of every document type that r ever had.
 func (d *Decider) twoPersonThreshold(ctx context.Context, r doc.Record) (string, error) {
 	if isContainer(r) {
 		return "", nil
@@ -38,8 +39,9 @@ func (d *Decider) twoPersonThreshold(ctx context.Context, r doc.Record) (string,
 	return "", nil
 }
 
-// largestTotal returns the largest total of r without its sign, or "" if r has no total. A corrected total
-// counts with the extracted value too.
+// largestTotal returns the largest absolute value among the total fields of the document r, as a decimal string,
+// or "" if r has no total. If a reviewer corrected a total, both the corrected and the originally extracted value
+// are considered.
 func largestTotal(r doc.Record) string {
 	if r.Result == nil {
 		return ""

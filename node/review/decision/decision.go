@@ -38,7 +38,8 @@ type Ledger interface {
 	Reserve(ctx context.Context, r *doc.Record) error
 }
 
-// Decider makes the decision. Its methods are safe for concurrent use.
+// Decider decides whether a document is done, rejected or must wait for review. Its methods are safe for
+// concurrent use.
 type Decider struct {
 	Types   Types
 	Records Records
@@ -129,8 +130,9 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 	return reasons, nil
 }
 
-// explained reports whether the review reason from extraction is redundant because one of the others already
-// causes it, such as an unverified IBAN that also raises a new-account question.
+// explained reports whether a review reason from extraction is redundant, given the document's other review
+// reasons. For example, "the IBAN is unverified" is redundant if another reason already asks the reviewer about
+// that new bank account.
 func explained(reason doc.ReviewReason, others []doc.ReviewReason) bool {
 	if reason.Code == doc.ReasonApprovalRequired {
 		return len(others) > 0
@@ -140,7 +142,8 @@ func explained(reason doc.ReviewReason, others []doc.ReviewReason) bool {
 	})
 }
 
-// extractionReasons returns the reasons that lie in the extracted values and in the warnings of extraction.
+// extractionReasons returns the reasons why the extraction result of r needs review, such as unverified field
+// values or a warning that the document type is uncertain.
 func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
 	result := r.Result
 	reviewed := r.Review != nil && r.Review.Type == result.Type

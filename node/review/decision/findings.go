@@ -33,7 +33,8 @@ func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
 	return slices.Concat(parties, duplicateReasons(r), r.Result.Flags)
 }
 
-// duplicateReasons returns a reason for each unanswered question about another document.
+// duplicateReasons returns one review reason for each suspected duplicate of r that no reviewer has resolved. If r
+// is a reminder whose invoice never arrived, that also yields a reason until a reviewer resolves it.
 func duplicateReasons(r doc.Record) []doc.ReviewReason {
 	var reasons []doc.ReviewReason
 	for _, t := range r.Twins {
@@ -79,7 +80,9 @@ func containsFinding(all []doc.ReviewReason, f doc.ReviewReason) bool {
 	return slices.ContainsFunc(all, func(x doc.ReviewReason) bool { return x.Code == f.Code && x.Value == f.Value })
 }
 
-// acknowledge records on next the findings that its author accepts.
+// acknowledge records which findings, such as a blocked supplier, a reviewer has accepted in the new revision
+// next. The accepted findings are those listed in req.Acknowledge. If that list is nil and a signed-in person
+// approves, they are the findings shown on the previous revision, prev.
 func (d *Decider) acknowledge(prev doc.Record, next *doc.Record, req Request) {
 	shown := req.Acknowledge == nil && req.Approve && next.ByPerson()
 	if !shown && len(req.Acknowledge) == 0 {

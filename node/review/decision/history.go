@@ -26,8 +26,9 @@ func setSafeguards(r *doc.Record, s doc.Safeguards) {
 	}
 }
 
-// recordSafeguards carries over to next what the approval controls still need from the previous revision prev: a
-// larger amount, and a former type with its findings.
+// recordSafeguards keeps the facts that stop a reviewer from bypassing approval rules by editing a document. It
+// copies them from the previous revision, prev, to next.Safeguards. If the total was lowered, it keeps the larger
+// total. If the document type changed, it keeps the former type and the findings raised under that type.
 func (d *Decider) recordSafeguards(ctx context.Context, prev doc.Record, next *doc.Record) error {
 	s := safeguardsOf(*next)
 	s.LargestAmount = larger(s.LargestAmount, largestTotal(prev))
@@ -57,8 +58,9 @@ func withoutType(all []doc.FormerType, name string) []doc.FormerType {
 	return slices.DeleteFunc(all, func(f doc.FormerType) bool { return f.Type == name })
 }
 
-// typesBeforeSplit returns the types that the pages of next had before a reviewer split or joined their file.
-// A reviewer can name a type for each new part, which is a change of type under a new document ID.
+// typesBeforeSplit returns the document types that applied to a document's pages before a reviewer split or joined
+// the file. prev and next are the document's previous and new revisions. A reviewer can choose a type for each new
+// part, so a split can change the type of pages under a new document ID.
 func (d *Decider) typesBeforeSplit(ctx context.Context, prev, next doc.Record) ([]string, error) {
 	file := prev
 	if prev.Result == nil && next.Parent != "" && next.Type != "" {

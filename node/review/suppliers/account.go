@@ -20,8 +20,9 @@ const (
 	domesticField = "account_number"
 )
 
-// SupplierReasons returns the reasons for review that follow from what is known about a document's supplier.
-// It changes nothing. An account reason is returned exactly when Account returns an open question.
+// SupplierReasons returns the supplier-related reasons to review the document r: a new bank account, an expired
+// bank account or a blocked supplier. It changes nothing. A bank account reason is returned exactly when Account
+// returns an open question.
 func (b *Service) SupplierReasons(r doc.Record) []doc.ReviewReason {
 	var out []doc.ReviewReason
 	q, blocked := b.assessSupplier(r)
@@ -84,15 +85,16 @@ func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountQuestion, blocked 
 	return q, blocked
 }
 
-// isAnswered reports whether a reviewer has accepted one of the accounts for this document, that is, answered with
-// anything but fraud.
-func isAnswered(paid *doc.AccountSaid, accounts ...string) bool {
-	return paid != nil && paid.Answer != doc.AccountFraud && slices.Contains(accounts, paid.Account)
+// isAnswered reports whether a reviewer has accepted one of the given bank accounts for a document. decision is
+// the reviewer's stored answer about the document's account, or nil if there is none. Any answer other than fraud
+// counts as acceptance.
+func isAnswered(decision *doc.AccountSaid, accounts ...string) bool {
+	return decision != nil && decision.Answer != doc.AccountFraud && slices.Contains(accounts, decision.Account)
 }
 
-// exclude removes the document r from the invoice history that d consults, so that r cannot confirm its own bank
-// account. If r is already finished with that account, later invoices are left out too, so that reprocessing
-// compares it with what was known when it arrived.
+// exclude makes the directory ignore the document r in the invoice history, so that r cannot confirm its own bank
+// account. o holds the supplier details now extracted from r. If r was already finished with the same account,
+// invoices that arrived later are ignored too. Reprocessing then compares r with what was known when r arrived.
 func (d *directory) exclude(r doc.Record, o observation) {
 	before := d.history.byDoc[r.ID]
 	if before == nil {
@@ -114,13 +116,14 @@ func (d *directory) exclude(r doc.Record, o observation) {
 // identifiers, such as its VAT ID or name.
 type candidate struct {
 	site.Supplier
-	invoiced bool // there are finished invoices
-	scanned  bool // all accounts on at least one of them were recorded
+	invoiced bool // the supplier has finished invoices
+	scanned  bool // at least one finished invoice had all its bank accounts recorded, not just the IBAN
 }
 
-// candidates returns a candidate for each VAT ID, company number and name of a document that is known. The account has
-// to suit all of them: a forged invoice may keep the name and change the VAT ID, or the other way round. If none
-// is known, the document's accounts identify the supplier.
+// candidates returns the known suppliers that may have issued a document. p holds the supplier details printed on
+// the document. Each VAT ID, company number and name that matches a known supplier yields a candidate. If none
+// matches, the supplier is looked up by bank account. The document's account must be valid for every candidate,
+// because a forged invoice may keep the name and change the VAT ID, or the other way round.
 func (d *directory) candidates(p *profile) []candidate {
 	var out []candidate
 	var seen [][]string
@@ -152,8 +155,9 @@ func (d *directory) candidates(p *profile) []candidate {
 	return out
 }
 
-// suppliersWith returns the IDs of the registered and learned suppliers that match key, one of the lookup keys
-// (VAT ID, name, account and so on) of the document profile p.
+// suppliersWith returns the IDs of the suppliers that match one identifier printed on a document. key is the
+// lookup key of that identifier, such as a VAT ID, name or bank account. p holds all the supplier details of the
+// document. Both registered suppliers and those learned from invoices are searched.
 func (d *directory) suppliersWith(key string, p *profile) []string {
 	isMatch := func(s site.Supplier) bool {
 		return strings.HasPrefix(key, namedKey) || matches(key, p.supplier, s)
@@ -172,8 +176,9 @@ func (d *directory) suppliersWith(key string, p *profile) []string {
 	return ids
 }
 
-// mergeCandidate combines the suppliers with the given IDs into one candidate for the document with profile p,
-// merging their accounts and deciding whether a block applies.
+// mergeCandidate combines several suppliers that all match a document into one candidate with all their bank
+// accounts. ids are the suppliers' IDs, and p holds the supplier details printed on the document. If one of the
+// suppliers is blocked, so is the candidate, unless the document is clearly from another of them.
 func (d *directory) mergeCandidate(ids []string, p *profile) candidate {
 	var c candidate
 	var blocked []*entry
@@ -203,14 +208,16 @@ func (d *directory) mergeCandidate(ids []string, p *profile) candidate {
 	return c
 }
 
-// isExactly reports whether a registered supplier has the VAT ID or an account of p, and no other VAT ID.
+// isExactly reports whether a document is clearly from the registered supplier e. p holds the supplier details
+// printed on the document. The two must share a VAT ID or a bank account, and must not have conflicting VAT IDs.
 func isExactly(e *entry, p *profile) bool {
 	return !e.learned && !differentVAT(e.Identity, p.supplier.Identity) && (len(e.VAT) > 0 && len(p.supplier.VAT) > 0 ||
 		slices.ContainsFunc(p.supplier.Accounts, func(a site.Account) bool { return accountIndex(e.Accounts, a.Number) >= 0 }))
 }
 
-// checkPayees checks a document's payee accounts against the supplier s as of date. One valid account is enough:
-// it returns the first valid account or, if there is none, the first account, with its status.
+// checkPayees checks the bank accounts on a document against the accounts known for the supplier s on the given
+// date. One valid account is enough. It returns the first valid account or, if none is valid, the first account.
+// standing is the status of the returned account, such as trusted, unknown or expired.
 func checkPayees(s *site.Supplier, payees []string, date string) (account string, standing site.Standing) {
 	for i, a := range payees {
 		got := s.Check(a, date)
@@ -224,13 +231,14 @@ func checkPayees(s *site.Supplier, payees []string, date string) (account string
 	return account, standing
 }
 
-// accountQuestion returns the question that a reviewer must answer about new or expired bank accounts on a
-// document from this supplier, or nil if there is none.
-func (c candidate) accountQuestion(p *profile, paid *doc.AccountSaid, invoice bool) *doc.AccountQuestion {
+// accountQuestion returns the question that a reviewer must answer about a new or expired bank account on a
+// document from this supplier, or nil if there is none. p holds the supplier details printed on the document.
+// decision is the reviewer's earlier answer, or nil. isInvoice is true if the document is an invoice.
+func (c candidate) accountQuestion(p *profile, decision *doc.AccountSaid, isInvoice bool) *doc.AccountQuestion {
 	account, standing := checkPayees(&c.Supplier, p.payees(), site.Today())
 	// A supplier that has never named an account now does. Earlier releases recorded only IBANs.
-	firstEver := standing == site.NoAccounts && account != "" && invoice && (c.scanned || c.invoiced && p.iban != "")
-	open := (standing == site.Unknown || standing == site.Expired || firstEver) && !isAnswered(paid, p.payees()...)
+	firstEver := standing == site.NoAccounts && account != "" && isInvoice && (c.scanned || c.invoiced && p.iban != "")
+	open := (standing == site.Unknown || standing == site.Expired || firstEver) && !isAnswered(decision, p.payees()...)
 	var others []string
 	for _, a := range p.supplier.Accounts {
 		if a.Number != account && (open || c.scanned && !p.answered) && accountIndex(c.Accounts, a.Number) < 0 {
@@ -262,8 +270,9 @@ func (c candidate) accountQuestion(p *profile, paid *doc.AccountSaid, invoice bo
 	return q
 }
 
-// checkAccounts marks a document's iban field while its account is in question, whatever it was read from, and
-// removes the mark otherwise. It reports whether a question about any account is open.
+// checkAccounts reports whether a reviewer must still confirm a new or expired bank account on the document r. It
+// also updates the iban field of r. If that field holds the account in question, the field is marked as failing a
+// check, whatever the source of its value. Otherwise the mark is removed.
 func (b *Service) checkAccounts(r *doc.Record) bool {
 	q := b.Account(*r)
 	result := *r.Result
@@ -343,8 +352,8 @@ func fraudRejection(r doc.Record) *doc.Error {
 	return rejectionf("the account %s is not the supplier's: do not pay it", r.Paid.Account)
 }
 
-// setAccountConfirmed records that a reviewer confirmed an account of a document's supplier or, if trusted is
-// false, withdraws the confirmation.
+// setAccountConfirmed records that a reviewer confirmed a supplier's bank account. If trusted is false, it
+// withdraws the confirmation instead. facts holds the document values that identify the supplier.
 func (b *Service) setAccountConfirmed(ctx context.Context, facts doc.Facts, account string, trusted bool) error {
 	o := observation{number: facts.Supplier, name: clip(facts.Vendor), vat: clip(facts.TaxID)}
 	if trusted {
@@ -374,7 +383,8 @@ func (b *Service) setAccountConfirmed(ctx context.Context, facts doc.Facts, acco
 	})
 }
 
-// confirmAccount stores an account with the supplier of a document. A supplier that was only learned is registered.
+// confirmAccount stores a bank account as trusted for a document's supplier. o holds the supplier details
+// extracted from the document. A supplier that was known only from invoices becomes a registered supplier.
 func (b *Service) confirmAccount(ctx context.Context, o observation, account string) error {
 	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
 		b.read(k, func(d *directory) {

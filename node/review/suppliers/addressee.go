@@ -33,7 +33,9 @@ func (b *Service) AddresseeReasons(r doc.Record) []doc.ReviewReason {
 	return []doc.ReviewReason{{Code: doc.ReasonOtherCompany, Field: f.Name, Value: f.Value}}
 }
 
-// foreignAddressee returns the field that shows a buyer other than the given companies, or nil.
+// foreignAddressee checks whether an invoice is addressed to someone other than the organisation's own companies.
+// If so, it returns the extracted field that shows this: the buyer's name or the buyer's VAT ID. Otherwise it
+// returns nil.
 func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 	name, vat := buyerField(res, fieldBuyerName, "seller_name"), buyerField(res, fieldBuyerVAT, "seller_vat_id")
 	if name != nil && !isExact(*name) && !isPlausibleBuyer(res, name.Value) {
@@ -61,21 +63,24 @@ func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 	return nil
 }
 
-// isPlausibleBuyer reports whether an extracted buyer name has a legal form, an address or a VAT ID, or belongs to an
-// invoice whose seller is accepted. A ticket names no buyer, and extraction then offers some other text.
+// isPlausibleBuyer reports whether the extracted buyer name is likely to be a real buyer. That is so if the name
+// has a legal form such as "Ltd", if the result has a buyer address or VAT ID, or if the seller's name is
+// accepted. The check is needed because a ticket names no buyer, and extraction then picks some other text.
 func isPlausibleBuyer(res *doc.Result, name string) bool {
 	return locale.Has("legal forms", name) || slices.ContainsFunc(res.Fields, func(f doc.Field) bool {
 		return f.Name == "seller_name" && f.Accepted || slices.Contains([]string{"buyer_street", "buyer_postcode", fieldBuyerVAT}, f.Name)
 	})
 }
 
-// extractedForOwn reports whether extraction found one of the companies on the page in a role other than the seller's.
+// extractedForOwn reports whether extraction found one of the organisation's own companies on the document, and
+// that company is not the seller.
 func extractedForOwn(res *doc.Result, companies []site.Company) bool {
 	return slices.ContainsFunc(companies, func(c site.Company) bool { return c.Name == res.Company && !c.Called(res.Facts().Vendor) })
 }
 
-// buyerField returns a field of the buyer. It returns nil if the field is empty, or if extraction took the seller's
-// value for the buyer's as well.
+// buyerField returns the extracted buyer field with the given name, such as "buyer_name", or nil if the field is
+// empty. sellerField names the matching seller field, such as "seller_name". If extraction gave both fields the
+// same value, the buyer's value is a mistake and the result is nil.
 func buyerField(res *doc.Result, name, sellerField string) *doc.Field {
 	f, seller := res.Field(name), res.Field(sellerField)
 	if f == nil || f.Value == "" || seller != nil && !isExact(*f) && value.Squash(seller.Value) == value.Squash(f.Value) {
@@ -103,10 +108,11 @@ func vatNumber(id string) string {
 	return strings.TrimFunc(value.Compact(id), func(r rune) bool { return !value.IsDigit(r) })
 }
 
-// contradictsVATID reports whether a VAT ID that is not the company's rules the company out. An ID of another
-// country does not: the company may be registered there too.
-func contradictsVATID(c site.Company, id string) bool {
-	return slices.ContainsFunc(c.VAT, func(own string) bool { return value.VATCountry(own) == value.VATCountry(id) })
+// contradictsVATID reports whether a buyer's VAT ID proves that the buyer is not the company c. The caller must
+// already know that vatID is not one of the company's IDs. The result is true if the company has a VAT ID from the
+// same country. An ID from another country proves nothing, because the company may be registered there too.
+func contradictsVATID(c site.Company, vatID string) bool {
+	return slices.ContainsFunc(c.VAT, func(own string) bool { return value.VATCountry(own) == value.VATCountry(vatID) })
 }
 
 // namesCompany reports whether a printed buyer name is the company's name or one of its aliases. The name may be
@@ -138,12 +144,13 @@ func nameParts(line string) []string {
 	return parts
 }
 
-// containsName reports whether text is the name own, optionally after a salutation and before words that do not
-// make it another company's name: "Harbour Ltd Purchasing" contains "Harbour Ltd", but "Harbour South Ltd" does not.
-func containsName(text, own string) bool {
+// containsName reports whether text names the company companyName. A salutation may precede the name. Other words
+// may follow, unless they make it another company's name: "Harbour Ltd Purchasing" contains "Harbour Ltd", but
+// "Harbour South Ltd" does not.
+func containsName(text, companyName string) bool {
 	words := strings.Fields(text)
 	words = words[:min(len(words), maxNameWords)]
-	id, bare := site.Identity{Name: own}, value.Squash(withoutLegalForm(own))
+	id, bare := site.Identity{Name: companyName}, value.Squash(withoutLegalForm(companyName))
 	for from := range words {
 		if before := strings.Join(words[:from], " "); from > 0 && !isAddressPrefix(before) {
 			continue
@@ -165,9 +172,10 @@ func isAddressPrefix(text string) bool {
 	})
 }
 
-// startsName reports whether printed is the first two or more words of the name own, without a legal form.
-func startsName(printed, own string) bool {
-	return len(strings.Fields(printed)) > 1 && !locale.Has("legal forms", printed) && strings.HasPrefix(value.Squash(own), value.Squash(printed))
+// startsName reports whether printed is a truncated form of companyName, such as "Harbour Trading" for "Harbour
+// Trading Company Ltd". printed must have at least two words and no legal form.
+func startsName(printed, companyName string) bool {
+	return len(strings.Fields(printed)) > 1 && !locale.Has("legal forms", printed) && strings.HasPrefix(value.Squash(companyName), value.Squash(printed))
 }
 
 // withoutLegalForm returns a company name without the legal forms at its end.

@@ -44,11 +44,14 @@ type slotValue struct {
 type claim struct {
 	ID       doc.ID `json:"id"`
 	Revision uint64 `json:"rev"` // the revision that will finish the document
-	Number   string `json:"n,omitempty"`
-	Sum      string `json:"s,omitempty"`
-	Seller   string `json:"v,omitempty"` // supplier name
-	Tax      string `json:"t,omitempty"` // supplier tax ID
-	Credit   bool   `json:"c,omitempty"`
+	// hash of the invoice number
+	Number string `json:"n,omitempty"`
+	// hash of the issue date and total
+	Sum    string `json:"s,omitempty"`
+	Seller string `json:"v,omitempty"` // supplier name
+	Tax    string `json:"t,omitempty"` // supplier tax ID
+	// the document is a credit note
+	Credit bool `json:"c,omitempty"`
 }
 
 // newClaim returns the claim for r, with its number, total and supplier hashed.
@@ -75,8 +78,9 @@ func slotIndex(hash string) int {
 	return int(binary.BigEndian.Uint16(sum[:])) % slotCount
 }
 
-// duplicateSigns returns the names of the matching attributes (number, date, total, seller) that suggest that c
-// and other claim the same invoice, or nil if the evidence is too weak to ask a reviewer.
+// duplicateSigns checks whether two claims appear to be for the same invoice. If so, it returns the names of the
+// attributes that match: number, date, total or seller. It returns nil if the evidence is too weak to ask a
+// reviewer.
 func (c claim) duplicateSigns(other claim) []string {
 	number, total := c.Number != "" && c.Number == other.Number, c.Sum != "" && c.Sum == other.Sum
 	seller, differentTaxID := c.Seller != "" && c.Seller == other.Seller, c.Tax != "" && other.Tax != "" && c.Tax != other.Tax
@@ -114,9 +118,11 @@ func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Twin, e
 	return openDuplicateQuestions(r, others), err
 }
 
-// claimSlot adds the claim own to slot n, retrying on conflicts. If the slot has pending claims that match, it
-// adds nothing and returns them as suspected duplicates.
-func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record) ([]doc.Twin, error) {
+// claimSlot registers the invoice r as about to be finished, so that another node cannot finish a duplicate at the
+// same time. It adds ownClaim to the cluster-wide compare-and-swap slot number n, retrying on conflicts. If the
+// slot already holds pending claims for what looks like the same invoice, it adds nothing and returns those
+// documents as suspected duplicates.
+func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Record) ([]doc.Twin, error) {
 	for range maxCASAttempts {
 		raw, version, err := b.cfg.Slots.Slot(ctx, n)
 		if err != nil {
@@ -129,7 +135,7 @@ func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record)
 		var duplicates []doc.Twin
 		for _, c := range s.Claims {
 			if c.ID != r.ID && duplicateAnswer(r, c.ID) == "" {
-				if signs := own.duplicateSigns(c); signs != nil && b.isClaimPending(ctx, c) {
+				if signs := ownClaim.duplicateSigns(c); signs != nil && b.isClaimPending(ctx, c) {
 					duplicates = append(duplicates, doc.Twin{ID: c.ID, Signs: signs})
 				}
 			}
@@ -141,7 +147,7 @@ func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record)
 			return nil, err
 		}
 		s = b.pruneClaims(ctx, s, r.ID)
-		s.Claims = append(s.Claims, own)
+		s.Claims = append(s.Claims, ownClaim)
 		if raw, err = json.Marshal(s); err != nil {
 			return nil, fmt.Errorf("claim an invoice: %w", err)
 		}
@@ -155,8 +161,9 @@ func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record)
 	return nil, doc.Errorf(doc.Unavailable, "too many invoices are being recorded at the same time: try again")
 }
 
-// waitForIndex waits until this node has indexed the document log up to the sequence number seq, and so has the
-// outcome of every invoice whose duplicate-prevention claim was removed before then. Errors: Unavailable.
+// waitForIndex waits until this node has indexed the document log up to the sequence number seq. Duplicate
+// detection needs this wait to see the invoices that other nodes have just finished. It returns Unavailable on a
+// timeout.
 func (b *Service) waitForIndex(ctx context.Context, seq uint64) error {
 	if b.cfg.Records.Applied() >= seq {
 		return nil
@@ -169,15 +176,17 @@ func (b *Service) waitForIndex(ctx context.Context, seq uint64) error {
 	return nil
 }
 
-// isClaimPending reports whether this node's index does not yet contain the revision that c announces. Once it
-// does, the documents are compared through the index, with all their values.
+// isClaimPending reports whether the invoice that made the duplicate-prevention claim c has yet to appear as
+// finished in this node's index. Once the claimed revision is indexed, the claim is no longer needed, because
+// duplicates are then found through the index.
 func (b *Service) isClaimPending(ctx context.Context, c claim) bool {
 	record, err := b.cfg.Records.Get(ctx, c.ID)
 	return err != nil || record.Revision < c.Revision
 }
 
-// pruneClaims returns the slot s without the duplicate-prevention claims of document id and without the claims
-// whose outcome is already in this node's index. It advances s.Known accordingly.
+// pruneClaims returns a copy of the slot s without its obsolete duplicate-prevention claims. A claim is obsolete
+// if it belongs to the document with the given ID, or if this node has already indexed the claimed revision. In
+// the second case the copy's Known field advances to this node's position in the log.
 func (b *Service) pruneClaims(ctx context.Context, s slotValue, id doc.ID) slotValue {
 	out := slotValue{Known: s.Known}
 	for _, c := range s.Claims {

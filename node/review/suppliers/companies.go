@@ -82,7 +82,7 @@ func (b *Service) Proposed(ctx context.Context) (*site.Company, int, error) {
 	return &best.Company, len(best.from), nil
 }
 
-// first returns the first element of all, or "" if all is empty.
+// first returns the first string in the slice, or "" if the slice is empty.
 func first(all []string) string {
 	if len(all) == 0 {
 		return ""

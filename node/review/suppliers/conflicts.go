@@ -16,18 +16,25 @@ const maxConflicts = 500
 
 // overview is the sorted list of all suppliers. It is cached until the suppliers, the history or the date change.
 type overview struct {
-	known    *supplierSnapshot
-	version  uint64
-	date     string
-	entries  []*entry
+	// registered suppliers from which the overview was built
+	known *supplierSnapshot
+	// version of the invoice history at that time
+	version uint64
+	// day on which the overview was built
+	date    string
+	entries []*entry
+	// number of suppliers with an unconfirmed bank account
 	unproven int
+	// finished invoices that may contradict the supplier list
 	suspects []suspect
 }
 
-// suspect is a group of finished invoices whose supplier is blocked, or whose bank account currently contradicts
-// the registered supplier.
+// suspect is a group of finished invoices that may contradict the supplier list. Either their supplier is blocked,
+// or their bank account is not currently valid for that supplier. All invoices in the group show the same supplier
+// details.
 type suspect struct {
 	*profile
+	// the supplier as registered
 	listed site.Supplier
 }
 
@@ -75,8 +82,8 @@ func (b *Service) overview() *overview {
 	return v
 }
 
-// suspects returns the groups of finished invoices whose supplier is blocked in the snapshot k, or whose bank
-// account the registered suppliers contradict.
+// suspects returns the groups of finished invoices that may contradict the registered suppliers in the snapshot k.
+// A group is returned if its supplier is blocked, or if its bank account is not currently valid for that supplier.
 func (b *Service) suspects(k *supplierSnapshot) []suspect {
 	if len(k.listed.entries)+len(k.edited.entries) == 0 {
 		return nil
@@ -103,8 +110,9 @@ func (b *Service) suspects(k *supplierSnapshot) []suspect {
 	return out
 }
 
-// agreesWith is a quick test that the invoices of profile p cannot conflict with the supplier list. It reports
-// whether every registered supplier that matches p is unblocked and has the IBAN of p without an expiry.
+// agreesWith is a quick check that rules out conflicts between the supplier list and a group of finished invoices.
+// p holds the supplier details printed on those invoices. The result is true if every matching registered supplier
+// is unblocked and has the invoices' IBAN as a trusted account with no expiry.
 func (k *supplierSnapshot) agreesWith(p *profile) bool {
 	conflicts := func(e *entry) bool {
 		return e != nil && (e.IsBlocked() || p.iban+p.others != "" && !slices.ContainsFunc(e.Accounts, func(a site.Account) bool {
@@ -114,8 +122,9 @@ func (k *supplierSnapshot) agreesWith(p *profile) bool {
 	return !conflicts(k.numbered(p.number)) && !slices.ContainsFunc(p.keys, func(key string) bool { return slices.ContainsFunc(k.withKey(key), conflicts) })
 }
 
-// conflict returns the reason why an invoice of s with the given ISO date contradicts the supplier list, and the
-// bank account concerned, if any. The reason is empty if there is no conflict.
+// conflict checks one finished invoice of the group against the supplier list. date is the invoice's issue date in
+// ISO format. reason is a new account, an expired account or a blocked supplier, and is empty if there is no
+// conflict. account is the bank account concerned, if any.
 func (s suspect) conflict(date string) (reason doc.ReasonCode, account string) {
 	if !s.answered {
 		switch account, standing := checkPayees(&s.listed, s.payees(), date); standing {

@@ -15,8 +15,9 @@ import (
 type directory struct {
 	*supplierSnapshot
 	history *history
-	counts  func(*profile) bool // nil: every profile counts
-	owners  map[*profile]string
+	counts  func(*profile) bool // selects the invoice profiles to consider; nil: all
+	// cache of the supplier ID of each invoice profile
+	owners map[*profile]string
 }
 
 // read calls fn with a directory that combines the registered suppliers in k with the invoice history. The history
@@ -39,8 +40,9 @@ func readEach[T any](b *Service, k *supplierSnapshot, items []T, fn func(d *dire
 	}
 }
 
-// profileOf derives the supplier identity and lookup keys from the supplier details o of a document, which need
-// not be in the invoice history.
+// profileOf builds a supplier profile from o, the supplier details extracted from one document. The profile has
+// the supplier's identity and the keys for looking the supplier up, such as VAT ID and name. The document need not
+// be in the invoice history.
 func (d *directory) profileOf(o observation) *profile {
 	p := &profile{observation: o}
 	p.identify(d.history.ours)
@@ -50,8 +52,9 @@ func (d *directory) profileOf(o observation) *profile {
 // maxSharing is the number of profiles above which a company number or an account identifies no supplier.
 const maxSharing = 50
 
-// profiles returns the supplier profiles from finished invoices that have the lookup key, such as a VAT ID or
-// name. It returns nil for a company number or account that too many suppliers share.
+// profiles looks up the sets of supplier details that were printed on finished invoices. key is a lookup key made
+// from a VAT ID, name, company number or bank account. The result is nil if the key is a company number or account
+// that too many suppliers share.
 func (d *directory) profiles(key string) []*profile {
 	all := d.history.byKey[key]
 	if len(all) > maxSharing && (strings.HasPrefix(key, numberKey) || strings.HasPrefix(key, accountKey)) {
@@ -72,8 +75,9 @@ func hasSeveralVATs(all []*profile) bool {
 	return at >= 0 && slices.ContainsFunc(all, func(p *profile) bool { return differentVAT(all[at].supplier.Identity, p.supplier.Identity) })
 }
 
-// matches reports whether a and b are the same supplier, given that they share the lookup key. Different VAT IDs
-// always separate two suppliers, and an account key requires the account itself to agree.
+// matches reports whether a and b are the same supplier. Both must have been found under key, a lookup key made
+// from a VAT ID, name or bank account. Suppliers with different VAT IDs never match. If the key is made from a
+// bank account, both suppliers must really have that account.
 func matches(key string, a, b site.Supplier) bool {
 	if differentVAT(a.Identity, b.Identity) {
 		return false
@@ -83,8 +87,8 @@ func matches(key string, a, b site.Supplier) bool {
 	})
 }
 
-// owner returns the ID of the supplier, registered or learned from invoices, to which the invoices of profile p
-// belong.
+// owner returns the ID of the supplier that issued a group of finished invoices. p holds the supplier details
+// printed on those invoices. The supplier may be registered, or known only from invoices.
 func (d *directory) owner(p *profile) string {
 	id, ok := d.owners[p]
 	if !ok {
@@ -98,8 +102,9 @@ func (d *directory) owner(p *profile) string {
 	return id
 }
 
-// registeredOwner returns the listed or manually edited supplier to which the invoices of profile p belong, or nil
-// if there is no unambiguous match.
+// registeredOwner returns the registered supplier that issued a group of finished invoices, or nil if there is no
+// unambiguous match. p holds the supplier details printed on those invoices. A registered supplier comes from the
+// imported list or from a manual edit.
 func (d *directory) registeredOwner(p *profile) *entry {
 	if e := cmp.Or(d.numbered(p.number), d.registered(p.id)); e != nil {
 		return e
@@ -113,8 +118,9 @@ func (d *directory) registeredOwner(p *profile) *entry {
 	return nil
 }
 
-// learnedOwner returns the supplier ID for an invoice profile that matches no registered supplier. A profile
-// without a VAT ID is grouped with the profiles that share its company number, name or account.
+// learnedOwner returns the ID of a supplier that is known only from invoices. p holds the supplier details printed
+// on some of those invoices, and matches no registered supplier. If p has no VAT ID, it gets the same supplier ID
+// as other invoices with the same company number, name or bank account.
 func (d *directory) learnedOwner(p *profile) string {
 	if len(p.supplier.VAT) > 0 {
 		return d.resolve(p.id)
@@ -172,8 +178,9 @@ func (d *directory) profilesOf(id string) []*profile {
 	return out
 }
 
-// combine returns the supplier id with the names, numbers and accounts from its invoice profiles merged in. It
-// returns nil if the supplier is not registered and has no profiles.
+// combine returns everything known about the supplier with the given ID. It adds the names, numbers and accounts
+// in profiles, the supplier details printed on finished invoices, to the registered details. It returns nil if the
+// supplier is not registered and profiles is empty.
 func (d *directory) combine(id string, profiles []*profile) *entry {
 	base := d.registered(id)
 	if len(profiles) == 0 {
@@ -192,9 +199,10 @@ func (d *directory) combine(id string, profiles []*profile) *entry {
 	return &e
 }
 
-// combineVisible returns the supplier id with the details from its invoice profiles merged in, or nil if it does
-// not exist or was learned from invoices and then deleted by a user. The accounts of deleted suppliers are still
-// compared elsewhere.
+// combineVisible returns the supplier with the given ID as users see it. It adds profiles, the supplier details
+// printed on finished invoices, to the registered details. It returns nil if the supplier does not exist. It also
+// returns nil if the supplier is known only from invoices and a user has deleted it; other code still compares the
+// accounts of such suppliers.
 func (d *directory) combineVisible(id string, profiles []*profile) *entry {
 	e := d.combine(id, profiles)
 	if e != nil && e.learned && slices.ContainsFunc(profiles, func(p *profile) bool { return d.isDeleted(p.supplier) }) {
@@ -203,7 +211,8 @@ func (d *directory) combineVisible(id string, profiles []*profile) *entry {
 	return e
 }
 
-// lookup returns the registered or learned supplier that a row of a list describes, or nil.
+// lookup returns the known supplier that corresponds to s, a row of an imported supplier list, or nil if there is
+// none. The supplier may be registered, or known only from invoices.
 func (d *directory) lookup(s site.Supplier) *entry {
 	if e := d.registered(idOf(s)); e != nil {
 		return d.combine(e.id, d.profilesOf(e.id))
@@ -235,8 +244,9 @@ func (b *Service) supplier(k *supplierSnapshot, id string) (e *entry, invoices [
 	return e, invoices, nil
 }
 
-// siteForReading returns the suppliers that extraction may rely on: the registered ones, and those whose name a
-// person confirmed. A name that nobody checked stays out, or a misread name would be copied to later invoices.
+// siteForReading returns the supplier data that extraction may rely on. It includes the registered suppliers, and
+// the suppliers whose name a reviewer confirmed on an invoice. Unconfirmed names are left out, because a misread
+// name would otherwise be copied to later invoices.
 func (d *directory) siteForReading() *site.Site {
 	confirmed := map[string]site.Supplier{}
 	for p := range d.history.checked {
@@ -263,8 +273,9 @@ func (d *directory) siteForReading() *site.Site {
 	return d.listSite.With(added, hidden)
 }
 
-// confirmedSupplier returns a supplier with the names and VAT IDs that people confirmed, and all of its accounts.
-// The result has no name if that is too little to recognise the supplier.
+// confirmedSupplier returns the reliable details of the supplier with the given ID: the names and VAT IDs that are
+// registered or that reviewers confirmed, and all bank accounts. The result has an empty name if those details are
+// not enough to recognise the supplier.
 func (d *directory) confirmedSupplier(id string) site.Supplier {
 	var s site.Supplier
 	base, profiles := d.registered(id), d.profilesOf(id)

@@ -24,6 +24,7 @@ const numberReusePeriod = 300 * 24 * time.Hour
 // invoiceFacts holds the values of a document that duplicate detection compares.
 type invoiceFacts struct {
 	doc.Facts
+	// the invoice number is accepted, not unverified
 	numberAccepted bool
 	numberFromOCR  bool // characters of the number may be misread
 }
@@ -43,8 +44,9 @@ func (p invoiceFacts) mayBeDuplicate(o invoiceFacts) bool {
 	return p.Credit == o.Credit && (doc.NumberKey(p.Number) != "" && doc.NumberKey(p.Number) == doc.NumberKey(o.Number) || p.sameTotal(o))
 }
 
-// duplicateSigns returns the names of the matching attributes (number, seller, date, total) that suggest that p
-// and o are the same invoice, or nil if the evidence is too weak to ask a reviewer.
+// duplicateSigns checks whether p and o appear to be the same invoice. If so, it returns the names of the
+// attributes that match: number, seller, date or total. It returns nil if the evidence is too weak to ask a
+// reviewer.
 func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
 	if !p.mayBeDuplicate(o) {
 		return nil

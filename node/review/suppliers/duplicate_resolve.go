@@ -21,7 +21,8 @@ func duplicateRejection(other doc.Record) *doc.Error {
 // replacedPrefix starts the rejection reason of a document that was replaced by a correction.
 const replacedPrefix = "it was replaced by a correction: document "
 
-// replacedRejection returns the rejection reason for a document that the correction id replaced.
+// replacedRejection returns the rejection reason for an invoice that a corrected invoice has replaced. id is the
+// ID of the corrected invoice.
 func replacedRejection(id doc.ID) *doc.Error { return rejectionf(replacedPrefix+"%s", id) }
 
 // rejectionf returns an Invalid error with DetailRejected and a formatted message, for use as a document's
@@ -78,7 +79,9 @@ func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.TwinSaid, by
 	return next, err
 }
 
-// undoReplacement restores a replaced invoice if the answer that replaced it was not stored.
+// undoReplacement rolls back the replacement of an invoice by a corrected invoice, if the reviewer's decision to
+// replace it could not be stored. replaced is the ID of the original invoice, which is restored. correction is the
+// ID of the corrected invoice, and by is the reviewer's name. A failure is only logged.
 func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.ID, by string) {
 	ctx, cancel := context.WithTimeout(sight.Whole(context.WithoutCancel(ctx)), restoreTimeout)
 	defer cancel()
@@ -91,18 +94,18 @@ func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.
 	}
 }
 
-// withDuplicateAnswer returns a copy of duplicates with the answer of the reviewer by recorded for the document
-// otherID, which is added if it is missing. The answer TwinAnother (a different invoice) also applies to all other
-// unanswered suspected duplicates.
-func withDuplicateAnswer(duplicates []doc.Twin, otherID doc.ID, answer doc.TwinAnswer, by string) []doc.Twin {
+// withDuplicateAnswer returns a copy of a document's suspected duplicates with a reviewer's answer recorded.
+// otherID identifies the suspected duplicate that the answer is about; it is added if missing. The answer
+// TwinAnother ("a different invoice") also applies to all other unanswered entries.
+func withDuplicateAnswer(duplicates []doc.Twin, otherID doc.ID, answer doc.TwinAnswer, reviewer string) []doc.Twin {
 	at, out, found := now(), slices.Clone(duplicates), false
 	for i := range out {
 		if found = found || out[i].ID == otherID; out[i].ID == otherID || out[i].Answer == "" && answer == doc.TwinAnother {
-			out[i].Answer, out[i].By, out[i].At = answer, by, &at
+			out[i].Answer, out[i].By, out[i].At = answer, reviewer, &at
 		}
 	}
 	if !found {
-		out = append(out, doc.Twin{ID: otherID, Signs: []string{}, Answer: answer, By: by, At: &at})
+		out = append(out, doc.Twin{ID: otherID, Signs: []string{}, Answer: answer, By: reviewer, At: &at})
 	}
 	return out
 }
@@ -113,8 +116,9 @@ func (b *Service) appendAnswer(ctx context.Context, next doc.Record) (doc.Record
 	return b.decideAndAppend(ctx, next, decision.Request{})
 }
 
-// decideAndAppend lets the Decider set the state of next, appends next and waits until it is visible. The values
-// in next must be those of the previous revision.
+// decideAndAppend stores the new revision next of a document, and waits until this node has indexed it. The
+// Decider first sets the revision's state, such as done or in review. The field values in next must be unchanged
+// from the previous revision.
 func (b *Service) decideAndAppend(ctx context.Context, next doc.Record, req decision.Request) (doc.Record, error) {
 	if next.State != doc.StateReview {
 		next.ReviewReasons = nil
@@ -129,8 +133,8 @@ func (b *Service) decideAndAppend(ctx context.Context, next doc.Record, req deci
 	return next, b.cfg.Records.Wait(ctx, seq)
 }
 
-// markReplaced rejects the invoice old as replaced by the document correction, on behalf of actor. It is
-// idempotent.
+// markReplaced rejects the invoice old because a corrected invoice replaces it. correction is the ID of the
+// corrected invoice, and actor is recorded as the author of the rejection. It is idempotent.
 func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction doc.ID, actor string) error {
 	if old.State == doc.StateFailed && old.Reason != nil && old.Reason.Message == replacedRejection(correction).Message {
 		return nil
@@ -147,8 +151,9 @@ func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction d
 	return b.cfg.Records.Wait(ctx, seq)
 }
 
-// TakenBack undoes the side effects of reviewer answers that are in the revision before but not in the revision
-// after: it restores invoices that a correction replaced and withdraws the confirmation of a bank account.
+// TakenBack reverses the side effects of a reviewer's decision that has been undone. before and after are the
+// document's revisions before and after the undo. It restores any invoice that the document replaced as a
+// correction, and withdraws any confirmation of a bank account.
 func (b *Service) TakenBack(ctx context.Context, before, after doc.Record) error {
 	ctx = sight.Whole(ctx)
 	var errs []error
@@ -163,8 +168,9 @@ func (b *Service) TakenBack(ctx context.Context, before, after doc.Record) error
 	return errors.Join(errs...)
 }
 
-// restoreRejected reopens the document id on behalf of actor if it was rejected as a duplicate of, or as replaced
-// by, the document cause. Otherwise it does nothing.
+// restoreRejected reopens a document that was rejected because of another document, as a duplicate or as replaced.
+// id is the rejected document and cause is the other one. actor is recorded as the author of the new revision. It
+// does nothing if the document is not currently rejected for that reason.
 func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor string, req decision.Request) error {
 	r, err := b.cfg.Records.Get(ctx, id)
 	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Reason == nil || !strings.Contains(r.Reason.Message, string(cause))) {
@@ -182,8 +188,9 @@ func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor s
 	return err
 }
 
-// Erased handles the erasure of a document: it updates the supplier history and returns the documents that were
-// rejected as its duplicates to review, because they may be the only copies left.
+// Erased must be called when a document has been erased; before is its last revision before the erasure. It
+// updates the supplier history. Documents that were rejected as duplicates of the erased document go back to
+// review, because they may be the only copies left.
 func (b *Service) Erased(before doc.Record) {
 	b.Changed(doc.Record{Arrival: doc.Arrival{ID: before.ID}, State: doc.StateErased})
 	if before.Result == nil || before.State != doc.StateDone {
@@ -205,9 +212,10 @@ func (b *Service) Erased(before doc.Record) {
 // restoreTimeout limits how long restoring rejected documents may delay the caller, for example after an erasure.
 const restoreTimeout = 20 * time.Second
 
-// loadForUpdate returns the latest revision of an extracted document. replayed is true if the request with
-// idempotencyKey has already created that revision. It returns Conflict if expected is neither zero nor the latest
-// revision, or if the document has no result yet.
+// loadForUpdate returns the latest revision of a document that the caller is about to change. expected is the
+// revision that the caller saw, or 0 for any. replayed is true if an earlier request with the same idempotencyKey
+// created the latest revision. It returns Conflict if the document has changed since the caller saw it, or has no
+// extraction result yet.
 func (b *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64, idempotencyKey string) (r doc.Record, replayed bool, err error) {
 	r, err = b.cfg.Records.Get(ctx, id)
 	switch {

@@ -16,8 +16,9 @@ import (
 // history. So a supplier's first invoices take turns: each writes its ID to a slot, after it has waited for the
 // invoice that the slot named before. These slots follow those of the duplicate check.
 
-// turn identifies the invoice revision that last took a new supplier's slot. The slot serialises that supplier's
-// first invoices across nodes, so that each is compared with the earlier ones.
+// turn identifies the most recent invoice revision that began finishing for a new supplier. It is stored in a
+// cluster-wide compare-and-swap value, called a slot. Nodes use the slot to finish a new supplier's first invoices
+// one at a time, so that each is compared with the earlier ones.
 type turn struct {
 	ID       doc.ID `json:"id"`
 	Revision uint64 `json:"rev"`
@@ -29,9 +30,9 @@ const (
 	turnPoll    = 10 * time.Millisecond
 )
 
-// awaitSupplier returns when every invoice of the same supplier that was finished before r is in this node's history.
-// Call it for a revision that is about to be written as done. It costs nothing for a
-// supplier that the history already has. Errors: Unavailable.
+// awaitSupplier waits until this node has seen every earlier finished invoice from the supplier of r, so that r
+// can be compared with them. Call it just before r is stored as done. It returns at once if this node already has
+// invoices from that supplier. Errors: Unavailable.
 func (b *Service) awaitSupplier(ctx context.Context, r doc.Record) error {
 	if b.cfg.Latest == nil || r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil
@@ -53,10 +54,11 @@ func (b *Service) awaitSupplier(ctx context.Context, r doc.Record) error {
 	return nil
 }
 
-// takeTurn waits until this node has indexed the invoice that the cluster-wide slot names, and then writes own to
-// the slot, retrying on conflicts. This serialises the first invoices of a new supplier.
-func (b *Service) takeTurn(ctx context.Context, slot int, own turn) error {
-	next, err := json.Marshal(own)
+// takeTurn makes the nodes finish a new supplier's first invoices one at a time. slot is the number of a
+// cluster-wide compare-and-swap value that names the supplier's previous invoice. takeTurn waits until this node
+// has indexed that invoice. It then writes the caller's invoice, current, to the slot, retrying on conflicts.
+func (b *Service) takeTurn(ctx context.Context, slot int, current turn) error {
+	next, err := json.Marshal(current)
 	if err != nil {
 		return err
 	}
@@ -66,7 +68,7 @@ func (b *Service) takeTurn(ctx context.Context, slot int, own turn) error {
 			return err
 		}
 		var last turn
-		if version > 0 && json.Unmarshal(raw, &last) == nil && last.ID != own.ID {
+		if version > 0 && json.Unmarshal(raw, &last) == nil && last.ID != current.ID {
 			if err := b.awaitTurn(ctx, last); err != nil {
 				return err
 			}

@@ -16,7 +16,7 @@ import (
 // observation holds the supplier details, such as name, VAT ID and bank accounts, that were extracted from one
 // document.
 type observation struct {
-	number            string // of the supplier in the accounting program
+	number            string // the supplier's number in the accounting software
 	name, vat         string
 	taxNo, registerNo string
 	currency          string
@@ -79,7 +79,8 @@ func clip(text string) string {
 	return text
 }
 
-// isSameNumber reports whether number is a VAT ID, with or without its country prefix.
+// isSameNumber reports whether number equals the VAT ID vat, with or without the country prefix. For example,
+// "123456789" matches "DE123456789".
 func isSameNumber(vat, number string) bool {
 	vat, number = value.Compact(vat), value.Compact(number)
 	return number != "" && (vat == number || len(vat) > 2 && vat[2:] == number)
@@ -103,8 +104,9 @@ func (o observation) payees() []string {
 // exactly those details.
 type profile struct {
 	observation
-	supplier site.Supplier // the observation without what belongs to the organisation itself
-	id       string        // of supplier; empty if the observation identifies no supplier
+	supplier site.Supplier // the printed details, without the organisation's own names, numbers and accounts
+	id       string        // supplier ID derived from those details; empty if they identify no supplier
+	// lookup keys, made from the VAT ID, name, account and so on
 	keys     []string
 	invoices map[doc.ID]finished
 }
@@ -115,16 +117,17 @@ type finished struct {
 	number, issued string
 }
 
-// identify sets the profile's supplier, ID and lookup keys from its extracted details, leaving out names, numbers
-// and accounts that belong to the organisation's own companies in ours.
-func (p *profile) identify(ours *site.Site) {
+// identify works out which supplier the profile's extracted details describe, and sets p.supplier, p.id and
+// p.keys. organisation holds the organisation's own companies, whose names, numbers and bank accounts are left
+// out.
+func (p *profile) identify(organisation *site.Site) {
 	p.supplier, p.id, p.keys = site.Supplier{}, "", nil
 	s := site.Supplier{Identity: site.Identity{Name: p.name, Currency: p.currency}}
-	if slices.ContainsFunc(ours.Companies(), func(c site.Company) bool { return hasName(c.Identity, p.name) }) {
+	if slices.ContainsFunc(organisation.Companies(), func(c site.Company) bool { return hasName(c.Identity, p.name) }) {
 		s.Name = ""
 	}
 	isOwn := func(kind site.Kind, number string) bool {
-		return ours.Ours(site.Mark{Kind: kind, Value: number}) != nil || slices.ContainsFunc(ours.Companies(), func(c site.Company) bool {
+		return organisation.Ours(site.Mark{Kind: kind, Value: number}) != nil || slices.ContainsFunc(organisation.Companies(), func(c site.Company) bool {
 			return slices.ContainsFunc(c.VAT, func(vat string) bool { return isSameNumber(vat, number) })
 		})
 	}
@@ -137,7 +140,7 @@ func (p *profile) identify(ours *site.Site) {
 		}
 	}
 	for _, a := range p.accounts() {
-		if !ours.OwnsAccount(a) {
+		if !organisation.OwnsAccount(a) {
 			s.Accounts = append(s.Accounts, site.Account{Number: a, From: site.FromPaper})
 		}
 	}
@@ -153,11 +156,13 @@ func (p *profile) identify(ours *site.Site) {
 // history records the supplier and the accounts of every finished invoice. It is derived: each node builds it from
 // the index at start and then follows the log, so undo, rejection and erasure remove what an invoice contributed.
 type history struct {
-	mu       sync.RWMutex
+	mu sync.RWMutex
+	// the organisation's own companies
 	ours     *site.Site
 	byDoc    map[doc.ID]*profile
 	profiles map[observation]*profile
-	checked  map[*profile]bool // those with a name that a person confirmed
+	checked  map[*profile]bool // profiles whose supplier name a person confirmed
+	// profiles by lookup key, such as a VAT ID or name
 	byKey    map[string][]*profile
 	version  uint64          // counts changes to the set of profiles
 	followed map[doc.ID]bool // documents that the log reported during the initial scan; nil afterwards
@@ -186,7 +191,8 @@ func (h *history) follow(r doc.Record) bool {
 	return h.version != before
 }
 
-// restore adds records from the initial scan, unless the log has reported a newer revision since.
+// restore adds the records found by the start-up scan of finished invoices to the history. It skips a document if
+// the log has delivered a newer revision in the meantime.
 func (h *history) restore(all []doc.Record) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -220,8 +226,9 @@ func (h *history) snapshot() []*profile {
 	return slices.Collect(maps.Values(h.profiles))
 }
 
-// set files r under the supplier profile that it shows if it is a finished invoice, and removes it from any other
-// profile. The caller must hold h.mu.
+// set updates the invoice history with the document revision r. If r is a finished invoice, it is added to the
+// group of invoices with the same supplier details. The document is removed from any other group. The caller must
+// hold h.mu.
 func (h *history) set(r doc.Record) {
 	var p *profile
 	if r.State == doc.StateDone && r.Result != nil && r.Result.Type == doc.TypeBooked {
@@ -281,7 +288,8 @@ func (h *history) remove(p *profile) {
 	}
 }
 
-// indexKeys returns the keys of a profile and the IDs of the suppliers to which it may belong.
+// indexKeys returns the keys under which the invoice history indexes this supplier profile. They are its lookup
+// keys, such as VAT ID and name, plus a key for each supplier ID to which it may belong.
 func (p *profile) indexKeys() []string {
 	keys := append(slices.Clip(p.keys), idKey+p.id)
 	if p.number != "" {
@@ -290,7 +298,8 @@ func (p *profile) indexKeys() []string {
 	return keys
 }
 
-// setCompanies identifies all profiles again, after the organisation's own companies have changed.
+// setCompanies replaces the list of the organisation's own companies. It then recomputes the supplier of every
+// invoice in the history, because the organisation's own details never count as a supplier's.
 func (h *history) setCompanies(all []site.Company) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

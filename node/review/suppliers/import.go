@@ -20,8 +20,9 @@ const (
 	maxImportNotes    = 50 // problematic values and rows listed
 )
 
-// Import parses a supplier list exported from accounting software and returns a preview of the changes. It stages
-// the list but changes no supplier; Use applies it. Errors: Invalid, TooLarge.
+// Import parses a supplier list exported from accounting software and returns a preview of the changes. name is
+// the file's name and raw its content. Import stores the list but changes no supplier; call Use to apply it.
+// Errors: Invalid, TooLarge.
 func (b *Service) Import(ctx context.Context, name string, raw []byte) (doc.SupplierImport, error) {
 	k := b.known.Load()
 	report, err := list.Read(name, raw, list.Options{Ours: k.companies})
@@ -106,17 +107,19 @@ func (b *Service) diffImport(k *supplierSnapshot, imported []site.Supplier) doc.
 	return out
 }
 
-// hasNewAccount reports whether s has a valid account that is not valid for the supplier as it is known now.
-func hasNewAccount(s, current site.Supplier) bool {
+// hasNewAccount reports whether an update would give a supplier a new bank account. It is true if updated has an
+// unexpired account that is not valid for current, the supplier as known now.
+func hasNewAccount(updated, current site.Supplier) bool {
 	today := site.Today()
-	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool {
+	return slices.ContainsFunc(updated.Accounts, func(a site.Account) bool {
 		standing := current.Check(a.Number, today)
 		return !a.ExpiredOn(today) && standing != site.Trusted && standing != site.Seen
 	})
 }
 
-// conflictsWith returns the finished invoices that would contradict the supplier list if imported were merged into
-// the current suppliers in k.
+// conflictsWith previews the effect of importing a supplier list. It returns the finished invoices that would then
+// contradict the list, for example because their bank account is not listed. k holds the current suppliers, into
+// which the imported ones would be merged.
 func (b *Service) conflictsWith(k *supplierSnapshot, imported []site.Supplier) *doc.SupplierConflicts {
 	next := supplierSnapshot{companies: k.companies, manifest: k.manifest, edits: k.edits, list: mergeWithEarlier(slices.Clone(imported), k.list)}
 	next.edits.Changed = maps.Clone(k.edits.Changed)
@@ -141,8 +144,9 @@ func sameAccounts(a, b site.Supplier) bool {
 	})
 }
 
-// Use activates the supplier list with the given digest: a list that Import staged, or an earlier list to roll
-// back to. A new list keeps the existing suppliers that it does not contain. Errors: Invalid, NotFound.
+// Use makes a stored supplier list the active one. digest identifies either a list that Import has just previewed,
+// or an earlier list to roll back to. A new list is merged with the current one, so suppliers that it lacks are
+// kept. name is the list's display name and by is the user who activates it. Errors: Invalid, NotFound.
 func (b *Service) Use(ctx context.Context, digest, name, by string) error {
 	var all []site.Supplier
 	k := b.known.Load()

@@ -18,7 +18,8 @@ const (
 	idKey      = "id "
 )
 
-// keysOf returns the lookup keys of an identity, the most reliable first.
+// keysOf returns the keys for looking up a supplier, made from its VAT IDs, company numbers and names. The most
+// reliable key comes first.
 func keysOf(id site.Identity) []string {
 	var out []string
 	add := func(prefix, key string) {
@@ -56,15 +57,17 @@ type entry struct {
 	id string
 	site.Supplier
 	learned bool     // known from invoices alone
-	sortKey string   // of its name
-	keys    []string // of its identity and its accounts
+	sortKey string   // the name, normalised for sorting
+	keys    []string // lookup keys, made from its VAT IDs, names, accounts and so on
 }
 
 // index holds suppliers for lookup by ID and by key.
 type index struct {
 	entries []entry
-	byID    map[string]int
-	byKey   map[string][]int
+	// position in entries, by supplier ID
+	byID map[string]int
+	// positions in entries, by lookup key such as a VAT ID or name
+	byKey map[string][]int
 }
 
 // newIndex returns an index of the suppliers in entries by ID and lookup key. It retains and modifies the slice.
@@ -91,7 +94,8 @@ func newIndex(entries []entry) *index {
 	return x
 }
 
-// indexed indexes the suppliers of a list at their positions in the list.
+// indexed returns a lookup index of the given suppliers. Each supplier has the same position in the index as in
+// the slice.
 func indexed(all []site.Supplier) *index {
 	entries := make([]entry, len(all))
 	for i, s := range all {
@@ -100,8 +104,8 @@ func indexed(all []site.Supplier) *index {
 	return newIndex(entries)
 }
 
-// same returns the position in the index of the supplier that is the same as s, and whether there is one. It
-// matches by ID or, because another program may number the suppliers differently, by VAT ID or name.
+// same finds the supplier s in the index, and returns its position and whether it was found. It matches by
+// supplier ID first. It then tries VAT ID and name, because another program may number the suppliers differently.
 func (x *index) same(s site.Supplier) (int, bool) {
 	if at, ok := x.byID[idOf(s)]; ok || len(x.entries) == 0 {
 		return at, ok
@@ -109,10 +113,11 @@ func (x *index) same(s site.Supplier) (int, bool) {
 	return x.find(s.Identity)
 }
 
-// find returns the position of the only supplier with a VAT ID or the name of id.
-func (x *index) find(id site.Identity) (int, bool) {
-	for _, key := range keysOf(id) {
-		if at := x.byKey[key]; len(at) == 1 && !strings.HasPrefix(key, numberKey) && !differentVAT(id, x.entries[at[0]].Identity) {
+// find looks up a supplier by the VAT IDs and name in identity, and returns its position in the index. The bool is
+// false unless one of them matches exactly one supplier.
+func (x *index) find(identity site.Identity) (int, bool) {
+	for _, key := range keysOf(identity) {
+		if at := x.byKey[key]; len(at) == 1 && !strings.HasPrefix(key, numberKey) && !differentVAT(identity, x.entries[at[0]].Identity) {
 			return at[0], true
 		}
 	}
@@ -182,6 +187,8 @@ type entrySet struct {
 	byID    map[string]int
 }
 
+// add adds the supplier s to the set under the given ID. If the set already has that ID, the details of s are
+// merged into the existing entry.
 func (set *entrySet) add(id string, s site.Supplier) {
 	if at, ok := set.byID[id]; ok {
 		merged := clone(set.entries[at].Supplier)
@@ -196,7 +203,8 @@ func (set *entrySet) add(id string, s site.Supplier) {
 	set.entries = append(set.entries, entry{id: id, Supplier: s})
 }
 
-// resolve returns the ID of the supplier into which id was merged, or else id.
+// resolve follows supplier merges. If the supplier with the given ID was merged into another, it returns the other
+// supplier's ID. Otherwise it returns the given ID.
 func (k *supplierSnapshot) resolve(id string) string {
 	if to, ok := k.aliases[id]; ok {
 		return to
@@ -216,7 +224,7 @@ func (k *supplierSnapshot) registered(id string) *entry {
 	return nil
 }
 
-// numbered returns the registered supplier with a number in the accounting program, or nil.
+// numbered returns the registered supplier that has the given supplier number in the accounting software, or nil.
 func (k *supplierSnapshot) numbered(number string) *entry {
 	if number == "" {
 		return nil
@@ -244,23 +252,23 @@ func clone(s site.Supplier) site.Supplier {
 	return s
 }
 
-// merge adds the names, numbers, bank accounts and blocked status of s to the supplier to.
-func merge(to *site.Supplier, s site.Supplier) {
-	for _, name := range append([]string{s.Name}, s.Also...) {
-		if name != "" && !hasName(to.Identity, name) {
-			to.Also = append(to.Also, name)
+// merge adds the names, numbers, bank accounts and blocked status of the supplier src to dst.
+func merge(dst *site.Supplier, src site.Supplier) {
+	for _, name := range append([]string{src.Name}, src.Also...) {
+		if name != "" && !hasName(dst.Identity, name) {
+			dst.Also = append(dst.Also, name)
 		}
 	}
-	to.VAT, to.Numbers = applySetDiff(to.VAT, nil, s.VAT), applySetDiff(to.Numbers, nil, s.Numbers)
-	for _, a := range s.Accounts {
-		if at := accountIndex(to.Accounts, a.Number); at < 0 {
-			to.Accounts = append(to.Accounts, a)
-		} else if a.Trusted && !to.Accounts[at].Trusted {
-			to.Accounts[at] = a
+	dst.VAT, dst.Numbers = applySetDiff(dst.VAT, nil, src.VAT), applySetDiff(dst.Numbers, nil, src.Numbers)
+	for _, a := range src.Accounts {
+		if at := accountIndex(dst.Accounts, a.Number); at < 0 {
+			dst.Accounts = append(dst.Accounts, a)
+		} else if a.Trusted && !dst.Accounts[at].Trusted {
+			dst.Accounts[at] = a
 		}
 	}
-	if s.IsBlocked() {
-		to.Blocked = s.Blocked
+	if src.IsBlocked() {
+		dst.Blocked = src.Blocked
 	}
 }
 

@@ -7,25 +7,23 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
-// mergeWithEarlier adds to a newly imported list the suppliers and details that only the earlier list has. It may
-// modify all.
-//
-// A new list is rarely complete: one program exports no accounts, another numbers the same companies differently,
-// and users have corrected some suppliers. A list therefore extends its predecessor, and overrides manual edits
-// only where it differs from that predecessor.
-func mergeWithEarlier(all, earlier []site.Supplier) []site.Supplier {
+// mergeWithEarlier returns a newly imported supplier list, extended with the suppliers and details that only the
+// earlier list has. It may modify imported. Merging is needed because a new list is rarely complete: one program
+// exports no accounts, another numbers the same companies differently, and users have corrected some suppliers. A
+// new list overrides manual edits only where it differs from the earlier list.
+func mergeWithEarlier(imported, earlier []site.Supplier) []site.Supplier {
 	if len(earlier) == 0 {
-		return all
+		return imported
 	}
-	current := indexed(all)
+	current := indexed(imported)
 	for _, old := range earlier {
 		if at, ok := current.same(old); ok {
-			fillMissingDetails(&all[at], old)
+			fillMissingDetails(&imported[at], old)
 		} else {
-			all = append(all, old)
+			imported = append(imported, old)
 		}
 	}
-	return all
+	return imported
 }
 
 // fillMissingDetails copies into s the details that s lacks and old has. Known accounts are kept if s lists none,
@@ -56,8 +54,9 @@ func fillMissingDetails(s *site.Supplier, old site.Supplier) {
 	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
 }
 
-// applyListChanges applies the differences between the supplier lists before and after to the manually edited
-// suppliers.
+// applyListChanges updates the manually edited suppliers when a new supplier list is activated. before is the old
+// list and after is the new one. A detail that differs between the two lists overwrites the manual value. Other
+// manual values are kept.
 func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
 	if len(e.Changed) == 0 {
 		return
@@ -120,8 +119,9 @@ func applySetDiff[T comparable](base, before, after []T) []T {
 	return base
 }
 
-// changedAccounts returns a copy of the manually edited accounts with the supplier list's changes from before to
-// after applied. An account that the list adds, or whose validity it changes, replaces the manual entry.
+// changedAccounts returns a supplier's manually edited bank accounts, updated for a new supplier list. before and
+// after are the supplier's accounts in the old and the new list. An account that the new list drops is removed. An
+// account that the new list adds or changes replaces the manual entry. edited is not modified.
 func changedAccounts(edited, before, after []site.Account) []site.Account {
 	edited = slices.DeleteFunc(slices.Clone(edited), func(a site.Account) bool {
 		return accountIndex(before, a.Number) >= 0 && accountIndex(after, a.Number) < 0

@@ -20,8 +20,9 @@ const (
 // systemActor is the actor recorded for revisions that the service creates automatically.
 const systemActor = "worker"
 
-// linkNotice links a notice to the invoices that it refers to. A reminder for an invoice that never arrived gets
-// an open question for a reviewer, because it is the only sign that an invoice was lost.
+// linkNotice links a notice, such as a payment reminder, to the invoices whose numbers it mentions. It stores the
+// links in next, the notice's new revision. If a reminder refers to an invoice that never arrived, linkNotice adds
+// a question for a reviewer, because the reminder is the only sign that the invoice was lost.
 func (b *Service) linkNotice(next *doc.Record) error {
 	next.Twins = slices.DeleteFunc(next.Twins, func(t doc.Twin) bool { return t.Answer == doc.TwinBeside })
 	seller := invoiceFacts{Facts: next.Result.Facts()}

@@ -133,14 +133,16 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	return nil, nil
 }
 
-// Findings returns the reasons for review that the supplier, the bank account and the addressee of r give.
+// Findings returns the reasons to review the document r that concern its supplier, bank account or addressee.
+// Examples are a blocked supplier, a new bank account, or an invoice addressed to another company.
 func (b *Service) Findings(r doc.Record) []doc.ReviewReason {
 	return slices.Concat(b.SupplierReasons(r), b.AddresseeReasons(r))
 }
 
-// Reserve claims the number of an invoice that is about to be done. If another invoice has claimed the
-// number in the meantime, Reserve adds a duplicate question to r. An invoice of the same supplier that was
-// finished in the meantime may raise the account question. Errors: Unavailable.
+// Reserve is the last check before the invoice r is marked as done. It claims the invoice number across the
+// cluster. If another invoice claimed that number first, Reserve adds a suspected duplicate to r for a reviewer to
+// resolve. Another invoice from the same supplier, finished in the meantime, may also put the bank account of r in
+// question. Errors: Unavailable.
 func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
 	if r.Result.Type != doc.TypeBooked {
 		return nil
@@ -192,6 +194,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 // duplicateMatch is a suspected duplicate together with the attributes that match.
 type duplicateMatch struct {
 	doc.Record
+	// names of the matching attributes, such as number or total
 	signs []string
 }
 
@@ -199,11 +202,12 @@ type duplicateMatch struct {
 // supplier is assumed to reuse numbers, for example by printing a contract number instead.
 const numberReuseThreshold = 2
 
-// dropReusedNumbers removes the matches with a different issue date if reviewers have marked enough of them as
-// different invoices, which shows that the number alone is no evidence.
-func dropReusedNumbers(own invoiceFacts, all []duplicateMatch) []duplicateMatch {
+// dropReusedNumbers filters an invoice's suspected duplicates when the supplier appears to reuse invoice numbers.
+// That is assumed once reviewers have answered "a different invoice" on numberReuseThreshold of the matches. Only
+// the matches with the same issue date as the invoice are then returned. Otherwise all matches are returned.
+func dropReusedNumbers(invoice invoiceFacts, matched []duplicateMatch) []duplicateMatch {
 	markedDifferent := 0
-	for _, f := range all {
+	for _, f := range matched {
 		for _, t := range f.Twins {
 			if t.Answer == doc.TwinAnother {
 				markedDifferent++
@@ -212,22 +216,22 @@ func dropReusedNumbers(own invoiceFacts, all []duplicateMatch) []duplicateMatch 
 		}
 	}
 	if markedDifferent < numberReuseThreshold {
-		return all
+		return matched
 	}
 	var out []duplicateMatch
-	for _, f := range all {
-		if f.Result.Facts().Issued == own.Issued {
+	for _, f := range matched {
+		if f.Result.Facts().Issued == invoice.Issued {
 			out = append(out, f)
 		}
 	}
 	return out
 }
 
-// openDuplicateQuestions returns up to maxSuspectedDuplicates of the matches in others that no reviewer has
-// resolved yet.
-func openDuplicateQuestions(r doc.Record, others []duplicateMatch) []doc.Twin {
+// openDuplicateQuestions returns the suspected duplicates of the document r that no reviewer has resolved yet, up
+// to maxSuspectedDuplicates. suspected lists the documents that look like r.
+func openDuplicateQuestions(r doc.Record, suspected []duplicateMatch) []doc.Twin {
 	var out []doc.Twin
-	for _, o := range others {
+	for _, o := range suspected {
 		if len(out) < maxSuspectedDuplicates && duplicateAnswer(r, o.ID) == "" && duplicateAnswer(o.Record, r.ID) != doc.TwinAnother {
 			out = append(out, doc.Twin{ID: o.ID, Signs: o.signs})
 		}
@@ -235,10 +239,11 @@ func openDuplicateQuestions(r doc.Record, others []duplicateMatch) []doc.Twin {
 	return out
 }
 
-// earlierRejection returns the rejection reason for r if a reviewer already marked it as a duplicate of one of
-// others, or marked one of others as its correction. Otherwise it returns nil.
-func earlierRejection(r doc.Record, others []duplicateMatch) *doc.Error {
-	for _, o := range others {
+// earlierRejection checks whether a reviewer's earlier answer already rules out the document r, and returns the
+// rejection reason or nil. suspected lists the documents that look like r. r is ruled out if it was marked as a
+// duplicate of such a document, or if such a document was marked as the correction that replaces r.
+func earlierRejection(r doc.Record, suspected []duplicateMatch) *doc.Error {
+	for _, o := range suspected {
 		switch {
 		case duplicateAnswer(r, o.ID) == doc.TwinSame:
 			return duplicateRejection(o.Record)

@@ -35,9 +35,10 @@ const (
 	maxKeptLists = 5
 )
 
-// supplierManifest is the control state entry that refers to the stored supplier lists and manual edits.
+// supplierManifest records which supplier lists and manual edits are stored in the object store. The manifest
+// itself is kept in the cluster's shared state.
 type supplierManifest struct {
-	Kept  []doc.SupplierList `json:"kept,omitempty"`  // newest first
+	Kept  []doc.SupplierList `json:"kept,omitempty"`  // the active list and earlier ones, newest first
 	Edits string             `json:"edits,omitempty"` // digest of the object with the manual edits
 	Salt  string             `json:"salt,omitempty"`  // for the hashes of deleted suppliers
 }
@@ -66,15 +67,17 @@ type supplierSnapshot struct {
 	list      []site.Supplier // as it was imported
 	edits     supplierEdits
 	manifest  supplierManifest
-	source    snapshotVersions
+	// versions of the data from which the snapshot was built
+	source snapshotVersions
 
 	listed   *index     // list, without the organisation itself and deleted suppliers
-	listSite *site.Site // of listed, at the same positions
-	edited   *index
-	hidden   map[int]bool        // positions in listed that edited replaces
-	aliases  map[string]string   // IDs of merged suppliers to the ID that remains
-	merged   map[string][]string // the reverse
-	site     *site.Site          // for extraction
+	listSite *site.Site // the suppliers of listed, at the same positions, in the form that extraction uses
+	// suppliers that users edited or merged
+	edited  *index
+	hidden  map[int]bool        // positions in listed that edited replaces
+	aliases map[string]string   // IDs of merged suppliers to the ID that remains
+	merged  map[string][]string // the reverse of aliases
+	site    *site.Site          // for extraction
 }
 
 // snapshotVersions identifies the versions of the data from which a supplierSnapshot was built.

@@ -85,8 +85,9 @@ func (b *Service) Supplier(id string) (site.Supplier, []doc.ID, error) {
 	return clone(e.Supplier), invoices, nil
 }
 
-// SetSupplier changes a supplier, or adds one if id is empty, and returns its ID. A block, and the expiry of an
-// account, stay unless s states them. Errors: Invalid, NotFound, Conflict.
+// SetSupplier replaces the details of the supplier with the given ID by s, or adds s as a new supplier if id is
+// empty. It returns the supplier's ID. The supplier's blocked status and account expiry dates are kept unless s
+// sets them. Errors: Invalid, NotFound, Conflict.
 func (b *Service) SetSupplier(ctx context.Context, id string, s site.Supplier) (string, error) {
 	s, err := s.Clean()
 	if err != nil {
@@ -221,8 +222,10 @@ func (b *Service) updateEdits(ctx context.Context, fn func(k *supplierSnapshot, 
 	return b.updateManifest(ctx, func(k *supplierSnapshot, _ *supplierManifest, e *supplierEdits) error { return fn(k, e) })
 }
 
-// updateManifest applies fn to copies of the supplier manifest and the manual edits and stores both, retrying
-// after a concurrent update. It then deletes unreferenced objects and reloads the suppliers.
+// updateManifest changes the stored supplier data by compare-and-swap. fn receives the current snapshot k, and
+// modifies h and e, which are copies of the manifest of stored lists and of the manual edits. fn is called again
+// after a concurrent update. On success, updateManifest deletes the objects that are no longer referenced and
+// reloads the suppliers.
 func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error) error {
 	for range maxCASAttempts {
 		if err := b.reloadSuppliers(ctx); err != nil {
@@ -258,8 +261,9 @@ func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapsho
 	return doc.Errorf(doc.Unavailable, "too many concurrent supplier changes: try again")
 }
 
-// deleteUnreferenced deletes the stored supplier lists and edits that the manifest before refers to and the
-// manifest after does not.
+// deleteUnreferenced deletes the stored supplier lists and manual edits that are no longer needed after a change
+// of the manifest. It deletes the objects that the old manifest, before, refers to and the new one, after, does
+// not.
 func (b *Service) deleteUnreferenced(ctx context.Context, before, after supplierManifest) error {
 	names := func(h supplierManifest) []string {
 		out := []string{h.Edits}

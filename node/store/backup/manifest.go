@@ -49,9 +49,9 @@ func ReadManifest(r io.Reader) (Manifest, error) {
 // Incremental reports whether the backup needs a base.
 func (m Manifest) Incremental() bool { return !m.After.IsZero() }
 
-// CheckBase returns a Conflict error that names the missing backup, unless the
-// backups that are complete up to restoredUntil include the base of m. The zero
-// time means that no backup has been restored.
+// CheckBase checks that an incremental backup can be restored, which requires that the backup it builds on was
+// restored first. restoredUntil is the time up to which backups have been restored, or zero if none has. If there
+// is a gap, CheckBase returns a Conflict error that names the missing backup. A full backup always passes.
 func (m Manifest) CheckBase(restoredUntil time.Time) error {
 	needed := m.After
 	if needed.Nanosecond() == 0 {

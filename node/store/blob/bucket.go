@@ -64,9 +64,10 @@ func PutInto(ctx context.Context, b Bucket, key string, r io.Reader, size int64)
 	return b.PutBytes(ctx, key, body, func() {})
 }
 
-// DownloadToSpool copies the object with the given key from r to a temporary file in dir, because readers need
-// random access, and verifies it against any digest in its key. It calls progress whenever bytes arrive, and
-// translates errors of the copy with translate.
+// DownloadToSpool saves a download to a temporary file in dir and returns that file, because readers need random
+// access. r is the content of the object with the given key. If the key contains a digest, the content is verified
+// against it. progress is called whenever bytes arrive. An error from the copy is passed through translate before
+// it is returned.
 func DownloadToSpool(dir, key string, r io.Reader, progress func(), translate func(error) error) (File, error) {
 	tmp, err := NewSpoolFile(dir)
 	if err != nil {

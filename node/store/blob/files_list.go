@@ -10,10 +10,11 @@ import (
 	"github.com/recto-edge/recto/node/store/blob/walk"
 )
 
-// List calls fn for each object whose key begins with prefix and sorts after after, in key order. It omits health
-// check probes, and holds at most some names of one folder per level in memory. It implements Store.
-func (s *Files) List(ctx context.Context, prefix, after string, fn func(Info) error) error {
-	return s.names(ctx, prefix, after, func(key string) error {
+// List calls fn, in key order, for each object whose key begins with prefix. Keys up to and including startAfter
+// are skipped, and so are the objects written by health checks. Memory use is limited to a page of names per
+// directory level. It implements Store.
+func (s *Files) List(ctx context.Context, prefix, startAfter string, fn func(Info) error) error {
+	return s.names(ctx, prefix, startAfter, func(key string) error {
 		info, err := os.Lstat(s.path(key))
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil // deleted meanwhile
@@ -42,13 +43,13 @@ func Names(ctx context.Context, s Store, prefix string, fn func(key string) erro
 	return s.List(ctx, prefix, "", func(i Info) error { return fn(i.Key) })
 }
 
-// names calls fn for each key that begins with prefix and sorts after after, omitting health check probes. If fn
-// returns Stop, names returns nil.
-func (s *Files) names(ctx context.Context, prefix, after string, fn func(key string) error) error {
+// names calls fn for each object key that begins with prefix. Keys up to and including startAfter are skipped, and
+// so are the objects written by health checks. If fn returns Stop, the listing ends without an error.
+func (s *Files) names(ctx context.Context, prefix, startAfter string, fn func(key string) error) error {
 	if err := CheckPrefix(prefix); err != nil {
 		return err
 	}
-	err := walk.Keys(ctx, s.root, prefix, after, s.readDir, func(key string) error {
+	err := walk.Keys(ctx, s.root, prefix, startAfter, s.readDir, func(key string) error {
 		if IsProbe(key) { // a replicated probe would never be deleted, because only this node deletes it
 			return nil
 		}

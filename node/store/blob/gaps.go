@@ -13,11 +13,12 @@ type Gaps struct {
 	reasons []string
 }
 
+// gapsKey is the context key under which AllowGaps stores its *Gaps.
 type gapsKey struct{}
 
-// AllowGaps returns a context under which a replicated store lists the objects of
-// the reachable nodes, instead of failing, when an unreachable node may hold the only
-// copy of some. The returned Gaps records each such case.
+// AllowGaps returns a context that permits incomplete object listings. Normally a replicated store fails a listing
+// if an unreachable node may hold the only copy of an object. With this context, the store lists what the
+// reachable nodes hold instead, and records the reason in the returned Gaps.
 func AllowGaps(ctx context.Context) (context.Context, *Gaps) {
 	g := &Gaps{}
 	return context.WithValue(ctx, gapsKey{}, g), g

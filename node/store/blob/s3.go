@@ -35,8 +35,9 @@ type S3Config struct {
 
 // S3 is a Store in a bucket on Amazon S3 or a compatible server.
 type S3 struct {
-	c      *minio.Client
-	cfg    S3Config
+	c   *minio.Client
+	cfg S3Config
+	// converts S3 errors to coded errors
 	codes  s3err.Server
 	bucket string
 	seen   atomic.Int64 // when the bucket was last seen to exist, in Unix nanoseconds
@@ -215,17 +216,17 @@ func (s *S3) Stat(ctx context.Context, key string) (Info, error) {
 	return Info{Key: key, Size: info.Size, Modified: info.LastModified}, nil
 }
 
-// List calls fn for each object whose key begins with prefix and sorts after after, in key order. It implements
-// Store.
-func (s *S3) List(ctx context.Context, prefix, after string, fn func(Info) error) error {
+// List calls fn, in key order, for each object whose key begins with prefix. Keys up to and including startAfter
+// are skipped. It implements Store.
+func (s *S3) List(ctx context.Context, prefix, startAfter string, fn func(Info) error) error {
 	if err := CheckPrefix(prefix); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the client's listing when fn does
 	opts := minio.ListObjectsOptions{Prefix: s.cfg.Prefix + prefix, Recursive: true}
-	if after != "" {
-		opts.StartAfter = s.cfg.Prefix + after
+	if startAfter != "" {
+		opts.StartAfter = s.cfg.Prefix + startAfter
 	}
 	for o := range s.c.ListObjectsIter(ctx, s.bucket, opts) {
 		if o.Err != nil {

@@ -119,8 +119,8 @@ func (s *S3) explainNotFound(ctx context.Context, err error) error {
 	return err
 }
 
-// probeBucket lists at most one object and returns the error, if any, which unlike that of a HEAD request includes
-// the cause.
+// probeBucket tests access to the bucket by listing at most one object, and returns any error. Unlike the error of
+// a HEAD request, the error of a listing includes the cause.
 func (s *S3) probeBucket(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

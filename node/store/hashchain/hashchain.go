@@ -29,6 +29,7 @@ import (
 
 // Link is the header that chains an entry to the previous entry of the same node.
 type Link struct {
+	// ID of the node that wrote the entry
 	Member string    `json:"member"`
 	Number uint64    `json:"number"` // 1 for the first
 	Prev   string    `json:"prev"`   // SHA-256 of the previous entry as stored; empty for the first
@@ -59,12 +60,14 @@ func (l Last) digest() string {
 
 // Config identifies the writing node and where its chain is stored.
 type Config struct {
+	// ID of this node
 	Member string
 	File   string // local file for the last entry
 	Store  blob.Store
 	State  setting.Store
-	Ends   Ends
-	Name   string // name of the log in messages, such as "the egress log"
+	// where the end of each node's chain is published in State
+	Ends Ends
+	Name string // name of the log in messages, such as "the egress log"
 	// Later returns this node's last entry in the store if it is newer than behind, the last entry on disk, and
 	// nil otherwise.
 	Later func(ctx context.Context, behind Last) (*Last, error)
@@ -133,8 +136,9 @@ func (w *Writer) loadLocked(ctx context.Context) error {
 	return nil
 }
 
-// Append calls build to create the next entry and its key, stores the entry and returns its number. After an error
-// the entry may exist nevertheless; it is then written again before the next entry.
+// Append adds an entry to this node's hash chain and returns the entry's number. build receives the header that
+// links to the previous entry, and returns the storage key and the encoded entry. After an error the entry may
+// exist nevertheless; it is then written again before the next entry.
 func (w *Writer) Append(ctx context.Context, build func(Link) (key string, entry []byte, err error)) (uint64, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -201,10 +205,11 @@ type End struct {
 	At     time.Time `json:"at"`
 }
 
-// Ends locates the published chain ends in the shared state: the kind, and the key prefix before each node's ID.
+// Ends specifies where in the cluster's shared state each node publishes the last entry of its hash chain. Kind is
+// the kind of setting. The key is Prefix followed by the node's ID.
 type Ends struct{ Kind, Prefix string }
 
-// Of returns the published chain ends by node ID.
+// Of reads from s the last hash chain entry that each node has published, and returns those entries by node ID.
 func (e Ends) Of(s setting.Store) (map[string]End, error) {
 	out := map[string]End{}
 	for _, end := range setting.NewGroup[End](s, e.Kind).List(e.Prefix) {

@@ -4,13 +4,17 @@ import "fmt"
 
 // Verifier checks the entries of one node's hash chain in order and collects the problems that it finds.
 type Verifier struct {
+	// ID of the node whose chain is verified
 	Member string
 	Told   End // the published end of the chain; Number 0: unknown
 
 	Problems []string
 
+	// number of the entry expected next
 	next uint64
+	// digest of the previous entry
 	prev string
+	// the published last entry has been found
 	seen bool
 }
 
@@ -25,8 +29,8 @@ func (f *Verifier) Expects(number uint64) bool { return number == max(f.next, 1)
 // Entry verifies the next entry, given its link and its stored bytes.
 func (f *Verifier) Entry(l Link, raw []byte) { f.AddDigest(l, Digest(raw)) }
 
-// AddDigest verifies the next entry, given its link and digest: its node, its number and its reference to the
-// previous entry.
+// AddDigest verifies the next entry of the hash chain, given the entry's header l and its digest. It records a
+// problem if the entry names another node, has the wrong number, or does not refer to the previous entry's digest.
 func (f *Verifier) AddDigest(l Link, digest string) {
 	f.next = max(f.next, 1)
 	if l.Member != f.Member {

@@ -55,9 +55,9 @@ func (q *Queue) Durable(ctx context.Context, name string, fn func(context.Contex
 	return nil
 }
 
-// fetchAndProcess fetches one batch of messages for the durable consumer called name, waiting at most idlePoll,
-// and passes their revisions to fn. It marks unacknowledged messages as in progress, so that they are not
-// redelivered to another node.
+// fetchAndProcess fetches one batch of document revisions from a durable consumer and passes them to fn. name is
+// the consumer's name. The fetch waits at most idlePoll. Messages are marked as in progress until they are
+// acknowledged, so that the broker does not redeliver them to another node.
 func (q *Queue) fetchAndProcess(ctx context.Context, name string, consumer jetstream.Consumer, fn func(context.Context, []Revision) error) error {
 	fetchCtx, cancel := context.WithTimeout(ctx, idlePoll)
 	defer cancel()

@@ -20,9 +20,10 @@ func (q *Queue) Erase(ctx context.Context, id doc.ID, seq uint64) error {
 	return nil
 }
 
-// Drop deletes the revisions of a document before seq that have no extracted values, and returns their number. It does
-// not overwrite their bytes, which would rewrite a whole block of the log each time. Revisions with values therefore stay:
-// Erase can only overwrite a message that still exists.
+// Drop compacts the log by deleting old revisions of a document, and returns how many it deleted. It deletes only
+// revisions that precede the sequence number seq and hold no extracted values. The deleted bytes are not
+// overwritten, because that would rewrite a whole block of the log each time. Revisions with values are kept so
+// that Erase can still overwrite them later.
 func (q *Queue) Drop(ctx context.Context, id doc.ID, seq uint64) (int, error) {
 	n, err := q.deleteBefore(ctx, id, seq, func(s jetstream.Stream, e entry) (bool, error) {
 		if r, err := e.record(); err == nil && r.Result != nil {
@@ -36,7 +37,8 @@ func (q *Queue) Drop(ctx context.Context, id doc.ID, seq uint64) (int, error) {
 	return n, nil
 }
 
-// deleteBefore calls del with each revision of a document before sequence seq, and counts those that del deletes.
+// deleteBefore visits each log message of a document that precedes the sequence number seq. It calls del for each,
+// which may delete the message and returns true if it did. The result is the number of deleted messages.
 func (q *Queue) deleteBefore(ctx context.Context, id doc.ID, seq uint64, del func(jetstream.Stream, entry) (bool, error)) (deleted int, err error) {
 	s, err := q.js.Stream(ctx, logStream)
 	if err != nil {

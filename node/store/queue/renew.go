@@ -175,8 +175,9 @@ func (q *Queue) Identity(ctx context.Context) (Identity, error) {
 	return Identity{ID: m[logIDKey], Renewed: m[renewedKey] != ""}, nil
 }
 
-// streamConfigs returns the initial configurations of the document and state streams. Each call generates a new
-// log ID.
+// streamConfigs returns the initial JetStream configurations of the log's two streams. docs is for the stream of
+// document revisions, and state is for the stream of small values such as requeue counts. Each call generates a
+// new log ID.
 func (q *Queue) streamConfigs() (docs, state jetstream.StreamConfig) {
 	maxBytes := q.cfg.MaxBytes
 	if maxBytes <= 0 {
@@ -197,8 +198,8 @@ func (q *Queue) streamConfigs() (docs, state jetstream.StreamConfig) {
 	return docs, state
 }
 
-// ReadAside calls fn, in log order, for every revision of an old log whose files were moved aside and are served
-// by b.
+// ReadAside reads an old document log that was set aside when the log was recreated. b is a broker started on the
+// old log's files. fn is called for every revision, in log order.
 func ReadAside(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record) error) error {
 	user, password := b.Credentials()
 	nc, err := connect(b, user, password, "aside", slog.New(slog.DiscardHandler))

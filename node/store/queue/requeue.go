@@ -13,9 +13,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// requeueCount counts the deliveries of a queued revision that do not count as attempts. The broker counts all
-// deliveries, so this count is stored separately and survives restarts.
+// requeueCount records how often a queued document was put back in the queue without using up a processing
+// attempt. The broker counts every delivery, so this count is stored separately. It survives restarts.
 type requeueCount struct {
+	// log sequence number of the queued revision
 	Sequence uint64 `json:"seq"`
 	Count    int    `json:"count"`
 }
@@ -27,7 +28,8 @@ type unsavedRequeues struct {
 	byDocument map[doc.ID]requeueCount
 }
 
-// add adds n, which may be negative, to the count for the revision at seq and returns the new count.
+// add changes a document's in-memory requeue count by n, which may be negative, and returns the new count. seq is
+// the log sequence number of the queued revision. A count that belongs to another revision is reset first.
 func (u *unsavedRequeues) add(id doc.ID, seq uint64, n int) int {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -73,7 +75,8 @@ func (w *worker) countRequeue(ctx context.Context, id doc.ID, seq uint64) {
 	w.q.unsaved.add(id, seq, -unsaved)
 }
 
-// totalRequeues returns how many deliveries of the revision at seq do not count as attempts.
+// totalRequeues returns how often a document was put back in the queue without using up a processing attempt. seq
+// is the log sequence number of the queued revision.
 func (w *worker) totalRequeues(ctx context.Context, id doc.ID, seq uint64) (int, error) {
 	saved, err := w.loadRequeues(ctx, id, seq)
 	return saved + w.q.unsaved.add(id, seq, 0), err

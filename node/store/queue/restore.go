@@ -32,8 +32,9 @@ func (q *Queue) Restore(ctx context.Context, rec doc.Record) (bool, error) {
 	}
 }
 
-// RestoreAll appends the archived revisions that the log has lost, one each of many documents, with few syncs. It
-// returns the number restored, and stops at the first revision that cannot be restored.
+// RestoreAll appends archived revisions to a log that has lost them, batching the writes to save disk syncs. recs
+// holds one revision per document. Revisions that the log still has are skipped. It returns the number restored,
+// and stops at the first revision that cannot be restored.
 func (q *Queue) RestoreAll(ctx context.Context, recs []doc.Record) (restored int, err error) {
 	waiting := make([]*pending, len(recs))
 	for i, rec := range recs {
@@ -92,8 +93,9 @@ func (q *Queue) restore(ctx context.Context, rec doc.Record) (bool, error) {
 	return err == nil, err
 }
 
-// Merge adds to the log whatever a node's local revision of a document contains and the log lacks; see doc.Merge.
-// It reports whether it appended a revision.
+// Merge brings a document in the log up to date with local, the revision that this node has stored. If local
+// contains changes that the log lacks, Merge appends a revision that combines the two; see doc.Merge. It reports
+// whether it appended a revision.
 func (q *Queue) Merge(ctx context.Context, local doc.Record) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Timeout)
 	defer cancel()
@@ -132,8 +134,9 @@ func (q *Queue) appendAfter(ctx context.Context, rec doc.Record, seq uint64) err
 	return err
 }
 
-// encodeJob encodes a restored revision as a log message. A revision in the processing state gets the subject of a
-// queued job, because the queued revision that was its job may be lost.
+// encodeJob encodes a revision as a log message, for restoring it to the log. If the document was being processed,
+// the message gets the subject of a queued job, so that a worker picks the document up again. This is needed
+// because the original job may be lost.
 func (q *Queue) encodeJob(rec doc.Record) (*nats.Msg, error) {
 	m, err := q.encode(rec)
 	if err == nil && rec.State == doc.StateReading {

@@ -47,8 +47,9 @@ func (l *Log) writeCheckpoint() {
 	}
 }
 
-// consumeCheckpoint schedules a full comparison of every sink, except for the archive if a valid shutdown
-// checkpoint exists. It deletes the checkpoint, so that a killed process leaves none.
+// consumeCheckpoint decides at start-up which sinks (the archive and external databases) must be compared in full
+// with the index. It schedules all of them, but skips the archive if a valid checkpoint from a clean shutdown
+// exists. It deletes the checkpoint, so that a killed process leaves none.
 func (l *Log) consumeCheckpoint() {
 	l.scheduleFullComparison()
 	path := filepath.Join(l.cfg.Dir, checkpointFile)

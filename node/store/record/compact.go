@@ -107,8 +107,8 @@ func (l *Log) compactBatch(ctx context.Context, q *queue.Queue, cutoff time.Time
 	return scanned, l.saveMark(m)
 }
 
-// isCompactable reports whether r is the latest revision of a settled document that is not erased and has earlier
-// revisions.
+// isCompactable reports whether the revisions that precede r may be removed from the log. r must be the document's
+// latest revision and not its first. The document must have finished processing and must not be erased.
 func (l *Log) isCompactable(r doc.Record) bool {
 	latest, known := l.index().Get(r.ID)
 	return known && r.Revision > 1 && r.Revision == latest.Revision && latest.State.Settled() && latest.State != doc.StateErased
@@ -134,9 +134,10 @@ func (l *Log) allSinksHave(ctx context.Context, r doc.Record) (bool, error) {
 	return true, nil
 }
 
-// dropSuperseded removes from the log the revisions that precede those in latest, and returns the updated log
-// marker. It first saves m, which records how many messages may be removed, so that a crash midway is not mistaken
-// for damage, nor concurrent damage for compaction.
+// dropSuperseded compacts the log by removing older revisions of some documents. latest holds the newest revision
+// of each of those documents. m is the log marker, this node's saved record of the log's ID and known gaps; the
+// updated marker is returned. Before removing anything, dropSuperseded saves m with the number of messages that
+// may be removed. That lets a restart tell an interrupted compaction from damage to the log.
 func (l *Log) dropSuperseded(ctx context.Context, q *queue.Queue, m logMark, latest []Revision) (logMark, error) {
 	if err := l.saveMark(m); err != nil {
 		return m, err

@@ -30,8 +30,9 @@ func (l *Log) scheduleFullComparison() {
 	}
 }
 
-// compareLoop compares index and sink until ctx is done: in full when an inconsistency is suspected, and otherwise
-// one ID prefix per comparePeriod.
+// compareLoop keeps checking that the feed's sink has the same revisions as this node's index, until ctx is done.
+// It compares all documents when an inconsistency is suspected. Otherwise it compares the documents with one ID
+// prefix every comparePeriod.
 func (f *feed) compareLoop(ctx context.Context) {
 	last, failed, round := time.Now(), false, 0
 	for background.Pause(ctx, comparePause) {
@@ -55,9 +56,10 @@ func (f *feed) compareLoop(ctx context.Context) {
 	}
 }
 
-// reconcile finds the documents for which the index is behind the archive or the sink lacks revisions, and repairs
-// them. A recent append can look like a difference, so each document is rechecked. Only IDs that begin with
-// idPrefix are compared.
+// reconcile compares the feed's sink with this node's index and repairs the differences. Only documents whose ID
+// begins with idPrefix are compared. Revisions that the sink lacks are delivered to it. If the sink is the archive
+// and has newer revisions, the index is updated. Each difference is rechecked first, because a recent append can
+// look like one.
 func (f *feed) reconcile(ctx context.Context, idPrefix string) error {
 	stale, lacking, err := f.findDifferences(ctx, idPrefix)
 	if err != nil {
@@ -77,8 +79,9 @@ func (f *feed) reconcile(ctx context.Context, idPrefix string) error {
 	return errors.Join(errs...)
 }
 
-// findDifferences compares the index with the sink for the documents whose ID begins with idPrefix. It returns
-// those for which the index is behind the sink (stale), and those for which the sink lacks revisions (lacking).
+// findDifferences compares the feed's sink with this node's index, for the documents whose ID begins with
+// idPrefix. stale lists the documents that are missing or out of date in the index. lacking lists the documents
+// for which the sink is missing revisions.
 func (f *feed) findDifferences(ctx context.Context, idPrefix string) (stale, lacking []doc.ID, err error) {
 	next := pagedIterator(func(after doc.ID) ([]doc.Record, error) { return f.l.index().Heads(idPrefix, after, 1000) })
 	indexed, more, err := next()
@@ -111,14 +114,16 @@ func (f *feed) findDifferences(ctx context.Context, idPrefix string) (stale, lac
 	return stale, lacking, err
 }
 
-// pagedIterator returns an iterator over the records that page fetches. page returns the next records after an ID.
-func pagedIterator(page func(after doc.ID) ([]doc.Record, error)) func() (doc.Record, bool, error) {
+// pagedIterator turns a function that fetches records page by page into an iterator over single records. fetchPage
+// returns the records that follow the given ID, or none at the end. Each call of the iterator returns the next
+// record, or false when none is left.
+func pagedIterator(fetchPage func(after doc.ID) ([]doc.Record, error)) func() (doc.Record, bool, error) {
 	var buffered []doc.Record
 	var last doc.ID
 	return func() (doc.Record, bool, error) {
 		if len(buffered) == 0 {
 			var err error
-			if buffered, err = page(last); err != nil || len(buffered) == 0 {
+			if buffered, err = fetchPage(last); err != nil || len(buffered) == 0 {
 				return doc.Record{}, false, err
 			}
 		}

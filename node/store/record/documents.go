@@ -30,8 +30,9 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	return r, nil
 }
 
-// unmask restores the stored file name of a document split from a batch, if r was read with a limited access scope
-// that hides the name. This prevents the masked name from being written back.
+// unmask returns r with its real file name restored. A user with a limited access scope sees a masked name for a
+// document that was split from a batch. Restoring the name prevents the masked name from being written back to the
+// log.
 func (l *Log) unmask(r doc.Record) doc.Record {
 	if r.Channel == sight.BatchChannel && r.Name == sight.MaskedName(r.Name) {
 		if stored, err := l.getUnscoped(r.ID); err == nil {

@@ -13,7 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
-// feed delivers revisions from the log to one sink.
+// feed copies document revisions from the log to one sink. A sink is a destination such as the archive or an
+// external database.
 type feed struct {
 	l               *Log
 	sink            Sink
@@ -122,8 +123,9 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 	return nil
 }
 
-// reportHealth reports the sink's health to Config.Report: as behind with the text problem if that is not empty,
-// or else with a summary of any rejected revisions, and otherwise as working.
+// reportHealth reports the health of the feed's sink to Config.Report. problem describes a current failure, or is
+// empty if there is none. The sink is reported as behind if there is a problem or if it has rejected revisions.
+// Otherwise it is reported as working.
 func (f *feed) reportHealth(problem string) {
 	state, name := Works, f.sink.Name()
 	if problem == "" {

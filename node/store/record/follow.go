@@ -13,8 +13,9 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// followLog applies the log to the index until ctx is done. A truncated log is repaired from the archive and then
-// followed again. Jobs sent to indexPaused run while the index has no writer.
+// followLog keeps this node's index up to date with the document log until ctx is done. If the log turns out to be
+// truncated, followLog repairs it from the archive and continues. It also runs the functions sent on
+// l.indexPaused, and writes nothing to the index while one runs.
 func (l *Log) followLog(ctx context.Context, q *queue.Queue) {
 	for ctx.Err() == nil {
 		inner, cancel := context.WithCancel(ctx)
@@ -78,7 +79,8 @@ func (l *Log) resetIndex(ctx context.Context, q *queue.Queue) error {
 // logEndUnknown is the value of completeAt for a lost index until the log is up and its end is known.
 const logEndUnknown = math.MaxUint64
 
-// setRebuildTarget sets completeAt to the current end of the log if the index was lost.
+// setRebuildTarget records how far a lost index must be rebuilt before it counts as complete. The target is the
+// current end of the log, and is stored in l.completeAt. It does nothing if the target is already known.
 func (l *Log) setRebuildTarget(ctx context.Context, q *queue.Queue) error {
 	if l.completeAt.Load() != logEndUnknown {
 		return nil
@@ -112,8 +114,9 @@ func (l *Log) reportIndex() {
 // may need a moment to expose all its messages.
 const truncationGrace = 10 * time.Second
 
-// confirmTruncated reports whether the log ends before the index's position throughout truncationGrace. On a
-// single node it returns true at once.
+// confirmTruncated double-checks a suspicion that the document log has lost its newest messages. It returns true
+// if the log's end stays behind the index's position for the whole of truncationGrace. On a single node it returns
+// true at once.
 func (l *Log) confirmTruncated(ctx context.Context, q *queue.Queue) bool {
 	if l.cfg.Members.Alone() {
 		return true

@@ -70,8 +70,9 @@ func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
 	return errors.Join(refused, err)
 }
 
-// Stored is called when another node has stored an object on this node. An intake record is passed to the sweep,
-// because its node may die before appending it to the log.
+// Stored is called when another node has replicated the object with the given key to this node. If the object
+// records an accepted upload, this node notes it for a later check. The other node may die before it appends the
+// upload to the log, and this node then appends it instead.
 func (l *Log) Stored(key string) {
 	if strings.HasPrefix(key, arrivalsPrefix) {
 		l.intake.Heard(key)
@@ -109,13 +110,14 @@ type intakeStore struct {
 	dir    string         // on the disk that buffers uploads, including those bound for a bucket
 }
 
-// Keys calls fn for each key with the given prefix. With replicated storage it lists only local objects: each node
-// sweeps its own, and every record is on two nodes.
-func (s intakeStore) Keys(ctx context.Context, prefix, after string, fn func(key string, stored time.Time) error) error {
+// Keys calls fn with the key and storage time of each object whose key has the given prefix and sorts later than
+// startAfter. With replicated storage it lists only the objects on this node. That is enough, because each node
+// checks its own upload records and every record is on two nodes.
+func (s intakeStore) Keys(ctx context.Context, prefix, startAfter string, fn func(key string, stored time.Time) error) error {
 	if s.copies == nil {
-		return s.Plain.Keys(ctx, prefix, after, fn)
+		return s.Plain.Keys(ctx, prefix, startAfter, fn)
 	}
-	return s.copies.ListLocal(ctx, prefix, after, func(i blob.Info) error { return fn(i.Key, i.Modified) })
+	return s.copies.ListLocal(ctx, prefix, startAfter, func(i blob.Info) error { return fn(i.Key, i.Modified) })
 }
 
 // Free returns the free space on the disk in bytes.

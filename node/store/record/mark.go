@@ -14,8 +14,9 @@ import (
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
-// logMark identifies the log from which this node's index was derived. It is written only when log and archive are
-// known to be consistent, so that an interrupted repair starts again.
+// logMark is a node's saved record of the document log that its index was built from. Comparing it with the actual
+// log reveals a replaced or damaged log. It is written only when log and archive are known to be consistent, so
+// that an interrupted repair starts again.
 type logMark struct {
 	ID   string `json:"id"`
 	Gaps uint64 `json:"gaps"` // messages known to be lost and restored as later messages
@@ -24,14 +25,16 @@ type logMark struct {
 	Dropping *pendingCompaction `json:"dropping,omitempty"` // compaction in progress when the mark was written
 }
 
-// pendingCompaction bounds how many messages may have been removed since the mark was written.
+// pendingCompaction describes a log compaction that was about to start. It is saved so that, after a crash,
+// messages removed by compaction are not mistaken for damage to the log.
 type pendingCompaction struct {
 	Gone uint64 `json:"gone"` // messages already removed before the compaction
 	Most uint64 `json:"most"` // maximum number that the compaction removes
 }
 
-// accountsFor reports whether an interrupted log compaction can explain that a total of removed messages are
-// missing from the log. It returns false if d is nil.
+// accountsFor reports whether this interrupted compaction explains the messages missing from the log. removed is
+// the total number of missing messages. It must lie between d.Gone and d.Gone+d.Most. The result is false if d is
+// nil.
 func (d *pendingCompaction) accountsFor(removed uint64) bool {
 	return d != nil && removed >= d.Gone && removed-d.Gone <= d.Most
 }

@@ -15,9 +15,9 @@ import (
 // maxSinkBatch is the maximum number of revisions per batch for a Positioned sink.
 const maxSinkBatch = 500
 
-// followLoop feeds the log to a sink that stores its own position, until ctx is done. It passes each new error to
-// onError. After an attempt that made progress it retries at once, so that a flaky connection does not cost a
-// second per failure.
+// followLoop copies new revisions from the log to the sink s until ctx is done. s stores its own position in the
+// log. Each new error is passed to onError. An attempt that made progress is retried at once, so that a flaky
+// connection does not cost a second per failure.
 func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, onError func(error)) {
 	lastErr := ""
 	f.batchLimit = maxSinkBatch
@@ -35,8 +35,9 @@ func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, onE
 	}
 }
 
-// followOnce streams the log to a Positioned sink while this node is the leader, and reports whether it made
-// progress. A sink that is new, or whose position is in another log, is first loaded from the archive.
+// followOnce streams new revisions from the log to the sink s, until an error occurs or this node stops being the
+// leader. s stores its own position in the log. If s is new, or its position refers to another log, it is loaded
+// from the archive instead. progressed is true if anything was delivered.
 func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (progressed bool, err error) {
 	ctx, done, isLeader := f.leadsSink(ctx)
 	defer done()
@@ -74,8 +75,9 @@ func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (pr
 	return progressed, err
 }
 
-// initialLoad writes to a sink the latest archived revision of every document that the sink lacks, and then sets
-// its position in this log. Revisions that are not archived yet are found by a later comparison.
+// initialLoad fills the sink s from the archive, with the latest revision of every document that s lacks. It then
+// moves the sink's stored position to the end that the log had when the load began. from is the sink's position
+// before the load. Revisions that are not archived yet are delivered by a later comparison.
 func (f *feed) initialLoad(ctx context.Context, q *queue.Queue, s Positioned, from Position) error {
 	_, last, err := q.Bounds(ctx)
 	if err != nil {

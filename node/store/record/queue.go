@@ -91,8 +91,8 @@ func (l *Log) SetReplicas(ctx context.Context, n int, leaving []string) error {
 	return q.SetReplicas(ctx, n, nil)
 }
 
-// Recall redelivers everything that consumers received from seq onwards. A replica that had lost messages may have
-// caused the consumers to skip them.
+// Recall makes the broker deliver the log again to its consumers, starting at the sequence number seq. It is
+// needed when a replica of the log had lost messages, because the consumers may have skipped them.
 func (l *Log) Recall(ctx context.Context, seq uint64) error {
 	q, err := l.currentQueue()
 	if err != nil {

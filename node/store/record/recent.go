@@ -56,7 +56,8 @@ func (r *unverifiedSet) olderThan(before time.Time) map[doc.ID]time.Time {
 	return out
 }
 
-// markVerified removes a document from the set, unless a revision has arrived since the time arrived.
+// markVerified removes a document from the set after it was found in the sink. arrived is the arrival time of the
+// revision that was checked. If a newer revision has arrived since, the document stays in the set.
 func (r *unverifiedSet) markVerified(id doc.ID, arrived time.Time) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -65,8 +66,8 @@ func (r *unverifiedSet) markVerified(id doc.ID, arrived time.Time) {
 	}
 }
 
-// checkRecent backfills recent revisions that should have reached the sink by now. On a node that is not the
-// leader it only discards old entries.
+// checkRecent checks that recently changed documents have reached the sink, and delivers any revisions that are
+// missing. Only the leader does this. Other nodes just discard old entries from their list of documents to check.
 func (f *feed) checkRecent(ctx context.Context) {
 	ctx, done, isLeader := f.leadsSink(ctx)
 	defer done()

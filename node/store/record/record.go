@@ -102,7 +102,7 @@ type Log struct {
 	indexPaused chan func()   // jobs that run while the index has no writer
 	waiting     *pendingDocs
 
-	made       time.Time // keeps its monotonic clock reading
+	made       time.Time // when the Log was created; keeps its monotonic clock reading
 	clock      clockWatch
 	redelivery orphanedJobs // used only by the redelivery goroutine
 

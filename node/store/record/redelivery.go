@@ -22,10 +22,10 @@ const (
 // orphanedJobs tracks since when each delivered job has had no node working on it.
 type orphanedJobs struct{ since map[queue.HandedOut]time.Time }
 
-// overdueConsumers records the currently delivered jobs and returns the names of the consumers of those that no
-// node has worked on for redeliverAfter. isProcessing reports whether a node is working on a document. Other
-// shared consumers acknowledge within moments, so their deliveries always count as orphaned; redelivering them is
-// harmless.
+// overdueConsumers finds delivered jobs that no node has worked on for redeliverAfter, and returns the names of
+// their consumers. delivered lists the current unacknowledged deliveries; their times are remembered between
+// calls. isProcessing reports whether any node is working on a document. Deliveries that are not processing jobs
+// always count as idle: they are normally acknowledged within moments, and redelivering them is harmless.
 func (d *orphanedJobs) overdueConsumers(now time.Time, delivered []queue.HandedOut, isProcessing func(doc.ID) bool) (overdue []string) {
 	since := map[queue.HandedOut]time.Time{}
 	for _, h := range delivered {

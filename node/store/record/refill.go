@@ -64,8 +64,9 @@ func (l *Log) refillIfRecreated(ctx context.Context) {
 	}
 }
 
-// restorePredecessor merges the revision before r from the index into the log, and reports whether the log lacked
-// it. This lets an append succeed on a just-recreated log without waiting for the refill.
+// restorePredecessor prepares a just-recreated log for appending the revision r. It copies the document's previous
+// revision from this node's index into the log, and reports whether the log lacked that revision. The append then
+// need not wait until the whole log is refilled.
 func (l *Log) restorePredecessor(ctx context.Context, q *queue.Queue, r doc.Record) bool {
 	known, ok := l.index().Get(r.ID)
 	if !ok || known.Revision != r.Revision-1 {
@@ -107,9 +108,9 @@ func (l *Log) mergeLocalRevisions(ctx context.Context, q *queue.Queue) (count in
 	return count, l.intake.Forget()
 }
 
-// mergeOldLogs merges into the log and the archive the revisions from the broker files that were moved aside when
-// this node's broker was reset, and adds to *count the number that the log lacked. It then deletes those files,
-// unless they are unreadable.
+// mergeOldLogs recovers revisions from old copies of the document log, which were set aside when this node's
+// broker was reset. It merges them into the current log and the archive. *count is increased by the number of
+// revisions that the log lacked. Each old copy is then deleted, unless it is unreadable.
 func (l *Log) mergeOldLogs(ctx context.Context, q *queue.Queue, count *int) error {
 	dirs, err := filepath.Glob(filepath.Join(l.cfg.Dir, "broker.aside-*"))
 	if err != nil {
@@ -151,8 +152,9 @@ func (l *Log) readOldLog(ctx context.Context, dir string, fn func(uint64, doc.Re
 	return errors.Join(queue.ReadAside(ctx, files, fn), done())
 }
 
-// mergeOldRevision merges a revision of the old log into the new log and the archive, and reports whether the log
-// lacked it. Revisions that the index has are merged from the index instead.
+// mergeOldRevision recovers the revision r, read from an old copy of the document log, into the current log and
+// the archive. lacked is true if the current log was missing r. If this node's index already has r, it is only
+// archived, because the log is refilled from the index separately.
 func (l *Log) mergeOldRevision(ctx context.Context, q *queue.Queue, r doc.Record) (lacked bool, err error) {
 	known, ok := l.index().Get(r.ID)
 	if ok && known.State == doc.StateErased {

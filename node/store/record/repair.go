@@ -17,9 +17,10 @@ type Report struct {
 	Restored  int `json:"restored"`  // documents whose latest revision the log had lost
 }
 
-// repairFromArchive restores to the log the latest archived revision of every document that the log lacks or has
-// an older revision of, and then resets the index. It is idempotent and leaves a healthy log unchanged. Nothing
-// may follow the log while it runs.
+// repairFromArchive repairs the document log from the archive, and then resets the index. For each document that
+// is missing or out of date in the log, it appends the latest archived revision. It is idempotent and leaves a
+// healthy log unchanged. No consumer may read the log while it runs. progress receives the current stage and
+// counts.
 func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress func(stage string, done, total int)) (Report, error) {
 	var rep Report
 	var batch []doc.Record

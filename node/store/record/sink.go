@@ -60,7 +60,7 @@ var ErrMoved = errors.New("another node feeds this sink")
 // ErrAway means that a sink is unavailable and currently rejects every write.
 var ErrAway = errors.New("is not accepting writes")
 
-// Held describes which revisions of a document a sink has.
+// Held describes which revisions of a document are stored in a sink, such as the archive or an external database.
 type Held struct {
 	ID      doc.ID
 	Last    uint64   // highest revision; 0: none

@@ -6,7 +6,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Slot returns the value and version of a shared slot; see queue.Queue.Slot.
+// Slot returns the value and version of slot number n. A slot is a small cluster-wide value that is updated by
+// compare-and-swap; see queue.Queue.Slot.
 func (l *Log) Slot(ctx context.Context, n int) (value []byte, version uint64, err error) {
 	q, err := l.currentQueue()
 	if err != nil {
@@ -15,7 +16,8 @@ func (l *Log) Slot(ctx context.Context, n int) (value []byte, version uint64, er
 	return q.Slot(ctx, n)
 }
 
-// SetSlot writes a shared slot if its version is unchanged; see queue.Queue.SetSlot.
+// SetSlot writes value to slot number n, if the slot still has the given version. A slot is a small cluster-wide
+// value that is updated by compare-and-swap; see queue.Queue.SetSlot.
 func (l *Log) SetSlot(ctx context.Context, n int, value []byte, version uint64) error {
 	q, err := l.currentQueue()
 	if err != nil {

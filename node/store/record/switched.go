@@ -34,8 +34,9 @@ func (f *feed) leadsSink(ctx context.Context) (leaderCtx context.Context, done f
 	return ctx, func() { doneLeader(); doneSink() }, leads
 }
 
-// shouldCompare reports whether this node should compare the sink with its index. It is false only for a
-// Positioned sink that is disabled, fed by another node, or still in its initial load.
+// shouldCompare reports whether this node should check the feed's sink against its own index. The answer is always
+// true for an ordinary sink. A sink that stores its own log position is checked only if it is enabled, is fed by
+// this node, and has finished its initial load.
 func (f *feed) shouldCompare(ctx context.Context) bool {
 	s, ok := f.sink.(Positioned)
 	if !ok {
@@ -56,7 +57,7 @@ type Lag struct {
 	Oldest    time.Time // when the oldest pending revision was made
 }
 
-// Lag returns how much of the log follows position at.
+// Lag returns how far a sink is behind the end of the log. at is the position that the sink has reached.
 func (l *Log) Lag(ctx context.Context, at Position) (Lag, error) {
 	q, err := l.currentQueue()
 	if err != nil {

@@ -17,8 +17,9 @@ func (l *Log) End(ctx context.Context) (Position, error) {
 	return Position{Log: q.LogID(), Seq: last}, err
 }
 
-// Behind returns the next revisions after position at, or none at the end of the log. If the log has since been
-// replaced or truncated, it reads from the start. from is the position that the returned revisions follow.
+// Behind returns the next batch of revisions for a reader that has reached the log position at. The batch is empty
+// at the end of the log. from is the position just before the batch. It normally equals at, but is the start of
+// the log if the log has since been replaced or truncated.
 func (l *Log) Behind(ctx context.Context, at Position) (revs []Revision, from Position, err error) {
 	q, err := l.currentQueue()
 	if err != nil {

@@ -26,7 +26,8 @@ type pendingDocs struct {
 
 func newPendingDocs() *pendingDocs { return &pendingDocs{since: map[doc.ID]time.Time{}} }
 
-// observe records a revision: it removes a settled document and resets the time of any other.
+// observe updates the set of pending documents with the new revision r. If the document's processing has ended, it
+// is removed. Otherwise its time of last change is set to now.
 func (w *pendingDocs) observe(r doc.Record, now time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -37,13 +38,13 @@ func (w *pendingDocs) observe(r doc.Record, now time.Time) {
 	}
 }
 
-// oldest returns up to n documents that have not changed since before, longest unchanged first.
-func (w *pendingDocs) oldest(before time.Time, n int) []doc.ID {
+// oldest returns up to n pending documents whose last change was before cutoff, longest unchanged first.
+func (w *pendingDocs) oldest(cutoff time.Time, n int) []doc.ID {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var out []doc.ID
 	for id, since := range w.since {
-		if since.Before(before) {
+		if since.Before(cutoff) {
 			out = append(out, id)
 		}
 	}

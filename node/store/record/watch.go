@@ -21,6 +21,7 @@ type watchers struct {
 // subscriber is one subscription. Pending events of the same document are coalesced, so a slow subscriber may miss
 // intermediate revisions but never the latest.
 type subscriber struct {
+	// the only document of interest; empty: all documents
 	only       doc.ID
 	applyScope func(*doc.Event) bool // applies the access scope to an event; nil: unlimited
 	wake       chan struct{}

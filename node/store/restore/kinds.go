@@ -94,9 +94,9 @@ var setupActions = map[string]struct{ label, action string }{
 	kindHostKey:      {"host_key", "a new key replaces it: confirm the new fingerprint on scanners and copiers"},
 }
 
-// undecryptable lists the settings that were encrypted with the key of another
-// cluster. They stay visible as broken connections until they are entered
-// again. Host keys are deleted instead, so that new ones are generated.
+// undecryptable returns the restored settings that this cluster cannot decrypt because another cluster's key
+// encrypted them. Each item tells the administrator what to enter again. Until then, such settings stay visible as
+// broken connections. Undecryptable host keys are deleted, so that new ones are generated.
 func (t Target) undecryptable(ctx context.Context) ([]recovery.SetupItem, error) {
 	kinds := slices.AppendSeq(slices.Clone(t.Connections), maps.Keys(setupActions))
 	slices.Sort(kinds)

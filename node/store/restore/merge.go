@@ -17,12 +17,14 @@ import (
 	"github.com/recto-edge/recto/node/doc/recovery"
 )
 
-// entrySet is the entries that are restored together or not at all. Most
-// settings are one entry. A user or key includes its scope and credentials, so
-// that the account of one side never gets the scope or passkeys of the other.
+// entrySet holds the control state entries that make up one setting, which are restored together or not at all.
+// Most settings have one entry. A user or API key has several, including its access scope and credentials. Keeping
+// them together prevents a user on the node from getting the scope or passkeys of the backup's user, or the
+// reverse.
 type entrySet []cluster.Entry
 
-// group returns the settings among entries, by "kind/key".
+// group sorts control state entries into settings. Entries that must be restored together, such as a user and that
+// user's passkeys, form one setting. The map is keyed by the setting's "kind/key".
 func group(entries []cluster.Entry) map[string]entrySet {
 	settings := map[string]entrySet{}
 	for _, e := range entries {
@@ -47,12 +49,14 @@ func (s entrySet) digest() string {
 
 // merger merges the control state of one backup into that of the node.
 type merger struct {
-	source      source
-	erased      func(doc.ID) bool
+	source source
+	// reports whether a document was erased on this node
+	erased func(doc.ID) bool
+	// the setting kinds that are connections to external systems
 	connections []string
 
 	base *baseline           // nil if the node's state is more recent than the backup
-	kept []recovery.KeptItem // set by merge
+	kept []recovery.KeptItem // settings that end up different from the backup's; set by merge
 }
 
 // merge returns the control state entries after the restore, given the node's present entries and the backup's. It
@@ -105,8 +109,9 @@ func (m *merger) ruleFor(kind, key string) (r rule, name string) {
 	return rules[kind], key
 }
 
-// choose returns the value of the setting id after the restore, or nil for none, by applying the rule r to the
-// node's value and the backup's.
+// choose decides which value a setting has after the restore. id is the setting's "kind/key". local is its value
+// on the node and fromBackup its value in the backup; nil means that the setting is absent. r is the rule that
+// decides between them. A nil result means that the setting is absent after the restore.
 func (m *merger) choose(id string, r rule, local, fromBackup entrySet) (entrySet, error) {
 	switch {
 	case r.policy == nodeOnly, local.digest() == fromBackup.digest():
@@ -126,8 +131,9 @@ func (m *merger) choose(id string, r rule, local, fromBackup entrySet) (entrySet
 	return local, nil
 }
 
-// report adds a setting to m.kept if chosen, its value after the restore, differs from the backup's. label is its
-// kind in the report; settings without a label are not reported.
+// report notes in the restore report, m.kept, that a setting does not get the backup's value. chosen is the
+// setting's value after the restore; nothing is noted if it equals fromBackup. label and name are the setting's
+// kind and name as shown in the report. A setting with an empty label is never reported.
 func (m *merger) report(label, name string, chosen, fromBackup entrySet) {
 	if label == "" || chosen.digest() == fromBackup.digest() {
 		return
@@ -152,7 +158,8 @@ func (m *merger) report(label, name string, chosen, fromBackup entrySet) {
 	m.kept = append(m.kept, item)
 }
 
-// stricterMFA returns the policy that requires a second factor of more users.
+// stricterMFA takes two encoded multi-factor authentication policies, the node's present one and the backup's. It
+// returns the policy that requires more users to have a second factor.
 func stricterMFA(present, backup []byte) ([]byte, error) {
 	rank := func(raw []byte) int {
 		var d auth.MFAPolicy
@@ -167,9 +174,9 @@ func stricterMFA(present, backup []byte) ([]byte, error) {
 	return present, nil
 }
 
-// stricterType returns the backup's document type, unless the node's requires
-// two-person approval from a lower amount. The node's type is then kept whole,
-// because the threshold depends on its fields.
+// stricterType chooses between two encoded versions of a document type: the node's present one and the backup's.
+// It normally returns the backup's. It returns the node's if that requires two-person approval from a lower
+// amount. The node's version is then kept whole, because the threshold depends on its fields.
 func stricterType(present, backup []byte) ([]byte, error) {
 	threshold := func(raw []byte) (*big.Rat, bool) {
 		var t doc.Type

@@ -59,7 +59,8 @@ func (f *objectFilter) kept() []recovery.KeptItem {
 	return items
 }
 
-// documentOf returns the document that an object belongs to, or "" if none.
+// documentOf returns the ID of the document that the object with the given storage key belongs to, or "" if there
+// is none. isRevision is true if the object is an archived revision of the document's record.
 func documentOf(key string) (id doc.ID, isRevision bool) {
 	folder, rest, _ := strings.Cut(key, "/")
 	switch folder {

@@ -91,9 +91,9 @@ func (t Target) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreO
 	return contents.Objects, report, err
 }
 
-// stage copies a backup to a temporary file, because the manifest that decides
-// whether the backup is acceptable comes last. It uses at most a third of the
-// free disk space. If complete is false, the rest of the backup is still in r.
+// stage copies a backup from r to a temporary file, so that it can be checked before anything is restored. This is
+// needed because the backup's manifest comes last. It uses at most a third of the free disk space. If the backup
+// did not fit, complete is false and the rest is still in r.
 func (t Target) stage(r io.Reader) (spool *blob.SpoolFile, complete bool, err error) {
 	free, err := durable.Free(t.Dir)
 	if err != nil {
@@ -109,8 +109,8 @@ func (t Target) stage(r io.Reader) (spool *blob.SpoolFile, complete bool, err er
 	return spool, spool.Length < limit, nil
 }
 
-// closeAtEOF releases the staged part of a backup as soon as it has been read,
-// so that the rest of a large backup has the whole disk.
+// closeAtEOF is a reader that closes file as soon as r reaches its end. It frees the temporary copy of a backup's
+// first part early, so that the rest of a large backup has the whole disk.
 type closeAtEOF struct {
 	r    io.Reader
 	file io.Closer

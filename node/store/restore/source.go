@@ -16,11 +16,10 @@ import (
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
-// lineage identifies the history of a control state by the sorted IDs of all
-// API keys that it ever had. Every node creates a key with a random ID when it
-// first starts, and deleted keys leave a record, so the set is never empty and
-// only grows. Backups of every release contain it, and it is the same whichever
-// node of a cluster wrote the backup.
+// lineage is a fingerprint that shows whether two backups come from the same cluster. It is the sorted list of the
+// IDs of all API keys that the cluster ever had. Every node creates a key with a random ID at its first start, and
+// deleted keys leave a record, so the list is never empty and only grows. Backups of every release contain it, and
+// it is the same whichever node of a cluster wrote the backup.
 type lineage []string
 
 // lineageOf returns the sorted IDs of all current and deleted API keys in a control state, which identify its
@@ -51,20 +50,24 @@ func (l lineage) includes(other lineage) bool { return len(other.shared(l)) == l
 // source describes where and when a backup was made.
 type source struct {
 	backup.Manifest
+	// identifies the cluster that made the backup
 	lineage lineage
 	// extendsChain is set if the backup is of another cluster and all earlier objects are here.
 	extendsChain bool
 }
 
-// progress records up to when the objects of another cluster have been
-// restored. It is stored under the ID of the node that wrote the backup.
+// progress records how far the backups of another cluster have been restored into this one. It is stored under the
+// ID of the node that wrote the backup.
 type progress struct {
-	Lineage lineage   `json:"lineage"`
-	Until   time.Time `json:"until"`
+	// identifies the other cluster
+	Lineage lineage `json:"lineage"`
+	// start time of the newest restored backup
+	Until time.Time `json:"until"`
 }
 
-// checkSource identifies the source of a backup, and refuses a backup whose
-// settings are unreadable or whose base is missing.
+// checkSource checks that a backup can be restored, and returns where and when it was made. It fails if the
+// backup's settings are unreadable. It also fails if the backup is incremental and the backup that it builds on
+// was not restored, unless opts.WithoutBase is set.
 func (t Target) checkSource(contents backup.Contents, opts recovery.RestoreOptions) (source, error) {
 	state, err := cluster.ReadState(bytes.NewReader(contents.Control))
 	if err != nil {
@@ -93,14 +96,14 @@ func (t Target) checkSource(contents backup.Contents, opts recovery.RestoreOptio
 	return from, err
 }
 
-// recordProgress records in the control state that another cluster's backups have been restored up to the backup
-// from, so that the next incremental backup finds its base. It does nothing unless from extends the chain of
-// restored backups.
-func (t Target) recordProgress(ctx context.Context, from source) error {
-	if !from.extendsChain {
+// recordProgress records that a backup of another cluster has been restored, so that the next incremental backup
+// of that cluster is accepted. restored describes the backup. Nothing is recorded unless it continues the backups
+// restored so far without a gap.
+func (t Target) recordProgress(ctx context.Context, restored source) error {
+	if !restored.extendsChain {
 		return nil
 	}
-	err := setting.New[progress](t.State, kindProgress, from.Node).Set(ctx, progress{Lineage: from.lineage, Until: from.At})
+	err := setting.New[progress](t.State, kindProgress, restored.Node).Set(ctx, progress{Lineage: restored.lineage, Until: restored.At})
 	if err != nil {
 		return fmt.Errorf("record the restored backup: %w", err)
 	}
@@ -111,19 +114,22 @@ func (t Target) recordProgress(ctx context.Context, from source) error {
 // cluster. Comparing a setting with the baseline shows whether the setting was
 // changed here since.
 type baseline struct {
-	Lineage lineage           `json:"lineage"`
+	// identifies the other cluster
+	Lineage lineage `json:"lineage"`
+	// when that backup was made
 	At      time.Time         `json:"at"`
-	Digests map[string]string `json:"digests"` // by setting
+	Digests map[string]string `json:"digests"` // digest of each setting's value, by "kind/key"
 }
 
-// findBaseline returns the baseline that a backup succeeds, and its key in the
-// control state. A backup of an unknown cluster succeeds the empty baseline.
-// The result is nil if the node's own state is the more recent one: the backup
-// is of this cluster, or no newer than one that was restored before.
-func findBaseline(present []cluster.Entry, from source) (*baseline, string) {
-	shared := lineageOf(present).shared(from.lineage)
+// findBaseline finds the record of the settings that an earlier restore from the same cluster left on this node.
+// That record, the baseline, shows which settings were changed here since. present is the node's control state,
+// and incoming describes the backup being restored. The string is the baseline's key in the control state. A
+// backup of an unknown cluster gets an empty baseline. The result is nil if the node's own state is more recent:
+// the backup is of this cluster, or is no newer than one restored before.
+func findBaseline(present []cluster.Entry, incoming source) (*baseline, string) {
+	shared := lineageOf(present).shared(incoming.lineage)
 	if len(shared) == 0 {
-		return &baseline{}, from.Node
+		return &baseline{}, incoming.Node
 	}
 	for _, e := range present {
 		var b baseline
@@ -132,7 +138,7 @@ func findBaseline(present []cluster.Entry, from source) (*baseline, string) {
 		}
 		// A shared key that the baseline lacks was created here, so the backup
 		// was made from this cluster after the baseline was restored.
-		if from.At.After(b.At) && from.lineage.includes(b.Lineage) && b.Lineage.includes(shared) {
+		if incoming.At.After(b.At) && incoming.lineage.includes(b.Lineage) && b.Lineage.includes(shared) {
 			return &b, e.Key
 		}
 	}

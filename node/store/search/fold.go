@@ -17,16 +17,17 @@ func AppendFold(out, text []byte) []byte {
 	return out
 }
 
-// foldWithOffsets appends the folded text to out. If at is not nil, it also appends the source offset of each
-// output byte to at.
-func foldWithOffsets(out []byte, at []int, text []byte) ([]byte, []int) {
+// foldWithOffsets normalises text for matching, as Fold does, and appends the result to out. If offsets is not
+// nil, it also appends to offsets the position in text that each output byte came from. It returns both extended
+// slices.
+func foldWithOffsets(out []byte, offsets []int, text []byte) ([]byte, []int) {
 	add := func(c byte, from int) {
 		if c == ' ' && len(out) > 0 && out[len(out)-1] == ' ' {
 			return
 		}
 		out = append(out, c)
-		if at != nil {
-			at = append(at, from)
+		if offsets != nil {
+			offsets = append(offsets, from)
 		}
 	}
 	add(' ', 0)
@@ -55,7 +56,7 @@ func foldWithOffsets(out []byte, at []int, text []byte) ([]byte, []int) {
 		i++
 	}
 	add(' ', len(text))
-	return out, at
+	return out, offsets
 }
 
 // transliterations maps letters that have no removable accent to their usual ASCII spelling.

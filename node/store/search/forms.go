@@ -13,8 +13,9 @@ var (
 	isoDate     = regexp.MustCompile(`^(\d{4})-(\d{2})-(\d{2})$`)
 )
 
-// valueVariants returns word as typed, followed by the canonical values that it may stand for: an amount with a
-// decimal point and no thousands separators, or an ISO date for both day-month orders.
+// valueVariants returns the spellings under which a search word may appear among extracted values. The first is
+// the word as typed. An amount such as "1.693,37" also yields "1693.37". A date also yields its ISO form, for both
+// day-month orders.
 func valueVariants(word string) []string {
 	out := []string{word}
 	if whole, cents := splitAmount(word); whole != "" {
@@ -38,8 +39,9 @@ func valueVariants(word string) []string {
 	return out
 }
 
-// pageVariants returns the folded forms in which word may be printed on a page. Folding turns all punctuation into
-// spaces, so 1.693,37 and 1,693.37 are the same form and only 1693,37 differs.
+// pageVariants returns the spellings under which a search word may be printed on a page, normalised by Fold. For
+// example, the amount "1.693,37" yields "1 693 37" and "1693 37". A date yields its day-first and year-first
+// forms.
 func pageVariants(word string) []string {
 	first := strings.TrimSpace(string(Fold([]byte(word))))
 	if first == "" {

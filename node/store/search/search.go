@@ -65,7 +65,7 @@ func (q Query) InValues(text []byte) bool {
 	return true
 }
 
-// OnPages reports whether all terms occur in the folded page text.
+// OnPages reports whether all search terms occur in text, a document's page text normalised by Fold.
 func (q Query) OnPages(text []byte) bool {
 	for _, t := range q {
 		if len(t.Pages) > 0 && !slices.ContainsFunc(t.Pages, func(form []byte) bool { return bytes.Contains(text, form) }) {

@@ -34,7 +34,8 @@ const (
 	lockPoll     = 2 * time.Millisecond
 )
 
-// Wiper wipes one file in the background, shortly after each request.
+// Wiper overwrites the unused pages of one bbolt file with zeros, so that deleted values cannot be recovered. It
+// does so in the background, shortly after each request.
 type Wiper struct {
 	exclusive Exclusive
 	log       *slog.Logger
@@ -43,7 +44,8 @@ type Wiper struct {
 	running   sync.Mutex
 }
 
-// Start returns a running Wiper. The first wipe needs no request, because the previous process may have been killed
+// Start returns a running Wiper, which overwrites deleted data in a bbolt file with zeros. exclusive gives it sole
+// access to the database. The first wipe needs no request, because the previous process may have been killed
 // between a deletion and its wipe.
 func Start(exclusive Exclusive, log *slog.Logger) *Wiper {
 	w := &Wiper{exclusive: exclusive, log: log, group: background.New()}
@@ -196,7 +198,8 @@ func unusedPages(db *bbolt.DB, file *os.File) (pages []int64, err error) {
 	return pages, err
 }
 
-// readFreelist returns the free pages as of transaction txid, in a file of total pages.
+// readFreelist reads the IDs of the free pages directly from a bbolt database file. txid is the transaction whose
+// freelist is read. pageSize is in bytes, and total is the number of pages in the file.
 func readFreelist(file *os.File, pageSize int64, txid uint64, total int64) ([]int64, error) {
 	order := binary.NativeEndian
 	meta, head := make([]byte, txidOffset+8), make([]byte, headerSize+8)

@@ -35,14 +35,16 @@ const (
 
 // Limiter sets the soft memory limit from the heap that stays in use, ignoring peaks while a page is processed.
 type Limiter struct {
-	seen      [6]uint64 // live heap bytes at the most recent samples
+	seen [6]uint64 // live heap bytes at the most recent samples
+	// number of samples so far; selects the next element of seen
 	next      int
 	allocated uint64 // cumulative bytes allocated at the last sample
 	quiet     int    // consecutive samples without work
 }
 
-// nextLimit records the current live heap size and returns the memory limit, based on the minimum of the recent
-// samples.
+// nextLimit returns the soft memory limit for the Go runtime, in bytes. used is the current live heap size, which
+// is recorded as a sample. The limit grows with the smallest recent sample, so that short peaks are ignored, but
+// always leaves headroom above used.
 func (w *Limiter) nextLimit(used uint64) int64 {
 	w.seen[w.next%len(w.seen)] = used
 	w.next++

@@ -137,8 +137,8 @@ func (m *Metrics) Watch(g Gauges) {
 	}, g.CacheMisses))
 }
 
-// Connections registers the gauges for connections to external systems. read is called at each scrape and returns
-// the values by metric ("up" or "waiting") and then by the connection's kind and name.
+// Connections registers the Prometheus gauges for connections to external systems. read is called at each scrape.
+// The outer key of its result is the metric, "up" or "waiting". The inner key is a connection's kind and name.
 func (m *Metrics) Connections(read func() map[string]map[[2]string]float64) {
 	m.Registry.MustRegister(connections{read, map[string]*prometheus.Desc{
 		"up":      prometheus.NewDesc("recto_connection_up", "1 if a connection to another system is healthy or paused, 0 if it needs attention.", []string{"kind", "name"}, nil),
@@ -148,6 +148,7 @@ func (m *Metrics) Connections(read func() map[string]map[[2]string]float64) {
 
 // connections is a Prometheus collector for the gauges of connections to external systems.
 type connections struct {
+	// returns the values by metric name, then by the connection's kind and name
 	read  func() map[string]map[[2]string]float64
 	descs map[string]*prometheus.Desc
 }
@@ -168,8 +169,9 @@ func (c connections) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// Group registers one gauge with a single label for each entry in help, named prefix plus the entry's key. read is
-// called once per scrape and returns the values by that key and then by label value.
+// Group registers several Prometheus gauges whose values are read together. help maps each gauge's short name to
+// its help text; the full name is prefix plus the short name. label names the single label that every gauge has.
+// read is called once per scrape, and returns the values by short name and then by label value.
 func (m *Metrics) Group(prefix, label string, help map[string]string, read func() map[string]map[string]float64) {
 	g := &group{read: read, descs: map[string]*prometheus.Desc{}}
 	for name, about := range help {
@@ -181,7 +183,8 @@ func (m *Metrics) Group(prefix, label string, help map[string]string, read func(
 // group is a Prometheus collector for several gauges with one label that are read together.
 type group struct {
 	descs map[string]*prometheus.Desc
-	read  func() map[string]map[string]float64
+	// returns the values by gauge name, then by label value
+	read func() map[string]map[string]float64
 }
 
 // Describe implements prometheus.Collector.

@@ -40,8 +40,9 @@ func IsTerminal(w io.Writer) bool {
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
-// ForFile returns the writer to use for the content of a file: w, which escapes control characters, if the output
-// is a terminal, and otherwise the underlying writer, so that the bytes reach a pipe or file unchanged.
+// ForFile returns the writer to use for printing a file's content. w is a writer from NewWriter, which escapes
+// control characters. If the output is a terminal, ForFile returns w. Otherwise it returns the underlying writer,
+// so that the bytes reach a pipe or file unchanged.
 func ForFile(w io.Writer) io.Writer {
 	if IsTerminal(w) {
 		return w
@@ -49,7 +50,8 @@ func ForFile(w io.Writer) io.Writer {
 	return Raw(w)
 }
 
-// Fprintf is fmt.Fprintf with every argument kept on one line: only the format starts a new line or column.
+// Fprintf is like fmt.Fprintf, but replaces line breaks and tabs in the arguments with spaces and escapes other
+// control characters. Only the format string can therefore start a new line or column.
 func Fprintf(w io.Writer, format string, args ...any) (int, error) {
 	for i, arg := range args {
 		if text := fmt.Sprint(arg); oneLine(text) != text {

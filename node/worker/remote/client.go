@@ -33,10 +33,11 @@ type nodeClient struct {
 	members []string // addresses last reported by a node
 }
 
-// newNodeClient returns a client for the comma-separated node addresses in join. It trusts only the cluster
-// authority whose hash is pin and authenticates with the API key key.
-func newNodeClient(join, pin, key string, slots int) *nodeClient {
-	c := &nodeClient{key: key, http: &http.Client{Transport: &http.Transport{
+// newNodeClient returns an HTTP client for calling a cluster's nodes. join lists node addresses, separated by
+// commas. pin is the hash of the cluster's certificate authority, the only one that the client trusts. apiKey
+// authenticates the worker. slots is the number of documents read concurrently, which sizes the connection pool.
+func newNodeClient(join, pin, apiKey string, slots int) *nodeClient {
+	c := &nodeClient{key: apiKey, http: &http.Client{Transport: &http.Transport{
 		DialContext: (&net.Dialer{Timeout: dialTimeout}).DialContext, TLSClientConfig: cluster.Pinned(pin, "", join),
 		TLSHandshakeTimeout: dialTimeout, IdleConnTimeout: idleConnTimeout, MaxIdleConnsPerHost: 2 * slots, DisableCompression: true,
 	}}}

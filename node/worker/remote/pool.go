@@ -108,8 +108,9 @@ func (p *Pool) Slot(ctx context.Context) (release func()) {
 	}
 }
 
-// Read leases the document in req to an idle remote worker, calls onStart, and waits for the page text. It fails
-// if no worker starts or the worker stops responding. It implements worker.RemoteWorkers.
+// Read has an idle remote worker read the pages of the document in req, and returns the page text. It calls
+// onStart once the document is leased to a worker. It fails if no worker starts or the worker stops responding. It
+// implements worker.RemoteWorkers.
 func (p *Pool) Read(ctx context.Context, req worker.PagesRequest, onStart func()) (doc.Reading, error) {
 	l, err := p.assignLease(ctx, req)
 	if err != nil {

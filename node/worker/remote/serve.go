@@ -66,15 +66,18 @@ func (p *Pool) currentSetup() Setup {
 // pollRequest is the body of a worker's request for a document.
 type pollRequest struct {
 	doc.WorkerMachine
+	// fingerprint of the Setup that the worker uses
 	Setup string `json:"setup"`
 }
 
 // jobOffer is the response to a poll: a document leased to the worker.
 type jobOffer struct {
+	// ID of the lease
 	Job    string `json:"job"`
 	Name   string `json:"name"`
 	SHA256 string `json:"sha256"`
-	Whole  bool   `json:"whole,omitempty"`
+	// treat the file as one document and do not split it
+	Whole bool `json:"whole,omitempty"`
 }
 
 // Serve registers the worker API on the peer port.

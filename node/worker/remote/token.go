@@ -14,8 +14,8 @@ import (
 // the cluster to the worker, and the key authenticates the worker to the cluster.
 const tokenPrefix = "rcw1"
 
-// Invite creates a worker API key called name and returns the token and command for starting workers. Any number
-// of workers can use the token until the key is deleted.
+// Invite creates an API key for remote workers, and returns the token and command for starting them. name is the
+// key's name and by is the user who creates it. Any number of workers can use the token until the key is deleted.
 func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, error) {
 	pin, err := p.cfg.Control.Authority()
 	if err != nil {
@@ -34,7 +34,8 @@ func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, erro
 	return t, nil
 }
 
-// splitToken parses a worker token into the hash of the cluster's authority and the API key.
+// splitToken parses a remote worker's join token. pin is the hash of the cluster's certificate authority, and key
+// is the worker's API key.
 func splitToken(text string) (pin, key string, err error) {
 	parts := strings.Split(strings.TrimSpace(text), ".")
 	if len(parts) != 3 || parts[0] != tokenPrefix || len(parts[1]) != 64 || parts[2] == "" {

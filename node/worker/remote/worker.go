@@ -125,9 +125,10 @@ func (w Worker) runSession(ctx context.Context, c *nodeClient, setup Setup) erro
 	return r.Close()
 }
 
-// pollAndProcess polls the node at *nodeIndex for one document and processes it, advancing *nodeIndex if that node
-// has none. pollCtx governs the poll and workCtx the processing, so that a document can finish during shutdown. It
-// returns only errors that would affect all slots.
+// pollAndProcess asks one cluster node for a document and processes it. *nodeIndex selects the node, and is
+// advanced if that node fails or has no document. pollCtx cancels the poll and workCtx cancels the processing, so
+// that a document can finish during shutdown. It returns only errors that affect the whole worker, such as a
+// rejected key.
 func (s *session) pollAndProcess(pollCtx, workCtx context.Context, nodeIndex *int) error {
 	baseURL := s.c.nodeURL(*nodeIndex)
 	var job jobOffer

@@ -51,7 +51,8 @@ func NewAzurite(t *testing.T) *Azurite {
 	return z
 }
 
-// Make creates a container and returns the setting for importing from a prefix of it.
+// Make creates an Azure container named bucket. It returns the setting with which Recto imports the blobs whose
+// names begin with prefix.
 func (z *Azurite) Make(bucket, prefix string) doc.BucketSetting {
 	z.t.Helper()
 	if _, err := z.CreateContainer(z.t.Context(), bucket, nil); err != nil {

@@ -52,8 +52,9 @@ type serverProcess struct {
 	stopSignal syscall.Signal
 }
 
-// newServerProcess prepares a server process on a free port and returns it with the path of its binary, taken from
-// envVar or else from where makeTarget installs it. If the binary is missing, the test is skipped, or fails in CI.
+// newServerProcess prepares a test server, such as MinIO, to run on a free port, and also returns the path of its
+// binary. The path comes from the environment variable envVar, or else is where make installs the program called
+// name. If the binary is missing, the test is skipped, or fails in CI, with the advice to run "make <makeTarget>".
 func newServerProcess(t *testing.T, name, envVar, makeTarget string) (*serverProcess, string) {
 	t.Helper()
 	bin := os.Getenv(envVar)
@@ -128,7 +129,8 @@ func NewServer(t *testing.T) *Server {
 	return s
 }
 
-// Make creates a bucket with default options and returns the setting for importing from a prefix of it.
+// Make creates a bucket with default options. It returns the setting with which Recto imports the objects whose
+// keys begin with prefix.
 func (s *Server) Make(bucket, prefix string) doc.BucketSetting {
 	s.t.Helper()
 	return s.Bucket(bucket, prefix, minio.MakeBucketOptions{})
@@ -140,7 +142,8 @@ func (s *Server) TryPut(ctx context.Context, bucket, key, body string) error {
 	return err
 }
 
-// Bucket creates a bucket with the given options and returns the setting for importing from a prefix of it.
+// Bucket creates the named bucket with the options o. It returns the setting with which Recto imports the objects
+// whose keys begin with prefix.
 func (s *Server) Bucket(name, prefix string, o minio.MakeBucketOptions) doc.BucketSetting {
 	s.t.Helper()
 	if err := s.MakeBucket(s.t.Context(), name, o); err != nil {
@@ -149,7 +152,8 @@ func (s *Server) Bucket(name, prefix string, o minio.MakeBucketOptions) doc.Buck
 	return doc.BucketSetting{URL: "http://" + s.Addr + "/" + name + "/" + prefix, Key: User, Secret: Secret}
 }
 
-// Until polls ok until it returns true, and fails the test after Timeout.
+// Until polls ok until it returns true, and fails the test after Timeout. what describes the awaited condition in
+// the failure message.
 func Until(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), Timeout)

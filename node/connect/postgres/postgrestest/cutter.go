@@ -18,9 +18,11 @@ type Cutter struct {
 	rand        *rand.Rand
 	wg          sync.WaitGroup
 
-	mu   sync.Mutex
+	mu sync.Mutex
+	// cuts is the number of connections cut so far.
 	cuts int
-	off  bool
+	// off is true once Stop has disabled cutting.
+	off bool
 }
 
 // NewCutter starts a loopback proxy for s that cuts each connection after a random number of bytes between

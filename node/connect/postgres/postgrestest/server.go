@@ -84,7 +84,7 @@ func (s *Server) Standby() (*Server, error) {
 	return out, out.Start()
 }
 
-// Own makes the server's user the owner of a file.
+// Own changes the owner of the file at path to the operating system user that the server runs as.
 func (s *Server) Own(path string) error {
 	if s.procAttr.Credential == nil {
 		return nil

@@ -16,11 +16,13 @@ const (
 	minFitShareWithHeading = 0.2 // the same, if the heading is unambiguous
 )
 
-// columns maps the fields of a supplier to the columns of a table.
+// columns records which columns of an imported supplier list hold which supplier fields, such as the name or the
+// VAT number.
 type columns struct {
-	at      map[Field][]int // column indexes by field, most reliable first
+	at map[Field][]int // column indexes by field, most reliable first
+	// heading holds the text of each column's heading.
 	heading []string
-	ledger  string      // first digits of supplier numbers in a ledger shared with customers, or ""
+	ledger  string      // if the table also lists customers, the digits with which supplier numbers start; otherwise ""
 	others  []string    // codes in the Kind column for rows that are not suppliers
 	ends    map[int]int // maps an account column to the column with its last valid date
 }
@@ -53,9 +55,9 @@ func isVAT(s string) bool {
 	return valid || !known
 }
 
-// detectColumns finds the heading row of an imported supplier table and returns the mapping of columns to supplier
-// fields, and the data rows. It returns false if the table has neither a name column nor supplier number and
-// account columns.
+// detectColumns works out which column of an imported supplier table holds which supplier field, using the heading
+// row. It returns that mapping and the data rows below the headings. The bool reports whether the table is usable.
+// A usable table has a name column, or both a supplier number column and a bank account column.
 func detectColumns(t table) (columns, []row, bool) {
 	w, best, bestCount := loadVocabulary(), -1, 1
 	for i, r := range t.rows[:min(len(t.rows), headingSearchRows)] {
@@ -128,9 +130,10 @@ func matchingShare(cells []string, match func(string) bool) float64 {
 	return float64(n) / float64(max(1, len(cells)))
 }
 
-// classifyColumn returns the supplier field that a column of an imported list holds, given the possible meanings
-// of its heading and sample cells. The rank orders several columns for one field, lowest first. Distinctive
-// values, such as valid check digits or an @, override the heading.
+// classifyColumn decides which supplier field a column of an imported list holds. meanings holds the fields that
+// the column's heading may denote, and cells is a sample of its values. Distinctive values, such as valid check
+// digits or an @, override the heading. The int result ranks the column among other columns for the same field;
+// the lowest is preferred.
 func classifyColumn(meanings []headingMeaning, cells []string) (Field, int) {
 	for _, f := range contentDetectors {
 		if matchingShare(cells, f.is) >= minFitShare {
@@ -170,10 +173,10 @@ func isLongNumber(s string) bool {
 	return digits >= 5
 }
 
-// detectColumnsWithoutHeadings maps the columns of a supplier table that has no heading row to supplier fields,
-// and returns the mapping and the data rows. It tries the known export layouts first, then classifies columns by
-// their values; the name is the first column of distinct texts. It returns false unless a layout fits or there is
-// a name column and an account or VAT column.
+// detectColumnsWithoutHeadings works out which column holds which supplier field in a table that has no heading
+// row. It returns that mapping and the data rows. It first tries the export layouts of known accounting programs.
+// Otherwise it judges each column by its values, and takes the first column of distinct texts as the name. It
+// returns false if no layout fits and it finds no name column together with an account or VAT column.
 func detectColumnsWithoutHeadings(rows []row) (columns, []row, bool) {
 	c := columns{at: map[Field][]int{}}
 	cells := 0

@@ -17,8 +17,9 @@ import (
 // encodingSampleBytes is the amount of non-ASCII lines that is examined to detect the encoding.
 const encodingSampleBytes = 64 << 10
 
-// decodeText converts b to UTF-8 and returns the name of the detected encoding. A byte order mark or valid UTF-8
-// decides; otherwise it picks the code page that yields the most plausible words.
+// decodeText converts the contents b of a text file to UTF-8. name is the encoding that it detected, such as
+// "windows-1252". A byte order mark or valid UTF-8 settles the encoding. Otherwise it picks the code page that
+// yields the most plausible words.
 func decodeText(b []byte) (text, name string) {
 	if rest, ok := bytes.CutPrefix(b, []byte("\xef\xbb\xbf")); ok && utf8.Valid(rest) {
 		return string(rest), "utf-8"
@@ -128,9 +129,10 @@ type codePage struct {
 	countryHints *regexp.Regexp // matches VAT numbers, telephone numbers and domains of its countries
 }
 
-// countryScore returns the evidence for a code page from the countries in sample, for when the letters alone are
-// ambiguous. Each line that decodes differently in Windows-1252 scores for the code page if it refers to one of
-// its countries, and against it otherwise.
+// countryScore rates how likely a text is to use the code page p, judging by the countries that the text refers
+// to. It helps when the letters alone leave the encoding unclear. Only lines of sample that decode differently in
+// p and in Windows-1252 count. Such a line raises the score if it has a VAT number, telephone number or domain of
+// a country that uses p. Otherwise the line lowers the score.
 func (p codePage) countryScore(sample []byte) int {
 	if p.countryHints == nil {
 		return 0
@@ -171,8 +173,9 @@ func codePages() []codePage {
 	return out
 }
 
-// plausibilityScore rates how well the non-ASCII characters of s fit their neighbours: a word uses one script,
-// capitals start or fill a word, and symbols come between words.
+// plausibilityScore rates whether s was decoded with the right text encoding; higher is more likely. It checks
+// each non-ASCII character against its neighbours. In real text a word uses one script, capitals start or fill a
+// word, and symbols come between words.
 func plausibilityScore(s string) int {
 	n, before := 0, ' '
 	for i, r := range s {

@@ -31,39 +31,53 @@ import (
 //go:embed headings.json
 var headingsFile []byte
 
-// vocabulary is the parsed content of headings.json, normalised for comparison.
+// vocabulary holds the words, in many languages, that are used to recognise the columns and cell values of an
+// imported supplier list. It is parsed from headings.json and normalised for comparison.
 type vocabulary struct {
-	Headings  map[Field][]string `json:"headings"`
-	Around    []string           `json:"around"`
-	Customers []string           `json:"customers"`
-	Ambiguous []string           `json:"ambiguous"`
-	Former    []string           `json:"former"`
-	Yes       []string           `json:"yes"`
-	No        []string           `json:"no"`
-	Blocks    []string           `json:"blocks"`
-	Kinds     []struct {
+	// Headings lists the known column headings for each supplier field.
+	Headings map[Field][]string `json:"headings"`
+	// Around lists filler words that may be dropped from a heading, such as "supplier".
+	Around []string `json:"around"`
+	// Customers lists the words that mark a row as a customer.
+	Customers []string `json:"customers"`
+	// Ambiguous lists headings that may mean a supplier number or a bank account number.
+	Ambiguous []string `json:"ambiguous"`
+	// Former lists the words in a heading that mark bank accounts as no longer valid.
+	Former []string `json:"former"`
+	Yes    []string `json:"yes"`
+	No     []string `json:"no"`
+	// Blocks lists the status values that mark a supplier as blocked, such as "on hold".
+	Blocks []string `json:"blocks"`
+	// Kinds describes columns that hold a row's type. Others lists the codes for rows that are not suppliers.
+	Kinds []struct {
 		Headings []string `json:"headings"`
 		Others   []string `json:"others"`
 	} `json:"kinds"`
-	Totals  []string `json:"totals"`
+	// Totals lists the words that start a summary row.
+	Totals []string `json:"totals"`
+	// Ledgers describes exports that mix suppliers and customers. Suppliers is the prefix of their supplier
+	// numbers.
 	Ledgers []struct {
 		Headings  []string `json:"headings"`
 		Suppliers string   `json:"suppliers"`
 	} `json:"ledgers"`
+	// Layouts describes exports without a heading row: the number of cells per row, and the field in each column.
 	Layouts []struct {
 		Cells   int     `json:"cells"`
 		Columns []Field `json:"columns"`
 	} `json:"layouts"`
+	// Days lists the words for "days" in payment terms.
 	Days []string `json:"days"`
 
 	fields map[string][]headingMeaning // by normalised heading
 }
 
-// headingMeaning is a field that a heading may denote, with the heading's rank among that field's headings; 0 is
-// the most reliable.
+// headingMeaning is one supplier field that a column heading in an imported list may stand for. For example,
+// "Account number" may stand for the supplier number or the bank account.
 type headingMeaning struct {
 	field Field
-	rank  int
+	// rank is the heading's position among the known headings for the field; 0 is the most reliable.
+	rank int
 }
 
 // loadVocabulary returns the vocabulary, which is parsed from headings.json on first use.
@@ -104,7 +118,8 @@ var (
 // "Street 1".
 const ordinalRankStep = 1000
 
-// meanings returns the fields that a heading may denote, or nil if the heading is unknown.
+// meanings returns the supplier fields that a column with the given heading may hold, or nil if the heading is
+// unknown.
 func (w *vocabulary) meanings(heading string) []headingMeaning {
 	if ms := w.fields[value.Squash(heading)]; len(ms) > 0 {
 		return ms
@@ -144,7 +159,7 @@ func removeWords(heading string, words []string) string {
 	return strings.Join(slices.DeleteFunc(splitHeading(heading), func(p string) bool { return containsWord(words, p) }), " ")
 }
 
-// isFormer reports whether a heading marks its accounts as no longer valid.
+// isFormer reports whether a column heading indicates that the bank accounts in that column are no longer valid.
 func (w *vocabulary) isFormer(heading string) bool {
 	return slices.ContainsFunc(splitHeading(heading), func(p string) bool { return containsWord(w.Former, p) })
 }

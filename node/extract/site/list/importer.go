@@ -18,15 +18,18 @@ import (
 // rowImporter converts table rows into suppliers and adds them to a Report.
 type rowImporter struct {
 	*Report
-	columns  // of the current table
-	sheet    string
+	columns // of the current table
+	// sheet is the name of the current sheet, or "" for a text file.
+	sheet string
+	// ours holds the organisation's own companies, whose rows are skipped.
 	ours     *site.Site
-	byNumber map[string]int // index in Suppliers
+	byNumber map[string]int // maps a supplier number to its index in Suppliers
 	earlier  int            // number of suppliers from previous sheets
 	last     int            // supplier index of the previous row, or -1
 }
 
-// fieldValues returns the non-empty values of field f in r, most reliable column first.
+// fieldValues returns the non-empty cells of row r that hold the supplier field f. Several columns may hold the
+// same field; the most reliable column comes first.
 func (c columns) fieldValues(r row, f Field) []string {
 	var out []string
 	for _, k := range c.at[f] {
@@ -37,11 +40,12 @@ func (c columns) fieldValues(r row, f Field) []string {
 	return out
 }
 
-// fieldValue returns the most reliable non-empty value of field f in r, or "".
+// fieldValue returns the value of the supplier field f in row r, or "". If several columns hold the field, the
+// most reliable non-empty one is used.
 func (c columns) fieldValue(r row, f Field) string { return cmp.Or(c.fieldValues(r, f)...) }
 
-// skipRow records in the import report that row r was skipped, with a value that identifies the row and the
-// reason.
+// skipRow records in the import report that row r was skipped, and why. text is a value by which a user can
+// recognise the row, such as the name.
 func (t *rowImporter) skipRow(r row, text string, reason Reason) {
 	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, clipValue(text), reason})
 }
@@ -54,7 +58,8 @@ func clipValue(v string) string {
 	return v
 }
 
-// flagValue records in the import report that text, a value of row r, was dropped or looks wrong, and the reason.
+// flagValue adds a warning about one value of row r to the import report. text is the value, and reason explains
+// why it was dropped or looks wrong.
 func (t *rowImporter) flagValue(r row, text string, reason Reason) {
 	t.Doubts = append(t.Doubts, Skip{t.sheet, r.line, text, reason})
 }
@@ -146,8 +151,8 @@ func (c columns) supplierName(r row) string {
 	return cmp.Or(c.fieldValue(r, Legal), c.companyName(r), strings.TrimSpace(c.fieldValue(r, First)+" "+c.fieldValue(r, Last)))
 }
 
-// companyName returns the company name in r, joined with its second line if that continues the name. A department
-// or an addressee does not continue it.
+// companyName returns the company name in row r of a supplier list. A list may have a second name column, such as
+// "Name 2". Its text is appended if it continues the name, but not if it is a department or an addressee.
 func (c columns) companyName(r row) string {
 	name, rest := c.fieldValue(r, Name), c.fieldValue(r, NameRest)
 	if name == "" || rest == "" {
@@ -160,7 +165,9 @@ func (c columns) companyName(r row) string {
 	return name
 }
 
-// importRow adds the supplier in r to the report, merges the row into an earlier supplier, or skips the row.
+// importRow imports row r of a supplier list; name is the supplier's name in that row. It normally adds a new
+// supplier to the report. A row that belongs to an earlier supplier is merged into that supplier. A row without a
+// name, or for a customer or one of the organisation's own companies, is skipped.
 func (t *rowImporter) importRow(r row, name string) {
 	printed := t.fieldValue(r, Number)
 	number, intact := restoreSupplierNumber(printed)
@@ -255,8 +262,9 @@ func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
 	}
 }
 
-// canonicalVAT returns the VAT number v in canonical form, or false if it is invalid. prefix is a country prefix
-// from a separate column, as in "AT" and "U99990019", and country is the supplier's; either may be empty.
+// canonicalVAT returns the VAT number v in canonical form, or false if it is invalid. prefix is the country prefix
+// if the list has it in a separate column, such as "AT" beside "U99990019". country is the supplier's country
+// code. Both may be empty.
 func canonicalVAT(v, prefix, country string) (string, bool) {
 	v = value.Compact(v)
 	if prefix != "" && !strings.HasPrefix(v, prefix) {
@@ -343,8 +351,8 @@ func (t *rowImporter) parseAccounts(r row) []site.Account {
 	return out
 }
 
-// addAccounts adds bank accounts to the imported supplier at the given index, without duplicates, and makes it the
-// supplier that continuation rows refer to.
+// addAccounts adds bank accounts to the imported supplier at the given index, skipping duplicates. It also
+// remembers that supplier, so that a following row with only an account is added to the same supplier.
 func (t *rowImporter) addAccounts(index int, accounts []site.Account) {
 	s := &t.Suppliers[index]
 	for _, a := range accounts {

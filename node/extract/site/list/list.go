@@ -80,8 +80,9 @@ func Read(name string, b []byte, o Options) (Report, error) {
 	return out, out.validate(name, tables)
 }
 
-// parseTables parses b as a workbook or as delimited text, and records the text encoding in out. It rejects other
-// file types.
+// parseTables parses the contents b of a supplier list file into tables. The file must be a workbook or delimited
+// text, such as CSV. name is the file name, used in error messages. The encoding of a text file is recorded in
+// out.
 func parseTables(name string, b []byte, out *Report) ([]table, error) {
 	switch head := bytes.TrimLeft(b[:min(len(b), 512)], " \r\n\t\xef\xbb\xbf"); {
 	case len(bytes.TrimSpace(b)) == 0:
@@ -121,8 +122,9 @@ func (c columns) describeColumns(sheet string, rows []row) []Column {
 // badShare limits shifted rows: a list is rejected if more than one row in badShare is shifted.
 const badShare = 10
 
-// validate returns an error, naming the first problem to fix, if the list has too many shifted rows or no
-// suppliers.
+// validate returns an error if an imported supplier list is unusable. That is the case if it has no suppliers, or
+// if too many rows have the wrong number of cells. The error names the first problem to fix. The file name and the
+// file's tables are used only in the error message.
 func (r *Report) validate(name string, tables []table) error {
 	count, first := map[Reason]int{}, map[Reason]Skip{}
 	for _, s := range slices.Backward(r.Skipped) {

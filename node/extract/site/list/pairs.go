@@ -7,9 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// resolveDependencies adjusts the column mapping where a column's meaning depends on other columns. It tells bank
-// accounts from supplier numbers, keeps one supplier number column, and pairs each account column with its expiry
-// date column. body holds the data rows.
+// resolveDependencies corrects the mapping of columns to supplier fields where one column's meaning depends on
+// other columns. It distinguishes bank account columns from supplier number columns, and keeps only one of the
+// latter. It also pairs each account column with the column of its expiry date. body holds the table's data rows.
 func (c *columns) resolveDependencies(body []row) {
 	c.separateAccountNumber(body)
 	// One column numbers the suppliers. Falling back to another would mix two numberings.
@@ -54,8 +54,9 @@ const (
 	leastBankDigits = 7
 )
 
-// separateAccountNumber remaps a column with an ambiguous heading such as "Account number" from supplier numbers
-// to bank accounts, if its position or its values in the data rows show that it holds bank accounts.
+// separateAccountNumber handles column headings such as "Account number", which may mean a supplier number or a
+// bank account. Such a column starts out mapped to the supplier number. It is remapped to bank accounts if it is
+// near a bank code column or its values suggest so. body holds the table's data rows.
 func (c *columns) separateAccountNumber(body []row) {
 	isIBAN := func(s string) bool { return value.IBANHolds(value.Compact(s)) }
 	if slices.ContainsFunc(c.at[Account], func(k int) bool {
@@ -101,22 +102,23 @@ func ordinal(heading string) string {
 	}, heading)
 }
 
-// sameOrdinalColumn returns the column index in columns whose heading has the same number as that of column k, as
-// "BIC 2" does for "IBAN 2". It returns false if there is none.
-func (c *columns) sameOrdinalColumn(columns []int, k int) (int, bool) {
+// sameOrdinalColumn finds the column whose heading has the same number as the heading of column k. For example, it
+// pairs "IBAN 2" with "BIC 2". candidates holds the indexes of the columns to search. It returns the index found,
+// or false if there is none.
+func (c *columns) sameOrdinalColumn(candidates []int, k int) (int, bool) {
 	if k >= len(c.heading) || ordinal(c.heading[k]) == "" {
 		return 0, false
 	}
-	at := slices.IndexFunc(columns, func(o int) bool { return ordinal(c.heading[o]) == ordinal(c.heading[k]) })
+	at := slices.IndexFunc(candidates, func(o int) bool { return ordinal(c.heading[o]) == ordinal(c.heading[k]) })
 	if at < 0 {
 		return 0, false
 	}
-	return columns[at], true
+	return candidates[at], true
 }
 
-// expiryColumn returns the column that holds the expiry date of the bank accounts in column k: the one with the
-// same number in its heading, the next one to the right, or the only one. accounts lists all account columns. It
-// returns false if there is no such column.
+// expiryColumn finds the column with the expiry date for the bank accounts in column k. accounts holds the indexes
+// of all bank account columns. It prefers a date column with the same number in its heading, then the next date
+// column to the right, then the only date column. It returns the column's index, or false if none fits.
 func (c *columns) expiryColumn(k int, accounts []int) (int, bool) {
 	ends := slices.Sorted(slices.Values(c.at[ValidUntil]))
 	if at, ok := c.sameOrdinalColumn(ends, k); ok {

@@ -117,9 +117,9 @@ func splitRows(text string, sep byte, limit, line int) ([]row, error) {
 	return out, nil
 }
 
-// parseCell parses the cell at the start of s. It returns the value, the bytes consumed including the separator,
-// and whether another cell follows in the row. A quotation mark that is not closed before a separator is part of
-// the value.
+// parseCell parses the first cell of s, which is CSV-like text with the separator sep. n is the number of bytes
+// consumed, including the separator. more reports whether another cell follows in the same row. A quotation mark
+// that is not properly closed is kept as part of the value.
 func parseCell(s string, sep byte) (cell string, n int, more bool) {
 	open := len(s) - len(strings.TrimLeft(s, " "))
 	if strings.HasPrefix(s[open:], `"`) {

@@ -20,9 +20,9 @@ func isNo(cell string) bool {
 // isFlag reports whether a cell means yes or no.
 func isFlag(cell string) bool { return isNo(cell) || containsWord(loadVocabulary().Yes, cell) }
 
-// blocked reports whether a row of an imported list marks its supplier as blocked. It returns nil if the list has
-// no column for that. Any entry in a column for blocks counts unless it means "no", because programs write a scope
-// or a reason code there.
+// blocked reports whether row r of an imported list marks its supplier as blocked. It returns nil if the list has
+// no column with that information. In a "blocked" column, every value except a word for "no" counts as blocked.
+// That is because accounting programs write a scope or a reason code there.
 func (t *rowImporter) blocked(r row) *bool {
 	if len(t.at[Blocked])+len(t.at[BlockedUntil])+len(t.at[Active])+len(t.at[Status]) == 0 {
 		return nil
@@ -40,8 +40,9 @@ func (t *rowImporter) blocked(r row) *bool {
 	return &blocked
 }
 
-// expiry returns whether the bank account in column k of row r is marked as no longer valid, and its last valid
-// date as YYYY-MM-DD, or "" if it has none. An unreadable date is flagged in the report and counts as past.
+// expiry reads the validity of the bank account in column k of row r. former reports whether the account is marked
+// as no longer valid. validUntil is its last valid date as YYYY-MM-DD, or "" if there is none. An unreadable date
+// is flagged in the import report and sets former.
 func (t *rowImporter) expiry(r row, k int) (former bool, validUntil string) {
 	former = slices.Contains(t.at[Former], k)
 	if at, ok := t.ends[k]; ok && at < len(r.cells) {

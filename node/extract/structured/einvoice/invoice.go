@@ -56,7 +56,8 @@ func (b *builder) pathFor(e fieldMapping) string {
 	return e.cii
 }
 
-// fieldText returns the text of the field e under the element n, or "" if it is absent.
+// fieldText returns the text of one e-invoice field, or "" if the field is absent. e holds the field's XML paths,
+// which are relative to the element n.
 func (b *builder) fieldText(n *markup.Node, e fieldMapping) string {
 	paths := strings.Fields(b.pathFor(e))
 	if sep, ok := joinSeparators[e.name]; ok {
@@ -84,8 +85,8 @@ func (b *builder) fieldText(n *markup.Node, e fieldMapping) string {
 	return ""
 }
 
-// addFields adds the e-invoice fields that mappings locate under the XML element n, with prefix before their
-// names.
+// addFields reads fields from the XML element n of an e-invoice and adds them to the result. mappings holds the
+// name and XML paths of each field. prefix is put before each field's name.
 func (b *builder) addFields(prefix string, n *markup.Node, mappings []fieldMapping) {
 	for _, e := range mappings {
 		s := b.fieldText(n, e)
@@ -147,9 +148,9 @@ func (b *builder) addTaxNumber(role string, isVAT bool, raw string) {
 	}
 }
 
-// addAccounts adds the payee's account as iban and the payer's as debited_iban. A direct debit often has no payee
-// account; iban is then the debited account, as printed on such invoices, and debited_iban distinguishes the two
-// cases.
+// addAccounts adds an e-invoice's bank accounts to the result. The payee's account becomes the field iban, and the
+// payer's account becomes debited_iban. A direct debit often has no payee account. Both fields then hold the
+// payer's account, since that is the IBAN printed on such invoices.
 func (b *builder) addAccounts(payeeAccount, payerAccount string) {
 	if b.ubl && !looksLikeIBAN(payeeAccount) {
 		payeeAccount = ""
@@ -177,8 +178,8 @@ func looksLikeIBAN(s string) bool {
 	return len(s) >= 15 && s[0] >= 'A' && s[0] <= 'Z' && s[1] >= 'A' && s[1] <= 'Z'
 }
 
-// amountInInvoiceCurrency returns the first amount in the invoice's currency. An amount without a currency counts
-// as such. If there is none, it returns the first amount.
+// amountInInvoiceCurrency picks one of several XML amount elements and returns its text. It picks the first
+// element that is in the invoice's currency or states no currency. If no element qualifies, it picks the first.
 func (b *builder) amountInInvoiceCurrency(amounts []*markup.Node) string {
 	for _, a := range amounts {
 		if c := a.Attr("currencyID"); (c == "" || strings.EqualFold(c, b.currency)) && a.Value() != "" {
@@ -239,8 +240,9 @@ func (b *builder) tableRows(root *markup.Node, g tableMapping) [][]doc.Field {
 	return rows
 }
 
-// rowKind returns "allowance" or "charge" for an XML element of a discount or surcharge. For a line item it
-// returns its status code, found through the mapping e, which shows whether the line only groups others.
+// rowKind classifies the XML element n, which is one row of an e-invoice table. It returns "allowance" for a
+// discount and "charge" for a surcharge. For a line item it returns the item's status code, which shows whether
+// the line merely groups other lines. e holds the XML paths of that status code.
 func (b *builder) rowKind(n *markup.Node, e fieldMapping) string {
 	switch {
 	case strings.Contains(n.Name, "Line"):
@@ -257,11 +259,12 @@ func isCharge(n *markup.Node) bool {
 	return n.Name == "SpecifiedLogisticsServiceCharge" || isTrue(n.Str("ChargeIndicator/Indicator")) || isTrue(n.Str("ChargeIndicator"))
 }
 
-// sumAllowancesOrCharges returns the total of one line's charges if charges is set, and otherwise of its
-// allowances.
-func (b *builder) sumAllowancesOrCharges(all []*markup.Node, charges bool) string {
+// sumAllowancesOrCharges adds up the discounts or the surcharges of one e-invoice line. elements holds the line's
+// XML elements of both kinds. If charges is true, the surcharges are summed; otherwise the discounts (allowances)
+// are.
+func (b *builder) sumAllowancesOrCharges(elements []*markup.Node, charges bool) string {
 	var amounts []*markup.Node
-	for _, a := range all {
+	for _, a := range elements {
 		if isCharge(a) == charges {
 			amounts = append(amounts, a.First("ActualAmount|Amount"))
 		}

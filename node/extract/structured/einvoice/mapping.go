@@ -2,11 +2,12 @@ package einvoice
 
 import "github.com/recto-edge/recto/node/doc"
 
-// fieldMapping maps a field to its XML paths in CII and UBL. Of several space-separated paths, the first with a
-// value is used. An attribute name follows "@".
+// fieldMapping describes where a field is found in the XML of an e-invoice.
 type fieldMapping struct {
-	name     string
-	kind     doc.FieldType
+	name string
+	kind doc.FieldType
+	// cii and ubl are the field's XML paths in the CII and UBL formats. Each may hold several paths separated by
+	// spaces; the first with a value is used. An attribute name follows "@".
 	cii, ubl string
 }
 

@@ -84,8 +84,8 @@ func (f *Finder) valueIndex(t doc.FieldType) map[string][]Place {
 	return out
 }
 
-// addTightest adds the location p to places and returns the result. If p and an existing location on the same row
-// contain one another, only the smaller is kept.
+// addTightest adds p, a location of a value on the page, to the list places and returns the list. If p and an
+// existing location on the same row lie one inside the other, only the smaller is kept.
 func addTightest(places []Place, p Place) []Place {
 	for i := range places {
 		switch {
@@ -105,16 +105,18 @@ func inside(small, large doc.Box) bool {
 	return small[0] >= large[0] && small[1] >= large[1] && small[2] <= large[2] && small[3] <= large[3]
 }
 
-// matchWords matches the normalised text want against whole words, starting at word from of rw and continuing on
-// the lines below if the line or cell ends first.
+// matchWords reports whether the text want is printed in row rw, starting at the word with index from, and returns
+// its location. want must be normalised with value.Squash. Only whole words match. The text may wrap onto the
+// lines below.
 func (f *Finder) matchWords(rw *layout.Row, from int, want string) (Place, bool) {
 	words, box, ok := f.matchWrapped(rw, from, want, rw.Tokens[from].Box, maxValueLines)
 	return Place{Raw: strings.Join(words, " "), Page: rw.Page, Row: rw.Index, Box: box}, ok
 }
 
-// matchWrapped matches want from word from of rw over at most the given number of lines, and returns the matched
-// words and their bounding box. A continuation line must overlap box first horizontally.
-func (f *Finder) matchWrapped(rw *layout.Row, from int, want string, first doc.Box, lines int) ([]string, doc.Box, bool) {
+// matchWrapped reports whether the normalised text want is printed in row rw, starting at the word with index
+// from. The text may wrap over at most maxLines lines. Each continuation line must overlap the box column
+// horizontally. It returns the matched words and their bounding box.
+func (f *Finder) matchWrapped(rw *layout.Row, from int, want string, column doc.Box, maxLines int) ([]string, doc.Box, bool) {
 	to, rest := layout.SpellOut(rw, from, want)
 	if to == from {
 		return nil, doc.Box{}, false
@@ -124,16 +126,16 @@ func (f *Finder) matchWrapped(rw *layout.Row, from int, want string, first doc.B
 	if rest == "" {
 		return words, box, true
 	}
-	if lines == 1 || to < len(rw.Tokens) && rw.Tokens[to].Cell == rw.Tokens[to-1].Cell {
+	if maxLines == 1 || to < len(rw.Tokens) && rw.Tokens[to].Cell == rw.Tokens[to-1].Cell {
 		return nil, doc.Box{}, false
 	}
-	first = first.Union(box)
+	column = column.Union(box)
 	for _, next := range f.text.Below(rw, maxLineGap) {
 		for k, t := range next.Tokens {
-			if t.Squash == "" || !strings.HasPrefix(rest, t.Squash) || t.Box[0] > first[2] || t.Box[2] < first[0] {
+			if t.Squash == "" || !strings.HasPrefix(rest, t.Squash) || t.Box[0] > column[2] || t.Box[2] < column[0] {
 				continue
 			}
-			if more, below, ok := f.matchWrapped(next, k, rest, first, lines-1); ok {
+			if more, below, ok := f.matchWrapped(next, k, rest, column, maxLines-1); ok {
 				return append(words, more...), box.Union(below), true
 			}
 		}

@@ -8,8 +8,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Table locates the rows that a model transcribed for table field s. It returns one location per cell, or nil for
-// a cell that is empty or not found. The located rows are in page order, and the cells of a column are aligned.
+// Table finds on the page the cells of a table that an LLM returned. s defines the table field, and rows holds the
+// model's rows. The result has one location per cell, by row and column; it is nil for a cell that is empty or not
+// found. The locations are chosen so that rows are in page order and columns are aligned.
 func (f *Finder) Table(s doc.FieldSpec, rows []Row) [][]*Place {
 	t := tableMatcher{Finder: f, rows: rows, found: make([][][]Place, len(rows))}
 	known := map[cellKey][]Place{}
@@ -55,9 +56,9 @@ const (
 	takenFactor     = 0.5 // applied where a value was already found, as similar tables may follow each other
 )
 
-// alignRows returns, for each table row that the LLM transcribed, the index of the document line on which it
-// begins, or -1. It uses dynamic programming to maximise the score of the matched cells while keeping the rows in
-// page order.
+// alignRows works out where each table row from an LLM's response is in the document. For each row it returns the
+// index of the text line on which the row begins, or -1 if it is not found. It uses dynamic programming to match
+// as many cells as well as possible while keeping the rows in page order.
 func (t *tableMatcher) alignRows() []int {
 	lines := len(t.text.Rows)
 	best := make([][]float64, len(t.rows)+1) // best score for the first i rows on lines before j
@@ -86,7 +87,8 @@ func (t *tableMatcher) alignRows() []int {
 	return out
 }
 
-// lineScores returns, for each line of the document, its score as the location of row i.
+// lineScores rates how well each text line of the document matches row i of the table that an LLM returned. The
+// result has one score per line; higher is better.
 func (t *tableMatcher) lineScores(i int) []float64 {
 	out := make([]float64, len(t.text.Rows))
 	for c, places := range t.found[i] {
@@ -112,8 +114,9 @@ func (t *tableMatcher) lineScores(i int) []float64 {
 	return out
 }
 
-// placeCells chooses a location for each cell of the n columns: on or near the line of its row, and aligned with
-// its column.
+// placeCells chooses the location on the page of each cell in a table that an LLM returned. n is the number of
+// columns. A location must be on or near the line of its row, and aligned with its column. The result is indexed
+// by row and column, with nil for a cell that was not found.
 func (t *tableMatcher) placeCells(n int) [][]*Place {
 	out := make([][]*Place, len(t.rows))
 	for i := range out {
@@ -140,8 +143,9 @@ func (t *tableMatcher) placeCells(n int) [][]*Place {
 // columnSlack is the maximum distance of a cell from its column, in character heights.
 const columnSlack = 8
 
-// nearbyPlaces returns the locations of the cell in row i and column c that may belong to that row: on the row's
-// line, on the lines down to the next row, or directly above.
+// nearbyPlaces returns the possible locations on the page of one table cell, given by its row i and column c. It
+// keeps only occurrences of the cell's text that are near the row's line. That means on the line, directly above
+// it, or below it but before the next row.
 func (t *tableMatcher) nearbyPlaces(i, c int) []Place {
 	line := t.lines[i]
 	if line < 0 {
@@ -174,8 +178,9 @@ func (t *tableMatcher) lineDistance(i int, p Place) int {
 // columnEdges holds the median left edge, right edge and centre of the cells in a column.
 type columnEdges struct{ left, right, centre int }
 
-// measureColumn returns the edges of column c. It uses the cells that have exactly one location on their row's
-// line or, if there are none, all nearby locations.
+// measureColumn estimates the horizontal position of table column c on the page. It uses the cells whose text
+// occurs exactly once on their row's line. If there are no such cells, it uses every occurrence of a cell's text
+// near its row.
 func (t *tableMatcher) measureColumn(c int) columnEdges {
 	var unambiguous, all []Place
 	for i := range t.rows {

@@ -66,8 +66,9 @@ func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Place) TableValidation
 // continuationLines is the number of lines below the last row that are searched for an omitted row.
 const continuationLines = 6
 
-// tableContinues reports whether a line below the last row, before the header of another table, has numbers
-// aligned with at least two of that row's numeric cells.
+// tableContinues reports whether a table has more rows on the page than an LLM returned. s defines the table, and
+// rows holds the locations of the returned cells. It looks below the last row for a line with numbers in at least
+// two of the same columns. The search stops at the header of another table.
 func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Place) bool {
 	var last []*Place
 	for _, row := range rows {
@@ -109,19 +110,22 @@ func absDiff(a, b int) int { return max(a-b, b-a) }
 // IsNumeric reports whether t is an amount, number or percentage type.
 func IsNumeric(t doc.FieldType) bool { return t == doc.Money || t == doc.Number || t == doc.Percent }
 
-// firstRow returns the index of the line on which a table row begins, or next if that is smaller.
-func firstRow(row []*Place, next int) int {
+// firstRow returns the index of the text line on which a table row begins. row holds the locations of the row's
+// cells, with nil for cells that were not found. The result is at most limit, which is also returned if no cell
+// was found.
+func firstRow(row []*Place, limit int) int {
 	for _, at := range row {
 		if at != nil {
-			next = min(next, at.Row)
+			limit = min(limit, at.Row)
 		}
 	}
-	return next
+	return limit
 }
 
-// markArithmetic finds every three table columns in which one is the product, percentage or sum of the other two
-// in most rows, and sets marks for the cells where this holds. Both arguments are indexed by row and column; NaN
-// stands for a cell without a number.
+// markArithmetic marks the table cells that arithmetic confirms, as in quantity × price = amount. It looks for any
+// three columns where one is the product, percentage or sum of the other two in most rows. It sets marks to true
+// for the cells that fit. numbers holds the cell values, with NaN for a cell without a number. Both arguments are
+// indexed by row and column.
 func markArithmetic(numbers [][]float64, marks [][]bool) {
 	if len(numbers) == 0 {
 		return
@@ -145,8 +149,9 @@ func markArithmetic(numbers [][]float64, marks [][]bool) {
 	}
 }
 
-// rowsSatisfying returns the indices of the table rows in which the number in column z equals op applied to those
-// in columns x and y, ignoring sign and rounding. It returns nil if the matches are few or trivial enough to be a
+// rowsSatisfying tests whether table column z is calculated from columns x and y, as in amount = quantity × price.
+// numbers holds the cell values by row and column, and op is the calculation. It returns the indexes of the rows
+// that fit, ignoring sign and rounding. It returns nil if the matches are so few or so trivial that they may be a
 // coincidence.
 func rowsSatisfying(numbers [][]float64, x, y, z int, op func(a, b float64) float64) []int {
 	var matching []int
@@ -175,7 +180,9 @@ func isDistinctive(n float64) bool {
 	return n >= minDistinctiveInteger || n >= 1 && math.Abs(n-math.Round(n)) > 1e-6
 }
 
-// columnSum returns the sum of column c, and whether the column has at least two numbers and a distinctive sum.
+// columnSum adds up column c of a table whose cell values are in numbers, by row and column. ok reports whether
+// the sum is useful as a check. That needs at least two numbers, and a sum that is unlikely to match by chance,
+// unlike a small integer.
 func columnSum(numbers [][]float64, c int) (sum float64, ok bool) {
 	n := 0
 	for _, row := range numbers {
@@ -186,8 +193,9 @@ func columnSum(numbers [][]float64, c int) (sum float64, ok bool) {
 	return sum, n > 1 && isDistinctive(sum)
 }
 
-// appearsOutsideTable reports whether the amount sum is printed in the document outside the table's cells and
-// outside any sentence.
+// appearsOutsideTable reports whether sum, the total of a table column, is also printed elsewhere in the document.
+// rows holds the locations of the table's cells, which do not count. An amount inside a sentence does not count
+// either.
 func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Place) bool {
 	cell := func(p Place) bool {
 		return slices.ContainsFunc(rows, func(row []*Place) bool {
@@ -207,8 +215,9 @@ func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Place) bool {
 	return false
 }
 
-// isTotalsRow reports whether row i has distinctive numbers and each is the sum of two or more numbers directly
-// above it.
+// isTotalsRow reports whether row i of a table holds the totals of the rows above it. numbers holds the cell
+// values by row and column. Each number in the row must be the sum of two or more numbers directly above it.
+// Numbers that could match by chance, such as small integers, are ignored; at least one other number is needed.
 func isTotalsRow(numbers [][]float64, i int) bool {
 	sums := 0
 	for c, n := range numbers[i] {
@@ -230,9 +239,11 @@ func isTotalsRow(numbers [][]float64, i int) bool {
 	return sums > 0
 }
 
-// coversCell reports whether p covers all the text of its cell, apart from other values of the same row.
-// Continuation lines are checked down to line next, where the next table row begins.
-func (f *Finder) coversCell(p *Place, row []*Place, next int) bool {
+// coversCell reports whether the value located at p is the complete text of its table cell, so that the LLM did
+// not omit part of it. row holds the locations of all values in the same table row; their words do not count as
+// omitted. It also checks for text that wraps onto the lines below. nextRowLine is the index of the line on which
+// the next table row begins.
+func (f *Finder) coversCell(p *Place, row []*Place, nextRowLine int) bool {
 	rw := f.text.Rows[p.Row]
 	in := func(t layout.Token, p *Place) bool {
 		return p != nil && t.Box[0] >= p.Box[0] && t.Box[2] <= p.Box[2] && t.Box[1] < p.Box[3]
@@ -248,7 +259,7 @@ func (f *Finder) coversCell(p *Place, row []*Place, next int) bool {
 	}
 	h := float64(f.text.Heights[p.Page])
 	for _, b := range f.text.Below(rw, maxValueLines) {
-		if b.Index >= next {
+		if b.Index >= nextRowLine {
 			break
 		}
 		for _, c := range b.Cells {

@@ -9,8 +9,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Value locates the value that a model gave for field s. Among several locations it prefers the line that the
-// model named, then a location beside or below the field's label, then a location where no other value was found.
+// Value finds on the page the value that an LLM gave for field s, and returns false if it is not there. cited
+// holds the model's text and line number. If the text occurs several times, it prefers the line that the model
+// named. Next it prefers a location beside or below the field's label, and then one where no other value was
+// found.
 func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Place, bool) {
 	all := f.findText(s, cited.Text)
 	if len(all) == 0 {
@@ -64,8 +66,9 @@ const (
 	labelAboveWeight   = 0.9 // relative to a label on the same line
 )
 
-// labelScore returns, from 0 to 1, how much of the best-matching field label appears before the location p on its
-// line, or above p. Each label is a list of normalised words.
+// labelScore rates, from 0 to 1, how well the text near the location p matches one of a field's labels. It looks
+// at the words before p on its line, and at the words above p. The score is based on the fraction of a label's
+// words that are present. Each element of labels is one label, split into normalised words.
 func (f *Finder) labelScore(p Place, labels [][]string) float64 {
 	rw := f.text.Rows[p.Row]
 	before, above := map[string]bool{}, map[string]bool{}

@@ -41,7 +41,8 @@ const (
 
 // Store implements blob.Bucket on an Azure Blob Storage container.
 type Store struct {
-	c                    *container.Client
+	c *container.Client
+	// pre is the prefix of every key
 	host, container, pre string
 	cfg                  Config
 }
@@ -242,9 +243,9 @@ func (s *Store) Delete(ctx context.Context, key string) error {
 	return nil
 }
 
-// List calls fn for each object whose key begins with prefix and sorts after after, in key order. It implements
-// blob.Store.
-func (s *Store) List(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
+// List calls fn, in key order, for each object whose key begins with prefix. Keys up to and including startAfter
+// are skipped. It implements blob.Store.
+func (s *Store) List(ctx context.Context, prefix, startAfter string, fn func(blob.Info) error) error {
 	if err := blob.CheckPrefix(prefix); err != nil {
 		return err
 	}
@@ -260,7 +261,7 @@ func (s *Store) List(ctx context.Context, prefix, after string, fn func(blob.Inf
 				continue
 			}
 			key := strings.TrimPrefix(*b.Name, s.pre)
-			if key <= after || blob.CheckKey(key) != nil {
+			if key <= startAfter || blob.CheckKey(key) != nil {
 				continue
 			}
 			if err := fn(newInfo(key, b.Properties.ContentLength, b.Properties.LastModified)); errors.Is(err, blob.Stop) {

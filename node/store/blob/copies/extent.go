@@ -31,12 +31,12 @@ type objectTotals struct {
 	Bytes   int64 `json:"bytes"`
 }
 
-// replicationProgress is what a node has established about the replicas of its objects.
+// replicationProgress tracks how far this node has verified that its stored objects have replicas on other nodes.
 type replicationProgress struct {
-	set    string       // node set for which all objects were compared; those lacking replicas are due
-	spare  []string     // nodes among which every object had two replicas, as have all newer objects
+	set    string       // identifies the set of nodes against which all objects were compared; objects that lacked replicas are queued for copying
+	spare  []string     // IDs of nodes among which every object was found to have two replicas; newer objects have two as well
 	all    objectTotals // objects on this node, counted after the last membership change
-	passed objectTotals // of those, the objects compared since
+	passed objectTotals // the part of all that has been compared with the other nodes so far
 }
 
 // Extent returns the replication status of this node's objects.
@@ -66,8 +66,9 @@ func (c *Copies) Extent() Extent {
 	return e
 }
 
-// Confirm durably records that the objects of node id are replicated, if the replication status that the node
-// reported shows that.
+// Confirm durably records that another node's objects all have a second replica. id is that node's ID, and
+// reported is the replication status that it sent. Confirm does nothing unless the status shows this for the
+// current set of nodes.
 func (c *Copies) Confirm(id string, reported Extent) error {
 	v := c.now.Load()
 	if !reported.Spare || reported.Set != v.set || c.placed(id) {
@@ -87,15 +88,16 @@ func (c *Copies) Confirm(id string, reported Extent) error {
 	return nil
 }
 
-// isRedundant reports whether every object on this node is known to have a replica on another node that stays in
-// the cluster, according to the membership view v. While one of the replica nodes is leaving, a new object may be
-// on a single disk.
+// isRedundant reports whether this node could fail without losing any stored object. That requires every object to
+// have a replica on another node that stays in the cluster. v is the current cluster membership. The result is
+// false while one of the replica nodes is leaving, because a new object may then be on a single disk.
 func (s *replicationProgress) isRedundant(v *view) bool {
 	return len(s.spare) >= mostSynced && !slices.ContainsFunc(s.spare, func(id string) bool { return !slices.Contains(v.goal, id) })
 }
 
-// countLocalObjects counts this node's objects and resets the comparison progress. It does nothing if replication
-// was already checked for the node set of v, or if there are no other nodes.
+// countLocalObjects counts the objects on this node and their bytes, as the total for reporting the progress of a
+// replication check. It also resets that progress to zero. v is the current cluster membership. It does nothing if
+// replication was already checked for that membership, or if there are no other nodes.
 func (c *Copies) countLocalObjects(ctx context.Context, v *view) error {
 	s := &c.repair
 	s.mu.Lock()
@@ -116,7 +118,8 @@ func (c *Copies) countLocalObjects(ctx context.Context, v *view) error {
 	return err
 }
 
-// recordCompared adds an object of the given size to the comparison progress.
+// recordCompared counts one more object, of the given size in bytes, as checked against its replicas on the other
+// nodes.
 func (s *repairState) recordCompared(size int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,14 +138,18 @@ const (
 // maxSavedDue is the maximum number of due objects with which the status is still saved at shutdown.
 const maxSavedDue = 1000
 
-// savedProgress is the JSON content of wholeFile.
+// savedProgress is the replication status that a node saves as JSON at shutdown and restores at the next start.
 type savedProgress struct {
-	Set string           `json:"set"`
-	All objectTotals     `json:"all"`
+	// identifies the set of nodes against which all objects were compared
+	Set string `json:"set"`
+	// number and size of the objects on this node
+	All objectTotals `json:"all"`
+	// objects that still lack replicas, by key
 	Due map[string]int64 `json:"due"`
 }
 
-// loadProgress restores the replication status that was saved before the last shutdown, and deletes wholeFile.
+// loadProgress restores the replication status that was saved at the last shutdown. It then deletes the saved
+// file, so that the status is used only once.
 func (c *Copies) loadProgress() error {
 	s := &c.repair
 	raw, err := c.local.ReadNote(spareFile)
@@ -163,8 +170,9 @@ func (c *Copies) loadProgress() error {
 	return c.local.DropNote(wholeFile)
 }
 
-// saveProgress writes the replication status to wholeFile at shutdown, when it can no longer change. It writes
-// nothing if the status is incomplete or too many objects are due.
+// saveProgress saves the replication status to a local file for the next start. It is called at shutdown, when the
+// status can no longer change. It saves nothing if the status is incomplete, or if too many objects still lack
+// replicas.
 func (c *Copies) saveProgress() error {
 	s := &c.repair
 	s.mu.Lock()

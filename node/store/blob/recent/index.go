@@ -20,16 +20,20 @@ import (
 
 const keptDays = 40
 
-// Index is the set of daily key files of one store. The day of the oldest file counts as incomplete.
+// Index records which object keys were added to a store on each day, so that recent objects can be found without
+// listing the whole store. It keeps one file of keys per day. The oldest file is assumed to cover only part of its
+// day.
 type Index struct {
-	Dir   string
-	FS    durable.FS
+	Dir string
+	FS  durable.FS
+	// returns an error for a malformed key
 	Valid func(key string) error
 
 	mu   sync.Mutex
 	day  string // date of the open file
 	file durable.DataFile
-	end  int64
+	// size of the open file
+	end int64
 }
 
 // Since returns the sorted keys of all objects stored at or after since, and some stored earlier on that day. If

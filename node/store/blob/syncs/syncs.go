@@ -25,9 +25,10 @@ const maxSize = 256 << 10
 
 // Config describes the store that a Journal serves.
 type Config struct {
-	Dir    string // of the journal
-	Temp   string // directory for incomplete files
-	FS     durable.FS
+	Dir  string // directory of the journal
+	Temp string // directory for incomplete files
+	FS   durable.FS
+	// returns the final file path for an object key
 	Path   func(key string) string
 	Came   func(key string) error                       // called before a file is put in place
 	Wanted func(key string, of time.Time) (bool, error) // reports whether a file written at that time may be restored
@@ -74,8 +75,8 @@ func Recover(cfg Config) error {
 // Enabled reports whether the journal is in use.
 func (j *Journal) Enabled() bool { return j.journal != nil }
 
-// Commit makes the small file p durable under key through the journal, and reports whether it handled p. If it
-// returns false, p is unchanged and the caller must commit it directly.
+// Commit makes the small pending file p durable through the journal, and stores it under key. The bool reports
+// whether the journal handled the file. If it is false, p is unchanged and the caller must commit p directly.
 func (j *Journal) Commit(p *durable.Pending, key string) (bool, error) {
 	if j.journal == nil {
 		return false, nil
@@ -180,9 +181,10 @@ func encodeEntry(p *durable.Pending, key string) ([]byte, error) {
 	return b, err
 }
 
-// replay restores the file of one journal entry after a crash. If the file already has that content, it is
-// rewritten so that it reaches the disk. Otherwise it is recreated, unless placed reports that it had already been
-// moved to its final path, or Config.Wanted declines it.
+// replay restores the file in one journal entry after a crash. If the file exists with the same content, replay
+// rewrites it to make sure that it reaches the disk. Otherwise replay recreates the file, with two exceptions. One
+// is that placed is true, meaning that the file had already been moved to its final path. The other is that
+// Config.Wanted rejects the file.
 func (j *Journal) replay(entry []byte, placed bool) error {
 	n, used := binary.Uvarint(entry)
 	if used <= 0 || n+8 > uint64(len(entry)-used) {

@@ -18,10 +18,11 @@ import (
 // ReadDir calls fn for each entry of a directory, in no particular order.
 type ReadDir func(dir string, fn func(fs.DirEntry)) error
 
-// Keys calls fn, in byte order, for each key below root that starts with prefix and is greater than after. It
-// stops at the first error from fn.
-func Keys(ctx context.Context, root, prefix, after string, read ReadDir, fn func(key string) error) error {
-	w := walker{root: root, prefix: prefix, after: after, read: read, fn: fn}
+// Keys lists the files below the directory root, and calls fn with each file's key in byte order. A key is the
+// slash-separated path relative to root. Only keys that start with prefix and sort later than startAfter are
+// listed. read lists one directory. Keys stops at the first error from fn.
+func Keys(ctx context.Context, root, prefix, startAfter string, read ReadDir, fn func(key string) error) error {
+	w := walker{root: root, prefix: prefix, after: startAfter, read: read, fn: fn}
 	// Start in the prefix's directory: the directory of all documents may have a million entries.
 	return w.walkDir(ctx, prefix[:strings.LastIndexByte(prefix, '/')+1])
 }
@@ -64,8 +65,9 @@ func (w *walker) walkDir(ctx context.Context, dir string) error {
 // each further page.
 const pageNames = 100_000
 
-// nextPage returns, sorted, up to pageNames keys in dir that follow last, and whether there are more. Directory
-// keys end in a slash, so that the walk yields full keys in order.
+// nextPage returns the next batch of up to pageNames keys in the directory dir, sorted. last is the final key of
+// the previous batch. more is true if further keys follow. The key of a subdirectory ends in a slash, so that the
+// walk yields full keys in order.
 func (w *walker) nextPage(dir, last string) (nextPage []string, more bool, err error) {
 	cut := func() {
 		slices.Sort(nextPage)
@@ -95,8 +97,8 @@ func (w *walker) nextPage(dir, last string) (nextPage []string, more bool, err e
 	return nextPage, more, nil
 }
 
-// inRange reports whether entry e is a file whose key matches the prefix and follows after, or a directory that
-// may contain such a file.
+// inRange reports whether the walk must visit the directory entry e, which has the given key. A file is visited if
+// its key starts with w.prefix and sorts later than w.after. A directory is visited if it may contain such a file.
 func (w *walker) inRange(key string, e fs.DirEntry) bool {
 	if e.IsDir() {
 		related := strings.HasPrefix(key, w.prefix) || strings.HasPrefix(w.prefix, key)

@@ -315,8 +315,8 @@ func (k *indexer) rereadLoop(ctx context.Context) {
 	}
 }
 
-// rereadDocument obtains and stores the text of one document, reading it again if necessary. It returns false if
-// the attempt should be repeated later, for example because the node is busy.
+// rereadDocument adds the page text of one document to the search index, reading the document's file again if
+// necessary. It returns false if the attempt should be repeated later, for example because the node is busy.
 func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 	r, err := k.Documents.Get(ctx, id)
 	if err != nil {
@@ -350,8 +350,8 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 	return true
 }
 
-// isAssignedHere reports whether this node is the one to read again a document whose text no node has. The ID's
-// hash selects one of the reachable nodes.
+// isAssignedHere reports whether this node is responsible for reading a document again when no node has its text.
+// A hash of the document ID selects one of the reachable nodes, so that only one does the work.
 func (k *indexer) isAssignedHere(id doc.ID) bool {
 	all := append(k.Members.Up(), k.Self)
 	slices.Sort(all)

@@ -16,11 +16,15 @@ type Found struct {
 	query      search.Query
 	queryTerms []queryTerm
 	exact      bool // a hit in a segment's index needs no check against the text
-	terms      *bbolt.Bucket
-	marks      *bbolt.Bucket
-	texts      *bbolt.Bucket
-	parts      []*segment // the segment with the newest document first
+	// posting lists of all segments
+	terms *bbolt.Bucket
+	// trigram bitmaps of the documents that are in no segment
+	marks *bbolt.Bucket
+	// compressed page text, by document key
+	texts *bbolt.Bucket
+	parts []*segment // the segment with the newest document first
 
+	// Next has been called
 	begun  bool
 	left   []*segment // segments that Next has not exhausted
 	cursor *bbolt.Cursor
@@ -29,14 +33,18 @@ type Found struct {
 	unpacked, folded []byte // buffers for the text being checked
 }
 
-// queryTerm holds the index words and the n-grams of each variant of a search term.
+// queryTerm is one search term, prepared for lookup in the index. A term may have several spellings, such as "1693
+// 37" and "1 693 37". Both fields have one element per spelling.
 type queryTerm struct {
-	words  [][]termLookup
+	// the index words that each spelling needs
+	words [][]termLookup
+	// the trigram hashes of each spelling
 	ngrams [][]uint32
 }
 
-// Find calls fn with the documents that match q, as a snapshot that is valid until fn returns. A query with only
-// words of fewer than two characters matches no pages.
+// Find searches the page text of all documents for q, and calls fn once with the matches. The matches are a
+// snapshot that is valid only until fn returns. A query whose words all have fewer than two characters matches
+// nothing.
 func (s *Store) Find(q search.Query, fn func(*Found) error) error {
 	f := &Found{store: s, query: q, exact: true}
 	for _, t := range q {
@@ -77,7 +85,8 @@ func (s *Store) Find(q search.Query, fn func(*Found) error) error {
 	})
 }
 
-// candidatesIn returns the documents of a segment that may match, caching the result in p.
+// candidatesIn returns the documents that may match the query within p, one segment of the search index. The
+// result is cached in p.
 func (f *Found) candidatesIn(p *segment) *docSet {
 	if p.found != nil {
 		return p.found
@@ -148,8 +157,10 @@ func (f *Found) Next() []byte {
 	return best
 }
 
-// nextUnmerged sets f.single to the next candidate among the documents that are not yet in a segment, moving
-// backwards from the document with the given key and trigram bitmap.
+// nextUnmerged finds the next possible match among the documents that are not yet in an index segment. key and
+// bitmap are the document key and trigram bitmap at the cursor's current position. The cursor moves to older
+// documents until a bitmap may match the query. That document's key is stored in f.single, which is nil if there
+// is none.
 func (f *Found) nextUnmerged(key, bitmap []byte) {
 	for key != nil && !f.bitmapMayMatch(bitmap) {
 		key, bitmap = f.cursor.Prev()
@@ -173,8 +184,8 @@ func (f *Found) Has(key []byte) bool {
 	return f.query.OnPages(f.folded)
 }
 
-// checkIndex reports whether the index allows a document to match, and whether the match is certain without
-// checking its text.
+// checkIndex tests the document with the given key against the query, using only the index. possible is false if
+// the document cannot match. certain is true if the document matches and its text need not be checked.
 func (f *Found) checkIndex(key []byte) (possible, certain bool) {
 	if bitmap := f.marks.Get(key); bitmap != nil {
 		return f.bitmapMayMatch(bitmap), false

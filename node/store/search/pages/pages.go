@@ -198,7 +198,8 @@ func catchCorruption(fn func() error) (err error) {
 // empty.
 const fillPercent = 0.95
 
-// updateTexts atomically stores page texts by document key and deletes the documents whose keys are in deleted.
+// updateTexts changes the search index in one transaction. texts maps document keys to the page text to store.
+// deleted lists the keys of the documents to remove.
 func (s *Store) updateTexts(texts map[string]string, deleted []string) error {
 	if len(texts)+len(deleted) == 0 {
 		return nil
@@ -270,7 +271,8 @@ func trigramHash(b []byte) uint32 {
 	return (uint32(b[0])<<16 | uint32(b[1])<<8 | uint32(b[2])) * 2654435761
 }
 
-// trigramBitmap returns the trigram bitmap of a folded text, sized so that at most a quarter of its bits are set.
+// trigramBitmap returns a Bloom-style filter for a text normalised by Fold: each three-byte sequence in the text
+// sets one bit. The bitmap is sized so that at most a quarter of its bits are set.
 func trigramBitmap(folded []byte) []byte {
 	size := bitmapSize(len(folded))
 	out, set := fillBitmap(folded, size)
@@ -289,7 +291,8 @@ func bitmapSize(trigrams int) int {
 	return size
 }
 
-// fillBitmap returns a bitmap of size bits for the trigrams of a folded text, and the number of bits set.
+// fillBitmap builds a bitmap of size bits, in which each three-byte sequence of the normalised text folded sets
+// one bit. It returns the bitmap and the number of bits that are set.
 func fillBitmap(folded []byte, size int) (out []byte, set int) {
 	out = make([]byte, size/8)
 	shift := 32 - bits.TrailingZeros(uint(size))
@@ -303,7 +306,8 @@ func fillBitmap(folded []byte, size int) (out []byte, set int) {
 	return out, set
 }
 
-// bitmapMayMatch reports whether a document with the given trigram bitmap may contain a variant of every term.
+// bitmapMayMatch is a quick filter that reports whether a document may match the query. bitmap has one bit set for
+// each three-byte sequence in the document's text. False means that some search term is certainly absent.
 func (f *Found) bitmapMayMatch(bitmap []byte) bool {
 	if len(bitmap) == 0 {
 		return false

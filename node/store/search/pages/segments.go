@@ -27,6 +27,7 @@ const (
 
 // segment is a group of documents with an inverted index of their terms.
 type segment struct {
+	// the segment's number, encoded as a database key
 	number []byte
 	keys   []byte  // concatenated document keys
 	found  *docSet // candidates for the current query; nil: not looked up yet
@@ -55,8 +56,10 @@ func loadSegments(tx *bbolt.Tx) (out []*segment, err error) {
 	return out, err
 }
 
-// maintainSegments rebuilds one segment from which a document was deleted, or else builds a new segment once
-// enough documents are in none. It reports whether it did anything, in which case there may be more to do.
+// maintainSegments does one step of search index maintenance. A segment is a group of documents with its own
+// inverted index. If a document was deleted from a segment, that segment is rebuilt. Otherwise a new segment is
+// built once enough documents belong to none. worked is true if anything was done, in which case there may be more
+// to do.
 func (s *Store) maintainSegments() (worked bool, err error) {
 	err = s.withDB(func(db *bbolt.DB) error {
 		err := db.View(func(tx *bbolt.Tx) error { // check first, to avoid a write

@@ -20,9 +20,9 @@ const postingChunkBytes = 1000
 
 var blank = []byte{' '}
 
-// forEachTerm calls fn with each index term of a case-folded text: every word, and every pair of adjacent numbers,
-// because 1.693,37 folds to three words that are each common. complete is false if the term may be the prefix of a
-// longer one.
+// forEachTerm splits a text normalised by Fold into search index terms, and calls fn for each. Every word is a
+// term. So is every pair of adjacent numbers, because an amount such as 1.693,37 becomes three words that are each
+// common. complete is false if the term ends the text and so may be the prefix of a longer term.
 func forEachTerm(folded []byte, fn func(term []byte, complete bool)) {
 	for len(folded) > 0 {
 		word, rest, complete := bytes.Cut(folded, blank)
@@ -76,7 +76,9 @@ type postingLists map[string]*postingList
 
 // postingList holds the positions of documents in a segment as delta-encoded varints.
 type postingList struct {
-	last   int
+	// position of the document added last
+	last int
+	// the encoded positions
 	places []byte
 }
 
@@ -94,8 +96,9 @@ func (l postingLists) add(term []byte, position int) {
 	}
 }
 
-// writeTo stores the posting lists of the segment with the given encoded number in b, in chunks. Each chunk is
-// keyed by the segment number and its first term, and holds consecutive terms with their lists.
+// writeTo stores the posting lists of one search index segment in the bucket b. number is the segment's number,
+// encoded as a key prefix. Consecutive terms and their lists are packed into chunks. Each chunk is keyed by the
+// segment number and its first term.
 func (l postingLists) writeTo(b *bbolt.Bucket, number []byte) error {
 	b.FillPercent = fillPercent
 	var key, value []byte
