@@ -3,7 +3,6 @@ package flow
 import (
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/markup"
@@ -20,7 +19,7 @@ func readDocx(p *officePackage) ([]Block, error) {
 		return nil, err
 	}
 	feet, err := readHeaderFooterParts(p, links, "footer")
-	return slices.Concat(heads, wordBlocks(body.First("document/body")), feet), err
+	return slices.Concat(heads, appendWordBlocks(nil, body.First("document/body")), feet), err
 }
 
 // readHeaderFooterParts reads all Word parts of one kind, "header" or "footer". It skips duplicates, because the
@@ -41,36 +40,40 @@ func readHeaderFooterParts(p *officePackage, links []relation, kind string) (out
 		return nil, errHeaders
 	}
 	seen := map[string]bool{}
+	var size expansion
 	for _, name := range names {
 		t, err := p.parsePart(name)
 		if err != nil {
 			return nil, err
 		}
-		blocks := wordBlocks(t.First("*"))
+		blocks := appendWordBlocks(nil, t.First("*"))
 		var all strings.Builder
 		walkText(blocks, func(s string) { all.WriteString(s) })
 		if text := strings.TrimSpace(all.String()); text != "" && !seen[text] {
 			seen[text] = true
+			if !size.addBlocks(blocks) {
+				return nil, ErrLarge
+			}
 			out = append(out, blocks...)
 		}
 	}
 	return out, nil
 }
 
-// wordBlocks converts the Word paragraphs and tables in n to blocks.
-func wordBlocks(n *markup.Node) (out []Block) {
+// appendWordBlocks converts the Word paragraphs and tables in n to blocks and appends them to out.
+func appendWordBlocks(out []Block, n *markup.Node) []Block {
 	for k := range n.At("*") {
 		switch k.Name {
 		case "p":
-			p := &wordParagraph{}
+			p := &wordParagraph{before: out}
 			p.applyProperties(k.First("pPr"))
 			p.appendRuns(k)
 			p.Text = p.buf.String()
-			out = append(append(out, p.boxes...), p.Block)
+			out = append(p.before, p.Block)
 		case "tbl":
 			out = append(out, wordTable(k))
 		case "sdt", "sdtContent", "customXml", "ins", "moveTo", "smartTag":
-			out = append(out, wordBlocks(k)...)
+			out = appendWordBlocks(out, k)
 		}
 	}
 	return out
@@ -79,14 +82,14 @@ func wordBlocks(n *markup.Node) (out []Block) {
 // wordTable converts a Word table element to a table block.
 func wordTable(n *markup.Node) (t Block) {
 	for c := range n.At("tblGrid/gridCol") {
-		if w, err := strconv.ParseFloat(c.Attr("w"), 64); err == nil && w > 0 {
+		if w, ok := parseLength(c.Attr("w")); ok && w > 0 {
 			t.Widths = append(t.Widths, w)
 		}
 	}
 	for _, r := range childrenNamed(n, "tr", "sdt|sdtContent|ins") {
 		var row Row
 		for _, c := range childrenNamed(r, "tc", "sdt|sdtContent") {
-			row = append(row, Cell{Blocks: wordBlocks(c), Span: c.First("tcPr/gridSpan").Int("val")})
+			row = append(row, Cell{Blocks: appendWordBlocks(nil, c), Span: c.First("tcPr/gridSpan").Int("val")})
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -109,8 +112,8 @@ func childrenNamed(n *markup.Node, name, wrappers string) (out []*markup.Node) {
 // wordParagraph accumulates a Word paragraph during parsing.
 type wordParagraph struct {
 	Block
-	buf   strings.Builder
-	boxes []Block // text boxes anchored to the paragraph
+	buf    strings.Builder
+	before []Block // the preceding blocks, including the text boxes anchored to the paragraph
 }
 
 // twip is Word's unit of length, in points.
@@ -125,7 +128,7 @@ func (p *wordParagraph) applyProperties(n *markup.Node) {
 		p.Align = Right
 	}
 	for t := range n.At("tabs/*") {
-		if at, err := strconv.ParseFloat(t.Attr("pos"), 64); err == nil && t.Attr("val") != "clear" {
+		if at, ok := parseLength(t.Attr("pos")); ok && t.Attr("val") != "clear" {
 			p.Stops = append(p.Stops, Stop{At: at * twip, Right: slices.Contains([]string{"right", "decimal", "end"}, t.Attr("val"))})
 		}
 	}
@@ -145,11 +148,11 @@ func (p *wordParagraph) appendRuns(n *markup.Node) {
 		case "noBreakHyphen":
 			p.buf.WriteByte('-')
 		case "sz":
-			if half, err := strconv.ParseFloat(k.Attr("val"), 64); err == nil {
+			if half, ok := parseLength(k.Attr("val")); ok {
 				p.Size = max(p.Size, half/2)
 			}
 		case "txbxContent":
-			p.boxes = append(p.boxes, wordBlocks(k)...)
+			p.before = appendWordBlocks(p.before, k)
 		case "pPr", "del", "moveFrom", "instrText", "delText", "Fallback": // invisible or duplicated content
 		default:
 			if hidden := k.First("rPr/vanish"); hidden == nil || hidden.Attr("val") != "" && !isTrue(hidden.Attr("val")) {

@@ -9,6 +9,7 @@ package flow
 import (
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // Block is a paragraph or a table.
@@ -102,7 +103,14 @@ func walkText(blocks []Block, add func(string)) {
 
 // Empty reports whether blocks contain no text.
 func Empty(blocks []Block) bool {
-	n := 0
-	walkText(blocks, func(s string) { n += len(s) })
-	return n == 0
+	for _, b := range blocks {
+		if b.Text != "" || slices.ContainsFunc(b.Rows, hasText) {
+			return false
+		}
+	}
+	return true
+}
+
+func hasText(row Row) bool {
+	return slices.ContainsFunc(row, func(c Cell) bool { return !Empty(c.Blocks) })
 }

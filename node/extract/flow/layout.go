@@ -42,6 +42,9 @@ type Word struct {
 
 // Pages lays out blocks on A4 pages. It returns an error that matches ErrLarge if the blocks exceed a limit.
 func Pages(blocks []Block) ([]Page, error) {
+	if !new(expansion).addBlocks(blocks) {
+		return nil, ErrLarge
+	}
 	l := &layout{}
 	l.placeBlocks(blocks, margin, paperWidth-margin, 0, 0)
 	if l.exceeded != nil {
@@ -200,7 +203,7 @@ func (l *layout) placeLine(b Block, size float64, line string, left, right, y fl
 			if k > 0 {
 				x += f.width(" ", size)
 			}
-			if word == "" {
+			if word == "" || len(l.words) >= maxWords {
 				continue
 			}
 			width := f.width(word, size)

@@ -37,6 +37,9 @@ func HTML(s string) ([]Block, error) {
 	if len(s) > maxText {
 		return nil, errText
 	}
+	if reopensTooMuch(s) {
+		return nil, errNesting
+	}
 	root, err := html.Parse(strings.NewReader(s))
 	if err != nil {
 		return nil, err
@@ -149,7 +152,7 @@ func htmlTable(n *html.Node, depth int) (t Block) {
 					span, _ := strconv.Atoi(attr(c, "colspan"))
 					row = append(row, Cell{Blocks: applyCellAlignment(htmlBlocks(c, depth+1), c), Span: min(span, maxColumns)})
 				}
-				if !isEmptyRow(row) {
+				if hasText(row) {
 					t.Rows = append(t.Rows, row)
 				}
 			}
@@ -160,8 +163,6 @@ func htmlTable(n *html.Node, depth int) (t Block) {
 	}
 	return t
 }
-
-func isEmptyRow(row Row) bool { return Empty([]Block{{Rows: []Row{row}}}) }
 
 // applyCellAlignment sets the alignment of the paragraphs in blocks to that of the HTML cell, and returns blocks.
 func applyCellAlignment(blocks []Block, cell *html.Node) []Block {

@@ -22,37 +22,46 @@ func readODF(p *officePackage) ([]Block, error) {
 		return nil, fmt.Errorf("%w: it has no text", ErrDamaged)
 	}
 	styles, err := p.parsePart("styles.xml")
+	var o odfReader
 	var heads, feet []Block
 	for page := range styles.At("document-styles/master-styles/*") {
-		heads = append(heads, odfBlocks(page.First("header"))...)
-		feet = append(feet, odfBlocks(page.First("footer"))...)
+		heads = o.appendBlocks(heads, page.First("header"))
+		feet = o.appendBlocks(feet, page.First("footer"))
 	}
-	return slices.Concat(heads, odfBlocks(body), feet), err
+	blocks := append(o.appendBlocks(heads, body), feet...)
+	if o.repeated.exceeded() {
+		return nil, ErrLarge
+	}
+	return blocks, err
 }
 
-// odfBlocks converts the OpenDocument paragraphs and tables in n to blocks.
-func odfBlocks(n *markup.Node) (out []Block) {
+// odfReader converts OpenDocument elements to blocks.
+type odfReader struct {
+	repeated expansion // of the spaces and rows that repeat counts have produced
+}
+
+// appendBlocks converts the paragraphs and tables in n to blocks and appends them to out.
+func (o *odfReader) appendBlocks(out []Block, n *markup.Node) []Block {
 	for k := range n.At("*") {
 		switch k.Name {
 		case "p", "h":
 			var text strings.Builder
-			var boxes []Block
-			appendODFText(k, &text, &boxes)
-			out = append(append(out, boxes...), Block{Text: text.String()})
+			o.appendText(k, &text, &out)
+			out = append(out, Block{Text: text.String()})
 		case "table":
 			if k.Attr("display") != "false" {
-				out = append(out, odfTable(k))
+				out = append(out, o.convertTable(k))
 			}
 		case "tracked-changes", "sequence-decls", "forms", "calculation-settings", "annotation":
 		default:
-			out = append(out, odfBlocks(k)...)
+			out = o.appendBlocks(out, k)
 		}
 	}
 	return out
 }
 
-// appendODFText writes the text of the OpenDocument element n to text and appends its text boxes to boxes.
-func appendODFText(n *markup.Node, text *strings.Builder, boxes *[]Block) {
+// appendText writes the text of the OpenDocument element n to text and appends its text boxes to boxes.
+func (o *odfReader) appendText(n *markup.Node, text *strings.Builder, boxes *[]Block) {
 	text.WriteString(odfSpaces.Replace(n.Text))
 	for _, k := range n.Kids {
 		switch k.Name {
@@ -61,12 +70,14 @@ func appendODFText(n *markup.Node, text *strings.Builder, boxes *[]Block) {
 		case "line-break":
 			text.WriteByte('\n')
 		case "s":
-			text.WriteString(strings.Repeat(" ", min(max(k.Int("c"), 1), 200)))
+			if spaces := min(max(k.Int("c"), 1), 200); o.repeated.add(spaces) {
+				text.WriteString(strings.Repeat(" ", spaces))
+			}
 		case "text-box":
-			*boxes = append(*boxes, odfBlocks(k)...)
+			*boxes = o.appendBlocks(*boxes, k)
 		case "annotation", "note", "title", "desc":
 		default:
-			appendODFText(k, text, boxes)
+			o.appendText(k, text, boxes)
 		}
 		text.WriteString(odfSpaces.Replace(k.Tail))
 	}
@@ -76,11 +87,11 @@ func appendODFText(n *markup.Node, text *strings.Builder, boxes *[]Block) {
 // elements.
 var odfSpaces = strings.NewReplacer("\n", " ", "\t", " ")
 
-// odfTable converts an OpenDocument table to a table block. If the table is too large, it returns a placeholder
+// convertTable converts an OpenDocument table to a table block. If the table is too large, it returns a placeholder
 // block that makes Pages fail.
-func odfTable(n *markup.Node) (t Block) {
+func (o *odfReader) convertTable(n *markup.Node) (t Block) {
 	for _, r := range childrenNamed(n, "table-row", "table-header-rows|table-rows|table-row-group") {
-		row, fits := odfRow(r)
+		row, fits := o.convertRow(r)
 		repeated := max(r.Int("number-rows-repeated"), 1)
 		switch {
 		case r.Attr("visibility") == "collapse", fits && len(row) == 0:
@@ -90,7 +101,7 @@ func odfTable(n *markup.Node) (t Block) {
 			return overLimit(errRows)
 		case repeated > 1 && slices.ContainsFunc(row, hasNestedTable): // nested repetitions would multiply
 			return overLimit(errNesting)
-		default:
+		case o.repeated.add(repeated * (1 + len(row)) * elementSize):
 			t.Rows = append(t.Rows, slices.Repeat([]Row{row}, repeated)...)
 		}
 	}
@@ -101,27 +112,27 @@ func hasNestedTable(c Cell) bool {
 	return slices.ContainsFunc(c.Blocks, func(b Block) bool { return len(b.Rows) > 0 })
 }
 
-// odfRow converts an OpenDocument table row, dropping trailing empty cells. fits is false if the row has content
+// convertRow converts an OpenDocument table row, dropping trailing empty cells. fits is false if the row has content
 // beyond maxColumns.
-func odfRow(n *markup.Node) (row Row, fits bool) {
+func (o *odfReader) convertRow(n *markup.Node) (row Row, fits bool) {
 	used := 0
 	for c := range n.At("table-cell") {
-		cell := Cell{Blocks: odfBlocks(c), Span: c.Int("number-columns-spanned")}
+		cell := Cell{Blocks: o.appendBlocks(nil, c), Span: c.Int("number-columns-spanned")}
 		if c.Attr("value-type") != "" && c.Attr("value-type") != "string" {
 			for i := range cell.Blocks {
 				cell.Blocks[i].Align = Right
 			}
 		}
-		repeated := max(c.Int("number-columns-repeated"), 1)
-		if repeated > maxColumns-len(row) && !Empty(cell.Blocks) {
+		repeated, filled := max(c.Int("number-columns-repeated"), 1), !Empty(cell.Blocks)
+		if repeated > maxColumns-len(row) && filled {
 			return nil, false
 		}
 		for range min(repeated, maxColumns-len(row)) {
 			row = append(row, cell)
-			if !Empty(cell.Blocks) {
+			if filled {
 				used = len(row)
 			}
 		}
 	}
-	return row[:used], true
+	return slices.Clone(row[:used]), true // the clone releases the trailing cells
 }

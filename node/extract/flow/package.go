@@ -5,9 +5,11 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"math"
 	"net/url"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/markup"
@@ -143,6 +145,13 @@ func (p *officePackage) readMainPart(fallback string) (*markup.Node, []relation,
 	}
 	links, err := p.relations(main)
 	return body, links, err
+}
+
+// parseLength parses a width, position or font size. It reports false for NaN and for magnitudes with which the
+// layout's arithmetic would overflow.
+func parseLength(s string) (float64, bool) {
+	x, err := strconv.ParseFloat(s, 64)
+	return x, err == nil && (x == 0 || math.Abs(x) > 1e-9 && math.Abs(x) < 1e12)
 }
 
 // isTrue reports whether value is an Office XML boolean that means true.

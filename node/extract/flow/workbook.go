@@ -79,9 +79,19 @@ func openWorkbook(p *officePackage, clean func(string) string) (*Workbook, error
 	return b, b.loadStringsAndStyles(links)
 }
 
+// Limits on the tables that sheets refer to.
+const (
+	maxSharedStrings = 1 << 24
+	// Excel allows 255 characters in a number format. A longer format is ignored, because it is parsed for each cell.
+	maxFormatBytes = 1024
+)
+
 // loadStringsAndStyles loads the shared strings and number formats that sheets refer to.
 func (b *Workbook) loadStringsAndStyles(links []relation) error {
 	if _, err := b.p.streamPart(relatedPart(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
+		if len(b.shared) == maxSharedStrings {
+			return markup.ErrLimits
+		}
 		b.shared = append(b.shared, b.stringText(n))
 		return nil
 	}); err != nil {
@@ -90,7 +100,9 @@ func (b *Workbook) loadStringsAndStyles(links []relation) error {
 	styles, err := b.p.parsePart(relatedPart(links, "styles", "xl/styles.xml"))
 	codes := maps.Clone(builtinFormats)
 	for f := range styles.At("styleSheet/numFmts/numFmt") {
-		codes[f.Attr("numFmtId")] = f.Attr("formatCode")
+		if code := f.Attr("formatCode"); len(code) <= maxFormatBytes {
+			codes[f.Attr("numFmtId")] = code
+		}
 	}
 	for x := range styles.At("styleSheet/cellXfs/xf") {
 		b.formats = append(b.formats, codes[x.Attr("numFmtId")])

@@ -24,6 +24,7 @@ func readXlsx(p *officePackage) (out []Block, err error) {
 	if err != nil {
 		return nil, err
 	}
+	var size expansion
 	for _, s := range b.Sheets {
 		var lines []Line
 		rest, err := b.Lines(s, func(l Line) error {
@@ -33,8 +34,15 @@ func readXlsx(p *officePackage) (out []Block, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if t := b.sheetTable(lines, rest.All("worksheet/cols/col")); !Empty([]Block{t}) {
-			out = append(out, t)
+		if len(lines) == 0 {
+			continue
+		}
+		table := []Block{b.sheetTable(lines, rest.All("worksheet/cols/col"))}
+		if !size.addBlocks(table) {
+			return nil, ErrLarge
+		}
+		if !Empty(table) {
+			out = append(out, table...)
 		}
 	}
 	return out, nil
@@ -61,7 +69,7 @@ func (b *Workbook) sheetTable(lines []Line, cols []*markup.Node) (t Block) {
 				row[v.Column].Blocks, last = []Block{b.cellBlock(v)}, max(last, v.Column+1)
 			}
 		}
-		if !isEmptyRow(row) {
+		if hasText(row) {
 			t.Rows = append(t.Rows, spanEmptyCells(row))
 		}
 		if len(t.Rows) > maxRows {
@@ -108,8 +116,8 @@ func columnWidths(cols []*markup.Node) (widths []float64, hidden []bool) {
 	widths, hidden = slices.Repeat([]float64{defaultColumnWidth}, maxColumns), make([]bool, lastColumn+1)
 	next := 1 // ranges of columns are in ascending order
 	for _, c := range cols {
-		width, err := strconv.ParseFloat(c.Attr("width"), 64)
-		if err != nil || isTrue(c.Attr("hidden")) {
+		width, ok := parseLength(c.Attr("width"))
+		if !ok || width < 0 || isTrue(c.Attr("hidden")) {
 			width = hiddenWidth
 		}
 		for i := max(c.Int("min"), 1); i <= min(c.Int("max"), maxColumns); i++ {
