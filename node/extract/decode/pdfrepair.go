@@ -19,6 +19,11 @@ import (
 // maxRepairPDFBytes is the size of the largest damaged PDF for which a repair is attempted.
 const maxRepairPDFBytes = 64 << 20
 
+const (
+	maxRepairObjects = 1 << 20     // objects that a repair keeps track of
+	maxObjectNumber  = 999_999_999 // as in objectHead
+)
+
 // openDocument opens a PDF. If PDFium rejects the file because its header, page tree or trailer is missing, the
 // PDF is rebuilt from its intact objects and repaired is true.
 func openDocument(ctx context.Context, in Input, engine PDF) (d PDFDocument, repaired bool, err error) {
@@ -71,7 +76,7 @@ type pdfObject struct {
 func repairPDF(b []byte) (rebuilt []byte, found bool) {
 	objects := map[int]pdfObject{}
 	budget := int64(maxRepairPDFBytes) // total budget for decompressed bytes
-	heads := objectHead.FindAllSubmatchIndex(b, -1)
+	heads := objectHead.FindAllSubmatchIndex(b, maxRepairObjects)
 	for i, h := range heads {
 		end := len(b)
 		if i+1 < len(heads) {
@@ -86,7 +91,7 @@ func repairPDF(b []byte) (rebuilt []byte, found bool) {
 		}
 		if dict := beforeStream(body); isObjects.Match(dict) {
 			for _, o := range parseObjectStream(dict, body, &budget) {
-				if _, known := objects[o.number]; !known {
+				if _, known := objects[o.number]; !known && len(objects) < maxRepairObjects {
 					objects[o.number] = o
 				}
 			}
@@ -128,20 +133,21 @@ func parseObjectStream(dict, body []byte, budget *int64) (out []pdfObject) {
 		return nil
 	}
 	var table []int
-	for _, f := range bytes.Fields(raw[:first]) {
+	for f := range bytes.FieldsSeq(raw[:first]) {
 		n, err := strconv.Atoi(string(f))
-		if err != nil || n < 0 {
+		if err != nil || n < 0 || n > maxObjectNumber || len(table) == 2*maxRepairObjects {
 			return out
 		}
 		table = append(table, n)
 	}
+	end := first // of the previous object; overlapping objects would multiply the size of the result
 	for i := 0; i+1 < len(table); i += 2 {
 		from, to := first+table[i+1], len(raw)
 		if i+3 < len(table) {
 			to = min(to, first+table[i+3])
 		}
-		if from < to {
-			out = append(out, pdfObject{table[i], raw[from:to]})
+		if end <= from && from < to {
+			out, end = append(out, pdfObject{table[i], raw[from:to]}), to
 		}
 	}
 	return out
@@ -162,7 +168,7 @@ func findPageObjects(objects map[int]pdfObject) (pages []int) {
 	}
 	slices.SortFunc(lists, func(a, b pdfObject) int { return cmp.Compare(a.number, b.number) })
 	for _, o := range lists {
-		for _, r := range reference.FindAllSubmatch(kidsOf.FindSubmatch(o.body)[1], -1) {
+		for _, r := range reference.FindAllSubmatch(kidsOf.FindSubmatch(o.body)[1], maxRepairObjects) {
 			n, _ := strconv.Atoi(string(r[1]))
 			place[n] = len(place) + 1
 		}

@@ -67,6 +67,9 @@ func repairPNG(r io.Reader, limits Limits) (img image.Image, missing bool, err e
 // maxRepairPNGBytes limits the decompressed size of a PNG to repair. The repair needs twice that much memory.
 const maxRepairPNGBytes = 96 << 20
 
+// maxPNGBitDepth is the largest number of bits per sample that the format allows.
+const maxPNGBitDepth = 16
+
 // writePNGChunk writes a PNG chunk with its length and CRC to out.
 func writePNGChunk(out *bytes.Buffer, kind string, body []byte) {
 	chunk := append([]byte(kind), body...)
@@ -84,7 +87,7 @@ func pngRowBytes(header []byte) int {
 // pngDataBytes returns the decompressed size of the image data for an IHDR header. It fails if the image is
 // interlaced or exceeds the limits.
 func pngDataBytes(header []byte, limits Limits) (int, error) {
-	if len(header) < 13 || header[12] != 0 { // interlaced images can only be read when complete
+	if len(header) < 13 || header[8] > maxPNGBitDepth || header[12] != 0 { // interlaced images can only be read when complete
 		return 0, errors.New("no usable png header")
 	}
 	w, h := int(binary.BigEndian.Uint32(header)), int(binary.BigEndian.Uint32(header[4:]))
