@@ -24,6 +24,8 @@ type rowImporter struct {
 	byNumber map[string]int // index in Suppliers
 	earlier  int            // number of suppliers from previous sheets
 	last     int            // supplier index of the previous row, or -1
+
+	merged map[int]map[site.Account]bool // accounts of the suppliers that have several rows, by index
 }
 
 // fieldValues returns the non-empty values of field f in r, most reliable column first.
@@ -347,9 +349,15 @@ func (t *rowImporter) parseAccounts(r row) []site.Account {
 // supplier that continuation rows refer to.
 func (t *rowImporter) addAccounts(index int, accounts []site.Account) {
 	s := &t.Suppliers[index]
+	if t.merged[index] == nil {
+		t.merged[index] = map[site.Account]bool{}
+		for _, a := range s.Accounts {
+			t.merged[index][a] = true
+		}
+	}
 	for _, a := range accounts {
-		if !slices.Contains(s.Accounts, a) {
-			s.Accounts = append(s.Accounts, a)
+		if !t.merged[index][a] {
+			s.Accounts, t.merged[index][a] = append(s.Accounts, a), true
 		}
 	}
 	t.last = index

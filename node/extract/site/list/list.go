@@ -65,7 +65,7 @@ func Read(name string, b []byte, o Options) (Report, error) {
 	if err != nil {
 		return out, err
 	}
-	t := &rowImporter{Report: &out, ours: site.New(o.Ours, nil), byNumber: map[string]int{}, last: -1}
+	t := &rowImporter{Report: &out, ours: site.New(o.Ours, nil), byNumber: map[string]int{}, last: -1, merged: map[int]map[site.Account]bool{}}
 	for _, x := range tables {
 		c, rows, ok := detectColumns(x)
 		if !ok {

@@ -24,10 +24,15 @@ func parseWorkbook(b []byte) (out []table, err error) {
 	if err != nil {
 		return nil, workbookError("xl/", err)
 	}
+	size := 0 // of all sheets; a workbook can repeat a string or a sheet, and omits empty cells
 	for _, s := range book.Sheets {
 		t := table{sheet: s.Name}
 		_, err := book.Lines(s, func(l flow.Line) error {
-			if t.rows = append(t.rows, convertSheetRow(l)); len(t.rows) > maxRows+1 { // one more row for the headings
+			r := convertSheetRow(l)
+			if size += r.memorySize(); size > flow.MaxUnpacked {
+				return flow.ErrLarge
+			}
+			if t.rows = append(t.rows, r); len(t.rows) > maxRows+1 { // one more row for the headings
 				return flow.ErrLarge
 			}
 			return nil
@@ -42,6 +47,16 @@ func parseWorkbook(b []byte) (out []table, err error) {
 		}
 	}
 	return out, nil
+}
+
+// memorySize returns the approximate number of bytes that r occupies if its cells share no text.
+func (r row) memorySize() int {
+	const rowBytes, cellBytes = 40, 16
+	size := rowBytes
+	for _, c := range r.cells {
+		size += cellBytes + len(c)
+	}
+	return size
 }
 
 // workbookError converts an error from reading the named part of a workbook into an error for the user.
