@@ -132,6 +132,9 @@ func (discardStore) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [
 
 // Put reads size bytes from r, checks them against any digest in key and discards them. It implements Objects.
 func (discardStore) Put(ctx context.Context, key string, r io.Reader, size int64) error {
+	if err := blob.CheckKey(key); err != nil {
+		return err
+	}
 	body, err := blob.ReadExactly(ctx, key, r, size)
 	if err != nil {
 		return err
@@ -170,7 +173,7 @@ func Scan(ctx context.Context, r io.Reader, fn ObjectFunc) (Contents, error) {
 	var out Contents
 	objects, ended := 0, false
 	for {
-		h, err := tr.Next()
+		h, err := nextEntry(tr)
 		if errors.Is(err, io.EOF) {
 			break
 		}
@@ -206,6 +209,23 @@ func Scan(ctx context.Context, r io.Reader, fn ObjectFunc) (Contents, error) {
 		return Contents{}, doc.Errorf(doc.Invalid, "the backup is truncated: its end is missing after %d originals and records", objects)
 	}
 	return out, nil
+}
+
+// nextEntry advances to the next entry of a backup. It rejects sparse files, which Write never creates: a few
+// bytes can declare any size, and the reader would fill that size with zeros.
+func nextEntry(tr *tar.Reader) (*tar.Header, error) {
+	h, err := tr.Next()
+	if err != nil {
+		return nil, err
+	}
+	sparse := h.Typeflag == tar.TypeGNUSparse
+	for key := range h.PAXRecords {
+		sparse = sparse || strings.HasPrefix(key, "GNU.sparse.")
+	}
+	if sparse {
+		return nil, fmt.Errorf("%q is a sparse file", h.Name)
+	}
+	return h, nil
 }
 
 // isFolder reports whether an entry stands for a folder. Earlier releases backed

@@ -28,7 +28,7 @@ type Manifest struct {
 // objects are skipped without being read.
 func ReadManifest(r io.Reader) (Manifest, error) {
 	for tr := tar.NewReader(r); ; {
-		h, err := tr.Next()
+		h, err := nextEntry(tr)
 		if errors.Is(err, io.EOF) {
 			return Manifest{}, errors.New("the file is truncated or is not a backup: its manifest is missing")
 		}
