@@ -40,13 +40,13 @@ type inputCaps struct {
 	Extended []string     `xml:"SettingProfiles>SettingProfile>DocumentFormats>DocumentFormatExt"`
 }
 
-// lenientInt is an integer parsed from any decimal notation. Invalid text yields 0.
+// lenientInt is an integer parsed from any decimal notation. Invalid text and negative numbers yield 0.
 type lenientInt int
 
 // UnmarshalText implements encoding.TextUnmarshaler.
 func (f *lenientInt) UnmarshalText(text []byte) error {
 	n, err := strconv.ParseFloat(strings.TrimSpace(string(text)), 64)
-	if err == nil && math.Abs(n) < 1e6 {
+	if err == nil && n > 0 && n < 1e6 {
 		*f = lenientInt(math.Round(n))
 	}
 	return nil
@@ -102,7 +102,9 @@ func (c *capabilities) resolutions(source string) (out []int) {
 	}
 	if len(out) == 0 {
 		for _, step := range in.Steps {
-			out = append(out, int(step))
+			if step > 0 {
+				out = append(out, int(step))
+			}
 		}
 	}
 	if len(out) == 0 {
