@@ -125,12 +125,27 @@ var mediaTypes = map[doc.ExportFormat]string{
 	doc.ExportParquet: "application/vnd.apache.parquet",
 }
 
-// Write streams the export to w, reading the documents page by page.
+// Write streams the export to w, reading the documents page by page. After an error the file is left unfinished,
+// so that it cannot be mistaken for a complete export.
 func (f *File) Write(ctx context.Context, w io.Writer) error {
-	out, err := f.newFormatWriter(w)
+	sink := &detachableWriter{w}
+	out, err := f.newFormatWriter(sink)
 	if err != nil {
 		return err
 	}
+	if err := f.writeDocuments(ctx, out); err != nil {
+		sink.Writer = io.Discard
+		_ = out.close() // only releases temporary files and buffers; err is the cause
+		return err
+	}
+	return out.close()
+}
+
+// detachableWriter is a writer whose destination can be replaced.
+type detachableWriter struct{ io.Writer }
+
+// writeDocuments writes all selected documents to out.
+func (f *File) writeDocuments(ctx context.Context, out formatWriter) error {
 	for cursor, more := string(f.request.After), true; more; more = cursor != "" {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -146,7 +161,7 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 		}
 		cursor = nextCursor
 	}
-	return out.close()
+	return nil
 }
 
 // writeDocument writes a document's rows to all tables. If only verified values are requested, it skips a table
