@@ -162,6 +162,15 @@ safeguards: build ## SEEDS=30 random request sequences against approvals, access
 race: test-deps minio azurite signon build ## The tests under the race detector
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -race -p 1 -timeout 60m ./...
 
+FUZZTIME ?= 30s
+FUZZ     ?= Fuzz
+.PHONY: fuzz
+fuzz: build-deps ## Run each fuzz target for FUZZTIME=30s (FUZZ=regexp selects targets); failing inputs are saved in the package's testdata/fuzz
+	@failed=""; for found in $$(git grep --untracked -oE '^func Fuzz\w*' -- '*_test.go' | sed 's/:func /:/' | grep -E ':.*($(FUZZ))'); do \
+		package=./$$(dirname $${found%:*}); target=$${found#*:}; echo "== $$package $$target"; \
+		$(GO) test $(TEST_LDFLAGS) -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 2s $$package || failed="$$failed $$package:$$target"; \
+	done; [ -z "$$failed" ] || { echo "failed:$$failed"; exit 1; }
+
 .PHONY: robust
 robust: test-deps build ## Every malformed file of the development data, through a node
 	RECTO_ROBUST=full RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -count=1 -timeout 60m -run 'Hostile|Robust' -v ./node/e2e ./node/extract/decode
