@@ -26,6 +26,8 @@ type rowImporter struct {
 	byNumber map[string]int // maps a supplier number to its index in Suppliers
 	earlier  int            // number of suppliers from previous sheets
 	last     int            // supplier index of the previous row, or -1
+
+	merged map[int]map[site.Account]bool // accounts of the suppliers that have several rows, by index
 }
 
 // fieldValues returns the non-empty cells of row r that hold the supplier field f. Several columns may hold the
@@ -355,9 +357,15 @@ func (t *rowImporter) parseAccounts(r row) []site.Account {
 // remembers that supplier, so that a following row with only an account is added to the same supplier.
 func (t *rowImporter) addAccounts(index int, accounts []site.Account) {
 	s := &t.Suppliers[index]
+	if t.merged[index] == nil {
+		t.merged[index] = map[site.Account]bool{}
+		for _, a := range s.Accounts {
+			t.merged[index][a] = true
+		}
+	}
 	for _, a := range accounts {
-		if !slices.Contains(s.Accounts, a) {
-			s.Accounts = append(s.Accounts, a)
+		if !t.merged[index][a] {
+			s.Accounts, t.merged[index][a] = append(s.Accounts, a), true
 		}
 	}
 	t.last = index
