@@ -9,12 +9,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Deeds returns audit log events, newest first, and reports whether there are older ones. The filters are those of
+// AuditEvents returns audit log events, newest first, and reports whether there are older ones. The filters are those of
 // GET /api/v1/audit.
-func (c *Client) Deeds(ctx context.Context, filters url.Values) (events []doc.Deed, more bool, err error) {
+func (c *Client) AuditEvents(ctx context.Context, filters url.Values) (events []doc.AuditEvent, more bool, err error) {
 	var out struct {
-		Deeds []doc.Deed `json:"deeds"`
-		More  bool       `json:"more"`
+		Deeds []doc.AuditEvent `json:"deeds"`
+		More  bool             `json:"more"`
 	}
 	err = c.get(ctx, prefix+"/audit/entries", filters, &out)
 	if doc.CodeOf(err) == doc.NotFound { // older nodes have only this admin route
@@ -23,9 +23,9 @@ func (c *Client) Deeds(ctx context.Context, filters url.Values) (events []doc.De
 	return out.Deeds, out.More, err
 }
 
-// CheckJournal verifies the whole audit log and reports missing or modified entries.
-func (c *Client) CheckJournal(ctx context.Context) (doc.JournalCheck, error) {
-	var out doc.JournalCheck
+// CheckAuditLog verifies the whole audit log and reports missing or modified entries.
+func (c *Client) CheckAuditLog(ctx context.Context) (doc.AuditLogCheck, error) {
+	var out doc.AuditLogCheck
 	err := c.get(ctx, prefix+"/audit/check", nil, &out)
 	return out, err
 }

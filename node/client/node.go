@@ -189,8 +189,8 @@ func (c *Client) NewKey(ctx context.Context, r KeyRequest) (out NewKey, err erro
 	return out, err
 }
 
-// LimitKey sets which documents the holder of an API key sees; the zero value: all.
-func (c *Client) LimitKey(ctx context.Context, id string, s sight.Sight) error {
+// SetKeyScope sets which documents the holder of an API key sees; the zero value: all.
+func (c *Client) SetKeyScope(ctx context.Context, id string, s sight.Scope) error {
 	return c.send(ctx, http.MethodPut, prefix+"/api-keys/"+segment(id)+"/sees", s, nil)
 }
 

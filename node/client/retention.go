@@ -9,6 +9,9 @@ import (
 
 const keepingPath = prefix + "/keeping"
 
+// RetentionStatus is the preferred name of Keeping.
+type RetentionStatus = Keeping
+
 // Keeping is the retention status: the retention periods, the documents that are about to expire and the legal
 // holds.
 type Keeping struct {
@@ -18,15 +21,15 @@ type Keeping struct {
 	Waiting []doc.Erasing     `json:"waiting"` // erasures awaiting two-person approval
 }
 
-// Keeping returns the retention settings and status.
-func (c *Client) Keeping(ctx context.Context) (Keeping, error) {
-	var out Keeping
+// Retention returns the retention settings and status.
+func (c *Client) Retention(ctx context.Context) (RetentionStatus, error) {
+	var out RetentionStatus
 	err := c.get(ctx, keepingPath, nil, &out)
 	return out, err
 }
 
-// SetKeeping changes the retention settings.
-func (c *Client) SetKeeping(ctx context.Context, settings doc.Keeping) error {
+// SetRetention changes the retention settings.
+func (c *Client) SetRetention(ctx context.Context, settings doc.Retention) error {
 	return c.send(ctx, http.MethodPut, keepingPath, settings, nil)
 }
 

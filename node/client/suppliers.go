@@ -14,15 +14,15 @@ type companiesBody struct {
 	Companies []doc.Company `json:"companies"`
 }
 
-// Site returns the organisation's own companies.
-func (c *Client) Site(ctx context.Context) ([]doc.Company, error) {
+// Companies returns the organisation's own companies.
+func (c *Client) Companies(ctx context.Context) ([]doc.Company, error) {
 	var out companiesBody
 	err := c.get(ctx, "/api/v1/site", nil, &out)
 	return out.Companies, err
 }
 
-// SetSite replaces the organisation's own companies and returns them as stored.
-func (c *Client) SetSite(ctx context.Context, companies []doc.Company) ([]doc.Company, error) {
+// SetCompanies replaces the organisation's own companies and returns them as stored.
+func (c *Client) SetCompanies(ctx context.Context, companies []doc.Company) ([]doc.Company, error) {
 	var out companiesBody
 	err := c.send(ctx, http.MethodPut, "/api/v1/site", companiesBody{companies}, &out)
 	return out.Companies, err
@@ -74,14 +74,14 @@ func (c *Client) SetSupplier(ctx context.Context, s doc.SupplierDetail) (doc.Sup
 	return out, err
 }
 
-// ForgetSupplier permanently deletes a supplier, including from stored earlier lists.
-func (c *Client) ForgetSupplier(ctx context.Context, id string) error {
+// DeleteSupplier permanently deletes a supplier, including from stored earlier lists.
+func (c *Client) DeleteSupplier(ctx context.Context, id string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: "/api/v1/suppliers/" + segment(id)}, nil)
 }
 
-// AnswerBefore resolves a suspected duplicate: it records whether a document duplicates, corrects or differs from
+// ResolveDuplicate resolves a suspected duplicate: it records whether a document duplicates, corrects or differs from
 // an earlier document.
-func (c *Client) AnswerBefore(ctx context.Context, id doc.ID, decision doc.TwinSaid) (doc.Record, error) {
+func (c *Client) ResolveDuplicate(ctx context.Context, id doc.ID, decision doc.DuplicateResolution) (doc.Record, error) {
 	var out doc.Record
 	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/before", decision, &out)
 	return out, err

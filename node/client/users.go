@@ -59,8 +59,8 @@ func (c *Client) SetRole(ctx context.Context, name, role string) error {
 	return c.send(ctx, http.MethodPut, prefix+"/users/"+segment(name), in, nil)
 }
 
-// LimitUser sets a user's access scope. The zero value allows all documents.
-func (c *Client) LimitUser(ctx context.Context, name string, s sight.Sight) error {
+// SetUserScope sets a user's access scope. The zero value allows all documents.
+func (c *Client) SetUserScope(ctx context.Context, name string, s sight.Scope) error {
 	return c.send(ctx, http.MethodPut, prefix+"/users/"+segment(name)+"/sees", s, nil)
 }
 
@@ -69,15 +69,15 @@ func (c *Client) DeleteUser(ctx context.Context, name string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: prefix + "/users/" + segment(name)}, nil)
 }
 
-// RequireSecond sets which users must use a second factor (MFA): "admins", "all", or "" for none.
-func (c *Client) RequireSecond(ctx context.Context, policy string) error {
+// RequireMFA sets which users must use a second factor (MFA): "admins", "all", or "" for none.
+func (c *Client) RequireMFA(ctx context.Context, policy string) error {
 	in := struct {
 		Required string `json:"required"`
 	}{policy}
 	return c.send(ctx, http.MethodPut, prefix+"/second-factor", in, nil)
 }
 
-// DropSecond resets a user's second factor, for example after the phone is lost.
-func (c *Client) DropSecond(ctx context.Context, name string) error {
+// ResetMFA resets a user's second factor, for example after the phone is lost.
+func (c *Client) ResetMFA(ctx context.Context, name string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: prefix + "/users/" + segment(name) + "/second"}, nil)
 }

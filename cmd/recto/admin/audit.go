@@ -40,7 +40,7 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 	defer c.Close()
 	switch strings.Join(rest, " ") {
 	case "", "ls":
-		events, more, err := c.Deeds(ctx, filters)
+		events, more, err := c.AuditEvents(ctx, filters)
 		if err != nil {
 			return err
 		}
@@ -61,7 +61,7 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 		}
 		return nil
 	case "check":
-		result, err := c.CheckJournal(ctx)
+		result, err := c.CheckAuditLog(ctx)
 		if err != nil {
 			return err
 		}
@@ -81,7 +81,7 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 }
 
 // printAuditCheck prints the result of an audit log verification, and returns an error that lists any problems.
-func printAuditCheck(s cli.Session, result doc.JournalCheck) error {
+func printAuditCheck(s cli.Session, result doc.AuditLogCheck) error {
 	fmt.Fprintf(s.Out, "%d entries of %d members checked\n", result.Deeds, result.Members)
 	if result.Unchained > 0 {
 		fmt.Fprintf(s.Out, "%d older entries were written by an earlier version and cannot be verified\n", result.Unchained)

@@ -40,7 +40,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 2 && rest[0] == "create":
 		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope()}, ttl, asJSON)
 	case len(rest) == 2 && rest[0] == "scope":
-		if err := c.LimitKey(ctx, rest[1], see.scope()); err != nil {
+		if err := c.SetKeyScope(ctx, rest[1], see.scope()); err != nil {
 			return err
 		}
 		_, err := terminal.Fprintf(s.Out, "%s sees %s\n", rest[1], describeScope(see.scope()))

@@ -27,7 +27,7 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer c.Close()
-	status, err := c.Keeping(ctx)
+	status, err := c.Retention(ctx)
 	if err != nil {
 		return err
 	}
@@ -43,11 +43,11 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		if err != nil {
 			return fmt.Errorf("invalid number of years %q: use an integer", words[2])
 		}
-		status.Rules = slices.DeleteFunc(status.Rules, func(r doc.KeepRule) bool { return r.Type == words[1] })
+		status.Rules = slices.DeleteFunc(status.Rules, func(r doc.RetentionRule) bool { return r.Type == words[1] })
 		if years != 0 {
-			status.Rules = append(status.Rules, doc.KeepRule{Type: words[1], Years: years, Erase: erase})
+			status.Rules = append(status.Rules, doc.RetentionRule{Type: words[1], Years: years, Erase: erase})
 		}
-		if err := c.SetKeeping(ctx, status.Keeping); err != nil || years == 0 || words[1] == "*" {
+		if err := c.SetRetention(ctx, status.Keeping); err != nil || years == 0 || words[1] == "*" {
 			return err
 		}
 		types, err := c.Types(ctx)
@@ -65,7 +65,7 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 
 // printRetention prints the retention periods with the numbers of documents due, the legal holds and the pending
 // erasures.
-func printRetention(out io.Writer, status client.Keeping) {
+func printRetention(out io.Writer, status client.RetentionStatus) {
 	if len(status.Rules) == 0 {
 		fmt.Fprintln(out, "no retention periods are set: documents can be erased at any time")
 	}

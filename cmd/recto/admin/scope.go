@@ -17,12 +17,12 @@ func (f *scopeFlags) register(fs *flag.FlagSet) {
 }
 
 // scope returns the access scope that the flags describe.
-func (f *scopeFlags) scope() sight.Sight {
-	return sight.Sight{Types: strings.Split(f.types, ","), Sources: strings.Split(f.sources, ",")}.Clean()
+func (f *scopeFlags) scope() sight.Scope {
+	return sight.Scope{Types: strings.Split(f.types, ","), Sources: strings.Split(f.sources, ",")}.Clean()
 }
 
 // describeScope returns the types and sources of an access scope as text, or "all documents" if it is unlimited.
-func describeScope(scope sight.Sight) string {
+func describeScope(scope sight.Scope) string {
 	if !scope.Limited() {
 		return "all documents"
 	}
@@ -30,7 +30,7 @@ func describeScope(scope sight.Sight) string {
 }
 
 // describeOptionalScope is like describeScope, and treats nil as unlimited.
-func describeOptionalScope(scope *sight.Sight) string {
+func describeOptionalScope(scope *sight.Scope) string {
 	if scope == nil {
 		return "all documents"
 	}

@@ -47,7 +47,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 		if scope := access.scope(); scope.Limited() { // limit the scope before a sign-in link exists
-			if err := c.LimitUser(ctx, u.Name, scope); err != nil {
+			if err := c.SetUserScope(ctx, u.Name, scope); err != nil {
 				return errors.Join(err, c.DeleteUser(ctx, u.Name))
 			}
 		}
@@ -57,15 +57,15 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 3 && rest[0] == "role":
 		return report(rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
 	case len(rest) == 2 && rest[0] == "scope":
-		return report(rest[1]+" sees "+describeScope(access.scope()), c.LimitUser(ctx, rest[1], access.scope()))
+		return report(rest[1]+" sees "+describeScope(access.scope()), c.SetUserScope(ctx, rest[1], access.scope()))
 	case len(rest) == 2 && rest[0] == "mfa":
 		group := rest[1]
 		if group == "nobody" {
 			group = ""
 		}
-		return report("two-step sign-in is required for "+rest[1], c.RequireSecond(ctx, group))
+		return report("two-step sign-in is required for "+rest[1], c.RequireMFA(ctx, group))
 	case len(rest) == 2 && rest[0] == "reset-mfa":
-		return report(rest[1]+" has no second factor now", c.DropSecond(ctx, rest[1]))
+		return report(rest[1]+" has no second factor now", c.ResetMFA(ctx, rest[1]))
 	case len(rest) == 2 && rest[0] == "delete":
 		return report(rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
 	}

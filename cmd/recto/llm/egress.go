@@ -35,13 +35,13 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 	subcommand, id := rest[0], rest[1]
 	switch {
 	case subcommand == "" || subcommand == "ls":
-		entries, err := c.Departures(ctx, doc.ID(id), limit)
+		entries, err := c.EgressEntries(ctx, doc.ID(id), limit)
 		if err != nil {
 			return err
 		}
 		return printLedgerEntries(s, entries, asJSON)
 	case subcommand == "show" && id != "":
-		entry, err := c.Departure(ctx, id)
+		entry, err := c.EgressEntry(ctx, id)
 		if err != nil {
 			return err
 		}
@@ -51,7 +51,7 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 		printLedgerEntry(s, entry)
 		return saveRequestImages(s, imageDir, entry.BodySHA256, entry.Body)
 	case subcommand == "check" && id == "":
-		r, err := c.CheckLedger(ctx)
+		r, err := c.CheckEgressLog(ctx)
 		if err != nil {
 			return err
 		}
@@ -119,7 +119,7 @@ func saveRequestImages(s cli.Session, dir, name string, body []byte) error {
 }
 
 // printLedgerEntries prints request log entries, one per line or as JSON.
-func printLedgerEntries(s cli.Session, entries []doc.Departure, asJSON bool) error {
+func printLedgerEntries(s cli.Session, entries []doc.EgressEntry, asJSON bool) error {
 	if asJSON {
 		return cli.PrintJSON(s.Out, entries)
 	}
@@ -143,7 +143,7 @@ func orNoDocument(s string) string {
 
 // describeOutcome returns the HTTP status and cost of an outbound request, its error, or a note that it has no
 // outcome yet.
-func describeOutcome(entry doc.Departure) string {
+func describeOutcome(entry doc.EgressEntry) string {
 	o := entry.Outcome
 	switch {
 	case o == nil:
@@ -165,7 +165,7 @@ func printOutboundRequest(s cli.Session, entry doc.Sent) {
 }
 
 // printLedgerEntry prints one request log entry, with the request body if it is still retained.
-func printLedgerEntry(s cli.Session, entry doc.DepartureBody) {
+func printLedgerEntry(s cli.Session, entry doc.EgressEntryBody) {
 	terminal.Fprintf(s.Out, "entry     %s of %s\n", entry.ID, entry.At.Local().Format("2006-01-02 15:04:05 MST"))
 	printOutboundRequest(s, entry.Sent)
 	fmt.Fprintln(s.Out, "outcome  ", describeOutcome(entry.Departure))

@@ -18,8 +18,8 @@ import (
 
 // evaluateProvider evaluates a model on reviewed documents. It prints the maximum cost, asks for confirmation
 // unless confirmed is set, waits for the evaluation to end and prints the result.
-func evaluateProvider(ctx context.Context, s cli.Session, c *client.Client, name string, options doc.TrialWish, confirmed bool) error {
-	plan, err := c.PlanTrial(ctx, name, options)
+func evaluateProvider(ctx context.Context, s cli.Session, c *client.Client, name string, options doc.EvaluationOptions, confirmed bool) error {
+	plan, err := c.PlanEvaluation(ctx, name, options)
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func evaluateProvider(ctx context.Context, s cli.Session, c *client.Client, name
 			return err
 		}
 	}
-	evaluation, err := c.StartTrial(ctx, name, options)
+	evaluation, err := c.StartEvaluation(ctx, name, options)
 	if err != nil {
 		return err
 	}
@@ -49,11 +49,11 @@ func evaluateProvider(ctx context.Context, s cli.Session, c *client.Client, name
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-		status, err := c.Cloud(ctx)
+		status, err := c.LLMStatus(ctx)
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(status.Trials, func(o doc.ModelTrial) bool { return o.Provider == name })
+		i := slices.IndexFunc(status.Trials, func(o doc.Evaluation) bool { return o.Provider == name })
 		if i < 0 {
 			return fmt.Errorf("the evaluation of %s was discarded before it finished", name)
 		}
@@ -63,7 +63,7 @@ func evaluateProvider(ctx context.Context, s cli.Session, c *client.Client, name
 }
 
 // printEvaluation prints the cost of a model evaluation and its accuracy by field.
-func printEvaluation(w io.Writer, evaluation doc.ModelTrial, currency string) error {
+func printEvaluation(w io.Writer, evaluation doc.Evaluation, currency string) error {
 	terminal.Fprintf(w, "%s was evaluated on %d documents, costing %s\n", evaluation.Provider, evaluation.Asked, formatMicros(evaluation.Cost.Micros, currency))
 	if evaluation.Error != "" {
 		terminal.Fprintf(w, "the evaluation ended early: %s\n", evaluation.Error)

@@ -21,7 +21,7 @@ func setProviderKey(ctx context.Context, s cli.Session, c *client.Client, name s
 		return fmt.Errorf("read the key: %w", err)
 	}
 	key := strings.TrimSpace(string(raw))
-	if err := c.SetCloudKey(ctx, name, key); err != nil {
+	if err := c.SetLLMKey(ctx, name, key); err != nil {
 		return err
 	}
 	if key == "" {

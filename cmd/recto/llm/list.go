@@ -16,7 +16,7 @@ import (
 // printLLMSettings prints the providers, the egress rules, the spending limits, the deferral rules and any
 // warnings.
 func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
-	status, err := c.Cloud(ctx)
+	status, err := c.LLMStatus(ctx)
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 
 // printProviders prints a line for each LLM provider using printLine, and the current error of each enabled provider that
 // has one.
-func printProviders(printLine func(format string, args ...any), status doc.CloudStatus) {
+func printProviders(printLine func(format string, args ...any), status doc.LLMStatus) {
 	settings := status.Settings
 	printLine("models")
 	for i, m := range slices.Concat(settings.Providers, settings.Trying) {
@@ -107,7 +107,7 @@ func printProviders(printLine func(format string, args ...any), status doc.Cloud
 
 // printModelValidation prints how far reviews have validated each model's responses.
 func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
-	validations, err := c.CloudProofs(ctx)
+	validations, err := c.LLMValidations(ctx)
 	if err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, 
 
 // printProviderNextSteps prints the commands to run after adding the named provider.
 func printProviderNextSteps(ctx context.Context, s cli.Session, c *client.Client, name string) error {
-	status, err := c.Cloud(ctx)
+	status, err := c.LLMStatus(ctx)
 	if err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ const usageWeeks = 8
 
 // printLLMUsage prints how many of the processed documents needed an LLM request, by type and week.
 func printLLMUsage(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
-	usage, err := c.AskedShare(ctx, usageWeeks)
+	usage, err := c.LLMUsage(ctx, usageWeeks)
 	if err != nil {
 		return err
 	}

@@ -24,7 +24,7 @@ type llmFlags struct {
 	prices      [4]string // in, out, cached, write
 	imageTokens string
 	asJSON      bool
-	evaluation  doc.TrialWish
+	evaluation  doc.EvaluationOptions
 	yes         bool
 }
 
@@ -70,12 +70,12 @@ func runLLM(ctx context.Context, s cli.Session, args []string) error {
 	case subcommand == "ls" && len(rest) == 0:
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case subcommand == "stop" && len(rest) == 0:
-		if err := c.StopCloud(ctx); err != nil {
+		if err := c.StopLLM(ctx); err != nil {
 			return err
 		}
 		return printLine("LLM requests are stopped on all nodes; to allow them again, run: recto llm resume")
 	case subcommand == "resume" && len(rest) == 0:
-		if err := c.ResumeCloud(ctx); err != nil {
+		if err := c.ResumeLLM(ctx); err != nil {
 			return err
 		}
 		return printLine("LLM requests are allowed again, within the policy")
@@ -84,22 +84,22 @@ func runLLM(ctx context.Context, s cli.Session, args []string) error {
 	case subcommand == "usage" && len(rest) == 0:
 		return printLLMUsage(ctx, s, c, f.asJSON)
 	case subcommand == "retry" && len(rest) == 0:
-		retried, err := c.AskAgain(ctx)
+		retried, err := c.RetryLLMRequests(ctx)
 		if err != nil {
 			return err
 		}
 		return printLine("documents whose requests are retried: %d", retried.Documents)
 	case subcommand == "rollback" && len(rest) == 0:
-		if err := c.BackCloud(ctx); err != nil {
+		if err := c.RollBackLLM(ctx); err != nil {
 			return err
 		}
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case subcommand == "policy" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setEgressRules(settings, rest) })
+		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setEgressRules(settings, rest) })
 	case subcommand == "limits" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setSpendingLimits(settings, rest) })
+		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setSpendingLimits(settings, rest) })
 	case subcommand == "defer" && len(rest) > 0:
-		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return setDeferralRules(settings, rest) })
+		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setDeferralRules(settings, rest) })
 	case subcommand == "forecast" && (len(rest) == 1 || len(rest) == 2):
 		return printCostForecast(ctx, s, c, rest, f.asJSON)
 	case subcommand == "policy", subcommand == "limits", subcommand == "defer":
@@ -120,22 +120,22 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 	case "evaluate":
 		return evaluateProvider(ctx, s, c, name, f.evaluation, f.yes)
 	case "approve":
-		if err := c.ApproveTrial(ctx, name); err != nil {
+		if err := c.ApproveEvaluation(ctx, name); err != nil {
 			return err
 		}
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case "discard":
-		if err := c.DropTrial(ctx, name); err != nil {
+		if err := c.DiscardEvaluation(ctx, name); err != nil {
 			return err
 		}
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case "add":
-		if err := updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error { return f.addOrUpdateProvider(ctx, c, settings, name) }); err != nil {
+		if err := updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return f.addOrUpdateProvider(ctx, c, settings, name) }); err != nil {
 			return err
 		}
 		return printProviderNextSteps(ctx, s, c, name)
 	case "on", "off", "remove":
-		return updateLLMSettings(ctx, s, c, func(settings *doc.CloudSettings) error {
+		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error {
 			i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
 			if i < 0 {
 				return fmt.Errorf("there is no model named %s: list the models with recto llm ls, or add it with recto llm add %s", name, name)
@@ -152,16 +152,16 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 }
 
 // updateLLMSettings applies change to the LLM settings, retrying after a concurrent update, and prints the result.
-func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, change func(*doc.CloudSettings) error) error {
+func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, change func(*doc.LLMSettings) error) error {
 	for {
-		settings, err := c.Cloud(ctx)
+		settings, err := c.LLMStatus(ctx)
 		if err != nil {
 			return err
 		}
 		if err := change(&settings.Settings); err != nil {
 			return err
 		}
-		_, err = c.SetCloud(ctx, settings.Settings)
+		_, err = c.SetLLMSettings(ctx, settings.Settings)
 		if doc.CodeOf(err) == doc.Conflict && ctx.Err() == nil {
 			continue
 		}
@@ -174,13 +174,13 @@ func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, cha
 
 // addOrUpdateProvider applies the given flags to the named provider in settings. A provider that does not exist is
 // created, from the preset of that name if there is one.
-func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, settings *doc.CloudSettings, name string) error {
+func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, settings *doc.LLMSettings, name string) error {
 	i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
 	if i >= 0 && settings.Providers[i].On {
 		return f.updateEnabledProvider(settings, i)
 	}
 	if i < 0 {
-		status, err := c.Cloud(ctx)
+		status, err := c.LLMStatus(ctx)
 		if err != nil {
 			return err
 		}
@@ -196,7 +196,7 @@ func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, se
 
 // updateEnabledProvider applies the flags to the enabled provider at index i. A change that could affect its
 // responses is stored as a candidate that needs approval.
-func (f *llmFlags) updateEnabledProvider(settings *doc.CloudSettings, i int) error {
+func (f *llmFlags) updateEnabledProvider(settings *doc.LLMSettings, i int) error {
 	p, _ := settings.Candidate(settings.Providers[i].Name)
 	if p.Prices != nil {
 		prices := *p.Prices // copy, so that the enabled provider's prices do not change
@@ -316,7 +316,7 @@ func formatMicros(micros int64, currency string) string {
 
 // testProvider runs a connection test of the named LLM provider and prints the result.
 func testProvider(ctx context.Context, s cli.Session, c *client.Client, name string, asJSON bool) error {
-	result, err := c.TestCloud(ctx, name)
+	result, err := c.TestLLM(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -327,7 +327,7 @@ func testProvider(ctx context.Context, s cli.Session, c *client.Client, name str
 }
 
 // printProviderTest prints the result of an LLM provider's connection test.
-func printProviderTest(w io.Writer, result doc.CloudTrial) error {
+func printProviderTest(w io.Writer, result doc.LLMTestResult) error {
 	verdict := "answered right"
 	if !result.Right {
 		verdict = "answered incorrectly, so the model may be too weak,"

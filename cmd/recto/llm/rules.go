@@ -42,16 +42,16 @@ func formatSelector(docType, field, source string) string {
 
 // setEgressRules applies arguments such as invoice=text to the rules for what may be sent to an LLM. An empty
 // value removes the rule.
-func setEgressRules(settings *doc.CloudSettings, args []string) error {
+func setEgressRules(settings *doc.LLMSettings, args []string) error {
 	for _, arg := range args {
 		selector, form, ok := strings.Cut(arg, "=")
 		if !ok {
 			return fmt.Errorf("invalid rule %q: use the form invoice=text", arg)
 		}
-		r := doc.CloudRule{Allow: doc.CloudForm(form)}
+		r := doc.EgressRule{Allow: doc.CloudForm(form)}
 		r.Type, r.Field, r.Source = parseSelector(selector)
 		rules := &settings.Policy.Rules
-		*rules = slices.DeleteFunc(*rules, func(other doc.CloudRule) bool {
+		*rules = slices.DeleteFunc(*rules, func(other doc.EgressRule) bool {
 			return other.Type == r.Type && other.Field == r.Field && other.Source == r.Source
 		})
 		if form != "" {
@@ -63,16 +63,16 @@ func setEgressRules(settings *doc.CloudSettings, args []string) error {
 
 // setSpendingLimits applies arguments such as month=10 to the LLM spending limits. An empty amount removes the
 // limit.
-func setSpendingLimits(settings *doc.CloudSettings, args []string) error {
+func setSpendingLimits(settings *doc.LLMSettings, args []string) error {
 	for _, arg := range args {
 		selector, amount, ok := strings.Cut(arg, "=")
 		if !ok {
 			return fmt.Errorf("invalid spending limit %q: use the form month=10", arg)
 		}
-		var c doc.CloudCap
+		var c doc.SpendingLimit
 		// The first part is the period: day.receipt@folder.
 		c.Per, c.Type, c.Source = parseSelector(selector)
-		settings.Caps = slices.DeleteFunc(settings.Caps, func(other doc.CloudCap) bool {
+		settings.Caps = slices.DeleteFunc(settings.Caps, func(other doc.SpendingLimit) bool {
 			return other.Per == c.Per && other.Type == c.Type && other.Source == c.Source
 		})
 		if amount == "" {
@@ -89,17 +89,17 @@ func setSpendingLimits(settings *doc.CloudSettings, args []string) error {
 
 // setDeferralRules applies arguments such as invoice=20:00-07:00 to the rules for which documents' LLM requests
 // may be deferred. Empty hours remove the rule.
-func setDeferralRules(settings *doc.CloudSettings, args []string) error {
+func setDeferralRules(settings *doc.LLMSettings, args []string) error {
 	for _, arg := range args {
 		selector, hours, ok := strings.Cut(arg, "=")
 		if !ok {
 			return fmt.Errorf("invalid rule %q: use the form invoice=20:00-07:00", arg)
 		}
-		var w doc.CloudWait
+		var w doc.DeferralRule
 		selector, priority, _ := strings.Cut(selector, ":")
 		w.Priority = doc.Priority(priority)
 		w.Type, _, w.Source = parseSelector(selector)
-		settings.Wait = slices.DeleteFunc(settings.Wait, func(other doc.CloudWait) bool {
+		settings.Wait = slices.DeleteFunc(settings.Wait, func(other doc.DeferralRule) bool {
 			return other.Type == w.Type && other.Source == w.Source && other.Priority == w.Priority
 		})
 		if hours == "" {
@@ -120,7 +120,7 @@ func printCostForecast(ctx context.Context, s cli.Session, c *client.Client, arg
 	if err != nil {
 		return fmt.Errorf("invalid number of documents %q: use an integer", args[0])
 	}
-	forecast, err := c.ForecastCloud(ctx, strings.Join(args[1:], ""), n)
+	forecast, err := c.ForecastLLMCost(ctx, strings.Join(args[1:], ""), n)
 	if err != nil {
 		return err
 	}

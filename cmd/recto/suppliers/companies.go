@@ -29,7 +29,7 @@ func runCompanies(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer c.Close()
-	companies, err := c.Site(ctx)
+	companies, err := c.Companies(ctx)
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func runCompanies(ctx context.Context, s cli.Session, args []string) error {
 
 // saveCompanies replaces the organisation's own companies and prints the result.
 func saveCompanies(ctx context.Context, s cli.Session, c *client.Client, companies []doc.Company, asJSON bool) error {
-	saved, err := c.SetSite(ctx, companies)
+	saved, err := c.SetCompanies(ctx, companies)
 	if err != nil {
 		return err
 	}

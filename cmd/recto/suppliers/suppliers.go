@@ -60,7 +60,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		case "set":
 			return changeSupplier(ctx, s, c, x, flags, asJSON)
 		}
-		return cli.PrintIfOK(s.Out, c.ForgetSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
+		return cli.PrintIfOK(s.Out, c.DeleteSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
 	}
 	return s.UnknownSubcommand()
 }

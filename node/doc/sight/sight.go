@@ -17,6 +17,9 @@ type Sight struct {
 	Sources []string `json:"sources,omitempty"` // senders as in records: key:4k2m, user:anna, bucket:scans, folder:/srv/in
 }
 
+// Scope is the preferred name of Sight, which stays the declared name because the OpenAPI document uses it.
+type Scope = Sight
+
 // Nobody is the scope that allows no documents.
 var Nobody = Sight{Types: []string{""}}
 

@@ -1,0 +1,161 @@
+package client
+
+import (
+	"context"
+	"net/url"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+)
+
+// This file keeps the former names of renamed methods working.
+
+// Deeds is the former name of [Client.AuditEvents].
+func (c *Client) Deeds(ctx context.Context, filters url.Values) (events []doc.Deed, more bool, err error) {
+	return c.AuditEvents(ctx, filters)
+}
+
+// CheckJournal is the former name of [Client.CheckAuditLog].
+func (c *Client) CheckJournal(ctx context.Context) (doc.JournalCheck, error) {
+	return c.CheckAuditLog(ctx)
+}
+
+// Cloud is the former name of [Client.LLMStatus].
+func (c *Client) Cloud(ctx context.Context) (doc.CloudStatus, error) {
+	return c.LLMStatus(ctx)
+}
+
+// SetCloud is the former name of [Client.SetLLMSettings].
+func (c *Client) SetCloud(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings, error) {
+	return c.SetLLMSettings(ctx, s)
+}
+
+// SetCloudKey is the former name of [Client.SetLLMKey].
+func (c *Client) SetCloudKey(ctx context.Context, provider, key string) error {
+	return c.SetLLMKey(ctx, provider, key)
+}
+
+// AskedShare is the former name of [Client.LLMUsage].
+func (c *Client) AskedShare(ctx context.Context, weeks int) (doc.AskedShare, error) {
+	return c.LLMUsage(ctx, weeks)
+}
+
+// TestCloud is the former name of [Client.TestLLM].
+func (c *Client) TestCloud(ctx context.Context, provider string) (doc.CloudTrial, error) {
+	return c.TestLLM(ctx, provider)
+}
+
+// PlanTrial is the former name of [Client.PlanEvaluation].
+func (c *Client) PlanTrial(ctx context.Context, provider string, opts doc.TrialWish) (doc.TrialPlan, error) {
+	return c.PlanEvaluation(ctx, provider, opts)
+}
+
+// StartTrial is the former name of [Client.StartEvaluation].
+func (c *Client) StartTrial(ctx context.Context, provider string, opts doc.TrialWish) (doc.ModelTrial, error) {
+	return c.StartEvaluation(ctx, provider, opts)
+}
+
+// ApproveTrial is the former name of [Client.ApproveEvaluation].
+func (c *Client) ApproveTrial(ctx context.Context, provider string) error {
+	return c.ApproveEvaluation(ctx, provider)
+}
+
+// DropTrial is the former name of [Client.DiscardEvaluation].
+func (c *Client) DropTrial(ctx context.Context, provider string) error {
+	return c.DiscardEvaluation(ctx, provider)
+}
+
+// BackCloud is the former name of [Client.RollBackLLM].
+func (c *Client) BackCloud(ctx context.Context) error {
+	return c.RollBackLLM(ctx)
+}
+
+// ForecastCloud is the former name of [Client.ForecastLLMCost].
+func (c *Client) ForecastCloud(ctx context.Context, docType string, documents int) (doc.ModelForecast, error) {
+	return c.ForecastLLMCost(ctx, docType, documents)
+}
+
+// CloudProofs is the former name of [Client.LLMValidations].
+func (c *Client) CloudProofs(ctx context.Context) ([]doc.ModelProof, error) {
+	return c.LLMValidations(ctx)
+}
+
+// AskAgain is the former name of [Client.RetryLLMRequests].
+func (c *Client) AskAgain(ctx context.Context) (doc.AskedAgain, error) {
+	return c.RetryLLMRequests(ctx)
+}
+
+// StopCloud is the former name of [Client.StopLLM].
+func (c *Client) StopCloud(ctx context.Context) error {
+	return c.StopLLM(ctx)
+}
+
+// ResumeCloud is the former name of [Client.ResumeLLM].
+func (c *Client) ResumeCloud(ctx context.Context) error {
+	return c.ResumeLLM(ctx)
+}
+
+// Departures is the former name of [Client.EgressEntries].
+func (c *Client) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Departure, error) {
+	return c.EgressEntries(ctx, id, limit)
+}
+
+// Departure is the former name of [Client.EgressEntry].
+func (c *Client) Departure(ctx context.Context, id string) (doc.DepartureBody, error) {
+	return c.EgressEntry(ctx, id)
+}
+
+// CheckLedger is the former name of [Client.CheckEgressLog].
+func (c *Client) CheckLedger(ctx context.Context) (doc.LedgerCheck, error) {
+	return c.CheckEgressLog(ctx)
+}
+
+// Keeping is the former name of [Client.Retention].
+func (c *Client) Keeping(ctx context.Context) (Keeping, error) {
+	return c.Retention(ctx)
+}
+
+// SetKeeping is the former name of [Client.SetRetention].
+func (c *Client) SetKeeping(ctx context.Context, settings doc.Keeping) error {
+	return c.SetRetention(ctx, settings)
+}
+
+// Site is the former name of [Client.Companies].
+func (c *Client) Site(ctx context.Context) ([]doc.Company, error) {
+	return c.Companies(ctx)
+}
+
+// SetSite is the former name of [Client.SetCompanies].
+func (c *Client) SetSite(ctx context.Context, companies []doc.Company) ([]doc.Company, error) {
+	return c.SetCompanies(ctx, companies)
+}
+
+// ForgetSupplier is the former name of [Client.DeleteSupplier].
+func (c *Client) ForgetSupplier(ctx context.Context, id string) error {
+	return c.DeleteSupplier(ctx, id)
+}
+
+// AnswerBefore is the former name of [Client.ResolveDuplicate].
+func (c *Client) AnswerBefore(ctx context.Context, id doc.ID, decision doc.TwinSaid) (doc.Record, error) {
+	return c.ResolveDuplicate(ctx, id, decision)
+}
+
+// LimitUser is the former name of [Client.SetUserScope].
+func (c *Client) LimitUser(ctx context.Context, name string, s sight.Sight) error {
+	return c.SetUserScope(ctx, name, s)
+}
+
+// LimitKey is the former name of [Client.SetKeyScope].
+func (c *Client) LimitKey(ctx context.Context, id string, s sight.Sight) error {
+	return c.SetKeyScope(ctx, id, s)
+}
+
+// RequireSecond is the former name of [Client.RequireMFA].
+func (c *Client) RequireSecond(ctx context.Context, policy string) error {
+	return c.RequireMFA(ctx, policy)
+}
+
+// DropSecond is the former name of [Client.ResetMFA].
+func (c *Client) DropSecond(ctx context.Context, name string) error {
+	return c.ResetMFA(ctx, name)
+}

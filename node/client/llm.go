@@ -1,0 +1,154 @@
+package client
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	cloudPath  = prefix + "/cloud"
+	egressPath = prefix + "/egress"
+)
+
+// LLMStatus returns the settings and status of the language models, local and external.
+func (c *Client) LLMStatus(ctx context.Context) (doc.LLMStatus, error) {
+	var out doc.LLMStatus
+	err := c.get(ctx, cloudPath, nil, &out)
+	return out, err
+}
+
+// SetLLMSettings stores the LLM settings, which should be a modified copy of those from LLMStatus. It returns Conflict if
+// they were changed in the meantime.
+func (c *Client) SetLLMSettings(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error) {
+	var out doc.LLMSettings
+	err := c.send(ctx, http.MethodPut, cloudPath, s, &out)
+	return out, err
+}
+
+// SetLLMKey sets the API key of an LLM provider on all nodes. An empty key removes it.
+func (c *Client) SetLLMKey(ctx context.Context, provider, key string) error {
+	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/key", doc.CloudKey{Key: key}, nil)
+}
+
+// LLMUsage returns the number of documents that needed an LLM request, by document type and week, for the given
+// number of weeks up to and including this one.
+func (c *Client) LLMUsage(ctx context.Context, weeks int) (doc.LLMUsage, error) {
+	var out doc.LLMUsage
+	err := c.get(ctx, cloudPath+"/asked", url.Values{"weeks": {strconv.Itoa(weeks)}}, &out)
+	return out, err
+}
+
+// TestLLM runs a connection test: it sends a provider's model one request that contains no document data.
+func (c *Client) TestLLM(ctx context.Context, provider string) (doc.LLMTestResult, error) {
+	var out doc.LLMTestResult
+	err := c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/providers/" + segment(provider) + "/test"}, &out)
+	return out, err
+}
+
+// trialPath returns the API path of a provider's model evaluation.
+func trialPath(provider string) string {
+	return cloudPath + "/providers/" + segment(provider) + "/trial"
+}
+
+// PlanEvaluation returns the number of documents and the maximum cost of evaluating a model on reviewed documents.
+func (c *Client) PlanEvaluation(ctx context.Context, provider string, opts doc.EvaluationOptions) (doc.EvaluationPlan, error) {
+	var out doc.EvaluationPlan
+	err := c.send(ctx, http.MethodPost, trialPath(provider)+"/plan", opts, &out)
+	return out, err
+}
+
+// StartEvaluation starts evaluating a model on reviewed documents. LLMStatus reports the progress.
+func (c *Client) StartEvaluation(ctx context.Context, provider string, opts doc.EvaluationOptions) (doc.Evaluation, error) {
+	var out doc.Evaluation
+	err := c.send(ctx, http.MethodPost, trialPath(provider), opts, &out)
+	return out, err
+}
+
+// ApproveEvaluation enables a model with the settings that were evaluated.
+func (c *Client) ApproveEvaluation(ctx context.Context, provider string) error {
+	return c.call(ctx, request{method: http.MethodPost, path: trialPath(provider) + "/approve"}, nil)
+}
+
+// DiscardEvaluation discards the pending change to a model, or a new model that is still disabled, together with its
+// evaluation.
+func (c *Client) DiscardEvaluation(ctx context.Context, provider string) error {
+	return c.call(ctx, request{method: http.MethodDelete, path: trialPath(provider)}, nil)
+}
+
+// RollBackLLM rolls the LLM settings back to their state before the last approval of a model.
+func (c *Client) RollBackLLM(ctx context.Context) error {
+	return c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/back"}, nil)
+}
+
+// ForecastLLMCost estimates the LLM cost of a number of documents. An empty docType means all types.
+func (c *Client) ForecastLLMCost(ctx context.Context, docType string, documents int) (doc.ModelForecast, error) {
+	var out doc.ModelForecast
+	q := url.Values{"documents": {strconv.Itoa(documents)}}
+	if docType != "" {
+		q.Set("type", docType)
+	}
+	err := c.get(ctx, cloudPath+"/forecast", q, &out)
+	return out, err
+}
+
+// LLMValidations returns, by model and document type, how far reviews show that the model meets the accuracy target.
+func (c *Client) LLMValidations(ctx context.Context) ([]doc.ModelValidation, error) {
+	var out []doc.ModelValidation
+	err := c.get(ctx, cloudPath+"/proofs", nil, &out)
+	return out, err
+}
+
+// RetryLLMRequests retries the LLM requests of all unreviewed documents that got no response while the models were
+// unavailable.
+func (c *Client) RetryLLMRequests(ctx context.Context) (doc.LLMRetryResult, error) {
+	var out doc.LLMRetryResult
+	err := c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/again"}, &out)
+	return out, err
+}
+
+// StopLLM stops all LLM requests on all nodes until ResumeLLM is called.
+func (c *Client) StopLLM(ctx context.Context) error {
+	return c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/stop"}, nil)
+}
+
+// ResumeLLM allows LLM requests again after StopLLM.
+func (c *Client) ResumeLLM(ctx context.Context) error {
+	return c.call(ctx, request{method: http.MethodDelete, path: cloudPath + "/stop"}, nil)
+}
+
+// EgressEntries returns up to limit entries of the egress log, which records outbound requests, newest first. If id
+// is not empty, it returns only that document's entries.
+func (c *Client) EgressEntries(ctx context.Context, id doc.ID, limit int) ([]doc.EgressEntry, error) {
+	var out []doc.EgressEntry
+	q := url.Values{"limit": {strconv.Itoa(limit)}}
+	if id != "" {
+		q.Set("document", string(id))
+	}
+	err := c.get(ctx, egressPath, q, &out)
+	return out, err
+}
+
+// EgressEntry returns one entry of the egress log, including the bytes that were sent.
+func (c *Client) EgressEntry(ctx context.Context, id string) (doc.EgressEntryBody, error) {
+	var out doc.EgressEntryBody
+	err := c.get(ctx, egressPath+"/entries/"+segment(id), nil, &out)
+	return out, err
+}
+
+// CheckEgressLog verifies the integrity of the whole egress log.
+func (c *Client) CheckEgressLog(ctx context.Context) (doc.EgressLogCheck, error) {
+	var out doc.EgressLogCheck
+	err := c.get(ctx, egressPath+"/check", nil, &out)
+	return out, err
+}
+
+// PreviewEgress returns the LLM requests that would now be sent for a document, without sending them.
+func (c *Client) PreviewEgress(ctx context.Context, id doc.ID) (doc.Preview, error) {
+	var out doc.Preview
+	err := c.get(ctx, egressPath+"/preview/"+segment(string(id)), nil, &out)
+	return out, err
+}
