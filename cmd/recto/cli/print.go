@@ -66,11 +66,3 @@ func Plural(n int, noun string) string {
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
 }
-
-// PrintIfOK prints text to w if err is nil, and otherwise returns err.
-func PrintIfOK(w io.Writer, err error, text string) error {
-	if err == nil {
-		_, err = fmt.Fprintln(w, text)
-	}
-	return err
-}

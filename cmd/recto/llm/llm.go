@@ -154,14 +154,14 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 // updateLLMSettings applies change to the LLM settings, retrying after a concurrent update, and prints the result.
 func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, change func(*doc.LLMSettings) error) error {
 	for {
-		settings, err := c.LLMStatus(ctx)
+		status, err := c.LLMStatus(ctx)
 		if err != nil {
 			return err
 		}
-		if err := change(&settings.Settings); err != nil {
+		if err := change(&status.Settings); err != nil {
 			return err
 		}
-		_, err = c.SetLLMSettings(ctx, settings.Settings)
+		_, err = c.SetLLMSettings(ctx, status.Settings)
 		if doc.CodeOf(err) == doc.Conflict && ctx.Err() == nil {
 			continue
 		}
@@ -330,7 +330,7 @@ func testProvider(ctx context.Context, s cli.Session, c *client.Client, name str
 func printProviderTest(w io.Writer, result doc.LLMTestResult) error {
 	verdict := "answered right"
 	if !result.Right {
-		verdict = "answered incorrectly, so the model may be too weak,"
+		verdict = "answered incorrectly (the model may be too weak)"
 	}
 	usage := fmt.Sprintf("%d input tokens, %d output tokens", result.Cost.TokensIn, result.Cost.TokensOut)
 	if !result.Usage {

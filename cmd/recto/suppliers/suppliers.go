@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -46,7 +47,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 	case subcommand == "import":
 		return importSuppliers(ctx, s, c, rest[1], yes, asJSON)
 	case subcommand == "use":
-		return cli.PrintIfOK(s.Out, restoreSupplierList(ctx, c, rest[1]), "this list is in use now")
+		return connect.PrintIfOK(s.Out, restoreSupplierList(ctx, c, rest[1]), "this list is in use now")
 	case subcommand == "add":
 		return changeSupplier(ctx, s, c, doc.SupplierDetail{Name: rest[1]}, flags, asJSON)
 	case subcommand == "show" || subcommand == "set" || subcommand == "delete":
@@ -60,7 +61,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		case "set":
 			return changeSupplier(ctx, s, c, x, flags, asJSON)
 		}
-		return cli.PrintIfOK(s.Out, c.DeleteSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
+		return connect.PrintIfOK(s.Out, c.DeleteSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
 	}
 	return s.UnknownSubcommand()
 }

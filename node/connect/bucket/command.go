@@ -69,19 +69,19 @@ func runBucket(ctx context.Context, s connect.Shell, args []string) error {
 	if len(rest) == 0 {
 		rest = []string{"ls"}
 	}
-	switch what, n := rest[0], len(rest); {
-	case what == "add" && n == 3:
+	switch subcommand, n := rest[0], len(rest); {
+	case subcommand == "add" && n == 3:
 		f.URL = rest[2]
 		return addBucket(ctx, s, c, rest[1], f)
-	case what == "ls" && n <= 2:
+	case subcommand == "ls" && n <= 2:
 		return listBuckets(ctx, s, c, rest[1:], f.asJSON)
-	case what == "test" && n == 2:
+	case subcommand == "test" && n == 2:
 		t, err := c.TestBucket(ctx, rest[1])
 		if err != nil {
 			return err
 		}
 		return printBucketTest(s, t, f.asJSON)
-	case what == "events" && n == 2 && f.apply:
+	case subcommand == "events" && n == 2 && f.apply:
 		out, err := c.ApplyBucketEvents(ctx, rest[1])
 		if err != nil {
 			return err
@@ -91,22 +91,22 @@ func runBucket(ctx context.Context, s connect.Shell, args []string) error {
 		}
 		_, err = fmt.Fprint(s.Out, out.Text)
 		return err
-	case what == "pause" && n == 2:
-		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], true), "nothing is taken from there until: recto bucket resume "+rest[1])
-	case what == "resume" && n == 2:
-		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], false), "documents are taken from there again")
-	case what == "events" && n == 2:
+	case subcommand == "pause" && n == 2:
+		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], true), "importing is paused; to resume, run: recto bucket resume "+rest[1])
+	case subcommand == "resume" && n == 2:
+		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], false), "importing was resumed")
+	case subcommand == "events" && n == 2:
 		text, err := c.BucketEvents(ctx, rest[1])
 		if err != nil {
 			return err
 		}
 		_, err = fmt.Fprint(s.Out, text)
 		return err
-	case what == "rm" && n == 2:
+	case subcommand == "rm" && n == 2:
 		if err := c.RemoveBucket(ctx, rest[1]); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintln(s.Out, "no more documents are taken from there; what is in the bucket stays, and so do the documents")
+		_, err := fmt.Fprintln(s.Out, "importing is stopped; no objects or documents were deleted")
 		return err
 	}
 	return s.UnknownSubcommand()
@@ -137,16 +137,16 @@ func addBucket(ctx context.Context, s connect.Shell, c *client.Client, name stri
 	}
 	when := "from now on"
 	if slices.ContainsFunc(t.Abilities, func(a doc.Ability) bool { return a.Need && !a.OK }) {
-		when = "as soon as that is possible"
+		when = "as soon as the bucket is accessible"
 	}
-	_, err = terminal.Fprintf(s.Out, "\ndocuments are taken from there %s; see recto bucket ls %s\n", when, name)
+	_, err = terminal.Fprintf(s.Out, "\ndocuments are imported from this bucket %s; see recto bucket ls %s\n", when, name)
 	return err
 }
 
 // readBucketSecret reads an access key's secret from file, or from standard input if file is "" (with a prompt) or
 // "-". This keeps the secret out of the process list.
 func readBucketSecret(s connect.Shell, key, file string) (string, error) {
-	const longest = 1 << 12
+	const maxSecretBytes = 1 << 12
 	in := s.In
 	switch file {
 	case "":
@@ -160,7 +160,7 @@ func readBucketSecret(s connect.Shell, key, file string) (string, error) {
 		defer f.Close()
 		in = f
 	}
-	raw, err := io.ReadAll(io.LimitReader(in, longest))
+	raw, err := io.ReadAll(io.LimitReader(in, maxSecretBytes))
 	if err != nil {
 		return "", fmt.Errorf("read the secret: %w", err)
 	}
@@ -183,29 +183,29 @@ func printBucketTest(s connect.Shell, t doc.BucketTrial, asJSON bool) error {
 	return w.Flush()
 }
 
-// listBuckets prints all buckets or, if only holds a name, that bucket with its notes and unreadable objects.
-func listBuckets(ctx context.Context, s connect.Shell, c *client.Client, only []string, asJSON bool) error {
-	all, err := c.Buckets(ctx)
+// listBuckets prints all buckets or, if names holds one, that bucket with its notes and unreadable objects.
+func listBuckets(ctx context.Context, s connect.Shell, c *client.Client, names []string, asJSON bool) error {
+	buckets, err := c.Buckets(ctx)
 	if err != nil {
 		return err
 	}
-	if len(only) == 1 {
-		all = slices.DeleteFunc(all, func(b doc.Bucket) bool { return b.Name != only[0] })
-		if len(all) == 0 {
-			return fmt.Errorf("there is no bucket named %q: see recto bucket ls", only[0])
+	if len(names) == 1 {
+		buckets = slices.DeleteFunc(buckets, func(b doc.Bucket) bool { return b.Name != names[0] })
+		if len(buckets) == 0 {
+			return fmt.Errorf("there is no bucket named %q: see recto bucket ls", names[0])
 		}
 	}
 	if asJSON {
-		return s.JSON(all)
+		return s.JSON(buckets)
 	}
-	if len(all) == 0 {
-		_, err := fmt.Fprintln(s.Out, "documents are taken from no bucket: see recto bucket --help")
+	if len(buckets) == 0 {
+		_, err := fmt.Fprintln(s.Out, "no bucket is configured: see recto bucket --help")
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
-	for _, b := range all {
+	for _, b := range buckets {
 		terminal.Fprintf(w, "%s\t%s\t%s\n", b.Name, b.Setting.URL, b)
-		if len(only) == 0 {
+		if len(names) == 0 {
 			continue
 		}
 		for _, n := range b.Notes {

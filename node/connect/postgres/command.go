@@ -63,28 +63,28 @@ func runPostgres(ctx context.Context, s connect.Shell, args []string) error {
 		_, err := fmt.Fprintln(s.Out, text)
 		return err
 	}
-	switch what := rest[0]; {
-	case what == "set" && dsn != "":
+	switch subcommand := rest[0]; {
+	case subcommand == "set" && dsn != "":
 		p, err := c.SetPostgres(ctx, doc.PostgresSetting{DSN: dsn, Anyway: anyway})
 		if err != nil {
 			return err
 		}
-		return show(p, "documents are copied to "+p.Place+" from now on, those that are there already as well; see recto postgres status")
-	case what == "test":
+		return show(p, "documents are copied to "+p.Place+" from now on, including existing documents; see recto postgres status")
+	case subcommand == "test":
 		p, err := c.TestPostgres(ctx, dsn)
 		if err != nil {
 			return err
 		}
 		return show(p, p.Place+" can be used; nothing was changed there")
-	case what == "status" && dsn == "":
+	case subcommand == "status" && dsn == "":
 		p, err := c.Postgres(ctx)
 		if err != nil {
 			return err
 		}
 		return show(p, strings.TrimPrefix(p.Place+": "+p.String(), ": "))
-	case what == "off" && dsn == "":
+	case subcommand == "off" && dsn == "":
 		return stopPostgresReplication(ctx, s, c)
-	case what == "sql" && dsn == "":
+	case subcommand == "sql" && dsn == "":
 		sql, err := c.PostgresSQL(ctx)
 		if err != nil {
 			return err
@@ -116,8 +116,8 @@ func readDSN(s connect.Shell, rest []string, file string) (string, error) {
 		defer f.Close()
 		in = f
 	}
-	const longest = 1 << 16
-	raw, err := io.ReadAll(io.LimitReader(in, longest))
+	const maxDSNBytes = 1 << 16
+	raw, err := io.ReadAll(io.LimitReader(in, maxDSNBytes))
 	if err != nil {
 		return "", fmt.Errorf("read the DSN: %w", err)
 	}
@@ -140,28 +140,28 @@ func stopPostgresReplication(ctx context.Context, s connect.Shell, c *client.Cli
 	if err != nil {
 		return err
 	}
-	_, err = terminal.Fprintf(s.Out, "documents are copied no more. What is there stays, also of documents that are erased from now on; to remove it: DROP SCHEMA recto, recto_types CASCADE, in %s\n", p.Place)
+	_, err = terminal.Fprintf(s.Out, "replication is stopped. The copied data remains, even for documents that are erased later; to delete it, run DROP SCHEMA recto, recto_types CASCADE in %s\n", p.Place)
 	return err
 }
 
 // runReconcile implements "recto reconcile": it compares the Postgres replica with the documents, repairs it
 // unless --check is set, and prints the differences.
 func runReconcile(ctx context.Context, s connect.Shell, args []string) error {
-	var how doc.ReconcileSetting
+	var options doc.ReconcileSetting
 	var asJSON bool
 	c, _, err := s.Talk(args, 0, 0, func(fs *flag.FlagSet) {
-		fs.BoolVar(&how.Check, "check", false, "only compare, without repairing; exit with code 1 if there are differences")
-		fs.BoolVar(&how.Prune, "prune", false, "also delete documents that exist only in the replica")
+		fs.BoolVar(&options.Check, "check", false, "only compare, without repairing; exit with code 1 if there are differences")
+		fs.BoolVar(&options.Prune, "prune", false, "also delete documents that exist only in the replica")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	if how.Check && how.Prune {
+	if options.Check && options.Prune {
 		return errors.New("--check and --prune cannot be combined")
 	}
-	r, err := c.Reconcile(ctx, how, func(doc.Reconciled) {})
+	r, err := c.Reconcile(ctx, options, func(doc.Reconciled) {})
 	if err != nil {
 		return err
 	}
@@ -175,7 +175,7 @@ func runReconcile(ctx context.Context, s connect.Shell, args []string) error {
 		return err
 	case r.Error != "":
 		return errors.New(r.Error)
-	case !r.Alike() && how.Check:
+	case !r.Alike() && options.Check:
 		return fmt.Errorf("%d documents differ: run recto reconcile without --check to repair them", r.Different)
 	case !r.Alike():
 		return fmt.Errorf("%d documents still differ: use --prune to delete documents that exist only in the replica", r.Different-r.Repaired)
