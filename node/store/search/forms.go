@@ -64,10 +64,10 @@ func pageVariants(word string) []string {
 		add(strings.TrimSpace(whole + " " + cents))
 		add(strings.TrimSpace(grouped + " " + cents))
 	}
-	addDate := func(year, month, addDate string) {
-		add(addDate + " " + month + " " + year)
-		add(strings.TrimPrefix(addDate, "0") + " " + strings.TrimPrefix(month, "0") + " " + year)
-		add(year + " " + month + " " + addDate)
+	addDate := func(year, month, day string) {
+		add(day + " " + month + " " + year)
+		add(strings.TrimPrefix(day, "0") + " " + strings.TrimPrefix(month, "0") + " " + year)
+		add(year + " " + month + " " + day)
 	}
 	if m := typedDate.FindStringSubmatch(word); m != nil {
 		addDate(m[3], twoDigits(m[2]), twoDigits(m[1]))
