@@ -31,6 +31,8 @@ type Route struct {
 
 	Bulk     bool // changes several documents, each through Request.ChangeDocument
 	Prefetch bool // the review screen may load it before the user reaches the document
+
+	AliasOf string // set by Server.Table only: the original path, if Path is its alias
 }
 
 // Query describes a query parameter. Its value is a string unless Schema specifies otherwise.
@@ -60,7 +62,10 @@ func (r Route) toInternal() route {
 func (s *Server) Table() []Route {
 	var out []Route
 	for _, r := range s.table {
-		out = append(out, Route{Method: r.method, Path: r.path, Perm: r.perm, Action: r.action, Sees: r.sees, Of: r.of, Summary: r.summary, Page: r.page, Long: r.long})
+		out = append(out, Route{
+			Method: r.method, Path: r.path, AliasOf: r.originalPath(), Perm: r.perm, Action: r.action, Sees: r.sees, Of: r.of,
+			Summary: r.summary, Body: r.body, Answer: r.answer, Page: r.page, Long: r.long,
+		})
 	}
 	return out
 }

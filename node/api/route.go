@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 
@@ -21,6 +22,8 @@ type route struct {
 	action  string // of a write, for the audit trail: document.submit; "" for reads
 	sees    string // of a read that shows what documents say: document.view, document.download, document.export
 	of      string // what the caller's access scope must include; routes fills it in from requiredScope
+
+	aliasOf *route // the route that serves this path, if it is an alias: see pathAliases
 
 	bulk     bool // the handler logs each document through Request.ChangeDocument
 	prefetch bool // the review screen may load it ahead: see readAction
@@ -78,7 +81,7 @@ func (s *Server) routes() []route {
 	for i, r := range table {
 		table[i].of = r.requiredScope()
 	}
-	return table
+	return withAliases(table)
 }
 
 // register hands a route to Fiber. GET answers HEAD too.
@@ -86,7 +89,7 @@ func (s *Server) register(r route) {
 	if r.perm == "" || r.handler == nil {
 		panic("api: route " + r.method + " " + r.path + " has no permission or no handler")
 	}
-	h := s.handle(&r)
+	h := s.handle(cmp.Or(r.aliasOf, &r))
 	s.app.Add(r.method, r.path, h)
 	if r.method == fiber.MethodGet {
 		s.app.Add(fiber.MethodHead, r.path, h)
@@ -99,7 +102,7 @@ func (s *Server) describe() (err error) {
 	for _, r := range s.table {
 		if !r.page {
 			api.Operations = append(api.Operations, openapi.Operation{
-				Method: r.method, Path: r.path, Perm: r.perm, Summary: r.summary, Params: r.params,
+				Method: r.method, Path: r.path, AliasOf: r.originalPath(), ReplacedBy: aliasPath(r.path), Perm: r.perm, Summary: r.summary, Params: r.params,
 				Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Response: r.answer, Media: r.media, Status: r.status,
 			})
 		}

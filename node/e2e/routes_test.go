@@ -67,7 +67,7 @@ func logged(r api.Route) string {
 		return r.Sees
 	}
 	for _, s := range silent {
-		if (s.method == "" || s.method == r.Method) && regexp.MustCompile(s.path).MatchString(r.Path) {
+		if (s.method == "" || s.method == r.Method) && regexp.MustCompile(s.path).MatchString(cmp.Or(r.AliasOf, r.Path)) {
 			return "none: " + s.why
 		}
 	}
@@ -97,6 +97,7 @@ func TestRoutes(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := &rights{t: t, url: access.URL, http: &http.Client{Timeout: 20 * time.Second, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
+	t.Run("openapi", func(t *testing.T) { checkOpenAPI(t, w.http, w.url, routes) })
 	copier, err := m.NewKey(t.Context(), client.KeyRequest{Name: "copier", Role: "station"})
 	if err != nil {
 		t.Fatal(err)

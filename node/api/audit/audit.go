@@ -66,18 +66,18 @@ type Answer struct {
 func Routes(j Log, people UserLister, documents Documents) []api.Route {
 	p := handlers{j, people, documents}
 	query := []api.Query{
-		{Name: "name", About: "only what this person did"}, {Name: "document", About: "only what was done to this document"},
-		{Name: "about", About: "only what was done to this, such as a type or a user"},
-		{Name: "action", About: "only this action, such as document.review, or all that begin so: document"},
-		{Name: "from", About: "first day: 2026-12-01"}, {Name: "to", About: "last day"},
-		{Name: "limit", About: "at most this many; 200 when left out", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(10_000)},
+		{Name: "name", About: "Only events by the user or API key with this name."}, {Name: "document", About: "Only events about the document with this ID."},
+		{Name: "about", About: "Only events with this target, such as a document type or a user."},
+		{Name: "action", About: "Only this action, such as document.review, or all actions with this prefix, such as document."},
+		{Name: "from", About: "First date to include (YYYY-MM-DD)."}, {Name: "to", About: "Last date to include (YYYY-MM-DD)."},
+		{Name: "limit", About: "Maximum number of events. Default: 200.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(10_000)},
 	}
 	return []api.Route{
 		{Method: "GET", Path: "/audit", Perm: auth.Audit, Sees: "audit.view", Page: true, Summary: "who did what and when", Handle: p.listPage},
 		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Summary: "who did what and when, as CSV", Handle: p.exportCSV},
-		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first", Answer: Answer{}, Handle: p.listJSON},
-		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first; also for auditors", Answer: Answer{}, Handle: p.listJSON},
-		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "read the whole journal of who did what, and say whether any of it is missing or was changed", Answer: doc.JournalCheck{}, Handle: p.checkJSON},
+		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "List audit events as an administrator", Answer: Answer{}, Handle: p.listJSON},
+		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "List audit events", Answer: Answer{}, Handle: p.listJSON},
+		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "Verify the audit log", Answer: doc.JournalCheck{}, Handle: p.checkJSON},
 		{Method: "GET", Path: "/audit/check", Perm: auth.Audit, Page: true, Long: true, Summary: "say whether the journal of who did what is whole", Handle: p.checkPage},
 	}
 }

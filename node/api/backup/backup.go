@@ -32,15 +32,15 @@ func (s *server) maintenanceRoutes() []api.Route {
 	return []api.Route{
 		{
 			Method: "POST", Path: api.Prefix + "/backup", Perm: auth.Maintain, Handle: s.backup, Long: true, Action: "backup",
-			Summary: "everything the node keeps, as a tar stream", Media: tarMedia,
-			Query: []api.Query{{Name: "after", About: "only what came since a backup that was begun then, its at in end.json: 2026-12-20T02:00:00Z", Schema: openapi3.NewDateTimeSchema()}},
+			Summary: "Download a backup", Media: tarMedia,
+			Query: []api.Query{{Name: "after", About: "Makes the backup incremental: the start time of the previous backup, which is at in its end.json.", Schema: openapi3.NewDateTimeSchema()}},
 		},
 		{
 			Method: "POST", Path: api.Prefix + "/restore", Perm: auth.Maintain, Handle: s.restore, Long: true, Action: "restore",
-			Summary: "bring a backup into the running node", Upload: tarMedia, Answer: api.Restored{},
+			Summary: "Restore a backup", Upload: tarMedia, Answer: api.Restored{},
 			Query: []api.Query{
-				{Name: "more", About: "what was saved after this one follows: leave settings and lists as they are until then", Schema: openapi3.NewBoolSchema()},
-				{Name: "without_base", About: "accept an incremental backup whose base has not been restored", Schema: openapi3.NewBoolSchema()},
+				{Name: "more", About: "If true, a later incremental backup will follow, so only objects are restored and settings are left unchanged.", Schema: openapi3.NewBoolSchema()},
+				{Name: "without_base", About: "If true, an incremental backup is accepted although its base has not been restored.", Schema: openapi3.NewBoolSchema()},
 			},
 		},
 	}

@@ -24,21 +24,21 @@ func (s *server) clusterRoutes() []api.Route {
 	}
 	const base = api.Prefix + "/cluster"
 	return []api.Route{
-		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: s.cluster, Summary: "the members, what is being done, and what an admin should know", Answer: doc.ClusterView{}},
+		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: s.cluster, Summary: "Get the cluster status", Answer: doc.ClusterView{}},
 		{
 			Method: "POST", Path: base + "/tokens", Perm: auth.Members, Action: "member.invite", Handle: s.createToken, Status: fiber.StatusCreated,
-			Summary: "let one new machine in: its command is shown this once", Body: TokenRequest{}, NoBody: true, Answer: doc.JoinToken{},
+			Summary: "Create a join token", Body: TokenRequest{}, NoBody: true, Answer: doc.JoinToken{},
 		},
 		{
 			Method: "POST", Path: base + "/members/:member/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drain, Status: fiber.StatusNoContent,
-			Summary: "have a member finish its work and take no more, or take work again", Body: DrainRequest{},
+			Summary: "Start or stop draining a node", Body: DrainRequest{},
 		},
 		{
 			Method: "DELETE", Path: base + "/members/:member", Perm: auth.Members, Action: "member.remove", Handle: s.removeMember, Status: fiber.StatusAccepted,
-			Summary: "have a member leave for good; GET /cluster tells how it goes on",
-			Query:   []api.Query{{Name: "force", About: "give up what only this member holds; only for one that is down", Schema: openapi3.NewBoolSchema()}},
+			Summary: "Remove a node from the cluster",
+			Query:   []api.Query{{Name: "force", About: "If true, data that only this node holds is given up. Allowed only for a node that is down.", Schema: openapi3.NewBoolSchema()}},
 		},
-		{Method: "POST", Path: base + "/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finalise, Status: fiber.StatusNoContent, Summary: "put the features of an upgrade into use, once all members have it; there is no way back"},
+		{Method: "POST", Path: base + "/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finalise, Status: fiber.StatusNoContent, Summary: "Finalise a cluster upgrade"},
 	}
 }
 

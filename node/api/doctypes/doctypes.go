@@ -82,8 +82,8 @@ func Routes(types Types, trials DryRunner, documents Documents, named func(by st
 		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a new document type", Handle: p.submitForm},
 		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "how a type changed", Handle: p.historyPage},
 		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "put a type back", Handle: p.revertForm},
-		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "how a document type changed, the latest first", Answer: []doc.TypeChange{}, Handle: p.listChanges},
-		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "read documents that are there as with another type, and keep nothing of it", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: p.dryRunJSON},
+		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: p.listChanges},
+		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: p.dryRunJSON},
 	}
 }
 

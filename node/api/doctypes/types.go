@@ -24,10 +24,10 @@ func CoreRoutes(ports api.Ports) []api.Route {
 func (s *server) typeRoutes() []api.Route {
 	const base = api.Prefix + "/types"
 	return []api.Route{
-		{Method: "GET", Path: base, Perm: auth.TypesRead, Handle: s.types, Summary: "all document types", Answer: []doc.Type{}},
-		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "one document type", Answer: doc.Type{}},
-		{Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType, Summary: "add or replace a document type", Body: doc.Type{}, Answer: doc.Type{}},
-		{Method: "DELETE", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.delete", Handle: s.deleteType, Summary: "remove a document type", Status: fiber.StatusNoContent},
+		{Method: "GET", Path: base, Perm: auth.TypesRead, Handle: s.types, Summary: "List document types", Answer: []doc.Type{}},
+		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "Get a document type", Answer: doc.Type{}},
+		{Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType, Summary: "Create or replace a document type", Body: doc.Type{}, Answer: doc.Type{}},
+		{Method: "DELETE", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.delete", Handle: s.deleteType, Summary: "Delete a document type", Status: fiber.StatusNoContent},
 	}
 }
 

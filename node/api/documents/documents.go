@@ -25,44 +25,44 @@ const (
 func (s *server) documentRoutes() []api.Route {
 	const base = api.Prefix + "/documents"
 	deliver := []api.Query{
-		{Name: "type", About: "document type; left out: recognised", Schema: openapi.PathSchema("type")},
-		{Name: "priority", About: "who is read first", Schema: openapi.PrioritySchema()},
-		{Name: "split", About: "never: keep a file of several documents in one piece", Schema: openapi.SplitSchema()},
-		{Name: "wait", About: "answer with the records once they are settled, after this long at the latest: 30s, 2m", Schema: openapi3.NewStringSchema().WithMaxLength(16)},
+		{Name: "type", About: "Document type. Default: detected.", Schema: openapi.PathSchema("type")},
+		{Name: "priority", About: "Processing priority: hi (someone is waiting), norm or batch. Default: norm.", Schema: openapi.PrioritySchema()},
+		{Name: "split", About: "The value never keeps a file with several documents in one piece.", Schema: openapi.SplitSchema()},
+		{Name: "wait", About: "How long to wait for the result, such as 30s or 2m, at most 5m. If processing takes longer, the response is 202 as without wait. Requires the permission documents.read.", Schema: openapi3.NewStringSchema().WithMaxLength(16)},
 	}
 	name := openapi.Parameter{Name: "id", In: openapi3.ParameterInPath, About: "File name, not a document ID.", Schema: openapi3.NewStringSchema().WithMaxLength(1024)}
 	return []api.Route{
 		{
 			Method: "POST", Path: base, Perm: auth.Submit, Action: "document.submit", Handle: s.upload, Long: true, Status: fiber.StatusAccepted,
-			Summary: "deliver files as multipart/form-data; fields type, priority and split go before the files", Query: deliver,
+			Summary: "Upload files as a form", Query: deliver,
 			Upload: fiber.MIMEMultipartForm, Answer: []doc.Receipt{},
 		},
 		{
 			Method: "PUT", Path: base + "/:id", Perm: auth.Submit, Action: "document.submit", Handle: s.put, Long: true, Status: fiber.StatusAccepted,
-			Summary: "deliver one file as the body", Query: deliver, Params: []openapi.Parameter{name},
+			Summary: "Upload one file", Query: deliver, Params: []openapi.Parameter{name},
 			Upload: fiber.MIMEOctetStream, Answer: doc.Receipt{},
 		},
 		{
-			Method: "GET", Path: base, Perm: auth.Read, Sees: api.ActionSearch, Handle: s.list, Summary: "list documents, newest first", Answer: doc.List{},
+			Method: "GET", Path: base, Perm: auth.Read, Sees: api.ActionSearch, Handle: s.list, Summary: "List and search documents", Answer: doc.List{},
 			Query: append(api.Filters(),
 				api.Query{Name: "order", About: "Sort order. Default: newest first.", Schema: openapi3.NewStringSchema().WithEnum(openapi.Enum(doc.Orders)...)},
-				api.Query{Name: "cursor", About: "next of the page before", Schema: openapi3.NewStringSchema().WithMaxLength(512)},
-				api.Query{Name: "limit", About: "at most this many; 50 when left out", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(maxList)},
-				api.Query{Name: "count", About: "count what matches up to this many, which is quicker; all when left out", Schema: openapi3.NewIntegerSchema().WithMin(1)},
+				api.Query{Name: "cursor", About: "The value of next in the previous page.", Schema: openapi3.NewStringSchema().WithMaxLength(512)},
+				api.Query{Name: "limit", About: "Maximum number of documents per page. Default: 50.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(maxList)},
+				api.Query{Name: "count", About: "Stop counting matches at this number, which is faster. Default: count all.", Schema: openapi3.NewIntegerSchema().WithMin(1)},
 			),
 		},
-		{Method: "GET", Path: base + "/:id", Perm: auth.Read, Sees: "document.view", Handle: s.get, Summary: "the latest revision of a document with its result", Answer: doc.Record{}},
-		{Method: "GET", Path: base + "/:id/state", Perm: auth.Submit, Handle: s.standing, Summary: "how a delivered document stands, for whoever may deliver but not read", Answer: Standing{}},
-		{Method: "GET", Path: base + "/:id/revisions", Perm: auth.Read, Sees: "document.view", Handle: s.revisions, Summary: "all revisions, oldest first", Answer: []doc.Record{}},
-		{Method: "GET", Path: base + "/:id/original", Perm: auth.Read, Sees: "document.download", Handle: s.original, Long: true, Summary: "the bytes as they were delivered", Media: fiber.MIMEOctetStream},
+		{Method: "GET", Path: base + "/:id", Perm: auth.Read, Sees: "document.view", Handle: s.get, Summary: "Get a document", Answer: doc.Record{}},
+		{Method: "GET", Path: base + "/:id/state", Perm: auth.Submit, Handle: s.standing, Summary: "Get a document's processing state", Answer: Standing{}},
+		{Method: "GET", Path: base + "/:id/revisions", Perm: auth.Read, Sees: "document.view", Handle: s.revisions, Summary: "List a document's revisions", Answer: []doc.Record{}},
+		{Method: "GET", Path: base + "/:id/original", Perm: auth.Read, Sees: "document.download", Handle: s.original, Long: true, Summary: "Download a document's original file", Media: fiber.MIMEOctetStream},
 		{
-			Method: "GET", Path: base + "/:id/pages/:n.jpg", Perm: auth.Read, Sees: "document.view", Prefetch: true, Handle: s.image, Summary: "the upright picture of a page", Media: "image/jpeg",
-			Query: []api.Query{{Name: "width", About: "pixels; left out: as it was read", Schema: openapi3.NewIntegerSchema().WithMin(minWidth).WithMax(maxWidth)}},
+			Method: "GET", Path: base + "/:id/pages/:n.jpg", Perm: auth.Read, Sees: "document.view", Prefetch: true, Handle: s.image, Summary: "Get the image of a page", Media: "image/jpeg",
+			Query: []api.Query{{Name: "width", About: "Width in pixels. Default and maximum: the width at which the page was processed.", Schema: openapi3.NewIntegerSchema().WithMin(minWidth).WithMax(maxWidth)}},
 		},
-		{Method: "GET", Path: base + "/:id/pages/:n/words", Perm: auth.Read, Sees: "document.view", Handle: s.words, Summary: "the words of a page with boxes and confidences", Answer: doc.Page{}},
+		{Method: "GET", Path: base + "/:id/pages/:n/words", Perm: auth.Read, Sees: "document.view", Handle: s.words, Summary: "Get the words of a page", Answer: doc.Page{}},
 		{
 			Method: "POST", Path: base + "/:id/retry", Perm: auth.Retry, Action: "document.retry", Handle: s.retry, Status: fiber.StatusAccepted,
-			Summary: "have a settled document read again", Body: RetryRequest{}, NoBody: true, Answer: doc.Record{},
+			Summary: "Reprocess a document", Body: RetryRequest{}, NoBody: true, Answer: doc.Record{},
 		},
 	}
 }

@@ -18,19 +18,19 @@ func (s *server) reviewRoutes() []api.Route {
 	return []api.Route{
 		{
 			Method: "POST", Path: base + "/review", Perm: auth.Review, Action: "document.review", Handle: s.review,
-			Summary: "say what is right on a document that has been read: correct fields, approve the rest", Body: doc.Correction{}, Answer: doc.Record{},
+			Summary: "Correct or approve a document", Body: doc.Correction{}, Answer: doc.Record{},
 			Params: []openapi.Parameter{{
 				Name: fiber.HeaderIfMatch, In: openapi3.ParameterInHeader, Schema: openapi3.NewStringSchema().WithMaxLength(32),
-				About: "revision the reviewer looked at, as an alternative to revision in the body; 409 when there is a newer one",
+				About: "Revision that was reviewed, as an alternative to revision in the body. The request fails with 409 if a newer one exists.",
 			}},
 		},
 		{
 			Method: "POST", Path: base + "/compare", Perm: auth.Review, Action: "document.compare", Handle: s.compare,
-			Summary: "read a document with several models; nothing of it is kept", Body: CompareRequest{}, Answer: doc.Comparison{},
+			Summary: "Compare models on a document", Body: CompareRequest{}, Answer: doc.Comparison{},
 		},
 		{
 			Method: "DELETE", Path: base, Perm: auth.Erase, Action: "document.erase", Handle: s.erase,
-			Summary: "remove a document for good, and forget what was learned from it; a tombstone without content stays", Answer: doc.Record{},
+			Summary: "Erase a document", Answer: doc.Record{},
 		},
 	}
 }

@@ -26,7 +26,7 @@ type DatevPages struct {
 
 // Routes returns the routes of the DATEV pages.
 func (b DatevPages) Routes() []api.Route {
-	month := []api.Query{{Name: "month", About: "of the invoices: 2026-11; left out: the last one"}}
+	month := []api.Query{{Name: "month", About: "Month of the invoices (YYYY-MM). Default: the previous month."}}
 	return []api.Route{
 		{Method: "GET", Path: "/datev", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "bookings of a month for DATEV, and what is missing", Query: month, Handle: b.monthPage},
 		{Method: "POST", Path: "/datev", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.set", Summary: "set whose bookings these are", Handle: b.saveSettings},

@@ -29,7 +29,7 @@ type Exports interface {
 func Routes(x Exports) []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: "application/octet-stream",
-		Summary: "documents as a file, by their ids: a row for each, with a column for each field of the type that is asked for",
+		Summary: "Export documents as CSV, Excel, JSON Lines or Parquet",
 		Query:   exportParams(),
 		Handle: func(r *api.Request) error {
 			q, err := r.Documents()
@@ -48,7 +48,7 @@ func Routes(x Exports) []api.Route {
 		},
 	}, {
 		Method: "POST", Path: "/api/v1/export/datev", Perm: auth.Read, Sees: "document.export", Media: "text/csv", Body: doc.Datev{}, Long: true,
-		Summary: "bookings of incoming invoices for DATEV (EXTF 700, category 21), by the accounts of their vendors",
+		Summary: "Export invoices as DATEV bookings",
 		Query:   api.Filters(),
 		Handle: func(r *api.Request) error {
 			q, err := r.Documents()
@@ -64,7 +64,7 @@ func Routes(x Exports) []api.Route {
 		},
 	}, {
 		Method: "GET", Path: "/api/v1/documents/:id/ubl", Perm: auth.Read, Sees: "document.export", Media: "application/xml",
-		Summary: "an invoice as e-invoice: UBL 2.1 by EN 16931",
+		Summary: "Export an invoice as a UBL e-invoice",
 		Handle: func(r *api.Request) error {
 			raw, err := x.UBL(r.Context(), r.Document())
 			if err != nil {
@@ -90,12 +90,12 @@ func exportParams() []api.Query {
 		languages.Enum = append(languages.Enum, l)
 	}
 	return append(api.Filters(),
-		api.Query{Name: "format", About: "csv when left out", Schema: formats},
-		api.Query{Name: "table", About: "a row for each row of this table of the type: line_items", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
-		api.Query{Name: "sure", About: "true leaves out values that are in doubt; the column in_doubt still names them", Schema: openapi3.NewBoolSchema()},
-		api.Query{Name: "readable", About: "true makes an Excel file for people: headings in words, supplier, number, days and amounts first", Schema: openapi3.NewBoolSchema()},
-		api.Query{Name: "language", About: "of a readable file; left out: what the request accepts", Schema: languages},
-		api.Query{Name: "order", About: "of a readable file; others come by their ids", Schema: orders},
-		api.Query{Name: "after", About: "go on behind the document with this id", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
+		api.Query{Name: "format", About: "File format. Default: csv.", Schema: formats},
+		api.Query{Name: "table", About: "Name of a table field, such as line_items. The file then has one row per row of that table.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
+		api.Query{Name: "sure", About: "If true, unverified values are omitted. The column in_doubt still names their fields.", Schema: openapi3.NewBoolSchema()},
+		api.Query{Name: "readable", About: "If true, the Excel file is laid out for people: translated headings, with supplier, number, dates and amounts first.", Schema: openapi3.NewBoolSchema()},
+		api.Query{Name: "language", About: "Language of a readable file. Default: the user's language or the Accept-Language header.", Schema: languages},
+		api.Query{Name: "order", About: "Sort order of a readable file. Other files are ordered by document ID.", Schema: orders},
+		api.Query{Name: "after", About: "Resume the export after the document with this ID.", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
 	)
 }

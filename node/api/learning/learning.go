@@ -43,7 +43,7 @@ func Routes(types api.Types, models api.Models, curve Curve, named func(by strin
 			Again: func(r *api.Request, _ url.Values, wrong string) error { return p.renderTargets(r, wrong) }}.Route(),
 		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "models of a type", Handle: p.modelsPage},
 		{Method: "POST", Path: "/types/:type/models", Perm: auth.Learn, Page: true, Action: "model.activate", Summary: "use another model, or train one", Handle: p.activateOrTrain},
-		{Method: "GET", Path: "/api/v1/types/:type/targets/curve", Perm: auth.TypesRead, Summary: "what other targets would mean for the latest documents", Answer: doc.TargetCurve{}, Handle: p.getCurve},
+		{Method: "GET", Path: "/api/v1/types/:type/targets/curve", Perm: auth.TypesRead, Summary: "Compare accuracy targets", Answer: doc.TargetCurve{}, Handle: p.getCurve},
 	}
 }
 

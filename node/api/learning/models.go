@@ -24,23 +24,23 @@ func (s *server) modelRoutes() []api.Route {
 	return []api.Route{
 		{
 			Method: "GET", Path: base + "/models", Perm: auth.TypesRead, Handle: s.models, Answer: doc.ModelList{},
-			Summary: "the models of a type with their figures, and what the background training does",
+			Summary: "List a document type's models",
 		},
 		{
 			Method: "POST", Path: base + "/train", Perm: auth.TypesWrite, Action: "model.train", Handle: s.train, Status: fiber.StatusAccepted,
-			Summary: "train on all reviewed documents of the type, in the background", Answer: doc.ModelList{},
+			Summary: "Train a model for a document type", Answer: doc.ModelList{},
 		},
 		{
 			Method: "POST", Path: base + "/models/:model/activate", Perm: auth.Learn, Action: "model.activate", Handle: s.activate,
-			Summary: "make a model the live one", Answer: doc.ModelList{},
+			Summary: "Activate a model", Answer: doc.ModelList{},
 		},
 		{
 			Method: "GET", Path: base + "/targets", Perm: auth.TypesRead, Handle: s.targets, Answer: doc.TargetReport{},
-			Summary: "what is asked of accepted values, and the promise that follows for each field",
+			Summary: "Get a document type's accuracy targets",
 		},
 		{
 			Method: "PUT", Path: base + "/targets", Perm: auth.Learn, Action: "targets.put", Handle: s.putTargets, Body: doc.Targets{}, Answer: doc.TargetReport{},
-			Summary: "say how many of the accepted values may be wrong",
+			Summary: "Set a document type's accuracy targets",
 		},
 	}
 }

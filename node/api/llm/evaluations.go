@@ -15,11 +15,11 @@ import (
 func (h handlers) evaluationRoutes() []api.Route {
 	one := cloudPath + "/providers/:name/trial"
 	return []api.Route{
-		{Method: "POST", Path: one + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "say about how many reviewed documents a model would be asked, and what that may cost; nothing leaves", Body: doc.TrialWish{}, NoBody: true, Answer: doc.TrialPlan{}},
-		{Method: "POST", Path: one, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "ask a model about reviewed documents, in the background; GET /api/v1/cloud says how far it is", Body: doc.TrialWish{}, NoBody: true, Answer: doc.ModelTrial{}},
-		{Method: "POST", Path: one + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveTrial), Summary: "switch a model on as it was tried", Answer: doc.CloudSettings{}},
-		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.DropTrial), Summary: "drop a changed model, or a new one that is off, and its trial", Answer: doc.CloudSettings{}},
-		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "put the models back as they were before the last approval", Answer: doc.CloudSettings{}, Handle: func(r *api.Request) error {
+		{Method: "POST", Path: one + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "Estimate the cost of an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.TrialPlan{}},
+		{Method: "POST", Path: one, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "Start an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.ModelTrial{}},
+		{Method: "POST", Path: one + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveTrial), Summary: "Approve an evaluated LLM", Answer: doc.CloudSettings{}},
+		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.DropTrial), Summary: "Discard an LLM evaluation", Answer: doc.CloudSettings{}},
+		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "Roll back the last LLM approval", Answer: doc.CloudSettings{}, Handle: func(r *api.Request) error {
 			out, err := h.StepBack(r.Context())
 			if err != nil {
 				return err

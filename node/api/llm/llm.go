@@ -70,27 +70,27 @@ type Types func(context.Context) ([]doc.Type, error)
 func Routes(g Gate, types Types) []api.Route {
 	h := handlers{g, types}
 	return slices.Concat(h.pageRoutes(), h.evaluationRoutes(), []api.Route{
-		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "models that are asked: settings, caps, warnings", Answer: doc.CloudStatus{}},
-		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "what a number of documents would cost, by what those of the last 30 days did", Answer: doc.ModelForecast{}, Query: []api.Query{
-			{Name: "documents", About: "how many"}, {Name: "type", About: "only by documents of this type"},
+		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.CloudStatus{}},
+		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{
+			{Name: "documents", About: "Number of documents to forecast. Must be given."}, {Name: "type", About: "Base the forecast only on documents of this type."},
 		}},
-		{Method: "GET", Path: cloudPath + "/proofs", Perm: auth.StatusRead, Long: true, Handle: h.getValidation, Summary: "how far reviews prove what models answer, by type of document, and how many are missing", Answer: []doc.ModelProof{}},
-		{Method: "GET", Path: cloudPath + "/asked", Perm: auth.StatusRead, Long: true, Handle: h.getUsage, Summary: "how many documents were read, and about how many of these models were asked, by type and week", Answer: doc.AskedShare{}, Query: []api.Query{
-			{Name: "weeks", About: "how many, with this one; 8 unless said, 52 at most"},
+		{Method: "GET", Path: cloudPath + "/proofs", Perm: auth.StatusRead, Long: true, Handle: h.getValidation, Summary: "Get the validation status of LLMs", Answer: []doc.ModelProof{}},
+		{Method: "GET", Path: cloudPath + "/asked", Perm: auth.StatusRead, Long: true, Handle: h.getUsage, Summary: "Get LLM usage by type and week", Answer: doc.AskedShare{}, Query: []api.Query{
+			{Name: "weeks", About: "Number of weeks including the current one, at most 52. Default: 8."},
 		}},
-		{Method: "POST", Path: cloudPath + "/again", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "ask again about all documents that models did not answer while they were away", Answer: doc.AskedAgain{}},
-		{Method: "PUT", Path: cloudPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "change which models are asked, what may leave and what it may cost", Body: doc.CloudSettings{}, Answer: doc.CloudSettings{}},
-		{Method: "POST", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.stop", Handle: h.stopEgress, Status: http.StatusNoContent, Summary: "let nothing leave any more, on all members at once"},
-		{Method: "DELETE", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.resume", Handle: h.resumeEgress, Status: http.StatusNoContent, Summary: "end a stop"},
-		{Method: "PUT", Path: cloudPath + "/providers/:name/key", Perm: auth.Maintain, Action: "cloud.key", Handle: h.setProviderKey, Status: http.StatusNoContent, Summary: "give all members the key of a model, sealed", Body: doc.CloudKey{}},
-		{Method: "POST", Path: cloudPath + "/providers/:name/test", Perm: auth.Maintain, Action: "cloud.test", Long: true, Handle: h.testProvider, Summary: "ask a model one question that belongs to no document", Answer: doc.CloudTrial{}},
+		{Method: "POST", Path: cloudPath + "/again", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "Retry unanswered LLM requests", Answer: doc.AskedAgain{}},
+		{Method: "PUT", Path: cloudPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "Replace the LLM settings", Body: doc.CloudSettings{}, Answer: doc.CloudSettings{}},
+		{Method: "POST", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.stop", Handle: h.stopEgress, Status: http.StatusNoContent, Summary: "Stop all LLM requests"},
+		{Method: "DELETE", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.resume", Handle: h.resumeEgress, Status: http.StatusNoContent, Summary: "Resume LLM requests"},
+		{Method: "PUT", Path: cloudPath + "/providers/:name/key", Perm: auth.Maintain, Action: "cloud.key", Handle: h.setProviderKey, Status: http.StatusNoContent, Summary: "Set an LLM provider's API key", Body: doc.CloudKey{}},
+		{Method: "POST", Path: cloudPath + "/providers/:name/test", Perm: auth.Maintain, Action: "cloud.test", Long: true, Handle: h.testProvider, Summary: "Test the connection to an LLM provider", Answer: doc.CloudTrial{}},
 
-		{Method: "GET", Path: egressPath, Perm: auth.Maintain, Handle: h.listLedgerEntries, Summary: "what left the site, newest first", Answer: []doc.Departure{}, Query: []api.Query{
-			{Name: "document", About: "only what left for this document"}, {Name: "limit", About: "how many at most; 50 unless said, 1000 at most"},
+		{Method: "GET", Path: egressPath, Perm: auth.Maintain, Handle: h.listLedgerEntries, Summary: "List the egress log", Answer: []doc.Departure{}, Query: []api.Query{
+			{Name: "document", About: "Only requests for the document with this ID."}, {Name: "limit", About: "Maximum number of entries, at most 1000. Default: 50."},
 		}},
-		{Method: "GET", Path: egressPath + "/check", Perm: auth.Maintain, Long: true, Handle: h.checkLedger, Summary: "read the whole ledger and say whether it is whole", Answer: doc.LedgerCheck{}},
-		{Method: "GET", Path: egressPath + "/preview/:id", Perm: auth.Maintain, Sees: "document.view", Long: true, Handle: h.previewEgress, Summary: "what would leave for a document now, byte by byte; nothing does", Answer: doc.Preview{}},
-		{Method: "GET", Path: egressPath + "/entries/:name", Perm: auth.Maintain, Sees: "document.view", Handle: h.getLedgerEntry, Summary: "one entry of the ledger, with the bytes that left while they are kept", Answer: doc.DepartureBody{}},
+		{Method: "GET", Path: egressPath + "/check", Perm: auth.Maintain, Long: true, Handle: h.checkLedger, Summary: "Verify the egress log", Answer: doc.LedgerCheck{}},
+		{Method: "GET", Path: egressPath + "/preview/:id", Perm: auth.Maintain, Sees: "document.view", Long: true, Handle: h.previewEgress, Summary: "Preview a document's LLM requests", Answer: doc.Preview{}},
+		{Method: "GET", Path: egressPath + "/entries/:name", Perm: auth.Maintain, Sees: "document.view", Handle: h.getLedgerEntry, Summary: "Get an entry of the egress log", Answer: doc.DepartureBody{}},
 	})
 }
 

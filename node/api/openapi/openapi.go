@@ -30,6 +30,8 @@ type API struct {
 type Operation struct {
 	Method       string
 	Path         string // in Fiber's syntax: /api/v1/documents/:id
+	AliasOf      string // the original path, if Path is its alias
+	ReplacedBy   string // the alias, if Path is deprecated
 	Perm         auth.Permission
 	Summary      string
 	Params       []Parameter
@@ -50,19 +52,19 @@ type Parameter struct {
 // PathSchema returns the schema of the path parameter with the given name, such as "id" or "type".
 func PathSchema(name string) *openapi3.Schema { return pathParams[name].Schema }
 
-// pathParams are the parameters in paths, by name.
+// pathParams has the usual description and schema of each path parameter, by name.
 var pathParams = map[string]Parameter{
-	"id":     {About: "id of a document", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
-	"n":      {About: "number of a page, 1 for the first", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(1_000_000)},
-	"type":   {About: "name of a document type", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
-	"model":  {About: "a model: its digest, the first 8 or more of its hexadecimal digits, or shipped", Schema: openapi3.NewStringSchema().WithPattern("^(shipped|([a-z0-9_-]+@sha256:)?[0-9a-f]{8,64})$")},
-	"user":   {About: "name of a user", Schema: openapi3.NewStringSchema().WithMaxLength(63)},
-	"member": {About: "a member: its name or its id", Schema: openapi3.NewStringSchema().WithMaxLength(63)},
-	"name":   {About: "what it is called", Schema: openapi3.NewStringSchema().WithMaxLength(255)},
-	"key":    {About: "id of an API key", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-z]{1,32}$")},
+	"id":     {About: "Document ID.", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
+	"n":      {About: "Page number, counted from 1.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(1_000_000)},
+	"type":   {About: "Name of a document type.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
+	"model":  {About: "Digest of a model, at least its first 8 hexadecimal digits, or shipped.", Schema: openapi3.NewStringSchema().WithPattern("^(shipped|([a-z0-9_-]+@sha256:)?[0-9a-f]{8,64})$")},
+	"user":   {About: "User name.", Schema: openapi3.NewStringSchema().WithMaxLength(63)},
+	"member": {About: "Name or ID of a node.", Schema: openapi3.NewStringSchema().WithMaxLength(63)},
+	"name":   {About: "Name of the connection.", Schema: openapi3.NewStringSchema().WithMaxLength(255)},
+	"key":    {About: "ID of an API key.", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-z]{1,32}$")},
 }
 
-// PatternHints says in words what the patterns above ask for.
+// PatternHints maps the patterns of path parameters to the error messages for values that do not match.
 var PatternHints = map[string]string{
 	pathParams["id"].Schema.Pattern:    "invalid document ID: an ID has 26 letters and digits, as shown in the document list",
 	pathParams["type"].Schema.Pattern:  "invalid document type name: use lower-case letters, digits and _, starting with a letter",
@@ -70,25 +72,35 @@ var PatternHints = map[string]string{
 	pathParams["key"].Schema.Pattern:   "invalid API key ID: an ID has lower-case letters and digits, as shown in the key list",
 }
 
-// Document makes the OpenAPI document from the route table. Requests are checked
-// against the same document that is served.
+// introduction is the description of the whole API.
+const introduction = `Recto extracts and validates data from invoices and other business documents.
+
+Authenticate with an API key, as "Authorization: Bearer rk_…". Errors have the body Failure. Times are in RFC 3339
+format. Requests with unknown query parameters or JSON properties are rejected.`
+
+// Document returns the validated OpenAPI document with its references resolved, and its JSON encoding.
 func (a API) Document() (spec *openapi3.T, raw []byte, err error) {
+	descriptions, err := LoadDescriptions()
+	if err != nil {
+		return nil, nil, err
+	}
 	t := &openapi3.T{
 		OpenAPI: "3.0.3",
 		Info: &openapi3.Info{
 			Title: "Recto", Version: cmp.Or(a.Version, "dev"),
-			Description: "Documents in, typed fields out. Every error is a Failure with a code of a closed set.",
+			Description: introduction,
 		},
 		Paths: openapi3.NewPaths(),
 		Components: &openapi3.Components{
 			Schemas: openapi3.Schemas{},
 			SecuritySchemes: openapi3.SecuritySchemes{
-				"key":     &openapi3.SecuritySchemeRef{Value: openapi3.NewSecurityScheme().WithType("http").WithScheme("bearer")},
-				"session": &openapi3.SecuritySchemeRef{Value: openapi3.NewSecurityScheme().WithType("apiKey").WithIn("cookie").WithName(a.SessionCookie)},
+				"key":     &openapi3.SecuritySchemeRef{Value: openapi3.NewSecurityScheme().WithType("http").WithScheme("bearer").WithDescription("An API key.")},
+				"session": &openapi3.SecuritySchemeRef{Value: openapi3.NewSecurityScheme().WithType("apiKey").WithIn("cookie").WithName(a.SessionCookie).WithDescription("The session of a signed-in user.")},
 			},
 		},
 	}
-	g := generator{newSchemaGenerator(t.Components.Schemas), a.Failure}
+	descriptions.describeTags(t)
+	g := generator{newSchemaGenerator(t.Components.Schemas, descriptions), descriptions, a.Failure}
 	for i := range a.Operations {
 		r := &a.Operations[i]
 		op, err := g.operation(r)
@@ -110,7 +122,7 @@ func (a API) Document() (spec *openapi3.T, raw []byte, err error) {
 	return spec, raw, nil
 }
 
-// Template is a Fiber path as OpenAPI writes it: :id becomes {id}.
+// Template converts a Fiber path to OpenAPI syntax: :id becomes {id}.
 func Template(path string) string {
 	parts := strings.Split(path, "/")
 	for i, p := range parts {
@@ -121,7 +133,7 @@ func Template(path string) string {
 	return strings.Join(parts, "/")
 }
 
-// paramName takes ":n.jpg" apart into "n" and ".jpg".
+// paramName splits the segment ":n.jpg" into "n" and ".jpg". name is empty if the segment is not a parameter.
 func paramName(segment string) (name, tail string) {
 	rest, ok := strings.CutPrefix(segment, ":")
 	if !ok {
@@ -133,17 +145,31 @@ func paramName(segment string) (name, tail string) {
 	return rest, ""
 }
 
+// Tag returns the tag of the operations on path: its first segment after Prefix.
+func Tag(path string) string {
+	tag, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(path, Prefix), "/"), "/")
+	return tag
+}
+
+// generator converts routes to OpenAPI operations.
 type generator struct {
-	schemas schemaGenerator
-	failure any
+	schemas      schemaGenerator
+	descriptions *Descriptions
+	failure      any
 }
 
 func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	op := openapi3.NewOperation()
 	op.Summary = r.Summary
 	op.OperationID = strings.ToLower(r.Method) + strings.NewReplacer(Prefix, "", "/", "_", ":", "", ".", "_", "-", "_").Replace(r.Path)
-	op.Tags = []string{strings.SplitN(strings.TrimPrefix(strings.TrimPrefix(r.Path, Prefix), "/"), "/", 2)[0]}
-	op.Description = "Needs: " + string(r.Perm) + "."
+	op.Tags = []string{Tag(r.Path)}
+	describedPath := Template(cmp.Or(r.AliasOf, r.Path))
+	op.Description = strings.TrimSpace(g.descriptions.Operations[r.Method+" "+describedPath] + "\n\n" + accessNote(r.Perm))
+	if r.ReplacedBy != "" {
+		op.Deprecated = true
+		op.Summary += " (deprecated path)"
+		op.Description = "Use " + Template(r.ReplacedBy) + " instead. Both paths behave the same.\n\n" + op.Description
+	}
 	if r.Perm != auth.Public {
 		op.Security = openapi3.NewSecurityRequirements().
 			With(openapi3.NewSecurityRequirement().Authenticate("key")).
@@ -151,17 +177,26 @@ func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	}
 	for _, p := range r.allParams() {
 		op.AddParameter(&openapi3.Parameter{
-			Name: p.Name, In: p.In, Description: p.About, Schema: p.Schema.NewRef(),
+			Name: p.Name, In: p.In, Description: cmp.Or(g.descriptions.pathParameter(describedPath, p.Name), p.About), Schema: p.Schema.NewRef(),
 			Required: p.In == openapi3.ParameterInPath,
 		})
 	}
-	if err := g.requestBody(op, r); err != nil {
+	if err := g.addRequestBody(op, r); err != nil {
 		return nil, err
 	}
-	return op, g.answers(op, r)
+	return op, g.addResponses(op, r)
 }
 
-// allParams gives the route's own parameters and those of its path.
+// accessNote returns the sentence that states who may call an operation with the permission perm.
+func accessNote(perm auth.Permission) string {
+	return cmp.Or(map[auth.Permission]string{
+		auth.Public:  "Requires no authentication.",
+		auth.Known:   "Requires authentication, with any role.",
+		auth.Account: "Requires a signed-in user.",
+	}[perm], "Requires the permission `"+string(perm)+"`.")
+}
+
+// allParams returns the operation's declared parameters and the remaining parameters of its path.
 func (r *Operation) allParams() []Parameter {
 	out := append([]Parameter(nil), r.Params...)
 	for _, segment := range strings.Split(r.Path, "/") {
@@ -170,8 +205,8 @@ func (r *Operation) allParams() []Parameter {
 			continue
 		}
 		p, ok := pathParams[name]
-		if !ok { // of a package below this one
-			p = Parameter{About: name, Schema: openapi3.NewStringSchema().WithMaxLength(255)}
+		if !ok { // described in the description files
+			p = Parameter{Schema: openapi3.NewStringSchema().WithMaxLength(255)}
 		}
 		p.Name, p.In = name, openapi3.ParameterInPath
 		out = append(out, p)
@@ -188,16 +223,13 @@ func hasParam(ps []Parameter, name string) bool {
 	return false
 }
 
-func (g generator) requestBody(op *openapi3.Operation, r *Operation) error {
+// addRequestBody adds the request body of r, if it has one, to op.
+func (g generator) addRequestBody(op *openapi3.Operation, r *Operation) error {
 	switch {
 	case r.Upload != "":
 		media := openapi3.NewMediaType().WithSchema(openapi3.NewStringSchema().WithFormat("binary"))
 		if r.Upload == "multipart/form-data" {
-			media = openapi3.NewMediaType().WithSchema(openapi3.NewObjectSchema().
-				WithProperty("type", openapi3.NewStringSchema()).
-				WithProperty("priority", PrioritySchema()).
-				WithProperty("split", SplitSchema()).
-				WithProperty("file", openapi3.NewArraySchema().WithItems(openapi3.NewStringSchema().WithFormat("binary"))))
+			media = openapi3.NewMediaType().WithSchema(uploadFormSchema())
 		}
 		body := openapi3.NewRequestBody().WithContent(openapi3.Content{r.Upload: media}).WithRequired(true)
 		op.RequestBody = &openapi3.RequestBodyRef{Value: body}
@@ -212,8 +244,23 @@ func (g generator) requestBody(op *openapi3.Operation, r *Operation) error {
 	return nil
 }
 
-func (g generator) answers(op *openapi3.Operation, r *Operation) error {
-	ok := openapi3.NewResponse().WithDescription("done")
+// uploadFormSchema returns the schema of the multipart form with which documents are uploaded.
+func uploadFormSchema() *openapi3.Schema {
+	described := func(schema *openapi3.Schema, description string) *openapi3.Schema {
+		schema.Description = description
+		return schema
+	}
+	files := openapi3.NewArraySchema().WithItems(openapi3.NewStringSchema().WithFormat("binary"))
+	return described(openapi3.NewObjectSchema(), "Files to upload. The other fields must precede them.").
+		WithProperty("type", described(openapi3.NewStringSchema(), "Document type. Overrides the query parameter.")).
+		WithProperty("priority", described(PrioritySchema(), "Processing priority. Overrides the query parameter.")).
+		WithProperty("split", described(SplitSchema(), "The value never keeps a file with several documents in one piece.")).
+		WithProperty("file", described(files, "The files, one part each."))
+}
+
+// addResponses adds the success and error responses of r to op.
+func (g generator) addResponses(op *openapi3.Operation, r *Operation) error {
+	ok := openapi3.NewResponse().WithDescription("Success.")
 	switch {
 	case r.Response != nil:
 		schema, err := g.schemas.Of(r.Response)
@@ -234,7 +281,7 @@ func (g generator) answers(op *openapi3.Operation, r *Operation) error {
 	}
 	op.Responses = openapi3.NewResponses(
 		openapi3.WithStatus(status, &openapi3.ResponseRef{Value: ok}),
-		openapi3.WithName("default", openapi3.NewResponse().WithDescription("an error").WithJSONSchemaRef(bad)),
+		openapi3.WithName("default", openapi3.NewResponse().WithDescription("An error.").WithJSONSchemaRef(bad)),
 	)
 	if r.Upload != "" && hasParam(r.Params, "wait") {
 		records, err := g.schemas.Of([]doc.Record{})
@@ -242,7 +289,7 @@ func (g generator) answers(op *openapi3.Operation, r *Operation) error {
 			return err
 		}
 		op.Responses.Set(strconv.Itoa(http.StatusOK), &openapi3.ResponseRef{
-			Value: openapi3.NewResponse().WithDescription("with wait: the records, once settled").WithJSONSchemaRef(records),
+			Value: openapi3.NewResponse().WithDescription("With wait: processing ended in time.").WithJSONSchemaRef(records),
 		})
 	}
 	return nil

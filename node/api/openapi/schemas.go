@@ -19,8 +19,8 @@ type schemaGenerator struct {
 }
 
 // newSchemaGenerator returns a schemaGenerator that registers the schemas of structs in named.
-func newSchemaGenerator(named openapi3.Schemas) schemaGenerator {
-	return schemaGenerator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(customize)), named}
+func newSchemaGenerator(named openapi3.Schemas, descriptions *Descriptions) schemaGenerator {
+	return schemaGenerator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(descriptions.customize)), named}
 }
 
 // Of returns the schema of v's type. A struct is returned as a reference to its named schema.
@@ -48,9 +48,9 @@ func (g schemaGenerator) Of(v any) (*openapi3.SchemaRef, error) {
 	return openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value), nil
 }
 
-// customize adds what Go's types cannot express: the values of enumerations, and that unknown properties are
-// errors.
-func customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.Schema) error {
+// customize adds what Go's types cannot express: descriptions, the values of enumerations, and that unknown
+// properties are errors.
+func (d *Descriptions) customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.Schema) error {
 	switch t {
 	case reflect.TypeFor[doc.State]():
 		schema.Enum = Enum(doc.States)
@@ -64,6 +64,7 @@ func customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.S
 	if t.Kind() == reflect.Struct && schema.Type.Is(openapi3.TypeObject) {
 		no := false
 		schema.AdditionalProperties = openapi3.BoolSchema{Has: &no}
+		d.describeStruct(t, schema)
 	}
 	return nil
 }

@@ -43,9 +43,9 @@ var Languages = []string{"de", "en"}
 
 // Routes returns the API route and the page route that download the documentation.
 func (s Site) Routes() []api.Route {
-	language := []api.Query{{Name: "language", About: "de or en; de when left out"}}
+	language := []api.Query{{Name: "language", About: "Language: de or en. Default: de."}}
 	return []api.Route{
-		{Method: "GET", Path: "/api/v1/procedure", Perm: auth.Audit, Sees: "audit.view", Long: true, Query: language, Summary: "how documents are handled here, for auditors: from the settings in force, as HTML", Media: "text/html", Handle: s.download},
+		{Method: "GET", Path: "/api/v1/procedure", Perm: auth.Audit, Sees: "audit.view", Long: true, Query: language, Summary: "Get the procedure documentation", Media: "text/html", Handle: s.download},
 		{Method: "GET", Path: "/audit/procedure", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Query: language, Summary: "how documents are handled here, for auditors", Handle: s.download},
 	}
 }

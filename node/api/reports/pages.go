@@ -37,13 +37,13 @@ type handlers struct {
 func Routes(documents Documents, types api.Types) []api.Route {
 	p := handlers{documents, types}
 	asked := []api.Query{
-		{Name: "weeks", About: "how many, with this one; 12 when left out", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(104)},
-		{Name: "type", About: "only documents of this type"},
+		{Name: "weeks", About: "Number of weeks including the current one. Default: 12.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(104)},
+		{Name: "type", About: "Only documents of this type."},
 	}
 	return []api.Route{
 		{Method: "GET", Path: "/reports", Perm: auth.StatusRead, Page: true, Summary: "reports", Handle: p.reportsPage},
 		{Method: "GET", Path: "/reports.csv", Perm: auth.StatusRead, Page: true, Summary: "one table of the reports", Handle: p.exportCSV},
-		{Method: "GET", Path: "/api/v1/reports", Perm: auth.StatusRead, Query: asked, Summary: "how many documents needed nobody, and how long they took: by week, type, source and vendor", Answer: Report{}, Handle: p.getReport},
+		{Method: "GET", Path: "/api/v1/reports", Perm: auth.StatusRead, Query: asked, Summary: "Get processing statistics", Answer: Report{}, Handle: p.getReport},
 	}
 }
 

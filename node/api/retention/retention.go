@@ -52,24 +52,24 @@ const (
 
 // Routes returns the retention page, its forms and the API routes.
 func (p Pages) Routes() []api.Route {
-	days := []api.Query{{Name: "from", About: "first day of erasure: 2026-12-01"}, {Name: "to", About: "last day"}}
+	days := []api.Query{{Name: "from", About: "First date of erasure to include (YYYY-MM-DD)."}, {Name: "to", About: "Last date to include (YYYY-MM-DD)."}}
 	form := func(path, action, summary string, perm auth.Permission, do func(r *api.Request, typed url.Values) error) api.Route {
 		return forms.Form{Path: pagePath + path, Action: action, Summary: summary, Perm: perm, Again: p.renderPage, Do: func(r *api.Request, typed url.Values) (string, error) {
 			return pagePath, do(r, typed)
 		}}.Route()
 	}
 	return []api.Route{
-		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "how long documents stay, what comes due, and what is on hold", Answer: Outlook{}, Handle: p.getRetention},
-		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "say how long documents stay", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "Get the retention policy", Answer: Outlook{}, Handle: p.getRetention},
+		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "Set the retention policy", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.saveRules(r, *r.Input().(*doc.Keeping))
 		}},
-		{Method: "PUT", Path: holdPath, Perm: auth.Erase, Action: "document.hold", Summary: "keep a document whatever its time says", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "PUT", Path: holdPath, Perm: auth.Erase, Action: "document.hold", Summary: "Place a legal hold on a document", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.Keeper.Hold(r.Context(), r.Document(), r.Input().(*HoldRequest).Reason, r.Who().String())
 		}},
-		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "end a hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "Release a legal hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.Keeper.Release(r.Context(), r.Document())
 		}},
-		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: days, Summary: "proof of what was erased: which bytes, when and by whom, as CSV", Media: "text/csv", Handle: p.exportErasures},
+		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: days, Summary: "Download proof of erasure", Media: "text/csv", Handle: p.exportErasures},
 		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "how long documents stay", Handle: func(r *api.Request) error { return p.renderPage(r, nil, "") }},
 		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: days, Summary: "proof of what was erased", Handle: p.exportErasures},
 		form("", "keeping.set", "say how long documents of a type stay", auth.Maintain, p.setRuleForm),

@@ -34,8 +34,8 @@ func (w Handlers) supplierCheckRoutes() []api.Route {
 	}
 	const base = "/api/v1/documents/:id"
 	return []api.Route{
-		{Method: "POST", Path: base + "/before", Perm: auth.Review, Action: "document.before", Summary: "say whether a document is the same paper as one before it, a correction of it, or another", Body: doc.TwinSaid{}, Answer: doc.Record{}, Handle: w.resolveDuplicate},
-		{Method: "POST", Path: base + "/account", Perm: auth.Review, Action: "document.account", Summary: "say whether an account that differs from the supplier's is right", Body: doc.AccountReply{}, Answer: doc.Record{}, Handle: w.resolveAccount},
+		{Method: "POST", Path: base + "/before", Perm: auth.Review, Action: "document.before", Summary: "Decide on a suspected duplicate", Body: doc.TwinSaid{}, Answer: doc.Record{}, Handle: w.resolveDuplicate},
+		{Method: "POST", Path: base + "/account", Perm: auth.Review, Action: "document.account", Summary: "Decide on a new bank account", Body: doc.AccountReply{}, Answer: doc.Record{}, Handle: w.resolveAccount},
 		{Method: "POST", Path: "/review/:id/before", Perm: auth.Review, Page: true, Action: "document.before", Summary: "say whether a document came before, and go on", Handle: w.resolveDuplicateForm},
 		{Method: "POST", Path: "/review/:id/account", Perm: auth.Review, Page: true, Action: "document.account", Summary: "say whether an account is right, and go on", Handle: w.resolveAccountForm},
 	}

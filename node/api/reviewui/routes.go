@@ -75,16 +75,16 @@ type (
 // Routes returns the pages and API routes of the review screen.
 func Routes(w Handlers) []api.Route {
 	const base = "/api/v1/documents/:id"
-	only := []api.Query{{Name: "type", About: "only documents of this type"}, {Name: "mine", About: "only what was handed on to who asks", Schema: openapi3.NewBoolSchema()}, {Name: "sample", About: "accepted documents that were chosen at random", Schema: openapi3.NewBoolSchema()}}
+	only := []api.Query{{Name: "type", About: "Only documents of this type."}, {Name: "mine", About: "Only documents assigned to the caller.", Schema: openapi3.NewBoolSchema()}, {Name: "sample", About: "Only the random sample of accepted documents.", Schema: openapi3.NewBoolSchema()}}
 	return append(append(w.supplierCheckRoutes(), w.tagRoutes()...), []api.Route{
-		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "the next documents to look at, most urgent first, kept from others for five minutes", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: w.claimNext},
-		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "keep a document from others for five minutes more; 409 names who has it", Answer: review.Claim{}, Handle: w.extendClaim},
-		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "give a document back to the queue", Status: 204, Handle: w.releaseClaim},
-		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "end the work on a document that is of no use, with the reason its sender hears", Body: Rejection{}, Answer: doc.Record{}, Handle: w.rejectDocument},
-		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "hand a document that waits for a look on to somebody", Body: Assigning{}, Answer: doc.Record{}, Handle: w.assignDocument},
-		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "take back the last approval or rejection, and what it taught", Body: Change{}, Answer: doc.Record{}, Handle: w.reopenDocument},
-		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "say into which documents the pages of a file fall, or take that back", Body: Cutting{}, Answer: doc.Record{}, Handle: w.splitFile},
-		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "what the last review of a document taught, for a while after it", Answer: Learned{}, Handle: w.getLearned},
+		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "Claim the next documents to review", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: w.claimNext},
+		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Answer: review.Claim{}, Handle: w.extendClaim},
+		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: w.releaseClaim},
+		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "Reject a document", Body: Rejection{}, Answer: doc.Record{}, Handle: w.rejectDocument},
+		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "Assign a document to a reviewer", Body: Assigning{}, Answer: doc.Record{}, Handle: w.assignDocument},
+		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "Undo a document's last approval or rejection", Body: Change{}, Answer: doc.Record{}, Handle: w.reopenDocument},
+		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "Split a file into documents, or undo the split", Body: Cutting{}, Answer: doc.Record{}, Handle: w.splitFile},
+		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: w.getLearned},
 		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "what waits for a look", Query: only, Handle: w.queuePage},
 		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "the next document to look at", Handle: w.startReview},
 		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "check one document", Query: only, Handle: w.reviewPage},

@@ -18,7 +18,7 @@ type Tagging struct {
 
 func (w Handlers) tagRoutes() []api.Route {
 	return []api.Route{
-		{Method: "POST", Path: "/api/v1/documents/:id/tags", Perm: auth.Review, Action: "document.tag", Summary: "give a document tags, and take others away", Body: Tagging{}, Answer: doc.Record{}, Handle: w.updateTags},
+		{Method: "POST", Path: "/api/v1/documents/:id/tags", Perm: auth.Review, Action: "document.tag", Summary: "Add and remove a document's tags", Body: Tagging{}, Answer: doc.Record{}, Handle: w.updateTags},
 		{Method: "POST", Path: "/documents/:id/tags", Perm: auth.Review, Page: true, Action: "document.tag", Summary: "give a document tags, and take others away", Handle: w.updateTagsForm},
 	}
 }

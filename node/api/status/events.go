@@ -19,11 +19,11 @@ func (s *server) statusRoutes() []api.Route {
 	rs := []api.Route{
 		{
 			Method: "GET", Path: api.Prefix + "/events", Perm: auth.Read, Handle: s.events, Long: true, Media: "text/event-stream",
-			Summary: "changes as they happen: events revision and progress, after one hello",
-			Query:   []api.Query{{Name: "id", About: "of one document only", Schema: openapi.PathSchema("id")}},
+			Summary: "Stream document events",
+			Query:   []api.Query{{Name: "id", About: "Only events of the document with this ID.", Schema: openapi.PathSchema("id")}},
 		},
-		{Method: "GET", Path: api.Prefix + "/overview", Perm: auth.StatusRead, Handle: s.overview, Summary: "counts of documents", Answer: doc.Overview{}},
-		{Method: "GET", Path: api.Prefix + "/status", Perm: auth.StatusRead, Handle: s.status, Summary: "the node: versions, engines, limits", Answer: api.NodeStatus{}},
+		{Method: "GET", Path: api.Prefix + "/overview", Perm: auth.StatusRead, Handle: s.overview, Summary: "Get document counts", Answer: doc.Overview{}},
+		{Method: "GET", Path: api.Prefix + "/status", Perm: auth.StatusRead, Handle: s.status, Summary: "Get the node's status", Answer: api.NodeStatus{}},
 	}
 	return rs
 }

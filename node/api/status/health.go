@@ -13,12 +13,12 @@ import (
 
 func (s *server) healthRoutes() []api.Route {
 	rs := []api.Route{
-		{Method: "GET", Path: "/healthz", Perm: auth.Public, Handle: s.healthz, Summary: "the process answers", Answer: Health{}},
-		{Method: "GET", Path: "/readyz", Perm: auth.Public, Handle: s.readyz, Summary: "503 names what is missing", Answer: Health{}},
+		{Method: "GET", Path: "/healthz", Perm: auth.Public, Handle: s.healthz, Summary: "Check that the node is alive", Answer: Health{}},
+		{Method: "GET", Path: "/readyz", Perm: auth.Public, Handle: s.readyz, Summary: "Check that the node is ready", Answer: Health{}},
 	}
 	if s.metricsHandler != nil {
 		rs = append(rs, api.Route{
-			Method: "GET", Path: "/metrics", Perm: auth.StatusRead, Handle: s.metrics(), Summary: "Prometheus metrics", Media: "text/plain",
+			Method: "GET", Path: "/metrics", Perm: auth.StatusRead, Handle: s.metrics(), Summary: "Get Prometheus metrics", Media: "text/plain",
 		})
 	}
 	return rs

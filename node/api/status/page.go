@@ -41,6 +41,6 @@ func (s *server) statusPage(c *api.Request) error {
 func (s *server) connectionRoutes() []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: api.Prefix + "/connections", Perm: auth.StatusRead, Answer: []doc.Connection{},
-		Summary: "how the connections to other systems are: since when, why, what to do, and what waits", Handle: func(c *api.Request) error { return c.JSON(c.Connections()) },
+		Summary: "List connections and their health", Handle: func(c *api.Request) error { return c.JSON(c.Connections()) },
 	}}
 }

@@ -26,33 +26,33 @@ func CoreRoutes(a *auth.Auth) []api.Route {
 
 func (s *server) accountRoutes() []api.Route {
 	return []api.Route{
-		{Method: "POST", Path: api.Prefix + "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setup, Summary: "make the first admin with the one-time token", Body: SetupRequest{}, Answer: Identity{}, Status: fiber.StatusCreated},
-		{Method: "POST", Path: api.Prefix + "/login", Perm: auth.Public, Action: "session.open", Handle: s.login, Summary: "sign in: answers with a session cookie", Body: LoginRequest{}, Answer: Identity{}},
-		{Method: "POST", Path: api.Prefix + "/logout", Perm: auth.Account, Action: "session.close", Handle: s.logout, Summary: "end this session", Status: fiber.StatusNoContent},
-		{Method: "GET", Path: api.Prefix + "/me", Perm: auth.Known, Handle: s.me, Summary: "who is asking", Answer: Identity{}},
-		{Method: "PUT", Path: api.Prefix + "/me/password", Perm: auth.Account, Action: "user.password", Handle: s.ownPassword, Summary: "change the own password: ends all sessions and opens a new one", Body: PasswordRequest{}, Answer: Identity{}},
-		{Method: "DELETE", Path: api.Prefix + "/me/sessions", Perm: auth.Account, Action: "session.close_all", Handle: s.closeAll, Summary: "sign out everywhere", Status: fiber.StatusNoContent},
+		{Method: "POST", Path: api.Prefix + "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setup, Summary: "Create the first administrator", Body: SetupRequest{}, Answer: Identity{}, Status: fiber.StatusCreated},
+		{Method: "POST", Path: api.Prefix + "/login", Perm: auth.Public, Action: "session.open", Handle: s.login, Summary: "Sign in with a password", Body: LoginRequest{}, Answer: Identity{}},
+		{Method: "POST", Path: api.Prefix + "/logout", Perm: auth.Account, Action: "session.close", Handle: s.logout, Summary: "Sign out", Status: fiber.StatusNoContent},
+		{Method: "GET", Path: api.Prefix + "/me", Perm: auth.Known, Handle: s.me, Summary: "Get the caller's identity", Answer: Identity{}},
+		{Method: "PUT", Path: api.Prefix + "/me/password", Perm: auth.Account, Action: "user.password", Handle: s.ownPassword, Summary: "Change your password", Body: PasswordRequest{}, Answer: Identity{}},
+		{Method: "DELETE", Path: api.Prefix + "/me/sessions", Perm: auth.Account, Action: "session.close_all", Handle: s.closeAll, Summary: "End all your sessions", Status: fiber.StatusNoContent},
 	}
 }
 
 func (s *server) userRoutes() []api.Route {
 	const base = api.Prefix + "/users"
 	return []api.Route{
-		{Method: "GET", Path: base, Perm: auth.Users, Handle: s.users, Summary: "all users", Answer: []auth.User{}},
-		{Method: "POST", Path: base, Perm: auth.Users, Action: "user.create", Handle: s.createUser, Summary: "add a user; without a password they choose one with a link", Body: UserRequest{}, Answer: auth.User{}, Status: fiber.StatusCreated},
-		{Method: "PUT", Path: base + "/:user", Perm: auth.Users, Action: "user.change", Handle: s.changeUser, Summary: "change role or password: ends the user's sessions", Body: UserChange{}, Status: fiber.StatusNoContent},
-		{Method: "POST", Path: base + "/:user/link", Perm: auth.Users, Action: "user.link", Handle: s.linkUser, Summary: "make a one-time link with which a user chooses a password", Answer: UserLink{}, Status: fiber.StatusCreated},
-		{Method: "DELETE", Path: base + "/:user/second", Perm: auth.Users, Action: "user.second_off", Handle: s.dropSecond, Summary: "take a user's second factor away, whose phone is lost", Status: fiber.StatusNoContent},
-		{Method: "DELETE", Path: base + "/:user", Perm: auth.Users, Action: "user.delete", Handle: s.deleteUser, Summary: "remove a user", Status: fiber.StatusNoContent},
+		{Method: "GET", Path: base, Perm: auth.Users, Handle: s.users, Summary: "List users", Answer: []auth.User{}},
+		{Method: "POST", Path: base, Perm: auth.Users, Action: "user.create", Handle: s.createUser, Summary: "Create a user", Body: UserRequest{}, Answer: auth.User{}, Status: fiber.StatusCreated},
+		{Method: "PUT", Path: base + "/:user", Perm: auth.Users, Action: "user.change", Handle: s.changeUser, Summary: "Change a user's role or password", Body: UserChange{}, Status: fiber.StatusNoContent},
+		{Method: "POST", Path: base + "/:user/link", Perm: auth.Users, Action: "user.link", Handle: s.linkUser, Summary: "Create a one-time password link", Answer: UserLink{}, Status: fiber.StatusCreated},
+		{Method: "DELETE", Path: base + "/:user/second", Perm: auth.Users, Action: "user.second_off", Handle: s.dropSecond, Summary: "Reset a user's second factors", Status: fiber.StatusNoContent},
+		{Method: "DELETE", Path: base + "/:user", Perm: auth.Users, Action: "user.delete", Handle: s.deleteUser, Summary: "Delete a user", Status: fiber.StatusNoContent},
 	}
 }
 
 func (s *server) keyRoutes() []api.Route {
 	const base = api.Prefix + "/api-keys"
 	return []api.Route{
-		{Method: "GET", Path: base, Perm: auth.Keys, Handle: s.keys, Summary: "all API keys, without secrets", Answer: []auth.Key{}},
-		{Method: "POST", Path: base, Perm: auth.Keys, Action: "key.create", Handle: s.createKey, Summary: "make an API key; its secret is shown this once", Body: KeyRequest{}, Answer: NewKey{}, Status: fiber.StatusCreated},
-		{Method: "DELETE", Path: base + "/:key", Perm: auth.Keys, Action: "key.delete", Handle: s.deleteKey, Summary: "remove an API key", Status: fiber.StatusNoContent},
+		{Method: "GET", Path: base, Perm: auth.Keys, Handle: s.keys, Summary: "List API keys", Answer: []auth.Key{}},
+		{Method: "POST", Path: base, Perm: auth.Keys, Action: "key.create", Handle: s.createKey, Summary: "Create an API key", Body: KeyRequest{}, Answer: NewKey{}, Status: fiber.StatusCreated},
+		{Method: "DELETE", Path: base + "/:key", Perm: auth.Keys, Action: "key.delete", Handle: s.deleteKey, Summary: "Delete an API key", Status: fiber.StatusNoContent},
 	}
 }
 

@@ -31,36 +31,36 @@ type (
 func (p handlers) secondFactorRoutes() []api.Route {
 	const own, enter, demand = "/api/v1/me/passkeys", "/api/v1/login/passkey", "/api/v1/second-factor"
 	return []api.Route{
-		{Method: "GET", Path: enter, Perm: auth.Public, Summary: "begin to sign in with a passkey", Answer: passkey.Offer{}, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: enter, Perm: auth.Public, Summary: "Begin signing in with a passkey", Answer: passkey.Offer{}, Handle: func(r *api.Request) error {
 			offer, err := p.deps.Passkeys.BeginLogin(r.Context(), r.Origin())
 			return jsonOrError(r, offer, err)
 		}},
-		{Method: "POST", Path: enter, Perm: auth.Public, Action: "session.open", Summary: "sign in with a passkey: answers with a session cookie", Body: PasskeyAnswer{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "POST", Path: enter, Perm: auth.Public, Action: "session.open", Summary: "Finish signing in with a passkey", Body: PasskeyAnswer{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			in := r.Input().(*PasskeyAnswer)
 			return r.SignIn(p.deps.Passkeys.FinishLogin(r.Context(), r.Origin(), in.Ticket, in.Answer))
 		}},
-		{Method: "GET", Path: own, Perm: auth.Account, Summary: "the own passkeys", Answer: []passkey.Shown{}, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: own, Perm: auth.Account, Summary: "List your passkeys", Answer: []passkey.Shown{}, Handle: func(r *api.Request) error {
 			return r.JSON(p.deps.Passkeys.List(r.Who().ID))
 		}},
-		{Method: "GET", Path: own + "/new", Perm: auth.Account, Summary: "begin to add a passkey", Answer: passkey.Offer{}, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: own + "/new", Perm: auth.Account, Summary: "Begin registering a passkey", Answer: passkey.Offer{}, Handle: func(r *api.Request) error {
 			offer, err := p.deps.Passkeys.BeginRegistration(r.Context(), r.Who().ID, r.Origin())
 			return jsonOrError(r, offer, err)
 		}},
-		{Method: "POST", Path: own, Perm: auth.Account, Action: "user.passkey", Summary: "add a passkey", Body: PasskeyAnswer{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "POST", Path: own, Perm: auth.Account, Action: "user.passkey", Summary: "Finish registering a passkey", Body: PasskeyAnswer{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			in := r.Input().(*PasskeyAnswer)
 			return p.deps.Passkeys.FinishRegistration(r.Context(), r.Who().ID, r.Origin(), in.Ticket, in.Answer, in.Name)
 		}},
-		{Method: "DELETE", Path: own + "/:key", Perm: auth.Account, Action: "user.passkey_off", Summary: "remove a passkey", Status: http.StatusNoContent, Handle: p.removePasskey},
+		{Method: "DELETE", Path: own + "/:key", Perm: auth.Account, Action: "user.passkey_off", Summary: "Delete a passkey", Status: http.StatusNoContent, Handle: p.removePasskey},
 		forms.Form{Path: "/account/passkeys/:key/remove", Perm: auth.Account, Action: "user.passkey_off", Summary: "remove a passkey", Do: func(r *api.Request, _ url.Values) (string, error) {
 			return "/account?done=passkey", p.removePasskey(r)
 		}, Again: func(r *api.Request, _ url.Values, wrong string) error {
 			return p.renderAccount(r, ui.Account{Error: wrong})
 		}}.Route(),
 		{Method: "POST", Path: "/login/second", Perm: auth.Public, Page: true, Action: "user.second", Summary: "set up a second factor that is required, and sign in", Handle: p.enrolTOTP},
-		{Method: "GET", Path: demand, Perm: auth.Users, Summary: "who must have a second factor", Answer: SecondFactor{}, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: demand, Perm: auth.Users, Summary: "Get the two-factor authentication policy", Answer: SecondFactor{}, Handle: func(r *api.Request) error {
 			return r.JSON(SecondFactor{p.auth.MFAPolicy()})
 		}},
-		{Method: "PUT", Path: demand, Perm: auth.Users, Action: "user.demand", Summary: "say who must have a second factor: it is set up at the next sign-in", Body: SecondFactor{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "PUT", Path: demand, Perm: auth.Users, Action: "user.demand", Summary: "Set the two-factor authentication policy", Body: SecondFactor{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.setMFAPolicy(r, r.Input().(*SecondFactor).Required)
 		}},
 		forms.Form{Path: "/people/second", Perm: auth.Users, Action: "user.demand", Summary: "say who must have a second factor", Again: p.renderUsersWithError, Do: func(r *api.Request, typed url.Values) (string, error) {

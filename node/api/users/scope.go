@@ -33,21 +33,21 @@ func (p handlers) scopeRoutes() []api.Route {
 	}
 	var out []api.Route
 	for _, x := range []struct {
-		param, list, program, action string
-		perm                         auth.Permission
-	}{{"user", "/people", "/api/v1/users", "user.sees", auth.Users}, {"key", "/keys", "/api/v1/api-keys", "key.sees", auth.Keys}} {
-		const summary = "set which documents somebody sees: of some types, and from some sources; without any: all"
-		page := x.list + "/:" + x.param + "/sees"
+		param, noun, listPage, apiPath, action string
+		perm                                   auth.Permission
+	}{{"user", "a user", "/people", "/api/v1/users", "user.sees", auth.Users}, {"key", "an API key", "/keys", "/api/v1/api-keys", "key.sees", auth.Keys}} {
+		summary := "Set the access scope of " + x.noun
+		page := x.listPage + "/:" + x.param + "/sees"
 		show := func(r *api.Request, typed url.Values, wrong string) error {
-			return p.renderScope(r, x.param, x.list, typed, wrong)
+			return p.renderScope(r, x.param, x.listPage, typed, wrong)
 		}
 		out = append(out,
-			api.Route{Method: "PUT", Path: x.program + "/:" + x.param + "/sees", Perm: x.perm, Action: x.action, Summary: summary, Body: sight.Sight{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			api.Route{Method: "PUT", Path: x.apiPath + "/:" + x.param + "/sees", Perm: x.perm, Action: x.action, Summary: summary, Body: sight.Sight{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 				return set(r, x.param, *r.Input().(*sight.Sight))
 			}},
 			api.Route{Method: "GET", Path: page, Perm: x.perm, Page: true, Summary: "which documents somebody sees", Handle: func(r *api.Request) error { return show(r, nil, "") }},
 			forms.Form{Path: page, Perm: x.perm, Action: x.action, Summary: summary, Again: show, Do: func(r *api.Request, typed url.Values) (string, error) {
-				return x.list, set(r, x.param, sight.Sight{Types: typed["type"], Sources: typed["source"]})
+				return x.listPage, set(r, x.param, sight.Sight{Types: typed["type"], Sources: typed["source"]})
 			}}.Route(),
 		)
 	}

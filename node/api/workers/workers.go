@@ -31,14 +31,14 @@ type Queue struct {
 // Routes returns the API routes and the form for remote workers. depth returns the queue length by priority.
 func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)) []api.Route {
 	return []api.Route{
-		{Method: "POST", Path: "/api/v1/workers", Perm: auth.Members, Action: "key.create", Summary: "make the command that machines begin with which only read documents", Body: Invitation{}, Answer: doc.JoinToken{}, Status: http.StatusCreated, Handle: func(r *api.Request) error {
+		{Method: "POST", Path: "/api/v1/workers", Perm: auth.Members, Action: "key.create", Summary: "Invite remote workers", Body: Invitation{}, Answer: doc.JoinToken{}, Status: http.StatusCreated, Handle: func(r *api.Request) error {
 			t, err := pool.Invite(r.Context(), r.Input().(*Invitation).Name, r.Who().String())
 			if err != nil {
 				return err
 			}
 			return r.JSON(t)
 		}},
-		{Method: "GET", Path: "/api/v1/queue", Perm: auth.Known, Summary: "how many documents are waiting or being read", Answer: Queue{}, Handle: func(r *api.Request) error {
+		{Method: "GET", Path: "/api/v1/queue", Perm: auth.Known, Summary: "Get the queue length", Answer: Queue{}, Handle: func(r *api.Request) error {
 			waiting, err := depth(r.Context())
 			if err != nil {
 				return err

@@ -1,0 +1,85 @@
+title: Audit and retention
+
+tags:
+  audit: The audit log.
+  retention: Retention periods, legal holds and proof of erasure.
+  procedure: Procedure documentation for auditors.
+  keeping: Deprecated paths of retention.
+
+operations:
+  GET /api/v1/audit: Newest first. The same events are available to auditors at /api/v1/audit/entries.
+  GET /api/v1/audit/entries: Newest first.
+  GET /api/v1/audit/check: Reads the whole log and reports missing or altered entries.
+  GET /api/v1/keeping: Also returns how many documents are due, the legal holds and the pending erasures.
+  GET /api/v1/keeping/erased: Returns a CSV file that states which files were erased, when and by whom.
+  PUT /api/v1/documents/{id}/hold: A document on legal hold cannot be erased, even after its retention period.
+  GET /api/v1/procedure: Returns an HTML description of how documents are handled (Verfahrensdokumentation), generated from the current settings.
+
+schemas:
+  audit.Answer:
+    description: A list of audit events.
+    properties:
+      deeds: The events, newest first.
+      more: True if older events exist.
+  doc.Deed:
+    description: "An audit event: an action that a user or API key performed or attempted."
+    properties:
+      at: Time of the action.
+      by: The actor, such as user:anna or key:4k2m.
+      name: The actor's display name at the time.
+      action: The action, such as document.review.
+      document: ID of the document concerned.
+      about: The target if it is not a document, such as a user or a document type.
+      detail: What was set, or which documents a search found.
+      status: HTTP status of the request. From 400 it was refused or failed; 102 means that it started and its outcome is unknown.
+      from: IP address of the client.
+  doc.JournalCheck:
+    description: The result of verifying the audit log.
+    properties:
+      members: Number of nodes with a log.
+      entries: Number of entries. Each holds one or more events.
+      deeds: Number of events.
+      unchained: Number of events from earlier releases, which cannot be verified.
+      problems: Missing or altered entries. Empty if the log is intact.
+  doc.Keeping:
+    description: The retention policy.
+    properties:
+      rules: Retention periods by document type.
+      two: If true, erasing a document needs two people.
+  doc.KeepRule:
+    description: The retention period of a document type.
+    properties:
+      type: Name of the document type, or * for all types without their own rule.
+      years: Retention period in years, counted from the end of the year of receipt.
+      erase: If true, documents are erased automatically one month after the period ends.
+  doc.KeepOutlook:
+    description: A retention rule with the number of documents that are due.
+    properties:
+      over: Number of documents whose retention period has ended.
+      next: Number of further documents whose period ends with this year.
+      over_to: The period has ended for documents received before this time.
+      erased_at: Time of the next automatic erasure.
+  doc.Hold:
+    description: A legal hold, which prevents a document from being erased.
+    properties:
+      document: Document ID.
+      reason: Reason for the hold.
+      by: Who placed the hold.
+      at: Time at which the hold was placed.
+  doc.Erasing:
+    description: An erasure that awaits a second person's approval.
+    properties:
+      document: Document ID.
+      name: File name of the document.
+      by: Who requested the erasure.
+      at: Time of the request.
+  retention.Outlook:
+    description: The retention policy and its current effects.
+    properties:
+      outlook: Documents that are due, by rule.
+      holds: The legal holds.
+      waiting: Erasures that await a second person's approval.
+  retention.HoldRequest:
+    description: A legal hold to place.
+    properties:
+      reason: Reason for the hold.

@@ -1,0 +1,298 @@
+title: Documents
+
+tags:
+  documents: Upload, list, download, review and erase documents.
+  export: Export documents as files.
+  events: Follow changes to documents as server-sent events.
+
+operations:
+  POST /api/v1/documents: Send the files as multipart/form-data, with the fields type, priority and split before them. The response is sent once all files are stored durably; processing continues in the background. The same bytes are always the same document, so an upload can be repeated safely.
+  PUT /api/v1/documents/{id}: Send the bytes of one file as the request body. The last path segment is the file name. The response is sent once the file is stored durably, and its Location header names the document. If wait is given and processing ends in time, the response is 200 with a single record. Scan stations may authenticate with HTTP Basic.
+  GET /api/v1/documents: Filters are combined with AND. To get the following page, pass next from the response as cursor.
+  GET /api/v1/documents/{id}: Returns the latest revision. The extracted values are in result.fields.
+  DELETE /api/v1/documents/{id}: Permanently removes the file, its values and what was learned from it. A tombstone without content remains. A legal hold or a running retention period prevents erasure, and the retention policy may require a second person.
+  GET /api/v1/documents/{id}/state: Returns no extracted values, so it is available to callers who may upload but not read.
+  GET /api/v1/documents/{id}/revisions: Oldest first.
+  GET /api/v1/documents/{id}/original: Returns the bytes as they were uploaded. Supports If-None-Match.
+  GET /api/v1/documents/{id}/pages/{n}.jpg: The page is rotated upright. Supports If-None-Match.
+  POST /api/v1/documents/{id}/retry: Queues a document whose processing has ended, optionally with another type or model, or with the password of an encrypted file.
+  POST /api/v1/documents/{id}/compare: Extracts the document with each of the models. Nothing is stored.
+  GET /api/v1/documents/{id}/ubl: Returns the invoice as UBL 2.1 according to EN 16931.
+  GET /api/v1/export: Returns one row per document, ordered by ID, with a column for each field of the requested type.
+  POST /api/v1/export/datev: Returns bookings of incoming invoices in the DATEV format EXTF 700, category 21, encoded as Windows-1252.
+  GET /api/v1/events: "The stream begins with a hello event, followed by revision and progress events. Missed events are not replayed: after reconnecting, fetch the current state."
+
+schemas:
+  doc.Arrival:
+    description: How a document was received.
+    properties:
+      id: "Document ID: 26 characters derived from the SHA-256 of the file."
+      sha256: SHA-256 of the original file, in hexadecimal.
+      size: Size of the original file in bytes.
+      name: File name given by the sender.
+      channel: Channel through which the document arrived, such as http, folder, cli, archive or batch.
+      sender: User, API key or connection that submitted the document, such as user:anna, key:4k2m or bucket:scans.
+      type: Document type requested by the sender. Empty if the type was to be detected.
+      priority: "Processing priority: hi (someone is waiting), norm (the default) or batch."
+      split: The value never if the sender forbade splitting the file into documents; otherwise empty.
+      parent: ID of the archive, email or batch that contained this document.
+      received_at: Time of receipt.
+      traceparent: W3C trace context of the upload.
+      origin: Bucket object from which the document was imported.
+      return_path: Envelope sender of an email; <> if it had none.
+  doc.Origin:
+    description: The bucket object from which a document was imported.
+    properties:
+      bucket: Address of the bucket.
+      key: Name of the object.
+      mark: ETag of the object.
+      version: Version ID of the object, in a versioned bucket.
+  doc.Record:
+    description: "One revision of a document. Revisions are immutable: every change creates a new one."
+    properties:
+      revision: Revision number, counted from 1 without gaps.
+      state: Processing state. received, queued and reading are in progress; review waits for a person; done is finished; held waits for a password or an LLM response; failed can be reprocessed; erased is a tombstone.
+      reason: Why the document is held or failed.
+      attempts: Number of processing attempts.
+      updated_at: Time at which this revision was created.
+      by: "Who created this revision: intake, worker, a user or an API key."
+      children: IDs of the documents found inside this archive, email or batch.
+      cut: How a reviewer split the file into documents. Absent if nobody did.
+      result: Extraction result. Absent until the document has been processed.
+      review: What reviewers confirmed or corrected. Absent until the first review.
+      assigned: Who is to review the document, if it was assigned.
+      twins: Suspected duplicates, with the decisions on them.
+      paid: A reviewer's decision on a bank account that is not on file for the supplier.
+      looks: Approvals so far, if two-person approval applies.
+      tags: Tags that users gave the document.
+      once: Idempotency key of the request that created this revision.
+      model: Extraction model requested for reprocessing. Empty for the live model.
+      replaced: True if the document was superseded because a reviewer split its file differently. Its state is then failed.
+      review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
+      safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
+  doc.Error:
+    description: Why a document could not be processed.
+    properties:
+      code: Error code, with the same values as in error responses.
+      detail: Specific cause, such as empty, password, unsupported, damaged, no_pages, too_many_pages, too_many_pixels, timeout, unknown_type, nested_too_deep or rejected.
+      message: What is wrong and what to do, for people.
+      until: Time from which a retry may succeed, if known.
+  doc.Result:
+    description: The data extracted from a document.
+    properties:
+      type: Name of the document type.
+      type_revision: Digest of the type definition that was used.
+      type_confidence: Confidence in the type, from 0 to 1. It is 1 if the sender specified the type.
+      pages: Number of pages.
+      fields: Extracted values. A repeated field has one entry per value.
+      route: "Stage that decided the document: local, llm-local, llm-cloud or review."
+      usage: LLM usage and cost for this document.
+      timings_ms: Processing time in milliseconds, by stage.
+      warnings: Warnings about the document, for people.
+      models: Models that were used, each as name@sha256:digest.
+      cached: True if the result came from the cache.
+      split: How the file was or might be split. Absent if the file is one document.
+      asked: Values that LLMs returned. Absent if no request was made.
+      guess: An LLM's classification, if the type was uncertain.
+      unanswered: Name of the LLM provider that did not respond and may be tried again.
+      supplier: The known supplier that issued the document, if any.
+      other_accounts: Bank accounts on an invoice besides the one in its iban field.
+      company: Your organisation's company to which the document is addressed. Empty if unknown.
+      flags: "Findings that require review regardless of the values: cancelled or advance_payment."
+  doc.Field:
+    description: One extracted value, with its confidence and position.
+    properties:
+      name: Field name, as defined in the document type.
+      value: "Value in canonical form: dates as YYYY-MM-DD, amounts as decimals with a point, identifiers in upper case without spaces."
+      raw: Text as printed in the document.
+      type: Field type, such as text, date, money, iban or table.
+      currency: ISO 4217 currency code of an amount.
+      unit: Unit of a number as printed, such as kg.
+      confidence: Confidence in the value, from 0 to 1.
+      confidence_before: Confidence before your organisation's reviews adjusted it. Absent if they did not.
+      accepted: True if the value is accepted; false if it is unverified.
+      passed: True if the value is accepted only because its document was approved, without the value itself being checked.
+      page: Page number, counted from 1. It is 0 or absent for a value that is on no page, such as one from XML.
+      box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner. Absent for a value that is on no page.
+      source: "Where the value came from: xml, form, barcode, mrz, text, ocr, llm-local, llm-cloud or person."
+      method: How the value was selected, such as label, scorer, checksum or key.
+      model: Model that selected the value, as name@sha256:digest.
+      checks: Names of the checks that the value passed.
+      failed_checks: Names of the checks that the value failed.
+      alternatives: Other candidates for the value.
+      rows: Rows of a table, each a list of its cells.
+  doc.Alternative:
+    description: Another candidate for a field's value.
+    properties:
+      value: Value in canonical form.
+      confidence: Confidence in the candidate, from 0 to 1.
+  doc.Supplier:
+    description: A supplier as named in the supplier list.
+    properties:
+      number: Supplier number in your ERP system. Empty for a supplier learned from documents.
+      name: Name of the supplier.
+  doc.Usage:
+    description: LLM usage and cost for one document.
+    properties:
+      tokens_in: Number of input tokens.
+      tokens_out: Number of output tokens.
+      cents: Cost in hundredths of the currency.
+      questions: Number of LLM requests.
+      micros: Cost in millionths of the currency.
+      currency: ISO 4217 currency code of the cost.
+  doc.Split:
+    description: How a file was, or might be, split into documents. The file itself is unchanged.
+    properties:
+      documents: The documents, in the order of the record's children. Empty if the file was not split.
+      sheets: Page numbers of separator sheets, which belong to no document.
+      proposed: Places where another document probably begins but the file was not split.
+  doc.SplitDocument:
+    description: One document within a file.
+    properties:
+      pages: Page numbers in the file, counted from 1.
+      type: Document type that the separator sheet specifies.
+      confidence: Confidence that the document begins at its first page, from 0 to 1. It is 1 after a separator sheet.
+  doc.Boundary:
+    description: A page on which another document may begin.
+    properties:
+      page: Page number, counted from 1.
+      confidence: Confidence that a document begins here, from 0 to 1.
+  doc.Cut:
+    description: A reviewer's split of a file, which also applies when the file is reprocessed.
+    properties:
+      documents: The documents. A single entry with all pages means that the file is one document.
+      by: Who split the file.
+  doc.Receipt:
+    description: Confirmation that an uploaded file is stored durably.
+    properties:
+      id: Document ID.
+      sha256: SHA-256 of the file, in hexadecimal.
+      size: Size of the file in bytes.
+      name: File name.
+      state: Processing state. It is received if the document has not been queued yet.
+      duplicate: True if the same bytes were uploaded before. The ID is then that of the existing document.
+  doc.List:
+    description: One page of the document list.
+    properties:
+      documents: The documents on this page.
+      next: Cursor of the following page. Empty on the last page.
+      matched: Number of matching documents.
+      more: True if counting stopped at the count parameter and more documents match.
+      unread: Number of older documents whose page text is not searchable yet.
+  doc.Summary:
+    description: A document as a row of the list.
+    properties:
+      id: Document ID.
+      name: File name.
+      state: Processing state.
+      type: Name of the document type.
+      channel: Channel through which the document arrived.
+      bucket: Name of the bucket from which the document was imported.
+      size: Size of the file in bytes.
+      pages: Number of pages.
+      received_at: Time of receipt.
+      updated_at: Time of the latest revision.
+      reason: Why the document is held or failed, for people.
+      headline: Short description, such as company and total.
+      lowest: Lowest confidence among the fields, from 0 to 1.
+      revision: Number of the latest revision.
+      reviewed: True if a person has reviewed the document.
+      facts: Key values. Absent until the document has been processed.
+      priority: Processing priority. Absent for the default.
+      assigned: User or role that is to review the document.
+      looks: Who has approved the document so far, if two-person approval applies.
+      questions: Number of LLM requests for the document.
+      parts: Number of documents found inside this archive, email or batch.
+      tags: Tags that users gave the document.
+      found: Where the search terms occur in the page text, if they do not occur in the values.
+      review_reasons: Why the document waits for review.
+  doc.Excerpt:
+    description: A search match in the page text.
+    properties:
+      page: Page number, counted from 1.
+      before: Text before the match.
+      text: The matching text.
+      after: Text after the match.
+  doc.Facts:
+    description: Key values of a document, independent of its type and in canonical form.
+    properties:
+      vendor: Name of the issuer.
+      vendor_tax_id: VAT or tax number of the issuer.
+      number: Document number, such as the invoice number.
+      issued_on: Date of issue (YYYY-MM-DD).
+      due_on: Due date (YYYY-MM-DD).
+      currency: ISO 4217 currency code.
+      net: Net amount, as a decimal.
+      tax: Tax amount, as a decimal.
+      gross: Gross amount, as a decimal.
+      credit: True for a credit note. Its amounts are still positive.
+      supplier: The issuer's supplier number in your ERP system.
+      company: Your organisation's company to which the document is addressed.
+  doc.Page:
+    description: One page of a document with its words.
+    properties:
+      number: Page number, counted from 1.
+      width: Width of the upright page image in pixels.
+      height: Height of the upright page image in pixels.
+      dpi: Resolution of the page image in pixels per inch; 0 if unknown.
+      rotation: "Clockwise rotation that made the page upright, in degrees: 0, 90, 180 or 270."
+      turned: Part of the rotation, in degrees, that was detected from the text rather than stated in the file.
+      blank: True if the page is blank.
+      source: "Where the words came from: text (the file's text layer) or ocr."
+      words: The words on the page.
+      zone: Words of the machine-readable zone of an identity document.
+      symbols: Barcodes and QR codes on the page.
+      ticks: Checkboxes on the page.
+      form: Filled-in form fields.
+      warnings: Warnings about the page, for people.
+      overlays: Texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
+  doc.Word:
+    description: One printed word.
+    properties:
+      text: Text of the word.
+      box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner.
+      confidence: Uncalibrated recognition confidence, from 0 to 1.
+      line: Index of the word's text line on the page, from top to bottom.
+  doc.Symbol:
+    description: A barcode or QR code.
+    properties:
+      format: Symbology, such as qr_code, code_128 or ean_13.
+      text: Decoded content.
+      box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner.
+  doc.Tick:
+    description: A checkbox, drawn or part of a form.
+    properties:
+      box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner.
+      "on": True if the box is ticked.
+  documents.Standing:
+    description: The processing state of a document, without extracted values.
+    properties:
+      id: Document ID.
+      revision: Number of the latest revision.
+      state: Processing state.
+      reason: Why the document is held or failed.
+  documents.RetryRequest:
+    description: Options for reprocessing a document.
+    properties:
+      type: "Document type to use. Default: as before."
+      password: Password of an encrypted file. It is never stored or logged.
+      model: "Extraction model: a digest, shipped or rules. Default: the live model."
+  doc.Datev:
+    description: Bookkeeping settings for a DATEV export.
+    properties:
+      consultant: DATEV consultant number (Beraternummer).
+      client: DATEV client number (Mandantennummer).
+      year: First day of the financial year (YYYY-MM-DD).
+      digits: "Length of general ledger account numbers. Default: 4."
+      expense: Expense account for vendors that have none of their own.
+      vendors: Accounts by vendor.
+      keys: DATEV tax key by tax rate. By default 19 % uses 9 and 7 % uses 8. Use an empty object for accounts with automatic tax (Automatikkonten).
+      delivered: If true, the date of supply (Leistungsdatum) is included and determines the tax period.
+      skip: If true, documents that cannot be booked are omitted. Otherwise they make the export fail.
+  doc.DatevVendor:
+    description: The DATEV accounts of a vendor, who is identified by name or VAT number.
+    properties:
+      name: Name of the vendor.
+      tax_id: VAT number of the vendor.
+      account: Creditor account.
+      expense: Expense account.

@@ -1,0 +1,313 @@
+title: Language models
+
+tags:
+  llm: LLM providers, disclosure policy, spending limits and evaluations.
+  egress: The log of requests sent to LLMs.
+  cloud: Deprecated paths of llm.
+
+operations:
+  PUT /api/v1/cloud: Replaces all LLM settings. Get the current settings first and send them back with your changes.
+  PUT /api/v1/cloud/providers/{name}/key: The key is stored encrypted for all nodes and is never returned.
+  POST /api/v1/cloud/providers/{name}/test: Sends one request that contains no document data.
+  POST /api/v1/cloud/providers/{name}/trial/plan: Nothing is sent to the provider.
+  POST /api/v1/cloud/providers/{name}/trial: Sends requests about reviewed documents, in the background. The LLM status shows the progress.
+  POST /api/v1/cloud/providers/{name}/trial/approve: Enables the model with the settings that were evaluated.
+  DELETE /api/v1/cloud/providers/{name}/trial: Discards the evaluation together with the pending change to the model, or with the model itself if it is new and disabled.
+  POST /api/v1/cloud/stop: Emergency stop for all nodes. It works even while the audit log is unavailable.
+  POST /api/v1/cloud/again: Applies to all documents that got no response during a model's outage.
+  GET /api/v1/cloud/forecast: The estimate is based on the documents of the last 30 days.
+  GET /api/v1/egress: Newest first.
+  GET /api/v1/egress/entries/{name}: Includes the request body while it is retained.
+  GET /api/v1/egress/preview/{id}: Returns the exact request bodies. Nothing is sent.
+
+parameters:
+  /api/v1/cloud/providers/{name}: Name of the LLM provider in the settings.
+  /api/v1/egress/entries/{name}: ID of the entry, as in the egress log.
+
+schemas:
+  doc.CloudSettings:
+    description: The LLM settings.
+    properties:
+      providers: The models, in the order in which they are tried. On-premises models come first.
+      trying: Changed models that await approval. Until then the entry of the same name in providers is used.
+      before: The models before the last approval, for rollback.
+      policy: Which data may be sent to external providers.
+      caps: Spending limits. External providers are used only if one limit covers all requests.
+      wait: Time windows to which requests are deferred.
+      currency: ISO 4217 currency code of all prices and limits.
+      teach_per_vendor: Number of a vendor's documents that must be reviewed before an LLM may complete one without review.
+      keep_bodies_days: Number of days for which request bodies are retained in the egress log. With 0 they are not stored.
+      proxy: URL of the HTTP proxy for external providers. Environment variables are ignored.
+      revision: Revision of the settings. A PUT request must send the current revision, or it fails with 409.
+  doc.Provider:
+    description: An LLM and its endpoint. The API key is set separately.
+    properties:
+      name: Name by which settings and logs refer to the model.
+      kind: "API flavour: openai, azure or compatible (such as Ollama, vLLM and llama.cpp)."
+      url: Base URL, such as https://api.openai.com/v1.
+      model: Model name; for Azure, the deployment name.
+      "on": True if the model is enabled.
+      lan: True for an on-premises model. It is tried first, is exempt from the policy and must not have a public address.
+      abilities: Features that the model supports.
+      prices: Prices. Without them, no request is sent to an external provider.
+      pictures: Token cost of images. Without it, no image is sent to an external provider.
+      ends: Date on which the provider retires the model (YYYY-MM-DD).
+      successor: Replacement model named by the provider.
+  doc.Abilities:
+    description: The features that an LLM supports.
+    properties:
+      pictures: True if the model accepts images.
+      schema: True if the model supports strict JSON schemas.
+      batch: True if the provider supports the batch API.
+      reasoning: True if the model takes max_completion_tokens and reasoning_effort instead of max_tokens and temperature.
+      effort: Reasoning effort to request, such as low. Empty means none.
+  doc.Prices:
+    description: Prices per million tokens, in millionths of the configured currency.
+    properties:
+      in: Price of a million input tokens, in millionths of the currency.
+      out: Price of a million output tokens, in millionths of the currency.
+      cached: "Price of a million cached input tokens, in millionths of the currency. Default: the input price."
+      write: "Price of a million input tokens written to the cache, in millionths of the currency. Default: the input price."
+      batch: "Percentage of the prices that is charged in a batch. Default: the full price."
+  doc.PictureRule:
+    description: "The token cost of an image: base, plus tile for each full or partial square after scaling."
+    properties:
+      base: Tokens per image.
+      tile: Tokens per square.
+      side: Side of a square in pixels.
+      fit: Maximum length of the image's long side in pixels.
+      short: Maximum length of the short side in pixels, applied after fit.
+  doc.CloudPolicy:
+    description: Which data may be sent to external LLM providers.
+    properties:
+      rules: The rules. Without a matching rule nothing is sent; of several, the most restrictive applies.
+  doc.CloudRule:
+    description: The disclosure level of matching fields.
+    properties:
+      type: Document type. Empty matches all.
+      field: Field name. Empty matches all.
+      source: Channel, such as http or folder. Empty matches all.
+      allow: "Disclosure level: never, text (lines around unverified values), masked (all lines, with names and identifying numbers redacted), crop (text and an image of those lines) or page (whole pages)."
+  doc.CloudCap:
+    description: A spending limit for the whole cluster. Every limit that matches a request applies.
+    properties:
+      per: "Period: day or month, in UTC."
+      type: Document type. Empty matches all.
+      source: Channel. Empty matches all.
+      micros: Limit in millionths of the configured currency.
+  doc.CloudWait:
+    description: A daily time window to which the LLM requests of matching documents are deferred.
+    properties:
+      type: Document type. Empty matches all.
+      source: Channel. Empty matches all.
+      priority: Priority with which the document was submitted. Absent matches all.
+      from: Start of the window in local time, such as 20:00.
+      due: Local time beyond which no document waits, such as 06:00.
+  doc.Cost:
+    description: The actual or estimated cost of LLM requests.
+    properties:
+      micros: Cost in millionths of the configured currency.
+      tokens_in: Number of input tokens.
+      tokens_out: Number of output tokens.
+      tokens_cached: Number of the input tokens that the provider had cached.
+  doc.CloudStatus:
+    description: The status of LLM use.
+    properties:
+      settings: The current settings.
+      stopped: The emergency stop, if it is active.
+      caps: Usage of each spending limit.
+      spent: Spending today and this month.
+      keys: Whether an API key is set, by provider name.
+      warnings: Warnings for the administrator.
+      presets: Predefined settings of known models.
+      trials: The latest evaluation of each model.
+      models: Health of each enabled model.
+      unanswered: Number of unreviewed documents that got no response during an outage.
+  doc.CapUse:
+    description: A spending limit and its usage.
+    properties:
+      drawn: "Amount that the nodes have reserved, in millionths of the currency: the spending plus a small allowance."
+      spent: Upper bound of the spending, in millionths of the currency.
+  doc.CloudSpent:
+    description: Upper bounds of LLM spending.
+    properties:
+      today: Spending today, in millionths of the configured currency.
+      month: Spending this month, in millionths of the configured currency.
+  doc.CloudStop:
+    description: An emergency stop of all LLM requests.
+    properties:
+      by: Who triggered the stop.
+      at: Time of the stop.
+  doc.CloudKey:
+    description: The API key of an LLM provider.
+    properties:
+      key: The key. An empty string removes it.
+  doc.CloudTrial:
+    description: The result of an LLM connection test.
+    properties:
+      provider: Name of the provider.
+      answer: The model's raw response, truncated.
+      right: True if the response is correct.
+      cost: Cost of the test.
+      usage: True if the provider reports token usage. Otherwise the maximum cost is charged for each request.
+      took_ms: Response time in milliseconds.
+      pages: "Result of testing an on-premises model with several pages of text: right, cut (the context window is too small) or slow (slower than a document's timeout). Empty if not tested."
+  doc.ModelProof:
+    description: How far reviews confirm an LLM's values for one document type.
+    properties:
+      provider: Name of the provider.
+      type: Name of the document type.
+      answers: Number of the model's values that were reviewed.
+      right: Number of those values that are correct.
+      vendors: Number of vendors among the reviewed documents.
+      holds: True if the model's values can be accepted without review.
+      accepted: Share of the model's values that are accepted, from 0 to 1.
+      missing: Minimum number of further vendors whose documents must be reviewed.
+      why: Explanation for people.
+  doc.AskedAgain:
+    description: The result of retrying LLM requests.
+    properties:
+      documents: Number of documents whose requests are being retried.
+  doc.AskedShare:
+    description: How many documents needed an LLM, by type and week.
+    properties:
+      weeks: The Monday of each week, oldest first.
+      types: Counts for each document type with LLM requests.
+      cut: True if there were too many documents to count them all.
+  doc.AskedType:
+    description: Weekly counts for one document type.
+    properties:
+      type: Name of the document type.
+      read: Number of documents processed in each week.
+      asked: Number of documents sent to an LLM in each week.
+  doc.Asked:
+    description: A value that an LLM returned and that was found on the page. It need not be the field's current value.
+    properties:
+      field: Field name.
+      model: Model name and prompt revision, as name/prompt@1.
+      value: The value.
+      score: Uncalibrated agreement with local extraction, from 0 to 1.
+      read: The locally extracted value, if the LLM's value replaced it.
+  doc.Guess:
+    description: An LLM's classification of a document.
+    properties:
+      type: Name of a document type. Empty if none fits.
+      about: "Suggested description of a new type: its name and fields."
+      model: Model that classified the document.
+  doc.TrialWish:
+    description: Options of an LLM evaluation.
+    properties:
+      documents: "Maximum number of documents. Default: 50."
+  doc.TrialPlan:
+    description: The estimated size and cost of an LLM evaluation.
+    properties:
+      provider: Name of the provider.
+      model: The model to evaluate.
+      documents: Number of documents that would be evaluated.
+      of: Number of reviewed documents available.
+      most: Maximum cost in millionths of the currency.
+      currency: ISO 4217 currency code.
+      why: Why there is nothing to evaluate.
+  doc.ModelTrial:
+    description: An evaluation of an LLM on reviewed documents.
+    properties:
+      provider: Name of the provider.
+      model: Model name and prompt revision.
+      tried: Digest of the evaluated settings.
+      member: Node that runs the evaluation.
+      by: Who started the evaluation.
+      at: Start time.
+      seen: Time of the last progress.
+      ended: True if the evaluation has finished or failed.
+      documents: Number of documents to evaluate.
+      asked: Number of documents evaluated so far.
+      most: Maximum cost in millionths of the configured currency.
+      cost: Cost so far.
+      fields: Results by field.
+      error: Why the evaluation failed.
+      approved: True if the model was approved after this evaluation.
+  doc.TrialField:
+    description: An LLM's results for one field in an evaluation.
+    properties:
+      type: Name of the document type.
+      field: Field name.
+      right: Number of correct values.
+      wrong: Number of wrong values.
+      none: Number of times that the model returned no value that is on the page.
+      accepted: Number of values that would have been accepted without review.
+      accepted_wrong: Number of those values that are wrong.
+  doc.ModelForecast:
+    description: The expected LLM requests, cost and time for a number of documents.
+    properties:
+      type: Name of the document type. Empty for the recent mix of types.
+      documents: Number of documents in the forecast.
+      seen: Number of recent documents on which the forecast is based.
+      questions: Expected number of requests.
+      micros: Expected cost in millionths of the currency.
+      currency: ISO 4217 currency code.
+      minutes: Expected response time in total, in minutes.
+      left: Remainder of the tightest spending limit, in millionths of the currency. Absent if there is no limit.
+      enough: Number of documents after which that limit is reached; 0 if it is not reached.
+  doc.Sending:
+    description: An outbound LLM request.
+    properties:
+      document: Document ID.
+      type: Name of the document type.
+      source: Channel through which the document arrived.
+      fields: Names of the requested fields.
+      why: Why the request was needed, such as a confidence below the threshold.
+      provider: Name of the provider.
+      model: Model name.
+      prompt: Revision of the prompt.
+      form: "Disclosure level of the request: text, masked, crop or page."
+      redacted: Number of redacted identifiers, by kind.
+      most: Maximum cost of the request.
+      attempt: Number of the attempt, counted from 1.
+      trial: True if the request is part of an evaluation.
+      batch: True if the request was sent through the batch API.
+  doc.Sent:
+    description: An authorised LLM request.
+    properties:
+      to: Host and port of the provider.
+      settings: Revision of the settings that allowed the request.
+      body_sha256: SHA-256 of the request body, in hexadecimal.
+      bytes: Size of the request body in bytes.
+  doc.Departure:
+    description: "An entry of the egress log: an LLM request and its outcome."
+    properties:
+      id: ID of the entry, made of the node and a sequence number.
+      at: Time of the request.
+      outcome: The outcome. Absent while the request is in flight or if the node died; the maximum cost is then charged.
+  doc.DepartureBody:
+    description: An entry of the egress log with its request body.
+    properties:
+      body: The request body in Base64. Empty once it has expired or the document has been erased.
+  doc.SendingOutcome:
+    description: The outcome of an LLM request.
+    properties:
+      status: HTTP status of the response; 0 if there was none.
+      finish: The model's finish reason.
+      cost: Cost charged for the request.
+      answer_sha256: SHA-256 of the response, in hexadecimal.
+      took_ms: Response time in milliseconds.
+      error: Why the request failed.
+  doc.LedgerCheck:
+    description: The result of verifying the egress log.
+    properties:
+      entries: Number of entries checked.
+      members: Number of nodes with a log.
+      sent: Number of requests.
+      open: Number of requests without an outcome.
+      bodies: Number of retained request bodies.
+      problems: Gaps, altered entries and truncation. Empty if the log is intact.
+  doc.Preview:
+    description: The LLM requests that would be sent for a document now.
+    properties:
+      document: Document ID.
+      sendings: The requests.
+      why: Why nothing would be sent.
+  doc.PreviewBody:
+    description: A previewed LLM request.
+    properties:
+      body: The exact request body in Base64.
+      refused: Why the request would be refused.

@@ -1,0 +1,251 @@
+title: Status and administration
+
+tags:
+  healthz: Liveness check.
+  readyz: Readiness check.
+  metrics: Prometheus metrics.
+  openapi.json: This document.
+  status: The status of the responding node.
+  overview: Document counts.
+  queue: The length of the processing queue.
+  reports: Processing statistics.
+  cluster: The nodes of the cluster.
+  workers: Remote workers.
+  backup: Download a backup.
+  restore: Restore a backup.
+
+operations:
+  GET /readyz: Responds with 503 and the missing components if the node is not ready, or if it is draining, leaving or removed.
+  GET /api/v1/queue: Intended for autoscalers that start remote workers.
+  POST /api/v1/cluster/tokens: The token admits one node and is returned only in this response.
+  POST /api/v1/cluster/members/{member}/drain: A draining node finishes its work and accepts no more.
+  DELETE /api/v1/cluster/members/{member}: A running node first hands over its data. The cluster status shows the progress.
+  POST /api/v1/cluster/finalise: Enables the features of the new version once all nodes run it. This cannot be undone.
+  POST /api/v1/workers: Returns the command that starts a remote worker, which processes documents but stores none.
+  POST /api/v1/backup: Streams everything that the node stores as a tar archive.
+  POST /api/v1/restore: Send the tar archive as the request body. It is merged into the running node.
+
+schemas:
+  api.Failure:
+    description: The body of every error response.
+    properties:
+      error: The error.
+  api.FailureBody:
+    description: What went wrong.
+    properties:
+      code: One of invalid, not_found, conflict, unauthorized, forbidden, too_large, full (no storage space), unavailable (retry later) and internal.
+      detail: Machine-readable cause, if there is a specific one, such as unknown_type or truncated.
+      message: What is wrong and what to do, for people. The wording may change.
+      request_id: ID of the request in the node's log, also sent as the X-Request-Id header.
+  status.Health:
+    description: The result of a health check.
+    properties:
+      status: One of ok, not ready, draining, leaving and removed.
+      missing: Components that are not ready.
+  api.NodeStatus:
+    description: The status of a node.
+    properties:
+      node: Node ID.
+      name: Name of the node.
+      cluster: Cluster ID.
+      standing: State of the node in its cluster.
+      version: Version of Recto.
+      commit: Commit from which Recto was built.
+      started_at: Start time.
+      ready: True if all components are ready.
+      missing: Components that are not ready.
+      engines: Status of each component.
+      models: Loaded models, each as name@sha256:digest.
+      limits: Limits on documents.
+  api.Engine:
+    description: A component of a node, such as the broker or the blob store.
+    properties:
+      name: Name of the component.
+      version: Version of the component.
+      state: State of the component, such as ok, starting or down.
+      detail: Further information, for people.
+  api.Limits:
+    description: The configured limits on documents.
+    properties:
+      max_bytes: Maximum size of a file in bytes.
+      max_pages: Maximum number of pages.
+      max_pixels: Maximum number of pixels of one page.
+  doc.Overview:
+    description: Document counts.
+    properties:
+      by_state: Number of documents in each state.
+      total: Number of all documents.
+      last_hour: Number of documents whose processing ended in the last 60 minutes.
+      today: Number of documents received since midnight UTC.
+      per_hour: Number of documents received in each of the last 24 hours, oldest first.
+  workers.Queue:
+    description: The length of the processing queue.
+    properties:
+      waiting: Number of documents that are queued or being processed.
+  workers.Invitation:
+    description: Options for inviting remote workers.
+    properties:
+      name: Name of the API key that is created for the workers.
+  reports.Report:
+    description: Processing statistics for a number of weeks.
+    properties:
+      from: Start of the period.
+      documents: Number of documents processed.
+      all: Statistics of all documents.
+      weeks: Statistics by week, oldest first. Each is named after its Monday.
+      types: Statistics by document type, most reviews first.
+      sources: Statistics by channel, most reviews first.
+      vendors: Statistics by vendor, most reviews first.
+      hours: Number of documents received by weekday (Monday first) and hour, in the node's time zone.
+      cut: True if there were too many documents to count them all.
+  reports.Line:
+    description: The statistics of a group of documents.
+    properties:
+      name: Name of the group, such as a week or a vendor.
+      read: Number of documents processed.
+      through: Number of documents finished without review.
+      waiting: Number of documents that now wait for review.
+      seconds: Median time from receipt to completion without review, in seconds.
+      seconds95: 95th percentile of that time, in seconds.
+      sample: Results of random spot checks.
+      people: Median processing time of reviewed documents, in seconds.
+  reports.Sample:
+    description: The results of random spot checks of accepted documents.
+    properties:
+      documents: Number of documents checked.
+      faulty: Number of checked documents with a wrong or missing value.
+      values: Number of accepted values checked.
+      wrong: Number of checked values that were wrong.
+  cluster.TokenRequest:
+    description: Options of a join token.
+    properties:
+      ttl: "Lifetime of the token, from 1m to 168h, such as 30m. Default: 1h."
+  cluster.DrainRequest:
+    description: Whether a node is drained.
+    properties:
+      "on": True to drain the node, false to let it accept work again. Must be present.
+  doc.JoinToken:
+    description: The credentials with which a new node or remote worker joins, shown only once.
+    properties:
+      token: The token.
+      expires: Time at which the token expires.
+      command: Command to run on the new machine.
+      note: What may prevent other machines from using the token.
+  doc.ClusterView:
+    description: The cluster as the responding node sees it.
+    properties:
+      id: Cluster ID.
+      self: ID of the responding node.
+      leader: ID of the control plane's leader. Empty if none is known.
+      epoch: Leadership epoch, which increases with each new leader.
+      level: Feature level in use, which every node supports.
+      level_up: Highest feature level that all nodes support. If it exceeds level, an upgrade can be finalised.
+      members: The nodes, ordered by name.
+      log: Replication status of the document log.
+      copies: Replication status of originals and records.
+      goal: The target state of the cluster, as a sentence.
+      steps: Steps in progress towards the target state. Empty once it is reached.
+      advice: Which failures this number of nodes tolerates, as a sentence.
+      alarms: Problems that need an administrator.
+      at: Time of this snapshot.
+      workers: Remote workers.
+  doc.WorkerMachine:
+    description: A remote worker, which processes documents but is not a node of the cluster.
+    properties:
+      name: Name of the machine.
+      version: Version of Recto.
+      slots: Number of documents that it can process at once.
+      busy: Number of documents that it is processing.
+  doc.Member:
+    description: A node of the cluster.
+    properties:
+      id: Node ID.
+      name: Name of the node.
+      state: State of the node. A draining node accepts no new work; a leaving node is handing over its data.
+      role: "Role in the control plane: leader, voter or standby."
+      up: True if the node responded recently.
+      since: Time since which the node has been in this state.
+      seen_at: Time of the last response.
+      url: URL of the node's API and web interface.
+      peer: Host and port for traffic between nodes.
+      version: Version of Recto.
+      levels: Lowest and highest feature level that the node supports.
+      ready: True if all components are ready.
+      missing: Components that do not work, with the reasons.
+      behind: What the node's broker replicas lack. Stop no other node while this is set.
+      skills: Capabilities, such as ocr and gpu.
+      workers: Number of documents that the node can process at once.
+      busy: Number of documents that the node is processing.
+      disk_used: Used disk space in bytes.
+      disk_free: Free disk space in bytes.
+      clock_skew: Clock offset from the responding node, in seconds.
+      cert_until: Time at which the node's certificate expires.
+      log_copy: True if the node holds a replica of the document log.
+      log_seq: Sequence number of the last message in that replica.
+      log_behind: Number of messages by which the replica lags behind the log's leader.
+      index_seq: Sequence number of the last message in the node's index.
+      copies_due: Number of objects that the node has yet to fetch or send.
+      needed: What is still being copied from this node to others. Do not stop the node while this is set.
+      note: Further information, for people.
+  doc.LogView:
+    description: The replication status of the document log.
+    properties:
+      replicas: Current number of replicas.
+      want: Target number of replicas.
+      leader: ID of the node that leads the log.
+      last_seq: Sequence number of the last message.
+      works: True if a recent test write succeeded.
+      away: Number of seconds for which no reachable node has been able to lead the log.
+  doc.CopiesView:
+    description: The replication status of originals and records.
+    properties:
+      kind: Kind of storage, such as files or s3.
+      want: Target number of copies of each object.
+      whole: True if every object is known to have all its copies on the current nodes.
+      due: Number of objects that lack copies or have not been compared yet.
+      bytes: Size of all objects in bytes, on the node with the most left to copy; 0 if not counted yet.
+      copied: Number of those bytes that have all their copies.
+      checked: Number of objects verified against their hash since the start.
+      healed: Number of verified objects that were damaged and replaced.
+      round: Time at which all objects were last verified.
+      damaged: Number of objects quarantined because no good copy was found.
+      waiting: Number of objects on local disks that await upload to the bucket.
+      away: Why the bucket is unusable. Empty if it works or there is none.
+  doc.ClusterStep:
+    description: A step towards the cluster's target state.
+    properties:
+      text: What is being done, and on which node.
+      done: Progress from 0 to 1; -1 if unknown.
+      error: Why the step is stuck.
+  doc.Alarm:
+    description: A problem in the cluster that needs an administrator.
+    properties:
+      severity: Either warn or critical.
+      code: Machine-readable cause, such as no_margin, no_quorum, replica_behind, replica_bad, disk, clock, certificate, member_down, version or copies.
+      member: The node concerned, if any.
+      text: What the problem means and what to do.
+  api.Restored:
+    description: The result of a restore.
+    properties:
+      objects: Number of objects in the backup.
+      documents: Number of documents now stored.
+      returned: Number of documents that the restore added to the document log.
+      report: Where the node differs from the backup.
+  recovery.RestoreReport:
+    description: Where the node differs from the backup after a restore.
+    properties:
+      kept: State of the node that the backup did not replace.
+      set_up_again: Settings whose secrets the node cannot decrypt.
+      incomplete: Why the backup may lack objects, as recorded when it was made.
+  recovery.KeptItem:
+    description: A setting or document whose state on the node took precedence over the backup.
+    properties:
+      kind: Kind of item, such as user, api_key, legal_hold, retention or a kind of connection.
+      name: Name or ID of the item.
+      reason: "What happened to the item on this node: added, changed, deleted, erased or held."
+  recovery.SetupItem:
+    description: A setting that an administrator must enter again.
+    properties:
+      kind: Kind of setting.
+      name: Name of the setting.
+      action: What to do.

@@ -1,0 +1,175 @@
+title: Review
+
+tags:
+  review: Claim documents from the review queue.
+
+operations:
+  POST /api/v1/documents/{id}/review: Corrects fields, approves the document, or both. Send the revision that was reviewed to get 409 if the document has changed since. The document stays in review while review_reasons remain.
+  POST /api/v1/review/claims: Returns the most urgent documents and reserves them for the caller for five minutes.
+  PUT /api/v1/documents/{id}/claim: Reserves the document for another five minutes. If someone else has claimed it, the response is 409 and names them.
+  POST /api/v1/documents/{id}/reject: Ends work on a document. The sender can see the reason.
+  POST /api/v1/documents/{id}/reopen: Also reverts what was learned from that review.
+  GET /api/v1/documents/{id}/learned: Available only for a short time after the review.
+  POST /api/v1/documents/{id}/account: Applies to an invoice whose bank account is not on file for the supplier.
+
+schemas:
+  doc.Correction:
+    description: A reviewer's corrections and approval.
+    properties:
+      fields: Correct values by field name, in any notation. null means that the document has no such value.
+      values: All correct values of repeated fields, by field name. An empty list means that the document has none.
+      rows: Correct rows of tables by field name. Each row maps column names to values.
+      type: "Correct document type. Default: unchanged."
+      approve: If true, all values that are not corrected are approved.
+      acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
+      whole: If true, the file is one document and is not split, also when it is reprocessed.
+      revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
+      seen: "Names of the fields that the reviewer checked. Only these and the corrected fields are used for learning. Default: the fields that were unverified at approval."
+      places: Positions of values as marked by the reviewer, by field name.
+      once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
+  doc.Place:
+    description: An area of a page.
+    properties:
+      page: Page number, counted from 1.
+      box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner.
+  doc.Review:
+    description: What reviewers confirmed or corrected. It is kept when the document is reprocessed.
+    properties:
+      by: Who reviewed the document.
+      at: Time of the review.
+      type: Document type according to the review.
+      vendor: Key that identifies the issuer for learning.
+      labels: Confirmed values in canonical form, by field name. An empty string means that the document has no such value. The values of a repeated field are on separate lines.
+      approved: Values that were approved with the document without being checked, by field name. They are not used for learning.
+      unfound: Names of confirmed fields whose values do not occur in the document. They are not used for learning.
+      places: Positions of values as marked by the reviewer, by field name.
+      read: Values that were extracted before the review.
+  doc.Pick:
+    description: A value as extracted before review.
+    properties:
+      field: Field name.
+      value: Value in canonical form.
+      confidence: The model's confidence, from 0 to 1, before your organisation's reviews adjusted it.
+      known: True if confirmed documents of the same vendor supported the value.
+      model: Model that selected the value.
+  doc.Assignment:
+    description: Who is to review a document.
+    properties:
+      to: Name of a user or role.
+      note: Note for the reviewer.
+      by: Who assigned the document.
+      at: Time of the assignment.
+  doc.Look:
+    description: One person's approval under two-person approval.
+    properties:
+      by: Who approved.
+      at: Time of the approval.
+      values: Digest of the approved values. Changing a value voids the approval.
+  doc.ReviewReason:
+    description: A reason why a document waits for review.
+    properties:
+      code: One of unverified_field, missing_field, uncertain_type, possible_split, warning, approval_required, duplicate, missing_invoice, new_account, expired_account, blocked_supplier, other_company, cancelled, advance_payment and second_approval. Clients must accept unknown codes.
+      field: Name of the field concerned, if any.
+      value: Evidence, such as the bank account, the addressee, the text of a stamp or the ID of the other document.
+  doc.Safeguards:
+    description: What is remembered about a document so that a correction, reprocessing or a change of type cannot bypass a control.
+    properties:
+      largest_amount: Largest total of any earlier revision, as a decimal, if it exceeds the current total.
+      former_types: Other types that the document has had.
+      acknowledged: Findings that reviewers have accepted.
+  doc.FormerType:
+    description: A type that a document has had.
+    properties:
+      type: Name of the document type.
+      findings: Findings that were open when the type changed.
+  doc.Acknowledgement:
+    description: A reviewer's acceptance of a document despite a finding.
+    properties:
+      code: Code of the finding, as in review_reasons.
+      value: Value of the finding. A finding with another value is open again.
+      by: Who acknowledged the finding.
+      at: Time of the acknowledgement.
+  doc.Twin:
+    description: A suspected duplicate and the decision on it.
+    properties:
+      id: ID of the other document. Empty for a reminder whose invoice was never received.
+      signs: Attributes that match, such as number, seller, day (the date) and sum (the total).
+      answer: "The decision: same, correction, another, book, file or missing; or beside for a reminder, statement or proof of payment that was filed with its invoice automatically. Empty until decided."
+      by: Who decided.
+      at: Time of the decision.
+  doc.TwinSaid:
+    description: A reviewer's decision on a suspected duplicate.
+    properties:
+      revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
+      once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
+      of: "ID of the other document. Default: the suspected duplicate."
+      answer: "The decision: same (a duplicate), correction (corrects the other document) or another (a different document). For a reminder without its invoice: book (book it as the invoice), file (no further action) or missing (reject it and request the invoice)."
+  doc.AccountReply:
+    description: A reviewer's decision on a bank account that is not on file for the supplier.
+    properties:
+      revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
+      once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
+      answer: "The decision: right (confirmed with the supplier and trusted from now on), once (accepted for this document only) or fraud (the document is rejected)."
+      asked: Who at the supplier confirmed the account.
+  doc.AccountSaid:
+    description: A recorded decision on a bank account that was not on file for the supplier.
+    properties:
+      account: The bank account.
+      answer: "The decision: right, once or fraud."
+      asked: Who at the supplier confirmed the account.
+      by: Who decided.
+      at: Time of the decision.
+  review.Claim:
+    description: An advisory lock that shows who is reviewing a document.
+    properties:
+      id: Document ID.
+      revision: Revision of the document when it was claimed.
+      by: Who holds the claim.
+      until: Time at which the claim expires.
+  reviewui.ClaimRequest:
+    description: Which documents to claim from the review queue.
+    properties:
+      type: Only documents of this type.
+      mine: If true, only documents assigned to the caller.
+      sample: If true, claims from the random sample of accepted documents, for spot checks.
+      "n": "Number of documents, from 1 to 3. Default: 1."
+      skip: IDs of documents to leave out.
+  reviewui.Change:
+    description: The revision on which a change is based, and its idempotency key.
+    properties:
+      revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
+      once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
+  reviewui.Rejection:
+    description: Why a document is rejected.
+    properties:
+      reason: One of unreadable, incomplete, duplicate, not_ours and other.
+      note: Explanation in words.
+  reviewui.Cutting:
+    description: How to split a file into documents.
+    properties:
+      documents: The documents and their pages. A single entry with all pages keeps the file in one piece.
+      undo: If true, reverts the last split.
+  reviewui.Assigning:
+    description: To whom a document is assigned.
+    properties:
+      to: Name of a user or role. An empty string removes the assignment.
+      note: Note for the reviewer.
+  reviewui.Tagging:
+    description: Changes to a document's tags.
+    properties:
+      add: Tags to add.
+      remove: Tags to remove.
+  reviewui.Learned:
+    description: What was learned from a review and applies to later documents.
+    properties:
+      vendor: Name of the vendor.
+      new: True if the vendor was unknown before.
+      day_first: "The vendor's date order, if newly learned: true for day before month."
+      labels: Printed labels that now identify a field.
+      places: Titles of the fields whose position the reviewer marked.
+  reviewui.LearnedLabel:
+    description: A printed label that now identifies a field.
+    properties:
+      label: Text of the label.
+      field: Field name.
+      title: Title of the field.

@@ -1,0 +1,162 @@
+title: Suppliers and companies
+
+tags:
+  suppliers: Supplier master data and its import.
+  companies: Your organisation's own companies.
+  site: Deprecated paths of companies.
+
+operations:
+  GET /api/v1/suppliers: Ordered by name, 50 per page.
+  POST /api/v1/suppliers/import: Send a supplier list exported from your ERP system as the request body. Nothing changes until the list is applied by its digest.
+  POST /api/v1/suppliers/use: Applies a previewed list, or restores an earlier one.
+  DELETE /api/v1/suppliers/{supplier}: Also removes the supplier from stored lists.
+  POST /api/v1/suppliers/{supplier}/same: The supplier in the path is merged into the supplier in the body, which remains.
+
+parameters:
+  /api/v1/suppliers/{supplier}: ID of the supplier, as in the list of suppliers.
+
+schemas:
+  site.Identity:
+    description: The names, numbers and contact details of a company.
+    properties:
+      name: Legal name.
+      also_called: Other names, such as brands, branches, former names and short forms.
+      vat_ids: VAT numbers with their country prefixes.
+      numbers: Company register and tax numbers.
+      domains: Web and email domains. An address at a public email provider is given in full.
+      phones: Telephone numbers. The first is the one to call.
+      street: Street and house number.
+      postcode: Postcode.
+      town: Town or city.
+      country: ISO 3166 alpha-2 country code.
+      currency: ISO 4217 code of the currency in which the company invoices.
+      dates: "Order of ambiguous dates such as 02/03: day-first or month-first. Default: that of the country."
+  site.Company:
+    description: One of your organisation's own companies.
+    properties:
+      accounts: The company's own IBANs, which are never taken as the account to pay.
+  site.Supplier:
+    description: A company that sends invoices.
+    properties:
+      number: Supplier number in your ERP system. Empty for a supplier learned from documents.
+      accounts: The supplier's bank accounts.
+      days_to_pay: Payment term in days.
+      blocked: If true, the supplier's invoices wait for review. Omit it in an update to keep the current setting.
+  site.Account:
+    description: A supplier's bank account.
+    properties:
+      number: IBAN, or the account number in countries without IBANs.
+      from: "Where the account came from: list, person or paper (a document)."
+      trusted: True if an imported list or a person confirmed the account. Appearing on invoices does not make an account trusted.
+      shared: True if other suppliers use the same account, such as that of a factoring company.
+      former: True if the account is no longer valid and no end date is known.
+      valid_until: Last day on which the account is valid (YYYY-MM-DD).
+      confirmed_in_review: True if a reviewer confirmed the account. This overrides an expiry.
+  suppliers.Entered:
+    description: A supplier's master data, as entered.
+  suppliers.Detail:
+    description: A supplier's master data, with its ID and source documents.
+    properties:
+      id: Supplier ID.
+      papers: IDs of the documents from which the data was learned.
+  suppliers.Site:
+    description: Your organisation's own companies.
+    properties:
+      companies: The companies, which incoming invoices name as the buyer.
+  suppliers.Using:
+    description: The supplier list to apply.
+    properties:
+      digest: Digest of the list, from the import preview or from the list of suppliers.
+      name: File name to display.
+  suppliers.SameAs:
+    description: The supplier to merge into.
+    properties:
+      id: ID of the supplier that remains.
+  doc.SupplierPage:
+    description: One page of the list of suppliers.
+    properties:
+      suppliers: The suppliers on this page.
+      next: Cursor of the following page. Empty on the last page.
+      matched: Number of suppliers that match the search.
+      total: Number of all suppliers.
+      unproven: Number of suppliers with an untrusted bank account.
+      lists: Imported lists, newest first.
+      conflicts: Finished invoices that contradict the supplier data. Only on the first page.
+  doc.SupplierLine:
+    description: A supplier as a row of the list.
+    properties:
+      id: Supplier ID.
+      number: Supplier number in your ERP system. Empty for a supplier learned from documents.
+      name: Legal name.
+      also_called: Other names.
+      vat_ids: VAT numbers.
+      country: ISO 3166 alpha-2 country code.
+      accounts: Bank accounts on file.
+      learned: True if the supplier is known only from finished invoices.
+      blocked: True if the supplier's invoices wait for review.
+  doc.KnownAccount:
+    description: A bank account on file for a supplier.
+    properties:
+      account: IBAN or account number.
+      trusted: True if an imported list or a person confirmed the account.
+      expired: True if the account is no longer valid.
+  doc.SupplierConflicts:
+    description: Finished invoices that contradict the supplier list.
+    properties:
+      total: Number of such invoices.
+      invoices: "At most 500 of them: account conflicts first, then the most recently received."
+  doc.SupplierConflict:
+    description: A finished invoice that the supplier list would have held for review.
+    properties:
+      document: Document ID.
+      number: Invoice number.
+      issued_on: Invoice date (YYYY-MM-DD).
+      supplier: Name of the supplier.
+      reason: One of new_account, expired_account and blocked_supplier.
+      account: Bank account on the invoice.
+  doc.SupplierList:
+    description: An imported supplier list.
+    properties:
+      digest: Digest that identifies the list.
+      name: File name.
+      at: Time of the import.
+      by: Who imported the list.
+      count: Number of suppliers in the list.
+      used: True if this list is in use.
+  doc.SupplierImport:
+    description: What applying a supplier list would change.
+    properties:
+      digest: Digest with which the list is applied.
+      name: File name.
+      rows: Number of rows in the file.
+      count: Number of suppliers in the list.
+      new: Number of new suppliers.
+      changed: Number of known suppliers whose data differs.
+      missing: Number of known suppliers that the list lacks. They are kept.
+      accounts: Known suppliers whose bank accounts differ.
+      columns: How the columns were mapped to supplier fields.
+      first: The first suppliers of the list.
+      left: Number of skipped rows, by reason.
+      notes: Skipped or suspicious data.
+      used: True if the list is in use.
+      conflicts: Finished invoices that would contradict the supplier data.
+  doc.ImportNote:
+    description: A row or value of a supplier list that was skipped or looks wrong.
+    properties:
+      sheet: Name of the worksheet.
+      line: Line number in the file or worksheet.
+      value: The value concerned.
+      reason: One of account, vat, country, cut-short, twice, too-long, date, customer, ours, total, hidden, no-name and shifted.
+      row: True if the whole row was skipped.
+  doc.AccountChange:
+    description: A supplier whose bank accounts differ in a new list.
+    properties:
+      supplier: Name of the supplier.
+      before: Accounts on file.
+      now: Accounts in the new list.
+  doc.ImportedColumn:
+    description: A column of an imported supplier list.
+    properties:
+      heading: Column heading.
+      field: Supplier field to which the column is mapped. Empty if the column is ignored.
+      example: A value from the column.

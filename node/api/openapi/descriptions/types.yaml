@@ -1,0 +1,244 @@
+title: Document types and models
+
+tags:
+  types: Document types, their extraction models and accuracy targets.
+
+operations:
+  DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted.
+  GET /api/v1/types/{type}/changes: Newest first.
+  POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
+  POST /api/v1/types/{type}/train: Trains on all reviewed documents of the type, in the background. The list of models shows the progress.
+  GET /api/v1/types/{type}/targets/curve: Shows, for recent documents, how many would be processed without review at other accuracy targets.
+
+schemas:
+  doc.Type:
+    description: "A document type: the fields to extract and the checks to apply."
+    properties:
+      name: "Name of the type: lower-case letters, digits and underscores, starting with a letter."
+      title: Display name.
+      keywords: Words that indicate this type during classification.
+      fields: The fields to extract.
+      needed: "Names of the fields that must be accepted for automatic approval. Default: all fields."
+      checks: Cross-checks between fields, such as net+tax=gross.
+      open_keys: If true, key-value pairs that match no field are reported too.
+      two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Empty for no such limit.
+  doc.FieldSpec:
+    description: The definition of one field of a document type.
+    properties:
+      name: Field name.
+      title: Display name.
+      type: One of text, name, address, money, number, percent, date, identifier, iban, vat_id, currency, country, email, phone, duration, choice, yes_no and table.
+      labels: Words printed near the value, in any language. A leading ! marks a label to avoid.
+      aliases: Other names of the field in labelled data sets and exports.
+      required: True if a document that lacks this field must be reviewed.
+      optional: True if a document may lack the field although the type lists it in needed.
+      repeated: True if a document may have several values, such as the parties of a contract.
+      hint: Predefined hint on where the value is printed or how to tell it from others.
+      pattern: Regular expression (RE2) that the canonical value must match.
+      columns: Columns of a table.
+      description: What the value is, in words, for people and LLMs.
+  doc.TypeChange:
+    description: An entry in the history of a document type.
+    properties:
+      digest: Digest of the definition.
+      by: Who made the change.
+      at: Time of the change.
+      removed: True if the type was deleted or reset to the shipped one.
+      type: The definition after the change.
+  doctypes.TrialRequest:
+    description: A draft document type to test on existing documents.
+    properties:
+      type: The draft definition.
+      like: "For a new type: name of the type whose documents are used."
+      examples: IDs of documents for which every extracted value is returned.
+  doc.TypeTrial:
+    description: The result of a dry run of a document type.
+    properties:
+      documents: Number of documents tested.
+      of: Number of documents available.
+      same: Number of documents with an unchanged result.
+      better: Number of documents with a better result.
+      worse: Number of documents with a worse result.
+      different: Number of documents whose result changed, with no review to show which is right.
+      changed: Documents whose result changed, the worst first.
+      read: Full extraction of a few documents, examples first. Here the verdict is same for a value that was found, better for an accepted one and worse for a missing required one.
+      through: Effect on straight-through processing. Absent for a new type.
+  doc.TypeThrough:
+    description: How many recent documents would be processed without review, before and after a change to their type.
+    properties:
+      documents: Number of recent documents, at most 500.
+      before: Number processed without review under the current definition.
+      now: Number processed without review under the draft.
+  doc.TriedDocument:
+    description: One document's result in a dry run.
+    properties:
+      id: Document ID.
+      name: File name.
+      verdict: One of same, better, worse and different.
+      fields: The fields that differ.
+  doc.TriedField:
+    description: A field's value before and after a change to the document type.
+    properties:
+      name: Field name.
+      before: Value under the current definition. Empty if there is none.
+      now: Value under the draft. Empty if there is none.
+      label: Value that a reviewer confirmed; an empty string if the document has none.
+      verdict: One of same, better, worse and different.
+  doc.ModelList:
+    description: The extraction models of a document type.
+    properties:
+      type: Name of the document type.
+      live: Digest of the model in use, or rules if there is none.
+      models: All models of the type.
+      reviewed: Number of reviewed documents available for training.
+      training: Status of background training.
+      warning: Why the model in use is not the one that was chosen.
+      labels: How reliably printed labels have led to confirmed values.
+  doc.ModelInfo:
+    description: An extraction model.
+    properties:
+      digest: The model as name@sha256:digest, or rules for no model.
+      state: One of live (in use), previous (in use before), aside (trained here, not in use) and shipped (supplied with Recto, not in use).
+      made_at: Time of training.
+      documents: Number of training documents.
+      vendors: Number of vendors among the training documents.
+      labels: Number of training documents with a value, by field name.
+      gain: Comparison with the model that was live at the time of training.
+      why: Why the model is or is not live.
+      erased: Number of training documents that have since been erased.
+  doc.Gain:
+    description: How much better a model is than another, on reviewed documents that neither was trained on.
+    properties:
+      against: The other model.
+      documents: Number of documents compared.
+      vendors: Number of vendors among the documents.
+      fields: Number of values compared.
+      right: Number of values that this model extracted correctly.
+      right_before: Number of values that the other model extracted correctly.
+      mean: Mean number of additional correct values per document.
+      low: Lower end of the 90 % interval of the mean.
+      high: Upper end of the 90 % interval of the mean.
+  doc.Training:
+    description: The status of background training for a document type.
+    properties:
+      state: One of idle, waiting and training.
+      stage: "During training: reading, learning or comparing."
+      done: Steps completed in this stage.
+      of: Total steps in this stage.
+      reviews: Number of documents reviewed since the last training.
+      ended_at: End of the last training.
+      error: Why the last training produced no model.
+      left_out: Number of reviewed documents that the last training skipped because they had no readable page.
+  doc.LabelUse:
+    description: How often a printed label led to the confirmed value of its field.
+    properties:
+      field: Field name.
+      label: Text of the label.
+      learned: True if the label was learned from reviews rather than defined in the type.
+      right: Number of documents on which the label led to the confirmed value.
+      of: Number of documents on which the label led to any value.
+  doc.Target:
+    description: An accuracy target for accepted values.
+    properties:
+      precision: Minimum share of accepted values that must be correct, such as 0.99.
+      delta: "Tolerated probability that the target is missed despite the evidence. Default: 0.1."
+      min_groups: "Minimum number of vendors in the evidence. Default: 20."
+      apart: If true, each field of a vendor counts as independent evidence. This needs fewer vendors but assumes more.
+  doc.Targets:
+    description: The accuracy targets of a document type.
+    properties:
+      default: Target of all fields without their own.
+      fields: Targets by field name.
+  doc.Promise:
+    description: A confidence threshold and the precision bound of the values that it accepts.
+    properties:
+      threshold: Confidence from which values are accepted. Above 1, none is.
+      accepted: Number of samples at or above the threshold.
+      wrong: Number of accepted samples that are wrong.
+      groups: Number of vendors with an accepted sample.
+      bound: Upper confidence bound of the error rate, from 0 to 1.
+      coverage: Share of all samples that are accepted, from 0 to 1.
+      holds: True if the evidence supports the target.
+      missing: Minimum number of further vendors whose documents must be reviewed.
+      why: Explanation for people.
+  doc.Settled:
+    description: The threshold in force and the evidence for it.
+    properties:
+      promise: The threshold and bound in force.
+      held: Threshold and bound according to the documents held out when the live model was trained.
+      site: Threshold and bound according to your organisation's reviews of the live model's results.
+      samples: Number of samples from your organisation.
+  doc.FieldTarget:
+    description: An accuracy target and the thresholds that follow from it.
+    properties:
+      field: Field name. Empty for all fields without their own target.
+      target: The accuracy target.
+      new_vendors: Threshold for values that no confirmed document of the vendor supports.
+      known_vendors: Threshold for values that a confirmed document of the vendor supports.
+  doc.Reliability:
+    description: How well confidence matches actual accuracy.
+    properties:
+      field: Field name. Empty for all fields together.
+      samples: Number of samples.
+      bins: The samples grouped by confidence.
+      ece: "Expected calibration error: the mean distance between confidence and accuracy."
+      noise: Calibration error that chance alone would cause.
+      site: True if the samples are your organisation's reviews; false if they were held out during training.
+  doc.Bin:
+    description: One column of a reliability diagram.
+    properties:
+      from: Lower end of the confidence range.
+      to: Upper end of the confidence range.
+      "n": Number of samples.
+      score: Mean confidence of the samples.
+      right: Share of the samples that are correct, from 0 to 1.
+      margin: Standard error of that share, assuming that the confidences are true.
+  doc.TargetReport:
+    description: The accuracy targets of a document type and their consequences.
+    properties:
+      type: Name of the document type.
+      model: Digest of the live model.
+      targets: The accuracy targets.
+      promises: One entry for all fields together, then one for each field with its own target.
+      reliability: Calibration of the confidences.
+  doc.TargetCurve:
+    description: The effect of other accuracy targets on recent documents.
+    properties:
+      type: Name of the document type.
+      precision: The current target.
+      documents: Number of recent documents considered, at most 500.
+      values: Number of their values that are required for automatic approval.
+      steps: The alternatives, from the loosest to the strictest.
+  doc.TargetStep:
+    description: The effect of one accuracy target.
+    properties:
+      precision: Minimum share of accepted values that must be correct.
+      through: Number of documents that would have been processed without review.
+      looks: Number of required values that a person would have had to check.
+      accepted: Number of reviewed values that would have been accepted.
+      wrong: Number of those values that are wrong.
+      holds: True if the evidence supports this target for new vendors.
+      missing: Minimum number of further vendors whose documents must be reviewed.
+  documents.CompareRequest:
+    description: The models to compare.
+    properties:
+      models: Each a digest, live, shipped or rules.
+  doc.Comparison:
+    description: One document as extracted by several models.
+    properties:
+      id: Document ID.
+      type: Name of the document type.
+      models: Digests of the models, in the order of the request.
+      fields: The values by field.
+  doc.ComparedField:
+    description: One field as extracted by several models.
+    properties:
+      name: Field name.
+      label: Value that a reviewer confirmed; an empty string if the document has none.
+      values: One entry per model.
+  doc.Answer:
+    description: The value that one model extracted.
+    properties:
+      value: Value in canonical form. Empty if none was found.
+      confidence: Confidence in the value, from 0 to 1.
+      accepted: True if the value would be accepted.
