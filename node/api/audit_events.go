@@ -42,51 +42,51 @@ func (c *call) requireAuditLog() error {
 
 // writeAuditEvents writes the audit events of a finished request. The response waits for the events of a change;
 // reads are written in the background. An event that cannot be written goes to the node's log instead.
-func (c *call) writeAuditEvents(at time.Time, status int) {
-	nobody := c.who.Kind == auth.Anonymous && (c.route.perm != auth.Public || status == fiber.StatusTooManyRequests)
-	if c.s.cfg.Deed == nil || nobody && !c.trail.intended {
+func (c *call) writeAuditEvents(startedAt time.Time, status int) {
+	unauthenticated := c.who.Kind == auth.Anonymous && (c.route.perm != auth.Public || status == fiber.StatusTooManyRequests)
+	if c.s.cfg.Deed == nil || unauthenticated && !c.trail.intended {
 		return
 	}
-	for _, d := range c.readEvents(at, status) {
-		if c.s.seen.First(readDedupKey(d), at) {
-			c.auditReadAsync(d)
+	for _, event := range c.readEvents(startedAt, status) {
+		if c.s.seen.First(readDedupKey(event), startedAt) {
+			c.auditReadAsync(event)
 		}
 	}
 	if !c.audited() {
 		return
 	}
-	d := c.changeEvent(at, status)
+	event := c.changeEvent(startedAt, status)
 	for _, id := range c.targetDocuments() {
 		if !c.trail.logged[id] {
-			d.Document, d.Status = id, cmp.Or(c.refused[id], status)
-			c.logOutcome(d)
+			event.Document, event.Status = id, cmp.Or(c.refused[id], status)
+			c.logOutcome(event)
 		}
 	}
 	c.trail.outcomes.Wait()
 }
 
 // changeEvent returns the audit event of the request's change, without its document.
-func (c *call) changeEvent(at time.Time, status int) doc.Deed {
-	d := c.newAuditEvent(at, cmp.Or(c.did, c.route.action), status)
-	d.About, d.Detail = c.about, cmp.Or(c.detail, c.submittedRole())
-	if d.Action == "session.open" && d.About == d.Name { // successful sign-in: the event already names the user
-		d.About = ""
+func (c *call) changeEvent(startedAt time.Time, status int) doc.Deed {
+	event := c.newAuditEvent(startedAt, cmp.Or(c.did, c.route.action), status)
+	event.About, event.Detail = c.about, cmp.Or(c.detail, c.submittedRole())
+	if event.Action == "session.open" && event.About == event.Name { // successful sign-in: the event already names the user
+		event.About = ""
 	}
 	for _, name := range c.Route().Params {
-		if d.About == "" && name != "id" {
-			d.About, _ = c.param(name) // a badly encoded path was already rejected
+		if event.About == "" && name != "id" {
+			event.About, _ = c.param(name) // a badly encoded path was already rejected
 		}
 	}
-	if d.About == "" && c.route.perm != auth.Public { // a sign-in form may have a password in its name field
-		d.About = c.submittedName()
+	if event.About == "" && c.route.perm != auth.Public { // a sign-in form may have a password in its name field
+		event.About = c.submittedName()
 	}
-	return d
+	return event
 }
 
 // newAuditEvent returns an audit event for action with the caller's identity and IP address filled in.
-func (c *call) newAuditEvent(at time.Time, action string, status int) doc.Deed {
+func (c *call) newAuditEvent(startedAt time.Time, action string, status int) doc.Deed {
 	by := c.who.String()
-	return doc.Deed{At: at.UTC(), By: by, Name: c.s.auth.DisplayName(by), Action: action, Status: status, From: c.IP()}
+	return doc.Deed{At: startedAt.UTC(), By: by, Name: c.s.auth.DisplayName(by), Action: action, Status: status, From: c.IP()}
 }
 
 // bodyString returns the named string field of the decoded JSON body, or "".
@@ -157,30 +157,30 @@ const maxSelectedDocuments = 500
 const auditWriteTimeout = 5 * time.Second
 
 // readEvents returns the audit events for what this request viewed, downloaded or exported.
-func (c *call) readEvents(at time.Time, status int) (out []doc.Deed) {
-	add := func(d doc.Deed, ids []doc.ID) {
-		d.From, d.Detail = strings.Clone(d.From), c.detail // the event outlives the request
+func (c *call) readEvents(startedAt time.Time, status int) (out []doc.Deed) {
+	add := func(event doc.Deed, ids []doc.ID) {
+		event.From, event.Detail = strings.Clone(event.From), c.detail // the event outlives the request
 		for _, id := range ids {
-			d := d
-			if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != ActionSearch { // an export of several documents
-				d.About = c.exportSubject()
+			event := event
+			if event.Document = doc.ID(strings.Clone(string(id))); id == "" && event.Action != ActionSearch { // an export of several documents
+				event.About = c.exportSubject()
 			}
-			d.Status = cmp.Or(c.refused[id], d.Status)
-			out = append(out, d)
+			event.Status = cmp.Or(c.refused[id], event.Status)
+			out = append(out, event)
 		}
 	}
 	if c.route.sees != "" && c.shouldAuditRead(status) {
-		add(c.newAuditEvent(at, c.readAction(), status), c.targetDocuments())
+		add(c.newAuditEvent(startedAt, c.readAction(), status), c.targetDocuments())
 	}
 	if len(c.saw) > 0 {
-		add(c.newAuditEvent(at, "document.view", fiber.StatusOK), c.saw)
+		add(c.newAuditEvent(startedAt, "document.view", fiber.StatusOK), c.saw)
 	}
 	return out
 }
 
 // readDedupKey returns a key that is equal for reads that need only one audit event between them.
-func readDedupKey(d doc.Deed) string {
-	return strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n")
+func readDedupKey(event doc.Deed) string {
+	return strings.Join([]string{event.By, event.Action, string(event.Document), event.About, event.Detail, strconv.FormatBool(event.Status < fiber.StatusBadRequest)}, "\n")
 }
 
 // auditReadsBeforeResponse writes the request's read events before the response is sent, if StrictReads is set. If
@@ -193,17 +193,17 @@ func (c *call) auditReadsBeforeResponse() error {
 	defer cancel()
 	reads := c.readEvents(time.Now(), c.Response().StatusCode())
 	errs := make([]error, len(reads))
-	var told sync.WaitGroup
-	for i, d := range reads {
-		if !c.s.seen.Has(readDedupKey(d), d.At) {
-			told.Go(func() {
-				if errs[i] = c.s.cfg.Deed(ctx, d); errs[i] == nil {
-					c.s.seen.First(readDedupKey(d), d.At)
+	var writes sync.WaitGroup
+	for i, event := range reads {
+		if !c.s.seen.Has(readDedupKey(event), event.At) {
+			writes.Go(func() {
+				if errs[i] = c.s.cfg.Deed(ctx, event); errs[i] == nil {
+					c.s.seen.First(readDedupKey(event), event.At)
 				}
 			})
 		}
 	}
-	told.Wait()
+	writes.Wait()
 	if err := cmp.Or(errs...); err != nil {
 		c.saw, c.detail = nil, ""
 		c.Response().Header.Del(fiber.HeaderContentDisposition)
@@ -216,15 +216,15 @@ func (c *call) auditReadsBeforeResponse() error {
 
 // auditReadAsync writes a read event in the background, so that documents stay readable while the audit log is
 // unavailable.
-func (c *call) auditReadAsync(d doc.Deed) {
+func (c *call) auditReadAsync(event doc.Deed) {
 	log, id := c.s.log, c.id
 	c.s.streams.Add(1)
 	go func() { // bounded by asyncAuditTimeout; Shutdown waits for it
 		defer c.s.streams.Done()
 		ctx, cancel := context.WithTimeout(context.Background(), asyncAuditTimeout)
 		defer cancel()
-		if err := c.s.cfg.Deed(ctx, d); err != nil {
-			log.Error("audit log write failed; read access is recorded only here", slog.String("request_id", id), slog.String("by", d.By), slog.String("action", d.Action), slog.String("document", string(d.Document)), slog.Any("error", err))
+		if err := c.s.cfg.Deed(ctx, event); err != nil {
+			log.Error("audit log write failed; read access is recorded only here", slog.String("request_id", id), slog.String("by", event.By), slog.String("action", event.Action), slog.String("document", string(event.Document)), slog.Any("error", err))
 		}
 	}()
 }

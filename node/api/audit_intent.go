@@ -49,12 +49,13 @@ func (c *call) logIntent() error {
 		}
 	}
 	if c.worksWithoutAuditLog() {
-		_ = c.writeIntent(urgentIntentTimeout, c.targetDocuments()) // tell reports it if the outcome cannot be written either
+		_ = c.writeIntent(urgentIntentTimeout, c.targetDocuments()) // logOutcome reports it if the outcome cannot be written either
 		return nil
 	}
 	return c.writeIntent(intentTimeout, c.targetDocuments())
 }
 
+// writeIntent durably writes one intent event for each of ids, and returns an Unavailable error if that fails.
 func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 	c.trail.intended = true
 	ctx, cancel := context.WithTimeout(c.ctx, timeout)
@@ -62,9 +63,9 @@ func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 	intent, errs := c.changeEvent(c.trail.start, fiber.StatusProcessing), make([]error, len(ids))
 	var writes sync.WaitGroup // concurrent events share one write
 	for i, id := range ids {
-		d := intent
-		d.Document = id
-		writes.Go(func() { errs[i] = c.s.cfg.Deed(ctx, d) })
+		event := intent
+		event.Document = id
+		writes.Go(func() { errs[i] = c.s.cfg.Deed(ctx, event) })
 	}
 	writes.Wait()
 	if err := errors.Join(errs...); err != nil {
@@ -73,12 +74,12 @@ func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 	return nil
 }
 
-// logOutcome writes the outcome of a change in the background; tell waits for it before the response is sent.
-func (c *call) logOutcome(d doc.Deed) {
+// logOutcome writes the outcome of a change in the background; writeAuditEvents waits for it before the response is sent.
+func (c *call) logOutcome(event doc.Deed) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), auditWriteTimeout)
 	c.trail.outcomes.Go(func() {
 		defer cancel()
-		if err := c.s.cfg.Deed(ctx, d); err != nil {
+		if err := c.s.cfg.Deed(ctx, event); err != nil {
 			c.s.log.Error("audit log write failed; the action is recorded only here", slog.String("request_id", c.id), slog.Any("error", err))
 		}
 	})
@@ -105,9 +106,9 @@ func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 		c.trail.logged = map[doc.ID]bool{}
 	}
 	c.trail.logged[id] = true
-	d := c.changeEvent(c.trail.start, status)
-	d.Document = id
-	c.logOutcome(d)
+	event := c.changeEvent(c.trail.start, status)
+	event.Document = id
+	c.logOutcome(event)
 	return err
 }
 

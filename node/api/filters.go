@@ -49,15 +49,15 @@ func (c *call) listQuery() (doc.Query, error) {
 	return q, err
 }
 
-// parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus later days. An empty string
+// parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus a number of days. An empty string
 // yields the zero time.
-func parseDateOffset(s string, later int) (time.Time, error) {
-	if s == "" {
+func parseDateOffset(date string, days int) (time.Time, error) {
+	if date == "" {
 		return time.Time{}, nil
 	}
-	t, err := time.Parse(time.DateOnly, s)
+	t, err := time.Parse(time.DateOnly, date)
 	if err != nil {
-		return t, doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", s)
+		return t, doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", date)
 	}
-	return t.AddDate(0, 0, later), nil
+	return t.AddDate(0, 0, days), nil
 }

@@ -26,11 +26,11 @@ func (r *Request) AuditViews(ids ...doc.ID) {
 }
 
 // Refused records for the audit log that a request about several documents failed for document id.
-func (r *Request) Refused(id doc.ID, why error) {
+func (r *Request) Refused(id doc.ID, cause error) {
 	if r.c.refused == nil {
 		r.c.refused = map[doc.ID]int{}
 	}
-	r.c.refused[id] = fail(why, r.c.id).status
+	r.c.refused[id] = fail(cause, r.c.id).status
 }
 
 // AuditSignInName makes the account the subject of a sign-in's audit event, so that a failed attempt names it too.

@@ -43,11 +43,11 @@ func (r *Request) Form() (url.Values, error) { return r.c.values() }
 
 // File returns the name and content of an uploaded file of at most limit bytes. The file is either part of a
 // multipart form, or the request body with its name in the query parameter "name".
-func (r *Request) File(limit int64) (name string, raw []byte, err error) {
+func (r *Request) File(limit int64) (name string, content []byte, err error) {
 	media, params, err := mime.ParseMediaType(r.Header(fiber.HeaderContentType))
 	if err != nil || media != multipartForm {
-		raw, err = r.c.in.small(limit)
-		return CleanFileName(r.Query("name")), raw, err
+		content, err = r.c.in.small(limit)
+		return CleanFileName(r.Query("name")), content, err
 	}
 	form := multipart.NewReader(r.c.in, params["boundary"])
 	for {
@@ -61,14 +61,14 @@ func (r *Request) File(limit int64) (name string, raw []byte, err error) {
 		if part.FileName() == "" {
 			continue
 		}
-		raw, err := io.ReadAll(io.LimitReader(part, limit+1))
+		content, err := io.ReadAll(io.LimitReader(part, limit+1))
 		if err != nil {
 			return "", nil, r.c.broken(err)
 		}
-		if int64(len(raw)) > limit {
+		if int64(len(content)) > limit {
 			return "", nil, FileTooLarge(limit)
 		}
-		return CleanFileName(part.FileName()), raw, nil
+		return CleanFileName(part.FileName()), content, nil
 	}
 }
 

@@ -21,16 +21,16 @@ func (r *Request) SetHeader(name, value string) { r.c.Set(name, value) }
 // JSON sends v as the JSON response.
 func (r *Request) JSON(v any) error { return r.c.JSON(v) }
 
-// Send sends raw as the response, with the content type media.
-func (r *Request) Send(media string, raw []byte) error {
-	r.c.Set(fiber.HeaderContentType, media)
-	return r.c.Send(raw)
+// Send sends content as the response, with the given content type.
+func (r *Request) Send(contentType string, content []byte) error {
+	r.c.Set(fiber.HeaderContentType, contentType)
+	return r.c.Send(content)
 }
 
 // Stream sends what write produces as a download called name. The route must be Long. If write fails, the
 // connection is aborted, so that the client cannot mistake a partial file for a complete one.
-func (r *Request) Stream(media, name string, write func(context.Context, io.Writer) error) error {
-	return r.c.stream(media, name, write)
+func (r *Request) Stream(contentType, name string, write func(context.Context, io.Writer) error) error {
+	return r.c.stream(contentType, name, write)
 }
 
 // Sections returns the UI sections that other packages contribute.
@@ -43,7 +43,7 @@ func (r *Request) Frame(section string) ui.Frame { return r.c.frame(section) }
 func (r *Request) Render(page string, view any) error { return r.c.render(page, view) }
 
 // Redirect responds with 303 See Other, as is usual after a form submission.
-func (r *Request) Redirect(to string) error { return r.c.Redirect(to, fiber.StatusSeeOther) }
+func (r *Request) Redirect(target string) error { return r.c.Redirect(target, fiber.StatusSeeOther) }
 
 // Said translates one of the node's English messages into the user's language.
 func (r *Request) Said(text string) string { return r.c.sentence(text) }
@@ -57,19 +57,19 @@ func (r *Request) LabelTranslator(language string) func(group, word string) stri
 	return r.c.s.ui.In(language).Word
 }
 
-// EscapeFormula prefixes s with an apostrophe if a spreadsheet would otherwise interpret it as a formula (CSV
+// EscapeFormula prefixes cell with an apostrophe if a spreadsheet would otherwise interpret it as a formula (CSV
 // injection).
-func EscapeFormula(s string) string {
-	if s != "" && strings.ContainsAny(s[:1], "=+-@\t\r") {
-		return "'" + s
+func EscapeFormula(cell string) string {
+	if cell != "" && strings.ContainsAny(cell[:1], "=+-@\t\r") {
+		return "'" + cell
 	}
-	return s
+	return cell
 }
 
 // stream sends what write produces as a download called name. write runs in its own goroutine, and its failure
 // aborts the connection.
-func (c *call) stream(media, name string, write func(context.Context, io.Writer) error) error {
-	c.Set(fiber.HeaderContentType, media)
+func (c *call) stream(contentType, name string, write func(context.Context, io.Writer) error) error {
+	c.Set(fiber.HeaderContentType, contentType)
 	c.Set(fiber.HeaderContentDisposition, attachment(name))
 	r, w := io.Pipe()
 	s, id, path := c.s, c.id, c.route.path

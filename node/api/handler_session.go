@@ -14,17 +14,17 @@ func (r *Request) Origin() string { return r.c.BaseURL() }
 // From returns the IP address that the request came from.
 func (r *Request) From() string { return r.c.IP() }
 
-// SignIn gives the browser the new session sess, unless err is non-nil, and returns err. It accepts both results
+// SignIn gives the browser the new session, unless err is non-nil, and returns err. It accepts both results
 // of the call that opened the session.
-func (r *Request) SignIn(sess auth.Session, err error) error {
+func (r *Request) SignIn(session auth.Session, err error) error {
 	if err == nil {
-		r.c.enter(sess)
+		r.c.enter(session)
 	}
 	return err
 }
 
 // Known returns an error if the access scope names a document type that does not exist.
-func (r *Request) Known(s sight.Sight) error { return r.c.known(s) }
+func (r *Request) Known(scope sight.Sight) error { return r.c.known(scope) }
 
 // SignOut makes the browser discard its session.
 func (r *Request) SignOut() { r.c.signOut() }

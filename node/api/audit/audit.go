@@ -63,8 +63,8 @@ type Answer struct {
 }
 
 // Routes returns the page, CSV and API routes of the audit log.
-func Routes(j Log, people UserLister, documents Documents) []api.Route {
-	p := handlers{j, people, documents}
+func Routes(auditLog Log, users UserLister, documents Documents) []api.Route {
+	h := handlers{auditLog, users, documents}
 	query := []api.Query{
 		{Name: "name", About: "Only events by the user or API key with this name."}, {Name: "document", About: "Only events about the document with this ID."},
 		{Name: "about", About: "Only events with this target, such as a document type or a user."},
@@ -73,12 +73,12 @@ func Routes(j Log, people UserLister, documents Documents) []api.Route {
 		{Name: "limit", About: "Maximum number of events. Default: 200.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(10_000)},
 	}
 	return []api.Route{
-		{Method: "GET", Path: "/audit", Perm: auth.Audit, Sees: "audit.view", Page: true, Summary: "who did what and when", Handle: p.listPage},
-		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Summary: "who did what and when, as CSV", Handle: p.exportCSV},
-		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "List audit events as an administrator", Answer: Answer{}, Handle: p.listJSON},
-		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "List audit events", Answer: Answer{}, Handle: p.listJSON},
-		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "Verify the audit log", Answer: doc.JournalCheck{}, Handle: p.checkJSON},
-		{Method: "GET", Path: "/audit/check", Perm: auth.Audit, Page: true, Long: true, Summary: "say whether the journal of who did what is whole", Handle: p.checkPage},
+		{Method: "GET", Path: "/audit", Perm: auth.Audit, Sees: "audit.view", Page: true, Summary: "Show the audit log", Handle: h.listPage},
+		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Summary: "Download the audit log as CSV", Handle: h.exportCSV},
+		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "List audit events as an administrator", Answer: Answer{}, Handle: h.listJSON},
+		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "List audit events", Answer: Answer{}, Handle: h.listJSON},
+		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "Verify the audit log", Answer: doc.JournalCheck{}, Handle: h.checkJSON},
+		{Method: "GET", Path: "/audit/check", Perm: auth.Audit, Page: true, Long: true, Summary: "Verify the audit log", Handle: h.checkPage},
 	}
 }
 
@@ -91,12 +91,12 @@ func parseQuery(r *api.Request, limit int) (doc.DeedQuery, error) {
 	if q.Document != "" && !q.Document.Valid() {
 		return q, doc.Errorf(doc.Invalid, "%q is not a valid document ID", string(q.Document))
 	}
-	for _, day := range []struct {
+	for _, bound := range []struct {
 		name string
 		into *time.Time
 		add  int
 	}{{"from", &q.From, 0}, {"to", &q.To, 1}} {
-		text := r.Query(day.name)
+		text := r.Query(bound.name)
 		if text == "" {
 			continue
 		}
@@ -104,66 +104,66 @@ func parseQuery(r *api.Request, limit int) (doc.DeedQuery, error) {
 		if err != nil {
 			return q, doc.Errorf(doc.Invalid, "%q is not a valid date: use the format 2026-11-23", text)
 		}
-		*day.into = at.AddDate(0, 0, day.add)
+		*bound.into = at.AddDate(0, 0, bound.add)
 	}
 	return q, nil
 }
 
 // visibleEvents returns the events that the caller may see. Hidden events count neither towards the limit nor as
 // older ones.
-func (p handlers) visibleEvents(r *api.Request, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
+func (h handlers) visibleEvents(r *api.Request, q doc.DeedQuery) (events []doc.Deed, more bool, err error) {
 	if !sight.Of(r.Context()).Limited() {
-		return p.auditLog.Read(r.Context(), q)
+		return h.auditLog.Read(r.Context(), q)
 	}
-	hidden := p.hidden(r.Context(), r.Who().String())
-	for d, err := range p.auditLog.All(r.Context(), q) {
+	hidden := h.hidden(r.Context(), r.Who().String())
+	for event, err := range h.auditLog.All(r.Context(), q) {
 		switch {
 		case err != nil:
 			return nil, false, err
-		case hidden(d):
-		case len(deeds) == q.Limit:
-			return deeds, true, nil
+		case hidden(event):
+		case len(events) == q.Limit:
+			return events, true, nil
 		default:
-			deeds = append(deeds, d)
+			events = append(events, event)
 		}
 	}
-	return deeds, false, nil
+	return events, false, nil
 }
 
 // hidden returns a function that reports whether an event is outside the caller's scope. An event without a document,
 // such as a search or a change of settings, is hidden unless it is the caller's own or kindInScope allows it.
-func (p handlers) hidden(ctx context.Context, who string) func(doc.Deed) bool {
-	scope, seen := sight.Of(ctx), map[doc.ID]bool{}
-	return func(d doc.Deed) bool {
+func (h handlers) hidden(ctx context.Context, caller string) func(doc.Deed) bool {
+	scope, visible := sight.Of(ctx), map[doc.ID]bool{}
+	return func(event doc.Deed) bool {
 		if !scope.Limited() {
 			return false
 		}
-		if d.Document == "" {
-			return d.By != who && !kindInScope(scope, d)
+		if event.Document == "" {
+			return event.By != caller && !kindInScope(scope, event)
 		}
-		if _, known := seen[d.Document]; !known {
-			_, err := p.documents.Get(ctx, d.Document)
-			seen[d.Document] = err == nil
+		if _, known := visible[event.Document]; !known {
+			_, err := h.documents.Get(ctx, event.Document)
+			visible[event.Document] = err == nil
 		}
-		return !seen[d.Document]
+		return !visible[event.Document]
 	}
 }
 
 // kindInScope reports whether a limited scope includes an event that names no document.
-func kindInScope(scope sight.Sight, d doc.Deed) bool {
-	switch kind, _, _ := strings.Cut(d.Action, "."); kind {
+func kindInScope(scope sight.Sight, event doc.Deed) bool {
+	switch kind, _, _ := strings.Cut(event.Action, "."); kind {
 	case "session", "user", "key":
 		return true
 	case "suppliers", "datev", "site":
 		return scope.Covers(doc.TypeBooked)
 	case "type", "model", "targets":
-		return scope.Covers(d.About)
+		return scope.Covers(event.About)
 	}
 	return false
 }
 
 // listJSON responds with the matching audit events as JSON.
-func (p handlers) listJSON(r *api.Request) error {
+func (h handlers) listJSON(r *api.Request) error {
 	limit := defaultPageSize
 	if text := r.Query("limit"); text != "" {
 		var err error
@@ -176,7 +176,7 @@ func (p handlers) listJSON(r *api.Request) error {
 		return err
 	}
 	out := Answer{}
-	if out.Deeds, out.More, err = p.visibleEvents(r, q); err != nil {
+	if out.Deeds, out.More, err = h.visibleEvents(r, q); err != nil {
 		return err
 	}
 	if out.Deeds == nil {
@@ -186,94 +186,94 @@ func (p handlers) listJSON(r *api.Request) error {
 }
 
 // checkJSON verifies the audit log's integrity and responds with the result as JSON.
-func (p handlers) checkJSON(r *api.Request) error {
-	found, err := p.auditLog.Check(r.Context())
+func (h handlers) checkJSON(r *api.Request) error {
+	check, err := h.auditLog.Check(r.Context())
 	if err != nil {
 		return err
 	}
-	return r.JSON(found)
+	return r.JSON(check)
 }
 
 // checkPage verifies the audit log's integrity and renders the page with the result.
-func (p handlers) checkPage(r *api.Request) error {
-	found, err := p.auditLog.Check(r.Context())
+func (h handlers) checkPage(r *api.Request) error {
+	check, err := h.auditLog.Check(r.Context())
 	if err != nil {
 		return err
 	}
-	return p.renderPage(r, &ui.Check{Deeds: found.Deeds, Problems: found.Problems[:min(len(found.Problems), maxProblemsShown)]})
+	return h.renderPage(r, &ui.Check{Deeds: check.Deeds, Problems: check.Problems[:min(len(check.Problems), maxProblemsShown)]})
 }
 
 // maxProblemsShown limits the integrity problems listed on the page. The API returns all of them.
 const maxProblemsShown = 20
 
 // listPage renders the audit log page.
-func (p handlers) listPage(r *api.Request) error { return p.renderPage(r, nil) }
+func (h handlers) listPage(r *api.Request) error { return h.renderPage(r, nil) }
 
-// renderPage renders the audit events that match the request and, if found is non-nil, the result of an integrity
+// renderPage renders the audit events that match the request and, if check is non-nil, the result of an integrity
 // check.
-func (p handlers) renderPage(r *api.Request, found *ui.Check) error {
+func (h handlers) renderPage(r *api.Request, check *ui.Check) error {
 	q, err := parseQuery(r, defaultPageSize)
 	if err != nil {
 		return err
 	}
-	view := ui.Audit{Frame: r.Frame("people"), Name: q.Name, Document: string(q.Document), About: q.About, Action: q.Action, From: r.Query("from"), To: r.Query("to"), Check: found}
-	deeds, more, err := p.visibleEvents(r, q)
+	view := ui.Audit{Frame: r.Frame("people"), Name: q.Name, Document: string(q.Document), About: q.About, Action: q.Action, From: r.Query("from"), To: r.Query("to"), Check: check}
+	events, more, err := h.visibleEvents(r, q)
 	if err != nil {
 		return err
 	}
 	view.More = more
 	names := map[doc.ID]string{}
-	for _, d := range deeds {
-		if _, known := names[d.Document]; !known && d.Document != "" {
-			rec, err := p.documents.Get(r.Context(), d.Document)
-			if names[d.Document] = rec.Name; err != nil || rec.Name == "" { // erased, or never existed
-				names[d.Document] = string(d.Document)
+	for _, event := range events {
+		if _, known := names[event.Document]; !known && event.Document != "" {
+			rec, err := h.documents.Get(r.Context(), event.Document)
+			if names[event.Document] = rec.Name; err != nil || rec.Name == "" { // erased, or never existed
+				names[event.Document] = string(event.Document)
 			}
 		}
-		line := ui.Deed{At: d.At, Name: d.Name, Action: d.Action, About: d.About, Detail: d.Detail, ID: string(d.Document), Document: names[d.Document], Refused: d.Status >= 400, Unfinished: d.Status == http.StatusProcessing, From: d.From}
-		if d.Action == "document.search" {
-			count, ids, _ := strings.Cut(d.Detail, ":")
+		line := ui.Deed{At: event.At, Name: event.Name, Action: event.Action, About: event.About, Detail: event.Detail, ID: string(event.Document), Document: names[event.Document], Refused: event.Status >= 400, Unfinished: event.Status == http.StatusProcessing, From: event.From}
+		if event.Action == "document.search" {
+			count, ids, _ := strings.Cut(event.Detail, ":")
 			line.Detail, line.Found = count, strings.Fields(ids)
 		}
 		view.Deeds = append(view.Deeds, line)
 	}
-	all := slices.Clone(actionGroups)
+	groups := slices.Clone(actionGroups)
 	for _, s := range r.Sections() {
-		all = append(all, s.Name)
+		groups = append(groups, s.Name)
 	}
-	for _, k := range all {
+	for _, k := range groups {
 		view.Kinds = append(view.Kinds, ui.Option{Value: k, Selected: k == q.Action})
 	}
-	users, err := p.people.ListUsers()
+	users, err := h.people.ListUsers()
 	if err != nil {
 		return err
 	}
 	for _, u := range users {
 		view.People = append(view.People, u.Name)
 	}
-	for _, d := range view.Deeds { // API keys and deleted users
-		if !slices.Contains(view.People, d.Name) {
-			view.People = append(view.People, d.Name)
+	for _, event := range view.Deeds { // API keys and deleted users
+		if !slices.Contains(view.People, event.Name) {
+			view.People = append(view.People, event.Name)
 		}
 	}
 	return r.Render(ui.PageAudit, view)
 }
 
 // exportCSV streams all matching audit events that the caller may see as a CSV download.
-func (p handlers) exportCSV(r *api.Request) error {
+func (h handlers) exportCSV(r *api.Request) error {
 	q, err := parseQuery(r, 0)
 	if err != nil {
 		return err
 	}
-	who := r.Who().String()
+	caller := r.Who().String()
 	return r.Stream("text/csv; charset=utf-8", "recto-audit.csv", func(ctx context.Context, out io.Writer) error {
-		w, hidden := csv.NewWriter(out), p.hidden(ctx, who)
+		w, hidden := csv.NewWriter(out), h.hidden(ctx, caller)
 		if err := w.Write([]string{"time", "person", "action", "document", "about", "status", "from", "detail"}); err != nil {
 			return err
 		}
-		for d, err := range p.auditLog.All(ctx, q) {
-			if err == nil && !hidden(d) {
-				err = w.Write([]string{d.At.Format(time.RFC3339), api.EscapeFormula(d.Name), d.Action, string(d.Document), api.EscapeFormula(d.About), strconv.Itoa(normaliseStatus(d.Status)), d.From, api.EscapeFormula(d.Detail)})
+		for event, err := range h.auditLog.All(ctx, q) {
+			if err == nil && !hidden(event) {
+				err = w.Write([]string{event.At.Format(time.RFC3339), api.EscapeFormula(event.Name), event.Action, string(event.Document), api.EscapeFormula(event.About), strconv.Itoa(normaliseStatus(event.Status)), event.From, api.EscapeFormula(event.Detail)})
 			}
 			if err != nil {
 				return err

@@ -28,7 +28,7 @@ type Ports struct {
 	People    func() ([]auth.User, error)
 	Desk      *review.Service
 	// Export prepares a file, and write produces its content.
-	Export func(ctx context.Context, ask doc.Export, say func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
+	Export func(ctx context.Context, export doc.Export, translate func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
 }
 
 // handlers implements the bulk action routes.
@@ -36,19 +36,19 @@ type handlers struct{ Ports }
 
 // Routes returns the routes of the bulk actions.
 func Routes(ports Ports) []api.Route {
-	p := handlers{ports}
+	h := handlers{ports}
 	routes := []api.Route{
-		{Method: "POST", Path: "/many/excel", Perm: auth.Read, Sees: "document.export", Page: true, Long: true, Summary: "several documents as an Excel file for people", Handle: p.exportExcel},
-		{Method: "POST", Path: "/many/read", Perm: auth.Retry, Page: true, Long: true, Action: "document.retry", Summary: "read several documents again, as another type if one is named", Handle: p.reprocessSelected},
-		{Method: "POST", Path: "/many/approve", Perm: auth.Review, Page: true, Long: true, Action: "document.review", Summary: "approve several documents in which nothing is open", Handle: p.approveSelected},
-		{Method: "POST", Path: "/many/assign", Perm: auth.Review, Page: true, Long: true, Action: "document.assign", Summary: "hand several documents on to somebody", Handle: p.assignSelected},
-		{Method: "POST", Path: "/many/as", Perm: auth.Retry, Page: true, Action: "document.ask", Summary: "ask as which type several documents are to be read", Handle: p.promptType},
-		{Method: "POST", Path: "/many/to", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "ask to whom several documents go", Handle: p.promptAssignee},
-		{Method: "POST", Path: "/many/mark", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "ask for the tags of several documents", Handle: p.promptTag},
-		{Method: "POST", Path: "/many/tag", Perm: auth.Review, Page: true, Long: true, Action: "document.tag", Summary: "give several documents tags", Handle: p.tagSelected},
-		{Method: "POST", Path: "/many/examples", Perm: auth.TypesWrite, Page: true, Action: "document.ask", Summary: "make a document type of several documents", Handle: p.redirectToNewType},
-		{Method: "POST", Path: "/many/ask", Perm: auth.Erase, Page: true, Action: "document.ask", Summary: "ask whether several documents may go", Handle: p.promptErase},
-		{Method: "POST", Path: "/many/erase", Perm: auth.Erase, Page: true, Long: true, Action: "document.erase", Summary: "erase several documents", Handle: p.eraseSelected},
+		{Method: "POST", Path: "/many/excel", Perm: auth.Read, Sees: "document.export", Page: true, Long: true, Summary: "Export the selected documents to Excel", Handle: h.exportExcel},
+		{Method: "POST", Path: "/many/read", Perm: auth.Retry, Page: true, Long: true, Action: "document.retry", Summary: "Reprocess the selected documents", Handle: h.reprocessSelected},
+		{Method: "POST", Path: "/many/approve", Perm: auth.Review, Page: true, Long: true, Action: "document.review", Summary: "Approve the selected documents that need no review", Handle: h.approveSelected},
+		{Method: "POST", Path: "/many/assign", Perm: auth.Review, Page: true, Long: true, Action: "document.assign", Summary: "Assign the selected documents", Handle: h.assignSelected},
+		{Method: "POST", Path: "/many/as", Perm: auth.Retry, Page: true, Action: "document.ask", Summary: "Prompt for the type of the selected documents", Handle: h.promptType},
+		{Method: "POST", Path: "/many/to", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the reviewer of the selected documents", Handle: h.promptAssignee},
+		{Method: "POST", Path: "/many/mark", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the tags of the selected documents", Handle: h.promptTag},
+		{Method: "POST", Path: "/many/tag", Perm: auth.Review, Page: true, Long: true, Action: "document.tag", Summary: "Tag the selected documents", Handle: h.tagSelected},
+		{Method: "POST", Path: "/many/examples", Perm: auth.TypesWrite, Page: true, Action: "document.ask", Summary: "Create a document type from the selected documents", Handle: h.redirectToNewType},
+		{Method: "POST", Path: "/many/ask", Perm: auth.Erase, Page: true, Action: "document.ask", Summary: "Confirm erasing the selected documents", Handle: h.promptErase},
+		{Method: "POST", Path: "/many/erase", Perm: auth.Erase, Page: true, Long: true, Action: "document.erase", Summary: "Erase the selected documents", Handle: h.eraseSelected},
 	}
 	for i := range routes {
 		routes[i].Bulk = true // every change goes through apply
@@ -58,13 +58,13 @@ func Routes(ports Ports) []api.Route {
 
 // selectedDocuments returns the distinct document IDs in the form, and a function that looks up its other values.
 // It fails if there are none, too many or an invalid one.
-func selectedDocuments(r *api.Request) (ids []doc.ID, value func(name string) string, err error) {
-	v, err := r.Form()
+func selectedDocuments(r *api.Request) (ids []doc.ID, formValue func(name string) string, err error) {
+	form, err := r.Form()
 	if err != nil {
 		return nil, nil, err
 	}
 	seen := map[string]bool{}
-	for _, s := range v["id"] {
+	for _, s := range form["id"] {
 		if !doc.ID(s).Valid() {
 			return nil, nil, doc.Errorf(doc.Invalid, "%q is not a valid document ID", s)
 		}
@@ -79,13 +79,13 @@ func selectedDocuments(r *api.Request) (ids []doc.ID, value func(name string) st
 	case len(ids) > maxSelection:
 		return nil, nil, doc.Errorf(doc.Invalid, "choose %d documents at most", maxSelection)
 	}
-	return ids, v.Get, nil
+	return ids, form.Get, nil
 }
 
-// applyAndRender calls do for every selected document and renders the outcome. done names the action on the result
+// applyAndRender calls do for every selected document and renders the result. outcome names the action on the result
 // page, and do receives a lookup for the form's other values.
-func (p handlers) applyAndRender(r *api.Request, done string, do func(ctx context.Context, id doc.ID, value func(string) string) error) error {
-	view, err := p.apply(r, done, do)
+func (h handlers) applyAndRender(r *api.Request, outcome string, do func(ctx context.Context, id doc.ID, formValue func(string) string) error) error {
+	view, err := h.apply(r, outcome, do)
 	if err != nil {
 		return err
 	}
@@ -93,15 +93,15 @@ func (p handlers) applyAndRender(r *api.Request, done string, do func(ctx contex
 }
 
 // apply calls do for every selected document and returns the page that reports the outcome.
-func (p handlers) apply(r *api.Request, done string, do func(ctx context.Context, id doc.ID, value func(string) string) error) (ui.Many, error) {
-	ids, value, err := selectedDocuments(r)
+func (h handlers) apply(r *api.Request, outcome string, do func(ctx context.Context, id doc.ID, formValue func(string) string) error) (ui.Many, error) {
+	ids, formValue, err := selectedDocuments(r)
 	if err != nil {
 		return ui.Many{}, err
 	}
-	view := ui.Many{Frame: r.Frame("documents"), Done: done}
+	view := ui.Many{Frame: r.Frame("documents"), Done: outcome}
 	for _, id := range ids {
-		name := p.documentName(r.Context(), id)
-		if err := r.ChangeDocument(id, func() error { return do(r.Context(), id, value) }); err != nil {
+		name := h.documentName(r.Context(), id)
+		if err := r.ChangeDocument(id, func() error { return do(r.Context(), id, formValue) }); err != nil {
 			view.Refused = append(view.Refused, ui.Refused{ID: string(id), Name: name, Why: r.Reason(err)})
 			continue
 		}
@@ -111,43 +111,43 @@ func (p handlers) apply(r *api.Request, done string, do func(ctx context.Context
 }
 
 // documentName returns a document's name, or its ID if the name is unavailable.
-func (p handlers) documentName(ctx context.Context, id doc.ID) string {
-	if rec, err := p.Documents.Get(ctx, id); err == nil && rec.Name != "" {
+func (h handlers) documentName(ctx context.Context, id doc.ID) string {
+	if rec, err := h.Documents.Get(ctx, id); err == nil && rec.Name != "" {
 		return rec.Name
 	}
 	return string(id)
 }
 
 // exportExcel streams the selected documents as a human-readable Excel file, in the order of the list.
-func (p handlers) exportExcel(r *api.Request) error {
+func (h handlers) exportExcel(r *api.Request) error {
 	ids, _, err := selectedDocuments(r)
 	if err != nil {
 		return err
 	}
 	for _, id := range ids {
-		if _, err := p.Documents.Get(r.Context(), id); err != nil { // omitted from the file
+		if _, err := h.Documents.Get(r.Context(), id); err != nil { // omitted from the file
 			r.Refused(id, err)
 		}
 	}
-	ask := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: ids}
-	if rec, err := p.Documents.Get(r.Context(), ids[0]); err == nil && rec.Result != nil && p.allOfType(r.Context(), ids, rec.Result.Type) {
-		ask.Query.Type = rec.Result.Type
+	export := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: ids}
+	if rec, err := h.Documents.Get(r.Context(), ids[0]); err == nil && rec.Result != nil && h.allOfType(r.Context(), ids, rec.Result.Type) {
+		export.Query.Type = rec.Result.Type
 	}
-	f, write, err := p.Export(r.Context(), ask, r.LabelTranslator(""))
+	file, write, err := h.Export(r.Context(), export, r.LabelTranslator(""))
 	if err != nil {
 		return err
 	}
-	return r.Stream(f.Media, f.Name, write)
+	return r.Stream(file.Media, file.Name, write)
 }
 
-// allOfType reports whether typ exists and all the documents are of that type. The export then has a column for
+// allOfType reports whether typeName exists and all the documents are of that type. The export then has a column for
 // each of the type's fields.
-func (p handlers) allOfType(ctx context.Context, ids []doc.ID, typ string) bool {
-	if _, err := p.Types.Get(ctx, typ); err != nil {
+func (h handlers) allOfType(ctx context.Context, ids []doc.ID, typeName string) bool {
+	if _, err := h.Types.Get(ctx, typeName); err != nil {
 		return false
 	}
 	for _, id := range ids {
-		if rec, err := p.Documents.Get(ctx, id); err != nil || rec.Result == nil || rec.Result.Type != typ {
+		if rec, err := h.Documents.Get(ctx, id); err != nil || rec.Result == nil || rec.Result.Type != typeName {
 			return false
 		}
 	}
@@ -155,19 +155,19 @@ func (p handlers) allOfType(ctx context.Context, ids []doc.ID, typ string) bool 
 }
 
 // reprocessSelected reprocesses the selected documents, as the form's type if it names one.
-func (p handlers) reprocessSelected(r *api.Request) error {
-	return p.applyAndRender(r, "read", func(ctx context.Context, id doc.ID, value func(string) string) error {
-		_, err := p.Documents.Retry(ctx, id, api.RetryOptions{Type: value("type"), By: r.Who().String()})
+func (h handlers) reprocessSelected(r *api.Request) error {
+	return h.applyAndRender(r, "read", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
+		_, err := h.Documents.Retry(ctx, id, api.RetryOptions{Type: formValue("type"), By: r.Who().String()})
 		return err
 	})
 }
 
 // approveSelected approves the selected documents whose values need no review. It counts separately those that
 // then wait for a second approval.
-func (p handlers) approveSelected(r *api.Request) error {
+func (h handlers) approveSelected(r *api.Request) error {
 	pending := 0
-	view, err := p.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) error {
-		rec, err := p.Desk.ApproveUnopened(ctx, id, r.Who().String())
+	view, err := h.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+		rec, err := h.Desk.ApproveUnopened(ctx, id, r.Who().String())
 		if err == nil && rec.State == doc.StateReview {
 			pending++
 		}
@@ -181,25 +181,25 @@ func (p handlers) approveSelected(r *api.Request) error {
 }
 
 // assignSelected assigns the selected documents to the form's reviewer.
-func (p handlers) assignSelected(r *api.Request) error {
-	return p.applyAndRender(r, "assigned", func(ctx context.Context, id doc.ID, value func(string) string) error {
-		_, err := p.Desk.Assign(ctx, id, review.ActionRequest{By: r.Who().String()}, value("to"), "")
+func (h handlers) assignSelected(r *api.Request) error {
+	return h.applyAndRender(r, "assigned", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
+		_, err := h.Desk.Assign(ctx, id, review.ActionRequest{By: r.Who().String()}, formValue("to"), "")
 		return err
 	})
 }
 
 // tagSelected adds the form's comma-separated tags to the selected documents.
-func (p handlers) tagSelected(r *api.Request) error {
-	return p.applyAndRender(r, "tagged", func(ctx context.Context, id doc.ID, value func(string) string) error {
-		_, err := p.Desk.Tag(ctx, id, review.ActionRequest{By: r.Who().String()}, strings.Split(value("tag"), ","), nil)
+func (h handlers) tagSelected(r *api.Request) error {
+	return h.applyAndRender(r, "tagged", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
+		_, err := h.Desk.Tag(ctx, id, review.ActionRequest{By: r.Who().String()}, strings.Split(formValue("tag"), ","), nil)
 		return err
 	})
 }
 
 // eraseSelected erases the selected documents.
-func (p handlers) eraseSelected(r *api.Request) error {
-	return p.applyAndRender(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
-		_, err := p.Reviews.Erase(ctx, id, r.Who().String())
+func (h handlers) eraseSelected(r *api.Request) error {
+	return h.applyAndRender(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+		_, err := h.Reviews.Erase(ctx, id, r.Who().String())
 		return err
 	})
 }

@@ -11,16 +11,16 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// renderPrompt renders the selected documents with a prompt for what the bulk action needs first. what names the
-// prompt, and options are its choices.
-func (p handlers) renderPrompt(r *api.Request, what string, options []ui.Option) error {
+// renderPrompt renders the selected documents with a prompt for what the bulk action needs first. prompt names the
+// question, and options are its choices.
+func (h handlers) renderPrompt(r *api.Request, prompt string, options []ui.Option) error {
 	ids, _, err := selectedDocuments(r)
 	if err != nil {
 		return err
 	}
-	view := ui.Many{Frame: r.Frame("documents"), Ask: what, Options: options, Count: len(ids)}
+	view := ui.Many{Frame: r.Frame("documents"), Ask: prompt, Options: options, Count: len(ids)}
 	for _, id := range ids {
-		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: p.documentName(r.Context(), id)})
+		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: h.documentName(r.Context(), id)})
 	}
 	return r.Render(ui.PageMany, view)
 }
@@ -30,7 +30,7 @@ const maxTypeExamples = 3
 
 // redirectToNewType redirects to the page for a new document type, with the first selected documents as its
 // examples.
-func (p handlers) redirectToNewType(r *api.Request) error {
+func (h handlers) redirectToNewType(r *api.Request) error {
 	ids, _, err := selectedDocuments(r)
 	if err != nil {
 		return err
@@ -43,14 +43,14 @@ func (p handlers) redirectToNewType(r *api.Request) error {
 }
 
 // promptTag prompts for the tag to add to the selected documents.
-func (p handlers) promptTag(r *api.Request) error { return p.renderPrompt(r, "tag", nil) }
+func (h handlers) promptTag(r *api.Request) error { return h.renderPrompt(r, "tag", nil) }
 
 // promptErase prompts the user to confirm erasing the selected documents.
-func (p handlers) promptErase(r *api.Request) error { return p.renderPrompt(r, "erase", nil) }
+func (h handlers) promptErase(r *api.Request) error { return h.renderPrompt(r, "erase", nil) }
 
 // promptType prompts for the document type to apply to the selected documents.
-func (p handlers) promptType(r *api.Request) error {
-	types, err := p.Types.List(r.Context())
+func (h handlers) promptType(r *api.Request) error {
+	types, err := h.Types.List(r.Context())
 	if err != nil {
 		return err
 	}
@@ -58,20 +58,20 @@ func (p handlers) promptType(r *api.Request) error {
 	for _, t := range types {
 		options = append(options, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name)})
 	}
-	return p.renderPrompt(r, "type", options)
+	return h.renderPrompt(r, "type", options)
 }
 
 // promptAssignee prompts for the reviewer to whom the selected documents are assigned.
-func (p handlers) promptAssignee(r *api.Request) error {
-	people, err := p.People()
+func (h handlers) promptAssignee(r *api.Request) error {
+	users, err := h.People()
 	if err != nil {
 		return err
 	}
 	var options []ui.Option
-	for _, u := range people {
+	for _, u := range users {
 		if slices.Contains(u.Role.Permissions(), auth.Review) {
 			options = append(options, ui.Option{Value: u.Name, Text: u.Name})
 		}
 	}
-	return p.renderPrompt(r, "person", options)
+	return h.renderPrompt(r, "person", options)
 }

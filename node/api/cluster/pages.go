@@ -15,14 +15,14 @@ func (s *server) clusterPages() []api.Route {
 	}
 	const member = "/cluster/members/:member"
 	return []api.Route{
-		{Method: "GET", Path: "/cluster", Perm: auth.StatusRead, Handle: s.clusterPage, Page: true, Summary: "the machines"},
-		{Method: "GET", Path: "/cluster/add", Perm: auth.Members, Handle: s.invitePage, Page: true, Summary: "add a machine"},
-		{Method: "POST", Path: "/cluster/add", Perm: auth.Members, Action: "member.invite", Handle: s.inviteForm, Page: true, Summary: "make the command that adds a machine"},
-		{Method: "POST", Path: member + "/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drainForm, Page: true, Summary: "drain a machine, or let it work again"},
-		{Method: "GET", Path: member + "/remove", Perm: auth.Members, Handle: s.removePage, Page: true, Summary: "ask before a machine is removed"},
-		{Method: "POST", Path: member + "/remove", Perm: auth.Members, Action: "member.remove", Handle: s.removeForm, Page: true, Summary: "remove a machine"},
-		{Method: "GET", Path: "/cluster/finalise", Perm: auth.Members, Handle: s.finalisePage, Page: true, Summary: "ask before an upgrade is finalised"},
-		{Method: "POST", Path: "/cluster/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finaliseForm, Page: true, Summary: "finalise an upgrade"},
+		{Method: "GET", Path: "/cluster", Perm: auth.StatusRead, Handle: s.clusterPage, Page: true, Summary: "Show the cluster"},
+		{Method: "GET", Path: "/cluster/add", Perm: auth.Members, Handle: s.invitePage, Page: true, Summary: "Show the form that adds a node"},
+		{Method: "POST", Path: "/cluster/add", Perm: auth.Members, Action: "member.invite", Handle: s.inviteForm, Page: true, Summary: "Create a join token"},
+		{Method: "POST", Path: member + "/drain", Perm: auth.Members, Action: "member.drain", Handle: s.drainForm, Page: true, Summary: "Start or stop draining a node"},
+		{Method: "GET", Path: member + "/remove", Perm: auth.Members, Handle: s.removePage, Page: true, Summary: "Confirm the removal of a node"},
+		{Method: "POST", Path: member + "/remove", Perm: auth.Members, Action: "member.remove", Handle: s.removeForm, Page: true, Summary: "Remove a node"},
+		{Method: "GET", Path: "/cluster/finalise", Perm: auth.Members, Handle: s.finalisePage, Page: true, Summary: "Confirm finalising an upgrade"},
+		{Method: "POST", Path: "/cluster/finalise", Perm: auth.Members, Action: "cluster.finalise", Handle: s.finaliseForm, Page: true, Summary: "Finalise an upgrade"},
 	}
 }
 

@@ -24,28 +24,28 @@ var _ api.Content = Content{}
 
 // Original implements api.Content.
 func (c Content) Original(ctx context.Context, id doc.ID) (api.Original, error) {
-	r, err := c.Get(ctx, id)
+	rec, err := c.Get(ctx, id)
 	if err != nil {
 		return api.Original{}, err
 	}
-	f, err := c.openOriginal(ctx, r.SHA256)
+	f, err := c.openOriginal(ctx, rec.SHA256)
 	if err != nil {
 		return api.Original{}, err
 	}
 	head := make([]byte, 512)
-	k, err := f.ReadAt(head, 0)
+	headSize, err := f.ReadAt(head, 0)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return api.Original{}, errors.Join(err, f.Close())
 	}
 	return api.Original{
-		Body: readCloser{blob.Reader(f), f}, Size: f.Size(), Name: r.Name,
-		ContentType: http.DetectContentType(head[:k]), SHA256: r.SHA256,
+		Body: readCloser{blob.Reader(f), f}, Size: f.Size(), Name: rec.Name,
+		ContentType: http.DetectContentType(head[:headSize]), SHA256: rec.SHA256,
 	}, nil
 }
 
 // openOriginal opens the stored original file with the given hex SHA-256.
-func (c Content) openOriginal(ctx context.Context, sum string) (blob.File, error) {
-	key, err := blob.OriginalKeyHex(sum)
+func (c Content) openOriginal(ctx context.Context, digest string) (blob.File, error) {
+	key, err := blob.OriginalKeyHex(digest)
 	if err != nil {
 		return nil, err
 	}
@@ -59,14 +59,14 @@ type readCloser struct {
 
 // Page implements api.Content.
 func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
-	r, err := c.Get(ctx, id)
+	rec, err := c.Get(ctx, id)
 	if err != nil {
 		return doc.Page{}, err
 	}
-	if r.Result == nil {
-		return doc.Page{}, doc.Errorf(doc.Conflict, "document %s has not been read yet (%s)", id, r.State)
+	if rec.Result == nil {
+		return doc.Page{}, doc.Errorf(doc.Conflict, "document %s has not been read yet (%s)", id, rec.State)
 	}
-	reading, err := c.Worker.Words(ctx, r)
+	reading, err := c.Worker.Words(ctx, rec)
 	if err != nil {
 		return doc.Page{}, err
 	}
@@ -78,9 +78,9 @@ func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
 
 // PageImage implements api.Content.
 func (c Content) PageImage(ctx context.Context, id doc.ID, n, width int) ([]byte, error) {
-	r, err := c.Get(ctx, id)
+	rec, err := c.Get(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	return c.Worker.Picture(ctx, r, n, width)
+	return c.Worker.Picture(ctx, rec, n, width)
 }

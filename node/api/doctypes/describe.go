@@ -45,36 +45,36 @@ func parseDescription(text string) doc.Type {
 	return t
 }
 
-// parseFieldList builds field specifications from a free-text list. If columns is set, the items are table columns
+// parseFieldList builds field specifications from a free-text list. If areColumns is set, the items are table columns
 // and cannot be tables themselves.
-func parseFieldList(list string, columns bool) []doc.FieldSpec {
+func parseFieldList(list string, areColumns bool) []doc.FieldSpec {
 	var out []doc.FieldSpec
 	taken := map[string]bool{}
-	for _, piece := range splitFieldList(list) {
+	for _, item := range splitFieldList(list) {
 		f := doc.FieldSpec{Type: doc.Text}
-		rest, inner, ok := cutTable(piece)
+		rest, isColumn, ok := cutTable(item)
 		switch {
-		case ok && !columns:
-			piece, f.Type = rest, doc.Table
-			if f.Columns = parseFieldList(inner, true); len(f.Columns) == 0 {
+		case ok && !areColumns:
+			item, f.Type = rest, doc.Table
+			if f.Columns = parseFieldList(isColumn, true); len(f.Columns) == 0 {
 				f.Columns = []doc.FieldSpec{{Name: "description", Type: doc.Text}, {Name: "amount", Type: doc.Money}}
 			}
-		case inner != "": // the printed label: "net pay (Auszahlung)"
-			piece, f.Labels = rest, []string{inner}
+		case isColumn != "": // the printed label: "net pay (Auszahlung)"
+			item, f.Labels = rest, []string{isColumn}
 		}
-		words := strings.Fields(piece)
+		words := strings.Fields(item)
 		for len(words) > 1 && slices.Contains(descriptionKeywords().Before, strings.ToLower(words[0])) {
 			words = words[1:]
 		}
-		if piece = strings.Trim(strings.Join(words, " "), " .;"); piece == "" {
+		if item = strings.Trim(strings.Join(words, " "), " .;"); item == "" {
 			continue
 		}
-		first := []rune(piece)
+		first := []rune(item)
 		first[0] = unicode.ToUpper(first[0])
-		f.Title, f.Name, f.Labels = string(first), slug(piece, taken), append(f.Labels, string(first))
+		f.Title, f.Name, f.Labels = string(first), slug(item, taken), append(f.Labels, string(first))
 		taken[f.Name] = true
 		if f.Type != doc.Table {
-			f.Type = guessFieldType(piece)
+			f.Type = guessFieldType(item)
 		}
 		out = append(out, f)
 	}
@@ -85,8 +85,8 @@ func parseFieldList(list string, columns bool) []doc.FieldSpec {
 func splitFieldList(list string) []string {
 	var out []string
 	depth, from := 0, 0
-	cut := func(at, next int) {
-		out = append(out, strings.TrimSpace(list[from:at]))
+	cut := func(position, next int) {
+		out = append(out, strings.TrimSpace(list[from:position]))
 		from = next
 	}
 	for i := 0; i < len(list); i++ {
@@ -114,29 +114,29 @@ var brackets = regexp.MustCompile(`\s*\(([^()]*)\)\s*`)
 
 // cutTable reports whether a list item describes a table. It also returns the item without its table keywords and
 // brackets, and the text inside the brackets.
-func cutTable(piece string) (rest, columns string, ok bool) {
+func cutTable(item string) (rest, columns string, ok bool) {
 	for _, words := range descriptionKeywords().Table {
-		if i := strings.Index(strings.ToLower(piece), words); i >= 0 && i+len(words) <= len(piece) {
-			piece, ok = piece[:i]+piece[i+len(words):], true
+		if i := strings.Index(strings.ToLower(item), words); i >= 0 && i+len(words) <= len(item) {
+			item, ok = item[:i]+item[i+len(words):], true
 			break
 		}
 	}
-	if m := brackets.FindStringSubmatch(piece); m != nil {
-		columns, piece = m[1], brackets.ReplaceAllString(piece, " ")
+	if m := brackets.FindStringSubmatch(item); m != nil {
+		columns, item = m[1], brackets.ReplaceAllString(item, " ")
 		ok = ok || strings.Contains(columns, ",")
 	}
-	return piece, columns, ok
+	return item, columns, ok
 }
 
 // guessFieldType infers a field's type from the keywords in its description. The last keyword wins: a "customer
 // number" is a number. The default is Text.
-func guessFieldType(piece string) doc.FieldType {
-	text := " " + strings.ToLower(piece) + " "
-	best, at := doc.Text, -1
+func guessFieldType(item string) doc.FieldType {
+	text := " " + strings.ToLower(item) + " "
+	best, position := doc.Text, -1
 	for _, kind := range fieldTypes {
 		for _, word := range descriptionKeywords().Kinds[kind] {
-			if i := strings.LastIndex(text, " "+word+" "); i >= 0 && i+len(word) > at {
-				best, at = kind, i+len(word)
+			if i := strings.LastIndex(text, " "+word+" "); i >= 0 && i+len(word) > position {
+				best, position = kind, i+len(word)
 			}
 		}
 	}

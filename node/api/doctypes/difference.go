@@ -11,7 +11,7 @@ import (
 // summariseChanges lists what differs between two versions of a type, for the history page.
 func summariseChanges(before, after doc.Type) []ui.Difference {
 	var out []ui.Difference
-	say := func(what string, names ...string) { out = append(out, ui.Difference{What: what, Names: names}) }
+	addDifference := func(what string, names ...string) { out = append(out, ui.Difference{What: what, Names: names}) }
 	var added, changed, removed []string
 	for _, f := range after.Fields {
 		switch old, ok := before.Field(f.Name); {
@@ -31,28 +31,28 @@ func summariseChanges(before, after doc.Type) []ui.Difference {
 		names []string
 	}{{"added", added}, {"changed", changed}, {"removed", removed}} {
 		if len(x.names) > 0 {
-			say(x.what, x.names...)
+			addDifference(x.what, x.names...)
 		}
 	}
 	if !slices.Equal(before.Needed, after.Needed) {
-		say("needed")
+		addDifference("needed")
 	}
 	if before.TwoFrom != after.TwoFrom {
-		say("two")
+		addDifference("two")
 	}
 	if !slices.Equal(before.Checks, after.Checks) {
-		say("checks")
+		addDifference("checks")
 	}
 	if before.Title != after.Title || !slices.Equal(before.Keywords, after.Keywords) {
-		say("words")
+		addDifference("words")
 	}
 	return out
 }
 
-// fieldTitle returns the title of f, or else one derived from its name.
-func fieldTitle(f doc.FieldSpec) string {
-	if f.Title != "" {
-		return f.Title
+// fieldTitle returns the title of spec, or else one derived from its name.
+func fieldTitle(spec doc.FieldSpec) string {
+	if spec.Title != "" {
+		return spec.Title
 	}
-	return titleFromName(f.Name)
+	return titleFromName(spec.Name)
 }

@@ -71,29 +71,29 @@ type TrialRequest struct {
 	Examples []doc.ID `json:"examples,omitempty"`
 }
 
-// Routes returns the pages and API routes for document types. named returns the display name of a change's author.
-func Routes(types Types, trials DryRunner, documents Documents, named func(by string) string) []api.Route {
-	p := handlers{types, trials, documents, named}
+// Routes returns the pages and API routes for document types. displayName returns the display name of a change's author.
+func Routes(types Types, dryRunner DryRunner, documents Documents, displayName func(by string) string) []api.Route {
+	h := handlers{types, dryRunner, documents, displayName}
 	const base = "/api/v1/types/:type"
 	return []api.Route{
-		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Summary: "change a document type", Handle: p.editPage},
-		{Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a document type", Handle: p.submitForm},
-		{Method: "GET", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Long: true, Summary: "a new document type", Handle: p.newTypePage},
-		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a new document type", Handle: p.submitForm},
-		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "how a type changed", Handle: p.historyPage},
-		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "put a type back", Handle: p.revertForm},
-		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: p.listChanges},
-		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: p.dryRunJSON},
+		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Summary: "Show the form that edits a document type", Handle: h.editPage},
+		{Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Dry-run or save a document type", Handle: h.submitForm},
+		{Method: "GET", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Long: true, Summary: "Show the form for a new document type", Handle: h.newTypePage},
+		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Dry-run or save a new document type", Handle: h.submitForm},
+		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: h.historyPage},
+		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: h.revertForm},
+		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
+		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: h.dryRunJSON},
 	}
 }
 
 // listChanges responds with the history of the type named in the path as JSON.
-func (p handlers) listChanges(r *api.Request) error {
+func (h handlers) listChanges(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
 	}
-	changes, err := p.types.Changes(r.Context(), name)
+	changes, err := h.types.Changes(r.Context(), name)
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (p handlers) listChanges(r *api.Request) error {
 }
 
 // dryRunJSON runs a dry run of the type in the JSON body and responds with the result.
-func (p handlers) dryRunJSON(r *api.Request) error {
+func (h handlers) dryRunJSON(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (p handlers) dryRunJSON(r *api.Request) error {
 	if len(in.Examples) > maxExamplesPerType || slices.ContainsFunc(in.Examples, func(id doc.ID) bool { return !id.Valid() }) {
 		return doc.Errorf(doc.Invalid, "give at most %d examples, each the ID of a document", maxExamplesPerType)
 	}
-	out, err := p.dryRun(r, in.Type, in.Like, in.Examples)
+	out, err := h.dryRun(r, in.Type, in.Like, in.Examples)
 	if err != nil {
 		return err
 	}
@@ -121,32 +121,32 @@ func (p handlers) dryRunJSON(r *api.Request) error {
 }
 
 // dryRun tests draft on existing documents for at most dryRunTimeout, storing nothing.
-func (p handlers) dryRun(r *api.Request, draft doc.Type, like string, examples []doc.ID) (doc.TypeTrial, error) {
+func (h handlers) dryRun(r *api.Request, draft doc.Type, sampleType string, examples []doc.ID) (doc.TypeTrial, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
 	defer cancel()
-	return p.dryRunner.Try(ctx, draft, like, examples...)
+	return h.dryRunner.Try(ctx, draft, sampleType, examples...)
 }
 
 // historyPage renders a type's history, with the option to revert to each version.
-func (p handlers) historyPage(r *api.Request) error {
+func (h handlers) historyPage(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
 	}
-	all, err := p.types.Changes(r.Context(), name)
+	all, err := h.types.Changes(r.Context(), name)
 	if err != nil {
 		return err
 	}
 	view := ui.TypeChanges{Frame: r.Frame(menuSection), Name: name, Caption: typeTitle(all[0].Type)}
-	now, err := p.types.Get(r.Context(), name)
+	currentType, err := h.types.Get(r.Context(), name)
 	if err == nil {
-		view.Caption = typeTitle(now)
+		view.Caption = typeTitle(currentType)
 	}
 	current := false
 	for i, c := range all {
-		v := ui.TypeChange{Digest: c.Digest, By: p.displayName(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
+		v := ui.TypeChange{Digest: c.Digest, By: h.displayName(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
 		// After a type is deleted the built-in version is current, even if someone once saved an identical one.
-		if !current && err == nil && !c.Removed && c.Digest == now.Revision() && (!all[0].Removed || v.Shipped) {
+		if !current && err == nil && !c.Removed && c.Digest == currentType.Revision() && (!all[0].Removed || v.Shipped) {
 			v.Current, current = true, true
 		}
 		if i+1 < len(all) && !c.Removed {
@@ -158,27 +158,27 @@ func (p handlers) historyPage(r *api.Request) error {
 }
 
 // revertForm reverts the type named in the path to the version that the form names.
-func (p handlers) revertForm(r *api.Request) error {
+func (h handlers) revertForm(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
 	}
-	v, err := r.Form()
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	if err := p.types.PutBack(r.Context(), name, v.Get("digest"), r.Who().String()); err != nil {
+	if err := h.types.PutBack(r.Context(), name, form.Get("digest"), r.Who().String()); err != nil {
 		return err
 	}
 	return r.Redirect("/types/" + name + "/changes")
 }
 
-// typeTitle returns the title of t, or else one derived from its name.
-func typeTitle(t doc.Type) string {
-	if t.Title != "" {
-		return t.Title
+// typeTitle returns the title of docType, or else one derived from its name.
+func typeTitle(docType doc.Type) string {
+	if docType.Title != "" {
+		return docType.Title
 	}
-	return titleFromName(t.Name)
+	return titleFromName(docType.Name)
 }
 
 // titleFromName derives a title from a name: gross_total becomes Gross total.

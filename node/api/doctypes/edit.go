@@ -13,24 +13,24 @@ import (
 )
 
 // editPage renders the edit form of the type named in the path.
-func (p handlers) editPage(r *api.Request) error {
+func (h handlers) editPage(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
 	}
-	t, err := p.types.Get(r.Context(), name)
+	t, err := h.types.Get(r.Context(), name)
 	if err != nil {
 		return err
 	}
-	return p.renderForm(r, typeFormView(t))
+	return h.renderForm(r, typeFormView(t))
 }
 
 // renderForm renders the type edit form, with an empty row added for a new field and for a new column of each
 // table.
-func (p handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
+func (h handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
 	view.Frame = r.Frame(menuSection)
 	if view.New && r.Who().May(auth.Read) {
-		sheets, err := p.examplePages(r)
+		sheets, err := h.examplePages(r)
 		if err != nil {
 			return err
 		}
@@ -47,8 +47,8 @@ func (p handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
 
 // submitForm handles the type edit form: it moves or removes a field, runs a dry run, or saves the type. A draft
 // is saved only if this exact revision has had a dry run; otherwise the dry run is shown first.
-func (p handlers) submitForm(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) submitForm(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
@@ -56,77 +56,77 @@ func (p handlers) submitForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	base, fresh := doc.Type{}, name == ""
-	if !fresh {
-		if base, err = p.types.Get(r.Context(), name); err != nil {
+	base, isNew := doc.Type{}, name == ""
+	if !isNew {
+		if base, err = h.types.Get(r.Context(), name); err != nil {
 			return err
 		}
 	}
-	draft := parseTypeForm(v, base)
-	do, at, _ := strings.Cut(v.Get("do"), ":")
-	saves := do == "save" && v.Get("tried") == draft.Revision()
+	draft := parseTypeForm(form, base)
+	action, position, _ := strings.Cut(form.Get("do"), ":")
+	saves := action == "save" && form.Get("tried") == draft.Revision()
 	if !saves {
 		r.SetAuditAction("type.try")
 	}
-	if do == "up" || do == "drop" {
-		draft.Fields = moveOrDropField(draft.Fields, do, at)
-		return p.renderDraft(r, draft, fresh, ui.TypeEdit{})
+	if action == "up" || action == "drop" {
+		draft.Fields = moveOrDropField(draft.Fields, action, position)
+		return h.renderDraft(r, draft, isNew, ui.TypeEdit{})
 	}
-	if fresh {
-		if _, err := p.types.Get(r.Context(), draft.Name); err == nil {
-			return p.renderDraftError(r, draft, fresh, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", draft.Name))
+	if isNew {
+		if _, err := h.types.Get(r.Context(), draft.Name); err == nil {
+			return h.renderDraftError(r, draft, isNew, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", draft.Name))
 		}
 	}
 	if err := cmp.Or(draft.Validate(), validateSumChecks(draft)); err != nil {
-		return p.renderDraftError(r, draft, fresh, err)
+		return h.renderDraftError(r, draft, isNew, err)
 	}
 	if saves {
-		if !fresh && draft.Revision() == base.Revision() { // an unchanged built-in type keeps receiving updates
+		if !isNew && draft.Revision() == base.Revision() { // an unchanged built-in type keeps receiving updates
 			return r.Redirect("/types/" + draft.Name)
 		}
-		if err := p.types.Put(r.Context(), draft, r.Who().String()); err != nil {
+		if err := h.types.Put(r.Context(), draft, r.Who().String()); err != nil {
 			return err
 		}
-		return p.reprocessAfterSave(r, draft, fresh)
+		return h.reprocessAfterSave(r, draft, isNew)
 	}
 	r.AuditViews(exampleIDs(r)...)
-	trial, err := p.dryRun(r, draft, v.Get("like"), exampleIDs(r))
+	trial, err := h.dryRun(r, draft, form.Get("like"), exampleIDs(r))
 	if err != nil {
-		return p.renderDraftError(r, draft, fresh, err)
+		return h.renderDraftError(r, draft, isNew, err)
 	}
-	return p.renderDraft(r, draft, fresh, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()})
+	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()})
 }
 
 // renderDraftError renders the form again with draft and the message of err. It returns errors that the user
 // cannot correct.
-func (p handlers) renderDraftError(r *api.Request, draft doc.Type, fresh bool, err error) error {
+func (h handlers) renderDraftError(r *api.Request, draft doc.Type, isNew bool, err error) error {
 	text, err := r.FormError(err)
 	if err != nil {
 		return err
 	}
-	return p.renderDraft(r, draft, fresh, ui.TypeEdit{Error: text})
+	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Error: text})
 }
 
-// renderDraft renders the form with draft, and with the error or dry run result in with. fresh marks a new type.
-func (p handlers) renderDraft(r *api.Request, draft doc.Type, fresh bool, with ui.TypeEdit) error {
+// renderDraft renders the form with draft, and with the error or dry run result in outcome. isNew marks a new type.
+func (h handlers) renderDraft(r *api.Request, draft doc.Type, isNew bool, outcome ui.TypeEdit) error {
 	view := typeFormView(draft)
-	view.New, view.Error, view.Trial, view.Tried = fresh, with.Error, with.Trial, with.Tried
-	return p.renderForm(r, view)
+	view.New, view.Error, view.Trial, view.Tried = isNew, outcome.Error, outcome.Trial, outcome.Tried
+	return h.renderForm(r, view)
 }
 
-// moveOrDropField returns fields with one field removed, if do is "drop", or else moved up. at is the field's
+// moveOrDropField returns fields with one field removed, if action is "drop", or else moved up. position is the field's
 // index, optionally followed by a dot and a column index.
-func moveOrDropField(fields []doc.FieldSpec, do, at string) []doc.FieldSpec {
-	first, rest, inner := strings.Cut(at, ".")
+func moveOrDropField(fields []doc.FieldSpec, action, position string) []doc.FieldSpec {
+	first, rest, isColumn := strings.Cut(position, ".")
 	i, err := strconv.Atoi(first)
 	if err != nil || i < 0 || i >= len(fields) {
 		return fields
 	}
 	fields = slices.Clone(fields)
 	switch {
-	case inner:
-		fields[i].Columns = moveOrDropField(fields[i].Columns, do, rest)
-	case do == "drop":
+	case isColumn:
+		fields[i].Columns = moveOrDropField(fields[i].Columns, action, rest)
+	case action == "drop":
 		return slices.Delete(fields, i, i+1)
 	case i > 0:
 		fields[i-1], fields[i] = fields[i], fields[i-1]
@@ -135,24 +135,24 @@ func moveOrDropField(fields []doc.FieldSpec, do, at string) []doc.FieldSpec {
 }
 
 // dryRunView converts the result of a dry run of draft to its view model.
-func dryRunView(t doc.TypeTrial, draft doc.Type) *ui.Trial {
-	out := &ui.Trial{Documents: t.Documents, Of: t.Of, Same: t.Same, Better: t.Better, Worse: t.Worse, Different: t.Different}
-	if x := t.Through; x != nil && x.Documents > 0 {
+func dryRunView(trial doc.TypeTrial, draft doc.Type) *ui.Trial {
+	out := &ui.Trial{Documents: trial.Documents, Of: trial.Of, Same: trial.Same, Better: trial.Better, Worse: trial.Worse, Different: trial.Different}
+	if x := trial.Through; x != nil && x.Documents > 0 {
 		out.Latest, out.Through, out.ThroughBefore = x.Documents, x.Now, x.Before
 	}
-	for _, d := range t.Read {
+	for _, d := range trial.Read {
 		out.Readers = append(out.Readers, ui.Link{ID: string(d.ID), Name: d.Name})
 	}
 	for i, spec := range draft.Fields {
 		row := ui.ReadField{Title: fieldTitle(spec), Table: spec.Type == doc.Table}
-		for _, d := range t.Read {
+		for _, d := range trial.Read {
 			f := d.Fields[i]
 			row.Values = append(row.Values, ui.ReadValue{Text: f.Now, Missing: f.Verdict == doc.Worse, Sure: f.Verdict == doc.Better})
 		}
 		out.Read = append(out.Read, row)
 	}
-	for _, d := range t.Changed {
-		v := ui.Tried{ID: string(d.ID), Name: d.Name, Verdict: string(d.Verdict)}
+	for _, d := range trial.Changed {
+		view := ui.Tried{ID: string(d.ID), Name: d.Name, Verdict: string(d.Verdict)}
 		for _, f := range d.Fields {
 			title := titleFromName(f.Name)
 			if spec, ok := draft.Field(f.Name); ok {
@@ -162,9 +162,9 @@ func dryRunView(t doc.TypeTrial, draft doc.Type) *ui.Trial {
 			if f.Label != nil {
 				x.Said, x.Label = true, *f.Label
 			}
-			v.Fields = append(v.Fields, x)
+			view.Fields = append(view.Fields, x)
 		}
-		out.Changed = append(out.Changed, v)
+		out.Changed = append(out.Changed, view)
 	}
 	return out
 }

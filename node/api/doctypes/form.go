@@ -30,52 +30,52 @@ func fieldTypeOptions(selected doc.FieldType, inTable bool) []ui.Option {
 }
 
 // typeFormView converts a type to the view model of its edit form.
-func typeFormView(t doc.Type) ui.TypeEdit {
+func typeFormView(docType doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
-		Name: t.Name, Caption: t.Title, Keywords: strings.Join(t.Keywords, ", "), Checks: strings.Join(t.Checks, "\n"), TwoFrom: t.TwoFrom,
-		Fields: fieldFormViews(t.Fields, "", t.Needs),
+		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"), TwoFrom: docType.TwoFrom,
+		Fields: fieldFormViews(docType.Fields, "", docType.Needs),
 	}
 }
 
-// fieldFormViews converts fields to rows of the edit form. under is the key prefix of a table's columns; needs,
+// fieldFormViews converts fields to rows of the edit form. keyPrefix is set for a table's columns; isNeeded,
 // which may be nil, reports whether a field is required for automatic approval.
-func fieldFormViews(fields []doc.FieldSpec, under string, needs func(string) bool) []ui.FieldEdit {
+func fieldFormViews(fields []doc.FieldSpec, keyPrefix string, isNeeded func(string) bool) []ui.FieldEdit {
 	var out []ui.FieldEdit
 	for i, f := range fields {
-		key := under + strconv.Itoa(i)
-		v := ui.FieldEdit{
-			Key: key, Name: f.Name, Title: f.Title, Kinds: fieldTypeOptions(f.Type, under != ""), Table: f.Type == doc.Table,
-			Required: f.Required, Needed: needs != nil && needs(f.Name), Repeated: f.Repeated, Labels: strings.Join(f.Labels, ", "), Pattern: f.Pattern, Hint: f.Hint,
+		key := keyPrefix + strconv.Itoa(i)
+		view := ui.FieldEdit{
+			Key: key, Name: f.Name, Title: f.Title, Kinds: fieldTypeOptions(f.Type, keyPrefix != ""), Table: f.Type == doc.Table,
+			Required: f.Required, Needed: isNeeded != nil && isNeeded(f.Name), Repeated: f.Repeated, Labels: strings.Join(f.Labels, ", "), Pattern: f.Pattern, Hint: f.Hint,
 		}
-		if v.Title == "" {
-			v.Title = titleFromName(f.Name)
+		if view.Title == "" {
+			view.Title = titleFromName(f.Name)
 		}
-		if v.Table {
-			v.Columns = fieldFormViews(f.Columns, key+".", nil)
+		if view.Table {
+			view.Columns = fieldFormViews(f.Columns, key+".", nil)
 		}
-		out = append(out, v)
+		out = append(out, view)
 	}
 	return out
 }
 
 // parseTypeForm builds a type from the submitted form. Whatever the form does not show, such as a field's aliases,
 // is copied from base, and unedited labels are preserved exactly.
-func parseTypeForm(v url.Values, base doc.Type) doc.Type {
+func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 	t := base
-	t.Title = strings.TrimSpace(v.Get("title"))
+	t.Title = strings.TrimSpace(form.Get("title"))
 	if t.Name == "" {
 		t.Name = slug(t.Title, nil)
 	}
-	t.Keywords = parseWordList(v.Get("keywords"), base.Keywords)
+	t.Keywords = parseWordList(form.Get("keywords"), base.Keywords)
 	t.Checks = nil
-	for _, line := range strings.Split(v.Get("checks"), "\n") {
+	for _, line := range strings.Split(form.Get("checks"), "\n") {
 		if line = strings.Join(strings.Fields(line), ""); line != "" {
 			t.Checks = append(t.Checks, line)
 		}
 	}
-	t.TwoFrom = strings.TrimSpace(v.Get("two_people_from"))
+	t.TwoFrom = strings.TrimSpace(form.Get("two_people_from"))
 	var needed []string
-	t.Fields, needed = parseFieldRows(v, "", base.Fields)
+	t.Fields, needed = parseFieldRows(form, "", base.Fields)
 	switch t.Needed = needed; {
 	case len(base.Needed) == 0 && len(needed) == len(t.Fields):
 		t.Needed = nil // all fields, including those added later
@@ -89,21 +89,21 @@ func parseTypeForm(v url.Values, base doc.Type) doc.Type {
 // fields is refused by validation and not cut short.
 const maxFields = 1000
 
-// parseFieldRows parses the form's field rows under a key prefix, taking hidden properties from base. It also
+// parseFieldRows parses the form's field rows under keyPrefix, taking hidden properties from base. It also
 // returns the names of the fields required for automatic approval.
-func parseFieldRows(v url.Values, under string, base []doc.FieldSpec) (out []doc.FieldSpec, needed []string) {
+func parseFieldRows(form url.Values, keyPrefix string, base []doc.FieldSpec) (out []doc.FieldSpec, needed []string) {
 	taken := map[string]bool{}
 	for i := range maxFields {
-		at := "f." + under + strconv.Itoa(i) + "."
-		title := strings.TrimSpace(v.Get(at + "title"))
-		if !v.Has(at + "title") {
+		position := "f." + keyPrefix + strconv.Itoa(i) + "."
+		title := strings.TrimSpace(form.Get(position + "title"))
+		if !form.Has(position + "title") {
 			break
 		}
-		if title == "" && v.Get(at+"was") == "" {
+		if title == "" && form.Get(position+"was") == "" {
 			continue // the empty row at the end
 		}
 		f := doc.FieldSpec{}
-		if j := slices.IndexFunc(base, func(b doc.FieldSpec) bool { return b.Name == v.Get(at+"was") }); j >= 0 {
+		if j := slices.IndexFunc(base, func(b doc.FieldSpec) bool { return b.Name == form.Get(position+"was") }); j >= 0 {
 			f = base[j]
 		}
 		if f.Name == "" {
@@ -113,14 +113,14 @@ func parseFieldRows(v url.Values, under string, base []doc.FieldSpec) (out []doc
 		if title != titleFromName(f.Name) || f.Title != "" {
 			f.Title = title
 		}
-		f.Type = doc.FieldType(v.Get(at + "kind"))
-		f.Labels = parseWordList(v.Get(at+"labels"), f.Labels)
-		f.Required, f.Repeated, f.Pattern, f.Hint = v.Has(at+"required"), v.Has(at+"repeated"), strings.TrimSpace(v.Get(at+"pattern")), strings.TrimSpace(v.Get(at+"hint"))
+		f.Type = doc.FieldType(form.Get(position + "kind"))
+		f.Labels = parseWordList(form.Get(position+"labels"), f.Labels)
+		f.Required, f.Repeated, f.Pattern, f.Hint = form.Has(position+"required"), form.Has(position+"repeated"), strings.TrimSpace(form.Get(position+"pattern")), strings.TrimSpace(form.Get(position+"hint"))
 		f.Optional = f.Optional && !f.Required
-		if v.Has(at + "needed") {
+		if form.Has(position + "needed") {
 			needed = append(needed, f.Name)
 		}
-		columns, _ := parseFieldRows(v, under+strconv.Itoa(i)+".", f.Columns)
+		columns, _ := parseFieldRows(form, keyPrefix+strconv.Itoa(i)+".", f.Columns)
 		if f.Columns = columns; f.Type != doc.Table {
 			f.Columns = nil
 		} else if len(columns) == 0 {
@@ -131,15 +131,15 @@ func parseFieldRows(v url.Values, under string, base []doc.FieldSpec) (out []doc
 	return out, needed
 }
 
-// parseWordList splits typed at commas and line breaks, dropping duplicates. If typed is just the unedited
+// parseWordList splits input at commas and line breaks, dropping duplicates. If input is just the unedited
 // rendering of before, it returns before.
-func parseWordList(typed string, before []string) []string {
-	typed = strings.ReplaceAll(typed, "\r\n", "\n")
-	if typed == strings.Join(before, ", ") {
+func parseWordList(input string, before []string) []string {
+	input = strings.ReplaceAll(input, "\r\n", "\n")
+	if input == strings.Join(before, ", ") {
 		return before
 	}
 	var out []string
-	for _, w := range strings.FieldsFunc(typed, func(r rune) bool { return r == ',' || r == '\n' }) {
+	for _, w := range strings.FieldsFunc(input, func(r rune) bool { return r == ',' || r == '\n' }) {
 		if w = strings.TrimSpace(w); w != "" && !slices.Contains(out, w) {
 			out = append(out, w)
 		}
@@ -169,8 +169,8 @@ var checkTermPattern = regexp.MustCompile(`^([a-z][a-z0-9_]*)\??$`)
 
 // validateSumChecks returns an error if one of the type's sum checks is malformed or names a field that is not an
 // amount.
-func validateSumChecks(t doc.Type) error {
-	for _, c := range t.Checks {
+func validateSumChecks(docType doc.Type) error {
+	for _, c := range docType.Checks {
 		left, right, ok := strings.Cut(strings.Replace(c, "~=", "=", 1), "=")
 		if !ok {
 			return doc.Errorf(doc.Invalid, "check %q: write a sum of fields, such as net+tax=total", c)
@@ -180,7 +180,7 @@ func validateSumChecks(t doc.Type) error {
 			if m == nil {
 				return doc.Errorf(doc.Invalid, "check %q: %q is not a valid field name", c, name)
 			}
-			if f, ok := t.Field(m[1]); !ok || f.Type != doc.Money {
+			if f, ok := docType.Field(m[1]); !ok || f.Type != doc.Money {
 				return doc.Errorf(doc.Invalid, "check %q: there is no amount called %q", c, m[1])
 			}
 		}

@@ -15,33 +15,33 @@ import (
 // newTypePage renders the form for a new type. The fields come from the user's description, or else from an LLM's
 // description of the first example document. With examples, the fields get the labels found there and the
 // extracted values are shown beside them.
-func (p handlers) newTypePage(r *api.Request) error {
+func (h handlers) newTypePage(r *api.Request) error {
 	examples := exampleIDs(r)
 	text := r.Query("describe")
 	if text == "" && len(examples) > 0 && r.Who().May(auth.Read) {
-		d, err := p.documents.Get(r.Context(), examples[0])
+		rec, err := h.documents.Get(r.Context(), examples[0])
 		if err != nil {
 			return err
 		}
-		if d.Result != nil && d.Result.Guess != nil {
-			text = d.Result.Guess.About
+		if rec.Result != nil && rec.Result.Guess != nil {
+			text = rec.Result.Guess.About
 		}
 	}
 	text = text[:min(len(text), maxDescription)]
 	view := ui.TypeEdit{New: true}
 	if text != "" {
 		draft := parseDescription(text)
-		var with ui.TypeEdit
+		var outcome ui.TypeEdit
 		if len(examples) > 0 && len(draft.Fields) > 0 && r.Who().May(auth.Read) {
 			r.AuditViews(examples...)
-			draft, with = p.refineWithExamples(r, draft, examples)
+			draft, outcome = h.refineWithExamples(r, draft, examples)
 		}
 		view = typeFormView(draft)
-		view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", with.Trial, with.Tried, with.Error
+		view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", outcome.Trial, outcome.Tried, outcome.Error
 	}
 	view.Describe, view.Described = true, text
 	if len(examples) == 0 && r.Who().May(auth.Read) {
-		latest, err := p.documents.List(r.Context(), doc.Query{Limit: maxExampleCandidates})
+		latest, err := h.documents.List(r.Context(), doc.Query{Limit: maxExampleCandidates})
 		if err != nil {
 			return err
 		}
@@ -51,16 +51,16 @@ func (p handlers) newTypePage(r *api.Request) error {
 			}
 		}
 	}
-	return p.renderForm(r, view)
+	return h.renderForm(r, view)
 }
 
 const maxDescription = 4000 // bytes
 
 // refineWithExamples adds the labels found in the examples to a described type and runs a dry run on them. It
 // returns the refined draft and a view with the result or an error.
-func (p handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit) {
+func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit) {
 	draft.Name = slug(draft.Title, nil)
-	wrong := func(err error) (doc.Type, ui.TypeEdit) {
+	fail := func(err error) (doc.Type, ui.TypeEdit) {
 		text, err := r.FormError(err)
 		if err != nil {
 			text = ""
@@ -68,19 +68,19 @@ func (p handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []
 		return draft, ui.TypeEdit{Error: text}
 	}
 	for _, id := range examples {
-		better, err := p.dryRunner.Draft(r.Context(), draft, id)
+		refined, err := h.dryRunner.Draft(r.Context(), draft, id)
 		if err != nil {
-			return wrong(err)
+			return fail(err)
 		}
-		draft = better
+		draft = refined
 	}
 	if draft.Title == "" {
 		return draft, ui.TypeEdit{}
 	}
 	draft.Fields = normaliseLikeForm(draft.Fields)
-	trial, err := p.dryRun(r, draft, "", examples)
+	trial, err := h.dryRun(r, draft, "", examples)
 	if err != nil {
-		return wrong(err)
+		return fail(err)
 	}
 	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()}
 }
@@ -125,15 +125,15 @@ func exampleIDs(r *api.Request) []doc.ID {
 }
 
 // examplePages returns the pages of the example documents on which the user can click values.
-func (p handlers) examplePages(r *api.Request) ([]ui.ExampleSheet, error) {
+func (h handlers) examplePages(r *api.Request) ([]ui.ExampleSheet, error) {
 	var out []ui.ExampleSheet
 	for _, id := range exampleIDs(r) {
-		d, err := p.documents.Get(r.Context(), id)
+		rec, err := h.documents.Get(r.Context(), id)
 		if err != nil {
 			return nil, err
 		}
-		s := ui.ExampleSheet{ID: string(id), Name: d.Name, Pages: []int{1}}
-		for n := 2; d.Result != nil && n <= min(d.Result.Pages, maxExamplePages); n++ {
+		s := ui.ExampleSheet{ID: string(id), Name: rec.Name, Pages: []int{1}}
+		for n := 2; rec.Result != nil && n <= min(rec.Result.Pages, maxExamplePages); n++ {
 			s.Pages = append(s.Pages, n)
 		}
 		out = append(out, s)
@@ -142,25 +142,25 @@ func (p handlers) examplePages(r *api.Request) ([]ui.ExampleSheet, error) {
 }
 
 // reprocessAfterSave reprocesses a new type's examples as that type, and the waiting documents that may be of type
-// t, if the caller is permitted to. It then redirects.
-func (p handlers) reprocessAfterSave(r *api.Request, t doc.Type, fresh bool) error {
+// docType, if the caller is permitted to. It then redirects.
+func (h handlers) reprocessAfterSave(r *api.Request, docType doc.Type, isNew bool) error {
 	if !r.Who().May(auth.Retry) {
-		return r.Redirect("/types/" + t.Name)
+		return r.Redirect("/types/" + docType.Name)
 	}
-	next, by := "/types/"+t.Name, r.Who().String()
+	next, by := "/types/"+docType.Name, r.Who().String()
 	var examples []doc.ID
-	if fresh {
+	if isNew {
 		examples = exampleIDs(r)
 	}
 	for i, id := range examples {
-		if _, err := p.documents.Retry(r.Context(), id, api.RetryOptions{Type: t.Name, By: by}); err != nil && doc.CodeOf(err) != doc.Conflict { // Conflict: already being processed
+		if _, err := h.documents.Retry(r.Context(), id, api.RetryOptions{Type: docType.Name, By: by}); err != nil && doc.CodeOf(err) != doc.Conflict { // Conflict: already being processed
 			return err
 		}
 		if i == 0 {
 			next = "/documents/" + string(id)
 		}
 	}
-	n, err := p.dryRunner.ReadAgain(r.Context(), t.Name, by, examples...)
+	n, err := h.dryRunner.ReadAgain(r.Context(), docType.Name, by, examples...)
 	if err != nil {
 		return err
 	}

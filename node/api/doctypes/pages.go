@@ -11,8 +11,8 @@ import (
 
 func (s *server) typePages() []api.Route {
 	return []api.Route{
-		{Method: "GET", Path: "/types", Perm: auth.TypesRead, Handle: s.typesPage, Page: true, Summary: "document types"},
-		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Handle: s.typePage, Page: true, Summary: "one document type"},
+		{Method: "GET", Path: "/types", Perm: auth.TypesRead, Handle: s.typesPage, Page: true, Summary: "List document types"},
+		{Method: "GET", Path: "/types/:type", Perm: auth.TypesRead, Handle: s.typePage, Page: true, Summary: "Show a document type"},
 	}
 }
 

@@ -23,11 +23,11 @@ var channels = []string{"http", "folder", "cli", "archive", "batch"}
 
 func (s *server) documentPages() []api.Route {
 	return []api.Route{
-		{Method: "GET", Path: "/", Perm: auth.Known, Handle: s.overviewPage, Page: true, Summary: "overview"},
-		{Method: "POST", Path: "/upload", Perm: auth.Submit, Action: "document.submit", Handle: s.uploadForm, Page: true, Long: true, Upload: fiber.MIMEMultipartForm, Summary: "add files"},
-		{Method: "GET", Path: "/documents", Perm: auth.Read, Sees: api.ActionSearch, Handle: s.documentsPage, Page: true, Summary: "documents"},
-		{Method: "GET", Path: "/documents/:id", Perm: auth.Read, Sees: "document.view", Handle: s.documentPage, Page: true, Summary: "one document"},
-		{Method: "POST", Path: "/documents/:id/retry", Perm: auth.Retry, Action: "document.retry", Handle: s.retryForm, Page: true, Summary: "read again"},
+		{Method: "GET", Path: "/", Perm: auth.Known, Handle: s.overviewPage, Page: true, Summary: "Show the overview"},
+		{Method: "POST", Path: "/upload", Perm: auth.Submit, Action: "document.submit", Handle: s.uploadForm, Page: true, Long: true, Upload: fiber.MIMEMultipartForm, Summary: "Upload files"},
+		{Method: "GET", Path: "/documents", Perm: auth.Read, Sees: api.ActionSearch, Handle: s.documentsPage, Page: true, Summary: "List documents"},
+		{Method: "GET", Path: "/documents/:id", Perm: auth.Read, Sees: "document.view", Handle: s.documentPage, Page: true, Summary: "Show a document"},
+		{Method: "POST", Path: "/documents/:id/retry", Perm: auth.Retry, Action: "document.retry", Handle: s.retryForm, Page: true, Summary: "Reprocess a document"},
 	}
 }
 

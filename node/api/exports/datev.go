@@ -25,13 +25,13 @@ type DatevPages struct {
 }
 
 // Routes returns the routes of the DATEV pages.
-func (b DatevPages) Routes() []api.Route {
+func (h DatevPages) Routes() []api.Route {
 	month := []api.Query{{Name: "month", About: "Month of the invoices (YYYY-MM). Default: the previous month."}}
 	return []api.Route{
-		{Method: "GET", Path: "/datev", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "bookings of a month for DATEV, and what is missing", Query: month, Handle: b.monthPage},
-		{Method: "POST", Path: "/datev", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.set", Summary: "set whose bookings these are", Handle: b.saveSettings},
-		{Method: "POST", Path: "/datev/vendors", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.vendors", Summary: "give suppliers their accounts", Handle: b.saveSupplierAccounts},
-		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "document.export", Page: true, Long: true, Summary: "the file for DATEV", Query: month, Handle: b.downloadBatch},
+		{Method: "GET", Path: "/datev", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "Preview a month's DATEV bookings", Query: month, Handle: h.monthPage},
+		{Method: "POST", Path: "/datev", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.set", Summary: "Save the DATEV settings", Handle: h.saveSettings},
+		{Method: "POST", Path: "/datev/vendors", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.vendors", Summary: "Set the suppliers' DATEV accounts", Handle: h.saveSupplierAccounts},
+		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "document.export", Page: true, Long: true, Summary: "Download the DATEV file", Query: month, Handle: h.downloadBatch},
 	}
 }
 
@@ -39,58 +39,58 @@ const monthLayout = "2006-01"
 
 // monthSelection returns the requested month (by default the previous one), the query for its invoices, and the
 // DATEV settings for its fiscal year.
-func (b DatevPages) monthSelection(r *api.Request) (month time.Time, q doc.Query, set doc.Datev, err error) {
+func (h DatevPages) monthSelection(r *api.Request) (month time.Time, q doc.Query, settings doc.Datev, err error) {
 	now := time.Now()
 	month = time.Date(now.Year(), now.Month()-1, 1, 0, 0, 0, 0, time.UTC)
-	if said := r.Query("month"); said != "" {
-		if month, err = time.Parse(monthLayout, said); err != nil {
-			return month, q, set, doc.Errorf(doc.Invalid, "%q is not a valid month: use the format 2026-11", said)
+	if monthText := r.Query("month"); monthText != "" {
+		if month, err = time.Parse(monthLayout, monthText); err != nil {
+			return month, q, settings, doc.Errorf(doc.Invalid, "%q is not a valid month: use the format 2026-11", monthText)
 		}
 	}
 	q.IssuedFrom, q.IssuedTo = month.Format(time.DateOnly), month.AddDate(0, 1, -1).Format(time.DateOnly)
-	set, err = b.Settings.Load()
-	return month, q, datev.ForFinancialYear(set, month), err
+	settings, err = h.Settings.Load()
+	return month, q, datev.ForFinancialYear(settings, month), err
 }
 
 // monthPage renders a month's bookings, the suppliers that lack an account, and the invoices that cannot be
 // booked.
-func (b DatevPages) monthPage(r *api.Request) error {
-	month, q, set, err := b.monthSelection(r)
+func (h DatevPages) monthPage(r *api.Request) error {
+	month, q, set, err := h.monthSelection(r)
 	if err != nil {
 		return err
 	}
-	v := ui.Datev{Frame: r.Frame("documents"), Month: month.Format(monthLayout), Set: set.Consultant > 0, Year: set.Year, Expense: set.Expense, Keys: set.Keys == nil}
-	if !v.Set {
-		v.Year = month.Format("2006") + "-01-01"
-		return r.Render(ui.PageDatev, v)
+	view := ui.Datev{Frame: r.Frame("documents"), Month: month.Format(monthLayout), Set: set.Consultant > 0, Year: set.Year, Expense: set.Expense, Keys: set.Keys == nil}
+	if !view.Set {
+		view.Year = month.Format("2006") + "-01-01"
+		return r.Render(ui.PageDatev, view)
 	}
-	v.Consultant, v.Client = strconv.Itoa(set.Consultant), strconv.Itoa(set.Client)
-	bookings, left, err := datev.Preview(r.Context(), b.Documents, q, set)
+	view.Consultant, view.Client = strconv.Itoa(set.Consultant), strconv.Itoa(set.Client)
+	bookings, unbookable, err := datev.Preview(r.Context(), h.Documents, q, set)
 	if err != nil {
 		return err
 	}
-	v.Bookings = bookings
-	for _, l := range left {
+	view.Bookings = bookings
+	for _, l := range unbookable {
 		if l.Why == datev.NoAccount && l.Vendor != "" {
-			if i := slices.IndexFunc(v.Vendors, func(x ui.DatevVendor) bool { return x.Name == l.Vendor && x.TaxID == l.TaxID }); i >= 0 {
-				v.Vendors[i].Invoices++
+			if i := slices.IndexFunc(view.Vendors, func(x ui.DatevVendor) bool { return x.Name == l.Vendor && x.TaxID == l.TaxID }); i >= 0 {
+				view.Vendors[i].Invoices++
 			} else {
-				v.Vendors = append(v.Vendors, ui.DatevVendor{Name: l.Vendor, TaxID: l.TaxID, Invoices: 1})
+				view.Vendors = append(view.Vendors, ui.DatevVendor{Name: l.Vendor, TaxID: l.TaxID, Invoices: 1})
 			}
 			continue
 		}
 		name := string(l.Document)
-		if rec, err := b.Documents.Get(r.Context(), l.Document); err == nil && rec.Name != "" {
+		if rec, err := h.Documents.Get(r.Context(), l.Document); err == nil && rec.Name != "" {
 			name = rec.Name
 		}
-		v.Left = append(v.Left, ui.DatevLeft{ID: string(l.Document), Name: name, Why: string(l.Why)})
+		view.Left = append(view.Left, ui.DatevLeft{ID: string(l.Document), Name: name, Why: string(l.Why)})
 	}
-	return r.Render(ui.PageDatev, v)
+	return r.Render(ui.PageDatev, view)
 }
 
 // saveSettings stores the form's consultant and client numbers, fiscal year, default expense account and tax key
 // option.
-func (b DatevPages) saveSettings(r *api.Request) error {
+func (h DatevPages) saveSettings(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
 		return err
@@ -102,7 +102,7 @@ func (b DatevPages) saveSettings(r *api.Request) error {
 		}
 		return n
 	}
-	err = b.Settings.Change(r.Context(), func(set *doc.Datev) {
+	err = h.Settings.Change(r.Context(), func(set *doc.Datev) {
 		set.Consultant, set.Client, set.Year, set.Expense = number("consultant"), number("client"), form.Get("year"), form.Get("expense")
 		if set.Keys = nil; form.Get("keys") == "" {
 			set.Keys = map[string]string{}
@@ -115,7 +115,7 @@ func (b DatevPages) saveSettings(r *api.Request) error {
 }
 
 // saveSupplierAccounts stores the creditor and expense accounts that the form assigns to suppliers.
-func (b DatevPages) saveSupplierAccounts(r *api.Request) error {
+func (h DatevPages) saveSupplierAccounts(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
 		return err
@@ -124,7 +124,7 @@ func (b DatevPages) saveSupplierAccounts(r *api.Request) error {
 	if len(ids) != len(names) || len(accounts) != len(names) || len(expenses) != len(names) {
 		return doc.Errorf(doc.Invalid, "each supplier needs its name, tax number and accounts, which may be empty")
 	}
-	err = b.Settings.Change(r.Context(), func(set *doc.Datev) {
+	err = h.Settings.Change(r.Context(), func(set *doc.Datev) {
 		for i, account := range accounts {
 			if account != "" {
 				datev.SetVendor(set, doc.DatevVendor{Name: names[i], TaxID: ids[i], Account: account, Expense: expenses[i]})
@@ -143,13 +143,13 @@ func (b DatevPages) saveSupplierAccounts(r *api.Request) error {
 
 // downloadBatch sends the month's DATEV batch file. It skips invoices that cannot be booked, which the page has
 // already listed.
-func (b DatevPages) downloadBatch(r *api.Request) error {
-	month, q, set, err := b.monthSelection(r)
+func (h DatevPages) downloadBatch(r *api.Request) error {
+	month, q, set, err := h.monthSelection(r)
 	if err != nil {
 		return err
 	}
 	set.Skip = true
-	raw, err := datev.Batch(r.Context(), b.Documents, q, set)
+	raw, err := datev.Batch(r.Context(), h.Documents, q, set)
 	if err != nil {
 		return err
 	}

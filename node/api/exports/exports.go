@@ -16,8 +16,8 @@ import (
 // Exports generates export files.
 type Exports interface {
 	// Export prepares a file, and write produces its content. A human-readable export translates its labels with
-	// say. Errors: Invalid, NotFound (no such type).
-	Export(ctx context.Context, ask doc.Export, say func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
+	// translate. Errors: Invalid, NotFound (no such type).
+	Export(ctx context.Context, export doc.Export, translate func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
 	// UBL returns a document as a UBL e-invoice. Errors: NotFound, Conflict (not processed yet), Invalid (not an
 	// invoice, or a value is missing; the message names it).
 	UBL(ctx context.Context, id doc.ID) ([]byte, error)
@@ -26,7 +26,7 @@ type Exports interface {
 }
 
 // Routes returns the API routes for tabular, DATEV and UBL exports.
-func Routes(x Exports) []api.Route {
+func Routes(exports Exports) []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: "application/octet-stream",
 		Summary: "Export documents as CSV, Excel, JSON Lines or Parquet",
@@ -36,11 +36,11 @@ func Routes(x Exports) []api.Route {
 			if err != nil {
 				return err
 			}
-			ask := doc.Export{Format: doc.ExportFormat(r.Query("format")), Query: q, Table: r.Query("table"), After: doc.ID(r.Query("after")), Sure: r.Query("sure") == "true", Readable: r.Query("readable") == "true"}
-			if ask.Format == "" {
-				ask.Format = doc.ExportCSV
+			export := doc.Export{Format: doc.ExportFormat(r.Query("format")), Query: q, Table: r.Query("table"), After: doc.ID(r.Query("after")), Sure: r.Query("sure") == "true", Readable: r.Query("readable") == "true"}
+			if export.Format == "" {
+				export.Format = doc.ExportCSV
 			}
-			f, write, err := x.Export(r.Context(), ask, r.LabelTranslator(r.Query("language")))
+			f, write, err := exports.Export(r.Context(), export, r.LabelTranslator(r.Query("language")))
 			if err != nil {
 				return err
 			}
@@ -55,7 +55,7 @@ func Routes(x Exports) []api.Route {
 			if err != nil {
 				return err
 			}
-			raw, err := x.Datev(r.Context(), q, *r.Input().(*doc.Datev))
+			raw, err := exports.Datev(r.Context(), q, *r.Input().(*doc.Datev))
 			if err != nil {
 				return err
 			}
@@ -66,7 +66,7 @@ func Routes(x Exports) []api.Route {
 		Method: "GET", Path: "/api/v1/documents/:id/ubl", Perm: auth.Read, Sees: "document.export", Media: "application/xml",
 		Summary: "Export an invoice as a UBL e-invoice",
 		Handle: func(r *api.Request) error {
-			raw, err := x.UBL(r.Context(), r.Document())
+			raw, err := exports.UBL(r.Context(), r.Document())
 			if err != nil {
 				return err
 			}

@@ -16,9 +16,9 @@ type Form struct {
 	Path, Action, Summary string
 	Perm                  auth.Permission
 	// Do processes the submitted values and returns the URL to redirect to, or "" if it rendered a page itself.
-	Do func(r *api.Request, typed url.Values) (next string, err error)
+	Do func(r *api.Request, form url.Values) (next string, err error)
 	// Again renders the form's page again, with the submitted values and the error message.
-	Again func(r *api.Request, typed url.Values, wrong string) error
+	Again func(r *api.Request, form url.Values, errorMessage string) error
 }
 
 // Route returns the POST route that handles the form.
@@ -28,17 +28,17 @@ func (f Form) Route() api.Route {
 
 // handle runs Do and redirects, or calls Again if Do returns an error that the user can correct.
 func (f Form) handle(r *api.Request) error {
-	typed, err := r.Form()
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	next, err := f.Do(r, typed)
+	next, err := f.Do(r, form)
 	if err != nil {
-		wrong, err := r.FormError(err)
+		errorMessage, err := r.FormError(err)
 		if err != nil {
 			return err
 		}
-		return f.Again(r, typed, wrong)
+		return f.Again(r, form, errorMessage)
 	}
 	if next == "" {
 		return nil

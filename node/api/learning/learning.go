@@ -33,27 +33,27 @@ type handlers struct {
 	displayName func(by string) string
 }
 
-// Routes returns the routes for accuracy targets and models. named returns the display name of the principal who
+// Routes returns the routes for accuracy targets and models. displayName returns the display name of the principal who
 // chose a model.
-func Routes(types api.Types, models api.Models, curve Curve, named func(by string) string) []api.Route {
-	p := handlers{types, models, curve, named}
+func Routes(types api.Types, models api.Models, curve Curve, displayName func(by string) string) []api.Route {
+	h := handlers{types, models, curve, displayName}
 	return []api.Route{
-		{Method: "GET", Path: "/types/:type/targets", Perm: auth.TypesRead, Page: true, Summary: "targets of a type", Handle: p.targetsPage},
-		forms.Form{Path: "/types/:type/targets", Perm: auth.Learn, Action: "targets.put", Summary: "set the target of a type", Do: p.setTarget,
-			Again: func(r *api.Request, _ url.Values, wrong string) error { return p.renderTargets(r, wrong) }}.Route(),
-		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "models of a type", Handle: p.modelsPage},
-		{Method: "POST", Path: "/types/:type/models", Perm: auth.Learn, Page: true, Action: "model.activate", Summary: "use another model, or train one", Handle: p.activateOrTrain},
-		{Method: "GET", Path: "/api/v1/types/:type/targets/curve", Perm: auth.TypesRead, Summary: "Compare accuracy targets", Answer: doc.TargetCurve{}, Handle: p.getCurve},
+		{Method: "GET", Path: "/types/:type/targets", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's accuracy targets", Handle: h.targetsPage},
+		forms.Form{Path: "/types/:type/targets", Perm: auth.Learn, Action: "targets.put", Summary: "Set an accuracy target", Do: h.setTarget,
+			Again: func(r *api.Request, _ url.Values, errorMessage string) error { return h.renderTargets(r, errorMessage) }}.Route(),
+		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's models", Handle: h.modelsPage},
+		{Method: "POST", Path: "/types/:type/models", Perm: auth.Learn, Page: true, Action: "model.activate", Summary: "Activate or train a model", Handle: h.activateOrTrain},
+		{Method: "GET", Path: "/api/v1/types/:type/targets/curve", Perm: auth.TypesRead, Summary: "Compare accuracy targets", Answer: doc.TargetCurve{}, Handle: h.getCurve},
 	}
 }
 
 // getCurve responds with the accuracy target curve of the type in the path as JSON.
-func (p handlers) getCurve(r *api.Request) error {
+func (h handlers) getCurve(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
 	}
-	out, err := p.curve(r.Context(), name)
+	out, err := h.curve(r.Context(), name)
 	if err != nil {
 		return err
 	}
@@ -61,36 +61,36 @@ func (p handlers) getCurve(r *api.Request) error {
 }
 
 // typeFromPath returns the name and display title of the document type in the path.
-func (p handlers) typeFromPath(r *api.Request) (name, caption string, err error) {
+func (h handlers) typeFromPath(r *api.Request) (name, title string, err error) {
 	if name, err = r.Param("type"); err != nil {
 		return "", "", err
 	}
-	t, err := p.types.Get(r.Context(), name)
-	if caption = t.Title; caption == "" {
-		caption = name
+	t, err := h.types.Get(r.Context(), name)
+	if title = t.Title; title == "" {
+		title = name
 	}
-	return name, caption, err
+	return name, title, err
 }
 
 // targetsPage renders the accuracy targets page.
-func (p handlers) targetsPage(r *api.Request) error { return p.renderTargets(r, "") }
+func (h handlers) targetsPage(r *api.Request) error { return h.renderTargets(r, "") }
 
-// renderTargets renders a type's possible accuracy targets with their review effort, and the error message wrong
+// renderTargets renders a type's possible accuracy targets with their review effort, and errorMessage
 // if it is not empty.
-func (p handlers) renderTargets(r *api.Request, wrong string) error {
-	name, caption, err := p.typeFromPath(r)
+func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
+	name, title, err := h.typeFromPath(r)
 	if err != nil {
 		return err
 	}
-	c, err := p.curve(r.Context(), name)
+	c, err := h.curve(r.Context(), name)
 	if err != nil {
 		return err
 	}
-	report, err := p.models.Targets(r.Context(), name)
+	report, err := h.models.Targets(r.Context(), name)
 	if err != nil {
 		return err
 	}
-	view := ui.Targets{Frame: r.Frame(menuSection), Name: name, Caption: caption, Error: wrong, Documents: c.Documents, Done: r.Query("done") != ""}
+	view := ui.Targets{Frame: r.Frame(menuSection), Name: name, Caption: title, Error: errorMessage, Documents: c.Documents, Done: r.Query("done") != ""}
 	for i, s := range c.Steps {
 		v := ui.TargetStep{
 			Value: strconv.FormatFloat(s.Precision, 'g', -1, 64), Wrong: formatPerMille(1 - s.Precision), Through: s.Through, Holds: s.Holds, Missing: s.Missing,
@@ -122,37 +122,37 @@ func formatPerMille(share float64) string {
 
 // setTarget sets a type's default accuracy target, or removes a field's own target, and returns the URL to
 // redirect to.
-func (p handlers) setTarget(r *api.Request, typed url.Values) (string, error) {
+func (h handlers) setTarget(r *api.Request, form url.Values) (string, error) {
 	name, err := r.Param("type")
 	if err != nil {
 		return "", err
 	}
-	report, err := p.models.Targets(r.Context(), name)
+	report, err := h.models.Targets(r.Context(), name)
 	if err != nil {
 		return "", err
 	}
 	targets := report.Targets
-	if field := typed.Get("drop"); field != "" {
+	if field := form.Get("drop"); field != "" {
 		delete(targets.Fields, field)
-	} else if targets.Default.Precision, err = strconv.ParseFloat(typed.Get("precision"), 64); err != nil {
+	} else if targets.Default.Precision, err = strconv.ParseFloat(form.Get("precision"), 64); err != nil {
 		return "", doc.Errorf(doc.Invalid, "choose a target")
 	}
-	_, err = p.models.PutTargets(r.Context(), name, targets, r.Who().String())
+	_, err = h.models.PutTargets(r.Context(), name, targets, r.Who().String())
 	return "/types/" + name + "/targets?done=1", err
 }
 
 // modelsPage renders the extraction models of the type in the path and the state of their training.
-func (p handlers) modelsPage(r *api.Request) error {
-	name, caption, err := p.typeFromPath(r)
+func (h handlers) modelsPage(r *api.Request) error {
+	name, title, err := h.typeFromPath(r)
 	if err != nil {
 		return err
 	}
-	all, err := p.models.Models(r.Context(), name)
+	all, err := h.models.Models(r.Context(), name)
 	if err != nil {
 		return err
 	}
 	view := ui.Models{
-		Frame: r.Frame(menuSection), Name: name, Caption: caption, Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
+		Frame: r.Frame(menuSection), Name: name, Caption: title, Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
 		State: all.Training.State, Done: all.Training.Done, Of: all.Training.Of, Waiting: all.Training.Reviews,
 	}
 	for i, m := range all.Models {
@@ -161,7 +161,7 @@ func (p handlers) modelsPage(r *api.Request) error {
 			v.Use = doc.AsShipped
 		}
 		if by, ok := strings.CutPrefix(m.Why, "chosen by "); ok {
-			v.Why, v.By = "", p.displayName(by)
+			v.Why, v.By = "", h.displayName(by)
 		}
 		if g := m.Gain; g != nil {
 			v.Compared, v.Right, v.Before = g.Fields, g.Right, g.Before
@@ -175,19 +175,19 @@ func (p handlers) modelsPage(r *api.Request) error {
 }
 
 // activateOrTrain activates the form's model, or starts training a new one, and redirects to the models page.
-func (p handlers) activateOrTrain(r *api.Request) error {
+func (h handlers) activateOrTrain(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
 	}
-	v, err := r.Form()
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	if v.Get("do") == "train" {
-		_, err = p.models.Train(r.Context(), name, r.Who().String())
+	if form.Get("do") == "train" {
+		_, err = h.models.Train(r.Context(), name, r.Who().String())
 	} else {
-		_, err = p.models.Activate(r.Context(), name, v.Get("model"), r.Who().String())
+		_, err = h.models.Activate(r.Context(), name, form.Get("model"), r.Who().String())
 	}
 	if err != nil {
 		return err

@@ -19,29 +19,29 @@ type TrackingListener struct {
 	open map[*Conn]struct{}
 }
 
-// NewTrackingListener wraps ln. A write to one of its connections fails if it does not complete within stall.
-func NewTrackingListener(ln net.Listener, stall time.Duration) *TrackingListener {
-	return &TrackingListener{Listener: ln, stall: stall, open: map[*Conn]struct{}{}}
+// NewTrackingListener wraps ln. A write to one of its connections fails if it does not complete within timeout.
+func NewTrackingListener(ln net.Listener, timeout time.Duration) *TrackingListener {
+	return &TrackingListener{Listener: ln, stall: timeout, open: map[*Conn]struct{}{}}
 }
 
 // Accept implements net.Listener.
-func (g *TrackingListener) Accept() (net.Conn, error) {
-	raw, err := g.Listener.Accept()
+func (l *TrackingListener) Accept() (net.Conn, error) {
+	raw, err := l.Listener.Accept()
 	if err != nil {
 		return nil, err
 	}
-	c := &Conn{Conn: raw, guard: g}
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.open[c] = struct{}{}
+	c := &Conn{Conn: raw, guard: l}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.open[c] = struct{}{}
 	return c, nil
 }
 
 // Cut closes all open connections immediately.
-func (g *TrackingListener) Cut() {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	for c := range g.open {
+func (l *TrackingListener) Cut() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for c := range l.open {
 		_ = c.Conn.Close() // its owner gets an error and closes c
 	}
 }
@@ -86,7 +86,7 @@ const lingerTimeout = time.Second
 // Close implements net.Conn and is idempotent.
 func (c *Conn) Close() error {
 	c.once.Do(func() {
-		if half, ok := c.Conn.(*net.TCPConn); ok && c.unread.Load() && half.CloseWrite() == nil {
+		if tcp, ok := c.Conn.(*net.TCPConn); ok && c.unread.Load() && tcp.CloseWrite() == nil {
 			_ = c.SetReadDeadline(time.Now().Add(lingerTimeout))
 			_, _ = io.Copy(io.Discard, c.Conn)
 		}

@@ -9,14 +9,14 @@ import (
 
 // Costs returns a function that supplies the cost of external LLMs for the overview page. The function returns nil
 // while no external provider is enabled and nothing was spent this month.
-func Costs(g Gate) func() (*ui.Costs, error) {
+func Costs(gate Gate) func() (*ui.Costs, error) {
 	return func() (*ui.Costs, error) {
-		st, err := g.Status()
+		st, err := gate.Status()
 		if err != nil {
 			return nil, err
 		}
-		outside := func(p doc.Provider) bool { return p.On && !p.LAN }
-		if st.Spent.Month == 0 && !slices.ContainsFunc(st.Settings.Providers, outside) {
+		isExternal := func(p doc.Provider) bool { return p.On && !p.LAN }
+		if st.Spent.Month == 0 && !slices.ContainsFunc(st.Settings.Providers, isExternal) {
 			return nil, nil
 		}
 		currency := st.Settings.Currency

@@ -13,12 +13,12 @@ import (
 
 // evaluationRoutes returns the API routes for evaluating a model before it is enabled.
 func (h handlers) evaluationRoutes() []api.Route {
-	one := cloudPath + "/providers/:name/trial"
+	evaluationPath := cloudPath + "/providers/:name/trial"
 	return []api.Route{
-		{Method: "POST", Path: one + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "Estimate the cost of an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.TrialPlan{}},
-		{Method: "POST", Path: one, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "Start an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.ModelTrial{}},
-		{Method: "POST", Path: one + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveTrial), Summary: "Approve an evaluated LLM", Answer: doc.CloudSettings{}},
-		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.DropTrial), Summary: "Discard an LLM evaluation", Answer: doc.CloudSettings{}},
+		{Method: "POST", Path: evaluationPath + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "Estimate the cost of an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.TrialPlan{}},
+		{Method: "POST", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "Start an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.ModelTrial{}},
+		{Method: "POST", Path: evaluationPath + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveTrial), Summary: "Approve an evaluated LLM", Answer: doc.CloudSettings{}},
+		{Method: "DELETE", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.DropTrial), Summary: "Discard an LLM evaluation", Answer: doc.CloudSettings{}},
 		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "Roll back the last LLM approval", Answer: doc.CloudSettings{}, Handle: func(r *api.Request) error {
 			out, err := h.StepBack(r.Context())
 			if err != nil {
@@ -108,18 +108,18 @@ func (h handlers) providerActionForm(do func(ctx context.Context, provider strin
 	}
 }
 
-// evaluationViews converts the model evaluations in st to their view models.
-func evaluationViews(st doc.CloudStatus) []ui.ModelTrial {
+// evaluationViews converts the model evaluations in status to their view models.
+func evaluationViews(status doc.CloudStatus) []ui.ModelTrial {
 	var out []ui.ModelTrial
-	for _, t := range st.Trials {
-		v := ui.ModelTrial{
+	for _, t := range status.Trials {
+		view := ui.ModelTrial{
 			Name: t.Provider, Model: t.Model, At: t.At, Documents: t.Documents, Asked: t.Asked, Ended: t.Ended, Approved: t.Approved,
-			Cost: formatMicros(t.Cost.Micros, st.Settings.Currency), Error: t.Error,
+			Cost: formatMicros(t.Cost.Micros, status.Settings.Currency), Error: t.Error,
 		}
 		for _, f := range t.Fields {
-			v.Fields = append(v.Fields, ui.AnsweredField{Type: f.Type, Field: f.Field, Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})
+			view.Fields = append(view.Fields, ui.AnsweredField{Type: f.Type, Field: f.Field, Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})
 		}
-		out = append(out, v)
+		out = append(out, view)
 	}
 	return out
 }

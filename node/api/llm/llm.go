@@ -43,8 +43,8 @@ type Gate interface {
 
 // Evaluator evaluates models on reviewed documents, approves or discards them, and forecasts costs.
 type Evaluator interface {
-	PlanTrial(ctx context.Context, provider string, w doc.TrialWish) (doc.TrialPlan, error)
-	StartTrial(ctx context.Context, provider, by string, w doc.TrialWish) (doc.ModelTrial, error)
+	PlanTrial(ctx context.Context, provider string, options doc.TrialWish) (doc.TrialPlan, error)
+	StartTrial(ctx context.Context, provider, by string, options doc.TrialWish) (doc.ModelTrial, error)
 	ApproveTrial(ctx context.Context, provider string) (doc.CloudSettings, error)
 	DropTrial(ctx context.Context, provider string) (doc.CloudSettings, error)
 	// StepBack undoes the last approval.
@@ -67,8 +67,8 @@ const (
 type Types func(context.Context) ([]doc.Type, error)
 
 // Routes returns the API routes and the settings page for LLM providers and the egress ledger.
-func Routes(g Gate, types Types) []api.Route {
-	h := handlers{g, types}
+func Routes(gate Gate, types Types) []api.Route {
+	h := handlers{gate, types}
 	return slices.Concat(h.pageRoutes(), h.evaluationRoutes(), []api.Route{
 		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.CloudStatus{}},
 		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{

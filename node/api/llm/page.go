@@ -42,29 +42,29 @@ func (h handlers) pageRoutes() []api.Route {
 		}}
 	}
 	return []api.Route{
-		{Method: "GET", Path: "/cloud", Perm: auth.Maintain, Page: true, Long: true, Summary: "models that are asked", Handle: h.settingsPage},
-		form("/stop", "cloud.stop", "let nothing leave any more", func(r *api.Request, _ url.Values) error { return h.Stop(r.Context(), r.Who().String()) }),
-		form("/resume", "cloud.resume", "end a stop", func(r *api.Request, _ url.Values) error { return h.Resume(r.Context()) }),
-		form("/models", "cloud.set", "add a model", h.addModel),
-		form("/models/:name/test", "cloud.test", "ask a model a test question", h.testModel),
-		form("/models/:name/plan", "cloud.test", "say what a trial of a model would take", h.planEvaluationForm),
-		form("/models/:name/try", "cloud.trial", "try a model on reviewed documents", func(r *api.Request, _ url.Values) error {
+		{Method: "GET", Path: "/cloud", Perm: auth.Maintain, Page: true, Long: true, Summary: "Show the LLM settings", Handle: h.settingsPage},
+		form("/stop", "cloud.stop", "Stop all LLM requests", func(r *api.Request, _ url.Values) error { return h.Stop(r.Context(), r.Who().String()) }),
+		form("/resume", "cloud.resume", "Resume LLM requests", func(r *api.Request, _ url.Values) error { return h.Resume(r.Context()) }),
+		form("/models", "cloud.set", "Add an LLM provider", h.addModel),
+		form("/models/:name/test", "cloud.test", "Test an LLM provider", h.testModel),
+		form("/models/:name/plan", "cloud.test", "Estimate the cost of an LLM evaluation", h.planEvaluationForm),
+		form("/models/:name/try", "cloud.trial", "Start an LLM evaluation", func(r *api.Request, _ url.Values) error {
 			name, err := r.Param("name")
 			if err == nil {
 				_, err = h.StartTrial(r.Context(), name, r.Who().String(), doc.TrialWish{})
 			}
 			return err
 		}),
-		form("/models/:name/approve", "cloud.approve", "switch a model on as it was tried", h.providerActionForm(h.ApproveTrial)),
-		form("/models/:name/drop", "cloud.drop", "drop a model that was tried", h.providerActionForm(h.DropTrial)),
-		form("/again", "cloud.again", "ask again about documents that went unanswered", h.retryUnansweredForm),
-		form("/back", "cloud.back", "put the models back as they were", func(r *api.Request, _ url.Values) error { _, err := h.StepBack(r.Context()); return err }),
-		form("/models/:name/key", "cloud.key", "give a model its key", h.setProviderKeyForm),
-		form("/models/:name/on", "cloud.set", "switch a model on", func(r *api.Request, _ url.Values) error { return h.switchModel(r, true) }),
-		form("/models/:name/off", "cloud.set", "switch a model off", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
-		form("/models/:name/remove", "cloud.set", "remove a model", h.removeModel),
-		form("/rules", "cloud.set", "say what may leave", h.setEgressRule),
-		form("/caps", "cloud.set", "say what it may cost", h.setMonthlyLimit),
+		form("/models/:name/approve", "cloud.approve", "Approve an evaluated LLM", h.providerActionForm(h.ApproveTrial)),
+		form("/models/:name/drop", "cloud.drop", "Discard an LLM evaluation", h.providerActionForm(h.DropTrial)),
+		form("/again", "cloud.again", "Retry unanswered LLM requests", h.retryUnansweredForm),
+		form("/back", "cloud.back", "Roll back the last LLM approval", func(r *api.Request, _ url.Values) error { _, err := h.StepBack(r.Context()); return err }),
+		form("/models/:name/key", "cloud.key", "Set an LLM provider's API key", h.setProviderKeyForm),
+		form("/models/:name/on", "cloud.set", "Enable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, true) }),
+		form("/models/:name/off", "cloud.set", "Disable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
+		form("/models/:name/remove", "cloud.set", "Remove an LLM provider", h.removeModel),
+		form("/rules", "cloud.set", "Set a disclosure rule", h.setEgressRule),
+		form("/caps", "cloud.set", "Set the monthly spending limit", h.setMonthlyLimit),
 	}
 }
 
@@ -74,40 +74,40 @@ var errRendered = errors.New("shown")
 // updateSettings applies fn to the current LLM settings and saves them. A concurrent change causes a Conflict
 // error.
 func (h handlers) updateSettings(r *api.Request, fn func(*doc.CloudSettings) error) error {
-	now, err := h.Gate.Status()
+	status, err := h.Gate.Status()
 	if err != nil {
 		return err
 	}
-	if err := fn(&now.Settings); err != nil {
+	if err := fn(&status.Settings); err != nil {
 		return err
 	}
-	_, err = h.Set(r.Context(), now.Settings)
+	_, err = h.Set(r.Context(), status.Settings)
 	return err
 }
 
 // addModel adds a provider from the form, based on the preset of that name or else as an OpenAI-compatible server
 // on the LAN.
-func (h handlers) addModel(r *api.Request, v url.Values) error {
-	now, err := h.Gate.Status()
+func (h handlers) addModel(r *api.Request, form url.Values) error {
+	status, err := h.Gate.Status()
 	if err != nil {
 		return err
 	}
-	name := strings.TrimSpace(v.Get("name"))
+	name := strings.TrimSpace(form.Get("name"))
 	p := doc.Provider{Name: name, Kind: doc.ProviderCompatible, LAN: true, Abilities: doc.Abilities{Schema: true}}
-	if i := slices.IndexFunc(now.Presets, func(o doc.Provider) bool { return o.Name == name }); i >= 0 {
-		p = now.Presets[i]
+	if i := slices.IndexFunc(status.Presets, func(o doc.Provider) bool { return o.Name == name }); i >= 0 {
+		p = status.Presets[i]
 	}
-	if at := strings.TrimSpace(v.Get("at")); at != "" {
+	if at := strings.TrimSpace(form.Get("at")); at != "" {
 		if !strings.Contains(at, "://") {
 			at = "http://" + at
 		}
 		p.URL = at
 	}
-	if model := strings.TrimSpace(v.Get("model")); model != "" {
+	if model := strings.TrimSpace(form.Get("model")); model != "" {
 		p.Model = model
 	}
-	return h.updateSettings(r, func(s *doc.CloudSettings) error {
-		s.Providers = append(s.Providers, p)
+	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
+		settings.Providers = append(settings.Providers, p)
 		return nil
 	})
 }
@@ -142,58 +142,60 @@ func (h handlers) retryUnansweredForm(r *api.Request, _ url.Values) error {
 }
 
 // setProviderKeyForm stores the form's API key for the provider named in the path.
-func (h handlers) setProviderKeyForm(r *api.Request, v url.Values) error {
+func (h handlers) setProviderKeyForm(r *api.Request, form url.Values) error {
 	name, err := r.Param("name")
 	if err != nil {
 		return err
 	}
-	return h.SetKey(r.Context(), name, v.Get("key"))
+	return h.SetKey(r.Context(), name, form.Get("key"))
 }
 
 // updateProvider calls fn with the settings and the index of the provider named in the path, and saves the result.
-func (h handlers) updateProvider(r *api.Request, fn func(s *doc.CloudSettings, i int)) error {
+func (h handlers) updateProvider(r *api.Request, fn func(settings *doc.CloudSettings, i int)) error {
 	name, err := r.Param("name")
 	if err != nil {
 		return err
 	}
-	return h.updateSettings(r, func(s *doc.CloudSettings) error {
-		i := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.Name == name })
+	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
+		i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
 		if i < 0 {
 			return doc.Errorf(doc.NotFound, "there is no model called %s", name)
 		}
-		fn(s, i)
+		fn(settings, i)
 		return nil
 	})
 }
 
 // switchModel enables or disables the provider named in the path.
 func (h handlers) switchModel(r *api.Request, on bool) error {
-	return h.updateProvider(r, func(s *doc.CloudSettings, i int) { s.Providers[i].On = on })
+	return h.updateProvider(r, func(settings *doc.CloudSettings, i int) { settings.Providers[i].On = on })
 }
 
 func (h handlers) removeModel(r *api.Request, _ url.Values) error {
-	return h.updateProvider(r, func(s *doc.CloudSettings, i int) { s.Providers = slices.Delete(s.Providers, i, i+1) })
+	return h.updateProvider(r, func(settings *doc.CloudSettings, i int) {
+		settings.Providers = slices.Delete(settings.Providers, i, i+1)
+	})
 }
 
 // setEgressRule replaces the rule for what may be sent to an LLM for the form's document type.
-func (h handlers) setEgressRule(r *api.Request, v url.Values) error {
-	rule := doc.CloudRule{Type: v.Get("type"), Allow: doc.CloudForm(v.Get("form"))}
-	return h.updateSettings(r, func(s *doc.CloudSettings) error {
-		s.Policy.Rules = slices.DeleteFunc(s.Policy.Rules, func(o doc.CloudRule) bool { return o.Type == rule.Type && o.Field == "" && o.Source == "" })
-		s.Policy.Rules = append(s.Policy.Rules, rule)
+func (h handlers) setEgressRule(r *api.Request, form url.Values) error {
+	rule := doc.CloudRule{Type: form.Get("type"), Allow: doc.CloudForm(form.Get("form"))}
+	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
+		settings.Policy.Rules = slices.DeleteFunc(settings.Policy.Rules, func(o doc.CloudRule) bool { return o.Type == rule.Type && o.Field == "" && o.Source == "" })
+		settings.Policy.Rules = append(settings.Policy.Rules, rule)
 		return nil
 	})
 }
 
 // setMonthlyLimit replaces the overall monthly spending limit with the form's amount.
-func (h handlers) setMonthlyLimit(r *api.Request, v url.Values) error {
-	amount, err := strconv.ParseFloat(strings.Replace(v.Get("month"), ",", ".", 1), 64)
+func (h handlers) setMonthlyLimit(r *api.Request, form url.Values) error {
+	amount, err := strconv.ParseFloat(strings.Replace(form.Get("month"), ",", ".", 1), 64)
 	if err != nil || amount < 0 || amount > 1e9 || math.IsNaN(amount) {
-		return doc.Errorf(doc.Invalid, "%q is not a valid amount: use the format 10.00", v.Get("month"))
+		return doc.Errorf(doc.Invalid, "%q is not a valid amount: use the format 10.00", form.Get("month"))
 	}
-	return h.updateSettings(r, func(s *doc.CloudSettings) error {
-		s.Caps = slices.DeleteFunc(s.Caps, func(o doc.CloudCap) bool { return o.Per == doc.CapMonth && o.Type == "" && o.Source == "" })
-		s.Caps = append(s.Caps, doc.CloudCap{Per: doc.CapMonth, Micros: int64(math.Round(amount * 1e6))})
+	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
+		settings.Caps = slices.DeleteFunc(settings.Caps, func(o doc.CloudCap) bool { return o.Per == doc.CapMonth && o.Type == "" && o.Source == "" })
+		settings.Caps = append(settings.Caps, doc.CloudCap{Per: doc.CapMonth, Micros: int64(math.Round(amount * 1e6))})
 		return nil
 	})
 }

@@ -16,7 +16,7 @@ func (h handlers) renderPage(r *api.Request, view ui.Cloud) error {
 	if err != nil {
 		return err
 	}
-	left, err := h.Departures(r.Context(), "", ledgerRows)
+	entries, err := h.Departures(r.Context(), "", ledgerRows)
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,7 @@ func (h handlers) renderPage(r *api.Request, view ui.Cloud) error {
 	if view.Share, err = h.usageTable(r, types); err != nil {
 		return err
 	}
-	for _, d := range left {
+	for _, d := range entries {
 		view.Left = append(view.Left, ledgerEntryView(d, s.Currency))
 	}
 	return r.Render(ui.PageCloud, view)
@@ -110,10 +110,10 @@ func (h handlers) usageTable(r *api.Request, types []doc.Type) (out ui.AskedShar
 }
 
 // ledgerEntryView converts an egress ledger entry to its view model.
-func ledgerEntryView(d doc.Departure, currency string) ui.Departure {
-	out := ui.Departure{At: d.At, Document: string(d.Document), Fields: strings.Join(d.Fields, ", "), Model: d.Model, Why: d.Why, Bytes: int64(d.Bytes), Open: d.Outcome == nil}
-	if d.Outcome != nil {
-		out.Cost, out.Error = formatMicros(d.Outcome.Cost.Micros, currency), d.Outcome.Error
+func ledgerEntryView(entry doc.Departure, currency string) ui.Departure {
+	out := ui.Departure{At: entry.At, Document: string(entry.Document), Fields: strings.Join(entry.Fields, ", "), Model: entry.Model, Why: entry.Why, Bytes: int64(entry.Bytes), Open: entry.Outcome == nil}
+	if entry.Outcome != nil {
+		out.Cost, out.Error = formatMicros(entry.Outcome.Cost.Micros, currency), entry.Outcome.Error
 	}
 	return out
 }

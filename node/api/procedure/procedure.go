@@ -46,7 +46,7 @@ func (s Site) Routes() []api.Route {
 	language := []api.Query{{Name: "language", About: "Language: de or en. Default: de."}}
 	return []api.Route{
 		{Method: "GET", Path: "/api/v1/procedure", Perm: auth.Audit, Sees: "audit.view", Long: true, Query: language, Summary: "Get the procedure documentation", Media: "text/html", Handle: s.download},
-		{Method: "GET", Path: "/audit/procedure", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Query: language, Summary: "how documents are handled here, for auditors", Handle: s.download},
+		{Method: "GET", Path: "/audit/procedure", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Query: language, Summary: "Show the procedure documentation", Handle: s.download},
 	}
 }
 
@@ -139,53 +139,53 @@ const (
 	maxEventsScanned = 5000 // audit events searched for those changes
 )
 
-// collectData gathers the current settings as template data. word translates labels.
-func (s Site) collectData(ctx context.Context, word func(group, word string) string) (d templateData, err error) {
-	d.At = time.Now().UTC()
-	d.Companies = s.Companies()
-	if d.Status, err = s.Status(ctx); err != nil {
-		return d, err
+// collectData gathers the current settings as template data. translate translates labels.
+func (s Site) collectData(ctx context.Context, translate func(group, word string) string) (data templateData, err error) {
+	data.At = time.Now().UTC()
+	data.Companies = s.Companies()
+	if data.Status, err = s.Status(ctx); err != nil {
+		return data, err
 	}
 	view, err := s.Members(ctx)
 	if err != nil {
-		return d, err
+		return data, err
 	}
-	d.Members = view.Members
+	data.Members = view.Members
 	for _, c := range s.Connections() {
-		c.Text, c.Kind = c.Kind, word("connection_kind", c.Kind)
+		c.Text, c.Kind = c.Kind, translate("connection_kind", c.Kind)
 		switch {
 		case slices.Contains(inboundKinds, c.Text):
-			d.In = append(d.In, c)
+			data.In = append(data.In, c)
 		case slices.Contains(signOnKinds, c.Text):
-			d.SignOn = append(d.SignOn, c)
+			data.SignOn = append(data.SignOn, c)
 		case c.Text != doc.KindModel:
-			d.Out = append(d.Out, c)
+			data.Out = append(data.Out, c)
 			if c.Text == "backups" {
-				d.Daily = append(d.Daily, c)
+				data.Daily = append(data.Daily, c)
 			}
 		}
 	}
 	models, err := s.Models()
 	if err != nil {
-		return d, err
+		return data, err
 	}
-	d.Stopped = models.Stopped != nil
+	data.Stopped = models.Stopped != nil
 	for _, p := range models.Settings.Providers {
 		if p.On {
-			d.Models = append(d.Models, p)
+			data.Models = append(data.Models, p)
 		}
 	}
-	if err := s.addRetention(ctx, &d, word); err != nil {
-		return d, err
+	if err := s.addRetention(ctx, &data, translate); err != nil {
+		return data, err
 	}
-	if err := s.addAccessControl(&d, word); err != nil {
-		return d, err
+	if err := s.addAccessControl(&data, translate); err != nil {
+		return data, err
 	}
-	return d, s.addRecentChanges(ctx, &d, word)
+	return data, s.addRecentChanges(ctx, &data, translate)
 }
 
-// addRetention adds the document types with their retention periods, and the number of legal holds, to d.
-func (s Site) addRetention(ctx context.Context, d *templateData, word func(group, word string) string) error {
+// addRetention adds the document types with their retention periods, and the number of legal holds, to data.
+func (s Site) addRetention(ctx context.Context, data *templateData, translate func(group, word string) string) error {
 	rules, err := s.Keeping()
 	if err != nil {
 		return err
@@ -194,7 +194,7 @@ func (s Site) addRetention(ctx context.Context, d *templateData, word func(group
 	if err != nil {
 		return err
 	}
-	d.titles = map[string]string{}
+	data.titles = map[string]string{}
 	of := map[string]doc.KeepRule{}
 	for _, r := range rules.Rules {
 		of[r.Type] = r
@@ -204,53 +204,53 @@ func (s Site) addRetention(ctx context.Context, d *templateData, word func(group
 		if !ok {
 			rule = of[defaultRuleType]
 		}
-		d.titles[t.Name] = word("title", cmp.Or(t.Title, t.Name))
-		d.Types = append(d.Types, typeRetention{Title: d.titles[t.Name], Years: rule.Years, Erase: rule.Erase, Two: t.TwoFrom})
+		data.titles[t.Name] = translate("title", cmp.Or(t.Title, t.Name))
+		data.Types = append(data.Types, typeRetention{Title: data.titles[t.Name], Years: rule.Years, Erase: rule.Erase, Two: t.TwoFrom})
 	}
-	d.Others, d.Two, d.Holds = of[defaultRuleType].Years, rules.Two, len(s.Holds(ctx))
+	data.Others, data.Two, data.Holds = of[defaultRuleType].Years, rules.Two, len(s.Holds(ctx))
 	return nil
 }
 
-// addAccessControl adds the roles, users, API keys and second-factor policy to d.
-func (s Site) addAccessControl(d *templateData, word func(group, word string) string) error {
+// addAccessControl adds the roles, users, API keys and second-factor policy to data.
+func (s Site) addAccessControl(data *templateData, translate func(group, word string) string) error {
 	for _, r := range auth.Roles {
-		d.Roles = append(d.Roles, roleEntry{word("people", "is_"+string(r)), word("people", "may_"+string(r))})
+		data.Roles = append(data.Roles, roleEntry{translate("people", "is_"+string(r)), translate("people", "may_"+string(r))})
 	}
-	sees := func(s *sight.Sight) (out []string) {
-		if s == nil {
+	scopeNames := func(scope *sight.Sight) (out []string) {
+		if scope == nil {
 			return nil
 		}
-		for _, t := range s.Types {
-			out = append(out, cmp.Or(d.titles[t], t))
+		for _, t := range scope.Types {
+			out = append(out, cmp.Or(data.titles[t], t))
 		}
-		return append(out, s.Sources...)
+		return append(out, scope.Sources...)
 	}
 	users, err := s.Auth.ListUsers()
 	if err != nil {
 		return err
 	}
 	for _, u := range users {
-		d.People = append(d.People, principalEntry{Name: u.Name, Role: word("people", "is_"+string(u.Role)), From: u.From, Sees: sees(u.Sees), Second: s.Auth.HasTOTP(u.Name) || s.Auth.HasPasskey(u.Name)})
+		data.People = append(data.People, principalEntry{Name: u.Name, Role: translate("people", "is_"+string(u.Role)), From: u.From, Sees: scopeNames(u.Sees), Second: s.Auth.HasTOTP(u.Name) || s.Auth.HasPasskey(u.Name)})
 	}
 	keys, err := s.Auth.ListKeys()
 	if err != nil {
 		return err
 	}
 	for _, k := range keys {
-		d.Keys = append(d.Keys, principalEntry{Name: k.Name, Role: word("people", "is_"+string(k.Role)), Sees: sees(k.Sees), Until: k.ExpiresAt})
+		data.Keys = append(data.Keys, principalEntry{Name: k.Name, Role: translate("people", "is_"+string(k.Role)), Sees: scopeNames(k.Sees), Until: k.ExpiresAt})
 	}
-	d.Demand = string(s.Auth.MFAPolicy())
+	data.Demand = string(s.Auth.MFAPolicy())
 	return nil
 }
 
-// addRecentChanges adds the last successful backup and the recent setting changes from the audit log to d.
-func (s Site) addRecentChanges(ctx context.Context, d *templateData, word func(group, word string) string) error {
+// addRecentChanges adds the last successful backup and the recent setting changes from the audit log to data.
+func (s Site) addRecentChanges(ctx context.Context, data *templateData, translate func(group, word string) string) error {
 	backups, _, err := s.Deeds(ctx, doc.DeedQuery{Action: "backup", Limit: 20})
 	if err != nil {
 		return err
 	}
 	if i := slices.IndexFunc(backups, func(b doc.Deed) bool { return succeeded(b) }); i >= 0 {
-		d.Backup = &backups[i]
+		data.Backup = &backups[i]
 	}
 	deeds, _, err := s.Deeds(ctx, doc.DeedQuery{Limit: maxEventsScanned})
 	if err != nil {
@@ -258,12 +258,12 @@ func (s Site) addRecentChanges(ctx context.Context, d *templateData, word func(g
 	}
 	for _, x := range deeds {
 		kind, _, _ := strings.Cut(x.Action, ".")
-		if succeeded(x) && !slices.Contains([]string{"document", "session", "audit", "review", "backup"}, kind) && len(d.Changes) < maxChangesListed {
-			d.Changes = append(d.Changes, settingChange{At: x.At, Name: x.Name, What: word("action", x.Action), About: strings.TrimSpace(x.About + " " + x.Detail)})
+		if succeeded(x) && !slices.Contains([]string{"document", "session", "audit", "review", "backup"}, kind) && len(data.Changes) < maxChangesListed {
+			data.Changes = append(data.Changes, settingChange{At: x.At, Name: x.Name, What: translate("action", x.Action), About: strings.TrimSpace(x.About + " " + x.Detail)})
 		}
 	}
 	return nil
 }
 
 // succeeded reports whether an audit event is of a completed action, not of a refused or interrupted one.
-func succeeded(d doc.Deed) bool { return d.Status >= 200 && d.Status < 400 }
+func succeeded(event doc.Deed) bool { return event.Status >= 200 && event.Status < 400 }

@@ -35,21 +35,21 @@ type handlers struct {
 
 // Routes returns the page, CSV and API routes of the reports.
 func Routes(documents Documents, types api.Types) []api.Route {
-	p := handlers{documents, types}
-	asked := []api.Query{
+	h := handlers{documents, types}
+	params := []api.Query{
 		{Name: "weeks", About: "Number of weeks including the current one. Default: 12.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(104)},
 		{Name: "type", About: "Only documents of this type."},
 	}
 	return []api.Route{
-		{Method: "GET", Path: "/reports", Perm: auth.StatusRead, Page: true, Summary: "reports", Handle: p.reportsPage},
-		{Method: "GET", Path: "/reports.csv", Perm: auth.StatusRead, Page: true, Summary: "one table of the reports", Handle: p.exportCSV},
-		{Method: "GET", Path: "/api/v1/reports", Perm: auth.StatusRead, Query: asked, Summary: "Get processing statistics", Answer: Report{}, Handle: p.getReport},
+		{Method: "GET", Path: "/reports", Perm: auth.StatusRead, Page: true, Summary: "Show the reports", Handle: h.reportsPage},
+		{Method: "GET", Path: "/reports.csv", Perm: auth.StatusRead, Page: true, Summary: "Download a report as CSV", Handle: h.exportCSV},
+		{Method: "GET", Path: "/api/v1/reports", Perm: auth.StatusRead, Query: params, Summary: "Get processing statistics", Answer: Report{}, Handle: h.getReport},
 	}
 }
 
 // reportForRequest builds the report for the weeks and type in the request's query. It also returns the number of
 // weeks.
-func (p handlers) reportForRequest(r *api.Request) (Report, int, error) {
+func (h handlers) reportForRequest(r *api.Request) (Report, int, error) {
 	weeks, err := strconv.Atoi(r.Query("weeks"))
 	if r.Query("weeks") == "" {
 		weeks, err = 12, nil
@@ -59,13 +59,13 @@ func (p handlers) reportForRequest(r *api.Request) (Report, int, error) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), reportTimeout)
 	defer cancel()
-	out, err := buildReport(ctx, p.documents, time.Now(), weeks, r.Query("type"))
+	out, err := buildReport(ctx, h.documents, time.Now(), weeks, r.Query("type"))
 	return out, weeks, err
 }
 
 // getReport responds with the report as JSON.
-func (p handlers) getReport(r *api.Request) error {
-	out, _, err := p.reportForRequest(r)
+func (h handlers) getReport(r *api.Request) error {
+	out, _, err := h.reportForRequest(r)
 	if err != nil {
 		return err
 	}
@@ -73,8 +73,8 @@ func (p handlers) getReport(r *api.Request) error {
 }
 
 // reportsPage renders the report's tables by week, type, channel and vendor.
-func (p handlers) reportsPage(r *api.Request) error {
-	report, weeks, err := p.reportForRequest(r)
+func (h handlers) reportsPage(r *api.Request) error {
+	report, weeks, err := h.reportForRequest(r)
 	if err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func (p handlers) reportsPage(r *api.Request) error {
 	sample := report.All.Sample
 	view.Samples, view.Faulty = sample.Documents, sample.Faulty
 	view.From, view.To = sample.ErrorRateInterval()
-	types, err := p.types.List(r.Context())
+	types, err := h.types.List(r.Context())
 	if err != nil {
 		return err
 	}
@@ -139,20 +139,20 @@ func formatSeconds(seconds int) string {
 }
 
 // exportCSV responds with one of the report's tables as CSV. The query parameter "by" selects the table.
-func (p handlers) exportCSV(r *api.Request) error {
-	report, _, err := p.reportForRequest(r)
+func (h handlers) exportCSV(r *api.Request) error {
+	report, _, err := h.reportForRequest(r)
 	if err != nil {
 		return err
 	}
-	by := r.Query("by")
-	if by == "hour" {
+	grouping := r.Query("by")
+	if grouping == "hour" {
 		return sendHourlyCSV(r, report)
 	}
-	lines, ok := map[string][]Line{"week": report.Weeks, "type": report.Types, "channel": report.Sources, "vendor": report.Vendors}[by]
+	lines, ok := map[string][]Line{"week": report.Weeks, "type": report.Types, "channel": report.Sources, "vendor": report.Vendors}[grouping]
 	if !ok {
 		return doc.Errorf(doc.Invalid, "by: use week, hour, type, channel or vendor")
 	}
-	rows := [][]string{{by, "read", "without_a_person", "waiting", "share", "median_seconds", "seconds_95_in_100", "median_seconds_with_a_person", "sampled_values", "sampled_wrong"}}
+	rows := [][]string{{grouping, "read", "without_a_person", "waiting", "share", "median_seconds", "seconds_95_in_100", "median_seconds_with_a_person", "sampled_values", "sampled_wrong"}}
 	for _, l := range lines {
 		rows = append(rows, []string{
 			api.EscapeFormula(l.Name), strconv.Itoa(l.Read), strconv.Itoa(l.Through), strconv.Itoa(l.Waiting), strconv.FormatFloat(l.Share(), 'f', 4, 64),
@@ -160,7 +160,7 @@ func (p handlers) exportCSV(r *api.Request) error {
 			strconv.Itoa(l.Sample.Values), strconv.Itoa(l.Sample.Wrong),
 		})
 	}
-	return sendCSV(r, by, rows)
+	return sendCSV(r, grouping, rows)
 }
 
 // sendHourlyCSV responds with the number of documents received by weekday and hour, as CSV.
@@ -174,12 +174,12 @@ func sendHourlyCSV(r *api.Request, report Report) error {
 	return sendCSV(r, "hour", rows)
 }
 
-// sendCSV responds with rows as a CSV download named after by.
-func sendCSV(r *api.Request, by string, rows [][]string) error {
+// sendCSV responds with rows as a CSV download named after grouping.
+func sendCSV(r *api.Request, grouping string, rows [][]string) error {
 	var out bytes.Buffer
 	if err := csv.NewWriter(&out).WriteAll(rows); err != nil {
 		return fmt.Errorf("write the report: %w", err)
 	}
-	r.SetHeader("Content-Disposition", `attachment; filename="recto-`+by+`.csv"`)
+	r.SetHeader("Content-Disposition", `attachment; filename="recto-`+grouping+`.csv"`)
 	return r.Send("text/csv; charset=utf-8", out.Bytes())
 }

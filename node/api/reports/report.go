@@ -60,21 +60,21 @@ type tally struct {
 	straightThrough, reviewed []int // processing times in seconds
 }
 
-// add counts document d and the result of its spot check, if any.
-func (t *tally) add(d doc.Summary, found Sample) {
-	t.Sample.add(found)
-	took := max(0, int(d.UpdatedAt.Sub(d.ReceivedAt).Seconds()))
+// add counts document summary and the result of its spot check, if any.
+func (t *tally) add(summary doc.Summary, spotCheck Sample) {
+	t.Sample.add(spotCheck)
+	seconds := max(0, int(summary.UpdatedAt.Sub(summary.ReceivedAt).Seconds()))
 	t.Read++
 	switch {
-	case d.State == doc.StateReview:
+	case summary.State == doc.StateReview:
 		t.Waiting++
-	case found.Documents > 0:
+	case spotCheck.Documents > 0:
 		t.Through++ // finished before the spot check; its processing time is no longer known
-	case d.Reviewed:
-		t.reviewed = append(t.reviewed, took)
+	case summary.Reviewed:
+		t.reviewed = append(t.reviewed, seconds)
 	default:
 		t.Through++
-		t.straightThrough = append(t.straightThrough, took)
+		t.straightThrough = append(t.straightThrough, seconds)
 	}
 }
 
@@ -96,12 +96,12 @@ func quantile(values []int, percent int) int {
 // tallies maps a group's name to its tally.
 type tallies map[string]*tally
 
-// add counts document d in the named group, creating the group if needed.
-func (t tallies) add(name string, d doc.Summary, found Sample) {
+// add counts document summary in the named group, creating the group if needed.
+func (t tallies) add(name string, summary doc.Summary, spotCheck Sample) {
 	if t[name] == nil {
 		t[name] = &tally{Line: Line{Name: name}}
 	}
-	t[name].add(d, found)
+	t[name].add(summary, spotCheck)
 }
 
 // sortedLines returns the groups' lines, those with the most documents that needed review first.
@@ -142,16 +142,16 @@ func buildReport(ctx context.Context, documents Documents, now time.Time, weeks 
 			if d.Type == "" || d.Parts > 0 || typeName != "" && d.Type != typeName || d.State != doc.StateDone && d.State != doc.StateReview {
 				continue
 			}
-			found, err := spotCheckResult(ctx, documents, d)
+			spotCheck, err := spotCheckResult(ctx, documents, d)
 			if err != nil {
 				return out, err
 			}
-			all.add(d, found)
-			byWeek.add(startOfWeek(d.ReceivedAt).Format(time.DateOnly), d, found)
-			byType.add(d.Type, d, found)
-			bySource.add(d.Channel, d, found)
+			all.add(d, spotCheck)
+			byWeek.add(startOfWeek(d.ReceivedAt).Format(time.DateOnly), d, spotCheck)
+			byType.add(d.Type, d, spotCheck)
+			bySource.add(d.Channel, d, spotCheck)
 			if d.Facts != nil && d.Facts.Vendor != "" {
-				byVendor.add(d.Facts.Vendor, d, found)
+				byVendor.add(d.Facts.Vendor, d, spotCheck)
 			}
 			at := d.ReceivedAt.Local()
 			out.Hours[(int(at.Weekday())+6)%7][at.Hour()]++

@@ -31,17 +31,17 @@ func (s Sample) ErrorRateInterval() (from, to float64) {
 	}
 	const z = 1.96 // Wilson score interval: valid for small samples and zero errors
 	n, p := float64(s.Values), float64(s.Wrong)/float64(s.Values)
-	middle, wide := p+z*z/(2*n), z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))
-	return max(0, (middle-wide)/(1+z*z/n)), min(1, (middle+wide)/(1+z*z/n))
+	centre, margin := p+z*z/(2*n), z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))
+	return max(0, (centre-margin)/(1+z*z/n)), min(1, (centre+margin)/(1+z*z/n))
 }
 
 // spotCheckResult returns what the reviewer found in a document of the random sample. It returns the zero Sample
 // for any other document, and for one that needed review anyway, which says nothing about accepted values.
-func spotCheckResult(ctx context.Context, documents Documents, d doc.Summary) (Sample, error) {
-	if !d.Reviewed || !d.ID.Sampled() {
+func spotCheckResult(ctx context.Context, documents Documents, summary doc.Summary) (Sample, error) {
+	if !summary.Reviewed || !summary.ID.Sampled() {
 		return Sample{}, nil
 	}
-	revisions, err := documents.Revisions(ctx, d.ID)
+	revisions, err := documents.Revisions(ctx, summary.ID)
 	if doc.CodeOf(err) == doc.NotFound || ctx.Err() != nil { // erased, or out of time
 		return Sample{}, nil
 	}
@@ -61,9 +61,9 @@ func spotCheckResult(ctx context.Context, documents Documents, d doc.Summary) (S
 }
 
 // compareWithReview counts how many of a document's accepted values differ from the reviewer's values.
-func compareWithReview(accepted doc.Result, said doc.Review) Sample {
+func compareWithReview(accepted doc.Result, review doc.Review) Sample {
 	out := Sample{}
-	for name, label := range said.Labels {
+	for name, label := range review.Labels {
 		values := accepted.Values(name)
 		right := doc.JoinValues(values) == label || len(values) > 0 && !strings.Contains(label, "\n") && values[0] == label
 		if len(values) > 0 {
@@ -76,7 +76,7 @@ func compareWithReview(accepted doc.Result, said doc.Review) Sample {
 			out.Faulty = 1
 		}
 	}
-	if len(said.Labels) > 0 {
+	if len(review.Labels) > 0 {
 		out.Documents = 1
 	}
 	return out

@@ -51,148 +51,150 @@ const (
 )
 
 // Routes returns the retention page, its forms and the API routes.
-func (p Pages) Routes() []api.Route {
-	days := []api.Query{{Name: "from", About: "First date of erasure to include (YYYY-MM-DD)."}, {Name: "to", About: "Last date to include (YYYY-MM-DD)."}}
-	form := func(path, action, summary string, perm auth.Permission, do func(r *api.Request, typed url.Values) error) api.Route {
-		return forms.Form{Path: pagePath + path, Action: action, Summary: summary, Perm: perm, Again: p.renderPage, Do: func(r *api.Request, typed url.Values) (string, error) {
-			return pagePath, do(r, typed)
+func (h Pages) Routes() []api.Route {
+	dateParams := []api.Query{{Name: "from", About: "First date of erasure to include (YYYY-MM-DD)."}, {Name: "to", About: "Last date to include (YYYY-MM-DD)."}}
+	form := func(path, action, summary string, perm auth.Permission, do func(r *api.Request, values url.Values) error) api.Route {
+		return forms.Form{Path: pagePath + path, Action: action, Summary: summary, Perm: perm, Again: h.renderPage, Do: func(r *api.Request, values url.Values) (string, error) {
+			return pagePath, do(r, values)
 		}}.Route()
 	}
 	return []api.Route{
-		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "Get the retention policy", Answer: Outlook{}, Handle: p.getRetention},
+		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "Get the retention policy", Answer: Outlook{}, Handle: h.getRetention},
 		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "Set the retention policy", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return p.saveRules(r, *r.Input().(*doc.Keeping))
+			return h.saveRules(r, *r.Input().(*doc.Keeping))
 		}},
 		{Method: "PUT", Path: holdPath, Perm: auth.Erase, Action: "document.hold", Summary: "Place a legal hold on a document", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return p.Keeper.Hold(r.Context(), r.Document(), r.Input().(*HoldRequest).Reason, r.Who().String())
+			return h.Keeper.Hold(r.Context(), r.Document(), r.Input().(*HoldRequest).Reason, r.Who().String())
 		}},
 		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "Release a legal hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return p.Keeper.Release(r.Context(), r.Document())
+			return h.Keeper.Release(r.Context(), r.Document())
 		}},
-		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: days, Summary: "Download proof of erasure", Media: "text/csv", Handle: p.exportErasures},
-		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "how long documents stay", Handle: func(r *api.Request) error { return p.renderPage(r, nil, "") }},
-		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: days, Summary: "proof of what was erased", Handle: p.exportErasures},
-		form("", "keeping.set", "say how long documents of a type stay", auth.Maintain, p.setRuleForm),
-		form("/country", "keeping.set", "take over the times of a country", auth.Maintain, p.applyCountryForm),
-		form("/two", "keeping.set", "say whether two people erase a document", auth.Maintain, p.setTwoPersonForm),
-		form("/hold", "document.hold", "keep a document whatever its time says", auth.Erase, func(r *api.Request, typed url.Values) error {
-			return p.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(typed.Get("document"))), typed.Get("reason"), r.Who().String())
+		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: dateParams, Summary: "Download proof of erasure", Media: "text/csv", Handle: h.exportErasures},
+		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "Show the retention policy", Handle: func(r *api.Request) error { return h.renderPage(r, nil, "") }},
+		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: dateParams, Summary: "Download proof of erasure", Handle: h.exportErasures},
+		form("", "keeping.set", "Set a retention period", auth.Maintain, h.setRuleForm),
+		form("/country", "keeping.set", "Apply a country's retention periods", auth.Maintain, h.applyCountryForm),
+		form("/two", "keeping.set", "Set two-person approval of erasure", auth.Maintain, h.setTwoPersonForm),
+		form("/hold", "document.hold", "Place a legal hold", auth.Erase, func(r *api.Request, values url.Values) error {
+			return h.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(values.Get("document"))), values.Get("reason"), r.Who().String())
 		}),
-		form("/release", "document.release", "end a hold", auth.Maintain, func(r *api.Request, typed url.Values) error {
-			return p.Keeper.Release(r.Context(), doc.ID(typed.Get("document")))
+		form("/release", "document.release", "Release a legal hold", auth.Maintain, func(r *api.Request, values url.Values) error {
+			return h.Keeper.Release(r.Context(), doc.ID(values.Get("document")))
 		}),
 	}
 }
 
 // getRetention responds with the retention rules, due documents, legal holds and pending erasures that the caller
 // may see.
-func (p Pages) getRetention(r *api.Request) error {
-	out := Outlook{Holds: p.Keeper.Holds(r.Context()), Waiting: p.Keeper.PendingErasures(r.Context())}
+func (h Pages) getRetention(r *api.Request) error {
+	out := Outlook{Holds: h.Keeper.Holds(r.Context()), Waiting: h.Keeper.PendingErasures(r.Context())}
 	var err error
-	if out.Keeping, err = p.Keeper.Rules(); err != nil {
+	if out.Keeping, err = h.Keeper.Rules(); err != nil {
 		return err
 	}
 	out.Rules = slices.DeleteFunc(out.Rules, func(rule doc.KeepRule) bool { return !inScope(r, rule.Type) })
 	if out.Rules == nil {
 		out.Rules = []doc.KeepRule{}
 	}
-	if out.Outlook, err = p.visibleOutlook(r); err != nil {
+	if out.Outlook, err = h.visibleOutlook(r); err != nil {
 		return err
 	}
 	return r.JSON(out)
 }
 
 // inScope reports whether the caller may see the retention rule of a type. The default rule applies to every scope.
-func inScope(r *api.Request, typ string) bool { return typ == "*" || sight.Of(r.Context()).Covers(typ) }
+func inScope(r *api.Request, typeName string) bool {
+	return typeName == "*" || sight.Of(r.Context()).Covers(typeName)
+}
 
 // visibleOutlook returns the retention forecast for the document types in the caller's access scope.
-func (p Pages) visibleOutlook(r *api.Request) ([]doc.KeepOutlook, error) {
-	all, err := p.Keeper.Outlook(r.Context())
+func (h Pages) visibleOutlook(r *api.Request) ([]doc.KeepOutlook, error) {
+	all, err := h.Keeper.Outlook(r.Context())
 	return slices.DeleteFunc(all, func(o doc.KeepOutlook) bool { return !inScope(r, o.Type) }), err
 }
 
 // updateRules applies fn to the current retention rules and saves them.
-func (p Pages) updateRules(r *api.Request, fn func(s *doc.Keeping)) error {
-	s, err := p.Keeper.Rules()
+func (h Pages) updateRules(r *api.Request, fn func(policy *doc.Keeping)) error {
+	s, err := h.Keeper.Rules()
 	if err != nil {
 		return err
 	}
 	fn(&s)
-	return p.saveRules(r, s)
+	return h.saveRules(r, s)
 }
 
 // saveRules stores the retention rules and summarises them in the audit event, as in "invoice=8 receipt=8,erase
 // two".
-func (p Pages) saveRules(r *api.Request, s doc.Keeping) error {
-	if err := p.Keeper.Set(r.Context(), s); err != nil {
+func (h Pages) saveRules(r *api.Request, policy doc.Keeping) error {
+	if err := h.Keeper.Set(r.Context(), policy); err != nil {
 		return err
 	}
-	var said []string
-	for _, rule := range s.Rules {
+	var descriptions []string
+	for _, rule := range policy.Rules {
 		text := rule.Type + "=" + strconv.Itoa(rule.Years)
 		if rule.Erase {
 			text += ",erase"
 		}
-		said = append(said, text)
+		descriptions = append(descriptions, text)
 	}
-	if s.Two {
-		said = append(said, "two")
+	if policy.Two {
+		descriptions = append(descriptions, "two")
 	}
-	r.Detail(cmp.Or(strings.Join(said, " "), "none"))
+	r.Detail(cmp.Or(strings.Join(descriptions, " "), "none"))
 	return nil
 }
 
-// replaceRule replaces the retention rule for rule.Type in s. A rule without a positive number of years only
+// replaceRule replaces the retention rule for rule.Type in policy. A rule without a positive number of years only
 // removes the old rule.
-func replaceRule(s *doc.Keeping, rule doc.KeepRule) {
-	s.Rules = slices.DeleteFunc(s.Rules, func(old doc.KeepRule) bool { return old.Type == rule.Type })
+func replaceRule(policy *doc.Keeping, rule doc.KeepRule) {
+	policy.Rules = slices.DeleteFunc(policy.Rules, func(old doc.KeepRule) bool { return old.Type == rule.Type })
 	if rule.Years > 0 {
-		s.Rules = append(s.Rules, rule)
+		policy.Rules = append(policy.Rules, rule)
 	}
 }
 
 // setRuleForm sets or removes the retention rule of the form's document type.
-func (p Pages) setRuleForm(r *api.Request, typed url.Values) error {
-	rule := doc.KeepRule{Type: typed.Get("type"), Erase: typed.Get("erase") != ""}
-	if years := typed.Get("years"); years != "" {
+func (h Pages) setRuleForm(r *api.Request, form url.Values) error {
+	rule := doc.KeepRule{Type: form.Get("type"), Erase: form.Get("erase") != ""}
+	if years := form.Get("years"); years != "" {
 		var err error
 		if rule.Years, err = strconv.Atoi(years); err != nil {
 			return doc.Errorf(doc.Invalid, "%q is not a valid number of years", years)
 		}
 	}
-	return p.updateRules(r, func(s *doc.Keeping) { replaceRule(s, rule) })
+	return h.updateRules(r, func(policy *doc.Keeping) { replaceRule(policy, rule) })
 }
 
 // applyCountryForm applies the preset retention periods of the form's country.
-func (p Pages) applyCountryForm(r *api.Request, typed url.Values) error {
+func (h Pages) applyCountryForm(r *api.Request, form url.Values) error {
 	all, err := retention.Countries()
 	if err != nil {
 		return err
 	}
-	rules, ok := all[typed.Get("country")]
+	rules, ok := all[form.Get("country")]
 	if !ok {
 		return doc.Errorf(doc.Invalid, "choose a country")
 	}
-	return p.updateRules(r, func(s *doc.Keeping) {
+	return h.updateRules(r, func(policy *doc.Keeping) {
 		for _, rule := range rules {
-			replaceRule(s, rule)
+			replaceRule(policy, rule)
 		}
 	})
 }
 
 // setTwoPersonForm turns two-person approval of erasures on or off.
-func (p Pages) setTwoPersonForm(r *api.Request, typed url.Values) error {
-	return p.updateRules(r, func(s *doc.Keeping) { s.Two = typed.Get("two") != "" })
+func (h Pages) setTwoPersonForm(r *api.Request, form url.Values) error {
+	return h.updateRules(r, func(policy *doc.Keeping) { policy.Two = form.Get("two") != "" })
 }
 
-// renderPage renders the retention page, with wrong as its error message if that is not empty.
-func (p Pages) renderPage(r *api.Request, _ url.Values, wrong string) error {
-	v := ui.Retention{Frame: r.Frame("people"), Error: wrong, Admin: r.Who().May(auth.Maintain)}
+// renderPage renders the retention page, with errorMessage if that is not empty.
+func (p Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) error {
+	view := ui.Retention{Frame: r.Frame("people"), Error: errorMessage, Admin: r.Who().May(auth.Maintain)}
 	s, err := p.Keeper.Rules()
 	if err != nil {
 		return err
 	}
-	v.Two = s.Two
+	view.Two = s.Two
 	types, err := p.Types(r.Context())
 	if err != nil {
 		return err
@@ -200,14 +202,14 @@ func (p Pages) renderPage(r *api.Request, _ url.Values, wrong string) error {
 	titles := map[string]string{}
 	for _, t := range types {
 		titles[t.Name] = cmp.Or(t.Title, t.Name)
-		v.Types = append(v.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
+		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
 	}
 	outlook, err := p.visibleOutlook(r)
 	if err != nil {
 		return err
 	}
 	for _, o := range outlook {
-		v.Rules = append(v.Rules, ui.RetentionRule{
+		view.Rules = append(view.Rules, ui.RetentionRule{
 			Type: o.Type, Title: cmp.Or(titles[o.Type], o.Type), Years: o.Years, Erase: o.Erase, Over: o.Over, Next: o.Next, ErasedAt: o.ErasedAt,
 			OverTo: o.OverTo.AddDate(0, 0, -1).Format(time.DateOnly), NextFrom: o.OverTo.Format(time.DateOnly), NextTo: o.OverTo.AddDate(1, 0, -1).Format(time.DateOnly),
 		})
@@ -217,20 +219,20 @@ func (p Pages) renderPage(r *api.Request, _ url.Values, wrong string) error {
 		return err
 	}
 	for _, c := range slices.Sorted(maps.Keys(countries)) {
-		v.Countries = append(v.Countries, ui.Option{Value: c})
+		view.Countries = append(view.Countries, ui.Option{Value: c})
 	}
 	for _, h := range p.Keeper.Holds(r.Context()) {
-		v.Holds = append(v.Holds, ui.Held{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
+		view.Holds = append(view.Holds, ui.Held{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
 	}
 	for _, w := range p.Keeper.PendingErasures(r.Context()) {
-		v.Waiting = append(v.Waiting, ui.Held{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
+		view.Waiting = append(view.Waiting, ui.Held{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
 	}
-	return r.Render(ui.PageRetention, v)
+	return r.Render(ui.PageRetention, view)
 }
 
 // exportErasures responds with a CSV file of the documents erased in the requested date range, as proof of
 // erasure.
-func (p Pages) exportErasures(r *api.Request) error {
+func (h Pages) exportErasures(r *api.Request) error {
 	var from, to time.Time
 	for _, day := range []struct {
 		name string
@@ -252,8 +254,8 @@ func (p Pages) exportErasures(r *api.Request) error {
 	if err := w.Write([]string{"document", "sha256", "bytes", "received", "erased", "by", "person"}); err != nil {
 		return err
 	}
-	err := p.Keeper.ForEachErased(r.Context(), from, to, func(e doc.Erased) error {
-		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(p.Named(e.By))})
+	err := h.Keeper.ForEachErased(r.Context(), from, to, func(e doc.Erased) error {
+		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(h.Named(e.By))})
 	})
 	if err != nil {
 		return err

@@ -14,29 +14,29 @@ type viewBuilder struct {
 	boxes map[int][]ui.Box
 }
 
-// valueView returns the view model of field f and records its highlight box under key.
-func (b *viewBuilder) valueView(key string, f doc.Field, spec doc.FieldSpec) ui.Value {
-	x := ui.Value{
-		Key: key, Name: f.Name, Title: fieldTitle(spec), Kind: string(cmp.Or(spec.Type, f.Type)), Value: f.Value, Currency: f.Currency,
-		Repeated: spec.Repeated, Required: spec.Required, Page: f.Page,
+// valueView returns the view model of field field and records its highlight box under key.
+func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec) ui.Value {
+	value := ui.Value{
+		Key: key, Name: field.Name, Title: fieldTitle(spec), Kind: string(cmp.Or(spec.Type, field.Type)), Value: field.Value, Currency: field.Currency,
+		Repeated: spec.Repeated, Required: spec.Required, Page: field.Page,
 	}
-	for _, a := range f.Alternatives {
-		x.Others = append(x.Others, a.Value)
+	for _, a := range field.Alternatives {
+		value.Others = append(value.Others, a.Value)
 	}
-	b.addBox(key, x.Title, f, false)
-	return x
+	b.addBox(key, value.Title, field, false)
+	return value
 }
 
-// addBox records the highlight box of f, if f has a position on a page. cell marks a table cell.
-func (b *viewBuilder) addBox(key, title string, f doc.Field, cell bool) {
-	if f.Page > 0 && f.Box != nil && !f.Box.Empty() {
-		box := ui.NewBox(key, title, f.Value, *f.Box, f.Confidence, cell)
-		if !cell { // the colour matches the list that the value is in
-			if box.Level = "mid"; f.Accepted && !f.Passed {
+// addBox records the highlight box of field, if field has a position on a page. isCell marks a table cell.
+func (b *viewBuilder) addBox(key, title string, field doc.Field, isCell bool) {
+	if field.Page > 0 && field.Box != nil && !field.Box.Empty() {
+		box := ui.NewBox(key, title, field.Value, *field.Box, field.Confidence, isCell)
+		if !isCell { // the colour matches the list that the value is in
+			if box.Level = "mid"; field.Accepted && !field.Passed {
 				box.Level = "high"
 			}
 		}
-		b.boxes[f.Page] = append(b.boxes[f.Page], box)
+		b.boxes[field.Page] = append(b.boxes[field.Page], box)
 	}
 }
 
@@ -51,43 +51,42 @@ const (
 
 // cropAround returns the region of the page that shows a value and its printed label, or nil if the value has no
 // position.
-func (b *viewBuilder) cropAround(f doc.Field) *ui.Crop {
-	if f.Page < 1 || f.Page > len(b.pages) || f.Box == nil || f.Box.Empty() || b.pages[f.Page-1].Width == 0 {
+func (b *viewBuilder) cropAround(field doc.Field) *ui.Crop {
+	if field.Page < 1 || field.Page > len(b.pages) || field.Box == nil || field.Box.Empty() || b.pages[field.Page-1].Width == 0 {
 		return nil
 	}
-	p, at := b.pages[f.Page-1], *f.Box
-	line := at.H()
-	for _, w := range p.Words {
-		if w.Box[0] >= at[0] && w.Box[1] >= at[1]-2 && w.Box[3] <= at[3]+2 && w.Box.H() > 0 {
-			line = min(line, w.Box.H()) // a multi-line value
+	page, valueBox := b.pages[field.Page-1], *field.Box
+	lineHeight := valueBox.H()
+	for _, w := range page.Words {
+		if w.Box[0] >= valueBox[0] && w.Box[1] >= valueBox[1]-2 && w.Box[3] <= valueBox[3]+2 && w.Box.H() > 0 {
+			lineHeight = min(lineHeight, w.Box.H()) // a multi-line value
 		}
 	}
-	h := max(at.H()+line, cropHeightLines*line)
-	w := min(max(cropAspect*h, at.W()+2*line), p.Width)
-	x := min(max(at[2]+2*line-w, 0), max(at[0]-line, 0))
-	c := &ui.Crop{
-		Page: f.Page, Width: p.Width, Height: p.Height, X: min(x, p.Width-w), Y: max(at[1]-(h-at.H())/2, 0), W: w, H: h, Box: at,
+	h := max(valueBox.H()+lineHeight, cropHeightLines*lineHeight)
+	w := min(max(cropAspect*h, valueBox.W()+2*lineHeight), page.Width)
+	x := min(max(valueBox[2]+2*lineHeight-w, 0), max(valueBox[0]-lineHeight, 0))
+	crop := &ui.Crop{
+		Page: field.Page, Width: page.Width, Height: page.Height, X: min(x, page.Width-w), Y: max(valueBox[1]-(h-valueBox.H())/2, 0), W: w, H: h, Box: valueBox,
 	}
-	label := labelBox(p, at, line, at[2]+2*line-maxCropAspect*h)
-	switch start := max(label[0]-line/2, 0); {
+	label := labelBox(page, valueBox, lineHeight, valueBox[2]+2*lineHeight-maxCropAspect*h)
+	switch start := max(label[0]-lineHeight/2, 0); {
 	case label.Empty():
-	case at[2]+2*line-label[0] > maxCropAspect*h: // too far away: crop the label separately
-		c.Label = &ui.Spot{X: start, Y: c.Y, W: label.W() + line, H: c.H}
-		c.X = max(at[0]-line, 0)
-		c.W = min(at[2]+line, p.Width) - c.X
-	case start < c.X: // do not cut words
-		c.W, c.X = c.W+c.X-start, start
+	case valueBox[2]+2*lineHeight-label[0] > maxCropAspect*h: // too far away: crop the label separately
+		crop.Label = &ui.Spot{X: start, Y: crop.Y, W: label.W() + lineHeight, H: crop.H}
+		crop.X = max(valueBox[0]-lineHeight, 0)
+		crop.W = min(valueBox[2]+lineHeight, page.Width) - crop.X
+	case start < crop.X: // do not cut words
+		crop.W, crop.X = crop.W+crop.X-start, start
 	}
-	return c
+	return crop
 }
 
 // labelBox returns the bounding box of the nearest group of words to the left of a value on its line, which is
-// probably the value's label. line is the line height. Of a long sentence, only the words that start after the x
-// coordinate from are included.
-func labelBox(p doc.Page, at doc.Box, line, from int) doc.Box {
+// probably the value's label. Of a long sentence, only the words that start to the right of minX are included.
+func labelBox(page doc.Page, valueBox doc.Box, lineHeight, minX int) doc.Box {
 	var left []doc.Box
-	for _, w := range p.Words {
-		if y := (w.Box[1] + w.Box[3]) / 2; w.Box[2] <= at[0] && y >= at[1] && y < at[3] {
+	for _, w := range page.Words {
+		if y := (w.Box[1] + w.Box[3]) / 2; w.Box[2] <= valueBox[0] && y >= valueBox[1] && y < valueBox[3] {
 			left = append(left, w.Box)
 		}
 	}
@@ -96,11 +95,11 @@ func labelBox(p doc.Page, at doc.Box, line, from int) doc.Box {
 	}
 	slices.SortFunc(left, func(a, b doc.Box) int { return b[2] - a[2] })
 	label := left[0]
-	if label[0] < from {
-		from = label[0] - maxLabelWidthLines*line
+	if label[0] < minX {
+		minX = label[0] - maxLabelWidthLines*lineHeight
 	}
 	for _, w := range left[1:] {
-		if label[0]-w[2] >= 2*line || w[0] < from {
+		if label[0]-w[2] >= 2*lineHeight || w[0] < minX {
 			break
 		}
 		label = label.Union(w)
@@ -111,8 +110,8 @@ func labelBox(p doc.Page, at doc.Box, line, from int) doc.Box {
 // pageViews returns the view models of the pages with the collected highlight boxes.
 func (b *viewBuilder) pageViews() []ui.Page {
 	var out []ui.Page
-	for _, p := range b.pages {
-		out = append(out, ui.Page{Number: p.Number, Width: p.Width, Height: p.Height, Turned: p.Rotation, Blank: p.Blank, Boxes: b.boxes[p.Number]})
+	for _, page := range b.pages {
+		out = append(out, ui.Page{Number: page.Number, Width: page.Width, Height: page.Height, Turned: page.Rotation, Blank: page.Blank, Boxes: b.boxes[page.Number]})
 	}
 	return out
 }

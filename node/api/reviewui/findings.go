@@ -7,21 +7,21 @@ import (
 
 // showFindings adds the findings about a waiting document to its review screen. It checks them again,
 // because the companies and the supplier list may have changed since the document was processed.
-func (w Handlers) showFindings(v *ui.Review, rec doc.Record) {
+func (h Handlers) showFindings(view *ui.Review, rec doc.Record) {
 	if rec.State == doc.StateDone {
 		return
 	}
-	for _, f := range w.Desk.Decider.OpenFindings(rec) {
-		v.Findings = append(v.Findings, ui.Finding{Code: string(f.Code), Field: f.Field, Value: f.Value})
+	for _, f := range h.Desk.Decider.OpenFindings(rec) {
+		view.Findings = append(view.Findings, ui.Finding{Code: string(f.Code), Field: f.Field, Value: f.Value})
 	}
 	if rec.Safeguards != nil {
 		for _, a := range rec.Safeguards.Acknowledged {
-			v.Findings = append(v.Findings, ui.Finding{Code: string(a.Code), By: principalName(a.By)})
+			view.Findings = append(view.Findings, ui.Finding{Code: string(a.Code), By: principalName(a.By)})
 		}
 	}
 	for _, reason := range rec.ReviewReasons {
 		if reason.Code == doc.ReasonSecondApproval {
-			v.Threshold = reason.Value
+			view.Threshold = reason.Value
 		}
 	}
 }

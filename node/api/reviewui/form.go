@@ -12,8 +12,8 @@ import (
 
 // submitReviewForm handles the review form of a browser without JavaScript. It performs the chosen action,
 // approval by default, and redirects to the next document, or back to this one if its review continues.
-func (w Handlers) submitReviewForm(r *api.Request) error {
-	v, err := r.Form()
+func (h Handlers) submitReviewForm(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
@@ -21,73 +21,73 @@ func (w Handlers) submitReviewForm(r *api.Request) error {
 	if !id.Valid() {
 		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
-	m := review.ActionRequest{Revision: formRevision(v), Once: v.Get("once"), By: by}
-	switch v.Get("do") {
+	action := review.ActionRequest{Revision: formRevision(form), Once: form.Get("once"), By: by}
+	switch form.Get("do") {
 	case "reopen":
-		if _, err := w.Desk.Reopen(r.Context(), id, m); err != nil {
+		if _, err := h.Desk.Reopen(r.Context(), id, action); err != nil {
 			return err
 		}
 		return r.Redirect("/review/" + string(id))
 	case "reject":
-		_, err = w.Desk.Reject(r.Context(), id, m, v.Get("reason"), v.Get("note"))
+		_, err = h.Desk.Reject(r.Context(), id, action, form.Get("reason"), form.Get("note"))
 	case "assign":
-		_, err = w.Desk.Assign(r.Context(), id, m, v.Get("to"), v.Get("note"))
+		_, err = h.Desk.Assign(r.Context(), id, action, form.Get("to"), form.Get("note"))
 	case "type":
-		if _, err := w.Desk.Review(r.Context(), id, doc.Correction{Type: v.Get("type"), Seen: []string{}, Revision: m.Revision, Once: m.Once}, by); err != nil {
+		if _, err := h.Desk.Review(r.Context(), id, doc.Correction{Type: form.Get("type"), Seen: []string{}, Revision: action.Revision, Once: action.Once}, by); err != nil {
 			return err
 		}
-		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
+		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
 	case "tag":
-		if _, err := w.Desk.Tag(r.Context(), id, m, strings.Split(v.Get("tag"), ","), nil); err != nil {
+		if _, err := h.Desk.Tag(r.Context(), id, action, strings.Split(form.Get("tag"), ","), nil); err != nil {
 			return err
 		}
-		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
+		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
 	case "skip":
 	default:
 		var rec doc.Record
-		if rec, err = w.Desk.Records.Get(r.Context(), id); err == nil && rec.Result != nil {
-			rec, err = w.Desk.Review(r.Context(), id, correctionFromForm(*rec.Result, v, m), by)
+		if rec, err = h.Desk.Records.Get(r.Context(), id); err == nil && rec.Result != nil {
+			rec, err = h.Desk.Review(r.Context(), id, correctionFromForm(*rec.Result, form, action), by)
 		}
-		if err == nil && rec.State == doc.StateReview && len(w.Desk.Decider.OpenFindings(rec)) > 0 {
-			return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
+		if err == nil && rec.State == doc.StateReview && len(h.Desk.Decider.OpenFindings(rec)) > 0 {
+			return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
 		}
 	}
 	if err != nil {
 		return err
 	}
-	w.Desk.Free(r.Context(), id, reviewerOf(r))
-	return w.redirectToNext(r, filterFromForm(v, id))
+	h.Desk.Free(r.Context(), id, reviewerOf(r))
+	return h.redirectToNext(r, filterFromForm(form, id))
 }
 
 // correctionFromForm returns an approval that corrects the fields whose form values differ from the extracted
-// result. A field's value is in the form key v.NAME, once per value for a repeated field.
-func correctionFromForm(r doc.Result, v url.Values, m review.ActionRequest) doc.Correction {
-	c := doc.Correction{Approve: true, Whole: v.Get("whole") != "", Revision: m.Revision, Once: m.Once, Fields: map[string]*string{}, Values: map[string][]string{}}
-	c.Acknowledge = []doc.ReasonCode{} // not nil: the approval alone acknowledges nothing
-	for _, code := range v["acknowledge"] {
-		c.Acknowledge = append(c.Acknowledge, doc.ReasonCode(code))
+// result. A field's value is in the form key form.NAME, once per value for a repeated field.
+func correctionFromForm(result doc.Result, form url.Values, action review.ActionRequest) doc.Correction {
+	correction := doc.Correction{Approve: true, Whole: form.Get("whole") != "", Revision: action.Revision, Once: action.Once, Fields: map[string]*string{}, Values: map[string][]string{}}
+	correction.Acknowledge = []doc.ReasonCode{} // not nil: the approval alone acknowledges nothing
+	for _, code := range form["acknowledge"] {
+		correction.Acknowledge = append(correction.Acknowledge, doc.ReasonCode(code))
 	}
-	for key, typed := range v {
+	for key, inputs := range form {
 		name, ok := strings.CutPrefix(key, "v.")
 		if !ok {
 			continue
 		}
-		repeated := slices.Contains(v["repeated"], name)
-		var now []string
-		for _, s := range typed {
+		repeated := slices.Contains(form["repeated"], name)
+		var entered []string
+		for _, s := range inputs {
 			if s = strings.TrimSpace(s); s != "" {
-				now = append(now, s)
+				entered = append(entered, s)
 			}
 		}
-		switch before := r.Values(name); {
-		case slices.Equal(now, before), !repeated && len(before) > 1 && len(now) > 0 && now[0] == before[0]:
+		switch extracted := result.Values(name); {
+		case slices.Equal(entered, extracted), !repeated && len(extracted) > 1 && len(entered) > 0 && entered[0] == extracted[0]:
 		case repeated:
-			c.Values[name] = now
-		case len(now) == 0:
-			c.Fields[name] = nil
+			correction.Values[name] = entered
+		case len(entered) == 0:
+			correction.Fields[name] = nil
 		default:
-			c.Fields[name] = &now[0]
+			correction.Fields[name] = &entered[0]
 		}
 	}
-	return c
+	return correction
 }

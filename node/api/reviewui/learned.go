@@ -21,29 +21,29 @@ type LearnedLabel struct {
 }
 
 // getLearned responds with what was learned from the last review of the document in the path.
-func (w Handlers) getLearned(r *api.Request) error {
+func (h Handlers) getLearned(r *api.Request) error {
 	id := r.Document()
-	rec, err := w.Desk.Records.Get(r.Context(), id)
+	rec, err := h.Desk.Records.Get(r.Context(), id)
 	if err != nil {
 		return err
 	}
-	l := w.Desk.Learned(id)
-	out := Learned{Vendor: l.Vendor, New: l.New, DayFirst: l.DayFirst}
+	learned := h.Desk.Learned(id)
+	out := Learned{Vendor: learned.Vendor, New: learned.New, DayFirst: learned.DayFirst}
 	title := titleFromName
 	if rec.Result != nil {
-		if t, err := w.Desk.Types.Get(r.Context(), rec.Result.Type); err == nil {
+		if docType, err := h.Desk.Types.Get(r.Context(), rec.Result.Type); err == nil {
 			title = func(name string) string {
-				if spec, ok := t.Field(name); ok {
+				if spec, ok := docType.Field(name); ok {
 					return fieldTitle(spec)
 				}
 				return titleFromName(name)
 			}
 		}
 	}
-	for _, x := range l.Labels {
+	for _, x := range learned.Labels {
 		out.Labels = append(out.Labels, LearnedLabel{Label: x.Label, Field: x.Field, Title: title(x.Field)})
 	}
-	for _, name := range l.Places {
+	for _, name := range learned.Places {
 		out.Places = append(out.Places, title(name))
 	}
 	return r.JSON(out)

@@ -73,24 +73,24 @@ type (
 )
 
 // Routes returns the pages and API routes of the review screen.
-func Routes(w Handlers) []api.Route {
+func Routes(h Handlers) []api.Route {
 	const base = "/api/v1/documents/:id"
-	only := []api.Query{{Name: "type", About: "Only documents of this type."}, {Name: "mine", About: "Only documents assigned to the caller.", Schema: openapi3.NewBoolSchema()}, {Name: "sample", About: "Only the random sample of accepted documents.", Schema: openapi3.NewBoolSchema()}}
-	return append(append(w.supplierCheckRoutes(), w.tagRoutes()...), []api.Route{
-		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "Claim the next documents to review", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: w.claimNext},
-		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Answer: review.Claim{}, Handle: w.extendClaim},
-		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: w.releaseClaim},
-		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "Reject a document", Body: Rejection{}, Answer: doc.Record{}, Handle: w.rejectDocument},
-		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "Assign a document to a reviewer", Body: Assigning{}, Answer: doc.Record{}, Handle: w.assignDocument},
-		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "Undo a document's last approval or rejection", Body: Change{}, Answer: doc.Record{}, Handle: w.reopenDocument},
-		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "Split a file into documents, or undo the split", Body: Cutting{}, Answer: doc.Record{}, Handle: w.splitFile},
-		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: w.getLearned},
-		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "what waits for a look", Query: only, Handle: w.queuePage},
-		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "the next document to look at", Handle: w.startReview},
-		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "check one document", Query: only, Handle: w.reviewPage},
-		{Method: "GET", Path: "/review/:id/pages", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "cut a file into documents, or join them", Query: only, Handle: w.splitPage},
-		{Method: "POST", Path: "/review/:id/pages", Perm: auth.Review, Page: true, Action: "document.cut", Summary: "cut a file into documents, or take that back", Handle: w.submitSplitForm},
-		{Method: "POST", Path: "/review/:id", Perm: auth.Review, Page: true, Action: "document.review", Summary: "approve, reject or hand on, and go to the next document", Handle: w.submitReviewForm},
+	filterParams := []api.Query{{Name: "type", About: "Only documents of this type."}, {Name: "mine", About: "Only documents assigned to the caller.", Schema: openapi3.NewBoolSchema()}, {Name: "sample", About: "Only the random sample of accepted documents.", Schema: openapi3.NewBoolSchema()}}
+	return append(append(h.supplierCheckRoutes(), h.tagRoutes()...), []api.Route{
+		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "Claim the next documents to review", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: h.claimNext},
+		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Answer: review.Claim{}, Handle: h.extendClaim},
+		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: h.releaseClaim},
+		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "Reject a document", Body: Rejection{}, Answer: doc.Record{}, Handle: h.rejectDocument},
+		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "Assign a document to a reviewer", Body: Assigning{}, Answer: doc.Record{}, Handle: h.assignDocument},
+		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "Undo a document's last approval or rejection", Body: Change{}, Answer: doc.Record{}, Handle: h.reopenDocument},
+		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "Split a file into documents, or undo the split", Body: Cutting{}, Answer: doc.Record{}, Handle: h.splitFile},
+		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: h.getLearned},
+		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "Show the review queue", Query: filterParams, Handle: h.queuePage},
+		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "Claim the next document to review", Handle: h.startReview},
+		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "Show the review screen", Query: filterParams, Handle: h.reviewPage},
+		{Method: "GET", Path: "/review/:id/pages", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "Show the page that splits a file", Query: filterParams, Handle: h.splitPage},
+		{Method: "POST", Path: "/review/:id/pages", Perm: auth.Review, Page: true, Action: "document.cut", Summary: "Split a file, or undo the split", Handle: h.submitSplitForm},
+		{Method: "POST", Path: "/review/:id", Perm: auth.Review, Page: true, Action: "document.review", Summary: "Approve, reject or assign a document and continue", Handle: h.submitReviewForm},
 	}...)
 }
 
@@ -101,12 +101,12 @@ func reviewerOf(r *api.Request) review.Reviewer {
 }
 
 // claimNext claims the next one to three documents for the caller and responds with the claims.
-func (w Handlers) claimNext(r *api.Request) error {
+func (h Handlers) claimNext(r *api.Request) error {
 	in := r.Input().(*ClaimRequest)
 	if in.N < 0 || in.N > 3 {
 		return doc.Errorf(doc.Invalid, "n: ask for 1 to 3 documents at a time")
 	}
-	out, err := w.Desk.Next(r.Context(), reviewerOf(r), review.QueueFilter{Type: in.Type, Mine: in.Mine, Sample: in.Sample, Skip: in.Skip}, max(in.N, 1))
+	out, err := h.Desk.Next(r.Context(), reviewerOf(r), review.QueueFilter{Type: in.Type, Mine: in.Mine, Sample: in.Sample, Skip: in.Skip}, max(in.N, 1))
 	if err != nil {
 		return err
 	}
@@ -114,11 +114,11 @@ func (w Handlers) claimNext(r *api.Request) error {
 }
 
 // extendClaim takes or extends the caller's claim on the document in the path.
-func (w Handlers) extendClaim(r *api.Request) error {
-	if _, err := w.Desk.Records.Get(r.Context(), r.Document()); err != nil {
+func (h Handlers) extendClaim(r *api.Request) error {
+	if _, err := h.Desk.Records.Get(r.Context(), r.Document()); err != nil {
 		return err
 	}
-	c, err := w.Desk.ClaimDocument(r.Context(), r.Document(), reviewerOf(r))
+	c, err := h.Desk.ClaimDocument(r.Context(), r.Document(), reviewerOf(r))
 	if err != nil {
 		return err
 	}
@@ -126,49 +126,49 @@ func (w Handlers) extendClaim(r *api.Request) error {
 }
 
 // releaseClaim returns the document in the path to the review queue.
-func (w Handlers) releaseClaim(r *api.Request) error {
-	if _, err := w.Desk.Records.Get(r.Context(), r.Document()); err != nil {
+func (h Handlers) releaseClaim(r *api.Request) error {
+	if _, err := h.Desk.Records.Get(r.Context(), r.Document()); err != nil {
 		return err
 	}
-	w.Desk.Free(r.Context(), r.Document(), reviewerOf(r))
+	h.Desk.Free(r.Context(), r.Document(), reviewerOf(r))
 	return nil
 }
 
-// toMove combines c with the caller's identity into a review.Move.
-func (c Change) toMove(r *api.Request) review.ActionRequest {
+// toActionRequest combines c with the caller's identity into a review.ActionRequest.
+func (c Change) toActionRequest(r *api.Request) review.ActionRequest {
 	return review.ActionRequest{Revision: c.Revision, Once: c.Once, By: r.Who().String()}
 }
 
 // rejectDocument rejects the document in the path for the reason in the JSON body.
-func (w Handlers) rejectDocument(r *api.Request) error {
+func (h Handlers) rejectDocument(r *api.Request) error {
 	in := r.Input().(*Rejection)
-	return w.applyAndRespond(r, func() (doc.Record, error) {
-		return w.Desk.Reject(r.Context(), r.Document(), in.toMove(r), in.Reason, in.Note)
+	return h.applyAndRespond(r, func() (doc.Record, error) {
+		return h.Desk.Reject(r.Context(), r.Document(), in.toActionRequest(r), in.Reason, in.Note)
 	})
 }
 
 // assignDocument assigns the document in the path to the user or role in the JSON body.
-func (w Handlers) assignDocument(r *api.Request) error {
+func (h Handlers) assignDocument(r *api.Request) error {
 	in := r.Input().(*Assigning)
-	return w.applyAndRespond(r, func() (doc.Record, error) {
-		return w.Desk.Assign(r.Context(), r.Document(), in.toMove(r), in.To, in.Note)
+	return h.applyAndRespond(r, func() (doc.Record, error) {
+		return h.Desk.Assign(r.Context(), r.Document(), in.toActionRequest(r), in.To, in.Note)
 	})
 }
 
 // reopenDocument undoes the last approval or rejection of the document in the path.
-func (w Handlers) reopenDocument(r *api.Request) error {
+func (h Handlers) reopenDocument(r *api.Request) error {
 	in := r.Input().(*Change)
-	return w.applyAndRespond(r, func() (doc.Record, error) { return w.Desk.Reopen(r.Context(), r.Document(), in.toMove(r)) })
+	return h.applyAndRespond(r, func() (doc.Record, error) { return h.Desk.Reopen(r.Context(), r.Document(), in.toActionRequest(r)) })
 }
 
 // applyAndRespond runs change, releases the caller's claim on the document, and responds with the updated record
 // and its ETag.
-func (w Handlers) applyAndRespond(r *api.Request, change func() (doc.Record, error)) error {
+func (h Handlers) applyAndRespond(r *api.Request, change func() (doc.Record, error)) error {
 	rec, err := change()
 	if err != nil {
 		return err
 	}
-	w.Desk.Free(r.Context(), rec.ID, reviewerOf(r))
+	h.Desk.Free(r.Context(), rec.ID, reviewerOf(r))
 	r.SetHeader("ETag", strconv.Quote(strconv.FormatUint(rec.Revision, 10)))
 	return r.JSON(rec)
 }

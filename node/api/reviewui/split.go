@@ -27,9 +27,9 @@ func splittableFileID(rec doc.Record) string {
 }
 
 // visibleID returns the ID of a batch, or "" if the batch is outside the caller's scope, so that no page links to it.
-func (w Handlers) visibleID(r *api.Request, id string) string {
+func (h Handlers) visibleID(r *api.Request, id string) string {
 	if id != "" && sight.Of(r.Context()).Limited() {
-		if _, err := w.Desk.Records.Get(r.Context(), doc.ID(id)); err != nil {
+		if _, err := h.Desk.Records.Get(r.Context(), doc.ID(id)); err != nil {
 			return ""
 		}
 	}
@@ -37,61 +37,61 @@ func (w Handlers) visibleID(r *api.Request, id string) string {
 }
 
 // splitFile splits the file in the path into the documents in the JSON body, or undoes the last split.
-func (w Handlers) splitFile(r *api.Request) error {
+func (h Handlers) splitFile(r *api.Request) error {
 	in := r.Input().(*Cutting)
 	if in.Undo == (len(in.Documents) > 0) {
 		return doc.Errorf(doc.Invalid, "send \"documents\", or \"undo\"")
 	}
-	return w.applyAndRespond(r, func() (doc.Record, error) {
+	return h.applyAndRespond(r, func() (doc.Record, error) {
 		if in.Undo {
-			return w.Desk.UndoSplit(r.Context(), r.Document(), in.toMove(r))
+			return h.Desk.UndoSplit(r.Context(), r.Document(), in.toActionRequest(r))
 		}
-		return w.Desk.Cut(r.Context(), r.Document(), in.toMove(r), in.Documents)
+		return h.Desk.Cut(r.Context(), r.Document(), in.toActionRequest(r), in.Documents)
 	})
 }
 
 // documentStartPages returns the set of page numbers on which a document starts, according to the file's current
 // or proposed split.
-func documentStartPages(r doc.Result) map[int]bool {
+func documentStartPages(result doc.Result) map[int]bool {
 	out := map[int]bool{1: true}
-	if r.Split == nil {
+	if result.Split == nil {
 		return out
 	}
-	for _, d := range r.Split.Documents {
+	for _, d := range result.Split.Documents {
 		out[d.Pages[0]] = true
 	}
-	for _, b := range r.Split.Proposed {
+	for _, b := range result.Split.Proposed {
 		out[b.Page] = true
 	}
 	return out
 }
 
 // splitPage renders all pages of a file and marks where each document starts.
-func (w Handlers) splitPage(r *api.Request) error {
+func (h Handlers) splitPage(r *api.Request) error {
 	id := r.Document()
 	if !id.Valid() {
 		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
-	rec, err := w.Desk.Records.Get(r.Context(), id)
+	rec, err := h.Desk.Records.Get(r.Context(), id)
 	if err != nil {
 		return err
 	}
 	if rec.Result == nil || rec.Result.Pages < 2 {
 		return r.Redirect("/documents/" + string(id))
 	}
-	begin := documentStartPages(*rec.Result)
-	v := ui.Stack{Frame: r.Frame("review"), Way: filterView(filterFromQuery(r)), ID: string(id), Name: rec.Name, Revision: rec.Revision}
-	v.Asked = rec.Result.Split != nil && len(rec.Result.Split.Proposed) > 0
+	startPages := documentStartPages(*rec.Result)
+	view := ui.Stack{Frame: r.Frame("review"), Way: filterView(filterFromQuery(r)), ID: string(id), Name: rec.Name, Revision: rec.Revision}
+	view.Asked = rec.Result.Split != nil && len(rec.Result.Split.Proposed) > 0
 	for n := 1; n <= rec.Result.Pages; n++ {
 		sheet := rec.Result.Split != nil && slices.Contains(rec.Result.Split.Sheets, n)
-		v.Pages = append(v.Pages, ui.StackPage{Number: n, Begins: begin[n] && !sheet, Sheet: sheet})
+		view.Pages = append(view.Pages, ui.StackPage{Number: n, Begins: startPages[n] && !sheet, Sheet: sheet})
 	}
-	return r.Render(ui.PageStack, v)
+	return r.Render(ui.PageStack, view)
 }
 
 // submitSplitForm applies or undoes the split in the form and redirects, usually to the next document.
-func (w Handlers) submitSplitForm(r *api.Request) error {
-	v, err := r.Form()
+func (h Handlers) submitSplitForm(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
@@ -99,39 +99,39 @@ func (w Handlers) submitSplitForm(r *api.Request) error {
 	if !id.Valid() {
 		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
-	m := review.ActionRequest{Revision: formRevision(v), Once: v.Get("once"), By: r.Who().String()}
-	switch v.Get("do") {
+	action := review.ActionRequest{Revision: formRevision(form), Once: form.Get("once"), By: r.Who().String()}
+	switch form.Get("do") {
 	case "stay":
-		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(filterFromForm(v), ""))
+		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(filterFromForm(form), ""))
 	case "undo":
-		if _, err := w.Desk.UndoSplit(r.Context(), id, m); err != nil {
+		if _, err := h.Desk.UndoSplit(r.Context(), id, action); err != nil {
 			return err
 		}
 		return r.Redirect("/review")
 	}
-	rec, err := w.Desk.Records.Get(r.Context(), id)
+	rec, err := h.Desk.Records.Get(r.Context(), id)
 	if err != nil {
 		return err
 	}
-	whole := v.Get("do") == "whole"
-	begin := v["begin"]
+	whole := form.Get("do") == "whole"
+	startPages := form["begin"]
 	if whole {
-		begin = nil
+		startPages = nil
 	}
-	now, err := w.Desk.Cut(r.Context(), id, m, splitAtPages(rec, begin))
+	updated, err := h.Desk.Cut(r.Context(), id, action, splitAtPages(rec, startPages))
 	if err != nil {
 		return err
 	}
-	if whole && now.State.Settled() { // its review continues
-		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
+	if whole && updated.State.Settled() { // its review continues
+		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
 	}
-	w.Desk.Free(r.Context(), id, reviewerOf(r))
-	return w.redirectToNextAfterSplit(r, filterFromForm(v, id), id)
+	h.Desk.Free(r.Context(), id, reviewerOf(r))
+	return h.redirectToNextAfterSplit(r, filterFromForm(form, id), id)
 }
 
-// splitAtPages groups the pages of rec into documents that start on the page numbers in begin. Separator sheets
+// splitAtPages groups the pages of rec into documents that start on the page numbers in startPages. Separator sheets
 // are omitted.
-func splitAtPages(rec doc.Record, begin []string) []doc.SplitDocument {
+func splitAtPages(rec doc.Record, startPages []string) []doc.SplitDocument {
 	var out []doc.SplitDocument
 	if rec.Result == nil {
 		return nil
@@ -140,7 +140,7 @@ func splitAtPages(rec doc.Record, begin []string) []doc.SplitDocument {
 		if rec.Result.Split != nil && slices.Contains(rec.Result.Split.Sheets, n) {
 			continue
 		}
-		if len(out) == 0 || slices.Contains(begin, strconv.Itoa(n)) {
+		if len(out) == 0 || slices.Contains(startPages, strconv.Itoa(n)) {
 			out = append(out, doc.SplitDocument{Confidence: 1})
 		}
 		last := &out[len(out)-1]

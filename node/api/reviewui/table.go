@@ -10,12 +10,12 @@ import (
 )
 
 // tableView returns the view model of a table field. It has all columns of the type, so that the reviewer can fill
-// in missing cells. check marks a table that must be reviewed.
-func (b *viewBuilder) tableView(key string, f doc.Field, spec doc.FieldSpec, r doc.Result, check bool) ui.Sheet {
-	s := ui.Sheet{Table: ui.Table{Name: f.Name, Title: fieldTitle(spec), Confidence: f.Confidence, Source: string(f.Source), Page: f.Page}, Key: key, Check: check}
-	s.Doubt = !check && len(f.Rows) > 0 && (!f.Accepted || f.Passed)
+// in missing cells. needsReview marks a table that must be reviewed.
+func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec, result doc.Result, needsReview bool) ui.Sheet {
+	sheet := ui.Sheet{Table: ui.Table{Name: field.Name, Title: fieldTitle(spec), Confidence: field.Confidence, Source: string(field.Source), Page: field.Page}, Key: key, Check: needsReview}
+	sheet.Doubt = !needsReview && len(field.Rows) > 0 && (!field.Accepted || field.Passed)
 	columns := spec.Columns
-	for _, row := range f.Rows {
+	for _, row := range field.Rows {
 		for _, cell := range row {
 			if !slices.ContainsFunc(columns, func(c doc.FieldSpec) bool { return c.Name == cell.Name }) {
 				columns = append(slices.Clone(columns), doc.FieldSpec{Name: cell.Name, Type: cell.Type})
@@ -23,35 +23,35 @@ func (b *viewBuilder) tableView(key string, f doc.Field, spec doc.FieldSpec, r d
 		}
 	}
 	for _, c := range columns {
-		s.Columns = append(s.Columns, ui.Column{Name: c.Name, Title: fieldTitle(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type)})
-		s.Kinds = append(s.Kinds, string(c.Type))
-		s.Sums = append(s.Sums, sumColumn(f.Rows, c))
+		sheet.Columns = append(sheet.Columns, ui.Column{Name: c.Name, Title: fieldTitle(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type)})
+		sheet.Kinds = append(sheet.Kinds, string(c.Type))
+		sheet.Sums = append(sheet.Sums, sumColumn(field.Rows, c))
 	}
-	for n, row := range f.Rows {
+	for n, row := range field.Rows {
 		cells := make([]ui.Field, len(columns))
 		for _, cell := range row {
-			at := slices.IndexFunc(columns, func(c doc.FieldSpec) bool { return c.Name == cell.Name })
-			if cells[at].Key != "" {
+			column := slices.IndexFunc(columns, func(c doc.FieldSpec) bool { return c.Name == cell.Name })
+			if cells[column].Key != "" {
 				continue
 			}
-			k := fmt.Sprintf("%sr%dc%d", key, n, at)
-			cells[at] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
-			b.addBox(k, fieldTitle(columns[at]), cell, true)
+			k := fmt.Sprintf("%sr%dc%d", key, n, column)
+			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
+			b.addBox(k, fieldTitle(columns[column]), cell, true)
 		}
-		s.Rows = append(s.Rows, cells)
+		sheet.Rows = append(sheet.Rows, cells)
 	}
-	for _, name := range f.FailedChecks {
-		s.Why = append(s.Why, ui.Why{Key: "failed", About: name})
+	for _, name := range field.FailedChecks {
+		sheet.Why = append(sheet.Why, ui.Why{Key: "failed", About: name})
 	}
-	if check && len(s.Why) == 0 {
-		s.Why = []ui.Why{{Key: "rows"}}
+	if needsReview && len(sheet.Why) == 0 {
+		sheet.Why = []ui.Why{{Key: "rows"}}
 	}
 	for _, name := range []string{"net_total", "subtotal", "gross_total", "total"} {
-		if t := r.Field(name); t != nil && s.Total == "" {
-			s.Total = t.Value
+		if t := result.Field(name); t != nil && sheet.Total == "" {
+			sheet.Total = t.Value
 		}
 	}
-	return s
+	return sheet
 }
 
 // sumColumn returns the total of a column of amounts, or "" if the column has none.

@@ -16,17 +16,17 @@ type Tagging struct {
 	Remove []string `json:"remove,omitempty"`
 }
 
-func (w Handlers) tagRoutes() []api.Route {
+func (h Handlers) tagRoutes() []api.Route {
 	return []api.Route{
-		{Method: "POST", Path: "/api/v1/documents/:id/tags", Perm: auth.Review, Action: "document.tag", Summary: "Add and remove a document's tags", Body: Tagging{}, Answer: doc.Record{}, Handle: w.updateTags},
-		{Method: "POST", Path: "/documents/:id/tags", Perm: auth.Review, Page: true, Action: "document.tag", Summary: "give a document tags, and take others away", Handle: w.updateTagsForm},
+		{Method: "POST", Path: "/api/v1/documents/:id/tags", Perm: auth.Review, Action: "document.tag", Summary: "Add and remove a document's tags", Body: Tagging{}, Answer: doc.Record{}, Handle: h.updateTags},
+		{Method: "POST", Path: "/documents/:id/tags", Perm: auth.Review, Page: true, Action: "document.tag", Summary: "Add and remove a document's tags", Handle: h.updateTagsForm},
 	}
 }
 
 // updateTags adds and removes the tags in the JSON body and responds with the updated record.
-func (w Handlers) updateTags(r *api.Request) error {
+func (h Handlers) updateTags(r *api.Request) error {
 	in := r.Input().(*Tagging)
-	rec, err := w.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{Revision: in.Revision, Once: in.Once, By: r.Who().String()}, in.Add, in.Remove)
+	rec, err := h.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{Revision: in.Revision, Once: in.Once, By: r.Who().String()}, in.Add, in.Remove)
 	if err != nil {
 		return err
 	}
@@ -35,12 +35,12 @@ func (w Handlers) updateTags(r *api.Request) error {
 
 // updateTagsForm adds the comma-separated tags entered on the document's page, and removes the tags that the form
 // names.
-func (w Handlers) updateTagsForm(r *api.Request) error {
-	v, err := r.Form()
+func (h Handlers) updateTagsForm(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	if _, err := w.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{By: r.Who().String()}, strings.Split(v.Get("tag"), ","), v["remove"]); err != nil {
+	if _, err := h.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{By: r.Who().String()}, strings.Split(form.Get("tag"), ","), form["remove"]); err != nil {
 		return err
 	}
 	return r.Redirect("/documents/" + string(r.Document()))

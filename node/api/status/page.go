@@ -9,7 +9,7 @@ import (
 
 func (s *server) statusPages() []api.Route {
 	return []api.Route{
-		{Method: "GET", Path: "/status", Perm: auth.StatusRead, Handle: s.statusPage, Page: true, Summary: "the node"},
+		{Method: "GET", Path: "/status", Perm: auth.StatusRead, Handle: s.statusPage, Page: true, Summary: "Show the node's status"},
 	}
 }
 

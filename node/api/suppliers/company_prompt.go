@@ -16,31 +16,31 @@ const (
 
 // CompanyPrompt returns a function that supplies the home page's prompt to confirm or enter the organisation's own
 // company. The function caches its result, and returns nil if no prompt is needed.
-func CompanyPrompt(o CompanyStore) func(ctx context.Context) *ui.Ours {
+func CompanyPrompt(store CompanyStore) func(ctx context.Context) *ui.Ours {
 	var mu sync.Mutex
-	var last *ui.Ours
-	var at time.Time
+	var cached *ui.Ours
+	var cachedAt time.Time
 	return func(ctx context.Context) *ui.Ours {
 		mu.Lock()
 		defer mu.Unlock()
-		unknown, fresh := len(o.Companies()) == 0, proposalTTL
-		if last != nil && last.Name == "" {
-			fresh = emptyProposalTTL
+		unknown, ttl := len(store.Companies()) == 0, proposalTTL
+		if cached != nil && cached.Name == "" {
+			ttl = emptyProposalTTL
 		}
-		if time.Since(at) < fresh && (last == nil || unknown) {
-			return last
+		if time.Since(cachedAt) < ttl && (cached == nil || unknown) {
+			return cached
 		}
-		c, senders, err := o.Proposed(ctx)
+		c, senders, err := store.Proposed(ctx)
 		if err != nil {
 			return nil // the index is being rebuilt; render the page without the prompt
 		}
-		last, at = nil, time.Now()
+		cached, cachedAt = nil, time.Now()
 		switch {
 		case c != nil:
-			last = &ui.Ours{Name: c.Name, Place: c.Town, Senders: senders}
+			cached = &ui.Ours{Name: c.Name, Place: c.Town, Senders: senders}
 		case unknown:
-			last = &ui.Ours{}
+			cached = &ui.Ours{}
 		}
-		return last
+		return cached
 	}
 }

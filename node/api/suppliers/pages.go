@@ -29,49 +29,49 @@ type listPageState struct {
 	preview   *doc.SupplierImport
 }
 
-// renderListWithError renders the supplier list page with the user's input and the error message wrong.
-func (p handlers) renderListWithError(r *api.Request, typed values, wrong string) error {
-	return p.renderList(r, listPageState{errorText: wrong, input: typed})
+// renderListWithError renders the supplier list page with the user's input and errorMessage.
+func (h handlers) renderListWithError(r *api.Request, form values, errorMessage string) error {
+	return h.renderList(r, listPageState{errorText: errorMessage, input: form})
 }
 
 // renderList renders the page with the suppliers, the organisation's own companies and the imported lists.
-func (p handlers) renderList(r *api.Request, x listPageState) error {
-	found, err := p.books.Suppliers(r.Query("q"), r.Query("after"))
+func (h handlers) renderList(r *api.Request, state listPageState) error {
+	found, err := h.books.Suppliers(r.Query("q"), r.Query("after"))
 	if err != nil {
 		return err
 	}
-	v := ui.Suppliers{
-		Frame: r.Frame(menuSection), Edit: r.Who().May(auth.Suppliers), Error: x.errorText, Fresh: partyView(parsePartyForm(x.input)), Text: r.Query("q"),
+	view := ui.Suppliers{
+		Frame: r.Frame(menuSection), Edit: r.Who().May(auth.Suppliers), Error: state.errorText, Fresh: partyView(parsePartyForm(state.input)), Text: r.Query("q"),
 		Total: found.Total, Matched: found.Matched, Unproven: found.Unproven, Next: found.Next, List: supplierRows(found.Suppliers),
 		Conflicts: conflictsView(found.Conflicts),
 	}
-	v.Fresh.At = -1
-	for i, c := range p.books.Companies() {
+	view.Fresh.At = -1
+	for i, c := range h.books.Companies() {
 		party := partyView(site.Supplier{Identity: c.Identity})
 		party.At, party.Accounts = i, strings.Join(c.Accounts, "\n")
-		v.Ours = append(v.Ours, party)
+		view.Ours = append(view.Ours, party)
 	}
-	proposed, senders, err := p.books.Proposed(r.Context())
+	proposed, senders, err := h.books.Proposed(r.Context())
 	if err != nil {
 		return err
 	}
 	if proposed != nil {
 		party := partyView(site.Supplier{Identity: proposed.Identity})
-		v.Proposed, v.Senders = &party, senders
+		view.Proposed, view.Senders = &party, senders
 	}
 	for _, l := range found.Lists {
-		v.Lists = append(v.Lists, ui.ImportedList{Digest: l.Digest, Name: l.Name, By: l.By, At: l.At, Count: l.Count, Used: l.Used})
+		view.Lists = append(view.Lists, ui.ImportedList{Digest: l.Digest, Name: l.Name, By: l.By, At: l.At, Count: l.Count, Used: l.Used})
 	}
-	if x.preview != nil {
-		v.Import = importPreviewView(*x.preview)
+	if state.preview != nil {
+		view.Import = importPreviewView(*state.preview)
 	}
-	return r.Render(ui.PageSuppliers, v)
+	return r.Render(ui.PageSuppliers, view)
 }
 
 // supplierRows converts suppliers to rows of the supplier table.
-func supplierRows(all []doc.SupplierLine) []ui.SupplierRow {
+func supplierRows(suppliers []doc.SupplierLine) []ui.SupplierRow {
 	var out []ui.SupplierRow
-	for _, s := range all {
+	for _, s := range suppliers {
 		row := ui.SupplierRow{ID: s.ID, Number: s.Number, Name: s.Name, Also: strings.Join(s.Also, ", "), VAT: strings.Join(s.VAT, ", "), Learned: s.Learned, Blocked: s.Blocked}
 		for _, a := range s.Accounts {
 			row.Accounts = append(row.Accounts, ui.KnownAccount{Groups: accountGroups(a.Account), Trusted: a.Trusted, Expired: a.Expired})
@@ -82,20 +82,20 @@ func supplierRows(all []doc.SupplierLine) []ui.SupplierRow {
 }
 
 // importPreviewView converts the preview of a supplier import to its view model.
-func importPreviewView(s doc.SupplierImport) *ui.ListImport {
-	out := &ui.ListImport{Digest: s.Digest, Name: s.Name, Rows: s.Rows, Count: s.Count, New: s.New, Changed: s.Changed, Missing: s.Missing, First: supplierRows(s.First)}
-	out.Conflicts = conflictsView(s.Conflicts)
-	for _, a := range s.Accounts {
+func importPreviewView(preview doc.SupplierImport) *ui.ListImport {
+	out := &ui.ListImport{Digest: preview.Digest, Name: preview.Name, Rows: preview.Rows, Count: preview.Count, New: preview.New, Changed: preview.Changed, Missing: preview.Missing, First: supplierRows(preview.First)}
+	out.Conflicts = conflictsView(preview.Conflicts)
+	for _, a := range preview.Accounts {
 		out.Accounts = append(out.Accounts, ui.ChangedAccount{Supplier: a.Supplier, Before: formatAccounts(a.Before), Now: formatAccounts(a.Now)})
 	}
-	for _, c := range s.Columns {
+	for _, c := range preview.Columns {
 		out.Columns = append(out.Columns, ui.Compared{Own: c.Heading, Title: c.Field, Other: c.Example})
 	}
-	for _, n := range s.Notes {
+	for _, n := range preview.Notes {
 		out.Notes = append(out.Notes, ui.ImportNote{Sheet: n.Sheet, Line: n.Line, Value: n.Value, Reason: n.Reason, Row: n.Row})
 		out.Doubts = out.Doubts || !n.Row
 	}
-	for _, n := range s.Left {
+	for _, n := range preview.Left {
 		out.Left += n
 	}
 	return out
@@ -118,107 +118,107 @@ func conflictsView(c *doc.SupplierConflicts) *ui.Conflicts {
 
 // accountGroups splits a bank account number into groups of four characters for display. A number that already
 // contains separators is not split.
-func accountGroups(s string) []string {
-	if strings.ContainsAny(s, " -/.") {
-		return []string{s} // a domestic number has its own grouping
+func accountGroups(number string) []string {
+	if strings.ContainsAny(number, " -/.") {
+		return []string{number} // a domestic number has its own grouping
 	}
 	var out []string
-	for group := range slices.Chunk([]rune(s), 4) {
+	for group := range slices.Chunk([]rune(number), 4) {
 		out = append(out, string(group))
 	}
 	return out
 }
 
 // formatAccounts formats bank account numbers in groups of four characters, separated by commas.
-func formatAccounts(all []string) string {
+func formatAccounts(accounts []string) string {
 	var out []string
-	for _, s := range all {
+	for _, s := range accounts {
 		out = append(out, strings.Join(accountGroups(s), " "))
 	}
 	return strings.Join(out, ", ")
 }
 
 // previewImportForm parses an uploaded supplier list and renders the page with a preview of the changes.
-func (p handlers) previewImportForm(r *api.Request) error {
+func (h handlers) previewImportForm(r *api.Request) error {
 	name, raw, err := r.File(maxListBytes)
 	var out doc.SupplierImport
 	if err == nil {
-		out, err = p.books.Import(r.Context(), name, raw)
+		out, err = h.books.Import(r.Context(), name, raw)
 	}
 	if err != nil {
-		wrong, err := r.FormError(err)
+		errorMessage, err := r.FormError(err)
 		if err != nil {
 			return err
 		}
-		return p.renderListWithError(r, nil, wrong)
+		return h.renderListWithError(r, nil, errorMessage)
 	}
-	return p.renderList(r, listPageState{preview: &out})
+	return h.renderList(r, listPageState{preview: &out})
 }
 
 // applyListForm applies the supplier list that the form names and returns the URL to redirect to.
-func (p handlers) applyListForm(r *api.Request, typed values) (string, error) {
-	return "/suppliers", p.books.Use(r.Context(), typed.Get("digest"), typed.Get("name"), r.Who().String())
+func (h handlers) applyListForm(r *api.Request, form values) (string, error) {
+	return "/suppliers", h.books.Use(r.Context(), form.Get("digest"), form.Get("name"), r.Who().String())
 }
 
 // companyForm adds, changes or removes one of the organisation's own companies, or accepts or declines the
 // proposed company. It returns the URL to redirect to.
-func (p handlers) companyForm(r *api.Request, typed values) (string, error) {
-	all := slices.Clone(p.books.Companies())
-	at, err := strconv.Atoi(typed.Get("at"))
-	if err != nil || at >= len(all) {
+func (h handlers) companyForm(r *api.Request, form values) (string, error) {
+	companies := slices.Clone(h.books.Companies())
+	at, err := strconv.Atoi(form.Get("at"))
+	if err != nil || at >= len(companies) {
 		at = -1
 	}
-	next := site.Company{Identity: parsePartyForm(typed).Identity, Accounts: splitLines(typed.Get("accounts"))}
-	switch do := typed.Get("do"); {
+	next := site.Company{Identity: parsePartyForm(form).Identity, Accounts: splitLines(form.Get("accounts"))}
+	switch do := form.Get("do"); {
 	case do == "decline":
-		return "/suppliers", p.books.Decline(r.Context(), typed.Get("name"))
+		return "/suppliers", h.books.Decline(r.Context(), form.Get("name"))
 	case do == "remove" && at >= 0:
-		return "/suppliers#us", p.books.SetCompanies(r.Context(), slices.Delete(all, at, at+1))
+		return "/suppliers#us", h.books.SetCompanies(r.Context(), slices.Delete(companies, at, at+1))
 	case do == "proposed":
-		c, _, err := p.books.Proposed(r.Context())
-		if err != nil || c == nil || c.Name != typed.Get("name") {
+		c, _, err := h.books.Proposed(r.Context())
+		if err != nil || c == nil || c.Name != form.Get("name") {
 			return "/suppliers", err // already answered on another page
 		}
 		next = *c
 	}
 	if at < 0 {
-		return "/suppliers#us", p.books.SetCompanies(r.Context(), append(all, next))
+		return "/suppliers#us", h.books.SetCompanies(r.Context(), append(companies, next))
 	}
-	next.Domains, next.Phones, next.Street, next.Postcode, next.Town, next.Dates, next.Numbers = all[at].Domains, all[at].Phones, all[at].Street, all[at].Postcode, all[at].Town, all[at].Dates, all[at].Numbers
-	all[at] = next
-	return "/suppliers#us", p.books.SetCompanies(r.Context(), all)
+	next.Domains, next.Phones, next.Street, next.Postcode, next.Town, next.Dates, next.Numbers = companies[at].Domains, companies[at].Phones, companies[at].Street, companies[at].Postcode, companies[at].Town, companies[at].Dates, companies[at].Numbers
+	companies[at] = next
+	return "/suppliers#us", h.books.SetCompanies(r.Context(), companies)
 }
 
 // addSupplierForm creates a supplier from the form and returns the URL of its page.
-func (p handlers) addSupplierForm(r *api.Request, typed values) (string, error) {
-	id, err := p.books.SetSupplier(r.Context(), "", parsePartyForm(typed))
+func (h handlers) addSupplierForm(r *api.Request, form values) (string, error) {
+	id, err := h.books.SetSupplier(r.Context(), "", parsePartyForm(form))
 	return "/suppliers/" + id, err
 }
 
 // supplierFormRoute returns the route of a form on a supplier's page. do receives the supplier's ID and returns
 // the URL to redirect to.
-func (p handlers) supplierFormRoute(path, action, summary string, do func(*api.Request, string, values) (string, error)) api.Route {
+func (h handlers) supplierFormRoute(path, action, summary string, do func(*api.Request, string, values) (string, error)) api.Route {
 	return forms.Form{
 		Path: "/suppliers/:supplier" + path, Perm: auth.Suppliers, Action: action, Summary: summary,
-		Do: func(r *api.Request, typed values) (string, error) {
+		Do: func(r *api.Request, form values) (string, error) {
 			id, err := r.Param("supplier")
 			if err != nil {
 				return "", err
 			}
-			return do(r, id, typed)
+			return do(r, id, form)
 		},
-		Again: p.renderSupplier,
+		Again: h.renderSupplier,
 	}.Route()
 }
 
 // updateSupplierForm updates supplier id from the form, keeping the data that the form does not show. It returns
 // the URL to redirect to.
-func (p handlers) updateSupplierForm(r *api.Request, id string, typed values) (string, error) {
-	old, _, err := p.books.Supplier(id)
+func (h handlers) updateSupplierForm(r *api.Request, id string, form values) (string, error) {
+	old, _, err := h.books.Supplier(id)
 	if err != nil {
 		return "", err
 	}
-	next := parsePartyForm(typed)
+	next := parsePartyForm(form)
 	next.Street, next.Postcode, next.Town, next.Dates, next.Numbers = old.Street, old.Postcode, old.Town, old.Dates, old.Numbers
 	for i, a := range next.Accounts { // keep the trust and origin of existing accounts
 		if k := slices.IndexFunc(old.Accounts, func(x site.Account) bool { return site.SameAccount(x.Number, a.Number) }); k >= 0 {
@@ -226,102 +226,102 @@ func (p handlers) updateSupplierForm(r *api.Request, id string, typed values) (s
 			next.Accounts[i].Number = a.Number
 		}
 	}
-	_, err = p.books.SetSupplier(r.Context(), id, next)
+	_, err = h.books.SetSupplier(r.Context(), id, next)
 	return "/suppliers/" + id, err
 }
 
 // trustAccountForm marks as trusted a bank account that was only seen on documents. It returns the URL to redirect
 // to.
-func (p handlers) trustAccountForm(r *api.Request, id string, typed values) (string, error) {
-	s, _, err := p.books.Supplier(id)
+func (h handlers) trustAccountForm(r *api.Request, id string, form values) (string, error) {
+	supplier, _, err := h.books.Supplier(id)
 	if err != nil {
 		return "", err
 	}
-	for i := range s.Accounts {
-		if site.SameAccount(s.Accounts[i].Number, typed.Get("account")) {
-			s.Accounts[i].Trusted, s.Accounts[i].From = true, site.FromPerson
+	for i := range supplier.Accounts {
+		if site.SameAccount(supplier.Accounts[i].Number, form.Get("account")) {
+			supplier.Accounts[i].Trusted, supplier.Accounts[i].From = true, site.FromPerson
 		}
 	}
-	_, err = p.books.SetSupplier(r.Context(), id, s)
+	_, err = h.books.SetSupplier(r.Context(), id, supplier)
 	return "/suppliers/" + id, err
 }
 
 // mergeSupplierForm merges supplier id into the one other supplier that matches the form's search text, and
 // returns that supplier's URL.
-func (p handlers) mergeSupplierForm(r *api.Request, id string, typed values) (string, error) {
-	found, err := p.books.Suppliers(typed.Get("as"), "")
+func (h handlers) mergeSupplierForm(r *api.Request, id string, form values) (string, error) {
+	found, err := h.books.Suppliers(form.Get("as"), "")
 	if err != nil {
 		return "", err
 	}
 	others := slices.DeleteFunc(found.Suppliers, func(s doc.SupplierLine) bool { return s.ID == id })
 	if len(others) != 1 {
-		return "", doc.Errorf(doc.Invalid, "%d suppliers match %q: enter the supplier number or VAT number to select one", len(others), typed.Get("as"))
+		return "", doc.Errorf(doc.Invalid, "%d suppliers match %q: enter the supplier number or VAT number to select one", len(others), form.Get("as"))
 	}
-	return "/suppliers/" + others[0].ID, p.books.SameSupplier(r.Context(), id, others[0].ID)
+	return "/suppliers/" + others[0].ID, h.books.SameSupplier(r.Context(), id, others[0].ID)
 }
 
 // deleteSupplierForm deletes supplier id and returns the URL of the supplier list.
-func (p handlers) deleteSupplierForm(r *api.Request, id string, _ values) (string, error) {
-	return "/suppliers", p.books.Forget(r.Context(), id)
+func (h handlers) deleteSupplierForm(r *api.Request, id string, _ values) (string, error) {
+	return "/suppliers", h.books.Forget(r.Context(), id)
 }
 
-// renderSupplier renders the page of the supplier named in the path. After a form error, typed is the user's input
-// and wrong is the message.
-func (p handlers) renderSupplier(r *api.Request, typed values, wrong string) error {
+// renderSupplier renders the page of the supplier named in the path. After a form error, form is the user's input
+// and errorMessage describes the error.
+func (h handlers) renderSupplier(r *api.Request, form values, errorMessage string) error {
 	id, err := r.Param("supplier")
 	if err != nil {
 		return err
 	}
-	s, papers, err := p.books.Supplier(id)
+	supplier, sourceDocuments, err := h.books.Supplier(id)
 	if err != nil {
 		return err
 	}
-	v := ui.Supplier{Frame: r.Frame(menuSection), ID: id, Edit: r.Who().May(auth.Suppliers), Error: wrong, Party: partyView(s)}
-	if typed.Has("name") {
-		v.Party = partyView(parsePartyForm(typed))
+	view := ui.Supplier{Frame: r.Frame(menuSection), ID: id, Edit: r.Who().May(auth.Suppliers), Error: errorMessage, Party: partyView(supplier)}
+	if form.Has("name") {
+		view.Party = partyView(parsePartyForm(form))
 	}
-	for _, a := range s.Accounts {
-		v.Known = append(v.Known, ui.KnownAccount{Groups: accountGroups(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today()), ValidUntil: a.ValidUntil})
+	for _, a := range supplier.Accounts {
+		view.Known = append(view.Known, ui.KnownAccount{Groups: accountGroups(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today()), ValidUntil: a.ValidUntil})
 	}
-	for _, d := range papers[:min(len(papers), maxSourceDocuments)] {
-		v.Papers = append(v.Papers, string(d))
+	for _, d := range sourceDocuments[:min(len(sourceDocuments), maxSourceDocuments)] {
+		view.Papers = append(view.Papers, string(d))
 	}
-	return r.Render(ui.PageSupplier, v)
+	return r.Render(ui.PageSupplier, view)
 }
 
 // maxSourceDocuments limits the source documents listed on a supplier's page.
 const maxSourceDocuments = 20
 
 // partyView converts a supplier to the values of its edit form.
-func partyView(s site.Supplier) ui.Party {
+func partyView(supplier site.Supplier) ui.Party {
 	var accounts []string
-	for _, a := range s.Accounts {
+	for _, a := range supplier.Accounts {
 		accounts = append(accounts, a.Number)
 	}
 	return ui.Party{
-		Name: s.Name, Also: strings.Join(s.Also, "\n"), VAT: strings.Join(s.VAT, "\n"), Accounts: strings.Join(accounts, "\n"), Domains: strings.Join(s.Domains, "\n"),
-		Phones: strings.Join(s.Phones, "\n"), Street: s.Street, Postcode: s.Postcode, Town: s.Town, Country: s.Country, Currency: s.Currency, Number: s.Number, DaysToPay: s.DaysToPay,
-		Blocked: s.IsBlocked(),
+		Name: supplier.Name, Also: strings.Join(supplier.Also, "\n"), VAT: strings.Join(supplier.VAT, "\n"), Accounts: strings.Join(accounts, "\n"), Domains: strings.Join(supplier.Domains, "\n"),
+		Phones: strings.Join(supplier.Phones, "\n"), Street: supplier.Street, Postcode: supplier.Postcode, Town: supplier.Town, Country: supplier.Country, Currency: supplier.Currency, Number: supplier.Number, DaysToPay: supplier.DaysToPay,
+		Blocked: supplier.IsBlocked(),
 	}
 }
 
 // parsePartyForm builds a supplier or company from the submitted form values.
-func parsePartyForm(v values) site.Supplier {
-	s := site.Supplier{Number: v.Get("number"), Identity: site.Identity{
-		Name: v.Get("name"), Also: splitLines(v.Get("also")), VAT: splitLines(v.Get("vat")), Domains: splitLines(v.Get("domains")), Phones: splitLines(v.Get("phones")),
-		Country: strings.TrimSpace(v.Get("country")), Currency: strings.ToUpper(strings.TrimSpace(v.Get("currency"))),
+func parsePartyForm(form values) site.Supplier {
+	s := site.Supplier{Number: form.Get("number"), Identity: site.Identity{
+		Name: form.Get("name"), Also: splitLines(form.Get("also")), VAT: splitLines(form.Get("vat")), Domains: splitLines(form.Get("domains")), Phones: splitLines(form.Get("phones")),
+		Country: strings.TrimSpace(form.Get("country")), Currency: strings.ToUpper(strings.TrimSpace(form.Get("currency"))),
 	}}
-	if v.Has("blocked") { // the form sends an empty value, and "yes" as well if the box is ticked
-		blocked := slices.Contains(v["blocked"], "yes")
+	if form.Has("blocked") { // the form sends an empty value, and "yes" as well if the box is ticked
+		blocked := slices.Contains(form["blocked"], "yes")
 		s.Blocked = &blocked
 	}
-	if days := strings.TrimSpace(v.Get("days")); days != "" {
+	if days := strings.TrimSpace(form.Get("days")); days != "" {
 		var err error
 		if s.DaysToPay, err = strconv.Atoi(days); err != nil {
 			s.DaysToPay = -1 // validation rejects this and explains the format
 		}
 	}
-	for _, a := range splitLines(v.Get("accounts")) {
+	for _, a := range splitLines(form.Get("accounts")) {
 		s.Accounts = append(s.Accounts, site.Account{Number: a, From: site.FromPerson})
 	}
 	return s

@@ -85,40 +85,40 @@ const octetStream = "application/octet-stream"
 type handlers struct{ books Service }
 
 // Routes returns the pages and API routes for companies and suppliers.
-func Routes(b Service) []api.Route {
-	p := handlers{b}
+func Routes(service Service) []api.Route {
+	h := handlers{service}
 	const base = "/api/v1/suppliers"
 	form := func(path, action, summary string, do func(*api.Request, values) (string, error)) api.Route {
-		return forms.Form{Path: path, Perm: auth.Suppliers, Action: action, Summary: summary, Do: do, Again: p.renderListWithError}.Route()
+		return forms.Form{Path: path, Perm: auth.Suppliers, Action: action, Summary: summary, Do: do, Again: h.renderListWithError}.Route()
 	}
 	routes := []api.Route{
-		{Method: "GET", Path: "/api/v1/site", Perm: auth.Read, Summary: "List your organisation's companies", Answer: Site{}, Handle: p.getCompanies},
-		{Method: "PUT", Path: "/api/v1/site", Perm: auth.Suppliers, Action: "site.set", Summary: "Replace your organisation's companies", Body: Site{}, Answer: Site{}, Handle: p.setCompanies},
-		{Method: "GET", Path: base, Perm: auth.Read, Summary: "List suppliers", Query: []api.Query{{Name: "q", About: "Words to find in the name, supplier number, VAT number or bank account."}, {Name: "after", About: "The value of next in the previous page."}}, Answer: doc.SupplierPage{}, Handle: p.listSuppliers},
-		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "Preview the import of a supplier list", Query: []api.Query{{Name: "name", About: "File name of the list."}}, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: p.previewImport},
-		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: p.applyList},
-		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "Add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return p.saveSupplier(r, "") }},
-		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "Get a supplier", Answer: Detail{}, Handle: p.getSupplier},
-		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "Update a supplier", Body: Entered{}, Answer: Detail{}, Handle: p.updateSupplier},
-		{Method: "POST", Path: base + "/:supplier/same", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "Merge a supplier into another", Body: SameAs{}, Status: 204, Handle: p.mergeSupplier},
-		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "Delete a supplier", Status: 204, Long: true, Handle: p.deleteSupplier},
-		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "suppliers, and who the site is", Handle: func(r *api.Request) error { return p.renderList(r, listPageState{}) }},
-		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "read a list of suppliers", Long: true, Handle: p.previewImportForm},
-		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "suppliers, where a preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
-		withoutTimeout(form("/suppliers/use", "suppliers.use", "use a list of suppliers", p.applyListForm)),
-		form("/suppliers/us", "site.set", "say who the site is", p.companyForm),
-		form("/suppliers", "suppliers.add", "add a supplier", p.addSupplierForm),
-		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "one supplier", Handle: func(r *api.Request) error { return p.renderSupplier(r, nil, "") }},
-		p.supplierFormRoute("", "suppliers.set", "change a supplier", p.updateSupplierForm),
-		p.supplierFormRoute("/trust", "suppliers.set", "vouch for an account", p.trustAccountForm),
-		p.supplierFormRoute("/same", "suppliers.same", "make two suppliers one", p.mergeSupplierForm),
-		withoutTimeout(p.supplierFormRoute("/forget", "suppliers.forget", "forget a supplier", p.deleteSupplierForm)),
+		{Method: "GET", Path: "/api/v1/site", Perm: auth.Read, Summary: "List your organisation's companies", Answer: Site{}, Handle: h.getCompanies},
+		{Method: "PUT", Path: "/api/v1/site", Perm: auth.Suppliers, Action: "site.set", Summary: "Replace your organisation's companies", Body: Site{}, Answer: Site{}, Handle: h.setCompanies},
+		{Method: "GET", Path: base, Perm: auth.Read, Summary: "List suppliers", Query: []api.Query{{Name: "q", About: "Words to find in the name, supplier number, VAT number or bank account."}, {Name: "after", About: "The value of next in the previous page."}}, Answer: doc.SupplierPage{}, Handle: h.listSuppliers},
+		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "Preview the import of a supplier list", Query: []api.Query{{Name: "name", About: "File name of the list."}}, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: h.previewImport},
+		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: h.applyList},
+		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "Add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return h.saveSupplier(r, "") }},
+		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "Get a supplier", Answer: Detail{}, Handle: h.getSupplier},
+		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "Update a supplier", Body: Entered{}, Answer: Detail{}, Handle: h.updateSupplier},
+		{Method: "POST", Path: base + "/:supplier/same", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "Merge a supplier into another", Body: SameAs{}, Status: 204, Handle: h.mergeSupplier},
+		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "Delete a supplier", Status: 204, Long: true, Handle: h.deleteSupplier},
+		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "List suppliers and companies", Handle: func(r *api.Request) error { return h.renderList(r, listPageState{}) }},
+		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "Preview a supplier list", Long: true, Handle: h.previewImportForm},
+		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "List suppliers when an import preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
+		withoutTimeout(form("/suppliers/use", "suppliers.use", "Apply a supplier list", h.applyListForm)),
+		form("/suppliers/us", "site.set", "Save one of your organisation's companies", h.companyForm),
+		form("/suppliers", "suppliers.add", "Add a supplier", h.addSupplierForm),
+		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "Show a supplier", Handle: func(r *api.Request) error { return h.renderSupplier(r, nil, "") }},
+		h.supplierFormRoute("", "suppliers.set", "Change a supplier", h.updateSupplierForm),
+		h.supplierFormRoute("/trust", "suppliers.set", "Trust a bank account", h.trustAccountForm),
+		h.supplierFormRoute("/same", "suppliers.same", "Merge two suppliers", h.mergeSupplierForm),
+		withoutTimeout(h.supplierFormRoute("/forget", "suppliers.forget", "Delete a supplier", h.deleteSupplierForm)),
 	}
 	for i := range routes {
 		routes[i].Of = doc.TypeBooked // supplier data is derived from invoices
 		handle := routes[i].Handle
 		routes[i].Handle = func(r *api.Request) error {
-			if err := b.WaitLoaded(r.Context()); err != nil {
+			if err := service.WaitLoaded(r.Context()); err != nil {
 				return err
 			}
 			return handle(r)
@@ -134,25 +134,25 @@ func withoutTimeout(r api.Route) api.Route {
 }
 
 // getCompanies responds with the organisation's own companies as JSON.
-func (p handlers) getCompanies(r *api.Request) error {
-	all := p.books.Companies()
-	if all == nil {
-		all = []site.Company{}
+func (h handlers) getCompanies(r *api.Request) error {
+	companies := h.books.Companies()
+	if companies == nil {
+		companies = []site.Company{}
 	}
-	return r.JSON(Site{all})
+	return r.JSON(Site{companies})
 }
 
 // setCompanies replaces the organisation's own companies and responds with the new list.
-func (p handlers) setCompanies(r *api.Request) error {
-	if err := p.books.SetCompanies(r.Context(), r.Input().(*Site).Companies); err != nil {
+func (h handlers) setCompanies(r *api.Request) error {
+	if err := h.books.SetCompanies(r.Context(), r.Input().(*Site).Companies); err != nil {
 		return err
 	}
-	return p.getCompanies(r)
+	return h.getCompanies(r)
 }
 
 // listSuppliers responds with one page of matching suppliers as JSON.
-func (p handlers) listSuppliers(r *api.Request) error {
-	out, err := p.books.Suppliers(r.Query("q"), r.Query("after"))
+func (h handlers) listSuppliers(r *api.Request) error {
+	out, err := h.books.Suppliers(r.Query("q"), r.Query("after"))
 	if err != nil {
 		return err
 	}
@@ -160,12 +160,12 @@ func (p handlers) listSuppliers(r *api.Request) error {
 }
 
 // previewImport parses an uploaded supplier list and responds with the changes that it would make.
-func (p handlers) previewImport(r *api.Request) error {
+func (h handlers) previewImport(r *api.Request) error {
 	name, raw, err := r.File(maxListBytes)
 	if err != nil {
 		return err
 	}
-	out, err := p.books.Import(r.Context(), name, raw)
+	out, err := h.books.Import(r.Context(), name, raw)
 	if err != nil {
 		return err
 	}
@@ -173,62 +173,62 @@ func (p handlers) previewImport(r *api.Request) error {
 }
 
 // applyList applies the supplier list that the JSON body identifies by its digest.
-func (p handlers) applyList(r *api.Request) error {
+func (h handlers) applyList(r *api.Request) error {
 	in := r.Input().(*Using)
-	return p.books.Use(r.Context(), in.Digest, in.Name, r.Who().String())
+	return h.books.Use(r.Context(), in.Digest, in.Name, r.Who().String())
 }
 
 // getSupplier responds with the supplier named in the path.
-func (p handlers) getSupplier(r *api.Request) error {
+func (h handlers) getSupplier(r *api.Request) error {
 	id, err := r.Param("supplier")
 	if err != nil {
 		return err
 	}
-	return p.sendSupplier(r, id)
+	return h.sendSupplier(r, id)
 }
 
 // sendSupplier responds with supplier id and its source documents as JSON.
-func (p handlers) sendSupplier(r *api.Request, id string) error {
-	s, papers, err := p.books.Supplier(id)
+func (h handlers) sendSupplier(r *api.Request, id string) error {
+	supplier, sourceDocuments, err := h.books.Supplier(id)
 	if err != nil {
 		return err
 	}
-	return r.JSON(Detail{s, id, papers})
+	return r.JSON(Detail{supplier, id, sourceDocuments})
 }
 
 // updateSupplier replaces the supplier named in the path with the JSON body.
-func (p handlers) updateSupplier(r *api.Request) error {
+func (h handlers) updateSupplier(r *api.Request) error {
 	id, err := r.Param("supplier")
 	if err != nil {
 		return err
 	}
-	return p.saveSupplier(r, id)
+	return h.saveSupplier(r, id)
 }
 
 // saveSupplier stores the JSON body as supplier id, or as a new supplier if id is empty, and responds with the
 // result.
-func (p handlers) saveSupplier(r *api.Request, id string) error {
-	id, err := p.books.SetSupplier(r.Context(), id, r.Input().(*Entered).Supplier)
+func (h handlers) saveSupplier(r *api.Request, id string) error {
+	id, err := h.books.SetSupplier(r.Context(), id, r.Input().(*Entered).Supplier)
 	if err != nil {
 		return err
 	}
-	return p.sendSupplier(r, id)
+	return h.sendSupplier(r, id)
 }
 
 // mergeSupplier merges the supplier named in the path into the supplier named in the JSON body.
-func (p handlers) mergeSupplier(r *api.Request) error {
+func (h handlers) mergeSupplier(r *api.Request) error {
 	id, err := r.Param("supplier")
 	if err != nil {
 		return err
 	}
-	return p.books.SameSupplier(r.Context(), id, r.Input().(*SameAs).ID)
+	return h.books.SameSupplier(r.Context(), id, r.Input().(*SameAs).ID)
 }
 
 // deleteSupplier deletes the supplier named in the path, also from stored lists.
-func (p handlers) deleteSupplier(r *api.Request) error {
+func (h handlers) deleteSupplier(r *api.Request) error {
 	id, err := r.Param("supplier")
 	if err != nil {
 		return err
 	}
-	return p.books.Forget(r.Context(), id)
+	return h.books.Forget(r.Context(), id)
 }

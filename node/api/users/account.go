@@ -11,21 +11,21 @@ import (
 var languageNames = map[string]string{"en": "English", "de": "Deutsch", "fr": "Français"}
 
 // accountPage renders the signed-in user's account page.
-func (p handlers) accountPage(r *api.Request) error {
+func (h handlers) accountPage(r *api.Request) error {
 	done := r.Query("done")
 	if done != "language" && done != "password" && done != "second" && done != "passkey" {
 		done = ""
 	}
-	return p.renderAccount(r, ui.Account{Done: done})
+	return h.renderAccount(r, ui.Account{Done: done})
 }
 
 // renderAccount adds the user's second factor, passkeys and language options to view and renders the account page.
-func (p handlers) renderAccount(r *api.Request, view ui.Account) error {
-	view.Frame, view.Second = r.Frame("account"), p.auth.HasTOTP(r.Who().ID)
-	for _, k := range p.deps.Passkeys.List(r.Who().ID) {
+func (h handlers) renderAccount(r *api.Request, view ui.Account) error {
+	view.Frame, view.Second = r.Frame("account"), h.auth.HasTOTP(r.Who().ID)
+	for _, k := range h.deps.Passkeys.List(r.Who().ID) {
 		view.Passkeys = append(view.Passkeys, ui.Passkey{ID: k.ID, Name: k.Name, AddedAt: k.AddedAt})
 	}
-	chosen := p.auth.Language(r.Who().ID)
+	chosen := h.auth.Language(r.Who().ID)
 	view.Languages = []ui.Option{{Selected: chosen == ""}}
 	for _, l := range ui.Languages {
 		view.Languages = append(view.Languages, ui.Option{Value: l, Text: languageNames[l], Selected: l == chosen})
@@ -35,47 +35,47 @@ func (p handlers) renderAccount(r *api.Request, view ui.Account) error {
 
 // changePassword changes the user's password, which ends all their sessions, and opens a new session for this
 // browser.
-func (p handlers) changePassword(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) changePassword(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	if v.Get("password") != v.Get("again") {
-		return p.renderAccount(r, ui.Account{Mismatch: true})
+	if form.Get("password") != form.Get("again") {
+		return h.renderAccount(r, ui.Account{Mismatch: true})
 	}
-	who := r.Who().ID
-	if err = p.auth.ChangePassword(r.Context(), who, v.Get("old"), v.Get("password"), r.From()); err == nil {
-		err = r.SignIn(p.auth.OpenSession(r.Context(), who))
+	name := r.Who().ID
+	if err = h.auth.ChangePassword(r.Context(), name, form.Get("old"), form.Get("password"), r.From()); err == nil {
+		err = r.SignIn(h.auth.OpenSession(r.Context(), name))
 	}
 	if err != nil {
 		view := ui.Account{}
 		if view.Error, err = r.FormError(err); err != nil {
 			return err
 		}
-		return p.renderAccount(r, view)
+		return h.renderAccount(r, view)
 	}
 	return r.Redirect("/account?done=password")
 }
 
 // setLanguage stores the user's UI language. An empty value follows the browser's.
-func (p handlers) setLanguage(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) setLanguage(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	language := v.Get("language")
+	language := form.Get("language")
 	if language != "" && !ui.Speaks(language) {
 		return doc.Errorf(doc.Invalid, "the language %q is not supported", language)
 	}
-	if err := p.auth.SetLanguage(r.Context(), r.Who().ID, language); err != nil {
+	if err := h.auth.SetLanguage(r.Context(), r.Who().ID, language); err != nil {
 		return err
 	}
 	return r.Redirect("/account?done=language")
 }
 
 // signOutEverywhere ends all of the user's sessions and redirects to the sign-in page.
-func (p handlers) signOutEverywhere(r *api.Request) error {
-	if err := p.auth.SignOutEverywhere(r.Context(), r.Who().ID); err != nil {
+func (h handlers) signOutEverywhere(r *api.Request) error {
+	if err := h.auth.SignOutEverywhere(r.Context(), r.Who().ID); err != nil {
 		return err
 	}
 	r.SignOut()
@@ -83,25 +83,25 @@ func (p handlers) signOutEverywhere(r *api.Request) error {
 }
 
 // welcomePage renders the page that a one-time link opens, on which the user chooses a password.
-func (p handlers) welcomePage(r *api.Request) error {
+func (h handlers) welcomePage(r *api.Request) error {
 	view := ui.Welcome{Name: r.Query("user"), Token: r.Query("token")}
-	view.Closed = p.auth.CheckLink(view.Name, view.Token) != nil
+	view.Closed = h.auth.CheckLink(view.Name, view.Token) != nil
 	return r.Render(ui.PageWelcome, view)
 }
 
 // setPasswordByLink redeems a one-time link, sets the chosen password and signs the user in. A user with a second
 // factor is sent to the sign-in page instead.
-func (p handlers) setPasswordByLink(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) setPasswordByLink(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	view := ui.Welcome{Name: v.Get("name"), Token: v.Get("token")}
-	if v.Get("password") != v.Get("again") {
+	view := ui.Welcome{Name: form.Get("name"), Token: form.Get("token")}
+	if form.Get("password") != form.Get("again") {
 		view.Mismatch = true
 		return r.Render(ui.PageWelcome, view)
 	}
-	err = r.SignIn(p.auth.UseLink(r.Context(), view.Name, view.Token, v.Get("password")))
+	err = r.SignIn(h.auth.UseLink(r.Context(), view.Name, view.Token, form.Get("password")))
 	if doc.DetailOf(err) == auth.DetailCode {
 		return r.Redirect("/login")
 	}
@@ -120,44 +120,44 @@ func (p handlers) setPasswordByLink(r *api.Request) error {
 
 // setUpTOTP shows a new TOTP secret or, if the form has the secret and a valid code, enables it as the user's
 // second factor.
-func (p handlers) setUpTOTP(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) setUpTOTP(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	view, who := ui.Account{}, r.Who().ID
-	var made auth.Second
-	if key := v.Get("key"); key == "" {
-		made, err = p.auth.NewTOTP(who)
+	view, name := ui.Account{}, r.Who().ID
+	var totp auth.Second
+	if key := form.Get("key"); key == "" {
+		totp, err = h.auth.NewTOTP(name)
 	} else {
-		wrong := p.auth.SetTOTP(r.Context(), who, key, v.Get("code"))
-		if wrong == nil {
+		codeErr := h.auth.SetTOTP(r.Context(), name, key, form.Get("code"))
+		if codeErr == nil {
 			return r.Redirect("/account?done=second")
 		}
-		if view.Error, err = r.FormError(wrong); err != nil {
+		if view.Error, err = r.FormError(codeErr); err != nil {
 			return err
 		}
-		made, err = p.auth.ShowTOTP(who, key)
+		totp, err = h.auth.ShowTOTP(name, key)
 	}
 	if err != nil {
 		return err
 	}
-	view.Key, view.Picture = made.Key, ui.PNG(made.Picture)
-	return p.renderAccount(r, view)
+	view.Key, view.Picture = totp.Key, ui.PNG(totp.Picture)
+	return h.renderAccount(r, view)
 }
 
 // disableTOTP removes the user's TOTP second factor, unless that would violate the second-factor policy.
-func (p handlers) disableTOTP(r *api.Request) error {
-	err := p.auth.CheckFactorRemoval(r.Who().ID, len(p.deps.Passkeys.List(r.Who().ID)))
+func (h handlers) disableTOTP(r *api.Request) error {
+	err := h.auth.CheckFactorRemoval(r.Who().ID, len(h.deps.Passkeys.List(r.Who().ID)))
 	if err == nil {
-		err = p.auth.RemoveTOTP(r.Context(), r.Who().ID)
+		err = h.auth.RemoveTOTP(r.Context(), r.Who().ID)
 	}
 	if err != nil {
 		view := ui.Account{}
 		if view.Error, err = r.FormError(err); err != nil {
 			return err
 		}
-		return p.renderAccount(r, view)
+		return h.renderAccount(r, view)
 	}
 	return r.Redirect("/account?done=second")
 }

@@ -28,52 +28,52 @@ type (
 )
 
 // secondFactorRoutes returns the routes for passkeys, mandatory enrolment and the second-factor policy.
-func (p handlers) secondFactorRoutes() []api.Route {
+func (h handlers) secondFactorRoutes() []api.Route {
 	const own, enter, demand = "/api/v1/me/passkeys", "/api/v1/login/passkey", "/api/v1/second-factor"
 	return []api.Route{
 		{Method: "GET", Path: enter, Perm: auth.Public, Summary: "Begin signing in with a passkey", Answer: passkey.Offer{}, Handle: func(r *api.Request) error {
-			offer, err := p.deps.Passkeys.BeginLogin(r.Context(), r.Origin())
+			offer, err := h.deps.Passkeys.BeginLogin(r.Context(), r.Origin())
 			return jsonOrError(r, offer, err)
 		}},
 		{Method: "POST", Path: enter, Perm: auth.Public, Action: "session.open", Summary: "Finish signing in with a passkey", Body: PasskeyAnswer{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			in := r.Input().(*PasskeyAnswer)
-			return r.SignIn(p.deps.Passkeys.FinishLogin(r.Context(), r.Origin(), in.Ticket, in.Answer))
+			return r.SignIn(h.deps.Passkeys.FinishLogin(r.Context(), r.Origin(), in.Ticket, in.Answer))
 		}},
 		{Method: "GET", Path: own, Perm: auth.Account, Summary: "List your passkeys", Answer: []passkey.Shown{}, Handle: func(r *api.Request) error {
-			return r.JSON(p.deps.Passkeys.List(r.Who().ID))
+			return r.JSON(h.deps.Passkeys.List(r.Who().ID))
 		}},
 		{Method: "GET", Path: own + "/new", Perm: auth.Account, Summary: "Begin registering a passkey", Answer: passkey.Offer{}, Handle: func(r *api.Request) error {
-			offer, err := p.deps.Passkeys.BeginRegistration(r.Context(), r.Who().ID, r.Origin())
+			offer, err := h.deps.Passkeys.BeginRegistration(r.Context(), r.Who().ID, r.Origin())
 			return jsonOrError(r, offer, err)
 		}},
 		{Method: "POST", Path: own, Perm: auth.Account, Action: "user.passkey", Summary: "Finish registering a passkey", Body: PasskeyAnswer{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			in := r.Input().(*PasskeyAnswer)
-			return p.deps.Passkeys.FinishRegistration(r.Context(), r.Who().ID, r.Origin(), in.Ticket, in.Answer, in.Name)
+			return h.deps.Passkeys.FinishRegistration(r.Context(), r.Who().ID, r.Origin(), in.Ticket, in.Answer, in.Name)
 		}},
-		{Method: "DELETE", Path: own + "/:key", Perm: auth.Account, Action: "user.passkey_off", Summary: "Delete a passkey", Status: http.StatusNoContent, Handle: p.removePasskey},
-		forms.Form{Path: "/account/passkeys/:key/remove", Perm: auth.Account, Action: "user.passkey_off", Summary: "remove a passkey", Do: func(r *api.Request, _ url.Values) (string, error) {
-			return "/account?done=passkey", p.removePasskey(r)
-		}, Again: func(r *api.Request, _ url.Values, wrong string) error {
-			return p.renderAccount(r, ui.Account{Error: wrong})
+		{Method: "DELETE", Path: own + "/:key", Perm: auth.Account, Action: "user.passkey_off", Summary: "Delete a passkey", Status: http.StatusNoContent, Handle: h.removePasskey},
+		forms.Form{Path: "/account/passkeys/:key/remove", Perm: auth.Account, Action: "user.passkey_off", Summary: "Remove a passkey", Do: func(r *api.Request, _ url.Values) (string, error) {
+			return "/account?done=passkey", h.removePasskey(r)
+		}, Again: func(r *api.Request, _ url.Values, errorMessage string) error {
+			return h.renderAccount(r, ui.Account{Error: errorMessage})
 		}}.Route(),
-		{Method: "POST", Path: "/login/second", Perm: auth.Public, Page: true, Action: "user.second", Summary: "set up a second factor that is required, and sign in", Handle: p.enrolTOTP},
+		{Method: "POST", Path: "/login/second", Perm: auth.Public, Page: true, Action: "user.second", Summary: "Set up a required second factor and sign in", Handle: h.enrolTOTP},
 		{Method: "GET", Path: demand, Perm: auth.Users, Summary: "Get the two-factor authentication policy", Answer: SecondFactor{}, Handle: func(r *api.Request) error {
-			return r.JSON(SecondFactor{p.auth.MFAPolicy()})
+			return r.JSON(SecondFactor{h.auth.MFAPolicy()})
 		}},
 		{Method: "PUT", Path: demand, Perm: auth.Users, Action: "user.demand", Summary: "Set the two-factor authentication policy", Body: SecondFactor{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return p.setMFAPolicy(r, r.Input().(*SecondFactor).Required)
+			return h.setMFAPolicy(r, r.Input().(*SecondFactor).Required)
 		}},
-		forms.Form{Path: "/people/second", Perm: auth.Users, Action: "user.demand", Summary: "say who must have a second factor", Again: p.renderUsersWithError, Do: func(r *api.Request, typed url.Values) (string, error) {
-			return "/people", p.setMFAPolicy(r, auth.MFAPolicy(typed.Get("second")))
+		forms.Form{Path: "/people/second", Perm: auth.Users, Action: "user.demand", Summary: "Set the two-factor authentication policy", Again: h.renderUsersWithError, Do: func(r *api.Request, form url.Values) (string, error) {
+			return "/people", h.setMFAPolicy(r, auth.MFAPolicy(form.Get("second")))
 		}}.Route(),
 	}
 }
 
 // setMFAPolicy stores who must have a second factor and records the new policy in the audit event.
-func (p handlers) setMFAPolicy(r *api.Request, d auth.MFAPolicy) error {
-	err := p.auth.SetMFAPolicy(r.Context(), d)
+func (h handlers) setMFAPolicy(r *api.Request, policy auth.MFAPolicy) error {
+	err := h.auth.SetMFAPolicy(r.Context(), policy)
 	if err == nil {
-		r.Detail(cmp.Or(string(d), "nobody"))
+		r.Detail(cmp.Or(string(policy), "nobody"))
 	}
 	return err
 }
@@ -87,37 +87,37 @@ func jsonOrError(r *api.Request, v any, err error) error {
 }
 
 // removePasskey removes the caller's passkey named in the path.
-func (p handlers) removePasskey(r *api.Request) error {
+func (h handlers) removePasskey(r *api.Request) error {
 	id, err := r.Param("key")
 	if err != nil {
 		return err
 	}
-	return p.deps.Passkeys.Remove(r.Context(), r.Who().ID, id)
+	return h.deps.Passkeys.Remove(r.Context(), r.Who().ID, id)
 }
 
 // enrolTOTP verifies the first code of a second factor that the user had to set up in order to sign in, and signs
 // the user in.
-func (p handlers) enrolTOTP(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) enrolTOTP(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	next := api.Local(v.Get("next"))
-	wrong := r.SignIn(p.auth.Enrol(r.Context(), v.Get("enrol"), v.Get("key"), v.Get("code"), r.From()))
+	next := api.Local(form.Get("next"))
+	signInErr := r.SignIn(h.auth.Enrol(r.Context(), form.Get("enrol"), form.Get("key"), form.Get("code"), r.From()))
 	switch {
-	case wrong == nil:
+	case signInErr == nil:
 		return r.Redirect(next)
-	case doc.CodeOf(wrong) == doc.Unauthorized: // the enrolment expired
+	case doc.CodeOf(signInErr) == doc.Unauthorized: // the enrolment expired
 		return r.Redirect("/login")
 	}
-	view := ui.Login{Next: next, Name: v.Get("name"), Enrol: v.Get("enrol")}
-	if view.Error, err = r.FormError(wrong); err != nil {
+	view := ui.Login{Next: next, Name: form.Get("name"), Enrol: form.Get("enrol")}
+	if view.Error, err = r.FormError(signInErr); err != nil {
 		return err
 	}
-	made, err := p.auth.ShowTOTP(view.Name, v.Get("key"))
+	totp, err := h.auth.ShowTOTP(view.Name, form.Get("key"))
 	if err != nil {
 		return err
 	}
-	view.Key, view.Picture = made.Key, ui.PNG(made.Picture)
+	view.Key, view.Picture = totp.Key, ui.PNG(totp.Picture)
 	return r.Render(ui.PageLogin, view)
 }

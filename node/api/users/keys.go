@@ -19,11 +19,11 @@ const expiryWarningPeriod = 14 * 24 * time.Hour
 var keyLifetimeDays = []int{0, 30, 90, 365}
 
 // keysPage renders the API keys, newest first.
-func (p handlers) keysPage(r *api.Request) error { return p.renderKeys(r, ui.Keys{}) }
+func (h handlers) keysPage(r *api.Request) error { return h.renderKeys(r, ui.Keys{}) }
 
 // renderKeys adds the list of API keys to view and renders the keys page.
-func (p handlers) renderKeys(r *api.Request, view ui.Keys) error {
-	list, err := p.auth.ListKeys()
+func (h handlers) renderKeys(r *api.Request, view ui.Keys) error {
+	list, err := h.auth.ListKeys()
 	if err != nil {
 		return err
 	}
@@ -36,8 +36,8 @@ func (p handlers) renderKeys(r *api.Request, view ui.Keys) error {
 	for _, k := range list {
 		until := timeOrZero(k.ExpiresAt)
 		view.List = append(view.List, ui.Key{
-			ID: k.ID, Name: k.Name, Role: string(k.Role), By: p.auth.DisplayName(k.CreatedBy), MadeAt: k.CreatedAt, Until: until, UsedAt: timeOrZero(k.UsedAt),
-			Sees: p.scopeSize(k.Sees), Admin: k.Role == auth.Admin, Old: !until.IsZero() && until.Before(now), Soon: !until.IsZero() && until.Before(now.Add(expiryWarningPeriod)),
+			ID: k.ID, Name: k.Name, Role: string(k.Role), By: h.auth.DisplayName(k.CreatedBy), MadeAt: k.CreatedAt, Until: until, UsedAt: timeOrZero(k.UsedAt),
+			Sees: h.scopeSize(k.Sees), Admin: k.Role == auth.Admin, Old: !until.IsZero() && until.Before(now), Soon: !until.IsZero() && until.Before(now.Add(expiryWarningPeriod)),
 		})
 	}
 	return r.Render(ui.PageKeys, view)
@@ -52,18 +52,18 @@ func lifetimeOptions(selected string) []ui.Option {
 	return out
 }
 
-// renderKeysWithError renders the keys page with the user's input and the error message wrong.
-func (p handlers) renderKeysWithError(r *api.Request, typed url.Values, wrong string) error {
-	view := ui.Keys{Error: wrong}
-	if typed.Has("name") { // the form for a new key
-		view.Name, view.Roles, view.Periods = typed.Get("name"), roleOptions(auth.Role(typed.Get("role"))), lifetimeOptions(typed.Get("days"))
+// renderKeysWithError renders the keys page with the user's input and errorMessage.
+func (h handlers) renderKeysWithError(r *api.Request, form url.Values, errorMessage string) error {
+	view := ui.Keys{Error: errorMessage}
+	if form.Has("name") { // the form for a new key
+		view.Name, view.Roles, view.Periods = form.Get("name"), roleOptions(auth.Role(form.Get("role"))), lifetimeOptions(form.Get("days"))
 	}
-	return p.renderKeys(r, view)
+	return h.renderKeys(r, view)
 }
 
 // createKey creates an API key from the form and renders the keys page with its secret, which is shown only once.
-func (p handlers) createKey(r *api.Request, typed url.Values) (string, error) {
-	n, err := strconv.Atoi(typed.Get("days"))
+func (h handlers) createKey(r *api.Request, form url.Values) (string, error) {
+	n, err := strconv.Atoi(form.Get("days"))
 	if err != nil || !slices.Contains(keyLifetimeDays, n) {
 		return "", doc.Errorf(doc.Invalid, "choose how long the key is valid")
 	}
@@ -71,18 +71,18 @@ func (p handlers) createKey(r *api.Request, typed url.Values) (string, error) {
 	if n > 0 {
 		expires = time.Now().AddDate(0, 0, n)
 	}
-	key, secret, err := p.auth.CreateKey(r.Context(), r.Who().String(), typed.Get("name"), auth.Role(typed.Get("role")), expires)
+	key, secret, err := h.auth.CreateKey(r.Context(), r.Who().String(), form.Get("name"), auth.Role(form.Get("role")), expires)
 	if err != nil {
 		return "", err
 	}
-	return "", p.renderKeys(r, ui.Keys{New: &ui.Secret{Name: key.Name, Role: string(key.Role), Secret: secret, Origin: r.Origin()}})
+	return "", h.renderKeys(r, ui.Keys{New: &ui.Secret{Name: key.Name, Role: string(key.Role), Secret: secret, Origin: r.Origin()}})
 }
 
 // removeKey deletes the API key named in the path and returns the URL to redirect to.
-func (p handlers) removeKey(r *api.Request, _ url.Values) (string, error) {
+func (h handlers) removeKey(r *api.Request, _ url.Values) (string, error) {
 	id, err := r.Param("key")
 	if err != nil {
 		return "", err
 	}
-	return "/keys", p.auth.DeleteKey(r.Context(), id)
+	return "/keys", h.auth.DeleteKey(r.Context(), id)
 }

@@ -13,11 +13,11 @@ import (
 
 func (s *server) signInPages() []api.Route {
 	return []api.Route{
-		{Method: "GET", Path: "/setup", Perm: auth.Public, Handle: s.setupPage, Page: true, Summary: "the one-time link"},
-		{Method: "POST", Path: "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setupForm, Page: true, Summary: "make the first admin"},
-		{Method: "GET", Path: "/login", Perm: auth.Public, Handle: s.loginPage, Page: true, Summary: "sign in"},
-		{Method: "POST", Path: "/login", Perm: auth.Public, Action: "session.open", Handle: s.loginForm, Page: true, Summary: "sign in"},
-		{Method: "POST", Path: "/logout", Perm: auth.Account, Action: "session.close", Handle: s.logoutForm, Page: true, Summary: "sign out"},
+		{Method: "GET", Path: "/setup", Perm: auth.Public, Handle: s.setupPage, Page: true, Summary: "Show the form for the first administrator"},
+		{Method: "POST", Path: "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setupForm, Page: true, Summary: "Create the first administrator"},
+		{Method: "GET", Path: "/login", Perm: auth.Public, Handle: s.loginPage, Page: true, Summary: "Sign in"},
+		{Method: "POST", Path: "/login", Perm: auth.Public, Action: "session.open", Handle: s.loginForm, Page: true, Summary: "Sign in"},
+		{Method: "POST", Path: "/logout", Perm: auth.Account, Action: "session.close", Handle: s.logoutForm, Page: true, Summary: "Sign out"},
 	}
 }
 

@@ -16,110 +16,110 @@ import (
 )
 
 // scopeRoutes returns the pages and API routes that set the access scope of a user or an API key.
-func (p handlers) scopeRoutes() []api.Route {
-	set := func(r *api.Request, param string, s sight.Sight) error {
-		who, err := r.Param(param)
-		if s = s.Clean(); err == nil {
-			r.Detail(s.String())
-			err = r.Known(s)
+func (h handlers) scopeRoutes() []api.Route {
+	set := func(r *api.Request, param string, scope sight.Sight) error {
+		name, err := r.Param(param)
+		if scope = scope.Clean(); err == nil {
+			r.Detail(scope.String())
+			err = r.Known(scope)
 		}
 		switch {
 		case err != nil:
 			return err
 		case param == "user":
-			return p.auth.SetUserScope(r.Context(), who, s)
+			return h.auth.SetUserScope(r.Context(), name, scope)
 		}
-		return p.auth.SetKeyScope(r.Context(), who, s)
+		return h.auth.SetKeyScope(r.Context(), name, scope)
 	}
 	var out []api.Route
-	for _, x := range []struct {
+	for _, target := range []struct {
 		param, noun, listPage, apiPath, action string
 		perm                                   auth.Permission
 	}{{"user", "a user", "/people", "/api/v1/users", "user.sees", auth.Users}, {"key", "an API key", "/keys", "/api/v1/api-keys", "key.sees", auth.Keys}} {
-		summary := "Set the access scope of " + x.noun
-		page := x.listPage + "/:" + x.param + "/sees"
-		show := func(r *api.Request, typed url.Values, wrong string) error {
-			return p.renderScope(r, x.param, x.listPage, typed, wrong)
+		summary := "Set the access scope of " + target.noun
+		page := target.listPage + "/:" + target.param + "/sees"
+		show := func(r *api.Request, form url.Values, errorMessage string) error {
+			return h.renderScope(r, target.param, target.listPage, form, errorMessage)
 		}
 		out = append(out,
-			api.Route{Method: "PUT", Path: x.apiPath + "/:" + x.param + "/sees", Perm: x.perm, Action: x.action, Summary: summary, Body: sight.Sight{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-				return set(r, x.param, *r.Input().(*sight.Sight))
+			api.Route{Method: "PUT", Path: target.apiPath + "/:" + target.param + "/sees", Perm: target.perm, Action: target.action, Summary: summary, Body: sight.Sight{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+				return set(r, target.param, *r.Input().(*sight.Sight))
 			}},
-			api.Route{Method: "GET", Path: page, Perm: x.perm, Page: true, Summary: "which documents somebody sees", Handle: func(r *api.Request) error { return show(r, nil, "") }},
-			forms.Form{Path: page, Perm: x.perm, Action: x.action, Summary: summary, Again: show, Do: func(r *api.Request, typed url.Values) (string, error) {
-				return x.listPage, set(r, x.param, sight.Sight{Types: typed["type"], Sources: typed["source"]})
+			api.Route{Method: "GET", Path: page, Perm: target.perm, Page: true, Summary: "Show an access scope", Handle: func(r *api.Request) error { return show(r, nil, "") }},
+			forms.Form{Path: page, Perm: target.perm, Action: target.action, Summary: summary, Again: show, Do: func(r *api.Request, form url.Values) (string, error) {
+				return target.listPage, set(r, target.param, sight.Sight{Types: form["type"], Sources: form["source"]})
 			}}.Route(),
 		)
 	}
 	return out
 }
 
-// scopeSize returns the number of types and sources in an access scope, or 0 if s is nil.
-func (p handlers) scopeSize(s *sight.Sight) int {
-	if s == nil {
+// scopeSize returns the number of types and sources in an access scope, or 0 if scope is nil.
+func (h handlers) scopeSize(scope *sight.Sight) int {
+	if scope == nil {
 		return 0
 	}
-	return len(s.Types) + len(s.Sources)
+	return len(scope.Types) + len(scope.Sources)
 }
 
 // lookUpScope returns the name and access scope of user id if param is "user", or else of API key id.
-func (p handlers) lookUpScope(param, id string) (name string, s sight.Sight, err error) {
-	var sees *sight.Sight
+func (h handlers) lookUpScope(param, id string) (name string, scope sight.Sight, err error) {
+	var stored *sight.Sight
 	if param == "user" {
-		users, wrong := p.auth.ListUsers()
-		err = wrong
+		users, otherErr := h.auth.ListUsers()
+		err = otherErr
 		for _, u := range users {
 			if u.Name == id {
-				name, sees = u.Name, u.Sees
+				name, stored = u.Name, u.Sees
 			}
 		}
 	} else {
-		keys, wrong := p.auth.ListKeys()
-		err = wrong
+		keys, otherErr := h.auth.ListKeys()
+		err = otherErr
 		for _, k := range keys {
 			if k.ID == id {
-				name, sees = k.Name, k.Sees
+				name, stored = k.Name, k.Sees
 			}
 		}
 	}
 	if err == nil && name == "" {
 		err = doc.Errorf(doc.NotFound, "there is no user and no API key %q", id)
 	}
-	if sees != nil {
-		s = *sees
+	if stored != nil {
+		scope = *stored
 	}
-	return name, s, err
+	return name, scope, err
 }
 
 // renderScope renders the access scope form of the user or API key in the path parameter param. list is the URL to
-// return to. After a form error, typed is the input and wrong is the message.
-func (p handlers) renderScope(r *api.Request, param, list string, typed url.Values, wrong string) error {
+// return to. After a form error, form is the input and errorMessage is set.
+func (h handlers) renderScope(r *api.Request, param, list string, form url.Values, errorMessage string) error {
 	id, err := r.Param(param)
 	if err != nil {
 		return err
 	}
-	name, s, err := p.lookUpScope(param, id)
+	name, s, err := h.lookUpScope(param, id)
 	if err != nil {
 		return err
 	}
-	if typed != nil {
-		s = sight.Sight{Types: typed["type"], Sources: typed["source"]}
+	if form != nil {
+		s = sight.Sight{Types: form["type"], Sources: form["source"]}
 	}
-	v := ui.Sees{Frame: r.Frame(menuSection), Name: name, Back: list, Action: list + "/" + url.PathEscape(id) + "/sees", Error: wrong, All: !s.Limited()}
-	types, err := p.deps.Types(r.Context())
+	view := ui.Sees{Frame: r.Frame(menuSection), Name: name, Back: list, Action: list + "/" + url.PathEscape(id) + "/sees", Error: errorMessage, All: !s.Limited()}
+	types, err := h.deps.Types(r.Context())
 	if err != nil {
 		return err
 	}
 	for _, t := range types {
-		v.Types = append(v.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name), Selected: slices.Contains(s.Types, t.Name)})
+		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name), Selected: slices.Contains(s.Types, t.Name)})
 	}
-	sources, err := p.sourceOptions()
+	sources, err := h.sourceOptions()
 	if err != nil {
 		return err
 	}
 	for _, from := range s.Sources { // a removed source stays listed until it is unticked
 		if !slices.ContainsFunc(sources, func(o ui.Option) bool { return o.Value == from }) {
-			sources = append(sources, ui.Option{Value: from, Text: p.auth.DisplayName(from)})
+			sources = append(sources, ui.Option{Value: from, Text: h.auth.DisplayName(from)})
 		}
 	}
 	own := string(auth.ByKey) + ":" + id
@@ -130,14 +130,14 @@ func (p handlers) renderScope(r *api.Request, param, list string, typed url.Valu
 	for i := range sources {
 		sources[i].Selected = slices.Contains(s.Sources, sources[i].Value)
 	}
-	v.Sources = sources
-	return r.Render(ui.PageSees, v)
+	view.Sources = sources
+	return r.Render(ui.PageSees, view)
 }
 
 // sourceOptions returns an option for every source of documents: the API keys and users that may submit, and the
 // connections.
-func (p handlers) sourceOptions() ([]ui.Option, error) {
-	keys, err := p.auth.ListKeys()
+func (h handlers) sourceOptions() ([]ui.Option, error) {
+	keys, err := h.auth.ListKeys()
 	if err != nil {
 		return nil, err
 	}
@@ -147,12 +147,12 @@ func (p handlers) sourceOptions() ([]ui.Option, error) {
 			out = append(out, ui.Option{Value: string(auth.ByKey) + ":" + k.ID, Text: k.Name})
 		}
 	}
-	if p.deps.Sources != nil {
-		for _, from := range p.deps.Sources() {
+	if h.deps.Sources != nil {
+		for _, from := range h.deps.Sources() {
 			out = append(out, ui.Option{Value: from, Text: from[strings.Index(from, ":")+1:]})
 		}
 	}
-	users, err := p.auth.ListUsers()
+	users, err := h.auth.ListUsers()
 	for _, u := range users {
 		if slices.Contains(u.Role.Permissions(), auth.Submit) {
 			out = append(out, ui.Option{Value: string(auth.ByPassword) + ":" + u.Name, Text: u.Name})

@@ -39,35 +39,35 @@ type handlers struct {
 }
 
 // Routes returns the routes for users, API keys and accounts.
-func Routes(s Site) []api.Route {
-	p := handlers{s.Auth, s}
-	return append(slices.Concat(p.scopeRoutes(), p.secondFactorRoutes(), p.savedViewRoutes()), []api.Route{
-		{Method: "GET", Path: "/people", Perm: auth.Users, Page: true, Summary: "people", Handle: p.usersPage},
-		forms.Form{Path: "/people", Perm: auth.Users, Action: "user.create", Summary: "add a person", Do: p.addUser, Again: p.renderUsersWithError}.Route(),
-		forms.Form{Path: "/people/:user/role", Perm: auth.Users, Action: "user.change", Summary: "change a role", Do: p.setRole, Again: p.renderUsersWithError}.Route(),
-		forms.Form{Path: "/people/:user/link", Perm: auth.Users, Action: "user.link", Summary: "make a link to choose a password", Do: p.createPasswordLink, Again: p.renderUsersWithError}.Route(),
-		forms.Form{Path: "/people/:user/remove", Perm: auth.Users, Action: "user.delete", Summary: "remove a person", Do: p.deleteUser, Again: p.renderUsersWithError}.Route(),
-		{Method: "GET", Path: "/keys", Perm: auth.Keys, Page: true, Summary: "keys", Handle: p.keysPage},
-		forms.Form{Path: "/keys", Perm: auth.Keys, Action: "key.create", Summary: "make a key", Do: p.createKey, Again: p.renderKeysWithError}.Route(),
-		forms.Form{Path: "/keys/:key/remove", Perm: auth.Keys, Action: "key.delete", Summary: "remove a key", Do: p.removeKey, Again: p.renderKeysWithError}.Route(),
-		{Method: "GET", Path: "/account", Perm: auth.Account, Page: true, Summary: "one's own account", Handle: p.accountPage},
-		{Method: "POST", Path: "/account/password", Perm: auth.Account, Page: true, Action: "user.password", Summary: "change one's password", Handle: p.changePassword},
-		{Method: "POST", Path: "/account/language", Perm: auth.Account, Page: true, Action: "user.language", Summary: "choose a language", Handle: p.setLanguage},
-		{Method: "POST", Path: "/account/leave", Perm: auth.Account, Page: true, Action: "session.close_all", Summary: "sign out everywhere", Handle: p.signOutEverywhere},
-		{Method: "POST", Path: "/account/second", Perm: auth.Account, Page: true, Action: "user.second", Summary: "switch one's second factor on", Handle: p.setUpTOTP},
-		{Method: "POST", Path: "/account/second/off", Perm: auth.Account, Page: true, Action: "user.second_off", Summary: "switch one's second factor off", Handle: p.disableTOTP},
-		forms.Form{Path: "/people/:user/second", Perm: auth.Users, Action: "user.second_off", Summary: "take a second factor away whose phone is lost", Do: p.resetSecondFactor, Again: p.renderUsersWithError}.Route(),
-		{Method: "GET", Path: "/welcome", Perm: auth.Public, Page: true, Summary: "where a one-time link leads", Handle: p.welcomePage},
-		{Method: "POST", Path: "/welcome", Perm: auth.Public, Page: true, Action: "user.password", Summary: "choose a password", Handle: p.setPasswordByLink},
+func Routes(deps Site) []api.Route {
+	h := handlers{deps.Auth, deps}
+	return append(slices.Concat(h.scopeRoutes(), h.secondFactorRoutes(), h.savedViewRoutes()), []api.Route{
+		{Method: "GET", Path: "/people", Perm: auth.Users, Page: true, Summary: "List users", Handle: h.usersPage},
+		forms.Form{Path: "/people", Perm: auth.Users, Action: "user.create", Summary: "Create a user", Do: h.addUser, Again: h.renderUsersWithError}.Route(),
+		forms.Form{Path: "/people/:user/role", Perm: auth.Users, Action: "user.change", Summary: "Change a role", Do: h.setRole, Again: h.renderUsersWithError}.Route(),
+		forms.Form{Path: "/people/:user/link", Perm: auth.Users, Action: "user.link", Summary: "Create a one-time password link", Do: h.createPasswordLink, Again: h.renderUsersWithError}.Route(),
+		forms.Form{Path: "/people/:user/remove", Perm: auth.Users, Action: "user.delete", Summary: "Delete a user", Do: h.deleteUser, Again: h.renderUsersWithError}.Route(),
+		{Method: "GET", Path: "/keys", Perm: auth.Keys, Page: true, Summary: "List API keys", Handle: h.keysPage},
+		forms.Form{Path: "/keys", Perm: auth.Keys, Action: "key.create", Summary: "Create an API key", Do: h.createKey, Again: h.renderKeysWithError}.Route(),
+		forms.Form{Path: "/keys/:key/remove", Perm: auth.Keys, Action: "key.delete", Summary: "Delete an API key", Do: h.removeKey, Again: h.renderKeysWithError}.Route(),
+		{Method: "GET", Path: "/account", Perm: auth.Account, Page: true, Summary: "Show your account", Handle: h.accountPage},
+		{Method: "POST", Path: "/account/password", Perm: auth.Account, Page: true, Action: "user.password", Summary: "Change your password", Handle: h.changePassword},
+		{Method: "POST", Path: "/account/language", Perm: auth.Account, Page: true, Action: "user.language", Summary: "Choose a language", Handle: h.setLanguage},
+		{Method: "POST", Path: "/account/leave", Perm: auth.Account, Page: true, Action: "session.close_all", Summary: "Sign out everywhere", Handle: h.signOutEverywhere},
+		{Method: "POST", Path: "/account/second", Perm: auth.Account, Page: true, Action: "user.second", Summary: "Enable your second factor", Handle: h.setUpTOTP},
+		{Method: "POST", Path: "/account/second/off", Perm: auth.Account, Page: true, Action: "user.second_off", Summary: "Disable your second factor", Handle: h.disableTOTP},
+		forms.Form{Path: "/people/:user/second", Perm: auth.Users, Action: "user.second_off", Summary: "Reset a user's second factors", Do: h.resetSecondFactor, Again: h.renderUsersWithError}.Route(),
+		{Method: "GET", Path: "/welcome", Perm: auth.Public, Page: true, Summary: "Show the form of a one-time password link", Handle: h.welcomePage},
+		{Method: "POST", Path: "/welcome", Perm: auth.Public, Page: true, Action: "user.password", Summary: "Choose a password", Handle: h.setPasswordByLink},
 	}...)
 }
 
 // usersPage renders the list of users.
-func (p handlers) usersPage(r *api.Request) error { return p.renderUsers(r, ui.People{}) }
+func (h handlers) usersPage(r *api.Request) error { return h.renderUsers(r, ui.People{}) }
 
 // renderUsers adds the users and the second-factor policy to view and renders the users page.
-func (p handlers) renderUsers(r *api.Request, view ui.People) error {
-	users, err := p.auth.ListUsers()
+func (h handlers) renderUsers(r *api.Request, view ui.People) error {
+	users, err := h.auth.ListUsers()
 	if err != nil {
 		return err
 	}
@@ -76,24 +76,24 @@ func (p handlers) renderUsers(r *api.Request, view ui.People) error {
 		view.Roles = roleOptions(auth.Reviewer)
 	}
 	for _, d := range []auth.MFAPolicy{auth.MFAOptional, auth.MFAForAdmins, auth.MFAForAll} {
-		view.Demands = append(view.Demands, ui.Option{Value: string(d), Selected: d == p.auth.MFAPolicy()})
+		view.Demands = append(view.Demands, ui.Option{Value: string(d), Selected: d == h.auth.MFAPolicy()})
 	}
 	for _, u := range users {
 		view.List = append(view.List, ui.Person{
 			Name: u.Name, Role: string(u.Role), Roles: roleOptions(u.Role), Invited: u.Invited, AddedAt: u.CreatedAt, SeenAt: timeOrZero(u.SeenAt),
-			From: u.From, Second: p.auth.HasTOTP(u.Name) || p.auth.HasPasskey(u.Name), Sees: p.scopeSize(u.Sees), Self: r.Who().Kind == auth.ByPassword && r.Who().ID == u.Name,
+			From: u.From, Second: h.auth.HasTOTP(u.Name) || h.auth.HasPasskey(u.Name), Sees: h.scopeSize(u.Sees), Self: r.Who().Kind == auth.ByPassword && r.Who().ID == u.Name,
 		})
 	}
 	return r.Render(ui.PagePeople, view)
 }
 
-// renderUsersWithError renders the users page with the submitted input and the error message wrong.
-func (p handlers) renderUsersWithError(r *api.Request, typed url.Values, wrong string) error {
-	view := ui.People{Error: wrong}
-	if typed.Has("name") { // the form for a new user
-		view.Name, view.Roles = typed.Get("name"), roleOptions(auth.Role(typed.Get("role")))
+// renderUsersWithError renders the users page with the submitted input and errorMessage.
+func (h handlers) renderUsersWithError(r *api.Request, form url.Values, errorMessage string) error {
+	view := ui.People{Error: errorMessage}
+	if form.Has("name") { // the form for a new user
+		view.Name, view.Roles = form.Get("name"), roleOptions(auth.Role(form.Get("role")))
 	}
-	return p.renderUsers(r, view)
+	return h.renderUsers(r, view)
 }
 
 // roleOptions returns the options of the role selector.
@@ -114,57 +114,57 @@ func timeOrZero(t *time.Time) time.Time {
 }
 
 // addUser creates a user from the form and renders the one-time link with which they choose a password.
-func (p handlers) addUser(r *api.Request, typed url.Values) (string, error) {
-	u, err := p.auth.AddUser(r.Context(), typed.Get("name"), auth.Role(typed.Get("role")))
+func (h handlers) addUser(r *api.Request, form url.Values) (string, error) {
+	u, err := h.auth.AddUser(r.Context(), form.Get("name"), auth.Role(form.Get("role")))
 	if err != nil {
 		return "", err
 	}
-	return p.renderNewLink(r, u.Name)
+	return h.renderNewLink(r, u.Name)
 }
 
 // renderNewLink creates a one-time link for the named user and renders the users page with it. The link is shown
 // only once.
-func (p handlers) renderNewLink(r *api.Request, name string) (string, error) {
-	link, err := p.auth.NewLink(r.Context(), name)
+func (h handlers) renderNewLink(r *api.Request, name string) (string, error) {
+	link, err := h.auth.NewLink(r.Context(), name)
 	if err != nil {
 		return "", err
 	}
-	return "", p.renderUsers(r, ui.People{Link: &ui.PersonalLink{User: link.User, URL: r.Origin() + link.Path(), Expires: link.Expires}})
+	return "", h.renderUsers(r, ui.People{Link: &ui.PersonalLink{User: link.User, URL: r.Origin() + link.Path(), Expires: link.Expires}})
 }
 
 // createPasswordLink creates and shows a one-time password link for the user named in the path.
-func (p handlers) createPasswordLink(r *api.Request, _ url.Values) (string, error) {
+func (h handlers) createPasswordLink(r *api.Request, _ url.Values) (string, error) {
 	name, err := r.Param("user")
 	if err != nil {
 		return "", err
 	}
-	return p.renderNewLink(r, name)
+	return h.renderNewLink(r, name)
 }
 
 // setRole changes the role of the user named in the path and returns the URL to redirect to.
-func (p handlers) setRole(r *api.Request, typed url.Values) (string, error) {
+func (h handlers) setRole(r *api.Request, form url.Values) (string, error) {
 	name, err := r.Param("user")
 	if err != nil {
 		return "", err
 	}
-	return "/people", p.auth.SetRole(r.Context(), name, auth.Role(typed.Get("role")))
+	return "/people", h.auth.SetRole(r.Context(), name, auth.Role(form.Get("role")))
 }
 
 // resetSecondFactor removes the second factor of the user named in the path, for example after they lost their
 // phone.
-func (p handlers) resetSecondFactor(r *api.Request, _ url.Values) (string, error) {
+func (h handlers) resetSecondFactor(r *api.Request, _ url.Values) (string, error) {
 	name, err := r.Param("user")
 	if err != nil {
 		return "", err
 	}
-	return "/people", p.auth.ResetSecondFactors(r.Context(), name)
+	return "/people", h.auth.ResetSecondFactors(r.Context(), name)
 }
 
 // deleteUser deletes the user named in the path and returns the URL to redirect to.
-func (p handlers) deleteUser(r *api.Request, _ url.Values) (string, error) {
+func (h handlers) deleteUser(r *api.Request, _ url.Values) (string, error) {
 	name, err := r.Param("user")
 	if err != nil {
 		return "", err
 	}
-	return "/people", p.auth.DeleteUser(r.Context(), name)
+	return "/people", h.auth.DeleteUser(r.Context(), name)
 }

@@ -9,38 +9,38 @@ import (
 )
 
 // savedViewRoutes returns the routes that save and delete a user's named filters for the document list.
-func (p handlers) savedViewRoutes() []api.Route {
+func (h handlers) savedViewRoutes() []api.Route {
 	return []api.Route{
-		{Method: "POST", Path: "/views", Perm: auth.Account, Page: true, Action: "view.save", Summary: "keep the filters of the list of documents under a name", Handle: p.saveView},
-		{Method: "POST", Path: "/views/remove", Perm: auth.Account, Page: true, Action: "view.delete", Summary: "remove a kept list", Handle: p.deleteView},
+		{Method: "POST", Path: "/views", Perm: auth.Account, Page: true, Action: "view.save", Summary: "Save a view of the document list", Handle: h.saveView},
+		{Method: "POST", Path: "/views/remove", Perm: auth.Account, Page: true, Action: "view.delete", Summary: "Delete a saved view", Handle: h.deleteView},
 	}
 }
 
 // saveView saves the form's document filters under a name for the user, and redirects to the filtered list.
-func (p handlers) saveView(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) saveView(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	asked, err := url.ParseQuery(v.Get("query"))
+	asked, err := url.ParseQuery(form.Get("query"))
 	if err != nil {
 		return doc.Errorf(doc.Invalid, "invalid list filters: %v", err)
 	}
 	asked.Del("cursor")
-	view := auth.View{Name: v.Get("name"), Query: asked.Encode()}
-	if err := p.auth.SaveView(r.Context(), r.Who().ID, view); err != nil {
+	view := auth.View{Name: form.Get("name"), Query: asked.Encode()}
+	if err := h.auth.SaveView(r.Context(), r.Who().ID, view); err != nil {
 		return err
 	}
 	return r.Redirect("/documents?" + view.Query)
 }
 
 // deleteView deletes one of the user's saved views and redirects to the document list.
-func (p handlers) deleteView(r *api.Request) error {
-	v, err := r.Form()
+func (h handlers) deleteView(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	if err := p.auth.DeleteView(r.Context(), r.Who().ID, v.Get("name")); err != nil {
+	if err := h.auth.DeleteView(r.Context(), r.Who().ID, form.Get("name")); err != nil {
 		return err
 	}
 	return r.Redirect("/documents")

@@ -49,12 +49,12 @@ func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)
 			}
 			return r.JSON(q)
 		}},
-		{Method: "POST", Path: "/cluster/workers", Perm: auth.Members, Page: true, Action: "key.create", Summary: "make the command that workers begin with", Handle: func(r *api.Request) error {
-			v, err := r.Form()
+		{Method: "POST", Path: "/cluster/workers", Perm: auth.Members, Page: true, Action: "key.create", Summary: "Invite remote workers", Handle: func(r *api.Request) error {
+			form, err := r.Form()
 			if err != nil {
 				return err
 			}
-			t, err := pool.Invite(r.Context(), v.Get("name"), r.Who().String())
+			t, err := pool.Invite(r.Context(), form.Get("name"), r.Who().String())
 			if err != nil {
 				return err
 			}
