@@ -15,7 +15,7 @@ import (
 
 // Exports generates export files.
 type Exports interface {
-	// Export prepares a file, and write produces its content. A human-readable export translates its labels with
+	// Export prepares a file, and write produces its content. A human-readable export passes its labels through
 	// translate. Errors: Invalid, NotFound (no such type).
 	Export(ctx context.Context, export doc.Export, translate func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
 	// UBL returns a document as a UBL e-invoice. Errors: NotFound, Conflict (not processed yet), Invalid (not an

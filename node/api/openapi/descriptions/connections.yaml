@@ -131,7 +131,7 @@ schemas:
       kind: "Kind of storage: s3 or azure. Default: inferred from the URL."
       region: "S3 region. Default: requested from the server."
       key: Access key ID. For Azure, the account name unless the URL contains it.
-      secret: Secret of the access key. It is never returned; omit it to keep the stored value.
+      secret: Secret of the access key. It is never returned; omit it to keep the stored value if server and key are unchanged.
       ca: PEM certificate of the authority that signed the server's certificate.
       only: "Comma-separated patterns of the object names to import, such as *.pdf, *.tif. Default: all."
       type: "Document type of the imported files. Default: detected."
