@@ -72,7 +72,8 @@ func TestPromise_Calls(t *testing.T) {
 	for path, item := range spec.Paths.Map() {
 		for method, op := range item.Operations() {
 			call := method + " " + path
-			say(call, strings.ToLower(op.Description))
+			permission := op.Description[strings.LastIndex(op.Description, "\n")+1:] // the last line
+			say(call, strings.ToLower(permission))
 			for _, x := range op.Parameters {
 				say(call, "parameter", x.Value.Name, shape(x.Value.Schema))
 			}

@@ -76,7 +76,10 @@ var PatternHints = map[string]string{
 const introduction = `Recto extracts and validates data from invoices and other business documents.
 
 Authenticate with an API key, as "Authorization: Bearer rk_…". Errors have the body Failure. Times are in RFC 3339
-format. Requests with unknown query parameters or JSON properties are rejected.`
+format. Requests with unknown query parameters or JSON properties are rejected.
+
+Each operation's description ends with the permission that it needs. "public" needs no authentication, "known" any
+role, and "account" a signed-in user.`
 
 // Document returns the validated OpenAPI document with its references resolved, and its JSON encoding.
 func (a API) Document() (spec *openapi3.T, raw []byte, err error) {
@@ -164,7 +167,7 @@ func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	op.OperationID = strings.ToLower(r.Method) + strings.NewReplacer(Prefix, "", "/", "_", ":", "", ".", "_", "-", "_").Replace(r.Path)
 	op.Tags = []string{Tag(r.Path)}
 	describedPath := Template(cmp.Or(r.AliasOf, r.Path))
-	op.Description = strings.TrimSpace(g.descriptions.Operations[r.Method+" "+describedPath] + "\n\n" + accessNote(r.Perm))
+	op.Description = strings.TrimSpace(g.descriptions.Operations[r.Method+" "+describedPath] + "\n\nNeeds: " + string(r.Perm) + ".")
 	if r.ReplacedBy != "" {
 		op.Deprecated = true
 		op.Summary += " (deprecated path)"
@@ -185,15 +188,6 @@ func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 		return nil, err
 	}
 	return op, g.addResponses(op, r)
-}
-
-// accessNote returns the sentence that states who may call an operation with the permission perm.
-func accessNote(perm auth.Permission) string {
-	return cmp.Or(map[auth.Permission]string{
-		auth.Public:  "Requires no authentication.",
-		auth.Known:   "Requires authentication, with any role.",
-		auth.Account: "Requires a signed-in user.",
-	}[perm], "Requires the permission `"+string(perm)+"`.")
 }
 
 // allParams returns the operation's declared parameters and the remaining parameters of its path.
