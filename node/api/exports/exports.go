@@ -15,9 +15,9 @@ import (
 
 // Exports generates export files.
 type Exports interface {
-	// Export prepares a file, and write produces its content. A human-readable export translates its labels with
-	// say. Errors: Invalid, NotFound (no such type).
-	Export(ctx context.Context, ask doc.Export, say func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
+	// Export prepares a file, and write produces its content. A human-readable export passes its labels through
+	// translate. Errors: Invalid, NotFound (no such type).
+	Export(ctx context.Context, export doc.Export, translate func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
 	// UBL returns a document as a UBL e-invoice. Errors: NotFound, Conflict (not processed yet), Invalid (not an
 	// invoice, or a value is missing; the message names it).
 	UBL(ctx context.Context, id doc.ID) ([]byte, error)
@@ -26,21 +26,21 @@ type Exports interface {
 }
 
 // Routes returns the API routes for tabular, DATEV and UBL exports.
-func Routes(x Exports) []api.Route {
+func Routes(exports Exports) []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: "application/octet-stream",
-		Summary: "documents as a file, by their ids: a row for each, with a column for each field of the type that is asked for",
+		Summary: "Export documents as CSV, Excel, JSON Lines or Parquet",
 		Query:   exportParams(),
 		Handle: func(r *api.Request) error {
 			q, err := r.Documents()
 			if err != nil {
 				return err
 			}
-			ask := doc.Export{Format: doc.ExportFormat(r.Query("format")), Query: q, Table: r.Query("table"), After: doc.ID(r.Query("after")), Sure: r.Query("sure") == "true", Readable: r.Query("readable") == "true"}
-			if ask.Format == "" {
-				ask.Format = doc.ExportCSV
+			export := doc.Export{Format: doc.ExportFormat(r.Query("format")), Query: q, Table: r.Query("table"), After: doc.ID(r.Query("after")), Sure: r.Query("sure") == "true", Readable: r.Query("readable") == "true"}
+			if export.Format == "" {
+				export.Format = doc.ExportCSV
 			}
-			f, write, err := x.Export(r.Context(), ask, r.LabelTranslator(r.Query("language")))
+			f, write, err := exports.Export(r.Context(), export, r.LabelTranslator(r.Query("language")))
 			if err != nil {
 				return err
 			}
@@ -48,14 +48,14 @@ func Routes(x Exports) []api.Route {
 		},
 	}, {
 		Method: "POST", Path: "/api/v1/export/datev", Perm: auth.Read, Sees: "document.export", Media: "text/csv", Body: doc.Datev{}, Long: true,
-		Summary: "bookings of incoming invoices for DATEV (EXTF 700, category 21), by the accounts of their vendors",
+		Summary: "Export invoices as DATEV bookings",
 		Query:   api.Filters(),
 		Handle: func(r *api.Request) error {
 			q, err := r.Documents()
 			if err != nil {
 				return err
 			}
-			raw, err := x.Datev(r.Context(), q, *r.Input().(*doc.Datev))
+			raw, err := exports.Datev(r.Context(), q, *r.Input().(*doc.Datev))
 			if err != nil {
 				return err
 			}
@@ -64,9 +64,9 @@ func Routes(x Exports) []api.Route {
 		},
 	}, {
 		Method: "GET", Path: "/api/v1/documents/:id/ubl", Perm: auth.Read, Sees: "document.export", Media: "application/xml",
-		Summary: "an invoice as e-invoice: UBL 2.1 by EN 16931",
+		Summary: "Export an invoice as a UBL e-invoice",
 		Handle: func(r *api.Request) error {
-			raw, err := x.UBL(r.Context(), r.Document())
+			raw, err := exports.UBL(r.Context(), r.Document())
 			if err != nil {
 				return err
 			}
@@ -90,12 +90,12 @@ func exportParams() []api.Query {
 		languages.Enum = append(languages.Enum, l)
 	}
 	return append(api.Filters(),
-		api.Query{Name: "format", About: "csv when left out", Schema: formats},
-		api.Query{Name: "table", About: "a row for each row of this table of the type: line_items", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
-		api.Query{Name: "sure", About: "true leaves out values that are in doubt; the column in_doubt still names them", Schema: openapi3.NewBoolSchema()},
-		api.Query{Name: "readable", About: "true makes an Excel file for people: headings in words, supplier, number, days and amounts first", Schema: openapi3.NewBoolSchema()},
-		api.Query{Name: "language", About: "of a readable file; left out: what the request accepts", Schema: languages},
-		api.Query{Name: "order", About: "of a readable file; others come by their ids", Schema: orders},
-		api.Query{Name: "after", About: "go on behind the document with this id", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
+		api.Query{Name: "format", About: "File format. Default: csv.", Schema: formats},
+		api.Query{Name: "table", About: "Name of a table field, such as line_items. The file then has one row per row of that table.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
+		api.Query{Name: "sure", About: "If true, unverified values are omitted. The column in_doubt still names their fields.", Schema: openapi3.NewBoolSchema()},
+		api.Query{Name: "readable", About: "If true, the Excel file is laid out for people: translated headings, with supplier, number, dates and amounts first.", Schema: openapi3.NewBoolSchema()},
+		api.Query{Name: "language", About: "Language of a readable file. Default: the user's language or the Accept-Language header.", Schema: languages},
+		api.Query{Name: "order", About: "Sort order of a readable file. Other files are ordered by document ID.", Schema: orders},
+		api.Query{Name: "after", About: "Resume the export after the document with this ID.", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
 	)
 }

@@ -9,7 +9,7 @@ import (
 
 func (s *server) statusPages() []api.Route {
 	return []api.Route{
-		{Method: "GET", Path: "/status", Perm: auth.StatusRead, Handle: s.statusPage, Page: true, Summary: "the node"},
+		{Method: "GET", Path: "/status", Perm: auth.StatusRead, Handle: s.statusPage, Page: true, Summary: "Show the node's status"},
 	}
 }
 
@@ -41,6 +41,6 @@ func (s *server) statusPage(c *api.Request) error {
 func (s *server) connectionRoutes() []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: api.Prefix + "/connections", Perm: auth.StatusRead, Answer: []doc.Connection{},
-		Summary: "how the connections to other systems are: since when, why, what to do, and what waits", Handle: func(c *api.Request) error { return c.JSON(c.Connections()) },
+		Summary: "List connections and their health", Handle: func(c *api.Request) error { return c.JSON(c.Connections()) },
 	}}
 }
