@@ -34,6 +34,7 @@ func TestCopiesAtRandom(t *testing.T) {
 	}
 	for seed := first; seed < first+n; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
 			w := &walk{t: t, r: rand.New(rand.NewPCG(uint64(seed), 0)), kept: map[string][]byte{}, gone: map[string][]byte{}}
 			w.f = newFleet(t, 1+w.r.IntN(5), nil)
 			for range 150 {
