@@ -120,7 +120,7 @@ var homes = map[string][]string{
 	"github.com/gofiber/fiber/":           {"node/api"},
 	"github.com/prometheus/client_golang": {"node/sys/telemetry", "node"},
 	"github.com/getkin/kin-openapi":       {"node/api"},
-	"github.com/chromedp/":                {"ui", "node/api", "node"},
+	"github.com/chromedp/":                {"ui", "node/api", "node", "node/e2e/nodetest/browser"},
 	"golang.org/x/text/":                  {"node/extract", "node/auth", "node/doc", "node/store/search"},
 	"github.com/fsnotify/":                {"node/intake"},
 	"github.com/BurntSushi/toml":          {"node/config"},
