@@ -22,6 +22,9 @@ import (
 // objects are those of a store whose files somebody can change, names included.
 type objects map[string][]byte
 
+// objectsMu guards every objects map against the log's background compaction.
+var objectsMu sync.Mutex
+
 type object struct{ *bytes.Reader }
 
 func (object) Close() error { return nil }
@@ -30,20 +33,34 @@ func (o objects) Ingest(context.Context, io.Reader, int64) ([32]byte, int64, boo
 	panic("no original is kept here")
 }
 func (o objects) Put(_ context.Context, key string, r io.Reader, _ int64) (err error) {
+	objectsMu.Lock()
+	defer objectsMu.Unlock()
 	o[key], err = io.ReadAll(r)
 	return err
 }
 func (o objects) Open(_ context.Context, key string) (blob.File, error) {
+	objectsMu.Lock()
+	defer objectsMu.Unlock()
 	if b, ok := o[key]; ok {
 		return object{bytes.NewReader(b)}, nil
 	}
 	return nil, doc.Errorf(doc.NotFound, "no object %s", key)
 }
 func (o objects) Stat(_ context.Context, key string) (blob.Info, error) {
+	objectsMu.Lock()
+	defer objectsMu.Unlock()
 	return blob.Info{Key: key, Size: int64(len(o[key]))}, nil
 }
-func (o objects) Delete(_ context.Context, key string) error { delete(o, key); return nil }
+func (o objects) Delete(_ context.Context, key string) error {
+	objectsMu.Lock()
+	defer objectsMu.Unlock()
+	delete(o, key)
+	return nil
+}
 func (o objects) List(_ context.Context, prefix, after string, fn func(blob.Info) error) error {
+	objectsMu.Lock()
+	o = maps.Clone(o)
+	objectsMu.Unlock()
 	for _, key := range slices.Sorted(maps.Keys(o)) {
 		if !strings.HasPrefix(key, prefix) || key <= after {
 			continue
@@ -95,7 +112,11 @@ func TestEveryChangeIsFound(t *testing.T) {
 	}
 	original := maps.Clone(store)
 	random := rand.New(rand.NewPCG(1, 2))
-	for n := range 10_000 {
+	changes := 10_000
+	if testing.Short() {
+		changes = 300
+	}
+	for n := range changes {
 		clear(store)
 		maps.Copy(store, original)
 		what := change(store, random)

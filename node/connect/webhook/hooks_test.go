@@ -264,8 +264,9 @@ func TestADocumentsMessagesStayInOrder(t *testing.T) {
 		if tries%7 == 0 {
 			status = 500
 		}
+		delay := time.Duration(tries%4) * time.Millisecond
 		mu.Unlock()
-		<-time.After(time.Duration(tries%4) * time.Millisecond)
+		<-time.After(delay)
 		mu.Lock()
 		defer mu.Unlock()
 		busy[document] = false
