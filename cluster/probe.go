@@ -6,10 +6,10 @@ import (
 	"errors"
 )
 
-// MemberAnswers reports whether the peer port at addr is served by a node that belongs to a cluster, this one or
+// IsClusterNode reports whether the peer port at addr is served by a node that belongs to a cluster, this one or
 // any other. A node that is still joining does not count. A port that accepts the connection and then stays silent
 // does count, because a cluster node behaves that way while it starts.
-func MemberAnswers(ctx context.Context, cfg Config, addr string) bool {
+func IsClusterNode(ctx context.Context, cfg Config, addr string) bool {
 	cfg.fill()
 	dial, cancel := context.WithTimeout(ctx, handshakeTime)
 	defer cancel()
@@ -31,8 +31,8 @@ func MemberAnswers(ctx context.Context, cfg Config, addr string) bool {
 	return len(conn.ConnectionState().PeerCertificates) > 1
 }
 
-// IsToken reports whether text has the form of a join token.
-func IsToken(text string) bool {
+// IsJoinToken reports whether text has the form of a join token.
+func IsJoinToken(text string) bool {
 	_, _, err := splitToken(text)
 	return err == nil
 }

@@ -17,7 +17,7 @@ func TestMemberAnswers_JoiningNodeIsNoMember(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if MemberAnswers(t.Context(), Config{}, addr.String()) {
+	if IsClusterNode(t.Context(), Config{}, addr.String()) {
 		t.Error("a node that is waiting to join counts as a member")
 	}
 }

@@ -58,7 +58,7 @@ func (n *Node) replica() connect.Replica {
 // is configured. It implements connect.Site.Copied.
 func (n *Node) replicaPosition(ctx context.Context) (at record.Position, since time.Time, on bool) {
 	if replica := n.replica(); replica != nil {
-		return replica.Copied(ctx)
+		return replica.CopiedPosition(ctx)
 	}
 	return at, since, false
 }
@@ -76,8 +76,8 @@ func (n *Node) notifyFollowers(revision doc.Record) {
 // connectorServices returns the node's services that connectors use.
 func (n *Node) connectorServices() connect.Site {
 	return connect.Site{
-		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.OnDuty, How: func() []doc.Connection { return n.connections.All() },
-		Records: n.record, Cluster: peerAdapter{n}, KnownType: n.types.Has, Local: func(name string) connect.LocalStore { return n.db.Notes(name) },
+		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.LeaderContext, How: func() []doc.Connection { return n.connections.All() },
+		Records: n.record, Cluster: peerAdapter{n}, KnownType: n.types.Has, Local: func(name string) connect.LocalStore { return n.db.Namespace(name) },
 		Ready: func() bool { return n.parts.ok(partIndex) && n.parts.ok(partLog) }, URL: func() string { return n.server.URL() },
 		Original: func(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 			o, err := n.content().Original(ctx, id)
@@ -89,12 +89,12 @@ func (n *Node) connectorServices() connect.Site {
 		},
 		Journal: func() *audit.Log { return n.journal }, Alarms: n.alarms, Backup: n.Backup, Copied: n.replicaPosition,
 		Waiting: func(context.Context) (connect.ReviewBacklog, error) { return connect.CountReviewBacklog(n.db.Index()) }, In: all.Translations, Deliver: connect.Intake{
-			Listen: n.cfg.Station, Member: n.cfg.Address().Called(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
+			Listen: n.cfg.Station, Member: n.cfg.Address().DisplayName(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
 			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary,
 			TLS:   func() (*tls.Config, error) { return n.server.TLS() },
 			Spool: func() (connect.Spool, error) { return blob.NewSpoolFile(n.cfg.Data) },
 			Room: func() (int64, error) {
-				free, err := durable.Free(n.cfg.Data)
+				free, err := durable.FreeBytes(n.cfg.Data)
 				return free - n.cfg.Limits.MinFree, err
 			},
 		},
@@ -139,10 +139,10 @@ func (n *Node) connectorRoutes() []api.Route {
 func (n *Node) startConnectionMonitor(context.Context) error {
 	parts := []connect.StatusFunc{n.gate.Now, n.watchedFolderStatus}
 	for _, k := range n.kinds {
-		parts = append(parts, k.Now)
+		parts = append(parts, k.Statuses)
 	}
 	n.connections = connect.NewMonitor(n.members, parts...)
-	n.members.Handle("GET "+connect.Path, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { members.Answer(w, n.connections.Own()) }))
+	n.members.Handle("GET "+connect.Path, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { members.Answer(w, n.connections.Local()) }))
 	n.connections.Start()
 	n.onStop("state of connections", func(context.Context) error { n.connections.Stop(); return nil })
 	return nil
@@ -152,7 +152,7 @@ func (n *Node) startConnectionMonitor(context.Context) error {
 func (n *Node) watchedFolderStatus(context.Context) (out []doc.Connection) {
 	for _, e := range n.parts.engines() {
 		if path, ok := strings.CutPrefix(e.Name, partFolder); ok {
-			out = append(out, connect.FolderStatus(path, n.cfg.Address().Called(), e.State == partStarting, e.Detail))
+			out = append(out, connect.FolderStatus(path, n.cfg.Address().DisplayName(), e.State == partStarting, e.Detail))
 		}
 	}
 	return out

@@ -46,10 +46,10 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 	}
 	n.learner = learn.New(learn.Config{
 		State: n.members.State(), Objects: blob.ByteStore{Store: n.store}, Own: blob.ByteStore{Store: n.local},
-		Documents: learn.Indexed{Index: n.db.Index(), Words: n.worker.Words, Types: n.types}, Shipped: shipped,
+		Documents: learn.IndexSource{Index: n.db.Index(), Words: n.worker.PageText, Types: n.types}, Shipped: shipped,
 		Usual: doc.Target{Precision: reader.DefaultTarget.Precision, Delta: reader.DefaultTarget.Delta, MinGroups: reader.DefaultTarget.MinGroups, Apart: reader.DefaultTarget.Apart},
 		After: n.cfg.Learn.After, Quiet: n.cfg.Learn.Quiet,
-		Changed: n.showLearning, Turn: n.members.OnDuty, Logger: n.log.With("component", "learning"),
+		Changed: n.showLearning, Turn: n.members.LeaderContext, Logger: n.log.With("component", "learning"),
 	})
 	n.models = learn.Models{Learner: n.learner, AskTrainer: n.askTrainer}
 	n.reviews = &review.Service{Records: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Books: n.books, Decider: n.decider}

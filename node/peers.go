@@ -15,7 +15,7 @@ type peerAdapter struct{ n *Node }
 // Others implements seal.Others.
 func (o peerAdapter) Others() []string {
 	var out []string
-	for _, m := range o.n.members.Holders() {
+	for _, m := range o.n.members.ReplicaNodes() {
 		if m.ID != o.n.id.Node {
 			out = append(out, m.ID)
 		}

@@ -37,7 +37,7 @@ func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string,
 
 // requireSingleNode returns a Conflict error if the node belongs to a cluster.
 func (n *Node) requireSingleNode(context.Context) error {
-	if !n.members.Alone() {
+	if !n.members.IsSingleNode() {
 		return doc.Errorf(doc.Conflict, "this node belongs to a cluster, which repairs its log automatically: start the node; if a majority of the nodes is permanently lost, see recto recover")
 	}
 	return nil

@@ -55,9 +55,9 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 	}
 	rescue, err := cluster.PlanRecovery(ctx, control)
 	if err != nil {
-		return members.Coded("recover", err)
+		return members.WrapControlError("recover", err)
 	}
-	plan := RecoverPlan{Cluster: rescue.ClusterID, Name: n.cfg.Address().Called(), Node: n.id.Node}
+	plan := RecoverPlan{Cluster: rescue.ClusterID, Name: n.cfg.Address().DisplayName(), Node: n.id.Node}
 	for _, m := range rescue.Lost {
 		plan.Lost = append(plan.Lost, m.Name)
 	}
@@ -85,7 +85,7 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 		return fmt.Errorf("move log aside: %w", err)
 	}
 	if err := cluster.Recover(ctx, control, rescue); err != nil {
-		return members.Coded("recover", err)
+		return members.WrapControlError("recover", err)
 	}
 	return nil
 }

@@ -25,9 +25,9 @@ const recoveryFile = "recovery.json"
 // saveRecoveryEvents records that `recto recover` has removed lost nodes from the cluster. It writes one audit
 // event for each node in lost to a file in dataDir. The next start of the node moves the events to the audit log.
 func saveRecoveryEvents(dataDir string, lost []cluster.Member) error {
-	events := map[string]doc.Deed{}
+	events := map[string]doc.AuditEvent{}
 	for _, m := range lost {
-		events[m.ID] = doc.Deed{At: time.Now().UTC(), By: "recto recover", Name: "recto recover", Action: "member.remove", About: m.Name, Status: http.StatusOK}
+		events[m.ID] = doc.AuditEvent{At: time.Now().UTC(), By: "recto recover", Name: "recto recover", Action: "member.remove", About: m.Name, Status: http.StatusOK}
 	}
 	raw, err := json.Marshal(events)
 	if err == nil {
@@ -50,7 +50,7 @@ func (n *Node) startRecoveryAudit(ctx context.Context) error {
 	retries := background.New()
 	retries.Go(func(ctx context.Context) {
 		for ctx.Err() == nil && n.flushRecoveryEvents(ctx) != nil {
-			background.Pause(ctx, checkPeriod)
+			background.Sleep(ctx, checkPeriod)
 		}
 	})
 	n.onStop("recovery audit", func(context.Context) error { retries.Stop(); return nil })
@@ -65,7 +65,7 @@ func (n *Node) flushRecoveryEvents(ctx context.Context) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	var events map[string]doc.Deed
+	var events map[string]doc.AuditEvent
 	if err == nil {
 		err = json.Unmarshal(raw, &events)
 	}

@@ -18,7 +18,7 @@ type documents struct{ n *Node }
 func (d documents) Submit(ctx context.Context, r io.Reader, dl doc.Delivery) (doc.Receipt, error) {
 	receipt, err := d.n.record.Submit(ctx, r, dl)
 	if err == nil {
-		d.n.metrics.Arrived(dl.Channel, receipt.Duplicate)
+		d.n.metrics.CountUpload(dl.Channel, receipt.Duplicate)
 	}
 	return receipt, err
 }
@@ -80,7 +80,7 @@ func (e events) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, err
 }
 
 func (e events) Wait(ctx context.Context, id doc.ID) (doc.Record, error) {
-	return e.n.record.Settled(ctx, id)
+	return e.n.record.WaitProcessed(ctx, id)
 }
 
 // reviews is the way of the API to what people say about documents.

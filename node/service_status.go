@@ -22,7 +22,7 @@ type statusAdapter struct{ n *Node }
 
 // Overview returns the document counts, limited to the caller's access scope.
 func (s statusAdapter) Overview(ctx context.Context) (doc.Overview, error) {
-	return s.n.db.Index().For(sight.Of(ctx)).Overview(time.Now().UTC())
+	return s.n.db.Index().WithScope(sight.FromContext(ctx)).Overview(time.Now().UTC())
 }
 
 // Missing returns the names of the components that are not ready.
@@ -32,7 +32,7 @@ func (s statusAdapter) Missing() []string { return s.n.parts.missing() }
 // connections are omitted for callers with a limited access scope.
 func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 	missing, engines := s.n.parts.missing(), s.n.parts.engines()
-	if sight.Of(ctx).Limited() { // details and connections reveal documents of all types
+	if sight.FromContext(ctx).IsRestricted() { // details and connections reveal documents of all types
 		for i := range engines {
 			engines[i].Detail = ""
 		}
@@ -40,7 +40,7 @@ func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 		engines = append(engines, connect.Engines(s.n.connections.All())...)
 	}
 	return api.NodeStatus{
-		Node: s.n.id.Node, Name: s.n.cfg.Address().Called(), Cluster: s.n.id.Cluster, Version: s.n.build.Version, Commit: s.n.build.Commit,
+		Node: s.n.id.Node, Name: s.n.cfg.Address().DisplayName(), Cluster: s.n.id.Cluster, Version: s.n.build.Version, Commit: s.n.build.Commit,
 		StartedAt: s.n.started, Ready: len(missing) == 0, Missing: missing, Engines: engines,
 		Models: s.n.reader.Models(),
 		Limits: api.Limits{MaxBytes: s.n.cfg.Limits.MaxBytes, MaxPages: s.n.cfg.Limits.MaxPages, MaxPixels: int64(s.n.cfg.Limits.MaxPixels)},

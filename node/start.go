@@ -99,7 +99,7 @@ func (n *Node) startControl(ctx context.Context) error {
 	}
 	n.members = m
 	n.types = doctypes.New(m.State())
-	n.auth = auth.New(auth.Config{Unlimiting: m.Unlimiting}, m.State())
+	n.auth = auth.New(auth.Config{Unlimiting: m.NodesWithoutAccessScopes}, m.State())
 	n.parts.set(partControl, partOK, "")
 	return nil
 }

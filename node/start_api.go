@@ -52,10 +52,10 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	n.server = s
-	n.metrics.Watch(n.gauges())
-	n.metrics.Connections(n.connections.Gauges)
+	n.metrics.RegisterGauges(n.gauges())
+	n.metrics.RegisterConnections(n.connections.Gauges)
 	for _, k := range n.kinds {
-		n.metrics.Group("recto_"+k.Name+"_", cmp.Or(k.Label, k.Name), k.Figures, k.Values)
+		n.metrics.RegisterGroup("recto_"+k.Name+"_", cmp.Or(k.Label, k.Name), k.Figures, k.Metrics)
 	}
 	served := make(chan error, 1)
 	go func() { served <- s.Serve() }() // waited for by the closer below
@@ -68,7 +68,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 }
 
 // Routes returns all API and page routes. Call it only after the node has started.
-func (n *Node) Routes() []api.Route { return n.server.Table() }
+func (n *Node) Routes() []api.Route { return n.server.RouteTable() }
 
 // Metrics returns the node's metrics. All of them are registered only after the node has started.
 func (n *Node) Metrics() *telemetry.Metrics { return n.metrics }
@@ -109,12 +109,12 @@ func (n *Node) gauges() telemetry.Gauges {
 		},
 		Refused: func() map[string]float64 {
 			out := map[string]float64{}
-			for _, r := range n.record.Refused() {
+			for _, r := range n.record.Rejections() {
 				out[r.Sink]++
 			}
 			return out
 		},
-		Unanswered:  n.gate.Waiting,
+		Unanswered:  n.gate.DeferredCounts,
 		CacheHits:   func() float64 { return float64(n.db.Values().Stats().Hits) },
 		CacheMisses: func() float64 { return float64(n.db.Values().Stats().Misses) },
 	}

@@ -45,7 +45,7 @@ func (n *Node) startBlobs(ctx context.Context) error {
 		return err
 	}
 	n.copies, err = copies.Open(copies.Config{
-		Local: local, Self: n.id.Node, Members: n.members.Holders(), Client: n.members.Control().HTTP(), Stored: func(key string) { n.record.Stored(key) },
+		Local: local, Self: n.id.Node, Members: n.members.ReplicaNodes(), Client: n.members.Control().HTTP(), Stored: func(key string) { n.record.OnReplicated(key) },
 		MinFree: n.cfg.Limits.MinFree, Logger: n.log.With("component", "copies"),
 	})
 	if err != nil {

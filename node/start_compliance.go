@@ -50,7 +50,7 @@ func (k retentionDocuments) Erase(ctx context.Context, id doc.ID, by string) (do
 // openRetention starts the retention service and makes the review service check legal holds.
 func (n *Node) openRetention() {
 	n.keeper = retention.Open(retention.Config{
-		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.OnDuty, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
+		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
 	})
 	n.reviews.CheckHold = n.keeper.CheckHold
 	n.onStop("keeping", func(context.Context) error { n.keeper.Close(); return nil })

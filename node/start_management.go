@@ -21,8 +21,8 @@ import (
 // managementRoutes returns the routes for users, document types, learning, bulk actions, reports and
 // remote workers.
 func (n *Node) managementRoutes() []api.Route {
-	dryRunner := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.ReadAgain, Through: func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error) {
-		return n.models.Through(ctx, draft, n.db.Index())
+	dryRunner := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.Reprocess, Through: func(ctx context.Context, draft doc.Type) (doc.AutomationImpact, error) {
+		return n.models.AutomationImpact(ctx, draft, n.db.Index())
 	}}
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {
 		return n.models.Curve(ctx, typeName, n.db.Index())
@@ -39,7 +39,7 @@ const lastUsedSavePeriod = 5 * time.Minute
 func (n *Node) saveLastUsed(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	if err := n.auth.SaveUses(ctx); err != nil {
+	if err := n.auth.FlushLastUsed(ctx); err != nil {
 		n.log.Debug("saving last-used times failed", "error", err)
 	}
 }

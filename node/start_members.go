@@ -43,12 +43,12 @@ func (n *Node) onRemoved(cause error) {
 // startPeers registers the handlers for requests from other nodes and starts polling their status.
 func (n *Node) startPeers(context.Context) error {
 	n.registerWorkerHandlers()
-	n.members.Handle("POST /train", members.Answering(n.models.Answer))
-	a := members.Appliance{Copies: n.copies, Log: n.record, Work: n.worker, Ready: readiness{n.parts}, Workers: n.farm.Machines}
+	n.members.Handle("POST /train", members.Answering(n.models.HandleTrainerRequest))
+	a := members.Appliance{Copies: n.copies, Log: n.record, Work: n.worker, Ready: readiness{n.parts}, Workers: n.farm.Workers}
 	if b, ok := n.store.(*copies.Standby); ok {
 		a.Bucket = func() (int, string) { s := b.Status(); return int(s.Waiting), s.Why }
 	}
-	stop := n.members.Meet(a)
+	stop := n.members.StartStatusExchange(a)
 	n.onStop("other members", func(context.Context) error { stop(); return nil })
 	return nil
 }

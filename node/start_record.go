@@ -57,7 +57,7 @@ func (n *Node) startRecord(context.Context) error {
 			Logger: n.log.With("component", "intake"),
 		},
 		Applying:  func(r doc.Record) { n.books.Changed(r) },
-		OpenAside: n.members.OpenAside, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
+		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
 	n.openConnectors()
 	return n.openSuppliers()
@@ -75,13 +75,13 @@ func (n *Node) startLog(ctx context.Context) error {
 
 // openLog opens the broker's queue that holds the document log.
 func (n *Node) openLog(ctx context.Context) (*queue.Queue, error) {
-	return n.members.OpenLog(ctx, queue.Config{Bulk: n.worker.ManyWaiting, Logger: n.log.With("component", "queue")})
+	return n.members.OpenLog(ctx, queue.Config{Bulk: n.worker.HasBacklog, Logger: n.log.With("component", "queue")})
 }
 
 // reportLog records the health of a storage component in the node's status. part names the component: the document
 // log, or a store that is fed from it, such as the index. s is the new state, and detail explains the state to a
 // person.
-func (n *Node) reportLog(part record.Part, s record.State, detail string) {
+func (n *Node) reportLog(part record.Component, s record.State, detail string) {
 	if replica := n.replica(); replica != nil && string(part) == replica.Name() {
 		return // the connection reports its own, more detailed status
 	}
@@ -109,8 +109,8 @@ func (l logListener) Changed(before, after doc.Record) {
 // It implements record.Listener.
 func (l logListener) Erased(before doc.Record) {
 	l.n.learner.Forget(before)
-	l.n.gate.Erased(before.ID)
-	l.n.books.Erased(before)
+	l.n.gate.DeleteBodies(before.ID)
+	l.n.books.OnErased(before)
 }
 
 // openSuppliers creates the decider, which determines whether a document needs review, and the service for

@@ -20,7 +20,7 @@ func (n *Node) openSecretSettings() (secrets.Settings, error) {
 	n.members.Handle("GET "+secrets.Path+"{key}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		key, err := box.Key(r.PathValue("key"))
 		if err != nil {
-			members.Refuse(w, err)
+			members.WriteError(w, err)
 			return
 		}
 		members.Answer(w, key)

@@ -105,10 +105,10 @@ func (l workerLearner) For(ctx context.Context, r doc.Record) (map[string]lesson
 // workerReviews adapts the node's review service to worker.Reviews.
 type workerReviews struct{ n *Node }
 
-// KeepReview preserves a reviewer's work when a document is processed again. It copies the review from before, the
+// PreserveReview preserves a reviewer's work when a document is processed again. It copies the review from before, the
 // previous revision, into next, the new revision. It implements worker.Reviews.
-func (r workerReviews) KeepReview(ctx context.Context, before doc.Record, next *doc.Record) {
-	r.n.reviews.KeepReview(ctx, before, next)
+func (r workerReviews) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) {
+	r.n.reviews.PreserveReview(ctx, before, next)
 }
 
 // registerWorkerHandlers registers the document processing endpoints that other nodes of the cluster call. Through
@@ -119,12 +119,12 @@ func (n *Node) registerWorkerHandlers() {
 		if n.members.Standing() != doc.MemberActive {
 			return nil, doc.Errorf(doc.Unavailable, "this node is not processing documents")
 		}
-		return n.worker.PagesFor(ctx, req)
+		return n.worker.ReadPagesForPeer(ctx, req)
 	}))
 	n.members.Handle("GET "+worker.PathWords+"{key...}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		words, ok := n.db.Values().Reading(r.PathValue("key"))
 		if !ok {
-			members.Refuse(w, doc.Errorf(doc.NotFound, "the recognised text is not in the cache"))
+			members.WriteError(w, doc.Errorf(doc.NotFound, "the recognised text is not in the cache"))
 			return
 		}
 		members.Answer(w, words)

@@ -14,20 +14,20 @@ type Audit struct {
 	// user names suggested for the filter
 	People []string
 	// the audit events
-	Deeds []Deed
-	More  bool   // there are older events
-	Check *Check // nil: no integrity check was requested
+	Deeds []AuditEvent
+	More  bool           // there are older events
+	Check *AuditLogCheck // nil: no integrity check was requested
 }
 
-// Check is the result of verifying the integrity of the whole audit log.
-type Check struct {
+// AuditLogCheck is the result of verifying the integrity of the whole audit log.
+type AuditLogCheck struct {
 	// number of events verified
 	Deeds    int
 	Problems []string // empty if the log is intact
 }
 
-// Deed is an audit event: an action that a user performed or attempted.
-type Deed struct {
+// AuditEvent is an audit event: an action that a user performed or attempted.
+type AuditEvent struct {
 	At time.Time
 	// Name is the user who acted.
 	Name, Action string

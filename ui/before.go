@@ -2,38 +2,38 @@ package ui
 
 import "time"
 
-// Before is the data of the duplicate check on the review screen. It asks the reviewer whether the document was
+// DuplicateCheck is the data of the duplicate check on the review screen. It asks the reviewer whether the document was
 // already received in another file.
-type Before struct {
+type DuplicateCheck struct {
 	// the suspected duplicates
-	Others  []Other
+	Others  []DuplicateCandidate
 	Missing bool // the document refers to an invoice that was never received
 	// Elsewhere is true if a user with a wider access scope must decide.
 	Elsewhere bool
 	Paper     string // if Missing is set, the kind of the document under review, such as reminder
 }
 
-// Other is a document that may be a duplicate of the one under review.
-type Other struct {
+// DuplicateCandidate is a document that may be a duplicate of the one under review.
+type DuplicateCandidate struct {
 	ID, Name string
 	// supplier name and invoice number
 	Headline   string
 	ReceivedAt time.Time
 	Pages      int // 0: data only, without pages
 	// its key values next to those of the document under review
-	Facts []Compared
+	Facts []ComparisonRow
 }
 
-// Compared is one row in the side-by-side comparison of two documents, such as their totals. Title is the row's
+// ComparisonRow is one row in the side-by-side comparison of two documents, such as their totals. Title is the row's
 // label, as a message key in the group "before". Own is the value of the document under review, and Other that of
 // the suspected duplicate.
-type Compared struct {
+type ComparisonRow struct {
 	Title, Own, Other string
 	Same              bool
 }
 
-// OtherAccount describes a bank account on a document that is not one of its supplier's valid accounts.
-type OtherAccount struct {
+// UnexpectedAccount describes a bank account on a document that is not one of its supplier's valid accounts.
+type UnexpectedAccount struct {
 	Supplier string
 	Printed  []string // the account number, in groups of four
 	Country  string   // country of the account, if it differs from that of the known accounts

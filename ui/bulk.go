@@ -5,8 +5,8 @@ import "slices"
 // PageMany is the name of the page that confirms a bulk action or shows its result.
 const PageMany = "many"
 
-// Many is the data of the bulk action page, for the documents selected in the list.
-type Many struct {
+// BulkAction is the data of the bulk action page, for the documents selected in the list.
+type BulkAction struct {
 	Frame
 	Ask     string   // input that the user must give first: "erase", "type" or "person"
 	Asked   []Link   // the documents concerned
@@ -14,11 +14,11 @@ type Many struct {
 	Done    string   // the action that was carried out: "read", "approved", "assigned" or "erased"; empty: none yet
 	Count   int      // documents affected, or that would be
 	Pending int      // approved documents that wait for a second approval
-	Refused []Refused
+	Refused []BulkFailure
 }
 
-// Refused is a document for which a bulk action failed, with the reason.
-type Refused struct{ ID, Name, Why string }
+// BulkFailure is a document for which a bulk action failed, with the reason.
+type BulkFailure struct{ ID, Name, Why string }
 
 // selectableRows returns a copy of rows with their checkboxes enabled.
 func selectableRows(rows []Row) []Row {

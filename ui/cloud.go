@@ -5,8 +5,8 @@ import "time"
 // PageCloud is the name of the LLM settings page.
 const PageCloud = "cloud"
 
-// Cloud is the data of the LLM settings page: providers, rules, spending limits, evaluations and recent requests.
-type Cloud struct {
+// LLMSettings is the data of the LLM settings page: providers, rules, spending limits, evaluations and recent requests.
+type LLMSettings struct {
 	Frame
 	// a user has stopped all LLM requests
 	Stopped   bool
@@ -18,8 +18,8 @@ type Cloud struct {
 	Plan      *TrialPlan  // estimate for an evaluation that can be started
 	// evaluations of LLMs on reviewed documents
 	Trials   []ModelTrial
-	Forecast *CloudForecast // as requested in the forecast form
-	Back     bool           // the last change can be undone
+	Forecast *LLMForecast // as requested in the forecast form
+	Back     bool         // the last change can be undone
 
 	Unanswered int  // unreviewed documents that got no LLM response
 	AskedAgain bool // the user has just ordered a retry of the unanswered documents
@@ -30,17 +30,17 @@ type Cloud struct {
 	// weekly share of documents that needed an LLM request
 	Share AskedShare
 
-	Models  []CloudModel
+	Models  []LLMModel
 	Presets []Option
-	Rules   []CloudRule
+	Rules   []EgressRule
 	Types   []Option // document types that rules can apply to
 	// spending limits
-	Caps []CloudCap
+	Caps []SpendingLimit
 	Left []Departure // the latest outbound requests
 }
 
-// CloudModel is a configured LLM provider and model.
-type CloudModel struct {
+// LLMModel is a configured LLM provider and model.
+type LLMModel struct {
 	// At is the provider's URL.
 	Name, Model, At string
 	// On is true if the provider is enabled, and LAN if it is on the local network.
@@ -58,25 +58,25 @@ type CloudModel struct {
 // AskedShare shows, by type and week, what share of the processed documents needed an LLM request.
 type AskedShare struct {
 	Weeks []string // month and day of each week's Monday
-	Types []AskedType
+	Types []LLMTypeUsage
 }
 
-// AskedType is the weekly LLM usage for one document type.
-type AskedType struct {
+// LLMTypeUsage is the weekly LLM usage for one document type.
+type LLMTypeUsage struct {
 	Type, Title string
-	Weeks       []AskedWeek
+	Weeks       []LLMWeekUsage
 }
 
-// AskedWeek holds one week's LLM usage. Read is the number of documents processed, and Asked is how many of them
+// LLMWeekUsage holds one week's LLM usage. Read is the number of documents processed, and Asked is how many of them
 // needed an LLM request.
-type AskedWeek struct{ Read, Asked int }
+type LLMWeekUsage struct{ Read, Asked int }
 
 // Share returns the fraction of documents that needed an LLM request, from 0 to 1.
-func (w AskedWeek) Share() float64 { return float64(w.Asked) / float64(max(1, w.Read)) }
+func (w LLMWeekUsage) Share() float64 { return float64(w.Asked) / float64(max(1, w.Read)) }
 
 // Level returns the share of documents that needed an LLM request as a shading level from 0 to 4. Each level is a
 // quarter, rounded up.
-func (w AskedWeek) Level() int { return (4*w.Asked + w.Read - 1) / max(1, w.Read) }
+func (w LLMWeekUsage) Level() int { return (4*w.Asked + w.Read - 1) / max(1, w.Read) }
 
 // ModelProof shows how far reviews confirm the accuracy of an LLM's responses for a document type.
 type ModelProof struct {
@@ -99,9 +99,9 @@ type TrialPlan struct {
 	Most, Why string
 }
 
-// CloudForecast predicts the LLM requests, time and cost for a number of documents, based on the most recent
+// LLMForecast predicts the LLM requests, time and cost for a number of documents, based on the most recent
 // documents.
-type CloudForecast struct {
+type LLMForecast struct {
 	Type               string // empty: all
 	Documents, Seen    int    // Seen is the number of recent documents used
 	Questions, Minutes int    // Questions is the number of LLM requests; Minutes is 0 if unknown
@@ -119,24 +119,24 @@ type ModelTrial struct {
 	// Ended is true if the evaluation has finished, and Approved if the LLM was then approved for use.
 	Ended, Approved bool
 	Cost, Error     string
-	Fields          []AnsweredField
+	Fields          []EvaluationField
 }
 
-// AnsweredField holds an LLM's evaluation counts for one field.
-type AnsweredField struct {
+// EvaluationField holds an LLM's evaluation counts for one field.
+type EvaluationField struct {
 	Type, Field string
 	// Right, Wrong and None count the correct, incorrect and absent values. Accepted counts the values that would
 	// have been accepted without review, and Missed counts the incorrect ones among those.
 	Right, Wrong, None, Accepted, Missed int
 }
 
-// CloudRule is a rule for what data may be sent to an LLM. What describes the document types, fields or sources
+// EgressRule is a rule for what data may be sent to an LLM. What describes the document types, fields or sources
 // that the rule covers. Form is how their data may be sent: "text", "masked", "page" or "never".
-type CloudRule struct{ What, Form string }
+type EgressRule struct{ What, Form string }
 
-// CloudCap is a limit on LLM spending. What describes what the limit applies to, and Amount is the limit. Spent is
+// SpendingLimit is a limit on LLM spending. What describes what the limit applies to, and Amount is the limit. Spent is
 // an upper bound on the spending so far.
-type CloudCap struct{ What, Amount, Spent string }
+type SpendingLimit struct{ What, Amount, Spent string }
 
 // Costs summarises the spending on external LLMs, for the overview page.
 type Costs struct {

@@ -2,16 +2,16 @@ package ui
 
 import "time"
 
-func exampleCloud(frame Frame) Cloud {
-	return Cloud{
+func exampleCloud(frame Frame) LLMSettings {
+	return LLMSettings{
 		Frame: frame, Stopped: true, StoppedBy: "anna", StoppedAt: time.Now(), Warnings: []string{"it ends"}, Error: "no", Trial: &CloudTrial{Name: "lan", Answer: "1.00", Right: true, Took: 900},
-		Plan: &TrialPlan{Name: "far", Documents: 50, Of: 90, Most: "0.02"}, Back: true, Forecast: &CloudForecast{Type: "invoice", Documents: 2000, Seen: 300, Questions: 900, Minutes: 12, Cost: "0.90", Left: "0.40", Enough: 880},
+		Plan: &TrialPlan{Name: "far", Documents: 50, Of: 90, Most: "0.02"}, Back: true, Forecast: &LLMForecast{Type: "invoice", Documents: 2000, Seen: 300, Questions: 900, Minutes: 12, Cost: "0.90", Left: "0.40", Enough: 880},
 		Trials: []ModelTrial{
-			{Name: "far", At: time.Now(), Documents: 50, Asked: 50, Ended: true, Cost: "0.01", Fields: []AnsweredField{{"invoice", "total", 40, 2, 1, 30, 0}, {"invoice", "date", 40, 2, 1, 30, 1}}},
+			{Name: "far", At: time.Now(), Documents: 50, Asked: 50, Ended: true, Cost: "0.01", Fields: []EvaluationField{{"invoice", "total", 40, 2, 1, 30, 0}, {"invoice", "date", 40, 2, 1, 30, 1}}},
 			{Name: "odd", Documents: 9, Asked: 2}, {Name: "lan", Ended: true, Error: "it ended"},
 		},
-		Models:  []CloudModel{{Name: "lan", Model: "small", At: "10.0.0.5", On: true, LAN: true}, {Name: "far", Model: "large", At: "api.example", In: "1.00", Out: "2.00"}, {Name: "odd", Changed: true}},
-		Presets: []Option{{Value: "gpt-4o"}}, Rules: []CloudRule{{"invoice", "text"}}, Types: []Option{{Value: "invoice", Text: "Invoice"}}, Caps: []CloudCap{{"month", "10.00", "0.01"}},
+		Models:  []LLMModel{{Name: "lan", Model: "small", At: "10.0.0.5", On: true, LAN: true}, {Name: "far", Model: "large", At: "api.example", In: "1.00", Out: "2.00"}, {Name: "odd", Changed: true}},
+		Presets: []Option{{Value: "gpt-4o"}}, Rules: []EgressRule{{"invoice", "text"}}, Types: []Option{{Value: "invoice", Text: "Invoice"}}, Caps: []SpendingLimit{{"month", "10.00", "0.01"}},
 		Left: []Departure{{At: time.Now(), Document: "x", Fields: "total", Model: "large", Bytes: 900, Cost: "0.01"}, {Error: "the request timed out"}, {Open: true}},
 	}
 }

@@ -19,21 +19,21 @@ type asked struct {
 	llmapi.Gate // what no test asks for
 
 	mu       sync.Mutex
-	settings doc.CloudSettings
-	trials   []doc.ModelTrial
-	stopped  *doc.CloudStop
-	spent    doc.CloudSpent
-	caps     []doc.CapUse
+	settings doc.LLMSettings
+	trials   []doc.Evaluation
+	stopped  *doc.EmergencyStop
+	spent    doc.LLMSpending
+	caps     []doc.SpendingLimitUsage
 
 	models     []doc.Connection
 	unanswered int
 }
 
 func newAsked() *asked {
-	return &asked{settings: doc.CloudSettings{Currency: "EUR", Providers: []doc.Provider{{Name: "far", Model: "large", URL: "https://api.example/v1", Prices: &doc.Prices{In: 1_000_000, Out: 2_000_000}}}}}
+	return &asked{settings: doc.LLMSettings{Currency: "EUR", Providers: []doc.Provider{{Name: "far", Model: "large", URL: "https://api.example/v1", Prices: &doc.Prices{In: 1_000_000, Out: 2_000_000}}}}}
 }
 
-func (a *asked) Status() (doc.CloudStatus, error) {
+func (a *asked) Status() (doc.LLMStatus, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	models := a.models
@@ -46,13 +46,13 @@ func (a *asked) Status() (doc.CloudStatus, error) {
 			models = append(models, c)
 		}
 	}
-	return doc.CloudStatus{Settings: a.settings, Trials: a.trials, Stopped: a.stopped, Spent: a.spent, Caps: a.caps, Models: models, Unanswered: a.unanswered}, nil
+	return doc.LLMStatus{Settings: a.settings, Trials: a.trials, Stopped: a.stopped, Spent: a.spent, Caps: a.caps, Models: models, Unanswered: a.unanswered}, nil
 }
 
 func (a *asked) Stop(_ context.Context, by string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.stopped = &doc.CloudStop{By: by, At: time.Now()}
+	a.stopped = &doc.EmergencyStop{By: by, At: time.Now()}
 	return nil
 }
 
@@ -63,36 +63,36 @@ func (a *asked) Resume(context.Context) error {
 	return nil
 }
 
-func (*asked) Departures(context.Context, doc.ID, int) ([]doc.Departure, error) { return nil, nil }
+func (*asked) Entries(context.Context, doc.ID, int) ([]doc.EgressEntry, error) { return nil, nil }
 
-func (a *asked) Proofs(context.Context) ([]doc.ModelProof, error) {
-	return []doc.ModelProof{{Provider: "far", Type: "receipt", Answers: 12, Right: 11, Vendors: 7, Missing: 13}}, nil
+func (a *asked) Proofs(context.Context) ([]doc.ModelValidation, error) {
+	return []doc.ModelValidation{{Provider: "far", Type: "receipt", Answers: 12, Right: 11, Vendors: 7, Missing: 13}}, nil
 }
 
-func (a *asked) Share(context.Context, int) (doc.AskedShare, error) {
-	return doc.AskedShare{Weeks: []string{"2026-11-16", "2026-11-23"}, Types: []doc.AskedType{{Type: "receipt", Read: []int{20, 24}, Asked: []int{20, 6}}}}, nil
+func (a *asked) Share(context.Context, int) (doc.LLMUsage, error) {
+	return doc.LLMUsage{Weeks: []string{"2026-11-16", "2026-11-23"}, Types: []doc.LLMTypeUsage{{Type: "receipt", Read: []int{20, 24}, Asked: []int{20, 6}}}}, nil
 }
 
-func (a *asked) AskAgain(context.Context) (doc.AskedAgain, error) {
+func (a *asked) RetryUnanswered(context.Context) (doc.LLMRetryResult, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	n := a.unanswered
 	a.unanswered, a.models = 0, nil
-	return doc.AskedAgain{Documents: n}, nil
+	return doc.LLMRetryResult{Documents: n}, nil
 }
 
-func (*asked) PlanTrial(_ context.Context, name string, _ doc.TrialWish) (doc.TrialPlan, error) {
-	return doc.TrialPlan{Provider: name, Documents: 50, Of: 90, Most: 20_000, Currency: "EUR"}, nil
+func (*asked) PlanEvaluation(_ context.Context, name string, _ doc.EvaluationOptions) (doc.EvaluationPlan, error) {
+	return doc.EvaluationPlan{Provider: name, Documents: 50, Of: 90, Most: 20_000, Currency: "EUR"}, nil
 }
 
-func (a *asked) StartTrial(_ context.Context, name, by string, _ doc.TrialWish) (doc.ModelTrial, error) {
+func (a *asked) StartEvaluation(_ context.Context, name, by string, _ doc.EvaluationOptions) (doc.Evaluation, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	t := doc.ModelTrial{
+	t := doc.Evaluation{
 		Provider: name, Model: "large/prompt@2", By: by, At: time.Now(), Ended: true, Documents: 50, Asked: 50, Cost: doc.Cost{Micros: 9000},
-		Fields: []doc.TrialField{{Type: "receipt", Field: "total", Right: 47, Wrong: 2, None: 1, Accepted: 44, Missed: 1}},
+		Fields: []doc.EvaluationField{{Type: "receipt", Field: "total", Right: 47, Wrong: 2, None: 1, Accepted: 44, Missed: 1}},
 	}
-	a.trials = []doc.ModelTrial{t}
+	a.trials = []doc.Evaluation{t}
 	return t, nil
 }
 
@@ -101,7 +101,7 @@ func (*asked) Forecast(_ context.Context, docType string, documents int) (doc.Mo
 	return doc.ModelForecast{Type: docType, Documents: documents, Seen: 480, Questions: documents / 2, Micros: 600_000, Currency: "EUR", Minutes: 11.2, Left: &left, Enough: documents / 2}, nil
 }
 
-func (a *asked) ApproveTrial(context.Context, string) (doc.CloudSettings, error) {
+func (a *asked) ApproveModel(context.Context, string) (doc.LLMSettings, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.settings.Before = slices.Clone(a.settings.Providers)
@@ -110,7 +110,7 @@ func (a *asked) ApproveTrial(context.Context, string) (doc.CloudSettings, error)
 	return a.settings, nil
 }
 
-func (a *asked) StepBack(context.Context) (doc.CloudSettings, error) {
+func (a *asked) RollBack(context.Context) (doc.LLMSettings, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.settings.Providers, a.settings.Before = a.settings.Before, a.settings.Providers

@@ -19,8 +19,8 @@ type Datev struct {
 	Keys    bool // the accounts imply no tax rate, so each booking gets a tax key
 	// number of bookings ready for export
 	Bookings int
-	Vendors  []DatevVendor // suppliers without an account
-	Left     []DatevLeft   // invoices left out for other reasons
+	Vendors  []DatevVendor  // suppliers without an account
+	Left     []DatevSkipped // invoices left out for other reasons
 	Error    string
 }
 
@@ -30,5 +30,5 @@ type DatevVendor struct {
 	Invoices    int
 }
 
-// DatevLeft is an invoice that cannot be booked.
-type DatevLeft struct{ ID, Name, Why string }
+// DatevSkipped is an invoice that cannot be booked.
+type DatevSkipped struct{ ID, Name, Why string }

@@ -49,7 +49,7 @@ func (s records) Applied() (n uint64) {
 // reader gives the words of the site's pages.
 type reader struct{ *site }
 
-func (s reader) Words(_ context.Context, r doc.Record) (doc.Reading, error) {
+func (s reader) PageText(_ context.Context, r doc.Record) (doc.Reading, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return doc.Reading{Pages: s.pages[r.ID]}, nil
@@ -87,7 +87,7 @@ func (s learner) With(context.Context, string, string, bool) (lesson.Knowledge, 
 // journal is who did what on the site.
 type journal struct{ *site }
 
-func (s journal) Write(_ context.Context, d doc.Deed) error {
+func (s journal) Write(_ context.Context, d doc.AuditEvent) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if d.Status != http.StatusProcessing { // the real log shows an intent only if no outcome follows
@@ -96,7 +96,7 @@ func (s journal) Write(_ context.Context, d doc.Deed) error {
 	return nil
 }
 
-func (s journal) Read(_ context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
+func (s journal) Read(_ context.Context, q doc.AuditQuery) (deeds []doc.AuditEvent, more bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, d := range slices.Backward(s.deeds) {
@@ -107,8 +107,8 @@ func (s journal) Read(_ context.Context, q doc.DeedQuery) (deeds []doc.Deed, mor
 	return deeds, false, nil
 }
 
-func (s journal) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error] {
-	return func(yield func(doc.Deed, error) bool) {
+func (s journal) All(ctx context.Context, q doc.AuditQuery) iter.Seq2[doc.AuditEvent, error] {
+	return func(yield func(doc.AuditEvent, error) bool) {
 		deeds, _, err := s.Read(ctx, q)
 		for _, d := range deeds {
 			if !yield(d, err) {
@@ -118,10 +118,10 @@ func (s journal) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, e
 	}
 }
 
-func (s journal) Check(context.Context) (doc.JournalCheck, error) {
+func (s journal) Check(context.Context) (doc.AuditLogCheck, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return doc.JournalCheck{Members: 1, Entries: len(s.deeds), Deeds: len(s.deeds)}, nil
+	return doc.AuditLogCheck{Members: 1, Entries: len(s.deeds), Deeds: len(s.deeds)}, nil
 }
 
 // reviews is the way of the API to reviews.

@@ -34,8 +34,8 @@ func (c Connection) Colour() string {
 	return "queued"
 }
 
-// Destinations is the data of the page that lists all connections, one per line.
-type Destinations struct {
+// ConnectionList is the data of the page that lists all connections, one per line.
+type ConnectionList struct {
 	Frame
 	Of      map[string][]Connection // by kind
 	Stopped bool                    // all LLM requests are stopped

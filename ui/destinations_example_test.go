@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-func exampleDestinations(frame Frame) Destinations {
-	return Destinations{Frame: frame, Of: map[string][]Connection{
+func exampleDestinations(frame Frame) ConnectionList {
+	return ConnectionList{Frame: frame, Of: map[string][]Connection{
 		"model": {{Kind: "model", Name: "far", At: "//api.example", State: "ok"}}, "postgres": {{Kind: "postgres", Name: "postgres", At: "recto@db/reports", State: "ok", Waits: 3, Of: "changes"}},
 		"bucket":  {{Name: "scans", At: "//minio.example/inbox", State: "ok", Waits: 1, Of: "files"}, {Name: "old", State: "paused"}, {Name: "new", State: "starting"}},
 		"webhook": {{Name: "erp", At: "//erp.example", State: "trouble", Since: time.Now(), Why: "no answer", Waits: -1, Of: "messages"}, {Name: "gone", State: "off", Why: "410"}},
@@ -14,10 +14,10 @@ func exampleDestinations(frame Frame) Destinations {
 	}}
 }
 
-func exampleNamed(frame Frame) Named {
-	return Named{
+func exampleNamed(frame Frame) SectionPage {
+	return SectionPage{
 		Frame: frame, Kind: "example", At: "/destinations/example", Error: "no", Tried: "logs", Trouble: "no answer", List: []Connection{{Name: "logs", State: "ok"}, {Name: "old", State: "paused"}},
-		Fields: []NamedField{{Name: "address", Form: "text"}, {Name: "key", Form: "secret"}, {Name: "trust", Form: "file"}},
+		Fields: []SectionField{{Name: "address", Form: "text"}, {Name: "key", Form: "secret"}, {Name: "trust", Form: "file"}},
 	}
 }
 

@@ -28,27 +28,27 @@ func (b *buckets) List(context.Context) []doc.Bucket {
 	return slices.Clone(b.list)
 }
 
-func (b *buckets) abilities() []doc.Ability {
-	return []doc.Ability{
+func (b *buckets) abilities() []doc.BucketCapability {
+	return []doc.BucketCapability{
 		{Name: "list", OK: true, Need: true}, {Name: "read", OK: true, Need: true}, {Name: "write", OK: true, Need: true},
 		{Name: "tags", Text: "minio.example does not allow key \"recto\" to tag objects: grant that permission"}, {Name: "versions"}, {Name: "events", OK: true},
 	}
 }
 
-func (b *buckets) Set(_ context.Context, name string, s doc.BucketSetting, _ string) (doc.BucketTrial, error) {
+func (b *buckets) Set(_ context.Context, name string, s doc.BucketSetting, _ string) (doc.BucketTestResult, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.away != "" && !s.Anyway {
-		return doc.BucketTrial{}, doc.Errorf(doc.Unavailable, "%s", b.away)
+		return doc.BucketTestResult{}, doc.Errorf(doc.Unavailable, "%s", b.away)
 	}
 	s.Secret = ""
 	b.list = slices.DeleteFunc(b.list, func(o doc.Bucket) bool { return o.Name == name })
 	b.list = append(b.list, doc.Bucket{Name: name, Setting: s})
-	return doc.BucketTrial{Name: name, Abilities: b.abilities()}, nil
+	return doc.BucketTestResult{Name: name, Abilities: b.abilities()}, nil
 }
 
-func (b *buckets) Test(_ context.Context, name string) (doc.BucketTrial, error) {
-	return doc.BucketTrial{Name: name, Abilities: b.abilities()}, nil
+func (b *buckets) Test(_ context.Context, name string) (doc.BucketTestResult, error) {
+	return doc.BucketTestResult{Name: name, Abilities: b.abilities()}, nil
 }
 
 func (b *buckets) change(name string, fn func(*doc.Bucket)) error {
@@ -74,8 +74,8 @@ func (b *buckets) Pause(_ context.Context, name string, paused bool) error {
 	return b.change(name, func(o *doc.Bucket) { o.Setting.Paused = paused })
 }
 
-func (b *buckets) ScanNow(context.Context, string) error { return nil }
-func (b *buckets) Events(string) (string, error)         { return "", nil }
+func (b *buckets) ScanNow(context.Context, string) error    { return nil }
+func (b *buckets) EventInstructions(string) (string, error) { return "", nil }
 func (b *buckets) ApplyEvents(context.Context, string) (doc.BucketEvents, error) {
 	return doc.BucketEvents{}, nil
 }
@@ -87,7 +87,7 @@ func dayOfBuckets() []doc.Bucket {
 		{Name: "radiology", Setting: doc.BucketSetting{URL: "https://minio.clinic.example:9000/radiology/reports/"}, Objects: 1204, ListedAt: &at},
 		{
 			Name: "post", Setting: doc.BucketSetting{URL: "https://storage.clinic.example/scans/mailroom/second-floor/"}, Objects: 96, Refused: 2, ListedAt: &at,
-			Unread: []doc.Unread{{Key: "mailroom/second-floor/Überweisung + Anlage 100%.pdf", Why: "the object is empty"}, {Key: "mailroom/video.mov", Why: "the object is larger than limits.max_bytes allows"}},
+			Unread: []doc.FailedImport{{Key: "mailroom/second-floor/Überweisung + Anlage 100%.pdf", Why: "the object is empty"}, {Key: "mailroom/video.mov", Why: "the object is larger than limits.max_bytes allows"}},
 		},
 		{Name: "lab", Setting: doc.BucketSetting{URL: "https://clinic.blob.core.windows.net/lab/", Kind: "azure"}, Away: "clinic.blob.core.windows.net does not accept the key of account \"clinic\": configure the bucket again"},
 		{Name: "archive", Setting: doc.BucketSetting{URL: "https://minio.clinic.example:9000/archive/", Paused: true}},
@@ -143,5 +143,5 @@ func (s *site) connections() []doc.Connection {
 	if status, err := s.cloud.Status(); err == nil {
 		out = append(out, status.Models...)
 	}
-	return append(out, s.hooks.Now(context.Background())...)
+	return append(out, s.hooks.Statuses(context.Background())...)
 }

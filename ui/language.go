@@ -10,12 +10,12 @@ import (
 // Languages lists the supported UI languages, the default first. Each has its texts in messages.
 var Languages = []string{"en", "de", "fr"}
 
-// Speaks reports whether the UI supports a language.
-func Speaks(language string) bool { return slices.Contains(Languages, language) }
+// SupportsLanguage reports whether the UI supports a language.
+func SupportsLanguage(language string) bool { return slices.Contains(Languages, language) }
 
-// Choose returns the entry of Languages that best matches an Accept-Language header such as
+// MatchLanguage returns the entry of Languages that best matches an Accept-Language header such as
 // "de-AT,de;q=0.9,en;q=0.8".
-func Choose(accept string) string {
+func MatchLanguage(accept string) string {
 	best, bestWeight := Languages[0], 0.0
 	for _, entry := range strings.Split(accept, ",") {
 		tag, rest, _ := strings.Cut(entry, ";")
@@ -27,7 +27,7 @@ func Choose(accept string) string {
 				continue
 			}
 		}
-		if weight > bestWeight && Speaks(language) { // on equal weight, the first wins
+		if weight > bestWeight && SupportsLanguage(language) { // on equal weight, the first wins
 			best, bestWeight = language, weight
 		}
 	}

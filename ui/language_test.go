@@ -18,7 +18,7 @@ func TestTheBrowserChoosesTheLanguage(t *testing.T) {
 		"": "en", "de-AT,de;q=0.9,en;q=0.8": "de", "fr;q=0.5, de;q=0.7": "de", "it,fr-CA;q=0.3": "fr", "ja": "en",
 		"en-GB,en;q=0.9,de;q=0.8": "en", "de;q=0": "en", "de;q=much,fr": "fr", "*": "en",
 	} {
-		if got := Choose(accept); got != want {
+		if got := MatchLanguage(accept); got != want {
 			t.Errorf("%q chooses %q, want %q", accept, got, want)
 		}
 	}

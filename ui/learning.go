@@ -18,7 +18,7 @@ type Targets struct {
 	Steps         []TargetStep
 	At            int // index of the current step
 	// fields that have their own accuracy target
-	Own   []OwnTarget
+	Own   []FieldTarget
 	Error string
 	// the target was just saved
 	Done bool
@@ -40,9 +40,9 @@ type TargetStep struct {
 	Current  bool
 }
 
-// OwnTarget is a field that has its own accuracy target. Wrong is the allowed number of errors per 1,000 accepted
+// FieldTarget is a field that has its own accuracy target. Wrong is the allowed number of errors per 1,000 accepted
 // values.
-type OwnTarget struct{ Field, Wrong string }
+type FieldTarget struct{ Field, Wrong string }
 
 // Models is the data of the page that lists the current and earlier extraction models of a document type.
 type Models struct {

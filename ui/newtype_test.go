@@ -123,7 +123,7 @@ func TestATypeFromThreeExamples(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := drafts{s}.AnswerAs(t.Context(), fourth, made)
+	got, err := drafts{s}.ExtractWithType(t.Context(), fourth, made)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,20 +15,20 @@ const (
 	PageSees    = "sees"
 )
 
-// People is the data of the user management page.
-type People struct {
+// UserList is the data of the user management page.
+type UserList struct {
 	Frame
-	List  []Person
+	List  []UserRow
 	Roles []Option // for a new user
 	Name  string   // as previously entered
 	Error string
-	Link  *PersonalLink // just created; shown only once
+	Link  *PasswordLink // just created; shown only once
 	// Demands are the options for who must use a second factor: "", admins or all.
 	Demands []Option
 }
 
-// Person is a user in the list on the People page.
-type Person struct {
+// UserRow is a user in the list on the People page.
+type UserRow struct {
 	Name, Role string
 	Roles      []Option
 	Invited    bool   // has not chosen a password yet
@@ -40,9 +40,9 @@ type Person struct {
 	SeenAt     time.Time // zero: never
 }
 
-// Sees is the data of the page that edits the access scope of a user or API key: the document types and sources
+// ScopeForm is the data of the page that edits the access scope of a user or API key: the document types and sources
 // that it may access.
-type Sees struct {
+type ScopeForm struct {
 	Frame
 	Name    string
 	Action  string // form action URL
@@ -53,8 +53,8 @@ type Sees struct {
 	Sources []Option
 }
 
-// PersonalLink is a one-time link with which a user sets a password.
-type PersonalLink struct {
+// PasswordLink is a one-time link with which a user sets a password.
+type PasswordLink struct {
 	User, URL string
 	Expires   time.Time
 }

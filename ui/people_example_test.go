@@ -2,16 +2,16 @@ package ui
 
 import "time"
 
-func examplePeople(frame Frame) People {
+func examplePeople(frame Frame) UserList {
 	roles := []Option{{Value: "admin", Selected: true}, {Value: "station"}}
-	return People{
-		Frame: frame, Roles: roles, Error: "no", Demands: []Option{{Value: ""}, {Value: "admins", Selected: true}, {Value: "all"}}, Link: &PersonalLink{User: "carla", URL: "/welcome?token=x", Expires: time.Now()},
-		List: []Person{{Name: "anna", Role: "admin", Roles: roles, Self: true, SeenAt: time.Now()}, {Name: "carla", Role: "station", Invited: true}, {Name: "stan", Role: "reader", From: "ldap:house", Second: true, Sees: 2}},
+	return UserList{
+		Frame: frame, Roles: roles, Error: "no", Demands: []Option{{Value: ""}, {Value: "admins", Selected: true}, {Value: "all"}}, Link: &PasswordLink{User: "carla", URL: "/welcome?token=x", Expires: time.Now()},
+		List: []UserRow{{Name: "anna", Role: "admin", Roles: roles, Self: true, SeenAt: time.Now()}, {Name: "carla", Role: "station", Invited: true}, {Name: "stan", Role: "reader", From: "ldap:house", Second: true, Sees: 2}},
 	}
 }
 
-func exampleSees(frame Frame) Sees {
-	return Sees{Frame: frame, Name: "carla", Action: "/people/carla/sees", Back: "/people", Error: "no", Types: []Option{{Value: "contract", Text: "Contract", Selected: true}}, Sources: []Option{{Value: "key:k7", Text: "Copier"}}}
+func exampleSees(frame Frame) ScopeForm {
+	return ScopeForm{Frame: frame, Name: "carla", Action: "/people/carla/sees", Back: "/people", Error: "no", Types: []Option{{Value: "contract", Text: "Contract", Selected: true}}, Sources: []Option{{Value: "key:k7", Text: "Copier"}}}
 }
 
 func exampleKeys(frame Frame) Keys {
@@ -25,12 +25,12 @@ func exampleKeys(frame Frame) Keys {
 func exampleTypeEdit(frame Frame) TypeEdit {
 	kinds := []Option{{Value: "money", Selected: true}}
 	return TypeEdit{
-		Frame: frame, Name: "receipt", Caption: "Receipt", Error: "no", Sheets: []ExampleSheet{{ID: "x", Name: "a", Pages: []int{1, 2}}, {ID: "y", Name: "b", Pages: []int{1}}}, Examples: []Link{{ID: "x", Name: "a"}}, Tried: "sha256:x", Checks: "a=b",
+		Frame: frame, Name: "receipt", Caption: "Receipt", Error: "no", Sheets: []ExampleDocument{{ID: "x", Name: "a", Pages: []int{1, 2}}, {ID: "y", Name: "b", Pages: []int{1}}}, Examples: []Link{{ID: "x", Name: "a"}}, Tried: "sha256:x", Checks: "a=b",
 		Fields: []FieldEdit{{Key: "0", Name: "total", Title: "Total", Kinds: kinds, Required: true, Needed: true, Repeated: true, Labels: "total"}, {Key: "1", Table: true, Columns: []FieldEdit{{Key: "1.0", Name: "amount"}, {Key: "1.1", Empty: true}}}, {Key: "2", Empty: true}},
 		Trial: &Trial{Documents: 3, Of: 9, Better: 1, Worse: 1, Different: 1, Latest: 500, Through: 412, ThroughBefore: 371,
-			Readers: []Link{{ID: "x", Name: "a"}}, Read: []ReadField{{Title: "Total", Values: []ReadValue{{Text: "1.00", Sure: true}}}, {Title: "Date", Values: []ReadValue{{Missing: true}}}, {Title: "Note", Values: []ReadValue{{}}}}, Changed: []Tried{
-				{ID: "x", Name: "a", Verdict: "worse", Fields: []TriedField{{Title: "Total", Before: "1.00", Verdict: "worse", Said: true, Label: "1.00"}}},
-				{ID: "y", Name: "b", Verdict: "better", Fields: []TriedField{{Title: "Total", Now: "1.00", Verdict: "better", Said: true}}},
+			Readers: []Link{{ID: "x", Name: "a"}}, Read: []DryRunField{{Title: "Total", Values: []DryRunValue{{Text: "1.00", Sure: true}}}, {Title: "Date", Values: []DryRunValue{{Missing: true}}}, {Title: "Note", Values: []DryRunValue{{}}}}, Changed: []DryRunChange{
+				{ID: "x", Name: "a", Verdict: "worse", Fields: []DryRunFieldChange{{Title: "Total", Before: "1.00", Verdict: "worse", Said: true, Label: "1.00"}}},
+				{ID: "y", Name: "b", Verdict: "better", Fields: []DryRunFieldChange{{Title: "Total", Now: "1.00", Verdict: "better", Said: true}}},
 			}},
 	}
 }
@@ -44,7 +44,7 @@ func exampleTypeChanges(frame Frame) TypeChanges {
 }
 
 func exampleTargets(frame Frame) Targets {
-	return Targets{Frame: frame, Name: "receipt", Caption: "Receipt", Documents: 9, Error: "no", Done: true, Own: []OwnTarget{{"total", "1"}}, Steps: []TargetStep{
+	return Targets{Frame: frame, Name: "receipt", Caption: "Receipt", Documents: 9, Error: "no", Done: true, Own: []FieldTarget{{"total", "1"}}, Steps: []TargetStep{
 		{Value: "0.9", Wrong: "100", Looks: "3", Through: 5, Known: true, Measured: "1", Holds: true}, {Value: "0.99", Wrong: "10", Missing: 3, Current: true}, {Value: "0.999", Wrong: "1"},
 	}}
 }

@@ -13,8 +13,8 @@ type Retention struct {
 	Two              bool // erasure needs two-person approval
 	Rules            []RetentionRule
 	Types, Countries []Option
-	Holds            []Held
-	Waiting          []Held // erasures that await a second approval
+	Holds            []HeldDocument
+	Waiting          []HeldDocument // erasures that await a second approval
 }
 
 // RetentionRule is the retention period of one document type; "*" stands for all other types.
@@ -31,8 +31,8 @@ type RetentionRule struct {
 	ErasedAt time.Time
 }
 
-// Held is a document under legal hold, or one whose erasure has been requested.
-type Held struct {
+// HeldDocument is a document under legal hold, or one whose erasure has been requested.
+type HeldDocument struct {
 	ID, Name, Reason, By string
 	At                   time.Time
 }

@@ -21,12 +21,12 @@ type Queue struct {
 	Failed  int    // could not be processed
 	Samples int    // accepted without review and selected for the random sample
 	Cut     string // file that this reviewer has just split; empty: none
-	Kinds   []QueueKind
+	Kinds   []QueueTypeSummary
 	Next    []Row // the first documents in the queue
 }
 
-// QueueKind summarises the waiting documents of one type.
-type QueueKind struct {
+// QueueTypeSummary summarises the waiting documents of one type.
+type QueueTypeSummary struct {
 	Name, Title string
 	Count       int
 	Oldest      time.Time
@@ -75,16 +75,16 @@ type Review struct {
 	Notes    []string // notes about the file that need no action
 
 	Pages  []Page
-	Sums   []Sum
+	Sums   []ArithmeticCheck
 	Check  []Value // values to review, in page order
 	Doubt  []Value // unverified values that need no review
 	Sure   []Value // accepted values, in the type's field order
 	Absent []Value // optional fields that were not found
-	Tables []Sheet
+	Tables []EditableTable
 	People []string // possible assignees
 
-	Before  *Before       // possible duplicate; nil: none
-	Account *OtherAccount // a bank account that is not the supplier's
+	Before  *DuplicateCheck    // possible duplicate; nil: none
+	Account *UnexpectedAccount // a bank account that is not the supplier's
 
 	Findings  []Finding // the open findings, then the acknowledged ones
 	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
@@ -97,8 +97,8 @@ type Headline struct{ Who, Amount, Currency, Number, Day string }
 // Said reports whether the headline has anything to show: a company name or an amount.
 func (h Headline) Said() bool { return h.Who != "" || h.Amount != "" }
 
-// Sum is an arithmetic check on a document's amounts.
-type Sum struct {
+// ArithmeticCheck is an arithmetic check on a document's amounts.
+type ArithmeticCheck struct {
 	Terms []Term
 	Total Term
 	Comes string // the calculated total
@@ -111,7 +111,7 @@ type Sum struct {
 }
 
 // Parts returns the number of terms that have a value.
-func (s Sum) Parts() (n int) {
+func (s ArithmeticCheck) Parts() (n int) {
 	for _, x := range s.Terms {
 		if x.Value != "" {
 			n++
@@ -141,33 +141,33 @@ type Value struct {
 	Missing  bool
 	Page     int
 	// reasons to review the value
-	Why    []Why
+	Why    []ReviewReason
 	Crop   *Crop
 	Others []string // alternative readings
 }
 
-// Why is a reason to review a value. Key is the message key of its text, in the group "why". About is the subject
+// ReviewReason is a reason to review a value. Key is the message key of its text, in the group "why". About is the subject
 // that the text refers to.
-type Why struct{ Key, About string }
+type ReviewReason struct{ Key, About string }
 
 // Crop is the region of a page around a value, in page pixels.
 type Crop struct {
 	Page, Width, Height int    // of the page
 	X, Y, W, H          int    // the region shown
 	Box                 [4]int // of the value
-	Label               *Spot  // the printed label, if it is too far from the value
+	Label               *Rect  // the printed label, if it is too far from the value
 }
 
-// Spot is a rectangle on a page.
-type Spot struct{ X, Y, W, H int }
+// Rect is a rectangle on a page.
+type Rect struct{ X, Y, W, H int }
 
-// Sheet is an editable table on the review screen.
-type Sheet struct {
+// EditableTable is an editable table on the review screen.
+type EditableTable struct {
 	Table
 	Key   string // links the table to its box
 	Check bool   // needs review
 	Doubt bool   // the rows are unverified but need no review
-	Why   []Why
+	Why   []ReviewReason
 	Sums  []string // total of each column; empty if it has no amounts
 	Total string   // the document amount that a column should add up to
 	Kinds []string // field type of each column
@@ -179,23 +179,23 @@ type gridCell struct {
 	Numeric                       bool
 }
 
-func newGridCell(s Sheet, column int, value, key string) gridCell {
+func newGridCell(s EditableTable, column int, value, key string) gridCell {
 	c := s.Columns[column]
 	return gridCell{Name: c.Name, Title: c.Title, Kind: s.Kinds[column], Value: value, Key: key, Numeric: c.Numeric}
 }
 
-// Stack is the data of the page on which a file is split into documents.
-type Stack struct {
+// SplitForm is the data of the page on which a file is split into documents.
+type SplitForm struct {
 	Frame
 	Way
 	ID, Name string
 	Revision uint64
 	Asked    bool // a split has been proposed and not yet decided
-	Pages    []StackPage
+	Pages    []SplitPage
 }
 
-// StackPage is one page of a file.
-type StackPage struct {
+// SplitPage is one page of a file.
+type SplitPage struct {
 	Number int
 	Begins bool // a document begins here
 	Sheet  bool // a separator sheet, which belongs to no document

@@ -17,7 +17,7 @@ func TestReview_PrefetchIsNotLoggedAsOpened(t *testing.T) {
 	logged := func(action string, atLeast int) (ids []doc.ID) {
 		t.Helper()
 		for deadline := time.Now().Add(time.Minute); len(ids) < atLeast; <-time.After(10 * time.Millisecond) {
-			events, _, err := journal{s}.Read(t.Context(), doc.DeedQuery{Action: action})
+			events, _, err := journal{s}.Read(t.Context(), doc.AuditQuery{Action: action})
 			if err != nil || time.Now().After(deadline) {
 				t.Fatalf("%s is logged for %v, want %d documents (%v)", action, ids, atLeast, err)
 			}

@@ -8,14 +8,14 @@ import (
 
 func exampleQueue(frame Frame, row Row) Queue {
 	row.Urgent = true
-	return Queue{Frame: frame, Waiting: 3, Mine: 1, Others: 2, Failed: 1, Kinds: []QueueKind{{"receipt", "Receipt", 3, time.Now()}}, Next: []Row{row}}
+	return Queue{Frame: frame, Waiting: 3, Mine: 1, Others: 2, Failed: 1, Kinds: []QueueTypeSummary{{"receipt", "Receipt", 3, time.Now()}}, Next: []Row{row}}
 }
 
 func exampleReview(frame Frame, cell Field) Review {
 	value := Value{
 		Key: "f0", Name: "total", Title: "Total", Kind: "money", Value: "1.00", Currency: "EUR", Required: true, Page: 1, Others: []string{"2.00"},
-		Why:  []Why{{"failed", "sum"}, {"failed", "a+b=c"}, {"other", "2.00"}, {"missing", ""}, {"rows", ""}},
-		Crop: &Crop{Page: 1, Width: 10, Height: 20, W: 5, H: 2, Box: [4]int{1, 1, 2, 2}, Label: &Spot{W: 1, H: 1}},
+		Why:  []ReviewReason{{"failed", "sum"}, {"failed", "a+b=c"}, {"other", "2.00"}, {"missing", ""}, {"rows", ""}},
+		Crop: &Crop{Page: 1, Width: 10, Height: 20, W: 5, H: 2, Box: [4]int{1, 1, 2, 2}, Label: &Rect{W: 1, H: 1}},
 	}
 	several := Value{Key: "f1", Name: "party", Title: "Party", Kind: "name", Value: "Ada", Repeated: true}
 	table := Table{Name: "items", Title: "Items", Columns: []Column{{"amount", "Amount", true}, {"text", "Text", false}}, Rows: [][]Field{{cell, {}}}}
@@ -23,10 +23,10 @@ func exampleReview(frame Frame, cell Field) Review {
 		Frame: frame, Way: Way{Only: "receipt", Mine: true}, ID: "x", Name: "a.pdf", Title: Headline{"Ada", "1234.50", "EUR", "R-1", "2026-11-03"}, Type: "receipt", TypeTitle: "Receipt", TypeDoubt: true,
 		Types: []Option{{"receipt", "Receipt", true}, {"invoice", "Invoice", false}}, Revision: 3, State: "review", Left: 2, Holder: "ben", Until: time.Now(),
 		Note: "who is this?", NoteBy: "ben", Proposed: []int{2}, Warnings: []string{"two amounts differ"}, Notes: []string{"it was askew"},
-		Sums:  []Sum{{Terms: []Term{{"net", "Net", "1.00", false, false}, {"paid", "Paid", "2.00", true, true}}, Total: Term{"total", "Total", "1.00", false, false}, Comes: "-1.00", Wrong: true, Cash: true}, {Total: Term{Name: "total", Title: "Total"}, Quiet: true}},
+		Sums:  []ArithmeticCheck{{Terms: []Term{{"net", "Net", "1.00", false, false}, {"paid", "Paid", "2.00", true, true}}, Total: Term{"total", "Total", "1.00", false, false}, Comes: "-1.00", Wrong: true, Cash: true}, {Total: Term{Name: "total", Title: "Total"}, Quiet: true}},
 		Doubt: []Value{{Key: "f2", Name: "unit", Title: "Unit", Kind: "text", Value: "C62"}}, Pages: []Page{{Number: 1, Width: 10, Height: 20, Boxes: []Box{NewBox("f0", "Total", "1", [4]int{5, 5, 8, 8}, 0.9, false)}}, {Number: 2}},
 		Check: []Value{value}, Sure: []Value{several}, Absent: []Value{{Key: "m2", Name: "tip", Title: "Tip", Kind: "money", Missing: true}},
-		Tables: []Sheet{{Table: table, Check: true, Why: []Why{{"rows", ""}}, Sums: []string{"1.00", ""}, Total: "1.00", Kinds: []string{"money", "text"}}, {Table: table, Doubt: true, Kinds: []string{"money", "text"}}}, People: []string{"ben"}, Before: exampleBefore(), Account: exampleAccount(),
+		Tables: []EditableTable{{Table: table, Check: true, Why: []ReviewReason{{"rows", ""}}, Sums: []string{"1.00", ""}, Total: "1.00", Kinds: []string{"money", "text"}}, {Table: table, Doubt: true, Kinds: []string{"money", "text"}}}, People: []string{"ben"}, Before: exampleBefore(), Account: exampleAccount(),
 	}
 }
 

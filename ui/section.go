@@ -29,18 +29,18 @@ func (s Section) pageNames() []string {
 	return names
 }
 
-// Named is the data of the generic page that lists and adds the connections of a Section.
-type Named struct {
+// SectionPage is the data of the generic page that lists and adds the connections of a Section.
+type SectionPage struct {
 	Frame
 	Kind, At       string // section name and URL of the page
 	Error          string
 	Tried, Trouble string // the connection that was just tested, and its error
 	List           []Connection
 	Name           string // as entered
-	Fields         []NamedField
+	Fields         []SectionField
 }
 
-// NamedField is one input of the form that adds a connection to an external system. Name is the field's name and
+// SectionField is one input of the form that adds a connection to an external system. Name is the field's name and
 // the message key of its label. Form is the kind of input, such as a secret. Example is a sample value, and Value
 // is what the user entered.
-type NamedField struct{ Name, Form, Example, Value string }
+type SectionField struct{ Name, Form, Example, Value string }

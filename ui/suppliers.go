@@ -83,7 +83,7 @@ type ListImport struct {
 	// that are not in the file; they are kept.
 	New, Changed, Missing int
 	Accounts              []ChangedAccount
-	Columns               []Compared // each heading and what was imported from its column
+	Columns               []ComparisonRow // each heading and what was imported from its column
 	// the first few suppliers in the file
 	First     []SupplierRow
 	Left      int // rows that are not suppliers
@@ -115,8 +115,8 @@ type Supplier struct {
 	Papers []string // IDs of the documents from which supplier data was learned
 }
 
-// Ours is the prompt on the home page that asks which company the organisation is.
-type Ours struct {
+// CompanyPrompt is the prompt on the home page that asks which company the organisation is.
+type CompanyPrompt struct {
 	Name, Place string // the suggested company; empty: none yet
 	// number of suppliers whose invoices are addressed to the suggested company
 	Senders int

@@ -14,7 +14,7 @@ func exampleSuppliers(frame Frame) Suppliers {
 		Import: &ListImport{
 			Conflicts: conflicts,
 			Digest:    "x", Name: "a.csv", Rows: 9, Count: 6, New: 3, Changed: 2, Missing: 1, Left: 2, Accounts: []ChangedAccount{{"Anker KG", "DE07", "PL12"}},
-			Columns: []Compared{{Own: "Konto", Title: "number", Other: "70005"}, {Own: "Notiz"}}, First: []SupplierRow{row}, Doubts: true,
+			Columns: []ComparisonRow{{Own: "Konto", Title: "number", Other: "70005"}, {Own: "Notiz"}}, First: []SupplierRow{row}, Doubts: true,
 			Notes: []ImportNote{{Line: 2, Value: "DE05", Reason: "account"}, {Sheet: "Vendors", Line: 7, Value: "Café Möwe", Reason: "customer", Row: true}},
 		},
 	}
@@ -24,10 +24,10 @@ func exampleSupplier(frame Frame) Supplier {
 	return Supplier{Frame: frame, ID: "a", Edit: true, Error: "no", Party: Party{Name: "Van der Heul", DaysToPay: 30, Blocked: true}, Known: exampleSuppliers(frame).List[0].Accounts, Papers: []string{"x"}}
 }
 
-func exampleBefore() *Before {
-	return &Before{Missing: true, Paper: "reminder", Others: []Other{{ID: "y", Name: "a.pdf", Headline: "Brise", ReceivedAt: time.Now(), Facts: []Compared{{Title: "seller", Own: "a", Other: "a", Same: true}, {Title: "number"}, {Title: "day"}, {Title: "sum", Own: "1", Other: "2"}}}}}
+func exampleBefore() *DuplicateCheck {
+	return &DuplicateCheck{Missing: true, Paper: "reminder", Others: []DuplicateCandidate{{ID: "y", Name: "a.pdf", Headline: "Brise", ReceivedAt: time.Now(), Facts: []ComparisonRow{{Title: "seller", Own: "a", Other: "a", Same: true}, {Title: "number"}, {Title: "day"}, {Title: "sum", Own: "1", Other: "2"}}}}}
 }
 
-func exampleAccount() *OtherAccount {
-	return &OtherAccount{Supplier: "Anker KG", Printed: []string{"PL12", "3456"}, Country: "PL", Known: exampleSuppliers(Frame{}).List[0].Accounts, Phone: "+49 40 1", Others: []string{"PL34"}}
+func exampleAccount() *UnexpectedAccount {
+	return &UnexpectedAccount{Supplier: "Anker KG", Printed: []string{"PL12", "3456"}, Country: "PL", Known: exampleSuppliers(Frame{}).List[0].Accounts, Phone: "+49 40 1", Others: []string{"PL34"}}
 }

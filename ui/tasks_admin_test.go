@@ -137,7 +137,7 @@ func TestAdmin_SeesTroubleAndCostsAtOnce(t *testing.T) {
 	}
 	s.cloud.mu.Lock()
 	s.cloud.settings.Providers[0].On = true
-	s.cloud.spent, s.cloud.caps = doc.CloudSpent{Today: 120_000, Month: 3_400_000}, []doc.CapUse{{CloudCap: doc.CloudCap{Per: doc.CapMonth, Micros: 10_000_000}}}
+	s.cloud.spent, s.cloud.caps = doc.LLMSpending{Today: 120_000, Month: 3_400_000}, []doc.SpendingLimitUsage{{CloudCap: doc.SpendingLimit{Per: doc.CapMonth, Micros: 10_000_000}}}
 	s.cloud.mu.Unlock()
 	a.begin("/")
 	if text := eval[string](a.tab, duties); !containsAll(text, "0.12 EUR", "3.40 EUR of 10.00 EUR") {
@@ -183,7 +183,7 @@ func TestAdmin_WhoChangedATarget(t *testing.T) {
 	t.Parallel()
 	s, a := openAdmin(t)
 	deed := func(name, action, about string, month time.Month, day int) {
-		s.deeds = append(s.deeds, doc.Deed{At: time.Date(2026, month, day, 9, 0, 0, 0, time.UTC), Name: name, Action: action, About: about, Status: 200})
+		s.deeds = append(s.deeds, doc.AuditEvent{At: time.Date(2026, month, day, 9, 0, 0, 0, time.UTC), Name: name, Action: action, About: about, Status: 200})
 	}
 	s.mu.Lock()
 	deed("carla", "targets.put", "invoice", time.April, 30)

@@ -36,8 +36,8 @@ type messageTranslator struct {
 // sumExprPattern matches the node's name for an arithmetic check of an e-invoice, such as taxes=tax_total.
 var sumExprPattern = regexp.MustCompile(`^[a-z_?]+([-+*=][a-z_?]+)+$`)
 
-// English reports whether text is English, judging by common words that German and French lack.
-func English(text string) bool { return englishWordPattern.MatchString(text) }
+// IsEnglish reports whether text is English, judging by common words that German and French lack.
+func IsEnglish(text string) bool { return englishWordPattern.MatchString(text) }
 
 var (
 	englishWordPattern = regexp.MustCompile(`\b([Tt]he|[Tt]his|[Tt]hat|[Tt]here|[Ww]ith|and|is|are|has|have|cannot|from|which|your|were|been)\b`)
@@ -103,7 +103,7 @@ func (u *UI) Said(text string) string {
 // localise translates text. If it has no translation and looks English, it is marked as a technical message.
 func (t messageTranslator) localise(text string) string {
 	translated := t.translate(text)
-	if translated == text && t.technical != "" && English(text) {
+	if translated == text && t.technical != "" && IsEnglish(text) {
 		return fmt.Sprintf(t.technical, text)
 	}
 	return translated

@@ -23,15 +23,15 @@ type TypeEdit struct {
 	Error            string
 	// result of a dry run on existing documents; nil: none
 	Trial     *Trial
-	Tried     string         // digest of the type in the dry run, which may now be saved
-	Sheets    []ExampleSheet // example documents whose values define the fields
-	Examples  []Link         // documents available as examples
-	Describe  bool           // the type can be created from a description
-	Described string         // the description that was entered
+	Tried     string            // digest of the type in the dry run, which may now be saved
+	Sheets    []ExampleDocument // example documents whose values define the fields
+	Examples  []Link            // documents available as examples
+	Describe  bool              // the type can be created from a description
+	Described string            // the description that was entered
 }
 
-// ExampleSheet is an example document whose values can be clicked to define fields.
-type ExampleSheet struct {
+// ExampleDocument is an example document whose values can be clicked to define fields.
+type ExampleDocument struct {
 	ID, Name string
 	Pages    []int
 }
@@ -66,35 +66,35 @@ type Trial struct {
 	Documents, Of int
 	// Same, Better, Worse and Different count the tested documents by how their result changed.
 	Same, Better, Worse, Different int
-	Changed                        []Tried
+	Changed                        []DryRunChange
 	Latest                         int // number of recent documents of the type on which Through and ThroughBefore are counted
 	// Through and ThroughBefore count the documents that need no review, with and without the change.
 	Through, ThroughBefore int
-	Readers                []Link      // documents whose extracted values are shown in full
-	Read                   []ReadField // by field
+	Readers                []Link        // documents whose extracted values are shown in full
+	Read                   []DryRunField // by field
 }
 
-// ReadField holds the values that a dry run extracted for one field, by document.
-type ReadField struct {
+// DryRunField holds the values that a dry run extracted for one field, by document.
+type DryRunField struct {
 	Title  string
 	Table  bool
-	Values []ReadValue
+	Values []DryRunValue
 }
 
-// ReadValue is one value from a dry run. An empty Text means that no value was found.
-type ReadValue struct {
+// DryRunValue is one value from a dry run. An empty Text means that no value was found.
+type DryRunValue struct {
 	Text          string
 	Missing, Sure bool // required but absent; accepted without review
 }
 
-// Tried is a document whose extraction result changes in a dry run of a changed document type.
-type Tried struct {
+// DryRunChange is a document whose extraction result changes in a dry run of a changed document type.
+type DryRunChange struct {
 	ID, Name, Verdict string
-	Fields            []TriedField
+	Fields            []DryRunFieldChange
 }
 
-// TriedField is a field's value before and after a type change.
-type TriedField struct {
+// DryRunFieldChange is a field's value before and after a type change.
+type DryRunFieldChange struct {
 	// Verdict rates the change, such as "better" or "worse".
 	Title, Before, Now, Verdict string
 	Said                        bool   // a reviewer has given the correct value

@@ -16,7 +16,7 @@ import (
 // that the type has.
 type drafts struct{ *site }
 
-func (d drafts) AnswerAs(_ context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
+func (d drafts) ExtractWithType(_ context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
 	out := doc.Result{Type: t.Name}
 	if r.Result.Type == "generic" { // its words are there, and nothing was read of them
 		out.Fields = fields.Pick(doc.Reading{Pages: d.pages[r.ID]}, t)

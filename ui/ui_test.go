@@ -15,7 +15,7 @@ func example() map[string]any {
 	row := Row{ID: "x", Name: "a.pdf", State: "failed", Reason: "it is damaged", Channel: "http", Lowest: 0.5, HasLowest: true, ReceivedAt: time.Now()}
 	return map[string]any{
 		PageSetup: Setup{Token: "t", Error: "no", Mismatch: true}, PageLogin: Login{Next: "/", Error: "no", NeedsSetup: true},
-		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, PerHour: make([]int, 24), Latest: []Row{row}, Ours: &Ours{Name: "Brise", Place: "Hamburg", Senders: 4}, Costs: &Costs{Today: "0.01 EUR", Month: "1.00 EUR", Cap: "1.00 EUR", Reached: true}},
+		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, PerHour: make([]int, 24), Latest: []Row{row}, Ours: &CompanyPrompt{Name: "Brise", Place: "Hamburg", Senders: 4}, Costs: &Costs{Today: "0.01 EUR", Month: "1.00 EUR", Cap: "1.00 EUR", Reached: true}},
 		PageDocuments: Documents{Frame: frame, Query: Query{Text: "a", Cursor: "c"}, Rows: []Row{row}, Next: "n"},
 		PageDocument: Document{
 			Twins: []Twin{{Link{ID: "t", Name: "b.pdf"}, "same"}, {Link{ID: "u"}, "correction"}, {Link{ID: "v"}, "another"}, {Link{ID: "w"}, "beside"}, {Link{ID: "x"}, "open"}},
@@ -53,7 +53,7 @@ func example() map[string]any {
 		PageDestinations: exampleDestinations(frame), PageNamed: exampleNamed(frame),
 		PageTypeEdit: exampleTypeEdit(frame), PageTypeChanges: exampleTypeChanges(frame), PageTargets: exampleTargets(frame),
 		PageModels: exampleModels(frame), PageMany: exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
-		PageDatev: Datev{Frame: frame, Month: "2026-11", Set: true, Bookings: 2, Vendors: []DatevVendor{{"Apex", "", 2}}, Left: []DatevLeft{{"x", "a.pdf", "doubled"}}, Error: "no"},
+		PageDatev: Datev{Frame: frame, Month: "2026-11", Set: true, Bookings: 2, Vendors: []DatevVendor{{"Apex", "", 2}}, Left: []DatevSkipped{{"x", "a.pdf", "doubled"}}, Error: "no"},
 	}
 }
 

@@ -75,9 +75,9 @@ type Overview struct {
 	Counts   map[string]int
 	PerHour  []int // received in each of the last hours, oldest first
 	Latest   []Row
-	Origin   string // scheme and host of this site, for examples
-	Costs    *Costs // of models outside; nil: none is asked, or it is not this person's business
-	Ours     *Ours  // asks who the site is; nil: nobody asks
+	Origin   string         // scheme and host of this site, for examples
+	Costs    *Costs         // of models outside; nil: none is asked, or it is not this person's business
+	Ours     *CompanyPrompt // asks who the site is; nil: nobody asks
 }
 
 // Row is a document in a list.

@@ -125,7 +125,7 @@ var descPattern = regexp.MustCompile(`fqName: "(\w+)", help: ("(?:[^"\\]|\\.)*")
 func TestReferenceMetrics(t *testing.T) {
 	t.Parallel()
 	metrics := nodetest.New(t, nil).Add().Node().Metrics()
-	metrics.Stage("total", 0) // Gather omits a histogram without samples
+	metrics.ObserveStage("total", 0) // Gather omits a histogram without samples
 	families, err := metrics.Registry.Gather()
 	if err != nil {
 		t.Fatal(err)

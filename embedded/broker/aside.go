@@ -21,18 +21,18 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// Aside is a standalone, in-process NATS server for reading old broker data. Broker.Reset does not delete the
+// Standalone is a standalone, in-process NATS server for reading old broker data. Broker.Reset does not delete the
 // broker's stream files but moves them to a separate folder, and Aside serves that folder. It connects to no other
 // server, and anything written to it is disposable.
-type Aside struct {
+type Standalone struct {
 	server *server.Server
 	creds  credentials
 }
 
-// OpenAside starts a standalone NATS server for reading old stream files. dir is the folder to which Broker.Reset
-// moved the files. The files are converted in place: afterwards OpenAside can open them again, but a Broker
+// OpenStandalone starts a standalone NATS server for reading old stream files. dir is the folder to which Broker.Reset
+// moved the files. The files are converted in place: afterwards OpenStandalone can open them again, but a Broker
 // cannot.
-func OpenAside(ctx context.Context, dir string, log *slog.Logger) (*Aside, error) {
+func OpenStandalone(ctx context.Context, dir string, log *slog.Logger) (*Standalone, error) {
 	streams, err := filepath.Glob(filepath.Join(dir, "jetstream", account, "streams", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("open set-aside broker files: %w", err)
@@ -42,7 +42,7 @@ func OpenAside(ctx context.Context, dir string, log *slog.Logger) (*Aside, error
 			return nil, fmt.Errorf("open set-aside broker files: %w", err)
 		}
 	}
-	a := &Aside{creds: newCredentials()}
+	a := &Standalone{creds: newCredentials()}
 	o := &server.Options{}
 	if err := o.ProcessConfigString(fmt.Sprintf(accounts, account, a.creds.app, a.creds.sys)); err != nil {
 		return nil, fmt.Errorf("open set-aside broker files: %w", err)
@@ -65,16 +65,16 @@ func OpenAside(ctx context.Context, dir string, log *slog.Logger) (*Aside, error
 }
 
 // InProcessConn returns an in-process connection to the server.
-func (a *Aside) InProcessConn() (net.Conn, error) { return a.server.InProcessConn() }
+func (a *Standalone) InProcessConn() (net.Conn, error) { return a.server.InProcessConn() }
 
 // Credentials returns the user name and password of the application account.
-func (a *Aside) Credentials() (user, password string) { return "app", a.creds.app }
+func (a *Standalone) Credentials() (user, password string) { return "app", a.creds.app }
 
 // SystemCredentials returns the user name and password of the system account.
-func (a *Aside) SystemCredentials() (user, password string) { return "sys", a.creds.sys }
+func (a *Standalone) SystemCredentials() (user, password string) { return "sys", a.creds.sys }
 
 // Close stops the server and waits for it to shut down.
-func (a *Aside) Close() error {
+func (a *Standalone) Close() error {
 	a.server.Shutdown()
 	a.server.WaitForShutdown()
 	return nil

@@ -23,9 +23,9 @@ func FreeBytesAndInodes(dir string) (bytes, files int64, err error) {
 	return int64(st.Bavail) * int64(st.Bsize), files, nil
 }
 
-// Free returns the number of bytes that can still be written to the file system that holds dir. Running out of
+// FreeBytes returns the number of bytes that can still be written to the file system that holds dir. Running out of
 // inodes also fills a disk, so the result is at most BytesPerInode for each free inode.
-func Free(dir string) (int64, error) {
+func FreeBytes(dir string) (int64, error) {
 	bytes, files, err := FreeBytesAndInodes(dir)
 	if err == nil && files >= 0 {
 		bytes = min(bytes, files*BytesPerInode)

@@ -67,7 +67,7 @@ func (e *Engine) newInstance(ctx context.Context) (*instance, error) {
 		return nil, fmt.Errorf("start pdf instance: %w", err)
 	}
 	in.scratch = p
-	in.kept = memory.Keep(uint64(in.mem.Size()))
+	in.kept = memory.SaveSnapshot(uint64(in.mem.Size()))
 	return in, nil
 }
 
@@ -92,7 +92,7 @@ func (e *Engine) retire(in *instance) {
 		in.close()
 		return
 	}
-	in.memory.Empty()
+	in.memory.Reset()
 	e.spareMu.Lock()
 	defer e.spareMu.Unlock()
 	e.spare = append(e.spare, in)

@@ -28,7 +28,7 @@ func (e *Engine) withMemory(ctx context.Context) context.Context {
 type mapping struct{ wasmcode.Memory }
 
 // Free implements experimental.LinearMemory.
-func (m *mapping) Free() { m.Empty() }
+func (m *mapping) Free() { m.Reset() }
 
 // brake stops the module that runs in this memory, at its next turn of a loop. It
 // may be called while the module runs, but not after release.

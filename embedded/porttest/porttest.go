@@ -41,8 +41,9 @@ func Addr(t testing.TB) string {
 	return loopback(Port(t))
 }
 
-// reserve reports whether it has reserved port and port+1. The lock is the UDP port of the same number: it does not
-// conflict with a TCP listener, and the kernel releases it even if the test process is killed.
+// reserve tries to reserve the TCP ports port and port+1 until the test ends, and reports whether it succeeded. To
+// keep other tests away, it binds the UDP port with the same number as a lock. That lock does not block a TCP
+// listener, and the kernel releases it even if the test process is killed.
 func reserve(t testing.TB, port int) bool {
 	lock, err := net.ListenPacket("udp", loopback(port))
 	if err != nil {
@@ -56,8 +57,8 @@ func reserve(t testing.TB, port int) bool {
 	return true
 }
 
-// isFree reports whether the TCP port can be bound. It excludes forks meanwhile, because a child process would keep
-// a copy of the listener, and with it the port, until it calls exec.
+// isFree reports whether a TCP listener can be opened on port. No child process can be forked during the check. A
+// child would inherit the listener and keep the port busy until it calls exec.
 func isFree(port int) bool {
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
@@ -65,4 +66,5 @@ func isFree(port int) bool {
 	return err == nil && l.Close() == nil
 }
 
+// loopback returns the address "127.0.0.1:port".
 func loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }

@@ -38,13 +38,13 @@ func (m *Memory) Reallocate(size uint64) []byte {
 // module.
 func (m *Memory) Free() {}
 
-// Empty returns the memory's pages to the operating system. The addresses stay valid and then hold zeros, or the
+// Reset returns the memory's pages to the operating system. The addresses stay valid and then hold zeros, or the
 // content saved by Keep.
-func (m *Memory) Empty() { empty(m.bytes) }
+func (m *Memory) Reset() { empty(m.bytes) }
 
-// Keep saves the first size bytes of the memory as a snapshot that Empty restores. It reports whether that
+// SaveSnapshot saves the first size bytes of the memory as a snapshot that Empty restores. It reports whether that
 // succeeded; not every system supports it.
-func (m *Memory) Keep(size uint64) bool {
+func (m *Memory) SaveSnapshot(size uint64) bool {
 	const page = 64 << 10 // WebAssembly page size, a multiple of the system's
 	var zeros [page]byte
 	for size > page && bytes.Equal(m.bytes[size-page:size], zeros[:]) {

@@ -67,17 +67,17 @@ func (r *Recto) ChangeSetting(ctx context.Context, m *Member) error {
 	if err := x.DeleteKey(ctx, key.ID); err != nil {
 		return fmt.Errorf("delete an API key: %w", err)
 	}
-	return r.findAuditEvent(ctx, m, "key.create", func(d doc.Deed) bool { return d.About == name })
+	return r.findAuditEvent(ctx, m, "key.create", func(d doc.AuditEvent) bool { return d.About == name })
 }
 
 // findAuditEvent returns an error unless the audit log, read on m, has a successful event of
 // the given action that satisfies match.
-func (r *Recto) findAuditEvent(ctx context.Context, m *Member, action string, match func(doc.Deed) bool) error {
+func (r *Recto) findAuditEvent(ctx context.Context, m *Member, action string, match func(doc.AuditEvent) bool) error {
 	events, _, err := r.client(m).Deeds(ctx, url.Values{"action": {action}, "limit": {"500"}})
 	if err != nil {
 		return fmt.Errorf("read the audit log: %w", err)
 	}
-	if !slices.ContainsFunc(events, func(d doc.Deed) bool { return d.Status/100 == 2 && match(d) }) {
+	if !slices.ContainsFunc(events, func(d doc.AuditEvent) bool { return d.Status/100 == 2 && match(d) }) {
 		return fmt.Errorf("the audit log lacks the event %s", action)
 	}
 	return nil

@@ -62,7 +62,7 @@ func (g *firstNodeLossRun) removeAndBackUp(ctx context.Context, dead *Member, qu
 		return errors.New(found[0].String())
 	}
 	survivor := g.c.Members()[0]
-	if err := g.r.findAuditEvent(ctx, survivor, "member.remove", func(doc.Deed) bool { return true }); err != nil {
+	if err := g.r.findAuditEvent(ctx, survivor, "member.remove", func(doc.AuditEvent) bool { return true }); err != nil {
 		return err
 	}
 	last, err := g.backUp(ctx, safe)

@@ -281,7 +281,7 @@ func (f *dataGenerator) writeProgressMarkers(ctx context.Context, q *queue.Queue
 	}
 	archived, done := context.WithCancel(ctx)
 	defer done()
-	err = q.Durable(archived, "archive", func(_ context.Context, revs []queue.Revision) error {
+	err = q.ConsumeDurable(archived, "archive", func(_ context.Context, revs []queue.Revision) error {
 		if revs[len(revs)-1].Seq >= end {
 			time.AfterFunc(time.Second, done) // after the acknowledgement
 		}

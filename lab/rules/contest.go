@@ -40,8 +40,8 @@ func (p *labelledDoc) contests(labelled map[string]bool) []*contest {
 		return nil
 	}
 	t := p.q.Types[k]
-	reading, _ := layout.Straight(p.words.Reading)
-	r := lesson.New(reading, t).At(p.q.Site).AsKnown()
+	reading, _ := layout.Deskew(p.words.Reading)
+	r := lesson.New(reading, t).WithMasterData(p.q.Site).WithSenderConventions()
 	var out []*contest
 	for i, spec := range t.Fields {
 		names := append([]string{spec.Name}, spec.Aliases...)
@@ -53,7 +53,7 @@ func (p *labelledDoc) contests(labelled map[string]bool) []*contest {
 		if given != nil && json.Unmarshal(given, &label) != nil {
 			label = string(given) // a number
 		}
-		if chosen, ranked := r.Choices.Of(i), r.Page.Rank(i); len(chosen) == 0 || len(ranked) == 0 || chosen[0].Value != ranked[0].Value || chosen[0].Score != ranked[0].Score {
+		if chosen, ranked := r.Choices.Candidates(i), r.Page.Rank(i); len(chosen) == 0 || len(ranked) == 0 || chosen[0].Value != ranked[0].Value || chosen[0].Score != ranked[0].Score {
 			continue
 		}
 		c := &contest{document: p, page: r.Page, spec: spec}
@@ -61,7 +61,7 @@ func (p *labelledDoc) contests(labelled map[string]bool) []*contest {
 		c.spec.Pattern = "" // the remaining candidates already match it
 		off.Reached()
 		for _, s := range found {
-			c.candidates = append(c.candidates, candidate{s, s.Score - c.page.Score(c.spec, s.Candidate, s.Features).Score, label != "" && value.Agrees(spec, s.Value, label)})
+			c.candidates = append(c.candidates, candidate{s, s.Score - c.page.Score(c.spec, s.Candidate, s.Features).Score, label != "" && value.MatchesLabel(spec, s.Value, label)})
 		}
 		c.weights = off.Reached()
 		out = append(out, c)

@@ -147,7 +147,7 @@ func (l *corpus) loadSet(ctx context.Context, o options, s *dataSet) error {
 	if s.Rules {
 		model = reader.RulesOnly
 	}
-	known, err := reader.Knowledge(model)
+	known, err := reader.LoadKnowledge(model)
 	if err != nil {
 		return err
 	}
@@ -157,7 +157,7 @@ func (l *corpus) loadSet(ctx context.Context, o options, s *dataSet) error {
 		if is := c.Notes["type"]; s.Type != "" && is != "" && is != s.Type {
 			return nil
 		}
-		l.documents = append(l.documents, &labelledDoc{set: s, c: c, words: extract.PagesAlone(pages), q: q})
+		l.documents = append(l.documents, &labelledDoc{set: s, c: c, words: extract.WordsFromPages(pages), q: q})
 		return nil
 	})
 }
@@ -170,7 +170,7 @@ func (l *corpus) extractDocument(p *labelledDoc) (a extraction) {
 			a = extraction{Said: fmt.Sprintln("falls:", x)}
 		}
 	}()
-	out, err := l.Answer(p.words, p.q)
+	out, err := l.ExtractFields(p.words, p.q)
 	if err != nil {
 		return extraction{Said: fmt.Sprintln(err)}
 	}

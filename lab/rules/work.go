@@ -175,8 +175,8 @@ func keepLabelledFields(c eval.Case, r doc.Result) doc.Result {
 
 // siteFilesIn returns the paths of the company and supplier files in a data set's folder. The path of a missing
 // file is empty.
-func siteFilesIn(folder string) reader.SiteFiles {
-	at := reader.SiteFiles{Site: filepath.Join(folder, "site.json"), Suppliers: filepath.Join(folder, "suppliers.csv")}
+func siteFilesIn(folder string) reader.MasterDataFiles {
+	at := reader.MasterDataFiles{Site: filepath.Join(folder, "site.json"), Suppliers: filepath.Join(folder, "suppliers.csv")}
 	if _, err := os.Stat(at.Site); err != nil {
 		at.Site = ""
 	}

@@ -170,18 +170,18 @@ func (stubBackend) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
 	return out, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
 }
 
-func (stubBackend) Said(string, string) []doc.Said            { return nil }
-func (stubBackend) Confirmed(doc.Type, doc.Reading) int       { return 0 }
+func (stubBackend) Said(string, string) []doc.FieldFeedback   { return nil }
+func (stubBackend) ReviewedCount(doc.Type, doc.Reading) int   { return 0 }
 func (stubBackend) Put(context.Context, string, []byte) error { return nil }
 func (stubBackend) Get(context.Context, string) ([]byte, error) {
 	return nil, doc.Errorf(doc.NotFound, "no cached response")
 }
 
 // Send implements provider.Gate by forwarding the request to the local fake provider.
-func (stubBackend) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+func (stubBackend) Send(ctx context.Context, x doc.EgressRequest, r *http.Request) (*http.Response, func(doc.EgressOutcome) (doc.Cost, error), error) {
 	r.Header.Set(llmtest.DocumentHeader, string(x.Document))
 	resp, err := http.DefaultTransport.RoundTrip(r.WithContext(ctx))
-	return resp, func(o doc.SendingOutcome) (doc.Cost, error) { return o.Cost, nil }, err
+	return resp, func(o doc.EgressOutcome) (doc.Cost, error) { return o.Cost, nil }, err
 }
 
 // completeWithRecorded completes result r through a fake LLM provider that replays the response that model gave
@@ -217,9 +217,9 @@ func completeWithRecorded(ctx context.Context, folder, id, model string, t doc.T
 	server := httptest.NewServer(llmtest.New(llmtest.Config{Labels: llmtest.Labels{id: labels}}))
 	defer server.Close()
 	quiet := slog.New(slog.DiscardHandler)
-	provider := doc.Provider{Name: model, Model: "small-local", URL: server.URL + "/v1", On: true, LAN: true, Abilities: doc.Abilities{Schema: true}}
+	provider := doc.Provider{Name: model, Model: "small-local", URL: server.URL + "/v1", On: true, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}
 	a := fill.New(fill.Config{
-		Settings: func() (doc.CloudSettings, error) { return doc.CloudSettings{Providers: []doc.Provider{provider}}, nil },
+		Settings: func() (doc.LLMSettings, error) { return doc.LLMSettings{Providers: []doc.Provider{provider}}, nil },
 		Model:    llmprovider.New(stubBackend{}, nil, quiet), Answers: stubBackend{}, Reviews: stubBackend{}, Audit: -1, Logger: quiet,
 	})
 	r.Route = doc.RouteReview

@@ -48,7 +48,7 @@ func openCorpus(wordsDir, cacheDir string, defaultLabels map[string]string) (*co
 	if err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
-	knowledge, err := reader.Knowledge("")
+	knowledge, err := reader.LoadKnowledge("")
 	if err != nil {
 		return nil, errors.Join(err, r.Close(), plain.Close())
 	}

@@ -170,7 +170,7 @@ func firstUnverifiedField(p labelledDoc) string {
 		return ""
 	}
 	for _, f := range p.Result.Fields {
-		if t, ok := builtinType(p.Result.Type); ok && !f.Accepted && t.Needs(f.Name) && f.Box != nil && f.Type != doc.Table {
+		if t, ok := builtinType(p.Result.Type); ok && !f.Accepted && t.RequiresVerified(f.Name) && f.Box != nil && f.Type != doc.Table {
 			return f.Name
 		}
 	}

@@ -171,7 +171,7 @@ func (f setStats) countReviewCauses(r doc.Result) {
 		return
 	}
 	for _, s := range t.Fields {
-		if x := r.Field(s.Name); x == nil && s.Required || x != nil && !x.Accepted && t.Needs(s.Name) {
+		if x := r.Field(s.Name); x == nil && s.Required || x != nil && !x.Accepted && t.RequiresVerified(s.Name) {
 			f.open[s.Name]++
 		}
 	}

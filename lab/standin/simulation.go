@@ -44,28 +44,28 @@ type simulation struct {
 
 	mu               sync.Mutex
 	responses        map[string][]byte
-	samples          map[string][]trust.Sample // by type
-	said             map[string][]doc.Said     // by type and field
-	askedInFirstPass map[string]bool           // by document ID
-	excludedVendor   string                    // its reviews are currently ignored
-	teach            int                       // documents per vendor that are reviewed first
-	seen             map[string]int            // documents reviewed, by vendor
-	vendor           string                    // vendor of the current document
-	lan              bool                      // the LLM is on premises and receives whole lines
-	countOwnVendor   bool                      // reviews of the same vendor count, as in production
+	samples          map[string][]trust.Sample      // by type
+	said             map[string][]doc.FieldFeedback // by type and field
+	askedInFirstPass map[string]bool                // by document ID
+	excludedVendor   string                         // its reviews are currently ignored
+	teach            int                            // documents per vendor that are reviewed first
+	seen             map[string]int                 // documents reviewed, by vendor
+	vendor           string                         // vendor of the current document
+	lan              bool                           // the LLM is on premises and receives whole lines
+	countOwnVendor   bool                           // reviews of the same vendor count, as in production
 }
 
 // newSimulation starts a fake LLM provider with cfg and returns a simulation that uses it. The caller must close
 // its server.
 func newSimulation(cfg llmtest.Config) *simulation {
-	s := &simulation{standin: llmtest.New(cfg), responses: map[string][]byte{}, samples: map[string][]trust.Sample{}, said: map[string][]doc.Said{}, askedInFirstPass: map[string]bool{}, seen: map[string]int{}}
+	s := &simulation{standin: llmtest.New(cfg), responses: map[string][]byte{}, samples: map[string][]trust.Sample{}, said: map[string][]doc.FieldFeedback{}, askedInFirstPass: map[string]bool{}, seen: map[string]int{}}
 	s.server = httptest.NewServer(s.standin)
 	quiet := slog.New(slog.DiscardHandler)
-	settings := doc.CloudSettings{
-		Providers: []doc.Provider{{Name: "standin", URL: s.server.URL + "/v1", Model: "gpt-6-luna", On: true, Abilities: doc.Abilities{Schema: true, Reasoning: true}}},
-		Policy:    doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: doc.CloudText}}},
+	settings := doc.LLMSettings{
+		Providers: []doc.Provider{{Name: "standin", URL: s.server.URL + "/v1", Model: "gpt-6-luna", On: true, Abilities: doc.ModelCapabilities{Schema: true, Reasoning: true}}},
+		Policy:    doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudText}}},
 	}
-	s.asker = fill.New(fill.Config{Settings: func() (doc.CloudSettings, error) {
+	s.asker = fill.New(fill.Config{Settings: func() (doc.LLMSettings, error) {
 		settings.TeachPerVendor, settings.Providers[0].LAN = s.teach, s.lan
 		return settings, nil
 	}, Model: provider.New(s, nil, quiet), Answers: s, Reviews: s, Audit: -1, Logger: quiet})
@@ -74,10 +74,10 @@ func newSimulation(cfg llmtest.Config) *simulation {
 
 // Send forwards an LLM request to the fake provider, with a header that identifies the request's document. It
 // implements provider.Gate.
-func (s *simulation) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+func (s *simulation) Send(ctx context.Context, x doc.EgressRequest, r *http.Request) (*http.Response, func(doc.EgressOutcome) (doc.Cost, error), error) {
 	r.Header.Set(llmtest.DocumentHeader, string(x.Document))
 	resp, err := s.server.Client().Transport.RoundTrip(r.WithContext(ctx))
-	return resp, func(o doc.SendingOutcome) (doc.Cost, error) { return o.Cost, nil }, err
+	return resp, func(o doc.EgressOutcome) (doc.Cost, error) { return o.Cost, nil }, err
 }
 
 // Get returns the cached LLM response for key, or NotFound. It implements fill.ResponseCache.
@@ -108,13 +108,13 @@ func (s *simulation) ReviewSamples(typeName, _ string) ([]trust.Sample, doc.Targ
 
 // Said returns the extracted and correct values of a field from the simulated reviews, without those of the
 // excluded supplier. It implements fill.Reviews.
-func (s *simulation) Said(typeName, field string) []doc.Said {
-	return slices.DeleteFunc(slices.Clone(s.said[typeName+" "+field]), func(x doc.Said) bool { return x.Vendor == s.excludedVendor })
+func (s *simulation) Said(typeName, field string) []doc.FieldFeedback {
+	return slices.DeleteFunc(slices.Clone(s.said[typeName+" "+field]), func(x doc.FieldFeedback) bool { return x.Vendor == s.excludedVendor })
 }
 
-// Confirmed returns the number of reviewed documents from the current document's supplier. It implements
+// ReviewedCount returns the number of reviewed documents from the current document's supplier. It implements
 // fill.Reviews.
-func (s *simulation) Confirmed(doc.Type, doc.Reading) int { return s.seen[s.vendor] }
+func (s *simulation) ReviewedCount(doc.Type, doc.Reading) int { return s.seen[s.vendor] }
 
 // complete completes p's result with the fake LLM. Unless countOwnVendor is set, only reviews of other vendors are
 // used.
@@ -137,7 +137,7 @@ func (s *simulation) complete(ctx context.Context, p labelledDoc) doc.Result {
 func (s *simulation) recordReview(p labelledDoc, r doc.Result) {
 	for name, label := range p.Labels {
 		if f := p.Result.Field(name); f != nil {
-			s.said[r.Type+" "+name] = append(s.said[r.Type+" "+name], doc.Said{Vendor: p.Vendor, Read: f.Value, Right: label})
+			s.said[r.Type+" "+name] = append(s.said[r.Type+" "+name], doc.FieldFeedback{Vendor: p.Vendor, Read: f.Value, Right: label})
 		}
 	}
 	for _, a := range r.Asked {
@@ -151,5 +151,5 @@ func (s *simulation) recordReview(p labelledDoc, r doc.Result) {
 func matchesLabel(typeName, field, v, label string) bool {
 	t, _ := builtinType(typeName)
 	spec, ok := t.Field(field)
-	return ok && value.Agrees(spec, v, label)
+	return ok && value.MatchesLabel(spec, v, label)
 }

@@ -26,7 +26,8 @@ var pathAliases = map[string]string{
 	"/users/:user/sees":            "/users/:user/scope",
 }
 
-// aliasPath returns the usual name of a route's path, or "" if pathAliases has none.
+// aliasPath returns the alternative URL path under which an API route is also served. It replaces the start of
+// path according to the table pathAliases. It returns "" if the path has no alias.
 func aliasPath(path string) string {
 	relative, isAPI := strings.CutPrefix(path, Prefix)
 	for end := len(relative); isAPI && end > 0; end = strings.LastIndexByte(relative[:end], '/') {
@@ -52,7 +53,7 @@ func withAliases(table []route) []route {
 	return out
 }
 
-// originalPath returns the path of which r is an alias, or "" if r is not an alias.
+// originalPath returns the URL path of the route that r is an alias for. It returns "" if r is not an alias.
 func (r route) originalPath() string {
 	if r.aliasOf == nil {
 		return ""

@@ -29,16 +29,16 @@ func TestAliasPath(t *testing.T) {
 
 func TestAliasIsServedAsItsOriginal(t *testing.T) {
 	t.Parallel()
-	labels, events := make(chan string, 16), make(chan doc.Deed, 16)
+	labels, events := make(chan string, 16), make(chan doc.AuditEvent, 16)
 	w := start(t, func(c *Config) {
 		c.Observe = func(_, route string, _ int, _ time.Duration) { labels <- route }
-		c.Deed = func(_ context.Context, event doc.Deed) error {
+		c.Deed = func(_ context.Context, event doc.AuditEvent) error {
 			events <- event
 			return nil
 		}
 	})
 	// send returns the audit events of one request, without their times.
-	send := func(role auth.Role, path string, wantCode int) (logged []doc.Deed) {
+	send := func(role auth.Role, path string, wantCode int) (logged []doc.AuditEvent) {
 		wantStatus(t, path, w.as(role, "DELETE", path, ""), wantCode)
 		if got, want := <-labels, "/api/v1/users/:user/second"; got != want {
 			t.Errorf("%s has the metrics label %q, want %q", path, got, want)

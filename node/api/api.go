@@ -142,7 +142,7 @@ type Server struct {
 func New(cfg Config, a *auth.Auth, p Ports) (*Server, error) {
 	cfg = cfg.withDefaults()
 	s := &Server{cfg: cfg, auth: a, ports: p, log: cfg.Logger}
-	nobody := sight.With(context.Background(), sight.Nobody) // until it is known who asks
+	nobody := sight.NewContext(context.Background(), sight.Nobody) // until it is known who asks
 	s.open, s.closing = context.WithCancel(nobody)
 	s.base, s.cancel = context.WithCancel(nobody)
 	var err error
@@ -263,7 +263,7 @@ func (s *Server) Shutdown(ctx context.Context) error {
 		err = s.app.ShutdownWithContext(ctx)
 		_ = s.guard.Close() // when Serve was never called
 		if err != nil {
-			s.guard.Cut()
+			s.guard.CloseConnections()
 		}
 	}
 	s.cancel()

@@ -9,6 +9,7 @@ import (
 // document repeatedly causes one audit event. The zero value is ready to use, and it is safe for concurrent use.
 type recentSet struct {
 	mu sync.Mutex
+	// at maps each key to the time when it was recorded.
 	at map[string]time.Time
 }
 
@@ -25,8 +26,9 @@ func (s *recentSet) Has(key string, now time.Time) bool {
 	return ok && now.Sub(last) < dedupWindow
 }
 
-// First records key and returns true, unless it was already recorded within the deduplication window.
-func (s *recentSet) First(key string, now time.Time) bool {
+// AddIfAbsent reports whether key is new, meaning that it was not recorded in the last ten minutes. A new key is
+// recorded with the time now.
+func (s *recentSet) AddIfAbsent(key string, now time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if last, ok := s.at[key]; ok && now.Sub(last) < dedupWindow {

@@ -26,8 +26,9 @@ var unauditedActions = []string{"", "review.claim", "review.free", "document.sub
 // not sign in to investigate, or stop outbound LLM requests.
 var auditOptionalActions = []string{"session.open", "session.close", "session.close_all", "cloud.stop"}
 
-// worksWithoutAuditLog reports whether the request is served even while the audit log is unavailable. A backup is, because the
-// last running node of a cluster must be able to save its data, unless the configuration requires every export to be logged first.
+// worksWithoutAuditLog reports whether the request may be served while the audit log is unavailable. This is true
+// for the actions in auditOptionalActions. It is also true for a backup, so that the last running node of a
+// cluster can save its data. The setting StrictReads removes the exception for backups.
 func (c *call) worksWithoutAuditLog() bool {
 	return slices.Contains(auditOptionalActions, c.route.action) || c.route.action == "backup" && !c.s.cfg.StrictReads
 }
@@ -48,7 +49,7 @@ func (c *call) writeAuditEvents(startedAt time.Time, status int) {
 		return
 	}
 	for _, event := range c.readEvents(startedAt, status) {
-		if c.s.seen.First(readDedupKey(event), startedAt) {
+		if c.s.seen.AddIfAbsent(readDedupKey(event), startedAt) {
 			c.auditReadAsync(event)
 		}
 	}
@@ -65,8 +66,9 @@ func (c *call) writeAuditEvents(startedAt time.Time, status int) {
 	c.trail.outcomes.Wait()
 }
 
-// changeEvent returns the audit event of the request's change, without its document.
-func (c *call) changeEvent(startedAt time.Time, status int) doc.Deed {
+// changeEvent builds the audit event for a request that changes something. status is the HTTP status to record.
+// The caller fills in the event's Document field.
+func (c *call) changeEvent(startedAt time.Time, status int) doc.AuditEvent {
 	event := c.newAuditEvent(startedAt, cmp.Or(c.did, c.route.action), status)
 	event.About, event.Detail = c.about, cmp.Or(c.detail, c.submittedRole())
 	if event.Action == "session.open" && event.About == event.Name { // successful sign-in: the event already names the user
@@ -84,9 +86,9 @@ func (c *call) changeEvent(startedAt time.Time, status int) doc.Deed {
 }
 
 // newAuditEvent returns an audit event for action with the caller's identity and IP address filled in.
-func (c *call) newAuditEvent(startedAt time.Time, action string, status int) doc.Deed {
+func (c *call) newAuditEvent(startedAt time.Time, action string, status int) doc.AuditEvent {
 	by := c.who.String()
-	return doc.Deed{At: startedAt.UTC(), By: by, Name: c.s.auth.DisplayName(by), Action: action, Status: status, From: c.IP()}
+	return doc.AuditEvent{At: startedAt.UTC(), By: by, Name: c.s.auth.DisplayName(by), Action: action, Status: status, From: c.IP()}
 }
 
 // bodyString returns the named string field of the decoded JSON body, or "".
@@ -117,23 +119,24 @@ func (c *call) submittedRole() string {
 // ActionSearch is the audit action of document lists. A list is audited only if it is a text or vendor search.
 const ActionSearch = "document.search"
 
-// shouldAuditRead reports whether a read with this status is audited: it succeeded, or it was denied for lack of
-// permission or access scope.
+// shouldAuditRead reports whether a read request belongs in the audit log, given the HTTP status of its response.
+// Successful reads are logged. So are reads that were denied for lack of permission or access scope.
 func (c *call) shouldAuditRead(status int) bool {
 	switch {
 	case c.route.sees == ActionSearch:
 		return c.detail != ""
 	case status == fiber.StatusNotFound:
-		if id := c.document(); id.Valid() && sight.Of(c.ctx).Limited() && c.relative(id) == nil {
-			_, err := c.s.ports.Documents.Get(sight.Whole(c.ctx), id)
+		if id := c.document(); id.Valid() && sight.FromContext(c.ctx).IsRestricted() && c.relative(id) == nil {
+			_, err := c.s.ports.Documents.Get(sight.Unrestricted(c.ctx), id)
 			return err == nil
 		}
 	}
 	return status < fiber.StatusBadRequest || status == fiber.StatusForbidden
 }
 
-// targetDocuments returns the IDs of the documents that the request names in its path or form. If there are none,
-// or too many, it returns a single empty ID.
+// targetDocuments returns the IDs of the documents that the request acts on, taken from the URL path or the form.
+// If there are none, or more than maxSelectedDocuments, it returns one empty ID. The request then still gets one
+// audit event.
 func (c *call) targetDocuments() []doc.ID {
 	if id := c.document(); id.Valid() {
 		return []doc.ID{id}
@@ -157,8 +160,8 @@ const maxSelectedDocuments = 500
 const auditWriteTimeout = 5 * time.Second
 
 // readEvents returns the audit events for what this request viewed, downloaded or exported.
-func (c *call) readEvents(startedAt time.Time, status int) (out []doc.Deed) {
-	add := func(event doc.Deed, ids []doc.ID) {
+func (c *call) readEvents(startedAt time.Time, status int) (out []doc.AuditEvent) {
+	add := func(event doc.AuditEvent, ids []doc.ID) {
 		event.From, event.Detail = strings.Clone(event.From), c.detail // the event outlives the request
 		for _, id := range ids {
 			event := event
@@ -178,8 +181,9 @@ func (c *call) readEvents(startedAt time.Time, status int) (out []doc.Deed) {
 	return out
 }
 
-// readDedupKey returns a key that is equal for reads that need only one audit event between them.
-func readDedupKey(event doc.Deed) string {
+// readDedupKey returns the key used to detect repeated reads, so that they are logged only once. Two events have
+// the same key if the caller, action, document, subject and detail match, and both succeeded or both failed.
+func readDedupKey(event doc.AuditEvent) string {
 	return strings.Join([]string{event.By, event.Action, string(event.Document), event.About, event.Detail, strconv.FormatBool(event.Status < fiber.StatusBadRequest)}, "\n")
 }
 
@@ -198,7 +202,7 @@ func (c *call) auditReadsBeforeResponse() error {
 		if !c.s.seen.Has(readDedupKey(event), event.At) {
 			writes.Go(func() {
 				if errs[i] = c.s.cfg.Deed(ctx, event); errs[i] == nil {
-					c.s.seen.First(readDedupKey(event), event.At)
+					c.s.seen.AddIfAbsent(readDedupKey(event), event.At)
 				}
 			})
 		}
@@ -216,7 +220,7 @@ func (c *call) auditReadsBeforeResponse() error {
 
 // auditReadAsync writes a read event in the background, so that documents stay readable while the audit log is
 // unavailable.
-func (c *call) auditReadAsync(event doc.Deed) {
+func (c *call) auditReadAsync(event doc.AuditEvent) {
 	log, id := c.s.log, c.id
 	c.s.streams.Add(1)
 	go func() { // bounded by asyncAuditTimeout; Shutdown waits for it

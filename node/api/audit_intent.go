@@ -22,12 +22,15 @@ const (
 	urgentIntentTimeout = time.Second // of actions that must work without the audit log
 )
 
-// auditTrail is the state of one request's audit events.
+// auditTrail tracks the audit events of one request. A change is logged twice: an intent event before the change,
+// and an outcome event after it.
 type auditTrail struct {
+	// start is when the request began.
 	start    time.Time
 	intended bool            // an intent may have been written, so an outcome must follow
 	logged   map[doc.ID]bool // documents of a bulk action whose outcome is written or being written
 	failure  error           // why the intent for a document of a bulk action could not be written
+	// outcomes waits for the outcome events that are being written in the background.
 	outcomes sync.WaitGroup
 }
 
@@ -36,7 +39,8 @@ func (c *call) audited() bool {
 	return c.s.cfg.Deed != nil && !slices.Contains(unauditedActions, c.route.action)
 }
 
-// logIntent makes the audit event of a change durable before its handler runs.
+// logIntent writes an intent event to the audit log before the request's handler runs. An intent event records
+// that a change is about to be made. Bulk actions, sign-ins and requests that change nothing are skipped.
 func (c *call) logIntent() error {
 	// A session takes effect when its cookie is sent, which is after its outcome is logged.
 	if !c.audited() || c.route.bulk || c.route.action == "session.open" {
@@ -55,7 +59,8 @@ func (c *call) logIntent() error {
 	return c.writeIntent(intentTimeout, c.targetDocuments())
 }
 
-// writeIntent durably writes one intent event for each of ids, and returns an Unavailable error if that fails.
+// writeIntent records in the audit log that the request is about to change the documents in ids. It writes one
+// durable event per document. It returns an Unavailable error if a write fails or exceeds timeout.
 func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 	c.trail.intended = true
 	ctx, cancel := context.WithTimeout(c.ctx, timeout)
@@ -75,7 +80,7 @@ func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 }
 
 // logOutcome writes the outcome of a change in the background; writeAuditEvents waits for it before the response is sent.
-func (c *call) logOutcome(event doc.Deed) {
+func (c *call) logOutcome(event doc.AuditEvent) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), auditWriteTimeout)
 	c.trail.outcomes.Go(func() {
 		defer cancel()
@@ -85,8 +90,9 @@ func (c *call) logOutcome(event doc.Deed) {
 	})
 }
 
-// ChangeDocument runs one step of a Bulk route between the audit events for that document, so that a crash leaves the
-// outcome of only the latest steps unknown. It does not call change if the audit log cannot be written.
+// ChangeDocument calls change, which modifies document id as one step of a bulk action. It writes an audit event
+// before and after the call, so a crash leaves only the latest steps without a recorded result. If the first event
+// cannot be written, change is not called.
 func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 	c := r.c
 	if !c.audited() {
@@ -115,8 +121,9 @@ func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 // prefetchHeader marks a request by which the review screen loads a document before the user reaches it.
 const prefetchHeader = "Recto-Prefetch"
 
-// readAction returns the audit action of a read. A prefetch is logged like any other read, under its own action: the
-// content has left the node, but only the client can report whether it was displayed.
+// readAction returns the action name under which a read request appears in the audit log, such as "document.view".
+// A page that the browser loads in advance is logged as "document.prefetch". Such content has left the node, but
+// only the client can report whether it was displayed.
 func (c *call) readAction() string {
 	if c.route.prefetch && c.Get(prefetchHeader) != "" {
 		return "document.prefetch"

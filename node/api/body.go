@@ -103,7 +103,7 @@ func (b *body) Read(p []byte) (int, error) {
 // size says itself where it ends, so nothing more needs to be received for that.
 func (b *body) cut() bool {
 	raw := listener.Unwrap(b.conn)
-	return raw == nil || raw.Ended()
+	return raw == nil || raw.ReachedEOF()
 }
 
 // leftover bounds what is read of a body nobody wanted, to keep the connection.
@@ -120,7 +120,7 @@ func (b *body) finish() (clean bool) {
 		return true
 	}
 	if raw := listener.Unwrap(b.conn); raw != nil {
-		raw.Unread()
+		raw.MarkUnread()
 	}
 	return false
 }

@@ -253,7 +253,7 @@ func TestClientFollowsAcrossBreaks(t *testing.T) {
 			if opened++; opened == 2 {
 				return stop
 			}
-			w.srv.guard.Cut()
+			w.srv.guard.CloseConnections()
 		}
 		return nil
 	})

@@ -6,7 +6,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// connections returns none to a caller with a limited scope: backlogs and errors count and name documents of all types.
+// connections returns the status of the node's connections to other systems. A caller who may see only some
+// documents gets an empty list, because the status counts and names documents of all types.
 func (c *call) connections() []doc.Connection {
 	if c.s.ports.Connections == nil || c.limited() {
 		return []doc.Connection{}
@@ -20,7 +21,7 @@ func (c *call) brokenConnections() (out []ui.Connection) {
 		return nil
 	}
 	for _, x := range c.connections() {
-		if x.Broken() {
+		if x.IsFailing() {
 			out = append(out, ConnectionView(x))
 		}
 	}

@@ -31,8 +31,8 @@ func Filters() []Query {
 	}
 }
 
-// Documents parses the request's filter parameters into a document query.
-func (r *Request) Documents() (doc.Query, error) { return r.c.listQuery() }
+// DocumentQuery parses the request's filter parameters into a document query.
+func (r *Request) DocumentQuery() (doc.Query, error) { return r.c.listQuery() }
 
 // listQuery parses the query parameters of the document list, for both the API and the page.
 func (c *call) listQuery() (doc.Query, error) {
@@ -49,8 +49,8 @@ func (c *call) listQuery() (doc.Query, error) {
 	return q, err
 }
 
-// parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus a number of days. An empty string
-// yields the zero time.
+// parseDateOffset parses date, which has the format YYYY-MM-DD, and adds the given number of days. The result is
+// at midnight UTC. An empty date yields the zero time.
 func parseDateOffset(date string, days int) (time.Time, error) {
 	if date == "" {
 		return time.Time{}, nil

@@ -20,11 +20,11 @@ type Request struct{ c *call }
 // Context returns a context that ends with the request or, on a long route, when the server stops.
 func (r *Request) Context() context.Context { return r.c.ctx }
 
-// Who returns the caller: a user or an API key.
-func (r *Request) Who() auth.Principal { return r.c.who }
+// Principal returns the caller: a user or an API key.
+func (r *Request) Principal() auth.Principal { return r.c.who }
 
-// Document returns the document ID in the path parameter :id.
-func (r *Request) Document() doc.ID { return r.c.document() }
+// DocumentID returns the document ID in the path parameter :id.
+func (r *Request) DocumentID() doc.ID { return r.c.document() }
 
 // Param returns the decoded value of a path parameter.
 func (r *Request) Param(name string) (string, error) { return r.c.param(name) }
@@ -96,9 +96,9 @@ func (r *Request) BodyTruncated() bool { return errors.Is(r.c.in.err, errTruncat
 // UploadError converts an error from reading Body, or a multipart form in it, to the error for the client.
 func (r *Request) UploadError(err error) error { return r.c.broken(err) }
 
-// LastingContext returns a context for work that continues after the handler has returned. It carries the caller's
+// DetachedContext returns a context for work that continues after the handler has returned. It carries the caller's
 // access scope and ends when the server begins to shut down.
-func (r *Request) LastingContext() context.Context { return r.c.lasting() }
+func (r *Request) DetachedContext() context.Context { return r.c.lasting() }
 
 // Config returns the server's configuration, with defaults filled in.
 func (r *Request) Config() Config { return r.c.s.cfg }

@@ -27,8 +27,9 @@ func (r *Request) Send(contentType string, content []byte) error {
 	return r.c.Send(content)
 }
 
-// Stream sends what write produces as a download called name. The route must be Long. If write fails, the
-// connection is aborted, so that the client cannot mistake a partial file for a complete one.
+// Stream sends a file download with the given content type and file name. write produces the file's content. The
+// route must have Route.Long set. If write fails, the connection is aborted, so that the client cannot mistake a
+// partial file for a complete one.
 func (r *Request) Stream(contentType, name string, write func(context.Context, io.Writer) error) error {
 	return r.c.stream(contentType, name, write)
 }
@@ -45,13 +46,13 @@ func (r *Request) Render(page string, view any) error { return r.c.render(page, 
 // Redirect responds with 303 See Other, as is usual after a form submission.
 func (r *Request) Redirect(target string) error { return r.c.Redirect(target, fiber.StatusSeeOther) }
 
-// Said translates one of the node's English messages into the user's language.
-func (r *Request) Said(text string) string { return r.c.sentence(text) }
+// Translate translates one of the node's English messages into the user's language.
+func (r *Request) Translate(text string) string { return r.c.sentence(text) }
 
 // LabelTranslator returns a function that translates the labels of exported files into language. If language is
 // empty or unsupported, the user's language is used.
 func (r *Request) LabelTranslator(language string) func(group, word string) string {
-	if !ui.Speaks(language) {
+	if !ui.SupportsLanguage(language) {
 		language = r.c.language()
 	}
 	return r.c.s.ui.In(language).Word
@@ -66,8 +67,8 @@ func EscapeFormula(cell string) string {
 	return cell
 }
 
-// stream sends what write produces as a download called name. write runs in its own goroutine, and its failure
-// aborts the connection.
+// stream sends a file download with the given content type and file name. write produces the file's content and
+// runs in its own goroutine. If write fails, the connection is aborted.
 func (c *call) stream(contentType, name string, write func(context.Context, io.Writer) error) error {
 	c.Set(fiber.HeaderContentType, contentType)
 	c.Set(fiber.HeaderContentDisposition, attachment(name))
@@ -94,8 +95,8 @@ func (c *call) stream(contentType, name string, write func(context.Context, io.W
 	return nil
 }
 
-// FormError returns the translated message of an error that the user can correct in a form, and sets the response
-// status. It returns any other error unchanged.
+// FormError turns err into a message to show beside a form. If the user can correct the error, FormError sets the
+// response status and returns the translated message. Otherwise it returns "" and err.
 func (r *Request) FormError(err error) (string, error) {
 	var throttled *auth.Throttled
 	switch doc.CodeOf(err) {
@@ -114,8 +115,8 @@ func (r *Request) FormError(err error) (string, error) {
 	return r.c.sentence(f.body.Message), nil
 }
 
-// Reason returns the translated message of err, without changing the response status.
-func (r *Request) Reason(err error) string { return r.c.sentence(fail(err, r.c.id).body.Message) }
+// ErrorMessage returns the translated message of err, without changing the response status.
+func (r *Request) ErrorMessage(err error) string { return r.c.sentence(fail(err, r.c.id).body.Message) }
 
 // ShowError sets the response status and headers for err and returns its translated message, for a page that
 // displays the error next to a form.
@@ -146,7 +147,7 @@ func (r *Request) SendReader(body io.ReadCloser, size int64) {
 }
 
 // StreamEvents sends what write produces as the response. write runs after the handler has returned and must not
-// use the Request. Shutdown waits for write, which should therefore end with LastingContext.
+// use the Request. Shutdown waits for write, which should therefore end with DetachedContext.
 func (r *Request) StreamEvents(write func(*bufio.Writer)) {
 	s, id := r.c.s, r.c.id
 	s.streams.Add(1)

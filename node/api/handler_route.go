@@ -15,7 +15,7 @@ type Route struct {
 	Perm    auth.Permission // required permission; never empty
 	Action  string          // audit action of a write, such as hook.add; "" for reads
 	Sees    string          // audit action of a read of document content: document.view, document.export
-	Of      string          // document type that the caller's access scope must include, or ScopeAll; empty: requiredScope decides
+	Of      string          // document type that the caller's access scope must include to use the route, or ScopeAll for every type; if empty, requiredScope decides
 	Summary string
 	Query   []Query             // query parameters; a page may accept others too
 	Params  []openapi.Parameter // header parameters, and path parameters that differ from the usual ones
@@ -58,8 +58,8 @@ func (r Route) toInternal() route {
 	return out
 }
 
-// Table returns the metadata of all routes, without their handlers, for documentation and checks.
-func (s *Server) Table() []Route {
+// RouteTable returns the metadata of all routes, without their handlers, for documentation and checks.
+func (s *Server) RouteTable() []Route {
 	var out []Route
 	for _, r := range s.table {
 		out = append(out, Route{

@@ -11,11 +11,11 @@ import (
 // Origin returns the scheme and host at which the caller reached the server.
 func (r *Request) Origin() string { return r.c.BaseURL() }
 
-// From returns the IP address that the request came from.
-func (r *Request) From() string { return r.c.IP() }
+// ClientIP returns the IP address that the request came from.
+func (r *Request) ClientIP() string { return r.c.IP() }
 
-// SignIn gives the browser the new session, unless err is non-nil, and returns err. It accepts both results
-// of the call that opened the session.
+// SignIn completes a sign-in by sending the session's cookie to the browser. Pass it both results of the call that
+// opened the session. If err is not nil, SignIn does nothing and returns err.
 func (r *Request) SignIn(session auth.Session, err error) error {
 	if err == nil {
 		r.c.enter(session)
@@ -23,8 +23,8 @@ func (r *Request) SignIn(session auth.Session, err error) error {
 	return err
 }
 
-// Known returns an error if the access scope names a document type that does not exist.
-func (r *Request) Known(scope sight.Sight) error { return r.c.known(scope) }
+// ValidateScope returns an error if the access scope names a document type that does not exist.
+func (r *Request) ValidateScope(scope sight.Sight) error { return r.c.known(scope) }
 
 // SignOut makes the browser discard its session.
 func (r *Request) SignOut() { r.c.signOut() }
@@ -32,11 +32,11 @@ func (r *Request) SignOut() { r.c.signOut() }
 // language returns the user's chosen UI language, or else the best match for the Accept-Language header.
 func (c *call) language() string {
 	if c.who.Kind == auth.ByPassword {
-		if chosen := c.s.auth.Language(c.who.ID); ui.Speaks(chosen) {
+		if chosen := c.s.auth.Language(c.who.ID); ui.SupportsLanguage(chosen) {
 			return chosen
 		}
 	}
-	return ui.Choose(c.Get(fiber.HeaderAcceptLanguage))
+	return ui.MatchLanguage(c.Get(fiber.HeaderAcceptLanguage))
 }
 
 // StartSession makes session the request's session and sends its cookie.
@@ -48,6 +48,6 @@ func (r *Request) Session() *auth.Session { return r.c.session }
 // AccessCheck returns a function that reports whether the caller's credentials are still valid and their access scope
 // is unchanged. The function may be called after the handler has returned.
 func (r *Request) AccessCheck() func() bool {
-	credentialsValid, accounts, caller, scope := r.c.still, r.c.s.auth, r.c.who, sight.Of(r.c.ctx)
+	credentialsValid, accounts, caller, scope := r.c.still, r.c.s.auth, r.c.who, sight.FromContext(r.c.ctx)
 	return func() bool { return credentialsValid() && accounts.AccessScope(caller).Equal(scope) }
 }

@@ -20,7 +20,7 @@ type auditLog struct {
 	events []string
 }
 
-func (l *auditLog) write(_ context.Context, d doc.Deed) error {
+func (l *auditLog) write(_ context.Context, d doc.AuditEvent) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.full {

@@ -203,12 +203,12 @@ type Ports struct {
 	Events      Events
 	Status      Status
 	Maintenance Maintenance
-	Cluster     Cluster                            // may be nil
-	Member      Member                             // may be nil
-	Connections func() []doc.Connection            // all, as this member knows them; it does not block; may be nil
-	Costs       func() (*ui.Costs, error)          // of models outside, nil while there are none; may be nil
-	Ours        func(ctx context.Context) *ui.Ours // asks who the site is; nil: nobody asks; may be nil
-	More        []Route                            // of the packages below this one
+	Cluster     Cluster                                     // may be nil
+	Member      Member                                      // may be nil
+	Connections func() []doc.Connection                     // all, as this member knows them; it does not block; may be nil
+	Costs       func() (*ui.Costs, error)                   // of models outside, nil while there are none; may be nil
+	Ours        func(ctx context.Context) *ui.CompanyPrompt // asks who the site is; nil: nobody asks; may be nil
+	More        []Route                                     // of the packages below this one
 }
 
 // Maintenance is the way to copies of everything the node keeps.

@@ -76,7 +76,7 @@ func (s *Server) outermost(next fasthttp.RequestHandler) fasthttp.RequestHandler
 func refuseMethod(ctx *fasthttp.RequestCtx) {
 	ctx.SetConnectionClose()
 	if raw := listener.Unwrap(ctx.Conn()); raw != nil {
-		raw.Unread()
+		raw.MarkUnread()
 	}
 	f := protocol(fiber.ErrMethodNotAllowed, strings.ToLower(rand.Text()))
 	text, err := json.Marshal(Failure{f.body})
@@ -132,7 +132,7 @@ func (c *call) run() (err error) {
 	if err := c.authenticate(); err != nil {
 		return err
 	}
-	c.ctx = sight.With(c.ctx, c.s.auth.AccessScope(c.who))
+	c.ctx = sight.NewContext(c.ctx, c.s.auth.AccessScope(c.who))
 	switch {
 	case c.who.May(c.route.perm):
 	case c.who.Kind == auth.Anonymous:
@@ -238,11 +238,11 @@ func (c *call) param(name string) (string, error) {
 }
 
 // lasting is a context for what goes on after the handler: it ends with the server, and sees what who asked sees.
-func (c *call) lasting() context.Context { return sight.With(c.s.open, sight.Of(c.ctx)) }
+func (c *call) lasting() context.Context { return sight.NewContext(c.s.open, sight.FromContext(c.ctx)) }
 
 // JSON answers with v. Of a document's record it leaves out other documents that who asks may not see.
 func (c *call) JSON(v any) error {
-	if sight.Of(c.ctx).Limited() {
+	if sight.FromContext(c.ctx).IsRestricted() {
 		switch records := v.(type) {
 		case doc.Record:
 			v = c.alone(records)

@@ -35,8 +35,9 @@ var scopedPermissions = []auth.Permission{
 	auth.Known, auth.Submit, auth.Read, auth.Retry, auth.Review, auth.Erase, auth.Keeping, auth.TypesRead, auth.StatusRead, auth.Audit,
 }
 
-// requiredScope returns what a caller's access scope must include to use the route. It fails closed: a route that
-// neither declares a type nor matches a rule here needs an unlimited scope.
+// requiredScope returns which documents a caller must have access to in order to use the route. The result is a
+// document type's name, ScopeAny (no requirement), ScopePathType (the type in the URL) or ScopeAll (all
+// documents). For safety, the default is ScopeAll.
 func (r route) requiredScope() string {
 	filtered := slices.ContainsFunc(filteredPaths, func(p string) bool {
 		return r.path == p || p != "/" && strings.HasSuffix(p, "/") && strings.HasPrefix(r.path, p)
@@ -60,27 +61,29 @@ func (r route) requiredScope() string {
 
 var errOutOfScope = &doc.Error{Code: doc.Forbidden, Message: "this requires access to all of the documents concerned"}
 
-// checkScope refuses a request for settings or figures that concern documents outside the caller's scope.
+// checkScope returns an error if the route needs access to document types that the caller may not see. This
+// protects the settings and statistics of those types.
 func (c *call) checkScope() error {
-	scope, need := sight.Of(c.ctx), c.route.of
+	scope, need := sight.FromContext(c.ctx), c.route.of
 	switch {
-	case need == ScopeAny, !scope.Limited():
+	case need == ScopeAny, !scope.IsRestricted():
 		return nil
 	case need == ScopeAll:
 		return errOutOfScope
 	case need == ScopePathType:
 		need = c.Params("type")
 	}
-	if !scope.Covers(need) {
+	if !scope.CoversType(need) {
 		return errOutOfScope
 	}
 	return nil
 }
 
 // limited reports whether some documents may be outside the caller's scope.
-func (c *call) limited() bool { return sight.Of(c.ctx).Limited() }
+func (c *call) limited() bool { return sight.FromContext(c.ctx).IsRestricted() }
 
-// known refuses document types that there are not: who sees only these would see nothing, and wonder.
+// known returns an Invalid error if the access scope s lists a document type that does not exist. A user
+// restricted to such a type would see no documents.
 func (c *call) known(s sight.Sight) error {
 	for _, name := range s.Types {
 		if _, err := c.s.ports.Types.Get(c.ctx, name); err != nil {
@@ -90,15 +93,16 @@ func (c *call) known(s sight.Sight) error {
 	return nil
 }
 
-// relative names another document; one that cannot be looked up keeps its id, and one that who
-// asks may not see is nil.
+// relative returns a UI link to a related document, such as a parent or a duplicate. It returns nil if id is empty
+// or the caller may not see the document. If the lookup fails for another reason, the link shows the ID instead of
+// the name.
 func (c *call) relative(id doc.ID) *ui.Link {
 	if id == "" {
 		return nil
 	}
 	link := &ui.Link{ID: string(id), Name: string(id)}
 	rec, err := c.s.ports.Documents.Get(c.ctx, id)
-	if doc.CodeOf(err) == doc.NotFound && sight.Of(c.ctx).Limited() {
+	if doc.CodeOf(err) == doc.NotFound && sight.FromContext(c.ctx).IsRestricted() {
 		return nil
 	}
 	if err == nil {
@@ -113,20 +117,22 @@ func (r *Request) ScopeLimited() bool { return r.c.limited() }
 // DocumentLink returns a link to document id, or nil if id is empty or outside the caller's access scope.
 func (r *Request) DocumentLink(id doc.ID) *ui.Link { return r.c.relative(id) }
 
-// CanSeeParts reports whether every document inside the file of rec is in the caller's scope.
+// CanSeeParts reports whether the caller may see all documents contained in rec's file, such as the attachments of
+// an email.
 func (r *Request) CanSeeParts(rec doc.Record) bool {
-	return sight.Of(r.c.ctx).SeesParts(rec, func(id doc.ID) (doc.Record, bool) {
+	return sight.FromContext(r.c.ctx).AllowsParts(rec, func(id doc.ID) (doc.Record, bool) {
 		part, err := r.c.s.ports.Documents.Get(r.c.ctx, id)
 		return part, err == nil
 	})
 }
 
-// CheckOriginal refuses the download of a file with attachments that are outside the caller's scope.
+// CheckOriginal checks that the caller may download the original file of the document in the URL. It returns a
+// Forbidden error if the file contains attachments that the caller may not see.
 func (r *Request) CheckOriginal() error {
 	if !r.c.limited() {
 		return nil
 	}
-	rec, err := r.c.s.ports.Documents.Get(r.c.ctx, r.Document())
+	rec, err := r.c.s.ports.Documents.Get(r.c.ctx, r.DocumentID())
 	if err == nil && !r.CanSeeParts(rec) {
 		return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 	}

@@ -19,9 +19,9 @@ import (
 func TestWhoSawWhat(t *testing.T) {
 	t.Parallel()
 	var mu sync.Mutex
-	var told []doc.Deed
+	var told []doc.AuditEvent
 	w := start(t, func(c *Config) {
-		c.Deed = func(_ context.Context, d doc.Deed) error {
+		c.Deed = func(_ context.Context, d doc.AuditEvent) error {
 			mu.Lock()
 			defer mu.Unlock()
 			told = append(told, d)
@@ -61,7 +61,7 @@ func TestStrictReadsAreWrittenDownFirst(t *testing.T) {
 	var told atomic.Int32
 	w := start(t, func(c *Config) {
 		c.StrictReads = true
-		c.Deed = func(context.Context, doc.Deed) error {
+		c.Deed = func(context.Context, doc.AuditEvent) error {
 			if full.Load() {
 				return errors.New("the disk is full")
 			}

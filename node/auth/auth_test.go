@@ -186,7 +186,7 @@ func TestUsers(t *testing.T) {
 		t.Errorf("users %+v, %v", users, err)
 	}
 	boom := errors.New("no quorum")
-	store.Break(boom)
+	store.FailWrites(boom)
 	if err := a.SetRole(t.Context(), "bert", Admin); !errors.Is(err, boom) {
 		t.Errorf("a write that fails: %v", err)
 	}

@@ -145,7 +145,7 @@ func TestAddingATakenNameKeepsTheScope(t *testing.T) {
 	}
 	_, err := a.AddUser(t.Context(), "carla", Reader)
 	wantCode(t, "a taken name", err, doc.Conflict)
-	if !a.AccessScope(Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}).Limited() {
+	if !a.AccessScope(Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}).IsRestricted() {
 		t.Error("the refused request removed the user's scope")
 	}
 }

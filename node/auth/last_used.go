@@ -13,7 +13,7 @@ import (
 const lastUseResolution = 5 * time.Minute
 
 // recordUse notes that a user or API key was active just now. id identifies the user or key, such as "user:anna".
-// The time is kept in memory until SaveUses stores it, so that a request never waits for a write to the cluster's
+// The time is kept in memory until FlushLastUsed stores it, so that a request never waits for a write to the cluster's
 // shared state.
 func (a *Auth) recordUse(id string) {
 	now := a.cfg.Clock().UTC()
@@ -22,9 +22,9 @@ func (a *Auth) recordUse(id string) {
 	a.uses[id] = now
 }
 
-// SaveUses writes the recorded last-use times of users and keys to the shared state, so that all nodes can list
+// FlushLastUsed writes the recorded last-use times of users and keys to the shared state, so that all nodes can list
 // them. Call it every few minutes.
-func (a *Auth) SaveUses(ctx context.Context) error {
+func (a *Auth) FlushLastUsed(ctx context.Context) error {
 	a.mu.Lock()
 	uses := a.uses
 	a.uses = map[string]time.Time{}

@@ -86,9 +86,9 @@ func (a *Auth) verifyLinkToken(acc account, token string) error {
 	return nil
 }
 
-// UseLink sets the password that the user chose and signs the user in. A link works once, but a rejected password
+// RedeemLink sets the password that the user chose and signs the user in. A link works once, but a rejected password
 // does not consume it. Errors: Forbidden, Invalid.
-func (a *Auth) UseLink(ctx context.Context, name, token, password string) (Session, error) {
+func (a *Auth) RedeemLink(ctx context.Context, name, token, password string) (Session, error) {
 	if err := a.CheckLink(name, token); err != nil { // before the costly hash
 		return Session{}, err
 	}

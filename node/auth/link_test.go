@@ -30,14 +30,14 @@ func TestALinkLetsANewUserChooseAPassword(t *testing.T) {
 	wantCode(t, "a link that was replaced", a.CheckLink("carla", first.Token), doc.Forbidden)
 	wantCode(t, "somebody else's link", a.CheckLink("anna", link.Token), doc.Forbidden)
 	wantCode(t, "a link of nobody", a.CheckLink("nobody", link.Token), doc.Forbidden)
-	_, err = a.UseLink(t.Context(), "carla", link.Token, "short")
+	_, err = a.RedeemLink(t.Context(), "carla", link.Token, "short")
 	wantCode(t, "a weak password", err, doc.Invalid)
-	s, err := a.UseLink(t.Context(), "carla", link.Token, goodPassword)
+	s, err := a.RedeemLink(t.Context(), "carla", link.Token, goodPassword)
 	if err != nil || s.Principal.Name != "carla" || s.Principal.Role != Reviewer {
 		t.Fatalf("session %+v, %v", s, err)
 	}
 	mustLogin(t, a, "carla")
-	_, err = a.UseLink(t.Context(), "carla", link.Token, goodPassword+"!")
+	_, err = a.RedeemLink(t.Context(), "carla", link.Token, goodPassword+"!")
 	wantCode(t, "a used link", err, doc.Forbidden)
 	users, err := a.ListUsers()
 	if err != nil || users[1].Invited {
@@ -85,7 +85,7 @@ func TestALinkUsedTwiceAtOnceSetsOnePassword(t *testing.T) {
 	var wg sync.WaitGroup
 	errs := make([]error, 8)
 	for i := range errs {
-		wg.Go(func() { _, errs[i] = a.UseLink(t.Context(), "carla", link.Token, goodPassword) })
+		wg.Go(func() { _, errs[i] = a.RedeemLink(t.Context(), "carla", link.Token, goodPassword) })
 	}
 	wg.Wait()
 	good := 0
@@ -120,7 +120,7 @@ func TestLastUseAndNames(t *testing.T) {
 	if _, err := a.Resume(t.Context(), mustLogin(t, a, "anna").Token); err != nil {
 		t.Fatal(err)
 	}
-	if err := a.SaveUses(t.Context()); err != nil {
+	if err := a.FlushLastUsed(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	other := New(Config{Clock: c.Now}, store)

@@ -71,8 +71,8 @@ const DetailSecond = "second_needed"
 // signing in. It wraps a *doc.Error with code Unauthorized and DetailSecond.
 type EnrolmentRequiredError struct {
 	Token string // shows that the password was verified; pass it to Auth.Enrol
-	// Second is the new TOTP secret for the user to set up.
-	Second
+	// TOTPSetup is the new TOTP secret for the user to set up.
+	TOTPSetup
 }
 
 // Error implements error.
@@ -98,7 +98,7 @@ func (a *Auth) newEnrolmentError(ctx context.Context, acc account) error {
 	if err != nil {
 		return err
 	}
-	return &EnrolmentRequiredError{Token: token, Second: setup}
+	return &EnrolmentRequiredError{Token: token, TOTPSetup: setup}
 }
 
 // Enrol sets up a user's first second factor and signs the user in. token, from an EnrolmentRequiredError, shows

@@ -30,7 +30,7 @@ func (a *Auth) AccessScope(p Principal) sight.Sight {
 	if err != nil {
 		return sight.Nobody // corrupt entry: fail closed
 	}
-	if s.Limited() {
+	if s.IsRestricted() {
 		s.Sources = append(s.Sources, own)
 	}
 	return s
@@ -46,7 +46,7 @@ func (a *Auth) loadScope(principal string) (s sight.Sight, err error) {
 // scopeForListing returns a principal's access scope for display in lists of users and keys, or nil if it is
 // unrestricted.
 func (a *Auth) scopeForListing(kind Kind, id string) *sight.Sight {
-	if s, err := a.loadScope(string(kind) + ":" + id); err == nil && s.Limited() {
+	if s, err := a.loadScope(string(kind) + ":" + id); err == nil && s.IsRestricted() {
 		return &s
 	}
 	return nil
@@ -78,7 +78,7 @@ func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Sight) error 
 // principal identifies the user or key, such as "user:anna", and role is its role. Restricting an admin is an
 // error.
 func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sight.Sight) error {
-	if s = s.Clean(); s.Limited() && role == Admin {
+	if s = s.Clean(); s.IsRestricted() && role == Admin {
 		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
 	}
 	if err := validateScope(s); err != nil {
@@ -92,9 +92,9 @@ func (a *Auth) saveScope(ctx context.Context, principal string, s sight.Sight) e
 	var old sight.Sight
 	version, found, err := a.load(KindSight, principal, &old)
 	switch {
-	case !s.Limited() && !found:
+	case !s.IsRestricted() && !found:
 		return nil
-	case !s.Limited():
+	case !s.IsRestricted():
 		return a.store.Delete(ctx, KindSight, principal)
 	case err == nil && old.Equal(s):
 		return nil
@@ -107,7 +107,7 @@ func (a *Auth) saveScope(ctx context.Context, principal string, s sight.Sight) e
 
 // checkScopeSupported returns Conflict if s is restricted and some node runs a version that would not enforce it.
 func (a *Auth) checkScopeSupported(s sight.Sight) error {
-	if !s.Limited() || a.cfg.Unlimiting == nil {
+	if !s.IsRestricted() || a.cfg.Unlimiting == nil {
 		return nil
 	}
 	if names := a.cfg.Unlimiting(); len(names) > 0 {
@@ -156,7 +156,7 @@ func (g Groups) parseScopes() (map[string]sight.Sight, error) {
 				s.Types = append(s.Types, x)
 			}
 		}
-		if s = s.Clean(); group == "" || !s.Limited() {
+		if s = s.Clean(); group == "" || !s.IsRestricted() {
 			return nil, doc.Errorf(doc.Invalid, "%q is not a valid access scope for a group: use the form Personnel = contract, identity; Mail room = key:4k2m", part)
 		}
 		if err := validateScope(s); err != nil {
@@ -181,7 +181,7 @@ func (g Groups) AccessScope(groups []string) sight.Sight {
 			out.Types, out.Sources = append(out.Types, s.Types...), append(out.Sources, s.Sources...)
 		}
 	}
-	if !out.Limited() {
+	if !out.IsRestricted() {
 		out = all["*"]
 	}
 	return out.Clean()

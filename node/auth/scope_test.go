@@ -21,7 +21,7 @@ func TestSight(t *testing.T) {
 		}
 	}
 	carla, contracts := Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}, sight.Sight{Types: []string{"contract"}}
-	if a.AccessScope(carla).Limited() || a.AccessScope(Principal{}).Sees("contract", "user:carla") {
+	if a.AccessScope(carla).IsRestricted() || a.AccessScope(Principal{}).Allows("contract", "user:carla") {
 		t.Error("who has no limit is limited, or nobody sees something")
 	}
 	if err := a.SetUserScope(ctx, "anna", contracts); doc.CodeOf(err) != doc.Invalid {
@@ -33,7 +33,7 @@ func TestSight(t *testing.T) {
 	if err := a.SetUserScope(ctx, "carla", contracts); err != nil {
 		t.Fatal(err)
 	}
-	if s := a.AccessScope(carla); !s.Sees("contract", "") || s.Sees("invoice", "user:anna") || !s.Sees("invoice", "user:carla") {
+	if s := a.AccessScope(carla); !s.Allows("contract", "") || s.Allows("invoice", "user:anna") || !s.Allows("invoice", "user:carla") {
 		t.Errorf("carla sees %+v", s)
 	}
 	users, err := a.ListUsers()
@@ -43,14 +43,14 @@ func TestSight(t *testing.T) {
 	if err := a.DeleteUser(ctx, "carla"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := a.CreateUser(ctx, "carla", "correct horse battery", Reviewer); err != nil || a.AccessScope(carla).Limited() {
+	if _, err := a.CreateUser(ctx, "carla", "correct horse battery", Reviewer); err != nil || a.AccessScope(carla).IsRestricted() {
 		t.Errorf("a later carla has the limits of the first: %v", err)
 	}
 	key, _, err := a.CreateKey(ctx, "user:anna", "erp", Reader, time.Time{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := a.SetKeyScope(ctx, key.ID, contracts); err != nil || a.AccessScope(Principal{Kind: ByKey, ID: key.ID, Role: Reader}).Sees("invoice", "") {
+	if err := a.SetKeyScope(ctx, key.ID, contracts); err != nil || a.AccessScope(Principal{Kind: ByKey, ID: key.ID, Role: Reader}).Allows("invoice", "") {
 		t.Errorf("the key sees everything: %v", err)
 	}
 }
@@ -177,7 +177,7 @@ func TestGuestsSeeByTheirGroups(t *testing.T) {
 			t.Fatal(err)
 		}
 		users, err := a.ExternalUsers("ldap:house")
-		if err != nil || len(users) != 1 || !users[0].HasSameAccess(g) || a.AccessScope(s.Principal).Limited() != sees.Limited() || a.AccessScope(s.Principal).Sees("contract", "") != sees.Sees("contract", "") {
+		if err != nil || len(users) != 1 || !users[0].HasSameAccess(g) || a.AccessScope(s.Principal).IsRestricted() != sees.IsRestricted() || a.AccessScope(s.Principal).Allows("contract", "") != sees.Allows("contract", "") {
 			t.Errorf("with %+v: %+v, %v", sees, users, err)
 		}
 		if users[0].HasSameAccess(ExternalUser{Role: Reviewer, Sees: sight.Sight{Types: []string{"invoice"}}}) {

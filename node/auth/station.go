@@ -175,9 +175,9 @@ func passwordCacheDigest(s StationLogin, password string) [sha256.Size]byte {
 	return sha256.Sum256([]byte(s.Hash + "\n" + password))
 }
 
-// StationAt returns the station that may upload from IP address addr without a password, and reports whether there
+// StationByIP returns the station that may upload from IP address addr without a password, and reports whether there
 // is one.
-func (a *Auth) StationAt(addr string) (Principal, bool) {
+func (a *Auth) StationByIP(addr string) (Principal, bool) {
 	ip, err := netip.ParseAddr(addr)
 	if err != nil {
 		return Principal{}, false

@@ -67,7 +67,7 @@ func TestStation_AddressesAreOfTheSite(t *testing.T) {
 		t.Fatal(err)
 	}
 	for addr, want := range map[string]bool{"10.0.0.7": true, "::ffff:10.0.0.7": true, "192.168.4.200": true, "10.0.0.8": false, "": false} {
-		if _, got := a.StationAt(addr); got != want {
+		if _, got := a.StationByIP(addr); got != want {
 			t.Errorf("%q delivers without a password: %v", addr, got)
 		}
 	}

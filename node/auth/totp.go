@@ -66,46 +66,46 @@ func (a *Auth) HasTOTP(name string) bool {
 	return a.totpOf(name).Exists()
 }
 
-// Second is a new TOTP secret to show to a user. It takes effect once SetTOTP has verified a code for it.
-type Second struct {
+// TOTPSetup is a new TOTP secret to show to a user. It takes effect once SetTOTP has verified a code for it.
+type TOTPSetup struct {
 	Key     string // for manual entry in an authenticator app
 	Picture []byte // QR code for an app, as PNG
 }
 
 // NewTOTP generates a TOTP secret and its QR code for the named user, without storing them.
-func (a *Auth) NewTOTP(name string) (Second, error) {
+func (a *Auth) NewTOTP(name string) (TOTPSetup, error) {
 	key, err := totp.Generate(totp.GenerateOpts{Issuer: "Recto", AccountName: cleanName(name), Rand: a.cfg.Rand})
 	if err != nil {
-		return Second{}, fmt.Errorf("generate TOTP secret: %w", err)
+		return TOTPSetup{}, fmt.Errorf("generate TOTP secret: %w", err)
 	}
 	return renderTOTPSetup(key)
 }
 
 // ShowTOTP rebuilds the QR code for a secret that NewTOTP generated earlier. It returns Invalid for a malformed
 // secret.
-func (a *Auth) ShowTOTP(name, secret string) (Second, error) {
+func (a *Auth) ShowTOTP(name, secret string) (TOTPSetup, error) {
 	raw, err := totp.GenerateCodeCustom(secret, time.Unix(0, 0), totp.ValidateOpts{Digits: otp.DigitsSix})
 	if err != nil || raw == "" {
-		return Second{}, doc.Errorf(doc.Invalid, "invalid two-step sign-in key: start the setup again")
+		return TOTPSetup{}, doc.Errorf(doc.Invalid, "invalid two-step sign-in key: start the setup again")
 	}
 	key, err := otp.NewKeyFromURL("otpauth://totp/Recto:" + cleanName(name) + "?issuer=Recto&secret=" + strings.ToUpper(secret))
 	if err != nil {
-		return Second{}, fmt.Errorf("build TOTP URL: %w", err)
+		return TOTPSetup{}, fmt.Errorf("build TOTP URL: %w", err)
 	}
 	return renderTOTPSetup(key)
 }
 
 // renderTOTPSetup returns the secret of key together with its QR code.
-func renderTOTPSetup(key *otp.Key) (Second, error) {
+func renderTOTPSetup(key *otp.Key) (TOTPSetup, error) {
 	img, err := key.Image(240, 240)
 	if err != nil {
-		return Second{}, fmt.Errorf("render TOTP QR code: %w", err)
+		return TOTPSetup{}, fmt.Errorf("render TOTP QR code: %w", err)
 	}
 	var out bytes.Buffer
 	if err := png.Encode(&out, img); err != nil {
-		return Second{}, err
+		return TOTPSetup{}, err
 	}
-	return Second{Key: key.Secret(), Picture: out.Bytes()}, nil
+	return TOTPSetup{Key: key.Secret(), Picture: out.Bytes()}, nil
 }
 
 // matchTOTPStep reports whether code is a valid one-time code for the TOTP secret key. If so, it also returns the

@@ -62,7 +62,7 @@ func duplicateKeyPrefixes(f doc.Facts) [][]byte {
 		}
 	}
 	add(byNumber, doc.NumberKey(f.Number))
-	add(bySum, f.SumKey())
+	add(bySum, f.DateTotalKey())
 	return out
 }
 
@@ -90,10 +90,10 @@ func recordDuplicateKeys(r doc.Record) [][]byte {
 	return duplicateKeys(rowKey(r), r.Result.Type, &f)
 }
 
-// Alike finds possible duplicates of the invoice whose key values are f. It returns the most recently received
+// FindDuplicates finds possible duplicates of the invoice whose key values are f. It returns the most recently received
 // invoices that have the same number, or the same date and total, whatever their state. Only the ID, state, type
 // and facts of each summary are set.
-func (x *Index) Alike(f doc.Facts) ([]doc.Summary, error) {
+func (x *Index) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
 	var out []doc.Summary
 	err := x.db.view(func(tx *bbolt.Tx) error {
 		c, rows := tx.Bucket(bucketDuplicates).Cursor(), tx.Bucket(bucketRows)

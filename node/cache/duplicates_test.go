@@ -27,7 +27,7 @@ func bill(n int, number, day, sum string) doc.Record {
 
 func alike(t *testing.T, x *Index, number, day, sum string) []doc.ID {
 	t.Helper()
-	found, err := x.Alike(doc.Facts{Number: number, Issued: day, Gross: sum})
+	found, err := x.FindDuplicates(doc.Facts{Number: number, Issued: day, Gross: sum})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -46,7 +46,7 @@ func (f filter) listSummary(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summar
 	if name, masked := f.maskedName(tx, db, key, r); masked {
 		s.Name = name
 	}
-	if err == nil && f.pages != nil && !f.query.InValues(r.text) {
+	if err == nil && f.pages != nil && !f.query.MatchesValues(r.text) {
 		s.Found = f.pages.Excerpt(key)
 	}
 	return s, err

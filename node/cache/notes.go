@@ -9,13 +9,17 @@ import (
 
 // Notes is a key-value namespace in the cache file for one component of the node. It must hold only small values
 // that can be recomputed if the file is recreated.
+//
+// The preferred name of this type is [Namespace].
 type Notes struct {
 	db     *DB
 	bucket []byte
 }
 
-// Notes returns the key-value namespace of the named component. The name is stored and must not change.
-func (d *DB) Notes(component string) *Notes { return &Notes{d, []byte("notes " + component)} }
+// Namespace returns the key-value namespace of the named component. The name is stored and must not change.
+func (d *DB) Namespace(component string) *Namespace {
+	return &Namespace{d, []byte("notes " + component)}
+}
 
 // Get returns the values of keys, with nil for each missing key.
 func (n *Notes) Get(keys ...string) ([][]byte, error) {
@@ -55,9 +59,9 @@ func (n *Notes) Put(notes map[string][]byte) error {
 	return nil
 }
 
-// After lists up to limit keys that begin with prefix, in ascending order. key is a paging cursor: the list starts
+// KeysAfter lists up to limit keys that begin with prefix, in ascending order. key is a paging cursor: the list starts
 // with the first key greater than it.
-func (n *Notes) After(prefix, key string, limit int) ([]string, error) {
+func (n *Notes) KeysAfter(prefix, key string, limit int) ([]string, error) {
 	var out []string
 	err := n.db.view(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(n.bucket)

@@ -5,7 +5,7 @@ import "testing"
 func TestNotes(t *testing.T) {
 	t.Parallel()
 	d := openTest(t)
-	n := d.Notes("a part")
+	n := d.Namespace("a part")
 	if v, err := n.Get("x"); err != nil || v[0] != nil {
 		t.Fatal(v, err)
 	}
@@ -23,7 +23,7 @@ func TestNotes(t *testing.T) {
 		want  string
 	}{{"", 9, "a1a3"}, {"", 1, "a1"}, {"a1", 9, "a3"}, {"a3", 9, ""}} {
 		got := ""
-		list, err := n.After("a", c.after, c.limit)
+		list, err := n.KeysAfter("a", c.after, c.limit)
 		for _, x := range list {
 			got += x
 		}
@@ -31,7 +31,7 @@ func TestNotes(t *testing.T) {
 			t.Errorf("after %q: %q, %v; want %q", c.after, got, err, c.want)
 		}
 	}
-	if v, err := d.Notes("another").Get("a1"); err != nil || v[0] != nil {
+	if v, err := d.Namespace("another").Get("a1"); err != nil || v[0] != nil {
 		t.Error("parts share their notes")
 	}
 	if err := d.Index().Reset(); err != nil {

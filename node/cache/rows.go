@@ -110,7 +110,7 @@ func newFilter(q doc.Query) filter {
 
 // counted says whether the counters know how many rows match.
 func (f filter) counted() bool {
-	return !f.sight.Limited() && f.since+f.until == "" && f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag)+len(f.kind) == 0 && len(f.channel) == 0 && len(f.query) == 0 && !f.reviewed
+	return !f.sight.IsRestricted() && f.since+f.until == "" && f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag)+len(f.kind) == 0 && len(f.channel) == 0 && len(f.query) == 0 && !f.reviewed
 }
 
 func (f filter) matches(key []byte, r row) bool {
@@ -121,7 +121,7 @@ func (f filter) matches(key []byte, r row) bool {
 		f.reviewed && !bytes.Contains(r.summary, reviewedMark) {
 		return false
 	}
-	return f.query.InValues(r.text) || doc.States[r.state] != doc.StateErased && f.pages.Has(key)
+	return f.query.MatchesValues(r.text) || doc.States[r.state] != doc.StateErased && f.pages.Has(key)
 }
 
 // searchText is name, ID and field values in lower case, a line each.

@@ -51,7 +51,7 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 				return err
 			}
 			if (q.Bucket == "" || q.Bucket == rec.Bucket()) && q.Match(rec.Result.Facts()) {
-				rec.Name = f.sight.Name(rec, recordLookup(tx, x.db))
+				rec.Name = f.sight.DisplayName(rec, recordLookup(tx, x.db))
 				found = append(found, rec)
 			}
 		}

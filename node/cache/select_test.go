@@ -99,7 +99,7 @@ func TestView_ShowsWhatSomebodySees(t *testing.T) {
 		{sight.Sight{Types: []string{"contract"}, Sources: []string{`folder:/srv/"in"`}}, []int{3, 1}},
 		{sight.Nobody, nil},
 	} {
-		v := x.For(c.s)
+		v := x.WithScope(c.s)
 		var want []doc.ID
 		for _, n := range c.want {
 			want = append(want, docID(n))
@@ -121,14 +121,14 @@ func TestView_ShowsWhatSomebodySees(t *testing.T) {
 		}
 		o, err := v.Overview(noon.Add(2 * time.Minute))
 		all, _ := x.Overview(noon.Add(2 * time.Minute))
-		if err != nil || o.Total != len(want) || o.Today != len(want) || !c.s.Limited() && o.LastHour != all.LastHour || c.s.Limited() && o.ByState[doc.StateQueued] != len(want)-o.ByState[doc.StateDone] {
+		if err != nil || o.Total != len(want) || o.Today != len(want) || !c.s.IsRestricted() && o.LastHour != all.LastHour || c.s.IsRestricted() && o.ByState[doc.StateQueued] != len(want)-o.ByState[doc.StateDone] {
 			t.Errorf("%+v: %+v, %v", c.s, o, err)
 		}
 	}
 	contract.Revision++
 	contract.Result = &doc.Result{Type: "invoice", Pages: 1}
 	apply(contract)
-	if l, err := x.For(sight.Sight{Types: []string{"contract"}}).List(doc.Query{}); err != nil || l.Matched != 0 {
+	if l, err := x.WithScope(sight.Sight{Types: []string{"contract"}}).List(doc.Query{}); err != nil || l.Matched != 0 {
 		t.Errorf("a document that is no contract any more is still seen as one: %d, %v", l.Matched, err)
 	}
 }

@@ -19,17 +19,17 @@ type View struct {
 	sight sight.Sight
 }
 
-// For returns a View of the index that is restricted to access scope s.
-func (x *Index) For(s sight.Sight) View { return View{x, s} }
+// WithScope returns a View of the index that is restricted to access scope s.
+func (x *Index) WithScope(s sight.Sight) View { return View{x, s} }
 
 // List returns a page of the documents that match q, regardless of access scope. It is for the node's own use.
-func (x *Index) List(q doc.Query) (doc.List, error) { return x.For(sight.Sight{}).List(q) }
+func (x *Index) List(q doc.Query) (doc.List, error) { return x.WithScope(sight.Sight{}).List(q) }
 
 // Select returns one batch of up to limit documents that match q, in ID order, starting after the document id. It
 // also returns the ID to pass as id for the next batch, or "" when no documents are left. Unlike View.Select, it
 // is not limited to the documents that a user may see; it is for the node's own use.
 func (x *Index) Select(q doc.Query, id doc.ID, limit int) ([]doc.Record, doc.ID, error) {
-	return x.For(sight.Sight{}).Select(q, id, limit)
+	return x.WithScope(sight.Sight{}).Select(q, id, limit)
 }
 
 // senderMark precedes the sender in a JSON summary. It cannot occur inside a string, where quotes are escaped.
@@ -62,25 +62,25 @@ var partsMark = []byte(`"parts":`)
 // inScope reports whether the caller may see a document, according to the access scope in f. r is the document's
 // index row, and key is the row's key. The full record is loaded only if the row alone cannot decide.
 func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
-	if !f.sight.Limited() {
+	if !f.sight.IsRestricted() {
 		return true, nil
 	}
-	byType := f.sight.Covers(string(r.kind))
+	byType := f.sight.CoversType(string(r.kind))
 	if byType && !bytes.Contains(r.summary, partsMark) {
 		return true, nil
 	}
 	if sender, ok := jsonStringAfter(r.summary, senderMark); ok && !byType { // rows of earlier versions have no sender
-		return f.sight.Sees("", sender), nil
+		return f.sight.Allows("", sender), nil
 	}
 	rec, _, err := getRecord(tx.Bucket(bucketDocs), db, doc.ID(key[8:]))
-	return err == nil && f.sight.SeesRecord(rec, recordLookup(tx, db)), err
+	return err == nil && f.sight.AllowsRecord(rec, recordLookup(tx, db)), err
 }
 
 // maskedName hides the name of a batch scan from a caller who may not see that scan. A document that was split
 // from a batch scan is named after the scanned file. If the document in index row r has such a name, maskedName
 // returns a substitute and true. masked is false if the stored name can be shown.
 func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string, masked bool) {
-	if !f.sight.Limited() || string(r.channel) != sight.BatchChannel {
+	if !f.sight.IsRestricted() || string(r.channel) != sight.BatchChannel {
 		return "", false
 	}
 	lookup := recordLookup(tx, db)
@@ -88,7 +88,7 @@ func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string
 	if !ok {
 		return sight.MaskedName(""), true
 	}
-	name = f.sight.Name(rec, lookup)
+	name = f.sight.DisplayName(rec, lookup)
 	return name, name != rec.Name
 }
 
@@ -141,7 +141,7 @@ const (
 // unrestricted scope this costs almost nothing. For a restricted scope it scans the whole index and caches the
 // result; only one such scan runs at a time.
 func (v View) Overview(now time.Time) (doc.Overview, error) {
-	if !v.sight.Limited() {
+	if !v.sight.IsRestricted() {
 		return v.x.Overview(now)
 	}
 	v.x.counting.Lock()

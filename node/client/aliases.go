@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"io"
 	"net/url"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -158,4 +159,27 @@ func (c *Client) RequireSecond(ctx context.Context, policy string) error {
 // DropSecond is the former name of [Client.ResetMFA].
 func (c *Client) DropSecond(ctx context.Context, name string) error {
 	return c.ResetMFA(ctx, name)
+}
+
+// Procedure is the former name of [Client.ProcedureDocumentation].
+func (c *Client) Procedure(ctx context.Context, language string) (io.ReadCloser, error) {
+	return c.ProcedureDocumentation(ctx, language)
+}
+
+// PostgresOff is the former name of [Client.DisablePostgres].
+func (c *Client) PostgresOff(ctx context.Context) error { return c.DisablePostgres(ctx) }
+
+// UseSuppliers is the former name of [Client.ActivateSupplierList].
+func (c *Client) UseSuppliers(ctx context.Context, digest string, name string) error {
+	return c.ActivateSupplierList(ctx, digest, name)
+}
+
+// AnswerAccount is the former name of [Client.ResolveBankAccount].
+func (c *Client) AnswerAccount(ctx context.Context, id doc.ID, decision doc.AccountReply) (doc.Record, error) {
+	return c.ResolveBankAccount(ctx, id, decision)
+}
+
+// LinkUser is the former name of [Client.CreateUserLink].
+func (c *Client) LinkUser(ctx context.Context, name string) (UserLink, error) {
+	return c.CreateUserLink(ctx, name)
 }

@@ -30,9 +30,9 @@ func (c *Client) CheckAuditLog(ctx context.Context) (doc.AuditLogCheck, error) {
 	return out, err
 }
 
-// Procedure returns the procedural documentation, which describes how documents are handled, as HTML in the given
+// ProcedureDocumentation returns the procedural documentation, which describes how documents are handled, as HTML in the given
 // language. The caller must close it.
-func (c *Client) Procedure(ctx context.Context, language string) (io.ReadCloser, error) {
+func (c *Client) ProcedureDocumentation(ctx context.Context, language string) (io.ReadCloser, error) {
 	res, err := c.open(ctx, request{method: http.MethodGet, path: prefix + "/procedure", query: url.Values{"language": {language}}})
 	if err != nil {
 		return nil, err

@@ -19,15 +19,15 @@ func (c *Client) Buckets(ctx context.Context) ([]doc.Bucket, error) {
 }
 
 // SetBucket tests the connection to a bucket and then configures the import of documents from it.
-func (c *Client) SetBucket(ctx context.Context, name string, s doc.BucketSetting) (doc.BucketTrial, error) {
-	var out doc.BucketTrial
+func (c *Client) SetBucket(ctx context.Context, name string, s doc.BucketSetting) (doc.BucketTestResult, error) {
+	var out doc.BucketTestResult
 	err := c.send(ctx, http.MethodPut, bucketsPath+"/"+segment(name), s, &out)
 	return out, err
 }
 
 // TestBucket runs a connection test on a bucket and returns the capabilities of its server.
-func (c *Client) TestBucket(ctx context.Context, name string) (doc.BucketTrial, error) {
-	var out doc.BucketTrial
+func (c *Client) TestBucket(ctx context.Context, name string) (doc.BucketTestResult, error) {
+	var out doc.BucketTestResult
 	err := c.call(ctx, request{method: http.MethodPost, path: bucketsPath + "/" + segment(name) + "/test"}, &out)
 	return out, err
 }

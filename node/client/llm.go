@@ -31,11 +31,11 @@ func (c *Client) SetLLMSettings(ctx context.Context, s doc.LLMSettings) (doc.LLM
 
 // SetLLMKey sets the API key of an LLM provider on all nodes. An empty key removes it.
 func (c *Client) SetLLMKey(ctx context.Context, provider, key string) error {
-	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/key", doc.CloudKey{Key: key}, nil)
+	return c.send(ctx, http.MethodPut, cloudPath+"/providers/"+segment(provider)+"/key", doc.LLMKey{Key: key}, nil)
 }
 
-// LLMUsage returns the number of documents that needed an LLM request, by document type and week, for the given
-// number of weeks up to and including this one.
+// LLMUsage returns how many documents needed an LLM request, by document type and week. weeks is the number of
+// weeks to cover, ending with the current week.
 func (c *Client) LLMUsage(ctx context.Context, weeks int) (doc.LLMUsage, error) {
 	var out doc.LLMUsage
 	err := c.get(ctx, cloudPath+"/asked", url.Values{"weeks": {strconv.Itoa(weeks)}}, &out)
@@ -73,8 +73,8 @@ func (c *Client) ApproveEvaluation(ctx context.Context, provider string) error {
 	return c.call(ctx, request{method: http.MethodPost, path: trialPath(provider) + "/approve"}, nil)
 }
 
-// DiscardEvaluation discards the pending change to a model, or a new model that is still disabled, together with its
-// evaluation.
+// DiscardEvaluation discards the evaluation of a provider's LLM, together with the settings that were being
+// evaluated. Those settings are either a pending change to the model, or a new model that is still disabled.
 func (c *Client) DiscardEvaluation(ctx context.Context, provider string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: trialPath(provider)}, nil)
 }
@@ -95,15 +95,16 @@ func (c *Client) ForecastLLMCost(ctx context.Context, docType string, documents 
 	return out, err
 }
 
-// LLMValidations returns, by model and document type, how far reviews show that the model meets the accuracy target.
+// LLMValidations returns the accuracy evidence for each LLM and document type. Each entry shows how far human
+// reviews have confirmed that the model meets the accuracy target.
 func (c *Client) LLMValidations(ctx context.Context) ([]doc.ModelValidation, error) {
 	var out []doc.ModelValidation
 	err := c.get(ctx, cloudPath+"/proofs", nil, &out)
 	return out, err
 }
 
-// RetryLLMRequests retries the LLM requests of all unreviewed documents that got no response while the models were
-// unavailable.
+// RetryLLMRequests resends the LLM requests that got no response because the models were unavailable. Documents
+// that have already been reviewed are skipped.
 func (c *Client) RetryLLMRequests(ctx context.Context) (doc.LLMRetryResult, error) {
 	var out doc.LLMRetryResult
 	err := c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/again"}, &out)

@@ -179,7 +179,7 @@ func (c *Client) NewKey(ctx context.Context, r KeyRequest) (out NewKey, err erro
 		From      []string     `json:"from,omitempty"`
 		Sees      *sight.Sight `json:"sees,omitempty"`
 	}{Name: r.Name, Role: r.Role, From: r.From}
-	if r.Sees.Limited() {
+	if r.Sees.IsRestricted() {
 		in.Sees = &r.Sees
 	}
 	if !r.Expires.IsZero() {

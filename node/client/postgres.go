@@ -37,15 +37,15 @@ func (c *Client) TestPostgres(ctx context.Context, dsn string) (doc.Postgres, er
 	return out, err
 }
 
-// PostgresOff stops copying documents to the database. It deletes no copied data.
-func (c *Client) PostgresOff(ctx context.Context) error {
+// DisablePostgres stops copying documents to the database. It deletes no copied data.
+func (c *Client) DisablePostgres(ctx context.Context) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: postgresPath}, nil)
 }
 
 // Reconcile compares the PostgreSQL copy with the documents, calls progress periodically until the comparison
 // ends, and returns the result.
-func (c *Client) Reconcile(ctx context.Context, setting doc.ReconcileSetting, progress func(doc.Reconciled)) (doc.Reconciled, error) {
-	var out doc.Reconciled
+func (c *Client) Reconcile(ctx context.Context, setting doc.ReconcileSetting, progress func(doc.ReconcileResult)) (doc.ReconcileResult, error) {
+	var out doc.ReconcileResult
 	if err := c.send(ctx, http.MethodPost, postgresPath+"/reconcile", setting, &out); err != nil {
 		return out, err
 	}
@@ -55,7 +55,7 @@ func (c *Client) Reconcile(ctx context.Context, setting doc.ReconcileSetting, pr
 			return out, context.Cause(ctx)
 		case <-time.After(reconcilePoll):
 		}
-		out = doc.Reconciled{}
+		out = doc.ReconcileResult{}
 		if err := c.get(ctx, postgresPath+"/reconcile", nil, &out); err != nil {
 			return out, err
 		}

@@ -17,9 +17,9 @@ type RetentionStatus = Keeping
 type Keeping struct {
 	doc.Keeping
 	// Outlook holds, for each retention rule, how many documents have expired or are about to.
-	Outlook []doc.KeepOutlook `json:"outlook"`
-	Holds   []doc.Hold        `json:"holds"`
-	Waiting []doc.Erasing     `json:"waiting"` // erasures awaiting two-person approval
+	Outlook []doc.RetentionForecast `json:"outlook"`
+	Holds   []doc.LegalHold         `json:"holds"`
+	Waiting []doc.ErasureRequest    `json:"waiting"` // erasures awaiting two-person approval
 }
 
 // Retention returns the retention settings and status.

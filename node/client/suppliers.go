@@ -42,7 +42,7 @@ func (c *Client) Suppliers(ctx context.Context, text, after string) (doc.Supplie
 	return out, err
 }
 
-// ImportSuppliers uploads a supplier list and returns a preview of the changes, which UseSuppliers then applies.
+// ImportSuppliers uploads a supplier list and returns a preview of the changes, which ActivateSupplierList then applies.
 // name is the list's file name, r its content and size its length in bytes.
 func (c *Client) ImportSuppliers(ctx context.Context, name string, r io.Reader, size int64) (doc.SupplierImport, error) {
 	var out doc.SupplierImport
@@ -50,9 +50,9 @@ func (c *Client) ImportSuppliers(ctx context.Context, name string, r io.Reader, 
 	return out, err
 }
 
-// UseSuppliers makes an uploaded supplier list the active one. The list is either new, from ImportSuppliers, or an
+// ActivateSupplierList makes an uploaded supplier list the active one. The list is either new, from ImportSuppliers, or an
 // earlier list that is to be restored. digest identifies the list, and name is its file name.
-func (c *Client) UseSuppliers(ctx context.Context, digest, name string) error {
+func (c *Client) ActivateSupplierList(ctx context.Context, digest, name string) error {
 	return c.send(ctx, http.MethodPost, "/api/v1/suppliers/use", map[string]string{"digest": digest, "name": name}, nil)
 }
 
@@ -88,9 +88,9 @@ func (c *Client) ResolveDuplicate(ctx context.Context, id doc.ID, decision doc.D
 	return out, err
 }
 
-// AnswerAccount records a reviewer's decision about a bank account on a document that differs from the supplier's
+// ResolveBankAccount records a reviewer's decision about a bank account on a document that differs from the supplier's
 // known accounts.
-func (c *Client) AnswerAccount(ctx context.Context, id doc.ID, decision doc.AccountReply) (doc.Record, error) {
+func (c *Client) ResolveBankAccount(ctx context.Context, id doc.ID, decision doc.AccountResolution) (doc.Record, error) {
 	var out doc.Record
 	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/account", decision, &out)
 	return out, err

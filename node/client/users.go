@@ -34,7 +34,7 @@ func (c *Client) Users(ctx context.Context) ([]User, error) {
 	return out, err
 }
 
-// AddUser adds a user, who then chooses a password through the link from LinkUser.
+// AddUser adds a user, who then chooses a password through the link from CreateUserLink.
 func (c *Client) AddUser(ctx context.Context, name, role string) (User, error) {
 	in := struct {
 		Name string `json:"name"`
@@ -45,8 +45,8 @@ func (c *Client) AddUser(ctx context.Context, name, role string) (User, error) {
 	return out, err
 }
 
-// LinkUser creates the single-use link with which a user chooses a password.
-func (c *Client) LinkUser(ctx context.Context, name string) (UserLink, error) {
+// CreateUserLink creates the single-use link with which a user chooses a password.
+func (c *Client) CreateUserLink(ctx context.Context, name string) (UserLink, error) {
 	var out UserLink
 	err := c.call(ctx, request{method: http.MethodPost, path: prefix + "/users/" + segment(name) + "/link"}, &out)
 	return out, err

@@ -30,8 +30,8 @@ func (c *Client) RemoveWebhook(ctx context.Context, name string) error {
 }
 
 // TestWebhook sends a test message to a webhook.
-func (c *Client) TestWebhook(ctx context.Context, name string) (doc.WebhookTrial, error) {
-	var out doc.WebhookTrial
+func (c *Client) TestWebhook(ctx context.Context, name string) (doc.WebhookTestResult, error) {
+	var out doc.WebhookTestResult
 	err := c.call(ctx, request{method: http.MethodPost, path: webhooksPath + "/" + segment(name) + "/test"}, &out)
 	return out, err
 }

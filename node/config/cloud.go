@@ -17,5 +17,5 @@ func (c Cloud) Key(provider string) string {
 	if key := c.Keys[provider]; key != "" {
 		return key
 	}
-	return os.Getenv(doc.CloudKeyVariable(provider))
+	return os.Getenv(doc.LLMKeyVariable(provider))
 }

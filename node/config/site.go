@@ -4,6 +4,8 @@ import "github.com/recto-edge/recto/node/doc"
 
 // Site describes the organisation's own company. It applies until the companies are set in the UI or with "recto
 // site".
+//
+// The preferred name of this type is [Organisation].
 type Site struct {
 	Name string `toml:"name"`
 	// VAT lists the company's VAT identification numbers.

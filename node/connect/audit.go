@@ -17,7 +17,7 @@ const auditPollInterval = 3 * time.Second
 // NextAuditEvents returns the next audit events to send to the task's external system. They include the events
 // written while that system was unreachable, but none from before it was added. Pass the cursor to AckAuditEvents
 // once the events are delivered. A call within auditPollInterval of the previous one returns nothing.
-func (t *Task) NextAuditEvents(ctx context.Context) ([]doc.Deed, audit.Cursor, error) {
+func (t *Task) NextAuditEvents(ctx context.Context) ([]doc.AuditEvent, audit.Cursor, error) {
 	if t.site.Journal == nil || time.Since(t.lastAuditPoll) < auditPollInterval {
 		return nil, audit.Cursor{}, nil
 	}
@@ -48,8 +48,8 @@ func (t *Task) Backup(ctx context.Context, w io.Writer, after time.Time) error {
 // Name returns the name that the administrator gave the external system that this task serves.
 func (t *Task) Name() string { return t.name }
 
-// People returns the node's user and authentication service.
-func (t *Task) People() *auth.Auth { return t.site.Deliver.Auth }
+// Auth returns the node's user and authentication service.
+func (t *Task) Auth() *auth.Auth { return t.site.Deliver.Auth }
 
 // State returns the replicated state that all nodes share.
 func (t *Task) State() setting.Store { return t.site.State }

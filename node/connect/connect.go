@@ -55,8 +55,8 @@ type Connection interface {
 	Routes() []api.Route // API routes and pages
 	Start()              // called at the Stage of its Kind; does not wait for the remote system
 	Stop()
-	Now(ctx context.Context) []doc.Connection // last known status of each system; contacts none of them
-	Values() map[string]map[string]float64    // metrics by name and system, for the systems that this node serves
+	Statuses(ctx context.Context) []doc.Connection // last known status of each system; contacts none of them
+	Metrics() map[string]map[string]float64        // metrics by name and system, for the systems that this node serves
 }
 
 // Replica is implemented by a Connection that keeps a copy of all documents in an external system, such as
@@ -64,8 +64,8 @@ type Connection interface {
 // refuses.
 type Replica interface {
 	record.Sink
-	// Copied returns the copy's log position and when it was written. If no copy is configured, on is false.
-	Copied(ctx context.Context) (at record.Position, since time.Time, on bool)
+	// CopiedPosition returns the copy's log position and when it was written. If no copy is configured, on is false.
+	CopiedPosition(ctx context.Context) (at record.Position, since time.Time, on bool)
 }
 
 // Follower is implemented by a Connection that needs every revision on every node, not only on the leader.
@@ -131,8 +131,8 @@ type Cluster interface {
 type LocalStore interface {
 	Get(keys ...string) ([][]byte, error) // nil for missing keys
 	Put(notes map[string][]byte) error    // atomic; a nil value deletes the key
-	// After returns, in order, up to limit keys that have the prefix and sort after key.
-	After(prefix, key string, limit int) ([]string, error)
+	// KeysAfter returns, in order, up to limit keys that have the prefix and sort after key.
+	KeysAfter(prefix, key string, limit int) ([]string, error)
 }
 
 // Log is the document log.

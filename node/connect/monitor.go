@@ -169,8 +169,8 @@ func (b *Monitor) All() []doc.Connection {
 	return b.annotate(b.mergeReports())
 }
 
-// Own returns the status of the connections as this node itself observes them, for serving to other nodes.
-func (b *Monitor) Own() []doc.Connection {
+// Local returns the status of the connections as this node itself observes them, for serving to other nodes.
+func (b *Monitor) Local() []doc.Connection {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.annotate(slices.Concat(b.own...))
@@ -198,7 +198,7 @@ func (b *Monitor) Gauges() map[string]map[[2]string]float64 {
 		if _, other := up[key]; !other { // another node may watch a folder with the same name
 			up[key] = 1
 		}
-		if c.Broken() {
+		if c.IsFailing() {
 			up[key] = 0
 		}
 		if c.Waits != nil {

@@ -36,7 +36,7 @@ func (m member) Get(_ context.Context, id, path string, _ int64, into any) error
 	if path != connect.Path {
 		return errors.New("there is nothing")
 	}
-	*into.(*[]doc.Connection) = m.site[id].Own()
+	*into.(*[]doc.Connection) = m.site[id].Local()
 	return nil
 }
 
@@ -83,7 +83,7 @@ func TestBoard_AllMembersSayTheSame(t *testing.T) {
 		for id, b := range s {
 			all := b.All()
 			c := named(all, "postgres/postgres")
-			if len(all) != 4 || !c.Broken() || c.Since == nil || c.Since.Sub(began) > 3*time.Second || c.Since.Before(began.Add(-time.Second)) || c.Waits == nil {
+			if len(all) != 4 || !c.IsFailing() || c.Since == nil || c.Since.Sub(began) > 3*time.Second || c.Since.Before(began.Add(-time.Second)) || c.Waits == nil {
 				t.Errorf("%s: %d connections, %+v", id, len(all), c)
 			}
 			if want := "the disk is full: make room; since " + c.Since.Format("2006-01-02 15:04:05") + " UTC; 3 changes waiting"; c.Text != want {
@@ -133,7 +133,7 @@ func TestBoard_AllMembersSaySinceWhen(t *testing.T) {
 		since.Store(&began)
 		<-time.After(10 * time.Second)
 		a, b := named(s["a"].All(), "webhook/erp"), named(s["b"].All(), "webhook/erp")
-		if !a.Broken() || !a.Since.Equal(*b.Since) || began.Sub(*a.Since) > time.Second {
+		if !a.IsFailing() || !a.Since.Equal(*b.Since) || began.Sub(*a.Since) > time.Second {
 			t.Errorf("it began at %v; one says %v, the other %v", began, a.Since, b.Since)
 		}
 	})

@@ -37,7 +37,7 @@ type Named[S System] struct {
 
 // System is the configuration of one external system, with the operations on it.
 type System interface {
-	At() string                             // display address, never containing a secret
+	DisplayAddress() string                 // display address, never containing a secret
 	Check() error                           // returns Invalid if the settings can never work
 	Test(ctx context.Context) error         // one connection test; the error is shown to the user
 	Run(ctx context.Context, t *Task) error // runs until ctx is done; restarted after an error

@@ -42,7 +42,7 @@ func (s *namedConnection[S]) Routes() []api.Route {
 			return r.JSON(list)
 		}},
 		{Method: "PUT", Path: one, Perm: auth.Maintain, Action: s.Name + ".set", Summary: "Create or update the named " + s.Name + " connection", Body: body, Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
-			return s.setSystem(r.Context(), name, *r.Input().(*S), r.Who().String())
+			return s.setSystem(r.Context(), name, *r.Input().(*S), r.Principal().String())
 		})},
 		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: s.Name + ".remove", Summary: "Delete the named " + s.Name + " connection", Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
 			return s.removeSystem(r.Context(), name)
@@ -63,7 +63,7 @@ func (s *namedConnection[S]) Routes() []api.Route {
 func (s *namedConnection[S]) pageRoutes() []api.Route {
 	at, one := s.pagePath(), s.pagePath()+"/:name"
 	redisplay := func(r *api.Request, form url.Values, errMsg string) error {
-		return s.renderPage(r, ui.Named{Error: errMsg}, form)
+		return s.renderPage(r, ui.SectionPage{Error: errMsg}, form)
 	}
 	pause := func(paused bool) FormHandler {
 		return func(r *api.Request, name string, _ url.Values) (string, error) {
@@ -78,14 +78,14 @@ func (s *namedConnection[S]) pageRoutes() []api.Route {
 		if t.Trouble == "" { // after a failure, keep the input so that it can be corrected
 			form = nil
 		}
-		return "", s.renderPage(r, ui.Named{Tried: name, Trouble: t.Trouble}, form)
+		return "", s.renderPage(r, ui.SectionPage{Tried: name, Trouble: t.Trouble}, form)
 	}
 	return []api.Route{
-		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: func(r *api.Request) error { return s.renderPage(r, ui.Named{}, nil) }},
+		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: func(r *api.Request) error { return s.renderPage(r, ui.SectionPage{}, nil) }},
 		forms.Form{Path: at, Action: s.Name + ".set", Summary: "add a system, or change it", Perm: auth.Maintain, Again: redisplay, Do: func(r *api.Request, form url.Values) (string, error) {
 			setting, err := s.parseSettings(form)
 			if err == nil {
-				err = s.setSystem(r.Context(), form.Get("name"), setting, r.Who().String())
+				err = s.setSystem(r.Context(), form.Get("name"), setting, r.Principal().String())
 			}
 			if err != nil {
 				return "", err
@@ -118,10 +118,10 @@ func (n Named[S]) parseSettings(v url.Values) (S, error) {
 
 // renderPage renders the settings page for this kind of connection with its configured systems. It fills the form
 // with the submitted values, except for secrets.
-func (s *namedConnection[S]) renderPage(r *api.Request, view ui.Named, submitted url.Values) error {
+func (s *namedConnection[S]) renderPage(r *api.Request, view ui.SectionPage, submitted url.Values) error {
 	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.pagePath(), submitted.Get("name")
 	for _, f := range s.Fields {
-		field := ui.NamedField{Name: f.Name, Form: string(f.Form), Example: f.Example}
+		field := ui.SectionField{Name: f.Name, Form: string(f.Form), Example: f.Example}
 		if f.Form != Secret {
 			field.Value = submitted.Get(f.Name)
 		}
@@ -135,7 +135,7 @@ func (s *namedConnection[S]) renderPage(r *api.Request, view ui.Named, submitted
 		e, _, err := s.loadEntry(x.Name)
 		at := ""
 		if err == nil {
-			at = e.Setting.At()
+			at = e.Setting.DisplayAddress()
 		}
 		view.List = append(view.List, s.site.StatusRow(s.Name, x.Name, at, x.Paused))
 	}

@@ -22,7 +22,7 @@ const (
 // status supplies the connections and their current state.
 func OverviewRoute(status func() []doc.Connection) api.Route {
 	return api.Route{Method: "GET", Path: Base, Perm: auth.Maintain, Page: true, Summary: "other systems, and how it stands with each", Handle: func(r *api.Request) error {
-		view := ui.Destinations{Frame: r.Frame(Menu), Of: map[string][]ui.Connection{}}
+		view := ui.ConnectionList{Frame: r.Frame(Menu), Of: map[string][]ui.Connection{}}
 		for _, c := range status() {
 			view.Of[c.Kind] = append(view.Of[c.Kind], api.ConnectionView(c))
 			view.Stopped = view.Stopped || c.Kind == doc.KindModel && c.State == doc.ConnectionPaused
@@ -109,12 +109,12 @@ func Engines(all []doc.Connection) (out []api.Engine) {
 		switch {
 		case c.Kind == doc.KindFolder || c.Kind == doc.KindModel:
 			continue
-		case c.Broken() || c.Cause != nil:
+		case c.IsFailing() || c.Cause != nil:
 			state = "behind" // degraded, but the node still counts as ready
 		case c.State == doc.ConnectionStarting:
 			state = "starting"
 		}
-		out = append(out, api.Engine{Name: c.Part(), State: state, Detail: c.Text})
+		out = append(out, api.Engine{Name: c.DisplayName(), State: state, Detail: c.Text})
 	}
 	return out
 }

@@ -58,7 +58,7 @@ func CountReviewBacklog(index interface {
 func (t *Task) Problems() []Problem {
 	var out []Problem
 	for _, c := range t.site.How() {
-		if !c.Broken() || c.Kind == t.kind && c.Name == t.name {
+		if !c.IsFailing() || c.Kind == t.kind && c.Name == t.name {
 			continue
 		}
 		x := Problem{ID: c.ID(), Kind: c.Kind, Text: c.Text}

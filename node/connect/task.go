@@ -97,7 +97,7 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 		if !errors.Is(err, errLogReset) {
 			t.recordFailure(ctx, err)
 		}
-		background.Pause(ctx, backoff)
+		background.Sleep(ctx, backoff)
 	}
 }
 
@@ -242,9 +242,9 @@ func (t *Task) MarkHealthy(ctx context.Context) {
 	t.saveCheckpoint(ctx, true)
 }
 
-// Degraded shows cause as the external system's current problem, while the task keeps running. Heartbeat and
+// MarkDegraded shows cause as the external system's current problem, while the task keeps running. Heartbeat and
 // MarkHealthy clear the problem.
-func (t *Task) Degraded(ctx context.Context, cause *doc.Cause) {
+func (t *Task) MarkDegraded(ctx context.Context, cause *doc.Cause) {
 	if t.progress.Cause == nil || t.progress.Cause.Error() != cause.Error() {
 		t.recordFailure(ctx, cause)
 	}
@@ -271,9 +271,9 @@ func (t *Task) saveCheckpoint(ctx context.Context, force bool) {
 	t.dirty = false
 }
 
-// Now returns the last known status of each configured external system, without contacting any. It implements
+// Statuses returns the last known status of each configured external system, without contacting any. It implements
 // Connection.
-func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
+func (s *namedConnection[S]) Statuses(ctx context.Context) []doc.Connection {
 	var out []doc.Connection
 	for _, name := range s.systems(s.site).Keys("") {
 		c := doc.Connection{Kind: s.Name, Name: name, State: doc.ConnectionOK}
@@ -284,7 +284,7 @@ func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 			continue
 		}
 		p := s.site.loadCheckpoint(s.Name, name, e.Made, e.From)
-		c.At, c.Cause = e.Setting.At(), p.Cause
+		c.At, c.Cause = e.Setting.DisplayAddress(), p.Cause
 		switch {
 		case e.Paused:
 			c.State, c.Cause = doc.ConnectionPaused, nil
@@ -301,9 +301,9 @@ func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 	return out
 }
 
-// Values returns the metrics of the configured external systems, by metric name and system name. Only the leader
+// Metrics returns the metrics of the configured external systems, by metric name and system name. Only the leader
 // reports values. It implements Connection.
-func (s *namedConnection[S]) Values() map[string]map[string]float64 {
+func (s *namedConnection[S]) Metrics() map[string]map[string]float64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	_, done, isLeader := s.site.OnDuty(ctx)
@@ -312,7 +312,7 @@ func (s *namedConnection[S]) Values() map[string]map[string]float64 {
 	if !isLeader {
 		return out
 	}
-	for _, c := range s.Now(ctx) {
+	for _, c := range s.Statuses(ctx) {
 		if out["behind"][c.Name] = 0; c.Waits != nil {
 			out["behind"][c.Name] = float64(c.Waits.Count)
 		}

@@ -10,16 +10,16 @@ import (
 	"time"
 )
 
-// Needs reports whether an unverified value in the named field prevents a document of this type from being
+// RequiresVerified reports whether an unverified value in the named field prevents a document of this type from being
 // approved automatically. That is true for the fields listed in t.Needed, or for all fields if t.Needed is empty.
-func (t Type) Needs(field string) bool {
+func (t Type) RequiresVerified(field string) bool {
 	return len(t.Needed) == 0 || slices.Contains(t.Needed, field)
 }
 
-// Wants reports whether a document of this type needs review when the field s was not found in it. That is always
+// RequiresPresent reports whether a document of this type needs review when the field s was not found in it. That is always
 // so if s.Required is set. It is also so for a field listed in t.Needed, the fields checked for automatic
 // approval, unless s.Optional is set.
-func (t Type) Wants(s FieldSpec) bool {
+func (t Type) RequiresPresent(s FieldSpec) bool {
 	return s.Required || !s.Optional && slices.Contains(t.Needed, s.Name)
 }
 
@@ -27,14 +27,14 @@ func (t Type) Wants(s FieldSpec) bool {
 // needed if a field required for automatic approval is missing or unverified, or if the document has no values at
 // all. labels holds the values that a reviewer has entered, by field name; those fields need no further review.
 func (t Type) Open(fs []Field, labels map[string]string) bool {
-	return len(t.OpenFields(fs, labels)) > 0
+	return len(t.ReviewReasons(fs, labels)) > 0
 }
 
-// OpenFields returns the reasons why a document of this type needs human review. fs holds its extracted fields.
+// ReviewReasons returns the reasons why a document of this type needs human review. fs holds its extracted fields.
 // There is one reason for each field that is required for automatic approval but is missing or unverified. labels
 // holds the values that a reviewer has entered, by field name; those fields are skipped. A document with no values
 // at all gets one general reason.
-func (t Type) OpenFields(fs []Field, labels map[string]string) []ReviewReason {
+func (t Type) ReviewReasons(fs []Field, labels map[string]string) []ReviewReason {
 	var reasons []ReviewReason
 	for _, s := range t.Fields {
 		if _, ok := labels[s.Name]; ok {
@@ -47,9 +47,9 @@ func (t Type) OpenFields(fs []Field, labels map[string]string) []ReviewReason {
 			}
 		}
 		switch {
-		case unverified && t.Needs(s.Name):
+		case unverified && t.RequiresVerified(s.Name):
 			reasons = append(reasons, ReviewReason{Code: ReasonUnverifiedField, Field: s.Name})
-		case !found && t.Wants(s):
+		case !found && t.RequiresPresent(s):
 			reasons = append(reasons, ReviewReason{Code: ReasonMissingField, Field: s.Name})
 		}
 	}
@@ -117,16 +117,18 @@ func columnSum(rows [][]Field, column string) (string, bool) {
 }
 
 // Look is one person's approval of a document under two-person approval.
+//
+// The preferred name of this type is [Approval].
 type Look struct {
 	By     string    `json:"by"`
 	At     time.Time `json:"at"`
 	Values string    `json:"values"` // digest of the approved values; a change voids the approval
 }
 
-// ByTwo reports whether a document needs approval by two people. r is its extraction result. That is the case if
+// NeedsTwoApprovals reports whether a document needs approval by two people. r is its extraction result. That is the case if
 // its total is at least the type's threshold amount, t.TwoFrom, or if the total is unknown. It returns false if
 // the type has no threshold.
-func (t Type) ByTwo(r Result) bool {
+func (t Type) NeedsTwoApprovals(r Result) bool {
 	threshold, ok := new(big.Rat).SetString(t.TwoFrom)
 	if t.TwoFrom == "" || !ok {
 		return false
@@ -135,11 +137,11 @@ func (t Type) ByTwo(r Result) bool {
 	return !ok || amount.Abs(amount).Cmp(threshold) >= 0 // a missing amount could be of any size
 }
 
-// Looked records this revision as an approval if it is a person's review, and returns how many people have
+// RecordApproval records this revision as an approval if it is a person's review, and returns how many people have
 // approved the current values.
 //
 // Deprecated: Use CountApprovals, which does not take every correction for an approval.
-func (r *Record) Looked() int {
+func (r *Record) RecordApproval() int {
 	return r.CountApprovals(r.Review != nil && r.Review.By == r.By && r.Review.At.Equal(r.UpdatedAt))
 }
 
@@ -148,20 +150,20 @@ func (r *Record) Looked() int {
 // this revision, that person's approval is added.
 func (r *Record) CountApprovals(approve bool) int {
 	values := r.Result.valuesDigest()
-	r.Looks = slices.DeleteFunc(slices.Clone(r.Looks), func(l Look) bool { return l.Values != values })
-	if approve && r.ByPerson() && !r.ApprovedBy(r.By) {
-		r.Looks = append(r.Looks, Look{By: r.By, At: r.UpdatedAt, Values: values})
+	r.Looks = slices.DeleteFunc(slices.Clone(r.Looks), func(l Approval) bool { return l.Values != values })
+	if approve && r.IsByPerson() && !r.ApprovedBy(r.By) {
+		r.Looks = append(r.Looks, Approval{By: r.By, At: r.UpdatedAt, Values: values})
 	}
 	return len(r.Looks)
 }
 
 // ApprovedBy reports whether a user has given one of the document's two approvals.
 func (r Record) ApprovedBy(user string) bool {
-	return slices.ContainsFunc(r.Looks, func(l Look) bool { return l.By == user })
+	return slices.ContainsFunc(r.Looks, func(l Approval) bool { return l.By == user })
 }
 
-// ByPerson reports whether a signed-in person made this revision, rather than an API key or the node.
-func (r Record) ByPerson() bool { return strings.HasPrefix(r.By, "user:") }
+// IsByPerson reports whether a signed-in person made this revision, rather than an API key or the node.
+func (r Record) IsByPerson() bool { return strings.HasPrefix(r.By, "user:") }
 
 // valuesDigest returns a short hash of the result's type and field values, ignoring confidence.
 func (r *Result) valuesDigest() string {

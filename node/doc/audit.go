@@ -7,6 +7,8 @@ import (
 )
 
 // Deed is an audit event: an action that a user or API key performed or attempted.
+//
+// The preferred name of this type is [AuditEvent].
 type Deed struct {
 	At       time.Time `json:"at"`
 	By       string    `json:"by"`     // the actor, in the format of Record.By
@@ -22,9 +24,9 @@ type Deed struct {
 // maxAuditedResults is the number of document IDs listed in the audit event of a search.
 const maxAuditedResults = 10
 
-// FoundDetail summarises the search results in list for the audit log. The text holds the number of matches, a
+// SearchAuditDetail summarises the search results in list for the audit log. The text holds the number of matches, a
 // colon and the IDs of the first few documents. It is stored in the Detail field of the search's audit event.
-func FoundDetail(list List) string {
+func SearchAuditDetail(list List) string {
 	out := strconv.Itoa(list.Matched)
 	for i, d := range list.Documents[:min(len(list.Documents), maxAuditedResults)] {
 		if i == 0 {
@@ -36,6 +38,8 @@ func FoundDetail(list List) string {
 }
 
 // DeedQuery is a filter for audit events, which are returned newest first.
+//
+// The preferred name of this type is [AuditQuery].
 type DeedQuery struct {
 	Name     string // the actor's name; empty for any
 	Document ID
@@ -46,13 +50,15 @@ type DeedQuery struct {
 }
 
 // Matches reports whether an audit event passes the filter q.
-func (q DeedQuery) Matches(event Deed) bool {
+func (q DeedQuery) Matches(event AuditEvent) bool {
 	hasActionPrefix := len(event.Action) > len(q.Action) && event.Action[:len(q.Action)] == q.Action && event.Action[len(q.Action)] == '.'
 	return (q.Name == "" || q.Name == event.Name) && (q.Document == "" || q.Document == event.Document || strings.Contains(event.Detail, string(q.Document))) && (q.About == "" || q.About == event.About) && (q.Action == "" || q.Action == event.Action || hasActionPrefix) &&
 		!event.At.Before(q.From) && (q.To.IsZero() || event.At.Before(q.To))
 }
 
 // JournalCheck is the result of verifying the integrity of the audit log.
+//
+// The preferred name of this type is [AuditLogCheck].
 type JournalCheck struct {
 	// Members is the number of nodes whose entries were verified.
 	Members int `json:"members"`

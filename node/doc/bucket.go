@@ -53,6 +53,8 @@ type BucketSetting struct {
 
 // Ability is the result of testing whether an object storage server supports one operation, such as writing
 // results to a bucket.
+//
+// The preferred name of this type is [BucketCapability].
 type Ability struct {
 	Name string `json:"name"`
 	OK   bool   `json:"ok"`
@@ -61,10 +63,12 @@ type Ability struct {
 }
 
 // BucketTrial is the result of a connection test of a bucket.
+//
+// The preferred name of this type is [BucketTestResult].
 type BucketTrial struct {
-	Name      string        `json:"name"`
-	Setting   BucketSetting `json:"setting"` // without its secret
-	Abilities []Ability     `json:"abilities"`
+	Name      string             `json:"name"`
+	Setting   BucketSetting      `json:"setting"` // without its secret
+	Abilities []BucketCapability `json:"abilities"`
 }
 
 // BucketEvents is the result of setting up a bucket's event notifications for new objects.
@@ -89,6 +93,8 @@ func (a Arrival) Bucket() string {
 }
 
 // Unread is a bucket object that could not be imported.
+//
+// The preferred name of this type is [FailedImport].
 type Unread struct {
 	Key string    `json:"key"`
 	Why string    `json:"why"`
@@ -100,16 +106,16 @@ const ResultsWait = "results wait: "
 
 // Bucket is the configuration and import status of a source bucket.
 type Bucket struct {
-	Name     string        `json:"name"`
-	Setting  BucketSetting `json:"setting"`          // without its secret
-	Away     string        `json:"away,omitempty"`   // why the bucket is unusable, and what to do
-	Notes    []string      `json:"notes,omitempty"`  // features that are inactive, and why
-	Objects  int           `json:"objects"`          // importable objects in the last listing
-	Waiting  int           `json:"waiting"`          // how many of the importable objects are not yet imported
-	Stuck    int           `json:"stuck"`            // how many of the waiting objects could not be read recently
-	Refused  int           `json:"refused"`          // how many of the importable objects were permanently rejected
-	Unread   []Unread      `json:"unread,omitempty"` // the first few objects that were not imported
-	ListedAt *time.Time    `json:"listed_at,omitempty"`
+	Name     string         `json:"name"`
+	Setting  BucketSetting  `json:"setting"`          // without its secret
+	Away     string         `json:"away,omitempty"`   // why the bucket is unusable, and what to do
+	Notes    []string       `json:"notes,omitempty"`  // features that are inactive, and why
+	Objects  int            `json:"objects"`          // importable objects in the last listing
+	Waiting  int            `json:"waiting"`          // how many of the importable objects are not yet imported
+	Stuck    int            `json:"stuck"`            // how many of the waiting objects could not be read recently
+	Refused  int            `json:"refused"`          // how many of the importable objects were permanently rejected
+	Unread   []FailedImport `json:"unread,omitempty"` // the first few objects that were not imported
+	ListedAt *time.Time     `json:"listed_at,omitempty"`
 }
 
 // String returns a short summary of the bucket's status.

@@ -6,25 +6,27 @@ import (
 )
 
 // CloudForm is a disclosure level: how much of a document may be sent to an external LLM provider.
+//
+// The preferred name of this type is [DisclosureLevel].
 type CloudForm string
 
 // The disclosure levels.
 const (
-	CloudNever CloudForm = "never"
-	CloudText  CloudForm = "text" // lines around unverified values
-	CloudCrop  CloudForm = "crop" // also an image of those lines
+	CloudNever DisclosureLevel = "never"
+	CloudText  DisclosureLevel = "text" // lines around unverified values
+	CloudCrop  DisclosureLevel = "crop" // also an image of those lines
 	// CloudMasked allows all lines, with anything that may be a name or an identifying number redacted.
-	CloudMasked CloudForm = "masked"
-	CloudPage   CloudForm = "page" // also whole pages
+	CloudMasked DisclosureLevel = "masked"
+	CloudPage   DisclosureLevel = "page" // also whole pages
 )
 
 // CloudForms lists all disclosure levels, the most restrictive first.
-var CloudForms = []CloudForm{CloudNever, CloudText, CloudMasked, CloudCrop, CloudPage}
+var CloudForms = []DisclosureLevel{CloudNever, CloudText, CloudMasked, CloudCrop, CloudPage}
 
 // Within reports whether the disclosure level f is allowed when limit is the highest level permitted. A disclosure
 // level states how much of a document may be sent to an LLM provider, such as a few lines or whole pages. Within
 // returns false if either level is unknown.
-func (f CloudForm) Within(limit CloudForm) bool {
+func (f CloudForm) Within(limit DisclosureLevel) bool {
 	if !slices.Contains(CloudForms, f) || !slices.Contains(CloudForms, limit) {
 		return false
 	}
@@ -45,20 +47,22 @@ const (
 // Provider describes an LLM and its endpoint. It holds no API key: keys come from the configuration or the
 // environment, and only the egress gate adds them to requests.
 type Provider struct {
-	Name      string       `json:"name"`
-	Kind      ProviderKind `json:"kind"`
-	URL       string       `json:"url"` // base URL, such as https://api.openai.com/v1
-	Model     string       `json:"model"`
-	On        bool         `json:"on"`            // enabled
-	LAN       bool         `json:"lan,omitempty"` // on premises: tried first; refused if its address is public
-	Abilities Abilities    `json:"abilities"`
-	Prices    *Prices      `json:"prices,omitempty"`    // nil means unknown and blocks requests; free on the LAN
-	Pictures  *PictureRule `json:"pictures,omitempty"`  // nil means unknown and blocks images; free on the LAN
-	Ends      string       `json:"ends,omitempty"`      // date on which the provider retires the model: 2027-01-14
-	Successor string       `json:"successor,omitempty"` // replacement model named by the provider
+	Name      string            `json:"name"`
+	Kind      ProviderKind      `json:"kind"`
+	URL       string            `json:"url"` // base URL, such as https://api.openai.com/v1
+	Model     string            `json:"model"`
+	On        bool              `json:"on"`            // enabled
+	LAN       bool              `json:"lan,omitempty"` // on premises: tried first; refused if its address is public
+	Abilities ModelCapabilities `json:"abilities"`
+	Prices    *Prices           `json:"prices,omitempty"`    // nil means unknown and blocks requests; free on the LAN
+	Pictures  *ImageTokenRule   `json:"pictures,omitempty"`  // nil means unknown and blocks images; free on the LAN
+	Ends      string            `json:"ends,omitempty"`      // date on which the provider retires the model: 2027-01-14
+	Successor string            `json:"successor,omitempty"` // replacement model named by the provider
 }
 
 // Abilities lists the features that a model supports, so that building a request does not depend on model names.
+//
+// The preferred name of this type is [ModelCapabilities].
 type Abilities struct {
 	// Pictures is true if the model accepts images as input.
 	Pictures  bool `json:"pictures,omitempty"`
@@ -80,6 +84,8 @@ type Prices struct {
 
 // PictureRule describes how many tokens an LLM provider charges for an image. The image is first scaled down to
 // the limits Fit and Short, and then divided into square tiles. A partial tile counts as a full one.
+//
+// The preferred name of this type is [ImageTokenRule].
 type PictureRule struct {
 	// Base is the fixed number of tokens per image.
 	Base int `json:"base"`
@@ -94,24 +100,28 @@ type PictureRule struct {
 // CloudRule limits how much of a document may be sent to an external LLM provider to extract a field. Type, Field
 // and Source select where the rule applies; an empty value matches everything. Allow is the highest disclosure
 // level permitted, such as a few lines of text or whole pages.
+//
+// The preferred name of this type is [EgressRule].
 type CloudRule struct {
-	Type   string    `json:"type,omitempty"`   // document type
-	Field  string    `json:"field,omitempty"`  // field name
-	Source string    `json:"source,omitempty"` // channel that the document came through: http, folder, cli …
-	Allow  CloudForm `json:"allow"`
+	Type   string          `json:"type,omitempty"`   // document type
+	Field  string          `json:"field,omitempty"`  // field name
+	Source string          `json:"source,omitempty"` // channel that the document came through: http, folder, cli …
+	Allow  DisclosureLevel `json:"allow"`
 }
 
 // CloudPolicy defines which data may be sent to external LLM providers. Without a rule, nothing may be sent. The
 // policy does not apply to providers on the LAN.
+//
+// The preferred name of this type is [EgressPolicy].
 type CloudPolicy struct {
-	Rules []CloudRule `json:"rules,omitempty"`
+	Rules []EgressRule `json:"rules,omitempty"`
 }
 
-// Allows returns how much of a document may be sent to an external LLM provider to extract the named field. source
+// MaxDisclosure returns how much of a document may be sent to an external LLM provider to extract the named field. source
 // is the channel that the document came through, such as http or folder. The strictest matching rule wins, so
 // "never" overrides all others. An unknown level counts as "never".
-func (p CloudPolicy) Allows(docType, field, source string) CloudForm {
-	allowed := CloudForm("")
+func (p CloudPolicy) MaxDisclosure(docType, field, source string) DisclosureLevel {
+	allowed := DisclosureLevel("")
 	for _, r := range p.Rules {
 		hit := (r.Type == "" || r.Type == docType) && (r.Field == "" || r.Field == field) && (r.Source == "" || r.Source == source)
 		switch {
@@ -128,6 +138,8 @@ func (p CloudPolicy) Allows(docType, field, source string) CloudForm {
 }
 
 // CloudCap is a cluster-wide spending limit for LLM requests. Every limit that matches a request applies.
+//
+// The preferred name of this type is [SpendingLimit].
 type CloudCap struct {
 	Per    string `json:"per"`              // CapDay or CapMonth, in UTC
 	Type   string `json:"type,omitempty"`   // document type; empty: any
@@ -142,10 +154,14 @@ const (
 )
 
 // CloudCaps is the list of spending limits. External providers are not used unless one limit covers all requests.
-type CloudCaps []CloudCap
+//
+// The preferred name of this type is [SpendingLimits].
+type CloudCaps []SpendingLimit
 
 // CloudWait defers the LLM requests of matching documents to a daily time window. An empty Type, Source or
 // Priority matches everything. Times are local, such as 20:00.
+//
+// The preferred name of this type is [DeferralRule].
 type CloudWait struct {
 	Type     string   `json:"type,omitempty"`     // document type
 	Source   string   `json:"source,omitempty"`   // channel that the document came through
@@ -155,18 +171,20 @@ type CloudWait struct {
 }
 
 // CloudSettings holds all LLM settings that an administrator can change.
+//
+// The preferred name of this type is [LLMSettings].
 type CloudSettings struct {
-	Providers      []Provider  `json:"providers,omitempty"` // tried in this order, LAN providers first
-	Trying         []Provider  `json:"trying,omitempty"`    // changes awaiting approval; the same name in Providers is used until then
-	Before         []Provider  `json:"before,omitempty"`    // Providers before the last approval, for rollback
-	Policy         CloudPolicy `json:"policy"`
-	Caps           CloudCaps   `json:"caps,omitempty"`
-	Wait           []CloudWait `json:"wait,omitempty"`
-	Currency       string      `json:"currency"`         // ISO 4217, for all prices and limits
-	TeachPerVendor int         `json:"teach_per_vendor"` // reviewed documents per vendor required before an LLM completes any without review
-	KeepBodiesDays int         `json:"keep_bodies_days"` // retention of request bodies
-	Proxy          string      `json:"proxy,omitempty"`  // for external providers: http://proxy.example:3128; environment variables are ignored
-	Revision       uint64      `json:"revision"`         // incremented on every change
+	Providers      []Provider     `json:"providers,omitempty"` // tried in this order, LAN providers first
+	Trying         []Provider     `json:"trying,omitempty"`    // changes awaiting approval; the same name in Providers is used until then
+	Before         []Provider     `json:"before,omitempty"`    // Providers before the last approval, for rollback
+	Policy         EgressPolicy   `json:"policy"`
+	Caps           SpendingLimits `json:"caps,omitempty"`
+	Wait           []DeferralRule `json:"wait,omitempty"`
+	Currency       string         `json:"currency"`         // ISO 4217, for all prices and limits
+	TeachPerVendor int            `json:"teach_per_vendor"` // reviewed documents per vendor required before an LLM completes any without review
+	KeepBodiesDays int            `json:"keep_bodies_days"` // retention of request bodies
+	Proxy          string         `json:"proxy,omitempty"`  // for external providers: http://proxy.example:3128; environment variables are ignored
+	Revision       uint64         `json:"revision"`         // incremented on every change
 }
 
 // Provider returns the provider with the given name and reports whether it exists.
@@ -208,6 +226,8 @@ type Cost struct {
 // reserves budget, logs the request durably and adds the API key. If Send fails, there is nothing to clean up.
 // Otherwise the caller must read and close the body, and call the returned function once with the outcome. That
 // function returns the cost.
+//
+// The preferred name of this type is [EgressRequest].
 type Sending struct {
 	Document ID       `json:"document,omitempty"`
 	Type     string   `json:"type,omitempty"`   // document type
@@ -218,15 +238,17 @@ type Sending struct {
 	Model    string   `json:"model"`
 	Prompt   int      `json:"prompt"` // prompt revision
 	// Form is how much of the document the request discloses.
-	Form     CloudForm      `json:"form"`
-	Redacted map[string]int `json:"redacted,omitempty"` // number of identifiers that were redacted, keyed by kind of identifier
-	Most     Cost           `json:"most"`               // maximum cost; leave empty, the gate computes it from the body
-	Attempt  int            `json:"attempt"`            // 1 for the first
-	Trial    bool           `json:"trial,omitempty"`    // an evaluation on a reviewed document; the model need not be enabled
-	Batch    bool           `json:"batch,omitempty"`    // sent in a batch file and processed asynchronously
+	Form     DisclosureLevel `json:"form"`
+	Redacted map[string]int  `json:"redacted,omitempty"` // number of identifiers that were redacted, keyed by kind of identifier
+	Most     Cost            `json:"most"`               // maximum cost; leave empty, the gate computes it from the body
+	Attempt  int             `json:"attempt"`            // 1 for the first
+	Trial    bool            `json:"trial,omitempty"`    // an evaluation on a reviewed document; the model need not be enabled
+	Batch    bool            `json:"batch,omitempty"`    // sent in a batch file and processed asynchronously
 }
 
 // SendingOutcome is the result of an outbound LLM request.
+//
+// The preferred name of this type is [EgressOutcome].
 type SendingOutcome struct {
 	Status       int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	Finish       string `json:"finish,omitempty"` // the model's finish reason

@@ -5,13 +5,15 @@ import (
 	"time"
 )
 
-// CloudKeyVariable returns the name of the environment variable that holds a provider's API key.
-func CloudKeyVariable(provider string) string {
+// LLMKeyVariable returns the name of the environment variable that holds a provider's API key.
+func LLMKeyVariable(provider string) string {
 	return "RECTO_CLOUD_KEY_" + strings.ToUpper(strings.NewReplacer("-", "_", ".", "_").Replace(provider))
 }
 
 // CapUse shows how much of an LLM spending limit has been used. Drawn is the amount that the cluster's nodes have
 // reserved. It includes everything spent, plus a small allowance that is not yet spent.
+//
+// The preferred name of this type is [SpendingLimitUsage].
 type CapUse struct {
 	CloudCap
 	Drawn int64 `json:"drawn"`
@@ -19,15 +21,17 @@ type CapUse struct {
 }
 
 // CloudStatus is the status of LLM use: settings, spending, evaluations and the health of each model.
+//
+// The preferred name of this type is [LLMStatus].
 type CloudStatus struct {
-	Settings CloudSettings   `json:"settings"`
-	Stopped  *CloudStop      `json:"stopped,omitempty"`
-	Caps     []CapUse        `json:"caps"`
-	Spent    CloudSpent      `json:"spent"`
-	Keys     map[string]bool `json:"keys"` // by provider: whether an API key is set
-	Warnings []string        `json:"warnings,omitempty"`
-	Presets  []Provider      `json:"presets"`
-	Trials   []ModelTrial    `json:"trials,omitempty"` // the latest evaluation of each model
+	Settings LLMSettings          `json:"settings"`
+	Stopped  *EmergencyStop       `json:"stopped,omitempty"`
+	Caps     []SpendingLimitUsage `json:"caps"`
+	Spent    LLMSpending          `json:"spent"`
+	Keys     map[string]bool      `json:"keys"` // by provider: whether an API key is set
+	Warnings []string             `json:"warnings,omitempty"`
+	Presets  []Provider           `json:"presets"`
+	Trials   []Evaluation         `json:"trials,omitempty"` // the latest evaluation of each model
 
 	Models     []Connection `json:"models"`               // health of each enabled model
 	Unanswered int          `json:"unanswered,omitempty"` // unreviewed documents that got no response during a model outage
@@ -35,6 +39,8 @@ type CloudStatus struct {
 
 // ModelProof summarises how accurate an LLM has been on one document type, as measured by human reviews. It also
 // states whether the LLM's values can be accepted without review.
+//
+// The preferred name of this type is [ModelValidation].
 type ModelProof struct {
 	Provider string  `json:"provider"`
 	Type     string  `json:"type"`
@@ -49,28 +55,38 @@ type ModelProof struct {
 }
 
 // AskedAgain is the number of documents whose LLM requests are being retried.
+//
+// The preferred name of this type is [LLMRetryResult].
 type AskedAgain struct {
 	Documents int `json:"documents"`
 }
 
 // CloudSpent is an upper bound on LLM spending today and this month, in millionths of the configured currency.
+//
+// The preferred name of this type is [LLMSpending].
 type CloudSpent struct {
 	Today int64 `json:"today"`
 	Month int64 `json:"month"`
 }
 
 // CloudKey is the request body that sets a provider's API key.
+//
+// The preferred name of this type is [LLMKey].
 type CloudKey struct {
 	Key string `json:"key"` // empty removes the key
 }
 
 // CloudStop records who triggered the emergency stop of all outbound LLM requests, and when.
+//
+// The preferred name of this type is [EmergencyStop].
 type CloudStop struct {
 	By string    `json:"by"`
 	At time.Time `json:"at"`
 }
 
 // CloudTrial is the result of a provider connection test, which uses a request unrelated to any document.
+//
+// The preferred name of this type is [LLMTestResult].
 type CloudTrial struct {
 	Provider string `json:"provider"`
 	Answer   string `json:"answer"` // the model's raw response, truncated
@@ -81,16 +97,18 @@ type CloudTrial struct {
 	TookMS int  `json:"took_ms"`
 	// Pages is the result of testing an on-premises model with several pages of text. It is empty if that test was
 	// not run.
-	Pages LongTrial `json:"pages,omitempty"`
+	Pages LongContextResult `json:"pages,omitempty"`
 }
 
 // LongTrial is the outcome of testing an LLM with a prompt of several pages. The values include "right" (correct
 // response), "cut" (the context window is too small) and "slow" (the response took too long).
+//
+// The preferred name of this type is [LongContextResult].
 type LongTrial string
 
 // The results of a long-prompt test.
 const (
-	LongTrialRight LongTrial = "right"
-	LongTrialCut   LongTrial = "cut"  // the start was lost: the context window is too small
-	LongTrialSlow  LongTrial = "slow" // slower than a document's timeout
+	LongTrialRight LongContextResult = "right"
+	LongTrialCut   LongContextResult = "cut"  // the start was lost: the context window is too small
+	LongTrialSlow  LongContextResult = "slow" // slower than a document's timeout
 )

@@ -95,14 +95,14 @@ func (b Backlog) String() string {
 	}
 }
 
-// Broken reports whether the connection is failing or has been disabled after failures.
-func (c Connection) Broken() bool {
+// IsFailing reports whether the connection is failing or has been disabled after failures.
+func (c Connection) IsFailing() bool {
 	return c.State == ConnectionTrouble || c.State == ConnectionOff
 }
 
-// Part returns the connection's display name on the node's status page. The name consists of the connection's kind
+// DisplayName returns the connection's display name on the node's status page. The name consists of the connection's kind
 // and name, such as "webhook erp". For Postgres it is the kind alone.
-func (c Connection) Part() string {
+func (c Connection) DisplayName() string {
 	if c.Kind == KindPostgres {
 		return c.Kind
 	}
@@ -128,7 +128,7 @@ func (c Connection) String() string {
 	default:
 		parts = append(parts, string(c.State))
 	}
-	if c.Broken() && c.Since != nil {
+	if c.IsFailing() && c.Since != nil {
 		parts = append(parts, "since "+c.Since.UTC().Format("2006-01-02 15:04:05 UTC"))
 	}
 	if c.Waits != nil {
@@ -160,14 +160,14 @@ func (l Listen) Validate() error {
 			return Errorf(Invalid, "station.%s: %q is not host:port", server.name, server.at)
 		}
 	}
-	if from, _ := l.Passive(); from == 0 && l.PassivePorts != "" {
+	if from, _ := l.PassivePortRange(); from == 0 && l.PassivePorts != "" {
 		return Errorf(Invalid, "station.passive_ports: %q is not a range of ports: use the form 2122-2171", l.PassivePorts)
 	}
 	return nil
 }
 
-// Passive returns the first and last port of PassivePorts, or zeros if the range is empty or invalid.
-func (l Listen) Passive() (from, to int) {
+// PassivePortRange returns the first and last port of PassivePorts, or zeros if the range is empty or invalid.
+func (l Listen) PassivePortRange() (from, to int) {
 	first, last, _ := strings.Cut(l.PassivePorts, "-")
 	from, err1 := strconv.Atoi(strings.TrimSpace(first))
 	to, err2 := strconv.Atoi(strings.TrimSpace(last))

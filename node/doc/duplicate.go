@@ -7,76 +7,88 @@ import (
 )
 
 // TwinAnswer is a reviewer's decision on a suspected duplicate.
+//
+// The preferred name of this type is [DuplicateDecision].
 type TwinAnswer string
 
 // The decisions on a suspected duplicate.
 const (
 	// TwinSame confirms the duplicate: this document is not booked.
-	TwinSame TwinAnswer = "same"
+	TwinSame DuplicateDecision = "same"
 	// TwinCorrection means that this document replaces the other one, which is no longer booked.
-	TwinCorrection TwinAnswer = "correction"
+	TwinCorrection DuplicateDecision = "correction"
 	// TwinAnother means that the documents are distinct and both are booked.
-	TwinAnother TwinAnswer = "another"
+	TwinAnother DuplicateDecision = "another"
 	// TwinBeside is set automatically when a reminder, statement or proof of payment is filed with the invoice
 	// that it refers to.
-	TwinBeside TwinAnswer = "beside"
+	TwinBeside DuplicateDecision = "beside"
 
 	// The remaining decisions apply to a reminder for an invoice that was never received.
 	//
 	// TwinBook books the reminder as the invoice.
 
 	// TwinBook says that the reminder is booked as the invoice.
-	TwinBook TwinAnswer = "book"
+	TwinBook DuplicateDecision = "book"
 	// TwinFile files the reminder without further action.
-	TwinFile TwinAnswer = "file"
+	TwinFile DuplicateDecision = "file"
 	// TwinMissing rejects the reminder; the invoice is to be requested from the sender.
-	TwinMissing TwinAnswer = "missing"
+	TwinMissing DuplicateDecision = "missing"
 )
 
 // Twin is a suspected duplicate of a document, with the reviewer's decision.
+//
+// The preferred name of this type is [Duplicate].
 type Twin struct {
-	ID     ID         `json:"id,omitempty"`     // empty for a reminder whose invoice was never received
-	Signs  []string   `json:"signs"`            // attributes that the two documents share: number, seller, day (date) or sum (total)
-	Answer TwinAnswer `json:"answer,omitempty"` // empty until decided
-	By     string     `json:"by,omitempty"`
-	At     *time.Time `json:"at,omitempty"`
+	ID     ID                `json:"id,omitempty"`     // empty for a reminder whose invoice was never received
+	Signs  []string          `json:"signs"`            // attributes that the two documents share: number, seller, day (date) or sum (total)
+	Answer DuplicateDecision `json:"answer,omitempty"` // empty until decided
+	By     string            `json:"by,omitempty"`
+	At     *time.Time        `json:"at,omitempty"`
 }
 
 // TwinSaid is the request body with a reviewer's decision on a suspected duplicate.
+//
+// The preferred name of this type is [DuplicateResolution].
 type TwinSaid struct {
-	Revision uint64     `json:"revision,omitempty"` // revision that was reviewed; 0 for the latest
-	Once     string     `json:"once,omitempty"`     // idempotency key
-	Of       ID         `json:"of,omitempty"`       // the other document; defaults to the suspected one
-	Answer   TwinAnswer `json:"answer"`             // same, correction or another; for a payment reminder whose invoice was never received: book, file or missing
+	Revision uint64            `json:"revision,omitempty"` // revision that was reviewed; 0 for the latest
+	Once     string            `json:"once,omitempty"`     // idempotency key
+	Of       ID                `json:"of,omitempty"`       // the other document; defaults to the suspected one
+	Answer   DuplicateDecision `json:"answer"`             // same, correction or another; for a payment reminder whose invoice was never received: book, file or missing
 }
 
 // AccountReply is the request body with a reviewer's decision on a bank account that is not on file for the
 // supplier.
+//
+// The preferred name of this type is [AccountResolution].
 type AccountReply struct {
-	Revision uint64        `json:"revision,omitempty"`
-	Once     string        `json:"once,omitempty"`
-	Answer   AccountAnswer `json:"answer"`          // right (the account is correct), once (accept it this time only) or fraud
-	Asked    string        `json:"asked,omitempty"` // who at the supplier confirmed it
+	Revision uint64          `json:"revision,omitempty"`
+	Once     string          `json:"once,omitempty"`
+	Answer   AccountDecision `json:"answer"`          // right (the account is correct), once (accept it this time only) or fraud
+	Asked    string          `json:"asked,omitempty"` // who at the supplier confirmed it
 }
 
 // AccountAnswer is a reviewer's decision on a bank account that is not on file for the supplier.
+//
+// The preferred name of this type is [AccountDecision].
 type AccountAnswer string
 
 // The decisions on an unknown bank account.
 const (
-	AccountRight AccountAnswer = "right" // confirmed with the supplier; trusted from now on
-	AccountOnce  AccountAnswer = "once"  // accepted for this document only
-	AccountFraud AccountAnswer = "fraud" // the document is rejected
+	AccountRight AccountDecision = "right" // confirmed with the supplier; trusted from now on
+	AccountOnce  AccountDecision = "once"  // accepted for this document only
+	AccountFraud AccountDecision = "fraud" // the document is rejected
 )
 
 // AccountSaid records a reviewer's decision about an unknown bank account. The account is printed on a document
 // but is not on file for the supplier.
+//
+// The preferred name of this type is [AccountDecisionRecord].
 type AccountSaid struct {
-	Account string        `json:"account"`
-	Answer  AccountAnswer `json:"answer"`
-	Asked   string        `json:"asked,omitempty"` // who at the supplier confirmed it
-	By      string        `json:"by"`
-	At      time.Time     `json:"at"`
+	Account string          `json:"account"`
+	Answer  AccountDecision `json:"answer"`
+	Asked   string          `json:"asked,omitempty"` // who at the supplier confirmed it
+	By      string          `json:"by"`
+	At      time.Time       `json:"at"`
 }
 
 // The built-in document types that bookkeeping treats specially.
@@ -88,8 +100,8 @@ const (
 	TypeNotice = "notice"
 )
 
-// Doubled reports whether the document has a suspected duplicate that has not been decided yet.
-func (r Record) Doubled() bool {
+// HasUnresolvedDuplicate reports whether the document has a suspected duplicate that has not been decided yet.
+func (r Record) HasUnresolvedDuplicate() bool {
 	for _, t := range r.Twins {
 		if t.Answer == "" {
 			return true
@@ -116,9 +128,9 @@ func NumberKey(number string) string {
 	return strings.TrimLeft(b.String(), "0")
 }
 
-// SumKey returns a key for finding duplicate invoices, made of the issue date and the absolute total, such as
+// DateTotalKey returns a key for finding duplicate invoices, made of the issue date and the absolute total, such as
 // "2026-01-31 119.00". It returns "" if either is missing or the total is zero.
-func (f Facts) SumKey() string {
+func (f Facts) DateTotalKey() string {
 	cents, ok := Cents(f.Gross)
 	if !ok || cents == 0 || f.Issued == "" {
 		return ""
@@ -128,6 +140,8 @@ func (f Facts) SumKey() string {
 
 // AccountQuestion holds the details shown to a reviewer who must verify a bank account. The account is printed on
 // an invoice, but is not on file as a valid account of the supplier.
+//
+// The preferred name of this type is [AccountVerification].
 type AccountQuestion struct {
 	Supplier string `json:"supplier"`
 	Account  string `json:"account"`           // as printed on the document

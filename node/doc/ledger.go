@@ -10,6 +10,8 @@ import (
 // LedgerEntry is an entry in the egress log, the hash-chained record of outbound LLM requests. Each node numbers
 // its entries without gaps. An entry records either a request, before its first byte is sent, or the outcome of an
 // earlier request.
+//
+// The preferred name of this type is [EgressLogRecord].
 type LedgerEntry struct {
 	// Member is the node that wrote the entry.
 	Member string    `json:"member"`
@@ -18,15 +20,17 @@ type LedgerEntry struct {
 	At     time.Time `json:"at"`
 
 	// Sent describes the request. It is nil in an entry that records an outcome.
-	Sent *Sent `json:"sent,omitempty"`
+	Sent *SentRequest `json:"sent,omitempty"`
 
-	Of      uint64          `json:"of,omitempty"` // in an outcome entry, the Number of the request's entry
-	Outcome *SendingOutcome `json:"outcome,omitempty"`
+	Of      uint64         `json:"of,omitempty"` // in an outcome entry, the Number of the request's entry
+	Outcome *EgressOutcome `json:"outcome,omitempty"`
 }
 
 // Sent is the log record of a request that was sent to an LLM provider. It holds the request's purpose and
 // destination, and the hash and size of its body. Only requests that passed the policy check (the egress gate) are
 // sent.
+//
+// The preferred name of this type is [SentRequest].
 type Sent struct {
 	Sending
 	To         string `json:"to"`          // host and port
@@ -36,19 +40,21 @@ type Sent struct {
 }
 
 // Departure is an outbound LLM request from the egress log, combined with its outcome.
+//
+// The preferred name of this type is [EgressEntry].
 type Departure struct {
 	ID string    `json:"id"` // MEMBER-NUMBER
 	At time.Time `json:"at"`
 	Sent
-	Outcome *SendingOutcome `json:"outcome,omitempty"` // nil if in flight or the node died; charged at the maximum
+	Outcome *EgressOutcome `json:"outcome,omitempty"` // nil if in flight or the node died; charged at the maximum
 }
 
-// DepartureID returns the ID of an entry in the log of outbound LLM requests, in the form NODE-NUMBER.
-func DepartureID(node string, number uint64) string { return fmt.Sprintf("%s-%d", node, number) }
+// EgressEntryID returns the ID of an entry in the log of outbound LLM requests, in the form NODE-NUMBER.
+func EgressEntryID(node string, number uint64) string { return fmt.Sprintf("%s-%d", node, number) }
 
-// ParseDeparture splits the ID of a logged LLM request, in the form NODE-NUMBER, into node and entry number. ok is
+// ParseEgressEntryID splits the ID of a logged LLM request, in the form NODE-NUMBER, into node and entry number. ok is
 // false if id is malformed.
-func ParseDeparture(id string) (node string, number uint64, ok bool) {
+func ParseEgressEntryID(id string) (node string, number uint64, ok bool) {
 	i := strings.LastIndexByte(id, '-')
 	if i <= 0 {
 		return "", 0, false
@@ -59,6 +65,8 @@ func ParseDeparture(id string) (node string, number uint64, ok bool) {
 
 // LedgerCheck is the result of verifying the integrity of the egress log, the hash-chained record of outbound LLM
 // requests.
+//
+// The preferred name of this type is [EgressLogCheck].
 type LedgerCheck struct {
 	Entries int `json:"entries"`
 	// Members is the number of nodes whose logs were checked.
@@ -86,6 +94,8 @@ type PreviewBody struct {
 }
 
 // DepartureBody is a logged LLM request together with its body.
+//
+// The preferred name of this type is [EgressEntryBody].
 type DepartureBody struct {
 	Departure
 	Body []byte `json:"body,omitempty"` // empty if expired or if the document was erased

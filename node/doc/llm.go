@@ -1,9 +1,11 @@
 package doc
 
 // ModelQuestion is an LLM request about one document.
+//
+// The preferred name of this type is [LLMRequest].
 type ModelQuestion struct {
 	// Sending describes the request for the policy check and the log of outbound requests.
-	Sending  Sending
+	Sending  EgressRequest
 	System   string   // system prompt: instructions independent of the document
 	User     string   // user prompt: the task and the document's lines
 	Schema   []byte   // strict JSON schema of the response
@@ -12,6 +14,8 @@ type ModelQuestion struct {
 }
 
 // ModelAnswer is an LLM response and its cost.
+//
+// The preferred name of this type is [LLMResponse].
 type ModelAnswer struct {
 	Text string `json:"text"`
 	Cost Cost   `json:"cost"`
@@ -20,6 +24,8 @@ type ModelAnswer struct {
 
 // Asked is a value that an LLM returned for a field. The value has been verified to appear on the page at the
 // position that the LLM named. It is not necessarily the field's current value.
+//
+// The preferred name of this type is [LLMValue].
 type Asked struct {
 	Field string  `json:"field"`
 	Model string  `json:"model"` // model name and prompt revision: gpt-6-luna/prompt@1
@@ -30,14 +36,18 @@ type Asked struct {
 }
 
 // AskedShare counts the documents that were sent to an LLM, by document type and week.
+//
+// The preferred name of this type is [LLMUsage].
 type AskedShare struct {
-	Weeks []string    `json:"weeks"`         // the Monday of each week, oldest first
-	Types []AskedType `json:"types"`         // only types with LLM requests
-	Cut   bool        `json:"cut,omitempty"` // truncated: too many documents to count
+	Weeks []string       `json:"weeks"`         // the Monday of each week, oldest first
+	Types []LLMTypeUsage `json:"types"`         // only types with LLM requests
+	Cut   bool           `json:"cut,omitempty"` // truncated: too many documents to count
 }
 
 // AskedType holds the weekly counts for one document type: documents processed (Read), and how many of them were
 // sent to an LLM (Asked).
+//
+// The preferred name of this type is [LLMTypeUsage].
 type AskedType struct {
 	Type  string `json:"type"`
 	Read  []int  `json:"read"`
@@ -45,6 +55,8 @@ type AskedType struct {
 }
 
 // Guess is an LLM's classification of a document whose type is uncertain.
+//
+// The preferred name of this type is [TypeSuggestion].
 type Guess struct {
 	Type  string `json:"type,omitempty"`  // a configured type; empty if none fits
 	About string `json:"about,omitempty"` // description for a new type: "Payslip: Employee, Month, Net pay"
@@ -52,6 +64,8 @@ type Guess struct {
 }
 
 // Said is a reviewer's feedback on a field: the extracted value and the correct one.
+//
+// The preferred name of this type is [FieldFeedback].
 type Said struct {
 	Vendor string
 	Read   string // empty if nothing was extracted
@@ -63,10 +77,10 @@ const CheckModelAgrees = "model-agrees"
 
 // BatchLine is one LLM request in a batch file, which the provider processes asynchronously.
 type BatchLine struct {
-	Sending Sending `json:"sending"`
-	Key     string  `json:"key"`               // key under which the response is stored
-	Member  string  `json:"member"`            // node whose egress log has the entry
-	Number  uint64  `json:"number"`            // number of that entry; 0 if not sent
-	Refused string  `json:"refused,omitempty"` // why it was not sent
-	Body    []byte  `json:"-"`                 // chat completion request
+	Sending EgressRequest `json:"sending"`
+	Key     string        `json:"key"`               // key under which the response is stored
+	Member  string        `json:"member"`            // node whose egress log has the entry
+	Number  uint64        `json:"number"`            // number of that entry; 0 if not sent
+	Refused string        `json:"refused,omitempty"` // why it was not sent
+	Body    []byte        `json:"-"`                 // chat completion request
 }

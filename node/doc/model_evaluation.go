@@ -3,25 +3,29 @@ package doc
 import "time"
 
 // ModelTrial is an evaluation of an LLM on already reviewed documents, run before the model is enabled.
+//
+// The preferred name of this type is [Evaluation].
 type ModelTrial struct {
-	Provider  string       `json:"provider"`
-	Model     string       `json:"model"`  // model name and prompt revision, as in Asked.Model
-	Tried     string       `json:"tried"`  // digest of the evaluated settings
-	Member    string       `json:"member"` // node that runs the evaluation
-	By        string       `json:"by"`
-	At        time.Time    `json:"at"`        // when the evaluation started
-	Seen      time.Time    `json:"seen"`      // time of the last progress
-	Ended     bool         `json:"ended"`     // all requests were made, or Error is set
-	Documents int          `json:"documents"` // documents to evaluate
-	Asked     int          `json:"asked"`     // documents evaluated so far
-	Most      int64        `json:"most"`      // maximum cost, in millionths of the currency
-	Cost      Cost         `json:"cost"`
-	Fields    []TrialField `json:"fields,omitempty"`
-	Error     string       `json:"error,omitempty"`
-	Approved  bool         `json:"approved,omitempty"`
+	Provider  string            `json:"provider"`
+	Model     string            `json:"model"`  // model name and prompt revision, as in Asked.Model
+	Tried     string            `json:"tried"`  // digest of the evaluated settings
+	Member    string            `json:"member"` // node that runs the evaluation
+	By        string            `json:"by"`
+	At        time.Time         `json:"at"`        // when the evaluation started
+	Seen      time.Time         `json:"seen"`      // time of the last progress
+	Ended     bool              `json:"ended"`     // all requests were made, or Error is set
+	Documents int               `json:"documents"` // documents to evaluate
+	Asked     int               `json:"asked"`     // documents evaluated so far
+	Most      int64             `json:"most"`      // maximum cost, in millionths of the currency
+	Cost      Cost              `json:"cost"`
+	Fields    []EvaluationField `json:"fields,omitempty"`
+	Error     string            `json:"error,omitempty"`
+	Approved  bool              `json:"approved,omitempty"`
 }
 
 // TrialField holds a model's results for one field across all documents of an evaluation.
+//
+// The preferred name of this type is [EvaluationField].
 type TrialField struct {
 	Type     string `json:"type"`
 	Field    string `json:"field"`
@@ -33,6 +37,8 @@ type TrialField struct {
 }
 
 // TrialPlan is the estimated size and cost of an LLM evaluation.
+//
+// The preferred name of this type is [EvaluationPlan].
 type TrialPlan struct {
 	Provider  string `json:"provider"`
 	Model     string `json:"model"`
@@ -44,6 +50,8 @@ type TrialPlan struct {
 }
 
 // TrialWish holds the options of an LLM evaluation.
+//
+// The preferred name of this type is [EvaluationOptions].
 type TrialWish struct {
 	Documents int `json:"documents,omitempty"` // maximum; 0 means 50
 }

@@ -31,9 +31,9 @@ var questionPrefixes = []string{"no document type fits this document", "the docu
 // rescanSuffix ends every warning that requests a new scan.
 const rescanSuffix = "scan the page again"
 
-// Asking returns the phrases that mark an extraction warning as requiring a reviewer's action. Warnings without
+// ActionRequiredPhrases returns the phrases that mark an extraction warning as requiring a reviewer's action. Warnings without
 // such a phrase are only informational. A test checks the phrases against the warnings that extraction produces.
-func Asking() []string { return slices.Concat(actionPhrases, questionPrefixes) }
+func ActionRequiredPhrases() []string { return slices.Concat(actionPhrases, questionPrefixes) }
 
 // Notices returns the extraction warnings of r for display. Each Notice states whether the reviewer must act on
 // the warning.
@@ -47,8 +47,8 @@ func (r Result) Notices() []Notice {
 	return out
 }
 
-// TypeInDoubt reports whether extraction was uncertain about the document's type.
-func (r Result) TypeInDoubt() bool {
+// IsTypeUncertain reports whether extraction was uncertain about the document's type.
+func (r Result) IsTypeUncertain() bool {
 	return slices.ContainsFunc(r.Warnings, func(w string) bool { return hasAnyPrefix(w, questionPrefixes[:2]) })
 }
 
@@ -56,7 +56,7 @@ func (r Result) TypeInDoubt() bool {
 // assigned to the document. The classification must be uncertain. In addition, either t is the catch-all type, or
 // an LLM saw the whole document and found no matching type.
 func (r Result) NoTypeFits(t Type) bool {
-	return r.TypeInDoubt() && (t.OpenKeys || r.Guess != nil && r.Guess.Type == "")
+	return r.IsTypeUncertain() && (t.OpenKeys || r.Guess != nil && r.Guess.Type == "")
 }
 
 func hasAnyPrefix(s string, prefixes []string) bool {

@@ -26,7 +26,7 @@ type Postgres struct {
 	CopiedAt *time.Time `json:"copied_at,omitempty"` // time of the last write
 	Refused  int        `json:"refused,omitempty"`   // documents that the database rejects
 
-	Reconciled *Reconciled `json:"reconciled,omitempty"` // this node's last reconciliation, without List
+	Reconciled *ReconcileResult `json:"reconciled,omitempty"` // this node's last reconciliation, without List
 }
 
 // ReconcileSetting holds the options for reconciling the Postgres copy with Recto's documents.
@@ -36,6 +36,8 @@ type ReconcileSetting struct {
 }
 
 // Reconciled is the result of comparing the Postgres copy with Recto's documents, value by value.
+//
+// The preferred name of this type is [ReconcileResult].
 type Reconciled struct {
 	ReconcileSetting
 	At        time.Time    `json:"at"` // start time
@@ -53,27 +55,29 @@ const MostDifferences = 10000
 
 // Difference describes a document whose Postgres copy differed from Recto's record.
 type Difference struct {
-	Document ID            `json:"document"`
-	Why      DifferenceWhy `json:"why"`
-	Tables   []string      `json:"tables,omitempty"` // in which rows differed
-	Repaired bool          `json:"repaired,omitempty"`
-	Error    string        `json:"error,omitempty"` // why it could not be repaired
+	Document ID             `json:"document"`
+	Why      DifferenceKind `json:"why"`
+	Tables   []string       `json:"tables,omitempty"` // in which rows differed
+	Repaired bool           `json:"repaired,omitempty"`
+	Error    string         `json:"error,omitempty"` // why it could not be repaired
 }
 
 // DifferenceWhy is the way in which a document's Postgres copy differed.
+//
+// The preferred name of this type is [DifferenceKind].
 type DifferenceWhy string
 
 // The kinds of difference.
 const (
-	CopyMissing DifferenceWhy = "missing" // not in the database
-	CopyOlder   DifferenceWhy = "older"   // the database had an earlier revision
-	CopyNewer   DifferenceWhy = "newer"   // the database had a later revision: Recto's log was restored
-	CopyChanged DifferenceWhy = "changed" // same revision, but values edited in the database
-	CopyUnknown DifferenceWhy = "unknown" // Recto has no such document
+	CopyMissing DifferenceKind = "missing" // not in the database
+	CopyOlder   DifferenceKind = "older"   // the database had an earlier revision
+	CopyNewer   DifferenceKind = "newer"   // the database had a later revision: Recto's log was restored
+	CopyChanged DifferenceKind = "changed" // same revision, but values edited in the database
+	CopyUnknown DifferenceKind = "unknown" // Recto has no such document
 )
 
-// Alike reports whether the reconciliation finished without error and repaired all differences, if there were any.
-func (r Reconciled) Alike() bool {
+// IsInSync reports whether the reconciliation finished without error and repaired all differences, if there were any.
+func (r Reconciled) IsInSync() bool {
 	return r.Error == "" && !r.Running && r.Different == r.Repaired
 }
 

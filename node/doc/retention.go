@@ -3,14 +3,18 @@ package doc
 import "time"
 
 // Keeping is the retention policy: the minimum time that documents are kept, by type.
+//
+// The preferred name of this type is [Retention].
 type Keeping struct {
-	Rules []KeepRule `json:"rules"`
+	Rules []RetentionRule `json:"rules"`
 	// Two requires two-person approval for erasing a document.
 	Two bool `json:"two,omitempty"`
 }
 
 // KeepRule is the retention period of one document type. Years are counted from the end of the year in which a
 // document arrived.
+//
+// The preferred name of this type is [RetentionRule].
 type KeepRule struct {
 	Type  string `json:"type"` // "*" for all types without their own rule
 	Years int    `json:"years"`
@@ -18,6 +22,8 @@ type KeepRule struct {
 }
 
 // Hold is a legal hold, which prevents a document from being erased regardless of its retention period.
+//
+// The preferred name of this type is [LegalHold].
 type Hold struct {
 	Document ID        `json:"document"`
 	Reason   string    `json:"reason"`
@@ -26,6 +32,8 @@ type Hold struct {
 }
 
 // Erasing is an erasure request that awaits a second person's approval.
+//
+// The preferred name of this type is [ErasureRequest].
 type Erasing struct {
 	Document ID        `json:"document"`
 	Name     string    `json:"name"` // of the document
@@ -34,6 +42,8 @@ type Erasing struct {
 }
 
 // KeepOutlook is the forecast for a retention rule: how many documents have expired and how many will expire next.
+//
+// The preferred name of this type is [RetentionForecast].
 type KeepOutlook struct {
 	KeepRule
 	Over     int       `json:"over"`               // documents whose retention period has ended
@@ -43,6 +53,8 @@ type KeepOutlook struct {
 }
 
 // Erased is the tombstone of an erased document, kept as proof of the erasure.
+//
+// The preferred name of this type is [Tombstone].
 type Erased struct {
 	Document   ID        `json:"document"`
 	SHA256     string    `json:"sha256"`

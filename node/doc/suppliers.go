@@ -3,6 +3,8 @@ package doc
 import "time"
 
 // SupplierLine is the summary of a supplier shown in lists.
+//
+// The preferred name of this type is [SupplierSummary].
 type SupplierLine struct {
 	ID       string         `json:"id"`
 	Number   string         `json:"number,omitempty"` // in the ERP system; empty if learned from documents
@@ -54,8 +56,8 @@ type SupplierAccount struct {
 
 // SupplierPage is one page of the list of suppliers.
 type SupplierPage struct {
-	Suppliers []SupplierLine `json:"suppliers"`
-	Next      string         `json:"next,omitempty"` // cursor of the next page; empty at the end
+	Suppliers []SupplierSummary `json:"suppliers"`
+	Next      string            `json:"next,omitempty"` // cursor of the next page; empty at the end
 	// Matched is the number of suppliers that match the search.
 	Matched  int            `json:"matched"`
 	Total    int            `json:"total"`
@@ -109,9 +111,9 @@ type SupplierImport struct {
 	Accounts []AccountChange  `json:"accounts"` // known suppliers whose accounts differ
 	Columns  []ImportedColumn `json:"columns"`
 	// First holds the first few suppliers of the list, as a sample.
-	First []SupplierLine `json:"first"`
-	Left  map[string]int `json:"left,omitempty"` // number of skipped rows, keyed by the reason for skipping
-	Notes []ImportNote   `json:"notes"`          // skipped or suspicious data, supplier values first
+	First []SupplierSummary `json:"first"`
+	Left  map[string]int    `json:"left,omitempty"` // number of skipped rows, keyed by the reason for skipping
+	Notes []ImportNote      `json:"notes"`          // skipped or suspicious data, supplier values first
 	// Used is true if this list is in use.
 	Used bool `json:"used"`
 	// Conflicts lists the finished invoices that contradict the suppliers once this list is used.

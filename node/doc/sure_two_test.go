@@ -13,11 +13,11 @@ func TestTwoPeople(t *testing.T) {
 		return Result{Type: "invoice", Fields: []Field{{Name: "seller_name", Value: "Apex"}, {Name: "gross_total", Value: total}}}
 	}
 	for total, want := range map[string]bool{"4999.99": false, "5000.00": true, "-5000.00": true, "": true} {
-		if got := typ.ByTwo(of(total)); got != want {
+		if got := typ.NeedsTwoApprovals(of(total)); got != want {
 			t.Errorf("%q: %v", total, got)
 		}
 	}
-	if (Type{}).ByTwo(of("1000000.00")) {
+	if (Type{}).NeedsTwoApprovals(of("1000000.00")) {
 		t.Error("nobody asked for it")
 	}
 	r := Record{}
@@ -33,7 +33,7 @@ func TestTwoPeople(t *testing.T) {
 		if step.by != "worker" {
 			r.Review = &Review{By: r.By, At: r.UpdatedAt}
 		}
-		if got := r.Looked(); got != step.want {
+		if got := r.RecordApproval(); got != step.want {
 			t.Errorf("step %d, %s at %s: %d people, want %d", i, step.by, step.total, got, step.want)
 		}
 	}

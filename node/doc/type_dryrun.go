@@ -25,22 +25,26 @@ const (
 
 // TypeTrial is the result of a dry run of a new or changed document type on existing documents. Nothing is stored.
 // Same, Better, Worse and Different count the documents by how their extraction changed.
+//
+// The preferred name of this type is [TypeDryRun].
 type TypeTrial struct {
-	Documents int             `json:"documents"` // documents tested
-	Of        int             `json:"of"`        // documents available
-	Same      int             `json:"same"`
-	Better    int             `json:"better"`
-	Worse     int             `json:"worse"`
-	Different int             `json:"different"`
-	Changed   []TriedDocument `json:"changed"` // the worst first
+	Documents int              `json:"documents"` // documents tested
+	Of        int              `json:"of"`        // documents available
+	Same      int              `json:"same"`
+	Better    int              `json:"better"`
+	Worse     int              `json:"worse"`
+	Different int              `json:"different"`
+	Changed   []DryRunDocument `json:"changed"` // the worst first
 	// Read holds the full extraction for a few documents, examples first. A value that was found has the verdict
 	// "same", or "better" if it is accepted; a missing required value has "worse".
-	Read    []TriedDocument `json:"read,omitempty"`
-	Through *TypeThrough    `json:"through,omitempty"` // effect on the number of documents processed without review; nil for a new type
+	Read    []DryRunDocument  `json:"read,omitempty"`
+	Through *AutomationImpact `json:"through,omitempty"` // effect on the number of documents processed without review; nil for a new type
 }
 
 // TypeThrough shows how a change to a document type affects automation. It counts the recent documents that would
 // be processed without review, before and after the change.
+//
+// The preferred name of this type is [AutomationImpact].
 type TypeThrough struct {
 	Documents int `json:"documents"` // recent documents, at most 500
 	Before    int `json:"before"`    // with the current type
@@ -48,14 +52,18 @@ type TypeThrough struct {
 }
 
 // TriedDocument is one document's result in a dry run of a document type.
+//
+// The preferred name of this type is [DryRunDocument].
 type TriedDocument struct {
-	ID      ID           `json:"id"`
-	Name    string       `json:"name"`
-	Verdict Verdict      `json:"verdict"`
-	Fields  []TriedField `json:"fields"` // fields that differ
+	ID      ID            `json:"id"`
+	Name    string        `json:"name"`
+	Verdict Verdict       `json:"verdict"`
+	Fields  []DryRunField `json:"fields"` // fields that differ
 }
 
 // TriedField is a field's value before and after a change to the document type.
+//
+// The preferred name of this type is [DryRunField].
 type TriedField struct {
 	Name    string  `json:"name"`
 	Before  string  `json:"before"` // empty if there was no value

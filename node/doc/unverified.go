@@ -5,10 +5,10 @@ import (
 	"slices"
 )
 
-// InDoubt returns, in field order, the names of the unverified values: those neither accepted automatically nor
+// UnverifiedFields returns, in field order, the names of the unverified values: those neither accepted automatically nor
 // confirmed by a person. A table cell is named with its zero-based row, as in items[2].unit_price. If a table
 // itself is listed, it may have missing or spurious rows.
-func (r Result) InDoubt() []string {
+func (r Result) UnverifiedFields() []string {
 	out, named, rows := []string{}, map[string]bool{}, map[string]int{}
 	for _, f := range r.Fields {
 		if f.isUnverified() && !named[f.Name] { // a repeated field is named once
@@ -26,8 +26,8 @@ func (r Result) InDoubt() []string {
 	return out
 }
 
-// Sure returns a copy of the result without unverified values. An unverified table is omitted entirely.
-func (r Result) Sure() Result {
+// WithoutUnverified returns a copy of the result without unverified values. An unverified table is omitted entirely.
+func (r Result) WithoutUnverified() Result {
 	r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), Field.isUnverified)
 	for i, f := range r.Fields {
 		rows := make([][]Field, len(f.Rows))

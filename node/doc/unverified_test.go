@@ -25,14 +25,14 @@ func TestResult_InDoubt(t *testing.T) {
 		}}}, []string{"items[1].unit_price"}},
 		"a table that may lack rows": {[]doc.Field{{Name: "items", Type: doc.Table, Rows: [][]doc.Field{{cell("amount", "9.00", false)}}}}, []string{"items", "items[0].amount"}},
 	} {
-		if got := (doc.Result{Fields: c.fields}).InDoubt(); !slices.Equal(got, c.want) {
+		if got := (doc.Result{Fields: c.fields}).UnverifiedFields(); !slices.Equal(got, c.want) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 		whole := doc.Result{Fields: c.fields}
-		if left := whole.Sure().InDoubt(); len(left) != 0 {
+		if left := whole.WithoutUnverified().UnverifiedFields(); len(left) != 0 {
 			t.Errorf("%s: %q is left of what is in doubt", name, left)
 		}
-		if got := whole.InDoubt(); !slices.Equal(got, c.want) {
+		if got := whole.UnverifiedFields(); !slices.Equal(got, c.want) {
 			t.Errorf("%s: the whole result was changed: %q", name, got)
 		}
 	}

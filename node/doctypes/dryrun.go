@@ -16,7 +16,7 @@ type Documents interface {
 
 // Reader extracts a document's fields using a type definition that need not be stored.
 type Reader interface {
-	AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
+	ExtractWithType(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
 }
 
 // DryRunner tests a new or changed document type on existing documents before the type is saved.
@@ -26,7 +26,7 @@ type DryRunner struct {
 	Reader    Reader
 	// Through counts how many recent documents of a stored type would be processed straight through under draft.
 	// It may be nil.
-	Through func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error)
+	Through func(ctx context.Context, draft doc.Type) (doc.AutomationImpact, error)
 	// Drafts completes a described type from an example document. It may be nil.
 	Drafts func(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
 	// Again reprocesses the waiting documents that may be of a stored type, other than those in except, and
@@ -34,10 +34,10 @@ type DryRunner struct {
 	Again func(ctx context.Context, typeName, user string, except ...doc.ID) (int, error)
 }
 
-// ReadAgain reprocesses waiting documents after the document type typeName has been saved. It selects the
+// Reprocess reprocesses waiting documents after the document type typeName has been saved. It selects the
 // documents that may be of that type, and skips the IDs in except. user is the person who requested the
-// reprocessing. ReadAgain returns the number of documents reprocessed.
-func (t DryRunner) ReadAgain(ctx context.Context, typeName, user string, except ...doc.ID) (int, error) {
+// reprocessing. Reprocess returns the number of documents reprocessed.
+func (t DryRunner) Reprocess(ctx context.Context, typeName, user string, except ...doc.ID) (int, error) {
 	if t.Again == nil {
 		return 0, nil
 	}
@@ -56,13 +56,13 @@ func (t DryRunner) Draft(ctx context.Context, described doc.Type, example doc.ID
 // MaxTried is the maximum number of documents in a dry run.
 const MaxTried = 50
 
-// Try tests an unsaved document type, draft, on recent documents. It extracts each document with both the stored
+// DryRun tests an unsaved document type, draft, on recent documents. It extracts each document with both the stored
 // definition and draft, and compares the results. If ctx ends, Try returns the results so far.
 //
 // A new type has no documents yet. It is tested on documents of similarType, or of any type if similarType is
 // empty. If examples are given for a new type, Try only extracts values and compares nothing.
-func (t DryRunner) Try(ctx context.Context, draft doc.Type, similarType string, examples ...doc.ID) (doc.TypeTrial, error) {
-	out := doc.TypeTrial{Changed: []doc.TriedDocument{}}
+func (t DryRunner) DryRun(ctx context.Context, draft doc.Type, similarType string, examples ...doc.ID) (doc.TypeDryRun, error) {
+	out := doc.TypeDryRun{Changed: []doc.DryRunDocument{}}
 	if err := draft.Validate(); err != nil {
 		return out, err
 	}
@@ -114,7 +114,7 @@ func (t DryRunner) Try(ctx context.Context, draft doc.Type, similarType string, 
 		}
 		out.Changed = append(out.Changed, tried)
 	}
-	slices.SortStableFunc(out.Changed, func(a, b doc.TriedDocument) int { return cmp.Compare(verdictRank(a.Verdict), verdictRank(b.Verdict)) })
+	slices.SortStableFunc(out.Changed, func(a, b doc.DryRunDocument) int { return cmp.Compare(verdictRank(a.Verdict), verdictRank(b.Verdict)) })
 	return out, nil
 }
 
@@ -125,19 +125,19 @@ func verdictRank(v doc.Verdict) int {
 
 // compareDocument extracts one document with the current and the draft definition of a type and returns the
 // differences. It returns false if the document has no result or was split into parts.
-func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, current, draft doc.Type) (doc.TriedDocument, bool, error) {
-	out := doc.TriedDocument{ID: row.ID, Name: cmp.Or(row.Headline, row.Name), Verdict: doc.SameAsBefore}
+func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, current, draft doc.Type) (doc.DryRunDocument, bool, error) {
+	out := doc.DryRunDocument{ID: row.ID, Name: cmp.Or(row.Headline, row.Name), Verdict: doc.SameAsBefore}
 	r, err := t.Documents.Get(ctx, row.ID)
 	if err != nil || r.Result == nil || len(r.Children) > 0 {
 		return out, false, err
 	}
 	before := doc.Result{}
 	if len(current.Fields) > 0 {
-		if before, err = t.Reader.AnswerAs(ctx, r, current); err != nil {
+		if before, err = t.Reader.ExtractWithType(ctx, r, current); err != nil {
 			return out, false, err
 		}
 	}
-	after, err := t.Reader.AnswerAs(ctx, r, draft)
+	after, err := t.Reader.ExtractWithType(ctx, r, draft)
 	if err != nil {
 		return out, false, err
 	}
@@ -156,8 +156,8 @@ func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, current
 
 // diffFields returns the fields whose value or acceptance differs between two extraction results, each rated
 // better, worse or different. labels holds the reviewer's correct values by field name. Tables are skipped.
-func diffFields(before, after doc.Result, labels map[string]string) []doc.TriedField {
-	var out []doc.TriedField
+func diffFields(before, after doc.Result, labels map[string]string) []doc.DryRunField {
+	var out []doc.DryRunField
 	seen := map[string]bool{}
 	for _, f := range slices.Concat(after.Fields, before.Fields) {
 		if seen[f.Name] || f.Type == doc.Table {
@@ -169,7 +169,7 @@ func diffFields(before, after doc.Result, labels map[string]string) []doc.TriedF
 		if oldValue == newValue && acceptedBefore == acceptedNow {
 			continue
 		}
-		d := doc.TriedField{Name: f.Name, Before: oldValue, Now: newValue}
+		d := doc.DryRunField{Name: f.Name, Before: oldValue, Now: newValue}
 		if label, ok := labels[f.Name]; ok {
 			d.Label = &label
 		}
@@ -184,7 +184,7 @@ func diffFields(before, after doc.Result, labels map[string]string) []doc.TriedF
 // that matches the reviewer's value is better. Failing that, a value that was accepted automatically is better,
 // unless it is known to be wrong. acceptedBefore and acceptedNow state whether the old and the new value were
 // accepted automatically.
-func verdictFor(field doc.TriedField, acceptedBefore, acceptedNow bool) doc.Verdict {
+func verdictFor(field doc.DryRunField, acceptedBefore, acceptedNow bool) doc.Verdict {
 	if field.Label != nil {
 		switch correctNow, correctBefore := field.Now == *field.Label, field.Before == *field.Label; {
 		case correctNow && !correctBefore:

@@ -58,8 +58,8 @@ func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, e
 	return out, nil
 }
 
-// PutBack reverts a type to the version in its history that has the given digest.
-func (c *Catalogue) PutBack(ctx context.Context, name, digest, user string) error {
+// Revert reverts a type to the version in its history that has the given digest.
+func (c *Catalogue) Revert(ctx context.Context, name, digest, user string) error {
 	all, err := c.Changes(ctx, name)
 	if err != nil {
 		return err

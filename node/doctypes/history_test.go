@@ -25,13 +25,13 @@ func TestATypeCanBePutBack(t *testing.T) {
 	if err != nil || len(changes) != 2 || changes[0].By != "user:carla" || changes[0].Type.Title != "Parking permit" || changes[1].At.IsZero() {
 		t.Fatalf("changes %+v, %v", changes, err)
 	}
-	if err := c.PutBack(t.Context(), "permit", changes[1].Digest, "user:anna"); err != nil {
+	if err := c.Revert(t.Context(), "permit", changes[1].Digest, "user:anna"); err != nil {
 		t.Fatal(err)
 	}
 	if now, err := c.Get(t.Context(), "permit"); err != nil || now.Title != "Permit" {
 		t.Errorf("put back: %+v, %v", now, err)
 	}
-	if err := c.PutBack(t.Context(), "permit", "sha256:none", "user:anna"); doc.CodeOf(err) != doc.NotFound {
+	if err := c.Revert(t.Context(), "permit", "sha256:none", "user:anna"); doc.CodeOf(err) != doc.NotFound {
 		t.Errorf("put back what never was: %v", err)
 	}
 	if err := c.Delete(t.Context(), "permit", "user:anna"); err != nil {
@@ -40,7 +40,7 @@ func TestATypeCanBePutBack(t *testing.T) {
 	if changes, err = c.Changes(t.Context(), "permit"); err != nil || len(changes) != 4 || !changes[0].Removed {
 		t.Errorf("after it was removed: %d changes, %v", len(changes), err)
 	}
-	if err := c.PutBack(t.Context(), "permit", changes[1].Digest, "user:anna"); err != nil || !c.Has("permit") {
+	if err := c.Revert(t.Context(), "permit", changes[1].Digest, "user:anna"); err != nil || !c.Has("permit") {
 		t.Errorf("a removed type comes back: %v", err)
 	}
 	if _, err := c.Changes(t.Context(), "nothing"); doc.CodeOf(err) != doc.NotFound {
@@ -74,7 +74,7 @@ func (s site) Get(_ context.Context, id doc.ID) (doc.Record, error) {
 	return doc.Record{}, doc.Errorf(doc.NotFound, "gone")
 }
 
-func (s site) AnswerAs(_ context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
+func (s site) ExtractWithType(_ context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
 	number := doc.Field{Name: "number", Value: "A1", Accepted: true}
 	if t.Title == "Parking permit" {
 		switch r.Name {
@@ -100,14 +100,14 @@ func TestTrialSaysWhatAChangeDoes(t *testing.T) {
 	}
 	s.rows[1].Review = &doc.Review{Type: "permit", Labels: map[string]string{"number": "A2"}}
 	trials := DryRunner{Types: c, Documents: s, Reader: s}
-	got, err := trials.Try(t.Context(), permit("Parking permit"), "")
+	got, err := trials.DryRun(t.Context(), permit("Parking permit"), "")
 	if err != nil || got.Documents != 3 || got.Same != 1 || got.Better != 1 || got.Worse != 1 || got.Changed[0].Name != "worse" {
 		t.Errorf("trial %+v, %v", got, err)
 	}
-	if got, err = trials.Try(t.Context(), permit("Permit"), ""); err != nil || got.Same != 3 || len(got.Changed) != 0 {
+	if got, err = trials.DryRun(t.Context(), permit("Permit"), ""); err != nil || got.Same != 3 || len(got.Changed) != 0 {
 		t.Errorf("the same type: %+v, %v", got, err)
 	}
-	if _, err = trials.Try(t.Context(), doc.Type{Name: "permit"}, ""); doc.CodeOf(err) != doc.Invalid {
+	if _, err = trials.DryRun(t.Context(), doc.Type{Name: "permit"}, ""); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a type without fields: %v", err)
 	}
 }

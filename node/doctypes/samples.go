@@ -14,8 +14,8 @@ const maxSamples = 5
 // extractSamples previews an unsaved document type, draft, by extracting its fields from up to maxSamples
 // documents. The documents in examples are used first. A document in candidates is used only if at least half of
 // the fields are found on it. That threshold is needed because no documents are assigned to a new type yet.
-func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples []doc.ID, candidates []doc.Summary) []doc.TriedDocument {
-	var out []doc.TriedDocument
+func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples []doc.ID, candidates []doc.Summary) []doc.DryRunDocument {
+	var out []doc.DryRunDocument
 	seen := map[doc.ID]bool{}
 	add := func(id doc.ID, minFound int) {
 		if seen[id] || len(out) == maxSamples || ctx.Err() != nil {
@@ -26,14 +26,14 @@ func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples 
 		if err != nil || r.Result == nil || len(r.Children) > 0 {
 			return
 		}
-		res, err := t.Reader.AnswerAs(ctx, r, draft)
+		res, err := t.Reader.ExtractWithType(ctx, r, draft)
 		if err != nil {
 			return
 		}
-		d := doc.TriedDocument{ID: id, Name: r.Name, Verdict: doc.SameAsBefore}
+		d := doc.DryRunDocument{ID: id, Name: r.Name, Verdict: doc.SameAsBefore}
 		found := 0
 		for _, spec := range draft.Fields {
-			f := doc.TriedField{Name: spec.Name, Now: displayValue(res, spec), Verdict: doc.SameAsBefore}
+			f := doc.DryRunField{Name: spec.Name, Now: displayValue(res, spec), Verdict: doc.SameAsBefore}
 			switch {
 			case f.Now == "" && spec.Required:
 				f.Verdict = doc.Worse

@@ -122,7 +122,7 @@ func (s *brokenSite) places(c doc.Connection, doctor bool) map[string]bool {
 		name = "Postgres"
 	}
 	up := fmt.Sprintf("recto_connection_up{kind=%q,name=%q} 0", c.Kind, c.Name)
-	line := regexp.MustCompile(`(?m)^.*` + regexp.QuoteMeta(c.Part()) + ` +(?:trouble|off) .*since`)
+	line := regexp.MustCompile(`(?m)^.*` + regexp.QuoteMeta(c.DisplayName()) + ` +(?:trouble|off) .*since`)
 	warns := regexp.MustCompile(`(?m)^.*warn.*` + regexp.QuoteMeta(c.Name) + `: .*since`)
 	out := map[string]bool{
 		"Needs you":   strings.Contains(strings.Join(needsYou.FindAllString(s.page("/"), -1), ""), name),
@@ -160,7 +160,7 @@ func TestBrokenConnectionsSaySo(t *testing.T) {
 		began := time.Now()
 		w.fail()
 		var c doc.Connection
-		s.until(w.name+" is named", func() bool { c = s.connection(w.of); return c.Broken() && strings.Contains(c.Text, w.says) })
+		s.until(w.name+" is named", func() bool { c = s.connection(w.of); return c.IsFailing() && strings.Contains(c.Text, w.says) })
 		took := time.Since(began)
 		for place, says := range s.places(c, all || i == 0) {
 			if !says {
@@ -275,7 +275,7 @@ func (s *brokenSite) postgres() []breakage {
 		s.t.Fatal(err)
 	}
 	s.t.Cleanup(func() { _ = srv.Remove() })
-	db := srv.Database(s.t)
+	db := srv.CreateDatabase(s.t)
 	s.set(http.MethodPut, "postgres", doc.PostgresSetting{DSN: srv.DSN(db)})
 	s.sent()
 	must := func(err error) {
@@ -287,9 +287,9 @@ func (s *brokenSite) postgres() []breakage {
 	return []breakage{
 		{"Postgres stopped", "postgres/postgres", "cannot be reached", func() { must(srv.Kill()) }, func() { must(srv.Start()) }},
 		{"Postgres login refused", "postgres/postgres", "", func() {
-			srv.Do(s.t, "postgres", "ALTER DATABASE "+db+" ALLOW_CONNECTIONS false")
-			srv.Do(s.t, "postgres", "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '"+db+"'")
-		}, func() { srv.Do(s.t, "postgres", "ALTER DATABASE "+db+" ALLOW_CONNECTIONS true") }},
+			srv.Exec(s.t, "postgres", "ALTER DATABASE "+db+" ALLOW_CONNECTIONS false")
+			srv.Exec(s.t, "postgres", "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '"+db+"'")
+		}, func() { srv.Exec(s.t, "postgres", "ALTER DATABASE "+db+" ALLOW_CONNECTIONS true") }},
 		{"Postgres is locked", "postgres/postgres", "holds a lock", func() {
 			ctx, cancel := context.WithCancel(context.Background())
 			done := make(chan struct{})
@@ -305,7 +305,7 @@ func (s *brokenSite) postgres() []breakage {
 
 func (s *brokenSite) buckets() []breakage {
 	srv := buckettest.NewServer(s.t)
-	setting := srv.Make("scans", "")
+	setting := srv.CreateBucket("scans", "")
 	s.set(http.MethodPut, "buckets/scans", setting)
 	wrong := setting
 	wrong.Secret, wrong.Anyway = "another-secret", true
@@ -342,7 +342,7 @@ func (s *brokenSite) models() []breakage {
 		}
 		answers.ServeHTTP(w, r)
 	})
-	var now doc.CloudStatus
+	var now doc.LLMStatus
 	s.ask(http.MethodGet, "/api/v1/cloud", "", http.StatusOK, &now)
 	now.Settings.Providers = []doc.Provider{{Name: "cellar", Kind: doc.ProviderOpenAI, URL: model.url + "/v1", Model: "small-local", On: true, LAN: true}}
 	s.set(http.MethodPut, "cloud", now.Settings)

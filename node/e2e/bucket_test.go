@@ -40,7 +40,7 @@ func TestAzure_OneDocumentAnObjectThroughKills(t *testing.T) {
 // and again.
 func dropThroughKills(t *testing.T, server buckettest.Store, variable string) {
 	t.Helper()
-	set, err := json.Marshal(server.Make("inbox", ""))
+	set, err := json.Marshal(server.CreateBucket("inbox", ""))
 	if err != nil {
 		t.Fatal(err)
 	}

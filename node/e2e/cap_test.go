@@ -67,11 +67,11 @@ func TestCloud_ManyDocumentsKeepOneCap(t *testing.T) {
 	all := threeProcesses(t)
 	took("three members began")
 	now := time.Now()
-	settings, err := json.Marshal(doc.CloudSettings{
-		Providers: []doc.Provider{{Name: "far", Kind: doc.ProviderOpenAI, URL: b.URL + "/v1", Model: "gpt-4o", On: true, Abilities: doc.Abilities{Schema: true}, Prices: &b.prices}},
-		Policy:    doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: doc.CloudText}}},
-		Caps:      doc.CloudCaps{{Per: doc.CapMonth, Micros: limit}}, Currency: "EUR", TeachPerVendor: 2, KeepBodiesDays: 1,
-		Wait: []doc.CloudWait{{Priority: doc.Batch, From: now.Add(-time.Hour).Format("15:04"), Due: now.Add(6 * time.Hour).Format("15:04")}},
+	settings, err := json.Marshal(doc.LLMSettings{
+		Providers: []doc.Provider{{Name: "far", Kind: doc.ProviderOpenAI, URL: b.URL + "/v1", Model: "gpt-4o", On: true, Abilities: doc.ModelCapabilities{Schema: true}, Prices: &b.prices}},
+		Policy:    doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudText}}},
+		Caps:      doc.SpendingLimits{{Per: doc.CapMonth, Micros: limit}}, Currency: "EUR", TeachPerVendor: 2, KeepBodiesDays: 1,
+		Wait: []doc.DeferralRule{{Priority: doc.Batch, From: now.Add(-time.Hour).Format("15:04"), Due: now.Add(6 * time.Hour).Format("15:04")}},
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -78,7 +78,7 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	s := nodetest.Start(t, 3)
 	const limit = 1_000_000
 	b := newBill(t, doc.Prices{In: 50_000_000, Out: 50_000_000})
-	set := func(change func(*doc.CloudSettings)) {
+	set := func(change func(*doc.LLMSettings)) {
 		t.Helper()
 		now, err := s.Members[0].Cloud(t.Context())
 		if err != nil {
@@ -98,9 +98,9 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 			return true
 		})
 	}
-	set(func(c *doc.CloudSettings) {
+	set(func(c *doc.LLMSettings) {
 		c.Providers = []doc.Provider{{Name: "cloud", Kind: doc.ProviderOpenAI, URL: b.URL + "/v1", Model: "gpt-4o", On: true, Prices: &b.prices}}
-		c.Caps = doc.CloudCaps{{Per: doc.CapMonth, Micros: limit}}
+		c.Caps = doc.SpendingLimits{{Per: doc.CapMonth, Micros: limit}}
 	})
 
 	ask := func(m *nodetest.Member) error {
@@ -146,7 +146,7 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 		t.Errorf("%d questions arrived, and the ledger says %+v, %v", n, c, err)
 	}
 
-	set(func(c *doc.CloudSettings) { c.Caps[0].Micros = 100 * limit })
+	set(func(c *doc.LLMSettings) { c.Caps[0].Micros = 100 * limit })
 	b.mu.Lock()
 	b.hang = make(chan struct{})
 	b.mu.Unlock()

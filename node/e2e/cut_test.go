@@ -50,7 +50,7 @@ func TestFileIsCutByAPerson(t *testing.T) {
 		t.Errorf("a document that is none any more is %s", child.State)
 	}
 	code, body, err := p.call(http.MethodGet, "/api/v1/audit?action=document.cut&document="+string(receipt.ID), nil)
-	var trail struct{ Deeds []doc.Deed }
+	var trail struct{ Deeds []doc.AuditEvent }
 	if err != nil || code != http.StatusOK || json.Unmarshal(body, &trail) != nil || len(trail.Deeds) != 2 || trail.Deeds[0].Name == "" || trail.Deeds[0].Status != http.StatusOK {
 		t.Errorf("who cut it: %d %s %v", code, body, err)
 	}

@@ -80,14 +80,14 @@ func TestKillDuringBulkErasure(t *testing.T) {
 	p.start()
 	p.ready()
 
-	var log struct{ Deeds []doc.Deed }
+	var log struct{ Deeds []doc.AuditEvent }
 	_, body, err := p.call(http.MethodGet, "/api/v1/audit/entries?action=document.erase", nil)
 	if err != nil || json.Unmarshal(body, &log) != nil {
 		t.Fatalf("audit log: %s %v", body, err)
 	}
 	var erased, kept []string
 	for id, canary := range canaries {
-		events := slices.DeleteFunc(slices.Clone(log.Deeds), func(d doc.Deed) bool { return d.Document != id })
+		events := slices.DeleteFunc(slices.Clone(log.Deeds), func(d doc.AuditEvent) bool { return d.Document != id })
 		if p.record(id).State == doc.StateErased {
 			if erased = append(erased, canary); len(events) != 1 || events[0].Status >= http.StatusBadRequest {
 				t.Errorf("erased document %s has the events %+v", id, events)

@@ -265,9 +265,9 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		b.shot(fmt.Sprintf("%s-8-paper-%d", kind.name, n+1))
 		approve(r.ID)
 	}
-	var share doc.AskedShare
+	var share doc.LLMUsage
 	p.ask(http.MethodGet, "/api/v1/cloud/asked?weeks=1", "", http.StatusOK, &share)
-	i := slices.IndexFunc(share.Types, func(x doc.AskedType) bool { return x.Type == kind.name })
+	i := slices.IndexFunc(share.Types, func(x doc.LLMTypeUsage) bool { return x.Type == kind.name })
 	if i < 0 || share.Types[i].Read[0] != sheetsOfKind || share.Types[i].Asked[0] != 2 {
 		t.Errorf("asked about %+v", share)
 	}
@@ -288,7 +288,7 @@ func unknownOf(r doc.Record) string {
 // right checks that a paper was read as it is labelled, with every value and row at its place.
 func right(t *testing.T, kind firstKind, r doc.Record, labels map[string]string) {
 	t.Helper()
-	if r.Result.Type != kind.name || r.Result.TypeInDoubt() {
+	if r.Result.Type != kind.name || r.Result.IsTypeUncertain() {
 		t.Errorf("%s is taken for %s: %v", r.Name, r.Result.Type, r.Result.Warnings)
 	}
 	for name, want := range labels {

@@ -123,7 +123,7 @@ func (c crawler) visit(path string) {
 }
 
 func (c crawler) read(path, text string) {
-	if ui.English(text) {
+	if ui.IsEnglish(text) {
 		c.t.Errorf("%s, %s: %s", c.language, path, strings.TrimSpace(text))
 	}
 }
@@ -163,7 +163,7 @@ func TestSentencesAreKnown(t *testing.T) {
 				}
 			case *ast.BasicLit:
 				text, err := strconv.Unquote(n.Value)
-				if err != nil || len(strings.Fields(text)) < 4 || !ui.English(text) || slices.ContainsFunc(forPrograms, func(begin string) bool { return strings.HasPrefix(text, begin) }) {
+				if err != nil || len(strings.Fields(text)) < 4 || !ui.IsEnglish(text) || slices.ContainsFunc(forPrograms, func(begin string) bool { return strings.HasPrefix(text, begin) }) {
 					return true
 				}
 				if sample := verbs.Replace(text); strings.HasPrefix(german.Said(sample), "Technische Meldung") {

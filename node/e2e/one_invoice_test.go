@@ -71,7 +71,7 @@ func TestOneInvoiceOnManyPapers(t *testing.T) {
 	for _, notice := range []string{"reminder.pdf", "paid.pdf"} {
 		p.until(notice+" is filed beside its invoice", func() bool {
 			r := p.record(ids[notice])
-			return r.State == doc.StateDone && r.Result.Type == doc.TypeNotice && slices.ContainsFunc(r.Twins, func(t doc.Twin) bool { return t.Answer == doc.TwinBeside })
+			return r.State == doc.StateDone && r.Result.Type == doc.TypeNotice && slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == doc.TwinBeside })
 		})
 	}
 	for _, name := range papers {
@@ -125,7 +125,7 @@ func TestANewSiteSetsItselfUp(t *testing.T) {
 	p.ask(http.MethodGet, "/api/v1/site", "", http.StatusOK, &site)
 	var known doc.SupplierPage
 	p.ask(http.MethodGet, "/api/v1/suppliers", "", http.StatusOK, &known)
-	listed := slices.DeleteFunc(slices.Clone(known.Suppliers), func(s doc.SupplierLine) bool { return s.Learned })
+	listed := slices.DeleteFunc(slices.Clone(known.Suppliers), func(s doc.SupplierSummary) bool { return s.Learned })
 	if len(site.Companies) != 1 || site.Companies[0].Name != "Brise Kontor GmbH" || len(listed) != 1 || listed[0].Number != "70001" || len(p.all()) != len(sellers) {
 		t.Errorf("the site is %+v and knows %+v; %d documents", site.Companies, known.Suppliers, len(p.all()))
 	}

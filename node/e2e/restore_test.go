@@ -107,7 +107,7 @@ func TestRestore_IntoTheNodeInUse(t *testing.T) {
 	invoice.TwoFrom = "5000"
 	_, err2 = n.Erase(ctx, erased)
 	n.must(err1, err2, n.PutType(ctx, invoice), n.Hold(ctx, held, "lawsuit"), n.RequireSecond(ctx, "all"),
-		n.SetKeeping(ctx, doc.Keeping{Rules: []doc.KeepRule{{Type: "invoice", Years: 8}}, Two: true}),
+		n.SetKeeping(ctx, doc.Retention{Rules: []doc.RetentionRule{{Type: "invoice", Years: 8}}, Two: true}),
 		n.DeleteKey(ctx, deleted.ID), n.LimitKey(ctx, limited.ID, sight.Sight{Types: []string{"contract"}}),
 		n.SetRole(ctx, "bert", "reader"), n.DeleteUser(ctx, "carla"))
 	result, err := n.restore(saved, recovery.RestoreOptions{})
@@ -129,7 +129,7 @@ func TestRestore_IntoTheNodeInUse(t *testing.T) {
 	wantInSummary(t, summary, "legal holds: 1", "erasures: 1", `"old" (deleted)`, `"erp" (changed)`, "user bert (changed)", "user carla (deleted)",
 		"retention (added)", "mfa_policy (added)", "document_type invoice (added)")
 	events, _, err := n.Deeds(ctx, url.Values{"action": {"restore"}})
-	if err != nil || !slices.ContainsFunc(events, func(d doc.Deed) bool { return d.Detail == summary }) {
+	if err != nil || !slices.ContainsFunc(events, func(d doc.AuditEvent) bool { return d.Detail == summary }) {
 		t.Errorf("the audit log has %+v, want the detail %q: %v", events, summary, err)
 	}
 }

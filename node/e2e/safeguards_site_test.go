@@ -128,7 +128,7 @@ func newControlledSite(t *testing.T) *controlledSite {
 		"70002;" + secretWord + " Handel AG;DE811907980;" + germanIBAN(2) + ";X\n"
 	imported, err := s.admin.ImportSuppliers(t.Context(), "suppliers.csv", strings.NewReader(list), int64(len(list)))
 	s.check(err)
-	s.check(s.admin.UseSuppliers(t.Context(), imported.Digest, "suppliers.csv"))
+	s.check(s.admin.ActivateSupplierList(t.Context(), imported.Digest, "suppliers.csv"))
 	invoice, err := s.admin.Type(t.Context(), "invoice")
 	s.check(err)
 	invoice.TwoFrom = "5000"

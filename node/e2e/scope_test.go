@@ -210,12 +210,12 @@ func (s scopedSite) testPrefetch(id doc.ID) {
 		if err != nil || res.Body.Close() != nil || res.StatusCode != http.StatusOK {
 			s.t.Fatalf("%s %s: %v %v", method, path, res, err)
 		}
-		var log struct{ Deeds []doc.Deed }
+		var log struct{ Deeds []doc.AuditEvent }
 		s.site.Until("the read is logged", func(context.Context) bool {
 			body := s.send(s.admin, "GET", "/api/v1/audit/entries?name=reviewer&document="+string(id), "", http.StatusOK)
 			return json.Unmarshal([]byte(body), &log) == nil && len(log.Deeds) >= len(want)
 		})
-		if !slices.EqualFunc(log.Deeds, want, func(d doc.Deed, action string) bool { return d.Action == action }) {
+		if !slices.EqualFunc(log.Deeds, want, func(d doc.AuditEvent, action string) bool { return d.Action == action }) {
 			s.t.Errorf("after %s %s the log has %+v, want %q", method, path, log.Deeds, want)
 		}
 	}

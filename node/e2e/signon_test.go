@@ -297,7 +297,7 @@ func TestTwoSteps(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.do("with the code", chromedp.SendKeys(chromedp.CSS(`[name=code]`), later+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	var log struct{ Deeds []doc.Deed }
+	var log struct{ Deeds []doc.AuditEvent }
 	p.ask(http.MethodGet, "/api/v1/audit?action=session&limit=2", "", http.StatusOK, &log)
 	if len(log.Deeds) != 2 || log.Deeds[0].Action != "session.open" || log.Deeds[1].Action != "session.begin" || log.Deeds[1].About != "anna" {
 		t.Errorf("the password alone is no sign-in: %+v", log.Deeds)

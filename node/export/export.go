@@ -48,7 +48,7 @@ func Open(ctx context.Context, docs interface {
 	for _, t := range all {
 		titles[t.Name] = t.Title
 	}
-	return Readable(docs, req, typ, func(group, word string) string {
+	return NewReadable(docs, req, typ, func(group, word string) string {
 		if title := titles[word]; group == "type" && title != "" {
 			return translate("title", title)
 		}

@@ -22,10 +22,10 @@ type Lists interface {
 // "type" for type names, "state" for states and "excel" for everything else.
 type Translator func(group, word string) string
 
-// Readable prepares an Excel export meant for people, with translated headings. Supplier, number, dates and
+// NewReadable prepares an Excel export meant for people, with translated headings. Supplier, number, dates and
 // amounts are the first columns, and Recto's metadata the last. Each line item repeats its document's supplier and
 // number. Documents are sorted as in the UI's list, or in the order of req.IDs if given.
-func Readable(docs Lists, req doc.Export, typ doc.Type, translate Translator) (*File, error) {
+func NewReadable(docs Lists, req doc.Export, typ doc.Type, translate Translator) (*File, error) {
 	switch {
 	case req.Format != doc.ExportXLSX:
 		return nil, doc.Errorf(doc.Invalid, "the readable option requires the format xlsx")

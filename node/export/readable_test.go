@@ -84,7 +84,7 @@ func TestReadable_IsForPeople(t *testing.T) {
 		ids   []doc.ID
 		order []int
 	}{"as listed": {nil, []int{4, 3, 2, 1, 0}}, "as ticked": {ticked, []int{3, 0, 4, 1, 2}}} {
-		f, err := Readable(docs, doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: c.ids}, typ, german)
+		f, err := NewReadable(docs, doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: c.ids}, typ, german)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -105,7 +105,7 @@ func TestReadable_IsForPeople(t *testing.T) {
 			t.Errorf("%s: %v\n%s", name, err, said)
 		}
 	}
-	if _, err := Readable(docs, doc.Export{Format: doc.ExportCSV}, typ, german); doc.CodeOf(err) != doc.Invalid {
+	if _, err := NewReadable(docs, doc.Export{Format: doc.ExportCSV}, typ, german); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a readable CSV file: %v", err)
 	}
 }

@@ -217,7 +217,7 @@ func unverifiedNames(r doc.Record) map[string]bool {
 		return nil
 	}
 	out := map[string]bool{}
-	for _, name := range r.Result.InDoubt() {
+	for _, name := range r.Result.UnverifiedFields() {
 		out[name] = true
 		if i := strings.IndexByte(name, '['); i > 0 {
 			out[name[:i+1]] = true

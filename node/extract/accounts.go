@@ -25,7 +25,7 @@ const maxAccounts = 50
 // otherAccounts returns the additional bank accounts printed on an invoice. It omits the account in the extracted
 // iban field, accounts to be debited, and your organisation's own accounts. fs holds the extracted fields. The
 // result is nil only if the document type t is not invoice.
-func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, masterData *site.Site) []string {
+func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, masterData *site.MasterData) []string {
 	if t.Name != typeInvoice {
 		return nil
 	}
@@ -70,8 +70,8 @@ func bankCode(fs []doc.Field) string {
 // rows with enough digits for an account number. A number that has a label above it is also returned as an extra
 // line, joined to that label. Text about a debited account is skipped.
 func accountLines(reading doc.Reading) []site.Line {
-	reading, _ = layout.Straight(reading)
-	text := layout.Of(reading)
+	reading, _ = layout.Deskew(reading)
+	text := layout.Arrange(reading)
 	var out []site.Line
 	for _, row := range text.Rows {
 		if digits, _ := value.Counts(row.Text); digits < leastAccountDigits || locale.Has("accounts debited", row.Text) {
@@ -81,7 +81,7 @@ func accountLines(reading doc.Reading) []site.Line {
 		for _, cell := range row.Cells {
 			own, above := row.TextOf(cell), ""
 			if value.HasDigit(own) {
-				above = text.TextOver(row, cell)
+				above = text.TextAbove(row, cell)
 			}
 			if above != "" && locale.Has("accounts debited", above) {
 				continue
@@ -105,7 +105,7 @@ func findIBANs(text string) []string {
 	var out []string
 	for _, m := range ibanStart.FindAllStringIndex(text, -1) {
 		n := value.IBANLength(text[m[0] : m[0]+2])
-		if v := value.Compact(text[m[0]:min(len(text), m[0]+2*n)]); n > 0 && len(v) >= n && value.IBANHolds(v[:n]) {
+		if v := value.Compact(text[m[0]:min(len(text), m[0]+2*n)]); n > 0 && len(v) >= n && value.IsValidIBAN(v[:n]) {
 			out = append(out, v[:n])
 		}
 	}
@@ -117,7 +117,7 @@ func findIBANs(text string) []string {
 // invoice differ from the supplier's.
 func paysOtherAccount(r *doc.Result, s *site.Supplier) bool {
 	return fieldOrZero(r.Fields, ibanField).Value == "" && len(r.OtherAccounts) > 0 && !slices.ContainsFunc(r.OtherAccounts, func(account string) bool {
-		_, changed := s.Pays(account)
+		_, changed := s.CheckAccountToday(account)
 		return !changed
 	})
 }

@@ -71,7 +71,7 @@ func TestListHoldsInvoicesWithoutANode(t *testing.T) {
 			Identity: site.Identity{Name: "Nordlicht", VAT: []string{vat}}, Blocked: c.blocked, Accounts: []site.Account{{Number: listed, Trusted: true, ValidUntil: c.until}},
 		}})
 		c.result.Fields = append(c.result.Fields, doc.Field{Name: "seller_vat_id", Value: vat})
-		AtSite(invoice, &c.result, at, senderFromFields(at, invoice, c.result.Fields))
+		ApplyMasterData(invoice, &c.result, at, senderFromFields(at, invoice, c.result.Fields))
 		if held := len(c.result.Warnings) > 0; held != c.held {
 			t.Errorf("%s: %+v", name, c.result)
 		}

@@ -17,7 +17,7 @@ import (
 //
 // The upper part of the first page must show the company's name and one of its VAT or registration numbers. The
 // name alone is enough if the extracted buyer has no legal form, such as GmbH, and there is no delivery address.
-func companyOnPage(masterData *site.Site, fs []doc.Field, pages []doc.Page) string {
+func companyOnPage(masterData *site.MasterData, fs []doc.Field, pages []doc.Page) string {
 	buyer := findField(fs, "buyer_name")
 	if buyer == nil || buyer.Source == doc.FromXML || len(pages) == 0 || len(masterData.Companies()) == 0 {
 		return ""
@@ -25,7 +25,7 @@ func companyOnPage(masterData *site.Site, fs []doc.Field, pages []doc.Page) stri
 	var upper strings.Builder
 	var cells []string
 	nameIsEnough := !locale.Has("legal forms", buyer.Value)
-	for _, r := range layout.Of(doc.Reading{Pages: pages[:1]}).Rows {
+	for _, r := range layout.Arrange(doc.Reading{Pages: pages[:1]}).Rows {
 		if 4*r.Box[1] > 3*pages[0].Height { // the footer has the seller's numbers
 			continue
 		}
@@ -40,7 +40,7 @@ func companyOnPage(masterData *site.Site, fs []doc.Field, pages []doc.Page) stri
 		return len(digits) >= site.LeastDigits && strings.Contains(upper.String(), digits)
 	}
 	for _, c := range masterData.Companies() {
-		if (nameIsEnough || slices.ContainsFunc(slices.Concat(c.VAT, c.Numbers), printed)) && slices.ContainsFunc(cells, c.Called) {
+		if (nameIsEnough || slices.ContainsFunc(slices.Concat(c.VAT, c.Numbers), printed)) && slices.ContainsFunc(cells, c.MatchesName) {
 			return c.Name
 		}
 	}

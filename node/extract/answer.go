@@ -54,7 +54,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		known.code = append(known.code, symbol.Fields(p.Symbols, p.Number)...)
 		known.form = append(known.form, p.Form...)
 	}
-	if legible.Empty(w.Reading.Pages) {
+	if legible.IsBlank(w.Reading.Pages) {
 		warnings = append(warnings, legible.NothingThere)
 	}
 	known.mrz, _ = mrz.Read(zones(w.Reading.Pages))
@@ -75,7 +75,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	}
 	res := doc.Result{Fields: check.Fields(t, fs), Warnings: append(warnings, notes...)}
 	res.OtherAccounts = otherAccounts(t, res.Fields, w.Reading, q.Site)
-	AtSite(t, &res, q.Site, sender)
+	ApplyMasterData(t, &res, q.Site, sender)
 	if res.Company == "" && t.Name == typeInvoice {
 		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
 	}
@@ -123,12 +123,12 @@ const (
 )
 
 // choose gives the type a document is read as, and how sure that is.
-func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Verdict, error) {
+func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Classification, error) {
 	types, err := q.Asked()
 	if err != nil {
-		return doc.Type{}, kind.Verdict{}, err
+		return doc.Type{}, kind.Classification{}, err
 	}
-	v := kind.Verdict{Type: q.Type, Confidence: 1}
+	v := kind.Classification{Type: q.Type, Confidence: 1}
 	switch {
 	case q.Type != "":
 	case len(f.xml) > 0:
@@ -147,7 +147,7 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Verdict, erro
 
 // typeInDoubt says in a person's words why a recognised type needs a look; nothing
 // when it needs none.
-func typeInDoubt(v kind.Verdict) []string {
+func typeInDoubt(v kind.Classification) []string {
 	switch {
 	case v.Type == typeGeneric && v.Closest != "":
 		return []string{fmt.Sprintf("no document type fits this document; the closest is %s, with a probability of %.0f %%: choose the type by hand", v.Closest, 100*v.Closeness)}
@@ -172,9 +172,9 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Si
 		return fs, warnings, sender
 	}
 	reading := doc.Reading{Pages: pages}
-	fs, sender = fields.PickAt(reading, t, k, at)
+	fs, sender = fields.ExtractWithMasterData(reading, t, k, at)
 	if rest, left := withoutUnrelatedSlip(reading, f.code, fs); left {
-		fs, sender = fields.PickAt(rest, t, k, at)
+		fs, sender = fields.ExtractWithMasterData(rest, t, k, at)
 	}
 	unconfirmUnrelatedPayee(f.code, fs)
 	for _, exact := range slices.Concat(f.xml, usableCodeFields(f.code, fs), f.form) {

@@ -27,7 +27,7 @@ const (
 // classifyByFields is a fallback for short documents that the classifier could not assign to a specific type.
 // verdict is the classifier's result. The document becomes a receipt if it has a paid total and a date. It becomes
 // an invoice if it has an invoice number and its taxes add up. Otherwise verdict is returned unchanged.
-func classifyByFields(verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+func classifyByFields(verdict kind.Classification, types []doc.Type, pages []doc.Page) kind.Classification {
 	words := 0
 	for _, p := range pages {
 		words += len(p.Words)
@@ -35,12 +35,12 @@ func classifyByFields(verdict kind.Verdict, types []doc.Type, pages []doc.Page) 
 	if verdict.Type != typeGeneric || len(pages) > maxFallbackPages || words == 0 || words > maxFallbackWords {
 		return verdict
 	}
-	reading, _ := layout.Straight(doc.Reading{Pages: pages})
-	rows := layout.Of(reading).Rows
+	reading, _ := layout.Deskew(doc.Reading{Pages: pages})
+	rows := layout.Arrange(reading).Rows
 	anyRow := func(matches func(string) bool) bool {
 		return slices.ContainsFunc(rows, func(r *layout.Row) bool { return matches(r.Text) })
 	}
-	if anyRow(kind.HeadsOther) {
+	if anyRow(kind.HasNonInvoiceHeading) {
 		return verdict
 	}
 	headed := anyRow(func(s string) bool { return locale.Has("invoices", s) })
@@ -53,7 +53,7 @@ func classifyByFields(verdict kind.Verdict, types []doc.Type, pages []doc.Page) 
 	case invoice("invoice_number").Value != "" && invoice("invoice_date").Value != "" && slices.Contains(invoice("gross_total").Checks, "sum"):
 		verdict.Type, verdict.Confidence = typeInvoice, unverifiedConfidence
 	case receipt("date").Value != "" && receipt("total").Value != "" &&
-		(receipt("payment_method").Value != "" || receipt("paid").Value != "" || anyRow(taxes.Served) || appearsOnTwoRows(receipt("total").Raw, rows)),
+		(receipt("payment_method").Value != "" || receipt("paid").Value != "" || anyRow(taxes.IsServiceCharge) || appearsOnTwoRows(receipt("total").Raw, rows)),
 		isPageConfirmed(receipt("total")) && (isPageConfirmed(receipt("date")) && !headed || receipt("date").Value != "" && timed()):
 		verdict.Type, verdict.Confidence = typeReceipt, unverifiedConfidence
 	case labelled(invoice("gross_total"), invoice("invoice_date")), labelled(invoice("gross_total"), invoice("invoice_number")):
@@ -96,10 +96,10 @@ func fieldsConfirmType(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
 	switch {
 	case t.Name == typeInvoice && isPageConfirmed(fieldOrZero(fs, "gross_total")) && isPageConfirmed(fieldOrZero(fs, "invoice_number")):
 	case t.Name == typeReceipt && isPageConfirmed(fieldOrZero(fs, "total")) && isPageConfirmed(date) &&
-		(fieldOrZero(fs, "payment_method").Value != "" || fieldOrZero(fs, "paid").Value != "" || slices.ContainsFunc(layout.Of(pages).Rows, timed)):
+		(fieldOrZero(fs, "payment_method").Value != "" || fieldOrZero(fs, "paid").Value != "" || slices.ContainsFunc(layout.Arrange(pages).Rows, timed)):
 	default:
 		return false
 	}
-	_, other := kind.PaperOf(pages.Pages)
+	_, other := kind.DetectNonInvoice(pages.Pages)
 	return !other
 }

@@ -14,16 +14,16 @@ const layoutMatchConfidence = 0.95
 // verdict is the result of the earlier classification. It is returned unchanged if it is confident, or if no
 // single type matches best. The type invoice is never chosen, because a reminder closely resembles the invoice
 // that it refers to.
-func classifyByLayout(q Question, verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+func classifyByLayout(q Question, verdict kind.Classification, types []doc.Type, pages []doc.Page) kind.Classification {
 	if verdict.Type != typeGeneric && verdict.Confidence >= kind.Sure {
 		return verdict
 	}
-	reading, _ := layout.Straight(doc.Reading{Pages: pages})
-	text := layout.Of(reading)
+	reading, _ := layout.Deskew(doc.Reading{Pages: pages})
+	text := layout.Arrange(reading)
 	var best, next float64
 	name := ""
 	for _, t := range types {
-		if t.Name == typeGeneric || kind.Trained(t.Name) || kind.Files(t) {
+		if t.Name == typeGeneric || kind.IsTrained(t.Name) || kind.IsFiledOnly(t) {
 			continue
 		}
 		switch _, similarity := q.knowledge().Of(t.Name).Memory.FormOf(text); {
@@ -36,5 +36,5 @@ func classifyByLayout(q Question, verdict kind.Verdict, types []doc.Type, pages 
 	if name == "" || best == next {
 		return verdict
 	}
-	return kind.Verdict{Type: name, Confidence: layoutMatchConfidence, Closest: name, Closeness: layoutMatchConfidence}
+	return kind.Classification{Type: name, Confidence: layoutMatchConfidence, Closest: name, Closeness: layoutMatchConfidence}
 }

@@ -33,13 +33,13 @@ func requestsAdvance(flags []doc.ReviewReason) bool {
 // Fields of other document types are returned unchanged.
 func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pages []doc.Page) []doc.Field {
 	invoice, ok := findType(q.Types, typeInvoice)
-	if !ok || !kind.Files(t) {
+	if !ok || !kind.IsFiledOnly(t) {
 		return fs
 	}
 	if !advance {
 		return slices.DeleteFunc(fs, func(f doc.Field) bool { return f.Name == "iban" })
 	}
-	read, _ := fields.PickAt(doc.Reading{Pages: pages}, invoice, q.knowledge().Of(typeInvoice), q.Site)
+	read, _ := fields.ExtractWithMasterData(doc.Reading{Pages: pages}, invoice, q.knowledge().Of(typeInvoice), q.Site)
 	amount, due := fieldOrZero(read, "gross_total"), fieldOrZero(read, "due_total")
 	if amount.Value == "" || due.Value != "" && value.Hundredths(due.Value) <= value.Hundredths(amount.Value) {
 		amount = due

@@ -35,7 +35,7 @@ func (f flagFixture) answer(t *testing.T, typeName string) doc.Result {
 			w.Text, w.Box[1], w.Box[3] = text, w.Box[1]-8, w.Box[3]+8
 		}
 	}
-	out, err := extract.New(extract.Config{OCR: noOCR{}}).Answer(extract.PagesAlone(reading), extract.Question{Type: typeName, Types: types.Shipped()})
+	out, err := extract.New(extract.Config{OCR: noOCR{}}).Answer(extract.WordsFromPages(reading), extract.Question{Type: typeName, Types: types.Shipped()})
 	if err != nil {
 		t.Fatal(err)
 	}

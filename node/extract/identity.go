@@ -27,7 +27,7 @@ func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field
 	fs = slices.Clone(zone)
 	reading := doc.Reading{Pages: pages}
 	var rows []string
-	for _, rw := range layout.Of(reading).Rows {
+	for _, rw := range layout.Arrange(reading).Rows {
 		if strings.Count(rw.Text, "<") < 2 {
 			for _, c := range rw.Cells {
 				rows = append(rows, rw.TextOf(c))

@@ -19,12 +19,12 @@ const headingConfidence = 0.97
 // reclassifyAsNotice corrects a classification by looking at the document's heading. An invoice or generic
 // document that is headed as a reminder, statement, delivery note or the like gets the type notice. A notice is
 // filed but not booked. In all other cases verdict, the earlier classification, is returned unchanged.
-func reclassifyAsNotice(verdict kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
-	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, kind.Files) {
+func reclassifyAsNotice(verdict kind.Classification, types []doc.Type, pages []doc.Page) kind.Classification {
+	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, kind.IsFiledOnly) {
 		return verdict
 	}
-	if _, ok := kind.PaperOf(pages); ok {
-		return kind.Verdict{Type: kind.Notice, Confidence: headingConfidence, Closest: kind.Notice, Closeness: headingConfidence}
+	if _, ok := kind.DetectNonInvoice(pages); ok {
+		return kind.Classification{Type: kind.Notice, Confidence: headingConfidence, Closest: kind.Notice, Closeness: headingConfidence}
 	}
 	return verdict
 }
@@ -34,10 +34,10 @@ func reclassifyAsNotice(verdict kind.Verdict, types []doc.Type, pages []doc.Page
 // that the document requests an advance payment; a reminder then counts as a pro forma invoice. If t is not a
 // notice type, fs is returned unchanged.
 func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc.Field {
-	if !kind.Files(t) {
+	if !kind.IsFiledOnly(t) {
 		return fs
 	}
-	p, ok := kind.PaperOf(pages)
+	p, ok := kind.DetectNonInvoice(pages)
 	if !ok {
 		return fs
 	}
@@ -54,18 +54,18 @@ func bookingWarnings(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (
 		return nil
 	}
 	if q.Type == typeInvoice { // otherwise it would have been classified as a notice
-		if p, ok := kind.PaperOf(pages); ok {
+		if p, ok := kind.DetectNonInvoice(pages); ok {
 			warnings = append(warnings, "this document calls itself a "+p.Name+": reject it if it is not an invoice")
 		}
 	}
-	if _, ok := kind.CopyOf(pages); ok {
+	if _, ok := kind.FindCopyMark(pages); ok {
 		return append(warnings, "this invoice calls itself a copy: reject it if the first one was booked")
 	}
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
 		return warnings
 	}
-	heading, other := kind.OtherHeading(pages, t, subjectAreaTop(fs), subjectAreaBottom(fs))
-	if kind.Disclaims(pages) || other && !mentionsParty(fs, heading) {
+	heading, other := kind.FindNonInvoiceSubject(pages, t, subjectAreaTop(fs), subjectAreaBottom(fs))
+	if kind.DeniesBeingInvoice(pages) || other && !mentionsParty(fs, heading) {
 		return append(warnings, "this document may not be an invoice: check its heading and notes, and reject it if it is not one")
 	}
 	return warnings

@@ -138,11 +138,11 @@ func (p paper) change(t *testing.T, text string, change func(*doc.Word)) {
 }
 
 func (p paper) test(t *testing.T) {
-	var at *site.Site
+	var at *site.MasterData
 	if len(p.companies)+len(p.suppliers) > 0 {
 		at = site.New(p.companies, p.suppliers)
 	}
-	fs, sender := fields.PickAt(p.reading, p.typ, lesson.Knowledge{}, at)
+	fs, sender := fields.ExtractWithMasterData(p.reading, p.typ, lesson.Knowledge{}, at)
 	for _, f := range fs {
 		papertest.AssertOnPage(t, p.reading, f)
 		if _, ok := p.typ.Field(f.Name); !ok && (p.right[f.Name] == nil || f.Confidence > 0.5 || f.Box == nil) {

@@ -16,12 +16,12 @@ const sellerTaxNo = "seller_tax_no"
 
 // senderFromFields identifies a document's sender by matching the extracted fields fs against the master data s.
 // It is used when the fields came from an exact source, such as e-invoice XML, and the pages were not analysed.
-func senderFromFields(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
+func senderFromFields(s *site.MasterData, t doc.Type, fs []doc.Field) party.Sender {
 	if s == nil {
 		return party.Sender{}
 	}
 	kinds := map[string]site.Kind{"seller vat": site.ByVAT, "seller name": site.ByName, "seller postcode": site.ByPostcode, "buyer vat": site.ByVAT, "buyer name": site.ByName}
-	var marks []site.Mark
+	var marks []site.Identifier
 	var sellerOurs, buyerOurs *site.Company
 	for _, f := range fs {
 		spec, _ := t.Field(f.Name)
@@ -35,9 +35,9 @@ func senderFromFields(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 		if k == "" || f.Value == "" {
 			continue
 		}
-		m := site.Mark{Kind: k, Value: f.Value, Buyer: strings.HasPrefix(spec.Hint, "buyer"), Captioned: true}
+		m := site.Identifier{Kind: k, Value: f.Value, Buyer: strings.HasPrefix(spec.Hint, "buyer"), Captioned: true}
 		marks = append(marks, m)
-		if c := s.Ours(m); c != nil && m.Buyer {
+		if c := s.CompanyByIdentifier(m); c != nil && m.Buyer {
 			buyerOurs = c
 		} else if c != nil && k != site.ByAccount {
 			sellerOurs = c
@@ -49,11 +49,11 @@ func senderFromFields(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 	return party.Sender{Sender: s.Sender(marks), For: buyerOurs}
 }
 
-// AtSite applies your organisation's master data (its companies and suppliers) to the extraction result out. It
+// ApplyMasterData applies your organisation's master data (its companies and suppliers) to the extraction result out. It
 // copies the supplier and the receiving company from sender into out. It routes the document to review if your
 // organisation issued it, its bank account is new, or the supplier is blocked. The bank account is checked
 // wherever it was extracted from.
-func AtSite(t doc.Type, out *doc.Result, masterData *site.Site, sender party.Sender) {
+func ApplyMasterData(t doc.Type, out *doc.Result, masterData *site.MasterData, sender party.Sender) {
 	if sender.For != nil {
 		out.Company = sender.For.Name
 	}
@@ -87,14 +87,14 @@ func AtSite(t doc.Type, out *doc.Result, masterData *site.Site, sender party.Sen
 // CheckAccounts validates the IBANs in out against the accounts on file for supplier, which may be nil. An IBAN
 // fails if it is new for the supplier or belongs to your organisation. A failed IBAN is marked in out and is not
 // accepted. The result reports whether any IBAN failed. Call CheckAccounts again after modifying out.
-func CheckAccounts(out *doc.Result, masterData *site.Site, supplier *site.Supplier) (anyFailed bool) {
+func CheckAccounts(out *doc.Result, masterData *site.MasterData, supplier *site.Supplier) (anyFailed bool) {
 	for i := range out.Fields {
 		f := &out.Fields[i]
 		if f.Type != doc.IBAN || f.Value == "" || f.Value == fieldOrZero(out.Fields, debitedField).Value {
 			continue
 		}
-		trusted, other := supplier.Pays(f.Value)
-		other = other || masterData.Ours(site.Mark{Kind: site.ByAccount, Value: f.Value}) != nil
+		trusted, other := supplier.CheckAccountToday(f.Value)
+		other = other || masterData.CompanyByIdentifier(site.Identifier{Kind: site.ByAccount, Value: f.Value}) != nil
 		f.FailedChecks = withoutChecks(f.FailedChecks, site.AccountChanged)
 		switch {
 		case other:
@@ -107,10 +107,10 @@ func CheckAccounts(out *doc.Result, masterData *site.Site, supplier *site.Suppli
 	return anyFailed
 }
 
-// Completed rechecks the bank accounts in out against the master data after an LLM has filled in values. It routes
+// RecheckAccounts rechecks the bank accounts in out against the master data after an LLM has filled in values. It routes
 // the document to review if an account is new. An account from the LLM is checked like any extracted account,
 // whatever sender name the LLM returned.
-func Completed(out *doc.Result, masterData *site.Site) {
+func RecheckAccounts(out *doc.Result, masterData *site.MasterData) {
 	f := out.Facts()
 	var supplier *site.Supplier
 	if out.Supplier != nil {
@@ -118,7 +118,7 @@ func Completed(out *doc.Result, masterData *site.Site) {
 		out.Supplier = &doc.Supplier{Number: out.Supplier.Number, Name: f.Vendor} // keep the confirmed supplier, with the current name
 	}
 	if supplier == nil {
-		supplier = masterData.Sender([]site.Mark{{Kind: site.ByVAT, Value: f.TaxID, Captioned: true}, {Kind: site.ByName, Value: f.Vendor}}).Supplier
+		supplier = masterData.Sender([]site.Identifier{{Kind: site.ByVAT, Value: f.TaxID, Captioned: true}, {Kind: site.ByName, Value: f.Vendor}}).Supplier
 	}
 	if supplier == nil && out.Supplier != nil {
 		return // the supplier has been removed: keep the earlier findings

@@ -50,12 +50,12 @@ func TestEInvoicesNameTheSupplier(t *testing.T) {
 		}}
 	}
 	out := data("DE999900016", "DE999907770")
-	AtSite(invoice, &out, at, senderFromFields(at, invoice, out.Fields))
+	ApplyMasterData(invoice, &out, at, senderFromFields(at, invoice, out.Fields))
 	if out.Supplier == nil || *out.Supplier != (doc.Supplier{Number: "70001", Name: "Nordlicht"}) || out.Company != brise.Name || out.Fields[3].Accepted || len(out.Warnings) != 1 || !strings.Contains(out.Warnings[0], "+494066969120") {
 		t.Errorf("%+v", out)
 	}
 	out = data("DE999907770", "DE136695976")
-	if AtSite(invoice, &out, at, senderFromFields(at, invoice, out.Fields)); out.Supplier != nil || out.Route != doc.RouteReview {
+	if ApplyMasterData(invoice, &out, at, senderFromFields(at, invoice, out.Fields)); out.Supplier != nil || out.Route != doc.RouteReview {
 		t.Errorf("an invoice that the site wrote itself: %+v", out)
 	}
 }

@@ -86,18 +86,20 @@ func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *
 	case w.isBatch():
 		w.Parts = r.partsOf(in, f, w.Reading, w.plan)
 	case len(w.invoice) == 0 && !in.Whole && !in.PictureOnly: // the attachments of an e-invoice belong to it
-		w.Parts, w.unpacked = f.Parts, len(f.Parts) > 0 && decode.Cover(w.Reading.Pages)
+		w.Parts, w.unpacked = f.Parts, len(f.Parts) > 0 && decode.IsPortfolioCover(w.Reading.Pages)
 	}
 	return nil
 }
 
-// Alone reports whether the page text is the file's entire content. It returns false if the file also has nested
+// IsTextOnly reports whether the page text is the file's entire content. It returns false if the file also has nested
 // files, e-invoice data or warnings.
-func (w Words) Alone() bool { return len(w.Parts)+len(w.invoice)+len(w.warnings) == 0 && !w.unpacked }
+func (w Words) IsTextOnly() bool {
+	return len(w.Parts)+len(w.invoice)+len(w.warnings) == 0 && !w.unpacked
+}
 
-// PagesAlone wraps already recognised pages in a Words value. The value describes a file with a single document,
+// WordsFromPages wraps already recognised pages in a Words value. The value describes a file with a single document,
 // and with no nested files or e-invoice data.
-func PagesAlone(pages doc.Reading) Words { return Words{Reading: pages, pages: len(pages.Pages)} }
+func WordsFromPages(pages doc.Reading) Words { return Words{Reading: pages, pages: len(pages.Pages)} }
 
 // isBatch reports whether the file holds several documents, which are in Parts.
 func (w Words) isBatch() bool { return len(w.plan.Documents) > 0 && !w.plan.Whole() }

@@ -44,21 +44,21 @@ func recordsWithResults(list doc.List, index Index) []doc.Record {
 	return latest
 }
 
-// Through previews how a change to a document type affects the number of documents processed without review. draft
+// AutomationImpact previews how a change to a document type affects the number of documents processed without review. draft
 // is the changed definition, which may require different fields. Through simulates the type's recent documents
 // from index at the current precision target. It returns the count under the current definition and the count
 // under draft.
-func (m Models) Through(ctx context.Context, draft doc.Type, index Index) (doc.TypeThrough, error) {
+func (m Models) AutomationImpact(ctx context.Context, draft doc.Type, index Index) (doc.AutomationImpact, error) {
 	t, err := m.lookUpType(ctx, draft.Name)
 	if err != nil {
-		return doc.TypeThrough{}, err
+		return doc.AutomationImpact{}, err
 	}
 	list, err := index.List(doc.Query{Type: draft.Name, Limit: curveDocuments})
 	if err != nil {
-		return doc.TypeThrough{}, err
+		return doc.AutomationImpact{}, err
 	}
 	latest := recordsWithResults(list, index)
-	return doc.TypeThrough{
+	return doc.AutomationImpact{
 		Documents: len(latest), Before: straightThroughAtTarget(m.Learner.computeCurve(t, latest)), Now: straightThroughAtTarget(m.Learner.computeCurve(draft, latest)),
 	}, nil
 }
@@ -85,7 +85,7 @@ func (l *Learner) computeCurve(t doc.Type, recent []doc.Record) doc.TargetCurve 
 	for i, r := range recent {
 		read[i] = fieldsBeforeReview(r, k)
 		for _, f := range read[i] {
-			if t.Needs(f.Name) {
+			if t.RequiresVerified(f.Name) {
 				out.Values++
 			}
 		}
@@ -168,7 +168,7 @@ func simulateReview(t doc.Type, fields []doc.Field, k lesson.Knowledge) (unaccep
 	}
 	t.AcceptTables(fields)
 	for _, f := range fields {
-		if t.Needs(f.Name) && !f.Accepted {
+		if t.RequiresVerified(f.Name) && !f.Accepted {
 			unaccepted++
 		}
 	}

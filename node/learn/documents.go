@@ -14,9 +14,9 @@ type Index interface {
 	Overview(now time.Time) (doc.Overview, error)
 }
 
-// Indexed is the Learner's source of documents, backed by this node's document index. It also provides each
+// IndexSource is the Learner's source of documents, backed by this node's document index. It also provides each
 // document's recognised words and the document types.
-type Indexed struct {
+type IndexSource struct {
 	Index Index
 	// Words loads the recognised words of a document.
 	Words func(ctx context.Context, r doc.Record) (doc.Reading, error)
@@ -26,7 +26,7 @@ type Indexed struct {
 }
 
 // Reviewed calls fn for every reviewed document, newest first.
-func (x Indexed) Reviewed(ctx context.Context, fn func(doc.Record) error) error {
+func (x IndexSource) Reviewed(ctx context.Context, fn func(doc.Record) error) error {
 	q := doc.Query{Reviewed: true, Limit: 500}
 	for {
 		list, err := x.Index.List(q)
@@ -52,20 +52,20 @@ func (x Indexed) Reviewed(ctx context.Context, fn func(doc.Record) error) error 
 }
 
 // Reading returns the recognised words of a document.
-func (x Indexed) Reading(ctx context.Context, r doc.Record) (doc.Reading, error) {
+func (x IndexSource) Reading(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	return x.Words(ctx, r)
 }
 
 // Known returns the latest revision of a document, and whether the document is in the index.
-func (x Indexed) Known(id doc.ID) (doc.Record, bool) { return x.Index.Get(id) }
+func (x IndexSource) Known(id doc.ID) (doc.Record, bool) { return x.Index.Get(id) }
 
 // Type returns the document type called name.
-func (x Indexed) Type(ctx context.Context, name string) (doc.Type, error) {
+func (x IndexSource) Type(ctx context.Context, name string) (doc.Type, error) {
 	return x.Types.Get(ctx, name)
 }
 
 // Waiting returns the number of documents that are queued or being processed.
-func (x Indexed) Waiting() int {
+func (x IndexSource) Waiting() int {
 	o, err := x.Index.Overview(time.Now().UTC())
 	if err != nil {
 		return 0

@@ -173,7 +173,7 @@ func (m *remembered) next() *remembered {
 	next := &remembered{Format: memoryFormat, Revision: m.Revision, Documents: map[doc.ID]time.Time{}, Memory: &lesson.Memory{}}
 	maps.Copy(next.Documents, m.Documents)
 	if m.Memory != nil {
-		next.Memory = m.Memory.Next()
+		next.Memory = m.Memory.Clone()
 	}
 	return next
 }

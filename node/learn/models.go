@@ -40,14 +40,14 @@ func (m Models) queryTrainer(ctx context.Context, q TrainerRequest) (doc.ModelLi
 	}
 	response, forwarded, err := m.AskTrainer(ctx, q)
 	if !forwarded || err != nil && !q.Train {
-		return m.Answer(ctx, q)
+		return m.HandleTrainerRequest(ctx, q)
 	}
 	return response, err
 }
 
-// Answer handles the training request q on this node, regardless of which node trains for the cluster, and returns
+// HandleTrainerRequest handles the training request q on this node, regardless of which node trains for the cluster, and returns
 // the document type's models and training status.
-func (m Models) Answer(ctx context.Context, q TrainerRequest) (doc.ModelList, error) {
+func (m Models) HandleTrainerRequest(ctx context.Context, q TrainerRequest) (doc.ModelList, error) {
 	t, err := m.lookUpType(ctx, q.Type)
 	if err != nil {
 		return doc.ModelList{}, err

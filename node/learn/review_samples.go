@@ -22,24 +22,24 @@ func (l *Learner) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Tar
 // Said returns the review history of one field of a document type. Each element covers one reviewed document: the
 // value that was extracted and the value that the reviewer confirmed. Only the local extraction is included, not
 // the additional predictions of other models.
-func (l *Learner) Said(typeName, field string) []doc.Said {
+func (l *Learner) Said(typeName, field string) []doc.FieldFeedback {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.stateOf(typeName)
-	var out []doc.Said
+	var out []doc.FieldFeedback
 	for _, id := range slices.Sorted(maps.Keys(s.verdicts)) {
 		i := slices.IndexFunc(s.verdicts[id], func(v verdict) bool { return v.sample.Field == field })
 		if i >= 0 { // the first verdict is for the local extraction
 			v := s.verdicts[id][i]
-			out = append(out, doc.Said{Vendor: v.sample.Group, Read: v.value, Right: v.label})
+			out = append(out, doc.FieldFeedback{Vendor: v.sample.Group, Read: v.value, Right: v.label})
 		}
 	}
 	return out
 }
 
-// Confirmed returns how many documents from a supplier have been reviewed. The supplier is identified from words,
+// ReviewedCount returns how many documents from a supplier have been reviewed. The supplier is identified from words,
 // the recognised text of one of its documents, which has type t. It returns 0 for an unknown supplier.
-func (l *Learner) Confirmed(t doc.Type, words doc.Reading) int {
+func (l *Learner) ReviewedCount(t doc.Type, words doc.Reading) int {
 	l.mu.Lock()
 	memory := l.stateOf(t.Name).known.Memory
 	l.mu.Unlock()

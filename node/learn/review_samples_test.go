@@ -18,7 +18,7 @@ func TestJudged(t *testing.T) {
 		}})
 	}
 	samples, _ := l.ReviewSamples("receipt", "m/prompt@1")
-	if said := l.Said("receipt", "total"); len(said) != 2 || said[1] != (doc.Said{Vendor: "shop", Read: "9.00", Right: "12.50"}) {
+	if said := l.Said("receipt", "total"); len(said) != 2 || said[1] != (doc.FieldFeedback{Vendor: "shop", Read: "9.00", Right: "12.50"}) {
 		t.Errorf("said %+v", said)
 	}
 	if len(samples) != 2 || !samples[0].Right || samples[1].Right || samples[0].Group != "shop" {

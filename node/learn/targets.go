@@ -137,7 +137,7 @@ func poolOf(held, site []trust.Sample) pool {
 	}
 	p.moved, p.held = moved, slices.Clone(held)
 	for i, s := range p.held {
-		p.held[i].Score = value.Rounded(moved.Confidence(s.Field, s.Score))
+		p.held[i].Score = value.RoundConfidence(moved.Confidence(s.Field, s.Score))
 	}
 	groups := map[string]bool{}
 	for _, s := range site {
@@ -145,7 +145,7 @@ func poolOf(held, site []trust.Sample) pool {
 	}
 	if crossed, err := start.Recross(site, min(siteParts, len(groups))); err == nil {
 		for i := range crossed {
-			crossed[i].Score = value.Rounded(crossed[i].Score)
+			crossed[i].Score = value.RoundConfidence(crossed[i].Score)
 		}
 		p.site = crossed
 	}

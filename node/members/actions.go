@@ -29,7 +29,7 @@ func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 	votes, log := m.votes(), m.replicationStatus(ctx)
 	f := plan.Facts{Self: m.cfg.Node, Replicas: log.replicas, Settled: log.settled, Unled: log.leaderless, Unnoted: log.stateLeaderless, Unread: log.consumerLeaderless, HolderPatience: m.logHolderTimeout()}
 	for _, o := range m.control.Members() {
-		x := plan.Fact{ID: o.ID, Name: o.Name, State: doc.MemberState(o.State), Up: m.isUp(o.ID), Vote: votes[o.ID], Safe: 1}
+		x := plan.Fact{ID: o.ID, Name: o.Name, State: doc.NodeState(o.State), Up: m.isUp(o.ID), Vote: votes[o.ID], Safe: 1}
 		if current, in := log.peers[o.ID]; in && current {
 			x.Broker = plan.Current
 		} else if in {
@@ -66,7 +66,7 @@ func (m *Members) votes() map[string]plan.Vote {
 func (m *Members) leavingNodeIDs() []string {
 	var out []string
 	for _, o := range m.control.Members() {
-		if doc.MemberState(o.State) == doc.MemberLeaving {
+		if doc.NodeState(o.State) == doc.MemberLeaving {
 			out = append(out, o.ID)
 		}
 	}
@@ -156,11 +156,11 @@ func (m *Members) resetReplica(ctx context.Context, id string) error {
 // serveReset handles the leader's request to reset this node's replica of the log.
 func (m *Members) serveReset(w http.ResponseWriter, r *http.Request) {
 	if leader := m.control.Status().Leader; cluster.Caller(r) != leader {
-		Refuse(w, doc.Errorf(doc.Conflict, "only the leader may request a replica reset"))
+		WriteError(w, doc.Errorf(doc.Conflict, "only the leader may request a replica reset"))
 		return
 	}
 	if err := m.resetOwnReplica(r.Context()); err != nil {
-		Refuse(w, err)
+		WriteError(w, err)
 		return
 	}
 	w.WriteHeader(http.StatusNoContent)

@@ -27,8 +27,8 @@ type Address struct {
 // peerPort is the default port for traffic between nodes. Broker routes use the next port.
 const peerPort = 8421
 
-// Called returns the configured name of the node, or else the host name, or else "recto".
-func (a Address) Called() string {
+// DisplayName returns the configured name of the node, or else the host name, or else "recto".
+func (a Address) DisplayName() string {
 	if a.Name != "" {
 		return a.Name
 	}

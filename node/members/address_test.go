@@ -24,10 +24,10 @@ func TestPeerAddresses(t *testing.T) {
 	if _, err := nextPortAddr("a:65535"); err == nil {
 		t.Error("there is a port after the last")
 	}
-	if (Address{}).Called() == "" {
+	if (Address{}).DisplayName() == "" {
 		t.Error("a machine without a name")
 	}
-	if got := (Address{Name: "cellar-1"}).Called(); got != "cellar-1" {
+	if got := (Address{Name: "cellar-1"}).DisplayName(); got != "cellar-1" {
 		t.Errorf("called %q", got)
 	}
 }

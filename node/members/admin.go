@@ -19,7 +19,7 @@ func (m *Members) Token(ctx context.Context, ttl time.Duration, by string) (doc.
 	}
 	token, until, err := m.control.Token(ctx, ttl)
 	if err != nil {
-		return doc.JoinToken{}, Coded("create join token", err)
+		return doc.JoinToken{}, WrapControlError("create join token", err)
 	}
 	m.log.Info("join token created", "by", by, "until", until)
 	t := doc.JoinToken{Token: token, Expires: until, Command: m.cfg.Address.joinCommand(self.Peer, token)}
@@ -37,7 +37,7 @@ func (m *Members) Drain(ctx context.Context, id string, on bool, by string) erro
 		from, to = to, from
 	}
 	err := m.control.Update(ctx, id, func(o *cluster.Member) error {
-		switch doc.MemberState(o.State) {
+		switch doc.NodeState(o.State) {
 		case to, from:
 			o.State = cluster.MemberState(to)
 			return nil
@@ -45,7 +45,7 @@ func (m *Members) Drain(ctx context.Context, id string, on bool, by string) erro
 		return doc.Errorf(doc.Conflict, "%s is %s", o.Name, o.State)
 	})
 	if err != nil {
-		return Coded("change "+id, err)
+		return WrapControlError("change "+id, err)
 	}
 	m.log.Info("node drain state changed", "member", id, "drain", on, "by", by)
 	return nil
@@ -65,7 +65,7 @@ func (m *Members) Leave(ctx context.Context, id string, force bool, by string) e
 		return nil
 	})
 	if err != nil {
-		return Coded("remove "+id, err)
+		return WrapControlError("remove "+id, err)
 	}
 	m.log.Info("node leaving", "member", id, "by", by)
 	return nil
@@ -81,7 +81,7 @@ func (m *Members) checkRemovable(id string, force bool) error {
 	}
 	remaining, up := 0, 0
 	for _, o := range m.control.Members() {
-		state := doc.MemberState(o.State)
+		state := doc.NodeState(o.State)
 		if o.ID == id || (state != doc.MemberActive && state != doc.MemberDraining) {
 			continue
 		}
@@ -105,7 +105,7 @@ func (m *Members) checkRemovable(id string, force bool) error {
 // for the log.
 func (m *Members) Finalise(ctx context.Context, by string) error {
 	if err := m.control.RaiseLevel(ctx); err != nil {
-		return Coded("finalise the upgrade", err)
+		return WrapControlError("finalise the upgrade", err)
 	}
 	m.log.Info("upgrade finalised", "level", m.control.Level(), "by", by)
 	return nil

@@ -60,7 +60,7 @@ func (m *Members) brokerConfig(dir string) (broker.Config, error) {
 		Route: m.route, RouteTLS: routeTLS, Admit: m.admitBroker, Peers: m.brokerPeers(),
 		Logger: m.cfg.Logger.With("component", "broker"),
 	}
-	if !m.Alone() {
+	if !m.IsSingleNode() {
 		cfg.Seed = m.brokerNames()
 	}
 	return cfg, nil
@@ -136,7 +136,7 @@ func (m *Members) admitBroker(s tls.ConnectionState) bool {
 // propagateMembership passes the current list of cluster nodes to the components that need it. File replication
 // uses it to place copies, and the message broker uses it to connect to the other brokers.
 func (m *Members) propagateMembership() {
-	m.appliance.Copies.SetMembers(m.Holders())
+	m.appliance.Copies.SetMembers(m.ReplicaNodes())
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	peers := m.brokerPeers()

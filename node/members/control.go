@@ -27,9 +27,9 @@ const (
 	skillAccessScope = "sight"     // enforces users' access scopes
 )
 
-// Unlimiting returns the sorted names of the other nodes whose version does not enforce access scopes and so shows
+// NodesWithoutAccessScopes returns the sorted names of the other nodes whose version does not enforce access scopes and so shows
 // all documents to every user.
-func (m *Members) Unlimiting() (names []string) {
+func (m *Members) NodesWithoutAccessScopes() (names []string) {
 	for _, o := range m.control.Members() {
 		if o.State != cluster.Removed && o.ID != m.cfg.Node && !slices.Contains(o.Skills, skillAccessScope) {
 			names = append(names, o.Name)
@@ -75,7 +75,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 		return cluster.Config{}, err
 	}
 	return cluster.Config{
-		Dir: filepath.Join(cfg.Dir, "control"), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.Called(),
+		Dir: filepath.Join(cfg.Dir, "control"), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
 		Skills: []string{skillOCR, skillRenew, skillAccessScope}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 	}, nil

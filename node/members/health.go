@@ -84,7 +84,7 @@ const failuresToRestart = 3
 // result of the latest check of the document log. It does not restart the broker if the disk is full or other
 // nodes are unreachable. In the latter case a restart would not help, and would only disrupt leader election.
 func (m *Members) restartIfFailed(ctx context.Context, logErr error) {
-	restartMayHelp := !m.currentBroker().Enabled() || errors.Is(logErr, queue.ErrRestart) || logErr != nil && m.Alone()
+	restartMayHelp := !m.currentBroker().Enabled() || errors.Is(logErr, queue.ErrRestart) || logErr != nil && m.IsSingleNode()
 	if !restartMayHelp || isShuttingDown(ctx) {
 		m.health.failures = 0
 		return

@@ -121,7 +121,7 @@ func (m *Members) checkNoCluster(ctx context.Context, cfg cluster.Config, peers 
 	reachable := make([]bool, len(peers))
 	var probes sync.WaitGroup
 	for i, addr := range peers {
-		probes.Go(func() { reachable[i] = cluster.MemberAnswers(ctx, cfg, addr) })
+		probes.Go(func() { reachable[i] = cluster.IsClusterNode(ctx, cfg, addr) })
 	}
 	probes.Wait()
 	if err := context.Cause(ctx); err != nil {
@@ -156,7 +156,7 @@ func siblingToken(tokenPath string) string {
 		if err != nil || !info.Mode().IsRegular() || info.Size() > maxTokenFile {
 			continue
 		}
-		if raw, err := os.ReadFile(path); err == nil && cluster.IsToken(string(raw)) {
+		if raw, err := os.ReadFile(path); err == nil && cluster.IsJoinToken(string(raw)) {
 			return path
 		}
 	}

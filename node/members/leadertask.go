@@ -26,10 +26,10 @@ func fenceEpoch(ctx context.Context) uint64 {
 // leaderCheckPeriod is how often a leader task checks that this node still leads.
 const leaderCheckPeriod = time.Second
 
-// OnDuty reports whether this node is the leader and so should run leader tasks. The returned context is cancelled
+// LeaderContext reports whether this node is the leader and so should run leader tasks. The returned context is cancelled
 // when leadership is lost, and writes to the shared state under it are then rejected. Calling done cancels it
 // earlier.
-func (m *Members) OnDuty(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool) {
+func (m *Members) LeaderContext(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool) {
 	if !m.control.Leads() {
 		return ctx, func() {}, false
 	}

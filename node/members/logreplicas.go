@@ -146,7 +146,7 @@ func hasLeaderlessConsumer(servers []queue.ServerState) bool {
 			}
 		}
 	}
-	return slices.ContainsFunc(queue.Readers(), func(name string) bool { return !led[name] })
+	return slices.ContainsFunc(queue.RequiredConsumers(), func(name string) bool { return !led[name] })
 }
 
 // messagesToReplicate returns the number of messages still to be copied until the log has want complete replicas.

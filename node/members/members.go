@@ -160,9 +160,9 @@ func (m *Members) Close(ctx context.Context) error {
 	return m.control.Close()
 }
 
-// Meet starts the exchange of status information with the other nodes. It serves the status of this node's
+// StartStatusExchange starts the exchange of status information with the other nodes. It serves the status of this node's
 // components in a, and polls the other nodes for theirs. Calling stop ends the polling.
-func (m *Members) Meet(a Appliance) (stop func()) {
+func (m *Members) StartStatusExchange(a Appliance) (stop func()) {
 	m.appliance = a
 	m.registerPeerRoutes()
 	poller := background.New()
@@ -246,12 +246,12 @@ func (m *Members) joinComplete(ctx context.Context) bool {
 }
 
 // Standing returns this node's membership state.
-func (m *Members) Standing() doc.MemberState {
+func (m *Members) Standing() doc.NodeState {
 	self, ok := m.control.Member(m.cfg.Node)
 	if !ok {
 		return doc.MemberActive // not yet recorded in the control plane
 	}
-	return doc.MemberState(self.State)
+	return doc.NodeState(self.State)
 }
 
 // otherNodes returns all nodes except this node and removed nodes.
@@ -261,8 +261,8 @@ func (m *Members) otherNodes() []cluster.Member {
 	})
 }
 
-// Alone reports whether this node is the only one in the cluster.
-func (m *Members) Alone() bool { return len(m.otherNodes()) == 0 }
+// IsSingleNode reports whether this node is the only one in the cluster.
+func (m *Members) IsSingleNode() bool { return len(m.otherNodes()) == 0 }
 
 // Leader returns the ID of the leader, or "" if it is unknown.
 func (m *Members) Leader() string { return m.control.Status().Leader }

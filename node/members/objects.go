@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/store/blob/copies"
 )
 
-// Holders returns the nodes that store replicas of originals and records.
-func (m *Members) Holders() []copies.Member {
+// ReplicaNodes returns the nodes that store replicas of originals and records.
+func (m *Members) ReplicaNodes() []copies.Member {
 	var out []copies.Member
 	all := m.control.Members()
 	lost := slices.ContainsFunc(all, wasForceRemoved)
@@ -28,17 +28,17 @@ func wasForceRemoved(o cluster.Member) bool { return o.State == cluster.Removed 
 
 // fileReplicationOf returns the file replication progress that a node last reported, or the zero value if the node
 // is unreachable.
-func (m *Members) fileReplicationOf(id string) copies.Extent {
-	own := m.appliance.Copies.Extent()
+func (m *Members) fileReplicationOf(id string) copies.ReplicationStatus {
+	own := m.appliance.Copies.ReplicationStatus()
 	if id == m.cfg.Node {
 		return own
 	}
 	h, up := m.peerStatuses.get(id)
 	switch {
 	case !up:
-		return copies.Extent{}
+		return copies.ReplicationStatus{}
 	case h.Extent.Set == "" && !h.Copies.Round.IsZero(): // older versions report no progress, but also compare replicas at start
-		return copies.Extent{Set: own.Set, Whole: h.Copies.Due == 0, Spare: m.appliance.Copies.Placed(id), Due: h.Copies.Due}
+		return copies.ReplicationStatus{Set: own.Set, Whole: h.Copies.Due == 0, Spare: m.appliance.Copies.Placed(id), Due: h.Copies.Due}
 	}
 	return h.Extent
 }
@@ -91,7 +91,7 @@ func (m *Members) addFileReplication(v *doc.ClusterView) {
 
 // filesReplicated reports whether every file on node is known to be on another node too. progress is the
 // replication progress that the node last reported.
-func (m *Members) filesReplicated(node cluster.Member, progress copies.Extent) bool {
+func (m *Members) filesReplicated(node cluster.Member, progress copies.ReplicationStatus) bool {
 	return progress.Spare || m.appliance.Copies.Placed(node.ID) && (!node.Founder || progress.Set == "")
 }
 
@@ -100,9 +100,9 @@ const maxFileReplicas = 3
 
 // copiesView returns this node's file replication status.
 func (m *Members) copiesView() doc.CopiesView {
-	s, e := m.appliance.Copies.Status(), m.appliance.Copies.Extent()
+	s, e := m.appliance.Copies.Status(), m.appliance.Copies.ReplicationStatus()
 	v := doc.CopiesView{
-		Kind: "files", Damaged: s.Damaged, Want: min(maxFileReplicas, len(m.Holders())), Whole: e.Whole, Due: e.Due, Bytes: e.Bytes, Copied: e.Copied, Checked: s.Checked, Healed: s.Healed, Round: s.Finished,
+		Kind: "files", Damaged: s.Damaged, Want: min(maxFileReplicas, len(m.ReplicaNodes())), Whole: e.Whole, Due: e.Due, Bytes: e.Bytes, Copied: e.Copied, Checked: s.Checked, Healed: s.Healed, Round: s.Finished,
 	}
 	if m.appliance.Bucket != nil {
 		v.Kind = "s3"

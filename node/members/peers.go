@@ -40,11 +40,11 @@ type vitals struct {
 	// IndexSeq is the sequence number of the last log message that the node has applied.
 	IndexSeq uint64 `json:"index_seq"`
 	// Copies is the status of the node's file replication.
-	Copies   doc.CopiesView `json:"copies"`
-	Extent   copies.Extent  `json:"extent"` // file replication progress; Set is empty in versions that do not report it
-	LogWorks bool           `json:"log_works"`
-	LogRoom  uint64         `json:"log_room"`       // bytes available to the log on the node's disk; 0: unknown
-	Goal     string         `json:"goal,omitempty"` // the membership change in progress; set by the leader
+	Copies   doc.CopiesView           `json:"copies"`
+	Extent   copies.ReplicationStatus `json:"extent"` // file replication progress; Set is empty in versions that do not report it
+	LogWorks bool                     `json:"log_works"`
+	LogRoom  uint64                   `json:"log_room"`       // bytes available to the log on the node's disk; 0: unknown
+	Goal     string                   `json:"goal,omitempty"` // the membership change in progress; set by the leader
 	// Steps lists the steps towards Goal.
 	Steps []doc.ClusterStep `json:"steps,omitempty"`
 	// Now is the time on the node's clock, used to measure clock skew.
@@ -112,8 +112,8 @@ func (m *Members) Up() []string {
 	return m.reachableNodes(func(cluster.Member, peerStatus) bool { return true })
 }
 
-// Idle returns the IDs of the other active nodes that have a worker free for OCR.
-func (m *Members) Idle() []string {
+// IdlePeers returns the IDs of the other active nodes that have a worker free for OCR.
+func (m *Members) IdlePeers() []string {
 	return m.reachableNodes(func(o cluster.Member, h peerStatus) bool {
 		return o.State == cluster.Active && slices.Contains(o.Skills, skillOCR) && h.Busy < h.Workers
 	})
@@ -130,10 +130,10 @@ func (m *Members) reachableNodes(match func(cluster.Member, peerStatus) bool) []
 	return out
 }
 
-// Reading takes a snapshot of the documents that are being processed anywhere in the cluster. The returned
+// ProcessingSnapshot takes a snapshot of the documents that are being processed anywhere in the cluster. The returned
 // function reports whether a given document is among them. Some versions do not report their documents. If a node
 // with such a version is busy, the function returns true for every document.
-func (m *Members) Reading() func(doc.ID) bool {
+func (m *Members) ProcessingSnapshot() func(doc.ID) bool {
 	inProgress, unknown := map[doc.ID]bool{}, false
 	for _, id := range m.appliance.Work.Reading() {
 		inProgress[id] = true
@@ -196,7 +196,7 @@ func (m *Members) localVitals() vitals {
 		Ready: len(missing) == 0, Missing: missing, Version: m.cfg.Version,
 		Workers: m.cfg.Workers, Busy: m.appliance.Work.Busy(), Reading: m.appliance.Work.Reading(),
 		CertUntil: m.control.Status().CertUntil, IndexSeq: m.appliance.Log.Applied(),
-		Copies: m.copiesView(), Extent: m.appliance.Copies.Extent(), LogWorks: m.appliance.Ready.Works(PartLog), LogRoom: m.logCapacity(), Now: time.Now().UTC(),
+		Copies: m.copiesView(), Extent: m.appliance.Copies.ReplicationStatus(), LogWorks: m.appliance.Ready.Works(PartLog), LogRoom: m.logCapacity(), Now: time.Now().UTC(),
 		Machines: m.appliance.Workers(),
 	}
 	var st syscall.Statfs_t

@@ -75,7 +75,7 @@ func (m *Members) recreateLog(ctx context.Context) error {
 // createLogStreams recreates the document log's lost streams and consumers on the local broker. lastSeq is the
 // highest sequence number known from a lost log, or 0.
 func (m *Members) createLogStreams(ctx context.Context, lastSeq uint64) error {
-	return queue.Renew(ctx, queue.RenewConfig{Broker: m.currentBroker(), Heard: lastSeq, MaxBytes: m.minLogCapacity(), Logger: m.cfg.Logger.With("component", "queue")})
+	return queue.Recreate(ctx, queue.RecreateConfig{Broker: m.currentBroker(), Heard: lastSeq, MaxBytes: m.minLogCapacity(), Logger: m.cfg.Logger.With("component", "queue")})
 }
 
 // rejoinBrokers resets the local broker and reconnects it to the other brokers if it was excluded while the log
@@ -95,9 +95,9 @@ func (m *Members) rejoinBrokers(ctx context.Context) {
 	}
 }
 
-// OpenAside starts a broker on the files of an old log that were moved aside to dir. Calling done stops it.
-func (m *Members) OpenAside(ctx context.Context, dir string) (b queue.Broker, done func() error, err error) {
-	files, err := broker.OpenAside(ctx, dir, m.cfg.Logger.With("component", "old log"))
+// OpenOldLog starts a broker on the files of an old log that were moved aside to dir. Calling done stops it.
+func (m *Members) OpenOldLog(ctx context.Context, dir string) (b queue.Broker, done func() error, err error) {
+	files, err := broker.OpenStandalone(ctx, dir, m.cfg.Logger.With("component", "old log"))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -109,5 +109,5 @@ func (m *Members) OpenAside(ctx context.Context, dir string) (b queue.Broker, do
 // because other nodes may join before the first log exists.
 func (m *Members) isFirstLog() bool {
 	self, _ := m.control.Member(m.cfg.Node)
-	return m.Alone() || self.Founder && !m.appliance.Log.Known()
+	return m.IsSingleNode() || self.Founder && !m.appliance.Log.Known()
 }

@@ -18,8 +18,8 @@ func Answer(w http.ResponseWriter, v any) {
 	_ = json.NewEncoder(w).Encode(v) // fails only if the caller has disconnected
 }
 
-// Refuse writes err as a JSON doc.Error response to another node's request.
-func Refuse(w http.ResponseWriter, err error) {
+// WriteError writes err as a JSON doc.Error response to another node's request.
+func WriteError(w http.ResponseWriter, err error) {
 	reason := doc.Error{Code: doc.Internal, Message: err.Error()}
 	if e := (*doc.Error)(nil); errors.As(err, &e) {
 		reason = doc.Error{Code: e.Code, Detail: e.Detail, Message: e.Message}
@@ -35,12 +35,12 @@ func Answering[Q, A any](handle func(context.Context, Q) (A, error)) http.Handle
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var q Q
 		if err := json.NewDecoder(io.LimitReader(r.Body, 1<<20)).Decode(&q); err != nil {
-			Refuse(w, doc.Errorf(doc.Invalid, "this node cannot parse the request: %w", err))
+			WriteError(w, doc.Errorf(doc.Invalid, "this node cannot parse the request: %w", err))
 			return
 		}
 		a, err := handle(r.Context(), q)
 		if err != nil {
-			Refuse(w, err)
+			WriteError(w, err)
 			return
 		}
 		Answer(w, a)

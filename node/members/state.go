@@ -55,14 +55,14 @@ func (s State) propose(ctx context.Context, cmd cluster.Command) error {
 		cmd.Fence = fenceEpoch(ctx)
 	}
 	if _, err := s.control.Propose(ctx, cmd); err != nil {
-		return Coded("change "+cmd.Kind, err)
+		return WrapControlError("change "+cmd.Kind, err)
 	}
 	return nil
 }
 
-// Coded converts a control plane error to a doc.Error with the matching code, prefixed with the name of the failed
+// WrapControlError converts a control plane error to a doc.Error with the matching code, prefixed with the name of the failed
 // operation. It returns a doc.Error unchanged.
-func Coded(operation string, err error) error {
+func WrapControlError(operation string, err error) error {
 	var e *doc.Error
 	if errors.As(err, &e) {
 		return err

@@ -17,7 +17,7 @@ func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
 	status, log := m.control.Status(), m.replicationStatus(ctx)
 	v := doc.ClusterView{
 		ID: m.ClusterID(), Self: m.cfg.Node, Leader: status.Leader, Epoch: status.Epoch,
-		Level: m.control.Level(), At: time.Now().UTC(), Steps: []doc.ClusterStep{}, Members: []doc.Member{},
+		Level: m.control.Level(), At: time.Now().UTC(), Steps: []doc.ClusterStep{}, Members: []doc.Node{},
 		Log: doc.LogView{Replicas: log.replicas, Leader: log.leader, LastSeq: log.last, Works: m.appliance.Ready.Works(PartLog), Away: log.leaderless.Seconds()},
 	}
 	votes := m.votes()
@@ -35,7 +35,7 @@ func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
 			}
 		}
 	}
-	slices.SortFunc(v.Members, func(a, b doc.Member) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(v.Members, func(a, b doc.Node) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
 	v.Workers = m.remoteWorkers()
 	m.sumCopiesViews(&v.Copies)
 	m.addFileReplication(&v)
@@ -128,9 +128,9 @@ func (m *Members) leaderGoal(leader string) (string, []doc.ClusterStep) {
 
 // memberView returns the description of one cluster node for the API. It combines the node's membership record o,
 // the status that the node last reported, and the state of the node's replica of the document log, taken from log.
-func (m *Members) memberView(o cluster.Member, log logReplication) doc.Member {
-	x := doc.Member{
-		ID: o.ID, Name: o.Name, State: doc.MemberState(o.State), Since: o.Since, URL: o.API, Peer: o.Peer,
+func (m *Members) memberView(o cluster.Member, log logReplication) doc.Node {
+	x := doc.Node{
+		ID: o.ID, Name: o.Name, State: doc.NodeState(o.State), Since: o.Since, URL: o.API, Peer: o.Peer,
 		Version: o.Version, Levels: o.Levels, Workers: o.Workers, Missing: []string{},
 		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool { return s == skillRenew || s == skillAccessScope }),
 	}
@@ -196,7 +196,7 @@ func (m *Members) Position() doc.Position {
 func (m *Members) Reach(ctx context.Context, p doc.Position) error {
 	if p.Control > m.control.Status().Applied {
 		if err := m.control.Barrier(ctx); err != nil {
-			return Coded("catch up with the settings", err)
+			return WrapControlError("catch up with the settings", err)
 		}
 	}
 	return m.appliance.Log.Reach(ctx, p.Log)

@@ -42,9 +42,9 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	return out, nil
 }
 
-// Answer extracts field values from a document's text, which an earlier call to Words returned. q specifies what
+// ExtractFields extracts field values from a document's text, which an earlier call to Words returned. q specifies what
 // to extract. Answer opens no file.
-func (r *Reader) Answer(words extract.Words, q extract.Question) (extract.Output, error) {
+func (r *Reader) ExtractFields(words extract.Words, q extract.Question) (extract.Output, error) {
 	return r.engine.Answer(words, q)
 }
 
@@ -58,7 +58,7 @@ func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, er
 		return r.engine.Words(ctx, in)
 	}
 	if in.Reading == nil {
-		if cached, ok := r.Remembered(in.SHA256); ok {
+		if cached, ok := r.CachedPages(in.SHA256); ok {
 			in.Reading = &cached
 		}
 	}
@@ -68,13 +68,13 @@ func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, er
 	case in.Password != "":
 		r.decrypted.put(r.WordsKey(in.SHA256), words.Reading)
 	default:
-		r.Remember(in.SHA256, words.Reading)
+		r.CachePages(in.SHA256, words.Reading)
 	}
 	return words, err
 }
 
-// Remembered returns the cached pages of the file with the given SHA-256, and whether there are any.
-func (r *Reader) Remembered(digest string) (doc.Reading, bool) {
+// CachedPages returns the cached pages of the file with the given SHA-256, and whether there are any.
+func (r *Reader) CachedPages(digest string) (doc.Reading, bool) {
 	key := r.WordsKey(digest)
 	if r.cache != nil {
 		if pages, ok := r.cache.Reading(key); ok {
@@ -84,9 +84,9 @@ func (r *Reader) Remembered(digest string) (doc.Reading, bool) {
 	return r.decrypted.get(key)
 }
 
-// AnyWords returns the page text of a file from the disk cache, regardless of which OCR model produced the text.
+// CachedPagesAnyModel returns the page text of a file from the disk cache, regardless of which OCR model produced the text.
 // digest is the file's SHA-256. found is false if nothing is cached. Password-protected files are never found.
-func (r *Reader) AnyWords(digest string) (pages doc.Reading, found bool) {
+func (r *Reader) CachedPagesAnyModel(digest string) (pages doc.Reading, found bool) {
 	if r.cache == nil {
 		return pages, false
 	}
@@ -94,10 +94,10 @@ func (r *Reader) AnyWords(digest string) (pages doc.Reading, found bool) {
 	return pages, found && json.Unmarshal(raw, &pages) == nil
 }
 
-// Remember caches the page text of a file, so that the file need not be read again. digest is the file's SHA-256.
+// CachePages caches the page text of a file, so that the file need not be read again. digest is the file's SHA-256.
 // It is used for pages that were read elsewhere, and for pages that were read as part of a larger file before that
 // file was split.
-func (r *Reader) Remember(digest string, pages doc.Reading) {
+func (r *Reader) CachePages(digest string, pages doc.Reading) {
 	if r.cache == nil {
 		return
 	}
@@ -106,8 +106,8 @@ func (r *Reader) Remember(digest string, pages doc.Reading) {
 	}
 }
 
-// Forget drops the in-memory page text of the password-protected file with the given SHA-256.
-func (r *Reader) Forget(digest string) { r.decrypted.deletePrefix(digest + "/") }
+// EvictPages drops the in-memory page text of the password-protected file with the given SHA-256.
+func (r *Reader) EvictPages(digest string) { r.decrypted.deletePrefix(digest + "/") }
 
 // WordsKey returns the cache key for the pages of the file with the given SHA-256.
 func (r *Reader) WordsKey(digest string) string { return r.cacheKey(digest, "") }

@@ -84,8 +84,8 @@ func TestWords_AreReadOnce(t *testing.T) {
 			if _, onDisk := r.cache.Reading(r.WordsKey(in.SHA256)); onDisk != (password == "") {
 				t.Errorf("with password %q the words are on disk: %t", password, onDisk)
 			}
-			r.Forget(in.SHA256)
-			if _, ok := r.Remembered(in.SHA256); ok && password != "" {
+			r.EvictPages(in.SHA256)
+			if _, ok := r.CachedPages(in.SHA256); ok && password != "" {
 				t.Error("words of an encrypted document are still there after they were forgotten")
 			}
 		})
@@ -108,7 +108,7 @@ func TestAnswer_IsFoundFromWords(t *testing.T) {
 		t.Fatal(err)
 	}
 	in.R = nil // nobody may ask for it
-	out, err := r.Answer(words, in.Question)
+	out, err := r.ExtractFields(words, in.Question)
 	if err != nil || *pages != read {
 		t.Fatalf("%d pages were read again, %v", *pages-read, err)
 	}
@@ -117,7 +117,7 @@ func TestAnswer_IsFoundFromWords(t *testing.T) {
 		t.Errorf("%s: %s", out.Result.Type, d)
 	}
 	in.Type = "receipt"
-	if out, err = r.Answer(words, in.Question); err != nil || out.Result.Type != "receipt" {
+	if out, err = r.ExtractFields(words, in.Question); err != nil || out.Result.Type != "receipt" {
 		t.Errorf("asked as a receipt: %s, %v", out.Result.Type, err)
 	}
 }

@@ -26,7 +26,7 @@ func TestRealEInvoicesAreComparedWithTheirPages(t *testing.T) {
 	}
 	defer r.Close()
 	contradicted := func(w extract.Words) bool {
-		out, err := r.Answer(w, extract.Question{Types: types.Shipped()})
+		out, err := r.ExtractFields(w, extract.Question{Types: types.Shipped()})
 		if err != nil {
 			t.Fatal(err)
 		}

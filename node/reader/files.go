@@ -60,7 +60,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 	if err != nil {
 		return err
 	}
-	known, err := Knowledge("")
+	known, err := LoadKnowledge("")
 	if err != nil {
 		return errors.Join(err, r.Close())
 	}
@@ -131,7 +131,7 @@ func (r *Reader) File(ctx context.Context, in extract.Input, path string, o File
 		err = doc.Errorf(doc.Invalid, "%s is a folder; name the files in it", path)
 	}
 	if err != nil {
-		return []FileResult{{File: path, Error: Reason(err)}}
+		return []FileResult{{File: path, Error: UserError(err)}}
 	}
 	return r.bytes(ctx, in, path, f, info.Size(), o, 0)
 }
@@ -142,7 +142,7 @@ const maxNesting = 4
 func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body io.ReaderAt, size int64, o FileOptions, depth int) []FileResult {
 	h := sha256.New()
 	if _, err := io.Copy(h, io.NewSectionReader(body, 0, size)); err != nil {
-		return []FileResult{{File: name, Error: Reason(err)}}
+		return []FileResult{{File: name, Error: UserError(err)}}
 	}
 	in.Name, in.R, in.Size, in.SHA256 = name, body, size, hex.EncodeToString(h.Sum(nil))
 	if o.Progress != nil {
@@ -155,7 +155,7 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 		err = doc.Unreadable(doc.DetailDepth, "archives are nested too deeply", nil)
 	}
 	if err != nil {
-		return []FileResult{{File: name, SHA256: in.SHA256, Error: Reason(err)}}
+		return []FileResult{{File: name, SHA256: in.SHA256, Error: UserError(err)}}
 	}
 	out.Result.Route = unbooked(out.Result)
 	var all []FileResult
@@ -187,7 +187,7 @@ func (r *Reader) part(ctx context.Context, in extract.Input, parent string, p ex
 	name := parent + "/" + p.Name
 	body, err := p.Open()
 	if err != nil {
-		return []FileResult{{File: name, Error: Reason(err)}}
+		return []FileResult{{File: name, Error: UserError(err)}}
 	}
 	defer body.Close()
 	b, err := io.ReadAll(io.LimitReader(body, r.limits.MaxBytes+1))
@@ -195,7 +195,7 @@ func (r *Reader) part(ctx context.Context, in extract.Input, parent string, p ex
 		err = doc.Errorf(doc.TooLarge, "the file inside is larger than %d bytes", r.limits.MaxBytes)
 	}
 	if err != nil {
-		return []FileResult{{File: name, Error: Reason(err)}}
+		return []FileResult{{File: name, Error: UserError(err)}}
 	}
 	in.Reading = p.Reading
 	if p.Type != "" {

@@ -21,10 +21,10 @@ var DefaultTarget = trust.Target{Precision: 0.96, Delta: 0.1, Apart: true}
 // RulesOnly is the model file name that selects no model at all.
 const RulesOnly = "none"
 
-// Knowledge returns the extraction models for running outside a server node. By default these are the built-in
+// LoadKnowledge returns the extraction models for running outside a server node. By default these are the built-in
 // models. file is the optional path of a model file, which replaces the built-in model for the same document type.
 // If file is the constant RulesOnly, Knowledge returns no models.
-func Knowledge(file string) (extract.Knowledge, error) {
+func LoadKnowledge(file string) (extract.Knowledge, error) {
 	out := modelSet{}
 	if file == RulesOnly {
 		return out, nil

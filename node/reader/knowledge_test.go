@@ -11,7 +11,7 @@ import (
 // that of the model which reads.
 func TestKnowledge_NamesModelsBeforeTheyAreLoaded(t *testing.T) {
 	t.Parallel()
-	known, err := Knowledge("")
+	known, err := LoadKnowledge("")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -154,13 +154,13 @@ func languagesKey(languages []string) string {
 	return "languages " + strings.Join(slices.Compact(sorted), ",") + ";"
 }
 
-// Picture renders page n (1-based) as JPEG, with the given rotation and width in pixels; see
+// PageImage renders page n (1-based) as JPEG, with the given rotation and width in pixels; see
 // extract.Reader.Picture.
-func (r *Reader) Picture(ctx context.Context, in extract.Input, n, rotation, width int) ([]byte, error) {
+func (r *Reader) PageImage(ctx context.Context, in extract.Input, n, rotation, width int) ([]byte, error) {
 	return r.engine.Picture(ctx, in, n, rotation, width)
 }
 
-// SomePages reads the pages of a file with the given numbers; see extract.Reader.Pages.
-func (r *Reader) SomePages(ctx context.Context, in extract.Input, numbers []int) ([]doc.Page, error) {
+// ReadPages reads the pages of a file with the given numbers; see extract.Reader.Pages.
+func (r *Reader) ReadPages(ctx context.Context, in extract.Input, numbers []int) ([]doc.Page, error) {
 	return r.engine.Pages(ctx, in, numbers)
 }

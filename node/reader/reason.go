@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Reason converts a processing error to a user-facing doc.Error without the wrapped cause.
-func Reason(err error) *doc.Error {
+// UserError converts a processing error to a user-facing doc.Error without the wrapped cause.
+func UserError(err error) *doc.Error {
 	var e *doc.Error
 	if errors.As(err, &e) {
 		return &doc.Error{Code: e.Code, Detail: e.Detail, Message: e.Message}

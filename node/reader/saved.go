@@ -102,13 +102,13 @@ func (r *Reader) loadOrSaveWords(ctx context.Context, in extract.Input) (extract
 	saved, ok := r.saved.get(key)
 	if ok {
 		if saved.Alone && in.Whole {
-			return extract.PagesAlone(saved.Reading), nil
+			return extract.WordsFromPages(saved.Reading), nil
 		}
 		in.Reading = &saved.Reading
 	}
 	words, err := r.engine.Words(ctx, in)
-	if err == nil && len(words.Parts) == 0 && (!ok || words.Alone() && !saved.Alone) {
-		err = r.saved.put(key, savedReading{words.Reading, words.Alone()})
+	if err == nil && len(words.Parts) == 0 && (!ok || words.IsTextOnly() && !saved.Alone) {
+		err = r.saved.put(key, savedReading{words.Reading, words.IsTextOnly()})
 	}
 	return words, err
 }

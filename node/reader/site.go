@@ -12,6 +12,8 @@ import (
 )
 
 // SiteFiles names the files with the organisation's own companies and its suppliers, for use without a node.
+//
+// The preferred name of this type is [MasterDataFiles].
 type SiteFiles struct {
 	Site      string // JSON file with the organisation's companies: {"companies": [{"name": …}]}; empty: none
 	Suppliers string // supplier list as exported by other software; empty: none
@@ -19,7 +21,7 @@ type SiteFiles struct {
 
 // Open loads the files. It returns nil if they list no company or supplier. If note is not nil, it receives a
 // summary of the supplier import, including the number of skipped rows.
-func (f SiteFiles) Open(note func(string)) (*site.Site, error) {
+func (f SiteFiles) Open(note func(string)) (*site.MasterData, error) {
 	var about struct {
 		Companies []site.Company `json:"companies"`
 	}

@@ -84,7 +84,7 @@ func TestCancellationStamps(t *testing.T) {
 	}
 	defer r.Close()
 	scan := func(content string) []byte {
-		picture, err := r.Picture(t.Context(), input(onePagePDF{content: content}.bytes(t)), 1, 0, 1240)
+		picture, err := r.PageImage(t.Context(), input(onePagePDF{content: content}.bytes(t)), 1, 0, 1240)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -81,10 +81,10 @@ func (m *memory) Applied() (n uint64) {
 	}
 	return n
 }
-func (m *memory) Words(context.Context, doc.Record) (doc.Reading, error) { return m.words, nil }
-func (m *memory) Answer(context.Context, doc.Record) (doc.Result, error) { return doc.Result{}, nil }
-func (m *memory) Reviewing(doc.ID) func()                                { return func() {} }
-func (m *memory) TakenBack(r doc.Record)                                 { m.forgot = append(m.forgot, r.ID) }
+func (m *memory) PageText(context.Context, doc.Record) (doc.Reading, error) { return m.words, nil }
+func (m *memory) Answer(context.Context, doc.Record) (doc.Result, error)    { return doc.Result{}, nil }
+func (m *memory) Reviewing(doc.ID) func()                                   { return func() {} }
+func (m *memory) TakenBack(r doc.Record)                                    { m.forgot = append(m.forgot, r.ID) }
 func (m *memory) Reviewed(context.Context, doc.Record, doc.Record, doc.Type, doc.Reading) lesson.Learned {
 	m.taught++
 	return lesson.Learned{Vendor: "Papier GmbH", New: true}
@@ -132,7 +132,7 @@ func TestReview_OnlyWhatWasSeenTeaches(t *testing.T) {
 	}
 	again := got
 	again.State, again.Result = doc.StateReview, &doc.Result{Type: "slip", Fields: []doc.Field{{Name: "company", Value: "Other 12.50", Type: doc.Name}, {Name: "amount", Value: "1.00", Type: doc.Money}}}
-	d.KeepReview(t.Context(), got, &again)
+	d.PreserveReview(t.Context(), got, &again)
 	decide(t, slipType, &again)
 	if again.State != doc.StateDone || again.Result.Field("company").Value != "Papier GmbH" || again.Result.Field("amount").Value != "12.50" {
 		t.Errorf("read again: %s %+v", again.State, again.Result.Fields)
@@ -295,7 +295,7 @@ func TestQueue_MostUrgentThenOldest(t *testing.T) {
 	if _, err := d.ClaimDocument(t.Context(), ids[1], ben); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("two people have one document: %v", err)
 	}
-	d.Free(t.Context(), ids[1], anna)
+	d.Release(t.Context(), ids[1], anna)
 	if _, err := d.ClaimDocument(t.Context(), ids[1], ben); err != nil {
 		t.Errorf("a document that was given back: %v", err)
 	}

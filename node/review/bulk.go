@@ -26,7 +26,7 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 		labels = rec.Review.Stands()
 	}
 	switch {
-	case rec.Doubled():
+	case rec.HasUnresolvedDuplicate():
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the document may be a duplicate: open it to decide")
 	case id.Sampled() && rec.Review == nil: // spot checks measure accuracy
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the document is a spot check: check its values one by one")

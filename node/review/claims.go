@@ -128,8 +128,8 @@ func (d *Dispatcher) storedClaim(id doc.ID) (c Claim, version uint64) {
 	return c, version
 }
 
-// Free releases a reviewer's claim on a document.
-func (d *Dispatcher) Free(ctx context.Context, id doc.ID, reviewer Reviewer) {
+// Release releases a reviewer's claim on a document.
+func (d *Dispatcher) Release(ctx context.Context, id doc.ID, reviewer Reviewer) {
 	d.updateCachedLists(ctx, id)
 	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()

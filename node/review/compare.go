@@ -26,7 +26,7 @@ func (s *Service) Compare(ctx context.Context, id doc.ID, models []string) (doc.
 	}
 	out := doc.Comparison{ID: id, Type: record.Result.Type, Fields: []doc.ComparedField{}}
 	record.Type, record.Model = out.Type, ""
-	words, err := s.Reader.Words(ctx, record)
+	words, err := s.Reader.PageText(ctx, record)
 	if err != nil {
 		return out, err
 	}

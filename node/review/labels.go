@@ -96,7 +96,7 @@ func doubtful(r doc.Result, t doc.Type) []string {
 		}
 	}
 	for _, s := range t.Fields {
-		if t.Wants(s) && r.Field(s.Name) == nil {
+		if t.RequiresPresent(s) && r.Field(s.Name) == nil {
 			out = append(out, s.Name)
 		}
 	}

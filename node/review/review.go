@@ -33,8 +33,8 @@ type Records interface {
 
 // Reader extracts text and fields from stored documents.
 type Reader interface {
-	// Words returns the text of a document's pages.
-	Words(ctx context.Context, r doc.Record) (doc.Reading, error)
+	// PageText returns the text of a document's pages.
+	PageText(ctx context.Context, r doc.Record) (doc.Reading, error)
 	// Answer extracts a document's fields as type r.Type, with model r.Model.
 	Answer(ctx context.Context, r doc.Record) (doc.Result, error)
 	// Answers extracts fields from words as type r.Type, once with each of known.
@@ -67,7 +67,7 @@ type Service struct {
 	Reader  Reader
 	Types   Types
 	Learner Learner
-	Books   Books // may be nil
+	Books   Register // may be nil
 	Decider *decision.Decider
 
 	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
@@ -98,7 +98,7 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
-	words, err := s.Reader.Words(ctx, current)
+	words, err := s.Reader.PageText(ctx, current)
 	if err != nil && doc.DetailOf(err) != doc.DetailPassword { // encrypted and the password is no longer known: values get no location
 		return doc.Record{}, err
 	}
@@ -152,10 +152,10 @@ func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (
 	return t, nil
 }
 
-// KeepReview preserves a reviewer's corrections when a document is processed again, so that extraction never
+// PreserveReview preserves a reviewer's corrections when a document is processed again, so that extraction never
 // overrides a reviewer. before is the revision with the review. next is the newly extracted revision, which is
-// updated in place. KeepReview does nothing if the document type has changed.
-func (s *Service) KeepReview(ctx context.Context, before doc.Record, next *doc.Record) {
+// updated in place. PreserveReview does nothing if the document type has changed.
+func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) {
 	if before.Review == nil || next.Result == nil || before.Review.Type != next.Result.Type {
 		return
 	}
@@ -163,7 +163,7 @@ func (s *Service) KeepReview(ctx context.Context, before doc.Record, next *doc.R
 	if err != nil {
 		return // the type was deleted: keep the extracted values
 	}
-	words, _ := s.Reader.Words(ctx, *next) // without the words, values get no location
+	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location
 	var tables []doc.Field
 	if before.Result != nil {
 		tables = before.Result.Fields

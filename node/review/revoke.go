@@ -7,10 +7,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Books is the register of earlier documents, for duplicate detection, and of verified bank accounts.
-type Books interface {
-	// TakenBack is called when a reviewer's decision is revoked, with the revisions before and after.
-	TakenBack(ctx context.Context, before, after doc.Record) error
+// Register is the register of earlier documents, for duplicate detection, and of verified bank accounts.
+type Register interface {
+	// UndoDecision is called when a reviewer's decision is revoked, with the revisions before and after.
+	UndoDecision(ctx context.Context, before, after doc.Record) error
 }
 
 // notifyRevoked notifies the register of duplicates and bank accounts, if there is one, that a reviewer's decision
@@ -19,7 +19,7 @@ func (s *Service) notifyRevoked(ctx context.Context, before, after doc.Record) e
 	if s.Books == nil {
 		return nil
 	}
-	return s.Books.TakenBack(ctx, before, after)
+	return s.Books.UndoDecision(ctx, before, after)
 }
 
 // clearDecisions removes a reviewer's document-level decisions from r (payment account, approvals, acknowledged

@@ -25,7 +25,7 @@ func (d *Dispatcher) Samples(ctx context.Context) ([]doc.Summary, error) {
 		slices.Reverse(all)
 		return all, err
 	}
-	if sight.Of(ctx).Limited() { // the cached list is only for unrestricted access scopes
+	if sight.FromContext(ctx).IsRestricted() { // the cached list is only for unrestricted access scopes
 		return find(ctx)
 	}
 	return d.samples.get(ctx, sampleMaxAge, nil, find)

@@ -210,7 +210,7 @@ func (s *Service) applySplit(ctx context.Context, id doc.ID, req ActionRequest, 
 // that the new split leaves out are marked as replaced. Replaced parts that the new split includes again are
 // restored. The record file must have the new split, but still the previous result and children.
 func (s *Service) syncParts(ctx context.Context, file doc.Record) error {
-	ctx = sight.Whole(ctx) // parts may be of types outside the caller's access scope
+	ctx = sight.Unrestricted(ctx) // parts may be of types outside the caller's access scope
 	parts, err := s.partsOf(ctx, file)
 	if err != nil {
 		return err
@@ -254,7 +254,7 @@ func (s *Service) partsOf(ctx context.Context, file doc.Record) (map[doc.ID]bool
 // checkRemovals returns an error if the new split of file would remove a part that is under legal hold or outside
 // the caller's access scope.
 func (s *Service) checkRemovals(ctx context.Context, file doc.Record) error {
-	unlimited := sight.Whole(ctx)
+	unlimited := sight.Unrestricted(ctx)
 	parts, err := s.partsOf(unlimited, file)
 	if err != nil {
 		return err

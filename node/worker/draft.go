@@ -8,10 +8,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// AnswerAs tries out a draft document type: it extracts the fields of the document r using t, which has not been
+// ExtractWithType tries out a draft document type: it extracts the fields of the document r using t, which has not been
 // saved. It uses the models learned for the saved type of the same name. The result is not stored.
-func (w *Worker) AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
-	words, err := w.Words(ctx, r)
+func (w *Worker) ExtractWithType(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
+	words, err := w.PageText(ctx, r)
 	if err != nil {
 		return doc.Result{}, err
 	}
@@ -28,7 +28,7 @@ func (w *Worker) AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Re
 	}
 	q := in.Question
 	q.Types = []doc.Type{t}
-	out, err := w.cfg.Reader.Answer(read, q)
+	out, err := w.cfg.Reader.ExtractFields(read, q)
 	return out.Result, err
 }
 
@@ -48,6 +48,6 @@ func (w *Worker) completeInteractively(ctx context.Context, r doc.Record, extrac
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, interactiveLLMTimeout, errInteractiveTimeout)
 	defer cancel()
-	out, _ := w.cfg.Asker.Complete(ctx, r, extracted, func(ctx context.Context) (doc.Reading, error) { return w.Words(ctx, r) }, nil)
+	out, _ := w.cfg.Asker.Complete(ctx, r, extracted, func(ctx context.Context) (doc.Reading, error) { return w.PageText(ctx, r) }, nil)
 	return out
 }

@@ -76,7 +76,7 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 		return context.Cause(ctx) // stopped: redelivered, not failed
 	}
 	for stage, ms := range out.Result.TimingsMS {
-		w.cfg.Metrics.Stage(stage, time.Duration(ms)*time.Millisecond)
+		w.cfg.Metrics.ObserveStage(stage, time.Duration(ms)*time.Millisecond)
 	}
 	// Record the result even if the node is shutting down.
 	ctx = context.WithoutCancel(ctx)
@@ -98,7 +98,7 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	if next.Result != nil {
 		pages, kind = next.Result.Pages, next.Result.Type
 	}
-	w.cfg.Metrics.Settled(string(next.State), kind, pages)
+	w.cfg.Metrics.CountProcessed(string(next.State), kind, pages)
 	return nil
 }
 
@@ -127,7 +127,7 @@ func (w *Worker) extractDocument(ctx context.Context, rec doc.Record) (out extra
 		return extract.Output{}, func() {}, err
 	}
 	in.Progress = func(stage string, page, pages int) {
-		w.cfg.Log.Progress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stage, Page: page, Pages: pages, At: time.Now().UTC()})
+		w.cfg.Log.PublishProgress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stage, Page: page, Pages: pages, At: time.Now().UTC()})
 	}
 	in.Spare = w.load.tryAcquire
 	in.Share = func(pages int) []extract.Helper { return w.idlePeerReaders(in, pages) }
@@ -147,10 +147,10 @@ func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extrac
 		next, err := rec.Next(doc.StateReview, byWorker, now)
 		next.Result = &out.Result
 		next.Children = nil // an earlier run may have split it into several documents
-		w.cfg.Reviews.KeepReview(ctx, rec, &next)
+		w.cfg.Reviews.PreserveReview(ctx, rec, &next)
 		return next, err
 	}
-	reason := reader.Reason(err)
+	reason := reader.UserError(err)
 	to := doc.StateFailed
 	switch {
 	case reason.Detail == doc.DetailPassword:
@@ -206,7 +206,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 			return doc.Record{}, fmt.Errorf("unpack: %w", err)
 		}
 		if part.Reading != nil {
-			w.cfg.Reader.Remember(receipt.SHA256, *part.Reading)
+			w.cfg.Reader.CachePages(receipt.SHA256, *part.Reading)
 		}
 		next.Children = append(next.Children, receipt.ID)
 	}
@@ -216,7 +216,7 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 		return failed, err
 	}
 	next.Result = &out.Result
-	w.cfg.Reviews.KeepReview(ctx, rec, &next)
+	w.cfg.Reviews.PreserveReview(ctx, rec, &next)
 	return next, nil
 }
 

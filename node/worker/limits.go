@@ -37,7 +37,7 @@ func failedRevision(rec doc.Record, reason *doc.Error) (doc.Record, error) {
 // partRefused returns the failure reason for a container file, such as an archive or e-mail, when one of the files
 // inside could not be submitted. part is that file and err is the submission error.
 func partRefused(part extract.Part, err error) *doc.Error {
-	cause := reader.Reason(err)
+	cause := reader.UserError(err)
 	if cause.Code == doc.TooLarge {
 		return doc.Errorf(doc.TooLarge, "%s was not imported: it is larger than the limit for one file. Send a smaller file, or raise limits.max_bytes", part.Name)
 	}

@@ -44,10 +44,10 @@ func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted 
 	}()
 	start := time.Now()
 	out, wait := w.cfg.Asker.Complete(ctx, rec, extracted, func(ctx context.Context) (doc.Reading, error) {
-		w.cfg.Log.Progress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stageAsking, Page: extracted.Pages, Pages: extracted.Pages, At: time.Now().UTC()})
-		return w.Words(ctx, rec)
+		w.cfg.Log.PublishProgress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stageAsking, Page: extracted.Pages, Pages: extracted.Pages, At: time.Now().UTC()})
+		return w.PageText(ctx, rec)
 	}, beforeWait)
-	extract.Completed(&out, w.cfg.Books.Site())
+	extract.RecheckAccounts(&out, w.cfg.Books.MasterData())
 	if len(out.Flags) > 0 { // an LLM response settles values, not findings
 		out.Route = doc.RouteReview
 	}

@@ -19,7 +19,7 @@ func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, onStart 
 	if _, encrypted := w.passwords.Load(rec.ID); encrypted {
 		return nil
 	}
-	if _, cached := w.cfg.Reader.Remembered(rec.SHA256); cached {
+	if _, cached := w.cfg.Reader.CachedPages(rec.SHA256); cached {
 		return nil
 	}
 	w.load.add(-1) // free the local slot in the meantime
@@ -34,7 +34,7 @@ func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, onStart 
 	case err != nil:
 		return err // the document may be the cause, so the attempt counts
 	case len(pages.Pages) > 0:
-		w.cfg.Reader.Remember(rec.SHA256, pages)
+		w.cfg.Reader.CachePages(rec.SHA256, pages)
 	}
 	return nil
 }

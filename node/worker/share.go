@@ -38,7 +38,7 @@ func (w *Worker) idlePeerReaders(in extract.Input, pages int) []extract.Helper {
 		return nil
 	}
 	var out []extract.Helper
-	for _, id := range w.cfg.Members.Idle() {
+	for _, id := range w.cfg.Members.IdlePeers() {
 		out = append(out, func(ctx context.Context, pages []int) ([]doc.Page, error) {
 			var got []doc.Page
 			err := w.cfg.Members.Post(ctx, id, PathPages, PagesRequest{SHA256: in.SHA256, Name: in.Name, Whole: in.Whole, Pages: pages}, maxPeerResponse, &got)
@@ -48,8 +48,8 @@ func (w *Worker) idlePeerReaders(in extract.Input, pages int) []extract.Helper {
 	return out
 }
 
-// PagesFor reads pages on behalf of another node. It returns Unavailable if no slot is free.
-func (w *Worker) PagesFor(ctx context.Context, req PagesRequest) ([]doc.Page, error) {
+// ReadPagesForPeer reads pages on behalf of another node. It returns Unavailable if no slot is free.
+func (w *Worker) ReadPagesForPeer(ctx context.Context, req PagesRequest) ([]doc.Page, error) {
 	if len(req.Pages) > maxPagesPerRequest {
 		return nil, doc.Errorf(doc.Invalid, "%d pages were requested, but the limit is %d per request", len(req.Pages), maxPagesPerRequest)
 	}
@@ -65,7 +65,7 @@ func (w *Worker) PagesFor(ctx context.Context, req PagesRequest) ([]doc.Page, er
 		return nil, err
 	}
 	defer done()
-	return w.cfg.Reader.SomePages(ctx, extract.Input{Name: req.Name, R: f, Size: f.Size(), SHA256: req.SHA256, Whole: req.Whole}, req.Pages)
+	return w.cfg.Reader.ReadPages(ctx, extract.Input{Name: req.Name, R: f, Size: f.Size(), SHA256: req.SHA256, Whole: req.Whole}, req.Pages)
 }
 
 // fetchWordsFromPeers fetches a document's page text from the caches of the other nodes. key is the cache key of

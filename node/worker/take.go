@@ -31,7 +31,7 @@ func (w *Worker) SetConsuming(enabled bool) (changed bool) {
 	t.jobs = background.New()
 	w.startConsumer(queue.WorkConfig{Slots: w.cfg.Slots}, w.handleLocalJob)
 	if w.cfg.Away != nil {
-		w.startConsumer(queue.WorkConfig{Slot: w.cfg.Away.Slot}, w.handleRemoteJob)
+		w.startConsumer(queue.WorkConfig{Slot: w.cfg.Away.ReserveWorker}, w.handleRemoteJob)
 	}
 	return true
 }

@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
-// Words returns the text of a document's pages, from this or another node's cache or by reading them again. It
+// PageText returns the text of a document's pages, from this or another node's cache or by reading them again. It
 // extracts no fields.
-func (w *Worker) Words(ctx context.Context, r doc.Record) (doc.Reading, error) {
+func (w *Worker) PageText(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	if words, ok := w.viewed.get(r.SHA256); ok {
 		return words, nil
 	}
@@ -34,11 +34,11 @@ func (w *Worker) Words(ctx context.Context, r doc.Record) (doc.Reading, error) {
 
 // loadWords returns a document's page text from the cache, from another node, or by reading the file.
 func (w *Worker) loadWords(ctx context.Context, r doc.Record) (doc.Reading, error) {
-	if words, ok := w.cfg.Reader.Remembered(r.SHA256); ok {
+	if words, ok := w.cfg.Reader.CachedPages(r.SHA256); ok {
 		return words, nil
 	}
 	if words, ok := w.fetchWordsFromPeers(ctx, w.cfg.Reader.WordsKey(r.SHA256)); ok {
-		w.cfg.Reader.Remember(r.SHA256, words)
+		w.cfg.Reader.CachePages(r.SHA256, words)
 		return words, nil
 	}
 	in, done, err := w.openInput(ctx, r)
@@ -50,18 +50,18 @@ func (w *Worker) loadWords(ctx context.Context, r doc.Record) (doc.Reading, erro
 	return words.Reading, err
 }
 
-// Remembered returns a document's page text if this node has it cached. The text of a password-protected file must
+// CachedPageText returns a document's page text if this node has it cached. The text of a password-protected file must
 // not be stored, so for such a file it returns an empty reading and true.
-func (w *Worker) Remembered(r doc.Record) (doc.Reading, bool) {
+func (w *Worker) CachedPageText(r doc.Record) (doc.Reading, bool) {
 	if _, encrypted := w.passwords.Load(r.ID); encrypted {
 		return doc.Reading{}, true
 	}
-	return w.cfg.Reader.AnyWords(r.SHA256)
+	return w.cfg.Reader.CachedPagesAnyModel(r.SHA256)
 }
 
-// ReadAgain reads a document's pages again, or returns Unavailable if no slot is free. It bypasses the cache, so
+// RereadPages reads a document's pages again, or returns Unavailable if no slot is free. It bypasses the cache, so
 // that a document that no user is viewing does not evict recent entries.
-func (w *Worker) ReadAgain(ctx context.Context, r doc.Record) (doc.Reading, error) {
+func (w *Worker) RereadPages(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	end, ok := w.load.tryAcquire()
 	if !ok {
 		return doc.Reading{}, doc.Errorf(doc.Unavailable, "no worker is free")
@@ -111,7 +111,7 @@ func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, k
 	var out []doc.Result
 	for _, k := range knowledge {
 		in.Knowledge = extract.Known{r.Type: k}
-		output, err := w.cfg.Reader.Answer(read, in.Question)
+		output, err := w.cfg.Reader.ExtractFields(read, in.Question)
 		if err != nil {
 			return nil, err
 		}
@@ -120,9 +120,9 @@ func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, k
 	return out, nil
 }
 
-// Picture returns the upright image of a page as JPEG, at most width pixels wide (0: the size at which it was
+// PageImage returns the upright image of a page as JPEG, at most width pixels wide (0: the size at which it was
 // read).
-func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]byte, error) {
+func (w *Worker) PageImage(ctx context.Context, r doc.Record, page, width int) ([]byte, error) {
 	key := fmt.Sprintf("%s/%d/%d", r.SHA256, page, width)
 	_, encrypted := w.passwords.Load(r.ID)
 	if !encrypted {
@@ -132,7 +132,7 @@ func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]
 	}
 	rotation := 0
 	if r.Result != nil {
-		words, err := w.Words(ctx, r)
+		words, err := w.PageText(ctx, r)
 		if err == nil && page >= 1 && page <= len(words.Pages) {
 			rotation = words.Pages[page-1].Turned
 		}
@@ -142,7 +142,7 @@ func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]
 		return nil, err
 	}
 	defer done()
-	b, err := w.cfg.Reader.Picture(ctx, in, page, rotation, width)
+	b, err := w.cfg.Reader.PageImage(ctx, in, page, rotation, width)
 	if err == nil && !encrypted {
 		if err := w.cfg.Pictures.Put(cache.Renders, key, b); err != nil {
 			w.log.Warn("cannot cache page image; it will be rendered again", "error", err)
@@ -163,7 +163,7 @@ func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.
 		return in, nil, err
 	}
 	if in, done, err = w.openInput(ctx, r); err == nil {
-		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.Site()}
+		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.MasterData()}
 	}
 	return in, done, err
 }

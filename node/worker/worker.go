@@ -32,8 +32,8 @@ type Log interface {
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
 	// Submit accepts a document that was extracted from another document.
 	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
-	// Progress publishes a document's progress to watchers.
-	Progress(e doc.Event)
+	// PublishProgress publishes a document's progress to watchers.
+	PublishProgress(e doc.Event)
 	// DropIfErased removes a document's cache entries if it was erased during processing.
 	DropIfErased(r doc.Record)
 }
@@ -58,8 +58,8 @@ type Learner interface {
 
 // Reviews preserves reviewers' corrections.
 type Reviews interface {
-	// KeepReview reapplies a document's earlier review to the reprocessed result in next.
-	KeepReview(ctx context.Context, before doc.Record, next *doc.Record)
+	// PreserveReview reapplies a document's earlier review to the reprocessed result in next.
+	PreserveReview(ctx context.Context, before doc.Record, next *doc.Record)
 }
 
 // Decider decides whether a revision is done or waits for review.
@@ -68,10 +68,10 @@ type Decider interface {
 	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
 }
 
-// Books provides the organisation's companies and suppliers.
-type Books interface {
-	// Site returns the organisation's own companies and its suppliers.
-	Site() *site.Site
+// MasterData provides the organisation's companies and suppliers.
+type MasterData interface {
+	// MasterData returns the organisation's own companies and its suppliers.
+	MasterData() *site.MasterData
 }
 
 // Completer fills in uncertain fields by means of LLM requests.
@@ -84,8 +84,8 @@ type Completer interface {
 
 // Members provides access to the other nodes.
 type Members interface {
-	Up() []string   // IDs of the reachable nodes
-	Idle() []string // IDs of the nodes with a worker free to read pages
+	Up() []string        // IDs of the reachable nodes
+	IdlePeers() []string // IDs of the nodes with a worker free to read pages
 	// Post sends body as JSON to the node id and decodes a response of at most limit bytes.
 	Post(ctx context.Context, id, path string, body any, limit int64, result any) error
 	// Get fetches JSON of at most limit bytes from the node id.
@@ -94,8 +94,8 @@ type Members interface {
 
 // RemoteWorkers is a pool of machines that only read pages and are not cluster nodes.
 type RemoteWorkers interface {
-	// Slot waits until a remote worker is idle or ctx is done. Calling free releases the slot.
-	Slot(ctx context.Context) (free func())
+	// ReserveWorker waits until a remote worker is idle or ctx is done. Calling free releases the slot.
+	ReserveWorker(ctx context.Context) (free func())
 	// Read has a remote worker read a whole file, and calls onStart when it starts. A result without pages means
 	// that the worker cannot read the file. Errors: Unavailable if no worker started or the worker returned the
 	// file; others if the worker was lost while reading it.
@@ -104,8 +104,8 @@ type RemoteWorkers interface {
 
 // Metrics records processing times and outcomes.
 type Metrics interface {
-	Stage(stage string, d time.Duration)
-	Settled(outcome, docType string, pages int)
+	ObserveStage(stage string, d time.Duration)
+	CountProcessed(outcome, docType string, pages int)
 }
 
 // Config holds the dependencies and limits of a Worker.
@@ -117,7 +117,7 @@ type Config struct {
 	Learner Learner
 	Reviews Reviews
 	// the organisation's companies and suppliers
-	Books    Books
+	Books    MasterData
 	Decider  Decider
 	Asker    Completer // nil: no LLM requests
 	Members  Members
@@ -183,13 +183,13 @@ func (w *Worker) ObserveRevision(r doc.Record) {
 	}
 }
 
-// ManyWaiting reports whether many documents from the same source as r are already queued for processing.
-func (w *Worker) ManyWaiting(r doc.Record) bool { return w.sources.many(r) }
+// HasBacklog reports whether many documents from the same source as r are already queued for processing.
+func (w *Worker) HasBacklog(r doc.Record) bool { return w.sources.many(r) }
 
 // Forget drops everything held in memory for a document: its password, its page text and its open file.
 func (w *Worker) Forget(r doc.Record) {
 	w.passwords.Delete(r.ID)
-	w.cfg.Reader.Forget(r.SHA256)
+	w.cfg.Reader.EvictPages(r.SHA256)
 	w.files.invalidate(r.SHA256)
 	w.viewed.remove(r.SHA256)
 }

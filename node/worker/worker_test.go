@@ -34,7 +34,7 @@ type surroundings struct {
 	appended []doc.Record
 	gone     string            // name of a model that was dropped
 	bytes    map[string][]byte // by key
-	known    *site.Site
+	known    *site.MasterData
 }
 
 type openFile struct {
@@ -73,7 +73,7 @@ func (s *surroundings) Work(context.Context, queue.WorkConfig, func(context.Cont
 func (s *surroundings) Submit(context.Context, io.Reader, doc.Delivery) (doc.Receipt, error) {
 	return doc.Receipt{}, nil
 }
-func (s *surroundings) Progress(doc.Event)                       {}
+func (s *surroundings) PublishProgress(doc.Event)                {}
 func (s *surroundings) DropIfErased(doc.Record)                  {}
 func (s *surroundings) List(context.Context) ([]doc.Type, error) { return types.Shipped(), nil }
 func (s *surroundings) For(_ context.Context, r doc.Record) (map[string]lesson.Knowledge, error) {
@@ -82,14 +82,14 @@ func (s *surroundings) For(_ context.Context, r doc.Record) (map[string]lesson.K
 	}
 	return nil, nil
 }
-func (s *surroundings) KeepReview(context.Context, doc.Record, *doc.Record)         {}
-func (s *surroundings) Site() *site.Site                                            { return s.known }
+func (s *surroundings) PreserveReview(context.Context, doc.Record, *doc.Record)     {}
+func (s *surroundings) MasterData() *site.MasterData                                { return s.known }
 func (s *surroundings) Up() []string                                                { return nil }
-func (s *surroundings) Idle() []string                                              { return nil }
+func (s *surroundings) IdlePeers() []string                                         { return nil }
 func (s *surroundings) Post(context.Context, string, string, any, int64, any) error { return nil }
 func (s *surroundings) Get(context.Context, string, string, int64, any) error       { return nil }
-func (s *surroundings) Stage(string, time.Duration)                                 {}
-func (s *surroundings) Settled(string, string, int)                                 {}
+func (s *surroundings) ObserveStage(string, time.Duration)                          {}
+func (s *surroundings) CountProcessed(string, string, int)                          {}
 func (s *surroundings) keep(content []byte) (record doc.Record) {
 	sum := sha256.Sum256(content)
 	s.bytes = map[string][]byte{blob.OriginalKey(sum): content}
@@ -155,7 +155,7 @@ func TestPageViews_ReadOnce(t *testing.T) {
 			var views sync.WaitGroup
 			for range 4 {
 				views.Go(func() {
-					if words, err := w.Words(t.Context(), rec); err != nil || len(words.Pages) == 0 {
+					if words, err := w.PageText(t.Context(), rec); err != nil || len(words.Pages) == 0 {
 						t.Errorf("%d pages, %v", len(words.Pages), err)
 					}
 				})
@@ -166,11 +166,11 @@ func TestPageViews_ReadOnce(t *testing.T) {
 			}
 			s.away = doc.Errorf(doc.Unavailable, "the store is away")
 			w.files.invalidate(rec.SHA256)
-			if _, err := w.Words(t.Context(), rec); err != nil {
+			if _, err := w.PageText(t.Context(), rec); err != nil {
 				t.Errorf("words that were read a moment ago: %v", err)
 			}
 			w.Forget(rec)
-			if _, err := w.Words(t.Context(), rec); (err == nil) != (password == "") {
+			if _, err := w.PageText(t.Context(), rec); (err == nil) != (password == "") {
 				t.Errorf("after its password was forgotten: %v", err)
 			}
 		})
@@ -188,14 +188,14 @@ func TestPageViews_NeedNoModel(t *testing.T) {
 	s := &surroundings{gone: "abc"}
 	w, rec := s.open(t), s.keep(content)
 	rec.Type, rec.Model, rec.Result = "contract", "abc", &doc.Result{Pages: 1}
-	words, err := w.Words(t.Context(), rec)
+	words, err := w.PageText(t.Context(), rec)
 	if err != nil || len(words.Pages) == 0 {
 		t.Fatalf("%d pages, %v", len(words.Pages), err)
 	}
-	if picture, err := w.Picture(t.Context(), rec, 1, 200); err != nil || len(picture) == 0 {
+	if picture, err := w.PageImage(t.Context(), rec, 1, 200); err != nil || len(picture) == 0 {
 		t.Errorf("its picture: %d bytes, %v", len(picture), err)
 	}
-	if again, err := w.Words(t.Context(), rec); err != nil || &again.Pages[0] != &words.Pages[0] {
+	if again, err := w.PageText(t.Context(), rec); err != nil || &again.Pages[0] != &words.Pages[0] {
 		t.Errorf("the words were unpacked again: %v", err)
 	}
 	if _, err := w.Answer(t.Context(), rec); doc.CodeOf(err) != doc.NotFound {
@@ -259,7 +259,7 @@ func TestPagesFor_OpensTheDocumentOnce(t *testing.T) {
 	s := &surroundings{}
 	w, rec := s.open(t), s.keep(content)
 	for range 3 {
-		pages, err := w.PagesFor(t.Context(), PagesRequest{SHA256: rec.SHA256, Name: rec.Name, Whole: true, Pages: []int{1}})
+		pages, err := w.ReadPagesForPeer(t.Context(), PagesRequest{SHA256: rec.SHA256, Name: rec.Name, Whole: true, Pages: []int{1}})
 		if err != nil || len(pages) != 1 || len(pages[0].Words) == 0 {
 			t.Fatalf("%d pages, %v", len(pages), err)
 		}
@@ -272,7 +272,7 @@ func TestPagesFor_OpensTheDocumentOnce(t *testing.T) {
 		t.Error("it stays open though nobody reads it any more")
 	}
 	end := w.load.beginDocument(rec.ID)
-	if _, err := w.PagesFor(t.Context(), PagesRequest{SHA256: rec.SHA256, Pages: []int{1}}); doc.CodeOf(err) != doc.Unavailable {
+	if _, err := w.ReadPagesForPeer(t.Context(), PagesRequest{SHA256: rec.SHA256, Pages: []int{1}}); doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("asked while all slots are taken: %v", err)
 	}
 	end()

@@ -70,7 +70,7 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 		}
 		return printAuditCheck(s, result)
 	case "procedure":
-		file, err := c.Procedure(ctx, language)
+		file, err := c.ProcedureDocumentation(ctx, language)
 		if err != nil {
 			return err
 		}

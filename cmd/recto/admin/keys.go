@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runKeys lists, makes and removes the keys with which stations and programs
-// on other machines talk to the nodes.
+// runKeys implements "recto keys": it lists, creates and deletes API keys, and sets their access scopes. Scanners
+// and programs on other machines use these keys to authenticate to the nodes.
 func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	var role string
 	var ttl time.Duration
@@ -55,8 +55,8 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	return s.UnknownSubcommand()
 }
 
-// createKey prints the secret alone to the standard output, so that a script
-// can take it.
+// createKey creates the API key that r describes and prints its secret. A positive ttl sets the key's lifetime.
+// Unless asJSON is set, only the secret goes to standard output, so that a script can capture it.
 func createKey(ctx context.Context, s cli.Session, c *client.Client, r client.KeyRequest, ttl time.Duration, asJSON bool) error {
 	if ttl > 0 {
 		r.Expires = time.Now().Add(ttl)
@@ -76,6 +76,7 @@ func createKey(ctx context.Context, s cli.Session, c *client.Client, r client.Ke
 	return err
 }
 
+// listKeys prints all API keys as a table or as JSON.
 func listKeys(ctx context.Context, out io.Writer, c *client.Client, asJSON bool) error {
 	keys, err := c.Keys(ctx)
 	if err != nil {

@@ -23,7 +23,7 @@ func (f *scopeFlags) scope() sight.Scope {
 
 // describeScope returns the types and sources of an access scope as text, or "all documents" if it is unlimited.
 func describeScope(scope sight.Scope) string {
-	if !scope.Limited() {
+	if !scope.IsRestricted() {
 		return "all documents"
 	}
 	return strings.Join(append(scope.Types, scope.Sources...), ", ")

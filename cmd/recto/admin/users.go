@@ -46,7 +46,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 		if err != nil {
 			return err
 		}
-		if scope := access.scope(); scope.Limited() { // limit the scope before a sign-in link exists
+		if scope := access.scope(); scope.IsRestricted() { // limit the scope before a sign-in link exists
 			if err := c.SetUserScope(ctx, u.Name, scope); err != nil {
 				return errors.Join(err, c.DeleteUser(ctx, u.Name))
 			}
@@ -75,7 +75,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 // printPasswordLink creates a one-time link with which the user chooses a password. Only the link goes to standard
 // output, so that a script can send it on.
 func printPasswordLink(ctx context.Context, s cli.Session, c *client.Client, name string, asJSON bool) error {
-	link, err := c.LinkUser(ctx, name)
+	link, err := c.CreateUserLink(ctx, name)
 	if err != nil {
 		return err
 	}

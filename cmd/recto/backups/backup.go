@@ -61,7 +61,7 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 			return errors.Join(err, f.Close())
 		}
 	}
-	p := cli.Progress(s.Err)
+	p := cli.NewProgressBar(s.Err)
 	var n int64
 	gaps, err := copyBackup(out, &counted{body, func(read int64) { n = read; p.Show(fmt.Sprintf("%.1f MB", float64(n)/1e6), 0, 0) }, 0})
 	p.Done()

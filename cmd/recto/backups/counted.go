@@ -2,11 +2,13 @@ package backups
 
 import "io"
 
-// counted tells how much has been read.
+// counted is an io.Reader that counts the bytes read and reports the running total to a callback.
 type counted struct {
 	io.Reader
+	// tell receives the total number of bytes read so far.
 	tell func(int64)
-	n    int64
+	// n is the total number of bytes read so far.
+	n int64
 }
 
 // Read implements io.Reader.

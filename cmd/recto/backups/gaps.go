@@ -39,7 +39,8 @@ func copyBackup(dst io.Writer, src io.Reader) (gaps []string, err error) {
 	return nil, err
 }
 
-// incompleteBackup returns the error for a backup file that was saved with gaps.
+// incompleteBackup returns an error saying that the backup file was saved but may be incomplete. gaps lists the
+// reasons that the node gave.
 func incompleteBackup(file string, gaps []string) error {
 	return fmt.Errorf("%s was saved and can be restored, but it MAY BE INCOMPLETE: %s. Keep your earlier backups, and make a new one when this is fixed",
 		file, strings.Join(gaps, "; "))

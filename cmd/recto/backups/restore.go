@@ -56,9 +56,10 @@ type backupFile struct {
 	backup.Manifest
 }
 
-// checkChain refuses backups, oldest first, that have a gap between them. It
-// drops those before a full backup that lack their base, since they are not
-// needed. Only the node can check the base of a chain without a full backup.
+// checkChain checks that backups can be restored in sequence, and returns the ones to restore. files must be
+// sorted oldest first. An incremental backup needs its base, the earlier backup that it builds on, and a missing
+// base is an error. There are two exceptions. If a full backup follows, the incremental backup is skipped with a
+// warning. Otherwise, the first file is accepted, because only the node can check its base.
 func checkChain(warnings io.Writer, files []backupFile) ([]backupFile, error) {
 	var chain []backupFile
 	var until time.Time
@@ -86,7 +87,7 @@ func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, key
 		return err
 	}
 	defer f.Close()
-	p := cli.Progress(s.Err)
+	p := cli.NewProgressBar(s.Err)
 	r, err := c.RestoreWith(ctx, &counted{f, func(n int64) { p.Show(filepath.Base(path), int(n>>20), int(f.size>>20)) }, 0}, f.size, opts)
 	p.Done()
 	if err != nil {
@@ -112,7 +113,9 @@ var keptReasons = map[string]string{
 	recovery.Held:    "erased in the backup, but under legal hold here",
 }
 
-// formatRestoreReport returns the warnings of a restore, the items that it kept, and the settings to enter again.
+// formatRestoreReport formats the outcome of a restore as text for the terminal. The text lists any warnings that
+// the backup is incomplete, the node's existing items that were kept, and the settings that the user must enter
+// again.
 func formatRestoreReport(report recovery.RestoreReport) string {
 	var lines []string
 	for _, reason := range report.Incomplete {

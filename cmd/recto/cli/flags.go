@@ -62,7 +62,8 @@ func defineAlias(fs *flag.FlagSet, alias, name string) {
 	fs.Func(alias, "", set)
 }
 
-// resolveSubcommand returns the current name of the subcommand whose alias is arg, or else arg.
+// resolveSubcommand translates a subcommand's former name to its current name. If arg is not a former name, it is
+// returned unchanged.
 func (c Command) resolveSubcommand(arg string) string {
 	for _, sub := range c.Subcommands {
 		if arg != "" && sub.Alias == arg {

@@ -80,8 +80,8 @@ func (c Command) printFlags(w io.Writer, fs *flag.FlagSet) {
 	}
 }
 
-// isRemoteFlag reports whether the named flag is one of those that Connect defines. Commands that do not connect
-// to a node have no --url, but may have their own --data or --key.
+// isRemoteFlag reports whether the named flag selects the node to connect to: --url, --key, --ca or --data. It
+// returns false if fs has no --url flag, because an offline command may use --data or --key for its own purpose.
 func isRemoteFlag(fs *flag.FlagSet, name string) bool {
 	return fs.Lookup("url") != nil && slices.Contains([]string{"url", "key", "ca", "data"}, name)
 }

@@ -25,30 +25,31 @@ func Clip(s string, n int) string {
 	return string(r[:n-1]) + "…"
 }
 
-// Bar shows progress on a terminal and nothing elsewhere.
+// Bar is a progress bar for the command line. It draws nothing unless its writer is a terminal.
 type Bar struct {
 	w    io.Writer
 	Live bool // the writer is a terminal
-	on   bool
+	// on is true while the bar is visible.
+	on bool
 }
 
-// Progress returns a progress bar that draws on w.
-func Progress(w io.Writer) *Bar {
+// NewProgressBar returns a progress bar that draws on w.
+func NewProgressBar(w io.Writer) *Bar {
 	return &Bar{w: terminal.Raw(w), Live: terminal.IsTerminal(w)}
 }
 
-// Show draws the bar at step n out of a total.
-func (b *Bar) Show(label string, n, of int) {
+// Show redraws the progress bar with n of total steps complete, followed by label.
+func (b *Bar) Show(label string, n, total int) {
 	if !b.Live {
 		return
 	}
 	b.on = true
 	const width = 24
 	fill := 0
-	if of > 0 {
-		fill = min(width, n*width/of)
+	if total > 0 {
+		fill = min(width, n*width/total)
 	}
-	terminal.Fprintf(b.w, "\r\x1b[K%s%s %d/%d %s", strings.Repeat("█", fill), strings.Repeat("░", width-fill), n, of, Clip(label, 50))
+	terminal.Fprintf(b.w, "\r\x1b[K%s%s %d/%d %s", strings.Repeat("█", fill), strings.Repeat("░", width-fill), n, total, Clip(label, 50))
 }
 
 // Done clears the line.

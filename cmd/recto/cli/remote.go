@@ -12,9 +12,11 @@ import (
 	"github.com/recto-edge/recto/node/config"
 )
 
-// remote is how a command finds the node it talks to.
+// remote holds the command-line flags that select the node to connect to: its URL, an API key, a CA certificate
+// file, and the data folder of a local node.
 type remote struct{ url, key, ca, data string }
 
+// flags defines --url, --key, --ca and --data on fs. These flags select the node to connect to.
 func (r *remote) flags(fs *flag.FlagSet) {
 	fs.StringVar(&r.url, "url", os.Getenv("RECTO_URL"), "address of the node, or comma-separated addresses of several nodes to try in turn (default: $RECTO_URL, or else the node of the data folder)")
 	fs.StringVar(&r.key, "key", "", "API key (default: $RECTO_KEY)")
@@ -22,6 +24,8 @@ func (r *remote) flags(fs *flag.FlagSet) {
 	fs.StringVar(&r.data, "data", os.Getenv("RECTO_HOME"), "data folder of a node on this machine (default: $RECTO_HOME, ./recto-data or /var/lib/recto)")
 }
 
+// client returns an API client for the node at --url. Without a URL, it connects to the node on this machine,
+// using the address and API key stored in that node's data folder.
 func (r *remote) client() (*client.Client, error) {
 	if r.key == "" {
 		r.key = os.Getenv("RECTO_KEY")
@@ -30,7 +34,7 @@ func (r *remote) client() (*client.Client, error) {
 		return client.New(r.url, r.key, client.TLS{CAFile: r.ca})
 	}
 	if r.data == "" {
-		r.data = LocalData()
+		r.data = LocalDataDir()
 	}
 	a, err := node.LocalAccess(r.data)
 	if err != nil {
@@ -49,8 +53,9 @@ func (r *remote) client() (*client.Client, error) {
 // serviceData is where the service of the packages keeps everything.
 const serviceData = "/var/lib/recto"
 
-// LocalData gives the data folder of the node on this machine: the one below the current folder, or else the service's.
-func LocalData() string {
+// LocalDataDir returns the path of the data folder of the node on this machine. That is the default folder in the
+// current directory, unless only the system service's folder exists.
+func LocalDataDir() string {
 	own := config.Default().Data
 	if _, err := os.Stat(own); errors.Is(err, fs.ErrNotExist) {
 		if _, err := os.Stat(serviceData); err == nil {
@@ -60,16 +65,18 @@ func LocalData() string {
 	return own
 }
 
-// Connect parses args like Parse, with the flags that select a node and any that more defines. It returns a client
-// for that node and the other arguments.
-func (s Session) Connect(args []string, least, most int, more func(*flag.FlagSet)) (*client.Client, []string, error) {
+// Connect parses a command's arguments and returns an API client for the selected node, and the positional
+// arguments. It defines the connection flags, such as --url and --key. defineFlags, if not nil, defines the
+// command's own flags. There must be between minArgs and maxArgs positional arguments; a negative maxArgs means no
+// limit.
+func (s Session) Connect(args []string, minArgs, maxArgs int, defineFlags func(*flag.FlagSet)) (*client.Client, []string, error) {
 	var r remote
 	fs := s.Flags()
 	r.flags(fs)
-	if more != nil {
-		more(fs)
+	if defineFlags != nil {
+		defineFlags(fs)
 	}
-	rest, err := s.Parse(fs, args, least, most)
+	rest, err := s.Parse(fs, args, minArgs, maxArgs)
 	if err != nil {
 		return nil, nil, err
 	}

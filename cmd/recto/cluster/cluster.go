@@ -15,6 +15,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runToken implements "recto token create": it creates a token with which a new node or remote workers join the
+// cluster, and prints the command to run there.
 func runToken(ctx context.Context, s cli.Session, args []string) error {
 	var ttl time.Duration
 	var asJSON bool
@@ -54,6 +56,8 @@ func runToken(ctx context.Context, s cli.Session, args []string) error {
 	return err
 }
 
+// runNodes implements "recto nodes": it prints the cluster's nodes. With --wait, it first waits until all nodes
+// are ready and every file is fully replicated.
 func runNodes(ctx context.Context, s cli.Session, args []string) error {
 	var wait, asJSON bool
 	var members int
@@ -70,17 +74,17 @@ func runNodes(ctx context.Context, s cli.Session, args []string) error {
 	if !wait {
 		v, err = c.Cluster(ctx)
 	} else {
-		v, err = follow(ctx, s, c, func(v doc.ClusterView) bool {
-			return (v.Unsettled() == "" || unsaid(v)) && v.Active() >= members
+		v, err = waitForCluster(ctx, s, c, func(v doc.ClusterView) bool {
+			return (v.Unsettled() == "" || onlyReplicationUnknown(v)) && v.Active() >= members
 		})
-		if err == nil && unsaid(v) && v.Active() > 1 {
+		if err == nil && onlyReplicationUnknown(v) && v.Active() > 1 {
 			err = fmt.Errorf("%s, which does not say whether every file has all its replicas; everything else is ready: upgrade that node, or select an upgraded node with --url", versionOf(v))
 		}
 	}
 	if err != nil {
 		return err
 	}
-	if unsaid(v) && v.Active() == 1 { // one of its own has all files
+	if onlyReplicationUnknown(v) && v.Active() == 1 { // one of its own has all files
 		v.Copies.Whole = true
 	}
 	if asJSON {
@@ -89,9 +93,10 @@ func runNodes(ctx context.Context, s cli.Session, args []string) error {
 	return printCluster(s.Out, v)
 }
 
-// unsaid says whether only the copies of files are open, and the node that answered is of an earlier version that says
-// nothing of them: later ones count at least one file until they know that all have theirs.
-func unsaid(v doc.ClusterView) bool {
+// onlyReplicationUnknown reports whether the cluster is ready except that the replication status of its files is
+// unknown. This happens when v comes from a node of an older version, which does not report that status. Newer
+// versions always report either complete replication or at least one pending file.
+func onlyReplicationUnknown(v doc.ClusterView) bool {
 	if v.Copies.Whole || v.Copies.Due > 0 {
 		return false
 	}
@@ -99,7 +104,8 @@ func unsaid(v doc.ClusterView) bool {
 	return v.Unsettled() == ""
 }
 
-// versionOf names the member that answered, and its version.
+// versionOf returns a phrase for error messages that names the node that produced v and its software version, such
+// as "node1 runs version 1.2".
 func versionOf(v doc.ClusterView) string {
 	for _, m := range v.Members {
 		if m.ID == v.Self {
@@ -115,10 +121,11 @@ const lookEvery = time.Second
 // sayEvery is how often a program that reads the output is told how far a step is.
 const sayEvery = 10 * time.Second
 
-// follow looks at the cluster until it is as wanted, and says what is being done
-// meanwhile. That nobody answers for a while is part of how clusters change.
-func follow(ctx context.Context, s cli.Session, c *client.Client, wanted func(doc.ClusterView) bool) (doc.ClusterView, error) {
-	p := cli.Progress(s.Err)
+// waitForCluster polls the cluster's status until wanted returns true, and returns that status. Meanwhile it
+// prints progress to standard error. It keeps polling after an Unavailable error, because short outages are normal
+// while a cluster changes.
+func waitForCluster(ctx context.Context, s cli.Session, c *client.Client, wanted func(doc.ClusterView) bool) (doc.ClusterView, error) {
+	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	said := map[string]time.Time{} // by what stays of a text when its numbers change
 	say := func(text string, done float64) {
@@ -167,6 +174,8 @@ func follow(ctx context.Context, s cli.Session, c *client.Client, wanted func(do
 	}
 }
 
+// runDrain implements "recto drain": it makes a node finish its current work and accept no more. With --undo, the
+// node accepts work again.
 func runDrain(ctx context.Context, s cli.Session, args []string) error {
 	var undo bool
 	c, names, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
@@ -187,6 +196,8 @@ func runDrain(ctx context.Context, s cli.Session, args []string) error {
 	return err
 }
 
+// runRemove implements "recto remove": it removes a node from the cluster. With --wait, it shows progress until
+// the node has left.
 func runRemove(ctx context.Context, s cli.Session, args []string) error {
 	var wait, force bool
 	c, names, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
@@ -208,7 +219,7 @@ func runRemove(ctx context.Context, s cli.Session, args []string) error {
 		_, err = terminal.Fprintf(s.Out, "%s is leaving. If it is running, keep it running until recto nodes no longer lists it\n", names[0])
 		return err
 	}
-	_, err = follow(ctx, s, c, func(v doc.ClusterView) bool {
+	_, err = waitForCluster(ctx, s, c, func(v doc.ClusterView) bool {
 		for _, m := range v.Members {
 			if m.ID == id {
 				return m.State == doc.MemberRemoved
@@ -223,8 +234,9 @@ func runRemove(ctx context.Context, s cli.Session, args []string) error {
 	return err
 }
 
-// memberID finds the member meant by name, so that one that joins meanwhile under
-// the same name is never taken for it.
+// memberID returns the ID of the cluster node with the given name or ID. Using the ID avoids confusion with a node
+// that joins later under the same name. Unless exactly one node matches, memberID returns name unchanged, so that
+// the server reports the error.
 func memberID(ctx context.Context, c *client.Client, name string) (string, error) {
 	v, err := c.Cluster(ctx)
 	if err != nil {
@@ -245,6 +257,8 @@ func memberID(ctx context.Context, c *client.Client, name string) (string, error
 	return name, nil // the node says what is wrong with it
 }
 
+// runUpgrade implements "recto upgrade finalise": it enables the new features that all nodes support. Afterwards,
+// nodes can no longer be downgraded.
 func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 	c, rest, err := s.Connect(args, 1, 1, nil)
 	if err != nil {

@@ -23,10 +23,10 @@ func TestRecoverAsksFirst(t *testing.T) {
 			t.Errorf("the plan does not say %q:\n%s", want, out.String())
 		}
 	}
-	if ask(s) {
+	if askConfirmation(s) {
 		t.Error("y is taken for yes")
 	}
-	if !ask(cli.Session{In: strings.NewReader("yes\n"), Out: &out, Err: &errOut}) || ask(cli.Session{In: strings.NewReader(""), Out: &out, Err: &errOut}) {
+	if !askConfirmation(cli.Session{In: strings.NewReader("yes\n"), Out: &out, Err: &errOut}) || askConfirmation(cli.Session{In: strings.NewReader(""), Out: &out, Err: &errOut}) {
 		t.Error("yes is not taken for it, or nothing is")
 	}
 	if code := cli.Run(commands, s, []string{"recover", "--data", filepath.Join(t.TempDir(), "none")}); code == cli.ExitOK {

@@ -12,6 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runRecover implements "recto recover": it turns this node into a single-node cluster after the majority of nodes
+// is lost. It first prints what may be lost and asks for confirmation.
 func runRecover(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
@@ -28,7 +30,7 @@ func runRecover(ctx context.Context, s cli.Session, args []string) error {
 	agreed := false
 	err = node.Recover(ctx, cfg, func(p node.RecoverPlan) bool {
 		printPlan(s, p)
-		agreed = *yes || ask(s)
+		agreed = *yes || askConfirmation(s)
 		return agreed
 	})
 	if err != nil {
@@ -42,7 +44,8 @@ func runRecover(ctx context.Context, s cli.Session, args []string) error {
 	return err
 }
 
-// printPlan says what may be lost, before anything is changed.
+// printPlan prints what "recto recover" is about to do: which nodes it will remove from the cluster and which data
+// may be lost.
 func printPlan(s cli.Session, p node.RecoverPlan) {
 	terminal.Fprintf(s.Out, "%s (%s) will become a single-node cluster with the data that it stores, and continue as cluster %s.\n\n", p.Name, p.Node, p.Cluster)
 	if len(p.Lost) > 0 {
@@ -64,8 +67,8 @@ func printPlan(s cli.Session, p node.RecoverPlan) {
 	fmt.Fprint(s.Out, "\nIf a majority of the nodes can be restarted, do that instead, and nothing is lost.\n")
 }
 
-// ask gives true for yes, typed in full.
-func ask(s cli.Session) bool {
+// askConfirmation prompts the user to continue and reports whether the user typed exactly "yes".
+func askConfirmation(s cli.Session) bool {
 	fmt.Fprint(s.Err, "Type yes to continue: ")
 	line, _ := bufio.NewReader(s.In).ReadString('\n') // the end of the input is a no
 	return strings.TrimSpace(line) == "yes"

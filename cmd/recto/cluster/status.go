@@ -11,6 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runStatus implements "recto status": it prints the node's readiness, the health of its engines and connections,
+// and the number of documents in each state.
 func runStatus(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
@@ -40,12 +42,12 @@ func runStatus(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	for _, e := range st.Engines {
-		if !slices.ContainsFunc(connections, func(x doc.Connection) bool { return x.Part() == e.Name }) {
+		if !slices.ContainsFunc(connections, func(x doc.Connection) bool { return x.DisplayName() == e.Name }) {
 			terminal.Fprintf(s.Out, "  %-14s %-9s %s\n", e.Name, e.State, e.Detail)
 		}
 	}
 	for _, x := range connections {
-		terminal.Fprintf(s.Out, "  %-14s %-9s %s\n", x.Part(), x.State, x.Text)
+		terminal.Fprintf(s.Out, "  %-14s %-9s %s\n", x.DisplayName(), x.State, x.Text)
 	}
 	o, err := c.Overview(ctx)
 	if err != nil {

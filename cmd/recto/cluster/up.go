@@ -16,15 +16,21 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// config gives the node's configuration: the file, then the flags over it.
+// configFlags holds the command-line flags that override a node's configuration file.
 type configFlags struct {
+	// file is the configuration file, data is the data folder, and listen is the API address.
 	file, data, listen string
-	plain              bool
-	folder, logLevel   string
-	cluster            config.Cluster
-	station            doc.Listen
+	// plain enables HTTP without TLS on non-loopback addresses.
+	plain bool
+	// folder is a watched folder to import files from, and logLevel is the log level.
+	folder, logLevel string
+	cluster          config.Cluster
+	// station holds the SMTP, SFTP and FTPS addresses on which the node accepts documents.
+	station doc.Listen
 }
 
+// load returns the node's validated configuration. It reads the configuration file, or uses the defaults if there
+// is none, and then applies the flags that were set.
 func (f *configFlags) load() (config.Config, error) {
 	cfg := config.Default()
 	if home := os.Getenv("RECTO_HOME"); home != "" {
@@ -63,6 +69,7 @@ func (f *configFlags) load() (config.Config, error) {
 	return cfg, cfg.Validate()
 }
 
+// runUp implements "recto up": it runs a node in the foreground until ctx is cancelled.
 func runUp(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
@@ -90,6 +97,7 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 	return node.Run(ctx, cfg, node.Build{Version: s.Version}, s.Out, s.Err)
 }
 
+// runWorker implements "recto worker": it runs a remote worker, which processes documents for a cluster.
 func runWorker(ctx context.Context, s cli.Session, args []string) error {
 	w := node.Worker{Version: s.Version}
 	var level, format string
@@ -123,6 +131,8 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 	return node.RunWorker(ctx, w, telemetry.NewLogger(s.Err, format, level))
 }
 
+// runDoctor implements "recto doctor": it runs the diagnostic checks and prints their findings. Without --json, it
+// returns an error if any check fails.
 func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
@@ -133,13 +143,13 @@ func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if f.file == "" && f.data == "" && os.Getenv("RECTO_HOME") == "" {
-		f.data = cli.LocalData()
+		f.data = cli.LocalDataDir()
 	}
 	cfg, err := f.load()
 	if err != nil {
 		return err
 	}
-	findings := doctor.Examine(ctx, cfg)
+	findings := doctor.RunChecks(ctx, cfg)
 	if *asJSON {
 		return cli.PrintJSON(s.Out, findings)
 	}
@@ -156,6 +166,8 @@ func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
+// runRebuild implements "recto rebuild": it rebuilds the index and results from the blob store, and restores
+// documents that are missing from the log.
 func runRebuild(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
@@ -168,7 +180,7 @@ func runRebuild(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	p := cli.Progress(s.Err)
+	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	report, err := node.Rebuild(ctx, cfg, func(stage string, n, of int) { p.Show(stage, n, of) })
 	if err != nil {

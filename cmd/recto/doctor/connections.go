@@ -26,7 +26,7 @@ func checkConnections(ctx context.Context, cfg config.Config, report reportFunc)
 	}
 	for _, connection := range connections {
 		verdict := Good
-		if connection.Broken() || connection.Cause != nil {
+		if connection.IsFailing() || connection.Cause != nil {
 			verdict = Warn
 		}
 		report(connection.Kind, verdict, "%s: %s", connection.Name, connection.Text)

@@ -28,29 +28,30 @@ import (
 	"github.com/recto-edge/recto/node/store/record"
 )
 
-// Verdict is the severity of a finding.
-type Verdict string
+// Severity is the severity of a finding.
+type Severity string
 
 // The verdicts.
 const (
-	Good Verdict = "ok"
-	Warn Verdict = "warn"
-	Bad  Verdict = "bad"
+	Good Severity = "ok"
+	Warn Severity = "warn"
+	Bad  Severity = "bad"
 )
 
 // Finding is the result of one diagnostic check, with the remedy if the check failed.
 type Finding struct {
-	Part    string  `json:"part"`
-	Verdict Verdict `json:"verdict"`
-	Text    string  `json:"text"`
+	// Part is the component that was checked, such as "blobs".
+	Part    string   `json:"part"`
+	Verdict Severity `json:"verdict"`
+	Text    string   `json:"text"`
 }
 
-// Examine runs all diagnostic checks and returns their findings. It writes only temporary probe objects.
-func Examine(ctx context.Context, cfg config.Config) []Finding {
+// RunChecks runs all diagnostic checks and returns their findings. It writes only temporary probe objects.
+func RunChecks(ctx context.Context, cfg config.Config) []Finding {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	var out []Finding
-	report := func(part string, v Verdict, format string, args ...any) {
+	report := func(part string, v Severity, format string, args ...any) {
 		out = append(out, Finding{part, v, fmt.Sprintf(format, args...)})
 	}
 	if err := cfg.Validate(); err != nil {
@@ -81,7 +82,7 @@ func Examine(ctx context.Context, cfg config.Config) []Finding {
 }
 
 // reportFunc records a finding for a component, with a Printf-style message.
-type reportFunc func(part string, v Verdict, format string, args ...any)
+type reportFunc func(part string, v Severity, format string, args ...any)
 
 // checkNode reports the readiness of the local node, and returns true if a node is running.
 func checkNode(ctx context.Context, cfg config.Config, report reportFunc) bool {
@@ -168,11 +169,11 @@ func checkPort(cfg config.Config, report reportFunc) {
 	report("port", Good, "%s is free", cfg.Listen)
 }
 
-// checkBlobStore checks that the configured S3 or Azure store can be written and read. A local file store is left
-// to the running node.
-func checkBlobStore(ctx context.Context, cfg config.Config, running bool, report reportFunc) {
+// checkBlobStore checks that the configured S3 or Azure store can be written and read. A store of local files is
+// not tested, because the node checks that store itself. nodeRunning is true if a node is running on this machine.
+func checkBlobStore(ctx context.Context, cfg config.Config, nodeRunning bool, report reportFunc) {
 	if cfg.Blob.Kind == "files" {
-		if running {
+		if nodeRunning {
 			report("blobs", Good, "files, checked by the running node")
 		}
 		return
@@ -195,9 +196,10 @@ func checkBlobStore(ctx context.Context, cfg config.Config, running bool, report
 	}
 }
 
-// checkRefusedRevisions reports the revisions that could not be archived or copied.
+// checkRefusedRevisions reports a warning for each document revision that the node failed to archive or copy. It
+// reads the list of these failures from the data folder.
 func checkRefusedRevisions(cfg config.Config, report reportFunc) {
-	refused, err := record.ReadRefused(cfg.Data)
+	refused, err := record.ReadRejections(cfg.Data)
 	if err != nil {
 		report("records", Warn, "%v", err)
 	}

@@ -14,7 +14,7 @@ func TestExamine_NamesRefusedRecords(t *testing.T) {
 	t.Parallel()
 	cfg := config.Config{Data: t.TempDir()}
 	var got []string
-	say := func(part string, v Verdict, format string, args ...any) {
+	say := func(part string, v Severity, format string, args ...any) {
 		got = append(got, fmt.Sprintf("%s %s "+format, append([]any{part, v}, args...)...))
 	}
 	if checkRefusedRevisions(cfg, say); len(got) != 0 {

@@ -49,8 +49,8 @@ func blockDeviceOf(dir string) string {
 	return found
 }
 
-// mountSourceOf returns the source of the mount that contains dir after resolving symlinks. mounts has the format
-// of /proc/self/mountinfo.
+// mountSourceOf returns the device, such as /dev/sda1, whose mounted file system contains dir. Symlinks in dir are
+// resolved first. mounts has the format of /proc/self/mountinfo.
 func mountSourceOf(mounts io.Reader, dir string) (source string) {
 	if target, err := filepath.EvalSymlinks(dir); err == nil {
 		dir = target
@@ -70,7 +70,8 @@ func mountSourceOf(mounts io.Reader, dir string) (source string) {
 	return source
 }
 
-// isEncrypted reports whether dm-crypt (LUKS) lies between a device and each of its underlying disks.
+// isEncrypted reports whether a block device is encrypted with dm-crypt (LUKS). device is its sysfs directory. A
+// device built on other devices also counts as encrypted if all of those are encrypted.
 func isEncrypted(device string) bool {
 	if uuid, err := os.ReadFile(filepath.Join(device, "dm", "uuid")); err == nil && strings.HasPrefix(string(uuid), "CRYPT-") {
 		return true

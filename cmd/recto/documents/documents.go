@@ -17,6 +17,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runSubmit implements "recto submit": it uploads files to a node. With --wait, it waits until they are processed
+// and prints the extracted fields.
 func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	var o client.SubmitOptions
 	var wait, asJSON bool
@@ -33,7 +35,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	}
 	defer c.Close()
 	o.Priority, o.Split = doc.Priority(priority), doc.Splitting(split)
-	p := cli.Progress(s.Err)
+	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	receipts := make([]doc.Receipt, 0, len(files))
 	failed := 0
@@ -80,6 +82,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
+// submitFile uploads the file at path to the node and returns the upload receipt.
 func submitFile(ctx context.Context, c *client.Client, path string, o client.SubmitOptions) (doc.Receipt, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -93,6 +96,7 @@ func submitFile(ctx context.Context, c *client.Client, path string, o client.Sub
 	return c.Submit(ctx, filepath.Base(path), f, info.Size(), o)
 }
 
+// printReceipt prints the document ID, state and name of an uploaded file, as one line of text or as JSON.
 func printReceipt(s cli.Session, r doc.Receipt, asJSON bool) error {
 	if asJSON {
 		return cli.PrintJSON(s.Out, r)
@@ -108,6 +112,7 @@ func printReceipt(s cli.Session, r doc.Receipt, asJSON bool) error {
 	return err
 }
 
+// printRecord prints a document's state, extracted fields and reasons for review, as text or as JSON.
 func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	if asJSON {
 		return cli.PrintJSON(s.Out, r)
@@ -136,6 +141,7 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	return err
 }
 
+// runList implements "recto ls": it prints the documents that match the filter flags, as a table or as JSON.
 func runList(ctx context.Context, s cli.Session, args []string) error {
 	var q doc.Query
 	var state string
@@ -184,6 +190,7 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
+// runShow implements "recto show": it prints one document's state and extracted fields.
 func runShow(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, ids, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {

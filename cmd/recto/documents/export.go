@@ -77,8 +77,9 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
-// openExport starts the requested download: the UBL e-invoice of the document invoiceID, a DATEV batch using the
-// settings in datevFile, or else the export that request describes.
+// openExport starts downloading an export from the node and returns the stream. If invoiceID is set, the export is
+// that document as a UBL e-invoice. Otherwise, if datevFile is set, it is a DATEV booking batch, and datevFile is
+// the JSON file with the DATEV settings. If neither is set, request alone describes the export.
 func openExport(ctx context.Context, c *client.Client, request doc.Export, invoiceID, datevFile string) (io.ReadCloser, error) {
 	switch {
 	case invoiceID != "":

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runExtract implements "recto extract": it extracts the fields of local files without a node and prints them.
 func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	var o reader.FileOptions
 	fs := s.Flags()
@@ -26,7 +27,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	p := cli.Progress(s.Err)
+	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	o.Progress = func(file, stage string, n, of int) { p.Show(filepath.Base(file)+" "+stage, n, of) }
 	o.Note = func(said string) { fmt.Fprintln(s.Err, said) }

@@ -11,7 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// printFields prints fields for a person: name, value, confidence, place, source.
+// printFields prints extracted fields as aligned text. Each line has a field's name, value, confidence, source and
+// page number. A table field is printed row by row.
 func printFields(w io.Writer, fields []doc.Field) {
 	width := 4
 	for _, f := range fields {

@@ -11,7 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runReview corrects a document, see corrects.
+// runReview implements "recto review": it corrects or approves a document and prints the updated record.
+// Corrections are arguments of the form FIELD=VALUE.
 func runReview(ctx context.Context, s cli.Session, args []string) error {
 	var in doc.Correction
 	var asJSON bool
@@ -29,7 +30,7 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer c.Close()
-	if bad := corrects(&in, rest[1:]); bad != "" {
+	if bad := parseCorrections(&in, rest[1:]); bad != "" {
 		_, _ = fmt.Fprintf(s.Err, "recto review: invalid correction %q: use FIELD=VALUE, FIELD+=VALUE for each value of a repeated field, or FIELD= when the document has no such value\n", bad)
 		return cli.ErrUsage
 	}
@@ -40,10 +41,11 @@ func runReview(ctx context.Context, s cli.Session, args []string) error {
 	return printRecord(s, r, asJSON)
 }
 
-// corrects takes in FIELD=VALUE, FIELD= for "there is none", and FIELD+=VALUE for each value of a
-// repeated field. It gives the argument that is none of these.
-func corrects(in *doc.Correction, args []string) (bad string) {
-	in.Fields, in.Values = map[string]*string{}, map[string][]string{}
+// parseCorrections parses command-line corrections of field values into correction. FIELD=VALUE sets a field.
+// FIELD= states that the document has no such value. FIELD+=VALUE adds one value to a repeated field. It returns
+// the first malformed argument, or "" if all are valid.
+func parseCorrections(correction *doc.Correction, args []string) (bad string) {
+	correction.Fields, correction.Values = map[string]*string{}, map[string][]string{}
 	for _, a := range args {
 		name, value, ok := strings.Cut(a, "=")
 		each, more := strings.CutSuffix(name, "+")
@@ -51,16 +53,17 @@ func corrects(in *doc.Correction, args []string) (bad string) {
 		case !ok || name == "" || more && (each == "" || value == ""):
 			return a
 		case more:
-			in.Values[each] = append(in.Values[each], value)
+			correction.Values[each] = append(correction.Values[each], value)
 		case value == "":
-			in.Fields[name] = nil
+			correction.Fields[name] = nil
 		default:
-			in.Fields[name] = &value
+			correction.Fields[name] = &value
 		}
 	}
 	return ""
 }
 
+// runErase implements "recto erase": it erases the documents with the given IDs, and stops at the first error.
 func runErase(ctx context.Context, s cli.Session, args []string) error {
 	c, ids, err := s.Connect(args, 1, -1, nil)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 
 func TestCorrects(t *testing.T) {
 	var in doc.Correction
-	if bad := corrects(&in, []string{"total=1=2", "net=", "party+=A Ltd", "party+=B = C"}); bad != "" {
+	if bad := parseCorrections(&in, []string{"total=1=2", "net=", "party+=A Ltd", "party+=B = C"}); bad != "" {
 		t.Fatalf("%q is refused", bad)
 	}
 	value := "1=2"
@@ -19,7 +19,7 @@ func TestCorrects(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", d)
 	}
 	for _, a := range []string{"total", "=1", "party+=", "+=x"} {
-		if bad := corrects(&in, []string{"net=1", a}); bad != a {
+		if bad := parseCorrections(&in, []string{"net=1", a}); bad != a {
 			t.Errorf("%q: %q is refused", a, bad)
 		}
 	}

@@ -8,7 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runSeparator writes a sheet to print.
+// runSeparator implements "recto separator": it writes a PDF of a separator sheet. Users print the sheet and place
+// it before each document in a batch to be scanned.
 func runSeparator(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
 	out := fs.String("out", "separator.pdf", "path of the PDF file to write")

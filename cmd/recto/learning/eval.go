@@ -8,6 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/learn/training"
 )
 
+// runEval implements "recto eval": it measures extraction accuracy on a folder of labelled documents and prints a
+// report.
 func runEval(ctx context.Context, s cli.Session, args []string) error {
 	var o training.EvalOptions
 	fs := s.Flags()
@@ -35,7 +37,7 @@ func runEval(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	p := cli.Progress(s.Err)
+	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	o.Progress = func(file string, n, of int) { p.Show(filepath.Base(file), n, of) }
 	report, err := training.Evaluate(ctx, dirs[0], o)

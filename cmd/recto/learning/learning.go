@@ -15,6 +15,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runModels implements "recto models": it lists a document type's extraction models, starts training a new model,
+// or activates one.
 func runModels(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, rest, err := s.Connect(args, 1, 3, func(fs *flag.FlagSet) {
@@ -44,6 +46,8 @@ func runModels(ctx context.Context, s cli.Session, args []string) error {
 	return printModels(s.Out, l)
 }
 
+// printModels prints a document type's extraction models, the statistics of its field labels, and the state of
+// training.
 func printModels(out io.Writer, l doc.ModelList) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "MODEL\tSTATE\tDOCUMENTS\tVENDORS\tMADE\tWHY\t")
@@ -88,7 +92,8 @@ func printModels(out io.Writer, l doc.ModelList) error {
 	return nil
 }
 
-// shortDigest is enough of a digest to name a model.
+// shortDigest abbreviates a model's digest to the first 12 hex digits of its SHA-256 hash. A string of any other
+// form is returned unchanged.
 func shortDigest(d string) string {
 	if _, hex, ok := strings.Cut(d, "@sha256:"); ok && len(hex) > 12 {
 		return hex[:12]
@@ -96,6 +101,7 @@ func shortDigest(d string) string {
 	return d
 }
 
+// runTargets implements "recto targets": it shows or sets a document type's accuracy targets.
 func runTargets(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
@@ -130,16 +136,19 @@ func runTargets(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
-func printPromise(w io.Writer, what string, p doc.Promise) {
+// printPromise prints the confidence threshold from which values are accepted without review, if there is one, and
+// the explanation in p. vendorGroup names the vendors to which p applies, such as "known vendors".
+func printPromise(w io.Writer, vendorGroup string, p doc.PrecisionBound) {
 	from := ""
 	if p.Threshold <= 1 {
 		from = fmt.Sprintf("Accepted from %.1f %% on. ", 100*p.Threshold)
 	}
-	terminal.Fprintf(w, "  %s: %s%s\n", what, from, p.Why)
+	terminal.Fprintf(w, "  %s: %s%s\n", vendorGroup, from, p.Why)
 }
 
-// setTargets puts FIELD=PRECISION, or PRECISION alone for all fields without one;
-// FIELD= takes a field's own target away.
+// setTargets changes the accuracy targets in r according to args, saves them on the node and returns the new
+// report. An argument such as 0.99 sets the default target. FIELD=0.99 sets one field's target. FIELD= makes that
+// field use the default again.
 func setTargets(ctx context.Context, s cli.Session, c *client.Client, r doc.TargetReport, args []string) (doc.TargetReport, error) {
 	t := r.Targets
 	if t.Fields == nil {

@@ -13,6 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runTrain implements "recto train": it trains an extraction model on folders of labelled documents and writes the
+// model to a file.
 func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	o := training.TrainOptions{MadeAt: time.Now()}
 	fs := s.Flags()
@@ -35,7 +37,7 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	if *licences != "" {
 		o.Licences = strings.Split(*licences, ",")
 	}
-	p := cli.Progress(s.Err)
+	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	o.Progress = func(file string, n, of int) { p.Show(filepath.Base(file), n, of) }
 	t, err := training.Train(ctx, dirs, o)

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// runTypes implements "recto types": it lists, shows, saves and deletes document types.
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
@@ -47,6 +48,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	return s.UnknownSubcommand()
 }
 
+// listTypes prints all document types as a table or as JSON.
 func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
 	all, err := c.Types(ctx)
 	if err != nil {
@@ -62,6 +64,7 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 	return w.Flush()
 }
 
+// putType reads a document type definition from the JSON file at path and saves it on the node.
 func putType(ctx context.Context, s cli.Session, c *client.Client, path string) error {
 	raw, err := os.ReadFile(path)
 	if err != nil {

@@ -92,9 +92,9 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 
 var jpegDataURL = regexp.MustCompile(`data:image/jpeg;base64,([A-Za-z0-9+/=]+)`)
 
-// saveRequestImages writes the JPEG images embedded in an LLM request body to dir, in files named after name. If
-// dir is empty, it only prints their sizes.
-func saveRequestImages(s cli.Session, dir, name string, body []byte) error {
+// saveRequestImages saves the JPEG images embedded in an LLM request body as numbered files in dir. The file names
+// start with the first 12 characters of filePrefix. If dir is empty, it only prints the images' sizes.
+func saveRequestImages(s cli.Session, dir, filePrefix string, body []byte) error {
 	for i, m := range jpegDataURL.FindAllSubmatch(body, -1) {
 		if dir == "" {
 			fmt.Fprintf(s.Out, "image %d takes %d bytes of the request: save it with --images FOLDER\n", i+1, len(m[1]))
@@ -104,7 +104,7 @@ func saveRequestImages(s cli.Session, dir, name string, body []byte) error {
 		if err != nil {
 			return fmt.Errorf("decode image %d: %w", i+1, err)
 		}
-		path := filepath.Join(dir, fmt.Sprintf("%.12s-%d.jpg", name, i+1))
+		path := filepath.Join(dir, fmt.Sprintf("%.12s-%d.jpg", filePrefix, i+1))
 		f, err := os.Create(path)
 		if err != nil {
 			return err
@@ -156,7 +156,7 @@ func describeOutcome(entry doc.EgressEntry) string {
 
 // printOutboundRequest prints the destination, purpose, size, maximum cost and redactions of an outbound LLM
 // request.
-func printOutboundRequest(s cli.Session, entry doc.Sent) {
+func printOutboundRequest(s cli.Session, entry doc.SentRequest) {
 	terminal.Fprintf(s.Out, "to        %s (%s, %s)\nfor       %s of %s, %s from %s\nwhy       %s\nform      %s, %d bytes, SHA-256 %s\nat most   %.6f\n",
 		entry.To, entry.Provider, entry.Model, orNoDocument(strings.Join(entry.Fields, ", ")), orNoDocument(string(entry.Document)), entry.Type, entry.Source, entry.Why, entry.Form, entry.Bytes, entry.BodySHA256, float64(entry.Most.Micros)/1e6)
 	for kind, n := range entry.Redacted {

@@ -105,7 +105,8 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 	}
 }
 
-// printModelValidation prints how far reviews have validated each model's responses.
+// printModelValidation prints, for each LLM provider and document type, how many of its responses reviewers found
+// correct. It also prints whether the responses are accepted without review.
 func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
 	validations, err := c.LLMValidations(ctx)
 	if err != nil {

@@ -18,14 +18,17 @@ import (
 
 // llmFlags holds the flags of "recto llm", most of which describe an LLM provider to add or change.
 type llmFlags struct {
-	fs          *flag.FlagSet
-	provider    doc.Provider
-	kind        string
-	prices      [4]string // in, out, cached, write
+	fs       *flag.FlagSet
+	provider doc.Provider
+	// kind is the type of API: openai, azure or compatible.
+	kind   string
+	prices [4]string // per million tokens: input, output, cache read, cache write
+	// imageTokens is the unparsed rule for counting an image's tokens.
 	imageTokens string
 	asJSON      bool
 	evaluation  doc.EvaluationOptions
-	yes         bool
+	// yes starts an evaluation without asking for confirmation.
+	yes bool
 }
 
 // register defines the flags on fs.
@@ -184,7 +187,7 @@ func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, se
 		if err != nil {
 			return err
 		}
-		p := doc.Provider{Name: name, Kind: doc.ProviderCompatible, Abilities: doc.Abilities{Schema: true}}
+		p := doc.Provider{Name: name, Kind: doc.ProviderCompatible, Abilities: doc.ModelCapabilities{Schema: true}}
 		if k := slices.IndexFunc(status.Presets, func(p doc.Provider) bool { return p.Name == name }); k >= 0 {
 			p = status.Presets[k]
 		}
@@ -194,8 +197,9 @@ func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, se
 	return f.applyAll(&settings.Providers[i])
 }
 
-// updateEnabledProvider applies the flags to the enabled provider at index i. A change that could affect its
-// responses is stored as a candidate that needs approval.
+// updateEnabledProvider applies the command-line flags to settings.Providers[i], an enabled LLM provider. Some
+// changes, such as a new model or URL, could affect the provider's responses. Such a change does not take effect,
+// but is stored separately until it is approved.
 func (f *llmFlags) updateEnabledProvider(settings *doc.LLMSettings, i int) error {
 	p, _ := settings.Candidate(settings.Providers[i].Name)
 	if p.Prices != nil {
@@ -274,10 +278,11 @@ func (f *llmFlags) applyFlag(p *doc.Provider, name string) error {
 	return nil
 }
 
-// setImageTokenRule parses "BASE,TILE,SIDE,FIT,SHORT", of which trailing numbers are optional, and sets it as p's
-// rule for counting an image's tokens.
+// setImageTokenRule sets the rule for counting the tokens that an image costs with provider p. text holds one to
+// five comma-separated integers, such as "85,170,512,2048,768". They fill the fields Base, Tile, Side, Fit and
+// Short of doc.PictureRule, in that order.
 func setImageTokenRule(p *doc.Provider, text string) error {
-	var r doc.PictureRule
+	var r doc.ImageTokenRule
 	parts := strings.Split(text, ",")
 	at := []*int{&r.Base, &r.Tile, &r.Side, &r.Fit, &r.Short}
 	if len(parts) > len(at) {
@@ -344,7 +349,7 @@ func printProviderTest(w io.Writer, result doc.LLMTestResult) error {
 }
 
 // longPromptWarnings explain what is wrong with a model that can handle only short prompts.
-var longPromptWarnings = map[doc.LongTrial]string{
+var longPromptWarnings = map[doc.LongContextResult]string{
 	doc.LongTrialCut:  "receives only the end of a multi-page document: set its context length to 16384 tokens, for Ollama with OLLAMA_CONTEXT_LENGTH=16384",
 	doc.LongTrialSlow: "needs over two minutes for a multi-page document, which exceeds the timeout: use a smaller model, or a GPU",
 }

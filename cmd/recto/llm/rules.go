@@ -14,8 +14,9 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// parseSelector parses TYPE.FIELD@SOURCE, in which each part is optional. The type "all" means every type and is
-// returned as "".
+// parseSelector parses the text that selects what an LLM rule applies to. Its form is TYPE.FIELD@SOURCE: a
+// document type, a field name and the source of the document. Each part is optional. The type "all" means every
+// type and is returned as "".
 func parseSelector(text string) (docType, field, source string) {
 	text, source, _ = strings.Cut(text, "@")
 	docType, field, _ = strings.Cut(text, ".")
@@ -48,7 +49,7 @@ func setEgressRules(settings *doc.LLMSettings, args []string) error {
 		if !ok {
 			return fmt.Errorf("invalid rule %q: use the form invoice=text", arg)
 		}
-		r := doc.EgressRule{Allow: doc.CloudForm(form)}
+		r := doc.EgressRule{Allow: doc.DisclosureLevel(form)}
 		r.Type, r.Field, r.Source = parseSelector(selector)
 		rules := &settings.Policy.Rules
 		*rules = slices.DeleteFunc(*rules, func(other doc.EgressRule) bool {
@@ -87,8 +88,8 @@ func setSpendingLimits(settings *doc.LLMSettings, args []string) error {
 	return nil
 }
 
-// setDeferralRules applies arguments such as invoice=20:00-07:00 to the rules for which documents' LLM requests
-// may be deferred. Empty hours remove the rule.
+// setDeferralRules updates the rules that allow LLM requests to be postponed. Each argument selects documents and
+// gives a time window, as in invoice=20:00-07:00. An argument with nothing after "=" removes the rule.
 func setDeferralRules(settings *doc.LLMSettings, args []string) error {
 	for _, arg := range args {
 		selector, hours, ok := strings.Cut(arg, "=")

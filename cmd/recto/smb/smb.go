@@ -21,9 +21,13 @@ var shareScript = template.Must(template.New("smb").Parse(shareText))
 
 // sambaShare holds the template values for the script that sets up a Samba share beside Recto.
 type sambaShare struct {
+	// Folder is the shared folder, and Home holds Samba's configuration and state. Devices sign in with User and
+	// Password.
 	Folder, Home, User, Password string
-	Host, Port                   string
-	Old                          bool
+	// Host and Port are the address on which Samba listens.
+	Host, Port string
+	// Old also admits devices that support only the insecure SMB 1 or NTLMv1.
+	Old bool
 }
 
 // Paths and user names that need no escaping for the shell, Samba or systemd.

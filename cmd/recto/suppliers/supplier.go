@@ -13,7 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// supplierFlags holds the flags that set a supplier's properties. Omitted flags leave the property unchanged.
+// supplierFlags holds the command-line flags that set a supplier's properties. An omitted flag leaves its property
+// unchanged. The field also holds other names of the supplier, and days holds the payment term in days.
 type supplierFlags struct {
 	name, number, vat, accounts, phones, also, domains, country, currency string
 	days                                                                  int
@@ -97,7 +98,7 @@ func findSupplier(ctx context.Context, c *client.Client, query string) (doc.Supp
 		return supplier, err
 	}
 	found := page.Suppliers
-	if i := slices.IndexFunc(found, func(l doc.SupplierLine) bool { return l.Number == query || strings.EqualFold(l.Name, query) }); i >= 0 {
+	if i := slices.IndexFunc(found, func(l doc.SupplierSummary) bool { return l.Number == query || strings.EqualFold(l.Name, query) }); i >= 0 {
 		found = found[i : i+1]
 	}
 	switch {

@@ -69,7 +69,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 // listSuppliers prints all suppliers that match text, as a table or as JSON.
 func listSuppliers(ctx context.Context, s cli.Session, c *client.Client, text string, asJSON bool) error {
 	w := tabwriter.NewWriter(s.Out, 0, 4, 2, ' ', 0)
-	all := []doc.SupplierLine{}
+	all := []doc.SupplierSummary{}
 	for after := ""; ; {
 		page, err := c.Suppliers(ctx, text, after)
 		if err != nil {
@@ -90,9 +90,10 @@ func listSuppliers(ctx context.Context, s cli.Session, c *client.Client, text st
 	return w.Flush()
 }
 
-// formatAccounts returns a supplier's bank accounts as text. It marks expired accounts, unconfirmed accounts (with
-// a question mark) and a blocked supplier.
-func formatAccounts(supplier doc.SupplierLine) string {
+// formatAccounts returns a supplier's bank accounts as a comma-separated list. An expired account is followed by
+// "(expired)", and an unconfirmed account by "?". If the supplier is blocked, the list ends with "[supplier
+// blocked]".
+func formatAccounts(supplier doc.SupplierSummary) string {
 	var out []string
 	for _, a := range supplier.Accounts {
 		if a.Expired {
@@ -127,7 +128,8 @@ var conflictTexts = map[doc.ReasonCode]string{
 	doc.ReasonNewAccount: "account not in the list", doc.ReasonExpiredAccount: "expired account", doc.ReasonBlockedSupplier: "blocked supplier",
 }
 
-// printConflicts prints the number of invoices that contradict the supplier list, and a line for each one in x.
+// printConflicts prints the finished invoices that contradict the supplier list. It prints the total number first,
+// and then one line for each invoice in x.
 func printConflicts(s cli.Session, x doc.SupplierConflicts) {
 	fmt.Fprintf(s.Out, "finished invoices that contradict the supplier list: %d\n", x.Total)
 	for _, c := range x.Invoices {
@@ -166,14 +168,14 @@ func restoreSupplierList(ctx context.Context, c *client.Client, digestPrefix str
 	}
 	for _, l := range page.Lists {
 		if strings.HasPrefix(l.Digest, digestPrefix) {
-			return c.UseSuppliers(ctx, l.Digest, l.Name)
+			return c.ActivateSupplierList(ctx, l.Digest, l.Name)
 		}
 	}
 	return doc.Errorf(doc.NotFound, "there is no list %s: see recto suppliers lists", digestPrefix)
 }
 
-// importSuppliers uploads a supplier list, prints a preview of the changes and, after confirmation or if yes is
-// set, applies it.
+// importSuppliers uploads the supplier list in the file at path and prints a preview of the changes. It then asks
+// for confirmation and applies the list. If yes is true, it does not ask.
 func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path string, yes, asJSON bool) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -203,7 +205,7 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 			return errors.New("the import was cancelled; nothing was changed")
 		}
 	}
-	return c.UseSuppliers(ctx, preview.Digest, preview.Name)
+	return c.ActivateSupplierList(ctx, preview.Digest, preview.Name)
 }
 
 // importNotes maps the reason codes of import warnings to their messages.

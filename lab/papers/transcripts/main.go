@@ -46,7 +46,7 @@ func run(w io.Writer, dir, part, model string, unseenOnly bool) error {
 	if err != nil {
 		return err
 	}
-	knowledge, err := reader.Knowledge(model)
+	knowledge, err := reader.LoadKnowledge(model)
 	if err != nil {
 		return err
 	}

@@ -25,11 +25,11 @@ import (
 
 // Log provides read access to the audit log.
 type Log interface {
-	Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error)
+	Read(ctx context.Context, q doc.AuditQuery) (deeds []doc.AuditEvent, more bool, err error)
 	// All is Read without a limit.
-	All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error]
+	All(ctx context.Context, q doc.AuditQuery) iter.Seq2[doc.AuditEvent, error]
 	// Check reads the whole log and verifies that nothing is missing or altered.
-	Check(ctx context.Context) (doc.JournalCheck, error)
+	Check(ctx context.Context) (doc.AuditLogCheck, error)
 }
 
 // UserLister lists the user accounts, for the page's name filter.
@@ -58,8 +58,8 @@ type handlers struct {
 
 // Answer is the JSON response that lists audit events.
 type Answer struct {
-	Deeds []doc.Deed `json:"deeds"`          // newest first
-	More  bool       `json:"more,omitempty"` // older events exist
+	Deeds []doc.AuditEvent `json:"deeds"`          // newest first
+	More  bool             `json:"more,omitempty"` // older events exist
 }
 
 // Routes returns the page, CSV and API routes of the audit log.
@@ -77,14 +77,14 @@ func Routes(auditLog Log, users UserLister, documents Documents) []api.Route {
 		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Summary: "Download the audit log as CSV", Handle: h.exportCSV},
 		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "List audit events as an administrator", Answer: Answer{}, Handle: h.listJSON},
 		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "List audit events", Answer: Answer{}, Handle: h.listJSON},
-		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "Verify the audit log", Answer: doc.JournalCheck{}, Handle: h.checkJSON},
+		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "Verify the audit log", Answer: doc.AuditLogCheck{}, Handle: h.checkJSON},
 		{Method: "GET", Path: "/audit/check", Perm: auth.Audit, Page: true, Long: true, Summary: "Verify the audit log", Handle: h.checkPage},
 	}
 }
 
 // parseQuery parses the request's filters into an audit log query. Dates are in UTC.
-func parseQuery(r *api.Request, limit int) (doc.DeedQuery, error) {
-	q := doc.DeedQuery{Name: strings.TrimSpace(r.Query("name")), Document: doc.ID(strings.TrimSpace(r.Query("document"))), About: strings.TrimSpace(r.Query("about")), Action: r.Query("action"), Limit: limit}
+func parseQuery(r *api.Request, limit int) (doc.AuditQuery, error) {
+	q := doc.AuditQuery{Name: strings.TrimSpace(r.Query("name")), Document: doc.ID(strings.TrimSpace(r.Query("document"))), About: strings.TrimSpace(r.Query("about")), Action: r.Query("action"), Limit: limit}
 	if id := doc.ID(q.About); id.Valid() && q.Document == "" { // the page has one input for both
 		q.Document, q.About = id, ""
 	}
@@ -109,13 +109,13 @@ func parseQuery(r *api.Request, limit int) (doc.DeedQuery, error) {
 	return q, nil
 }
 
-// visibleEvents returns the events that the caller may see. Hidden events count neither towards the limit nor as
-// older ones.
-func (h handlers) visibleEvents(r *api.Request, q doc.DeedQuery) (events []doc.Deed, more bool, err error) {
-	if !sight.Of(r.Context()).Limited() {
+// visibleEvents returns up to q.Limit audit events that match q and that the caller may see. more reports whether
+// older visible events exist.
+func (h handlers) visibleEvents(r *api.Request, q doc.AuditQuery) (events []doc.AuditEvent, more bool, err error) {
+	if !sight.FromContext(r.Context()).IsRestricted() {
 		return h.auditLog.Read(r.Context(), q)
 	}
-	hidden := h.hidden(r.Context(), r.Who().String())
+	hidden := h.hidden(r.Context(), r.Principal().String())
 	for event, err := range h.auditLog.All(r.Context(), q) {
 		switch {
 		case err != nil:
@@ -130,12 +130,13 @@ func (h handlers) visibleEvents(r *api.Request, q doc.DeedQuery) (events []doc.D
 	return events, false, nil
 }
 
-// hidden returns a function that reports whether an event is outside the caller's scope. An event without a document,
-// such as a search or a change of settings, is hidden unless it is the caller's own or kindInScope allows it.
-func (h handlers) hidden(ctx context.Context, caller string) func(doc.Deed) bool {
-	scope, visible := sight.Of(ctx), map[doc.ID]bool{}
-	return func(event doc.Deed) bool {
-		if !scope.Limited() {
+// hidden returns a function that reports whether an audit event must be hidden from caller. An event about a
+// document is hidden if the caller may not see that document. Other events, such as searches, are hidden unless
+// the caller caused them or kindInScope allows them. Nothing is hidden from a caller with unlimited access.
+func (h handlers) hidden(ctx context.Context, caller string) func(doc.AuditEvent) bool {
+	scope, visible := sight.FromContext(ctx), map[doc.ID]bool{}
+	return func(event doc.AuditEvent) bool {
+		if !scope.IsRestricted() {
 			return false
 		}
 		if event.Document == "" {
@@ -149,15 +150,17 @@ func (h handlers) hidden(ctx context.Context, caller string) func(doc.Deed) bool
 	}
 }
 
-// kindInScope reports whether a limited scope includes an event that names no document.
-func kindInScope(scope sight.Sight, event doc.Deed) bool {
+// kindInScope reports whether a user with a restricted access scope may see an audit event that is not about a
+// document. Events about sessions, users and API keys are always visible. Events about settings are visible if
+// scope covers the document type that they affect.
+func kindInScope(scope sight.Sight, event doc.AuditEvent) bool {
 	switch kind, _, _ := strings.Cut(event.Action, "."); kind {
 	case "session", "user", "key":
 		return true
 	case "suppliers", "datev", "site":
-		return scope.Covers(doc.TypeBooked)
+		return scope.CoversType(doc.TypeBooked)
 	case "type", "model", "targets":
-		return scope.Covers(event.About)
+		return scope.CoversType(event.About)
 	}
 	return false
 }
@@ -180,7 +183,7 @@ func (h handlers) listJSON(r *api.Request) error {
 		return err
 	}
 	if out.Deeds == nil {
-		out.Deeds = []doc.Deed{}
+		out.Deeds = []doc.AuditEvent{}
 	}
 	return r.JSON(out)
 }
@@ -200,7 +203,7 @@ func (h handlers) checkPage(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.renderPage(r, &ui.Check{Deeds: check.Deeds, Problems: check.Problems[:min(len(check.Problems), maxProblemsShown)]})
+	return h.renderPage(r, &ui.AuditLogCheck{Deeds: check.Deeds, Problems: check.Problems[:min(len(check.Problems), maxProblemsShown)]})
 }
 
 // maxProblemsShown limits the integrity problems listed on the page. The API returns all of them.
@@ -211,7 +214,7 @@ func (h handlers) listPage(r *api.Request) error { return h.renderPage(r, nil) }
 
 // renderPage renders the audit events that match the request and, if check is non-nil, the result of an integrity
 // check.
-func (h handlers) renderPage(r *api.Request, check *ui.Check) error {
+func (h handlers) renderPage(r *api.Request, check *ui.AuditLogCheck) error {
 	q, err := parseQuery(r, defaultPageSize)
 	if err != nil {
 		return err
@@ -230,7 +233,7 @@ func (h handlers) renderPage(r *api.Request, check *ui.Check) error {
 				names[event.Document] = string(event.Document)
 			}
 		}
-		line := ui.Deed{At: event.At, Name: event.Name, Action: event.Action, About: event.About, Detail: event.Detail, ID: string(event.Document), Document: names[event.Document], Refused: event.Status >= 400, Unfinished: event.Status == http.StatusProcessing, From: event.From}
+		line := ui.AuditEvent{At: event.At, Name: event.Name, Action: event.Action, About: event.About, Detail: event.Detail, ID: string(event.Document), Document: names[event.Document], Refused: event.Status >= 400, Unfinished: event.Status == http.StatusProcessing, From: event.From}
 		if event.Action == "document.search" {
 			count, ids, _ := strings.Cut(event.Detail, ":")
 			line.Detail, line.Found = count, strings.Fields(ids)
@@ -265,7 +268,7 @@ func (h handlers) exportCSV(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	caller := r.Who().String()
+	caller := r.Principal().String()
 	return r.Stream("text/csv; charset=utf-8", "recto-audit.csv", func(ctx context.Context, out io.Writer) error {
 		w, hidden := csv.NewWriter(out), h.hidden(ctx, caller)
 		if err := w.Write([]string{"time", "person", "action", "document", "about", "status", "from", "detail"}); err != nil {

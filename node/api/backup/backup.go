@@ -28,6 +28,7 @@ func Routes(ports api.Ports) []api.Route {
 
 const tarMedia = "application/x-tar"
 
+// maintenanceRoutes returns the API routes that download and restore a backup.
 func (s *server) maintenanceRoutes() []api.Route {
 	return []api.Route{
 		{
@@ -46,6 +47,7 @@ func (s *server) maintenanceRoutes() []api.Route {
 	}
 }
 
+// backup streams a backup as a tar file. The query parameter "after", a timestamp, makes the backup incremental.
 func (s *server) backup(c *api.Request) error {
 	var after time.Time
 	if text := c.Query("after"); text != "" {
@@ -59,6 +61,7 @@ func (s *server) backup(c *api.Request) error {
 	})
 }
 
+// restore restores the backup in the request body and responds with a JSON report.
 func (s *server) restore(c *api.Request) error {
 	opts := recovery.RestoreOptions{More: c.QueryBool("more"), WithoutBase: c.QueryBool("without_base")}
 	out, err := s.ports.Maintenance.Restore(c.Context(), c.Body(), opts)
@@ -69,7 +72,7 @@ func (s *server) restore(c *api.Request) error {
 	if opts.WithoutBase {
 		detail = strings.TrimSuffix("without base; "+detail, "; ")
 	}
-	c.Detail(detail)
+	c.SetAuditDetail(detail)
 	if err != nil {
 		return err
 	}

@@ -25,9 +25,11 @@ type Ports struct {
 	Documents api.Documents
 	Reviews   api.Reviews
 	Types     api.Types
-	People    func() ([]auth.User, error)
-	Desk      *review.Service
-	// Export prepares a file, and write produces its content.
+	// People lists the user accounts.
+	People func() ([]auth.User, error)
+	// Desk is the service behind the review screen.
+	Desk *review.Service
+	// Export prepares an export file. It returns the file's description f, and a function that writes the content.
 	Export func(ctx context.Context, export doc.Export, translate func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
 }
 
@@ -56,8 +58,9 @@ func Routes(ports Ports) []api.Route {
 	return routes
 }
 
-// selectedDocuments returns the distinct document IDs in the form, and a function that looks up its other values.
-// It fails if there are none, too many or an invalid one.
+// selectedDocuments returns the IDs of the documents ticked in the submitted form, without duplicates. formValue
+// looks up any other field of the form. It is an error if an ID is invalid, or if the number of IDs is zero or
+// above maxSelection.
 func selectedDocuments(r *api.Request) (ids []doc.ID, formValue func(name string) string, err error) {
 	form, err := r.Form()
 	if err != nil {
@@ -82,8 +85,8 @@ func selectedDocuments(r *api.Request) (ids []doc.ID, formValue func(name string
 	return ids, form.Get, nil
 }
 
-// applyAndRender calls do for every selected document and renders the result. outcome names the action on the result
-// page, and do receives a lookup for the form's other values.
+// applyAndRender runs a bulk action and renders the result page. It calls do once for each document selected in
+// the form. do can read other form fields through formValue. outcome identifies the action on the result page.
 func (h handlers) applyAndRender(r *api.Request, outcome string, do func(ctx context.Context, id doc.ID, formValue func(string) string) error) error {
 	view, err := h.apply(r, outcome, do)
 	if err != nil {
@@ -92,17 +95,19 @@ func (h handlers) applyAndRender(r *api.Request, outcome string, do func(ctx con
 	return r.Render(ui.PageMany, view)
 }
 
-// apply calls do for every selected document and returns the page that reports the outcome.
-func (h handlers) apply(r *api.Request, outcome string, do func(ctx context.Context, id doc.ID, formValue func(string) string) error) (ui.Many, error) {
+// apply runs a bulk action by calling do once for each document selected in the form. It returns the data for the
+// result page: the number of successes, and the reason for each failure. outcome identifies the action on that
+// page.
+func (h handlers) apply(r *api.Request, outcome string, do func(ctx context.Context, id doc.ID, formValue func(string) string) error) (ui.BulkAction, error) {
 	ids, formValue, err := selectedDocuments(r)
 	if err != nil {
-		return ui.Many{}, err
+		return ui.BulkAction{}, err
 	}
-	view := ui.Many{Frame: r.Frame("documents"), Done: outcome}
+	view := ui.BulkAction{Frame: r.Frame("documents"), Done: outcome}
 	for _, id := range ids {
 		name := h.documentName(r.Context(), id)
 		if err := r.ChangeDocument(id, func() error { return do(r.Context(), id, formValue) }); err != nil {
-			view.Refused = append(view.Refused, ui.Refused{ID: string(id), Name: name, Why: r.Reason(err)})
+			view.Refused = append(view.Refused, ui.BulkFailure{ID: string(id), Name: name, Why: r.ErrorMessage(err)})
 			continue
 		}
 		view.Count++
@@ -126,7 +131,7 @@ func (h handlers) exportExcel(r *api.Request) error {
 	}
 	for _, id := range ids {
 		if _, err := h.Documents.Get(r.Context(), id); err != nil { // omitted from the file
-			r.Refused(id, err)
+			r.AuditFailure(id, err)
 		}
 	}
 	export := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: ids}
@@ -157,7 +162,7 @@ func (h handlers) allOfType(ctx context.Context, ids []doc.ID, typeName string) 
 // reprocessSelected reprocesses the selected documents, as the form's type if it names one.
 func (h handlers) reprocessSelected(r *api.Request) error {
 	return h.applyAndRender(r, "read", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
-		_, err := h.Documents.Retry(ctx, id, api.RetryOptions{Type: formValue("type"), By: r.Who().String()})
+		_, err := h.Documents.Retry(ctx, id, api.RetryOptions{Type: formValue("type"), By: r.Principal().String()})
 		return err
 	})
 }
@@ -167,7 +172,7 @@ func (h handlers) reprocessSelected(r *api.Request) error {
 func (h handlers) approveSelected(r *api.Request) error {
 	pending := 0
 	view, err := h.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) error {
-		rec, err := h.Desk.ApproveUnopened(ctx, id, r.Who().String())
+		rec, err := h.Desk.ApproveUnopened(ctx, id, r.Principal().String())
 		if err == nil && rec.State == doc.StateReview {
 			pending++
 		}
@@ -183,7 +188,7 @@ func (h handlers) approveSelected(r *api.Request) error {
 // assignSelected assigns the selected documents to the form's reviewer.
 func (h handlers) assignSelected(r *api.Request) error {
 	return h.applyAndRender(r, "assigned", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
-		_, err := h.Desk.Assign(ctx, id, review.ActionRequest{By: r.Who().String()}, formValue("to"), "")
+		_, err := h.Desk.Assign(ctx, id, review.ActionRequest{By: r.Principal().String()}, formValue("to"), "")
 		return err
 	})
 }
@@ -191,7 +196,7 @@ func (h handlers) assignSelected(r *api.Request) error {
 // tagSelected adds the form's comma-separated tags to the selected documents.
 func (h handlers) tagSelected(r *api.Request) error {
 	return h.applyAndRender(r, "tagged", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
-		_, err := h.Desk.Tag(ctx, id, review.ActionRequest{By: r.Who().String()}, strings.Split(formValue("tag"), ","), nil)
+		_, err := h.Desk.Tag(ctx, id, review.ActionRequest{By: r.Principal().String()}, strings.Split(formValue("tag"), ","), nil)
 		return err
 	})
 }
@@ -199,7 +204,7 @@ func (h handlers) tagSelected(r *api.Request) error {
 // eraseSelected erases the selected documents.
 func (h handlers) eraseSelected(r *api.Request) error {
 	return h.applyAndRender(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
-		_, err := h.Reviews.Erase(ctx, id, r.Who().String())
+		_, err := h.Reviews.Erase(ctx, id, r.Principal().String())
 		return err
 	})
 }

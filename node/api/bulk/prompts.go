@@ -11,14 +11,14 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// renderPrompt renders the selected documents with a prompt for what the bulk action needs first. prompt names the
-// question, and options are its choices.
+// renderPrompt renders a page that lists the selected documents and asks the user a question before a bulk action
+// runs. prompt identifies the question, such as which tag to add. options are the possible answers.
 func (h handlers) renderPrompt(r *api.Request, prompt string, options []ui.Option) error {
 	ids, _, err := selectedDocuments(r)
 	if err != nil {
 		return err
 	}
-	view := ui.Many{Frame: r.Frame("documents"), Ask: prompt, Options: options, Count: len(ids)}
+	view := ui.BulkAction{Frame: r.Frame("documents"), Ask: prompt, Options: options, Count: len(ids)}
 	for _, id := range ids {
 		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: h.documentName(r.Context(), id)})
 	}

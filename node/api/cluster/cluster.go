@@ -18,6 +18,8 @@ const (
 	maxTokenTTL     = 7 * 24 * time.Hour
 )
 
+// clusterRoutes returns the API routes that show and manage the cluster's nodes. It returns nil if there is no
+// cluster service.
 func (s *server) clusterRoutes() []api.Route {
 	if s.ports.Cluster == nil {
 		return nil
@@ -44,17 +46,19 @@ func (s *server) clusterRoutes() []api.Route {
 
 // The bodies of cluster routes.
 type (
-	// TokenRequest says how long a new machine has to join.
+	// TokenRequest is the request body that creates a join token, with which a new node joins the cluster. TTL is
+	// how long the token is valid.
 	TokenRequest struct {
 		TTL string `json:"ttl,omitempty"` // 30m, 2h; default 1h, at most 168h
 	}
-	// DrainRequest switches draining.
+	// DrainRequest is the request body that starts or stops draining a node. A draining node accepts no new work.
 	DrainRequest struct {
-		On *bool `json:"on"` // false: take work again; never left out
+		On *bool `json:"on"` // required; true starts draining, false makes the node accept work again
 	}
 )
 
-// view gives the cluster, its lists never null.
+// view returns the cluster's current status. Nil lists are replaced by empty ones, so that they are not encoded as
+// JSON null.
 func (s *server) view(c *api.Request) (doc.ClusterView, error) {
 	v, err := s.ports.Cluster.View(c.Context())
 	if err != nil {
@@ -68,6 +72,7 @@ func (s *server) view(c *api.Request) (doc.ClusterView, error) {
 	return v, nil
 }
 
+// orEmpty returns list, or an empty slice if list is nil.
 func orEmpty[T any](list []T) []T {
 	if list == nil {
 		return []T{}
@@ -75,6 +80,7 @@ func orEmpty[T any](list []T) []T {
 	return list
 }
 
+// cluster responds with the cluster's status as JSON.
 func (s *server) cluster(c *api.Request) error {
 	v, err := s.view(c)
 	if err != nil {
@@ -83,23 +89,25 @@ func (s *server) cluster(c *api.Request) error {
 	return c.JSON(v)
 }
 
-// member gives the member that the path names by its name or its ID.
-func (s *server) member(c *api.Request) (doc.Member, error) {
+// member returns the cluster node identified by the URL path parameter "member". The parameter holds a node's name
+// or ID.
+func (s *server) member(c *api.Request) (doc.Node, error) {
 	name, err := c.Param("member")
 	if err != nil {
-		return doc.Member{}, err
+		return doc.Node{}, err
 	}
 	v, err := s.view(c)
 	if err != nil {
-		return doc.Member{}, err
+		return doc.Node{}, err
 	}
 	return findMember(v.Members, name)
 }
 
-// findMember looks for an ID first, then for a name; a member that is still there
-// goes before one of the same name that was removed.
-func findMember(members []doc.Member, name string) (doc.Member, error) {
-	var here, gone []doc.Member
+// findMember returns the cluster node whose ID or name equals name. A match by ID wins. Names are compared
+// ignoring case, and a current node wins over a removed one. It returns an error if no node or several nodes
+// match.
+func findMember(members []doc.Node, name string) (doc.Node, error) {
+	var here, gone []doc.Node
 	var names []string
 	for _, m := range members {
 		switch {
@@ -120,25 +128,28 @@ func findMember(members []doc.Member, name string) (doc.Member, error) {
 	}
 	switch len(here) {
 	case 0:
-		return doc.Member{}, doc.Errorf(doc.NotFound, "there is no node %q; the nodes are %s", name, strings.Join(names, ", "))
+		return doc.Node{}, doc.Errorf(doc.NotFound, "there is no node %q; the nodes are %s", name, strings.Join(names, ", "))
 	case 1:
 		return here[0], nil
 	}
-	return doc.Member{}, doc.Errorf(doc.Conflict, "%d nodes are named %s: use the node ID instead, %s or %s", len(here), name, here[0].ID, here[1].ID)
+	return doc.Node{}, doc.Errorf(doc.Conflict, "%d nodes are named %s: use the node ID instead, %s or %s", len(here), name, here[0].ID, here[1].ID)
 }
 
+// createToken creates a token with which a new node can join the cluster, and responds with it as JSON.
 func (s *server) createToken(c *api.Request) error {
 	ttl, err := tokenTTL(c.Input().(*TokenRequest).TTL)
 	if err != nil {
 		return err
 	}
-	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Who().String())
+	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Principal().String())
 	if err != nil {
 		return err
 	}
 	return c.JSON(t)
 }
 
+// tokenTTL parses the lifetime of a join token, such as "30m". The lifetime must be between one minute and 168
+// hours. Empty text yields the default.
 func tokenTTL(text string) (time.Duration, error) {
 	if text == "" {
 		return defaultTokenTTL, nil
@@ -150,6 +161,7 @@ func tokenTTL(text string) (time.Duration, error) {
 	return ttl, nil
 }
 
+// drain starts or stops draining the node named in the URL path. A draining node accepts no new work.
 func (s *server) drain(c *api.Request) error {
 	on := c.Input().(*DrainRequest).On
 	if on == nil {
@@ -159,17 +171,20 @@ func (s *server) drain(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.ports.Cluster.Drain(c.Context(), m.ID, *on, c.Who().String())
+	return s.ports.Cluster.Drain(c.Context(), m.ID, *on, c.Principal().String())
 }
 
+// removeMember removes the node named in the URL path from the cluster. The query parameter "force" gives up data
+// that only this node holds.
 func (s *server) removeMember(c *api.Request) error {
 	m, err := s.member(c)
 	if err != nil {
 		return err
 	}
-	return s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: c.QueryBool("force"), By: c.Who().String()})
+	return s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: c.QueryBool("force"), By: c.Principal().String()})
 }
 
+// finalise handles the API request that finalises a cluster upgrade.
 func (s *server) finalise(c *api.Request) error {
-	return s.ports.Cluster.Finalise(c.Context(), c.Who().String())
+	return s.ports.Cluster.Finalise(c.Context(), c.Principal().String())
 }

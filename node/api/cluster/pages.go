@@ -9,6 +9,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
+// clusterPages returns the routes of the HTML pages that show and manage the cluster. It returns nil if there is
+// no cluster service.
 func (s *server) clusterPages() []api.Route {
 	if s.ports.Cluster == nil {
 		return nil
@@ -26,6 +28,7 @@ func (s *server) clusterPages() []api.Route {
 	}
 }
 
+// clusterPage renders the cluster status page, with the nodes, remote workers, alarms and replication state.
 func (s *server) clusterPage(c *api.Request) error {
 	v, err := s.view(c)
 	if err != nil {
@@ -76,7 +79,8 @@ func (s *server) clusterPage(c *api.Request) error {
 // it follows the log by a moment.
 const indexSlack = 100
 
-func memberView(m doc.Member, v doc.ClusterView) ui.Member {
+// memberView converts node m to its entry on the cluster page. v is the status of the whole cluster.
+func memberView(m doc.Node, v doc.ClusterView) ui.Member {
 	out := ui.Member{
 		ID: m.ID, Name: m.Name, State: string(m.State), Role: m.Role, Self: m.ID == v.Self, Up: m.Up, Ready: m.Ready,
 		Since: m.Since, SeenAt: m.SeenAt, Peer: m.Peer, Version: m.Version, Missing: m.Missing, Skills: m.Skills,
@@ -89,10 +93,13 @@ func memberView(m doc.Member, v doc.ClusterView) ui.Member {
 	return out
 }
 
+// invitePage renders the form for adding a node to the cluster.
 func (s *server) invitePage(c *api.Request) error {
 	return c.Render(ui.PageInvite, ui.Invite{Frame: c.Frame("cluster")})
 }
 
+// inviteForm handles the form for adding a node. It creates a join token and shows the command to run on the new
+// node.
 func (s *server) inviteForm(c *api.Request) error {
 	v, err := c.Form()
 	if err != nil {
@@ -103,9 +110,9 @@ func (s *server) inviteForm(c *api.Request) error {
 		return err
 	}
 	view := ui.Invite{Frame: c.Frame("cluster")}
-	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Who().String())
+	t, err := s.ports.Cluster.Token(c.Context(), ttl, c.Principal().String())
 	if err != nil {
-		if view.Error, err = s.changeable(c, err); err != nil {
+		if view.Error, err = s.formError(c, err); err != nil {
 			return err
 		}
 		return c.Render(ui.PageInvite, view)
@@ -114,9 +121,9 @@ func (s *server) inviteForm(c *api.Request) error {
 	return c.Render(ui.PageInvite, view)
 }
 
-// changeable gives the text of an error that a person can do something about
-// right where they are, and sets the status; other errors it gives back.
-func (s *server) changeable(c *api.Request, err error) (string, error) {
+// formError turns err into a message to show beside a form. For a Conflict, Invalid or Unavailable error, it sets
+// the response status and returns the translated message. For any other error, it returns "" and err.
+func (s *server) formError(c *api.Request, err error) (string, error) {
 	switch doc.CodeOf(err) {
 	case doc.Conflict, doc.Invalid, doc.Unavailable:
 		return c.ShowError(err), nil
@@ -124,6 +131,8 @@ func (s *server) changeable(c *api.Request, err error) (string, error) {
 	return "", err
 }
 
+// drainForm handles the form that starts or stops draining a node, and redirects to the cluster page. A draining
+// node accepts no new work.
 func (s *server) drainForm(c *api.Request) error {
 	v, err := c.Form()
 	if err != nil {
@@ -133,21 +142,22 @@ func (s *server) drainForm(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.ports.Cluster.Drain(c.Context(), m.ID, v.Get("on") == "true", c.Who().String()); err != nil {
+	if err := s.ports.Cluster.Drain(c.Context(), m.ID, v.Get("on") == "true", c.Principal().String()); err != nil {
 		return err
 	}
 	return c.Redirect("/cluster")
 }
 
-// removal is the page that says what removing a member means.
-func (s *server) removal(c *api.Request) (ui.Confirm, doc.Member, error) {
+// removal builds the page that asks the user to confirm the removal of a cluster node. It also returns that node,
+// which the URL path identifies.
+func (s *server) removal(c *api.Request) (ui.Confirm, doc.Node, error) {
 	name, err := c.Param("member")
 	if err != nil {
-		return ui.Confirm{}, doc.Member{}, err
+		return ui.Confirm{}, doc.Node{}, err
 	}
 	v, err := s.view(c)
 	if err != nil {
-		return ui.Confirm{}, doc.Member{}, err
+		return ui.Confirm{}, doc.Node{}, err
 	}
 	m, err := findMember(v.Members, name)
 	if err != nil {
@@ -165,6 +175,7 @@ func (s *server) removal(c *api.Request) (ui.Confirm, doc.Member, error) {
 	return view, m, nil
 }
 
+// removePage renders the page that asks the user to confirm the removal of a node.
 func (s *server) removePage(c *api.Request) error {
 	view, _, err := s.removal(c)
 	if err != nil {
@@ -173,6 +184,8 @@ func (s *server) removePage(c *api.Request) error {
 	return c.Render(ui.PageConfirm, view)
 }
 
+// removeForm removes a node after the user has confirmed, and redirects to the cluster page. If the removal is
+// refused, it shows the confirmation page with the reason.
 func (s *server) removeForm(c *api.Request) error {
 	v, err := c.Form()
 	if err != nil {
@@ -183,8 +196,8 @@ func (s *server) removeForm(c *api.Request) error {
 		return err
 	}
 	view.Force = v.Get("force") == "true"
-	if err := s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: view.Force, By: c.Who().String()}); err != nil {
-		if view.Error, err = s.changeable(c, err); err != nil {
+	if err := s.ports.Cluster.Remove(c.Context(), m.ID, api.RemoveOptions{Force: view.Force, By: c.Principal().String()}); err != nil {
+		if view.Error, err = s.formError(c, err); err != nil {
 			return err
 		}
 		return c.Render(ui.PageConfirm, view)
@@ -192,6 +205,7 @@ func (s *server) removeForm(c *api.Request) error {
 	return c.Redirect("/cluster")
 }
 
+// finalisePage renders the page that asks the user to confirm finalising a cluster upgrade.
 func (s *server) finalisePage(c *api.Request) error {
 	v, err := s.view(c)
 	if err != nil {
@@ -200,10 +214,12 @@ func (s *server) finalisePage(c *api.Request) error {
 	return c.Render(ui.PageConfirm, ui.Confirm{Frame: c.Frame("cluster"), What: "finalise", Level: v.LevelUp, Action: "/cluster/finalise"})
 }
 
+// finaliseForm finalises a cluster upgrade after the user has confirmed, and redirects to the cluster page. If
+// that is refused, it shows the confirmation page with the reason.
 func (s *server) finaliseForm(c *api.Request) error {
-	if err := s.ports.Cluster.Finalise(c.Context(), c.Who().String()); err != nil {
+	if err := s.ports.Cluster.Finalise(c.Context(), c.Principal().String()); err != nil {
 		view := ui.Confirm{Frame: c.Frame("cluster"), What: "finalise", Action: "/cluster/finalise"}
-		if view.Error, err = s.changeable(c, err); err != nil {
+		if view.Error, err = s.formError(c, err); err != nil {
 			return err
 		}
 		if v, err := s.view(c); err == nil {

@@ -13,7 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/worker"
 )
 
-// Content implements api.Content.
+// Content provides the original files, page images and recognised words of stored documents. It implements
+// api.Content.
 type Content struct {
 	Get    func(ctx context.Context, id doc.ID) (doc.Record, error) // returns a document's latest revision
 	Store  blob.Store
@@ -22,7 +23,7 @@ type Content struct {
 
 var _ api.Content = Content{}
 
-// Original implements api.Content.
+// Original opens the file that was uploaded as document id. The caller must close the result's Body.
 func (c Content) Original(ctx context.Context, id doc.ID) (api.Original, error) {
 	rec, err := c.Get(ctx, id)
 	if err != nil {
@@ -52,12 +53,14 @@ func (c Content) openOriginal(ctx context.Context, digest string) (blob.File, er
 	return c.Store.Open(ctx, key)
 }
 
+// readCloser combines a separate Reader and Closer into an io.ReadCloser.
 type readCloser struct {
 	io.Reader
 	io.Closer
 }
 
-// Page implements api.Content.
+// Page returns page n of document id, with the words found on it. Pages are numbered from 1. It returns a Conflict
+// error if the document has not been processed yet.
 func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
 	rec, err := c.Get(ctx, id)
 	if err != nil {
@@ -66,7 +69,7 @@ func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
 	if rec.Result == nil {
 		return doc.Page{}, doc.Errorf(doc.Conflict, "document %s has not been read yet (%s)", id, rec.State)
 	}
-	reading, err := c.Worker.Words(ctx, rec)
+	reading, err := c.Worker.PageText(ctx, rec)
 	if err != nil {
 		return doc.Page{}, err
 	}
@@ -76,11 +79,11 @@ func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
 	return reading.Pages[n-1], nil
 }
 
-// PageImage implements api.Content.
+// PageImage returns page n of document id as a JPEG image. width is the requested width in pixels.
 func (c Content) PageImage(ctx context.Context, id doc.ID, n, width int) ([]byte, error) {
 	rec, err := c.Get(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	return c.Worker.Picture(ctx, rec, n, width)
+	return c.Worker.PageImage(ctx, rec, n, width)
 }

@@ -30,8 +30,8 @@ var descriptionKeywords = sync.OnceValue(func() (w struct {
 	return w
 })
 
-// parseDescription builds a draft type from a description. The text before the colon is the title, and the rest
-// lists the fields.
+// parseDescription builds a draft document type from a user's description, such as "Delivery note: number, date".
+// The text before the colon is the title, and the rest lists the fields.
 func parseDescription(text string) doc.Type {
 	title, list, ok := strings.Cut(strings.Join(strings.Fields(text), " "), ":")
 	if !ok {
@@ -112,8 +112,9 @@ func splitFieldList(list string) []string {
 
 var brackets = regexp.MustCompile(`\s*\(([^()]*)\)\s*`)
 
-// cutTable reports whether a list item describes a table. It also returns the item without its table keywords and
-// brackets, and the text inside the brackets.
+// cutTable parses one item of a user's field list, such as "items (quantity, price)". ok reports whether the item
+// describes a table, by a table keyword or a comma in brackets. columns is the text inside the brackets. rest is
+// the item without the brackets and the keyword.
 func cutTable(item string) (rest, columns string, ok bool) {
 	for _, words := range descriptionKeywords().Table {
 		if i := strings.Index(strings.ToLower(item), words); i >= 0 && i+len(words) <= len(item) {
@@ -128,8 +129,8 @@ func cutTable(item string) (rest, columns string, ok bool) {
 	return item, columns, ok
 }
 
-// guessFieldType infers a field's type from the keywords in its description. The last keyword wins: a "customer
-// number" is a number. The default is Text.
+// guessFieldType guesses a field's data type from keywords in item, the user's description of the field. If
+// several keywords occur, the last one decides. Without a keyword, the type is Text.
 func guessFieldType(item string) doc.FieldType {
 	text := " " + strings.ToLower(item) + " "
 	best, position := doc.Text, -1

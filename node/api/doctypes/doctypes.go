@@ -30,21 +30,21 @@ type Types interface {
 	Delete(ctx context.Context, name, by string) error
 	// Changes returns a type's history, newest first. The oldest entry of a built-in type has no time.
 	Changes(ctx context.Context, name string) ([]doc.TypeChange, error)
-	// PutBack reverts a type to the version with the given digest.
-	PutBack(ctx context.Context, name, digest, by string) error
+	// Revert reverts a type to the version with the given digest.
+	Revert(ctx context.Context, name, digest, by string) error
 }
 
 // DryRunner tests draft document types on existing documents, and reprocesses documents once a type is saved.
 type DryRunner interface {
-	// Try compares the current extraction with the extraction under draft, on documents of the type or, for a new
+	// DryRun compares the current extraction with the extraction under draft, on documents of the type or, for a new
 	// type, of the type like. When ctx ends, it returns the results so far.
-	Try(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeTrial, error)
+	DryRun(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeDryRun, error)
 	// Draft completes a described type with the labels and field types that its values have in an example
 	// document.
 	Draft(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
-	// ReadAgain reprocesses the waiting documents that may be of the saved type, except those in but, and returns
+	// Reprocess reprocesses the waiting documents that may be of the saved type, except those in but, and returns
 	// their number.
-	ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error)
+	Reprocess(ctx context.Context, typeName, by string, but ...doc.ID) (int, error)
 }
 
 // Documents provides the example documents for a new type.
@@ -83,7 +83,7 @@ func Routes(types Types, dryRunner DryRunner, documents Documents, displayName f
 		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: h.historyPage},
 		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: h.revertForm},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
-		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: h.dryRunJSON},
+		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "Dry-run a document type", Body: TrialRequest{}, Answer: doc.TypeDryRun{}, Handle: h.dryRunJSON},
 	}
 }
 
@@ -120,11 +120,13 @@ func (h handlers) dryRunJSON(r *api.Request) error {
 	return r.JSON(out)
 }
 
-// dryRun tests draft on existing documents for at most dryRunTimeout, storing nothing.
-func (h handlers) dryRun(r *api.Request, draft doc.Type, sampleType string, examples []doc.ID) (doc.TypeTrial, error) {
+// dryRun tests an unsaved document type, draft, on existing documents and stores nothing. For a new type,
+// sampleType names the existing type whose documents are used. For the documents in examples, all extracted values
+// are returned. The test stops after dryRunTimeout.
+func (h handlers) dryRun(r *api.Request, draft doc.Type, sampleType string, examples []doc.ID) (doc.TypeDryRun, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
 	defer cancel()
-	return h.dryRunner.Try(ctx, draft, sampleType, examples...)
+	return h.dryRunner.DryRun(ctx, draft, sampleType, examples...)
 }
 
 // historyPage renders a type's history, with the option to revert to each version.
@@ -167,7 +169,7 @@ func (h handlers) revertForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := h.types.PutBack(r.Context(), name, form.Get("digest"), r.Who().String()); err != nil {
+	if err := h.types.Revert(r.Context(), name, form.Get("digest"), r.Principal().String()); err != nil {
 		return err
 	}
 	return r.Redirect("/types/" + name + "/changes")

@@ -29,7 +29,7 @@ func (h handlers) editPage(r *api.Request) error {
 // table.
 func (h handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
 	view.Frame = r.Frame(menuSection)
-	if view.New && r.Who().May(auth.Read) {
+	if view.New && r.Principal().May(auth.Read) {
 		sheets, err := h.examplePages(r)
 		if err != nil {
 			return err
@@ -84,7 +84,7 @@ func (h handlers) submitForm(r *api.Request) error {
 		if !isNew && draft.Revision() == base.Revision() { // an unchanged built-in type keeps receiving updates
 			return r.Redirect("/types/" + draft.Name)
 		}
-		if err := h.types.Put(r.Context(), draft, r.Who().String()); err != nil {
+		if err := h.types.Put(r.Context(), draft, r.Principal().String()); err != nil {
 			return err
 		}
 		return h.reprocessAfterSave(r, draft, isNew)
@@ -97,8 +97,9 @@ func (h handlers) submitForm(r *api.Request) error {
 	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()})
 }
 
-// renderDraftError renders the form again with draft and the message of err. It returns errors that the user
-// cannot correct.
+// renderDraftError shows the type edit form again, filled in from draft, with err as its error message. isNew is
+// true if the type has not been saved yet. If the user cannot correct err, nothing is rendered and err is
+// returned.
 func (h handlers) renderDraftError(r *api.Request, draft doc.Type, isNew bool, err error) error {
 	text, err := r.FormError(err)
 	if err != nil {
@@ -107,15 +108,17 @@ func (h handlers) renderDraftError(r *api.Request, draft doc.Type, isNew bool, e
 	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Error: text})
 }
 
-// renderDraft renders the form with draft, and with the error or dry run result in outcome. isNew marks a new type.
+// renderDraft renders the type edit form, filled in from draft. isNew is true if the type has not been saved yet.
+// outcome supplies the error message or the dry run result to show.
 func (h handlers) renderDraft(r *api.Request, draft doc.Type, isNew bool, outcome ui.TypeEdit) error {
 	view := typeFormView(draft)
 	view.New, view.Error, view.Trial, view.Tried = isNew, outcome.Error, outcome.Trial, outcome.Tried
 	return h.renderForm(r, view)
 }
 
-// moveOrDropField returns fields with one field removed, if action is "drop", or else moved up. position is the field's
-// index, optionally followed by a dot and a column index.
+// moveOrDropField returns fields with one field deleted or moved. The action "drop" deletes the field, and any
+// other action swaps it with the previous field. position is the field's index, such as "2". A table column is
+// addressed as "2.1".
 func moveOrDropField(fields []doc.FieldSpec, action, position string) []doc.FieldSpec {
 	first, rest, isColumn := strings.Cut(position, ".")
 	i, err := strconv.Atoi(first)
@@ -135,7 +138,7 @@ func moveOrDropField(fields []doc.FieldSpec, action, position string) []doc.Fiel
 }
 
 // dryRunView converts the result of a dry run of draft to its view model.
-func dryRunView(trial doc.TypeTrial, draft doc.Type) *ui.Trial {
+func dryRunView(trial doc.TypeDryRun, draft doc.Type) *ui.Trial {
 	out := &ui.Trial{Documents: trial.Documents, Of: trial.Of, Same: trial.Same, Better: trial.Better, Worse: trial.Worse, Different: trial.Different}
 	if x := trial.Through; x != nil && x.Documents > 0 {
 		out.Latest, out.Through, out.ThroughBefore = x.Documents, x.Now, x.Before
@@ -144,21 +147,21 @@ func dryRunView(trial doc.TypeTrial, draft doc.Type) *ui.Trial {
 		out.Readers = append(out.Readers, ui.Link{ID: string(d.ID), Name: d.Name})
 	}
 	for i, spec := range draft.Fields {
-		row := ui.ReadField{Title: fieldTitle(spec), Table: spec.Type == doc.Table}
+		row := ui.DryRunField{Title: fieldTitle(spec), Table: spec.Type == doc.Table}
 		for _, d := range trial.Read {
 			f := d.Fields[i]
-			row.Values = append(row.Values, ui.ReadValue{Text: f.Now, Missing: f.Verdict == doc.Worse, Sure: f.Verdict == doc.Better})
+			row.Values = append(row.Values, ui.DryRunValue{Text: f.Now, Missing: f.Verdict == doc.Worse, Sure: f.Verdict == doc.Better})
 		}
 		out.Read = append(out.Read, row)
 	}
 	for _, d := range trial.Changed {
-		view := ui.Tried{ID: string(d.ID), Name: d.Name, Verdict: string(d.Verdict)}
+		view := ui.DryRunChange{ID: string(d.ID), Name: d.Name, Verdict: string(d.Verdict)}
 		for _, f := range d.Fields {
 			title := titleFromName(f.Name)
 			if spec, ok := draft.Field(f.Name); ok {
 				title = fieldTitle(spec)
 			}
-			x := ui.TriedField{Title: title, Before: f.Before, Now: f.Now, Verdict: string(f.Verdict)}
+			x := ui.DryRunFieldChange{Title: title, Before: f.Before, Now: f.Now, Verdict: string(f.Verdict)}
 			if f.Label != nil {
 				x.Said, x.Label = true, *f.Label
 			}

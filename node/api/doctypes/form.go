@@ -33,12 +33,13 @@ func fieldTypeOptions(selected doc.FieldType, inTable bool) []ui.Option {
 func typeFormView(docType doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
 		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"), TwoFrom: docType.TwoFrom,
-		Fields: fieldFormViews(docType.Fields, "", docType.Needs),
+		Fields: fieldFormViews(docType.Fields, "", docType.RequiresVerified),
 	}
 }
 
-// fieldFormViews converts fields to rows of the edit form. keyPrefix is set for a table's columns; isNeeded,
-// which may be nil, reports whether a field is required for automatic approval.
+// fieldFormViews converts a document type's fields to rows of the edit form. Each row's key is keyPrefix plus its
+// index. keyPrefix is "" for top-level fields and, for example, "2." for the columns of field 2. isNeeded reports
+// whether the named field is required for automatic approval, and may be nil.
 func fieldFormViews(fields []doc.FieldSpec, keyPrefix string, isNeeded func(string) bool) []ui.FieldEdit {
 	var out []ui.FieldEdit
 	for i, f := range fields {
@@ -58,8 +59,9 @@ func fieldFormViews(fields []doc.FieldSpec, keyPrefix string, isNeeded func(stri
 	return out
 }
 
-// parseTypeForm builds a type from the submitted form. Whatever the form does not show, such as a field's aliases,
-// is copied from base, and unedited labels are preserved exactly.
+// parseTypeForm builds a document type from the submitted edit form. base is the type before the edit. Properties
+// that the form has no input for, such as a field's aliases, are copied from base. Labels that the user did not
+// edit are preserved exactly.
 func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 	t := base
 	t.Title = strings.TrimSpace(form.Get("title"))
@@ -89,8 +91,10 @@ func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 // fields is refused by validation and not cut short.
 const maxFields = 1000
 
-// parseFieldRows parses the form's field rows under keyPrefix, taking hidden properties from base. It also
-// returns the names of the fields required for automatic approval.
+// parseFieldRows reads a document type's field definitions from the submitted edit form. keyPrefix is "" for
+// top-level fields and, for example, "2." for the columns of field 2. base holds the fields before the edit, and
+// supplies the properties that the form has no input for. needed lists the names of the fields required for
+// automatic approval.
 func parseFieldRows(form url.Values, keyPrefix string, base []doc.FieldSpec) (out []doc.FieldSpec, needed []string) {
 	taken := map[string]bool{}
 	for i := range maxFields {
@@ -131,8 +135,8 @@ func parseFieldRows(form url.Values, keyPrefix string, base []doc.FieldSpec) (ou
 	return out, needed
 }
 
-// parseWordList splits input at commas and line breaks, dropping duplicates. If input is just the unedited
-// rendering of before, it returns before.
+// parseWordList splits the text of a form input at commas and line breaks, and drops duplicates. before is the
+// list that the input was pre-filled with. If the user did not change the text, before is returned as it is.
 func parseWordList(input string, before []string) []string {
 	input = strings.ReplaceAll(input, "\r\n", "\n")
 	if input == strings.Join(before, ", ") {

@@ -12,13 +12,13 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// newTypePage renders the form for a new type. The fields come from the user's description, or else from an LLM's
-// description of the first example document. With examples, the fields get the labels found there and the
-// extracted values are shown beside them.
+// newTypePage renders the form for creating a document type. The fields are pre-filled from the user's
+// description. Without one, an LLM's description of the first example document is used. If the user chose example
+// documents, the form also shows the labels and values found in them.
 func (h handlers) newTypePage(r *api.Request) error {
 	examples := exampleIDs(r)
 	text := r.Query("describe")
-	if text == "" && len(examples) > 0 && r.Who().May(auth.Read) {
+	if text == "" && len(examples) > 0 && r.Principal().May(auth.Read) {
 		rec, err := h.documents.Get(r.Context(), examples[0])
 		if err != nil {
 			return err
@@ -32,7 +32,7 @@ func (h handlers) newTypePage(r *api.Request) error {
 	if text != "" {
 		draft := parseDescription(text)
 		var outcome ui.TypeEdit
-		if len(examples) > 0 && len(draft.Fields) > 0 && r.Who().May(auth.Read) {
+		if len(examples) > 0 && len(draft.Fields) > 0 && r.Principal().May(auth.Read) {
 			r.AuditViews(examples...)
 			draft, outcome = h.refineWithExamples(r, draft, examples)
 		}
@@ -40,7 +40,7 @@ func (h handlers) newTypePage(r *api.Request) error {
 		view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", outcome.Trial, outcome.Tried, outcome.Error
 	}
 	view.Describe, view.Described = true, text
-	if len(examples) == 0 && r.Who().May(auth.Read) {
+	if len(examples) == 0 && r.Principal().May(auth.Read) {
 		latest, err := h.documents.List(r.Context(), doc.Query{Limit: maxExampleCandidates})
 		if err != nil {
 			return err
@@ -56,8 +56,9 @@ func (h handlers) newTypePage(r *api.Request) error {
 
 const maxDescription = 4000 // bytes
 
-// refineWithExamples adds the labels found in the examples to a described type and runs a dry run on them. It
-// returns the refined draft and a view with the result or an error.
+// refineWithExamples improves a draft document type by adding the field labels found in the example documents. It
+// then tests the draft on those documents. It returns the improved draft, and form data with the test result or an
+// error message.
 func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit) {
 	draft.Name = slug(draft.Title, nil)
 	fail := func(err error) (doc.Type, ui.TypeEdit) {
@@ -85,8 +86,9 @@ func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []
 	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()}
 }
 
-// normaliseLikeForm returns fields as the unedited form would submit them, so that the revision that had the dry
-// run can be saved directly.
+// normaliseLikeForm returns a copy of fields as they would come back from the edit form without any edits. It
+// clears default titles and removes commas and extra spaces from labels. A draft that was tested in this state can
+// be saved without another dry run.
 func normaliseLikeForm(fields []doc.FieldSpec) []doc.FieldSpec {
 	out := slices.Clone(fields)
 	for i := range out {
@@ -125,14 +127,14 @@ func exampleIDs(r *api.Request) []doc.ID {
 }
 
 // examplePages returns the pages of the example documents on which the user can click values.
-func (h handlers) examplePages(r *api.Request) ([]ui.ExampleSheet, error) {
-	var out []ui.ExampleSheet
+func (h handlers) examplePages(r *api.Request) ([]ui.ExampleDocument, error) {
+	var out []ui.ExampleDocument
 	for _, id := range exampleIDs(r) {
 		rec, err := h.documents.Get(r.Context(), id)
 		if err != nil {
 			return nil, err
 		}
-		s := ui.ExampleSheet{ID: string(id), Name: rec.Name, Pages: []int{1}}
+		s := ui.ExampleDocument{ID: string(id), Name: rec.Name, Pages: []int{1}}
 		for n := 2; rec.Result != nil && n <= min(rec.Result.Pages, maxExamplePages); n++ {
 			s.Pages = append(s.Pages, n)
 		}
@@ -141,13 +143,14 @@ func (h handlers) examplePages(r *api.Request) ([]ui.ExampleSheet, error) {
 	return out, nil
 }
 
-// reprocessAfterSave reprocesses a new type's examples as that type, and the waiting documents that may be of type
-// docType, if the caller is permitted to. It then redirects.
+// reprocessAfterSave reprocesses the documents affected by saving docType, and then redirects the browser. It
+// reprocesses the waiting documents that may be of this type. If isNew is true, it also reprocesses the type's
+// example documents. Nothing is reprocessed if the caller lacks the Retry permission.
 func (h handlers) reprocessAfterSave(r *api.Request, docType doc.Type, isNew bool) error {
-	if !r.Who().May(auth.Retry) {
+	if !r.Principal().May(auth.Retry) {
 		return r.Redirect("/types/" + docType.Name)
 	}
-	next, by := "/types/"+docType.Name, r.Who().String()
+	next, by := "/types/"+docType.Name, r.Principal().String()
 	var examples []doc.ID
 	if isNew {
 		examples = exampleIDs(r)
@@ -160,7 +163,7 @@ func (h handlers) reprocessAfterSave(r *api.Request, docType doc.Type, isNew boo
 			next = "/documents/" + string(id)
 		}
 	}
-	n, err := h.dryRunner.ReadAgain(r.Context(), docType.Name, by, examples...)
+	n, err := h.dryRunner.Reprocess(r.Context(), docType.Name, by, examples...)
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
+// typePages returns the routes of the HTML pages that list and show document types.
 func (s *server) typePages() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/types", Perm: auth.TypesRead, Handle: s.typesPage, Page: true, Summary: "List document types"},
@@ -16,6 +17,7 @@ func (s *server) typePages() []api.Route {
 	}
 }
 
+// typesPage renders the page that lists all document types.
 func (s *server) typesPage(c *api.Request) error {
 	list, err := s.ports.Types.List(c.Context())
 	if err != nil {
@@ -28,6 +30,7 @@ func (s *server) typesPage(c *api.Request) error {
 	return c.Render(ui.PageTypes, view)
 }
 
+// typePage renders the page of the document type named in the URL path.
 func (s *server) typePage(c *api.Request) error {
 	t, err := s.ports.Types.Get(c.Context(), c.RawParam("type"))
 	if err != nil {
@@ -38,13 +41,14 @@ func (s *server) typePage(c *api.Request) error {
 	return c.Render(ui.PageType, view)
 }
 
+// typeView converts a document type to the data that its page displays.
 func typeView(t doc.Type) ui.Type {
 	v := ui.Type{
 		Name: t.Name, Caption: t.Title, Revision: t.Revision(),
 		Keywords: t.Keywords, Checks: t.Checks, OpenKeys: t.OpenKeys, Fields: specs(t.Fields),
 	}
 	for i := range v.Fields {
-		v.Fields[i].Needed = t.Needs(v.Fields[i].Name)
+		v.Fields[i].Needed = t.RequiresVerified(v.Fields[i].Name)
 	}
 	if v.Caption == "" {
 		v.Caption = api.Readable(t.Name)
@@ -52,6 +56,8 @@ func typeView(t doc.Type) ui.Type {
 	return v
 }
 
+// specs converts a document type's field definitions to the data that the type's page displays. Labels that begin
+// with "!" are listed separately as labels to avoid.
 func specs(fields []doc.FieldSpec) []ui.Spec {
 	var out []ui.Spec
 	for _, f := range fields {

@@ -21,6 +21,7 @@ func CoreRoutes(ports api.Ports) []api.Route {
 	return slices.Concat(s.typeRoutes(), s.typePages())
 }
 
+// typeRoutes returns the API routes that list, get, store and delete document types.
 func (s *server) typeRoutes() []api.Route {
 	const base = api.Prefix + "/types"
 	return []api.Route{
@@ -31,6 +32,7 @@ func (s *server) typeRoutes() []api.Route {
 	}
 }
 
+// types responds with all document types as JSON.
 func (s *server) types(c *api.Request) error {
 	types, err := s.ports.Types.List(c.Context())
 	if err != nil {
@@ -42,6 +44,7 @@ func (s *server) types(c *api.Request) error {
 	return c.JSON(types)
 }
 
+// getType responds with the document type named in the URL path, as JSON.
 func (s *server) getType(c *api.Request) error {
 	t, err := s.ports.Types.Get(c.Context(), c.RawParam("type"))
 	if err != nil {
@@ -50,6 +53,8 @@ func (s *server) getType(c *api.Request) error {
 	return c.JSON(t)
 }
 
+// putType validates the document type in the JSON body and stores it under the name in the URL path. It responds
+// with the stored type.
 func (s *server) putType(c *api.Request) error {
 	t := c.Input().(*doc.Type)
 	name := c.RawParam("type")
@@ -62,12 +67,13 @@ func (s *server) putType(c *api.Request) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
-	if err := s.ports.Types.Put(c.Context(), *t, c.Who().String()); err != nil {
+	if err := s.ports.Types.Put(c.Context(), *t, c.Principal().String()); err != nil {
 		return err
 	}
 	return c.JSON(t)
 }
 
+// deleteType deletes the document type named in the URL path.
 func (s *server) deleteType(c *api.Request) error {
-	return s.ports.Types.Delete(c.Context(), c.RawParam("type"), c.Who().String())
+	return s.ports.Types.Delete(c.Context(), c.RawParam("type"), c.Principal().String())
 }

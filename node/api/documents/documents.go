@@ -22,6 +22,7 @@ const (
 	maxWidth = 8000
 )
 
+// documentRoutes returns the API routes that upload, list, download and reprocess documents.
 func (s *server) documentRoutes() []api.Route {
 	const base = api.Prefix + "/documents"
 	deliver := []api.Query{
@@ -67,8 +68,9 @@ func (s *server) documentRoutes() []api.Route {
 	}
 }
 
+// list responds with the documents that match the request's filters, as JSON.
 func (s *server) list(c *api.Request) error {
-	q, err := c.Documents()
+	q, err := c.DocumentQuery()
 	if err != nil {
 		return err
 	}
@@ -83,16 +85,17 @@ func (s *server) list(c *api.Request) error {
 	return c.JSON(list)
 }
 
+// get responds with the record of the document in the URL path, as JSON.
 func (s *server) get(c *api.Request) error {
-	rec, err := s.ports.Documents.Get(c.Context(), c.Document())
+	rec, err := s.ports.Documents.Get(c.Context(), c.DocumentID())
 	if err != nil {
 		return err
 	}
 	return c.JSON(rec)
 }
 
-// Standing is what a sender hears of a document: how far it is, and why it went
-// no further. Nothing that was read is in it.
+// Standing is the JSON response that gives an uploader the processing state of a document. It contains no
+// extracted data.
 type Standing struct {
 	ID       doc.ID     `json:"id"`
 	Revision uint64     `json:"revision"`
@@ -100,47 +103,52 @@ type Standing struct {
 	Reason   *doc.Error `json:"reason,omitempty"` // why it is held or failed
 }
 
-// standing needs no permission to read: an ID is made from the bytes, so who
-// names one has had them, and would hear the same by delivering them again.
+// standing responds with the processing state of the document in the URL path, as JSON. The caller needs no read
+// permission. A document's ID is derived from its content, so a caller who has the ID could get the same response
+// by uploading the file again.
 func (s *server) standing(c *api.Request) error {
-	rec, err := s.ports.Documents.Get(sight.Whole(c.Context()), c.Document())
+	rec, err := s.ports.Documents.Get(sight.Unrestricted(c.Context()), c.DocumentID())
 	if err != nil {
 		return err
 	}
 	return c.JSON(Standing{ID: rec.ID, Revision: rec.Revision, State: rec.State, Reason: rec.Reason})
 }
 
+// revisions responds with all revisions of the document in the URL path, as JSON.
 func (s *server) revisions(c *api.Request) error {
-	recs, err := s.ports.Documents.Revisions(c.Context(), c.Document())
+	recs, err := s.ports.Documents.Revisions(c.Context(), c.DocumentID())
 	if err != nil {
 		return err
 	}
 	return c.JSON(recs)
 }
 
-// RetryRequest is the body of POST /documents/{id}/retry; all of it may be left out.
+// RetryRequest is the body of POST /documents/{id}/retry, which reprocesses a document. All fields are optional.
 type RetryRequest struct {
+	// Type is the document type to process the document as.
 	Type     string `json:"type,omitempty"`
 	Password string `json:"password,omitempty"` // of an encrypted file
-	Model    string `json:"model,omitempty"`    // digest of a model of fields, "shipped" or "rules"
+	Model    string `json:"model,omitempty"`    // field extraction model to use: a model's digest, "shipped" or "rules"
 }
 
+// retry reprocesses the document in the URL path with the options in the JSON body, and responds with the
+// document's record.
 func (s *server) retry(c *api.Request) error {
 	in := c.Input().(*RetryRequest)
-	rec, err := s.ports.Documents.Retry(c.Context(), c.Document(), api.RetryOptions{Type: in.Type, Password: in.Password, Model: in.Model, By: c.Who().String()})
+	rec, err := s.ports.Documents.Retry(c.Context(), c.DocumentID(), api.RetryOptions{Type: in.Type, Password: in.Password, Model: in.Model, By: c.Principal().String()})
 	if err != nil {
 		return err
 	}
 	return c.JSON(rec)
 }
 
-// original streams the bytes. They come from outside, so a browser is told to
-// save them and never to run them as part of this site.
+// original sends a document's original file as a download. The file is untrusted, so the response headers make the
+// browser save it and never run it as part of this site.
 func (s *server) original(c *api.Request) error {
 	if err := c.CheckOriginal(); err != nil {
 		return err
 	}
-	o, err := s.ports.Content.Original(c.Context(), c.Document())
+	o, err := s.ports.Content.Original(c.Context(), c.DocumentID())
 	if err != nil {
 		return err
 	}
@@ -154,10 +162,11 @@ func (s *server) original(c *api.Request) error {
 	return nil
 }
 
-// exact ends a stream that is shorter than it said with an error, so that the
-// connection breaks instead of passing off half a file as a whole one.
+// exact is a reader that returns io.ErrUnexpectedEOF if the underlying stream ends before its expected size. The
+// error aborts a download, so that the client cannot mistake a partial file for a complete one.
 type exact struct {
 	io.ReadCloser
+	// left is the number of bytes still expected.
 	left int64
 }
 
@@ -171,12 +180,14 @@ func (e *exact) Read(p []byte) (int, error) {
 	return n, err
 }
 
+// image responds with one page of a document as a JPEG image. The query parameter "width" sets the width in
+// pixels.
 func (s *server) image(c *api.Request) error {
 	n, err := s.page(c)
 	if err != nil {
 		return err
 	}
-	jpeg, err := s.ports.Content.PageImage(c.Context(), c.Document(), n, c.QueryInt("width"))
+	jpeg, err := s.ports.Content.PageImage(c.Context(), c.DocumentID(), n, c.QueryInt("width"))
 	if err != nil {
 		return err
 	}
@@ -186,12 +197,13 @@ func (s *server) image(c *api.Request) error {
 	return c.Send("image/jpeg", jpeg)
 }
 
+// words responds with the words found on one page of a document, as JSON.
 func (s *server) words(c *api.Request) error {
 	n, err := s.page(c)
 	if err != nil {
 		return err
 	}
-	page, err := s.ports.Content.Page(c.Context(), c.Document(), n)
+	page, err := s.ports.Content.Page(c.Context(), c.DocumentID(), n)
 	if err != nil {
 		return err
 	}
@@ -201,7 +213,7 @@ func (s *server) words(c *api.Request) error {
 	return c.JSON(page)
 }
 
-// page gives the path parameter n, which validate has found to be a number.
+// page returns the page number from the URL path parameter "n".
 func (s *server) page(c *api.Request) (int, error) {
 	n, err := strconv.Atoi(c.RawParam("n"))
 	if err != nil {

@@ -19,8 +19,10 @@ const sizedPages = 20
 // relatives bounds how many children are looked up by name.
 const relatives = 100
 
+// documentPage renders the detail page of the document in the URL path, with its extracted values, related
+// documents and history.
 func (s *server) documentPage(c *api.Request) error {
-	id := c.Document()
+	id := c.DocumentID()
 	if !id.Valid() {
 		return doc.Errorf(doc.NotFound, "there is no document at this address")
 	}
@@ -36,7 +38,7 @@ func (s *server) documentPage(c *api.Request) error {
 		Choices: types.options(""), Parent: c.DocumentLink(rec.Parent), Again: c.QueryInt("again"), HiddenParts: !c.CanSeeParts(rec),
 	}
 	if rec.Reason != nil {
-		view.Reason = &ui.Reason{Code: string(rec.Reason.Code), Detail: rec.Reason.Detail, Message: c.Said(rec.Reason.Message)}
+		view.Reason = &ui.Reason{Code: string(rec.Reason.Code), Detail: rec.Reason.Detail, Message: c.Translate(rec.Reason.Message)}
 	}
 	for i, child := range rec.Children {
 		if i == relatives {
@@ -63,11 +65,12 @@ func (s *server) documentPage(c *api.Request) error {
 	return c.Render(ui.PageDocument, view)
 }
 
-// result fills in what was read.
+// result copies the extraction result r into v, the data for a document's detail page. It fills in the document
+// type, field values, tables, warnings and pages. types holds the known document types.
 func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types catalogue) {
 	kind := types.byName[r.Type]
 	v.Type, v.TypeConfidence = r.Type, r.TypeConfidence
-	v.TypeDoubt = v.State == string(doc.StateReview) && r.TypeInDoubt()
+	v.TypeDoubt = v.State == string(doc.StateReview) && r.IsTypeUncertain()
 	if v.Unknown = v.TypeDoubt && r.NoTypeFits(kind); v.Unknown && r.Guess != nil {
 		v.Guess = r.Guess.About
 	}
@@ -76,7 +79,7 @@ func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types cata
 	}
 	v.Route, v.Cached, v.Models = string(r.Route), r.Cached, r.Models
 	for _, n := range r.Notices() {
-		said := c.Said(n.Text)
+		said := c.Translate(n.Text)
 		if v.State == string(doc.StateReview) && n.Asks {
 			v.Warnings = append(v.Warnings, said)
 		} else {
@@ -94,7 +97,7 @@ func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types cata
 	for i, f := range r.Fields {
 		found[f.Name] = true
 		spec, _ := kind.Field(f.Name)
-		if !f.Accepted && kind.Needs(f.Name) && !slices.Contains(v.Doubtful, titleOf(spec, f.Name)) {
+		if !f.Accepted && kind.RequiresVerified(f.Name) && !slices.Contains(v.Doubtful, titleOf(spec, f.Name)) {
 			v.Doubtful = append(v.Doubtful, titleOf(spec, f.Name))
 		}
 		if f.Type == doc.Table || len(f.Rows) > 0 {
@@ -102,7 +105,7 @@ func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types cata
 			continue
 		}
 		field := b.field(fmt.Sprintf("f%d", i), f, spec, false)
-		field.Accepted = f.Accepted || !kind.Needs(f.Name) // what the type does not need is for nobody to check
+		field.Accepted = f.Accepted || !kind.RequiresVerified(f.Name) // what the type does not need is for nobody to check
 		switch {
 		case !field.Accepted:
 			v.ToCheck++
@@ -114,14 +117,15 @@ func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types cata
 		v.Fields = append(v.Fields, field)
 	}
 	for _, spec := range kind.Fields {
-		if kind.Wants(spec) && !found[spec.Name] {
+		if kind.RequiresPresent(spec) && !found[spec.Name] {
 			v.Missing = append(v.Missing, titleOf(spec, spec.Name))
 		}
 	}
 	v.Pages = s.sheets(c, r.Pages, b)
 }
 
-// sheets are the pages with their boxes.
+// sheets returns the display data for each page of the requested document. n is the number of pages. b holds the
+// rectangles that mark extracted values on the pages. Words that match the query parameter "find" are marked too.
 func (s *server) sheets(c *api.Request, n int, b *boxes) []ui.Page {
 	var out []ui.Page
 	find := search.Parse(c.Query("find"))
@@ -129,7 +133,7 @@ func (s *server) sheets(c *api.Request, n int, b *boxes) []ui.Page {
 		p := ui.Page{Number: i, Boxes: b.byPage[i]}
 		if i <= sizedPages || len(find) > 0 {
 			// A page whose size is not known is shown all the same.
-			if page, err := s.ports.Content.Page(c.Context(), c.Document(), i); err == nil {
+			if page, err := s.ports.Content.Page(c.Context(), c.DocumentID(), i); err == nil {
 				p.Width, p.Height, p.Turned, p.Blank, p.Warnings = page.Width, page.Height, page.Rotation, page.Blank, page.Warnings
 				for _, at := range find.Boxes(page.Words) {
 					p.Found = append(p.Found, ui.NewBox("", "", "", at, 1, false))
@@ -141,6 +145,7 @@ func (s *server) sheets(c *api.Request, n int, b *boxes) []ui.Page {
 	return out
 }
 
+// history returns the revisions of document id for display, newest first. It returns nil if they cannot be loaded.
 func (s *server) history(c *api.Request, id doc.ID) []ui.Revision {
 	recs, err := s.ports.Documents.Revisions(c.Context(), id)
 	if err != nil {
@@ -151,7 +156,7 @@ func (s *server) history(c *api.Request, id doc.ID) []ui.Revision {
 	for _, r := range recs {
 		v := ui.Revision{Number: r.Revision, State: string(r.State), By: s.auth.DisplayName(r.By), At: r.UpdatedAt}
 		if r.Reason != nil {
-			v.Reason = c.Said(r.Reason.Message)
+			v.Reason = c.Translate(r.Reason.Message)
 		}
 		if r.Result != nil {
 			if before != nil {
@@ -165,7 +170,8 @@ func (s *server) history(c *api.Request, id doc.ID) []ui.Revision {
 	return out
 }
 
-// changed names the fields whose values differ.
+// changed returns the names of the fields whose values differ between two extraction results, as a comma-separated
+// list.
 func changed(before, now doc.Result) string {
 	var names []string
 	for _, f := range slices.Concat(now.Fields, before.Fields) {
@@ -176,9 +182,10 @@ func changed(before, now doc.Result) string {
 	return strings.Join(names, ", ")
 }
 
-// retryForm has a document read again: as another type, or with a password.
+// retryForm handles the form that reprocesses a document, and redirects to the document's page. The form may
+// specify another document type, or the password of an encrypted file.
 func (s *server) retryForm(c *api.Request) error {
-	id := c.Document()
+	id := c.DocumentID()
 	if !id.Valid() {
 		return doc.Errorf(doc.NotFound, "there is no document at this address")
 	}
@@ -186,7 +193,7 @@ func (s *server) retryForm(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	o := api.RetryOptions{Type: v.Get("type"), Password: v.Get("password"), By: c.Who().String()}
+	o := api.RetryOptions{Type: v.Get("type"), Password: v.Get("password"), By: c.Principal().String()}
 	if _, err := s.ports.Documents.Retry(c.Context(), id, o); err != nil {
 		return err
 	}

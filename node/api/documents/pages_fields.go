@@ -103,7 +103,7 @@ type catalogue struct {
 // not have them right now, still gets a page.
 func (s *server) catalogue(c *api.Request) catalogue {
 	k := catalogue{byName: map[string]doc.Type{}}
-	if !c.Who().May(auth.TypesRead) {
+	if !c.Principal().May(auth.TypesRead) {
 		return k
 	}
 	k.list, _ = s.ports.Types.List(c.Context()) // without: names instead of titles

@@ -21,6 +21,8 @@ const (
 // channels are the ways in that the list offers to filter by.
 var channels = []string{"http", "folder", "cli", "archive", "batch"}
 
+// documentPages returns the routes of the HTML pages for documents: overview, upload, list, detail and
+// reprocessing.
 func (s *server) documentPages() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/", Perm: auth.Known, Handle: s.overviewPage, Page: true, Summary: "Show the overview"},
@@ -31,11 +33,13 @@ func (s *server) documentPages() []api.Route {
 	}
 }
 
+// overviewPage renders the home page, with document counts, LLM costs and the latest documents. Parts that the
+// caller may not see are left out.
 func (s *server) overviewPage(c *api.Request) error {
 	types := s.catalogue(c)
 	view := ui.Overview{Frame: c.Frame("overview"), Counts: map[string]int{}, Origin: c.Origin()}
 	view.Types = types.options("")
-	if c.Who().May(auth.StatusRead) {
+	if c.Principal().May(auth.StatusRead) {
 		view.Missing = s.ports.Status.Missing()
 		o, err := s.ports.Status.Overview(c.Context())
 		if err != nil {
@@ -46,16 +50,16 @@ func (s *server) overviewPage(c *api.Request) error {
 			view.Counts[string(state)] = n
 		}
 	}
-	if s.ports.Costs != nil && c.Who().May(auth.Maintain) {
+	if s.ports.Costs != nil && c.Principal().May(auth.Maintain) {
 		var err error
 		if view.Costs, err = s.ports.Costs(); err != nil { // the rest of the page matters more
 			c.Config().Logger.Warn("cannot load LLM costs", "error", err)
 		}
 	}
-	if s.ports.Ours != nil && c.Who().May(auth.Suppliers) && !c.ScopeLimited() {
+	if s.ports.Ours != nil && c.Principal().May(auth.Suppliers) && !c.ScopeLimited() {
 		view.Ours = s.ports.Ours(c.Context())
 	}
-	if c.Who().May(auth.Read) {
+	if c.Principal().May(auth.Read) {
 		list, err := s.ports.Documents.List(c.Context(), doc.Query{Limit: latestRows})
 		if err != nil {
 			return err
@@ -65,14 +69,15 @@ func (s *server) overviewPage(c *api.Request) error {
 	return c.Render(ui.PageOverview, view)
 }
 
-// uploadForm takes files from a browser that runs no scripts.
+// uploadForm handles a file upload from a plain HTML form, for browsers without JavaScript. It then redirects to
+// the new document, the document list or the home page.
 func (s *server) uploadForm(c *api.Request) error {
 	receipts, err := s.receive(c)
 	if err != nil {
 		return err
 	}
 	to := "/"
-	if c.Who().May(auth.Read) {
+	if c.Principal().May(auth.Read) {
 		to = "/documents"
 		if len(receipts) == 1 {
 			to += "/" + string(receipts[0].ID)
@@ -81,8 +86,9 @@ func (s *server) uploadForm(c *api.Request) error {
 	return c.Redirect(to)
 }
 
+// documentsPage renders the list of documents that match the request's filters.
 func (s *server) documentsPage(c *api.Request) error {
-	q, err := c.Documents()
+	q, err := c.DocumentQuery()
 	if err != nil {
 		return err
 	}
@@ -103,11 +109,11 @@ func (s *server) documentsPage(c *api.Request) error {
 			Text: q.Text, State: string(q.State), Type: q.Type, Channel: q.Channel, Cursor: q.Cursor, Bucket: q.Bucket, Tag: q.Tag, From: c.Query("from"), To: c.Query("to"),
 			Vendor: q.Vendor, IssuedFrom: q.IssuedFrom, IssuedTo: q.IssuedTo, Least: q.Least, Most: q.Most, Order: string(q.Order),
 		},
-		Pick: c.Who().May(auth.Retry) || c.Who().May(auth.Erase),
+		Pick: c.Principal().May(auth.Retry) || c.Principal().May(auth.Erase),
 		Rows: s.rows(c, list, types), Matched: list.Matched, More: list.More, Next: list.Next,
 	}
-	if c.Who().May(auth.Account) {
-		for _, v := range s.auth.Views(c.Who().ID) {
+	if c.Principal().May(auth.Account) {
+		for _, v := range s.auth.Views(c.Principal().ID) {
 			view.Views = append(view.Views, ui.View{Name: v.Name, Query: v.Query, Shown: view.Query.Is(v.Query)})
 		}
 	}
@@ -127,12 +133,14 @@ func (s *server) documentsPage(c *api.Request) error {
 	return c.Render(ui.PageDocuments, view)
 }
 
+// rows converts the documents in list to rows of the HTML document table. types supplies the titles of the
+// document types.
 func (s *server) rows(c *api.Request, list doc.List, types catalogue) []ui.Row {
 	out := make([]ui.Row, 0, len(list.Documents))
 	for _, d := range list.Documents {
 		row := ui.Row{
 			ID: string(d.ID), Name: d.Name, State: string(d.State), Channel: d.Channel, Headline: d.Headline, Known: known(d),
-			Reason: c.Said(d.Reason), Pages: d.Pages, Size: d.Size, ReceivedAt: d.ReceivedAt, Revision: d.Revision, Tags: d.Tags,
+			Reason: c.Translate(d.Reason), Pages: d.Pages, Size: d.Size, ReceivedAt: d.ReceivedAt, Revision: d.Revision, Tags: d.Tags,
 			Find: c.Query("q"), Lowest: d.Lowest, HasLowest: d.Lowest > 0 && d.State == doc.StateReview, // of a finished one nobody has to look at it
 		}
 		if d.Type != "" {

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// reviewRoutes returns the API routes that review a document, compare models on it, and erase it.
 func (s *server) reviewRoutes() []api.Route {
 	const base = api.Prefix + "/documents/:id"
 	return []api.Route{
@@ -35,6 +36,8 @@ func (s *server) reviewRoutes() []api.Route {
 	}
 }
 
+// review applies the corrections or approval in the JSON body to the document in the URL path, and responds with
+// the updated record. The If-Match header may name the revision that was reviewed.
 func (s *server) review(c *api.Request) error {
 	in := c.Input().(*doc.Correction)
 	if tag := strings.Trim(strings.TrimPrefix(c.Header(fiber.HeaderIfMatch), "W/"), `" `); tag != "" {
@@ -44,7 +47,7 @@ func (s *server) review(c *api.Request) error {
 		}
 		in.Revision = n
 	}
-	rec, err := s.ports.Reviews.Review(c.Context(), c.Document(), *in, c.Who().String())
+	rec, err := s.ports.Reviews.Review(c.Context(), c.DocumentID(), *in, c.Principal().String())
 	if err != nil {
 		return err
 	}
@@ -57,16 +60,19 @@ type CompareRequest struct {
 	Models []string `json:"models"` // digests, "live", "shipped" or "rules"
 }
 
+// compare compares the extraction models listed in the JSON body on the document in the URL path, and responds
+// with the comparison.
 func (s *server) compare(c *api.Request) error {
-	out, err := s.ports.Reviews.Compare(c.Context(), c.Document(), c.Input().(*CompareRequest).Models)
+	out, err := s.ports.Reviews.Compare(c.Context(), c.DocumentID(), c.Input().(*CompareRequest).Models)
 	if err != nil {
 		return err
 	}
 	return c.JSON(out)
 }
 
+// erase erases the document in the URL path and responds with the record that remains.
 func (s *server) erase(c *api.Request) error {
-	rec, err := s.ports.Reviews.Erase(c.Context(), c.Document(), c.Who().String())
+	rec, err := s.ports.Reviews.Erase(c.Context(), c.DocumentID(), c.Principal().String())
 	if err != nil {
 		return err
 	}

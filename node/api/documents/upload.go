@@ -31,7 +31,7 @@ var traceForm = regexp.MustCompile(`^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$`)
 // delivery is what the request says about all its files.
 func (s *server) delivery(c *api.Request) doc.Delivery {
 	d := doc.Delivery{
-		Channel: channelHTTP, Sender: c.Who().String(),
+		Channel: channelHTTP, Sender: c.Principal().String(),
 		Type: c.Query("type"), Priority: doc.Priority(cmp.Or(c.Query("priority"), string(doc.Normal))), Split: doc.Splitting(c.Query("split")),
 	}
 	if tp := c.Header("traceparent"); traceForm.MatchString(tp) {
@@ -209,8 +209,8 @@ func (s *server) wait(c *api.Request) (time.Duration, error) {
 	if v == "" {
 		return 0, nil
 	}
-	if !c.Who().May(auth.Read) {
-		return 0, doc.Errorf(doc.Forbidden, "the role %s may upload documents but not read results: omit wait", c.Who().Role)
+	if !c.Principal().May(auth.Read) {
+		return 0, doc.Errorf(doc.Forbidden, "the role %s may upload documents but not read results: omit wait", c.Principal().Role)
 	}
 	d, err := time.ParseDuration(v)
 	if n, nerr := strconv.Atoi(v); nerr == nil {
@@ -229,7 +229,7 @@ func (s *server) await(c *api.Request, receipts []doc.Receipt, d time.Duration) 
 	if d <= 0 {
 		return nil, false
 	}
-	ctx, cancel := context.WithTimeout(c.LastingContext(), d)
+	ctx, cancel := context.WithTimeout(c.DetachedContext(), d)
 	defer cancel()
 	out := make([]doc.Record, 0, len(receipts))
 	for _, r := range receipts {

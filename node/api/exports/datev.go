@@ -83,7 +83,7 @@ func (h DatevPages) monthPage(r *api.Request) error {
 		if rec, err := h.Documents.Get(r.Context(), l.Document); err == nil && rec.Name != "" {
 			name = rec.Name
 		}
-		view.Left = append(view.Left, ui.DatevLeft{ID: string(l.Document), Name: name, Why: string(l.Why)})
+		view.Left = append(view.Left, ui.DatevSkipped{ID: string(l.Document), Name: name, Why: string(l.Why)})
 	}
 	return r.Render(ui.PageDatev, view)
 }

@@ -32,7 +32,7 @@ func Routes(exports Exports) []api.Route {
 		Summary: "Export documents as CSV, Excel, JSON Lines or Parquet",
 		Query:   exportParams(),
 		Handle: func(r *api.Request) error {
-			q, err := r.Documents()
+			q, err := r.DocumentQuery()
 			if err != nil {
 				return err
 			}
@@ -51,7 +51,7 @@ func Routes(exports Exports) []api.Route {
 		Summary: "Export invoices as DATEV bookings",
 		Query:   api.Filters(),
 		Handle: func(r *api.Request) error {
-			q, err := r.Documents()
+			q, err := r.DocumentQuery()
 			if err != nil {
 				return err
 			}
@@ -66,11 +66,11 @@ func Routes(exports Exports) []api.Route {
 		Method: "GET", Path: "/api/v1/documents/:id/ubl", Perm: auth.Read, Sees: "document.export", Media: "application/xml",
 		Summary: "Export an invoice as a UBL e-invoice",
 		Handle: func(r *api.Request) error {
-			raw, err := exports.UBL(r.Context(), r.Document())
+			raw, err := exports.UBL(r.Context(), r.DocumentID())
 			if err != nil {
 				return err
 			}
-			r.SetHeader("Content-Disposition", `attachment; filename="`+string(r.Document())+`.xml"`)
+			r.SetHeader("Content-Disposition", `attachment; filename="`+string(r.DocumentID())+`.xml"`)
 			return r.Send("application/xml", raw)
 		},
 	}}

@@ -21,8 +21,8 @@ import (
 // menuSection is the menu entry that these pages belong to.
 const menuSection = "types"
 
-// Curve returns the review effort and error rate that each possible accuracy target of a type would give on recent
-// documents.
+// Curve computes the trade-off between accuracy and review effort for a document type. For each possible accuracy
+// target, the result has the review effort and error rate on recent documents.
 type Curve func(ctx context.Context, typeName string) (doc.TargetCurve, error)
 
 // handlers implements the pages for accuracy targets and models.
@@ -109,7 +109,7 @@ func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
 	}
 	for _, f := range report.Promises {
 		if f.Field != "" {
-			view.Own = append(view.Own, ui.OwnTarget{Field: f.Field, Wrong: formatPerMille(1 - f.Target.Precision)})
+			view.Own = append(view.Own, ui.FieldTarget{Field: f.Field, Wrong: formatPerMille(1 - f.Target.Precision)})
 		}
 	}
 	return r.Render(ui.PageTargets, view)
@@ -120,8 +120,9 @@ func formatPerMille(share float64) string {
 	return strconv.FormatFloat(math.Round(share*10000)/10, 'f', -1, 64)
 }
 
-// setTarget sets a type's default accuracy target, or removes a field's own target, and returns the URL to
-// redirect to.
+// setTarget handles the form that changes a document type's accuracy targets. It sets the default target to the
+// form's "precision". If the form's "drop" names a field, it removes that field's target instead. It returns the
+// URL to redirect to.
 func (h handlers) setTarget(r *api.Request, form url.Values) (string, error) {
 	name, err := r.Param("type")
 	if err != nil {
@@ -137,7 +138,7 @@ func (h handlers) setTarget(r *api.Request, form url.Values) (string, error) {
 	} else if targets.Default.Precision, err = strconv.ParseFloat(form.Get("precision"), 64); err != nil {
 		return "", doc.Errorf(doc.Invalid, "choose a target")
 	}
-	_, err = h.models.PutTargets(r.Context(), name, targets, r.Who().String())
+	_, err = h.models.PutTargets(r.Context(), name, targets, r.Principal().String())
 	return "/types/" + name + "/targets?done=1", err
 }
 
@@ -185,9 +186,9 @@ func (h handlers) activateOrTrain(r *api.Request) error {
 		return err
 	}
 	if form.Get("do") == "train" {
-		_, err = h.models.Train(r.Context(), name, r.Who().String())
+		_, err = h.models.Train(r.Context(), name, r.Principal().String())
 	} else {
-		_, err = h.models.Activate(r.Context(), name, form.Get("model"), r.Who().String())
+		_, err = h.models.Activate(r.Context(), name, form.Get("model"), r.Principal().String())
 	}
 	if err != nil {
 		return err

@@ -19,6 +19,7 @@ func CoreRoutes(ports api.Ports) []api.Route {
 	return s.modelRoutes()
 }
 
+// modelRoutes returns the API routes for a document type's extraction models and accuracy targets.
 func (s *server) modelRoutes() []api.Route {
 	const base = api.Prefix + "/types/:type"
 	return []api.Route{
@@ -45,6 +46,7 @@ func (s *server) modelRoutes() []api.Route {
 	}
 }
 
+// models responds with the extraction models of the document type in the URL path, as JSON.
 func (s *server) models(c *api.Request) error {
 	out, err := s.ports.Models.Models(c.Context(), c.RawParam("type"))
 	if err != nil {
@@ -53,26 +55,31 @@ func (s *server) models(c *api.Request) error {
 	return c.JSON(out)
 }
 
+// train starts training an extraction model for the document type in the URL path, and responds with the type's
+// models.
 func (s *server) train(c *api.Request) error {
-	out, err := s.ports.Models.Train(c.Context(), c.RawParam("type"), c.Who().String())
+	out, err := s.ports.Models.Train(c.Context(), c.RawParam("type"), c.Principal().String())
 	if err != nil {
 		return err
 	}
 	return c.JSON(out)
 }
 
+// activate makes the model in the URL path the active extraction model of its document type, and responds with the
+// type's models.
 func (s *server) activate(c *api.Request) error {
 	model, err := c.Param("model")
 	if err != nil {
 		return err
 	}
-	out, err := s.ports.Models.Activate(c.Context(), c.RawParam("type"), model, c.Who().String())
+	out, err := s.ports.Models.Activate(c.Context(), c.RawParam("type"), model, c.Principal().String())
 	if err != nil {
 		return err
 	}
 	return c.JSON(out)
 }
 
+// targets responds with the accuracy targets of the document type in the URL path, as JSON.
 func (s *server) targets(c *api.Request) error {
 	out, err := s.ports.Models.Targets(c.Context(), c.RawParam("type"))
 	if err != nil {
@@ -81,8 +88,10 @@ func (s *server) targets(c *api.Request) error {
 	return c.JSON(out)
 }
 
+// putTargets replaces the accuracy targets of the document type in the URL path with the JSON body, and responds
+// with the result.
 func (s *server) putTargets(c *api.Request) error {
-	out, err := s.ports.Models.PutTargets(c.Context(), c.RawParam("type"), *c.Input().(*doc.Targets), c.Who().String())
+	out, err := s.ports.Models.PutTargets(c.Context(), c.RawParam("type"), *c.Input().(*doc.Targets), c.Principal().String())
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 // TrackingListener is a listener that tracks its open connections and gives each a write timeout.
 type TrackingListener struct {
 	net.Listener
+	// stall is the timeout of each write.
 	stall time.Duration
 
 	mu   sync.Mutex
@@ -37,8 +38,8 @@ func (l *TrackingListener) Accept() (net.Conn, error) {
 	return c, nil
 }
 
-// Cut closes all open connections immediately.
-func (l *TrackingListener) Cut() {
+// CloseConnections closes all open connections immediately.
+func (l *TrackingListener) CloseConnections() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for c := range l.open {
@@ -49,6 +50,7 @@ func (l *TrackingListener) Cut() {
 // Conn is a connection with a timeout on each write. It also records whether the peer has stopped sending.
 type Conn struct {
 	net.Conn
+	// guard is the listener that accepted the connection.
 	guard  *TrackingListener
 	ended  atomic.Bool // the peer has stopped sending
 	unread atomic.Bool // Close must drain unread input
@@ -73,11 +75,11 @@ func (c *Conn) Write(p []byte) (int, error) {
 	return c.Conn.Write(p)
 }
 
-// Ended reports whether a read has reached the end of the peer's data.
-func (c *Conn) Ended() bool { return c.ended.Load() }
+// ReachedEOF reports whether a read has reached the end of the peer's data.
+func (c *Conn) ReachedEOF() bool { return c.ended.Load() }
 
-// Unread records that the peer has sent data that will not be read, so that Close drains it briefly first.
-func (c *Conn) Unread() { c.unread.Store(true) }
+// MarkUnread records that the peer has sent data that will not be read, so that Close drains it briefly first.
+func (c *Conn) MarkUnread() { c.unread.Store(true) }
 
 // lingerTimeout is how long a rejected upload may keep sending, so that the client receives the error response
 // instead of a connection reset.
@@ -98,7 +100,8 @@ func (c *Conn) Close() error {
 	return c.err
 }
 
-// Unwrap returns the Conn that c is or, for a TLS connection, wraps. It returns nil if there is none.
+// Unwrap returns c as a *Conn. If c is a TLS connection, Unwrap uses the underlying connection instead. It returns
+// nil if the connection is not a *Conn.
 func Unwrap(c net.Conn) *Conn {
 	if t, ok := c.(*tls.Conn); ok {
 		c = t.NetConn()

@@ -15,12 +15,12 @@ import (
 func (h handlers) evaluationRoutes() []api.Route {
 	evaluationPath := cloudPath + "/providers/:name/trial"
 	return []api.Route{
-		{Method: "POST", Path: evaluationPath + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "Estimate the cost of an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.TrialPlan{}},
-		{Method: "POST", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "Start an LLM evaluation", Body: doc.TrialWish{}, NoBody: true, Answer: doc.ModelTrial{}},
-		{Method: "POST", Path: evaluationPath + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveTrial), Summary: "Approve an evaluated LLM", Answer: doc.CloudSettings{}},
-		{Method: "DELETE", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.DropTrial), Summary: "Discard an LLM evaluation", Answer: doc.CloudSettings{}},
-		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "Roll back the last LLM approval", Answer: doc.CloudSettings{}, Handle: func(r *api.Request) error {
-			out, err := h.StepBack(r.Context())
+		{Method: "POST", Path: evaluationPath + "/plan", Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.planEvaluation, Summary: "Estimate the cost of an LLM evaluation", Body: doc.EvaluationOptions{}, NoBody: true, Answer: doc.EvaluationPlan{}},
+		{Method: "POST", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.trial", Long: true, Handle: h.startEvaluation, Status: http.StatusOK, Summary: "Start an LLM evaluation", Body: doc.EvaluationOptions{}, NoBody: true, Answer: doc.Evaluation{}},
+		{Method: "POST", Path: evaluationPath + "/approve", Perm: auth.Maintain, Action: "cloud.approve", Handle: h.providerActionJSON(h.ApproveModel), Summary: "Approve an evaluated LLM", Answer: doc.LLMSettings{}},
+		{Method: "DELETE", Path: evaluationPath, Perm: auth.Maintain, Action: "cloud.drop", Handle: h.providerActionJSON(h.RejectModel), Summary: "Discard an LLM evaluation", Answer: doc.LLMSettings{}},
+		{Method: "POST", Path: cloudPath + "/back", Perm: auth.Maintain, Action: "cloud.back", Summary: "Roll back the last LLM approval", Answer: doc.LLMSettings{}, Handle: func(r *api.Request) error {
+			out, err := h.RollBack(r.Context())
 			if err != nil {
 				return err
 			}
@@ -31,7 +31,7 @@ func (h handlers) evaluationRoutes() []api.Route {
 
 // providerActionJSON returns a handler that calls do for the provider named in the path and responds with the
 // resulting settings.
-func (h handlers) providerActionJSON(do func(ctx context.Context, provider string) (doc.CloudSettings, error)) func(*api.Request) error {
+func (h handlers) providerActionJSON(do func(ctx context.Context, provider string) (doc.LLMSettings, error)) func(*api.Request) error {
 	return func(r *api.Request) error {
 		name, err := r.Param("name")
 		if err != nil {
@@ -46,11 +46,11 @@ func (h handlers) providerActionJSON(do func(ctx context.Context, provider strin
 }
 
 // evaluationOptions returns the evaluation options in the JSON body, or the zero value if there is no body.
-func evaluationOptions(r *api.Request) doc.TrialWish {
-	if w, ok := r.Input().(*doc.TrialWish); ok && w != nil {
+func evaluationOptions(r *api.Request) doc.EvaluationOptions {
+	if w, ok := r.Input().(*doc.EvaluationOptions); ok && w != nil {
 		return *w
 	}
-	return doc.TrialWish{}
+	return doc.EvaluationOptions{}
 }
 
 // planEvaluation responds with the number of documents that evaluating a provider would use, and the possible
@@ -60,7 +60,7 @@ func (h handlers) planEvaluation(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	out, err := h.PlanTrial(r.Context(), name, evaluationOptions(r))
+	out, err := h.PlanEvaluation(r.Context(), name, evaluationOptions(r))
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (h handlers) startEvaluation(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	out, err := h.StartTrial(r.Context(), name, r.Who().String(), evaluationOptions(r))
+	out, err := h.StartEvaluation(r.Context(), name, r.Principal().String(), evaluationOptions(r))
 	if err != nil {
 		return err
 	}
@@ -87,18 +87,18 @@ func (h handlers) planEvaluationForm(r *api.Request, _ url.Values) error {
 	if err != nil {
 		return err
 	}
-	p, err := h.PlanTrial(r.Context(), name, doc.TrialWish{})
+	p, err := h.PlanEvaluation(r.Context(), name, doc.EvaluationOptions{})
 	if err != nil {
 		return err
 	}
-	if err := h.renderPage(r, ui.Cloud{Plan: &ui.TrialPlan{Name: name, Documents: p.Documents, Of: p.Of, Most: formatMicros(p.Most, p.Currency), Why: p.Why}}); err != nil {
+	if err := h.renderPage(r, ui.LLMSettings{Plan: &ui.TrialPlan{Name: name, Documents: p.Documents, Of: p.Of, Most: formatMicros(p.Most, p.Currency), Why: p.Why}}); err != nil {
 		return err
 	}
 	return errRendered
 }
 
 // providerActionForm returns a form handler that calls do for the provider named in the path.
-func (h handlers) providerActionForm(do func(ctx context.Context, provider string) (doc.CloudSettings, error)) func(*api.Request, url.Values) error {
+func (h handlers) providerActionForm(do func(ctx context.Context, provider string) (doc.LLMSettings, error)) func(*api.Request, url.Values) error {
 	return func(r *api.Request, _ url.Values) error {
 		name, err := r.Param("name")
 		if err == nil {
@@ -109,7 +109,7 @@ func (h handlers) providerActionForm(do func(ctx context.Context, provider strin
 }
 
 // evaluationViews converts the model evaluations in status to their view models.
-func evaluationViews(status doc.CloudStatus) []ui.ModelTrial {
+func evaluationViews(status doc.LLMStatus) []ui.ModelTrial {
 	var out []ui.ModelTrial
 	for _, t := range status.Trials {
 		view := ui.ModelTrial{
@@ -117,7 +117,7 @@ func evaluationViews(status doc.CloudStatus) []ui.ModelTrial {
 			Cost: formatMicros(t.Cost.Micros, status.Settings.Currency), Error: t.Error,
 		}
 		for _, f := range t.Fields {
-			view.Fields = append(view.Fields, ui.AnsweredField{Type: f.Type, Field: f.Field, Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})
+			view.Fields = append(view.Fields, ui.EvaluationField{Type: f.Type, Field: f.Field, Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})
 		}
 		out = append(out, view)
 	}

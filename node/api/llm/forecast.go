@@ -30,18 +30,18 @@ func (h handlers) getForecast(r *api.Request) error {
 // settingsPage renders the LLM settings page, with a cost forecast if the query requests one.
 func (h handlers) settingsPage(r *api.Request) error {
 	if r.Query("documents") == "" {
-		return h.renderPage(r, ui.Cloud{})
+		return h.renderPage(r, ui.LLMSettings{})
 	}
 	f, err := h.forecastFromQuery(r)
 	if doc.CodeOf(err) == doc.Invalid {
-		return h.renderPage(r, ui.Cloud{Error: r.Reason(err)})
+		return h.renderPage(r, ui.LLMSettings{Error: r.ErrorMessage(err)})
 	}
 	if err != nil {
 		return err
 	}
-	view := ui.CloudForecast{Type: f.Type, Documents: f.Documents, Seen: f.Seen, Questions: f.Questions, Cost: formatMicros(f.Micros, f.Currency), Minutes: int(math.Ceil(f.Minutes)), Enough: f.Enough}
+	view := ui.LLMForecast{Type: f.Type, Documents: f.Documents, Seen: f.Seen, Questions: f.Questions, Cost: formatMicros(f.Micros, f.Currency), Minutes: int(math.Ceil(f.Minutes)), Enough: f.Enough}
 	if f.Left != nil {
 		view.Left = formatMicros(*f.Left, f.Currency)
 	}
-	return h.renderPage(r, ui.Cloud{Forecast: &view})
+	return h.renderPage(r, ui.LLMSettings{Forecast: &view})
 }

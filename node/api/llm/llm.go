@@ -15,40 +15,40 @@ import (
 
 // Gate controls and records outbound LLM requests.
 type Gate interface {
-	Status() (doc.CloudStatus, error)
+	Status() (doc.LLMStatus, error)
 	// Set replaces the settings. It fails with Conflict if their revision is not the current one.
-	Set(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings, error)
+	Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error)
 	Stop(ctx context.Context, by string) error
 	Resume(ctx context.Context) error
 	// SetKey stores a provider's API key, encrypted, for all nodes. An empty key removes it.
 	SetKey(ctx context.Context, provider, key string) error
-	// Trial tests the connection with one LLM request that contains no document data.
-	Trial(ctx context.Context, provider string) (doc.CloudTrial, error)
-	// Proofs reports how far reviews have validated each model's responses.
-	Proofs(ctx context.Context) ([]doc.ModelProof, error)
+	// TestConnection tests the connection with one LLM request that contains no document data.
+	TestConnection(ctx context.Context, provider string) (doc.LLMTestResult, error)
+	// Proofs returns, for each model, how many of its responses reviewers found correct.
+	Proofs(ctx context.Context) ([]doc.ModelValidation, error)
 	// Share returns how many documents needed an LLM request, by type and week.
-	Share(ctx context.Context, weeks int) (doc.AskedShare, error)
-	// AskAgain retries all documents whose LLM requests got no response.
-	AskAgain(ctx context.Context) (doc.AskedAgain, error)
+	Share(ctx context.Context, weeks int) (doc.LLMUsage, error)
+	// RetryUnanswered retries all documents whose LLM requests got no response.
+	RetryUnanswered(ctx context.Context) (doc.LLMRetryResult, error)
 
 	Evaluator
-	// Departures returns egress ledger entries, newest first, for one document or, if id is empty, for all.
-	Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Departure, error)
-	// Departure returns one ledger entry and, while they are retained, the bytes that were sent.
-	Departure(ctx context.Context, id string) (doc.Departure, []byte, error)
-	Check(ctx context.Context) (doc.LedgerCheck, error)
+	// Entries returns egress ledger entries, newest first, for one document or, if id is empty, for all.
+	Entries(ctx context.Context, id doc.ID, limit int) ([]doc.EgressEntry, error)
+	// Entry returns one ledger entry and, while they are retained, the bytes that were sent.
+	Entry(ctx context.Context, id string) (doc.EgressEntry, []byte, error)
+	VerifyLog(ctx context.Context) (doc.EgressLogCheck, error)
 	// Preview returns what would be sent for a document now.
 	Preview(ctx context.Context, id doc.ID) (doc.Preview, error)
 }
 
 // Evaluator evaluates models on reviewed documents, approves or discards them, and forecasts costs.
 type Evaluator interface {
-	PlanTrial(ctx context.Context, provider string, options doc.TrialWish) (doc.TrialPlan, error)
-	StartTrial(ctx context.Context, provider, by string, options doc.TrialWish) (doc.ModelTrial, error)
-	ApproveTrial(ctx context.Context, provider string) (doc.CloudSettings, error)
-	DropTrial(ctx context.Context, provider string) (doc.CloudSettings, error)
-	// StepBack undoes the last approval.
-	StepBack(ctx context.Context) (doc.CloudSettings, error)
+	PlanEvaluation(ctx context.Context, provider string, options doc.EvaluationOptions) (doc.EvaluationPlan, error)
+	StartEvaluation(ctx context.Context, provider, by string, options doc.EvaluationOptions) (doc.Evaluation, error)
+	ApproveModel(ctx context.Context, provider string) (doc.LLMSettings, error)
+	RejectModel(ctx context.Context, provider string) (doc.LLMSettings, error)
+	// RollBack undoes the last approval.
+	RollBack(ctx context.Context) (doc.LLMSettings, error)
 	// Forecast estimates the cost of a number of documents. An empty docType means all types.
 	Forecast(ctx context.Context, docType string, documents int) (doc.ModelForecast, error)
 }
@@ -70,27 +70,27 @@ type Types func(context.Context) ([]doc.Type, error)
 func Routes(gate Gate, types Types) []api.Route {
 	h := handlers{gate, types}
 	return slices.Concat(h.pageRoutes(), h.evaluationRoutes(), []api.Route{
-		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.CloudStatus{}},
+		{Method: "GET", Path: cloudPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.LLMStatus{}},
 		{Method: "GET", Path: cloudPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{
 			{Name: "documents", About: "Number of documents to forecast. Must be given."}, {Name: "type", About: "Base the forecast only on documents of this type."},
 		}},
-		{Method: "GET", Path: cloudPath + "/proofs", Perm: auth.StatusRead, Long: true, Handle: h.getValidation, Summary: "Get the validation status of LLMs", Answer: []doc.ModelProof{}},
-		{Method: "GET", Path: cloudPath + "/asked", Perm: auth.StatusRead, Long: true, Handle: h.getUsage, Summary: "Get LLM usage by type and week", Answer: doc.AskedShare{}, Query: []api.Query{
+		{Method: "GET", Path: cloudPath + "/proofs", Perm: auth.StatusRead, Long: true, Handle: h.getValidation, Summary: "Get the validation status of LLMs", Answer: []doc.ModelValidation{}},
+		{Method: "GET", Path: cloudPath + "/asked", Perm: auth.StatusRead, Long: true, Handle: h.getUsage, Summary: "Get LLM usage by type and week", Answer: doc.LLMUsage{}, Query: []api.Query{
 			{Name: "weeks", About: "Number of weeks including the current one, at most 52. Default: 8."},
 		}},
-		{Method: "POST", Path: cloudPath + "/again", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "Retry unanswered LLM requests", Answer: doc.AskedAgain{}},
-		{Method: "PUT", Path: cloudPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "Replace the LLM settings", Body: doc.CloudSettings{}, Answer: doc.CloudSettings{}},
+		{Method: "POST", Path: cloudPath + "/again", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "Retry unanswered LLM requests", Answer: doc.LLMRetryResult{}},
+		{Method: "PUT", Path: cloudPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "Replace the LLM settings", Body: doc.LLMSettings{}, Answer: doc.LLMSettings{}},
 		{Method: "POST", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.stop", Handle: h.stopEgress, Status: http.StatusNoContent, Summary: "Stop all LLM requests"},
 		{Method: "DELETE", Path: cloudPath + "/stop", Perm: auth.Maintain, Action: "cloud.resume", Handle: h.resumeEgress, Status: http.StatusNoContent, Summary: "Resume LLM requests"},
-		{Method: "PUT", Path: cloudPath + "/providers/:name/key", Perm: auth.Maintain, Action: "cloud.key", Handle: h.setProviderKey, Status: http.StatusNoContent, Summary: "Set an LLM provider's API key", Body: doc.CloudKey{}},
-		{Method: "POST", Path: cloudPath + "/providers/:name/test", Perm: auth.Maintain, Action: "cloud.test", Long: true, Handle: h.testProvider, Summary: "Test the connection to an LLM provider", Answer: doc.CloudTrial{}},
+		{Method: "PUT", Path: cloudPath + "/providers/:name/key", Perm: auth.Maintain, Action: "cloud.key", Handle: h.setProviderKey, Status: http.StatusNoContent, Summary: "Set an LLM provider's API key", Body: doc.LLMKey{}},
+		{Method: "POST", Path: cloudPath + "/providers/:name/test", Perm: auth.Maintain, Action: "cloud.test", Long: true, Handle: h.testProvider, Summary: "Test the connection to an LLM provider", Answer: doc.LLMTestResult{}},
 
-		{Method: "GET", Path: egressPath, Perm: auth.Maintain, Handle: h.listLedgerEntries, Summary: "List the egress log", Answer: []doc.Departure{}, Query: []api.Query{
+		{Method: "GET", Path: egressPath, Perm: auth.Maintain, Handle: h.listLedgerEntries, Summary: "List the egress log", Answer: []doc.EgressEntry{}, Query: []api.Query{
 			{Name: "document", About: "Only requests for the document with this ID."}, {Name: "limit", About: "Maximum number of entries, at most 1000. Default: 50."},
 		}},
-		{Method: "GET", Path: egressPath + "/check", Perm: auth.Maintain, Long: true, Handle: h.checkLedger, Summary: "Verify the egress log", Answer: doc.LedgerCheck{}},
+		{Method: "GET", Path: egressPath + "/check", Perm: auth.Maintain, Long: true, Handle: h.checkLedger, Summary: "Verify the egress log", Answer: doc.EgressLogCheck{}},
 		{Method: "GET", Path: egressPath + "/preview/:id", Perm: auth.Maintain, Sees: "document.view", Long: true, Handle: h.previewEgress, Summary: "Preview a document's LLM requests", Answer: doc.Preview{}},
-		{Method: "GET", Path: egressPath + "/entries/:name", Perm: auth.Maintain, Sees: "document.view", Handle: h.getLedgerEntry, Summary: "Get an entry of the egress log", Answer: doc.DepartureBody{}},
+		{Method: "GET", Path: egressPath + "/entries/:name", Perm: auth.Maintain, Sees: "document.view", Handle: h.getLedgerEntry, Summary: "Get an entry of the egress log", Answer: doc.EgressEntryBody{}},
 	})
 }
 
@@ -111,7 +111,7 @@ func (h handlers) getStatus(r *api.Request) error {
 
 // setSettings replaces the LLM settings with the JSON body and responds with the result.
 func (h handlers) setSettings(r *api.Request) error {
-	out, err := h.Set(r.Context(), *r.Input().(*doc.CloudSettings))
+	out, err := h.Set(r.Context(), *r.Input().(*doc.LLMSettings))
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,9 @@ func (h handlers) setSettings(r *api.Request) error {
 }
 
 // stopEgress stops all outbound LLM requests on all nodes.
-func (h handlers) stopEgress(r *api.Request) error { return h.Stop(r.Context(), r.Who().String()) }
+func (h handlers) stopEgress(r *api.Request) error {
+	return h.Stop(r.Context(), r.Principal().String())
+}
 
 // resumeEgress allows outbound LLM requests again after a stop.
 func (h handlers) resumeEgress(r *api.Request) error { return h.Resume(r.Context()) }
@@ -130,7 +132,7 @@ func (h handlers) setProviderKey(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.SetKey(r.Context(), name, r.Input().(*doc.CloudKey).Key)
+	return h.SetKey(r.Context(), name, r.Input().(*doc.LLMKey).Key)
 }
 
 // testProvider runs a connection test of the provider named in the path and responds with the result.
@@ -139,14 +141,14 @@ func (h handlers) testProvider(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	out, err := h.Trial(r.Context(), name)
+	out, err := h.TestConnection(r.Context(), name)
 	if err != nil {
 		return err
 	}
 	return r.JSON(out)
 }
 
-// getValidation responds with how far reviews have validated each model's responses.
+// getValidation responds with the accuracy of each LLM as JSON: how many of its responses reviewers found correct.
 func (h handlers) getValidation(r *api.Request) error {
 	out, err := h.Proofs(r.Context())
 	if err != nil {
@@ -174,7 +176,7 @@ func (h handlers) getUsage(r *api.Request) error {
 
 // retryUnanswered retries the documents whose LLM requests got no response and responds with their number.
 func (h handlers) retryUnanswered(r *api.Request) error {
-	out, err := h.AskAgain(r.Context())
+	out, err := h.RetryUnanswered(r.Context())
 	if err != nil {
 		return err
 	}
@@ -194,12 +196,12 @@ func (h handlers) listLedgerEntries(r *api.Request) error {
 	if id != "" && !id.Valid() {
 		return doc.Errorf(doc.Invalid, "document: %q is not a valid document ID", id)
 	}
-	out, err := h.Departures(r.Context(), id, limit)
+	out, err := h.Entries(r.Context(), id, limit)
 	if err != nil {
 		return err
 	}
 	if out == nil {
-		out = []doc.Departure{}
+		out = []doc.EgressEntry{}
 	}
 	return r.JSON(out)
 }
@@ -210,16 +212,16 @@ func (h handlers) getLedgerEntry(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	d, body, err := h.Departure(r.Context(), name)
+	d, body, err := h.Entry(r.Context(), name)
 	if err != nil {
 		return err
 	}
-	return r.JSON(doc.DepartureBody{Departure: d, Body: body})
+	return r.JSON(doc.EgressEntryBody{Departure: d, Body: body})
 }
 
 // checkLedger verifies the egress ledger's integrity and responds with the result.
 func (h handlers) checkLedger(r *api.Request) error {
-	out, err := h.Check(r.Context())
+	out, err := h.VerifyLog(r.Context())
 	if err != nil {
 		return err
 	}
@@ -228,7 +230,7 @@ func (h handlers) checkLedger(r *api.Request) error {
 
 // previewEgress responds with what would be sent to an LLM for the document in the path. Nothing is sent.
 func (h handlers) previewEgress(r *api.Request) error {
-	out, err := h.Preview(r.Context(), r.Document())
+	out, err := h.Preview(r.Context(), r.DocumentID())
 	if err != nil {
 		return err
 	}

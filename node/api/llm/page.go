@@ -34,7 +34,7 @@ func (h handlers) pageRoutes() []api.Route {
 			case errors.Is(err, errRendered):
 				return nil
 			case errors.As(err, &known):
-				return h.renderPage(r, ui.Cloud{Error: r.Reason(err)})
+				return h.renderPage(r, ui.LLMSettings{Error: r.ErrorMessage(err)})
 			case err != nil:
 				return err
 			}
@@ -43,7 +43,7 @@ func (h handlers) pageRoutes() []api.Route {
 	}
 	return []api.Route{
 		{Method: "GET", Path: "/cloud", Perm: auth.Maintain, Page: true, Long: true, Summary: "Show the LLM settings", Handle: h.settingsPage},
-		form("/stop", "cloud.stop", "Stop all LLM requests", func(r *api.Request, _ url.Values) error { return h.Stop(r.Context(), r.Who().String()) }),
+		form("/stop", "cloud.stop", "Stop all LLM requests", func(r *api.Request, _ url.Values) error { return h.Stop(r.Context(), r.Principal().String()) }),
 		form("/resume", "cloud.resume", "Resume LLM requests", func(r *api.Request, _ url.Values) error { return h.Resume(r.Context()) }),
 		form("/models", "cloud.set", "Add an LLM provider", h.addModel),
 		form("/models/:name/test", "cloud.test", "Test an LLM provider", h.testModel),
@@ -51,14 +51,14 @@ func (h handlers) pageRoutes() []api.Route {
 		form("/models/:name/try", "cloud.trial", "Start an LLM evaluation", func(r *api.Request, _ url.Values) error {
 			name, err := r.Param("name")
 			if err == nil {
-				_, err = h.StartTrial(r.Context(), name, r.Who().String(), doc.TrialWish{})
+				_, err = h.StartEvaluation(r.Context(), name, r.Principal().String(), doc.EvaluationOptions{})
 			}
 			return err
 		}),
-		form("/models/:name/approve", "cloud.approve", "Approve an evaluated LLM", h.providerActionForm(h.ApproveTrial)),
-		form("/models/:name/drop", "cloud.drop", "Discard an LLM evaluation", h.providerActionForm(h.DropTrial)),
+		form("/models/:name/approve", "cloud.approve", "Approve an evaluated LLM", h.providerActionForm(h.ApproveModel)),
+		form("/models/:name/drop", "cloud.drop", "Discard an LLM evaluation", h.providerActionForm(h.RejectModel)),
 		form("/again", "cloud.again", "Retry unanswered LLM requests", h.retryUnansweredForm),
-		form("/back", "cloud.back", "Roll back the last LLM approval", func(r *api.Request, _ url.Values) error { _, err := h.StepBack(r.Context()); return err }),
+		form("/back", "cloud.back", "Roll back the last LLM approval", func(r *api.Request, _ url.Values) error { _, err := h.RollBack(r.Context()); return err }),
 		form("/models/:name/key", "cloud.key", "Set an LLM provider's API key", h.setProviderKeyForm),
 		form("/models/:name/on", "cloud.set", "Enable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, true) }),
 		form("/models/:name/off", "cloud.set", "Disable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
@@ -73,7 +73,7 @@ var errRendered = errors.New("shown")
 
 // updateSettings applies fn to the current LLM settings and saves them. A concurrent change causes a Conflict
 // error.
-func (h handlers) updateSettings(r *api.Request, fn func(*doc.CloudSettings) error) error {
+func (h handlers) updateSettings(r *api.Request, fn func(*doc.LLMSettings) error) error {
 	status, err := h.Gate.Status()
 	if err != nil {
 		return err
@@ -85,15 +85,15 @@ func (h handlers) updateSettings(r *api.Request, fn func(*doc.CloudSettings) err
 	return err
 }
 
-// addModel adds a provider from the form, based on the preset of that name or else as an OpenAI-compatible server
-// on the LAN.
+// addModel adds an LLM provider to the settings from the submitted form. If the form's name matches a built-in
+// preset, the provider starts from that preset. Otherwise it is set up as an OpenAI-compatible server on the LAN.
 func (h handlers) addModel(r *api.Request, form url.Values) error {
 	status, err := h.Gate.Status()
 	if err != nil {
 		return err
 	}
 	name := strings.TrimSpace(form.Get("name"))
-	p := doc.Provider{Name: name, Kind: doc.ProviderCompatible, LAN: true, Abilities: doc.Abilities{Schema: true}}
+	p := doc.Provider{Name: name, Kind: doc.ProviderCompatible, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}
 	if i := slices.IndexFunc(status.Presets, func(o doc.Provider) bool { return o.Name == name }); i >= 0 {
 		p = status.Presets[i]
 	}
@@ -106,7 +106,7 @@ func (h handlers) addModel(r *api.Request, form url.Values) error {
 	if model := strings.TrimSpace(form.Get("model")); model != "" {
 		p.Model = model
 	}
-	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
+	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
 		settings.Providers = append(settings.Providers, p)
 		return nil
 	})
@@ -118,11 +118,11 @@ func (h handlers) testModel(r *api.Request, _ url.Values) error {
 	if err != nil {
 		return err
 	}
-	t, err := h.Trial(r.Context(), name)
+	t, err := h.TestConnection(r.Context(), name)
 	if err != nil {
 		return err
 	}
-	if err := h.renderPage(r, ui.Cloud{Trial: &ui.CloudTrial{Name: t.Provider, Answer: t.Answer, Right: t.Right, Took: t.TookMS, Pages: string(t.Pages)}}); err != nil {
+	if err := h.renderPage(r, ui.LLMSettings{Trial: &ui.CloudTrial{Name: t.Provider, Answer: t.Answer, Right: t.Right, Took: t.TookMS, Pages: string(t.Pages)}}); err != nil {
 		return err
 	}
 	return errRendered
@@ -131,11 +131,11 @@ func (h handlers) testModel(r *api.Request, _ url.Values) error {
 // retryUnansweredForm retries the documents whose LLM requests got no response and renders the page with their
 // number.
 func (h handlers) retryUnansweredForm(r *api.Request, _ url.Values) error {
-	got, err := h.AskAgain(r.Context())
+	got, err := h.RetryUnanswered(r.Context())
 	if err != nil {
 		return err
 	}
-	if err := h.renderPage(r, ui.Cloud{AskedAgain: true, Again: got.Documents}); err != nil {
+	if err := h.renderPage(r, ui.LLMSettings{AskedAgain: true, Again: got.Documents}); err != nil {
 		return err
 	}
 	return errRendered
@@ -151,12 +151,12 @@ func (h handlers) setProviderKeyForm(r *api.Request, form url.Values) error {
 }
 
 // updateProvider calls fn with the settings and the index of the provider named in the path, and saves the result.
-func (h handlers) updateProvider(r *api.Request, fn func(settings *doc.CloudSettings, i int)) error {
+func (h handlers) updateProvider(r *api.Request, fn func(settings *doc.LLMSettings, i int)) error {
 	name, err := r.Param("name")
 	if err != nil {
 		return err
 	}
-	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
+	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
 		i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
 		if i < 0 {
 			return doc.Errorf(doc.NotFound, "there is no model called %s", name)
@@ -168,20 +168,21 @@ func (h handlers) updateProvider(r *api.Request, fn func(settings *doc.CloudSett
 
 // switchModel enables or disables the provider named in the path.
 func (h handlers) switchModel(r *api.Request, on bool) error {
-	return h.updateProvider(r, func(settings *doc.CloudSettings, i int) { settings.Providers[i].On = on })
+	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) { settings.Providers[i].On = on })
 }
 
+// removeModel removes the LLM provider named in the URL path from the settings.
 func (h handlers) removeModel(r *api.Request, _ url.Values) error {
-	return h.updateProvider(r, func(settings *doc.CloudSettings, i int) {
+	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) {
 		settings.Providers = slices.Delete(settings.Providers, i, i+1)
 	})
 }
 
 // setEgressRule replaces the rule for what may be sent to an LLM for the form's document type.
 func (h handlers) setEgressRule(r *api.Request, form url.Values) error {
-	rule := doc.CloudRule{Type: form.Get("type"), Allow: doc.CloudForm(form.Get("form"))}
-	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
-		settings.Policy.Rules = slices.DeleteFunc(settings.Policy.Rules, func(o doc.CloudRule) bool { return o.Type == rule.Type && o.Field == "" && o.Source == "" })
+	rule := doc.EgressRule{Type: form.Get("type"), Allow: doc.DisclosureLevel(form.Get("form"))}
+	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
+		settings.Policy.Rules = slices.DeleteFunc(settings.Policy.Rules, func(o doc.EgressRule) bool { return o.Type == rule.Type && o.Field == "" && o.Source == "" })
 		settings.Policy.Rules = append(settings.Policy.Rules, rule)
 		return nil
 	})
@@ -193,9 +194,9 @@ func (h handlers) setMonthlyLimit(r *api.Request, form url.Values) error {
 	if err != nil || amount < 0 || amount > 1e9 || math.IsNaN(amount) {
 		return doc.Errorf(doc.Invalid, "%q is not a valid amount: use the format 10.00", form.Get("month"))
 	}
-	return h.updateSettings(r, func(settings *doc.CloudSettings) error {
-		settings.Caps = slices.DeleteFunc(settings.Caps, func(o doc.CloudCap) bool { return o.Per == doc.CapMonth && o.Type == "" && o.Source == "" })
-		settings.Caps = append(settings.Caps, doc.CloudCap{Per: doc.CapMonth, Micros: int64(math.Round(amount * 1e6))})
+	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
+		settings.Caps = slices.DeleteFunc(settings.Caps, func(o doc.SpendingLimit) bool { return o.Per == doc.CapMonth && o.Type == "" && o.Source == "" })
+		settings.Caps = append(settings.Caps, doc.SpendingLimit{Per: doc.CapMonth, Micros: int64(math.Round(amount * 1e6))})
 		return nil
 	})
 }

@@ -11,32 +11,32 @@ import (
 )
 
 // renderPage renders the LLM settings page. view carries a form's result or error; renderPage fills in the rest.
-func (h handlers) renderPage(r *api.Request, view ui.Cloud) error {
+func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 	st, err := h.Gate.Status()
 	if err != nil {
 		return err
 	}
-	entries, err := h.Departures(r.Context(), "", ledgerRows)
+	entries, err := h.Entries(r.Context(), "", ledgerRows)
 	if err != nil {
 		return err
 	}
 	s := st.Settings
 	view.Frame = r.Frame(menuSection)
 	for _, w := range st.Warnings {
-		view.Warnings = append(view.Warnings, r.Said(w))
+		view.Warnings = append(view.Warnings, r.Translate(w))
 	}
 	if st.Stopped != nil {
 		view.Stopped, view.StoppedBy, view.StoppedAt = true, st.Stopped.By, st.Stopped.At
 	}
 	view.Trials, view.Back = evaluationViews(st), s.Before != nil
 	for _, p := range slices.Concat(s.Providers, s.Trying) {
-		m := ui.CloudModel{Name: p.Name, Model: p.Model, At: p.URL, On: p.On, LAN: p.LAN}
+		m := ui.LLMModel{Name: p.Name, Model: p.Model, At: p.URL, On: p.On, LAN: p.LAN}
 		if len(view.Models) >= len(s.Providers) {
 			m.Changed, m.On = true, false
 		}
 		if i := slices.IndexFunc(st.Models, func(c doc.Connection) bool { return m.On && c.Name == p.Name }); i >= 0 && st.Models[i].Cause != nil {
 			c := st.Models[i]
-			m.Trouble, m.Why = c.Broken(), r.Said(c.Cause.Error())
+			m.Trouble, m.Why = c.IsFailing(), r.Translate(c.Cause.Error())
 			if c.Since != nil {
 				m.Since = *c.Since
 			}
@@ -50,14 +50,14 @@ func (h handlers) renderPage(r *api.Request, view ui.Cloud) error {
 		view.Presets = append(view.Presets, ui.Option{Value: p.Name})
 	}
 	for _, rule := range s.Policy.Rules {
-		view.Rules = append(view.Rules, ui.CloudRule{What: formatSelector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
+		view.Rules = append(view.Rules, ui.EgressRule{What: formatSelector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
 	}
 	for _, c := range st.Caps {
 		what := c.Per
 		if c.Type != "" || c.Source != "" {
 			what += ", " + formatSelector(c.Type, "", c.Source)
 		}
-		view.Caps = append(view.Caps, ui.CloudCap{What: what, Amount: formatMicros(c.Micros, s.Currency), Spent: formatMicros(c.Spent, s.Currency)})
+		view.Caps = append(view.Caps, ui.SpendingLimit{What: what, Amount: formatMicros(c.Micros, s.Currency), Spent: formatMicros(c.Spent, s.Currency)})
 	}
 	types, err := h.types(r.Context())
 	if err != nil {
@@ -97,12 +97,12 @@ func (h handlers) usageTable(r *api.Request, types []doc.Type) (out ui.AskedShar
 		out.Weeks = append(out.Weeks, week[len("2006-"):])
 	}
 	for _, t := range share.Types {
-		row := ui.AskedType{Type: t.Type, Title: t.Type}
+		row := ui.LLMTypeUsage{Type: t.Type, Title: t.Type}
 		if i := slices.IndexFunc(types, func(x doc.Type) bool { return x.Name == t.Type && x.Title != "" }); i >= 0 {
 			row.Title = types[i].Title
 		}
 		for n, read := range t.Read {
-			row.Weeks = append(row.Weeks, ui.AskedWeek{Read: read, Asked: t.Asked[n]})
+			row.Weeks = append(row.Weeks, ui.LLMWeekUsage{Read: read, Asked: t.Asked[n]})
 		}
 		out.Types = append(out.Types, row)
 	}
@@ -110,7 +110,7 @@ func (h handlers) usageTable(r *api.Request, types []doc.Type) (out ui.AskedShar
 }
 
 // ledgerEntryView converts an egress ledger entry to its view model.
-func ledgerEntryView(entry doc.Departure, currency string) ui.Departure {
+func ledgerEntryView(entry doc.EgressEntry, currency string) ui.Departure {
 	out := ui.Departure{At: entry.At, Document: string(entry.Document), Fields: strings.Join(entry.Fields, ", "), Model: entry.Model, Why: entry.Why, Bytes: int64(entry.Bytes), Open: entry.Outcome == nil}
 	if entry.Outcome != nil {
 		out.Cost, out.Error = formatMicros(entry.Outcome.Cost.Micros, currency), entry.Outcome.Error
@@ -118,8 +118,8 @@ func ledgerEntryView(entry doc.Departure, currency string) ui.Departure {
 	return out
 }
 
-// formatSelector joins the non-empty parts that a rule or spending limit applies to, or returns "*" if all are
-// empty.
+// formatSelector returns a label for what an LLM rule or spending limit applies to, such as "invoice · total".
+// Empty arguments are left out. If all are empty, it returns "*".
 func formatSelector(docType, field, source string) string {
 	var parts []string
 	for _, p := range []string{docType, field, source} {

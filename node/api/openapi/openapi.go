@@ -22,7 +22,7 @@ const Prefix = "/api/v1"
 type API struct {
 	Version       string
 	SessionCookie string // name of the cookie
-	Failure       any    // a zero value of the body of error responses
+	Failure       any    // a zero value of the Go type that error responses use as their JSON body
 	Operations    []Operation
 }
 
@@ -45,6 +45,8 @@ type Operation struct {
 
 // Parameter is a path, query or header parameter.
 type Parameter struct {
+	// Name is the parameter's name, In is its location ("path", "query" or "header"), and About is its
+	// description.
 	Name, In, About string
 	Schema          *openapi3.Schema
 }
@@ -158,9 +160,12 @@ func Tag(path string) string {
 type generator struct {
 	schemas      schemaGenerator
 	descriptions *Descriptions
-	failure      any
+	// failure is a zero value of the JSON body of error responses.
+	failure any
 }
 
+// operation converts the route r to an OpenAPI operation, with its description, security requirements, parameters,
+// request body and responses.
 func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	op := openapi3.NewOperation()
 	op.Summary = r.Summary
@@ -190,7 +195,8 @@ func (g generator) operation(r *Operation) (*openapi3.Operation, error) {
 	return op, g.addResponses(op, r)
 }
 
-// allParams returns the operation's declared parameters and the remaining parameters of its path.
+// allParams returns r.Params, followed by a parameter for each placeholder in r.Path, such as ":id", that r.Params
+// does not declare.
 func (r *Operation) allParams() []Parameter {
 	out := append([]Parameter(nil), r.Params...)
 	for _, segment := range strings.Split(r.Path, "/") {
@@ -228,7 +234,7 @@ func (g generator) addRequestBody(op *openapi3.Operation, r *Operation) error {
 		body := openapi3.NewRequestBody().WithContent(openapi3.Content{r.Upload: media}).WithRequired(true)
 		op.RequestBody = &openapi3.RequestBodyRef{Value: body}
 	case r.Body != nil:
-		schema, err := g.schemas.Of(r.Body)
+		schema, err := g.schemas.SchemaFor(r.Body)
 		if err != nil {
 			return err
 		}
@@ -257,7 +263,7 @@ func (g generator) addResponses(op *openapi3.Operation, r *Operation) error {
 	ok := openapi3.NewResponse().WithDescription("Success.")
 	switch {
 	case r.Response != nil:
-		schema, err := g.schemas.Of(r.Response)
+		schema, err := g.schemas.SchemaFor(r.Response)
 		if err != nil {
 			return err
 		}
@@ -269,7 +275,7 @@ func (g generator) addResponses(op *openapi3.Operation, r *Operation) error {
 	if status == 0 {
 		status = http.StatusOK
 	}
-	bad, err := g.schemas.Of(g.failure)
+	bad, err := g.schemas.SchemaFor(g.failure)
 	if err != nil {
 		return err
 	}
@@ -278,7 +284,7 @@ func (g generator) addResponses(op *openapi3.Operation, r *Operation) error {
 		openapi3.WithName("default", openapi3.NewResponse().WithDescription("An error.").WithJSONSchemaRef(bad)),
 	)
 	if r.Upload != "" && hasParam(r.Params, "wait") {
-		records, err := g.schemas.Of([]doc.Record{})
+		records, err := g.schemas.SchemaFor([]doc.Record{})
 		if err != nil {
 			return err
 		}

@@ -14,20 +14,22 @@ import (
 // schemaGenerator generates the schemas of one OpenAPI document. Each struct has one schema, registered under
 // the struct's name, and unknown properties are errors.
 type schemaGenerator struct {
-	gen   *openapi3gen.Generator
+	gen *openapi3gen.Generator
+	// named holds the generated schemas by struct name.
 	named openapi3.Schemas
 }
 
-// newSchemaGenerator returns a schemaGenerator that registers the schemas of structs in named.
-func newSchemaGenerator(named openapi3.Schemas, descriptions *Descriptions) schemaGenerator {
-	return schemaGenerator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(descriptions.customize)), named}
+// newSchemaGenerator returns a generator of OpenAPI schemas for Go types. The generator stores each struct's
+// schema in the map registry, under the struct's name. descriptions supplies the schemas' documentation.
+func newSchemaGenerator(registry openapi3.Schemas, descriptions *Descriptions) schemaGenerator {
+	return schemaGenerator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(descriptions.customize)), registry}
 }
 
-// Of returns the schema of v's type. A struct is returned as a reference to its named schema.
-func (g schemaGenerator) Of(v any) (*openapi3.SchemaRef, error) {
+// SchemaFor returns the schema of v's type. A struct is returned as a reference to its named schema.
+func (g schemaGenerator) SchemaFor(v any) (*openapi3.SchemaRef, error) {
 	t := reflect.TypeOf(v)
 	if t.Kind() == reflect.Slice {
-		item, err := g.Of(reflect.Zero(t.Elem()).Interface())
+		item, err := g.SchemaFor(reflect.Zero(t.Elem()).Interface())
 		if err != nil {
 			return nil, err
 		}
@@ -48,15 +50,15 @@ func (g schemaGenerator) Of(v any) (*openapi3.SchemaRef, error) {
 	return openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value), nil
 }
 
-// customize adds what Go's types cannot express: descriptions, the values of enumerations, and that unknown
-// properties are errors.
+// customize completes the OpenAPI schema that was generated for the Go type t. For an enumeration, it lists the
+// allowed values. For a struct, it adds the descriptions and forbids unknown properties.
 func (d *Descriptions) customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.Schema) error {
 	switch t {
 	case reflect.TypeFor[doc.State]():
 		schema.Enum = Enum(doc.States)
 	case reflect.TypeFor[doc.Priority]():
 		schema.Enum = Enum(doc.Priorities)
-	case reflect.TypeFor[doc.MemberState]():
+	case reflect.TypeFor[doc.NodeState]():
 		schema.Enum = Enum(doc.MemberStates)
 	case reflect.TypeFor[auth.Role]():
 		schema.Enum = Enum(auth.Roles)

@@ -24,18 +24,25 @@ import (
 //go:embed *.html
 var templateFS embed.FS
 
-// Site produces the procedure documentation. Its fields supply the current settings.
+// Site generates the procedure documentation, an HTML file that describes how this installation receives, protects
+// and retains documents. Its fields supply the current settings.
 type Site struct {
-	Auth        *auth.Auth
-	Status      func(context.Context) (api.NodeStatus, error)
-	Members     func(context.Context) (doc.ClusterView, error)
-	Types       func(context.Context) ([]doc.Type, error)
-	Keeping     func() (doc.Keeping, error)
-	Holds       func(context.Context) []doc.Hold
+	Auth   *auth.Auth
+	Status func(context.Context) (api.NodeStatus, error)
+	// Members returns the cluster's nodes.
+	Members func(context.Context) (doc.ClusterView, error)
+	Types   func(context.Context) ([]doc.Type, error)
+	// Keeping returns the retention rules.
+	Keeping func() (doc.Retention, error)
+	// Holds returns the legal holds.
+	Holds       func(context.Context) []doc.LegalHold
 	Connections func() []doc.Connection
-	Models      func() (doc.CloudStatus, error)
-	Deeds       func(context.Context, doc.DeedQuery) ([]doc.Deed, bool, error)
-	Companies   func() []string
+	// Models returns the LLM providers' settings and status.
+	Models func() (doc.LLMStatus, error)
+	// Deeds returns the audit events that match a query.
+	Deeds func(context.Context, doc.AuditQuery) ([]doc.AuditEvent, bool, error)
+	// Companies returns the names of the organisation's own companies.
+	Companies func() []string
 }
 
 // Languages lists the languages in which the documentation is available. The first is the default.
@@ -82,28 +89,34 @@ func (s Site) download(r *api.Request) error {
 // Template data.
 type (
 	templateData struct {
+		// At is when the documentation was generated.
 		At        time.Time
 		Language  string
 		Companies []string
 		Status    api.NodeStatus
-		Members   []doc.Member
+		Members   []doc.Node
 		Types     []typeRetention
 		Others    int // default retention period in years; 0: none
-		Two       bool
-		Holds     int
-		Roles     []roleEntry
-		People    []principalEntry
-		Keys      []principalEntry
-		Demand    string
-		In        []doc.Connection // sources of documents
-		SignOn    []doc.Connection
-		Out       []doc.Connection // destinations of data
-		Daily     []doc.Connection // the destinations that receive backups
-		Models    []doc.Provider
-		Caps      int
-		Stopped   bool
-		Backup    *doc.Deed
-		Changes   []settingChange
+		// Two is true if erasures need two-person approval.
+		Two bool
+		// Holds is the number of legal holds.
+		Holds  int
+		Roles  []roleEntry
+		People []principalEntry
+		Keys   []principalEntry
+		// Demand is the second-factor policy.
+		Demand string
+		In     []doc.Connection // sources of documents
+		SignOn []doc.Connection
+		Out    []doc.Connection // destinations of data
+		Daily  []doc.Connection // the destinations that receive backups
+		Models []doc.Provider
+		Caps   int
+		// Stopped is true if outbound LLM requests are stopped.
+		Stopped bool
+		// Backup is the audit event of the last successful backup, if any.
+		Backup  *doc.AuditEvent
+		Changes []settingChange
 
 		titles map[string]string // type titles by name
 	}
@@ -116,9 +129,12 @@ type (
 	roleEntry      struct{ Name, May string }
 	principalEntry struct {
 		Name, Role, From string
-		Sees             []string
-		Second           bool
-		Until            *time.Time
+		// Sees lists the document types and sources in the access scope.
+		Sees []string
+		// Second is true if the user has a second factor.
+		Second bool
+		// Until is when the API key expires.
+		Until *time.Time
 	}
 	settingChange struct {
 		At         time.Time
@@ -139,7 +155,8 @@ const (
 	maxEventsScanned = 5000 // audit events searched for those changes
 )
 
-// collectData gathers the current settings as template data. translate translates labels.
+// collectData gathers the current settings for the procedure documentation's HTML template. translate returns the
+// display text of a word in the reader's language; group is the word's category, such as "action".
 func (s Site) collectData(ctx context.Context, translate func(group, word string) string) (data templateData, err error) {
 	data.At = time.Now().UTC()
 	data.Companies = s.Companies()
@@ -195,7 +212,7 @@ func (s Site) addRetention(ctx context.Context, data *templateData, translate fu
 		return err
 	}
 	data.titles = map[string]string{}
-	of := map[string]doc.KeepRule{}
+	of := map[string]doc.RetentionRule{}
 	for _, r := range rules.Rules {
 		of[r.Type] = r
 	}
@@ -245,14 +262,14 @@ func (s Site) addAccessControl(data *templateData, translate func(group, word st
 
 // addRecentChanges adds the last successful backup and the recent setting changes from the audit log to data.
 func (s Site) addRecentChanges(ctx context.Context, data *templateData, translate func(group, word string) string) error {
-	backups, _, err := s.Deeds(ctx, doc.DeedQuery{Action: "backup", Limit: 20})
+	backups, _, err := s.Deeds(ctx, doc.AuditQuery{Action: "backup", Limit: 20})
 	if err != nil {
 		return err
 	}
-	if i := slices.IndexFunc(backups, func(b doc.Deed) bool { return succeeded(b) }); i >= 0 {
+	if i := slices.IndexFunc(backups, func(b doc.AuditEvent) bool { return succeeded(b) }); i >= 0 {
 		data.Backup = &backups[i]
 	}
-	deeds, _, err := s.Deeds(ctx, doc.DeedQuery{Limit: maxEventsScanned})
+	deeds, _, err := s.Deeds(ctx, doc.AuditQuery{Limit: maxEventsScanned})
 	if err != nil {
 		return err
 	}
@@ -266,4 +283,4 @@ func (s Site) addRecentChanges(ctx context.Context, data *templateData, translat
 }
 
 // succeeded reports whether an audit event is of a completed action, not of a refused or interrupted one.
-func succeeded(event doc.Deed) bool { return event.Status >= 200 && event.Status < 400 }
+func succeeded(event doc.AuditEvent) bool { return event.Status >= 200 && event.Status < 400 }

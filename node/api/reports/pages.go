@@ -117,7 +117,7 @@ func (h handlers) reportsPage(r *api.Request) error {
 // lineView converts a report line to its view model.
 func lineView(l Line) ui.ReportLine {
 	return ui.ReportLine{
-		Name: l.Name, Read: l.Read, Through: l.Through, Waiting: l.Waiting, Share: l.Share(),
+		Name: l.Name, Read: l.Read, Through: l.Through, Waiting: l.Waiting, Share: l.StraightThroughRate(),
 		Values: l.Sample.Values, Wrong: l.Sample.Wrong, Alone: formatSeconds(l.Seconds), Most: formatSeconds(l.Seconds95), People: formatSeconds(l.People),
 	}
 }
@@ -155,7 +155,7 @@ func (h handlers) exportCSV(r *api.Request) error {
 	rows := [][]string{{grouping, "read", "without_a_person", "waiting", "share", "median_seconds", "seconds_95_in_100", "median_seconds_with_a_person", "sampled_values", "sampled_wrong"}}
 	for _, l := range lines {
 		rows = append(rows, []string{
-			api.EscapeFormula(l.Name), strconv.Itoa(l.Read), strconv.Itoa(l.Through), strconv.Itoa(l.Waiting), strconv.FormatFloat(l.Share(), 'f', 4, 64),
+			api.EscapeFormula(l.Name), strconv.Itoa(l.Read), strconv.Itoa(l.Through), strconv.Itoa(l.Waiting), strconv.FormatFloat(l.StraightThroughRate(), 'f', 4, 64),
 			strconv.Itoa(l.Seconds), strconv.Itoa(l.Seconds95), strconv.Itoa(l.People),
 			strconv.Itoa(l.Sample.Values), strconv.Itoa(l.Sample.Wrong),
 		})

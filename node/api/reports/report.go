@@ -40,8 +40,8 @@ type Line struct {
 	People    int    `json:"people"`    // median time of reviewed documents, in seconds
 }
 
-// Share returns the straight-through rate, from 0 to 1.
-func (l Line) Share() float64 {
+// StraightThroughRate returns the straight-through rate, from 0 to 1.
+func (l Line) StraightThroughRate() float64 {
 	if l.Read == 0 {
 		return 0
 	}
@@ -60,7 +60,8 @@ type tally struct {
 	straightThrough, reviewed []int // processing times in seconds
 }
 
-// add counts document summary and the result of its spot check, if any.
+// add counts one document in the statistics. spotCheck is the result of the document's random spot check, or the
+// zero Sample if it had none.
 func (t *tally) add(summary doc.Summary, spotCheck Sample) {
 	t.Sample.add(spotCheck)
 	seconds := max(0, int(summary.UpdatedAt.Sub(summary.ReceivedAt).Seconds()))
@@ -96,7 +97,8 @@ func quantile(values []int, percent int) int {
 // tallies maps a group's name to its tally.
 type tallies map[string]*tally
 
-// add counts document summary in the named group, creating the group if needed.
+// add counts one document in the statistics of the named group, creating the group if needed. spotCheck is the
+// result of the document's random spot check, or the zero Sample if it had none.
 func (t tallies) add(name string, summary doc.Summary, spotCheck Sample) {
 	if t[name] == nil {
 		t[name] = &tally{Line: Line{Name: name}}

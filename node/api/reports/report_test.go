@@ -97,7 +97,7 @@ func TestReportCountsWhoHadToLook(t *testing.T) {
 	if len(r.Weeks) != 2 || r.Weeks[0].Name != "2026-11-16" || r.Weeks[0].Read != 2 || r.Weeks[1].Read != 2 {
 		t.Errorf("weeks %+v", r.Weeks)
 	}
-	if r.Types[0].Name != "invoice" || r.Types[0].Share() != 0 || r.Types[1].Seconds != 4 || r.Vendors[0].Read != 4 || r.Sources[0].Name != "http" {
+	if r.Types[0].Name != "invoice" || r.Types[0].StraightThroughRate() != 0 || r.Types[1].Seconds != 4 || r.Vendors[0].Read != 4 || r.Sources[0].Name != "http" {
 		t.Errorf("types %+v, vendors %+v", r.Types, r.Vendors)
 	}
 	if r, err = buildReport(t.Context(), documents, now, 2, "receipt"); err != nil || r.Documents != 2 || r.All.Through != 2 {

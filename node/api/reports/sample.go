@@ -17,6 +17,7 @@ type Sample struct {
 	Wrong     int `json:"wrong"`     // of those, wrong
 }
 
+// add adds the counts of o to s.
 func (s *Sample) add(o Sample) {
 	s.Documents += o.Documents
 	s.Faulty += o.Faulty
@@ -35,8 +36,9 @@ func (s Sample) ErrorRateInterval() (from, to float64) {
 	return max(0, (centre-margin)/(1+z*z/n)), min(1, (centre+margin)/(1+z*z/n))
 }
 
-// spotCheckResult returns what the reviewer found in a document of the random sample. It returns the zero Sample
-// for any other document, and for one that needed review anyway, which says nothing about accepted values.
+// spotCheckResult returns the result of a document's spot check. In a spot check, a reviewer verifies a randomly
+// chosen document that was accepted automatically. The result is the zero Sample if the document had no spot
+// check. It is also zero if the document needed review anyway, since that says nothing about accepted values.
 func spotCheckResult(ctx context.Context, documents Documents, summary doc.Summary) (Sample, error) {
 	if !summary.Reviewed || !summary.ID.Sampled() {
 		return Sample{}, nil

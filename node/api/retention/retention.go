@@ -25,6 +25,7 @@ import (
 
 // Pages holds the dependencies of the retention handlers.
 type Pages struct {
+	// Keeper manages the retention rules and legal holds.
 	Keeper *retention.Manager
 	Types  func(ctx context.Context) ([]doc.Type, error)
 	Named  func(by string) string // returns a principal's display name
@@ -34,9 +35,9 @@ type Pages struct {
 // pending erasures.
 type Outlook struct {
 	doc.Keeping
-	Outlook []doc.KeepOutlook `json:"outlook"`
-	Holds   []doc.Hold        `json:"holds"`
-	Waiting []doc.Erasing     `json:"waiting,omitempty"` // awaiting a second person's approval
+	Outlook []doc.RetentionForecast `json:"outlook"`
+	Holds   []doc.LegalHold         `json:"holds"`
+	Waiting []doc.ErasureRequest    `json:"waiting,omitempty"` // awaiting a second person's approval
 }
 
 // HoldRequest is the request body for placing a legal hold on a document.
@@ -60,14 +61,14 @@ func (h Pages) Routes() []api.Route {
 	}
 	return []api.Route{
 		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "Get the retention policy", Answer: Outlook{}, Handle: h.getRetention},
-		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "Set the retention policy", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return h.saveRules(r, *r.Input().(*doc.Keeping))
+		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "Set the retention policy", Body: doc.Retention{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			return h.saveRules(r, *r.Input().(*doc.Retention))
 		}},
 		{Method: "PUT", Path: holdPath, Perm: auth.Erase, Action: "document.hold", Summary: "Place a legal hold on a document", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return h.Keeper.Hold(r.Context(), r.Document(), r.Input().(*HoldRequest).Reason, r.Who().String())
+			return h.Keeper.Hold(r.Context(), r.DocumentID(), r.Input().(*HoldRequest).Reason, r.Principal().String())
 		}},
 		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "Release a legal hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return h.Keeper.Release(r.Context(), r.Document())
+			return h.Keeper.Release(r.Context(), r.DocumentID())
 		}},
 		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: dateParams, Summary: "Download proof of erasure", Media: "text/csv", Handle: h.exportErasures},
 		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "Show the retention policy", Handle: func(r *api.Request) error { return h.renderPage(r, nil, "") }},
@@ -76,7 +77,7 @@ func (h Pages) Routes() []api.Route {
 		form("/country", "keeping.set", "Apply a country's retention periods", auth.Maintain, h.applyCountryForm),
 		form("/two", "keeping.set", "Set two-person approval of erasure", auth.Maintain, h.setTwoPersonForm),
 		form("/hold", "document.hold", "Place a legal hold", auth.Erase, func(r *api.Request, values url.Values) error {
-			return h.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(values.Get("document"))), values.Get("reason"), r.Who().String())
+			return h.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(values.Get("document"))), values.Get("reason"), r.Principal().String())
 		}),
 		form("/release", "document.release", "Release a legal hold", auth.Maintain, func(r *api.Request, values url.Values) error {
 			return h.Keeper.Release(r.Context(), doc.ID(values.Get("document")))
@@ -92,9 +93,9 @@ func (h Pages) getRetention(r *api.Request) error {
 	if out.Keeping, err = h.Keeper.Rules(); err != nil {
 		return err
 	}
-	out.Rules = slices.DeleteFunc(out.Rules, func(rule doc.KeepRule) bool { return !inScope(r, rule.Type) })
+	out.Rules = slices.DeleteFunc(out.Rules, func(rule doc.RetentionRule) bool { return !inScope(r, rule.Type) })
 	if out.Rules == nil {
-		out.Rules = []doc.KeepRule{}
+		out.Rules = []doc.RetentionRule{}
 	}
 	if out.Outlook, err = h.visibleOutlook(r); err != nil {
 		return err
@@ -104,17 +105,17 @@ func (h Pages) getRetention(r *api.Request) error {
 
 // inScope reports whether the caller may see the retention rule of a type. The default rule applies to every scope.
 func inScope(r *api.Request, typeName string) bool {
-	return typeName == "*" || sight.Of(r.Context()).Covers(typeName)
+	return typeName == "*" || sight.FromContext(r.Context()).CoversType(typeName)
 }
 
 // visibleOutlook returns the retention forecast for the document types in the caller's access scope.
-func (h Pages) visibleOutlook(r *api.Request) ([]doc.KeepOutlook, error) {
-	all, err := h.Keeper.Outlook(r.Context())
-	return slices.DeleteFunc(all, func(o doc.KeepOutlook) bool { return !inScope(r, o.Type) }), err
+func (h Pages) visibleOutlook(r *api.Request) ([]doc.RetentionForecast, error) {
+	all, err := h.Keeper.Forecast(r.Context())
+	return slices.DeleteFunc(all, func(o doc.RetentionForecast) bool { return !inScope(r, o.Type) }), err
 }
 
 // updateRules applies fn to the current retention rules and saves them.
-func (h Pages) updateRules(r *api.Request, fn func(policy *doc.Keeping)) error {
+func (h Pages) updateRules(r *api.Request, fn func(policy *doc.Retention)) error {
 	s, err := h.Keeper.Rules()
 	if err != nil {
 		return err
@@ -123,9 +124,9 @@ func (h Pages) updateRules(r *api.Request, fn func(policy *doc.Keeping)) error {
 	return h.saveRules(r, s)
 }
 
-// saveRules stores the retention rules and summarises them in the audit event, as in "invoice=8 receipt=8,erase
-// two".
-func (h Pages) saveRules(r *api.Request, policy doc.Keeping) error {
+// saveRules stores the retention rules and adds a summary of them to the request's audit event. In the summary
+// "invoice=8 receipt=8,erase two", the numbers are years and "two" means that erasures need two-person approval.
+func (h Pages) saveRules(r *api.Request, policy doc.Retention) error {
 	if err := h.Keeper.Set(r.Context(), policy); err != nil {
 		return err
 	}
@@ -140,14 +141,14 @@ func (h Pages) saveRules(r *api.Request, policy doc.Keeping) error {
 	if policy.Two {
 		descriptions = append(descriptions, "two")
 	}
-	r.Detail(cmp.Or(strings.Join(descriptions, " "), "none"))
+	r.SetAuditDetail(cmp.Or(strings.Join(descriptions, " "), "none"))
 	return nil
 }
 
 // replaceRule replaces the retention rule for rule.Type in policy. A rule without a positive number of years only
 // removes the old rule.
-func replaceRule(policy *doc.Keeping, rule doc.KeepRule) {
-	policy.Rules = slices.DeleteFunc(policy.Rules, func(old doc.KeepRule) bool { return old.Type == rule.Type })
+func replaceRule(policy *doc.Retention, rule doc.RetentionRule) {
+	policy.Rules = slices.DeleteFunc(policy.Rules, func(old doc.RetentionRule) bool { return old.Type == rule.Type })
 	if rule.Years > 0 {
 		policy.Rules = append(policy.Rules, rule)
 	}
@@ -155,19 +156,19 @@ func replaceRule(policy *doc.Keeping, rule doc.KeepRule) {
 
 // setRuleForm sets or removes the retention rule of the form's document type.
 func (h Pages) setRuleForm(r *api.Request, form url.Values) error {
-	rule := doc.KeepRule{Type: form.Get("type"), Erase: form.Get("erase") != ""}
+	rule := doc.RetentionRule{Type: form.Get("type"), Erase: form.Get("erase") != ""}
 	if years := form.Get("years"); years != "" {
 		var err error
 		if rule.Years, err = strconv.Atoi(years); err != nil {
 			return doc.Errorf(doc.Invalid, "%q is not a valid number of years", years)
 		}
 	}
-	return h.updateRules(r, func(policy *doc.Keeping) { replaceRule(policy, rule) })
+	return h.updateRules(r, func(policy *doc.Retention) { replaceRule(policy, rule) })
 }
 
 // applyCountryForm applies the preset retention periods of the form's country.
 func (h Pages) applyCountryForm(r *api.Request, form url.Values) error {
-	all, err := retention.Countries()
+	all, err := retention.StatutoryRules()
 	if err != nil {
 		return err
 	}
@@ -175,7 +176,7 @@ func (h Pages) applyCountryForm(r *api.Request, form url.Values) error {
 	if !ok {
 		return doc.Errorf(doc.Invalid, "choose a country")
 	}
-	return h.updateRules(r, func(policy *doc.Keeping) {
+	return h.updateRules(r, func(policy *doc.Retention) {
 		for _, rule := range rules {
 			replaceRule(policy, rule)
 		}
@@ -184,12 +185,12 @@ func (h Pages) applyCountryForm(r *api.Request, form url.Values) error {
 
 // setTwoPersonForm turns two-person approval of erasures on or off.
 func (h Pages) setTwoPersonForm(r *api.Request, form url.Values) error {
-	return h.updateRules(r, func(policy *doc.Keeping) { policy.Two = form.Get("two") != "" })
+	return h.updateRules(r, func(policy *doc.Retention) { policy.Two = form.Get("two") != "" })
 }
 
 // renderPage renders the retention page, with errorMessage if that is not empty.
 func (p Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) error {
-	view := ui.Retention{Frame: r.Frame("people"), Error: errorMessage, Admin: r.Who().May(auth.Maintain)}
+	view := ui.Retention{Frame: r.Frame("people"), Error: errorMessage, Admin: r.Principal().May(auth.Maintain)}
 	s, err := p.Keeper.Rules()
 	if err != nil {
 		return err
@@ -214,7 +215,7 @@ func (p Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) err
 			OverTo: o.OverTo.AddDate(0, 0, -1).Format(time.DateOnly), NextFrom: o.OverTo.Format(time.DateOnly), NextTo: o.OverTo.AddDate(1, 0, -1).Format(time.DateOnly),
 		})
 	}
-	countries, err := retention.Countries()
+	countries, err := retention.StatutoryRules()
 	if err != nil {
 		return err
 	}
@@ -222,10 +223,10 @@ func (p Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) err
 		view.Countries = append(view.Countries, ui.Option{Value: c})
 	}
 	for _, h := range p.Keeper.Holds(r.Context()) {
-		view.Holds = append(view.Holds, ui.Held{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
+		view.Holds = append(view.Holds, ui.HeldDocument{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
 	}
 	for _, w := range p.Keeper.PendingErasures(r.Context()) {
-		view.Waiting = append(view.Waiting, ui.Held{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
+		view.Waiting = append(view.Waiting, ui.HeldDocument{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
 	}
 	return r.Render(ui.PageRetention, view)
 }
@@ -254,7 +255,7 @@ func (h Pages) exportErasures(r *api.Request) error {
 	if err := w.Write([]string{"document", "sha256", "bytes", "received", "erased", "by", "person"}); err != nil {
 		return err
 	}
-	err := h.Keeper.ForEachErased(r.Context(), from, to, func(e doc.Erased) error {
+	err := h.Keeper.ForEachErased(r.Context(), from, to, func(e doc.Tombstone) error {
 		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(h.Named(e.By))})
 	})
 	if err != nil {

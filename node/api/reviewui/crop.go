@@ -14,7 +14,9 @@ type viewBuilder struct {
 	boxes map[int][]ui.Box
 }
 
-// valueView returns the view model of field field and records its highlight box under key.
+// valueView returns the view model of one extracted value for the review screen. It also records the box that
+// highlights the value on the page image. key is the identifier that links the value to its box. spec is the
+// field's definition in the document type.
 func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec) ui.Value {
 	value := ui.Value{
 		Key: key, Name: field.Name, Title: fieldTitle(spec), Kind: string(cmp.Or(spec.Type, field.Type)), Value: field.Value, Currency: field.Currency,
@@ -27,7 +29,9 @@ func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec)
 	return value
 }
 
-// addBox records the highlight box of field, if field has a position on a page. isCell marks a table cell.
+// addBox records the box that highlights an extracted value on the page image. It does nothing if the value has no
+// position. key is the identifier that links the box to the value on the review screen. isCell is true for a table
+// cell.
 func (b *viewBuilder) addBox(key, title string, field doc.Field, isCell bool) {
 	if field.Page > 0 && field.Box != nil && !field.Box.Empty() {
 		box := ui.NewBox(key, title, field.Value, *field.Box, field.Confidence, isCell)
@@ -72,7 +76,7 @@ func (b *viewBuilder) cropAround(field doc.Field) *ui.Crop {
 	switch start := max(label[0]-lineHeight/2, 0); {
 	case label.Empty():
 	case valueBox[2]+2*lineHeight-label[0] > maxCropAspect*h: // too far away: crop the label separately
-		crop.Label = &ui.Spot{X: start, Y: crop.Y, W: label.W() + lineHeight, H: crop.H}
+		crop.Label = &ui.Rect{X: start, Y: crop.Y, W: label.W() + lineHeight, H: crop.H}
 		crop.X = max(valueBox[0]-lineHeight, 0)
 		crop.W = min(valueBox[2]+lineHeight, page.Width) - crop.X
 	case start < crop.X: // do not cut words
@@ -81,8 +85,10 @@ func (b *viewBuilder) cropAround(field doc.Field) *ui.Crop {
 	return crop
 }
 
-// labelBox returns the bounding box of the nearest group of words to the left of a value on its line, which is
-// probably the value's label. Of a long sentence, only the words that start to the right of minX are included.
+// labelBox returns the bounding box of a value's probable label, such as "Total:" in "Total: 12.50". The label is
+// the nearest group of words to the left of valueBox on the same line. A gap of twice lineHeight ends the group. A
+// long group is cut off at the x coordinate minX, unless its nearest word already starts left of minX. The result
+// is the zero Box if there are no such words.
 func labelBox(page doc.Page, valueBox doc.Box, lineHeight, minX int) doc.Box {
 	var left []doc.Box
 	for _, w := range page.Words {

@@ -16,14 +16,14 @@ import (
 // on them.
 type SupplierChecks interface {
 	// Questions returns the documents that rec may currently be a duplicate of.
-	Questions(ctx context.Context, rec doc.Record) ([]doc.Twin, error)
+	Questions(ctx context.Context, rec doc.Record) ([]doc.Duplicate, error)
 	// Answer records a reviewer's decision on a suspected duplicate.
-	Answer(ctx context.Context, id doc.ID, decision doc.TwinSaid, by string) (doc.Record, error)
+	Answer(ctx context.Context, id doc.ID, decision doc.DuplicateResolution, by string) (doc.Record, error)
 	// Account returns the details if rec requests payment to an account that is not its supplier's, and nil
 	// otherwise.
-	Account(rec doc.Record) *doc.AccountQuestion
-	// AnswerAccount records a reviewer's decision on such an account.
-	AnswerAccount(ctx context.Context, id doc.ID, decision doc.AccountReply, by string) (doc.Record, error)
+	Account(rec doc.Record) *doc.AccountVerification
+	// ResolveAccount records a reviewer's decision on such an account.
+	ResolveAccount(ctx context.Context, id doc.ID, decision doc.AccountResolution, by string) (doc.Record, error)
 }
 
 // supplierCheckRoutes returns the routes by which a reviewer resolves suspected duplicates and unexpected bank
@@ -34,8 +34,8 @@ func (h Handlers) supplierCheckRoutes() []api.Route {
 	}
 	const base = "/api/v1/documents/:id"
 	return []api.Route{
-		{Method: "POST", Path: base + "/before", Perm: auth.Review, Action: "document.before", Summary: "Decide on a suspected duplicate", Body: doc.TwinSaid{}, Answer: doc.Record{}, Handle: h.resolveDuplicate},
-		{Method: "POST", Path: base + "/account", Perm: auth.Review, Action: "document.account", Summary: "Decide on a new bank account", Body: doc.AccountReply{}, Answer: doc.Record{}, Handle: h.resolveAccount},
+		{Method: "POST", Path: base + "/before", Perm: auth.Review, Action: "document.before", Summary: "Decide on a suspected duplicate", Body: doc.DuplicateResolution{}, Answer: doc.Record{}, Handle: h.resolveDuplicate},
+		{Method: "POST", Path: base + "/account", Perm: auth.Review, Action: "document.account", Summary: "Decide on a new bank account", Body: doc.AccountResolution{}, Answer: doc.Record{}, Handle: h.resolveAccount},
 		{Method: "POST", Path: "/review/:id/before", Perm: auth.Review, Page: true, Action: "document.before", Summary: "Decide on a suspected duplicate and continue", Handle: h.resolveDuplicateForm},
 		{Method: "POST", Path: "/review/:id/account", Perm: auth.Review, Page: true, Action: "document.account", Summary: "Decide on a new bank account and continue", Handle: h.resolveAccountForm},
 	}
@@ -44,7 +44,7 @@ func (h Handlers) supplierCheckRoutes() []api.Route {
 // resolveDuplicate records the decision on a suspected duplicate from the JSON body and responds with the updated
 // record.
 func (h Handlers) resolveDuplicate(r *api.Request) error {
-	rec, err := h.Books.Answer(r.Context(), r.Document(), *r.Input().(*doc.TwinSaid), r.Who().String())
+	rec, err := h.Books.Answer(r.Context(), r.DocumentID(), *r.Input().(*doc.DuplicateResolution), r.Principal().String())
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (h Handlers) resolveDuplicate(r *api.Request) error {
 // resolveAccount records the decision on an unexpected bank account from the JSON body and responds with the
 // updated record.
 func (h Handlers) resolveAccount(r *api.Request) error {
-	rec, err := h.Books.AnswerAccount(r.Context(), r.Document(), *r.Input().(*doc.AccountReply), r.Who().String())
+	rec, err := h.Books.ResolveAccount(r.Context(), r.DocumentID(), *r.Input().(*doc.AccountResolution), r.Principal().String())
 	if err != nil {
 		return err
 	}
@@ -69,7 +69,7 @@ func (h Handlers) resolveDuplicateForm(r *api.Request) error {
 		return err
 	}
 	answer, otherID, _ := strings.Cut(form.Get("answer"), " ")
-	rec, err := h.Books.Answer(r.Context(), r.Document(), doc.TwinSaid{Revision: formRevision(form), Of: doc.ID(otherID), Answer: doc.TwinAnswer(answer)}, r.Who().String())
+	rec, err := h.Books.Answer(r.Context(), r.DocumentID(), doc.DuplicateResolution{Revision: formRevision(form), Of: doc.ID(otherID), Answer: doc.DuplicateDecision(answer)}, r.Principal().String())
 	if err != nil {
 		return err
 	}
@@ -83,20 +83,21 @@ func (h Handlers) resolveAccountForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	rec, err := h.Books.AnswerAccount(r.Context(), r.Document(), doc.AccountReply{Revision: formRevision(form), Answer: doc.AccountAnswer(form.Get("answer")), Asked: form.Get("asked")}, r.Who().String())
+	rec, err := h.Books.ResolveAccount(r.Context(), r.DocumentID(), doc.AccountResolution{Revision: formRevision(form), Answer: doc.AccountDecision(form.Get("answer")), Asked: form.Get("asked")}, r.Principal().String())
 	if err != nil {
 		return err
 	}
 	return h.continueReview(r, rec, review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != ""})
 }
 
-// continueReview redirects back to rec if it still needs review. Otherwise it releases the claim and moves to the
-// next document.
+// continueReview redirects the reviewer after a decision on the document rec. If rec still needs review, it
+// redirects to rec's review screen. Otherwise it releases the reviewer's claim on rec and redirects to the next
+// document that matches filter.
 func (h Handlers) continueReview(r *api.Request, rec doc.Record, filter review.QueueFilter) error {
 	if rec.State == doc.StateReview {
 		return r.Redirect("/review/" + string(rec.ID) + filterQueryString(filter, ""))
 	}
-	h.Desk.Free(r.Context(), rec.ID, reviewerOf(r))
+	h.Desk.Release(r.Context(), rec.ID, reviewerOf(r))
 	return h.redirectToNext(r, filter)
 }
 
@@ -113,18 +114,18 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 	for _, duplicate := range duplicates {
 		if duplicate.ID == "" {
 			documentKind := rec.Result.Field("paper")
-			view.Before = &ui.Before{Missing: true}
+			view.Before = &ui.DuplicateCheck{Missing: true}
 			if documentKind != nil {
 				view.Before.Paper = documentKind.Value
 			}
 			continue
 		}
 		other, err := h.Desk.Records.Get(ctx, duplicate.ID)
-		if err != nil && !sight.Of(ctx).Limited() {
+		if err != nil && !sight.FromContext(ctx).IsRestricted() {
 			continue // erased in the meantime
 		}
 		if view.Before == nil {
-			view.Before = &ui.Before{}
+			view.Before = &ui.DuplicateCheck{}
 		}
 		if err != nil {
 			view.Before.Elsewhere = true
@@ -133,7 +134,7 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 		view.Before.Others = append(view.Before.Others, compareDuplicate(rec, other))
 	}
 	if a := h.Books.Account(rec); a != nil {
-		view.Account = &ui.OtherAccount{Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}
+		view.Account = &ui.UnexpectedAccount{Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}
 		for _, k := range a.Known {
 			view.Account.Known = append(view.Account.Known, ui.KnownAccount{Groups: accountGroups(k.Account), Trusted: k.Trusted, Expired: k.Expired})
 		}
@@ -143,10 +144,10 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 
 // compareDuplicate returns the view that compares the seller, number, date and total of a document with those of
 // an earlier one.
-func compareDuplicate(rec, other doc.Record) ui.Other {
+func compareDuplicate(rec, other doc.Record) ui.DuplicateCandidate {
 	a, b := rec.Result.Facts(), other.Result.Facts()
-	out := ui.Other{ID: string(other.ID), Name: other.Name, ReceivedAt: other.ReceivedAt, Pages: other.Result.Pages, Headline: strings.TrimSpace(b.Vendor + " " + b.Number)}
-	for _, f := range []ui.Compared{
+	out := ui.DuplicateCandidate{ID: string(other.ID), Name: other.Name, ReceivedAt: other.ReceivedAt, Pages: other.Result.Pages, Headline: strings.TrimSpace(b.Vendor + " " + b.Number)}
+	for _, f := range []ui.ComparisonRow{
 		{Title: "seller", Own: a.Vendor, Other: b.Vendor}, {Title: "number", Own: a.Number, Other: b.Number},
 		{Title: "day", Own: a.Issued, Other: b.Issued}, {Title: "sum", Own: strings.TrimSpace(a.Gross + " " + a.Currency), Other: strings.TrimSpace(b.Gross + " " + b.Currency)},
 	} {

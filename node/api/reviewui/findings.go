@@ -5,8 +5,10 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// showFindings adds the findings about a waiting document to its review screen. It checks them again,
-// because the companies and the supplier list may have changed since the document was processed.
+// showFindings adds a document's findings to its review screen. A finding is a warning that the reviewer must
+// acknowledge, such as an invoice addressed to another company. The findings are computed again, because the
+// companies and the supplier list may have changed since the document was processed. A finished document gets
+// none.
 func (h Handlers) showFindings(view *ui.Review, rec doc.Record) {
 	if rec.State == doc.StateDone {
 		return

@@ -17,7 +17,7 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	id, by := r.Document(), r.Who().String()
+	id, by := r.DocumentID(), r.Principal().String()
 	if !id.Valid() {
 		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
@@ -55,12 +55,13 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	h.Desk.Free(r.Context(), id, reviewerOf(r))
+	h.Desk.Release(r.Context(), id, reviewerOf(r))
 	return h.redirectToNext(r, filterFromForm(form, id))
 }
 
-// correctionFromForm returns an approval that corrects the fields whose form values differ from the extracted
-// result. A field's value is in the form key form.NAME, once per value for a repeated field.
+// correctionFromForm converts a submitted review form to a Correction that approves the document. The Correction
+// includes each field whose submitted value differs from the extracted value in result. The form key "v.NAME"
+// holds the values of the field NAME. action supplies the expected revision and the idempotency key.
 func correctionFromForm(result doc.Result, form url.Values, action review.ActionRequest) doc.Correction {
 	correction := doc.Correction{Approve: true, Whole: form.Get("whole") != "", Revision: action.Revision, Once: action.Once, Fields: map[string]*string{}, Values: map[string][]string{}}
 	correction.Acknowledge = []doc.ReasonCode{} // not nil: the approval alone acknowledges nothing

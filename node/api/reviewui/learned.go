@@ -22,7 +22,7 @@ type LearnedLabel struct {
 
 // getLearned responds with what was learned from the last review of the document in the path.
 func (h Handlers) getLearned(r *api.Request) error {
-	id := r.Document()
+	id := r.DocumentID()
 	rec, err := h.Desk.Records.Get(r.Context(), id)
 	if err != nil {
 		return err

@@ -21,10 +21,10 @@ func filterFromQuery(r *api.Request) review.QueueFilter {
 	return review.QueueFilter{Type: r.Query("type"), Mine: r.Query("mine") != "", Sample: r.Query("sample") != ""}
 }
 
-// filterFromForm returns the review queue filter in a submitted form, including the documents that the reviewer
-// postponed. The documents in done are skipped.
-func filterFromForm(form url.Values, done ...doc.ID) review.QueueFilter {
-	filter := review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != "", Sample: form.Get("sample") != "", Skip: done}
+// filterFromForm reads the review queue filter from a submitted form. The filter also records which documents the
+// reviewer postponed. finishedIDs lists documents that the filter must exclude.
+func filterFromForm(form url.Values, finishedIDs ...doc.ID) review.QueueFilter {
+	filter := review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != "", Sample: form.Get("sample") != "", Skip: finishedIDs}
 	for _, id := range form["skip"] {
 		filter.Later = append(filter.Later, doc.ID(id))
 	}
@@ -53,9 +53,9 @@ func (h Handlers) queuePage(r *api.Request) error {
 	view := ui.Queue{Samples: len(samples), Frame: r.Frame("review"), Cut: h.visibleID(r, justSplitID(r)), Waiting: len(queue.Waiting), Mine: queue.Mine, Others: queue.Others, Failed: failed.Matched}
 	for i, summary := range queue.Waiting {
 		title := h.typeTitle(r.Context(), summary.Type)
-		k := slices.IndexFunc(view.Kinds, func(k ui.QueueKind) bool { return k.Name == summary.Type })
+		k := slices.IndexFunc(view.Kinds, func(k ui.QueueTypeSummary) bool { return k.Name == summary.Type })
 		if k < 0 {
-			k, view.Kinds = len(view.Kinds), append(view.Kinds, ui.QueueKind{Name: summary.Type, Title: title, Oldest: summary.ReceivedAt})
+			k, view.Kinds = len(view.Kinds), append(view.Kinds, ui.QueueTypeSummary{Name: summary.Type, Title: title, Oldest: summary.ReceivedAt})
 		}
 		view.Kinds[k].Count++
 		if summary.ReceivedAt.Before(view.Kinds[k].Oldest) {
@@ -137,7 +137,7 @@ func filterQueryString(filter review.QueueFilter, splitID doc.ID) string {
 // reviewPage renders the review screen for the document in the path, or redirects to the document's page if it
 // cannot be reviewed.
 func (h Handlers) reviewPage(r *api.Request) error {
-	id := r.Document()
+	id := r.DocumentID()
 	if !id.Valid() {
 		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
@@ -166,7 +166,7 @@ func (h Handlers) reviewPage(r *api.Request) error {
 		if n.Question {
 			continue // shown as a question instead
 		}
-		if message := r.Said(n.Text); n.Asks && rec.State == doc.StateReview {
+		if message := r.Translate(n.Text); n.Asks && rec.State == doc.StateReview {
 			view.Warnings = append(view.Warnings, message)
 		} else {
 			view.Notes = append(view.Notes, message)
@@ -174,11 +174,11 @@ func (h Handlers) reviewPage(r *api.Request) error {
 	}
 	if rec.State == doc.StateReview {
 		for _, approval := range rec.Looks {
-			view.Looks, view.LookedAt = append(view.Looks, principalName(approval.By)), view.LookedAt || approval.By == r.Who().String()
+			view.Looks, view.LookedAt = append(view.Looks, principalName(approval.By)), view.LookedAt || approval.By == r.Principal().String()
 		}
 	}
 	h.showFindings(&view, rec)
-	if claim := h.Desk.Holder(id); claim.By != "" && claim.By != r.Who().String() {
+	if claim := h.Desk.Holder(id); claim.By != "" && claim.By != r.Principal().String() {
 		view.Holder, view.Until = principalName(claim.By), claim.Until
 	}
 	if err := h.addTypeAndAssigneeOptions(r, &view); err != nil {
@@ -210,7 +210,7 @@ func (h Handlers) addTypeAndAssigneeOptions(r *api.Request, view *ui.Review) err
 	}
 	users, err := h.People.ListUsers()
 	for _, u := range users {
-		if u.Name != r.Who().Name {
+		if u.Name != r.Principal().Name {
 			view.People = append(view.People, u.Name)
 		}
 	}

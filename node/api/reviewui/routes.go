@@ -30,6 +30,7 @@ type UserLister interface {
 
 // Handlers holds the dependencies of the review screen's HTTP handlers.
 type Handlers struct {
+	// Desk hands out the documents in the review queue to reviewers.
 	Desk    *review.Dispatcher
 	Content Content
 	People  UserLister     // may be nil
@@ -96,7 +97,7 @@ func Routes(h Handlers) []api.Route {
 
 // reviewerOf returns the caller's identity in the form that package review uses.
 func reviewerOf(r *api.Request) review.Reviewer {
-	p := r.Who()
+	p := r.Principal()
 	return review.Reviewer{Name: p.Name, Role: string(p.Role), By: p.String()}
 }
 
@@ -115,10 +116,10 @@ func (h Handlers) claimNext(r *api.Request) error {
 
 // extendClaim takes or extends the caller's claim on the document in the path.
 func (h Handlers) extendClaim(r *api.Request) error {
-	if _, err := h.Desk.Records.Get(r.Context(), r.Document()); err != nil {
+	if _, err := h.Desk.Records.Get(r.Context(), r.DocumentID()); err != nil {
 		return err
 	}
-	c, err := h.Desk.ClaimDocument(r.Context(), r.Document(), reviewerOf(r))
+	c, err := h.Desk.ClaimDocument(r.Context(), r.DocumentID(), reviewerOf(r))
 	if err != nil {
 		return err
 	}
@@ -127,23 +128,23 @@ func (h Handlers) extendClaim(r *api.Request) error {
 
 // releaseClaim returns the document in the path to the review queue.
 func (h Handlers) releaseClaim(r *api.Request) error {
-	if _, err := h.Desk.Records.Get(r.Context(), r.Document()); err != nil {
+	if _, err := h.Desk.Records.Get(r.Context(), r.DocumentID()); err != nil {
 		return err
 	}
-	h.Desk.Free(r.Context(), r.Document(), reviewerOf(r))
+	h.Desk.Release(r.Context(), r.DocumentID(), reviewerOf(r))
 	return nil
 }
 
 // toActionRequest combines c with the caller's identity into a review.ActionRequest.
 func (c Change) toActionRequest(r *api.Request) review.ActionRequest {
-	return review.ActionRequest{Revision: c.Revision, Once: c.Once, By: r.Who().String()}
+	return review.ActionRequest{Revision: c.Revision, Once: c.Once, By: r.Principal().String()}
 }
 
 // rejectDocument rejects the document in the path for the reason in the JSON body.
 func (h Handlers) rejectDocument(r *api.Request) error {
 	in := r.Input().(*Rejection)
 	return h.applyAndRespond(r, func() (doc.Record, error) {
-		return h.Desk.Reject(r.Context(), r.Document(), in.toActionRequest(r), in.Reason, in.Note)
+		return h.Desk.Reject(r.Context(), r.DocumentID(), in.toActionRequest(r), in.Reason, in.Note)
 	})
 }
 
@@ -151,14 +152,14 @@ func (h Handlers) rejectDocument(r *api.Request) error {
 func (h Handlers) assignDocument(r *api.Request) error {
 	in := r.Input().(*Assigning)
 	return h.applyAndRespond(r, func() (doc.Record, error) {
-		return h.Desk.Assign(r.Context(), r.Document(), in.toActionRequest(r), in.To, in.Note)
+		return h.Desk.Assign(r.Context(), r.DocumentID(), in.toActionRequest(r), in.To, in.Note)
 	})
 }
 
 // reopenDocument undoes the last approval or rejection of the document in the path.
 func (h Handlers) reopenDocument(r *api.Request) error {
 	in := r.Input().(*Change)
-	return h.applyAndRespond(r, func() (doc.Record, error) { return h.Desk.Reopen(r.Context(), r.Document(), in.toActionRequest(r)) })
+	return h.applyAndRespond(r, func() (doc.Record, error) { return h.Desk.Reopen(r.Context(), r.DocumentID(), in.toActionRequest(r)) })
 }
 
 // applyAndRespond runs change, releases the caller's claim on the document, and responds with the updated record
@@ -168,7 +169,7 @@ func (h Handlers) applyAndRespond(r *api.Request, change func() (doc.Record, err
 	if err != nil {
 		return err
 	}
-	h.Desk.Free(r.Context(), rec.ID, reviewerOf(r))
+	h.Desk.Release(r.Context(), rec.ID, reviewerOf(r))
 	r.SetHeader("ETag", strconv.Quote(strconv.FormatUint(rec.Revision, 10)))
 	return r.JSON(rec)
 }

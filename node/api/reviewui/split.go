@@ -14,8 +14,9 @@ import (
 // batchChannel is the channel of documents that were split out of a multi-document file.
 const batchChannel = "batch"
 
-// splittableFileID returns the ID of the file whose pages can be split or joined for rec: its parent batch, or rec
-// itself if it has several pages. Otherwise it returns "".
+// splittableFileID returns the ID of the file to open when a reviewer wants to change where rec's pages are split
+// into documents. If rec was split from a scanned batch, that is the batch's ID. Otherwise it is rec's own ID if
+// rec has several pages, or else "".
 func splittableFileID(rec doc.Record) string {
 	switch {
 	case rec.Parent != "" && rec.Channel == batchChannel:
@@ -26,9 +27,10 @@ func splittableFileID(rec doc.Record) string {
 	return ""
 }
 
-// visibleID returns the ID of a batch, or "" if the batch is outside the caller's scope, so that no page links to it.
+// visibleID returns id if the caller may see the document with that ID, and "" otherwise. This keeps pages from
+// linking to a scanned batch outside the caller's access scope.
 func (h Handlers) visibleID(r *api.Request, id string) string {
-	if id != "" && sight.Of(r.Context()).Limited() {
+	if id != "" && sight.FromContext(r.Context()).IsRestricted() {
 		if _, err := h.Desk.Records.Get(r.Context(), doc.ID(id)); err != nil {
 			return ""
 		}
@@ -44,9 +46,9 @@ func (h Handlers) splitFile(r *api.Request) error {
 	}
 	return h.applyAndRespond(r, func() (doc.Record, error) {
 		if in.Undo {
-			return h.Desk.UndoSplit(r.Context(), r.Document(), in.toActionRequest(r))
+			return h.Desk.UndoSplit(r.Context(), r.DocumentID(), in.toActionRequest(r))
 		}
-		return h.Desk.Cut(r.Context(), r.Document(), in.toActionRequest(r), in.Documents)
+		return h.Desk.Cut(r.Context(), r.DocumentID(), in.toActionRequest(r), in.Documents)
 	})
 }
 
@@ -68,7 +70,7 @@ func documentStartPages(result doc.Result) map[int]bool {
 
 // splitPage renders all pages of a file and marks where each document starts.
 func (h Handlers) splitPage(r *api.Request) error {
-	id := r.Document()
+	id := r.DocumentID()
 	if !id.Valid() {
 		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
@@ -80,11 +82,11 @@ func (h Handlers) splitPage(r *api.Request) error {
 		return r.Redirect("/documents/" + string(id))
 	}
 	startPages := documentStartPages(*rec.Result)
-	view := ui.Stack{Frame: r.Frame("review"), Way: filterView(filterFromQuery(r)), ID: string(id), Name: rec.Name, Revision: rec.Revision}
+	view := ui.SplitForm{Frame: r.Frame("review"), Way: filterView(filterFromQuery(r)), ID: string(id), Name: rec.Name, Revision: rec.Revision}
 	view.Asked = rec.Result.Split != nil && len(rec.Result.Split.Proposed) > 0
 	for n := 1; n <= rec.Result.Pages; n++ {
 		sheet := rec.Result.Split != nil && slices.Contains(rec.Result.Split.Sheets, n)
-		view.Pages = append(view.Pages, ui.StackPage{Number: n, Begins: startPages[n] && !sheet, Sheet: sheet})
+		view.Pages = append(view.Pages, ui.SplitPage{Number: n, Begins: startPages[n] && !sheet, Sheet: sheet})
 	}
 	return r.Render(ui.PageStack, view)
 }
@@ -95,11 +97,11 @@ func (h Handlers) submitSplitForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	id := r.Document()
+	id := r.DocumentID()
 	if !id.Valid() {
 		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
-	action := review.ActionRequest{Revision: formRevision(form), Once: form.Get("once"), By: r.Who().String()}
+	action := review.ActionRequest{Revision: formRevision(form), Once: form.Get("once"), By: r.Principal().String()}
 	switch form.Get("do") {
 	case "stay":
 		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(filterFromForm(form), ""))
@@ -125,7 +127,7 @@ func (h Handlers) submitSplitForm(r *api.Request) error {
 	if whole && updated.State.Settled() { // its review continues
 		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
 	}
-	h.Desk.Free(r.Context(), id, reviewerOf(r))
+	h.Desk.Release(r.Context(), id, reviewerOf(r))
 	return h.redirectToNextAfterSplit(r, filterFromForm(form, id), id)
 }
 

@@ -9,10 +9,11 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// tableView returns the view model of a table field. It has all columns of the type, so that the reviewer can fill
-// in missing cells. needsReview marks a table that must be reviewed.
-func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec, result doc.Result, needsReview bool) ui.Sheet {
-	sheet := ui.Sheet{Table: ui.Table{Name: field.Name, Title: fieldTitle(spec), Confidence: field.Confidence, Source: string(field.Source), Page: field.Page}, Key: key, Check: needsReview}
+// tableView returns the view model of an extracted table, such as an invoice's line items. The view has every
+// column that spec defines, so that the reviewer can fill in missing cells. key is the table's identifier on the
+// review screen. result supplies the document's total. needsReview marks the table as one that must be reviewed.
+func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec, result doc.Result, needsReview bool) ui.EditableTable {
+	sheet := ui.EditableTable{Table: ui.Table{Name: field.Name, Title: fieldTitle(spec), Confidence: field.Confidence, Source: string(field.Source), Page: field.Page}, Key: key, Check: needsReview}
 	sheet.Doubt = !needsReview && len(field.Rows) > 0 && (!field.Accepted || field.Passed)
 	columns := spec.Columns
 	for _, row := range field.Rows {
@@ -41,10 +42,10 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 		sheet.Rows = append(sheet.Rows, cells)
 	}
 	for _, name := range field.FailedChecks {
-		sheet.Why = append(sheet.Why, ui.Why{Key: "failed", About: name})
+		sheet.Why = append(sheet.Why, ui.ReviewReason{Key: "failed", About: name})
 	}
 	if needsReview && len(sheet.Why) == 0 {
-		sheet.Why = []ui.Why{{Key: "rows"}}
+		sheet.Why = []ui.ReviewReason{{Key: "rows"}}
 	}
 	for _, name := range []string{"net_total", "subtotal", "gross_total", "total"} {
 		if t := result.Field(name); t != nil && sheet.Total == "" {

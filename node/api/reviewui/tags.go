@@ -16,6 +16,7 @@ type Tagging struct {
 	Remove []string `json:"remove,omitempty"`
 }
 
+// tagRoutes returns the API route and the form route that add and remove a document's tags.
 func (h Handlers) tagRoutes() []api.Route {
 	return []api.Route{
 		{Method: "POST", Path: "/api/v1/documents/:id/tags", Perm: auth.Review, Action: "document.tag", Summary: "Add and remove a document's tags", Body: Tagging{}, Answer: doc.Record{}, Handle: h.updateTags},
@@ -26,7 +27,7 @@ func (h Handlers) tagRoutes() []api.Route {
 // updateTags adds and removes the tags in the JSON body and responds with the updated record.
 func (h Handlers) updateTags(r *api.Request) error {
 	in := r.Input().(*Tagging)
-	rec, err := h.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{Revision: in.Revision, Once: in.Once, By: r.Who().String()}, in.Add, in.Remove)
+	rec, err := h.Desk.Tag(r.Context(), r.DocumentID(), review.ActionRequest{Revision: in.Revision, Once: in.Once, By: r.Principal().String()}, in.Add, in.Remove)
 	if err != nil {
 		return err
 	}
@@ -40,8 +41,8 @@ func (h Handlers) updateTagsForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if _, err := h.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{By: r.Who().String()}, strings.Split(form.Get("tag"), ","), form["remove"]); err != nil {
+	if _, err := h.Desk.Tag(r.Context(), r.DocumentID(), review.ActionRequest{By: r.Principal().String()}, strings.Split(form.Get("tag"), ","), form["remove"]); err != nil {
 		return err
 	}
-	return r.Redirect("/documents/" + string(r.Document()))
+	return r.Redirect("/documents/" + string(r.DocumentID()))
 }

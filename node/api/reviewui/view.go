@@ -36,7 +36,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	if view.TypeTitle == "" {
 		view.TypeTitle = titleFromName(result.Type)
 	}
-	view.TypeDoubt = rec.State == doc.StateReview && result.TypeInDoubt()
+	view.TypeDoubt = rec.State == doc.StateReview && result.IsTypeUncertain()
 	if view.Unknown = view.TypeDoubt && result.NoTypeFits(docType); view.Unknown && result.Guess != nil {
 		view.Guess = result.Guess.About
 	}
@@ -58,14 +58,14 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
-			view.Tables = append(view.Tables, b.tableView(key, f, spec, result, !f.Accepted && docType.Needs(f.Name)))
+			view.Tables = append(view.Tables, b.tableView(key, f, spec, result, !f.Accepted && docType.RequiresVerified(f.Name)))
 			continue
 		}
 		value := b.valueView(key, f, spec)
 		switch {
 		case view.Unknown && result.Guess == nil: // unknown type: the values are guesses, so ask for the type first
 			view.Doubt = append(view.Doubt, value)
-		case !f.Accepted && docType.Needs(f.Name):
+		case !f.Accepted && docType.RequiresVerified(f.Name):
 			order[key] = reviewOrderOf(f)
 			value.Why, value.Crop = reviewReasons(f), b.cropAround(f)
 			view.Check = append(view.Check, value)
@@ -98,21 +98,22 @@ func addMissingFields(view *ui.Review, docType doc.Type, result doc.Result, b *v
 		}
 		key := fmt.Sprintf("m%d", i)
 		if spec.Type == doc.Table {
-			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, docType.Wants(spec)))
+			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, docType.RequiresPresent(spec)))
 			continue
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
-		if !docType.Wants(spec) {
+		if !docType.RequiresPresent(spec) {
 			view.Absent = append(view.Absent, value)
 			continue
 		}
-		value.Why = []ui.Why{{Key: "missing"}}
+		value.Why = []ui.ReviewReason{{Key: "missing"}}
 		view.Check = append(view.Check, value)
 	}
 }
 
-// relevantFailedChecks returns the failed checks of field. It omits the sum check if the mismatch is harmless, as on a
-// paid document.
+// relevantFailedChecks returns the names of the validation checks that field failed, for display to the reviewer.
+// sums holds the document's arithmetic checks, such as net + tax = total. The check "sum" is left out if the
+// mismatch is harmless, as on a document that is already paid.
 func relevantFailedChecks(field doc.Field, sums []review.Sum) []string {
 	wrong := len(sums) == 0 || slices.ContainsFunc(sums, func(s review.Sum) bool {
 		return s.Wrong && !s.Paid && slices.ContainsFunc(slices.Concat(s.Terms, []review.Term{s.Total}), func(x review.Term) bool { return x.Field.Name == field.Name })
@@ -139,23 +140,27 @@ func reviewOrderOf(field doc.Field) reviewOrder {
 	return p
 }
 
+// compare returns a negative number if p is listed before o on the review screen, a positive number if after, and
+// 0 for a tie. Values with failed checks come first. Then values follow reading order, and those without a
+// position come last.
 func (p reviewOrder) compare(o reviewOrder) int {
 	return cmp.Or(cmp.Compare(o.failed, p.failed), cmp.Compare(o.found, p.found), cmp.Compare(p.page, o.page), cmp.Compare(p.line, o.line), cmp.Compare(p.x, o.x))
 }
 
-// sumViews returns the view models of the type's sum checks. Correct sums are included in case the reviewer edits
-// one of their amounts. A wrong sum is flagged only if one of its amounts is in toCheck.
-func sumViews(docType doc.Type, result doc.Result, toCheck []ui.Value) []ui.Sum {
+// sumViews returns the view models of a document's arithmetic checks, such as net + tax = total. Correct sums are
+// included, because the reviewer may edit one of their amounts. toCheck holds the values that need review. A wrong
+// sum is flagged only if it involves one of those values.
+func sumViews(docType doc.Type, result doc.Result, toCheck []ui.Value) []ui.ArithmeticCheck {
 	needsReview := func(x review.Term) bool {
 		return slices.ContainsFunc(toCheck, func(v ui.Value) bool { return v.Name == x.Field.Name })
 	}
 	term := func(x review.Term) ui.Term {
 		return ui.Term{Name: x.Field.Name, Title: fieldTitle(x.Field), Value: x.Value, Minus: x.Minus, Optional: x.Optional}
 	}
-	var out []ui.Sum
+	var out []ui.ArithmeticCheck
 	for _, s := range review.Sums(docType, result) {
 		flagged := !s.Paid && slices.ContainsFunc(slices.Concat(s.Terms, []review.Term{s.Total}), needsReview)
-		view := ui.Sum{Wrong: s.Wrong && flagged, Quiet: s.Wrong && !flagged, Cash: s.Cash, Comes: s.Comes, Total: term(s.Total)}
+		view := ui.ArithmeticCheck{Wrong: s.Wrong && flagged, Quiet: s.Wrong && !flagged, Cash: s.Cash, Comes: s.Comes, Total: term(s.Total)}
 		for _, x := range s.Terms {
 			view.Terms = append(view.Terms, term(x))
 		}
@@ -209,18 +214,20 @@ func documentHeadline(result doc.Result) ui.Headline {
 // documents with the same layout.
 const sameFormCheck = "same-form"
 
-// reviewReasons returns the specific reasons why a value needs review: failed checks, a close alternative or the
-// same-form check. It returns nil if there are none.
-func reviewReasons(field doc.Field) []ui.Why {
-	var out []ui.Why
+// reviewReasons returns the reasons to show a reviewer for why a value needs review. These are the value's failed
+// validation checks, if any. Otherwise the reason is an alternative value with more than half the confidence, if
+// there is one. Failing that, the reason is that the value was extracted in the same way as on earlier documents
+// with this layout. It returns nil if none applies.
+func reviewReasons(field doc.Field) []ui.ReviewReason {
+	var out []ui.ReviewReason
 	for _, c := range field.FailedChecks {
-		out = append(out, ui.Why{Key: "failed", About: c})
+		out = append(out, ui.ReviewReason{Key: "failed", About: c})
 	}
 	if len(out) == 0 && len(field.Alternatives) > 0 && 2*field.Alternatives[0].Confidence > field.Confidence {
-		out = append(out, ui.Why{Key: "other", About: field.Alternatives[0].Value})
+		out = append(out, ui.ReviewReason{Key: "other", About: field.Alternatives[0].Value})
 	}
 	if len(out) == 0 && slices.Contains(field.Checks, sameFormCheck) {
-		out = append(out, ui.Why{Key: "form"})
+		out = append(out, ui.ReviewReason{Key: "form"})
 	}
 	return out
 }

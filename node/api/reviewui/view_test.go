@@ -67,7 +67,7 @@ func TestView_UnknownKind(t *testing.T) {
 	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); !v.Unknown || len(v.Check) != 0 || len(v.Doubt) != 1 {
 		t.Errorf("unknown %v, to check %q, in doubt %q", v.Unknown, names(v.Check), names(v.Doubt))
 	}
-	rec.Result.Guess = &doc.Guess{About: "a waste note"}
+	rec.Result.Guess = &doc.TypeSuggestion{About: "a waste note"}
 	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); len(v.Check) != 1 {
 		t.Errorf("read by a model, to check %q", names(v.Check))
 	}
@@ -88,7 +88,7 @@ func TestNotices_AreThoseOfReading(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, part := range doc.Asking() {
+	for _, part := range doc.ActionRequiredPhrases() {
 		if !strings.Contains(source.String(), part) {
 			t.Errorf("nothing in node/extract says %q any more", part)
 		}

@@ -31,7 +31,7 @@ func (s *server) statusRoutes() []api.Route {
 // events streams changes. A client that comes back after a break gets no
 // replay: hello tells it to look at the current state, which is all it missed.
 func (s *server) events(c *api.Request) error {
-	ctx, cancel := context.WithCancel(c.LastingContext())
+	ctx, cancel := context.WithCancel(c.DetachedContext())
 	ch, err := s.ports.Events.Subscribe(ctx, doc.ID(c.Query("id")))
 	if err != nil {
 		cancel()

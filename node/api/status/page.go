@@ -7,12 +7,14 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
+// statusPages returns the route of the HTML page that shows the node's status.
 func (s *server) statusPages() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/status", Perm: auth.StatusRead, Handle: s.statusPage, Page: true, Summary: "Show the node's status"},
 	}
 }
 
+// statusPage renders the node's status page: its version, readiness, limits, connections and engines.
 func (s *server) statusPage(c *api.Request) error {
 	st, err := s.nodeStatus(c)
 	if err != nil {
@@ -26,7 +28,7 @@ func (s *server) statusPage(c *api.Request) error {
 	view.Version = st.Version
 	connected := map[string]bool{}
 	for _, x := range c.Connections() {
-		connected[x.Part()] = true
+		connected[x.DisplayName()] = true
 		view.Connections = append(view.Connections, api.ConnectionView(x))
 	}
 	for _, e := range st.Engines {
@@ -38,6 +40,7 @@ func (s *server) statusPage(c *api.Request) error {
 	return c.Render(ui.PageStatus, view)
 }
 
+// connectionRoutes returns the API route that lists the node's connections to other systems and their health.
 func (s *server) connectionRoutes() []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: api.Prefix + "/connections", Perm: auth.StatusRead, Answer: []doc.Connection{},

@@ -14,13 +14,13 @@ const (
 	emptyProposalTTL = 5 * time.Second // no proposal yet: the first documents are being processed
 )
 
-// CompanyPrompt returns a function that supplies the home page's prompt to confirm or enter the organisation's own
-// company. The function caches its result, and returns nil if no prompt is needed.
-func CompanyPrompt(store CompanyStore) func(ctx context.Context) *ui.Ours {
+// CompanyPrompt returns a function that builds a prompt for the home page. The prompt asks users to confirm or
+// enter their own company's name. The function caches its result, and returns nil if no prompt is needed.
+func CompanyPrompt(store CompanyStore) func(ctx context.Context) *ui.CompanyPrompt {
 	var mu sync.Mutex
-	var cached *ui.Ours
+	var cached *ui.CompanyPrompt
 	var cachedAt time.Time
-	return func(ctx context.Context) *ui.Ours {
+	return func(ctx context.Context) *ui.CompanyPrompt {
 		mu.Lock()
 		defer mu.Unlock()
 		unknown, ttl := len(store.Companies()) == 0, proposalTTL
@@ -37,9 +37,9 @@ func CompanyPrompt(store CompanyStore) func(ctx context.Context) *ui.Ours {
 		cached, cachedAt = nil, time.Now()
 		switch {
 		case c != nil:
-			cached = &ui.Ours{Name: c.Name, Place: c.Town, Senders: senders}
+			cached = &ui.CompanyPrompt{Name: c.Name, Place: c.Town, Senders: senders}
 		case unknown:
-			cached = &ui.Ours{}
+			cached = &ui.CompanyPrompt{}
 		}
 		return cached
 	}

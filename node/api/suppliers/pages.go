@@ -21,8 +21,8 @@ type values = url.Values
 // menuSection is the menu entry that these pages belong to.
 const menuSection = "suppliers"
 
-// listPageState is what the supplier list page shows in addition to the suppliers: a form error with the user's
-// input, or an import preview.
+// listPageState holds the optional extras of the supplier list page. After a failed form submission, errorText is
+// the message and input is what the user typed. After a file upload, preview shows what the import would change.
 type listPageState struct {
 	errorText string
 	input     values
@@ -41,7 +41,7 @@ func (h handlers) renderList(r *api.Request, state listPageState) error {
 		return err
 	}
 	view := ui.Suppliers{
-		Frame: r.Frame(menuSection), Edit: r.Who().May(auth.Suppliers), Error: state.errorText, Fresh: partyView(parsePartyForm(state.input)), Text: r.Query("q"),
+		Frame: r.Frame(menuSection), Edit: r.Principal().May(auth.Suppliers), Error: state.errorText, Fresh: partyView(parsePartyForm(state.input)), Text: r.Query("q"),
 		Total: found.Total, Matched: found.Matched, Unproven: found.Unproven, Next: found.Next, List: supplierRows(found.Suppliers),
 		Conflicts: conflictsView(found.Conflicts),
 	}
@@ -69,7 +69,7 @@ func (h handlers) renderList(r *api.Request, state listPageState) error {
 }
 
 // supplierRows converts suppliers to rows of the supplier table.
-func supplierRows(suppliers []doc.SupplierLine) []ui.SupplierRow {
+func supplierRows(suppliers []doc.SupplierSummary) []ui.SupplierRow {
 	var out []ui.SupplierRow
 	for _, s := range suppliers {
 		row := ui.SupplierRow{ID: s.ID, Number: s.Number, Name: s.Name, Also: strings.Join(s.Also, ", "), VAT: strings.Join(s.VAT, ", "), Learned: s.Learned, Blocked: s.Blocked}
@@ -89,7 +89,7 @@ func importPreviewView(preview doc.SupplierImport) *ui.ListImport {
 		out.Accounts = append(out.Accounts, ui.ChangedAccount{Supplier: a.Supplier, Before: formatAccounts(a.Before), Now: formatAccounts(a.Now)})
 	}
 	for _, c := range preview.Columns {
-		out.Columns = append(out.Columns, ui.Compared{Own: c.Heading, Title: c.Field, Other: c.Example})
+		out.Columns = append(out.Columns, ui.ComparisonRow{Own: c.Heading, Title: c.Field, Other: c.Example})
 	}
 	for _, n := range preview.Notes {
 		out.Notes = append(out.Notes, ui.ImportNote{Sheet: n.Sheet, Line: n.Line, Value: n.Value, Reason: n.Reason, Row: n.Row})
@@ -101,8 +101,8 @@ func importPreviewView(preview doc.SupplierImport) *ui.ListImport {
 	return out
 }
 
-// conflictsView converts the invoices that conflict with supplier data to their view model. It returns nil for
-// nil.
+// conflictsView converts the list of invoices that contradict the supplier data to the form that the page
+// displays. It returns nil if c is nil.
 func conflictsView(c *doc.SupplierConflicts) *ui.Conflicts {
 	if c == nil {
 		return nil
@@ -157,7 +157,7 @@ func (h handlers) previewImportForm(r *api.Request) error {
 
 // applyListForm applies the supplier list that the form names and returns the URL to redirect to.
 func (h handlers) applyListForm(r *api.Request, form values) (string, error) {
-	return "/suppliers", h.books.Use(r.Context(), form.Get("digest"), form.Get("name"), r.Who().String())
+	return "/suppliers", h.books.Use(r.Context(), form.Get("digest"), form.Get("name"), r.Principal().String())
 }
 
 // companyForm adds, changes or removes one of the organisation's own companies, or accepts or declines the
@@ -171,7 +171,7 @@ func (h handlers) companyForm(r *api.Request, form values) (string, error) {
 	next := site.Company{Identity: parsePartyForm(form).Identity, Accounts: splitLines(form.Get("accounts"))}
 	switch do := form.Get("do"); {
 	case do == "decline":
-		return "/suppliers", h.books.Decline(r.Context(), form.Get("name"))
+		return "/suppliers", h.books.DeclineCompany(r.Context(), form.Get("name"))
 	case do == "remove" && at >= 0:
 		return "/suppliers#us", h.books.SetCompanies(r.Context(), slices.Delete(companies, at, at+1))
 	case do == "proposed":
@@ -195,8 +195,9 @@ func (h handlers) addSupplierForm(r *api.Request, form values) (string, error) {
 	return "/suppliers/" + id, err
 }
 
-// supplierFormRoute returns the route of a form on a supplier's page. do receives the supplier's ID and returns
-// the URL to redirect to.
+// supplierFormRoute builds the route that handles a form on a supplier's page. path is appended to
+// "/suppliers/:supplier". action is the name in the audit log, and summary describes the route. do receives the
+// supplier's ID and the form values, and returns the URL to redirect to.
 func (h handlers) supplierFormRoute(path, action, summary string, do func(*api.Request, string, values) (string, error)) api.Route {
 	return forms.Form{
 		Path: "/suppliers/:supplier" + path, Perm: auth.Suppliers, Action: action, Summary: summary,
@@ -230,8 +231,8 @@ func (h handlers) updateSupplierForm(r *api.Request, id string, form values) (st
 	return "/suppliers/" + id, err
 }
 
-// trustAccountForm marks as trusted a bank account that was only seen on documents. It returns the URL to redirect
-// to.
+// trustAccountForm confirms a bank account of supplier id as trusted. Until then, the account was known only from
+// the supplier's documents. It returns the URL to redirect to.
 func (h handlers) trustAccountForm(r *api.Request, id string, form values) (string, error) {
 	supplier, _, err := h.books.Supplier(id)
 	if err != nil {
@@ -246,23 +247,23 @@ func (h handlers) trustAccountForm(r *api.Request, id string, form values) (stri
 	return "/suppliers/" + id, err
 }
 
-// mergeSupplierForm merges supplier id into the one other supplier that matches the form's search text, and
-// returns that supplier's URL.
+// mergeSupplierForm merges supplier id into another supplier. The form's search text must match exactly one other
+// supplier. It returns the URL of that supplier's page.
 func (h handlers) mergeSupplierForm(r *api.Request, id string, form values) (string, error) {
 	found, err := h.books.Suppliers(form.Get("as"), "")
 	if err != nil {
 		return "", err
 	}
-	others := slices.DeleteFunc(found.Suppliers, func(s doc.SupplierLine) bool { return s.ID == id })
+	others := slices.DeleteFunc(found.Suppliers, func(s doc.SupplierSummary) bool { return s.ID == id })
 	if len(others) != 1 {
 		return "", doc.Errorf(doc.Invalid, "%d suppliers match %q: enter the supplier number or VAT number to select one", len(others), form.Get("as"))
 	}
-	return "/suppliers/" + others[0].ID, h.books.SameSupplier(r.Context(), id, others[0].ID)
+	return "/suppliers/" + others[0].ID, h.books.MergeSupplier(r.Context(), id, others[0].ID)
 }
 
 // deleteSupplierForm deletes supplier id and returns the URL of the supplier list.
 func (h handlers) deleteSupplierForm(r *api.Request, id string, _ values) (string, error) {
-	return "/suppliers", h.books.Forget(r.Context(), id)
+	return "/suppliers", h.books.EraseSupplier(r.Context(), id)
 }
 
 // renderSupplier renders the page of the supplier named in the path. After a form error, form is the user's input
@@ -276,7 +277,7 @@ func (h handlers) renderSupplier(r *api.Request, form values, errorMessage strin
 	if err != nil {
 		return err
 	}
-	view := ui.Supplier{Frame: r.Frame(menuSection), ID: id, Edit: r.Who().May(auth.Suppliers), Error: errorMessage, Party: partyView(supplier)}
+	view := ui.Supplier{Frame: r.Frame(menuSection), ID: id, Edit: r.Principal().May(auth.Suppliers), Error: errorMessage, Party: partyView(supplier)}
 	if form.Has("name") {
 		view.Party = partyView(parsePartyForm(form))
 	}

@@ -21,8 +21,8 @@ type CompanyStore interface {
 	// Proposed returns the company that appears to be the organisation's own, or nil, and the number of senders
 	// whose documents name it.
 	Proposed(ctx context.Context) (*site.Company, int, error)
-	// Decline prevents a company from being proposed again.
-	Decline(ctx context.Context, name string) error
+	// DeclineCompany prevents a company from being proposed again.
+	DeclineCompany(ctx context.Context, name string) error
 }
 
 // Suppliers lists, edits, merges and deletes suppliers.
@@ -30,8 +30,8 @@ type Suppliers interface {
 	Suppliers(text, cursor string) (doc.SupplierPage, error)
 	Supplier(id string) (site.Supplier, []doc.ID, error)
 	SetSupplier(ctx context.Context, id string, s site.Supplier) (string, error)
-	SameSupplier(ctx context.Context, id, as string) error
-	Forget(ctx context.Context, id string) error
+	MergeSupplier(ctx context.Context, id, as string) error
+	EraseSupplier(ctx context.Context, id string) error
 }
 
 // ListImporter imports supplier lists exported by other software.
@@ -175,7 +175,7 @@ func (h handlers) previewImport(r *api.Request) error {
 // applyList applies the supplier list that the JSON body identifies by its digest.
 func (h handlers) applyList(r *api.Request) error {
 	in := r.Input().(*Using)
-	return h.books.Use(r.Context(), in.Digest, in.Name, r.Who().String())
+	return h.books.Use(r.Context(), in.Digest, in.Name, r.Principal().String())
 }
 
 // getSupplier responds with the supplier named in the path.
@@ -221,14 +221,15 @@ func (h handlers) mergeSupplier(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.books.SameSupplier(r.Context(), id, r.Input().(*SameAs).ID)
+	return h.books.MergeSupplier(r.Context(), id, r.Input().(*SameAs).ID)
 }
 
-// deleteSupplier deletes the supplier named in the path, also from stored lists.
+// deleteSupplier deletes the supplier named in the URL path. The supplier is also removed from the stored copies
+// of imported supplier lists.
 func (h handlers) deleteSupplier(r *api.Request) error {
 	id, err := r.Param("supplier")
 	if err != nil {
 		return err
 	}
-	return h.books.Forget(r.Context(), id)
+	return h.books.EraseSupplier(r.Context(), id)
 }

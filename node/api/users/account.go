@@ -21,11 +21,11 @@ func (h handlers) accountPage(r *api.Request) error {
 
 // renderAccount adds the user's second factor, passkeys and language options to view and renders the account page.
 func (h handlers) renderAccount(r *api.Request, view ui.Account) error {
-	view.Frame, view.Second = r.Frame("account"), h.auth.HasTOTP(r.Who().ID)
-	for _, k := range h.deps.Passkeys.List(r.Who().ID) {
+	view.Frame, view.Second = r.Frame("account"), h.auth.HasTOTP(r.Principal().ID)
+	for _, k := range h.deps.Passkeys.List(r.Principal().ID) {
 		view.Passkeys = append(view.Passkeys, ui.Passkey{ID: k.ID, Name: k.Name, AddedAt: k.AddedAt})
 	}
-	chosen := h.auth.Language(r.Who().ID)
+	chosen := h.auth.Language(r.Principal().ID)
 	view.Languages = []ui.Option{{Selected: chosen == ""}}
 	for _, l := range ui.Languages {
 		view.Languages = append(view.Languages, ui.Option{Value: l, Text: languageNames[l], Selected: l == chosen})
@@ -43,8 +43,8 @@ func (h handlers) changePassword(r *api.Request) error {
 	if form.Get("password") != form.Get("again") {
 		return h.renderAccount(r, ui.Account{Mismatch: true})
 	}
-	name := r.Who().ID
-	if err = h.auth.ChangePassword(r.Context(), name, form.Get("old"), form.Get("password"), r.From()); err == nil {
+	name := r.Principal().ID
+	if err = h.auth.ChangePassword(r.Context(), name, form.Get("old"), form.Get("password"), r.ClientIP()); err == nil {
 		err = r.SignIn(h.auth.OpenSession(r.Context(), name))
 	}
 	if err != nil {
@@ -64,10 +64,10 @@ func (h handlers) setLanguage(r *api.Request) error {
 		return err
 	}
 	language := form.Get("language")
-	if language != "" && !ui.Speaks(language) {
+	if language != "" && !ui.SupportsLanguage(language) {
 		return doc.Errorf(doc.Invalid, "the language %q is not supported", language)
 	}
-	if err := h.auth.SetLanguage(r.Context(), r.Who().ID, language); err != nil {
+	if err := h.auth.SetLanguage(r.Context(), r.Principal().ID, language); err != nil {
 		return err
 	}
 	return r.Redirect("/account?done=language")
@@ -75,7 +75,7 @@ func (h handlers) setLanguage(r *api.Request) error {
 
 // signOutEverywhere ends all of the user's sessions and redirects to the sign-in page.
 func (h handlers) signOutEverywhere(r *api.Request) error {
-	if err := h.auth.SignOutEverywhere(r.Context(), r.Who().ID); err != nil {
+	if err := h.auth.SignOutEverywhere(r.Context(), r.Principal().ID); err != nil {
 		return err
 	}
 	r.SignOut()
@@ -89,8 +89,9 @@ func (h handlers) welcomePage(r *api.Request) error {
 	return r.Render(ui.PageWelcome, view)
 }
 
-// setPasswordByLink redeems a one-time link, sets the chosen password and signs the user in. A user with a second
-// factor is sent to the sign-in page instead.
+// setPasswordByLink handles the form on which a user chooses a password after opening a one-time link. It uses up
+// the link, stores the password and signs the user in. A user with a second factor is sent to the sign-in page
+// instead.
 func (h handlers) setPasswordByLink(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
@@ -101,7 +102,7 @@ func (h handlers) setPasswordByLink(r *api.Request) error {
 		view.Mismatch = true
 		return r.Render(ui.PageWelcome, view)
 	}
-	err = r.SignIn(h.auth.UseLink(r.Context(), view.Name, view.Token, form.Get("password")))
+	err = r.SignIn(h.auth.RedeemLink(r.Context(), view.Name, view.Token, form.Get("password")))
 	if doc.DetailOf(err) == auth.DetailCode {
 		return r.Redirect("/login")
 	}
@@ -118,15 +119,15 @@ func (h handlers) setPasswordByLink(r *api.Request) error {
 	return r.Redirect("/")
 }
 
-// setUpTOTP shows a new TOTP secret or, if the form has the secret and a valid code, enables it as the user's
-// second factor.
+// setUpTOTP handles both steps of setting up an authenticator app (TOTP) as the user's second factor. The first
+// request shows a new secret. The second request submits that secret with a valid code, which enables it.
 func (h handlers) setUpTOTP(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	view, name := ui.Account{}, r.Who().ID
-	var totp auth.Second
+	view, name := ui.Account{}, r.Principal().ID
+	var totp auth.TOTPSetup
 	if key := form.Get("key"); key == "" {
 		totp, err = h.auth.NewTOTP(name)
 	} else {
@@ -148,9 +149,9 @@ func (h handlers) setUpTOTP(r *api.Request) error {
 
 // disableTOTP removes the user's TOTP second factor, unless that would violate the second-factor policy.
 func (h handlers) disableTOTP(r *api.Request) error {
-	err := h.auth.CheckFactorRemoval(r.Who().ID, len(h.deps.Passkeys.List(r.Who().ID)))
+	err := h.auth.CheckFactorRemoval(r.Principal().ID, len(h.deps.Passkeys.List(r.Principal().ID)))
 	if err == nil {
-		err = h.auth.RemoveTOTP(r.Context(), r.Who().ID)
+		err = h.auth.RemoveTOTP(r.Context(), r.Principal().ID)
 	}
 	if err != nil {
 		view := ui.Account{}

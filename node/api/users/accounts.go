@@ -24,6 +24,7 @@ func CoreRoutes(a *auth.Auth) []api.Route {
 	return slices.Concat(s.accountRoutes(), s.userRoutes(), s.keyRoutes(), s.signInPages())
 }
 
+// accountRoutes returns the API routes for first-time setup, signing in and out, and the caller's own account.
 func (s *server) accountRoutes() []api.Route {
 	return []api.Route{
 		{Method: "POST", Path: api.Prefix + "/setup", Perm: auth.Public, Action: "user.setup", Handle: s.setup, Summary: "Create the first administrator", Body: SetupRequest{}, Answer: Identity{}, Status: fiber.StatusCreated},
@@ -35,6 +36,7 @@ func (s *server) accountRoutes() []api.Route {
 	}
 }
 
+// userRoutes returns the API routes with which administrators manage users.
 func (s *server) userRoutes() []api.Route {
 	const base = api.Prefix + "/users"
 	return []api.Route{
@@ -47,6 +49,7 @@ func (s *server) userRoutes() []api.Route {
 	}
 }
 
+// keyRoutes returns the API routes that list, create and delete API keys.
 func (s *server) keyRoutes() []api.Route {
 	const base = api.Prefix + "/api-keys"
 	return []api.Route{
@@ -58,55 +61,57 @@ func (s *server) keyRoutes() []api.Route {
 
 // The bodies of account, user and key routes.
 type (
-	// SetupRequest makes the first admin.
+	// SetupRequest is the request body that creates the first administrator. Token is the setup token that
+	// authorises the request.
 	SetupRequest struct {
 		Token    string `json:"token"`
 		Name     string `json:"name"`
 		Password string `json:"password"`
 	}
-	// LoginRequest signs in.
+	// LoginRequest is the request body for signing in with a password.
 	LoginRequest struct {
 		Name     string `json:"name"`
 		Password string `json:"password"`
-		Code     string `json:"code,omitempty"` // that the person's phone shows, if they have a second factor
+		Code     string `json:"code,omitempty"` // one-time code from an authenticator app, if the user has a second factor
 	}
-	// PasswordRequest changes the own password.
+	// PasswordRequest is the request body with which users change their own password.
 	PasswordRequest struct {
 		Old string `json:"old"`
 		New string `json:"new"`
 	}
-	// UserRequest adds a user.
+	// UserRequest is the request body that creates a user.
 	UserRequest struct {
 		Name     string    `json:"name"`
 		Password string    `json:"password,omitempty"`
 		Role     auth.Role `json:"role"`
 	}
-	// UserLink opens the page on which a user chooses a password.
+	// UserLink is a one-time link to the page on which a user chooses a password.
 	UserLink struct {
 		URL     string    `json:"url"`
 		Expires time.Time `json:"expires"`
 	}
-	// UserChange changes a user; what is left out stays.
+	// UserChange is the request body that changes a user's password or role. A nil field is left unchanged.
 	UserChange struct {
 		Password *string    `json:"password,omitempty"`
 		Role     *auth.Role `json:"role,omitempty"`
 	}
-	// KeyRequest makes an API key; without expires_at it never expires.
+	// KeyRequest is the request body that creates an API key. If ExpiresAt is nil, the key never expires.
 	KeyRequest struct {
 		Name      string       `json:"name"`
 		Role      auth.Role    `json:"role"`
 		ExpiresAt *time.Time   `json:"expires_at,omitempty"`
-		From      []string     `json:"from,omitempty"` // of a station: its addresses, from which mail needs no password
-		Sees      *sight.Sight `json:"sees,omitempty"` // which documents its holder sees; left out: all
+		From      []string     `json:"from,omitempty"` // for a scanning device: the network addresses from which it may send mail without a password
+		Sees      *sight.Sight `json:"sees,omitempty"` // access scope: which documents the key may see; nil means all
 	}
-	// NewKey is a new API key with its secret. A station also has what can be typed into a device.
+	// NewKey is the response that contains a newly created API key and its secret. Login and Password are set only
+	// for a scanning device, and are meant to be typed into that device.
 	NewKey struct {
 		Key      auth.Key `json:"key"`
 		Secret   string   `json:"secret"` // rk_<id>_<secret>
 		Login    string   `json:"login,omitempty"`
 		Password string   `json:"password,omitempty"`
 	}
-	// Identity is who is asking and what they may do.
+	// Identity is the JSON response that describes the authenticated caller and the caller's permissions.
 	Identity struct {
 		Kind        auth.Kind         `json:"kind"`
 		Name        string            `json:"name"`
@@ -116,15 +121,17 @@ type (
 	}
 )
 
-// identity renders who is asking.
+// identity responds with the caller's name, role and permissions as JSON.
 func (s *server) identity(c *api.Request) error {
-	id := Identity{Kind: c.Who().Kind, Name: c.Who().Name, Role: c.Who().Role, Permissions: c.Who().Role.Permissions()}
+	id := Identity{Kind: c.Principal().Kind, Name: c.Principal().Name, Role: c.Principal().Role, Permissions: c.Principal().Role.Permissions()}
 	if c.Session() != nil {
 		id.Expires = &c.Session().Expires
 	}
 	return c.JSON(id)
 }
 
+// setup creates the first administrator from the JSON body, signs that user in and responds with the user's
+// identity.
 func (s *server) setup(c *api.Request) error {
 	in := c.Input().(*SetupRequest)
 	sess, err := s.auth.Setup(c.Context(), in.Token, in.Name, in.Password)
@@ -135,13 +142,15 @@ func (s *server) setup(c *api.Request) error {
 	return s.identity(c)
 }
 
+// login signs a user in with the name, password and optional one-time code in the JSON body. It starts a session
+// and responds with the user's identity.
 func (s *server) login(c *api.Request) error {
 	in := c.Input().(*LoginRequest)
 	c.AuditSignInName(in.Name)
-	sess, err := s.auth.Login(c.Context(), in.Name, in.Password, c.From())
+	sess, err := s.auth.Login(c.Context(), in.Name, in.Password, c.ClientIP())
 	var half *auth.MFARequiredError
 	if errors.As(err, &half) && in.Code != "" {
-		sess, err = s.auth.ConfirmTOTP(c.Context(), half.Token, in.Code, c.From())
+		sess, err = s.auth.ConfirmTOTP(c.Context(), half.Token, in.Code, c.ClientIP())
 	}
 	if err != nil {
 		return err
@@ -150,19 +159,22 @@ func (s *server) login(c *api.Request) error {
 	return s.identity(c)
 }
 
+// logout ends the caller's session and makes the browser discard it.
 func (s *server) logout(c *api.Request) error {
 	c.SignOut()
 	return s.auth.Logout(c.Context(), c.Session().Token)
 }
 
+// me responds with the caller's name, role and permissions as JSON.
 func (s *server) me(c *api.Request) error { return s.identity(c) }
 
+// ownPassword changes the caller's own password, starts a new session and responds with the caller's identity.
 func (s *server) ownPassword(c *api.Request) error {
 	in := c.Input().(*PasswordRequest)
-	if err := s.auth.ChangePassword(c.Context(), c.Who().ID, in.Old, in.New, c.From()); err != nil {
+	if err := s.auth.ChangePassword(c.Context(), c.Principal().ID, in.Old, in.New, c.ClientIP()); err != nil {
 		return err
 	}
-	sess, err := s.auth.OpenSession(c.Context(), c.Who().ID)
+	sess, err := s.auth.OpenSession(c.Context(), c.Principal().ID)
 	if err != nil {
 		return err
 	}
@@ -170,11 +182,13 @@ func (s *server) ownPassword(c *api.Request) error {
 	return s.identity(c)
 }
 
+// closeAll ends all of the caller's sessions, on every device.
 func (s *server) closeAll(c *api.Request) error {
 	c.SignOut()
-	return s.auth.SignOutEverywhere(c.Context(), c.Who().ID)
+	return s.auth.SignOutEverywhere(c.Context(), c.Principal().ID)
 }
 
+// users responds with all user accounts as JSON.
 func (s *server) users(c *api.Request) error {
 	users, err := s.auth.ListUsers()
 	if err != nil {
@@ -183,6 +197,7 @@ func (s *server) users(c *api.Request) error {
 	return c.JSON(users)
 }
 
+// createUser creates a user from the JSON body and responds with the new user. The password is optional.
 func (s *server) createUser(c *api.Request) error {
 	in := c.Input().(*UserRequest)
 	add := func() (auth.User, error) { return s.auth.CreateUser(c.Context(), in.Name, in.Password, in.Role) }
@@ -196,6 +211,8 @@ func (s *server) createUser(c *api.Request) error {
 	return c.JSON(u)
 }
 
+// linkUser creates a one-time link with which the user named in the URL path chooses a password. It responds with
+// the link as JSON.
 func (s *server) linkUser(c *api.Request) error {
 	name, err := c.Param("user")
 	if err != nil {
@@ -208,6 +225,7 @@ func (s *server) linkUser(c *api.Request) error {
 	return c.JSON(UserLink{URL: c.Origin() + link.Path(), Expires: link.Expires})
 }
 
+// changeUser sets the role, the password or both of the user named in the URL path.
 func (s *server) changeUser(c *api.Request) error {
 	in := c.Input().(*UserChange)
 	name, err := c.Param("user")
@@ -228,6 +246,7 @@ func (s *server) changeUser(c *api.Request) error {
 	return nil
 }
 
+// deleteUser deletes the user named in the URL path.
 func (s *server) deleteUser(c *api.Request) error {
 	name, err := c.Param("user")
 	if err != nil {
@@ -236,6 +255,7 @@ func (s *server) deleteUser(c *api.Request) error {
 	return s.auth.DeleteUser(c.Context(), name)
 }
 
+// dropSecond removes all second authentication factors of the user named in the URL path.
 func (s *server) dropSecond(c *api.Request) error {
 	name, err := c.Param("user")
 	if err != nil {
@@ -244,6 +264,7 @@ func (s *server) dropSecond(c *api.Request) error {
 	return s.auth.ResetSecondFactors(c.Context(), name)
 }
 
+// keys responds with all API keys as JSON.
 func (s *server) keys(c *api.Request) error {
 	keys, err := s.auth.ListKeys()
 	if err != nil {
@@ -252,19 +273,21 @@ func (s *server) keys(c *api.Request) error {
 	return c.JSON(keys)
 }
 
+// createKey creates an API key from the JSON body and responds with the key and its secret. A key for a scanning
+// device also gets a login name and password.
 func (s *server) createKey(c *api.Request) error {
 	in := c.Input().(*KeyRequest)
 	var expires time.Time
 	if in.ExpiresAt != nil {
 		expires = *in.ExpiresAt
 	}
-	key, secret, err := s.auth.CreateKey(c.Context(), c.Who().String(), in.Name, in.Role, expires)
+	key, secret, err := s.auth.CreateKey(c.Context(), c.Principal().String(), in.Name, in.Role, expires)
 	if err != nil {
 		return err
 	}
 	if in.Sees != nil { // nobody has the secret yet
-		c.Detail(string(in.Role) + ": " + in.Sees.String())
-		err := c.Known(*in.Sees)
+		c.SetAuditDetail(string(in.Role) + ": " + in.Sees.String())
+		err := c.ValidateScope(*in.Sees)
 		if err == nil {
 			err = s.auth.SetKeyScope(c.Context(), key.ID, *in.Sees)
 		}
@@ -282,6 +305,7 @@ func (s *server) createKey(c *api.Request) error {
 	return c.JSON(out)
 }
 
+// deleteKey deletes the API key named in the URL path.
 func (s *server) deleteKey(c *api.Request) error {
 	return s.auth.DeleteKey(c.Context(), c.RawParam("key"))
 }

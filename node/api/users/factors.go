@@ -40,15 +40,15 @@ func (h handlers) secondFactorRoutes() []api.Route {
 			return r.SignIn(h.deps.Passkeys.FinishLogin(r.Context(), r.Origin(), in.Ticket, in.Answer))
 		}},
 		{Method: "GET", Path: own, Perm: auth.Account, Summary: "List your passkeys", Answer: []passkey.Shown{}, Handle: func(r *api.Request) error {
-			return r.JSON(h.deps.Passkeys.List(r.Who().ID))
+			return r.JSON(h.deps.Passkeys.List(r.Principal().ID))
 		}},
 		{Method: "GET", Path: own + "/new", Perm: auth.Account, Summary: "Begin registering a passkey", Answer: passkey.Offer{}, Handle: func(r *api.Request) error {
-			offer, err := h.deps.Passkeys.BeginRegistration(r.Context(), r.Who().ID, r.Origin())
+			offer, err := h.deps.Passkeys.BeginRegistration(r.Context(), r.Principal().ID, r.Origin())
 			return jsonOrError(r, offer, err)
 		}},
 		{Method: "POST", Path: own, Perm: auth.Account, Action: "user.passkey", Summary: "Finish registering a passkey", Body: PasskeyAnswer{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			in := r.Input().(*PasskeyAnswer)
-			return h.deps.Passkeys.FinishRegistration(r.Context(), r.Who().ID, r.Origin(), in.Ticket, in.Answer, in.Name)
+			return h.deps.Passkeys.FinishRegistration(r.Context(), r.Principal().ID, r.Origin(), in.Ticket, in.Answer, in.Name)
 		}},
 		{Method: "DELETE", Path: own + "/:key", Perm: auth.Account, Action: "user.passkey_off", Summary: "Delete a passkey", Status: http.StatusNoContent, Handle: h.removePasskey},
 		forms.Form{Path: "/account/passkeys/:key/remove", Perm: auth.Account, Action: "user.passkey_off", Summary: "Remove a passkey", Do: func(r *api.Request, _ url.Values) (string, error) {
@@ -73,7 +73,7 @@ func (h handlers) secondFactorRoutes() []api.Route {
 func (h handlers) setMFAPolicy(r *api.Request, policy auth.MFAPolicy) error {
 	err := h.auth.SetMFAPolicy(r.Context(), policy)
 	if err == nil {
-		r.Detail(cmp.Or(string(policy), "nobody"))
+		r.SetAuditDetail(cmp.Or(string(policy), "nobody"))
 	}
 	return err
 }
@@ -92,18 +92,18 @@ func (h handlers) removePasskey(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.deps.Passkeys.Remove(r.Context(), r.Who().ID, id)
+	return h.deps.Passkeys.Remove(r.Context(), r.Principal().ID, id)
 }
 
-// enrolTOTP verifies the first code of a second factor that the user had to set up in order to sign in, and signs
-// the user in.
+// enrolTOTP completes the sign-in of a user who was required to set up an authenticator app (TOTP) first. It
+// verifies the code in the form and signs the user in. After a wrong code, it shows the setup form again.
 func (h handlers) enrolTOTP(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
 		return err
 	}
 	next := api.Local(form.Get("next"))
-	signInErr := r.SignIn(h.auth.Enrol(r.Context(), form.Get("enrol"), form.Get("key"), form.Get("code"), r.From()))
+	signInErr := r.SignIn(h.auth.Enrol(r.Context(), form.Get("enrol"), form.Get("key"), form.Get("code"), r.ClientIP()))
 	switch {
 	case signInErr == nil:
 		return r.Redirect(next)

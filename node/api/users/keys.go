@@ -61,7 +61,8 @@ func (h handlers) renderKeysWithError(r *api.Request, form url.Values, errorMess
 	return h.renderKeys(r, view)
 }
 
-// createKey creates an API key from the form and renders the keys page with its secret, which is shown only once.
+// createKey creates an API key from the form and renders the keys page with the key's secret. The secret is shown
+// only once. The returned redirect URL is always empty, because the page has already been rendered.
 func (h handlers) createKey(r *api.Request, form url.Values) (string, error) {
 	n, err := strconv.Atoi(form.Get("days"))
 	if err != nil || !slices.Contains(keyLifetimeDays, n) {
@@ -71,7 +72,7 @@ func (h handlers) createKey(r *api.Request, form url.Values) (string, error) {
 	if n > 0 {
 		expires = time.Now().AddDate(0, 0, n)
 	}
-	key, secret, err := h.auth.CreateKey(r.Context(), r.Who().String(), form.Get("name"), auth.Role(form.Get("role")), expires)
+	key, secret, err := h.auth.CreateKey(r.Context(), r.Principal().String(), form.Get("name"), auth.Role(form.Get("role")), expires)
 	if err != nil {
 		return "", err
 	}

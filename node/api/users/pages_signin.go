@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
+// signInPages returns the routes of the HTML pages for first-time setup, signing in and signing out.
 func (s *server) signInPages() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/setup", Perm: auth.Public, Handle: s.setupPage, Page: true, Summary: "Show the form for the first administrator"},
@@ -21,10 +22,13 @@ func (s *server) signInPages() []api.Route {
 	}
 }
 
+// setupPage renders the form that creates the first administrator.
 func (s *server) setupPage(c *api.Request) error {
 	return c.Render(ui.PageSetup, ui.Setup{Token: c.Query("token"), Done: !s.auth.NeedsSetup()})
 }
 
+// setupForm creates the first administrator from the submitted form, signs that user in and redirects to the home
+// page. After invalid input, it shows the form again.
 func (s *server) setupForm(c *api.Request) error {
 	v, err := c.Form()
 	if err != nil {
@@ -38,7 +42,7 @@ func (s *server) setupForm(c *api.Request) error {
 	}
 	sess, err := s.auth.Setup(c.Context(), view.Token, view.Name, v.Get("password"))
 	if err != nil {
-		if view.Error, err = s.answerable(c, err); err != nil {
+		if view.Error, err = s.formError(c, err); err != nil {
 			return err
 		}
 		return c.Render(ui.PageSetup, view)
@@ -47,10 +51,13 @@ func (s *server) setupForm(c *api.Request) error {
 	return c.Redirect("/")
 }
 
+// loginPage renders the sign-in form.
 func (s *server) loginPage(c *api.Request) error {
 	return c.Render(ui.PageLogin, ui.Login{Next: api.Local(c.Query("next")), NeedsSetup: s.auth.NeedsSetup(), With: s.auth.Providers(), Passkeys: s.auth.AnyPasskey()})
 }
 
+// loginForm handles the submitted sign-in form. If the user must enter or set up a second factor, it renders that
+// step. On success, it starts a session and redirects.
 func (s *server) loginForm(c *api.Request) error {
 	v, err := c.Form()
 	if err != nil {
@@ -60,9 +67,9 @@ func (s *server) loginForm(c *api.Request) error {
 	c.AuditSignInName(view.Name)
 	var sess auth.Session
 	if view.Half = v.Get("half"); view.Half != "" {
-		sess, err = s.auth.ConfirmTOTP(c.Context(), view.Half, v.Get("code"), c.From())
+		sess, err = s.auth.ConfirmTOTP(c.Context(), view.Half, v.Get("code"), c.ClientIP())
 	} else {
-		sess, err = s.auth.Login(c.Context(), view.Name, v.Get("password"), c.From())
+		sess, err = s.auth.Login(c.Context(), view.Name, v.Get("password"), c.ClientIP())
 	}
 	var half *auth.MFARequiredError
 	if errors.As(err, &half) { // the password was right: the page asks for the code alone
@@ -80,7 +87,7 @@ func (s *server) loginForm(c *api.Request) error {
 		view.Half = "" // it took too long: from the beginning
 	}
 	if err != nil {
-		if view.Error, err = s.answerable(c, err); err != nil {
+		if view.Error, err = s.formError(c, err); err != nil {
 			return err
 		}
 		return c.Render(ui.PageLogin, view)
@@ -92,9 +99,10 @@ func (s *server) loginForm(c *api.Request) error {
 	return c.Redirect(view.Next)
 }
 
-// answerable gives the text of an error that a person can answer by typing
-// something else, and sets the status; other errors it gives back.
-func (s *server) answerable(c *api.Request, err error) (string, error) {
+// formError turns err into a message to show on the sign-in or setup form. For wrong credentials, invalid input or
+// too many attempts, it sets the response status and returns the translated message. For any other error, it
+// returns "" and err.
+func (s *server) formError(c *api.Request, err error) (string, error) {
 	var throttled *auth.Throttled
 	switch doc.CodeOf(err) {
 	case doc.Unauthorized, doc.Forbidden, doc.Invalid:
@@ -106,6 +114,7 @@ func (s *server) answerable(c *api.Request, err error) (string, error) {
 	return c.ShowError(err), nil
 }
 
+// logoutForm ends the caller's session and redirects to the sign-in page.
 func (s *server) logoutForm(c *api.Request) error {
 	if err := s.logout(c); err != nil {
 		return err

@@ -20,8 +20,8 @@ func (h handlers) scopeRoutes() []api.Route {
 	set := func(r *api.Request, param string, scope sight.Sight) error {
 		name, err := r.Param(param)
 		if scope = scope.Clean(); err == nil {
-			r.Detail(scope.String())
-			err = r.Known(scope)
+			r.SetAuditDetail(scope.String())
+			err = r.ValidateScope(scope)
 		}
 		switch {
 		case err != nil:
@@ -62,7 +62,8 @@ func (h handlers) scopeSize(scope *sight.Sight) int {
 	return len(scope.Types) + len(scope.Sources)
 }
 
-// lookUpScope returns the name and access scope of user id if param is "user", or else of API key id.
+// lookUpScope returns the name and the access scope of a user or an API key. The access scope limits which
+// documents can be seen. If param is "user", id is a user name. Otherwise id is the ID of an API key.
 func (h handlers) lookUpScope(param, id string) (name string, scope sight.Sight, err error) {
 	var stored *sight.Sight
 	if param == "user" {
@@ -91,9 +92,10 @@ func (h handlers) lookUpScope(param, id string) (name string, scope sight.Sight,
 	return name, scope, err
 }
 
-// renderScope renders the access scope form of the user or API key in the path parameter param. list is the URL to
-// return to. After a form error, form is the input and errorMessage is set.
-func (h handlers) renderScope(r *api.Request, param, list string, form url.Values, errorMessage string) error {
+// renderScope renders the form that sets which documents a user or an API key may see. param names the URL path
+// parameter that identifies the user or key. listURL is the page to return to. After a failed submission, form
+// holds the user's input and errorMessage the reason.
+func (h handlers) renderScope(r *api.Request, param, listURL string, form url.Values, errorMessage string) error {
 	id, err := r.Param(param)
 	if err != nil {
 		return err
@@ -105,7 +107,7 @@ func (h handlers) renderScope(r *api.Request, param, list string, form url.Value
 	if form != nil {
 		s = sight.Sight{Types: form["type"], Sources: form["source"]}
 	}
-	view := ui.Sees{Frame: r.Frame(menuSection), Name: name, Back: list, Action: list + "/" + url.PathEscape(id) + "/sees", Error: errorMessage, All: !s.Limited()}
+	view := ui.ScopeForm{Frame: r.Frame(menuSection), Name: name, Back: listURL, Action: listURL + "/" + url.PathEscape(id) + "/sees", Error: errorMessage, All: !s.IsRestricted()}
 	types, err := h.deps.Types(r.Context())
 	if err != nil {
 		return err
@@ -134,8 +136,8 @@ func (h handlers) renderScope(r *api.Request, param, list string, form url.Value
 	return r.Render(ui.PageSees, view)
 }
 
-// sourceOptions returns an option for every source of documents: the API keys and users that may submit, and the
-// connections.
+// sourceOptions returns the choices for restricting access by where a document came from. There is one choice for
+// each connection to another system, and for each API key and user that may upload documents.
 func (h handlers) sourceOptions() ([]ui.Option, error) {
 	keys, err := h.auth.ListKeys()
 	if err != nil {

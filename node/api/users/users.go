@@ -26,8 +26,8 @@ const menuSection = "people"
 type Site struct {
 	Auth  *auth.Auth
 	Types func(context.Context) ([]doc.Type, error)
-	// Sources returns the connections through which documents arrive, in the form in which records name the
-	// submitter: bucket:scans.
+	// Sources lists the connections through which documents arrive. Each is written as it appears in a document's
+	// record, such as "bucket:scans".
 	Sources  func() []string
 	Passkeys passkey.Keys
 }
@@ -63,10 +63,10 @@ func Routes(deps Site) []api.Route {
 }
 
 // usersPage renders the list of users.
-func (h handlers) usersPage(r *api.Request) error { return h.renderUsers(r, ui.People{}) }
+func (h handlers) usersPage(r *api.Request) error { return h.renderUsers(r, ui.UserList{}) }
 
 // renderUsers adds the users and the second-factor policy to view and renders the users page.
-func (h handlers) renderUsers(r *api.Request, view ui.People) error {
+func (h handlers) renderUsers(r *api.Request, view ui.UserList) error {
 	users, err := h.auth.ListUsers()
 	if err != nil {
 		return err
@@ -79,9 +79,9 @@ func (h handlers) renderUsers(r *api.Request, view ui.People) error {
 		view.Demands = append(view.Demands, ui.Option{Value: string(d), Selected: d == h.auth.MFAPolicy()})
 	}
 	for _, u := range users {
-		view.List = append(view.List, ui.Person{
+		view.List = append(view.List, ui.UserRow{
 			Name: u.Name, Role: string(u.Role), Roles: roleOptions(u.Role), Invited: u.Invited, AddedAt: u.CreatedAt, SeenAt: timeOrZero(u.SeenAt),
-			From: u.From, Second: h.auth.HasTOTP(u.Name) || h.auth.HasPasskey(u.Name), Sees: h.scopeSize(u.Sees), Self: r.Who().Kind == auth.ByPassword && r.Who().ID == u.Name,
+			From: u.From, Second: h.auth.HasTOTP(u.Name) || h.auth.HasPasskey(u.Name), Sees: h.scopeSize(u.Sees), Self: r.Principal().Kind == auth.ByPassword && r.Principal().ID == u.Name,
 		})
 	}
 	return r.Render(ui.PagePeople, view)
@@ -89,7 +89,7 @@ func (h handlers) renderUsers(r *api.Request, view ui.People) error {
 
 // renderUsersWithError renders the users page with the submitted input and errorMessage.
 func (h handlers) renderUsersWithError(r *api.Request, form url.Values, errorMessage string) error {
-	view := ui.People{Error: errorMessage}
+	view := ui.UserList{Error: errorMessage}
 	if form.Has("name") { // the form for a new user
 		view.Name, view.Roles = form.Get("name"), roleOptions(auth.Role(form.Get("role")))
 	}
@@ -113,7 +113,8 @@ func timeOrZero(t *time.Time) time.Time {
 	return *t
 }
 
-// addUser creates a user from the form and renders the one-time link with which they choose a password.
+// addUser creates a user from the form, and renders a one-time link with which the new user chooses a password.
+// The returned redirect URL is always empty.
 func (h handlers) addUser(r *api.Request, form url.Values) (string, error) {
 	u, err := h.auth.AddUser(r.Context(), form.Get("name"), auth.Role(form.Get("role")))
 	if err != nil {
@@ -122,17 +123,18 @@ func (h handlers) addUser(r *api.Request, form url.Values) (string, error) {
 	return h.renderNewLink(r, u.Name)
 }
 
-// renderNewLink creates a one-time link for the named user and renders the users page with it. The link is shown
-// only once.
+// renderNewLink creates a one-time password link for the user with the given name, and shows it on the users page.
+// The link is shown only once. The returned redirect URL is always empty.
 func (h handlers) renderNewLink(r *api.Request, name string) (string, error) {
 	link, err := h.auth.NewLink(r.Context(), name)
 	if err != nil {
 		return "", err
 	}
-	return "", h.renderUsers(r, ui.People{Link: &ui.PersonalLink{User: link.User, URL: r.Origin() + link.Path(), Expires: link.Expires}})
+	return "", h.renderUsers(r, ui.UserList{Link: &ui.PasswordLink{User: link.User, URL: r.Origin() + link.Path(), Expires: link.Expires}})
 }
 
-// createPasswordLink creates and shows a one-time password link for the user named in the path.
+// createPasswordLink creates and shows a one-time password link for the user named in the URL path. The returned
+// redirect URL is always empty.
 func (h handlers) createPasswordLink(r *api.Request, _ url.Values) (string, error) {
 	name, err := r.Param("user")
 	if err != nil {
@@ -150,8 +152,8 @@ func (h handlers) setRole(r *api.Request, form url.Values) (string, error) {
 	return "/people", h.auth.SetRole(r.Context(), name, auth.Role(form.Get("role")))
 }
 
-// resetSecondFactor removes the second factor of the user named in the path, for example after they lost their
-// phone.
+// resetSecondFactor removes the second factors of the user named in the URL path, for example after a lost phone.
+// It returns the URL to redirect to.
 func (h handlers) resetSecondFactor(r *api.Request, _ url.Values) (string, error) {
 	name, err := r.Param("user")
 	if err != nil {

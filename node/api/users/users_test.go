@@ -121,7 +121,7 @@ func TestVisibleDocuments(t *testing.T) {
 		t.Error(page)
 	}
 	s.ask("POST", "/people/carla/sees", "type=&source=folder%3A%2Fsrv%2Fin", http.StatusSeeOther)
-	if sees := s.auth.AccessScope(auth.Principal{Kind: auth.ByPassword, ID: "carla", Role: auth.Reviewer}); sees.Sees("contract", "") || !sees.Sees("", "folder:/srv/in") {
+	if sees := s.auth.AccessScope(auth.Principal{Kind: auth.ByPassword, ID: "carla", Role: auth.Reviewer}); sees.Allows("contract", "") || !sees.Allows("", "folder:/srv/in") {
 		t.Errorf("carla sees %+v", sees)
 	}
 	made := s.ask("POST", "/api/v1/api-keys", `{"name":"payroll","role":"reader","sees":{"types":["contract"]}}`, http.StatusCreated)
@@ -131,7 +131,7 @@ func TestVisibleDocuments(t *testing.T) {
 	}
 	s.ask("GET", "/keys/"+key.Key.ID+"/sees", "", http.StatusOK)
 	s.ask("PUT", "/api/v1/api-keys/"+key.Key.ID+"/sees", `{}`, http.StatusNoContent)
-	if s.auth.AccessScope(auth.Principal{Kind: auth.ByKey, ID: key.Key.ID, Role: auth.Reader}).Limited() {
+	if s.auth.AccessScope(auth.Principal{Kind: auth.ByKey, ID: key.Key.ID, Role: auth.Reader}).IsRestricted() {
 		t.Error("the key is still limited")
 	}
 	s.ask("POST", "/api/v1/api-keys", `{"name":"boss","role":"admin","sees":{"types":["contract"]}}`, http.StatusBadRequest)

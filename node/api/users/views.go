@@ -28,7 +28,7 @@ func (h handlers) saveView(r *api.Request) error {
 	}
 	asked.Del("cursor")
 	view := auth.View{Name: form.Get("name"), Query: asked.Encode()}
-	if err := h.auth.SaveView(r.Context(), r.Who().ID, view); err != nil {
+	if err := h.auth.SaveView(r.Context(), r.Principal().ID, view); err != nil {
 		return err
 	}
 	return r.Redirect("/documents?" + view.Query)
@@ -40,7 +40,7 @@ func (h handlers) deleteView(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := h.auth.DeleteView(r.Context(), r.Who().ID, form.Get("name")); err != nil {
+	if err := h.auth.DeleteView(r.Context(), r.Principal().ID, form.Get("name")); err != nil {
 		return err
 	}
 	return r.Redirect("/documents")

@@ -32,7 +32,7 @@ type Queue struct {
 func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)) []api.Route {
 	return []api.Route{
 		{Method: "POST", Path: "/api/v1/workers", Perm: auth.Members, Action: "key.create", Summary: "Invite remote workers", Body: Invitation{}, Answer: doc.JoinToken{}, Status: http.StatusCreated, Handle: func(r *api.Request) error {
-			t, err := pool.Invite(r.Context(), r.Input().(*Invitation).Name, r.Who().String())
+			t, err := pool.Invite(r.Context(), r.Input().(*Invitation).Name, r.Principal().String())
 			if err != nil {
 				return err
 			}
@@ -54,7 +54,7 @@ func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)
 			if err != nil {
 				return err
 			}
-			t, err := pool.Invite(r.Context(), form.Get("name"), r.Who().String())
+			t, err := pool.Invite(r.Context(), form.Get("name"), r.Principal().String())
 			if err != nil {
 				return err
 			}

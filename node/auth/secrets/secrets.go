@@ -51,8 +51,8 @@ const (
 	maxKeyResponse  = 1 << 12
 )
 
-// Box holds the encryption keys, and encrypts and decrypts settings with them. It is safe for concurrent use.
-type Box struct {
+// Keyring holds the encryption keys, and encrypts and decrypts settings with them. It is safe for concurrent use.
+type Keyring struct {
 	path   string
 	state  setting.Store
 	others Peers
@@ -68,8 +68,8 @@ type Box struct {
 
 // Open loads this node's keys from the data directory dir, and fetches missing keys from other nodes in the
 // background until Close is called.
-func Open(dir string, state setting.Store, peers Peers, log *slog.Logger) (*Box, error) {
-	b := &Box{
+func Open(dir string, state setting.Store, peers Peers, log *slog.Logger) (*Keyring, error) {
+	b := &Keyring{
 		path: filepath.Join(dir, keyFile), state: state, others: peers, log: log, tasks: background.New(),
 		keys: map[string][]byte{}, missing: map[string]bool{}, wake: make(chan struct{}, 1), watchers: map[chan struct{}]struct{}{},
 	}
@@ -85,7 +85,7 @@ func Open(dir string, state setting.Store, peers Peers, log *slog.Logger) (*Box,
 }
 
 // Close stops fetching keys from other nodes.
-func (b *Box) Close() { b.tasks.Stop() }
+func (b *Keyring) Close() { b.tasks.Stop() }
 
 // keyFingerprint returns a name that identifies a key without revealing it.
 func keyFingerprint(key []byte) string {
@@ -99,7 +99,7 @@ type Answer struct {
 }
 
 // Key returns the encryption key with the given fingerprint so that it can be sent to another node, or NotFound.
-func (b *Box) Key(name string) (Answer, error) {
+func (b *Keyring) Key(name string) (Answer, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	key, ok := b.keys[name]
@@ -110,7 +110,7 @@ func (b *Box) Key(name string) (Answer, error) {
 }
 
 // saveKey adds key to the keyring and writes the key file durably.
-func (b *Box) saveKey(key []byte) error {
+func (b *Keyring) saveKey(key []byte) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	keys := maps.Clone(b.keys)
@@ -130,7 +130,7 @@ func (b *Box) saveKey(key []byte) error {
 // fetchKey downloads an encryption key from another node and saves it, unless this node already has the key. name
 // is the key's fingerprint. It returns NotFound if no node has the key, and Unavailable if a node that might have
 // it is unreachable.
-func (b *Box) fetchKey(ctx context.Context, name string) error {
+func (b *Keyring) fetchKey(ctx context.Context, name string) error {
 	if _, err := b.Key(name); err == nil {
 		return nil
 	}
@@ -153,7 +153,7 @@ func (b *Box) fetchKey(ctx context.Context, name string) error {
 
 // currentKey returns the key with which new secrets are encrypted, and the key's fingerprint as name. It fetches
 // the key from another node if necessary. If no node has the key, it generates a new one.
-func (b *Box) currentKey(ctx context.Context) (name string, key []byte, err error) {
+func (b *Keyring) currentKey(ctx context.Context) (name string, key []byte, err error) {
 	for range 5 {
 		raw, version, ok := b.state.Get(keyEntryKind, currentKeyEntry)
 		if ok {
@@ -192,7 +192,7 @@ func newAEAD(key []byte) (cipher.AEAD, error) {
 
 // encrypt encrypts plain with the current key. aad is the additional authenticated data, which binds the value to
 // its settings entry.
-func (b *Box) encrypt(ctx context.Context, aad string, plain []byte) ([]byte, error) {
+func (b *Keyring) encrypt(ctx context.Context, aad string, plain []byte) ([]byte, error) {
 	name, key, err := b.currentKey(ctx)
 	if err != nil {
 		return nil, err
@@ -211,7 +211,7 @@ var errKeyMissing = errors.New("it is encrypted with a key that this node does n
 // it identifies the setting. An unencrypted value is returned unchanged. If this node lacks the key, decrypt
 // returns errKeyMissing at once. The key is then fetched in the background, and watchers are notified when it
 // arrives.
-func (b *Box) decrypt(aad string, value []byte) ([]byte, error) {
+func (b *Keyring) decrypt(aad string, value []byte) ([]byte, error) {
 	rest, encrypted := strings.CutPrefix(string(value), encryptedPrefix)
 	if !encrypted {
 		return value, nil
@@ -246,7 +246,7 @@ func (b *Box) decrypt(aad string, value []byte) ([]byte, error) {
 }
 
 // missingKeys returns the names of the keys that were needed but are not on this node.
-func (b *Box) missingKeys() []string {
+func (b *Keyring) missingKeys() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return slices.Sorted(maps.Keys(b.missing))

@@ -16,7 +16,7 @@ import (
 
 // box is one member; others are those it can ask.
 type box struct {
-	*Box
+	*Keyring
 	others map[string]*box
 	away   bool
 }
@@ -42,7 +42,7 @@ func member(t *testing.T, s setting.Store, dir string, others map[string]*box) *
 	t.Helper()
 	b := &box{others: others}
 	var err error
-	if b.Box, err = Open(dir, s, b, slog.New(slog.DiscardHandler)); err != nil {
+	if b.Keyring, err = Open(dir, s, b, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(b.Close)

@@ -13,7 +13,7 @@ const (
 )
 
 // fetchMissingKeys fetches missing keys from other nodes until ctx is done.
-func (b *Box) fetchMissingKeys(ctx context.Context) {
+func (b *Keyring) fetchMissingKeys(ctx context.Context) {
 	tick := time.NewTicker(fetchRetryInterval)
 	defer tick.Stop()
 	for {
@@ -55,7 +55,7 @@ func sleepContext(ctx context.Context, d time.Duration) bool {
 }
 
 // notifyWatchers signals every watcher that a key has arrived. It never blocks.
-func (b *Box) notifyWatchers() {
+func (b *Keyring) notifyWatchers() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for c := range b.watchers {
@@ -68,10 +68,10 @@ func (b *Box) notifyWatchers() {
 
 // Settings is a view of the shared settings for storing secrets. It encrypts values on write and decrypts them on
 // read.
-type Settings struct{ b *Box }
+type Settings struct{ b *Keyring }
 
 // Settings returns the encrypting view of the shared settings.
-func (b *Box) Settings() Settings { return Settings{b} }
+func (b *Keyring) Settings() Settings { return Settings{b} }
 
 // associatedData returns the additional authenticated data for encrypting the setting with the given kind and key.
 // It prevents an encrypted value from being decrypted as another setting.

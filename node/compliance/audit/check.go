@@ -49,12 +49,12 @@ func (j *Log) findLaterEntry(ctx context.Context, onDisk hashchain.Last) (*hashc
 
 // Check verifies the hash chains of the whole audit log and reports entries that are missing, modified or
 // inserted.
-func (j *Log) Check(ctx context.Context) (doc.JournalCheck, error) {
-	var out doc.JournalCheck
+func (j *Log) Check(ctx context.Context) (doc.AuditLogCheck, error) {
+	var out doc.AuditLogCheck
 	if err := j.chain.Flush(ctx); err != nil {
 		return out, err
 	}
-	published, err := ends.Of(j.cfg.State)
+	published, err := ends.Load(j.cfg.State)
 	if err != nil {
 		return out, err
 	}
@@ -88,7 +88,7 @@ type checker struct {
 	chainEnds map[string]hashchain.End
 	byNode    map[string]*chainVerifier
 	// out accumulates the result of the verification.
-	out *doc.JournalCheck
+	out *doc.AuditLogCheck
 }
 
 // chainVerifier verifies the hash chain of the audit log entries that one node wrote. Entries are read day by day,
@@ -171,12 +171,12 @@ func (c *checker) addEntry(e storedEntry, day time.Time) {
 // verifyPending verifies one node's queued audit entries in hash chain order, and adds them to the counts in out.
 // It stops at a gap in the entry numbers, because the missing entry may still be read. Entries stored on or before
 // the day cutoff do not wait, and are verified despite a gap. An entry that was read twice counts once.
-func (r *chainVerifier) verifyPending(cutoff time.Time, out *doc.JournalCheck) {
+func (r *chainVerifier) verifyPending(cutoff time.Time, out *doc.AuditLogCheck) {
 	slices.SortStableFunc(r.pending, func(a, b entrySummary) int {
 		return cmp.Or(cmp.Compare(a.Number, b.Number), cmp.Compare(a.digest, b.digest))
 	})
 	r.pending = slices.CompactFunc(r.pending, func(a, b entrySummary) bool { return a.Number == b.Number && a.digest == b.digest })
-	for len(r.pending) > 0 && (r.Expects(r.pending[0].Number) || !r.pending[0].day.After(cutoff)) {
+	for len(r.pending) > 0 && (r.IsNext(r.pending[0].Number) || !r.pending[0].day.After(cutoff)) {
 		r.AddDigest(r.pending[0].Link, r.pending[0].digest)
 		out.Entries++
 		out.Deeds += r.pending[0].events
@@ -190,7 +190,7 @@ func (c *checker) finish() {
 	c.out.Members = len(c.byNode)
 	for _, r := range c.byNode {
 		r.verifyPending(time.Now().AddDate(1, 0, 0), c.out)
-		r.End()
+		r.Finish()
 		c.out.Problems = append(c.out.Problems, r.Problems...)
 	}
 	slices.Sort(c.out.Problems)

@@ -86,11 +86,11 @@ func TestEveryChangeIsFound(t *testing.T) {
 		if i%10 == 9 { // what was begun the day before and ends now
 			at = at.Add(-20 * time.Hour)
 		}
-		if err := j.Write(t.Context(), doc.Deed{At: at, By: "user:anna", Name: "anna", Action: "document.review", Document: doc.ID(fmt.Sprint("d", i)), Status: 200}); err != nil {
+		if err := j.Write(t.Context(), doc.AuditEvent{At: at, By: "user:anna", Name: "anna", Action: "document.review", Document: doc.ID(fmt.Sprint("d", i)), Status: 200}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	look := func() doc.JournalCheck {
+	look := func() doc.AuditLogCheck {
 		t.Helper()
 		found, err := j.Check(t.Context())
 		if err != nil {
@@ -173,7 +173,7 @@ func TestNothingIsChangedWhileNobodyCanWrite(t *testing.T) {
 	store := &broken{objects: objects{}}
 	j := openIn(t, store, settingtest.New(), "n1")
 	write := func(id string) error {
-		return j.Write(t.Context(), doc.Deed{At: time.Now().UTC(), By: "user:anna", Name: "anna", Action: "type.put", About: id})
+		return j.Write(t.Context(), doc.AuditEvent{At: time.Now().UTC(), By: "user:anna", Name: "anna", Action: "type.put", About: id})
 	}
 	if err := write("a"); err != nil || j.Ready(t.Context()) != nil {
 		t.Fatal(err)
@@ -186,7 +186,7 @@ func TestNothingIsChangedWhileNobodyCanWrite(t *testing.T) {
 	if err := j.Ready(t.Context()); err != nil {
 		t.Error(err)
 	}
-	deeds, _, err := j.Read(t.Context(), doc.DeedQuery{Limit: 9})
+	deeds, _, err := j.Read(t.Context(), doc.AuditQuery{Limit: 9})
 	if err != nil || len(deeds) != 2 {
 		t.Errorf("%v, %v: what could not be written at first is missing", deeds, err)
 	}
@@ -218,7 +218,7 @@ func TestALostDiskGoesOn(t *testing.T) {
 	store, agreed := objects{}, settingtest.New()
 	for i := range 3 {
 		j := openIn(t, store, agreed, "n1") // each with a folder of its own
-		if err := j.Write(t.Context(), doc.Deed{At: time.Now().UTC(), By: "user:anna", Action: "type.put", About: fmt.Sprint(i)}); err != nil {
+		if err := j.Write(t.Context(), doc.AuditEvent{At: time.Now().UTC(), By: "user:anna", Action: "type.put", About: fmt.Sprint(i)}); err != nil {
 			t.Fatal(err)
 		}
 		if found, err := j.Check(t.Context()); err != nil || found.Deeds != i+1 || len(found.Problems) > 0 {
@@ -226,7 +226,7 @@ func TestALostDiskGoesOn(t *testing.T) {
 		}
 		j.Close()
 	}
-	end, err := ends.Of(agreed)
+	end, err := ends.Load(agreed)
 	if err != nil || end["n1"] == (hashchain.End{}) {
 		t.Errorf("%v, %v: the others do not know where it ends", end, err)
 	}

@@ -43,7 +43,7 @@ const (
 // Next returns the audit events written since the previous call, and the cursor from which to resume. Each change
 // is logged twice: before it is made, and afterwards with its outcome. If both events are new, only the second is
 // returned.
-func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
+func (f *Feed) Next(ctx context.Context) ([]doc.AuditEvent, Cursor, error) {
 	now := time.Now().UTC()
 	days, err := f.j.listDays(ctx)
 	if err != nil {
@@ -59,7 +59,7 @@ func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
 			return nil, f.cursor, err
 		}
 	}
-	var out []doc.Deed
+	var out []doc.AuditEvent
 	for node, entries := range f.pending {
 		slices.SortFunc(entries, func(a, b storedEntry) int { return cmp.Compare(a.Number, b.Number) })
 		for len(entries) > 0 {
@@ -76,7 +76,7 @@ func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
 	}
 	f.advanceWindow(now)
 	out = dropCompletedIntents(out)
-	slices.SortStableFunc(out, func(a, b doc.Deed) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(out, func(a, b doc.AuditEvent) int { return a.At.Compare(b.At) })
 	delivered := map[string]uint64{}
 	for node, n := range f.cursor.Told {
 		delivered[node] = n

@@ -14,7 +14,7 @@ import (
 // written.
 
 // isIntent reports whether an audit event only announces a change, rather than recording its outcome.
-func isIntent(event doc.Deed) bool { return event.Status == http.StatusProcessing }
+func isIntent(event doc.AuditEvent) bool { return event.Status == http.StatusProcessing }
 
 // changeKey identifies one change. It is the same in the audit event written before the change (the intent) and in
 // the one written afterwards (the outcome).
@@ -26,24 +26,24 @@ type changeKey struct {
 }
 
 // changeKeyOf returns the key that pairs the audit events written before and after one change.
-func changeKeyOf(event doc.Deed) changeKey {
+func changeKeyOf(event doc.AuditEvent) changeKey {
 	return changeKey{event.At.UnixNano(), event.From, event.Document}
 }
 
 // dropCompletedIntents removes each audit event that announces a change (an intent) if events also contains the
 // outcome of that change.
-func dropCompletedIntents(events []doc.Deed) []doc.Deed {
+func dropCompletedIntents(events []doc.AuditEvent) []doc.AuditEvent {
 	completed := map[changeKey]bool{}
 	for _, d := range events {
 		if !isIntent(d) {
 			completed[changeKeyOf(d)] = true
 		}
 	}
-	return slices.DeleteFunc(events, func(d doc.Deed) bool { return isIntent(d) && completed[changeKeyOf(d)] })
+	return slices.DeleteFunc(events, func(d doc.AuditEvent) bool { return isIntent(d) && completed[changeKeyOf(d)] })
 }
 
 // countOutcomes returns the number of audit events, not counting those that only announce a change (intents).
-func countOutcomes(events []doc.Deed) (n int) {
+func countOutcomes(events []doc.AuditEvent) (n int) {
 	for _, d := range events {
 		if !isIntent(d) {
 			n++

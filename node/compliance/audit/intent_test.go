@@ -13,19 +13,19 @@ func TestIntentAndOutcomeAreOneEvent(t *testing.T) {
 	t.Parallel()
 	j := open(t, objects{}, "n1")
 	feed, at := j.Follow(Cursor{}), time.Now().UTC()
-	event := func(id doc.ID, status int) doc.Deed {
-		return doc.Deed{At: at, By: "user:anna", Action: "document.erase", Document: id, Status: status}
+	event := func(id doc.ID, status int) doc.AuditEvent {
+		return doc.AuditEvent{At: at, By: "user:anna", Action: "document.erase", Document: id, Status: status}
 	}
-	want := []doc.Deed{event("done", http.StatusOK), event("refused", http.StatusConflict), event("interrupted", http.StatusProcessing)}
-	for _, d := range []doc.Deed{event("done", http.StatusProcessing), want[0], event("refused", http.StatusProcessing), want[1], want[2]} {
+	want := []doc.AuditEvent{event("done", http.StatusOK), event("refused", http.StatusConflict), event("interrupted", http.StatusProcessing)}
+	for _, d := range []doc.AuditEvent{event("done", http.StatusProcessing), want[0], event("refused", http.StatusProcessing), want[1], want[2]} {
 		if err := j.Write(t.Context(), d); err != nil {
 			t.Fatal(err)
 		}
 	}
-	matches := func(got []doc.Deed) bool { // events of one instant have no order
-		return len(got) == len(want) && !slices.ContainsFunc(want, func(d doc.Deed) bool { return !slices.Contains(got, d) })
+	matches := func(got []doc.AuditEvent) bool { // events of one instant have no order
+		return len(got) == len(want) && !slices.ContainsFunc(want, func(d doc.AuditEvent) bool { return !slices.Contains(got, d) })
 	}
-	read, _, err := j.Read(t.Context(), doc.DeedQuery{Limit: 10})
+	read, _, err := j.Read(t.Context(), doc.AuditQuery{Limit: 10})
 	if err != nil || !matches(read) {
 		t.Errorf("Read: %+v, %v", read, err)
 	}

@@ -40,7 +40,7 @@ var ends = hashchain.Ends{Kind: "audit"}
 type entry struct {
 	hashchain.Link
 	// Deeds holds the audit events.
-	Deeds []doc.Deed `json:"deeds"`
+	Deeds []doc.AuditEvent `json:"deeds"`
 }
 
 // Log is the audit log of all nodes. It is safe for concurrent use.
@@ -57,7 +57,7 @@ type Log struct {
 
 // batch is a group of audit events that are written together.
 type batch struct {
-	events []doc.Deed
+	events []doc.AuditEvent
 	done   chan struct{}
 	err    error
 }
@@ -116,7 +116,7 @@ func dayPrefix(day time.Time) string { return prefix + day.UTC().Format(time.Dat
 
 // Write stores an audit event and returns once it is durable. Events that arrive during a write are committed
 // together in the next batch.
-func (j *Log) Write(ctx context.Context, event doc.Deed) error {
+func (j *Log) Write(ctx context.Context, event doc.AuditEvent) error {
 	j.mu.Lock()
 	if j.next == nil {
 		j.next = &batch{done: make(chan struct{})}
@@ -160,7 +160,7 @@ func (j *Log) flushBatches() {
 }
 
 // appendEntry appends the events to this node's hash chain as one entry, stored in an object of its own.
-func (j *Log) appendEntry(ctx context.Context, events []doc.Deed) error {
+func (j *Log) appendEntry(ctx context.Context, events []doc.AuditEvent) error {
 	_, err := j.chain.Append(ctx, func(l hashchain.Link) (string, []byte, error) {
 		raw, err := json.Marshal(entry{l, events})
 		return j.objectKey(events[0].At, raw), raw, err

@@ -37,7 +37,7 @@ func TestJournal_KeepsWhatWasDone(t *testing.T) {
 	var writing sync.WaitGroup
 	for i := range 40 {
 		writing.Go(func() {
-			j, d := one, doc.Deed{At: yesterday.Add(time.Duration(i) * time.Second), Name: "anna", Action: "document.review", Document: doc.ID(fmt.Sprint("d", i))}
+			j, d := one, doc.AuditEvent{At: yesterday.Add(time.Duration(i) * time.Second), Name: "anna", Action: "document.review", Document: doc.ID(fmt.Sprint("d", i))}
 			if i%4 == 0 {
 				j, d.Name, d.Action = two, "ben", "key.create"
 			}
@@ -47,19 +47,19 @@ func TestJournal_KeepsWhatWasDone(t *testing.T) {
 		})
 	}
 	writing.Wait()
-	if err := one.Write(t.Context(), doc.Deed{At: time.Now().UTC(), Name: "anna", Action: "session.open"}); err != nil {
+	if err := one.Write(t.Context(), doc.AuditEvent{At: time.Now().UTC(), Name: "anna", Action: "session.open"}); err != nil {
 		t.Fatal(err)
 	}
 	look := func() {
 		t.Helper()
 		for _, x := range []struct {
-			q    doc.DeedQuery
+			q    doc.AuditQuery
 			want int
 			more bool
 		}{
-			{doc.DeedQuery{Limit: 100}, 41, false}, {doc.DeedQuery{Limit: 7}, 7, true}, {doc.DeedQuery{Limit: 100, Name: "ben"}, 10, false},
-			{doc.DeedQuery{Limit: 100, Action: "document"}, 30, false}, {doc.DeedQuery{Limit: 100, Action: "doc"}, 0, false}, {doc.DeedQuery{Limit: 100, Document: "d7"}, 1, false},
-			{doc.DeedQuery{Limit: 100, From: yesterday.Add(10 * time.Second), To: yesterday.Add(20 * time.Second)}, 10, false},
+			{doc.AuditQuery{Limit: 100}, 41, false}, {doc.AuditQuery{Limit: 7}, 7, true}, {doc.AuditQuery{Limit: 100, Name: "ben"}, 10, false},
+			{doc.AuditQuery{Limit: 100, Action: "document"}, 30, false}, {doc.AuditQuery{Limit: 100, Action: "doc"}, 0, false}, {doc.AuditQuery{Limit: 100, Document: "d7"}, 1, false},
+			{doc.AuditQuery{Limit: 100, From: yesterday.Add(10 * time.Second), To: yesterday.Add(20 * time.Second)}, 10, false},
 		} {
 			got, more, err := two.Read(t.Context(), x.q)
 			if err != nil || len(got) != x.want || more != x.more {

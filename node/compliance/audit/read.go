@@ -19,7 +19,7 @@ import (
 const maxObject = 256 << 20
 
 // Read returns up to q.Limit events that match q, newest first, and reports whether there are more.
-func (j *Log) Read(ctx context.Context, q doc.DeedQuery) (events []doc.Deed, more bool, err error) {
+func (j *Log) Read(ctx context.Context, q doc.AuditQuery) (events []doc.AuditEvent, more bool, err error) {
 	for d, err := range j.All(ctx, q) {
 		if err != nil {
 			return nil, false, err
@@ -34,11 +34,11 @@ func (j *Log) Read(ctx context.Context, q doc.DeedQuery) (events []doc.Deed, mor
 
 // All iterates over all events that match q, newest first, holding one day in memory at a time. The iteration ends
 // after an error.
-func (j *Log) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error] {
-	return func(yield func(doc.Deed, error) bool) {
+func (j *Log) All(ctx context.Context, q doc.AuditQuery) iter.Seq2[doc.AuditEvent, error] {
+	return func(yield func(doc.AuditEvent, error) bool) {
 		days, err := j.listDays(ctx)
 		if err != nil {
-			yield(doc.Deed{}, err)
+			yield(doc.AuditEvent{}, err)
 			return
 		}
 		for _, day := range slices.Backward(days) {
@@ -48,7 +48,7 @@ func (j *Log) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, erro
 			}
 			all, err := j.eventsOfDay(ctx, at)
 			if err != nil {
-				yield(doc.Deed{}, err)
+				yield(doc.AuditEvent{}, err)
 				return
 			}
 			for _, d := range slices.Backward(all) {
@@ -82,16 +82,16 @@ func (j *Log) listDays(ctx context.Context) ([]string, error) {
 
 // eventsOfDay returns the events of all nodes for one day, oldest first. An event that is stored twice because
 // compaction is incomplete is returned once.
-func (j *Log) eventsOfDay(ctx context.Context, day time.Time) ([]doc.Deed, error) {
+func (j *Log) eventsOfDay(ctx context.Context, day time.Time) ([]doc.AuditEvent, error) {
 	entries, err := j.entriesOfDay(ctx, day, "")
 	if err != nil {
 		return nil, err
 	}
-	var out []doc.Deed
+	var out []doc.AuditEvent
 	for _, l := range entries {
 		out = append(out, l.Deeds...)
 	}
-	slices.SortStableFunc(out, func(a, b doc.Deed) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.By, b.By)) })
+	slices.SortStableFunc(out, func(a, b doc.AuditEvent) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.By, b.By)) })
 	return slices.Compact(dropCompletedIntents(out)), nil
 }
 
@@ -140,7 +140,7 @@ func parseEntries(key string, raw []byte) ([]storedEntry, error) {
 		l := storedEntry{raw: bytes.TrimSuffix(text, []byte("\n")), key: key}
 		err := json.Unmarshal(l.raw, &l.entry)
 		if err == nil && l.Number == 0 {
-			l.Deeds = make([]doc.Deed, 1)
+			l.Deeds = make([]doc.AuditEvent, 1)
 			err = json.Unmarshal(l.raw, &l.Deeds[0])
 		}
 		if err != nil {

@@ -19,26 +19,26 @@ const noticePeriod = 30 * 24 * time.Hour
 // expiryCutoff returns the date that separates expired from retained documents under the retention rule r. At the
 // time now, the retention period has ended for every document that arrived before that date. The date is always 1
 // January.
-func expiryCutoff(r doc.KeepRule, now time.Time) time.Time {
+func expiryCutoff(r doc.RetentionRule, now time.Time) time.Time {
 	return time.Date(now.UTC().Year()-r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
 }
 
-// Outlook returns, for each retention rule, how many documents have expired, how many expire at the end of this
+// Forecast returns, for each retention rule, how many documents have expired, how many expire at the end of this
 // year, and when the next automatic erasure is due.
-func (k *Manager) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
+func (k *Manager) Forecast(ctx context.Context) ([]doc.RetentionForecast, error) {
 	return k.outlookAt(ctx, time.Now())
 }
 
 // outlookAt returns, for each retention rule and as of now, how many documents have expired, how many expire at
 // the end of the year, and when the next automatic erasure is due.
-func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
+func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.RetentionForecast, error) {
 	s, _, err := k.rules().Get()
 	if err != nil {
 		return nil, err
 	}
-	out := []doc.KeepOutlook{}
+	out := []doc.RetentionForecast{}
 	for _, r := range s.Rules {
-		o := doc.KeepOutlook{KeepRule: r, OverTo: expiryCutoff(r, now)}
+		o := doc.RetentionForecast{KeepRule: r, OverTo: expiryCutoff(r, now)}
 		if r.Years > 0 {
 			if o.Over, err = k.countDocuments(ctx, s.Keeping, r.Type, time.Time{}, o.OverTo); err != nil {
 				return nil, err
@@ -72,7 +72,7 @@ func nextErasure(since time.Time, due bool, now time.Time) time.Time {
 // countDocuments counts the documents that one retention rule covers and that arrived in [since, until). typ is
 // the rule's document type. If typ is defaultRuleType, it counts the documents of all types that have no rule of
 // their own in settings.
-func (k *Manager) countDocuments(ctx context.Context, settings doc.Keeping, typ string, since, until time.Time) (n int, err error) {
+func (k *Manager) countDocuments(ctx context.Context, settings doc.Retention, typ string, since, until time.Time) (n int, err error) {
 	matched := func(typ string, state doc.State) int {
 		list, listErr := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
 		err = cmp.Or(err, listErr)
@@ -115,7 +115,7 @@ const listPageSize = 200
 // eraseExpiredByRule erases the expired documents that the retention rule r covers. A document is erased only once
 // its retention period has been over for noticePeriod (30 days). settings holds all rules, to determine which rule
 // covers each document.
-func (k *Manager) eraseExpiredByRule(ctx context.Context, settings doc.Keeping, r doc.KeepRule, now time.Time) error {
+func (k *Manager) eraseExpiredByRule(ctx context.Context, settings doc.Retention, r doc.RetentionRule, now time.Time) error {
 	q := doc.Query{Until: expiryCutoff(r, now.Add(-noticePeriod)), Limit: listPageSize}
 	if r.Type != defaultRuleType {
 		q.Type = r.Type
@@ -151,7 +151,7 @@ func (k *Manager) eraseAndAudit(ctx context.Context, id doc.ID, now time.Time) e
 		}
 		return err
 	}
-	event := doc.Deed{At: now.UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing}
+	event := doc.AuditEvent{At: now.UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing}
 	if err := k.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
 		return err
 	}
@@ -164,7 +164,7 @@ func (k *Manager) eraseAndAudit(ctx context.Context, id doc.ID, now time.Time) e
 
 // ForEachErased calls fn with the tombstone of every document erased in [from, to). A zero to means no upper
 // limit.
-func (k *Manager) ForEachErased(ctx context.Context, from, to time.Time, fn func(doc.Erased) error) error {
+func (k *Manager) ForEachErased(ctx context.Context, from, to time.Time, fn func(doc.Tombstone) error) error {
 	q := doc.Query{State: doc.StateErased, Limit: listPageSize}
 	for {
 		list, err := k.cfg.Documents.List(ctx, q)
@@ -179,7 +179,7 @@ func (k *Manager) ForEachErased(ctx context.Context, from, to time.Time, fn func
 			if err != nil {
 				return err
 			}
-			if err := fn(doc.Erased{Document: r.ID, SHA256: r.SHA256, Size: r.Size, ReceivedAt: r.ReceivedAt, ErasedAt: r.UpdatedAt, By: r.By}); err != nil {
+			if err := fn(doc.Tombstone{Document: r.ID, SHA256: r.SHA256, Size: r.Size, ReceivedAt: r.ReceivedAt, ErasedAt: r.UpdatedAt, By: r.By}); err != nil {
 				return err
 			}
 		}

@@ -26,11 +26,11 @@ func MergeRules(present, backup []byte) ([]byte, error) {
 		types[r.Type] = true
 	}
 	merged := current
-	merged.Rules, merged.Two, merged.Since = []doc.KeepRule{}, current.Two || restored.Two, map[string]time.Time{}
+	merged.Rules, merged.Two, merged.Since = []doc.RetentionRule{}, current.Two || restored.Two, map[string]time.Time{}
 	for _, typ := range slices.Sorted(maps.Keys(types)) {
 		currentRule, _ := ruleForType(current.Keeping, typ)
 		restoredRule, _ := ruleForType(restored.Keeping, typ)
-		merged.Rules = append(merged.Rules, doc.KeepRule{Type: typ, Years: max(currentRule.Years, restoredRule.Years), Erase: currentRule.Erase})
+		merged.Rules = append(merged.Rules, doc.RetentionRule{Type: typ, Years: max(currentRule.Years, restoredRule.Years), Erase: currentRule.Erase})
 		if currentRule.Erase {
 			merged.Since[typ] = current.Since[currentRule.Type]
 		}
@@ -42,7 +42,7 @@ func MergeRules(present, backup []byte) ([]byte, error) {
 // current hold and backup is the hold from the backup, both as stored. The result keeps both reasons, so that the
 // user who releases the hold sees them.
 func MergeHolds(present, backup []byte) ([]byte, error) {
-	var current, restored doc.Hold
+	var current, restored doc.LegalHold
 	if damaged := json.Unmarshal(present, &current) != nil || json.Unmarshal(backup, &restored) != nil; damaged {
 		return present, nil // a damaged hold still applies
 	}

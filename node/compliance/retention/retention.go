@@ -46,7 +46,7 @@ type Config struct {
 	// OnDuty reports whether this node currently runs the leader tasks.
 	OnDuty func(context.Context) (leaderCtx context.Context, done func(), isLeader bool)
 	// Tell writes an audit event for an automatic erasure.
-	Tell   func(context.Context, doc.Deed) error
+	Tell   func(context.Context, doc.AuditEvent) error
 	Logger *slog.Logger
 }
 
@@ -73,7 +73,7 @@ func (k *Manager) Close() { k.group.Stop() }
 const defaultRuleType = "*"
 
 // Rules returns the retention settings.
-func (k *Manager) Rules() (doc.Keeping, error) {
+func (k *Manager) Rules() (doc.Retention, error) {
 	s, _, err := k.rules().Get()
 	return s.Keeping, err
 }
@@ -92,8 +92,8 @@ func (k *Manager) rules() setting.Setting[storedRules] {
 }
 
 // holds returns the legal holds, by document ID.
-func (k *Manager) holds() setting.Group[doc.Hold] {
-	return setting.NewGroup[doc.Hold](k.cfg.State, kindHold)
+func (k *Manager) holds() setting.Group[doc.LegalHold] {
+	return setting.NewGroup[doc.LegalHold](k.cfg.State, kindHold)
 }
 
 // erasureRequests returns the stored erasure requests that wait for a second user's approval, by document ID.
@@ -111,13 +111,13 @@ const (
 const maxRetentionYears = 100
 
 // Set validates and stores the retention settings. Errors: Invalid, Conflict (concurrent change), Unavailable.
-func (k *Manager) Set(ctx context.Context, s doc.Keeping) error {
+func (k *Manager) Set(ctx context.Context, s doc.Retention) error {
 	return k.setRulesAt(ctx, s, time.Now())
 }
 
 // setRulesAt validates and stores the retention settings s, taking now as the current time. If a rule now erases
 // more documents automatically than before, its 30-day notice period starts again.
-func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) error {
+func (k *Manager) setRulesAt(ctx context.Context, s doc.Retention, now time.Time) error {
 	seen := map[string]bool{}
 	for _, r := range s.Rules {
 		if r.Type == "" || seen[r.Type] {
@@ -128,13 +128,13 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) 
 		}
 		seen[r.Type] = true
 	}
-	slices.SortFunc(s.Rules, func(a, b doc.KeepRule) int { return strings.Compare(a.Type, b.Type) })
+	slices.SortFunc(s.Rules, func(a, b doc.RetentionRule) int { return strings.Compare(a.Type, b.Type) })
 	old, version, err := k.rules().Get()
 	if err != nil {
 		return err
 	}
 	next := storedRules{Keeping: s, Since: map[string]time.Time{}}
-	dropped := slices.ContainsFunc(old.Rules, func(r doc.KeepRule) bool { return !seen[r.Type] }) // its documents now fall under the default rule
+	dropped := slices.ContainsFunc(old.Rules, func(r doc.RetentionRule) bool { return !seen[r.Type] }) // its documents now fall under the default rule
 	for _, r := range s.Rules {
 		if !r.Erase {
 			continue
@@ -150,16 +150,16 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) 
 //go:embed countries.json
 var countries []byte
 
-// Countries returns the statutory retention rules of each country.
-func Countries() (map[string][]doc.KeepRule, error) {
+// StatutoryRules returns the statutory retention rules of each country.
+func StatutoryRules() (map[string][]doc.RetentionRule, error) {
 	var years map[string]map[string]int
 	if err := json.Unmarshal(countries, &years); err != nil {
 		return nil, fmt.Errorf("read statutory retention periods: %w", err)
 	}
-	out := map[string][]doc.KeepRule{}
+	out := map[string][]doc.RetentionRule{}
 	for country, types := range years {
 		for _, t := range slices.Sorted(maps.Keys(types)) {
-			out[country] = append(out[country], doc.KeepRule{Type: t, Years: types[t]})
+			out[country] = append(out[country], doc.RetentionRule{Type: t, Years: types[t]})
 		}
 	}
 	return out, nil
@@ -167,18 +167,18 @@ func Countries() (map[string][]doc.KeepRule, error) {
 
 // ruleForType returns the retention rule for the document type typ, or else the default rule. It returns false if
 // neither exists.
-func ruleForType(s doc.Keeping, typ string) (doc.KeepRule, bool) {
+func ruleForType(s doc.Retention, typ string) (doc.RetentionRule, bool) {
 	for _, t := range []string{typ, defaultRuleType} {
-		if i := slices.IndexFunc(s.Rules, func(r doc.KeepRule) bool { return r.Type == t }); i >= 0 {
+		if i := slices.IndexFunc(s.Rules, func(r doc.RetentionRule) bool { return r.Type == t }); i >= 0 {
 			return s.Rules[i], true
 		}
 	}
-	return doc.KeepRule{}, false
+	return doc.RetentionRule{}, false
 }
 
 // retentionEnd returns the first date on which a document that arrived at the given time may be erased under r.
 // The period starts at the end of the year of arrival.
-func retentionEnd(r doc.KeepRule, at time.Time) time.Time {
+func retentionEnd(r doc.RetentionRule, at time.Time) time.Time {
 	return time.Date(at.UTC().Year()+1+r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
 }
 
@@ -230,7 +230,7 @@ func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by strin
 
 // retainedUntil returns the last day (YYYY-MM-DD) on which document r must be kept, under the retention rule for
 // its document type. retained is true if the retention period is still running at the time now.
-func retainedUntil(settings doc.Keeping, r doc.Record, now time.Time) (lastDay string, retained bool) {
+func retainedUntil(settings doc.Retention, r doc.Record, now time.Time) (lastDay string, retained bool) {
 	rule, _ := ruleForType(settings, r.Kind())
 	end := retentionEnd(rule, r.ReceivedAt)
 	return end.AddDate(0, 0, -1).Format(time.DateOnly), rule.Years > 0 && now.Before(end)
@@ -241,7 +241,7 @@ func retainedUntil(settings doc.Keeping, r doc.Record, now time.Time) (lastDay s
 // a type, it returns a Conflict, because other systems may have booked the document. If the document had the type
 // only before completion, the type may have been misread. Erasure is then allowed with two-person approval, and
 // needsTwoPeople is true.
-func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Keeping, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
+func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Retention, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
 	if len(settings.Rules) == 0 {
 		return false, nil
 	}
@@ -294,23 +294,23 @@ func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by strin
 }
 
 // PendingErasures returns the erasure requests that await a second approval, newest first.
-func (k *Manager) PendingErasures(ctx context.Context) []doc.Erasing {
-	out := []doc.Erasing{}
+func (k *Manager) PendingErasures(ctx context.Context) []doc.ErasureRequest {
+	out := []doc.ErasureRequest{}
 	for _, e := range k.erasureRequests().List("") {
 		first := e.Value
 		if e.Err != nil || time.Since(first.At) >= erasureRequestTTL {
 			continue
 		}
 		if r, err := k.cfg.Documents.Get(ctx, doc.ID(e.Key)); err == nil && r.State != doc.StateErased {
-			out = append(out, doc.Erasing{Document: r.ID, Name: r.Name, By: first.By, At: first.At})
+			out = append(out, doc.ErasureRequest{Document: r.ID, Name: r.Name, By: first.By, At: first.At})
 		}
 	}
-	slices.SortFunc(out, func(a, b doc.Erasing) int { return b.At.Compare(a.At) })
+	slices.SortFunc(out, func(a, b doc.ErasureRequest) int { return b.At.Compare(a.At) })
 	return out
 }
 
 // loadHold returns the legal hold on a document, if there is one.
-func (k *Manager) loadHold(id doc.ID) (h doc.Hold, ok bool) {
+func (k *Manager) loadHold(id doc.ID) (h doc.LegalHold, ok bool) {
 	h, version, err := k.holds().At(string(id)).Get()
 	if err != nil {
 		h.Reason = "?" // an unreadable hold still applies
@@ -334,7 +334,7 @@ func (k *Manager) Hold(ctx context.Context, id doc.ID, reason, by string) error 
 	h, held := k.loadHold(id)
 	switch {
 	case !held:
-		h = doc.Hold{Document: id, Reason: reason, By: by, At: time.Now().UTC()}
+		h = doc.LegalHold{Document: id, Reason: reason, By: by, At: time.Now().UTC()}
 	case !strings.Contains("; "+h.Reason+"; ", "; "+reason+"; "): // whoever releases the hold must see all reasons
 		if h.Reason += "; " + reason; utf8.RuneCountInString(h.Reason) > maxHoldReasons {
 			return doc.Errorf(doc.Invalid, "the document stays on hold, but the reason was not added: its reasons would exceed %d characters", maxHoldReasons)
@@ -352,10 +352,10 @@ func (k *Manager) Release(ctx context.Context, id doc.ID) error {
 }
 
 // Holds returns the legal holds on the documents in the caller's access scope, newest first.
-func (k *Manager) Holds(ctx context.Context) []doc.Hold {
-	out := []doc.Hold{}
+func (k *Manager) Holds(ctx context.Context) []doc.LegalHold {
+	out := []doc.LegalHold{}
 	for _, id := range k.holds().Keys("") {
-		if sight.Of(ctx).Limited() {
+		if sight.FromContext(ctx).IsRestricted() {
 			if _, err := k.cfg.Documents.Get(ctx, doc.ID(id)); err != nil {
 				continue
 			}
@@ -364,6 +364,6 @@ func (k *Manager) Holds(ctx context.Context) []doc.Hold {
 		h.Document = doc.ID(id)
 		out = append(out, h)
 	}
-	slices.SortFunc(out, func(a, b doc.Hold) int { return b.At.Compare(a.At) })
+	slices.SortFunc(out, func(a, b doc.LegalHold) int { return b.At.Compare(a.At) })
 	return out
 }

@@ -51,7 +51,7 @@ func (d documents) Erase(_ context.Context, id doc.ID, by string) (doc.Record, e
 	return r, nil
 }
 
-func site(t *testing.T) (*Manager, documents, *[]doc.Deed) {
+func site(t *testing.T) (*Manager, documents, *[]doc.AuditEvent) {
 	t.Helper()
 	papers := documents{}
 	for id, x := range map[doc.ID]struct {
@@ -60,11 +60,11 @@ func site(t *testing.T) (*Manager, documents, *[]doc.Deed) {
 	}{"new": {"invoice", 2026}, "old": {"invoice", 2017}, "due": {"invoice", 2018}, "passport": {"identity", 2010}, "held": {"invoice", 2010}} {
 		papers[id] = doc.Record{Arrival: doc.Arrival{ID: id, Type: x.typ, ReceivedAt: time.Date(x.year, 6, 1, 0, 0, 0, 0, time.UTC)}, State: doc.StateDone}
 	}
-	var told []doc.Deed
+	var told []doc.AuditEvent
 	k := Open(Config{
 		State: settingtest.New(), Documents: papers, Logger: slog.New(slog.DiscardHandler),
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
-		Tell: func(_ context.Context, d doc.Deed) error {
+		Tell: func(_ context.Context, d doc.AuditEvent) error {
 			if d.Status != http.StatusProcessing {
 				told = append(told, d)
 			} else if papers[d.Document].State == doc.StateErased {
@@ -84,7 +84,7 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 	if err := k.authoriseErasureAt(t.Context(), papers["new"], "user:anna", now); err != nil {
 		t.Errorf("without a rule: %v", err)
 	}
-	if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{{Type: "invoice", Years: 8}}}); err != nil {
+	if err := k.Set(t.Context(), doc.Retention{Rules: []doc.RetentionRule{{Type: "invoice", Years: 8}}}); err != nil {
 		t.Fatal(err)
 	}
 	if err := k.Hold(t.Context(), "held", "lawsuit 7/26", "user:anna"); err != nil {
@@ -99,8 +99,8 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 	if err := k.Release(t.Context(), "held"); err != nil || k.authoriseErasureAt(t.Context(), papers["held"], "user:anna", now) != nil {
 		t.Errorf("released, it may go: %v", err)
 	}
-	for _, bad := range []doc.KeepRule{{Type: "", Years: 3}, {Type: "x", Years: -1}, {Type: "x", Years: 1000}, {Type: "x", Erase: true}} {
-		if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{bad}}); doc.CodeOf(err) != doc.Invalid {
+	for _, bad := range []doc.RetentionRule{{Type: "", Years: 3}, {Type: "x", Years: -1}, {Type: "x", Years: 1000}, {Type: "x", Erase: true}} {
+		if err := k.Set(t.Context(), doc.Retention{Rules: []doc.RetentionRule{bad}}); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("%+v: %v", bad, err)
 		}
 	}
@@ -109,7 +109,7 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 func TestTwoPeopleErase(t *testing.T) {
 	t.Parallel()
 	k, papers, _ := site(t)
-	if err := k.Set(t.Context(), doc.Keeping{Two: true}); err != nil {
+	if err := k.Set(t.Context(), doc.Retention{Two: true}); err != nil {
 		t.Fatal(err)
 	}
 	for i, x := range []struct {
@@ -128,7 +128,7 @@ func TestTwoPeopleErase(t *testing.T) {
 func TestWhatIsOverGoesByItself(t *testing.T) {
 	t.Parallel()
 	k, papers, told := site(t)
-	if err := k.setRulesAt(t.Context(), doc.Keeping{Two: true, Rules: []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}, {Type: "*", Years: 20, Erase: true}}}, day(2026, 11, 1)); err != nil {
+	if err := k.setRulesAt(t.Context(), doc.Retention{Two: true, Rules: []doc.RetentionRule{{Type: "invoice", Years: 8, Erase: true}, {Type: "*", Years: 20, Erase: true}}}, day(2026, 11, 1)); err != nil {
 		t.Fatal(err)
 	}
 	if err := k.Hold(t.Context(), "held", "lawsuit", "user:anna"); err != nil {
@@ -159,8 +159,8 @@ func TestWhatIsOverGoesByItself(t *testing.T) {
 	if len(*told) != 2 || (*told)[0].Action != "document.erase" || (*told)[0].By != "keeping" {
 		t.Errorf("%+v", *told)
 	}
-	var proof []doc.Erased
-	if err := k.ForEachErased(t.Context(), time.Time{}, time.Time{}, func(e doc.Erased) error { proof = append(proof, e); return nil }); err != nil || len(proof) != 2 {
+	var proof []doc.Tombstone
+	if err := k.ForEachErased(t.Context(), time.Time{}, time.Time{}, func(e doc.Tombstone) error { proof = append(proof, e); return nil }); err != nil || len(proof) != 2 {
 		t.Errorf("%+v, %v", proof, err)
 	}
 }
@@ -173,7 +173,7 @@ func TestAnotherTypeEndsNoTime(t *testing.T) {
 	t.Parallel()
 	k, papers, _ := site(t)
 	now := day(2026, 12, 21)
-	if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{{Type: "invoice", Years: 8}}}); err != nil {
+	if err := k.Set(t.Context(), doc.Retention{Rules: []doc.RetentionRule{{Type: "invoice", Years: 8}}}); err != nil {
 		t.Fatal(err)
 	}
 	was, letter := papers["new"], papers["new"]
@@ -197,23 +197,23 @@ func TestAnotherTypeEndsNoTime(t *testing.T) {
 // A rule that is new, or shorter, erases nothing that could not be seen for a month: 1 for 10 is a slip of the finger.
 func TestWhatIsLongOverIsShownFirst(t *testing.T) {
 	t.Parallel()
-	invoices, others := doc.KeepRule{Type: "invoice", Years: 30, Erase: true}, doc.KeepRule{Type: "*", Years: 8, Erase: true}
+	invoices, others := doc.RetentionRule{Type: "invoice", Years: 30, Erase: true}, doc.RetentionRule{Type: "*", Years: 8, Erase: true}
 	for name, x := range map[string]struct {
-		before, now []doc.KeepRule
+		before, now []doc.RetentionRule
 		over, next  int
 	}{
-		"new":               {nil, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
-		"begins to erase":   {[]doc.KeepRule{{Type: "invoice", Years: 8}}, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
-		"shorter":           {[]doc.KeepRule{invoices}, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
-		"one of the others": {[]doc.KeepRule{others, invoices}, []doc.KeepRule{others}, 3, 1},
-		"only the others":   {nil, []doc.KeepRule{others, invoices}, 1, 0},
+		"new":               {nil, []doc.RetentionRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"begins to erase":   {[]doc.RetentionRule{{Type: "invoice", Years: 8}}, []doc.RetentionRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"shorter":           {[]doc.RetentionRule{invoices}, []doc.RetentionRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"one of the others": {[]doc.RetentionRule{others, invoices}, []doc.RetentionRule{others}, 3, 1},
+		"only the others":   {nil, []doc.RetentionRule{others, invoices}, 1, 0},
 	} {
 		k, _, told := site(t)
 		for _, s := range []struct {
-			rules []doc.KeepRule
+			rules []doc.RetentionRule
 			at    time.Time
 		}{{x.before, day(2020, 1, 1)}, {x.now, day(2026, 6, 1)}, {x.now, day(2026, 6, 20)}} { // the same again moves nothing
-			if err := k.setRulesAt(t.Context(), doc.Keeping{Rules: s.rules}, s.at); err != nil {
+			if err := k.setRulesAt(t.Context(), doc.Retention{Rules: s.rules}, s.at); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -246,9 +246,9 @@ func TestASecondHoldKeepsTheFirst(t *testing.T) {
 
 func TestCountries(t *testing.T) {
 	t.Parallel()
-	all, err := Countries()
+	all, err := StatutoryRules()
 	for country, years := range map[string]int{"DE": 8, "FR": 10} {
-		if want := []doc.KeepRule{{Type: "invoice", Years: years}}; err != nil || !slices.Equal(all[country], want) {
+		if want := []doc.RetentionRule{{Type: "invoice", Years: years}}; err != nil || !slices.Equal(all[country], want) {
 			t.Errorf("%s: %v, %v", country, all[country], err)
 		}
 	}

@@ -62,9 +62,9 @@ type Recipients struct {
 	Trust string `json:"trust,omitempty"`
 }
 
-// At returns the display address of the alert channel: its mail recipients, or else the server's scheme and host.
+// DisplayAddress returns the display address of the alert channel: its mail recipients, or else the server's scheme and host.
 // It omits the path of a chat webhook URL, which is a secret.
-func (a Recipients) At() string {
+func (a Recipients) DisplayAddress() string {
 	u, err := url.Parse(a.Address)
 	if err != nil {
 		return ""

@@ -105,7 +105,7 @@ func TestAlarm_Check(t *testing.T) {
 			t.Errorf("%+v: %v", c.a, err)
 		}
 	}
-	if at := (Recipients{Address: "https://chat.example/hooks/secret"}).At(); strings.Contains(at, "secret") {
+	if at := (Recipients{Address: "https://chat.example/hooks/secret"}).DisplayAddress(); strings.Contains(at, "secret") {
 		t.Errorf("shown: %s", at)
 	}
 }

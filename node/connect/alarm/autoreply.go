@@ -44,7 +44,7 @@ func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, state 
 			state.replyHistory = replyHistory{}
 			t.SaveState(ctx, *state)
 		}
-		background.Pause(ctx, pollInterval)
+		background.Sleep(ctx, pollInterval)
 		return nil
 	}
 	if state.Since.IsZero() { // mail from before replies were enabled gets none
@@ -58,7 +58,7 @@ func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, state 
 		case connect.IsLogReset(err):
 			return err
 		case err != nil: // alerts must keep working without the document log
-			background.Pause(ctx, left)
+			background.Sleep(ctx, left)
 			return nil
 		case !ok:
 			continue
@@ -66,7 +66,7 @@ func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, state 
 		err = a.replyIfUnreadable(ctx, t, state, rev.Record)
 		if doc.CodeOf(err) == doc.Unavailable { // a node problem, which the alerts must go on to report
 			t.Rewind()
-			background.Pause(ctx, time.Until(until))
+			background.Sleep(ctx, time.Until(until))
 			return nil
 		}
 		if err != nil {

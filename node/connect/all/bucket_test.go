@@ -24,7 +24,7 @@ import (
 func TestBucket_RoutesOnSeveralNodes(t *testing.T) {
 	srv := buckettest.NewServer(t)
 	s := nodetest.Start(t, 3)
-	set := srv.Bucket("inbox", "scans/", minio.MakeBucketOptions{})
+	set := srv.MakeBucketWithOptions("inbox", "scans/", minio.MakeBucketOptions{})
 	put := func(n int) {
 		t.Helper()
 		srv.Put("inbox", fmt.Sprintf("scans/%d.xml", n), string(nodetest.Invoice(fmt.Sprint("B-", n))))

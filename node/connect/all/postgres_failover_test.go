@@ -17,8 +17,8 @@ import (
 // another goes on, and erasing reaches the copy.
 func TestPostgres_GoesOnWithAnotherMember(t *testing.T) {
 	srv := newPostgres(t)
-	name := srv.Database(t)
-	dsn, ask := srv.DSN(name), func(sql string) string { return srv.Ask(t, name, sql) }
+	name := srv.CreateDatabase(t)
+	dsn, ask := srv.DSN(name), func(sql string) string { return srv.Query(t, name, sql) }
 	s := nodetest.Start(t, 3)
 	submit := func(m *nodetest.Member, n int) doc.ID {
 		t.Helper()
@@ -54,7 +54,7 @@ func TestPostgres_GoesOnWithAnotherMember(t *testing.T) {
 		return err == nil
 	})
 	s.Until("the erased one is gone", there(1))
-	s.Until("it is switched off", func(ctx context.Context) bool { return s.Members[2].PostgresOff(ctx) == nil })
+	s.Until("it is switched off", func(ctx context.Context) bool { return s.Members[2].DisablePostgres(ctx) == nil })
 	s.Until("it is off on the other member, too", func(ctx context.Context) bool {
 		p, err := s.Members[1].Postgres(ctx)
 		return err == nil && !p.On
@@ -71,7 +71,7 @@ func TestPostgres_FollowsAPromotedStandby(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { removePostgres(t, second) })
-	m, name := s.Members[0], first.Database(t)
+	m, name := s.Members[0], first.CreateDatabase(t)
 	dsn := fmt.Sprintf("host=%s,%s user=postgres dbname=%s target_session_attrs=read-write", first.Dir, second.Dir, name)
 	if _, err := m.SetPostgres(t.Context(), doc.PostgresSetting{DSN: dsn}); err != nil {
 		t.Fatal(err)
@@ -98,9 +98,9 @@ func TestPostgres_FollowsAPromotedStandby(t *testing.T) {
 	s.Until("the first has all", all(first))
 
 	submit(10)
-	first.Do(t, "postgres", "ALTER SYSTEM SET default_transaction_read_only = on")
-	first.Do(t, "postgres", "SELECT pg_reload_conf()")
-	second.Do(t, "postgres", "SELECT pg_promote()")
+	first.Exec(t, "postgres", "ALTER SYSTEM SET default_transaction_read_only = on")
+	first.Exec(t, "postgres", "SELECT pg_reload_conf()")
+	second.Exec(t, "postgres", "SELECT pg_promote()")
 	submit(10)
 	s.Until("the second has all, while the first lives on", all(second))
 
@@ -117,10 +117,10 @@ func TestPostgres_FollowsAPromotedStandby(t *testing.T) {
 	if err := second.Shutdown(); err != nil {
 		t.Fatal(err)
 	}
-	third.Do(t, "postgres", "SELECT pg_promote()")
+	third.Exec(t, "postgres", "SELECT pg_promote()")
 	submit(10)
 	s.Until("the third has all, after the second died", all(third))
-	if r, err := m.Reconcile(t.Context(), doc.ReconcileSetting{Check: true}, func(doc.Reconciled) {}); err != nil || r.Different != 0 || r.Documents != sent {
+	if r, err := m.Reconcile(t.Context(), doc.ReconcileSetting{Check: true}, func(doc.ReconcileResult) {}); err != nil || r.Different != 0 || r.Documents != sent {
 		t.Errorf("afterwards %+v, %v", r, err)
 	}
 }

@@ -40,7 +40,7 @@ func TestFaults_LeaveNoDifference(t *testing.T) {
 	}
 	f := faults{documents: n / 10, rounds: n / 5000, cuts: n / 1000} // the log takes some hundred a second
 	srv := newPostgres(t, "shared_buffers=64MB")
-	name := srv.Database(t)
+	name := srv.CreateDatabase(t)
 	perDocument := 2000.0 // bytes, about
 	line := postgrestest.NewCutter(t, srv, 3000, 2*perDocument*float64(f.documents)/float64(f.cuts))
 	p := newProcess(t)
@@ -209,7 +209,7 @@ func (p *process) until(what string, ok func() bool) {
 	ctx, cancel := context.WithTimeout(p.t.Context(), 5*time.Minute)
 	defer cancel()
 	for !ok() {
-		if !background.Pause(ctx, 100*time.Millisecond) {
+		if !background.Sleep(ctx, 100*time.Millisecond) {
 			p.t.Fatalf("waited in vain until %s", what)
 		}
 	}

@@ -56,7 +56,7 @@ func TestPostgres_RoutesAndPage(t *testing.T) {
 		t.Helper()
 		send("POST", page+path, "application/x-www-form-urlencoded", v.Encode(), 200, holds)
 	}
-	dsn := srv.DSN(srv.Database(t)) + " password=geheim"
+	dsn := srv.DSN(srv.CreateDatabase(t)) + " password=geheim"
 	away := "host=" + srv.Dir + "/none user=u dbname=d password=geheim"
 
 	call("GET", "", "", 200, `"on":false`)
@@ -77,7 +77,7 @@ func TestPostgres_RoutesAndPage(t *testing.T) {
 	form("/reconcile", url.Values{"check": {"true"}}, "Compare with Recto")
 	s.Until("it was compared", func(ctx context.Context) bool {
 		p, err := s.Members[0].Postgres(ctx)
-		return err == nil && p.Reconciled != nil && p.Reconciled.Alike()
+		return err == nil && p.Reconciled != nil && p.Reconciled.IsInSync()
 	})
 	send("GET", page, "", "", 200, "all alike")
 	call("GET", "/reconcile", "", 200, `"different":0`)

@@ -162,7 +162,7 @@ func TestSyslog_MissesNothing(t *testing.T) {
 		list, err := m.Connections(ctx)
 		broken := 0
 		for _, c := range list {
-			if c.Kind == "syslog" && c.Broken() && c.Cause != nil && c.Waits != nil {
+			if c.Kind == "syslog" && c.IsFailing() && c.Cause != nil && c.Waits != nil {
 				broken++
 			}
 		}
@@ -179,7 +179,7 @@ func TestSyslog_MissesNothing(t *testing.T) {
 	s.Until("all is well", func(ctx context.Context) bool {
 		list, err := m.Connections(ctx)
 		for _, c := range list {
-			if c.Broken() {
+			if c.IsFailing() {
 				return false
 			}
 		}

@@ -140,7 +140,7 @@ func TestTraces_ReachPostgres(t *testing.T) {
 	t.Cleanup(func() { _ = db.Remove() })
 	r, s := newTracer(t), nodetest.Start(t, 1)
 	m := s.Members[0]
-	if err := m.Call(t.Context(), http.MethodPut, "/api/v1/postgres", doc.PostgresSetting{DSN: db.DSN(db.Database(t))}, nil); err != nil {
+	if err := m.Call(t.Context(), http.MethodPut, "/api/v1/postgres", doc.PostgresSetting{DSN: db.DSN(db.CreateDatabase(t))}, nil); err != nil {
 		t.Fatal(err)
 	}
 	if err := m.Call(t.Context(), http.MethodPut, "/api/v1/traces/house", r.setting(), nil); err != nil {

@@ -78,8 +78,8 @@ type Schedule struct {
 	Trust string `json:"trust,omitempty"`
 }
 
-// At returns the folder or bucket URL to which backups are written. It implements connect.System.
-func (s Schedule) At() string { return s.Address }
+// DisplayAddress returns the folder or bucket URL to which backups are written. It implements connect.System.
+func (s Schedule) DisplayAddress() string { return s.Address }
 
 // Check returns Invalid if the destination, time of day, backup counts, encryption key or network settings are
 // invalid.
@@ -207,7 +207,7 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 	var state scheduleState
 	t.LoadState(&state)
 	state = state.forSettings(s)
-	for ; ctx.Err() == nil; background.Pause(ctx, pollInterval) {
+	for ; ctx.Err() == nil; background.Sleep(ctx, pollInterval) {
 		state = state.resetIfReachable(ctx, s)
 		now := time.Now()
 		if !state.due(s.timeOfDay(), now) {

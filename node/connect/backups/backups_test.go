@@ -104,7 +104,7 @@ func keepsAndRestores(t *testing.T, s Schedule) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, state, err := backup.Read(t.Context(), plain, back); err != nil || string(state) != "state" {
+		if _, state, err := backup.Restore(t.Context(), plain, back); err != nil || string(state) != "state" {
 			t.Errorf("%s cannot be restored: %v", name, err)
 		}
 		if err := f.Close(); err != nil {

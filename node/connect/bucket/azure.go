@@ -204,14 +204,14 @@ func (z *azure) Remove(ctx context.Context, o Object) error {
 // Listen implements Source. It is unsupported, because Azure sends events through a separate service, Event Grid.
 func (z *azure) Listen(context.Context, func(string)) error { return errUnsupported }
 
-// Abilities probes which operations the credentials permit on the container and returns one result for each.
-func (z *azure) Abilities(ctx context.Context, setting doc.BucketSetting) []doc.Ability {
+// ProbeCapabilities probes which operations the credentials permit on the container and returns one result for each.
+func (z *azure) ProbeCapabilities(ctx context.Context, setting doc.BucketSetting) []doc.BucketCapability {
 	out := probeReadAccess(ctx, z, z.a)
 	if !out[0].OK {
 		return out
 	}
 	out = append(out, probeWriteAccess(ctx, z, z.a, setting)...)
-	return append(out, doc.Ability{Name: "events", Text: textNoEvents})
+	return append(out, doc.BucketCapability{Name: "events", Text: textNoEvents})
 }
 
 // translateError converts an Azure error into a sentinel error or a message for the administrator. op names the

@@ -13,7 +13,7 @@ import (
 func TestAzure_OneDocumentABlob(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewAzurite(t), newSite(t, 2)
-	set := srv.Make("inbox", "in/")
+	set := srv.CreateBucket("inbox", "in/")
 	want := map[string]int{}
 	put := func(key, body string) {
 		t.Helper()
@@ -26,27 +26,27 @@ func TestAzure_OneDocumentABlob(t *testing.T) {
 		want["in/"+k] = 1
 	}
 	s.add("scans", set)
-	buckettest.Until(t, "all are taken", func() bool { return maps.Equal(s.taken(), want) })
-	buckettest.Until(t, "all results are written", func() bool { return len(srv.Keys("inbox")) == 2*len(want) })
+	buckettest.WaitUntil(t, "all are taken", func() bool { return maps.Equal(s.taken(), want) })
+	buckettest.WaitUntil(t, "all results are written", func() bool { return len(srv.Keys("inbox")) == 2*len(want) })
 	b := srv.NewContainerClient("inbox").NewBlobClient("in/" + odd[0])
 	tags, err := b.GetTags(t.Context(), nil)
 	if err != nil || len(tags.BlobTagSet) != 3 {
 		t.Errorf("tags: %+v, %v", tags.BlobTagSet, err)
 	}
 	put("in/"+odd[0], "new text")
-	buckettest.Until(t, "new content is taken", func() bool { return s.taken()["in/"+odd[0]] == 2 })
+	buckettest.WaitUntil(t, "new content is taken", func() bool { return s.taken()["in/"+odd[0]] == 2 })
 
 	srv.Kill()
-	buckettest.Until(t, "that it is away is seen", func() bool { return strings.Contains(s.members[0].shows("scans").Away, "is unreachable") })
+	buckettest.WaitUntil(t, "that it is away is seen", func() bool { return strings.Contains(s.members[0].shows("scans").Away, "is unreachable") })
 	srv.Start()
 	put("in/later.pdf", "later")
-	buckettest.Until(t, "it is back", func() bool { return s.taken()["in/later.pdf"] == 1 })
+	buckettest.WaitUntil(t, "it is back", func() bool { return s.taken()["in/later.pdf"] == 1 })
 }
 
 func TestAzure_MovesAndSaysWhatItCanDo(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewAzurite(t), newSite(t, 1)
-	set := srv.Make("inbox", "in/")
+	set := srv.CreateBucket("inbox", "in/")
 	set.After, set.MoveTo = doc.ObjectMoves, "done/"
 	wrong := set
 	wrong.Secret = "d3Jvbmc="
@@ -61,5 +61,5 @@ func TestAzure_MovesAndSaysWhatItCanDo(t *testing.T) {
 		t.Errorf("abilities: %+v, %v", out.Abilities, err)
 	}
 	want := []string{"done/a b+c.pdf", "in/a b+c.pdf.recto.json"}
-	buckettest.Until(t, "it is moved", func() bool { return slices.Equal(srv.Keys("inbox"), want) })
+	buckettest.WaitUntil(t, "it is moved", func() bool { return slices.Equal(srv.Keys("inbox"), want) })
 }

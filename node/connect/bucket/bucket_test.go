@@ -21,7 +21,7 @@ var odd = []string{"a b.pdf", "a+b.pdf", "a%20b.pdf", "100%.pdf", "Müller & Sö
 func TestBucket_OneDocumentAnObject(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 3)
-	set := srv.Bucket("inbox", "in coming/", minio.MakeBucketOptions{})
+	set := srv.MakeBucketWithOptions("inbox", "in coming/", minio.MakeBucketOptions{})
 	want := map[string]int{}
 	for _, k := range odd {
 		srv.Put("inbox", "in coming/"+k, "text of "+k)
@@ -34,8 +34,8 @@ func TestBucket_OneDocumentAnObject(t *testing.T) {
 	srv.Put("inbox", "in coming/copy.pdf", "text of "+odd[0]) // the same bytes: taken, and no second document
 	want["in coming/copy.pdf"] = 1
 	s.add("scans", set)
-	buckettest.Until(t, "all are taken", func() bool { return maps.Equal(s.taken(), want) })
-	buckettest.Until(t, "all results are written", func() bool { return len(srv.Keys("inbox")) == 2*len(want)+4 })
+	buckettest.WaitUntil(t, "all are taken", func() bool { return maps.Equal(s.taken(), want) })
+	buckettest.WaitUntil(t, "all results are written", func() bool { return len(srv.Keys("inbox")) == 2*len(want)+4 })
 	for _, k := range sortedKeys(want) {
 		var r Result
 		if err := json.Unmarshal([]byte(srv.Read("inbox", k+resultSuffix)), &r); err != nil || r.State != doc.StateDone || !r.ID.Valid() {
@@ -47,7 +47,7 @@ func TestBucket_OneDocumentAnObject(t *testing.T) {
 		}
 	}
 	for _, m := range s.members {
-		buckettest.Until(t, "each member knows how it is", func() bool {
+		buckettest.WaitUntil(t, "each member knows how it is", func() bool {
 			b := m.shows("scans")
 			return b.Waiting == 0 && b.Refused == 2 && b.Objects == len(want)+2 && strings.Contains(b.Unread[0].Why+b.Unread[1].Why, "empty")
 		})
@@ -68,20 +68,20 @@ func TestBucket_OneDocumentAnObject(t *testing.T) {
 func TestBucket_NewContentIsANewDocumentAndALaterResultIsWritten(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 2)
-	set := srv.Bucket("inbox", "", minio.MakeBucketOptions{ObjectLocking: true}) // and so versions
+	set := srv.MakeBucketWithOptions("inbox", "", minio.MakeBucketOptions{ObjectLocking: true}) // and so versions
 	set.Results = "results"
 	srv.Put("inbox", "a.pdf", "first")
 	s.add("scans", set)
-	buckettest.Until(t, "the result is written", func() bool { return strings.Contains(srv.Read("inbox", "results/a.pdf.recto.json"), `"done"`) })
+	buckettest.WaitUntil(t, "the result is written", func() bool { return strings.Contains(srv.Read("inbox", "results/a.pdf.recto.json"), `"done"`) })
 	first, _ := s.find("a.pdf")
 	first.Revision, first.State = 3, doc.StateReview
 	s.change(first)
-	buckettest.Until(t, "a later revision is written", func() bool {
+	buckettest.WaitUntil(t, "a later revision is written", func() bool {
 		return strings.Contains(srv.Read("inbox", "results/a.pdf.recto.json"), `"revision": 3`)
 	})
 	srv.Put("inbox", "a.pdf", "bad second")
-	buckettest.Until(t, "the new content is taken", func() bool { return s.taken()["a.pdf"] == 2 })
-	buckettest.Until(t, "its result replaces the other", func() bool { return strings.Contains(srv.Read("inbox", "results/a.pdf.recto.json"), `"failed"`) })
+	buckettest.WaitUntil(t, "the new content is taken", func() bool { return s.taken()["a.pdf"] == 2 })
+	buckettest.WaitUntil(t, "its result replaces the other", func() bool { return strings.Contains(srv.Read("inbox", "results/a.pdf.recto.json"), `"failed"`) })
 	s.mu.Lock()
 	var second doc.Record
 	for _, r := range s.records {
@@ -92,7 +92,7 @@ func TestBucket_NewContentIsANewDocumentAndALaterResultIsWritten(t *testing.T) {
 	s.mu.Unlock()
 	second.Revision, second.State = 4, doc.StateErased
 	s.change(second)
-	buckettest.Until(t, "the result of an erased document goes", func() bool { return srv.Read("inbox", "results/a.pdf.recto.json") == "" })
+	buckettest.WaitUntil(t, "the result of an erased document goes", func() bool { return srv.Read("inbox", "results/a.pdf.recto.json") == "" })
 	if !slices.Contains(srv.Keys("inbox"), "a.pdf") {
 		t.Error("the object is gone, which nobody asked for")
 	}
@@ -108,12 +108,12 @@ func TestBucket_MovesAndDeletesOnlyWhatWasRead(t *testing.T) {
 		{doc.ObjectMoves, []string{"done/a b.pdf", "in/a b.pdf.recto.json", "in/bad.pdf", "in/bad.pdf.recto.json"}},
 		{doc.ObjectDeleted, []string{"in/a b.pdf.recto.json", "in/bad.pdf", "in/bad.pdf.recto.json"}},
 	} {
-		set := srv.Bucket(c.after, "in/", minio.MakeBucketOptions{})
+		set := srv.MakeBucketWithOptions(c.after, "in/", minio.MakeBucketOptions{})
 		set.After, set.MoveTo = c.after, "done"
 		srv.Put(c.after, "in/a b.pdf", c.after)
 		srv.Put(c.after, "in/bad.pdf", "bad "+c.after)
 		s.add(c.after, set)
-		buckettest.Until(t, "the bucket is as asked", func() bool { return slices.Equal(srv.Keys(c.after), c.want) })
+		buckettest.WaitUntil(t, "the bucket is as asked", func() bool { return slices.Equal(srv.Keys(c.after), c.want) })
 	}
 	_, err := s.members[0].Set(t.Context(), "x", doc.BucketSetting{URL: "http://" + srv.Addr + "/move/in/", After: "move", MoveTo: "in"}, "anna")
 	if doc.CodeOf(err) != doc.Invalid {
@@ -124,30 +124,30 @@ func TestBucket_MovesAndDeletesOnlyWhatWasRead(t *testing.T) {
 func TestBucket_AwayAndBack(t *testing.T) {
 	t.Parallel()
 	srv, other, s := buckettest.NewServer(t), buckettest.NewServer(t), newSite(t, 1)
-	s.add("one", srv.Bucket("one", "", minio.MakeBucketOptions{}))
-	s.add("two", other.Bucket("two", "", minio.MakeBucketOptions{}))
+	s.add("one", srv.MakeBucketWithOptions("one", "", minio.MakeBucketOptions{}))
+	s.add("two", other.MakeBucketWithOptions("two", "", minio.MakeBucketOptions{}))
 	m := s.members[0]
 	srv.Kill()
-	buckettest.Until(t, "it is seen", func() bool { return strings.Contains(m.shows("one").Away, "is unreachable") })
+	buckettest.WaitUntil(t, "it is seen", func() bool { return strings.Contains(m.shows("one").Away, "is unreachable") })
 	other.Put("two", "b.pdf", "b")
-	buckettest.Until(t, "the other one goes on", func() bool { return s.taken()["b.pdf"] == 1 })
+	buckettest.WaitUntil(t, "the other one goes on", func() bool { return s.taken()["b.pdf"] == 1 })
 	srv.Start()
 	srv.Put("one", "a.pdf", "a")
-	buckettest.Until(t, "it is back", func() bool { return s.taken()["a.pdf"] == 1 && m.shows("one").Away == "" })
+	buckettest.WaitUntil(t, "it is back", func() bool { return s.taken()["a.pdf"] == 1 && m.shows("one").Away == "" })
 
 	s.mu.Lock()
 	s.refuse = doc.Errorf(doc.Full, "not enough room on the disk")
 	s.mu.Unlock()
 	srv.Put("one", "c.pdf", "c")
-	buckettest.Until(t, "that Recto takes nothing is said", func() bool { return strings.Contains(m.shows("one").Away, "not enough room") })
+	buckettest.WaitUntil(t, "that Recto takes nothing is said", func() bool { return strings.Contains(m.shows("one").Away, "not enough room") })
 	s.mu.Lock()
 	s.refuse = nil
 	s.mu.Unlock()
-	buckettest.Until(t, "it is taken when there is room", func() bool { return s.taken()["c.pdf"] == 1 })
+	buckettest.WaitUntil(t, "it is taken when there is room", func() bool { return s.taken()["c.pdf"] == 1 })
 	if err := m.Remove(t.Context(), "one"); err != nil {
 		t.Fatal(err)
 	}
-	buckettest.Until(t, "it is gone", func() bool { return m.shows("one").Name == "" })
+	buckettest.WaitUntil(t, "it is gone", func() bool { return m.shows("one").Name == "" })
 	srv.Put("one", "d.pdf", "d")
 	if err := m.ScanNow(t.Context(), "one"); doc.CodeOf(err) != doc.NotFound {
 		t.Errorf("an event of a bucket that was removed: %v", err)
@@ -161,18 +161,18 @@ func TestBucket_ADeadMembersShareIsTaken(t *testing.T) {
 	s.members[2].down = true // it does not run, and the others do not know
 	s.mu.Unlock()
 	s.members[2].Stop()
-	s.add("scans", srv.Bucket("inbox", "", minio.MakeBucketOptions{}))
+	s.add("scans", srv.MakeBucketWithOptions("inbox", "", minio.MakeBucketOptions{}))
 	for _, k := range odd {
 		srv.Put("inbox", k, k)
 	}
-	buckettest.Until(t, "all are taken", func() bool { return len(s.taken()) == len(odd) })
+	buckettest.WaitUntil(t, "all are taken", func() bool { return len(s.taken()) == len(odd) })
 }
 
 func TestBucket_SaysWhatTheServerCanDo(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
-	plain := srv.Bucket("plain", "x/", minio.MakeBucketOptions{})
-	locked := srv.Bucket("locked", "", minio.MakeBucketOptions{ObjectLocking: true})
+	plain := srv.MakeBucketWithOptions("plain", "x/", minio.MakeBucketOptions{})
+	locked := srv.MakeBucketWithOptions("locked", "", minio.MakeBucketOptions{ObjectLocking: true})
 	wrong, none := plain, plain
 	wrong.Secret = "wrong"
 	none.URL = strings.Replace(plain.URL, "/plain/", "/none/", 1)
@@ -223,13 +223,13 @@ func TestBucket_Paused(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
 	m := s.members[0]
-	s.add("scans", srv.Bucket("inbox", "", minio.MakeBucketOptions{}))
+	s.add("scans", srv.MakeBucketWithOptions("inbox", "", minio.MakeBucketOptions{}))
 	srv.Put("inbox", "a.pdf", "a")
-	buckettest.Until(t, "the first is taken", func() bool { return s.taken()["a.pdf"] == 1 })
+	buckettest.WaitUntil(t, "the first is taken", func() bool { return s.taken()["a.pdf"] == 1 })
 	if err := m.Pause(t.Context(), "scans", true); err != nil {
 		t.Fatal(err)
 	}
-	buckettest.Until(t, "it is paused", func() bool { return m.shows("scans").Setting.Paused })
+	buckettest.WaitUntil(t, "it is paused", func() bool { return m.shows("scans").Setting.Paused })
 	srv.Put("inbox", "b.pdf", "b")
 	if err := m.ScanNow(t.Context(), "scans"); err != nil {
 		t.Fatal(err)
@@ -240,9 +240,9 @@ func TestBucket_Paused(t *testing.T) {
 	if err := m.Pause(t.Context(), "scans", false); err != nil {
 		t.Fatal(err)
 	}
-	buckettest.Until(t, "the second is taken", func() bool { return s.taken()["b.pdf"] == 1 })
-	buckettest.Until(t, "the figures say so", func() bool {
-		f := m.Values()
+	buckettest.WaitUntil(t, "the second is taken", func() bool { return s.taken()["b.pdf"] == 1 })
+	buckettest.WaitUntil(t, "the figures say so", func() bool {
+		f := m.Metrics()
 		return f["taken"]["scans"] == 2 && f["waiting"]["scans"] == 0 && f["listed_seconds"]["scans"] < 60
 	})
 }
@@ -251,7 +251,7 @@ func TestBucket_Paused(t *testing.T) {
 func TestBucket_ALockedVersionStays(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
-	set := srv.Bucket("vault", "", minio.MakeBucketOptions{ObjectLocking: true})
+	set := srv.MakeBucketWithOptions("vault", "", minio.MakeBucketOptions{ObjectLocking: true})
 	set.After = doc.ObjectDeleted
 	mode, days, unit := minio.Compliance, uint(1), minio.Days
 	if err := srv.SetBucketObjectLockConfig(t.Context(), "vault", &mode, &days, &unit); err != nil {
@@ -260,7 +260,7 @@ func TestBucket_ALockedVersionStays(t *testing.T) {
 	srv.Put("vault", "a.pdf", "an older content, which nobody wants any more")
 	srv.Put("vault", "a.pdf", "a")
 	s.add("vault", set)
-	buckettest.Until(t, "it is taken away", func() bool { return s.taken()["a.pdf"] > 0 && !slices.Contains(srv.Keys("vault"), "a.pdf") })
+	buckettest.WaitUntil(t, "it is taken away", func() bool { return s.taken()["a.pdf"] > 0 && !slices.Contains(srv.Keys("vault"), "a.pdf") })
 	versions := 0
 	for o := range srv.ListObjectsIter(t.Context(), "vault", minio.ListObjectsOptions{Prefix: "a.pdf", WithVersions: true, Recursive: true}) {
 		if o.Err != nil {
@@ -280,7 +280,7 @@ func TestBucket_SetsNotifications(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
 	m := s.members[0]
-	s.add("scans", srv.Bucket("inbox", "in/", minio.MakeBucketOptions{}))
+	s.add("scans", srv.MakeBucketWithOptions("inbox", "in/", minio.MakeBucketOptions{}))
 	if out, err := m.ApplyEvents(t.Context(), "scans"); err != nil || out.Set || !strings.Contains(out.Text, "notify_webhook:recto") {
 		t.Errorf("without a target: %+v, %v", out, err)
 	}

@@ -136,7 +136,7 @@ func addBucket(ctx context.Context, s connect.Shell, c *client.Client, name stri
 		return err
 	}
 	when := "from now on"
-	if slices.ContainsFunc(t.Abilities, func(a doc.Ability) bool { return a.Need && !a.OK }) {
+	if slices.ContainsFunc(t.Abilities, func(a doc.BucketCapability) bool { return a.Need && !a.OK }) {
 		when = "as soon as the bucket is accessible"
 	}
 	_, err = terminal.Fprintf(s.Out, "\ndocuments are imported from this bucket %s; see recto bucket ls %s\n", when, name)
@@ -169,7 +169,7 @@ func readBucketSecret(s connect.Shell, key, file string) (string, error) {
 }
 
 // printBucketTest prints the features that a bucket's connection test found, as a table or as JSON.
-func printBucketTest(s connect.Shell, t doc.BucketTrial, asJSON bool) error {
+func printBucketTest(s connect.Shell, t doc.BucketTestResult, asJSON bool) error {
 	if asJSON {
 		return s.JSON(t)
 	}

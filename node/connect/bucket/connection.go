@@ -56,8 +56,8 @@ func openConnection(s connect.Site) connect.Connection {
 	return connection{b, s}
 }
 
-// Now implements connect.Connection.
-func (c connection) Now(ctx context.Context) (out []doc.Connection) {
+// Statuses implements connect.Connection.
+func (c connection) Statuses(ctx context.Context) (out []doc.Connection) {
 	for _, b := range c.List(ctx) {
 		out = append(out, ConnectionStatus(b))
 	}

@@ -30,7 +30,7 @@ func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvent
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
-	instructions, err := b.Events(name)
+	instructions, err := b.EventInstructions(name)
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
@@ -69,8 +69,8 @@ func targetCommands(endpoint string) string {
 `, webhookTarget, endpoint)
 }
 
-// Events returns instructions for configuring the bucket's server to notify the API of new objects.
-func (b *Buckets) Events(name string) (string, error) {
+// EventInstructions returns instructions for configuring the bucket's server to notify the API of new objects.
+func (b *Buckets) EventInstructions(name string) (string, error) {
 	s, _, err := b.loadSetting(name)
 	if err != nil {
 		return "", err

@@ -124,7 +124,7 @@ func (b objectIndex) recordImport(bucketURL, key string, rec objectRecord, pendi
 // marks every bucket object from which the document was imported. It returns the set of the URLs of those buckets.
 func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {
 	prefix := "d" + nul + string(id) + nul
-	found, err := b.notes.After(prefix, "", 1000)
+	found, err := b.notes.KeysAfter(prefix, "", 1000)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func (b objectIndex) listPending(bucketURL, prefix, after string, n int) ([]stri
 	if after != "" {
 		after = pendingKey(bucketURL, after)
 	}
-	found, err := b.notes.After(pendingKey(bucketURL, prefix), after, n)
+	found, err := b.notes.KeysAfter(pendingKey(bucketURL, prefix), after, n)
 	for i, k := range found {
 		found[i] = strings.TrimPrefix(k, pendingKey(bucketURL, ""))
 	}
@@ -192,7 +192,7 @@ func (b objectIndex) pruneRecords(bucketURL, prefix string, exists func(key stri
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for after := ""; ; {
-		found, err := b.notes.After(objectRecordKey(bucketURL, prefix), after, 1000)
+		found, err := b.notes.KeysAfter(objectRecordKey(bucketURL, prefix), after, 1000)
 		if err != nil || len(found) == 0 {
 			return err
 		}

@@ -17,7 +17,7 @@ func newBook(t *testing.T) objectIndex {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = db.Close() })
-	return objectIndex{db.Notes("x"), new(sync.Mutex)}
+	return objectIndex{db.Namespace("x"), new(sync.Mutex)}
 }
 
 func TestBook_TheLaterContentHolds(t *testing.T) {
@@ -58,7 +58,7 @@ func TestBook_ForgetsWhatIsLongGone(t *testing.T) {
 	if want := []string{"in/lately", "in/there", "other"}; err != nil || !slices.Equal(due, want) {
 		t.Errorf("left %q, %v; want %q", due, err, want)
 	}
-	if left, err := b.notes.After("", "", 100); err != nil || len(left) != 9 {
+	if left, err := b.notes.KeysAfter("", "", 100); err != nil || len(left) != 9 {
 		t.Errorf("notes: %q, %v", left, err)
 	}
 }

@@ -31,7 +31,7 @@ func TestBucket_ManyObjectsAreReadOnce(t *testing.T) {
 		n = 2500 // three pages
 	}
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
-	set := srv.Make("inbox", "")
+	set := srv.CreateBucket("inbox", "")
 	var listings atomic.Int64 // requests
 	origin := &url.URL{Scheme: "http", Host: srv.Addr}
 	between := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -57,11 +57,11 @@ func TestBucket_ManyObjectsAreReadOnce(t *testing.T) {
 	s.add("scans", set)
 	began, m := time.Now(), s.members[0]
 	for last := -1; s.count() < n; { // as long as it goes on
-		buckettest.Until(t, "more is taken", func() bool { return s.count() > last })
+		buckettest.WaitUntil(t, "more is taken", func() bool { return s.count() > last })
 		last = s.count()
 	}
 	t.Logf("%d objects taken in %v", n, time.Since(began))
-	buckettest.Until(t, "all are known to be taken", func() bool { b := m.shows("scans"); return b.Objects == n && b.Waiting == 0 })
+	buckettest.WaitUntil(t, "all are known to be taken", func() bool { b := m.shows("scans"); return b.Objects == n && b.Waiting == 0 })
 	looks := 5 // of a second each here, and of a minute else
 	if n > 10_000 {
 		looks = 20
@@ -74,7 +74,7 @@ func TestBucket_ManyObjectsAreReadOnce(t *testing.T) {
 		t.Errorf("more than %d", most)
 	}
 	srv.Put("inbox", "scans/zz.pdf", "the last name")
-	buckettest.Until(t, "what comes last is taken", func() bool { return s.taken()["scans/zz.pdf"] == 1 })
+	buckettest.WaitUntil(t, "what comes last is taken", func() bool { return s.taken()["scans/zz.pdf"] == 1 })
 	m.mu.Lock()
 	w := m.open["scans"]
 	m.mu.Unlock()

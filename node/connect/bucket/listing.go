@@ -39,7 +39,7 @@ func (w *watcher) newListing() *listing {
 // recordRejected counts an object that can never be imported and lists it in the status with the reason.
 func (l *listing) recordRejected(key, reason string) {
 	if l.status.Refused++; len(l.status.Unread) < maxListedFailures {
-		l.status.Unread = append(l.status.Unread, doc.Unread{Key: key, Why: reason, At: l.at})
+		l.status.Unread = append(l.status.Unread, doc.FailedImport{Key: key, Why: reason, At: l.at})
 	}
 }
 

@@ -38,7 +38,7 @@ func (w *watcher) listenForEvents(ctx context.Context) {
 		case err != nil:
 			w.triggerListing() // a listing reports an unreachable server promptly
 		}
-		if !background.Pause(ctx, wait) {
+		if !background.Sleep(ctx, wait) {
 			return
 		}
 		w.triggerListing() // catch up on missed events

@@ -58,7 +58,7 @@ func refuse(w http.ResponseWriter, status int, code, message string) bool {
 func TestBucket_AnAccountWithoutTagsGetsAllResults(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewAzurite(t), newSite(t, 1)
-	set := srv.Make("inbox", "in/")
+	set := srv.CreateBucket("inbox", "in/")
 	set.After, set.MoveTo = doc.ObjectMoves, "done/"
 	var written atomic.Int64
 	set.URL = strings.Replace(set.URL, srv.Addr, between(t, srv.Addr, func(w http.ResponseWriter, r *http.Request) bool {
@@ -83,11 +83,11 @@ func TestBucket_AnAccountWithoutTagsGetsAllResults(t *testing.T) {
 	}
 	slices.Sort(want)
 	s.add("scans", set)
-	buckettest.Until(t, "all are moved and have results", func() bool { return slices.Equal(srv.Keys("inbox"), want) })
+	buckettest.WaitUntil(t, "all are moved and have results", func() bool { return slices.Equal(srv.Keys("inbox"), want) })
 	if n := written.Load(); n != 5 {
 		t.Errorf("5 results were written in %d requests", n)
 	}
-	buckettest.Until(t, "it says that there are no tags", func() bool {
+	buckettest.WaitUntil(t, "it says that there are no tags", func() bool {
 		return slices.ContainsFunc(s.members[0].shows("scans").Notes, func(n string) bool { return strings.HasPrefix(n, notTagged) })
 	})
 }
@@ -96,7 +96,7 @@ func TestBucket_AnAccountWithoutTagsGetsAllResults(t *testing.T) {
 func TestBucket_AnObjectThatIsGoneStopsNoOther(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
-	set := srv.Make("inbox", "in/")
+	set := srv.CreateBucket("inbox", "in/")
 	set.After, set.MoveTo = doc.ObjectMoves, "done/"
 	ids := regexp.MustCompile(`<(RequestId|HostId)>[^<]*</(RequestId|HostId)>`)
 	set.URL = strings.Replace(set.URL, srv.Addr, between(t, srv.Addr, func(_ http.ResponseWriter, r *http.Request) bool {
@@ -133,8 +133,8 @@ func TestBucket_AnObjectThatIsGoneStopsNoOther(t *testing.T) {
 	for _, name := range []string{"a", "b", "c", "d", "e"} {
 		want = append(want, "in/"+name+".pdf"+resultSuffix)
 	}
-	buckettest.Until(t, "the others are moved", func() bool { return slices.Equal(srv.Keys("inbox"), want) })
-	buckettest.Until(t, "nothing is wrong", func() bool { b := s.members[0].shows("scans"); return len(b.Notes) == 0 && b.Away == "" })
+	buckettest.WaitUntil(t, "the others are moved", func() bool { return slices.Equal(srv.Keys("inbox"), want) })
+	buckettest.WaitUntil(t, "nothing is wrong", func() bool { b := s.members[0].shows("scans"); return len(b.Notes) == 0 && b.Away == "" })
 }
 
 // Whatever is wrong with some objects, those behind them get their results, and they get theirs
@@ -142,7 +142,7 @@ func TestBucket_AnObjectThatIsGoneStopsNoOther(t *testing.T) {
 func TestBucket_ResultsThatCannotBeWrittenStopNoOther(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
-	set := srv.Make("inbox", "")
+	set := srv.CreateBucket("inbox", "")
 	var mended atomic.Bool
 	set.URL = strings.Replace(set.URL, srv.Addr, between(t, srv.Addr, func(w http.ResponseWriter, r *http.Request) bool {
 		if mended.Load() || r.Method != http.MethodPut || !strings.Contains(r.URL.Path, "/a") {
@@ -155,22 +155,22 @@ func TestBucket_ResultsThatCannotBeWrittenStopNoOther(t *testing.T) {
 	}
 	srv.Put("inbox", "b.pdf", "b")
 	s.add("scans", set)
-	buckettest.Until(t, "the last one has its result", func() bool { return srv.Read("inbox", "b.pdf"+resultSuffix) != "" })
-	buckettest.Until(t, "it says why others have none", func() bool {
+	buckettest.WaitUntil(t, "the last one has its result", func() bool { return srv.Read("inbox", "b.pdf"+resultSuffix) != "" })
+	buckettest.WaitUntil(t, "it says why others have none", func() bool {
 		return slices.ContainsFunc(s.members[0].shows("scans").Notes, func(n string) bool {
 			return strings.HasPrefix(n, notWritten) && strings.Contains(n, "KMS key is disabled")
 		})
 	})
 	mended.Store(true)
-	buckettest.Until(t, "all have results", func() bool { return len(srv.Keys("inbox")) == 2*(2*maxConsecutiveFailures+1) })
-	buckettest.Until(t, "nothing is wrong any more", func() bool { return len(s.members[0].shows("scans").Notes) == 0 })
+	buckettest.WaitUntil(t, "all have results", func() bool { return len(srv.Keys("inbox")) == 2*(2*maxConsecutiveFailures+1) })
+	buckettest.WaitUntil(t, "nothing is wrong any more", func() bool { return len(s.members[0].shows("scans").Notes) == 0 })
 }
 
 // Objects in an archive class are listed like others, and cannot be read until they are restored.
 func TestBucket_ArchivedObjectsStopNoOther(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
-	set := srv.Make("inbox", "")
+	set := srv.CreateBucket("inbox", "")
 	set.URL = strings.Replace(set.URL, srv.Addr, between(t, srv.Addr, func(w http.ResponseWriter, r *http.Request) bool {
 		if r.Method != http.MethodGet || !strings.Contains(r.URL.Path, "/cold") {
 			return false
@@ -183,8 +183,8 @@ func TestBucket_ArchivedObjectsStopNoOther(t *testing.T) {
 	}
 	srv.Put("inbox", "warm.pdf", "warm")
 	s.add("scans", set)
-	buckettest.Until(t, "what can be read is taken", func() bool { return s.taken()["warm.pdf"] == 1 })
-	buckettest.Until(t, "it says what to do", func() bool {
+	buckettest.WaitUntil(t, "what can be read is taken", func() bool { return s.taken()["warm.pdf"] == 1 })
+	buckettest.WaitUntil(t, "it says what to do", func() bool {
 		b := s.members[0].shows("scans")
 		return b.Stuck > 0 && len(b.Unread) > 0 && strings.Contains(b.Unread[0].Why, "restore it")
 	})
@@ -194,7 +194,7 @@ func TestBucket_ArchivedObjectsStopNoOther(t *testing.T) {
 func TestBucket_AListingIsNoEvent(t *testing.T) {
 	t.Parallel()
 	srv := buckettest.NewServer(t)
-	set := srv.Make("inbox", "")
+	set := srv.CreateBucket("inbox", "")
 	srv.Put("inbox", "a.pdf", "a")
 	set.URL = strings.Replace(set.URL, srv.Addr, between(t, srv.Addr, func(w http.ResponseWriter, r *http.Request) bool {
 		if !r.URL.Query().Has("events") {
@@ -219,7 +219,7 @@ func TestBucket_TagsFollowTheObject(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
 	for _, after := range []string{doc.ObjectStays, doc.ObjectMoves} {
-		set := srv.Bucket(after, "in/", minio.MakeBucketOptions{ObjectLocking: true}) // and so versions
+		set := srv.MakeBucketWithOptions(after, "in/", minio.MakeBucketOptions{ObjectLocking: true}) // and so versions
 		set.After, set.MoveTo = after, "done/"
 		opts := minio.PutObjectOptions{ContentType: "application/pdf", UserTags: map[string]string{"owner": "anna"}}
 		if _, err := srv.PutObject(t.Context(), after, "in/a.pdf", strings.NewReader(after), int64(len(after)), opts); err != nil {
@@ -234,7 +234,7 @@ func TestBucket_TagsFollowTheObject(t *testing.T) {
 			}
 			return got.ToMap()
 		}
-		buckettest.Until(t, "it is tagged where it is now", func() bool { return tagsOf(at, "")[tagState] == "done" && tagsOf(at, "")["owner"] == "anna" })
+		buckettest.WaitUntil(t, "it is tagged where it is now", func() bool { return tagsOf(at, "")[tagState] == "done" && tagsOf(at, "")["owner"] == "anna" })
 		if o, err := srv.StatObject(t.Context(), after, at, minio.StatObjectOptions{}); err != nil || o.ContentType != "application/pdf" {
 			t.Errorf("%s: %+v, %v", after, o, err)
 		}
@@ -244,16 +244,16 @@ func TestBucket_TagsFollowTheObject(t *testing.T) {
 		}
 		r.Revision, r.State = 3, doc.StateReview
 		s.change(r)
-		buckettest.Until(t, "a later state is told", func() bool { return tagsOf(at, "")[tagState] == "review" })
+		buckettest.WaitUntil(t, "a later state is told", func() bool { return tagsOf(at, "")[tagState] == "review" })
 		r.Revision, r.State = 4, doc.StateErased
 		s.change(r)
-		buckettest.Until(t, "the result goes", func() bool { return srv.Read(after, "in/a.pdf"+resultSuffix) == "" })
-		buckettest.Until(t, "its tags go", func() bool { return maps.Equal(tagsOf(at, ""), map[string]string{"owner": "anna"}) })
+		buckettest.WaitUntil(t, "the result goes", func() bool { return srv.Read(after, "in/a.pdf"+resultSuffix) == "" })
+		buckettest.WaitUntil(t, "its tags go", func() bool { return maps.Equal(tagsOf(at, ""), map[string]string{"owner": "anna"}) })
 		for o := range srv.ListObjectsIter(t.Context(), after, minio.ListObjectsOptions{Prefix: "in/a.pdf", WithVersions: true, Recursive: true}) {
 			if o.Key != "in/a.pdf" || o.IsDeleteMarker {
 				continue
 			}
-			buckettest.Until(t, "those of its versions, too", func() bool { return tagsOf(o.Key, o.VersionID)[tagDocument] == "" })
+			buckettest.WaitUntil(t, "those of its versions, too", func() bool { return tagsOf(o.Key, o.VersionID)[tagDocument] == "" })
 		}
 	}
 }
@@ -261,7 +261,7 @@ func TestBucket_TagsFollowTheObject(t *testing.T) {
 func TestBucket_OnlyWhatMatches(t *testing.T) {
 	t.Parallel()
 	srv, s := buckettest.NewServer(t), newSite(t, 1)
-	set := srv.Make("inbox", "in/")
+	set := srv.CreateBucket("inbox", "in/")
 	for _, key := range []string{"a.pdf", "B.PDF", "deep/c.tif", "notes.txt", "setup.exe", "keep/out.jpg", "keep/deeper/no.jpg"} {
 		srv.Put("inbox", "in/"+key, key)
 	}
@@ -269,8 +269,8 @@ func TestBucket_OnlyWhatMatches(t *testing.T) {
 	set.Only = "*.pdf, *.tif,keep/*.jpg"
 	s.add("scans", set)
 	want := map[string]int{"in/a.pdf": 1, "in/B.PDF": 1, "in/deep/c.tif": 1, "in/keep/out.jpg": 1}
-	buckettest.Until(t, "those that match are taken", func() bool { return maps.Equal(s.taken(), want) })
-	buckettest.Until(t, "others are not counted, and an empty one is no trouble", func() bool {
+	buckettest.WaitUntil(t, "those that match are taken", func() bool { return maps.Equal(s.taken(), want) })
+	buckettest.WaitUntil(t, "others are not counted, and an empty one is no trouble", func() bool {
 		b := s.members[0].shows("scans")
 		return b.Objects == len(want)+1 && b.Waiting == 0 && b.Refused == 1 && b.Stuck == 0
 	})

@@ -146,7 +146,7 @@ func (p pageHandlers) addBucket(r *api.Request, v url.Values) (string, error) {
 			s.Results, s.NoTags = old.Results, old.NoTags
 		}
 	}
-	t, err := p.buckets.Set(r.Context(), name, s, r.Who().String())
+	t, err := p.buckets.Set(r.Context(), name, s, r.Principal().String())
 	why, err := unavailableMessage(err)
 	if err != nil {
 		return "", err
@@ -170,7 +170,7 @@ func (p pageHandlers) findSetting(r *api.Request, name string) (doc.BucketSettin
 
 // testResultView converts t, the result of the connection test of the named bucket, to the data that the web page
 // shows. why is the reason that the test could not run, or "" if it ran.
-func testResultView(name string, t doc.BucketTrial, why string) *testResult {
+func testResultView(name string, t doc.BucketTestResult, why string) *testResult {
 	out := &testResult{Name: name, Why: why}
 	for _, a := range t.Abilities {
 		v := abilityRow{Name: a.Name, OK: a.OK}

@@ -32,7 +32,7 @@ func (w *watcher) runWriteBack(ctx context.Context) {
 			return
 		}
 		w.setStatusNote(notWritten, messageOf(err))
-		if err != nil && !background.Pause(ctx, initialBackoff) {
+		if err != nil && !background.Sleep(ctx, initialBackoff) {
 			return
 		}
 		select {

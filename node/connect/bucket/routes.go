@@ -15,18 +15,18 @@ type Manager interface {
 	List(ctx context.Context) []doc.Bucket
 	// Set tests the connection and starts importing from a bucket. Errors: Invalid if the setting is wrong;
 	// Unavailable, with the reason, if the test fails and Anyway is false.
-	Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTrial, error)
+	Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTestResult, error)
 	// Test reports which features the bucket's server supports. Errors: NotFound.
-	Test(ctx context.Context, name string) (doc.BucketTrial, error)
+	Test(ctx context.Context, name string) (doc.BucketTestResult, error)
 	// Remove stops importing from a bucket. It deletes no objects. Errors: NotFound.
 	Remove(ctx context.Context, name string) error
 	// Pause pauses or resumes importing. Errors: NotFound.
 	Pause(ctx context.Context, name string, paused bool) error
 	// ScanNow makes all nodes check the bucket for new objects now. Errors: NotFound.
 	ScanNow(ctx context.Context, name string) error
-	// Events describes how the bucket's server is configured to send notifications of new objects. Errors:
+	// EventInstructions describes how the bucket's server is configured to send notifications of new objects. Errors:
 	// NotFound.
-	Events(name string) (string, error)
+	EventInstructions(name string) (string, error)
 	// ApplyEvents configures the bucket's server to send notifications of new objects, if the access key permits
 	// that.
 	ApplyEvents(ctx context.Context, name string) (doc.BucketEvents, error)
@@ -49,9 +49,9 @@ func apiRoutes(b Manager) []api.Route {
 			Handle: func(r *api.Request) error { return r.JSON(b.List(r.Context())) },
 		},
 		{
-			Method: "PUT", Path: one, Perm: auth.Maintain, Action: "bucket.set", Summary: "Create or update an import bucket", Body: doc.BucketSetting{}, Answer: doc.BucketTrial{},
+			Method: "PUT", Path: one, Perm: auth.Maintain, Action: "bucket.set", Summary: "Create or update an import bucket", Body: doc.BucketSetting{}, Answer: doc.BucketTestResult{},
 			Handle: withBucketName(func(r *api.Request, name string) error {
-				out, err := b.Set(r.Context(), name, *r.Input().(*doc.BucketSetting), r.Who().String())
+				out, err := b.Set(r.Context(), name, *r.Input().(*doc.BucketSetting), r.Principal().String())
 				return sendTestResult(r, out, err)
 			}),
 		},
@@ -60,7 +60,7 @@ func apiRoutes(b Manager) []api.Route {
 			Handle: withBucketName(func(r *api.Request, name string) error { return b.Remove(r.Context(), name) }),
 		},
 		{
-			Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "bucket.test", Summary: "Test the connection to a bucket", Answer: doc.BucketTrial{},
+			Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "bucket.test", Summary: "Test the connection to a bucket", Answer: doc.BucketTestResult{},
 			Handle: withBucketName(func(r *api.Request, name string) error {
 				out, err := b.Test(r.Context(), name)
 				return sendTestResult(r, out, err)
@@ -91,7 +91,7 @@ func apiRoutes(b Manager) []api.Route {
 		{
 			Method: "GET", Path: one + "/events", Perm: auth.StatusRead, Summary: "Get setup instructions for a bucket's event notifications", Media: "text/plain",
 			Handle: withBucketName(func(r *api.Request, name string) error {
-				text, err := b.Events(name)
+				text, err := b.EventInstructions(name)
 				if err != nil {
 					return err
 				}
@@ -113,7 +113,7 @@ func withBucketName(fn func(r *api.Request, name string) error) func(*api.Reques
 }
 
 // sendTestResult responds with the result of a connection test as JSON, or returns err if it is non-nil.
-func sendTestResult(r *api.Request, out doc.BucketTrial, err error) error {
+func sendTestResult(r *api.Request, out doc.BucketTestResult, err error) error {
 	if err != nil {
 		return err
 	}

@@ -59,11 +59,11 @@ func firstObject(ctx context.Context, s Source, a address) (o Object, err error)
 }
 
 // probeReadAccess tests whether objects can be listed and read. Both are required.
-func probeReadAccess(ctx context.Context, s Source, a address) []doc.Ability {
+func probeReadAccess(ctx context.Context, s Source, a address) []doc.BucketCapability {
 	o, err := firstObject(ctx, s, a)
 	list := probeResult("list", "Recto can list objects", err)
 	list.Need = true
-	out := []doc.Ability{list}
+	out := []doc.BucketCapability{list}
 	if err != nil || o.Key == "" {
 		return out
 	}
@@ -82,9 +82,9 @@ func probeReadAccess(ctx context.Context, s Source, a address) []doc.Ability {
 
 // probeResult builds the result of one check in a bucket's connection test. name is the name of the check, and err
 // is its outcome. The result's text is successText if err is nil, and the error's message otherwise.
-func probeResult(name, successText string, err error) doc.Ability {
+func probeResult(name, successText string, err error) doc.BucketCapability {
 	if err == nil {
-		return doc.Ability{Name: name, OK: true, Text: successText}
+		return doc.BucketCapability{Name: name, OK: true, Text: successText}
 	}
 	text := err.Error()
 	if e := (*doc.Error)(nil); errors.As(err, &e) {
@@ -92,11 +92,11 @@ func probeResult(name, successText string, err error) doc.Ability {
 	} else if errors.Is(err, errUnsupported) {
 		text = errUnsupported.Error()
 	}
-	return doc.Ability{Name: name, Text: text}
+	return doc.BucketCapability{Name: name, Text: text}
 }
 
-// Abilities probes which features the S3 server and the access key support, and returns one result for each.
-func (s *s3) Abilities(ctx context.Context, setting doc.BucketSetting) []doc.Ability {
+// ProbeCapabilities probes which features the S3 server and the access key support, and returns one result for each.
+func (s *s3) ProbeCapabilities(ctx context.Context, setting doc.BucketSetting) []doc.BucketCapability {
 	out := probeReadAccess(ctx, s, s.a)
 	if !out[0].OK {
 		return out
@@ -108,7 +108,7 @@ func (s *s3) Abilities(ctx context.Context, setting doc.BucketSetting) []doc.Abi
 // probeWriteAccess is the part of a bucket's connection test that checks writing, tagging and deleting. It uses
 // one small test object, in the folder to which extraction results are written, and returns one result for each
 // check. It returns nothing if setting needs no write access.
-func probeWriteAccess(ctx context.Context, s Source, a address, setting doc.BucketSetting) []doc.Ability {
+func probeWriteAccess(ctx context.Context, s Source, a address, setting doc.BucketSetting) []doc.BucketCapability {
 	if setting.Results == doc.ResultsNone && (setting.After == "" || setting.After == doc.ObjectStays) {
 		return nil
 	}
@@ -120,9 +120,9 @@ func probeWriteAccess(ctx context.Context, s Source, a address, setting doc.Buck
 		write.Text = "results are written to " + setting.Results
 	}
 	if err != nil {
-		return []doc.Ability{write}
+		return []doc.BucketCapability{write}
 	}
-	out := []doc.Ability{write}
+	out := []doc.BucketCapability{write}
 	if !setting.NoTags {
 		out = append(out, probeResult("tags", "objects are tagged with document, state and type", s.Tag(ctx, probe, "", map[string]string{tagState: "test"})))
 	}
@@ -135,9 +135,9 @@ func probeWriteAccess(ctx context.Context, s Source, a address, setting doc.Buck
 }
 
 // probeVersioning tests whether the bucket has versioning enabled.
-func (s *s3) probeVersioning(ctx context.Context) doc.Ability {
+func (s *s3) probeVersioning(ctx context.Context) doc.BucketCapability {
 	v, err := s.c.GetBucketVersioning(ctx, s.a.bucket)
-	out := doc.Ability{Name: "versions", OK: err == nil && v.Enabled(), Text: "versioning is enabled: objects that Recto replaces or removes can be restored"}
+	out := doc.BucketCapability{Name: "versions", OK: err == nil && v.Enabled(), Text: "versioning is enabled: objects that Recto replaces or removes can be restored"}
 	if !out.OK {
 		out.Text = absentOrUnknownText(err, "versioning is disabled: replaced or removed objects cannot be restored")
 	}
@@ -145,16 +145,16 @@ func (s *s3) probeVersioning(ctx context.Context) doc.Ability {
 }
 
 // probeObjectLock tests whether the bucket has Object Lock enabled.
-func (s *s3) probeObjectLock(ctx context.Context) doc.Ability {
+func (s *s3) probeObjectLock(ctx context.Context) doc.BucketCapability {
 	state, mode, _, _, err := s.c.GetObjectLockConfig(ctx, s.a.bucket)
 	if err != nil || state != "Enabled" {
-		return doc.Ability{Name: "locks", Text: absentOrUnknownText(err, "objects are not locked")}
+		return doc.BucketCapability{Name: "locks", Text: absentOrUnknownText(err, "objects are not locked")}
 	}
 	text := "objects can be locked individually"
 	if mode != nil {
 		text = "new objects are locked (" + strings.ToLower(mode.String()) + "): results are locked for the same period"
 	}
-	return doc.Ability{Name: "locks", OK: true, Text: text}
+	return doc.BucketCapability{Name: "locks", OK: true, Text: text}
 }
 
 // absentOrUnknownText returns the connection test's message for an optional bucket feature, such as Object Lock,
@@ -172,12 +172,12 @@ func absentOrUnknownText(err error, text string) string {
 }
 
 // probeEvents tests whether the server streams notifications of new objects.
-func (s *s3) probeEvents(ctx context.Context) doc.Ability {
+func (s *s3) probeEvents(ctx context.Context) doc.BucketCapability {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	err := s.Listen(ctx, func(string) {})
 	if ctx.Err() != nil { // the stream stayed open
-		return doc.Ability{Name: "events", OK: true, Text: "the server notifies Recto of new objects; no setup is needed"}
+		return doc.BucketCapability{Name: "events", OK: true, Text: "the server notifies Recto of new objects; no setup is needed"}
 	}
 	out := probeResult("events", "", err)
 	out.OK, out.Text = false, textNoEvents

@@ -80,8 +80,8 @@ func normalisePrefix(s string) string {
 // Set adds or updates the named import bucket, which starts the import, and returns the result of its connection
 // test. If the test fails, the setting s is stored only if s.Anyway is set. If s has no secret, the stored secret
 // is kept, provided that the server and access key are unchanged. by identifies the user who makes the change.
-func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTrial, error) {
-	var out doc.BucketTrial
+func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTestResult, error) {
+	var out doc.BucketTestResult
 	if !validName.MatchString(name) {
 		return out, doc.Errorf(doc.Invalid, "invalid bucket name %q: use lower-case letters, digits and hyphens", name)
 	}
@@ -110,10 +110,10 @@ func sameServerAndKey(a, b doc.BucketSetting) bool {
 }
 
 // Test runs a connection test on a configured bucket and returns the server's capabilities.
-func (b *Buckets) Test(ctx context.Context, name string) (doc.BucketTrial, error) {
+func (b *Buckets) Test(ctx context.Context, name string) (doc.BucketTestResult, error) {
 	s, _, err := b.loadSetting(name)
 	if err != nil {
-		return doc.BucketTrial{}, err
+		return doc.BucketTestResult{}, err
 	}
 	out, err := b.testConnection(ctx, name, s.BucketSetting)
 	if len(out.Abilities) > 0 {
@@ -125,15 +125,15 @@ func (b *Buckets) Test(ctx context.Context, name string) (doc.BucketTrial, error
 const connectionTestTimeout = 30 * time.Second
 
 // testConnection probes the server's capabilities. It also returns an error if a required capability is missing.
-func (b *Buckets) testConnection(ctx context.Context, name string, s doc.BucketSetting) (doc.BucketTrial, error) {
-	out := doc.BucketTrial{Name: name, Setting: redactSetting(s)}
+func (b *Buckets) testConnection(ctx context.Context, name string, s doc.BucketSetting) (doc.BucketTestResult, error) {
+	out := doc.BucketTestResult{Name: name, Setting: redactSetting(s)}
 	src, _, err := newSource(s)
 	if err != nil {
 		return out, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, connectionTestTimeout)
 	defer cancel()
-	out.Abilities = src.Abilities(ctx, s)
+	out.Abilities = src.ProbeCapabilities(ctx, s)
 	for _, a := range out.Abilities {
 		if a.Need && !a.OK {
 			return out, doc.Errorf(doc.Unavailable, "%s", a.Text)
@@ -152,8 +152,8 @@ func (b *Buckets) Pause(ctx context.Context, name string, paused bool) error {
 	return b.settings().At(name).Put(ctx, s, version)
 }
 
-// Values returns this node's metrics for the buckets, by metric name and then bucket name.
-func (b *Buckets) Values() map[string]map[string]float64 {
+// Metrics returns this node's metrics for the buckets, by metric name and then bucket name.
+func (b *Buckets) Metrics() map[string]map[string]float64 {
 	out := map[string]map[string]float64{"waiting": {}, "taken": {}, "refused": {}, "listed_seconds": {}}
 	for _, s := range b.List(context.Background()) {
 		if s.ListedAt == nil {

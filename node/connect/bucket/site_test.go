@@ -58,7 +58,7 @@ func newSite(t *testing.T, members int) *site {
 
 func (m *member) begin(db *cache.DB) {
 	m.Buckets = New(Config{
-		Self: m.id, Documents: m.site, State: m.site.settings, Notes: db.Notes("buckets"), Members: m, Look: time.Second,
+		Self: m.id, Documents: m.site, State: m.site.settings, Notes: db.Namespace("buckets"), Members: m, Look: time.Second,
 		KnownType: func(string) bool { return true }, MaxBytes: 1 << 20, Ready: func() bool { return true },
 		URL:    func() string { return "https://recto.example" },
 		Logger: slog.New(slog.DiscardHandler),

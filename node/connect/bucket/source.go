@@ -38,8 +38,8 @@ type Source interface {
 	// Listen calls fn with the key of each new object until ctx ends or the server closes the stream. It returns
 	// errUnsupported if the server does not stream notifications.
 	Listen(ctx context.Context, fn func(key string)) error
-	// Abilities tests which features the server and the key support.
-	Abilities(ctx context.Context, s doc.BucketSetting) []doc.Ability
+	// ProbeCapabilities tests which features the server and the key support.
+	ProbeCapabilities(ctx context.Context, s doc.BucketSetting) []doc.BucketCapability
 }
 
 var (

@@ -124,7 +124,7 @@ func (w *watcher) runScans(ctx context.Context) {
 	backoff, lastErrText := initialBackoff, ""
 	for {
 		for !w.b.cfg.Ready() { // otherwise old objects would be imported again
-			if !background.Pause(ctx, time.Second) {
+			if !background.Sleep(ctx, time.Second) {
 				return
 			}
 		}
@@ -173,7 +173,7 @@ func (w *watcher) nextListingDelay() time.Duration {
 // wait. A call of triggerListing ends the wait early, but not before minWait has passed. Meanwhile it periodically
 // imports objects whose keys sort after all known keys. It returns false if ctx ended.
 func (w *watcher) waitForNextScan(ctx context.Context, wait, minWait time.Duration) bool {
-	if !background.Pause(ctx, min(wait, minWait)) {
+	if !background.Sleep(ctx, min(wait, minWait)) {
 		return false
 	}
 	end, tick := time.NewTimer(wait-min(wait, minWait)), time.NewTicker(w.pollInterval())

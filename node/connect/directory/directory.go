@@ -69,8 +69,8 @@ type Directory struct {
 	Trust string `json:"trust,omitempty"`
 }
 
-// At returns the URL of the LDAP server. It implements connect.System.
-func (d Directory) At() string { return d.Address }
+// DisplayAddress returns the URL of the LDAP server. It implements connect.System.
+func (d Directory) DisplayAddress() string { return d.Address }
 
 // dialTarget returns the allowed private addresses and the trusted CA for connecting to the server.
 func (d Directory) dialTarget() dial.Target { return dial.Target{Private: d.Private, CA: d.Trust} }
@@ -115,15 +115,15 @@ func (d Directory) Test(ctx context.Context) error {
 func (d Directory) Run(ctx context.Context, t *connect.Task) error {
 	from := kindName + ":" + t.Name()
 	for {
-		users, err := t.People().ExternalUsers(from)
+		users, err := t.Auth().ExternalUsers(from)
 		if err != nil {
 			return err
 		}
-		if err := d.recheckUsers(ctx, t.People(), users); err != nil {
+		if err := d.recheckUsers(ctx, t.Auth(), users); err != nil {
 			return err
 		}
 		t.MarkHealthy(ctx)
-		if !background.Pause(ctx, recheckInterval) {
+		if !background.Sleep(ctx, recheckInterval) {
 			return nil
 		}
 	}

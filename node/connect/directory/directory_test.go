@@ -123,7 +123,7 @@ func startOpenLDAP(t *testing.T) Directory {
 		if attempt == 600 {
 			t.Fatalf("the connection test fails: %v", err)
 		}
-		background.Pause(t.Context(), 50*time.Millisecond)
+		background.Sleep(t.Context(), 50*time.Millisecond)
 	}
 }
 

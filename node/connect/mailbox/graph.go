@@ -100,7 +100,7 @@ func (g *graphClient) doWithRetry(ctx context.Context, method, address string, b
 				return nil, doc.NewCause("throttled", "Microsoft is throttling requests", "Recto will retry; other programs may be using this mailbox heavily")
 			}
 			backoff *= 2
-			background.Pause(ctx, delay)
+			background.Sleep(ctx, delay)
 		default:
 			return resp, err
 		}

@@ -81,12 +81,12 @@ type importer struct {
 
 // run imports messages until ctx ends or the whole mailbox fails.
 func (im *importer) run(ctx context.Context) error {
-	for ; ctx.Err() == nil; background.Pause(ctx, pollInterval) {
+	for ; ctx.Err() == nil; background.Sleep(ctx, pollInterval) {
 		if err := im.pollOnce(ctx); err != nil {
 			return cmp.Or(ctx.Err(), im.source.explain(err))
 		}
 		if cause := im.status(); cause != nil {
-			im.task.Degraded(ctx, cause)
+			im.task.MarkDegraded(ctx, cause)
 		} else {
 			im.task.MarkHealthy(ctx)
 		}

@@ -39,7 +39,7 @@ func (f *fixture) runUntil(m Mailbox, what string, done func(problem string) boo
 	c := runSaved(f.t, f.intake, f.state, m, f.saved)
 	defer c.Stop()
 	(&server{t: f.t}).until(what, func() bool {
-		now := c.Now(f.t.Context())
+		now := c.Statuses(f.t.Context())
 		if len(now) == 1 && now[0].State == doc.ConnectionTrouble {
 			return done(now[0].Cause.Error())
 		}

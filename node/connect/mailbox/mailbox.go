@@ -71,8 +71,8 @@ type Mailbox struct {
 	Trust string `json:"trust,omitempty"`
 }
 
-// At returns the mailbox's user and folder for display. It implements connect.System.
-func (m Mailbox) At() string { return m.User + ", " + m.folderName() }
+// DisplayAddress returns the mailbox's user and folder for display. It implements connect.System.
+func (m Mailbox) DisplayAddress() string { return m.User + ", " + m.folderName() }
 
 // folderName returns the name of the mail folder to import from, by default INBOX.
 func (m Mailbox) folderName() string { return cmp.Or(m.Folder, "INBOX") }

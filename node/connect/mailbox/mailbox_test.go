@@ -282,7 +282,7 @@ func TestMailbox_TakesEachMessageOnce(t *testing.T) {
 	m.Type = "invoice"
 	one := run(t, d, kept, m)
 	s.until("it says that the disk is full", func() bool {
-		now := one.Now(t.Context())
+		now := one.Statuses(t.Context())
 		return len(now) == 1 && now[0].State == doc.ConnectionTrouble && strings.Contains(now[0].Cause.Why, "disk is full")
 	})
 	if all, seen := s.count(c, "INBOX", imap.FlagSeen); all != 5 || seen != 0 {

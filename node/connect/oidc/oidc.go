@@ -69,8 +69,8 @@ type Provider struct {
 	Trust string `json:"trust,omitempty"`
 }
 
-// At returns the provider's issuer URL. It implements connect.System.
-func (p Provider) At() string { return p.Address }
+// DisplayAddress returns the provider's issuer URL. It implements connect.System.
+func (p Provider) DisplayAddress() string { return p.Address }
 
 func (p Provider) usesPlainHTTP() bool { return strings.HasPrefix(p.Address, "http:") }
 

@@ -42,7 +42,7 @@ func refreshRecordOf(state setting.Store, provider, user string) setting.Setting
 func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 	from := kindName + ":" + t.Name()
 	for {
-		users, err := t.People().ExternalUsers(from)
+		users, err := t.Auth().ExternalUsers(from)
 		if err != nil {
 			return err
 		}
@@ -52,7 +52,7 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 		}
 		firstErr := p.checkWildcard()
 		for _, u := range users { // an error about one user must not keep the others signed in
-			firstErr = cmp.Or(firstErr, c.recheck(clientCtx, t.State(), t.People(), t.Name(), u))
+			firstErr = cmp.Or(firstErr, c.recheck(clientCtx, t.State(), t.Auth(), t.Name(), u))
 		}
 		if err := pruneNonces(ctx, t.State(), time.Now()); err != nil {
 			return err
@@ -61,7 +61,7 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 			return firstErr
 		}
 		t.MarkHealthy(ctx)
-		if !background.Pause(ctx, recheckInterval) {
+		if !background.Sleep(ctx, recheckInterval) {
 			return nil
 		}
 	}

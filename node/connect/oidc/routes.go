@@ -94,7 +94,7 @@ func (s signInHandler) redirectToProvider(r *api.Request, provider, next string,
 // retryWithoutOfflineAccess restarts a sign-in without the offline_access scope, in case the provider refused only
 // that scope.
 func (s signInHandler) retryWithoutOfflineAccess(r *api.Request, f authFlow) error {
-	r.About(f.Provider + ": asked again without " + oidc.ScopeOfflineAccess)
+	r.SetAuditSubject(f.Provider + ": asked again without " + oidc.ScopeOfflineAccess)
 	return s.redirectToProvider(r, f.Provider, f.Next, false)
 }
 
@@ -174,7 +174,7 @@ func (s signInHandler) handleCallback(r *api.Request) error {
 		err = refusal
 	}
 	if err != nil {
-		r.About(f.Provider + ": " + doc.DetailOf(err)) // the audit log has details that the user must not see
+		r.SetAuditSubject(f.Provider + ": " + doc.DetailOf(err)) // the audit log has details that the user must not see
 		s.site.Logger.Warn("single sign-on refused", "provider", f.Provider, "why", doc.DetailOf(err), "error", err)
 		return err
 	}

@@ -106,7 +106,7 @@ func oneByOne(ctx context.Context, c *pgx.Conn, revs []record.Revision) error {
 func spent(b *testing.B, srv *postgrestest.Server) time.Duration {
 	b.Helper()
 	ticks := 0
-	for _, pid := range append(strings.Fields(srv.Ask(b, "postgres", "SELECT pid FROM pg_stat_activity")), "self") {
+	for _, pid := range append(strings.Fields(srv.Query(b, "postgres", "SELECT pid FROM pg_stat_activity")), "self") {
 		raw, err := os.ReadFile("/proc/" + pid + "/stat")
 		if err != nil {
 			continue // the one that was asked by
@@ -133,7 +133,7 @@ func BenchmarkCatchUp(b *testing.B) {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = srv.Remove() })
-	name := srv.Database(b)
+	name := srv.CreateDatabase(b)
 	s := at(b, srv.DSN(name))
 	from := start(b, s)
 	plain, err := pgx.Connect(b.Context(), srv.DSN(name))

@@ -136,7 +136,7 @@ func stopPostgresReplication(ctx context.Context, s connect.Shell, c *client.Cli
 		return err
 	}
 	if err == nil {
-		err = c.PostgresOff(ctx)
+		err = c.DisablePostgres(ctx)
 	}
 	if err != nil {
 		return err
@@ -162,7 +162,7 @@ func runReconcile(ctx context.Context, s connect.Shell, args []string) error {
 	if options.Check && options.Prune {
 		return errors.New("--check and --prune cannot be combined")
 	}
-	r, err := c.Reconcile(ctx, options, func(doc.Reconciled) {})
+	r, err := c.Reconcile(ctx, options, func(doc.ReconcileResult) {})
 	if err != nil {
 		return err
 	}
@@ -176,18 +176,18 @@ func runReconcile(ctx context.Context, s connect.Shell, args []string) error {
 		return err
 	case r.Error != "":
 		return errors.New(r.Error)
-	case !r.Alike() && options.Check:
+	case !r.IsInSync() && options.Check:
 		return fmt.Errorf("%d documents differ: run recto reconcile without --check to repair them", r.Different)
-	case !r.Alike():
+	case !r.IsInSync():
 		return fmt.Errorf("%d documents still differ: use --prune to delete documents that exist only in the replica", r.Different-r.Repaired)
 	}
 	return nil
 }
 
 // printReconciled prints the totals of a reconciliation and a line for each document that differed.
-func printReconciled(s connect.Shell, r doc.Reconciled) {
+func printReconciled(s connect.Shell, r doc.ReconcileResult) {
 	fmt.Fprintf(s.Out, "%d documents compared in %.1f s: %d differed, %d repaired\n", r.Documents, float64(r.TookMS)/1000, r.Different, r.Repaired)
-	descriptions := map[doc.DifferenceWhy]string{
+	descriptions := map[doc.DifferenceKind]string{
 		doc.CopyMissing: "was missing", doc.CopyOlder: "was an earlier revision", doc.CopyNewer: "was a later revision", doc.CopyChanged: "had other values", doc.CopyUnknown: "is not known to Recto",
 	}
 	for _, d := range r.List {

@@ -35,14 +35,16 @@ var _ connect.Replica = connection{}
 // Start implements connect.Connection.
 func (c connection) Start() { c.Sink.Start(c.records) }
 
-// Values implements connect.Connection.
-func (c connection) Values() map[string]map[string]float64 {
+// Metrics implements connect.Connection.
+func (c connection) Metrics() map[string]map[string]float64 {
 	return map[string]map[string]float64{"behind": c.Gauges()}
 }
 
-// Now returns the status of the PostgreSQL copy. Unlike other connections, it queries the database for that, with
+// Statuses returns the status of the PostgreSQL copy. Unlike other connections, it queries the database for that, with
 // a timeout. It implements connect.Connection.
-func (c connection) Now(ctx context.Context) []doc.Connection { return connectionStatus(c.Status(ctx)) }
+func (c connection) Statuses(ctx context.Context) []doc.Connection {
+	return connectionStatus(c.Status(ctx))
+}
 
 // connectionStatus converts p, the detailed status of the PostgreSQL copy, to the general status format of
 // connections. The result has one element, or is nil if copying is switched off.

@@ -17,7 +17,7 @@ import (
 // A pooler gives each transaction another connection of the server. It needs no setting.
 func TestSink_BehindAPooler(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, postgrestest.NewPooler(t, db, "transaction").DSN(name))
 	for n := range 20 {
 		write(t, s, revs(numbered(t, n, 1), numbered(t, n, 2))...)
@@ -34,7 +34,7 @@ func TestSink_BehindAPooler(t *testing.T) {
 // A pooler that gives each statement another connection has no transactions.
 func TestSet_RefusesAPoolerWithoutTransactions(t *testing.T) {
 	t.Parallel()
-	dsn := postgrestest.NewPooler(t, db, "statement").DSN(db.Database(t))
+	dsn := postgrestest.NewPooler(t, db, "statement").DSN(db.CreateDatabase(t))
 	if _, err := newSink("c1").Set(t.Context(), dsn, false, "anna"); err == nil || !strings.Contains(err.Error(), "pool_mode = transaction") {
 		t.Errorf("it says %v", err)
 	}
@@ -47,8 +47,8 @@ func TestSink_WaitsForRoom(t *testing.T) {
 		t.Skipf("a small disk of its own needs the right to mount: %v", err)
 	}
 	t.Cleanup(func() {
-		db.Do(t, "postgres", "DROP DATABASE IF EXISTS small WITH (FORCE)")
-		db.Do(t, "postgres", "DROP TABLESPACE IF EXISTS small")
+		db.Exec(t, "postgres", "DROP DATABASE IF EXISTS small WITH (FORCE)")
+		db.Exec(t, "postgres", "DROP TABLESPACE IF EXISTS small")
 		if err := syscall.Unmount(small, 0); err != nil {
 			t.Error(err)
 		}
@@ -58,11 +58,11 @@ func TestSink_WaitsForRoom(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := db.Own(small); err != nil {
+	if err := db.Chown(small); err != nil {
 		t.Fatal(err)
 	}
-	db.Do(t, "postgres", "CREATE TABLESPACE small LOCATION '"+small+"'")
-	db.Do(t, "postgres", "CREATE DATABASE small TABLESPACE small")
+	db.Exec(t, "postgres", "CREATE TABLESPACE small LOCATION '"+small+"'")
+	db.Exec(t, "postgres", "CREATE DATABASE small TABLESPACE small")
 	s := at(t, db.DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
 	filler := filepath.Join(small, "filler")

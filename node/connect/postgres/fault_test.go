@@ -61,7 +61,7 @@ func whole(t *testing.T, name string, documents int) {
 func TestSink_LosesNothingToBrokenConnections(t *testing.T) {
 	t.Parallel()
 	const documents = 150
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	c := postgrestest.NewCutter(t, db, 2000, 42000)
 	s := at(t, c.DSN(name))
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
@@ -79,7 +79,7 @@ func TestSink_LosesNothingToBrokenConnections(t *testing.T) {
 // with everything.
 func TestSink_LosesNothingToAServerThatDies(t *testing.T) {
 	const documents = 600
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
@@ -89,7 +89,7 @@ func TestSink_LosesNothingToAServerThatDies(t *testing.T) {
 	go func() { copied <- copyAll(ctx, s, log) }()
 	kills := 0
 	for range 3 {
-		background.Pause(ctx, 100*time.Millisecond)
+		background.Sleep(ctx, 100*time.Millisecond)
 		if len(copied) == 0 {
 			kills++
 		}

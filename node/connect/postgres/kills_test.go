@@ -107,7 +107,7 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	name := srv.Database(t)
+	name := srv.CreateDatabase(t)
 	line := postgrestest.NewCutter(t, srv, 2000, 1.1e6)
 	chance := rand.New(rand.NewPCG(5, 6))
 	there := func() int {
@@ -133,7 +133,7 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 		if time.Since(moved) > 3*time.Minute {
 			_ = f.cmd.Process.Signal(syscall.SIGQUIT)
 			<-f.end
-			t.Fatalf("it stands at %d, after %d cuts:\n%s\n%s", last, line.Cuts(), srv.Ask(t, "postgres", "SELECT pid, state, wait_event, xact_start, left(query, 80) FROM pg_stat_activity WHERE datname = '"+name+"'"), f.out.String())
+			t.Fatalf("it stands at %d, after %d cuts:\n%s\n%s", last, line.Cuts(), srv.Query(t, "postgres", "SELECT pid, state, wait_event, xact_start, left(query, 80) FROM pg_stat_activity WHERE datname = '"+name+"'"), f.out.String())
 		}
 		if killed < len(marks) && last >= marks[killed] {
 			if killed++; killed%2 == 0 {
@@ -154,7 +154,7 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 			}
 			moved = time.Now()
 		}
-		background.Pause(t.Context(), 100*time.Millisecond) // each look is a new process of the server
+		background.Sleep(t.Context(), 100*time.Millisecond) // each look is a new process of the server
 	}
 	if err := <-f.end; err != nil {
 		t.Fatalf("%v: %s", err, f.out.String())

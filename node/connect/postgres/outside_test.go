@@ -16,7 +16,7 @@ import (
 func encoded(t *testing.T, encoding string) string {
 	t.Helper()
 	name := "t_" + strings.ToLower(encoding)
-	db.Do(t, "postgres", "CREATE DATABASE "+name+" ENCODING '"+encoding+"' TEMPLATE template0 LOCALE 'C'")
+	db.Exec(t, "postgres", "CREATE DATABASE "+name+" ENCODING '"+encoding+"' TEMPLATE template0 LOCALE 'C'")
 	return name
 }
 
@@ -33,7 +33,7 @@ func TestSet_RefusesOtherEncodings(t *testing.T) {
 		}
 		_, statement, _ := strings.Cut(err.Error(), "one with ")
 		statement, _, _ = strings.Cut(statement, ", and use")
-		db.Do(t, "postgres", statement)
+		db.Exec(t, "postgres", statement)
 		s := at(t, db.DSN(name+"_utf8"))
 		r := numbered(t, 1, 1)
 		r.Name = "Müller Łódź 日本.pdf"
@@ -46,11 +46,11 @@ func TestSet_RefusesOtherEncodings(t *testing.T) {
 func TestSink_GoesOnInOtherEncodings(t *testing.T) {
 	t.Parallel()
 	name := encoded(t, "LATIN2")
-	db.Do(t, name, createSchemaSQL+schemaFile("1")+"INSERT INTO recto.versions (version) VALUES (1);"+schemaFile("2")+"INSERT INTO recto.versions (version) VALUES (2);")
+	db.Exec(t, name, createSchemaSQL+schemaFile("1")+"INSERT INTO recto.versions (version) VALUES (1);"+schemaFile("2")+"INSERT INTO recto.versions (version) VALUES (2);")
 	r := numbered(t, 1, 1)
 	r.Name = "Müller.pdf"
 	write(t, at(t, db.DSN(name)), revs(r)...)
-	if got := db.Ask(t, name+" client_encoding=UTF8", "SELECT encode(convert_to(name, 'UTF8'), 'hex') FROM recto.headers"); !strings.HasPrefix(got, "4dc3bc6c") {
+	if got := db.Query(t, name+" client_encoding=UTF8", "SELECT encode(convert_to(name, 'UTF8'), 'hex') FROM recto.headers"); !strings.HasPrefix(got, "4dc3bc6c") {
 		t.Errorf("the name has become %s", got)
 	}
 }
@@ -58,7 +58,7 @@ func TestSink_GoesOnInOtherEncodings(t *testing.T) {
 // Options of libpq that concern the client alone change nothing, or are refused by name.
 func TestOptions_OfLibpq(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	for _, o := range []string{
 		"keepalives=1", "keepalives_idle=30", "keepalives_interval=5", "keepalives_count=3", "gssencmode=prefer", "gssencmode=disable", "load_balance_hosts=random", "sslcompression=0",
 		"tcp_user_timeout=1000", "fallback_application_name=mine", "client_encoding=auto", "channel_binding=prefer", "connect_timeout=5", "options='-c geqo=off'", "target_session_attrs=read-write",
@@ -83,25 +83,25 @@ func TestOptions_OfLibpq(t *testing.T) {
 // refusing is a log of which a document was refused.
 type refusing struct {
 	Log
-	list []record.Refused
+	list []record.Rejection
 }
 
 func (refusing) Lag(context.Context, record.Position) (record.Lag, error) { return record.Lag{}, nil }
-func (r refusing) Refused() []record.Refused                              { return r.list }
+func (r refusing) Rejections() []record.Rejection                         { return r.list }
 
 // A document that the database does not take is missing there, whatever the position says.
 func TestStatus_CountsWhatIsRefused(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
-	db.Do(t, name, "ALTER TABLE recto.headers ADD CONSTRAINT small CHECK (bytes < 5) NOT VALID")
+	db.Exec(t, name, "ALTER TABLE recto.headers ADD CONSTRAINT small CHECK (bytes < 5) NOT VALID")
 	r := numbered(t, 2, 1)
 	err := s.Write(t.Context(), record.Batch{Revisions: revs(r)})
 	if err == nil || !strings.Contains(err.Error(), `constraint "small" of recto.headers`) {
 		t.Fatalf("refused with %v", err)
 	}
-	var log Log = refusing{list: []record.Refused{{Sink: Name, ID: r.ID, Reason: err.Error(), Since: time.Now().Add(-3 * time.Minute)}}}
+	var log Log = refusing{list: []record.Rejection{{Sink: Name, ID: r.ID, Reason: err.Error(), Since: time.Now().Add(-3 * time.Minute)}}}
 	s.log.Store(&log)
 	p := s.Status(t.Context())
 	if text := p.String(); p.Behind != 1 || !strings.HasPrefix(text, "1 revision behind, the oldest for 3 minutes; rejected and being retried: 1; document "+string(r.ID)) {
@@ -117,7 +117,7 @@ func TestStatus_CountsWhatIsRefused(t *testing.T) {
 // without a frightening word.
 func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	s.cfg.Types = func(context.Context) ([]doc.Type, error) {
 		return []doc.Type{{Name: "receipt", Fields: []doc.FieldSpec{{Name: "f0", Type: doc.Number}}}}, nil
@@ -126,8 +126,8 @@ func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 	s.syncTypeViews(t.Context())
 	same(t, name, "SELECT f0 FROM recto_types.receipt", "1")
 	for _, drop := range []string{"DROP SCHEMA recto CASCADE", "DROP SCHEMA recto_types CASCADE", "DROP VIEW recto_types.receipt"} {
-		on, done, _ := s.On(t.Context())
-		db.Do(t, name, drop)
+		on, done, _ := s.Enabled(t.Context())
+		db.Exec(t, name, drop)
 		p := s.Status(t.Context())
 		if p.State != doc.CopyWorks || p.Detail != "" {
 			t.Errorf("%s: %s", drop, p)
@@ -146,7 +146,7 @@ func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 func TestPosition_MakesTablesOnce(t *testing.T) {
 	t.Parallel()
 	for range 5 {
-		name := db.Database(t)
+		name := db.CreateDatabase(t)
 		errs := make(chan error)
 		for range 6 {
 			s := at(t, db.DSN(name))
@@ -171,16 +171,16 @@ func TestMigration_OfTablesWithData(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer dump.Close()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	psql := exec.CommandContext(t.Context(), "psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", db.DSN(name))
 	psql.Stdin = dump
 	if out, err := psql.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	db.Do(t, name, "CREATE VIEW public.mine AS SELECT sum(gross) AS gross, max(documents) AS most FROM recto.spend_by_vendor_month; CREATE VIEW public.bills AS SELECT * FROM recto_types.invoice")
+	db.Exec(t, name, "CREATE VIEW public.mine AS SELECT sum(gross) AS gross, max(documents) AS most FROM recto.spend_by_vendor_month; CREATE VIEW public.bills AS SELECT * FROM recto_types.invoice")
 	before := map[string]string{}
 	for _, sql := range []string{"SELECT * FROM recto.headers ORDER BY 1", "SELECT * FROM recto.fields ORDER BY 1, 2", "SELECT * FROM public.mine", "SELECT * FROM public.bills ORDER BY 1", "SELECT log, sequence FROM recto.position"} {
-		before[sql] = db.Ask(t, name, sql)
+		before[sql] = db.Query(t, name, sql)
 	}
 	s := at(t, db.DSN(name))
 	if p := start(t, s); p != (record.Position{Log: "l1", Seq: 9}) {
@@ -204,7 +204,7 @@ func TestMigration_OfTablesWithData(t *testing.T) {
 // Whoever opens the schema in a reporting tool reads what each column means.
 func TestViews_SayWhatTheyMean(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	s.cfg.Types = func(context.Context) ([]doc.Type, error) {
 		return []doc.Type{{Name: "invoice", Fields: []doc.FieldSpec{{Name: "seller_name", Title: "Seller's $make$; {{digest}}\x00 'name'", Type: doc.Name}, {Name: "notes", Type: doc.Text, Repeated: true}}}}, nil
@@ -220,13 +220,13 @@ func TestViews_SayWhatTheyMean(t *testing.T) {
 // An invoice that arrived twice is counted once.
 func TestViews_CountAnInvoiceOnce(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	all := samples(t)
 	write(t, s, all...)
 	sum := "SELECT sum(gross), sum(documents) FROM recto.spend_by_vendor_month"
 	tax := "SELECT sum(tax), sum(documents) FROM recto.vat_by_rate"
-	once, taxOnce := db.Ask(t, name, sum), db.Ask(t, name, tax)
+	once, taxOnce := db.Query(t, name, sum), db.Query(t, name, tax)
 	for _, r := range all {
 		if f := r.Record.Result.Facts(); f.Vendor != "" && f.Number != "" {
 			twice := again(t, r.Record, r.Record.Result.Fields[0].Name, r.Record.Result.Fields[0].Value)
@@ -242,7 +242,7 @@ func TestViews_CountAnInvoiceOnce(t *testing.T) {
 // Two invoices that are alike but for what a person said of them both count, and nobody is pointed to them again.
 func TestViews_CountWhatAPersonKeptApart(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	first := samples(t)[2].Record
 	second := again(t, first, "seller_name", first.Result.Field("seller_name").Value)
@@ -252,7 +252,7 @@ func TestViews_CountWhatAPersonKeptApart(t *testing.T) {
 	same(t, name, counted, "1 571.04")
 	same(t, name, doubled, "RE-20171118/506 2 2")
 	second.Revision++
-	second.Twins = []doc.Twin{{ID: first.ID, Signs: []string{"number"}, Answer: doc.TwinAnother, By: "user:anna"}}
+	second.Twins = []doc.Duplicate{{ID: first.ID, Signs: []string{"number"}, Answer: doc.TwinAnother, By: "user:anna"}}
 	write(t, s, revs(second)...)
 	same(t, name, counted, "2 1142.08")
 	same(t, name, doubled, "")
@@ -265,7 +265,7 @@ func TestViews_CountWhatAPersonKeptApart(t *testing.T) {
 
 func TestViews_ShowWhatPeopleCorrected(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	r := numbered(t, 1, 2)
 	r.Result.Fields = append(r.Result.Fields, doc.Field{Name: "company", Value: "Apex", Type: doc.Name, Source: doc.FromPerson})
@@ -278,12 +278,12 @@ func TestViews_ShowWhatPeopleCorrected(t *testing.T) {
 
 // A role of readers that is made at any time gets its rights by itself.
 func TestReaders_GetTheirRights(t *testing.T) {
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	write(t, s, samples(t)...)
 	s.syncTypeViews(t.Context())
-	db.Do(t, name, "CREATE ROLE recto_reader; CREATE ROLE reporter LOGIN IN ROLE recto_reader")
-	t.Cleanup(func() { db.Do(t, name, "DROP OWNED BY recto_reader, reporter; DROP ROLE recto_reader, reporter") })
+	db.Exec(t, name, "CREATE ROLE recto_reader; CREATE ROLE reporter LOGIN IN ROLE recto_reader")
+	t.Cleanup(func() { db.Exec(t, name, "DROP OWNED BY recto_reader, reporter; DROP ROLE recto_reader, reporter") })
 	s.syncTypeViews(t.Context())
 	p, err := newTargetDB(strings.Replace(db.DSN(name), "user=postgres", "user=reporter", 1), "c1")
 	if err != nil {

@@ -87,7 +87,7 @@ func (c connection) pageRoutes() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "the copy of documents in Postgres", Handle: func(r *api.Request) error { return c.renderPage(r, pageView{}) }},
 		form("", "postgres.set", "copy documents to a database", func(r *api.Request, v url.Values) (pageView, error) {
-			_, err := c.Set(r.Context(), strings.TrimSpace(v.Get("dsn")), v.Get("anyway") != "", r.Who().String())
+			_, err := c.Set(r.Context(), strings.TrimSpace(v.Get("dsn")), v.Get("anyway") != "", r.Principal().String())
 			return pageView{Anyway: doc.CodeOf(err) == doc.Unavailable}, err
 		}),
 		form("/test", "postgres.test", "try the database that is set", func(r *api.Request, _ url.Values) (pageView, error) {
@@ -99,7 +99,7 @@ func (c connection) pageRoutes() []api.Route {
 			return pageView{}, err
 		}),
 		form("/off", "postgres.off", "copy documents no more", func(r *api.Request, _ url.Values) (pageView, error) {
-			return pageView{}, c.Off(r.Context())
+			return pageView{}, c.Disable(r.Context())
 		}),
 	}
 }
@@ -119,14 +119,14 @@ func (c connection) renderPage(r *api.Request, view pageView) error {
 	if p.CopiedAt != nil {
 		view.CopiedAt = *p.CopiedAt
 	}
-	if result, err := c.Reconciled(); err == nil {
+	if result, err := c.ReconcileStatus(); err == nil {
 		view.Compared = newReconciliationView(result)
 	}
 	return r.Render(templateName, view)
 }
 
 // newReconciliationView converts the result of a reconciliation to its view model.
-func newReconciliationView(c doc.Reconciled) *reconciliationView {
+func newReconciliationView(c doc.ReconcileResult) *reconciliationView {
 	out := &reconciliationView{Running: c.Running, Check: c.Check, At: c.At, Documents: c.Documents, Different: c.Different, Repaired: c.Repaired, Error: c.Error}
 	for _, d := range c.List[:min(len(c.List), maxDifferencesShown)] {
 		out.List = append(out.List, differenceRow{Document: string(d.Document), Why: string(d.Why), Tables: strings.Join(d.Tables, ", "), Error: d.Error, Repaired: d.Repaired})

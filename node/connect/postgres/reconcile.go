@@ -25,22 +25,22 @@ const (
 // are first verified against the archive. Rows that differ are rewritten, unless opts.Check is set. Call
 // Reconciled for the progress. Errors: Invalid if no database is configured; Conflict if a comparison is already
 // running.
-func (s *Sink) Reconcile(_ context.Context, opts doc.ReconcileSetting) (doc.Reconciled, error) {
+func (s *Sink) Reconcile(_ context.Context, opts doc.ReconcileSetting) (doc.ReconcileResult, error) {
 	c, err := s.newComparison(opts)
 	if err != nil {
-		return doc.Reconciled{}, err
+		return doc.ReconcileResult{}, err
 	}
 	initial := c.out
 	s.tasks.Go(func(ctx context.Context) { _ = s.runComparison(ctx, c) }) // Reconciled reports the error
 	return initial, nil
 }
 
-// Reconciled returns the state of the running or most recent comparison on this node.
-func (s *Sink) Reconciled() (doc.Reconciled, error) {
+// ReconcileStatus returns the state of the running or most recent comparison on this node.
+func (s *Sink) ReconcileStatus() (doc.ReconcileResult, error) {
 	if r := s.compared.Load(); r != nil {
 		return *r, nil
 	}
-	return doc.Reconciled{}, doc.Errorf(doc.NotFound, "no reconciliation has run since this node started")
+	return doc.ReconcileResult{}, doc.Errorf(doc.NotFound, "no reconciliation has run since this node started")
 }
 
 // newComparison prepares a comparison of the PostgreSQL copy with Recto's documents. It locks s.comparing, so that
@@ -53,8 +53,8 @@ func (s *Sink) newComparison(opts doc.ReconcileSetting) (*comparison, error) {
 	if !s.comparing.TryLock() {
 		return nil, doc.Errorf(doc.Conflict, "a reconciliation is already running: see recto postgres status")
 	}
-	c := &comparison{p: p, log: *log, publish: func(r doc.Reconciled) { s.compared.Store(&r) }}
-	c.out = doc.Reconciled{ReconcileSetting: opts, At: time.Now().UTC(), Running: true}
+	c := &comparison{p: p, log: *log, publish: func(r doc.ReconcileResult) { s.compared.Store(&r) }}
+	c.out = doc.ReconcileResult{ReconcileSetting: opts, At: time.Now().UTC(), Running: true}
 	c.publishProgress()
 	return c, nil
 }
@@ -122,9 +122,9 @@ type comparison struct {
 	p   *targetDB
 	log Log
 	// publish makes the current progress available to Sink.Reconciled.
-	publish func(doc.Reconciled)
+	publish func(doc.ReconcileResult)
 	// out is the result so far.
-	out doc.Reconciled
+	out doc.ReconcileResult
 }
 
 // publishProgress updates the elapsed time and makes the reconciliation's current state visible to
@@ -144,7 +144,7 @@ func (c *comparison) compareAll(ctx context.Context) error {
 		return err
 	}
 	for after, end := doc.ID(""), false; !end; {
-		docs, err := c.log.After(after, reconcileBatchSize)
+		docs, err := c.log.LatestAfter(after, reconcileBatchSize)
 		if err != nil {
 			return err
 		}

@@ -52,7 +52,7 @@ func byID(a, b doc.Record) int { return cmp.Compare(a.ID, b.ID) }
 func (k *known) Lag(_ context.Context, at record.Position) (record.Lag, error) {
 	return record.Lag{Revisions: k.end.Seq - min(at.Seq, k.end.Seq)}, nil
 }
-func (*known) Refused() []record.Refused                      { return nil }
+func (*known) Rejections() []record.Rejection                 { return nil }
 func (k *known) End(context.Context) (record.Position, error) { return k.end, nil }
 func (*known) Wait(context.Context, uint64) error             { return nil }
 func (*known) Compare(context.Context) error                  { return nil }
@@ -68,7 +68,7 @@ func (k *known) Get(_ context.Context, id doc.ID) (doc.Record, error) {
 	return doc.Record{}, doc.Errorf(doc.NotFound, "no document %s", id)
 }
 
-func (k *known) After(id doc.ID, n int) ([]doc.Record, error) {
+func (k *known) LatestAfter(id doc.ID, n int) ([]doc.Record, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	i, found := slices.BinarySearchFunc(k.docs, id, func(r doc.Record, id doc.ID) int { return cmp.Compare(r.ID, id) })
@@ -79,7 +79,7 @@ func (k *known) After(id doc.ID, n int) ([]doc.Record, error) {
 }
 
 // reconcile compares, and gives what differed as lines of why and tables.
-func reconcile(t *testing.T, s *Sink, how doc.ReconcileSetting) (doc.Reconciled, string) {
+func reconcile(t *testing.T, s *Sink, how doc.ReconcileSetting) (doc.ReconcileResult, string) {
 	t.Helper()
 	c, err := s.newComparison(how)
 	if err != nil {
@@ -99,7 +99,7 @@ func reconcile(t *testing.T, s *Sink, how doc.ReconcileSetting) (doc.Reconciled,
 // Whatever was changed by hand is found, in every table, and only repaired when asked for.
 func TestReconcile_FindsEveryKindOfDifference(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s, k := knows(t, db.DSN(name))
 	all := samples(t)
 	for _, r := range all {
@@ -111,12 +111,12 @@ func TestReconcile_FindsEveryKindOfDifference(t *testing.T) {
 	copied := slices.Clone(k.docs)
 	write(t, s, revs(copied...)...)
 	k.end.Seq += uint64(len(copied))
-	if out, found := reconcile(t, s, doc.ReconcileSetting{Check: true}); !out.Alike() || out.Documents != 1207 {
+	if out, found := reconcile(t, s, doc.ReconcileSetting{Check: true}); !out.IsInSync() || out.Documents != 1207 {
 		t.Fatalf("an untouched copy differs: %+v %s", out, found)
 	}
 	id := func(n int) string { return "'" + string(numbered(t, n, 1).ID) + "'" }
 	invoice := "'" + string(all[2].Record.ID) + "'"
-	db.Do(t, name, "UPDATE recto.headers SET gross = gross + 0.01 WHERE document = "+invoice+
+	db.Exec(t, name, "UPDATE recto.headers SET gross = gross + 0.01 WHERE document = "+invoice+
 		"; DELETE FROM recto.headers WHERE document = "+id(1)+
 		"; UPDATE recto.fields SET value = value || ' ' WHERE document = "+id(2)+
 		"; DELETE FROM recto.fields WHERE no = 1 AND document = "+id(3)+
@@ -129,17 +129,17 @@ func TestReconcile_FindsEveryKindOfDifference(t *testing.T) {
 	const want = "changed fields\nchanged fields\nchanged headers\nchanged items\nchanged records\nchanged revisions\nmissing\nnewer\nolder\nunknown"
 
 	out, found := reconcile(t, s, doc.ReconcileSetting{Check: true})
-	if found != want || out.Different != 10 || out.Repaired != 0 || out.Alike() {
+	if found != want || out.Different != 10 || out.Repaired != 0 || out.IsInSync() {
 		t.Errorf("looked and found %+v\n%s", out, found)
 	}
-	if out, found = reconcile(t, s, doc.ReconcileSetting{}); found != want || out.Repaired != 9 || out.Alike() {
+	if out, found = reconcile(t, s, doc.ReconcileSetting{}); found != want || out.Repaired != 9 || out.IsInSync() {
 		t.Errorf("repaired %+v\n%s", out, found)
 	}
 	if out, found = reconcile(t, s, doc.ReconcileSetting{Check: true}); found != "unknown" {
 		t.Errorf("after the repair: %s", found)
 	}
 	same(t, name, "SELECT revision FROM recto.headers WHERE document = "+id(7), "2")
-	if out, _ = reconcile(t, s, doc.ReconcileSetting{Prune: true}); !out.Alike() {
+	if out, _ = reconcile(t, s, doc.ReconcileSetting{Prune: true}); !out.IsInSync() {
 		t.Errorf("pruned %+v", out)
 	}
 	if out, found = reconcile(t, s, doc.ReconcileSetting{Check: true}); out.Different != 0 || out.Documents != 1206 {
@@ -151,10 +151,10 @@ func TestReconcile_FindsEveryKindOfDifference(t *testing.T) {
 // meanwhile is not overwritten.
 func TestReconcile_HarmsNoOther(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s, k := knows(t, db.DSN(name))
 	k.add(t, s, numbered(t, 1, 1), numbered(t, 2, 1), numbered(t, 3, 1))
-	db.Do(t, name, "DELETE FROM recto.headers; ALTER TABLE recto.headers ADD CONSTRAINT no CHECK (document <> '"+string(numbered(t, 2, 1).ID)+"')")
+	db.Exec(t, name, "DELETE FROM recto.headers; ALTER TABLE recto.headers ADD CONSTRAINT no CHECK (document <> '"+string(numbered(t, 2, 1).ID)+"')")
 	out, _ := reconcile(t, s, doc.ReconcileSetting{})
 	if out.Different != 3 || out.Repaired != 2 {
 		t.Errorf("%+v", out)
@@ -189,14 +189,14 @@ func TestReconcile_HarmsNoOther(t *testing.T) {
 // until its document changes.
 func TestReconcile_ByItself(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s, k := knows(t, db.DSN(name))
 	k.add(t, s, numbered(t, 1, 1), numbered(t, 2, 1))
 	s.Status(t.Context())
 	s.lastStatus.Store(&doc.Postgres{On: true, State: doc.CopyWorks})
 	s.autoReconcile(t.Context()) // the first time
 	same(t, name, "SELECT compared_at > now() - interval '1 minute' FROM recto.position", "t")
-	db.Do(t, name, "UPDATE recto.headers SET revision = 7") // what a log that was lost had
+	db.Exec(t, name, "UPDATE recto.headers SET revision = 7") // what a log that was lost had
 	s.autoReconcile(t.Context())
 	same(t, name, "SELECT DISTINCT revision FROM recto.headers", "7") // not before tomorrow, without a reason
 	other := record.Position{Log: "l2", Seq: 3}
@@ -206,10 +206,10 @@ func TestReconcile_ByItself(t *testing.T) {
 	k.end = other
 	s.autoReconcile(t.Context())
 	same(t, name, "SELECT DISTINCT revision FROM recto.headers", "1")
-	db.Do(t, name, "UPDATE recto.position SET compared_at = now() - interval '25 hours'; UPDATE recto.headers SET vendor = 'x'")
+	db.Exec(t, name, "UPDATE recto.position SET compared_at = now() - interval '25 hours'; UPDATE recto.headers SET vendor = 'x'")
 	s.autoReconcile(t.Context())
 	same(t, name, "SELECT count(vendor) FROM recto.headers", "0")
-	if r, err := s.Reconciled(); err != nil || r.Repaired != 2 || time.Since(r.At) > time.Hour {
+	if r, err := s.ReconcileStatus(); err != nil || r.Repaired != 2 || time.Since(r.At) > time.Hour {
 		t.Errorf("%+v, %v", r, err)
 	}
 }

@@ -134,7 +134,7 @@ func (c *comparison) transactWithRetry(ctx context.Context, fn func(pgx.Tx) erro
 		if err == nil || !errors.Is(err, record.ErrAway) || time.Since(begun) > stallTimeout {
 			return err
 		}
-		if k, _ := errorKindOf(err); k == kindConfig || !background.Pause(ctx, pause) {
+		if k, _ := errorKindOf(err); k == kindConfig || !background.Sleep(ctx, pause) {
 			return err
 		}
 	}
@@ -166,7 +166,7 @@ func (c *comparison) waitForCatchUp(ctx context.Context) error {
 		if time.Since(moved) > stallTimeout {
 			return doc.Errorf(doc.Unavailable, "replication to Postgres is behind and making no progress: see recto postgres status")
 		}
-		if !background.Pause(ctx, catchUpPollInterval) {
+		if !background.Sleep(ctx, catchUpPollInterval) {
 			return context.Cause(ctx)
 		}
 	}

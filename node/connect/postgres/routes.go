@@ -17,8 +17,8 @@ func (c connection) Routes() []api.Route {
 		{Method: "DELETE", Path: base, Perm: auth.Maintain, Action: "postgres.off", Handle: c.stopReplication, Status: http.StatusNoContent, Summary: "Stop replicating to Postgres"},
 		{Method: "POST", Path: base + "/test", Perm: auth.Maintain, Action: "postgres.test", Handle: c.testConnection, Summary: "Test a Postgres connection", Body: doc.PostgresSetting{}, NoBody: true, Answer: doc.Postgres{}},
 		{Method: "GET", Path: base + "/sql", Perm: auth.StatusRead, Handle: c.getSetupSQL, Summary: "Get the SQL that sets up the Postgres replica", Media: "application/sql"},
-		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: c.startReconciliation, Status: http.StatusAccepted, Summary: "Start reconciling the Postgres replica", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.Reconciled{}},
-		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: c.getReconciliation, Summary: "Get the progress of the Postgres reconciliation", Answer: doc.Reconciled{}},
+		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: c.startReconciliation, Status: http.StatusAccepted, Summary: "Start reconciling the Postgres replica", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.ReconcileResult{}},
+		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: c.getReconciliation, Summary: "Get the progress of the Postgres reconciliation", Answer: doc.ReconcileResult{}},
 	}, c.pageRoutes()...)
 }
 
@@ -31,7 +31,7 @@ func (c connection) setDatabase(r *api.Request) error {
 	if in.DSN == "" {
 		return doc.Errorf(doc.Invalid, "specify a database: {\"dsn\": \"postgres://user:password@host:5432/database\"}")
 	}
-	out, err := c.Set(r.Context(), in.DSN, in.Anyway, r.Who().String())
+	out, err := c.Set(r.Context(), in.DSN, in.Anyway, r.Principal().String())
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (c connection) testConnection(r *api.Request) error {
 }
 
 // stopReplication stops copying documents to Postgres.
-func (c connection) stopReplication(r *api.Request) error { return c.Off(r.Context()) }
+func (c connection) stopReplication(r *api.Request) error { return c.Disable(r.Context()) }
 
 // getSetupSQL responds with the SQL that creates the roles and tables.
 func (c connection) getSetupSQL(r *api.Request) error {
@@ -66,7 +66,7 @@ func (c connection) startReconciliation(r *api.Request) error {
 
 // getReconciliation responds with the progress or result of the latest reconciliation.
 func (c connection) getReconciliation(r *api.Request) error {
-	out, err := c.Reconciled()
+	out, err := c.ReconcileStatus()
 	if err != nil {
 		return err
 	}

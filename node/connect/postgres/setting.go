@@ -151,8 +151,8 @@ func (s *Sink) createTables(ctx context.Context, dsn string) {
 	}
 }
 
-// Off stops copying on all nodes. It deletes nothing from the database.
-func (s *Sink) Off(ctx context.Context) error {
+// Disable stops copying on all nodes. It deletes nothing from the database.
+func (s *Sink) Disable(ctx context.Context) error {
 	return s.stored().Delete(ctx)
 }
 
@@ -206,7 +206,7 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 		return doc.Postgres{}
 	}
 	out := doc.Postgres{On: true, Place: p.name, State: doc.CopyWorks, Behind: -1}
-	if r, err := s.Reconciled(); err == nil {
+	if r, err := s.ReconcileStatus(); err == nil {
 		r.List = nil
 		out.Reconciled = &r
 	}
@@ -214,8 +214,8 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	if log == nil {
 		return out
 	}
-	var refused record.Refused
-	for _, r := range (*log).Refused() {
+	var refused record.Rejection
+	for _, r := range (*log).Rejections() {
 		if r.Sink != Name {
 			continue
 		}

@@ -27,15 +27,15 @@ import (
 type Log interface {
 	// Lag returns how far position at is behind the end of the log.
 	Lag(ctx context.Context, at record.Position) (record.Lag, error)
-	// Refused returns the documents that could not be copied.
-	Refused() []record.Refused
+	// Rejections returns the documents that could not be copied.
+	Rejections() []record.Rejection
 	// End returns the position after the last revision. Wait blocks until this node has applied the log up to seq.
 	End(ctx context.Context) (record.Position, error)
 	Wait(ctx context.Context, seq uint64) error
 	// Get returns the latest revision of a document. After returns the latest revisions of the n documents that
 	// follow id, in ID order.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	After(id doc.ID, n int) ([]doc.Record, error)
+	LatestAfter(id doc.ID, n int) ([]doc.Record, error)
 	// Compare checks the records that Get and After return against the archive, and repairs them.
 	Compare(ctx context.Context) error
 }
@@ -59,13 +59,13 @@ type Sink struct {
 	log        atomic.Pointer[Log]          // nil before Start
 	lastStatus atomic.Pointer[doc.Postgres] // most recent status of the copy
 
-	comparing sync.Mutex                     // held while a comparison runs
-	compared  atomic.Pointer[doc.Reconciled] // running or most recent comparison
+	comparing sync.Mutex                          // held while a comparison runs
+	compared  atomic.Pointer[doc.ReconcileResult] // running or most recent comparison
 }
 
 var (
-	_ record.Positioned = (*Sink)(nil)
-	_ record.Switched   = (*Sink)(nil)
+	_ record.PositionedSink = (*Sink)(nil)
+	_ record.SwitchableSink = (*Sink)(nil)
 )
 
 // New returns a sink that is switched off until Start is called.
@@ -76,10 +76,10 @@ var errOff = errors.New("no database is configured")
 // Name implements record.Sink.
 func (s *Sink) Name() string { return Name }
 
-// On reports, in its last result, whether a PostgreSQL database is configured. If so, it also returns a context
+// Enabled reports, in its last result, whether a PostgreSQL database is configured. If so, it also returns a context
 // for writing to that database, and a function that releases the context. The context is derived from ctx and is
 // cancelled when the setting changes or copying must restart. It implements record.Switched.
-func (s *Sink) On(ctx context.Context) (context.Context, func(), bool) {
+func (s *Sink) Enabled(ctx context.Context) (context.Context, func(), bool) {
 	p := s.db.Load()
 	if p == nil {
 		return ctx, func() {}, false
@@ -115,9 +115,9 @@ type querier interface {
 	QueryRow(ctx context.Context, sql string, args ...any) pgx.Row
 }
 
-// Copied returns the copy's log position and when it was written. The position is zero if the database is
+// CopiedPosition returns the copy's log position and when it was written. The position is zero if the database is
 // unreachable. on is false if no database is configured.
-func (s *Sink) Copied(ctx context.Context) (at record.Position, since time.Time, on bool) {
+func (s *Sink) CopiedPosition(ctx context.Context) (at record.Position, since time.Time, on bool) {
 	p := s.db.Load()
 	if p == nil {
 		return at, since, false
@@ -179,16 +179,16 @@ func (s *Sink) Check(ctx context.Context) error {
 
 // Held returns the latest revision number that the database has for a document, or 0 if it has none. It implements
 // record.Sink.
-func (s *Sink) Held(ctx context.Context, id doc.ID) (record.Held, error) {
+func (s *Sink) Held(ctx context.Context, id doc.ID) (record.StoredRevisions, error) {
 	p := s.db.Load()
 	if p == nil {
-		return record.Held{}, errOff
+		return record.StoredRevisions{}, errOff
 	}
 	ctx, cancel := context.WithTimeout(ctx, txTimeout)
 	defer cancel()
 	var last int64
 	err := p.pool.QueryRow(ctx, "SELECT coalesce(max(revision), 0) FROM recto.headers WHERE document = $1::text", string(id)).Scan(&last)
-	return record.Held{ID: id, Last: uint64(last)}, p.classifyError(err)
+	return record.StoredRevisions{ID: id, Last: uint64(last)}, p.classifyError(err)
 }
 
 // eachPageSize is the number of documents that Each fetches per query, so that no query stays open while the
@@ -197,19 +197,19 @@ const eachPageSize = 5000
 
 // Each calls fn, in ID order, with the ID and latest revision number of every document in the database whose ID
 // begins with prefix. It implements record.Sink.
-func (s *Sink) Each(ctx context.Context, prefix string, fn func(record.Held) error) error {
+func (s *Sink) Each(ctx context.Context, prefix string, fn func(record.StoredRevisions) error) error {
 	p := s.db.Load()
 	if p == nil {
 		return errOff
 	}
 	for last := ""; ; {
-		var page []record.Held
+		var page []record.StoredRevisions
 		err := p.transact(ctx, func(tx pgx.Tx) error {
 			found, err := tx.Query(ctx, "SELECT document, revision FROM recto.headers WHERE document > $1::text AND starts_with(document, $2::text) ORDER BY document LIMIT $3::int", last, prefix, eachPageSize)
 			if err != nil {
 				return fmt.Errorf("list stored documents: %w", err)
 			}
-			page, err = pgx.CollectRows(found, func(r pgx.CollectableRow) (h record.Held, err error) {
+			page, err = pgx.CollectRows(found, func(r pgx.CollectableRow) (h record.StoredRevisions, err error) {
 				var revision int64
 				err = r.Scan((*string)(&h.ID), &revision)
 				h.Last = uint64(revision)

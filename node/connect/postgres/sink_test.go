@@ -38,7 +38,7 @@ func (hundred) Lag(_ context.Context, at record.Position) (record.Lag, error) {
 	return record.Lag{Revisions: 100 - at.Seq}, nil
 }
 
-func (hundred) Refused() []record.Refused { return []record.Refused{{Sink: "archive"}} }
+func (hundred) Rejections() []record.Rejection { return []record.Rejection{{Sink: "archive"}} }
 
 // at gives a sink of cluster c1 that writes to a database.
 func at(t testing.TB, dsn string) *Sink {
@@ -140,7 +140,7 @@ func revs(records ...doc.Record) []record.Revision {
 // same compares what a query answers with lines.
 func same(t *testing.T, database, sql, want string) {
 	t.Helper()
-	if got := db.Ask(t, database, sql); got != want {
+	if got := db.Query(t, database, sql); got != want {
 		t.Errorf("%s\n got %s\nwant %s", sql, got, want)
 	}
 }
@@ -160,7 +160,7 @@ func again(t *testing.T, r doc.Record, field, value string) doc.Record {
 // What Recto reads in its samples is found by what a person would ask first.
 func TestSink_AnswersWhatPeopleAsk(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	all := samples(t)
 	write(t, s, all...)
@@ -190,7 +190,7 @@ func TestSink_AnswersWhatPeopleAsk(t *testing.T) {
 // An earlier revision that comes later changes nothing, nor does one that comes again.
 func TestSink_LastRevisionWins(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	write(t, s, revs(numbered(t, 1, 2), numbered(t, 1, 4), numbered(t, 1, 3))...)
 	write(t, s, revs(numbered(t, 1, 3), numbered(t, 1, 1))...)
@@ -208,7 +208,7 @@ func TestSink_LastRevisionWins(t *testing.T) {
 
 func TestSink_ForgetsWhatIsErased(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	r := samples(t)[2].Record
 	write(t, s, revs(r)...)
@@ -225,7 +225,7 @@ func TestSink_ForgetsWhatIsErased(t *testing.T) {
 // What a database cannot hold is changed or left as text, and stops no other.
 func TestSink_TakesPoison(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	r := numbered(t, 1, 1)
 	r.Name = "a\x00b\xed\xa0\x80.pdf"
@@ -250,10 +250,10 @@ func TestSink_TakesPoison(t *testing.T) {
 // put aside. Its text is told to nobody.
 func TestSink_SaysWhoseFaultItIs(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	from := start(t, s)
-	db.Do(t, name, "ALTER TABLE recto.fields ADD CONSTRAINT no_secrets CHECK (value <> 'secret')")
+	db.Exec(t, name, "ALTER TABLE recto.fields ADD CONSTRAINT no_secrets CHECK (value <> 'secret')")
 	r := numbered(t, 1, 1)
 	r.Result.Fields[0].Value = "secret"
 	b := record.Batch{Revisions: revs(numbered(t, 2, 1), r), From: from, To: record.Position{Log: "l1", Seq: 2}}
@@ -266,7 +266,7 @@ func TestSink_SaysWhoseFaultItIs(t *testing.T) {
 	}
 	same(t, name, "SELECT count(*), max(sequence) FROM recto.headers, recto.position", "0 -")
 
-	db.Do(t, name, "ALTER TABLE recto.fields DROP COLUMN page")
+	db.Exec(t, name, "ALTER TABLE recto.fields DROP COLUMN page")
 	err = s.Write(t.Context(), b)
 	if away := s.Check(t.Context()); err == nil || away == nil || !strings.Contains(away.Error(), "differ from those that Recto created") {
 		t.Errorf("a column is gone: %v, %v; want no document blamed", err, away)
@@ -276,12 +276,12 @@ func TestSink_SaysWhoseFaultItIs(t *testing.T) {
 // A database that is read-only, or out of rights, keeps everything waiting and says what to do.
 func TestSink_WaitsForRights(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
 	next := record.Batch{Revisions: revs(numbered(t, 2, 1)), From: record.Position{Log: "l1", Seq: 1}, To: record.Position{Log: "l1", Seq: 2}}
 
-	db.Do(t, name, "ALTER DATABASE "+name+" SET default_transaction_read_only = on")
+	db.Exec(t, name, "ALTER DATABASE "+name+" SET default_transaction_read_only = on")
 	s.db.Load().pool.Reset()
 	if err := s.Write(t.Context(), next); err == nil || s.Check(t.Context()) == nil || !strings.Contains(err.Error(), "read-only") {
 		t.Errorf("read-only: %v, %v", err, s.Check(t.Context()))
@@ -289,7 +289,7 @@ func TestSink_WaitsForRights(t *testing.T) {
 	if p := s.Status(t.Context()); p.State != doc.CopyAway || p.Behind != 99 || !strings.Contains(p.Detail, "read-only") {
 		t.Errorf("status while it is read-only: %+v", p)
 	}
-	db.Do(t, "postgres", "ALTER DATABASE "+name+" RESET default_transaction_read_only")
+	db.Exec(t, "postgres", "ALTER DATABASE "+name+" RESET default_transaction_read_only")
 	if err := s.Write(t.Context(), next); err != nil { // by a connection of before, the last one
 		if err := s.Write(t.Context(), next); err != nil {
 			t.Errorf("it takes writes again: %v", err)
@@ -302,10 +302,10 @@ func TestSink_WaitsForRights(t *testing.T) {
 
 // Where Recto may make neither tables nor roles, a DBA does it with what recto postgres sql prints.
 func TestSQL_IsAllADBANeeds(t *testing.T) {
-	name := db.Database(t)
-	db.Do(t, name, "CREATE ROLE plain LOGIN; CREATE ROLE asker LOGIN")
+	name := db.CreateDatabase(t)
+	db.Exec(t, name, "CREATE ROLE plain LOGIN; CREATE ROLE asker LOGIN")
 	t.Cleanup(func() {
-		db.Do(t, name, "DROP OWNED BY plain, asker, recto_writer, recto_reader, recto_auditor; DROP ROLE plain, asker, recto_writer, recto_reader, recto_auditor")
+		db.Exec(t, name, "DROP OWNED BY plain, asker, recto_writer, recto_reader, recto_auditor; DROP ROLE plain, asker, recto_writer, recto_reader, recto_auditor")
 	})
 	s := at(t, strings.Replace(db.DSN(name), "user=postgres", "user=plain", 1))
 	_, err := s.Position(t.Context())
@@ -319,7 +319,7 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}
-	db.Do(t, name, `GRANT recto_writer TO "plain"; GRANT recto_reader TO asker`)
+	db.Exec(t, name, `GRANT recto_writer TO "plain"; GRANT recto_reader TO asker`)
 	write(t, s, samples(t)...)
 	asker := at(t, strings.Replace(db.DSN(name), "user=postgres", "user=asker", 1)).db.Load().pool
 	for sql, may := range map[string]bool{
@@ -339,7 +339,7 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 // Two clusters never mix their documents, and an older program leaves newer tables alone.
 func TestSink_RefusesTablesOfOthers(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	write(t, at(t, db.DSN(name)), revs(numbered(t, 1, 1))...)
 	other, err := newTargetDB(db.DSN(name), "c2")
 	if err != nil {
@@ -355,7 +355,7 @@ func TestSink_RefusesTablesOfOthers(t *testing.T) {
 		t.Errorf("the other cluster writes: %v", err)
 	}
 	same(t, name, "SELECT count(*) FROM recto.headers", "1")
-	db.Do(t, name, "INSERT INTO recto.versions (version) VALUES (99)")
+	db.Exec(t, name, "INSERT INTO recto.versions (version) VALUES (99)")
 	if _, err := at(t, db.DSN(name)).Position(t.Context()); err == nil || !strings.Contains(err.Error(), "newer Recto (schema version 99; this node supports 2): upgrade this node") {
 		t.Errorf("newer tables: %v", err)
 	}
@@ -364,7 +364,7 @@ func TestSink_RefusesTablesOfOthers(t *testing.T) {
 // A database that comes back from an old backup is noticed, and copying goes on from there.
 func TestSink_RestoredFromABackup(t *testing.T) {
 	t.Parallel()
-	name := db.Database(t)
+	name := db.CreateDatabase(t)
 	s := at(t, db.DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
 	dump := exec.CommandContext(t.Context(), "pg_dump", "--clean", "--if-exists", db.DSN(name))
@@ -373,7 +373,7 @@ func TestSink_RestoredFromABackup(t *testing.T) {
 		t.Fatal(err)
 	}
 	write(t, s, revs(numbered(t, 2, 1), numbered(t, 1, 2))...)
-	on, done, yes := s.On(t.Context())
+	on, done, yes := s.Enabled(t.Context())
 	defer done()
 	if s.Status(t.Context()); !yes || on.Err() != nil {
 		t.Fatal("it is to be asked again without a reason")
@@ -401,12 +401,12 @@ func TestSink_RestoredFromABackup(t *testing.T) {
 // The setting is used, changed and dropped while everything runs, and its password is shown nowhere.
 func TestSink_FollowsItsSetting(t *testing.T) {
 	t.Parallel()
-	first, second := db.Database(t), db.Database(t)
+	first, second := db.CreateDatabase(t), db.CreateDatabase(t)
 	s := newSink("c1")
 	var logged strings.Builder
 	s.cfg.Logger = slog.New(slog.NewTextHandler(&logged, nil))
 	s.Start(hundred{})
-	if _, _, on := s.On(t.Context()); on {
+	if _, _, on := s.Enabled(t.Context()); on {
 		t.Error("it is on without a setting")
 	}
 	until := func(what string, ok func() bool) {
@@ -414,7 +414,7 @@ func TestSink_FollowsItsSetting(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 		defer cancel()
 		for !ok() {
-			if !background.Pause(ctx, 5*time.Millisecond) {
+			if !background.Sleep(ctx, 5*time.Millisecond) {
 				t.Fatalf("not within 20 seconds: %s", what)
 			}
 		}
@@ -441,19 +441,19 @@ func TestSink_FollowsItsSetting(t *testing.T) {
 		t.Fatal(err)
 	}
 	same(t, first, "SELECT cluster FROM recto.position", "c1") // who looks now finds the tables
-	until("it is on", func() bool { _, _, on := s.On(t.Context()); return on })
+	until("it is on", func() bool { _, _, on := s.Enabled(t.Context()); return on })
 	start(t, s)
-	on, done, _ := s.On(t.Context())
+	on, done, _ := s.Enabled(t.Context())
 	defer done()
 	if err := set(db.DSN(second), false); err != nil {
 		t.Fatal(err)
 	}
 	until("the first is left", func() bool { return on.Err() != nil })
 	until("the second is new", func() bool { at, err := s.Position(t.Context()); return err == nil && at == record.Position{} })
-	if err := s.Off(t.Context()); err != nil {
+	if err := s.Disable(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	until("it is off", func() bool { _, _, on := s.On(t.Context()); return !on })
+	until("it is off", func() bool { _, _, on := s.Enabled(t.Context()); return !on })
 	s.Stop()
 	if text := logged.String(); strings.Contains(text, "geheim") || !strings.Contains(text, "postgres@"+db.Dir+"/"+second) {
 		t.Errorf("logged: %s", text)

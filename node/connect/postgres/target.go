@@ -141,7 +141,7 @@ func (p *targetDB) waitBackoff(ctx context.Context) error {
 	p.mu.Lock()
 	wait := time.Until(p.next)
 	p.mu.Unlock()
-	if wait > 0 && !background.Pause(ctx, wait) {
+	if wait > 0 && !background.Sleep(ctx, wait) {
 		return context.Cause(ctx)
 	}
 	return nil

@@ -181,7 +181,7 @@ func (d *esclClient) createJob(ctx context.Context, o scanOptions) (*url.URL, er
 		case code == http.StatusCreated && location != "":
 			return d.base.Parse(pathOf(location))
 		case code == http.StatusServiceUnavailable && try < maxJobAttempts:
-			if !background.Pause(ctx, retryDelay) {
+			if !background.Sleep(ctx, retryDelay) {
 				return nil, ctx.Err()
 			}
 		case code == http.StatusServiceUnavailable, code == http.StatusConflict:
@@ -270,7 +270,7 @@ func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, 
 		case s.feederError() != nil:
 			return nil, s.feederError()
 		case notReady && try < maxPageAttempts:
-			if !background.Pause(ctx, retryDelay) {
+			if !background.Sleep(ctx, retryDelay) {
 				return nil, ctx.Err()
 			}
 		case s.jobAborted(job):

@@ -79,7 +79,7 @@ func (d *scanService) Routes() []api.Route {
 			if err != nil {
 				return err
 			}
-			return d.trayFor(r.Who().String()).editPage(id, action)
+			return d.trayFor(r.Principal().String()).editPage(id, action)
 		})
 	}
 	send := forms.Form{Path: scanPath + "/send", Action: auditAction, Summary: "make a document of the pages that were scanned", Perm: auth.Submit, Again: redisplay, Do: d.handleSubmit}.Route()
@@ -98,8 +98,8 @@ func (d *scanService) Routes() []api.Route {
 		api.Route{Method: "GET", Path: scanPath + "/find", Perm: auth.Submit, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return r.Redirect(scanPath) }},
 		api.Route{Method: "GET", Path: scanPath + "/sheets/:sheet", Perm: auth.Submit, Media: "image/jpeg", Summary: "Get the image of a scanned page before submission", Handle: d.handleImage},
 		form("", "scan pages", d.handleScan),
-		form("/stop", "stop a scan", func(r *api.Request, _ url.Values) error { d.trayFor(r.Who().String()).cancelScan(); return nil }),
-		form("/clear", "drop the pages that were scanned", func(r *api.Request, _ url.Values) error { d.trayFor(r.Who().String()).clear(); return nil }),
+		form("/stop", "stop a scan", func(r *api.Request, _ url.Values) error { d.trayFor(r.Principal().String()).cancelScan(); return nil }),
+		form("/clear", "drop the pages that were scanned", func(r *api.Request, _ url.Values) error { d.trayFor(r.Principal().String()).clear(); return nil }),
 		change("remove", "drop a page that was scanned"), change("earlier", "put a page before the one in front of it"),
 		send, search,
 		api.Route{Method: "POST", Path: "/api/v1/" + kindName + "-search", Perm: auth.Maintain, Action: "scanner.find", Summary: "Discover scanners on the network", Answer: []Found{}, Handle: func(r *api.Request) error {
@@ -132,7 +132,7 @@ func (d *scanService) handleScan(r *api.Request, v url.Values) error {
 	case "after":
 		p.after = sheet
 	}
-	return d.startScan(r.Who().String(), v.Get("scanner"), o, &p)
+	return d.startScan(r.Principal().String(), v.Get("scanner"), o, &p)
 }
 
 // handleSubmit submits the user's scanned pages with the name and type from the form, and returns the path to
@@ -142,8 +142,8 @@ func (d *scanService) handleSubmit(r *api.Request, v url.Values) (string, error)
 	if name == "" {
 		name = r.LabelTranslator("")("scanner", "scan") + " " + time.Now().Format("2006-01-02 15.04")
 	}
-	sent, err := d.submitTray(r.Context(), r.Who().String(), doc.Delivery{Name: strings.NewReplacer("/", "-", `\`, "-").Replace(name) + ".pdf", Type: v.Get("type")})
-	if err != nil || !r.Who().May(auth.Read) {
+	sent, err := d.submitTray(r.Context(), r.Principal().String(), doc.Delivery{Name: strings.NewReplacer("/", "-", `\`, "-").Replace(name) + ".pdf", Type: v.Get("type")})
+	if err != nil || !r.Principal().May(auth.Read) {
 		return scanPath, err
 	}
 	return "/documents/" + string(sent.ID), nil
@@ -155,7 +155,7 @@ func (d *scanService) handleImage(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	s, err := d.trayFor(r.Who().String()).pageByID(id)
+	s, err := d.trayFor(r.Principal().String()).pageByID(id)
 	if err != nil {
 		return err
 	}
@@ -173,7 +173,7 @@ func (d *scanService) render(r *api.Request, v pageView) error {
 	v.Frame = r.Frame("overview")
 	all := namedKind.Settings(d.site)
 	names := slices.Sorted(maps.Keys(all))
-	t := d.trayFor(r.Who().String())
+	t := d.trayFor(r.Principal().String())
 	t.mu.Lock()
 	if v.Scanner = cmp.Or(v.Scanner, t.device); !slices.Contains(names, v.Scanner) && len(names) > 0 {
 		v.Scanner = names[0]

@@ -49,8 +49,8 @@ type Scanner struct {
 	Trust string `json:"trust,omitempty"`
 }
 
-// At returns the scanner's address as entered. It implements connect.System.
-func (s Scanner) At() string { return s.Address }
+// DisplayAddress returns the scanner's address as entered. It implements connect.System.
+func (s Scanner) DisplayAddress() string { return s.Address }
 
 // Check returns Invalid if the scanner's address or certificate is malformed.
 func (s Scanner) Check() error {

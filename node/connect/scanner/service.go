@@ -181,7 +181,7 @@ func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, opts s
 		}
 		sheet.dpi = device.nearestResolution(opts.From, opts.DPI)
 		t.insertPage(sheet, opts, pass)
-		if device.quirk().slow && opts.From != sourceGlass && !background.Pause(ctx, min(retryDelay, time.Since(began)/2)) {
+		if device.quirk().slow && opts.From != sourceGlass && !background.Sleep(ctx, min(retryDelay, time.Since(began)/2)) {
 			return ctx.Err()
 		}
 	}

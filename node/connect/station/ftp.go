@@ -63,7 +63,7 @@ func (d *ftpDriver) GetSettings() (*ftp.Settings, error) {
 	if ip := net.ParseIP(listen.Host); ip != nil && ip.To4() != nil {
 		out.PublicHost = listen.Host
 	}
-	if from, to := listen.Passive(); from > 0 {
+	if from, to := listen.PassivePortRange(); from > 0 {
 		out.PassiveTransferPortRange = &ftp.PortRange{Start: from, End: to}
 	}
 	return out, nil

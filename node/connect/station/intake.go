@@ -36,7 +36,7 @@ func (s *Stations) submitFile(ctx context.Context, w *protocolServer, principal 
 	w.received++
 	w.mu.Unlock()
 	s.site.Logger.Info("file received from device", "way", w.name, "station", principal.Name, "id", receipt.ID, "duplicate", receipt.Duplicate)
-	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: principal.Name, Key: principal.ID, Name: d.Name, Document: receipt.ID})
+	s.latest.add(UploadAttempt{At: time.Now().UTC(), Way: w.name, Station: principal.Name, Key: principal.ID, Name: d.Name, Document: receipt.ID})
 	return receipt, nil
 }
 
@@ -48,7 +48,7 @@ func (s *Stations) recordRefusal(w *protocolServer, principal auth.Principal, na
 	w.refused++
 	w.mu.Unlock()
 	s.site.Logger.Warn("upload from device refused", "way", w.name, "station", principal.Name, "error", err)
-	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: principal.Name, Key: principal.ID, Name: name, Refused: panelMessage(err)})
+	s.latest.add(UploadAttempt{At: time.Now().UTC(), Way: w.name, Station: principal.Name, Key: principal.ID, Name: name, Refused: panelMessage(err)})
 	return err
 }
 
@@ -159,8 +159,8 @@ func (s *Stations) isLocalDomain(domain string) bool {
 		s.site.Deliver.Listen.Host != "" && strings.EqualFold(domain, s.site.Deliver.Listen.Host)
 }
 
-// Arrival records a device's attempt to deliver a file, whether accepted or refused.
-type Arrival struct {
+// UploadAttempt records a device's attempt to deliver a file, whether accepted or refused.
+type UploadAttempt struct {
 	At  time.Time `json:"at"`
 	Way string    `json:"way"` // protocol: smtp, sftp or ftp
 	// Station is the device's name, and Key the ID of its API key.
@@ -175,20 +175,20 @@ type Arrival struct {
 // recentArrivals holds the latest delivery attempts on this node, newest first.
 type recentArrivals struct {
 	mu   sync.Mutex
-	list []Arrival
+	list []UploadAttempt
 }
 
 const maxRecentArrivals = 100
 
 // add records an upload attempt as the newest, dropping the oldest beyond maxRecentArrivals.
-func (l *recentArrivals) add(a Arrival) {
+func (l *recentArrivals) add(a UploadAttempt) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.list = append([]Arrival{a}, l.list[:min(len(l.list), maxRecentArrivals-1)]...)
+	l.list = append([]UploadAttempt{a}, l.list[:min(len(l.list), maxRecentArrivals-1)]...)
 }
 
 // find returns the newest matching arrival, or nil.
-func (l *recentArrivals) find(matches func(Arrival) bool) *Arrival {
+func (l *recentArrivals) find(matches func(UploadAttempt) bool) *UploadAttempt {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if i := slices.IndexFunc(l.list, matches); i >= 0 {
@@ -198,7 +198,7 @@ func (l *recentArrivals) find(matches func(Arrival) bool) *Arrival {
 }
 
 // all returns a copy of the recent upload attempts, newest first.
-func (l *recentArrivals) all() []Arrival {
+func (l *recentArrivals) all() []UploadAttempt {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return slices.Clone(l.list)

@@ -32,13 +32,13 @@ type pageView struct {
 	ui.Frame
 	Error string
 	// Ways lists the enabled upload protocols and their ports.
-	Ways []Way
+	Ways []ProtocolPort
 	Off  bool // no protocol is enabled
 	Weak bool // plaintext or legacy ciphers are allowed
 	// List holds the configured devices.
 	List []auth.StationView
 	// Latest holds the most recent upload attempts.
-	Latest []Arrival
+	Latest []UploadAttempt
 	// New holds the settings of the device that is being set up, if any.
 	New  *deviceSetup
 	Name string // device name that the user entered
@@ -69,8 +69,8 @@ type deviceSetup struct {
 	Values []setupField
 	// Tested is true once the user has asked for the result of the test upload.
 	Tested bool
-	Local  bool     // the address is loopback, unreachable for the device
-	First  *Arrival // latest delivery attempt; nil if none yet
+	Local  bool           // the address is loopback, unreachable for the device
+	First  *UploadAttempt // latest delivery attempt; nil if none yet
 }
 
 // setupField is one setting to enter into a device. Label is a translation key.
@@ -99,10 +99,10 @@ func (s *Stations) pageRoutes() []api.Route {
 			return s.renderToday(r, form.Get("key"), errMsg)
 		}, Do: func(r *api.Request, v url.Values) (string, error) {
 			key := v.Get("key")
-			if r.Who().Role == auth.Station {
-				key = r.Who().ID
+			if r.Principal().Role == auth.Station {
+				key = r.Principal().ID
 			}
-			return todayPath + "?key=" + url.QueryEscape(key), s.unlockDocument(r.Context(), key, doc.ID(v.Get("id")), v.Get("password"), r.Who().String())
+			return todayPath + "?key=" + url.QueryEscape(key), s.unlockDocument(r.Context(), key, doc.ID(v.Get("id")), v.Get("password"), r.Principal().String())
 		}}.Route(),
 		{Method: "GET", Path: todayPath + "/password", Perm: auth.Submit, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return r.Redirect(todayPath) }},
 		act("password", "station.password", "make a new short password for the devices of a station", func(r *api.Request, key string, v url.Values) (string, error) {
@@ -126,7 +126,7 @@ func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
 	if err != nil {
 		return err
 	}
-	if principal := r.Who(); principal.Role == auth.Station {
+	if principal := r.Principal(); principal.Role == auth.Station {
 		all = slices.DeleteFunc(all, func(x auth.StationView) bool { return x.Key != principal.ID })
 	}
 	chosen := max(0, slices.IndexFunc(all, func(x auth.StationView) bool { return x.Key == keyID }))
@@ -141,7 +141,7 @@ func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
 	}
 	for _, p := range v.Papers {
 		for i, reason := range p.Why {
-			p.Why[i] = r.Said(reason) // translated on its own
+			p.Why[i] = r.Translate(reason) // translated on its own
 		}
 	}
 	return r.Render(todayTemplate, v)
@@ -151,7 +151,7 @@ func (s *Stations) renderToday(r *api.Request, keyID, errMsg string) error {
 // the device. The returned redirect URL is always empty.
 func (s *Stations) handleAdd(r *api.Request, v url.Values) (string, error) {
 	a := s.site.Deliver.Auth
-	key, _, err := a.CreateKey(r.Context(), r.Who().String(), v.Get("name"), auth.Station, time.Time{})
+	key, _, err := a.CreateKey(r.Context(), r.Principal().String(), v.Get("name"), auth.Station, time.Time{})
 	if err != nil {
 		return "", err
 	}
@@ -245,19 +245,19 @@ func firstPrivateIPv4() string {
 // the ID of the device's API key. Uploads over HTTPS or to another node count too. If there is no upload, it
 // returns the latest recent attempt over the given protocol that was refused before sign-in, since that may come
 // from the device. Otherwise it returns nil.
-func (s *Stations) latestArrival(ctx context.Context, keyID, protocol string) (*Arrival, error) {
-	local := s.latest.find(func(a Arrival) bool { return a.Key == keyID && keyID != "" })
+func (s *Stations) latestArrival(ctx context.Context, keyID, protocol string) (*UploadAttempt, error) {
+	local := s.latest.find(func(a UploadAttempt) bool { return a.Key == keyID && keyID != "" })
 	scans, err := s.todaysScans(ctx, keyID)
 	if err != nil && doc.CodeOf(err) != doc.Unavailable {
 		return nil, err
 	}
 	if len(scans) > 0 && scans[0].ID != "" && keyID != "" && (local == nil || scans[0].At.After(local.At)) {
-		return &Arrival{Key: keyID, Name: scans[0].Name, Document: scans[0].ID}, nil
+		return &UploadAttempt{Key: keyID, Name: scans[0].Name, Document: scans[0].ID}, nil
 	}
 	if local != nil {
 		return local, nil
 	}
-	return s.latest.find(func(a Arrival) bool { return a.Key == "" && a.Way == protocol && time.Since(a.At) < setupWindow }), nil
+	return s.latest.find(func(a UploadAttempt) bool { return a.Key == "" && a.Way == protocol && time.Since(a.At) < setupWindow }), nil
 }
 
 // render renders the setup page with the current protocols, stations and recent deliveries.

@@ -17,20 +17,20 @@ func TestPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := time.Now()
-	arrival := Arrival{At: now, Way: "smtp", Station: "copier", Name: "scan.pdf", Document: "x"}
-	refused := Arrival{At: now, Way: "ftp", Station: "10.0.0.7", Refused: "user name or password is wrong"}
+	arrival := UploadAttempt{At: now, Way: "smtp", Station: "copier", Name: "scan.pdf", Document: "x"}
+	refused := UploadAttempt{At: now, Way: "ftp", Station: "10.0.0.7", Refused: "user name or password is wrong"}
 	whole := pageView{
-		Frame: ui.Frame{User: "anna"}, Error: "no", Today: "https://recto/station", Weak: true, Ways: []Way{{"smtp", 2525}}, Name: "x", Types: []ui.Option{{Value: "invoice", Text: "Invoice"}},
+		Frame: ui.Frame{User: "anna"}, Error: "no", Today: "https://recto/station", Weak: true, Ways: []ProtocolPort{{"smtp", 2525}}, Name: "x", Types: []ui.Option{{Value: "invoice", Text: "Invoice"}},
 		Choices: []ui.Option{{Value: "smtp"}, {Value: "sftp"}, {Value: "ftp"}, {Value: "https"}},
 		List:    []auth.StationView{{Key: "k", Name: "copier", Login: "copier", From: []string{"10.0.0.7"}, UsedAt: &now}, {Key: "old", Name: "old"}},
-		Latest:  []Arrival{arrival, refused},
+		Latest:  []UploadAttempt{arrival, refused},
 	}
 	var values []setupField
 	for _, label := range []string{"server", "port", "security", "user", "password", "recipient", "sender", "folder", "mode", "address"} {
 		values = append(values, setupField{label, "text of " + label})
 	}
 	views := []pageView{whole, {Off: true}}
-	for _, first := range []*Arrival{nil, &arrival, &refused} {
+	for _, first := range []*UploadAttempt{nil, &arrival, &refused} {
 		v := whole
 		v.New = &deviceSetup{Name: "copier", Way: "smtp", Values: values, Tested: true, First: first}
 		views = append(views, v)

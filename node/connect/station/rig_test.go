@@ -92,7 +92,7 @@ func newRig(t *testing.T, change func(*connect.Intake, *intake.Config)) *rig {
 	}
 	if d.Room == nil {
 		d.Room = func() (int64, error) {
-			free, err := durable.Free(r.files)
+			free, err := durable.FreeBytes(r.files)
 			return free - in.MinFree, err
 		}
 	}

@@ -9,13 +9,13 @@ import (
 // configured devices and the most recent upload attempts.
 type StationsView struct {
 	// Ways lists the enabled protocols and their ports.
-	Ways     []Way              `json:"ways"`
+	Ways     []ProtocolPort     `json:"ways"`
 	Stations []auth.StationView `json:"stations"`
-	Latest   []Arrival          `json:"latest"` // on the responding node, newest first
+	Latest   []UploadAttempt    `json:"latest"` // on the responding node, newest first
 }
 
-// Way is an enabled delivery protocol and its port.
-type Way struct {
+// ProtocolPort is an enabled delivery protocol and its port.
+type ProtocolPort struct {
 	Name string `json:"name"` // smtp, sftp or ftp
 	Port int    `json:"port"` // 0 if the server is not listening
 }
@@ -53,9 +53,9 @@ func (s *Stations) Routes() []api.Route {
 
 // view returns the enabled protocols, the stations and the most recent deliveries.
 func (s *Stations) view() (v StationsView, err error) {
-	v.Ways = []Way{}
+	v.Ways = []ProtocolPort{}
 	for _, w := range s.servers {
-		v.Ways = append(v.Ways, Way{w.name, w.port()})
+		v.Ways = append(v.Ways, ProtocolPort{w.name, w.port()})
 	}
 	v.Latest = s.latest.all()
 	v.Stations, err = s.site.Deliver.Auth.Stations()

@@ -190,7 +190,7 @@ func (l *smtpSession) Mail(from string, o *smtp.MailOptions) error {
 		return toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errTLSRequired))
 	}
 	if l.who.Kind == auth.Anonymous {
-		principal, known := l.s.site.Deliver.Auth.StationAt(peerHost(l.line.RemoteAddr()))
+		principal, known := l.s.site.Deliver.Auth.StationByIP(peerHost(l.line.RemoteAddr()))
 		if !known {
 			return toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errSignIn))
 		}

@@ -161,9 +161,9 @@ func (w *protocolServer) port() int {
 	return n
 }
 
-// Now returns the status of each enabled upload server (SMTP, SFTP, FTP) on this node. It implements
+// Statuses returns the status of each enabled upload server (SMTP, SFTP, FTP) on this node. It implements
 // connect.Connection.
-func (s *Stations) Now(context.Context) (out []doc.Connection) {
+func (s *Stations) Statuses(context.Context) (out []doc.Connection) {
 	for _, w := range s.servers {
 		w.mu.Lock()
 		c := doc.Connection{Kind: kindName, Name: w.name, Member: s.site.Deliver.Member, At: w.addr, State: doc.ConnectionOK, Cause: w.listenErr}
@@ -179,9 +179,9 @@ func (s *Stations) Now(context.Context) (out []doc.Connection) {
 	return out
 }
 
-// Values returns the numbers of open connections, received files and refused files, by metric name and protocol.
+// Metrics returns the numbers of open connections, received files and refused files, by metric name and protocol.
 // It implements connect.Connection.
-func (s *Stations) Values() map[string]map[string]float64 {
+func (s *Stations) Metrics() map[string]map[string]float64 {
 	out := map[string]map[string]float64{"open": {}, "received": {}, "refused": {}}
 	for _, w := range s.servers {
 		w.mu.Lock()

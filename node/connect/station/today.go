@@ -58,7 +58,7 @@ func (t *todayIndex) documentsOf(ctx context.Context, s *Stations, keyID string,
 	}
 	var added []doc.ID // newest first, as listed
 	from := map[doc.ID]string{}
-	unscoped := sight.Whole(ctx) // the index is shared by all users and never shown unfiltered
+	unscoped := sight.Unrestricted(ctx) // the index is shared by all users and never shown unfiltered
 	for q := (doc.Query{Since: t.upTo, Limit: 500, CountTo: 1}); ; {
 		list, err := s.site.Documents(unscoped, q)
 		if err != nil {

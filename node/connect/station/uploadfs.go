@@ -191,7 +191,7 @@ func (t *uploadFS) isSidecar(name string, p *uploadedFile) bool {
 	for _, scan := range []string{".pdf", ".tif", ".tiff", ".jpg", ".jpeg", ".PDF", ".TIF", ".JPG"} {
 		scan = strings.TrimSuffix(name, ext) + scan
 		other := t.files[scan]
-		hasScan = hasScan || other != nil && other.spool == nil || t.s.latest.find(func(a Arrival) bool { // some devices reconnect for each file
+		hasScan = hasScan || other != nil && other.spool == nil || t.s.latest.find(func(a UploadAttempt) bool { // some devices reconnect for each file
 			return a.Key == t.who.ID && a.Document != "" && a.Name == displayName(scan) && time.Since(a.At) < sidecarWindow
 		}) != nil
 	}

@@ -60,8 +60,8 @@ type Syslog struct {
 	Trust   string   `json:"trust,omitempty"`   // PEM of the trusted CA
 }
 
-// At returns the address of the syslog server. It implements connect.System.
-func (s Syslog) At() string { return s.Address }
+// DisplayAddress returns the address of the syslog server. It implements connect.System.
+func (s Syslog) DisplayAddress() string { return s.Address }
 
 // Check returns Invalid if the syslog address or network settings are malformed, or if an unencrypted protocol is
 // used without listing the server's private address.
@@ -201,7 +201,7 @@ func formatDocumentEvent(r doc.Record) string {
 const maxMsgIDLen = 32
 
 // writeAuditEvent sends an audit event as a syslog message.
-func (l *syslogConn) writeAuditEvent(event doc.Deed) error {
+func (l *syslogConn) writeAuditEvent(event doc.AuditEvent) error {
 	severity, id := severityInfo, "audit."+event.Action
 	if event.Status >= 400 {
 		severity = severityWarning

@@ -60,8 +60,8 @@ type Traces struct {
 	Trust string `json:"trust,omitempty"`
 }
 
-// At returns the URL of the OTLP collector. It implements connect.System.
-func (t Traces) At() string { return t.Address }
+// DisplayAddress returns the URL of the OTLP collector. It implements connect.System.
+func (t Traces) DisplayAddress() string { return t.Address }
 
 // dialTarget returns the connection policy for the collector.
 func (t Traces) dialTarget() dial.Target {

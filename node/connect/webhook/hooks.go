@@ -82,7 +82,7 @@ func (h *Hooks) deliver(ctx context.Context, s storedSetting) {
 			lastErr = err.Error()
 			h.site.Logger.Warn("webhook delivery is waiting for the document log", "webhook", s.Name, "error", err)
 		}
-		background.Pause(ctx, time.Second)
+		background.Sleep(ctx, time.Second)
 	}
 }
 
@@ -95,9 +95,9 @@ func (h *Hooks) setStatus(w doc.Webhook, remove bool) {
 	h.mu.Unlock()
 }
 
-// Values returns the number of waiting messages, the number of abandoned messages and the age of the oldest
+// Metrics returns the number of waiting messages, the number of abandoned messages and the age of the oldest
 // waiting message, by metric name and webhook. It implements connect.Connection.
-func (h *Hooks) Values() map[string]map[string]float64 {
+func (h *Hooks) Metrics() map[string]map[string]float64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	out := map[string]map[string]float64{"waiting": {}, "failed": {}, "oldest_seconds": {}}

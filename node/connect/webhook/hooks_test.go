@@ -309,7 +309,7 @@ func TestPausedAndSentAgain(t *testing.T) {
 	}
 	until(t, "it is paused", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return s.statuses["erp"].Paused })
 	second := s.log.done(2, 1)
-	if d, err := s.Send(t.Context(), "erp", idOf(1)); err != nil || d.Status != 204 || d.Revision != 1 {
+	if d, err := s.Resend(t.Context(), "erp", idOf(1)); err != nil || d.Status != 204 || d.Revision != 1 {
 		t.Errorf("sent again: %+v, %v", d, err)
 	}
 	again := b.taken()
@@ -447,7 +447,7 @@ func TestTwoSecretsHoldWhileOneRotates(t *testing.T) {
 	s := start(t)
 	b := receive(t, nil)
 	s.add(t, "erp", b)
-	w, err := s.Rotate(t.Context(), "erp")
+	w, err := s.RotateSecret(t.Context(), "erp")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -51,8 +51,8 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	}
 	if r.Result != nil {
 		result := *r.Result
-		if event.InDoubt = result.InDoubt(); acceptedOnly {
-			result = result.Sure()
+		if event.InDoubt = result.UnverifiedFields(); acceptedOnly {
+			result = result.WithoutUnverified()
 		}
 		event.Type = result.Type
 		facts := result.Facts()

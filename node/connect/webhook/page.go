@@ -90,7 +90,7 @@ func (h *Hooks) pageRoutes() []api.Route {
 			return "", h.render(r, pageView{Trial: rowFromTest(name, t)})
 		}, redisplay),
 		connect.FormRoute(one+"/documents/:id", param, "webhook.send", "send what a document says once more", func(r *api.Request, name string, _ url.Values) (string, error) {
-			d, err := h.Send(r.Context(), name, r.Document())
+			d, err := h.Resend(r.Context(), name, r.DocumentID())
 			if err != nil {
 				return "", err
 			}
@@ -106,7 +106,7 @@ func (h *Hooks) pageRoutes() []api.Route {
 			return pagePath, h.Replay(r.Context(), name, doc.WebhookReplay{Since: &since})
 		}, redisplay),
 		connect.FormRoute(one+"/secret", param, "webhook.rotate", "make a new secret", func(r *api.Request, name string, _ url.Values) (string, error) {
-			w, err := h.Rotate(r.Context(), name)
+			w, err := h.RotateSecret(r.Context(), name)
 			if err != nil {
 				return "", err
 			}
@@ -128,7 +128,7 @@ func (h *Hooks) handleAdd(r *api.Request, v url.Values) (string, error) {
 	if t := v.Get("type"); t != "" {
 		in.Types = []string{t}
 	}
-	w, err := h.Add(r.Context(), in, r.Who().String())
+	w, err := h.Add(r.Context(), in, r.Principal().String())
 	if err != nil {
 		return "", err
 	}
@@ -140,7 +140,7 @@ func (h *Hooks) handleAdd(r *api.Request, v url.Values) (string, error) {
 }
 
 // rowFromTest converts the result of a test message to the named webhook into a row of the page's delivery table.
-func rowFromTest(name string, t doc.WebhookTrial) *deliveryRow {
+func rowFromTest(name string, t doc.WebhookTestResult) *deliveryRow {
 	return &deliveryRow{To: name, Status: t.Status, TookMS: int(t.TookMS), Why: t.Trouble}
 }
 

@@ -78,9 +78,9 @@ func sendRevision(ctx context.Context, c *http.Client, s storedSetting, rec doc.
 	return out, err
 }
 
-// Send resends a document's current revision to a webhook, once and from this node. A failed delivery is reported
+// Resend resends a document's current revision to a webhook, once and from this node. A failed delivery is reported
 // in the result, not as an error.
-func (h *Hooks) Send(ctx context.Context, name string, id doc.ID) (doc.WebhookDelivery, error) {
+func (h *Hooks) Resend(ctx context.Context, name string, id doc.ID) (doc.WebhookDelivery, error) {
 	s, _, err := h.getSetting(name)
 	if err != nil {
 		return doc.WebhookDelivery{}, err
@@ -116,22 +116,22 @@ func signMessage(secrets []signingSecret, id string, at time.Time, body []byte) 
 
 // Test sends one test message from this node. If the test succeeds for a webhook that was failing or disabled,
 // delivery resumes at once.
-func (h *Hooks) Test(ctx context.Context, name string) (doc.WebhookTrial, error) {
+func (h *Hooks) Test(ctx context.Context, name string) (doc.WebhookTestResult, error) {
 	s, _, err := h.getSetting(name)
 	if err != nil {
-		return doc.WebhookTrial{}, err
+		return doc.WebhookTestResult{}, err
 	}
 	c, err := newHTTPClient(s)
 	if err != nil {
-		return doc.WebhookTrial{}, err
+		return doc.WebhookTestResult{}, err
 	}
 	defer c.CloseIdleConnections()
 	begun := time.Now()
 	body, err := json.Marshal(envelope{Type: "recto.test", Timestamp: begun.UTC(), Data: map[string]string{"webhook": name}})
 	if err != nil {
-		return doc.WebhookTrial{}, fmt.Errorf("encode message: %w", err)
+		return doc.WebhookTestResult{}, fmt.Errorf("encode message: %w", err)
 	}
-	var out doc.WebhookTrial
+	var out doc.WebhookTestResult
 	out.Status, err = postSigned(ctx, c, s, "test-"+strings.ToLower(rand.Text()), body)
 	if out.TookMS = time.Since(begun).Milliseconds(); err != nil {
 		out.Trouble = err.Error()

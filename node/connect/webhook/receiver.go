@@ -336,7 +336,7 @@ func (r *dispatcher) waitForWork(ctx context.Context) {
 			begun := time.Now()
 			_ = r.site.Log.Wait(ctx, seq)    // check the log whatever the result
 			if time.Since(begun) < minWait { // this node is ahead of the replica that was read
-				background.Pause(ctx, minWait)
+				background.Sleep(ctx, minWait)
 			}
 		}()
 	}

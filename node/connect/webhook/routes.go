@@ -31,7 +31,7 @@ func (h *Hooks) Routes() []api.Route {
 			return r.JSON(list)
 		}},
 		{Method: "POST", Path: base, Perm: auth.Maintain, Action: "webhook.add", Summary: "Add a webhook", Body: doc.WebhookSetting{}, Answer: doc.Webhook{}, Status: 201, Handle: func(r *api.Request) error {
-			out, err := h.Add(r.Context(), *r.Input().(*doc.WebhookSetting), r.Who().String())
+			out, err := h.Add(r.Context(), *r.Input().(*doc.WebhookSetting), r.Principal().String())
 			if err != nil {
 				return err
 			}
@@ -40,7 +40,7 @@ func (h *Hooks) Routes() []api.Route {
 		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "webhook.remove", Summary: "Delete a webhook", Status: noContent, Handle: namedHandler(func(r *api.Request, name string) error {
 			return h.Remove(r.Context(), name)
 		}).handle},
-		{Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "webhook.test", Summary: "Send a test event to a webhook", Answer: doc.WebhookTrial{}, Handle: namedHandler(func(r *api.Request, name string) error {
+		{Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "webhook.test", Summary: "Send a test event to a webhook", Answer: doc.WebhookTestResult{}, Handle: namedHandler(func(r *api.Request, name string) error {
 			out, err := h.Test(r.Context(), name)
 			if err != nil {
 				return err
@@ -54,7 +54,7 @@ func (h *Hooks) Routes() []api.Route {
 			return h.Pause(r.Context(), name, false)
 		}).handle},
 		{Method: "POST", Path: one + "/documents/:id", Perm: auth.Maintain, Action: "webhook.send", Summary: "Resend a document to a webhook", Answer: doc.WebhookDelivery{}, Handle: namedHandler(func(r *api.Request, name string) error {
-			out, err := h.Send(r.Context(), name, r.Document())
+			out, err := h.Resend(r.Context(), name, r.DocumentID())
 			if err != nil {
 				return err
 			}
@@ -64,7 +64,7 @@ func (h *Hooks) Routes() []api.Route {
 			return h.Replay(r.Context(), name, *r.Input().(*doc.WebhookReplay))
 		}).handle},
 		{Method: "POST", Path: one + "/secret", Perm: auth.Maintain, Action: "webhook.rotate", Summary: "Rotate a webhook's signing secret", Answer: doc.Webhook{}, Handle: namedHandler(func(r *api.Request, name string) error {
-			out, err := h.Rotate(r.Context(), name)
+			out, err := h.RotateSecret(r.Context(), name)
 			if err != nil {
 				return err
 			}

@@ -125,8 +125,8 @@ func (h *Hooks) Remove(ctx context.Context, name string) error {
 	return errors.Join(h.settings().At(name).Delete(ctx), deliveryStateOf(h.site.State, name).Delete(ctx))
 }
 
-// Rotate generates and returns a new secret. For one day, messages are also signed with the previous secret.
-func (h *Hooks) Rotate(ctx context.Context, name string) (doc.Webhook, error) {
+// RotateSecret generates and returns a new secret. For one day, messages are also signed with the previous secret.
+func (h *Hooks) RotateSecret(ctx context.Context, name string) (doc.Webhook, error) {
 	s, version, err := h.getSetting(name)
 	if err != nil {
 		return doc.Webhook{}, err

@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Now returns the status of all webhooks from the shared state, without contacting any receiver.
-func (h *Hooks) Now(context.Context) []doc.Connection {
+// Statuses returns the status of all webhooks from the shared state, without contacting any receiver.
+func (h *Hooks) Statuses(context.Context) []doc.Connection {
 	out := []doc.Connection{}
 	for _, e := range h.settings().List("") {
 		name, s := e.Key, e.Value

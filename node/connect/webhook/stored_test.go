@@ -32,7 +32,7 @@ func TestStoredByEarlierVersions(t *testing.T) {
 	if err != nil || set.Secrets[0].encoded() != "whsec_"+secret || set.From.Seq != 7 {
 		t.Errorf("%+v, %v", set, err)
 	}
-	c := h.Now(t.Context())[0]
+	c := h.Statuses(t.Context())[0]
 	if c.State != doc.ConnectionTrouble || c.At != "http://10.0.0.5" || c.Cause.Error() != w.Trouble || c.Waits.Count != 1 || c.Since.Format("15:04:05") != "11:00:01" {
 		t.Errorf("%+v", c)
 	}

@@ -15,13 +15,13 @@ const BatchChannel = "batch"
 // maxDepth bounds the nesting of containers. Anything deeper is outside every limited scope.
 const maxDepth = 16
 
-// Covers reports whether the access scope includes every document of the given type, regardless of its sender.
-func (s Sight) Covers(docType string) bool { return s.Sees(docType, "") }
+// CoversType reports whether the access scope includes every document of the given type, regardless of its sender.
+func (s Sight) CoversType(docType string) bool { return s.Allows(docType, "") }
 
-// SeesRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
+// AllowsRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
 // e-mail or batch), s must also allow every document inside it. lookup fetches the records of those documents.
-func (s Sight) SeesRecord(r doc.Record, lookup Lookup) bool {
-	return s.Sees(r.Kind(), r.Sender) && (!isContainer(r) || s.SeesParts(r, lookup))
+func (s Sight) AllowsRecord(r doc.Record, lookup Lookup) bool {
+	return s.Allows(r.Kind(), r.Sender) && (!isContainer(r) || s.AllowsParts(r, lookup))
 }
 
 // isContainer reports whether a document has no content besides its parts, unlike a PDF with attachments.
@@ -29,34 +29,34 @@ func isContainer(r doc.Record) bool {
 	return len(r.Children) > 0 && (r.Result == nil || r.Result.Pages == 0 || r.Result.Split != nil && len(r.Result.Split.Documents) > 0)
 }
 
-// SeesParts reports whether the access scope s allows access to every document nested in r, such as the
+// AllowsParts reports whether the access scope s allows access to every document nested in r, such as the
 // attachments of an e-mail. lookup fetches the records of the nested documents. A nested document that is erased
 // or not yet classified has no type. Such a document is allowed only if s allows the sender of r.
-func (s Sight) SeesParts(r doc.Record, lookup Lookup) bool { return s.seesParts(r, lookup, maxDepth) }
+func (s Sight) AllowsParts(r doc.Record, lookup Lookup) bool { return s.seesParts(r, lookup, maxDepth) }
 
 // seesParts reports whether the access scope includes every document nested in r. It reports false if a part
 // cannot be looked up or is nested more than depth levels deep.
 func (s Sight) seesParts(r doc.Record, lookup Lookup, depth int) bool {
-	if s.Sees("", r.Sender) {
+	if s.Allows("", r.Sender) {
 		return true
 	}
 	for _, id := range r.Children {
 		part, ok := lookup(id)
-		if !ok || depth == 0 || !s.Sees(part.Kind(), part.Sender) || !s.seesParts(part, lookup, depth-1) {
+		if !ok || depth == 0 || !s.Allows(part.Kind(), part.Sender) || !s.seesParts(part, lookup, depth-1) {
 			return false
 		}
 	}
 	return true
 }
 
-// Name returns the file name of r as shown to a user with the access scope s. A document that was split from a
+// DisplayName returns the file name of r as shown to a user with the access scope s. A document that was split from a
 // scanned batch is named after the batch file. If the user may not see the batch, that part of the name is hidden,
 // as in "batch, pages 3-4.pdf". lookup fetches the batch's record.
-func (s Sight) Name(r doc.Record, lookup Lookup) string {
-	if r.Channel != BatchChannel || r.Parent == "" || r.Name == "" || s.Sees("", r.Sender) {
+func (s Sight) DisplayName(r doc.Record, lookup Lookup) string {
+	if r.Channel != BatchChannel || r.Parent == "" || r.Name == "" || s.Allows("", r.Sender) {
 		return r.Name
 	}
-	if batch, ok := lookup(r.Parent); ok && s.SeesRecord(batch, lookup) {
+	if batch, ok := lookup(r.Parent); ok && s.AllowsRecord(batch, lookup) {
 		return r.Name
 	}
 	return MaskedName(r.Name)

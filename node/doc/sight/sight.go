@@ -23,13 +23,13 @@ type Scope = Sight
 // Nobody is the scope that allows no documents.
 var Nobody = Sight{Types: []string{""}}
 
-// Limited reports whether the scope restricts access at all.
-func (s Sight) Limited() bool { return len(s.Types)+len(s.Sources) > 0 }
+// IsRestricted reports whether the scope restricts access at all.
+func (s Sight) IsRestricted() bool { return len(s.Types)+len(s.Sources) > 0 }
 
-// Sees reports whether the scope allows a document with the given type and sender. A document without a known type
+// Allows reports whether the scope allows a document with the given type and sender. A document without a known type
 // is matched by its sender only.
-func (s Sight) Sees(docType, sender string) bool {
-	return !s.Limited() || docType != "" && slices.Contains(s.Types, docType) || sender != "" && slices.ContainsFunc(s.Sources, func(source string) bool {
+func (s Sight) Allows(docType, sender string) bool {
+	return !s.IsRestricted() || docType != "" && slices.Contains(s.Types, docType) || sender != "" && slices.ContainsFunc(s.Sources, func(source string) bool {
 		rest, ok := strings.CutPrefix(sender, source)
 		return ok && (rest == "" || rest[0] == '/') // a shared key appends the person's name after a slash
 	})
@@ -37,7 +37,7 @@ func (s Sight) Sees(docType, sender string) bool {
 
 // String returns the scope's types and sources, or "*" if it is unrestricted.
 func (s Sight) String() string {
-	if !s.Limited() {
+	if !s.IsRestricted() {
 		return "*"
 	}
 	return strings.Join(slices.Concat(s.Types, s.Sources), ", ")
@@ -65,18 +65,18 @@ func (s Sight) Clean() Sight {
 
 type contextKey struct{}
 
-// With returns a context that carries the access scope s.
-func With(ctx context.Context, s Sight) context.Context {
+// NewContext returns a context that carries the access scope s.
+func NewContext(ctx context.Context, s Sight) context.Context {
 	return context.WithValue(ctx, contextKey{}, s)
 }
 
-// Of returns the access scope of a context. A context without one, as in the node's background work, is
+// FromContext returns the access scope of a context. A context without one, as in the node's background work, is
 // unrestricted.
-func Of(ctx context.Context) Sight {
+func FromContext(ctx context.Context) Sight {
 	s, _ := ctx.Value(contextKey{}).(Sight)
 	return s
 }
 
-// Whole returns a context with an unrestricted scope, for internal lookups during a user's request, such as
+// Unrestricted returns a context with an unrestricted scope, for internal lookups during a user's request, such as
 // duplicate detection. The results must not be shown to the user.
-func Whole(ctx context.Context) context.Context { return With(ctx, Sight{}) }
+func Unrestricted(ctx context.Context) context.Context { return NewContext(ctx, Sight{}) }

@@ -31,7 +31,7 @@ func TestSees(t *testing.T) {
 		{Nobody, "", "", false},
 		{Nobody, "invoice", "user:ada", false},
 	} {
-		if got := c.s.Sees(c.kind, c.sender); got != c.want {
+		if got := c.s.Allows(c.kind, c.sender); got != c.want {
 			t.Errorf("%+v sees %q of %q: %v", c.s, c.kind, c.sender, got)
 		}
 	}
@@ -39,11 +39,11 @@ func TestSees(t *testing.T) {
 
 func TestContextsCarryIt(t *testing.T) {
 	t.Parallel()
-	if Of(t.Context()).Limited() {
+	if FromContext(t.Context()).IsRestricted() {
 		t.Error("the node's own work is limited")
 	}
-	ctx := With(t.Context(), Nobody)
-	if inner := context.WithoutCancel(ctx); Of(inner).Sees("invoice", "user:ada") || !Of(Whole(inner)).Sees("invoice", "user:ada") {
+	ctx := NewContext(t.Context(), Nobody)
+	if inner := context.WithoutCancel(ctx); FromContext(inner).Allows("invoice", "user:ada") || !FromContext(Unrestricted(inner)).Allows("invoice", "user:ada") {
 		t.Error("a context lost its sight, or never gets it back")
 	}
 	if s := (Sight{Types: []string{" b", "a", "", "b"}}).Clean(); !s.Equal(Sight{Types: []string{"a", "b"}}) {

@@ -202,7 +202,7 @@ func (b *batch) bookingsFor(r doc.Record) ([]booking, *Skipped) {
 	}
 	gross, ok := doc.Cents(f.Gross)
 	switch {
-	case r.Doubled():
+	case r.HasUnresolvedDuplicate():
 		return skip(SuspectedDuplicate)
 	case v.Account == "":
 		return skip(NoAccount)

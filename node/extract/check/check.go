@@ -23,11 +23,11 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 		case doc.Table:
 			checkRows(f)
 		case doc.IBAN:
-			recordCheck(f, "iban", value.IBANHolds(value.Compact(f.Value)))
+			recordCheck(f, "iban", value.IsValidIBAN(value.Compact(f.Value)))
 		case doc.VATID:
 			if holds, known := value.CheckVAT(f.Value); known {
 				recordCheck(f, "vat", holds)
-			} else if value.VATMisformed(f.Value) {
+			} else if value.IsMalformedVAT(f.Value) {
 				recordCheck(f, "vat", false)
 			}
 		}
@@ -63,7 +63,7 @@ func ResetSumChecks(fs []doc.Field) {
 		f.Checks = slices.DeleteFunc(slices.Clone(f.Checks), sum)
 		if slices.Contains(f.FailedChecks, Sum) {
 			f.FailedChecks = slices.DeleteFunc(slices.Clone(f.FailedChecks), sum)
-			f.Confidence = value.Rounded(failedOdds * f.Confidence / (1 + (failedOdds-1)*f.Confidence))
+			f.Confidence = value.RoundConfidence(failedOdds * f.Confidence / (1 + (failedOdds-1)*f.Confidence))
 		}
 	}
 }
@@ -79,7 +79,7 @@ func recordCheck(f *doc.Field, name string, passed bool) {
 		return
 	}
 	f.FailedChecks = append(f.FailedChecks, name)
-	f.Confidence = value.Rounded(f.Confidence / (f.Confidence + failedOdds*(1-f.Confidence)))
+	f.Confidence = value.RoundConfidence(f.Confidence / (f.Confidence + failedOdds*(1-f.Confidence)))
 }
 
 // checkSum evaluates an equation between amount fields, such as net plus tax equals gross, and records the outcome

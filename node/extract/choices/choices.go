@@ -38,9 +38,9 @@ func New(p *page.Page) *Reader {
 		memo: map[int][]page.Scored{}, supports: map[int]map[int64]float64{}}
 }
 
-// Of returns the candidate values for the field at the given index of the document type, best first. The result is
+// Candidates returns the candidate values for the field at the given index of the document type, best first. The result is
 // cached, so the caller must not modify it.
-func (r *Reader) Of(field int) []page.Scored {
+func (r *Reader) Candidates(field int) []page.Scored {
 	list, ok := r.memo[field]
 	if !ok {
 		list = r.candidatesFor(field, r.Page.Fields[field])
@@ -58,7 +58,7 @@ func (r *Reader) candidatesFor(field int, spec doc.FieldSpec) []page.Scored {
 	role, part, isParty := strings.Cut(spec.Hint, " ")
 	switch {
 	case isParty && (role == "seller" || role == "buyer"):
-		return r.Party.Part(field, spec, role, part)
+		return r.Party.DetailCandidates(field, spec, role, part)
 	case forms.Handles(spec):
 		return forms.Reader{Page: r.Page}.Find(field, spec)
 	case spec.Hint == "prose":
@@ -72,7 +72,7 @@ func (r *Reader) candidatesFor(field int, spec doc.FieldSpec) []page.Scored {
 	case spec.Hint == "payable":
 		return r.rankDueDates(field, spec)
 	case spec.Hint == "payment":
-		return r.Page.BestOfEach(append(r.Page.Rank(field), r.rankPaymentMethods(spec)...))
+		return r.Page.BestPerValue(append(r.Page.Rank(field), r.rankPaymentMethods(spec)...))
 	case spec.Hint == "document kind":
 		return r.documentKindCandidates(field, spec)
 	case spec.Hint == "top" && (spec.Type == doc.Name || spec.Type == doc.Address):
@@ -85,13 +85,13 @@ func (r *Reader) candidatesFor(field int, spec doc.FieldSpec) []page.Scored {
 // field. field is the field's index in the document type, and spec is its definition. If a trained model does the
 // ranking (Page.Wide), every line that could be a name or address is included.
 func (r *Reader) letterheadCandidates(field int, spec doc.FieldSpec) []page.Scored {
-	find := r.Party.HeadNames
+	find := r.Party.LetterheadNames
 	if spec.Type == doc.Address {
-		find = r.Party.HeadAddress
+		find = r.Party.LetterheadAddresses
 	}
-	out := r.Page.BestOfEach(append(r.Page.Rank(field), find(spec)...))
+	out := r.Page.BestPerValue(append(r.Page.Rank(field), find(spec)...))
 	if r.Page.Wide {
-		out = r.Page.BestOfEach(append(out, r.Party.HeadRuns(spec)...))
+		out = r.Page.BestPerValue(append(out, r.Party.LetterheadCandidates(spec)...))
 	}
 	return out
 }
@@ -101,12 +101,12 @@ func (r *Reader) letterheadCandidates(field int, spec doc.FieldSpec) []page.Scor
 // uses the addressee. field is the field's index in the document type, and spec is its definition.
 func (r *Reader) customerCandidates(field int, spec doc.FieldSpec) []page.Scored {
 	out, terms := r.Page.Rank(field), spec
-	terms.Labels = slices.DeleteFunc(slices.Clone(spec.Labels), func(l string) bool { return !page.IsTerm(l) })
+	terms.Labels = slices.DeleteFunc(slices.Clone(spec.Labels), func(l string) bool { return !page.IsDefinedTerm(l) })
 	for _, a := range r.prose.FindLabels(field, terms) {
 		out = append(out, r.prose.NameAt(spec, a)...)
 	}
 	if len(out) == 0 {
 		out = r.Party.Addressee(spec)
 	}
-	return r.Page.BestOfEach(out)
+	return r.Page.BestPerValue(out)
 }

@@ -49,11 +49,11 @@ func (r *Reader) documentKindCandidates(field int, spec doc.FieldSpec) []page.Sc
 		code, score := kindCodes[matchedKind(m)], weight.Heading-weight.HeadingKind*float64(matchedKind(m))-weight.HeadingRow*float64(n)
 		if p := printedCodePattern.FindStringSubmatchIndex(rw.Text[m[1]:]); p != nil && p[0] < kindWithin {
 			code, score = rw.Text[m[1]+p[2]:m[1]+p[3]], weight.KindPrinted
-			s = s.With(rw.SpanAt(m[1]+p[0], m[1]+p[1]))
+			s = s.Union(rw.SpanAt(m[1]+p[0], m[1]+p[1]))
 		}
 		c := r.Page.LineValue(spec.Type, rw, s, rw.TextOf(s), score)
 		c.Value = code
 		out = append(out, c)
 	}
-	return r.Page.BestOfEach(out)
+	return r.Page.BestPerValue(out)
 }

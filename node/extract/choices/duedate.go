@@ -43,5 +43,5 @@ func (r *Reader) rankDueDates(field int, spec doc.FieldSpec) []page.Scored {
 			out = append(out, s)
 		}
 	}
-	return r.Page.BestOfEach(out)
+	return r.Page.BestPerValue(out)
 }

@@ -21,7 +21,7 @@ func (r *Reader) rankPaymentMethods(spec doc.FieldSpec) []page.Scored {
 		if m == nil {
 			continue
 		}
-		for _, c := range r.Page.OnRow(rw.Index, doc.Money) {
+		for _, c := range r.Page.CandidatesOnRow(rw.Index, doc.Money) {
 			n, ok := value.Minor(c.Value)
 			if ok && n != 0 && c.Decimals == 2 && (r.Page.Tender[n] == -1 || len(r.Page.Places(c.Type, c.Value)) > 1) {
 				at := rw.SpanAt(m[2], m[3])

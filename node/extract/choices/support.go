@@ -84,7 +84,7 @@ func (r *Reader) topAmounts(field int) []page.Scored {
 	if r.Page.Fields[field].Type != doc.Money {
 		return nil
 	}
-	list := r.Of(field)
+	list := r.Candidates(field)
 	for k, c := range list {
 		if k == supportDepth || c.Score < supportScore {
 			return list[:k]

@@ -32,9 +32,9 @@ func (f *File) addAttachment(a Attachment) {
 // that cannot open portfolios.
 const maxCoverWords = 80
 
-// Cover reports whether pages consists only of the placeholder cover page of a PDF portfolio, which is a PDF that
+// IsPortfolioCover reports whether pages consists only of the placeholder cover page of a PDF portfolio, which is a PDF that
 // bundles other files. Such a page is empty, or asks the reader to open the portfolio in Acrobat.
-func Cover(pages []doc.Page) bool {
+func IsPortfolioCover(pages []doc.Page) bool {
 	if len(pages) != 1 || len(pages[0].Words) > maxCoverWords {
 		return false
 	}

@@ -46,10 +46,10 @@ func TestCoverOfAPortfolio(t *testing.T) {
 		}
 		return []doc.Page{p}
 	}
-	if !decode.Cover(words("For", "the", "best", "experience,", "open", "this", "PDF", "portfolio", "in", "Acrobat")) || !decode.Cover(words()) {
+	if !decode.IsPortfolioCover(words("For", "the", "best", "experience,", "open", "this", "PDF", "portfolio", "in", "Acrobat")) || !decode.IsPortfolioCover(words()) {
 		t.Error("a cover is taken for a document")
 	}
-	if decode.Cover(words("Letter", "about", "our", "portfolio")) {
+	if decode.IsPortfolioCover(words("Letter", "about", "our", "portfolio")) {
 		t.Error("a letter is taken for a cover")
 	}
 }

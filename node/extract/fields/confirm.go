@@ -64,7 +64,7 @@ func (r *reader) extractedField(i int) doc.Field {
 // fieldWithHint returns the value extracted for the field whose definition has the given hint, such as "largest"
 // or "seller name", or a zero Field if there is none.
 func (r *reader) fieldWithHint(hint string) doc.Field {
-	return r.extractedField(r.page.FieldHinted(hint))
+	return r.extractedField(r.page.FieldWithHint(hint))
 }
 
 // specOf returns the definition of f in the document type.
@@ -110,7 +110,7 @@ func (r *reader) pageConfirms(f doc.Field) bool {
 	case f.Type == doc.Money:
 		return r.amountConfirmed(f) && !r.isServiceCharge(f)
 	case f.Type == doc.Currency:
-		return r.page.MoneyProven(f.Value) && !r.mayMeanUSD(f.Value) || r.isUsualCurrency(f.Value) || printed && r.isDocumentCurrency(f)
+		return r.page.ConfirmsCurrency(f.Value) && !r.mayMeanUSD(f.Value) || r.isUsualCurrency(f.Value) || printed && r.isDocumentCurrency(f)
 	case !printed:
 		return false
 	case f.Type == doc.IBAN:
@@ -121,7 +121,7 @@ func (r *reader) pageConfirms(f doc.Field) bool {
 	case isNumber(spec):
 		return f.Confidence >= minNumberConfidence && !isVAT(f.Value) && r.isInHeader(f) && r.isLabelledNumber(f) && !r.maybeMisread(f)
 	case spec.Hint == "seller name":
-		return r.party.Proven(f.Value, f.Confidence)
+		return r.party.ConfirmsSenderName(f.Value, f.Confidence)
 	}
 	return false
 }
@@ -146,10 +146,10 @@ func (r *reader) isDocumentCurrency(f doc.Field) bool {
 		}
 	}
 	total := r.fieldWithHint("largest")
-	return r.page.AmountsSay(f.Value) && r.anyAmount(func(c page.Candidate) bool {
+	return r.page.AllCurrencyMarksMatch(f.Value) && r.anyAmount(func(c page.Candidate) bool {
 		text := r.text(c)
 		return c.Value == total.Value && slices.ContainsFunc(value.FindCurrencies(text, value.Hints{}), func(sign value.Found) bool {
-			return sign.Value == f.Value && len(value.SharedSign(text[sign.Start:sign.End])) == 0
+			return sign.Value == f.Value && len(value.CurrenciesForSign(text[sign.Start:sign.End])) == 0
 		})
 	})
 }
@@ -165,7 +165,7 @@ func (r *reader) mayMeanUSD(currency string) bool {
 	shared := false
 	for _, rw := range r.page.Layout.Rows {
 		for _, c := range value.FindCurrencies(rw.Text, value.Hints{}) {
-			others := value.SharedSign(rw.Text[c.Start:c.End])
+			others := value.CurrenciesForSign(rw.Text[c.Start:c.End])
 			if len(others) == 0 && c.Value == currency {
 				return false
 			}
@@ -188,9 +188,9 @@ func (r *reader) fieldIndex(name string) int {
 // beside one.
 func (r *reader) findAtLabel(field int, want string, plausible func(string) bool) (match *page.Scored, conflict bool) {
 	var labelled []page.Scored
-	for _, c := range r.choices.Of(field) {
+	for _, c := range r.choices.Candidates(field) {
 		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactLabelMatch || c.Strength < specificLabelStrength ||
-			locale.Begins("less", r.text(c.Candidate)) || c.Value != want && r.refersBack(c.Candidate) { // "less part invoice 4711"
+			locale.HasPrefix("less", r.text(c.Candidate)) || c.Value != want && r.refersBack(c.Candidate) { // "less part invoice 4711"
 			continue
 		}
 		if c.Value == want && (match == nil || c.Relation < match.Relation) {

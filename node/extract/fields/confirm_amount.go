@@ -60,7 +60,7 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 	decimals, invoice, totals := r.amountDecimals(f), r.isInvoice(), r.page.Totals()
 	amount := func(c page.Candidate) bool { return c.Decimals == 2 || c.Decimals == decimals }
 	larger := func(c page.Candidate) bool { return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 }
-	for _, c := range r.choices.Of(i) {
+	for _, c := range r.choices.Candidates(i) {
 		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactLabelMatch && c.Between == 0 && amount(c.Candidate) {
 			evidence.totalAbove = evidence.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
 			evidence.rival = evidence.rival || evidence.labelled && r.isSecondReceiptTotal(own, c) || c.Strength >= own.Strength && larger(c.Candidate)
@@ -77,7 +77,7 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 	unexplained := (r.extractedField(r.checks.Net).Name != "" || r.extractedField(r.checks.Tax).Name != "") && !r.isTaxFree() // net or tax must account for the total
 	evidence.largest = (evidence.taxed || !unexplained && (evidence.tendered || len(r.amountsAbove(f)) < 2)) && !r.anyAmount(larger)
 	evidence.repeated = r.anyAmount(func(c page.Candidate) bool {
-		return c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && locale.Begins("payment methods", r.text(c))
+		return c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && locale.HasPrefix("payment methods", r.text(c))
 	}) || slices.ContainsFunc(totals, func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page != f.Page-1 || c.Box[1] > f.Box[3] || c.Box[3] < f.Box[1])
 	})
@@ -91,7 +91,7 @@ func (r *reader) labelledAmount(field int, f doc.Field) (match page.Scored, same
 	if field < 0 || f.Box == nil {
 		return match, false
 	}
-	for _, c := range r.choices.Of(field) {
+	for _, c := range r.choices.Candidates(field) {
 		if c.Value == f.Value && c.Relation != page.NoLabel && c.Label >= nearLabelMatch {
 			return c, c.Box == *f.Box
 		}
@@ -227,7 +227,7 @@ func (r *reader) sumConfirms(field int, terms []check.Term) bool {
 		}
 		n, ok := value.Minor(f.Value)
 		c, found := r.sourceAmount(f)
-		if !ok || len(f.FailedChecks) > 0 || x.Optional && found && !taxes.Adjusts(r.text(c)) && !taxes.Carriage(r.text(c)) {
+		if !ok || len(f.FailedChecks) > 0 || x.Optional && found && !taxes.IsAdjustment(r.text(c)) && !taxes.IsFreight(r.text(c)) {
 			return false
 		}
 		sum, othersConfirmed = sum+x.Sign*n, othersConfirmed && (x.Field == field || isConfirmed(f))
@@ -267,7 +267,7 @@ func (r *reader) isRemainder(total, rest doc.Field) bool {
 		if !isBelow(c, total) || c.Box[3] > rest.Box[1] {
 			continue
 		}
-		if c.Minor() >= 0 && !sums.Withheld(r.text(c)) {
+		if c.Minor() >= 0 && !sums.MentionsWithholding(r.text(c)) {
 			return false
 		}
 		left -= value.Abs(c.Minor())
@@ -314,9 +314,9 @@ const maxBalanceDistance = 5
 // below the total reads 0.00 and is not a tax. The total must not be repeated further down.
 func (r *reader) hasZeroBalance(total doc.Field) bool {
 	return r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.Near(c.Row, 0)
+		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0)
 	}) && !r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && c.Value == total.Value && len(r.page.OnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
+		return isBelow(c, total) && c.Value == total.Value && len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
 	})
 }
 
@@ -327,5 +327,5 @@ func (r *reader) isServiceCharge(f doc.Field) bool {
 	i := r.fieldIndex(f.Name)
 	at, ok := r.sourceAmount(f)
 	return i >= 0 && ok && locale.Has("service", r.text(at)) &&
-		!slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool { return c.Value == f.Value && c.Relation != page.NoLabel })
+		!slices.ContainsFunc(r.choices.Candidates(i), func(c page.Scored) bool { return c.Value == f.Value && c.Relation != page.NoLabel })
 }

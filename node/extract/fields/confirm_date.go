@@ -39,7 +39,7 @@ func (r *reader) evidenceByDate(field int) map[string]dateEvidence {
 	for _, rw := range r.page.Layout.Rows {
 		for _, m := range datePattern.FindAllStringIndex(rw.Text, -1) {
 			at := rw.SpanAt(m[0], m[1])
-			if c := (page.Candidate{Type: doc.Date, Page: rw.Page, Row: rw.Index, At: at, Box: rw.BoxOf(at), Raw: rw.Text[m[0]:m[1]]}); !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)) {
+			if c := (page.Candidate{Type: doc.Date, Page: rw.Page, Row: rw.Index, At: at, Box: rw.BoxOf(at), Raw: rw.Text[m[0]:m[1]]}); !page.OverlapsAny(at, r.page.CandidatesOnRow(rw.Index, doc.Date)) {
 				out[c.Raw] = max(out[c.Raw], r.gradeDate(field, c))
 			}
 		}
@@ -60,7 +60,7 @@ func (r *reader) gradeDate(field int, c page.Candidate) dateEvidence {
 	rw, at := r.dateLabelSpan(c)
 	own, others, otherDateLabel := false, false, false
 	labelText := rw.TextOf(at)
-	for _, m := range r.page.OnLabels(rw) {
+	for _, m := range r.page.LabelsOnRow(rw) {
 		if m.At.Overlaps(at) {
 			own = own || m.Field == field && len(m.Form) > maxPrepositionLen && r.isUnqualifiedLabel(rw, at, m)
 			ft := r.page.Fields[m.Field].Type
@@ -70,7 +70,7 @@ func (r *reader) gradeDate(field int, c page.Candidate) dateEvidence {
 	}
 	_, letters := value.Counts(labelText)
 	f := r.page.FeaturesOf(c)
-	otherDateLabel = otherDateLabel || r.isInvoice() && r.page.NoCaption(labelText)
+	otherDateLabel = otherDateLabel || r.isInvoice() && r.page.IsExcludedLabel(labelText)
 	switch {
 	case own && locale.Is("tax points", labelText):
 		return dateTaxPoint
@@ -82,11 +82,11 @@ func (r *reader) gradeDate(field int, c page.Candidate) dateEvidence {
 		return dateWithTime
 	case rw.Index != c.Row && letters > 2:
 		return dateUnrelated // the text above indicates another date
-	case r.page.Placed(c):
+	case r.page.IsOnDateLine(c):
 		return dateInUsualPlace
 	case rw.Index == c.Row && r.continuesSentence(rw):
 		return dateUnrelated
-	case letters <= 2 || locale.Is("before days", labelText) || locale.Is("weekdays", labelText) || endsInNumber.MatchString(labelText) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words belong to the number
+	case letters <= 2 || locale.Is("before days", labelText) || locale.Is("weekdays", labelText) || endsInNumber.MatchString(labelText) && !page.OverlapsAny(at, r.page.CandidatesOnRow(rw.Index, doc.Date)): // the words belong to the number
 		return dateUnlabelled
 	}
 	return dateUnrelated
@@ -165,7 +165,7 @@ func (r *reader) dateLabelSpan(c page.Candidate) (*layout.Row, layout.Span) {
 // table row.
 func (r *reader) labelAboveApplies(above *layout.Piece, row *layout.Row, cell int) bool {
 	isDateLabel := func(on *layout.Row, at layout.Span) bool {
-		return slices.ContainsFunc(r.page.OnLabels(on), func(m page.LabelMatch) bool {
+		return slices.ContainsFunc(r.page.LabelsOnRow(on), func(m page.LabelMatch) bool {
 			return m.Sim == 1 && m.At.From >= at.From && m.At.To == at.To && r.page.Fields[m.Field].Type == doc.Date
 		})
 	}
@@ -196,7 +196,7 @@ func (r *reader) labelAbove(row *layout.Row, c layout.Span) *layout.Piece {
 			}
 			stamp := r.isInvoice() && o.To-o.From <= stampWords && b[1]-x[3] < r.page.Layout.Heights[row.Page] && !isInvoiceTitle(text)
 			near := i == row.Index-1 && (len(row.Cells) > 1 || stamp)
-			if near || slices.ContainsFunc(r.page.OnLabels(above), func(m page.LabelMatch) bool { return m.At.From >= o.From && m.At.To == o.To }) {
+			if near || slices.ContainsFunc(r.page.LabelsOnRow(above), func(m page.LabelMatch) bool { return m.At.From >= o.From && m.At.To == o.To }) {
 				return &layout.Piece{Row: above, At: o, Text: text}
 			}
 		}

@@ -58,7 +58,7 @@ func (r *reader) belongsToOtherInvoice(f doc.Field) bool {
 			break
 		}
 	}
-	return slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool {
+	return slices.ContainsFunc(r.choices.Candidates(i), func(c page.Scored) bool {
 		return c.Strength == own.Strength && c.Relation == own.Relation && hasEnoughDigits(c.Value) && last < c.Page && c.Page < f.Page
 	})
 }
@@ -95,7 +95,7 @@ func (r *reader) hasInterveningLabel(field int, c page.Scored) bool {
 		return c.Relation == page.Below && c.At.From > r.cellOf(c.Candidate).From
 	}
 	rw, end := r.page.Layout.Rows[c.Row], -1
-	for _, m := range r.page.OnLabels(rw) {
+	for _, m := range r.page.LabelsOnRow(rw) {
 		if m.Field == field && m.At.To <= c.At.From {
 			end = max(end, m.At.To)
 		}
@@ -121,7 +121,7 @@ var confusableRuns = []*pattern.Pattern{
 // once.
 func (r *reader) maybeMisread(f doc.Field) bool {
 	doubtful := func(run string) bool {
-		return strings.ContainsAny(run, "0oO1iIlL") && !value.Spelled(value.Squash(run))
+		return strings.ContainsAny(run, "0oO1iIlL") && !value.InLexicon(value.Squash(run))
 	}
 	return f.Source == doc.FromOCR && slices.ContainsFunc(confusableRuns, func(re *pattern.Pattern) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) }) &&
 		r.timesPrinted(f.Value) < 2
@@ -146,7 +146,7 @@ func isCompleteNumber(row *layout.Row, span layout.Span) bool {
 	next := span.To
 	if !value.HasAlnum(row.Tokens[next].Text) && next+1 < len(row.Tokens) {
 		next++ // skip a separating dash: "4711 - Page 1"
-		if page.BeginsWithDay(row.TextOf(layout.Span{From: next, To: len(row.Tokens)})) {
+		if page.BeginsWithDate(row.TextOf(layout.Span{From: next, To: len(row.Tokens)})) {
 			return true
 		}
 	}

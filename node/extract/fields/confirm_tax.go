@@ -52,10 +52,10 @@ func (r *reader) isTotalTax(f doc.Field) bool {
 		}
 	}
 	return r.anyAmount(func(c page.Candidate) bool {
-		if c.Value != f.Value || slices.ContainsFunc(r.page.OnRow(c.Row, doc.Money), func(o page.Candidate) bool { return isSmallerAmount(o, n) }) {
+		if c.Value != f.Value || slices.ContainsFunc(r.page.CandidatesOnRow(c.Row, doc.Money), func(o page.Candidate) bool { return isSmallerAmount(o, n) }) {
 			return false // f is the tax base here too: "7 % VAT in 12.00  0.79"
 		}
-		return r.taxes.Names(c) || r.endsTaxColumn(c)
+		return r.taxes.HasKeywordFor(c) || r.endsTaxColumn(c)
 	})
 }
 
@@ -67,10 +67,10 @@ func isSmallerAmount(c page.Candidate, limit int64) bool {
 // endsTaxColumn reports whether the amount c is the sum at the bottom of a table's tax column. Its row must
 // consist of a net amount, c and their total. A heading above c must name a tax.
 func (r *reader) endsTaxColumn(c page.Candidate) bool {
-	on := r.page.OnRow(c.Row, doc.Money)
+	on := r.page.CandidatesOnRow(c.Row, doc.Money)
 	return len(on) == 3 && on[1].At == c.At && taxes.Sum(on[:2]) == on[2].Minor() && slices.ContainsFunc(r.taxes.Lines(), func(l taxes.Line) bool {
 		return l.Page == c.Page && l.Index < c.Row && slices.ContainsFunc(l.Cells, func(cell layout.Span) bool {
-			return layout.InColumn(l.BoxOf(cell), c.Box) && taxes.Named(l.TextOf(cell))
+			return layout.InColumn(l.BoxOf(cell), c.Box) && taxes.HasKeyword(l.TextOf(cell))
 		})
 	})
 }
@@ -101,9 +101,9 @@ func (r *reader) taxesByRate() (out []page.Candidate) {
 // next to it. An example is "incl. 19 % VAT 1.90" below a total of 11.90.
 func (r *reader) isIncludedTax(tax, total doc.Field) bool {
 	return minorUnits(tax) > page.MaxTwin && r.anyAmount(func(c page.Candidate) bool {
-		return c.Value == tax.Value && r.taxes.Near(c.Row, 0) &&
-			slices.ContainsFunc(r.page.OnRow(c.Row, doc.Percent), func(p page.Candidate) bool {
-				return taxes.Within(minorUnits(total), minorUnits(tax), value.Hundredths(p.Value))
+		return c.Value == tax.Value && r.taxes.HasKeywordNear(c.Row, 0) &&
+			slices.ContainsFunc(r.page.CandidatesOnRow(c.Row, doc.Percent), func(p page.Candidate) bool {
+				return taxes.IsIncludedInGross(minorUnits(total), minorUnits(tax), value.Hundredths(p.Value))
 			})
 	})
 }
@@ -124,12 +124,12 @@ func (r *reader) isTaxFree() bool {
 	total, _ := value.Minor(validValue(gross))
 	none := validValue(tax) == "" // provided that no row charges a tax
 	for _, rw := range r.page.Layout.Rows {
-		named, exempt := r.taxes.Near(rw.Index, 0), taxes.Exempt.MatchString(rw.Text) && !taxes.Denied(rw.Text)
+		named, exempt := r.taxes.HasKeywordNear(rw.Index, 0), taxes.Exempt.MatchString(rw.Text) && !taxes.DeniesExemption(rw.Text)
 		if !named && !exempt {
 			continue
 		}
-		rates, amounts := r.page.OnRow(rw.Index, doc.Percent), r.page.AmountsOn(rw)
-		charges := amounts == 1 && !exempt && slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
+		rates, amounts := r.page.CandidatesOnRow(rw.Index, doc.Percent), r.page.AmountsOn(rw)
+		charges := amounts == 1 && !exempt && slices.ContainsFunc(r.page.CandidatesOnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
 			return c.At.To == len(rw.Tokens) && isSmallerAmount(c, total*taxes.MaxRate/taxes.Whole)
 		})
 		if charges || named && amounts > 0 && validValue(tax) == "" || slices.ContainsFunc(rates, func(p page.Candidate) bool { return value.Hundredths(p.Value) != 0 }) {

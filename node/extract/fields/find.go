@@ -75,7 +75,7 @@ func (f *Finder) place(page int, box doc.Box, raw string) Place {
 // choices gives the candidates of a field by its name.
 func (f *Finder) choices(name string) []page.Scored {
 	if i := f.r.fieldIndex(name); i >= 0 {
-		return f.r.choices.Of(i)
+		return f.r.choices.Candidates(i)
 	}
 	return nil
 }
@@ -101,7 +101,7 @@ func (f *Finder) follow(rw *layout.Row, from int, want string) (box doc.Box, raw
 	left, slack := rw.Tokens[from].Box[0], 2*f.r.page.Layout.Heights[rw.Page]
 	var words []string
 	for {
-		to, rest := layout.SpellOut(rw, from, want)
+		to, rest := layout.MatchTokens(rw, from, want)
 		if to == from {
 			return box, "", false
 		}

@@ -34,7 +34,7 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 	}
 	var out []doc.Field
 	add := func(key, v string, at layout.Piece, confidence float64) (last int) {
-		answer, boxes, ticks := forms.Reader{Page: r.page}.Answer(at.Row, at.At)
+		answer, boxes, ticks := forms.Reader{Page: r.page}.ReadCheckboxes(at.Row, at.At)
 		if ticks {
 			v, at = answer, pieceOf(at.Row, boxes)
 		}

@@ -23,22 +23,22 @@ const BySupplier = "supplier"
 // knownSenderConfidence is the confidence in the name of a sender that an identifier on the page confirms.
 const knownSenderConfidence = 0.99
 
-// PickAt extracts the fields of the document type t from a document's pages, using what was learned from reviews
+// ExtractWithMasterData extracts the fields of the document type t from a document's pages, using what was learned from reviews
 // and the organisation's master data (companies and suppliers). It also returns the sender, if the master data
 // identifies one.
-func PickAt(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.Site) ([]doc.Field, party.Sender) {
-	reading, rotation := layout.Straight(reading)
-	r := newReader(lesson.NewTaught(reading, t, knowledge.WordingOf, knowledge.Model != nil).At(masterData))
+func ExtractWithMasterData(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData) ([]doc.Field, party.Sender) {
+	reading, rotation := layout.Deskew(reading)
+	r := newReader(lesson.NewWithLearnedLabels(reading, t, knowledge.WordingOf, knowledge.Model != nil).WithMasterData(masterData))
 	if vendor := knowledge.Memory.VendorOf(r.lesson); vendor != nil {
 		if !r.page.Wide { // vendor memory also covers positions without a label
 			r = newReader(r.lesson.Widened())
 		}
-		r = newReader(r.lesson.As(vendor))
+		r = newReader(r.lesson.WithVendorConventions(vendor))
 	}
-	r = newReader(r.lesson.AsKnown())
+	r = newReader(r.lesson.WithSenderConventions())
 	fs := r.confirmFields(t, r.applyMasterData(t, r.pick(t, knowledge)))
-	knowledge.Memory.AsConfirmed(r.page.Layout, fs)
-	return rotation.Back(knowledge.AtSite(fs)), r.party.Sender()
+	knowledge.Memory.MarkReliableFields(r.page.Layout, fs)
+	return rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender()
 }
 
 // applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller
@@ -110,7 +110,7 @@ func (r *reader) senderCountry(sender party.Sender) string {
 // the page points to a country with another currency.
 func (r *reader) isUsualCurrency(currency string) bool {
 	return r.page.Hints.Money == value.Known && r.page.Hints.Currency == currency && !slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
-		return slices.ContainsFunc(slices.Concat(r.page.Shown(rw), locale.Reached(rw.Text), value.TaxedIn(rw.Text)), func(e *locale.Entry) bool {
+		return slices.ContainsFunc(slices.Concat(r.page.Shown(rw), locale.CountriesFromContacts(rw.Text), value.VATCountriesIn(rw.Text)), func(e *locale.Entry) bool {
 			return len(e.Currencies) > 0 && e.Currencies[0].Code != currency
 		})
 	})
@@ -120,13 +120,13 @@ func (r *reader) isUsualCurrency(currency string) bool {
 // account printed. The buyer's own account and a changed supplier account are never confirmed.
 func (r *reader) ibanConfirmed(iban string) bool {
 	if s := r.party.Sender(); s.Supplier != nil && s.Proven {
-		if trusted, changed := s.Pays(iban); trusted || changed {
+		if trusted, changed := s.CheckAccountToday(iban); trusted || changed {
 			return trusted
 		}
 	}
 	paidTo := func(c page.Candidate) bool {
-		return c.Type == doc.IBAN && value.IBANHolds(c.Value) && r.page.PaidTo(c) && !r.party.IsBuyers(r.page.Layout.Rows[c.Row], c.At)
+		return c.Type == doc.IBAN && value.IsValidIBAN(c.Value) && r.page.IsPayeeAccount(c) && !r.party.IsInBuyerAddress(r.page.Layout.Rows[c.Row], c.At)
 	}
-	return site.LikeIBAN(iban) && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value == iban && paidTo(c) }) &&
+	return site.LooksLikeIBAN(iban) && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value == iban && paidTo(c) }) &&
 		!slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value != iban && paidTo(c) })
 }

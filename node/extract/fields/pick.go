@@ -53,7 +53,7 @@ func isTotal(f doc.FieldSpec) bool  { return f.Type == doc.Money && f.Hint == "l
 func isNumber(f doc.FieldSpec) bool { return f.Type == doc.Identifier && f.Required }
 
 // isInvoice says whether documents of the type are to be paid by some day.
-func (r *reader) isInvoice() bool { return r.page.FieldHinted("payable") >= 0 }
+func (r *reader) isInvoice() bool { return r.page.FieldWithHint("payable") >= 0 }
 
 // text gives the row of a candidate.
 func (r *reader) text(c page.Candidate) string { return r.page.Layout.Rows[c.Row].Text }
@@ -109,7 +109,7 @@ func Pick(reading doc.Reading, t doc.Type) []doc.Field {
 
 // PickWith is Pick with what was learned.
 func PickWith(reading doc.Reading, t doc.Type, k lesson.Knowledge) []doc.Field {
-	fs, _ := PickAt(reading, t, k, nil)
+	fs, _ := ExtractWithMasterData(reading, t, k, nil)
 	return fs
 }
 
@@ -119,7 +119,7 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 	answers, changes := r.answers(t, k)
 	for _, a := range answers {
 		if p, ok := k.Model.Confidence(a); ok {
-			a.Field.Confidence, a.Field.Model = value.Rounded(p), k.Model.Digest()
+			a.Field.Confidence, a.Field.Model = value.RoundConfidence(p), k.Model.Digest()
 		}
 		out = append(out, a.Field)
 	}
@@ -179,12 +179,12 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 	for i := range t.Fields {
 		ranked[i] = k.Model.Rank(r.lesson, i, vendor)
 	}
-	r.party.KeepApart(ranked)
+	r.party.SeparateParties(ranked)
 	r.issuedBeforeDue(ranked)
 	for i, spec := range t.Fields {
 		switch {
 		case vendor == nil && isSenderName(spec):
-			ranked[i] = r.party.Vouched(ranked[i])
+			ranked[i] = r.party.RerankByEvidence(ranked[i])
 		case isDay(spec):
 			ranked[i] = r.rankDays(i, ranked[i])
 		case isTotal(spec):
@@ -195,14 +195,14 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 			ranked[i] = r.shareDates(ranked[i-1], ranked[i])
 		}
 	}
-	proof := r.sums.Settle(t, ranked)
+	proof := r.sums.Reconcile(t, ranked)
 	r.currencyOfTotal(t, ranked)
 	for i, spec := range t.Fields {
 		if spec.Type == doc.Table || !likelyEnough(spec, ranked[i]) && !(proof.Proven[i] && (mayChange(t, i, ranked[i]) || r.completes(i, ranked))) {
 			continue
 		}
-		for _, one := range page.EachValue(spec, ranked[i]) {
-			out = append(out, lesson.Answer{Field: r.field(spec, one, proof.Proven[i]), View: r.lesson.ConfidenceView(i, one, proof.Proven[i])})
+		for _, one := range page.SelectValues(spec, ranked[i]) {
+			out = append(out, lesson.Answer{Field: r.field(spec, one, proof.Proven[i]), View: r.lesson.ConfidenceFeatures(i, one, proof.Proven[i])})
 		}
 	}
 	return r.withCurrency(t, out), proof.Changes
@@ -223,7 +223,7 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	if c.Page < len(r.page.Layout.Pages) {
 		f.Page, f.Source = r.page.PageNumber(c.Page), layout.SourceOf(r.page.Layout.Pages[c.Page])
 	}
-	if page.Respelled(c) {
+	if page.IsSpellCorrected(c) {
 		f.Checks = []string{"spelling"} // what stands on the page is Raw
 	}
 	if c.Recalled {
@@ -239,14 +239,14 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	for _, a := range ranked[1:] {
 		next = max(next, a.Score)
 		if len(f.Alternatives) < mostAlternatives && a.Score > leastAlternative {
-			f.Alternatives = append(f.Alternatives, doc.Alternative{Value: a.Value, Confidence: value.Rounded(confidence(a.Score, c.Score, false) / 2)})
+			f.Alternatives = append(f.Alternatives, doc.Alternative{Value: a.Value, Confidence: value.RoundConfidence(confidence(a.Score, c.Score, false) / 2)})
 		}
 	}
 	if sum {
 		f.Method = "sum"
 		f.Checks = append(f.Checks, "sum")
 	}
-	f.Confidence = value.Rounded(confidence(c.Score, next, sum))
+	f.Confidence = value.RoundConfidence(confidence(c.Score, next, sum))
 	return f
 }
 
@@ -260,11 +260,11 @@ func (r *reader) readsOtherwise(f doc.Field, c page.Scored) bool {
 	}
 	switch f.Type {
 	case doc.Date:
-		return r.page.Hints.Order == value.Guessed && value.TwoDays(c.Raw)
+		return r.page.Hints.Order == value.Guessed && value.IsAmbiguousDate(c.Raw)
 	case doc.Money:
-		return value.TwoAmounts(c.Raw, r.page.Hints)
+		return value.IsAmbiguousAmount(c.Raw, r.page.Hints)
 	case doc.Currency:
-		return r.page.Hints.Money == value.Guessed && len(value.SharedSign(strings.TrimRight(c.Raw, " .0123456789"))) > 0
+		return r.page.Hints.Money == value.Guessed && len(value.CurrenciesForSign(strings.TrimRight(c.Raw, " .0123456789"))) > 0
 	}
 	return false
 }
@@ -292,7 +292,7 @@ func confidence(score, next float64, sum bool) float64 {
 // currencyOfTotal puts the currency that the row of the total names first: others are named where
 // amounts were converted.
 func (r *reader) currencyOfTotal(t doc.Type, ranked [][]page.Scored) {
-	total := r.page.FieldHinted("largest")
+	total := r.page.FieldWithHint("largest")
 	if total < 0 || len(ranked[total]) == 0 || ranked[total][0].Score < sums.ProvenScore {
 		return
 	}
@@ -302,7 +302,7 @@ func (r *reader) currencyOfTotal(t doc.Type, ranked [][]page.Scored) {
 		if spec.Type == doc.Currency && len(cs) == 1 && cs[0].Value != "" && !strings.Contains(rw.Text, "$") {
 			c := r.page.LineValue(spec.Type, rw, rw.SpanAt(cs[0].Start, cs[0].End), rw.Text[cs[0].Start:cs[0].End], currencyScore)
 			c.Value = cs[0].Value
-			ranked[i] = r.page.BestOfEach(append(ranked[i], c))
+			ranked[i] = r.page.BestPerValue(append(ranked[i], c))
 		}
 	}
 }
@@ -321,7 +321,7 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
 			box := rw.BoxOf(s)
 			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceOf(r.page.Layout.Pages[rw.Page])
 			f.Checks = []string{page.FoundOnPage}
-			if r.page.Hints.Money == value.Guessed && len(value.SharedSign(f.Raw)) > 0 {
+			if r.page.Hints.Money == value.Guessed && len(value.CurrenciesForSign(f.Raw)) > 0 {
 				f.Checks = []string{page.Derived} // the sign is that of several currencies
 			}
 		}

@@ -134,7 +134,7 @@ func (r *reader) itemDays() map[int]bool {
 func (r *reader) datedAbove(row int) bool {
 	return slices.ContainsFunc(r.page.Matches, func(m page.LabelMatch) bool {
 		return m.Row.Index < row && m.Sim == 1 && len(m.Form) > maxGenericDateLabel && isDay(r.page.Fields[m.Field]) &&
-			slices.ContainsFunc(r.page.OnRow(m.Row.Index, doc.Date), func(c page.Candidate) bool { return c.At.From >= m.At.To })
+			slices.ContainsFunc(r.page.CandidatesOnRow(m.Row.Index, doc.Date), func(c page.Candidate) bool { return c.At.From >= m.At.To })
 	})
 }
 
@@ -148,12 +148,12 @@ func (r *reader) speaksOfOther(c page.Candidate) bool {
 // refersBack says whether a value stands on a line of an invoice that is about another one: it has a number at a caption of invoices,
 // and stands under the total.
 func (r *reader) refersBack(at page.Candidate) bool {
-	rw, total := r.page.Layout.Rows[at.Row], r.page.FieldHinted("largest")
-	if !r.isInvoice() || total < 0 || len(r.choices.Of(total)) == 0 {
+	rw, total := r.page.Layout.Rows[at.Row], r.page.FieldWithHint("largest")
+	if !r.isInvoice() || total < 0 || len(r.choices.Candidates(total)) == 0 {
 		return false
 	}
-	sums := r.page.Places(doc.Money, r.choices.Of(total)[0].Value)
-	return len(sums) > 0 && sums[len(sums)-1].Row < at.Row && slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
+	sums := r.page.Places(doc.Money, r.choices.Candidates(total)[0].Value)
+	return len(sums) > 0 && sums[len(sums)-1].Row < at.Row && slices.ContainsFunc(r.page.LabelsOnRow(rw), func(m page.LabelMatch) bool {
 		return isNumber(r.page.Fields[m.Field]) && hasEnoughDigits(rw.TextOf(layout.Span{From: m.At.To, To: len(rw.Tokens)}))
 	})
 }
@@ -161,7 +161,7 @@ func (r *reader) refersBack(at page.Candidate) bool {
 // rankNumbers takes from the numbers of an invoice those for the tax, and those of other invoices where one is left. The first
 // gets the code that ends its cell, unless that is a caption.
 func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scored {
-	if r.page.FieldHinted("seller vat") >= 0 {
+	if r.page.FieldWithHint("seller vat") >= 0 {
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return isVAT(c.Value) })
 		list = butNotAll(list, func(c page.Scored) bool { return r.refersBack(c.Candidate) })
 	}
@@ -172,7 +172,7 @@ func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scor
 		return list
 	}
 	c, rw := &list[0], r.page.Layout.Rows[list[0].Row]
-	if rest := restOfCell(rw, c.At); numberSuffix.MatchString(rest) && !slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
+	if rest := restOfCell(rw, c.At); numberSuffix.MatchString(rest) && !slices.ContainsFunc(r.page.LabelsOnRow(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
 		c.At.To = rw.CellOf(c.At.To - 1).To
 		c.Raw, c.Value, c.Box = c.Raw+" "+rest, c.Value+" "+rest, rw.BoxOf(c.At)
 	}
@@ -203,7 +203,7 @@ func (r *reader) overTitle() []page.Scored {
 // issuedBeforeDue takes for the day of a document another one than that on which it is to be paid, where an earlier day
 // is printed as well and the later one only once.
 func (r *reader) issuedBeforeDue(ranked [][]page.Scored) {
-	first, due := r.page.FieldHinted("first"), r.page.FieldHinted("payable")
+	first, due := r.page.FieldWithHint("first"), r.page.FieldWithHint("payable")
 	if first < 0 || due < 0 || len(ranked[first]) < 2 || len(ranked[due]) == 0 {
 		return
 	}
@@ -227,7 +227,7 @@ func (r *reader) shareDates(before, list []page.Scored) []page.Scored {
 	if len(list) == 0 || len(before) == 0 || list[0].Row != before[0].Row || list[0].At != before[0].At {
 		return list
 	}
-	for _, c := range r.page.OnRow(list[0].Row, doc.Date) {
+	for _, c := range r.page.CandidatesOnRow(list[0].Row, doc.Date) {
 		if second := list[0]; c.At.From >= second.At.To && c.At.From-second.At.To <= apart {
 			second.Candidate = c
 			return append([]page.Scored{second}, list...)

@@ -10,7 +10,7 @@ import (
 // one vendor: for sets of documents whose labels do not say. It is the first
 // line of letters of the first page.
 func Vendor(reading doc.Reading) string {
-	for _, rw := range layout.Of(reading).Rows {
+	for _, rw := range layout.Arrange(reading).Rows {
 		if _, l := value.Counts(rw.Text); l >= 4 {
 			return value.Squash(rw.Text)
 		}

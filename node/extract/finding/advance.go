@@ -44,11 +44,11 @@ func (d document) advanceRequest() string {
 // payment, or "". It does not check whether the advance has been paid already.
 func (d document) advanceEvidence() string {
 	title := d.advanceTitle()
-	switch heading, _ := kind.PaperOf(d.Pages); {
-	case title != "" && !locale.Begins("payment requests", title):
+	switch heading, _ := kind.DetectNonInvoice(d.Pages); {
+	case title != "" && !locale.HasPrefix("payment requests", title):
 		return title
 	case title != "":
-		if d.mentions("overdue") == "" || kind.Disclaims(d.Pages) { // otherwise it is a reminder
+		if d.mentions("overdue") == "" || kind.DeniesBeingInvoice(d.Pages) { // otherwise it is a reminder
 			return title
 		}
 		return ""
@@ -93,7 +93,7 @@ func (d document) advanceTitle() string {
 			case size <= largest:
 			case isAdvanceTitle(r, cell, size > 1):
 				best, largest = text, size
-			case invoiceHeading.MatchString(text) || size > 1 && (kind.HeadsOther(text) || locale.Begins("bills", text)):
+			case invoiceHeading.MatchString(text) || size > 1 && (kind.HasNonInvoiceHeading(text) || locale.HasPrefix("bills", text)):
 				best, largest = "", size
 			}
 		}
@@ -108,7 +108,7 @@ func isAdvanceTitle(r *layout.Row, cell layout.Span, large bool) bool {
 	if !large && (hasAmount(r) || cell.From > 0 && strings.HasSuffix(r.Tokens[cell.From-1].Text, ":")) {
 		return false // a deduction, or the value of a label
 	}
-	return locale.Begins("advance invoices", text) || locale.Begins("payment requests", text) ||
+	return locale.HasPrefix("advance invoices", text) || locale.HasPrefix("payment requests", text) ||
 		large && (advanceInvoice.MatchString(text) && !locale.Has("less", text) || locale.Is("advances", text))
 }
 
@@ -147,7 +147,7 @@ func (d document) nothingDue() bool {
 func (d document) paid() bool {
 	return slices.ContainsFunc(d.firstPage(), func(r *layout.Row) bool {
 		return locale.Is("paid stamps", r.Text) && !strings.HasSuffix(r.Text, ":") || slices.ContainsFunc(r.Cells, func(c layout.Span) bool {
-			return c.To-c.From <= headingWords && !hasAmount(r) && locale.Begins("advance receipts", r.TextOf(c))
+			return c.To-c.From <= headingWords && !hasAmount(r) && locale.HasPrefix("advance receipts", r.TextOf(c))
 		})
 	})
 }

@@ -24,7 +24,7 @@ type document struct {
 // Find returns the reasons to hold a document for review whatever its values are: a cancellation stamp or note,
 // and a request for an advance payment. Each reason quotes the text that shows it.
 func Find(pages []doc.Page, fields []doc.Field) []doc.ReviewReason {
-	d := document{layout.Of(doc.Reading{Pages: pages}), &doc.Result{Fields: fields}}
+	d := document{layout.Arrange(doc.Reading{Pages: pages}), &doc.Result{Fields: fields}}
 	var out []doc.ReviewReason
 	add := func(code doc.ReasonCode, evidence string) {
 		if text := []rune(strings.Join(strings.Fields(evidence), " ")); len(text) > 0 {

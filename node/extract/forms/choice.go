@@ -175,9 +175,9 @@ func splitOptions(l line) []option {
 	return out
 }
 
-// Answer reads a group of checkboxes within the given span of row. ticked is the text of the ticked options. group
+// ReadCheckboxes reads a group of checkboxes within the given span of row. ticked is the text of the ticked options. group
 // is the extent of the whole group, which may be longer than span. ok is false if span contains no checkbox.
-func (r Reader) Answer(row *layout.Row, span layout.Span) (ticked string, group layout.Span, ok bool) {
+func (r Reader) ReadCheckboxes(row *layout.Row, span layout.Span) (ticked string, group layout.Span, ok bool) {
 	l, ok := r.optionSpan(row, span.From)
 	if !ok || !hasCheckbox(row, span) {
 		return "", span, false

@@ -63,7 +63,7 @@ func parseDescription(f doc.FieldSpec) fieldDescription {
 func quotedPhrases(text string) (out []string) {
 	for _, m := range quotes.FindAllStringSubmatch(text, -1) {
 		phrase := strings.Join(m[1:], "")
-		if locale.Begins("examples", phrase) {
+		if locale.HasPrefix("examples", phrase) {
 			continue
 		}
 		for _, part := range strings.FieldsFunc(phrase, func(r rune) bool { return r == ',' || r == ';' }) {

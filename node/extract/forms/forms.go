@@ -79,12 +79,12 @@ func (r Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 			continue // a word in running text
 		}
 		for _, f := range r.valuesAt(m, spec) {
-			s := r.Page.Score(spec, f.Candidate, r.Page.Labelled(m, f.Candidate, f.relation, 0))
+			s := r.Page.Score(spec, f.Candidate, r.Page.LabelFeatures(m, f.Candidate, f.relation, 0))
 			s.Score = page.Clamp(s.Score - f.penalty)
 			out = append(out, s)
 		}
 	}
-	return r.Page.BestOfEach(out)
+	return r.Page.BestPerValue(out)
 }
 
 // followsValue reports whether the word just before the label m contains a digit, and so is probably another
@@ -130,7 +130,7 @@ func (r Reader) readText(m page.LabelMatch, spec doc.FieldSpec) []labelledValue 
 // Lines are assigned in the order of the document type's fields.
 func (r Reader) linesForField(m page.LabelMatch, lines []line) []line {
 	before, after := 0, 0
-	for _, o := range r.Page.OnLabels(m.Row) {
+	for _, o := range r.Page.LabelsOnRow(m.Row) {
 		switch {
 		case o.At != m.At || r.Page.Fields[o.Field].Type != doc.Text:
 		case o.Field < m.Field:

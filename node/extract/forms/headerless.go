@@ -23,7 +23,7 @@ func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
 		if len(run) > 0 && startsWithTotalWord(row) {
 			continue
 		}
-		if _, ok := r.matchColumns(spec, row); !ok || len(r.Page.OnLabels(row)) > 0 {
+		if _, ok := r.matchColumns(spec, row); !ok || len(r.Page.LabelsOnRow(row)) > 0 {
 			run = nil
 			continue
 		}

@@ -10,8 +10,8 @@ import (
 // reports" the result may be "Laboratory report". Heading picks the largest text in the top half of the first page
 // that shares a word with title. It returns "" if there is none.
 func Heading(reading doc.Reading, title string) string {
-	reading, _ = layout.Straight(reading)
-	text := layout.Of(reading)
+	reading, _ = layout.Deskew(reading)
+	text := layout.Arrange(reading)
 	titleWords, best, maxHeight := significantWords(title), "", 0
 	for _, rw := range text.Rows {
 		if rw.Page != text.Rows[0].Page || rw.Box[1] > text.Pages[rw.Page].Height/2 {

@@ -16,8 +16,8 @@ import (
 // define a type without checking the printed wording. It returns t with similar printed labels added, such as "Net
 // amount payable" for the field "Net pay". A field whose own label appears in the example is not matched.
 func AdaptLabels(reading doc.Reading, t doc.Type) doc.Type {
-	reading, _ = layout.Straight(reading)
-	t.Fields = assignLabels(findPrintedLabels(layout.Of(reading)), t.Fields, "")
+	reading, _ = layout.Deskew(reading)
+	t.Fields = assignLabels(findPrintedLabels(layout.Arrange(reading)), t.Fields, "")
 	return t
 }
 

@@ -23,7 +23,7 @@ func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 	}
 	if row.Tokens[from].Cell != row.Tokens[m.At.To-1].Cell {
 		maxGap := maxLabelGap * r.Page.Layout.Heights[row.Page]
-		if w, _ := r.Page.Extent(r.Page.Layout.Pages[row.Page]); m.Edge {
+		if w, _ := r.Page.PageSize(r.Page.Layout.Pages[row.Page]); m.Edge {
 			maxGap = max(maxGap, w*9/20)
 		}
 		if row.Tokens[from].Box[0]-row.Tokens[from-1].Box[2] > maxGap {
@@ -31,7 +31,7 @@ func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 		}
 	}
 	l, ok := r.textUpToLabel(row, from)
-	nextBox := boxNumber.MatchString(l.text()) && slices.ContainsFunc(r.Page.OnLabels(row), func(o page.LabelMatch) bool { return o.At.From == l.at.To })
+	nextBox := boxNumber.MatchString(l.text()) && slices.ContainsFunc(r.Page.LabelsOnRow(row), func(o page.LabelMatch) bool { return o.At.From == l.at.To })
 	return l, ok && !nextBox
 }
 
@@ -49,7 +49,7 @@ func (r Reader) textUpToLabel(row *layout.Row, from int) (line, bool) {
 func (r Reader) hasOnlyLabels(row *layout.Row, from, to int) bool {
 	for from < to {
 		next := from
-		for _, o := range r.Page.OnLabels(row) {
+		for _, o := range r.Page.LabelsOnRow(row) {
 			if o.At.From == from || o.At.From == from+1 && boxNumber.MatchString(row.Tokens[from].Text) {
 				next = max(next, o.At.To)
 			}
@@ -89,7 +89,7 @@ func (r Reader) endBeforeLabel(row *layout.Row, from, to int) int {
 	if r.hasOnlyLabels(row, from, to) {
 		return from
 	}
-	for _, o := range r.Page.OnLabels(row) {
+	for _, o := range r.Page.LabelsOnRow(row) {
 		// A value may begin with a word that is also a label: "Defendant damaged the rear axle".
 		if o.At.From >= from && o.At.From < to && (o.Edge || o.At.From == from && to-o.At.To <= maxInlineValueWords) {
 			to = o.At.From
@@ -127,13 +127,13 @@ func isLabelNote(text string) bool {
 
 // labelUnit returns the unit named in the label m or in a note on the line below it, or "".
 func (r Reader) labelUnit(m page.LabelMatch) string {
-	if u := value.UnitSaid(m.Row.TextOf(layout.Span{From: m.At.From, To: max(skipBrackets(m.Row, m.At.To), m.At.To)})); u != "" {
+	if u := value.UnitFromLabel(m.Row.TextOf(layout.Span{From: m.At.From, To: max(skipBrackets(m.Row, m.At.To), m.At.To)})); u != "" {
 		return u
 	}
 	for _, b := range r.Page.Layout.Below(m.Row, 1) {
 		for _, c := range cellsUnder(b, m.Row.BoxOf(m.At)) {
 			if isLabelNote(b.TextOf(c)) {
-				return value.UnitSaid(b.TextOf(c))
+				return value.UnitFromLabel(b.TextOf(c))
 			}
 		}
 	}
@@ -164,7 +164,7 @@ func maxTokenHeight(l line) float64 {
 func (r Reader) firstValueLine(m page.LabelMatch) (line, page.Relation, bool) {
 	beside, isBeside := r.textRightOf(m)
 	under, isUnder := r.textBelow(m)
-	if isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (valueIsBelow(m, beside, under) || r.Page.Boxed(m)))) {
+	if isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (valueIsBelow(m, beside, under) || r.Page.IsBoxLabel(m)))) {
 		return beside, page.RightOf, true
 	}
 	return under, page.Below, isUnder

@@ -23,7 +23,7 @@ type column struct {
 }
 
 func newColumn(l line) column {
-	return column{box: l.box(), spec: -1, unit: value.UnitSaid(l.text()), lines: []string{l.text()}}
+	return column{box: l.box(), spec: -1, unit: value.UnitFromLabel(l.text()), lines: []string{l.text()}}
 }
 
 // isFigureColumn reports whether the printed table column c holds figures, such as amounts or dates, instead of
@@ -191,7 +191,7 @@ func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row,
 	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].box[2]) {
 		return true
 	}
-	return slices.ContainsFunc(r.Page.OnLabels(row), func(m page.LabelMatch) bool {
+	return slices.ContainsFunc(r.Page.LabelsOnRow(row), func(m page.LabelMatch) bool {
 		f := r.Page.Fields[m.Field]
 		return f.Name != spec.Name && m.Sim == 1 && m.At.From == first.From && (m.Edge || len(row.Cells) < len(columns))
 	})
@@ -218,7 +218,7 @@ func count[T any](list []T, match func(T) bool) (n int) {
 func widenColumns(columns []column, parts [][]line) {
 	for c := range parts {
 		for _, l := range parts[c] {
-			columns[c].box, columns[c].unit = columns[c].box.Union(l.box()), cmp.Or(columns[c].unit, value.UnitSaid(l.text()))
+			columns[c].box, columns[c].unit = columns[c].box.Union(l.box()), cmp.Or(columns[c].unit, value.UnitFromLabel(l.text()))
 		}
 	}
 }

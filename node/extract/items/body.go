@@ -86,7 +86,7 @@ func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
 
 // allAmountsInColumn reports whether rw has amounts and all of them are below the heading of col.
 func (r *Reader) allAmountsInColumn(col column, rw *layout.Row) bool {
-	under := count(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals > 0 && c.Box[2] > col.x0 && c.Box[0] < col.x1 })
+	under := count(r.page.CandidatesOnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals > 0 && c.Box[2] > col.x0 && c.Box[0] < col.x1 })
 	return under > 0 && under == r.page.AmountsOn(rw)
 }
 
@@ -131,11 +131,11 @@ func (r *Reader) startsTotals(rw *layout.Row) bool {
 	if amounts == 0 || taxService.MatchString(rw.Text) {
 		return amounts == 0 && r.isTotalsHeader(rw)
 	}
-	if taxStart.MatchString(rw.Text) && (amounts > 1 || len(r.page.OnRow(rw.Index, doc.Percent)) > 0 || len(r.taxes.BareRates(rw)) > 0) {
+	if taxStart.MatchString(rw.Text) && (amounts > 1 || len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) > 0 || len(r.taxes.BareRates(rw)) > 0) {
 		return true
 	}
 	few := countFigures(rw) <= 3
-	for _, m := range r.page.OnLabels(rw) {
+	for _, m := range r.page.LabelsOnRow(rw) {
 		if r.page.Fields[m.Field].Type != doc.Money || m.Sim < 1 || strings.HasPrefix(rw.Tokens[m.At.From].Text, "(") {
 			continue // a bracketed label only qualifies a price
 		}
@@ -155,10 +155,10 @@ func (r *Reader) isTotalsHeader(rw *layout.Row) bool {
 		return false
 	}
 	return !slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
-		isTotal := slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
+		isTotal := slices.ContainsFunc(r.page.LabelsOnRow(rw), func(m page.LabelMatch) bool {
 			return m.At.From == c.From && m.Sim == 1 && r.page.Fields[m.Field].Type == doc.Money
 		})
-		return !isTotal && !taxes.Named(rw.TextOf(c))
+		return !isTotal && !taxes.HasKeyword(rw.TextOf(c))
 	})
 }
 
@@ -227,7 +227,7 @@ func (r *Reader) isSubtotal(totalRow *layout.Row) bool {
 	height := r.page.Layout.Heights[totalRow.Page]
 	bottom := totalRow.Box[3]
 	for _, rw := range r.page.Layout.Below(totalRow, 5) {
-		if rw.Box[1]-bottom > 4*height || r.tableEnds(rw) || taxes.Named(rw.Text) {
+		if rw.Box[1]-bottom > 4*height || r.tableEnds(rw) || taxes.HasKeyword(rw.Text) {
 			return false
 		}
 		bottom = rw.Box[3]

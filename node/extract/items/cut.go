@@ -136,7 +136,7 @@ func (r *Reader) findItemStart(lines []tableLine, prevStart, prevAmountLine, amo
 // each.
 func (r *Reader) startsNextItem(before []tableLine, l tableLine, roles columnRoles) bool {
 	for _, c := range []int{roles.quantity, roles.rate} {
-		if l.anyPiece(c, func(p layout.Piece) bool { return p.Whole() && r.parseFigure(p.Text) != nil }) && r.hasFigureIn(c, before...) { // not within running text
+		if l.anyPiece(c, func(p layout.Piece) bool { return p.IsWholeCell() && r.parseFigure(p.Text) != nil }) && r.hasFigureIn(c, before...) { // not within running text
 			return true
 		}
 	}

@@ -246,7 +246,7 @@ func netPriceFirst(prices []layout.Piece) []layout.Piece {
 		switch {
 		case !ok && value.IsUnit(trailingUnit(p.Text)):
 			last = append(last, p)
-		case locale.Begins("net prices", key) && !discountKey.MatchString(key):
+		case locale.HasPrefix("net prices", key) && !discountKey.MatchString(key):
 			net = append(net, p)
 		case !discountKey.MatchString(key):
 			rest = append(rest, p)

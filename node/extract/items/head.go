@@ -198,14 +198,14 @@ func (h *tableHeader) matchesSpec() bool {
 
 // isPaymentsColumn reports whether c lists payments rather than item data.
 func (c column) isPaymentsColumn() bool {
-	return len(c.named) == 0 && locale.Begins("payments", c.words)
+	return len(c.named) == 0 && locale.HasPrefix("payments", c.words)
 }
 
 // isTaxColumn reports whether the heading names a tax itself, rather than amounts with or without tax.
 func (c column) isTaxColumn() bool {
 	words := strings.Fields(c.words)
 	for i, w := range words {
-		if taxes.Named(w) && (i == 0 || !locale.Is("with or without", words[i-1])) {
+		if taxes.HasKeyword(w) && (i == 0 || !locale.Is("with or without", words[i-1])) {
 			return true
 		}
 	}

@@ -133,7 +133,7 @@ func (it item) columnPieces(col int, amountLineFirst bool) (out []layout.Piece) 
 	}
 	for i, l := range it.lines {
 		for _, p := range l.piecesIn(col) {
-			if !amountLineFirst || i != it.anchor && p.Whole() {
+			if !amountLineFirst || i != it.anchor && p.IsWholeCell() {
 				out = append(out, p)
 			}
 		}
@@ -192,7 +192,7 @@ func (r *Reader) dropNonItems(items []item, roles columnRoles) []item {
 // identifies the table's columns.
 func (r *Reader) isAllowanceOrCharge(l tableLine, roles columnRoles) bool {
 	for c := range l.cells {
-		if c != roles.pos && c != roles.price && len(l.cells[c]) > 0 && taxes.Adjusts(l.cells[c][0].Text) {
+		if c != roles.pos && c != roles.price && len(l.cells[c]) > 0 && taxes.IsAdjustment(l.cells[c][0].Text) {
 			return !r.hasFigureIn(roles.price, l) || !r.hasFigureIn(roles.quantity, l)
 		}
 	}

@@ -150,11 +150,11 @@ func (m *rowBuilder) addUnit(units, description []layout.Piece, heading string) 
 	if check.HasField(m.out, "unit") {
 		return
 	}
-	if code, ok := value.UnitIn(heading); ok {
+	if code, ok := value.UnitFromHeading(heading); ok {
 		m.addCell("unit", code, layout.Piece{Text: heading}, check.CellDerived)
 	}
 	for _, p := range description {
-		if code, ok := value.UnitNamed(p.Text); ok {
+		if code, ok := value.UnitFromDescription(p.Text); ok {
 			m.addCell("unit", code, p, check.CellDerived)
 		}
 	}

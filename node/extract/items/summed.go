@@ -34,7 +34,7 @@ func (r *Reader) readSummedList(spec doc.FieldSpec) (rows [][]doc.Field) {
 		}
 	}
 	for _, c := range slices.Backward(best) {
-		if !taxes.Adjusts(r.page.Layout.Rows[c.Row].Text) {
+		if !taxes.IsAdjustment(r.page.Layout.Rows[c.Row].Text) {
 			rows = append(rows, []doc.Field{r.page.NewCell(spec.Columns[text], r.descriptionOf(c), check.CellSure, "sum"), r.page.NewCell(spec.Columns[total], c, check.CellProven, "sum")})
 		}
 	}
@@ -58,7 +58,7 @@ func (r *Reader) findAddends(total page.Candidate, before []page.Candidate) (par
 			break
 		}
 		n := c.Minor()
-		if taxes.Adjusts(rw.Text) {
+		if taxes.IsAdjustment(rw.Text) {
 			n = -value.Abs(n)
 		}
 		if parts, remainder, last = append(parts, c), remainder-n, c; remainder == 0 && len(parts) > 1 {

@@ -18,8 +18,8 @@ import (
 // Generic is the name of the fallback document type.
 const Generic = "generic"
 
-// Verdict is the result of classifying a document.
-type Verdict struct {
+// Classification is the result of classifying a document.
+type Classification struct {
 	Type       string  // Generic when no type fits; "" when there is no type to choose
 	Confidence float64 // calibrated probability that Type is right, 0..1
 	// Closest is the best-matching type other than Generic, and Closeness is the probability that the document has
@@ -32,40 +32,40 @@ type Verdict struct {
 // of the classifications at this confidence are correct; see docs/benchmarks.md.
 const Sure = 0.9
 
-// Trained reports whether the built-in model was trained on the named type. Other types are recognised by their
+// IsTrained reports whether the built-in model was trained on the named type. Other types are recognised by their
 // keywords and labels.
-func Trained(name string) bool { return slices.Contains(shippedClasses().Names, name) }
+func IsTrained(name string) bool { return slices.Contains(shippedClasses().Names, name) }
 
 // Classify returns the most likely of types for a reading. Built-in types are scored by the trained model and
 // custom types by their keywords and labels. Both compete with the hypothesis that the document has none of the
 // types.
-func Classify(reading doc.Reading, types []doc.Type) Verdict {
+func Classify(reading doc.Reading, types []doc.Type) Classification {
 	return shippedClasses().Classify(reading, types)
 }
 
 // Classify is like the function Classify, but uses the model m instead of the built-in one.
-func (m *Classes) Classify(reading doc.Reading, types []doc.Type) Verdict {
-	known := slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return t.Name == Generic || Files(t) }) // notices are detected by their heading: see PaperOf
+func (m *Classes) Classify(reading doc.Reading, types []doc.Type) Classification {
+	known := slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return t.Name == Generic || IsFiledOnly(t) }) // notices are detected by their heading: see PaperOf
 	generic := indexOf(types, Generic) >= 0
 	switch {
 	case len(known) == 0 && generic:
-		return Verdict{Type: Generic, Confidence: 1}
+		return Classification{Type: Generic, Confidence: 1}
 	case len(known) == 0:
-		return Verdict{}
+		return Classification{}
 	}
-	reading, _ = layout.Straight(reading)
-	s := extractFeatures(layout.Of(reading))
+	reading, _ = layout.Deskew(reading)
+	s := extractFeatures(layout.Arrange(reading))
 	if len(s.rows) == 0 && generic { // no text, so no evidence for any type
-		return Verdict{Type: Generic, Confidence: noEvidenceConfidence}
+		return Classification{Type: Generic, Confidence: noEvidenceConfidence}
 	}
 	p, none := m.probabilities(s, known)
 	best := slices.Index(p, slices.Max(p))
-	v := Verdict{Type: known[best].Name, Confidence: value.Rounded(p[best]), Closest: known[best].Name, Closeness: value.Rounded(p[best])}
+	v := Classification{Type: known[best].Name, Confidence: value.RoundConfidence(p[best]), Closest: known[best].Name, Closeness: value.RoundConfidence(p[best])}
 	if none >= p[best] && generic {
-		v.Type, v.Confidence = Generic, value.Rounded(none)
+		v.Type, v.Confidence = Generic, value.RoundConfidence(none)
 	}
 	if indexOf(known, invoice) >= 0 && v.Type != invoice && s.hasForeignInvoiceHeading() {
-		v = Verdict{Type: invoice, Confidence: headingConfidence, Closest: invoice, Closeness: headingConfidence}
+		v = Classification{Type: invoice, Confidence: headingConfidence, Closest: invoice, Closeness: headingConfidence}
 	}
 	return v
 }

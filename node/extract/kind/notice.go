@@ -15,16 +15,16 @@ import (
 // booked.
 const Notice = "notice"
 
-// Files reports whether documents of type t are only filed and never booked. This is true only of the built-in
+// IsFiledOnly reports whether documents of type t are only filed and never booked. This is true only of the built-in
 // type notice, which covers reminders, statements and quotes. It is false for a custom type of the same name.
-func Files(t doc.Type) bool {
+func IsFiledOnly(t doc.Type) bool {
 	_, hasKind := t.Field("paper")
 	_, hasReference := t.Field("about_invoice")
 	return t.Name == Notice && hasKind && hasReference
 }
 
-// Paper describes a heading that shows a document not to be an invoice, such as "Payment reminder".
-type Paper struct {
+// NonInvoiceHeading describes a heading that shows a document not to be an invoice, such as "Payment reminder".
+type NonInvoiceHeading struct {
 	Name string // the kind of document, such as reminder or statement
 	Page int    // 1 for the first
 	Box  doc.Box
@@ -99,10 +99,10 @@ func firstPageCells(l *layout.Text, upperOnly bool) (out []headingCell) {
 	return out
 }
 
-// CopyOf reports whether an invoice is marked as a copy of an earlier one. If so, it also returns the heading that
+// FindCopyMark reports whether an invoice is marked as a copy of an earlier one. If so, it also returns the heading that
 // says so, such as "Rechnungskopie" or "COPY".
-func CopyOf(pages []doc.Page) (string, bool) {
-	for _, c := range firstPageCells(layout.Of(doc.Reading{Pages: pages}), true) {
+func FindCopyMark(pages []doc.Page) (string, bool) {
+	for _, c := range firstPageCells(layout.Arrange(doc.Reading{Pages: pages}), true) {
 		text := strings.Trim(c.text, " .:-–*()")
 		at := copyMarker.FindStringIndex(text)
 		if at == nil || len(strings.Fields(text)) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) { // "Original / copy" is printed on forms that serve as both
@@ -123,17 +123,17 @@ const (
 	minHeadingRatio = 1.3 // text this much taller than the body is always a heading
 )
 
-// Disclaims reports whether the first page states that the document is not an invoice, whatever its heading.
-func Disclaims(pages []doc.Page) bool {
-	return slices.ContainsFunc(layout.Of(doc.Reading{Pages: pages}).Rows, func(r *layout.Row) bool { return r.Page == 0 && locale.Has("disclaimers", r.Text) })
+// DeniesBeingInvoice reports whether the first page states that the document is not an invoice, whatever its heading.
+func DeniesBeingInvoice(pages []doc.Page) bool {
+	return slices.ContainsFunc(layout.Arrange(doc.Reading{Pages: pages}).Rows, func(r *layout.Row) bool { return r.Page == 0 && locale.Has("disclaimers", r.Text) })
 }
 
-// OtherHeading looks for a subject line which suggests that a document is not an invoice. The line may announce a
+// FindNonInvoiceSubject looks for a subject line which suggests that a document is not an invoice. The line may announce a
 // reminder or a quote in words that Recto does not know. It must be large text on the first page, between the y
 // positions top and bottom. The field labels of t are ignored. The bool is false if there is no such line, or if a
 // heading calls the document an invoice.
-func OtherHeading(pages []doc.Page, t doc.Type, top, bottom int) (string, bool) {
-	l, other := layout.Of(doc.Reading{Pages: pages}), ""
+func FindNonInvoiceSubject(pages []doc.Page, t doc.Type, top, bottom int) (string, bool) {
+	l, other := layout.Arrange(doc.Reading{Pages: pages}), ""
 	for _, c := range firstPageCells(l, false) {
 		if c.relHeight > 1 && (namesInvoice(c.text) || locale.Has("bills", c.text)) || onlyInvoice.MatchString(c.text) {
 			return "", false
@@ -158,8 +158,8 @@ func isFieldLabel(t doc.Type, text string) bool {
 	})
 }
 
-// HeadsOther reports whether line begins with the heading of a non-invoice document.
-func HeadsOther(line string) bool {
+// HasNonInvoiceHeading reports whether line begins with the heading of a non-invoice document.
+func HasNonInvoiceHeading(line string) bool {
 	name, _ := parseHeading(line)
 	return name != ""
 }
@@ -175,7 +175,7 @@ func parseHeading(text string) (name string, alone bool) {
 		return Proforma, at[1] >= len(bare) && !isLabel
 	}
 	for _, p := range nonInvoiceHeadings {
-		if locale.Begins(p.heading, text) && !(p.combined && namesInvoice(text)) {
+		if locale.HasPrefix(p.heading, text) && !(p.combined && namesInvoice(text)) {
 			last, _ := utf8.DecodeLastRuneInString(bare) // a fill-in line also makes it a label
 			return p.name, locale.Is(p.heading, bare) && value.IsAlnum(last) && !isLabel
 		}
@@ -183,17 +183,17 @@ func parseHeading(text string) (name string, alone bool) {
 	return "", false
 }
 
-// PaperOf detects from the first page's heading that a document is not an invoice but, for example, a reminder or
+// DetectNonInvoice detects from the first page's heading that a document is not an invoice but, for example, a reminder or
 // a quote. It returns the kind of document and the heading. found is false if there is no such heading. Words in a
 // sentence or in a row of references are ignored, because invoices cite their delivery note and order.
-func PaperOf(pages []doc.Page) (best Paper, found bool) {
+func DetectNonInvoice(pages []doc.Page) (best NonInvoiceHeading, found bool) {
 	var tallest float64 // height of the tallest heading so far
-	for _, c := range firstPageCells(layout.Of(doc.Reading{Pages: pages}), true) {
+	for _, c := range firstPageCells(layout.Arrange(doc.Reading{Pages: pages}), true) {
 		if len(strings.Fields(c.text)) > headingWords {
 			continue
 		}
 		name, alone := parseHeading(c.text)
-		switch heading := (Paper{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
+		switch heading := (NonInvoiceHeading{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
 		case name == Proforma && alone && c.relHeight > 1: // stamped on an invoice form
 			return heading, true
 		case c.relHeight <= tallest, name == "" && !invoiceHeading.MatchString(c.text):

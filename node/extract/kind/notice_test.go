@@ -32,7 +32,7 @@ func TestPaperOf(t *testing.T) {
 		for k, name := range kinds {
 			for _, word := range e.Words[k] {
 				n++
-				p, ok := kind.PaperOf(page("Anker Werkzeuge KG", strings.TrimSuffix(word, "-"), "Rechnung | Datum | Betrag", "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages)
+				p, ok := kind.DetectNonInvoice(page("Anker Werkzeuge KG", strings.TrimSuffix(word, "-"), "Rechnung | Datum | Betrag", "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages)
 				if !ok || p.Name != name {
 					t.Errorf("%s, %q: %q, want %s", e.Name, word, p.Name, name)
 				}
@@ -48,7 +48,7 @@ func TestPaperOf(t *testing.T) {
 func TestProForma(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]bool{"Ravlex Sp. j. | Faktura pro forma": true, "Anker Werkzeuge KG | Proforma-Rechnung": true, "Terms | Proforma": false} {
-		if p, ok := kind.PaperOf(page(line, "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages); ok != want {
+		if p, ok := kind.DetectNonInvoice(page(line, "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages); ok != want {
 			t.Errorf("%s: %+v", line, p)
 		}
 	}
@@ -61,7 +61,7 @@ func TestCopyOf(t *testing.T) {
 		"Rechnungskopie": true, "Rechnung - Kopie": true, "COPY": true, "Copy of invoice 4711": true, "Facture (duplicata)": true, "Factuurkopie": true, "DUPLIKAT": true, "Invoice 4711 DUPLICATE": true,
 		"Rechnung": false, "Original / Copy": false, "Copy paper, 500 sheets": false, "Kopien und Druck": false, "Copy shop Miller": false, "Farbkopie A4 | 0,20": false,
 	} {
-		said, ok := kind.CopyOf(page("Anker Werkzeuge KG", heading, "Total | 12,00").Pages)
+		said, ok := kind.FindCopyMark(page("Anker Werkzeuge KG", heading, "Total | 12,00").Pages)
 		if ok != want {
 			t.Errorf("%s: %q, %v", heading, said, ok)
 		}
@@ -79,11 +79,11 @@ func TestInvoicesNameOtherPapers(t *testing.T) {
 		"combined":          {"Anker KG", "Lieferschein-Rechnung", "Menge | Preis"},
 		"none":              {"Anker KG", "Menge | Preis"},
 	} {
-		if p, ok := kind.PaperOf(page(lines...).Pages); ok {
+		if p, ok := kind.DetectNonInvoice(page(lines...).Pages); ok {
 			t.Errorf("%s: taken for a %s by %q", name, p.Name, p.Raw)
 		}
 	}
-	if p, ok := kind.PaperOf(headed(page("Anker KG", "2. Mahnung zur Rechnung 4711", "Rechnung | Datum", "4711 | 1.3."), 1).Pages); !ok || p.Name != "reminder" {
+	if p, ok := kind.DetectNonInvoice(headed(page("Anker KG", "2. Mahnung zur Rechnung 4711", "Rechnung | Datum", "4711 | 1.3."), 1).Pages); !ok || p.Name != "reminder" {
 		t.Errorf("a second reminder: %+v", p)
 	}
 }
@@ -95,17 +95,17 @@ func TestPapersThatMayBeNoInvoices(t *testing.T) {
 		return headed(page("Anker Tools Ltd", title, "Invoice number | 4711", "Date | 1.3.2026", "Total | 12.00", note), 1)
 	}
 	for title, want := range map[string]bool{"A gentle nudge": true, "Tax Invoice": false, "Your bill": false, "Nebenkostenabrechnung": false} {
-		if _, got := kind.OtherHeading(letter(title, "Thank you").Pages, doc.Type{}, 0, math.MaxInt); got != want {
+		if _, got := kind.FindNonInvoiceSubject(letter(title, "Thank you").Pages, doc.Type{}, 0, math.MaxInt); got != want {
 			t.Errorf("%q heads another paper: %v, want %v", title, got, want)
 		}
 	}
 	for note, want := range map[string]bool{"This is not a VAT invoice.": true, "Please quote the invoice number.": false} {
-		if got := kind.Disclaims(letter("Invoice", note).Pages); got != want {
+		if got := kind.DeniesBeingInvoice(letter("Invoice", note).Pages); got != want {
 			t.Errorf("%q says that it is none: %v, want %v", note, got, want)
 		}
 	}
 	stamped := headed(headed(page("Anker Tools Ltd", "Invoice", "PRO FORMA", "Invoice number | 4711", "Date | 1.3.2026", "Total | 12.00"), 1), 2)
-	if p, ok := kind.PaperOf(stamped.Pages); !ok || p.Name != "pro forma invoice" {
+	if p, ok := kind.DetectNonInvoice(stamped.Pages); !ok || p.Name != "pro forma invoice" {
 		t.Errorf("an invoice stamped as pro forma is %+v", p)
 	}
 }

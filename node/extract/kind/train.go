@@ -24,7 +24,7 @@ type Sample struct {
 // model that was trained without any document from the same issuer.
 type Answer struct {
 	Sample  int // index in the samples
-	Verdict Verdict
+	Verdict Classification
 }
 
 const (
@@ -81,7 +81,7 @@ func prepareSamples(samples []Sample, types []doc.Type) []preparedSample {
 	}
 	total := map[string]float64{}
 	for i, c := range samples {
-		s := extractFeatures(layout.Of(c.Reading))
+		s := extractFeatures(layout.Arrange(c.Reading))
 		h := fnv.New32a()
 		_, _ = h.Write([]byte(c.Group))
 		w := 1 / math.Sqrt(inGroup[c.Type+"/"+c.Group])

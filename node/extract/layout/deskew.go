@@ -25,6 +25,8 @@ const (
 
 // Turn records how the function Straight transformed a document's pages, so that positions can be mapped back to
 // the original pages. Straight rotates skewed pages and mirrors right-to-left pages.
+//
+// The preferred name of this type is [Transform].
 type Turn struct{ pages map[int]pageTransform } // by page number
 
 // pageTransform is the rotation and mirroring applied to one page.
@@ -34,10 +36,10 @@ type pageTransform struct {
 	mirrored bool    // right-to-left page, mirrored so that labels precede values
 }
 
-// Straight returns a copy of the document r in which all text is level and runs from left to right. It rotates
+// Deskew returns a copy of the document r in which all text is level and runs from left to right. It rotates
 // skewed pages and mirrors right-to-left pages. The returned Turn maps positions back to the original pages.
-func Straight(r doc.Reading) (doc.Reading, Turn) {
-	t := Turn{map[int]pageTransform{}}
+func Deskew(r doc.Reading) (doc.Reading, Transform) {
+	t := Transform{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
 		skew, mirrored := estimateSkew(p.Words), isRightToLeft(p.Words)
@@ -62,15 +64,15 @@ func Straight(r doc.Reading) (doc.Reading, Turn) {
 	return r, t
 }
 
-// Back maps the boxes of fs from the straightened pages to the original pages. It modifies and returns fs.
-func (t Turn) Back(fs []doc.Field) []doc.Field {
+// MapToOriginal maps the boxes of fs from the straightened pages to the original pages. It modifies and returns fs.
+func (t Turn) MapToOriginal(fs []doc.Field) []doc.Field {
 	for i := range fs {
 		if transform, ok := t.pages[fs[i].Page]; ok && fs[i].Box != nil {
 			box := transform.toOriginal(*fs[i].Box)
 			fs[i].Box = &box
 		}
 		for _, row := range fs[i].Rows {
-			t.Back(row)
+			t.MapToOriginal(row)
 		}
 	}
 	return fs

@@ -25,11 +25,11 @@ func TestStraight(t *testing.T) {
 		was := p.Words[5].Box
 		p.Ticks = []doc.Tick{{Box: was}} // the box to tick beside a word stays beside it
 		in := doc.Reading{Pages: []doc.Page{p}}
-		out, turned := Straight(in)
+		out, turned := Deskew(in)
 		if in.Pages[0].Words[5].Box != was {
 			t.Fatal("the reading itself was changed")
 		}
-		l := Of(out)
+		l := Arrange(out)
 		if len(l.Rows) != rows {
 			t.Errorf("%v°: %d rows", degrees, len(l.Rows))
 		}
@@ -42,7 +42,7 @@ func TestStraight(t *testing.T) {
 		if out.Pages[0].Ticks[0].Box != box {
 			t.Errorf("%v°: a word at %v, its box to tick at %v", degrees, box, out.Pages[0].Ticks[0].Box)
 		}
-		back := *turned.Back([]doc.Field{{Page: 3, Box: &box}})[0].Box
+		back := *turned.MapToOriginal([]doc.Field{{Page: 3, Box: &box}})[0].Box
 		for i := range back {
 			if d := back[i] - was[i]; d < -3 || d > 3 {
 				t.Errorf("%v°: found at %v, printed at %v", degrees, back, was)

@@ -46,8 +46,8 @@ type Token struct {
 // Span is the token range [From, To) of a row.
 type Span struct{ From, To int }
 
-// Of arranges the words of r into rows and cells.
-func Of(r doc.Reading) *Text {
+// Arrange arranges the words of r into rows and cells.
+func Arrange(r doc.Reading) *Text {
 	l := &Text{Pages: r.Pages}
 	for i, p := range r.Pages {
 		h := medianHeight(p.Words)
@@ -104,8 +104,8 @@ func (s Span) Overlaps(o Span) bool { return s.From < o.To && o.From < s.To }
 // Within reports whether s lies entirely within o.
 func (s Span) Within(o Span) bool { return o.From <= s.From && s.To <= o.To }
 
-// With returns the smallest span that covers s and o.
-func (s Span) With(o Span) Span { return Span{min(s.From, o.From), max(s.To, o.To)} }
+// Union returns the smallest span that covers s and o.
+func (s Span) Union(o Span) Span { return Span{min(s.From, o.From), max(s.To, o.To)} }
 
 // TextOf returns the tokens of s, joined by spaces.
 func (r *Row) TextOf(s Span) string {
@@ -174,8 +174,8 @@ func (l *Text) Below(r *Row, n int) []*Row {
 	return out
 }
 
-// TextOver returns the text of the cell directly above cell c of r, or "" if there is none.
-func (l *Text) TextOver(r *Row, c Span) string {
+// TextAbove returns the text of the cell directly above cell c of r, or "" if there is none.
+func (l *Text) TextAbove(r *Row, c Span) string {
 	if r.Index == 0 || l.Rows[r.Index-1].Page != r.Page {
 		return ""
 	}
@@ -195,5 +195,5 @@ type Piece struct {
 	Text string
 }
 
-// Whole reports whether p is an entire cell rather than part of a longer text.
-func (p Piece) Whole() bool { return p.Row.CellOf(p.At.From) == p.At }
+// IsWholeCell reports whether p is an entire cell rather than part of a longer text.
+func (p Piece) IsWholeCell() bool { return p.Row.CellOf(p.At.From) == p.At }

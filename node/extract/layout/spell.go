@@ -4,10 +4,10 @@ import (
 	"strings"
 )
 
-// SpellOut checks how much of the text want is spelled by consecutive tokens of row r, starting at index from.
+// MatchTokens checks how much of the text want is spelled by consecutive tokens of row r, starting at index from.
 // want must be normalised by value.Squash, and only whole tokens match. to is the index after the last matching
 // token. rest is the unmatched end of want, so "" means a full match. A match cannot start at punctuation.
-func SpellOut(r *Row, from int, want string) (to int, rest string) {
+func MatchTokens(r *Row, from int, want string) (to int, rest string) {
 	if r.Tokens[from].Squash == "" {
 		return from, want
 	}

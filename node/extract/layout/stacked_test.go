@@ -17,7 +17,7 @@ func TestBesideTwoLines(t *testing.T) {
 	}
 	rows := func(y int) (out []string) {
 		p := doc.Page{Number: 1, Width: 800, Height: 600, Words: []doc.Word{word("Rechnungsnummer", 50, 100, 0), word("4711", 400, y, 1), word("Number", 50, 126, 2)}}
-		for _, rw := range layout.Of(doc.Reading{Pages: []doc.Page{p}}).Rows {
+		for _, rw := range layout.Arrange(doc.Reading{Pages: []doc.Page{p}}).Rows {
 			out = append(out, rw.Text)
 		}
 		return out

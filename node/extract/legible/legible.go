@@ -29,8 +29,8 @@ const (
 	edgeWidth      = 2   // pixels
 )
 
-// Empty reports whether pages are a scan in which every page is blank.
-func Empty(pages []doc.Page) bool {
+// IsBlank reports whether pages are a scan in which every page is blank.
+func IsBlank(pages []doc.Page) bool {
 	return slices.ContainsFunc(pages, func(p doc.Page) bool { return p.Source == doc.FromOCR }) &&
 		!slices.ContainsFunc(pages, func(p doc.Page) bool { return !p.Blank || len(p.Symbols)+len(p.Form)+len(p.Warnings) > 0 })
 }

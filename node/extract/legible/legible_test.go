@@ -80,7 +80,7 @@ func TestWrong(t *testing.T) {
 		t.Errorf("%+v", n)
 	}
 	scanned, printed := doc.Page{Source: doc.FromOCR, Blank: true}, doc.Page{Source: doc.FromOCR}
-	if !Empty([]doc.Page{scanned, scanned}) || Empty([]doc.Page{scanned, printed}) || Empty(nil) || Empty([]doc.Page{{Source: doc.FromOCR, Blank: true, Warnings: []string{tooDark}}}) || Empty([]doc.Page{{Source: doc.FromText, Blank: true}}) {
+	if !IsBlank([]doc.Page{scanned, scanned}) || IsBlank([]doc.Page{scanned, printed}) || IsBlank(nil) || IsBlank([]doc.Page{{Source: doc.FromOCR, Blank: true, Warnings: []string{tooDark}}}) || IsBlank([]doc.Page{{Source: doc.FromText, Blank: true}}) {
 		t.Error("an empty scan is one with nothing on any page")
 	}
 }

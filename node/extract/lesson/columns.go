@@ -58,8 +58,8 @@ func findColumnHeadings(reading doc.Reading, table doc.Field) map[string]string 
 	if top == nil {
 		return nil
 	}
-	reading, _ = layout.Straight(reading)
-	text := layout.Of(reading)
+	reading, _ = layout.Deskew(reading)
+	text := layout.Arrange(reading)
 	page := slices.IndexFunc(text.Pages, func(p doc.Page) bool { return p.Number == top[0].Page })
 	if page < 0 {
 		page = top[0].Page - 1

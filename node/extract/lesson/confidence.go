@@ -27,6 +27,8 @@ const (
 )
 
 // Answer is the value extracted for a field, together with the input that the confidence model needs to rate it.
+//
+// The preferred name of this type is [Prediction].
 type Answer struct {
 	Field doc.Field
 	// View is the feature vector for the confidence model.
@@ -37,11 +39,11 @@ type Answer struct {
 // value.
 const plausibleScore = 0.1
 
-// ConfidenceView builds the feature vector from which the confidence model estimates whether an extracted value is
+// ConfidenceFeatures builds the feature vector from which the confidence model estimates whether an extracted value is
 // correct. ranked holds the field's candidates, and ranked[0] is the value to rate. field is an index into the
 // document type's fields. Set inSum if the value is part of a sum that adds up. SureColumns names the vector's
 // elements.
-func (r *Reader) ConfidenceView(field int, ranked []page.Scored, inSum bool) []float32 {
+func (r *Reader) ConfidenceFeatures(field int, ranked []page.Scored, inSum bool) []float32 {
 	c := &ranked[0]
 	second, plausible, byRule := bestScore(ranked[1:]), 0, 0
 	for k := range ranked {
@@ -53,7 +55,7 @@ func (r *Reader) ConfidenceView(field int, ranked []page.Scored, inSum bool) []f
 	d, l := value.Counts(c.Value)
 	n, _ := value.Minor(c.Value)
 	x := []float32{0, letters, float32(c.Score), float32(c.Score - second), float32(second), float32(c.Rule), trees.Flag(byRule == 0), float32(min(plausible, 9)),
-		minConf, mean, meanConfidence(words), trees.Flag(inSum), trees.Flag(page.Respelled(*c)),
+		minConf, mean, meanConfidence(words), trees.Flag(inSum), trees.Flag(page.IsSpellCorrected(*c)),
 		float32(c.Label), float32(c.Relation), float32(min(c.Repeats, 9)), float32(min(len(c.Value), 120)), float32(d) / float32(max(1, d+l))}
 	if c.Type == doc.Money {
 		f := r.Choices.Sums.Facts()
@@ -65,7 +67,7 @@ func (r *Reader) ConfidenceView(field int, ranked []page.Scored, inSum bool) []f
 	if !isLetterheadType(c.Type) {
 		return slices.Concat(x, missingFeatures(len(SureColumns)-1-len(x)), []float32{trees.Flag(c.Recalled)})
 	}
-	s := r.Choices.Party.SpanView(c)
+	s := r.Choices.Party.SpanFeatures(c)
 	at := func(name string) float32 { return s[slices.Index(party.SpanColumns, name)] }
 	return append(x, at("first line"), at("lines"), at("postcode last"), at("number first"), at("legal last"), knownWordRatio(c.Value),
 		at("gap after"), at("after heading"), at("after address"), at("after plain"), trees.Flag(c.Recalled))
@@ -131,7 +133,7 @@ func knownWordRatio(s string) float32 {
 			continue
 		}
 		all++
-		if value.Spelled(q) {
+		if value.InLexicon(q) {
 			known++
 		}
 	}
@@ -153,7 +155,7 @@ func confidencePrior(rate float64, features []float32) float64 {
 
 // Confidence returns the model's confidence in a chosen value, in 0..1, calibrated on held-out documents if there
 // were enough. ok is false if the model has no estimate for the field.
-func (m *Model) Confidence(a Answer) (p float64, ok bool) {
+func (m *Model) Confidence(a Prediction) (p float64, ok bool) {
 	if m == nil || m.Sure == nil || a.View == nil {
 		return 0, false
 	}

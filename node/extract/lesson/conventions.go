@@ -28,10 +28,10 @@ func (v *VendorMemory) learnConventions(r *Reader, spec doc.FieldSpec, confirmed
 			if c.Type != spec.Type || note != "" {
 				continue
 			}
-			if order := value.OrderOf(c.Raw, confirmed); spec.Type == doc.Date && order != 0 {
+			if order := value.DateOrderOf(c.Raw, confirmed); spec.Type == doc.Date && order != 0 {
 				note = map[bool]string{true: noteDayFirst, false: noteMonthFirst}[order > 0]
 			}
-			if mark := value.DecimalOf(c.Raw, confirmed); spec.Type == doc.Money && mark != 0 {
+			if mark := value.DecimalSeparatorOf(c.Raw, confirmed); spec.Type == doc.Money && mark != 0 {
 				note = noteDecimalPrefix + string(rune(mark))
 			}
 		}
@@ -69,6 +69,8 @@ func (v *VendorMemory) applyConventions(h value.Hints) value.Hints {
 	return h
 }
 
-// As returns a Reader that parses values with the date order, decimal separator and currency learned for the
+// WithVendorConventions returns a Reader that parses values with the date order, decimal separator and currency learned for the
 // vendor v, or r itself if that changes nothing.
-func (r *Reader) As(v *VendorMemory) *Reader { return r.withHints(v.applyConventions(r.Page.Hints)) }
+func (r *Reader) WithVendorConventions(v *VendorMemory) *Reader {
+	return r.withHints(v.applyConventions(r.Page.Hints))
+}

@@ -46,7 +46,7 @@ func (r *Reader) featuresForField(field int) *fieldFeatures {
 	if o, ok := r.viewed[field]; ok {
 		return o
 	}
-	o := &fieldFeatures{list: r.Choices.Of(field)}
+	o := &fieldFeatures{list: r.Choices.Candidates(field)}
 	var dates []string
 	for _, c := range o.list {
 		if c.Type == doc.Date {
@@ -58,7 +58,7 @@ func (r *Reader) featuresForField(field int) *fieldFeatures {
 	for k := range o.list {
 		lines := missingFeatures(len(party.SpanColumns))
 		if isLetterheadType(r.Page.Fields[field].Type) {
-			lines = r.Choices.Party.SpanView(&o.list[k])
+			lines = r.Choices.Party.SpanFeatures(&o.list[k])
 		}
 		o.views, o.words = append(o.views, append(r.candidateFeatures(field, o.list, k, dates), lines...)), append(o.words, r.wordsAround(&o.list[k]))
 	}
@@ -76,7 +76,7 @@ func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 	if r.pointed == nil {
 		r.pointed = map[candidateKey]map[int]float64{}
 		for _, m := range r.Page.Matches {
-			for _, s := range r.Page.Beside(m, r.Page.Fields[m.Field]) {
+			for _, s := range r.Page.CandidatesBeside(m, r.Page.Fields[m.Field]) {
 				at := candidateKey{s.Row, s.At.From, s.Type}
 				if r.pointed[at] == nil {
 					r.pointed[at] = map[int]float64{}
@@ -121,7 +121,7 @@ func (r *Reader) candidateFeatures(field int, list []page.Scored, k int, dates [
 	} else {
 		put(float32(f.Relation), float32(f.Label), float32(f.Strength), float32(f.LabelLen), trees.Flag(f.Edge), float32(min(f.Gap, 60)), float32(f.Between))
 	}
-	w, _ := r.Page.Extent(r.Page.Layout.Pages[c.Page])
+	w, _ := r.Page.PageSize(r.Page.Layout.Pages[c.Page])
 	put(float32(f.X), float32(f.Y), float32(c.Box[0])/float32(max(w, 1)), float32(c.Box[2])/float32(max(w, 1)))
 	put(float32(min(f.PageIndex, 20)), float32(min(f.Pages-1-f.PageIndex, 20)), float32(min(f.Pages, 20)))
 	first, last := r.Page.RowsOfPage(c.Page)

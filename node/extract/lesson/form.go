@@ -131,17 +131,17 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 		return ok && sameRows(read, l.Tables[k]), true
 	}
 	confirmed, known := l.Labels[spec.Name]
-	cs := r.Choices.Of(i)
+	cs := r.Choices.Candidates(i)
 	if len(cs) == 0 || cs[0].Score < page.MinScore {
 		return confirmed == "", known
 	}
-	return confirmed != "" && value.Agrees(spec, cs[0].Value, confirmed), known
+	return confirmed != "" && value.MatchesLabel(spec, cs[0].Value, confirmed), known
 }
 
-// AsConfirmed marks the extracted fields in fs that have proved reliable on documents with the same layout as
+// MarkReliableFields marks the extracted fields in fs that have proved reliable on documents with the same layout as
 // text. A field is reliable if it was extracted correctly on the latest reviewed documents with that layout. The
 // mark is the entry AsForm in the field's Checks. Fields with a failed check are not marked.
-func (m *Memory) AsConfirmed(text *layout.Text, fs []doc.Field) {
+func (m *Memory) MarkReliableFields(text *layout.Text, fs []doc.Field) {
 	form, _ := m.FormOf(text)
 	if form == nil {
 		return

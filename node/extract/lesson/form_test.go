@@ -51,27 +51,27 @@ func TestForm(t *testing.T) {
 	fields := func() []doc.Field { return []doc.Field{{Name: "queen"}, {Name: "harvest", Type: doc.Table}} }
 	for n := range 3 {
 		fs := fields()
-		m.AsConfirmed(layout.Of(card(n).Reading), fs)
+		m.MarkReliableFields(layout.Arrange(card(n).Reading), fs)
 		for _, f := range fs {
 			if known := len(f.Checks) > 0; known != (n == 2) {
 				t.Errorf("sheet %d: %s is known: %v", n+1, f.Name, known)
 			}
 		}
-		m = m.Next()
+		m = m.Clone()
 		m.Remember(hiveType, card(n))
 	}
 	if len(m.Forms) != 1 || m.Forms[0].Seen != 3 {
 		t.Errorf("forms %+v", m.Forms)
 	}
 	other := hive("Sunny Vale Apiary", "Order form", "Customer|Ben Holt", "Jars|Lids", "Large|Small", "Sent to|Harbour Town")
-	if f, like := m.FormOf(layout.Of(other)); f != nil {
+	if f, like := m.FormOf(layout.Arrange(other)); f != nil {
 		t.Errorf("an order is taken for a card: %v", like)
 	}
 	wrong := card(0)
 	wrong.Labels = map[string]string{"queen": "none of what stands there"}
 	m.Remember(hiveType, wrong)
 	fs := fields()
-	m.AsConfirmed(layout.Of(card(1).Reading), fs)
+	m.MarkReliableFields(layout.Arrange(card(1).Reading), fs)
 	if len(fs[0].Checks) > 0 || len(fs[1].Checks) == 0 {
 		t.Errorf("after a correction: %+v", fs)
 	}

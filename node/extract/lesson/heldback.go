@@ -91,7 +91,7 @@ func (d *preparedLesson) predict(answers Answers, t doc.Type, k Knowledge) []*pi
 		}
 		spec, _ := t.Field(a.Field.Name)
 		spec.Type = a.Field.Type
-		right := value.Agrees(spec, a.Field.Value, label)
+		right := value.MatchesLabel(spec, a.Field.Value, label)
 		out = append(out, &pickedField{a.Field.Name, d.Vendor, d.ID, a.View, right, slices.Contains(a.Field.Checks, FromVendor), d.weight})
 	}
 	return out
@@ -105,7 +105,7 @@ func rates(held []*pickedField) map[string]float64 {
 	}
 	out := map[string]float64{}
 	for name := range n {
-		out[name] = value.Rounded((right[name] + 1) / (n[name] + 2))
+		out[name] = value.RoundConfidence((right[name] + 1) / (n[name] + 2))
 	}
 	return out
 }
@@ -148,7 +148,7 @@ func judge(strangers, known []*pickedField, rates map[string]float64, folds int)
 		}
 	}
 	for i, p := range all {
-		s := trust.Sample{Group: p.vendor, Field: p.field, Score: value.Rounded(trees.Sigmoid(odds[i])), Right: p.right}
+		s := trust.Sample{Group: p.vendor, Field: p.field, Score: value.RoundConfidence(trees.Sigmoid(odds[i])), Right: p.right}
 		if p.known {
 			s.Group = p.document
 			heldKnown = append(heldKnown, s)

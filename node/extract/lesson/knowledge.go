@@ -48,7 +48,7 @@ func (k Knowledge) Key() string {
 	}
 	parts := k.Models()
 	if k.Memory != nil {
-		parts = append(parts, k.Memory.Key())
+		parts = append(parts, k.Memory.Fingerprint())
 	}
 	return keyOf([]any{k.Accept, k.AcceptKnown, k.Site, k.SiteKnown}, parts...)
 }
@@ -104,7 +104,7 @@ func (k Knowledge) AtSite(fs []doc.Field) []doc.Field {
 			continue
 		}
 		f.Before = f.Confidence
-		f.Confidence = value.Rounded(by.Confidence(f.Name, f.Confidence))
+		f.Confidence = value.RoundConfidence(by.Confidence(f.Name, f.Confidence))
 	}
 	return fs
 }

@@ -164,7 +164,7 @@ type preparedLesson struct {
 }
 
 func prepareLesson(t doc.Type, l Lesson, w Wording) *preparedLesson {
-	d := &preparedLesson{Lesson: l, r: NewTaught(l.Reading, t, func(string) Wording { return w }, true), right: map[int][]bool{}}
+	d := &preparedLesson{Lesson: l, r: NewWithLearnedLabels(l.Reading, t, func(string) Wording { return w }, true), right: map[int][]bool{}}
 	for i, spec := range t.Fields {
 		label, known := l.Labels[spec.Name]
 		if !known || spec.Type == doc.Table {
@@ -172,7 +172,7 @@ func prepareLesson(t doc.Type, l Lesson, w Wording) *preparedLesson {
 		}
 		d.right[i] = []bool{}
 		for _, c := range d.r.featuresForField(i).list {
-			d.right[i] = append(d.right[i], value.Agrees(spec, c.Value, label))
+			d.right[i] = append(d.right[i], value.MatchesLabel(spec, c.Value, label))
 		}
 	}
 	return d

@@ -50,7 +50,7 @@ func (r *Reader) runMarks(c *page.Scored) []string {
 	if !isLetterheadType(c.Type) || c.Page > 0 {
 		return nil
 	}
-	ls := r.Choices.Party.HeadLines()
+	ls := r.Choices.Party.LetterheadLines()
 	from, to, ok := party.LinesOf(ls, c)
 	if !ok {
 		return nil

@@ -30,9 +30,9 @@ type Memory struct {
 	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
 }
 
-// Next returns a copy-on-write copy of m that can be updated while m is being read. A vendor is copied only when
+// Clone returns a copy-on-write copy of m that can be updated while m is being read. A vendor is copied only when
 // it changes, so the cost of an update does not grow with the number of vendors.
-func (m *Memory) Next() *Memory {
+func (m *Memory) Clone() *Memory {
 	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Forms: m.Forms, own: map[*VendorMemory]bool{}}
 }
 
@@ -93,8 +93,8 @@ func NewMemory(t doc.Type, lessons []Lesson) *Memory {
 	return m
 }
 
-// Key returns a fingerprint of the contents of m. It is cached until m changes.
-func (m *Memory) Key() string {
+// Fingerprint returns a fingerprint of the contents of m. It is cached until m changes.
+func (m *Memory) Fingerprint() string {
 	if k := m.key.Load(); k != nil {
 		return *k
 	}
@@ -111,7 +111,7 @@ func (m *Memory) Remember(t doc.Type, l Lesson) Learned {
 	before := m.Wording.activeLabels(t)
 	m.Wording.Learn(t, l)
 	m.key.Store(nil)
-	r := NewTaught(l.Reading, t, func(string) Wording { return m.Wording }, true)
+	r := NewWithLearnedLabels(l.Reading, t, func(string) Wording { return m.Wording }, true)
 	m.learnForm(r, t, l)
 	out := m.rememberVendor(r, t, l)
 	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(before, l) })
@@ -178,7 +178,7 @@ func (v *VendorMemory) learnField(r *Reader, field int, confirmed string, places
 			incrementCounts(&v.Notes, spec.Name, noteExact)
 		}
 	}
-	list, want := r.Choices.Of(field), value.CompareForm(spec.Type, confirmed)
+	list, want := r.Choices.Candidates(field), value.CompareForm(spec.Type, confirmed)
 	same := func(c page.Scored) bool { return value.CompareForm(spec.Type, c.Value) == want }
 	if k := slices.IndexFunc(list, same); k >= 0 {
 		incrementCounts(&v.Notes, spec.Name, noteFound)
@@ -276,7 +276,7 @@ func (r *Reader) positions(all []page.Candidate) []position {
 			}
 		}
 		slices.Reverse(words)
-		w, _ := r.Page.Extent(r.Page.Layout.Pages[o.Page])
+		w, _ := r.Page.PageSize(r.Page.Layout.Pages[o.Page])
 		out = append(out, position{strings.Join(words, ""), float64(o.Box[0]+o.Box[2]) / 2 / float64(max(w, 1))})
 	}
 	return out

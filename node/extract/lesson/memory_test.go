@@ -38,7 +38,7 @@ func TestMemory_Next(t *testing.T) {
 	if err := json.Unmarshal(stored, &copied); err != nil {
 		t.Fatal(err)
 	}
-	next := m.Next()
+	next := m.Clone()
 	again := slip("Oak Works Ltd.", "DE136695976", "99.00")
 	if learned := next.Remember(typ, again); learned.New {
 		t.Error("the vendor was forgotten")
@@ -47,7 +47,7 @@ func TestMemory_Next(t *testing.T) {
 	if now, err := json.Marshal(m); err != nil || string(now) != string(stored) {
 		t.Errorf("%v: the memory that others read was changed", err)
 	}
-	if next.Key() != copied.Key() {
+	if next.Fingerprint() != copied.Fingerprint() {
 		t.Error("it learned something else than a whole copy does")
 	}
 	if next.Vendors[0] == m.Vendors[0] || next.Vendors[1] != m.Vendors[1] {

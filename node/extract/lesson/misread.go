@@ -42,7 +42,7 @@ func (v *VendorMemory) addCorrectedCandidates(r *Reader, spec doc.FieldSpec, lis
 //
 // Set likely if c scores nearly as well as the best candidate. Any other candidate is corrected only if it lies
 // between the same lines as the confirmed value did.
-func (v *VendorMemory) correctMisreading(r *Reader, spec doc.FieldSpec, c *page.Scored, likely bool) (string, page.Nearness) {
+func (v *VendorMemory) correctMisreading(r *Reader, spec doc.FieldSpec, c *page.Scored, likely bool) (string, page.CorrectionLevel) {
 	confirmed := v.Lasts[spec.Name]
 	if likely {
 		if corrected, _, ok := value.Spell(c.Raw, r.wordConfidences(c)).Nearest(c.Value, spec.Type, confirmed); ok {
@@ -59,7 +59,7 @@ func (v *VendorMemory) correctMisreading(r *Reader, spec doc.FieldSpec, c *page.
 // from the vendor's reviewed documents. It returns the corrected address, with NearInPart if any line was replaced
 // and NotNear otherwise. Lines are corrected separately because a vendor's branches may share all lines but the
 // last.
-func (r *Reader) correctAddressLines(c *page.Scored, lines map[string]int) (string, page.Nearness) {
+func (r *Reader) correctAddressLines(c *page.Scored, lines map[string]int) (string, page.CorrectionLevel) {
 	parts, read := slices.Clone(c.Lines), strings.Split(c.Raw, "\n")
 	if len(parts) < 2 || len(parts) != len(read) {
 		return "", page.NotNear

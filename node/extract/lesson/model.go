@@ -236,7 +236,7 @@ func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
 // judged gives the candidates of field i with scores by what was learned, as the
 // rules have them in order.
 func (m *Model) judged(r *Reader, i int) []page.Scored {
-	list := slices.Clone(r.Choices.Of(i))
+	list := slices.Clone(r.Choices.Candidates(i))
 	for k := range list {
 		list[k].Rule = list[k].Score
 	}

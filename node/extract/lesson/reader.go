@@ -24,13 +24,13 @@ func newPageReader(p *page.Page) *Reader {
 
 // New returns a Reader that extracts the fields of type t from reading.
 func New(reading doc.Reading, t doc.Type) *Reader {
-	return NewTaught(reading, t, func(string) Wording { return nil }, false)
+	return NewWithLearnedLabels(reading, t, func(string) Wording { return nil }, false)
 }
 
-// NewTaught returns a Reader that extracts the fields of type t from reading, using labels learned from reviews.
+// NewWithLearnedLabels returns a Reader that extracts the fields of type t from reading, using labels learned from reviews.
 // wordingOf returns the learned labels for the named field. If wide is true, the Reader also generates candidate
 // values that the built-in rules would skip, for a trained ranking model.
-func NewTaught(reading doc.Reading, t doc.Type, wordingOf func(field string) Wording, wide bool) *Reader {
+func NewWithLearnedLabels(reading doc.Reading, t doc.Type, wordingOf func(field string) Wording, wide bool) *Reader {
 	t, strength := taught(t, wordingOf)
 	return newPageReader(page.New(reading, t, strength, wide))
 }
@@ -41,23 +41,23 @@ func (r *Reader) Widened() *Reader {
 	return newPageReader(r.Page.Widened())
 }
 
-// At returns a Reader that uses the organisation's master data (companies and suppliers), or r itself if the
+// WithMasterData returns a Reader that uses the organisation's master data (companies and suppliers), or r itself if the
 // master data is empty.
-func (r *Reader) At(masterData *site.Site) *Reader {
+func (r *Reader) WithMasterData(masterData *site.MasterData) *Reader {
 	if masterData.Digest() == "" {
 		return r
 	}
 	return newPageReader(r.Page.At(masterData))
 }
 
-// AsKnown returns a Reader that parses dates and amounts by the sender's conventions, as recorded in the master
+// WithSenderConventions returns a Reader that parses dates and amounts by the sender's conventions, as recorded in the master
 // data. If the sender is unknown, it uses your organisation's conventions. It returns r itself if that changes
 // nothing.
-func (r *Reader) AsKnown() *Reader {
+func (r *Reader) WithSenderConventions() *Reader {
 	if r.Page.Site == nil {
 		return r
 	}
-	return r.withHints(r.Page.KnownHints(r.Choices.Party.Sender().Supplier))
+	return r.withHints(r.Page.HintsWithMasterData(r.Choices.Party.Sender().Supplier))
 }
 
 // withHints returns a Reader that parses values with the hints h, or r itself if they are unchanged.
@@ -65,9 +65,11 @@ func (r *Reader) withHints(h value.Hints) *Reader {
 	if h == r.Page.Hints {
 		return r
 	}
-	return newPageReader(r.Page.Written(h))
+	return newPageReader(r.Page.WithHints(h))
 }
 
 // Answers is a function that extracts the fields of type t from the document in r, as they would be shown to a
 // reviewer. k holds what was learned from earlier reviews.
-type Answers func(r *Reader, t doc.Type, k Knowledge) []Answer
+//
+// The preferred name of this type is [PredictFunc].
+type Answers func(r *Reader, t doc.Type, k Knowledge) []Prediction

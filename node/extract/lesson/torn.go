@@ -21,10 +21,10 @@ func (v *VendorMemory) addTornCandidates(r *Reader, spec doc.FieldSpec, list []p
 			return list
 		}
 	}
-	ls := r.Choices.Party.HeadLines()
+	ls := r.Choices.Party.LetterheadLines()
 	for i := range ls {
 		for j := i; j < len(ls) && j < i+party.AddressLines; j++ {
-			c, ok := r.Choices.Party.HeadRun(spec, ls[i:j+1])
+			c, ok := r.Choices.Party.JoinLetterheadLines(spec, ls[i:j+1])
 			if !ok {
 				continue
 			}

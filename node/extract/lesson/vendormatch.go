@@ -18,15 +18,15 @@ func (r *Reader) vendorIdentifiers() []string {
 	seen := map[string]bool{}
 	for _, c := range r.Page.Candidates {
 		kind := identifierKinds[c.Type]
-		if kind == "" || r.Page.Site.Ours(site.Mark{Kind: kind, Value: c.Value}) != nil || r.Choices.Party.IsBuyers(r.Page.Layout.Rows[c.Row], c.At) {
+		if kind == "" || r.Page.Site.CompanyByIdentifier(site.Identifier{Kind: kind, Value: c.Value}) != nil || r.Choices.Party.IsInBuyerAddress(r.Page.Layout.Rows[c.Row], c.At) {
 			continue
 		}
 		if d, l := value.Counts(c.Value); d >= 6 || c.Type == doc.Email && l >= 6 {
 			seen[string(c.Type)+" "+value.Squash(c.Value)] = true
 		}
 	}
-	for _, l := range r.Choices.Party.HeadLines() {
-		if r.Choices.Party.IsBuyers(l.Row, l.At) {
+	for _, l := range r.Choices.Party.LetterheadLines() {
+		if r.Choices.Party.IsInBuyerAddress(l.Row, l.At) {
 			continue
 		}
 		for _, w := range strings.Fields(l.Text) { // registration numbers: 123456-X, 000123456789
@@ -55,7 +55,7 @@ func (m *Memory) matchVendor(identifiers []string, r *Reader, name string) *Vend
 			spread[k]++
 		}
 	}
-	for _, l := range r.Choices.Party.HeadLines() {
+	for _, l := range r.Choices.Party.LetterheadLines() {
 		text, _ := party.TrimName(l)
 		for _, k := range []string{"name " + value.Fold(value.RepairName(text)), "name " + value.Fold(text)} {
 			if !slices.Contains(identifiers, k) {

@@ -279,7 +279,7 @@ func (r *Reader) bestByCaption(i int) map[string]page.Scored {
 		if m.Field != i {
 			continue
 		}
-		for _, c := range r.Page.Beside(m, r.Page.Fields[i]) {
+		for _, c := range r.Page.CandidatesBeside(m, r.Page.Fields[i]) {
 			if c.Score > best[m.Form].Score {
 				best[m.Form] = c
 			}

@@ -75,7 +75,7 @@ func (r *Reader) isOtherFieldValue(spec doc.FieldSpec, row *layout.Row, span lay
 			}
 			continue
 		}
-		if cs := r.Choices.Of(j); len(cs) > 0 && cs[0].Relation != page.NoLabel && cs[0].Row == row.Index && cs[0].At.From < span.To && span.From < cs[0].At.To {
+		if cs := r.Choices.Candidates(j); len(cs) > 0 && cs[0].Relation != page.NoLabel && cs[0].Row == row.Index && cs[0].At.From < span.To && span.From < cs[0].At.To {
 			return true
 		}
 	}
@@ -132,7 +132,7 @@ func (r *Reader) findOccurrences(spec doc.FieldSpec, v string) []rowSpan {
 	letters := value.Squash(v)
 	for _, rw := range r.Page.Layout.Rows {
 		for from := range rw.Tokens {
-			if to, rest := layout.SpellOut(rw, from, letters); letters != "" && rest == "" {
+			if to, rest := layout.MatchTokens(rw, from, letters); letters != "" && rest == "" {
 				out = append(out, rowSpan{rw, layout.Span{From: from, To: to}})
 			}
 		}

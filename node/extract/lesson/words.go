@@ -115,7 +115,7 @@ func (r *Reader) wordsOver(c *page.Scored, step int, place string, put func(plac
 }
 
 func (r *Reader) wordsOfRun(c *page.Scored, put func(place, word string)) {
-	ls := r.Choices.Party.HeadLines()
+	ls := r.Choices.Party.LetterheadLines()
 	from, to, ok := party.LinesOf(ls, c)
 	if !ok || c.Page > 0 {
 		return

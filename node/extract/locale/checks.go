@@ -20,9 +20,9 @@ var namedRules = map[string]checkDigitRule{
 	"britain":  func(d []int) (bool, bool) { return len(d) == 9 && checkBritishVAT(d), true },
 }
 
-// Holds reports whether the check digits of a VAT number with its country prefix are valid. known is false if no
+// Validate reports whether the check digits of a VAT number with its country prefix are valid. known is false if no
 // rule is defined for the number.
-func (v VAT) Holds(number string) (valid, known bool) {
+func (v VAT) Validate(number string) (valid, known bool) {
 	if v.Check == "" {
 		return false, false
 	}

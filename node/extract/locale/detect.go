@@ -28,7 +28,7 @@ var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
 		m := countryPatterns{country: e, shows: wordsPattern(e.Shows), suggests: wordsPattern(e.Suggests)}
 		var forms []string
 		if e.IBAN != "" {
-			forms = append(forms, e.Code+`\d\d`+place.Replace(AccountPlaces(e.Code)[len("DE00"):]))
+			forms = append(forms, e.Code+`\d\d`+place.Replace(IBANFormat(e.Code)[len("DE00"):]))
 		}
 		if slices.Contains(e.Place.Lines, "town region postcode") {
 			forms = append(forms, `(?:`+strings.Join(e.Place.Regions, `|`)+`)\b,?\s+(?:`+e.Place.Postcode+`)`)
@@ -54,9 +54,9 @@ func matchesPattern(p *pattern.Pattern, line string) bool {
 	return p != nil && p.MatchString(line)
 }
 
-// AccountPlaces returns the format of a country's IBANs, with one letter for each character position. The letter n
+// IBANFormat returns the format of a country's IBANs, with one letter for each character position. The letter n
 // stands for a digit, a for a letter and c for either. It returns "" if the format is unknown.
-func AccountPlaces(country string) string {
+func IBANFormat(country string) string {
 	e := Country(country)
 	if e == nil || e.IBAN == "" {
 		return ""
@@ -90,8 +90,8 @@ var byContactCode = sync.OnceValue(func() map[string]*Entry {
 	return out
 })
 
-// Reached returns the countries indicated by the phone numbers and the web and e-mail addresses in line.
-func Reached(line string) []*Entry {
+// CountriesFromContacts returns the countries indicated by the phone numbers and the web and e-mail addresses in line.
+func CountriesFromContacts(line string) []*Entry {
 	var out []*Entry
 	for _, m := range phoneAbroad.FindAllStringSubmatch(line, -1) {
 		for n := len(m[1]); n > 0; n-- { // no calling code is a prefix of another
@@ -153,13 +153,13 @@ func Shown(line string) (shown, suggested []*Entry) {
 	return shown, suggested
 }
 
-// OwnMarks finds evidence in line that a document comes from a country that uses the given currency. It returns
+// CurrencyEvidence finds evidence in line that a document comes from a country that uses the given currency. It returns
 // the words that appear only on documents from such a country, such as a tax name. The words are in lower case and
 // without separators. A matching address or IBAN format is returned as the word "address".
-func OwnMarks(line, currency string) []string {
+func CurrencyEvidence(line, currency string) []string {
 	var out []string
 	for _, m := range allCountryPatterns() {
-		if m.country.Money() != currency {
+		if m.country.CurrencyCode() != currency {
 			continue
 		}
 		if m.shows != nil {
@@ -176,16 +176,16 @@ func OwnMarks(line, currency string) []string {
 
 func noLetter(r rune) bool { return !unicode.IsLetter(r) }
 
-// Money returns the ISO 4217 code of the country's current currency, or "" if the entry is a language.
-func (e *Entry) Money() string {
+// CurrencyCode returns the ISO 4217 code of the country's current currency, or "" if the entry is a language.
+func (e *Entry) CurrencyCode() string {
 	if len(e.Currencies) == 0 {
 		return ""
 	}
 	return e.Currencies[0].Code
 }
 
-// EitherOrder reports whether the country e uses both day-first and month-first dates.
-func (e *Entry) EitherOrder() bool { return e.Code == "CA" }
+// UsesBothDateOrders reports whether the country e uses both day-first and month-first dates.
+func (e *Entry) UsesBothDateOrders() bool { return e.Code == "CA" }
 
 // DayFirst reports whether a document's currency implies that its dates are written with the day first. This is
 // the case if every country that currently uses the currency writes dates that way. It is false if no country uses
@@ -193,8 +193,8 @@ func (e *Entry) EitherOrder() bool { return e.Code == "CA" }
 func DayFirst(currency string) bool {
 	some := false
 	for _, e := range All() {
-		if currency != "" && e.Money() == currency {
-			if e.MonthFirst || e.EitherOrder() {
+		if currency != "" && e.CurrencyCode() == currency {
+			if e.MonthFirst || e.UsesBothDateOrders() {
 				return false
 			}
 			some = true
@@ -203,8 +203,8 @@ func DayFirst(currency string) bool {
 	return some
 }
 
-// Thousandths reports whether amounts in currency have three decimal places.
-func Thousandths(currency string) bool {
+// HasThreeDecimals reports whether amounts in currency have three decimal places.
+func HasThreeDecimals(currency string) bool {
 	return slices.ContainsFunc(All(), func(e *Entry) bool {
 		return slices.ContainsFunc(e.Currencies, func(c Currency) bool { return c.Code == currency && c.Places == 3 })
 	})

@@ -95,8 +95,8 @@ type Entry struct {
 	Currencies []Currency `json:"currencies"`
 	VAT        VAT        `json:"vat"`
 	// IBAN is the format after the check digits, such as "n14" for 14 digits.
-	IBAN  string `json:"iban"`
-	Place Place  `json:"place"`
+	IBAN  string        `json:"iban"`
+	Place AddressFormat `json:"place"`
 	// MonthFirst is true if 02/03 means 3 February.
 	MonthFirst bool `json:"month first"`
 	// Suggests lists common words and large towns that hint at the country.
@@ -145,6 +145,8 @@ type VAT struct {
 }
 
 // Place describes the format of the last line of an address in a country.
+//
+// The preferred name of this type is [AddressFormat].
 type Place struct {
 	// Postcode is a regular expression for the postcode.
 	Postcode string `json:"postcode"`
@@ -164,10 +166,10 @@ var All = sync.OnceValue(func() []*Entry {
 	return out
 })
 
-// Captions returns the localised field labels of the named document type. There is one map for each country or
+// FieldLabels returns the localised field labels of the named document type. There is one map for each country or
 // language that defines labels, keyed by field name. It parses only the labels from the locale files, because its
 // callers do not need the other data.
-func Captions(typeName string) []map[string][]string {
+func FieldLabels(typeName string) []map[string][]string {
 	var out []map[string][]string
 	for _, all := range allCaptions() {
 		if c := all[typeName]; c != nil {
@@ -247,8 +249,8 @@ var byCode = sync.OnceValue(func() map[string]*Entry {
 // Country returns the country with the given code, or nil if it has no file of its own.
 func Country(code string) *Entry { return byCode()[code] }
 
-// VATLetters returns the prefix of the country's VAT numbers, or "" if they have none.
-func (e *Entry) VATLetters() string {
+// VATPrefix returns the prefix of the country's VAT numbers, or "" if they have none.
+func (e *Entry) VATPrefix() string {
 	if e.VAT.Prefix == "none" {
 		return ""
 	}

@@ -241,7 +241,7 @@ func TestHolds(t *testing.T) {
 		"DK13585628": true, "DK13585627": false, "PL8567346215": true, "LU15027442": true, "BE0428759497": true, "CHE107787577": true,
 		"HR33392005961": true, "GB980780684": true, "LU15027443": false, "PL8567346216": false, "BE0428759498": false, "CHE107787578": false,
 	} {
-		if holds, known := Country(number[:2]).VAT.Holds(number); holds != want || !known {
+		if holds, known := Country(number[:2]).VAT.Validate(number); holds != want || !known {
 			t.Errorf("%s holds: %v (known: %v), want %v", number, holds, known, want)
 		}
 	}
@@ -255,7 +255,7 @@ func TestReached(t *testing.T) {
 		"www.cafe-aare.ch": "CH", "info@tilly.co.uk": "GB", "www.shop.com": "", "kahvila.fi": "FI", "Betrag. de la": "", "12 + 3": "",
 	} {
 		got := ""
-		for _, e := range Reached(line) {
+		for _, e := range CountriesFromContacts(line) {
 			got += e.Code
 		}
 		if got != want {
@@ -274,7 +274,7 @@ func TestWaysToAsk(t *testing.T) {
 		"有限公司 Ltd": {true, true, true, false},
 	} {
 		const k = "legal forms"
-		if got := [4]bool{Has(k, text), Begins(k, text), Is(k, text), Exactly(k, text)}; got != want {
+		if got := [4]bool{Has(k, text), HasPrefix(k, text), Is(k, text), IsExactly(k, text)}; got != want {
 			t.Errorf("%q: %v, want %v", text, got, want)
 		}
 	}

@@ -31,16 +31,16 @@ func NewPattern(expr string) *Pattern {
 // Has reports whether s contains a word from the word list k, such as "taxes", in any language.
 func Has(k Kind, s string) bool { return matchersFor(k).has.MatchString(s) }
 
-// Begins reports whether s begins with a word from the word list k, such as "taxes", ignoring leading punctuation.
-func Begins(k Kind, s string) bool { return matchersFor(k).begins.MatchString(s) }
+// HasPrefix reports whether s begins with a word from the word list k, such as "taxes", ignoring leading punctuation.
+func HasPrefix(k Kind, s string) bool { return matchersFor(k).begins.MatchString(s) }
 
 // Is reports whether s consists of one word from the word list k, such as "taxes", ignoring surrounding
 // punctuation.
 func Is(k Kind, s string) bool { return matchersFor(k).is.MatchString(s) }
 
-// Exactly reports whether word is in the list k, matching case-sensitively: "de" links the parts of a name,
+// IsExactly reports whether word is in the list k, matching case-sensitively: "de" links the parts of a name,
 // whereas "De" begins one.
-func Exactly(k Kind, word string) bool { return matchersFor(k).words()[word] }
+func IsExactly(k Kind, word string) bool { return matchersFor(k).words()[word] }
 
 // kindMatchers holds the matchers for one word list. Each is built on first use.
 type kindMatchers struct {

@@ -24,7 +24,7 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 			out = append(out, c)
 		}
 	}
-	text := value.WithoutGlued(r.Text, h.Currency)
+	text := value.BlankAttachedCurrency(r.Text, h.Currency)
 	for _, m := range value.AmountSpans(text) {
 		start, end := m[0], m[1]
 		if start >= end || !value.StandsAlone(text, start, end) {
@@ -32,7 +32,7 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		}
 		raw := r.Text[start:end]
 		number := value.DigitsOnly(raw) && (len(raw) > 7 || len(raw) > 1 && raw[0] == '0') // an identifier, not an amount
-		if number || strings.Contains(raw, " ") && !value.SpacedAmount(raw) {
+		if number || strings.Contains(raw, " ") && !value.HasValidAmountSpacing(raw) {
 			continue
 		}
 		if rest, ok := strings.CutPrefix(raw, "S"); ok && h.DollarSigns && !strings.HasPrefix(rest, "$") { // "S8.20"
@@ -118,7 +118,7 @@ func (r *Page) AmountsAround(rw *layout.Row, n int) []Candidate {
 	var out []Candidate
 	for i := max(0, rw.Index-n); i <= rw.Index+n && i < len(r.Layout.Rows); i++ {
 		if i != rw.Index && r.Layout.Rows[i].Page == rw.Page {
-			out = append(out, r.OnRow(i, doc.Money)...)
+			out = append(out, r.CandidatesOnRow(i, doc.Money)...)
 		}
 	}
 	return out

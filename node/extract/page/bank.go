@@ -16,17 +16,17 @@ import (
 // Accounts returns the IBANs on the page as ranked candidates for the field at the given index. It excludes
 // accounts that are not the payee's, such as a debited account.
 func (r *Page) Accounts(field int) []Scored {
-	return slices.DeleteFunc(r.Rank(field), func(c Scored) bool { return !r.PaidTo(c.Candidate) })
+	return slices.DeleteFunc(r.Rank(field), func(c Scored) bool { return !r.IsPayeeAccount(c.Candidate) })
 }
 
-// PaidTo reports whether the bank account c could be the account to which the invoice must be paid. It is false
+// IsPayeeAccount reports whether the bank account c could be the account to which the invoice must be paid. It is false
 // for your organisation's own accounts. It is also false if nearby text marks the account as one to be debited or
 // as holding third-party money.
-func (r *Page) PaidTo(c Candidate) bool {
+func (r *Page) IsPayeeAccount(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)
-	return !locale.Has("accounts debited", rw.Text) && (c.At.From != cell.From || !locale.Has("accounts debited", r.Layout.TextOver(rw, cell))) &&
-		r.Site.Ours(site.Mark{Kind: site.ByAccount, Value: c.Value}) == nil
+	return !locale.Has("accounts debited", rw.Text) && (c.At.From != cell.From || !locale.Has("accounts debited", r.Layout.TextAbove(rw, cell))) &&
+		r.Site.CompanyByIdentifier(site.Identifier{Kind: site.ByAccount, Value: c.Value}) == nil
 }
 
 // polishAccount matches a Polish account number, which is printed as an IBAN without the country code.
@@ -36,7 +36,7 @@ var polishAccount = pattern.New(`\b\d{2}(?: ?\d{4}){6}\b`)
 func polishIBANs(r *layout.Row) []Candidate {
 	var out []Candidate
 	for _, m := range polishAccount.FindAllStringIndex(r.Text, -1) {
-		if v := "PL" + value.Compact(r.Text[m[0]:m[1]]); value.IBANHolds(v) && !strings.HasSuffix(strings.TrimSpace(r.Text[:m[0]]), "PL") {
+		if v := "PL" + value.Compact(r.Text[m[0]:m[1]]); value.IsValidIBAN(v) && !strings.HasSuffix(strings.TrimSpace(r.Text[:m[0]]), "PL") {
 			out = append(out, CandidateAt(r, doc.IBAN, m[0], m[1], v))
 		}
 	}
@@ -72,7 +72,7 @@ func completeIBAN(prefix Candidate, rw *layout.Row, cell layout.Span) []Candidat
 	for to := cell.From + 1; to <= min(cell.To, cell.From+maxIBANGroups); to++ {
 		c := prefix.joinedWith(" ", textAt(rw, layout.Span{From: cell.From, To: to}))
 		c.Type, c.Value = doc.IBAN, value.Compact(c.Raw)
-		if value.IBANHolds(c.Value) && c.Value != value.Compact(prefix.Raw) {
+		if value.IsValidIBAN(c.Value) && c.Value != value.Compact(prefix.Raw) {
 			return []Candidate{c}
 		}
 	}
@@ -103,5 +103,5 @@ func (r *Page) BankCodes(field int, spec doc.FieldSpec) []Scored {
 			}
 		}
 	}
-	return r.BestOfEach(out)
+	return r.BestPerValue(out)
 }

@@ -14,9 +14,9 @@ import (
 // Reach is the maximum distance from a label down to its value, in word heights.
 const Reach = 4
 
-// Beside returns the possible values of a field that are printed next to its label m, each with a score. It looks
+// CandidatesBeside returns the possible values of a field that are printed next to its label m, each with a score. It looks
 // to the right of the label and below it. spec is the field's definition.
-func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
+func (r *Page) CandidatesBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	switch {
 	case r.isLabelInSentence(m, spec):
 		m.Sim *= 1 - weight.InText
@@ -36,15 +36,15 @@ func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 // format such as a date or an amount.
 func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	if c, ok := r.dateBeforeLabel(m, spec); ok {
-		return []Scored{r.Score(spec, c, r.Labelled(m, c, RightOf, 0))}
+		return []Scored{r.Score(spec, c, r.LabelFeatures(m, c, RightOf, 0))}
 	}
 	var out []Scored
 	n := 0
-	right := slices.DeleteFunc(r.OnRow(m.Row.Index, spec.Type), func(c Candidate) bool {
+	right := slices.DeleteFunc(r.CandidatesOnRow(m.Row.Index, spec.Type), func(c Candidate) bool {
 		return c.At.To <= m.At.To || c.At.From <= m.At.From || r.otherLabelBetween(m, c) // a currency symbol may end the label and start the amount
 	})
 	for _, c := range r.withRangeEnd(spec, right) {
-		f := r.Labelled(m, c, RightOf, n)
+		f := r.LabelFeatures(m, c, RightOf, n)
 		if n == 0 && len(right) > 1 && spec.Hint == "range-end" { // treat it as being as close to the label as the range's start
 			f.Gap, f.Edge = 1, true
 		}
@@ -54,7 +54,7 @@ func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 		}
 	}
 	if c, ok := r.malformedCandidate(m, spec); ok && n == 0 {
-		return append(out, r.Score(spec, c, r.Labelled(m, c, RightOf, 2)))
+		return append(out, r.Score(spec, c, r.LabelFeatures(m, c, RightOf, 2)))
 	}
 	if n > 0 && (spec.Type != doc.Money || slices.ContainsFunc(out, func(c Scored) bool { return c.Decimals == 2 })) || locale.Is("from a day", m.Form) {
 		return out
@@ -64,7 +64,7 @@ func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 		below = slices.Concat(r.findColumnTotal(m, spec, below[0]), r.extremeDateInColumn(spec, below[0]), below)
 	}
 	for k, c := range below {
-		f := r.Labelled(m, c, Below, k)
+		f := r.LabelFeatures(m, c, Below, k)
 		if k == 0 {
 			f.Gap = min(f.Gap, Reach)
 		}
@@ -90,7 +90,7 @@ func (r *Page) isLabelInSentence(m LabelMatch, spec doc.FieldSpec) bool {
 func (r *Page) countUnlabelledBefore(m LabelMatch) int {
 	before := 0
 	for i := m.cell().From; i < m.At.From; i++ {
-		labelled := slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool { return o.At.From <= i && i < o.At.To })
+		labelled := slices.ContainsFunc(r.LabelsOnRow(m.Row), func(o LabelMatch) bool { return o.At.From <= i && i < o.At.To })
 		if !labelled && m.Row.Tokens[i].Squash != "" {
 			before++
 		}
@@ -104,7 +104,7 @@ func (r *Page) dateBeforeLabel(m LabelMatch, spec doc.FieldSpec) (Candidate, boo
 	if spec.Type != doc.Date || spec.Hint == "first" {
 		return Candidate{}, false
 	}
-	ds := r.OnRow(m.Row.Index, doc.Date)
+	ds := r.CandidatesOnRow(m.Row.Index, doc.Date)
 	if slices.ContainsFunc(ds, func(c Candidate) bool { return c.At.From >= m.At.To && c.At.From <= m.At.To+1 }) {
 		return Candidate{}, false // the label's own date follows: "fällig am 9. Mai"
 	}
@@ -132,7 +132,7 @@ func (r *Page) malformedCandidate(m LabelMatch, spec doc.FieldSpec) (Candidate, 
 	if !ok && spec.Type == doc.IBAN {
 		c, ok = r.textBelow(m, text)
 	}
-	c.Type, c.Value = spec.Type, value.MeantAsIBAN(c.Raw)
+	c.Type, c.Value = spec.Type, value.IBANCandidate(c.Raw)
 	if spec.Type == doc.VATID {
 		c.Value = vatShape.FindString(value.Compact(c.Raw))
 	}
@@ -142,7 +142,7 @@ func (r *Page) malformedCandidate(m LabelMatch, spec doc.FieldSpec) (Candidate, 
 // otherLabelBetween reports whether another field's label lies between the label m and the candidate value c. Only
 // labels of fields with the same data type count. If there is such a label, c belongs to that other field.
 func (r *Page) otherLabelBetween(m LabelMatch, c Candidate) bool {
-	return slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool {
+	return slices.ContainsFunc(r.LabelsOnRow(m.Row), func(o LabelMatch) bool {
 		return o.Field != m.Field && o.At.From >= m.At.To && o.At.To <= c.At.From &&
 			r.Fields[o.Field].Type == r.Fields[m.Field].Type
 	})

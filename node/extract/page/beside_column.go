@@ -32,7 +32,7 @@ func (r *Page) rowsInReach(m LabelMatch, n int) []*layout.Row {
 
 // inColumn returns the candidates of type ft in rw that overlap box horizontally.
 func (r *Page) inColumn(rw *layout.Row, ft doc.FieldType, box doc.Box) []Candidate {
-	return slices.DeleteFunc(r.OnRow(rw.Index, ft), func(c Candidate) bool { return !layout.InColumn(c.Box, box) })
+	return slices.DeleteFunc(r.CandidatesOnRow(rw.Index, ft), func(c Candidate) bool { return !layout.InColumn(c.Box, box) })
 }
 
 // maxColumnRows is the number of rows for which a column is followed.
@@ -52,7 +52,7 @@ func (r *Page) findColumnTotal(m LabelMatch, spec doc.FieldSpec, first Candidate
 			switch cents := c.Minor(); {
 			case !c.hasCents():
 				continue
-			case locale.Begins("sums", b.Text):
+			case locale.HasPrefix("sums", b.Text):
 				return []Candidate{c}
 			case n >= minColumnAmounts && cents <= above && 100*cents >= minTotalPercent*above:
 				total = []Candidate{c}

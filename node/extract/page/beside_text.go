@@ -19,7 +19,7 @@ func (r *Page) textBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 		return nil // a word in running text
 	}
 	if c, ok := r.formBoxValue(m, spec); ok {
-		return []Scored{r.Score(spec, c, r.Labelled(m, c, Below, 0))}
+		return []Scored{r.Score(spec, c, r.LabelFeatures(m, c, Below, 0))}
 	}
 	right, atRight := r.textRight(m, spec)
 	below, under := r.textBelow(m, spec)
@@ -28,9 +28,9 @@ func (r *Page) textBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 		spec.Type == doc.Identifier && strings.Contains(right.Raw, " ") && BareNumber.MatchString(right.Raw)) // a phone number in the next column
 	switch {
 	case atRight && !heads:
-		return r.scoreVariants(m, spec, right, r.Labelled(m, right, RightOf, 0))
+		return r.scoreVariants(m, spec, right, r.LabelFeatures(m, right, RightOf, 0))
 	case under && (m.Sim == 1 || m.Edge): // an inexact label within longer text has no value below
-		return r.scoreVariants(m, spec, below, r.Labelled(m, below, Below, 0))
+		return r.scoreVariants(m, spec, below, r.LabelFeatures(m, below, Below, 0))
 	}
 	return nil
 }
@@ -72,14 +72,14 @@ func (r *Page) textRight(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 
 // isLabelNote reports whether text is a bracketed note of at least four words after a label: "Advertiser (legal
 // name, as on file)".
-func isLabelNote(text string) bool { return IsTerm(text) && strings.Count(text, " ") >= 3 }
+func isLabelNote(text string) bool { return IsDefinedTerm(text) && strings.Count(text, " ") >= 3 }
 
 // maxValueGap returns the maximum distance in pixels from the label m to a value on its right. A label with a
 // colon, or alone in its cell, can reach across a form.
 func (r *Page) maxValueGap(m LabelMatch) int {
 	h := r.Layout.Heights[m.Row.Page]
 	if m.Edge {
-		w, _ := r.Extent(r.Layout.Pages[m.Row.Page])
+		w, _ := r.PageSize(r.Layout.Pages[m.Row.Page])
 		return max(25*h, w*9/20)
 	}
 	return 25 * h
@@ -88,7 +88,7 @@ func (r *Page) maxValueGap(m LabelMatch) int {
 // endBeforeLabel shortens the token range [from, to) of row so that it stops before the next field label. It
 // returns the new end index.
 func (r *Page) endBeforeLabel(row *layout.Row, from, to int) int {
-	for _, o := range r.OnLabels(row) {
+	for _, o := range r.LabelsOnRow(row) {
 		if o.At.From >= from && o.At.From < to && (o.Edge || o.At.From == from) {
 			to = o.At.From
 		}

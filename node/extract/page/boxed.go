@@ -14,12 +14,12 @@ const (
 	boxRows = 8   // rows searched, including those of neighbouring boxes
 )
 
-// Boxed reports whether the label m is the caption of a box on a form. The label's value is then below it, and the
+// IsBoxLabel reports whether the label m is the caption of a box on a form. The label's value is then below it, and the
 // text to its right is the caption of the next box.
 //
 // A list of labels with values to their right looks similar. The difference is that such a list has a value beside
 // every line, while a filled-in box usually has a line with a number, such as a house number.
-func (r *Page) Boxed(m LabelMatch) bool {
+func (r *Page) IsBoxLabel(m LabelMatch) bool {
 	return r.isInLabelRow(m) || r.hasFigureBelow(m) || len(r.formBoxLines(m)) > 0
 }
 
@@ -28,7 +28,7 @@ func (r *Page) Boxed(m LabelMatch) bool {
 func (r *Page) isInLabelRow(m LabelMatch) bool {
 	end := m.Row.Cells[len(m.Row.Cells)-1]
 	if m.At.To > end.From || m.At != m.cell() || strings.HasSuffix(m.Row.Tokens[end.To-1].Text, ":") ||
-		!slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool { return o.Sim == 1 && o.At == end }) {
+		!slices.ContainsFunc(r.LabelsOnRow(m.Row), func(o LabelMatch) bool { return o.Sim == 1 && o.At == end }) {
 		return false
 	}
 	return r.textStartingBelow(m.Row, m.At) != "" && r.textStartingBelow(m.Row, end) != ""
@@ -77,7 +77,7 @@ func (r *Page) formBoxLines(m LabelMatch) (lines []Candidate) {
 	number := false
 	for _, c := range r.linesUnder(m.Row, last[0], h-1, boxRows) {
 		b := r.Layout.Rows[c.Row]
-		if float64(c.Box[1]-last[3]) > boxLine*float64(h) || strings.HasSuffix(c.Raw, ":") || slices.ContainsFunc(r.OnLabels(b), func(o LabelMatch) bool { return o.At.From == c.At.From }) {
+		if float64(c.Box[1]-last[3]) > boxLine*float64(h) || strings.HasSuffix(c.Raw, ":") || slices.ContainsFunc(r.LabelsOnRow(b), func(o LabelMatch) bool { return o.At.From == c.At.From }) {
 			break
 		}
 		beside := c.At.To < len(b.Tokens) && b.Tokens[c.At.To].Box[0] < next[2]
@@ -98,7 +98,7 @@ func (r *Page) formBoxValue(m LabelMatch, spec doc.FieldSpec) (c Candidate, ok b
 	if len(lines) == 0 || spec.Type != doc.Address && spec.Type != doc.Name {
 		return Candidate{}, false
 	}
-	named := slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool { return o.At == m.At && r.Fields[o.Field].Type == doc.Name })
+	named := slices.ContainsFunc(r.LabelsOnRow(m.Row), func(o LabelMatch) bool { return o.At == m.At && r.Fields[o.Field].Type == doc.Name })
 	switch {
 	case spec.Type == doc.Name:
 		lines = lines[:1]

@@ -133,7 +133,7 @@ func findDatesInRow(r *layout.Row, h value.Hints) []Candidate {
 	}
 	for i, t := range r.Tokens {
 		datePart, _, _ := strings.Cut(t.Text, "/") // 20180428/191204: the time follows
-		if v, ok := value.FlatDate(strings.Trim(datePart, ".,:;")); ok {
+		if v, ok := value.ParseCompactDate(strings.Trim(datePart, ".,:;")); ok {
 			out = append(out, CandidateAt(r, doc.Date, r.Starts[i], r.Starts[i]+len(datePart), v))
 		}
 	}
@@ -181,10 +181,10 @@ func markWrappedRanges(l *layout.Text, all []Candidate) {
 // nationalVATs returns the VAT numbers in row r that are printed without a country prefix. The country is
 // identified by the label before or above the number, or by the check digits.
 func nationalVATs(l *layout.Text, r *layout.Row) []Candidate {
-	out := candidatesFromMatches(r, doc.VATID, value.VATsNamed(r.Text))
+	out := candidatesFromMatches(r, doc.VATID, value.FindLabelledVATs(r.Text))
 	for _, c := range r.Cells {
 		if d, _ := value.Counts(r.TextOf(c)); d >= minCodeDigits {
-			for _, v := range value.VATsUnder(l.TextOver(r, c), r.TextOf(c)) {
+			for _, v := range value.FindVATsBelowLabel(l.TextAbove(r, c), r.TextOf(c)) {
 				out = append(out, CandidateAt(r, doc.VATID, r.Starts[c.From], r.Starts[c.From]+v.End, v.Value))
 			}
 		}

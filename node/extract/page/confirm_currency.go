@@ -9,13 +9,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// MoneyProven reports whether the document confirms that its amounts are in the given currency, an ISO 4217 code.
+// ConfirmsCurrency reports whether the document confirms that its amounts are in the given currency, an ISO 4217 code.
 // The currency's full name is sufficient, as is an unambiguous symbol or code.
 //
 // Evidence for a country that uses the currency can also suffice. It comes in four kinds: text unique to the
 // country, the sender's contact details, a valid tax number and common words. The kinds in favour must normally
 // outnumber those against by two.
-func (r *Page) MoneyProven(currency string) bool {
+func (r *Page) ConfirmsCurrency(currency string) bool {
 	const kinds = 5
 	var supports, against [kinds]bool
 	shared := false            // a symbol shared with other currencies, such as "$"
@@ -35,12 +35,12 @@ func (r *Page) MoneyProven(currency string) bool {
 			named[c.Value] = true
 		}
 		shown, suggested := rw.countries()
-		for k, countries := range [kinds][]*locale.Entry{1: shown, locale.Reached(rw.Text), value.TaxedIn(rw.Text), suggested} {
-			matches := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.Money() == currency })
+		for k, countries := range [kinds][]*locale.Entry{1: shown, locale.CountriesFromContacts(rw.Text), value.VATCountriesIn(rw.Text), suggested} {
+			matches := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.CurrencyCode() == currency })
 			supports[k], against[k] = supports[k] || matches, against[k] || !matches && len(countries) > 0
 		}
 		if len(shown) > 0 {
-			for _, m := range locale.OwnMarks(rw.Text, currency) {
+			for _, m := range locale.CurrencyEvidence(rw.Text, currency) {
 				marks[m] = true
 			}
 		}
@@ -64,10 +64,10 @@ func (r *Page) MoneyProven(currency string) bool {
 // minSymbolRows is the number of rows that must have a currency symbol. A single symbol may be an OCR error.
 const minSymbolRows = 2
 
-// AmountsSay reports whether the currency symbols and codes in the document all denote the given currency, an ISO
+// AllCurrencyMarksMatch reports whether the currency symbols and codes in the document all denote the given currency, an ISO
 // 4217 code. An ambiguous symbol, such as "$", makes the result false. A symbol read by OCR must appear on at
 // least minSymbolRows rows, while one clearly read code is enough.
-func (r *Page) AmountsSay(currency string) bool {
+func (r *Page) AllCurrencyMarksMatch(currency string) bool {
 	symbolRows := 0
 	for _, rw := range r.origin {
 		symbolRows += min(1, len(rw.signs))

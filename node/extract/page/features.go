@@ -56,17 +56,17 @@ func ruleScore(spec doc.FieldSpec, c Candidate, f Features) float64 {
 	case doc.Date:
 		s = dateScore(spec, c, f, s)
 	case doc.IBAN:
-		if s = max(s, weight.Account) + weight.AccountHolds; !value.IBANHolds(c.Value) {
+		if s = max(s, weight.Account) + weight.AccountHolds; !value.IsValidIBAN(c.Value) {
 			s = weight.AccountBroken
 		}
 	case doc.VATID:
-		if s = max(s, weight.OwnForm) + weight.TaxFormed; !value.VATFormed(c.Value) {
+		if s = max(s, weight.OwnForm) + weight.TaxFormed; !value.HasVATFormat(c.Value) {
 			s = weight.TaxMalformed
 		}
 	case doc.Email:
 		s = max(s, weight.OwnForm)
 	}
-	return AsRead(s, f.WordConf)
+	return AdjustForOCRConfidence(s, f.WordConf)
 }
 
 // LabelScore returns how strongly a label points to a candidate, based on the label's wording and position.
@@ -201,9 +201,9 @@ const mostCounted = 3
 // extraOccurrences returns the number of other occurrences of the value, up to mostCounted.
 func (f Features) extraOccurrences() float64 { return float64(min(max(f.Repeats-1, 0), mostCounted)) }
 
-// AsRead lowers a candidate's score if OCR was unsure about its text. conf is the OCR confidence, from 0 to 1. The
+// AdjustForOCRConfidence lowers a candidate's score if OCR was unsure about its text. conf is the OCR confidence, from 0 to 1. The
 // result is limited to the range 0..1.
-func AsRead(score, conf float64) float64 {
+func AdjustForOCRConfidence(score, conf float64) float64 {
 	return Clamp(score * (1 - weight.Legible + weight.Legible*conf))
 }
 

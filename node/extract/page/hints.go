@@ -84,7 +84,7 @@ func (n *separatorCounts) decimalSeparator(currency string) byte {
 		return '.'
 	case n.cents[','] > 2*n.cents['.']:
 		return ','
-	case !locale.Thousandths(currency):
+	case !locale.HasThreeDecimals(currency):
 		return 0
 	case n.thousandths[','] > n.thousandths['.']:
 		return ','
@@ -94,7 +94,7 @@ func (n *separatorCounts) decimalSeparator(currency string) byte {
 
 // dateOrderFromCountries infers whether dates are written month first from the countries that the document
 // indicates, or else from its currency. evidence is how strong the indication is.
-func (o originEvidence) dateOrderFromCountries(h value.Hints) (monthFirst bool, evidence value.Proof) {
+func (o originEvidence) dateOrderFromCountries(h value.Hints) (monthFirst bool, evidence value.Certainty) {
 	dayFirst := h.Money != value.Guessed && locale.DayFirst(h.Currency)
 	for _, r := range o {
 		if !value.HasDigit(r.Text) {
@@ -102,11 +102,11 @@ func (o originEvidence) dateOrderFromCountries(h value.Hints) (monthFirst bool, 
 		}
 		shown, _ := r.countries()
 		for _, e := range shown {
-			if e.Money() != "" && (h.Currency == "" || e.Money() == h.Currency) {
+			if e.CurrencyCode() != "" && (h.Currency == "" || e.CurrencyCode() == h.Currency) {
 				if e.MonthFirst {
 					return true, value.Shown
 				}
-				dayFirst = dayFirst || !e.EitherOrder()
+				dayFirst = dayFirst || !e.UsesBothDateOrders()
 			}
 		}
 	}
@@ -140,12 +140,12 @@ func withoutDates(text string, ds []value.DateSpan) string {
 	return text
 }
 
-// KnownHints returns the conventions for parsing the document's dates and amounts, improved with master data. If
+// HintsWithMasterData returns the conventions for parsing the document's dates and amounts, improved with master data. If
 // the currency or the day and month order was only guessed, the known convention of sender replaces the guess. If
 // sender has none or is nil, your organisation's convention is used.
-func (r *Page) KnownHints(sender *site.Supplier) value.Hints {
+func (r *Page) HintsWithMasterData(sender *site.Supplier) value.Hints {
 	h := r.Hints
-	for _, w := range r.Site.Writers(sender) {
+	for _, w := range r.Site.DefaultConventions(sender) {
 		if h.Money == value.Guessed && w.Currency != "" && r.allowsCurrency(w.Currency) {
 			h.Currency, h.Money = w.Currency, value.Known
 		}

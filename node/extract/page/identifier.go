@@ -73,7 +73,7 @@ func identifierSpan(row *layout.Row, s layout.Span) layout.Span {
 	to := from + 1
 	for ; to < s.To; to++ {
 		last, next := row.Tokens[to-1].Text, row.Tokens[to].Text
-		if !value.HasAlnum(next) && (!digit(to+1) || BeginsWithDay(row.TextOf(layout.Span{From: to + 1, To: s.To}))) {
+		if !value.HasAlnum(next) && (!digit(to+1) || BeginsWithDate(row.TextOf(layout.Span{From: to + 1, To: s.To}))) {
 			break // the dash is a separator: "A4711 - Page", "4711 / 14.03.2026"
 		}
 		joined := strings.ContainsAny(last[len(last)-1:]+next[:1], "-/") || value.DigitsOnly(last+next) && len(last) < 6
@@ -93,7 +93,7 @@ func skipLeadingDate(row *layout.Row, s layout.Span) int {
 	for i := s.From + 1; i < s.To-1 && i <= s.From+maxWordsBeforeMark; i++ {
 		if isNumberMark(row.Tokens[i].Text) {
 			for k := s.From; k <= s.From+1 && k < i; k++ { // a preposition may precede the date
-				if BeginsWithDay(row.TextOf(layout.Span{From: k, To: i})) {
+				if BeginsWithDate(row.TextOf(layout.Span{From: k, To: i})) {
 					return i + 1
 				}
 			}
@@ -103,8 +103,8 @@ func skipLeadingDate(row *layout.Row, s layout.Span) int {
 	return s.From
 }
 
-// BeginsWithDay reports whether s begins with a date that has a four-digit year.
-func BeginsWithDay(s string) bool {
+// BeginsWithDate reports whether s begins with a date that has a four-digit year.
+func BeginsWithDate(s string) bool {
 	return slices.ContainsFunc(value.FindDates(s, value.Hints{}), func(d value.DateSpan) bool { return d.Start == 0 && YearDigits(s[:d.End], d.Value) == 4 })
 }
 

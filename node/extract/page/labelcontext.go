@@ -22,7 +22,7 @@ func labelsOtherNumber(m LabelMatch) bool {
 func (r *Page) refersToOtherInvoice(m LabelMatch) bool {
 	spec := r.Fields[m.Field]
 	own := spec.Type == doc.Identifier && spec.Required || spec.Type == doc.Date && spec.Hint == "first"
-	return own && m.At.From > m.cell().From && r.FieldHinted("payable") >= 0 && locale.Is("other invoices", m.Row.Tokens[m.At.From-1].Text)
+	return own && m.At.From > m.cell().From && r.FieldWithHint("payable") >= 0 && locale.Is("other invoices", m.Row.Tokens[m.At.From-1].Text)
 }
 
 // isStandaloneNumberLabel reports whether the label m, a colon and a value of at most two words are all that a
@@ -50,9 +50,9 @@ func qualifiesPreviousLabel(m LabelMatch, all []LabelMatch) bool {
 	return m.followsInclExcl() && m.At.From-1 > m.cell().From && slices.ContainsFunc(all, func(o LabelMatch) bool { return o.Row == m.Row && o.At.To == m.At.From-1 })
 }
 
-// Captioned reports whether the company or person name is printed after a field label somewhere in the document.
+// FollowsLabel reports whether the company or person name is printed after a field label somewhere in the document.
 // Such a label states the party's role, as "Agency" does for the agency that a letter is addressed to.
-func (r *Page) Captioned(name string) bool {
+func (r *Page) FollowsLabel(name string) bool {
 	name = value.Squash(name)
 	for _, rw := range r.Layout.Rows {
 		before := ""
@@ -87,9 +87,9 @@ func (r *Page) endBeforeAttachedLabel(rw *layout.Row, from, to int) int {
 // punctuation. Phrases that the type explicitly excludes as labels, such as "total qty", count too.
 func (r *Page) isLabel(text string) bool { return r.labels.Exact[value.Squash(text)] != nil }
 
-// NoCaption reports whether the document type lists text as a phrase that must not be taken for a field label. For
+// IsExcludedLabel reports whether the document type lists text as a phrase that must not be taken for a field label. For
 // example, "Order date" may be listed so that it does not match the label "date".
-func (r *Page) NoCaption(text string) bool {
+func (r *Page) IsExcludedLabel(text string) bool {
 	return slices.ContainsFunc(r.labels.Exact[value.Squash(text)], func(l Label) bool { return l.Field < 0 })
 }
 
@@ -106,5 +106,7 @@ func (r *Page) beginsWithLabel(rw *layout.Row, cell layout.Span) bool {
 	return false
 }
 
-// IsTerm reports whether label is in parentheses, the way a contract defines a term for a party: "(Company)".
-func IsTerm(label string) bool { return strings.HasPrefix(label, "(") && strings.HasSuffix(label, ")") }
+// IsDefinedTerm reports whether label is in parentheses, the way a contract defines a term for a party: "(Company)".
+func IsDefinedTerm(label string) bool {
+	return strings.HasPrefix(label, "(") && strings.HasSuffix(label, ")")
+}

@@ -43,7 +43,7 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 		for _, s := range f.Labels {
 			if strings.HasPrefix(s, "!") {
 				out = append(out, Label{Field: -1, Form: value.Squash(s)})
-			} else if !IsTerm(s) || f.Hint == "prose" { // defined terms occur only in prose
+			} else if !IsDefinedTerm(s) || f.Hint == "prose" { // defined terms occur only in prose
 				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank, Of: len(f.Labels)})
 				rank++
 			}
@@ -72,7 +72,7 @@ type fuzzyLabel struct {
 // they look alike share one bit. Comparing two masks rules out most labels without computing an edit distance.
 func letterMask(form string) (set uint64) {
 	for i := range len(form) {
-		set |= 1 << (value.Shape(rune(form[i])) % 64)
+		set |= 1 << (value.FoldLookalike(rune(form[i])) % 64)
 	}
 	return set
 }
@@ -127,7 +127,7 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 }
 
 // sameShape reports whether OCR may confuse the characters a and b.
-func sameShape(a, b byte) bool { return value.Shape(rune(a)) == value.Shape(rune(b)) }
+func sameShape(a, b byte) bool { return value.FoldLookalike(rune(a)) == value.FoldLookalike(rune(b)) }
 
 // minFuzzyLen is the minimum length of a label that allows fuzzy matches.
 const minFuzzyLen = 5
@@ -136,7 +136,7 @@ const minFuzzyLen = 5
 // OCR then reads T as I, O as U and R as K, so "TUIAL" matches "TOTAL". The usual OCR confusions are allowed too.
 // Both texts must be normalised and of equal length.
 func equalIfFaded(a, b string) bool {
-	left := func(c byte) rune { return value.Swap(value.Shape(rune(c)), "tor", "luk") }
+	left := func(c byte) rune { return value.Swap(value.FoldLookalike(rune(c)), "tor", "luk") }
 	for i := range len(a) {
 		if left(a[i]) != left(b[i]) {
 			return false
@@ -299,8 +299,8 @@ func endsLabel(r *layout.Row, j int) bool {
 		strings.HasPrefix(r.Tokens[j+1].Text, ":") || r.Tokens[j+1].Text == "#" || isLabelNote(r.TextOf(rest))
 }
 
-// OnLabels returns the field labels found in the row rw.
-func (r *Page) OnLabels(rw *layout.Row) []LabelMatch { return r.rowLabels[rw.Index] }
+// LabelsOnRow returns the field labels found in the row rw.
+func (r *Page) LabelsOnRow(rw *layout.Row) []LabelMatch { return r.rowLabels[rw.Index] }
 
 // InCells returns the labels found in the row rw, searching each cell separately. It is meant for table headers,
 // where a label never spans two columns. Where matches overlap, an exact match wins over an approximate one.

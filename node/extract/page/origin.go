@@ -50,10 +50,10 @@ func findOriginEvidence(l *layout.Text) originEvidence {
 		r := originRow{Row: rw, exchange: exchangeRate.FindStringSubmatch(rw.Text), inMiddle: rw.Page > 1 && rw.Page < len(l.Pages)-1}
 		r.countries = sync.OnceValues(func() (shown, suggested []*locale.Entry) { return locale.Shown(rw.Text) })
 		for _, c := range value.FindCurrencies(rw.Text, value.Hints{}) {
-			r.signs = append(r.signs, currencyMark{c, value.SharedSign(rw.Text[c.Start:c.End])})
+			r.signs = append(r.signs, currencyMark{c, value.CurrenciesForSign(rw.Text[c.Start:c.End])})
 		}
 		if len(r.signs) > 0 {
-			r.named = value.CurrencyNamed(rw.Text)
+			r.named = value.FindCurrencyNames(rw.Text)
 		}
 		o[i] = r
 	}
@@ -97,7 +97,7 @@ var unitRM = pattern.New(`\d\tRM\t|/RM\b`)
 
 // inferCurrency returns the document's currency, normally the one mentioned most often, and the strength of the
 // evidence.
-func (o originEvidence) inferCurrency() (string, value.Proof) {
+func (o originEvidence) inferCurrency() (string, value.Certainty) {
 	mostFrequent, named, seen := "", "", map[string]int{}
 	shared, unambiguous := map[string][]string{}, map[string]bool{} // by currency: other meanings of its symbol; whether it also has an unambiguous one
 	for _, r := range o {
@@ -132,7 +132,7 @@ func (o originEvidence) inferCurrency() (string, value.Proof) {
 // amounts have no currency symbol, or an ambiguous one such as "$". fallback is the symbol's default currency, and
 // shared lists the other currencies that it can mean. It returns the currency code and the strength of the
 // evidence.
-func (o originEvidence) currencyFromCountry(fallback string, shared []string) (string, value.Proof) {
+func (o originEvidence) currencyFromCountry(fallback string, shared []string) (string, value.Certainty) {
 	if len(shared) > 0 {
 		shared = append(slices.Clone(shared), fallback)
 	}
@@ -145,7 +145,7 @@ func (o originEvidence) currencyFromCountry(fallback string, shared []string) (s
 			return fallback, value.Shown
 		}
 		identified, hinted := r.countries()
-		countCurrencies(shown, slices.Concat(identified, locale.Reached(r.Text)), shared)
+		countCurrencies(shown, slices.Concat(identified, locale.CountriesFromContacts(r.Text)), shared)
 		countCurrencies(suggested, hinted, shared)
 	}
 	if c := mostFrequentCurrency(shown); shown[c] > shown[fallback] {
@@ -176,7 +176,7 @@ func leadsByTwo(seen map[string]int, currency string) bool {
 func countCurrencies(seen map[string]int, countries []*locale.Entry, among []string) {
 	on := map[string]bool{}
 	for _, e := range countries {
-		if c := e.Money(); c != "" && !on[c] && (len(among) == 0 || slices.Contains(among, c)) {
+		if c := e.CurrencyCode(); c != "" && !on[c] && (len(among) == 0 || slices.Contains(among, c)) {
 			on[c] = true
 			seen[c]++
 		}

@@ -30,10 +30,10 @@ type Page struct {
 	// Hints holds the conventions for parsing dates and amounts.
 	Hints      value.Hints
 	Type       doc.Type
-	Fields     []doc.FieldSpec // the fields of Type
-	Candidates []Candidate     // all, top to bottom
-	Site       *site.Site      // the organisation's master data, or nil
-	Matches    []LabelMatch    // label matches of all fields, top to bottom
+	Fields     []doc.FieldSpec  // the fields of Type
+	Candidates []Candidate      // all, top to bottom
+	Site       *site.MasterData // the organisation's master data, or nil
+	Matches    []LabelMatch     // label matches of all fields, top to bottom
 
 	Wide          bool          // include candidates that the rules skip, for a trained ranker
 	Largest       int64         // largest absolute amount, in hundredths
@@ -65,21 +65,21 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 	if usesCheckboxes(t) {
 		reading = ticks.MergeIntoWords(reading)
 	}
-	l := layout.Of(joinCents(reading))
+	l := layout.Arrange(joinCents(reading))
 	r := &Page{Layout: l, Type: t, Fields: t.Fields, Wide: wide, origin: findOriginEvidence(l), strength: strength, patterns: compileFieldPatterns(t), labels: IndexLabels(LabelsOf(t.Fields))}
 	r.findLabels()
-	return r.Written(r.origin.inferHints())
+	return r.WithHints(r.origin.inferHints())
 }
 
 // At returns a copy of r that uses the organisation's master data (companies and suppliers).
-func (r *Page) At(masterData *site.Site) *Page {
+func (r *Page) At(masterData *site.MasterData) *Page {
 	clone := *r
 	clone.Site = masterData
 	return &clone
 }
 
-// Written returns a copy of r with its candidates parsed using the date and amount conventions h.
-func (r *Page) Written(h value.Hints) *Page {
+// WithHints returns a copy of r with its candidates parsed using the date and amount conventions h.
+func (r *Page) WithHints(h value.Hints) *Page {
 	w := *r
 	w.Hints, w.Largest, w.RoundedBy = h, 0, nil
 	w.findCandidates()
@@ -174,8 +174,8 @@ func (r *Page) RowsOfPage(page int) (first, last int) {
 // PageNumber returns the one-based page number of page i of the reading.
 func (r *Page) PageNumber(i int) int { return cmp.Or(r.Layout.Pages[i].Number, i+1) }
 
-// Extent returns the size of p, or the extent of its words if p has no size.
-func (r *Page) Extent(p doc.Page) (w, h int) {
+// PageSize returns the size of p, or the extent of its words if p has no size.
+func (r *Page) PageSize(p doc.Page) (w, h int) {
 	if p.Width > 0 && p.Height > 0 {
 		return p.Width, p.Height
 	}
@@ -197,8 +197,8 @@ func (r *Page) Places(ft doc.FieldType, value string) []Candidate {
 	return r.places[typedValue{ft, value}]
 }
 
-// OnRow returns the candidates of type ft in a row, from left to right.
-func (r *Page) OnRow(row int, ft doc.FieldType) []Candidate {
+// CandidatesOnRow returns the candidates of type ft in a row, from left to right.
+func (r *Page) CandidatesOnRow(row int, ft doc.FieldType) []Candidate {
 	var out []Candidate
 	for _, c := range r.ByRow[row] {
 		if c.Type == ft {
@@ -208,8 +208,8 @@ func (r *Page) OnRow(row int, ft doc.FieldType) []Candidate {
 	return out
 }
 
-// FieldHinted returns the index of the first field with the given hint, or -1.
-func (r *Page) FieldHinted(hint string) int {
+// FieldWithHint returns the index of the first field with the given hint, or -1.
+func (r *Page) FieldWithHint(hint string) int {
 	return slices.IndexFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Hint == hint })
 }
 

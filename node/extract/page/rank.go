@@ -10,7 +10,7 @@ import (
 
 // Rank returns the candidate values for the field at the given index of the document type, best first, with each
 // value once.
-func (r *Page) Rank(field int) []Scored { return r.BestOfEach(r.Found(field)) }
+func (r *Page) Rank(field int) []Scored { return r.BestPerValue(r.Found(field)) }
 
 // Found returns the scored candidate values for the field at the given index of the document type, unordered. A
 // value appears once for each label or rule that yields it.
@@ -19,7 +19,7 @@ func (r *Page) Found(field int) []Scored {
 	var out []Scored
 	for _, m := range r.Matches {
 		if m.Field == field {
-			out = append(out, r.Beside(m, spec)...)
+			out = append(out, r.CandidatesBeside(m, spec)...)
 		}
 	}
 	if r.Wide && wideTypes[spec.Type] || spec.Hint != "" || spec.Type == doc.IBAN || spec.Type == doc.VATID || spec.Type == doc.Email {
@@ -57,20 +57,20 @@ func (r *Page) followsDocumentNumber(c Candidate) bool {
 
 var datedPlace = locale.NewPattern(`^\p{Lu}[\p{L}.\-]+(?:[ /]\p{L}[\p{L}.\-]*){0,3}(?:, ?|,? {dating words} )(?:{dating words} )?$`)
 
-// Placed reports whether the date c is positioned like the date line of a letter. Either it follows a place name
+// IsOnDateLine reports whether the date c is positioned like the date line of a letter. Either it follows a place name
 // and nothing else, as in "Potsdam, den 11.09.2026", or it is alone on a line near the top of the first page.
-func (r *Page) Placed(c Candidate) bool {
+func (r *Page) IsOnDateLine(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)
 	if c.At.To != cell.To {
 		return false
 	}
 	if c.At.From == cell.From { // alone on its line near the top
-		_, height := r.Extent(r.Layout.Pages[c.Page])
+		_, height := r.PageSize(r.Layout.Pages[c.Page])
 		return len(rw.Cells) == 1 && c.Page == 0 && c.Box[3] < height*2/5
 	}
 	before := layout.Span{From: cell.From, To: c.At.From}
-	if slices.ContainsFunc(r.OnLabels(rw), func(m LabelMatch) bool { return m.At.Within(before) }) {
+	if slices.ContainsFunc(r.LabelsOnRow(rw), func(m LabelMatch) bool { return m.At.Within(before) }) {
 		return false
 	}
 	return datedPlace.MatchString(rw.TextOf(before) + " ")

@@ -30,7 +30,7 @@ func (r *Page) findRoundedAmounts(all []printedAmount) map[int64]bool {
 	for _, a := range all {
 		amounts[a.n] = true
 		rw := r.Layout.Rows[a.row]
-		if a.n != 0 && value.Abs(a.n) <= maxRounding && !slices.Contains(r.RoundedBy, a.n) && locale.Has("rounding", rw.Text+"\t"+r.Layout.TextOver(rw, rw.CellOf(a.at))) {
+		if a.n != 0 && value.Abs(a.n) <= maxRounding && !slices.Contains(r.RoundedBy, a.n) && locale.Has("rounding", rw.Text+"\t"+r.Layout.TextAbove(rw, rw.CellOf(a.at))) {
 			r.RoundedBy = append(r.RoundedBy, a.n)
 		}
 	}

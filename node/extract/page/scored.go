@@ -17,24 +17,26 @@ type Scored struct {
 	Candidate
 	Features
 	Score    float64
-	Lines    []string // lines of a multi-line address, as read
-	Rule     float64  // rule-based score, if a trained model has since rescored it
-	Recalled bool     // the vendor's earlier, reviewed documents support this candidate
-	Unaided  float64  // score before the vendor's earlier documents were taken into account
-	Near     Nearness // whether it was corrected to a confirmed value
-	Unfit    bool     // does not match the field's pattern
+	Lines    []string        // lines of a multi-line address, as read
+	Rule     float64         // rule-based score, if a trained model has since rescored it
+	Recalled bool            // the vendor's earlier, reviewed documents support this candidate
+	Unaided  float64         // score before the vendor's earlier documents were taken into account
+	Near     CorrectionLevel // whether it was corrected to a confirmed value
+	Unfit    bool            // does not match the field's pattern
 	// Method names the extraction method that found the candidate.
 	Method string
 }
 
 // Nearness describes how much of a candidate was corrected to a previously confirmed value.
+//
+// The preferred name of this type is [CorrectionLevel].
 type Nearness int
 
 // The values of Nearness.
 const (
-	NotNear    Nearness = iota // resembles no confirmed value
-	NearInPart                 // some lines are misread lines of a confirmed value
-	NearInAll                  // the whole is a misread confirmed value
+	NotNear    CorrectionLevel = iota // resembles no confirmed value
+	NearInPart                        // some lines are misread lines of a confirmed value
+	NearInAll                         // the whole is a misread confirmed value
 )
 
 // ByScorer is the extraction method of a value chosen by a trained model.
@@ -87,12 +89,12 @@ func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, span layout.Span, tex
 	c := textAt(rw, span)
 	c.Type, c.Raw = ft, text
 	c.Value, _ = value.Canonical(ft, read, r.Hints)
-	return Scored{Candidate: c, Features: r.FeaturesOf(c), Score: AsRead(score, c.Conf), Method: "layout"}
+	return Scored{Candidate: c, Features: r.FeaturesOf(c), Score: AdjustForOCRConfidence(score, c.Conf), Method: "layout"}
 }
 
-// BestOfEach sorts candidates by score, in place, and returns the best for each distinct value. Candidates with a
+// BestPerValue sorts candidates by score, in place, and returns the best for each distinct value. Candidates with a
 // zero score are kept only if r.Wide is set.
-func (r *Page) BestOfEach(candidates []Scored) []Scored {
+func (r *Page) BestPerValue(candidates []Scored) []Scored {
 	slices.SortStableFunc(candidates, func(a, b Scored) int { return cmp.Compare(b.Score, a.Score) })
 	var out []Scored
 	seen := map[string]bool{}
@@ -109,12 +111,12 @@ func (r *Page) BestOfEach(candidates []Scored) []Scored {
 // are equally noticeable.
 const minExtraScore = 0.5
 
-// EachValue selects the values of a field from its candidates, which ranked lists best first. It returns one list
+// SelectValues selects the values of a field from its candidates, which ranked lists best first. It returns one list
 // per selected value: the value itself, followed by its alternatives.
 //
 // A field normally has a single value. If spec defines a repeated field, every distinct candidate that scores at
 // least minExtraScore is selected too, and the values are in page order.
-func EachValue(spec doc.FieldSpec, ranked []Scored) [][]Scored {
+func SelectValues(spec doc.FieldSpec, ranked []Scored) [][]Scored {
 	if !spec.Repeated {
 		return [][]Scored{ranked}
 	}
@@ -149,9 +151,9 @@ func isSameOrPrefix(a, b string) bool {
 	return a == b || strings.HasPrefix(a, b+" ") || strings.HasPrefix(b, a+" ")
 }
 
-// Respelled reports whether the value of a name, address or text was spell-corrected and so differs from the
+// IsSpellCorrected reports whether the value of a name, address or text was spell-corrected and so differs from the
 // printed text.
-func Respelled(c Scored) bool {
+func IsSpellCorrected(c Scored) bool {
 	switch c.Type {
 	case doc.Name, doc.Address, doc.Text:
 		return value.Squash(value.Compact(c.Value)) != value.Squash(value.Compact(c.Raw))
@@ -166,7 +168,7 @@ func (r *Page) FeaturesOf(c Candidate) Features {
 		PageIndex: c.Page, Pages: len(r.Layout.Pages), WordConf: c.Conf, Cents: c.Decimals, HasSign: c.Currency != "",
 		Repeats: len(r.Places(c.Type, c.Value)), First: r.first[c.Type] == c.Row, Last: r.last[c.Type] == c.Row,
 	}
-	if w, h := r.Extent(p); w > 0 && h > 0 {
+	if w, h := r.PageSize(p); w > 0 && h > 0 {
 		f.X = float64(c.Box[0]+c.Box[2]) / 2 / float64(w)
 		f.Y = float64(c.Box[1]+c.Box[3]) / 2 / float64(h)
 	}
@@ -178,7 +180,7 @@ func (r *Page) FeaturesOf(c Candidate) Features {
 	}
 	if c.Type == doc.Date {
 		f.BesideID, f.Entry = r.followsDocumentNumber(c), r.account.days[c.Value]
-		f.Dated, f.Clock = f.Y < maxDateLineY && r.Placed(c), clockPattern.MatchString(r.Layout.Rows[c.Row].Text)
+		f.Dated, f.Clock = f.Y < maxDateLineY && r.IsOnDateLine(c), clockPattern.MatchString(r.Layout.Rows[c.Row].Text)
 	}
 	return f
 }
@@ -190,9 +192,9 @@ const maxDateLineY = 0.6
 // clockPattern matches text that may be a time of day.
 var clockPattern = pattern.New(`\d\s?[:.]\s?\d{2}`)
 
-// Labelled returns the scoring features of the candidate c as the value of the label m. rel is whether c is to the
+// LabelFeatures returns the scoring features of the candidate c as the value of the label m. rel is whether c is to the
 // right of or below the label, and between is the number of other candidates between the two.
-func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Features {
+func (r *Page) LabelFeatures(m LabelMatch, c Candidate, rel Relation, between int) Features {
 	f := r.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Between = rel, m.Sim, len(m.Form), m.Edge, between
 	f.Strength = 1 - float64(m.Rank)/float64(max(m.Of, 1))

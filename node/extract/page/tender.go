@@ -39,7 +39,7 @@ func (r *Page) tendered(all []printedAmount, off int64) map[int64]int {
 	most := int64(0) // of the amounts under the change: nobody hands over less than what is to be paid
 	for k := len(ps) - 1; k > 1; k-- {
 		change := ps[k]
-		if len(r.OnRow(change.row, doc.Percent)) > 0 {
+		if len(r.CandidatesOnRow(change.row, doc.Percent)) > 0 {
 			continue // the basis of a tax
 		}
 		if k+1 < len(ps) {
@@ -67,5 +67,5 @@ func (r *Page) tendered(all []printedAmount, off int64) map[int64]int {
 // mayBeHanded says whether an amount may have been handed over. On an invoice a way to pay must say so: its sums stand over their parts
 // as often as cash does over the change.
 func (r *Page) mayBeHanded(a printedAmount) bool {
-	return r.FieldHinted("payable") < 0 || locale.Has("payment methods", r.Layout.Rows[a.row].Text)
+	return r.FieldWithHint("payable") < 0 || locale.Has("payment methods", r.Layout.Rows[a.row].Text)
 }

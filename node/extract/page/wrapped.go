@@ -51,7 +51,7 @@ func trimSecondValue(m LabelMatch, spec doc.FieldSpec, value string) string {
 		second, cut = "revisions", len(value)-len(revisionSuffix.FindString(value))
 	}
 	label, _, _ := strings.Cut(m.Row.TextOf(layout.Span{From: m.At.From, To: m.Row.CellOf(m.At.To - 1).To}), ":") // the value may be in the same cell
-	if cut > 0 && slices.ContainsFunc(strings.Split(label, "/")[1:], func(half string) bool { return locale.Begins(second, half) }) {
+	if cut > 0 && slices.ContainsFunc(strings.Split(label, "/")[1:], func(half string) bool { return locale.HasPrefix(second, half) }) {
 		return value[:cut]
 	}
 	return value
@@ -100,5 +100,5 @@ func cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
 // left-aligned with m counts as a label.
 func (r *Page) hasOwnLabel(m LabelMatch, rw *layout.Row, span layout.Span) bool {
 	c, ok := cellAt(rw, m.Row.BoxOf(m.At)[0], m.Row.Box.H())
-	return ok && c.To <= span.From || slices.ContainsFunc(r.OnLabels(rw), func(o LabelMatch) bool { return o.At.To <= span.From })
+	return ok && c.To <= span.From || slices.ContainsFunc(r.LabelsOnRow(rw), func(o LabelMatch) bool { return o.At.To <= span.From })
 }

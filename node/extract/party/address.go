@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// HeadAddress returns the ranked address candidates formed from the lines of the letterhead.
-func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
+// LetterheadAddresses returns the ranked address candidates formed from the lines of the letterhead.
+func (r *Reader) LetterheadAddresses(spec doc.FieldSpec) []page.Scored {
 	head := r.receiptHeader()
 	var out []page.Scored
 	for i := 0; i < len(head); i++ {
@@ -29,14 +29,14 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 		for _, l := range lines {
 			evidence += addressScore(l.Text)
 		}
-		if c, ok := r.HeadRun(spec, lines); ok {
+		if c, ok := r.JoinLetterheadLines(spec, lines); ok {
 			c.WordConf = lines[0].Row.ConfOf(lines[0].At) // as the built-in models were trained
-			c.Score = page.AsRead(weight.HeadAddress+min(weight.AddressSignsMost, weight.AddressSign*float64(evidence))-weight.RowAbove*float64(i), c.Conf)
+			c.Score = page.AdjustForOCRConfidence(weight.HeadAddress+min(weight.AddressSignsMost, weight.AddressSign*float64(evidence))-weight.RowAbove*float64(i), c.Conf)
 			out = append(out, c)
 			i = last
 		}
 	}
-	return r.page.BestOfEach(out)
+	return r.page.BestPerValue(out)
 }
 
 // collectAddressLines returns the lines of one address in head, the lines of a letterhead. The address starts at

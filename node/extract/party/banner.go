@@ -47,7 +47,7 @@ func inSameBanner(a, b Line) bool {
 // extendToBanner returns the candidate name extended with the adjacent letterhead lines that share its large type,
 // as on a shop sign of several lines. It returns name unchanged if there are none.
 func (r *Reader) extendToBanner(name page.Scored) page.Scored {
-	ls := r.HeadLines()
+	ls := r.LetterheadLines()
 	first, last, ok := LinesOf(ls, &name)
 	if !ok || name.Page > 0 {
 		return name
@@ -68,7 +68,7 @@ func (r *Reader) extendToBanner(name page.Scored) page.Scored {
 	if !standsOut || to-from >= signLines || to < last || from == first && to == last {
 		return name
 	}
-	full, ok := r.HeadRun(doc.FieldSpec{Type: name.Type}, ls[from:to+1])
+	full, ok := r.JoinLetterheadLines(doc.FieldSpec{Type: name.Type}, ls[from:to+1])
 	if !ok || !containsNormalised(full.Value, name.Value) {
 		return name
 	}
@@ -89,7 +89,7 @@ func (r *Reader) preferTradingName(name page.Scored) page.Scored {
 	if len(own) < 2 || len(own) > personWords || hasLegalForm(name.Value) || value.HasDigit(name.Value) {
 		return name
 	}
-	for _, l := range r.HeadLines() {
+	for _, l := range r.LetterheadLines() {
 		sign := strings.Fields(value.Fold(l.Text))
 		shared := slices.ContainsFunc(sign, func(w string) bool { return len(w) >= leastName && slices.Contains(own, w) })
 		more := slices.ContainsFunc(sign, func(w string) bool { return len(w) >= leastName && !slices.Contains(own, w) })

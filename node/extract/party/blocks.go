@@ -218,7 +218,7 @@ func (r *Reader) streetFromBlock(above []piece) piece {
 	if rw := street.Row; !value.HasDigit(street.Text) && street.At.To < len(rw.Tokens) {
 		next := pieceAt(rw, rw.Cells[rw.Tokens[street.At.To].Cell])
 		if houseNumber.MatchString(next.Text) && next.box()[0]-street.box()[2] < maxHouseNumberGap*r.page.Layout.Heights[rw.Page] {
-			street.Text, street.At = street.Text+" "+next.Text, street.At.With(next.At)
+			street.Text, street.At = street.Text+" "+next.Text, street.At.Union(next.At)
 		}
 	}
 	return street

@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// HeadNames returns ranked candidates for the issuing company's name, for documents that have no address block
+// LetterheadNames returns ranked candidates for the issuing company's name, for documents that have no address block
 // below the name.
-func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
+func (r *Reader) LetterheadNames(spec doc.FieldSpec) []page.Scored {
 	head := r.receiptHeader()
 	first := slices.IndexFunc(head, isAddress)
 	if first < 0 {
@@ -56,7 +56,7 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 			}
 		}
 	}
-	return r.page.BestOfEach(slices.Concat(out, r.legalNameCandidates(spec, weight.Imprint), r.returnAddressCandidates(spec)))
+	return r.page.BestPerValue(slices.Concat(out, r.legalNameCandidates(spec, weight.Imprint), r.returnAddressCandidates(spec)))
 }
 
 // largeTypeRatio is the multiple of the median text height at which type counts as large. Capitals alone make a

@@ -17,11 +17,11 @@ const (
 	clearName = 0.9 // OCR confidence of each word of a name found only once
 )
 
-// Proven reports whether the document itself confirms that name is the name of its sender. One confirmation is
+// ConfirmsSenderName reports whether the document itself confirms that name is the name of its sender. One confirmation is
 // that the name appears in several kinds of place: header, footer, account holder or web address. Another is that
 // the name is labelled as the seller while another name is labelled as the buyer. confidence is the extraction
 // confidence of name, from 0 to 1.
-func (r *Reader) Proven(name string, confidence float64) bool {
+func (r *Reader) ConfirmsSenderName(name string, confidence float64) bool {
 	legal := hasLegalForm(name)
 	if hasKeyword(name, "factors") || looksLikeStreet(name) || linked.MatchString(name) || r.hasLongerName(name) || r.addressedTwice(name) || !legal && !r.isCompleteName(name) {
 		return false
@@ -110,6 +110,6 @@ func (r *Reader) namesOtherCompany(name string) bool {
 	return slices.ContainsFunc(r.cells(), func(c piece) bool {
 		other := c.extractCompanyName().Text
 		return len(c.Text) <= longestName && len(coreName(other)) >= leastName && !eitherContainsOther(other, name) && !hasKeyword(other, "banks") &&
-			!r.onlyInBuyerAddress(c.Row, coreName(other)) && r.page.Site.Named(other) == nil && !(b != nil && b.role == "buyer" && eitherContainsOther(b.name.Text, other))
+			!r.onlyInBuyerAddress(c.Row, coreName(other)) && r.page.Site.CompanyByName(other) == nil && !(b != nil && b.role == "buyer" && eitherContainsOther(b.name.Text, other))
 	})
 }

@@ -96,10 +96,10 @@ func (r *Reader) onlyInBuyerAddress(rw *layout.Row, name string) bool {
 		})
 }
 
-// Vouched re-ranks the candidates for the sender's name by how widely each appears in the document. It counts the
+// RerankByEvidence re-ranks the candidates for the sender's name by how widely each appears in the document. It counts the
 // kinds of place that show the name: header, footer, account holder and web address. The best-supported name is
 // expanded to its full form and moved to the front. It returns the new ranking.
-func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
+func (r *Reader) RerankByEvidence(ranked []page.Scored) []page.Scored {
 	if len(ranked) == 0 {
 		return ranked
 	}

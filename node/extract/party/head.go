@@ -31,8 +31,8 @@ func (l Line) mayBeName() bool { return l.kind == plainLine || l.kind == company
 // contact details. It is stricter than the classification within an address block, where a postcode line gives
 // context. Dates, amounts, logo fragments and lines with a contact or heading word are ruled out as names.
 func (r *Reader) classifyHeadLine(p piece) Line {
-	dated := slices.ContainsFunc(r.page.OnRow(p.Row.Index, doc.Date), func(c page.Candidate) bool { return len(c.Raw) >= len("1.2.26") })
-	priced := slices.ContainsFunc(r.page.OnRow(p.Row.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals == 2 })
+	dated := slices.ContainsFunc(r.page.CandidatesOnRow(p.Row.Index, doc.Date), func(c page.Candidate) bool { return len(c.Raw) >= len("1.2.26") })
+	priced := slices.ContainsFunc(r.page.CandidatesOnRow(p.Row.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals == 2 })
 	digits, letters := value.Counts(p.Text)
 	l := Line{piece: p, kind: classifyLine(p.Text)}
 	switch {
@@ -54,8 +54,8 @@ const (
 	tillRows = 18
 )
 
-// HeadLines returns the classified rows of the letterhead. The result is cached.
-func (r *Reader) HeadLines() []Line {
+// LetterheadLines returns the classified rows of the letterhead. The result is cached.
+func (r *Reader) LetterheadLines() []Line {
 	if r.lines != nil {
 		return r.lines
 	}
@@ -76,7 +76,7 @@ func (r *Reader) HeadLines() []Line {
 // unrelated text beside them.
 func (r *Reader) receiptHeader() []Line {
 	var out []Line
-	for i := range min(len(r.HeadLines()), tillRows) {
+	for i := range min(len(r.LetterheadLines()), tillRows) {
 		l := r.trimSideText(r.rows[i])
 		if l.kind == stopLine {
 			if len(out) >= 3 && slices.ContainsFunc(out, isAddress) {

@@ -93,7 +93,7 @@ func (r *Reader) accountHolders(spec doc.FieldSpec) []page.Scored {
 
 // isNameConnector reports whether word can link the parts of a name in a sentence, like "and" or "&".
 func isNameConnector(word string) bool {
-	return isConnectorSymbol(word) || locale.Exactly("conjunctions", word) || locale.Exactly("name joints", word)
+	return isConnectorSymbol(word) || locale.IsExactly("conjunctions", word) || locale.IsExactly("name joints", word)
 }
 
 // extractCompanyName returns the company name within the sentence p: the legal form and the capitalised words

@@ -146,7 +146,7 @@ func countryNamed(s string) string {
 
 // isFieldLabel reports whether p is exactly a field label.
 func (r *Reader) isFieldLabel(p piece) bool {
-	return slices.ContainsFunc(r.page.OnLabels(p.Row), func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == p.At })
+	return slices.ContainsFunc(r.page.LabelsOnRow(p.Row), func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == p.At })
 }
 
 // leadingName returns the name at the start of block, the lines of an address from top to bottom, and the number

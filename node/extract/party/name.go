@@ -111,7 +111,7 @@ func isConnectorSymbol(word string) bool {
 // isConnectorWord reports whether word is a lower-case word that joins two parts of a name. Capitalised, such a
 // word starts a name: "De Vries".
 func isConnectorWord(word string) bool {
-	return locale.Exactly("conjunctions", word) || locale.Exactly("name links", word)
+	return locale.IsExactly("conjunctions", word) || locale.IsExactly("name links", word)
 }
 
 // beginsWithConnector reports whether s has several words and the first is "+" or a connector word.

@@ -30,10 +30,10 @@ func (p *party) component(part string) piece {
 		"country": cmp.Or(p.land, p.city).withText(p.country)}[part]
 }
 
-// Part returns the candidate values for one detail of the seller or buyer, such as the seller's street, best
+// DetailCandidates returns the candidate values for one detail of the seller or buyer, such as the seller's street, best
 // first. field is the index of the field to fill, and spec is its definition. role is "seller" or "buyer". part is
 // "name", "street", "postcode", "city", "country" or "vat".
-func (r *Reader) Part(field int, spec doc.FieldSpec, role, part string) []page.Scored {
+func (r *Reader) DetailCandidates(field int, spec doc.FieldSpec, role, part string) []page.Scored {
 	switch part {
 	case "vat":
 		return r.partyVAT(field, role)
@@ -81,17 +81,17 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) [
 	if role == "seller" && part == "name" { // only the seller is printed with register details, though other parties may have a number
 		ranked = append(ranked, r.legalNameCandidates(spec, weight.ImprintOnLetter)...)
 		if own.Text = own.name().Text; own.Text == "" || looksLikeStreet(own.Text) { // the name is printed elsewhere
-			if ranked = append(ranked, r.HeadNames(spec)...); p == nil {
+			if ranked = append(ranked, r.LetterheadNames(spec)...); p == nil {
 				ranked = append(ranked, r.accountHolders(spec)...)
 			}
-			return r.page.BestOfEach(ranked)
+			return r.page.BestPerValue(ranked)
 		}
 	}
 	switch {
 	case p != nil && part == "country" && own.Text == "":
 		return r.impliedCountry(spec, role, ranked)
 	case own.Text == "":
-		return r.page.BestOfEach(ranked)
+		return r.page.BestPerValue(ranked)
 	}
 	score := weight.AddressByPlace
 	switch {
@@ -110,14 +110,14 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) [
 	for k := range ranked {
 		ranked[k].Score = min(ranked[k].Score, weight.PartCaptioned)
 	}
-	return r.page.BestOfEach(append(ranked, c))
+	return r.page.BestPerValue(append(ranked, c))
 }
 
 // Addressee returns the name in the buyer's address as the only candidate for the field that spec defines. It
 // returns nil if there is no such name, or if the text in its place is only a label.
 func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
 	name := r.parties().buyer.component("name")
-	if name.Row == nil || r.page.Captioned(name.Text) {
+	if name.Row == nil || r.page.FollowsLabel(name.Text) {
 		return nil
 	}
 	return []page.Scored{r.candidate(spec.Type, name.name(), weight.Addressee)}
@@ -181,9 +181,9 @@ func hasViableCandidate(ranked []page.Scored) bool {
 func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.Scored) []page.Scored {
 	with := func(c page.Scored, code, method string, score float64) []page.Scored {
 		c.Type, c.Value, c.Method, c.Score = spec.Type, code, method, score
-		return r.page.BestOfEach(append(ranked, c))
+		return r.page.BestPerValue(append(ranked, c))
 	}
-	if k := r.page.FieldHinted(role + " vat"); k >= 0 {
+	if k := r.page.FieldWithHint(role + " vat"); k >= 0 {
 		if vs := r.partyVAT(k, role); hasViableCandidate(vs) && value.VATCountry(vs[0].Value) != "" {
 			return with(vs[0], value.VATCountry(vs[0].Value), "prefix", weight.CountryOfTax)
 		}
@@ -193,8 +193,8 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 			return with(as[0], as[0].Value[:2], "prefix", weight.CountryOfAccount)
 		}
 	}
-	if k := r.page.FieldHinted("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && r.parties().buyer.hasPlace() && !hasViableCandidate(ranked) {
-		if cs := r.Part(k, r.page.Fields[k], "seller", "country"); hasViableCandidate(cs) {
+	if k := r.page.FieldWithHint("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && r.parties().buyer.hasPlace() && !hasViableCandidate(ranked) {
+		if cs := r.DetailCandidates(k, r.page.Fields[k], "seller", "country"); hasViableCandidate(cs) {
 			c := r.candidate(spec.Type, r.parties().buyer.city, weight.CountryOfSeller)
 			return with(c, cs[0].Value, Domestic, c.Score)
 		}
@@ -202,17 +202,17 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 	return ranked
 }
 
-// KeepApart stops the seller and the buyer from getting the same name, VAT number or address line. ranked holds
+// SeparateParties stops the seller and the buyer from getting the same name, VAT number or address line. ranked holds
 // each field's candidates, by field index, and is modified in place. A name that both would get goes to the
 // seller, unless it is printed in the buyer's address. A VAT number that both would get goes to the party with the
-// higher score. KeepApart also removes the organisation's own names and numbers from the seller's candidates.
-func (r *Reader) KeepApart(ranked [][]page.Scored) {
+// higher score. SeparateParties also removes the organisation's own names and numbers from the seller's candidates.
+func (r *Reader) SeparateParties(ranked [][]page.Scored) {
 	r.dropOwnCompanies(ranked)
 	for _, part := range []string{"street", "postcode", "city"} {
 		r.separateAddressPart(ranked, part)
 	}
 	for _, part := range []string{"name", "vat"} {
-		seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
+		seller, buyer := r.page.FieldWithHint("seller "+part), r.page.FieldWithHint("buyer "+part)
 		for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
 			s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
 			_, named, _ := strings.Cut(s.Value, ": ") // "To: Ash Ltd"
@@ -234,7 +234,7 @@ func (r *Reader) KeepApart(ranked [][]page.Scored) {
 // other party loses that candidate. ranked holds each field's candidates, by field index, and is modified in
 // place.
 func (r *Reader) separateAddressPart(ranked [][]page.Scored, part string) {
-	seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
+	seller, buyer := r.page.FieldWithHint("seller "+part), r.page.FieldWithHint("buyer "+part)
 	for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
 		s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
 		sellers, buyers := equalNormalised(ps.seller.component(part).Text, s.Value), equalNormalised(ps.buyer.component(part).Text, b.Value)

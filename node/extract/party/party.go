@@ -103,7 +103,7 @@ const (
 
 // yAtPercent returns the y coordinate at the given percentage of the height of the page with the given index.
 func (r *Reader) yAtPercent(page, percent int) int {
-	_, height := r.page.Extent(r.page.Layout.Pages[page])
+	_, height := r.page.PageSize(r.page.Layout.Pages[page])
 	return percent * height / 100
 }
 
@@ -125,7 +125,7 @@ func hasKeyword(s string, kinds ...locale.Kind) bool {
 
 // beginsWithKeyword reports whether s begins with a word from any of the given locale word lists.
 func beginsWithKeyword(s string, kinds ...locale.Kind) bool {
-	return slices.ContainsFunc(kinds, func(k locale.Kind) bool { return locale.Begins(k, s) })
+	return slices.ContainsFunc(kinds, func(k locale.Kind) bool { return locale.HasPrefix(k, s) })
 }
 
 // hasLegalForm reports whether s contains a legal form such as "GmbH" or "Ltd".

@@ -153,7 +153,7 @@ func parsePlace(s string) (place, bool) {
 		if prefix == "" && endsInStreet(p.town) {
 			continue
 		}
-		if digits, letters, _ := strings.Cut(p.postcode, " "); prefix == "" && locale.Exactly("town articles", letters) && value.AllUpper(s) { // "2300 LA CHAUX-DE-FONDS"
+		if digits, letters, _ := strings.Cut(p.postcode, " "); prefix == "" && locale.IsExactly("town articles", letters) && value.AllUpper(s) { // "2300 LA CHAUX-DE-FONDS"
 			p = place{digits, letters + " " + p.town, ""}
 		}
 		for _, name := range []string{prefix, part("tail")} {

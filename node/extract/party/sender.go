@@ -32,7 +32,7 @@ func (r *Reader) Sender() Sender {
 	if r.page.Site == nil {
 		return *r.sender
 	}
-	r.sender.For = r.page.Site.Named(r.parties().buyer.component("name").Text)
+	r.sender.For = r.page.Site.CompanyByName(r.parties().buyer.component("name").Text)
 	if issuer := r.issuingOwnCompany(); issuer != nil {
 		if r.sender.For == nil { // otherwise it is an intercompany invoice
 			r.sender.Own = issuer
@@ -56,7 +56,7 @@ func (r *Reader) Sender() Sender {
 // s.Name takes the printed spelling in two cases, provided that it was read with high confidence. Either the
 // supplier list lacks the legal form, or the list differs by a letter from a name printed several times. An extra
 // last word in the list is treated as a legal form, known or not, and not as a misspelling.
-func (r *Reader) applyPrintedName(s *Sender, identifiers []site.Mark, positions []piece) {
+func (r *Reader) applyPrintedName(s *Sender, identifiers []site.Identifier, positions []piece) {
 	listed := s.Supplier.Name
 	short := listed[:strings.LastIndexByte(listed, ' ')+1]
 	for i, m := range identifiers {
@@ -78,8 +78,8 @@ func (r *Reader) applyPrintedName(s *Sender, identifiers []site.Mark, positions 
 
 // namesSupplier reports whether m, an identifier found in the document, is one of the names of supplier s. A name
 // printed in the buyer's address does not count.
-func namesSupplier(s *site.Supplier, m site.Mark) bool {
-	return m.Kind == site.ByName && !m.Buyer && s.Called(m.Value)
+func namesSupplier(s *site.Supplier, m site.Identifier) bool {
+	return m.Kind == site.ByName && !m.Buyer && s.MatchesName(m.Value)
 }
 
 // markKinds maps the field types that can identify a company to their kind of identifier.
@@ -91,16 +91,16 @@ var markKinds = map[doc.FieldType]site.Kind{doc.VATID: site.ByVAT, doc.IBAN: sit
 //   - Another company is named in full, and the supplier's VAT or company number is missing. A dealer may print
 //     the manufacturer's telephone number.
 //   - Another company's VAT number is printed too. A marketplace may send invoices for its sellers.
-func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Mark) bool {
+func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Identifier) bool {
 	matched := identifiers[s.By]
 	numbered := matched.Kind == site.ByVAT || matched.Kind == site.ByNumber && matched.Captioned
-	named := slices.ContainsFunc(identifiers, func(m site.Mark) bool { return namesSupplier(s.Supplier, m) })
+	named := slices.ContainsFunc(identifiers, func(m site.Identifier) bool { return namesSupplier(s.Supplier, m) })
 	if !(numbered && named) && r.namesOtherCompany(s.Name) {
 		return true
 	}
-	own := s.Called(r.parties().seller.component("name").Text)
-	return numbered && slices.ContainsFunc(identifiers, func(m site.Mark) bool {
-		if m.Kind != site.ByVAT || m.Buyer || r.page.Site.Ours(m) != nil || slices.Contains(s.VAT, value.Compact(m.Value)) {
+	own := s.MatchesName(r.parties().seller.component("name").Text)
+	return numbered && slices.ContainsFunc(identifiers, func(m site.Identifier) bool {
+		if m.Kind != site.ByVAT || m.Buyer || r.page.Site.CompanyByIdentifier(m) != nil || slices.Contains(s.VAT, value.Compact(m.Value)) {
 			return false
 		}
 		return !own || slices.ContainsFunc(s.VAT, func(v string) bool { return value.VATCountry(v) == value.VATCountry(m.Value) })
@@ -110,11 +110,11 @@ func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Mark) bool {
 // collectIdentifiers returns the values in the document that may identify a company, such as names, VAT numbers
 // and web domains. positions[i] is where identifiers[i] is printed. The text of cells is searched only on the
 // first two pages and the last page.
-func (r *Reader) collectIdentifiers() (identifiers []site.Mark, positions []piece) {
+func (r *Reader) collectIdentifiers() (identifiers []site.Identifier, positions []piece) {
 	add := func(k site.Kind, p piece) {
 		if p.Row != nil {
 			labelled := k == site.ByNumber && hasKeyword(p.Row.Text, "registers", "company numbers", "tax numbers")
-			identifiers = append(identifiers, site.Mark{Kind: k, Value: p.Text, Buyer: r.IsBuyers(p.Row, p.At), Captioned: labelled})
+			identifiers = append(identifiers, site.Identifier{Kind: k, Value: p.Text, Buyer: r.IsInBuyerAddress(p.Row, p.At), Captioned: labelled})
 			positions = append(positions, pieceAt(p.Row, p.At))
 		}
 	}
@@ -175,7 +175,7 @@ func (r *Reader) issuingOwnCompany() *site.Company {
 	hasOwnContact := false
 	for _, c := range r.page.Candidates {
 		kind := markKinds[c.Type]
-		own := r.page.Site.Ours(site.Mark{Kind: kind, Value: c.Value})
+		own := r.page.Site.CompanyByIdentifier(site.Identifier{Kind: kind, Value: c.Value})
 		switch kind {
 		case site.ByPhone, site.ByDomain:
 			hasOwnContact = hasOwnContact || own != nil
@@ -202,7 +202,7 @@ func (r *Reader) assignOwnCompanyRoles(ps *parties) {
 	if len(r.page.Site.Companies()) == 0 {
 		return
 	}
-	ownCompany := func(p *party) *site.Company { return r.page.Site.Named(p.component("name").Text) }
+	ownCompany := func(p *party) *site.Company { return r.page.Site.CompanyByName(p.component("name").Text) }
 	issuer, role, target, other := r.issuingOwnCompany(), "seller", &ps.seller, &ps.buyer
 	if issuer == nil {
 		if !slices.ContainsFunc(ps.list, func(p *party) bool { return ownCompany(p) == nil }) || ps.buyer != nil && ownCompany(ps.buyer) == nil {
@@ -227,7 +227,7 @@ func (r *Reader) assignOwnCompanyRoles(ps *parties) {
 // namesOwnCompany reports whether text contains the name of one of the organisation's own companies, possibly
 // after a label: "Herrn/Frau/Firma Brise Kontor GmbH".
 func (r *Reader) namesOwnCompany(text string) bool {
-	return r.page.Site.Named(text) != nil ||
+	return r.page.Site.CompanyByName(text) != nil ||
 		slices.ContainsFunc(r.page.Site.Companies(), func(c site.Company) bool {
 			return containsNormalised(text, c.Name) && len(coreName(c.Name)) >= leastName
 		})
@@ -243,7 +243,9 @@ func (r *Reader) dropOwnCompanies(ranked [][]page.Scored) {
 	for i, spec := range r.page.Fields {
 		switch {
 		case spec.Hint == "seller vat":
-			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.page.Site.Ours(site.Mark{Kind: site.ByVAT, Value: c.Value}) != nil })
+			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool {
+				return r.page.Site.CompanyByIdentifier(site.Identifier{Kind: site.ByVAT, Value: c.Value}) != nil
+			})
 		case spec.Type == doc.Name && !spec.Repeated && (spec.Hint == "seller name" || spec.Hint == "top"):
 			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.namesOwnCompany(c.Value) })
 		}

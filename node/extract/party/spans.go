@@ -37,11 +37,11 @@ func kindColumns(prefix string) []string {
 	return out
 }
 
-// HeadRuns returns candidates for a company name or address from the letterhead. spec defines the field to fill,
+// LetterheadCandidates returns candidates for a company name or address from the letterhead. spec defines the field to fill,
 // which is a name or an address. Each plausible group of consecutive letterhead lines becomes one candidate. The
 // candidates have no score yet: a trained model ranks them.
-func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
-	ls := r.HeadLines()
+func (r *Reader) LetterheadCandidates(spec doc.FieldSpec) []page.Scored {
+	ls := r.LetterheadLines()
 	maxLines := nameLines
 	if spec.Type == doc.Address {
 		maxLines = AddressLines
@@ -59,7 +59,7 @@ func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 			if spec.Type == doc.Address && evidence < addressSign {
 				continue
 			}
-			if c, ok := r.HeadRun(spec, ls[i:j+1]); ok {
+			if c, ok := r.JoinLetterheadLines(spec, ls[i:j+1]); ok {
 				out = append(out, c)
 			}
 		}
@@ -77,9 +77,9 @@ func (r *Reader) gapLines(a, b Line) float64 {
 	return float64(b.Row.Box[1]-a.Row.Box[3]) / float64(max(1, r.page.Layout.Heights[0]))
 }
 
-// HeadRun joins consecutive letterhead lines into one candidate value, without a score. spec defines the field to
+// JoinLetterheadLines joins consecutive letterhead lines into one candidate value, without a score. spec defines the field to
 // fill, which is a name or an address. It returns false if lines is empty or a line has no usable text.
-func (r *Reader) HeadRun(spec doc.FieldSpec, lines []Line) (page.Scored, bool) {
+func (r *Reader) JoinLetterheadLines(spec doc.FieldSpec, lines []Line) (page.Scored, bool) {
 	var parts, values []string
 	var out page.Scored
 	for k, l := range lines {
@@ -122,11 +122,11 @@ func LinesOf(lines []Line, c *page.Scored) (from, to int, ok bool) {
 	return from, to, from >= 0
 }
 
-// SpanView returns the input features with which the ranking model scores c, a name or address candidate from the
+// SpanFeatures returns the input features with which the ranking model scores c, a name or address candidate from the
 // letterhead. They describe the lines of c and the lines next to it. SpanColumns names the features, in the same
 // order. All values are NaN if c is not in the first page's header.
-func (r *Reader) SpanView(c *page.Scored) []float32 {
-	ls := r.HeadLines()
+func (r *Reader) SpanFeatures(c *page.Scored) []float32 {
+	ls := r.LetterheadLines()
 	from, to, ok := LinesOf(ls, c)
 	if !ok || c.Page > 0 {
 		return slices.Repeat([]float32{trees.Missing}, len(SpanColumns))

@@ -42,7 +42,7 @@ func (r *Reader) partyVAT(field int, role string) []page.Scored {
 		}
 		c.Score = page.Clamp(c.Score)
 	}
-	return r.page.BestOfEach(ranked)
+	return r.page.BestPerValue(ranked)
 }
 
 // findOccurrence searches the places where the value of candidate c is printed in the document. It returns the
@@ -95,8 +95,8 @@ func (r *Reader) isInOrBelowAddress(p *party, row int, b doc.Box) bool {
 	return b[1]-p.box[3] < heightsUnder*h && b[0] < p.box[2]+heightsBeside*h && b[2] > p.box[0] && !slices.ContainsFunc(r.parties().list, nearer)
 }
 
-// IsBuyers reports whether a span of a row is inside the buyer's address or just below it in the same column.
-func (r *Reader) IsBuyers(rw *layout.Row, span layout.Span) bool {
+// IsInBuyerAddress reports whether a span of a row is inside the buyer's address or just below it in the same column.
+func (r *Reader) IsInBuyerAddress(rw *layout.Row, span layout.Span) bool {
 	b := r.parties().buyer
 	if b == nil || rw.Page != b.page || b.role != "buyer" && !b.addressed { // a receipt may name a shop and its head office
 		return false

@@ -164,7 +164,7 @@ func nextListedName(s string, from, limit int) (int, bool) {
 		}
 		if i > 1 && strings.Contains(" "+paragraphMark, s[i-1:i]) {
 			word := wordAt(s, i)
-			if begin := i + len(word) + 1; begin < limit && locale.Exactly("conjunctions", strings.TrimSuffix(word, ",")) {
+			if begin := i + len(word) + 1; begin < limit && locale.IsExactly("conjunctions", strings.TrimSuffix(word, ",")) {
 				if begin = skipNamePrefix(s, begin); begin < limit && isPlausibleNameAt(s, begin) {
 					return begin, true
 				}
@@ -192,7 +192,7 @@ var partners = locale.NewPattern(`^ {associates-}\.?`)
 // isLegalForm reports whether word is a company's legal form or a suffix of a person's name. Lower-case "limited"
 // and "incorporated" are only adjectives, and CO without a full stop is Colorado.
 func isLegalForm(word string) bool {
-	if strings.ContainsAny(word, openers+closers) || locale.Exactly("no forms", strings.TrimRight(word, ".,;")) || strings.TrimRight(word, ",;") == "CO" {
+	if strings.ContainsAny(word, openers+closers) || locale.IsExactly("no forms", strings.TrimRight(word, ".,;")) || strings.TrimRight(word, ",;") == "CO" {
 		return false
 	}
 	return locale.Is("legal forms", word) || locale.Is("name endings", word) || locale.Is("last forms", word)
@@ -207,12 +207,12 @@ func endsInFinalForm(name string) bool {
 
 // isConnectorWord reports whether word is a short word or symbol that may join the parts of a name.
 func isConnectorWord(word string) bool {
-	return word == "&" || word == "+" || locale.Exactly("name links", word) || locale.Exactly("name articles", word)
+	return word == "&" || word == "+" || locale.IsExactly("name links", word) || locale.IsExactly("name articles", word)
 }
 
 // isStopWord reports whether word is never part of a name, even when capitalised.
 func isStopWord(word string) bool {
-	return locale.Exactly("no parts of names", strings.ToLower(strings.TrimRight(word, ",.;:")))
+	return locale.IsExactly("no parts of names", strings.ToLower(strings.TrimRight(word, ",.;:")))
 }
 
 // endsInLegalForm reports whether the last word of name is a legal form or name suffix.
@@ -286,7 +286,7 @@ func nameEnd(s string, start int) (int, bool) {
 		next, initials := wordAt(s, at), value.AllUpper(bare) && len([]rune(bare)) == 2*strings.Count(bare, ".")
 		switch last := word[len(word)-1]; {
 		case last == ';', last == ':', last == ',' && !isLegalForm(next),
-			last == '.' && !initials && !isLegalForm(next) && !locale.Exactly("abbreviations", strings.ToLower(bare)):
+			last == '.' && !initials && !isLegalForm(next) && !locale.IsExactly("abbreviations", strings.ToLower(bare)):
 			return end, true
 		case endsInFinalForm(s[start:end]) && !isLegalForm(next):
 			return end + len(partners.FindString(s[end:])), true

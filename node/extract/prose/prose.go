@@ -166,7 +166,7 @@ func (r *Reader) FindLabels(field int, spec doc.FieldSpec) []labelOccurrence {
 	var out []labelOccurrence
 	rank := 0
 	for _, l := range spec.Labels {
-		a := labelOccurrence{Label: page.Label{Field: -1, Form: value.Squash(l), Rank: rank, Of: len(spec.Labels)}, defined: page.IsTerm(l)}
+		a := labelOccurrence{Label: page.Label{Field: -1, Form: value.Squash(l), Rank: rank, Of: len(spec.Labels)}, defined: page.IsDefinedTerm(l)}
 		words := strings.Fields(strings.Trim(l, "!()"))
 		if len(words) > 0 && l[0] != '!' {
 			a.Field, rank = field, rank+1
@@ -226,10 +226,10 @@ func (r *Reader) Find(field int, spec doc.FieldSpec) []page.Scored {
 	}
 	if !worded {
 		out = append(append(out, r.formCandidates(field)...), r.letterDate(spec)...)
-	} else if spec.Repeated && len(page.EachValue(spec, r.page.BestOfEach(out))) < 2 { // a signatory is a party or signs for one
+	} else if spec.Repeated && len(page.SelectValues(spec, r.page.BestPerValue(out))) < 2 { // a signatory is a party or signs for one
 		out = append(out, r.signers(spec)...)
 	}
-	return r.page.BestOfEach(out)
+	return r.page.BestPerValue(out)
 }
 
 // formWords is the maximum number of words in a row of a form. A row of justified text has more words, and its
@@ -281,7 +281,7 @@ func (r *Reader) scoreCandidate(spec doc.FieldSpec, label labelOccurrence, c pag
 		return s
 	}
 	relativePos := float64(label.start) / float64(max(len(r.documentText().text), 1))
-	s.Score = page.AsRead(weight.Caption+weight.CaptionOrder*f.Strength-perByteAway*float64(gap)-endOfTextPenalty*relativePos, c.Conf)
+	s.Score = page.AdjustForOCRConfidence(weight.Caption+weight.CaptionOrder*f.Strength-perByteAway*float64(gap)-endOfTextPenalty*relativePos, c.Conf)
 	return s
 }
 

@@ -15,15 +15,17 @@ const BlockedWarning = " is blocked in the supplier list: check whether this inv
 
 // Standing is the result of comparing a bank account on an invoice with the supplier's accounts on file: trusted,
 // seen before, expired or unknown.
+//
+// The preferred name of this type is [AccountStatus].
 type Standing int
 
 // The results of Supplier.Check.
 const (
-	NoAccounts Standing = iota // the supplier has no account to compare with
-	Trusted                    // the supplier list or a user confirms the account
-	Seen                       // the account was on a finished invoice, and no list contradicts it
-	Expired                    // the account is on file but no longer valid
-	Unknown                    // the supplier has other accounts
+	NoAccounts AccountStatus = iota // the supplier has no account to compare with
+	Trusted                         // the supplier list or a user confirms the account
+	Seen                            // the account was on a finished invoice, and no list contradicts it
+	Expired                         // the account is on file but no longer valid
+	Unknown                         // the supplier has other accounts
 )
 
 // Today returns the current date as YYYY-MM-DD.
@@ -34,10 +36,10 @@ func (a Account) ExpiredOn(date string) bool {
 	return !a.Confirmed && (a.Former || a.ValidUntil != "" && a.ValidUntil < date)
 }
 
-// Check classifies a bank account from an invoice by comparing it with the supplier's accounts on file. date is
+// ClassifyAccount classifies a bank account from an invoice by comparing it with the supplier's accounts on file. date is
 // the day on which the account must be valid, as YYYY-MM-DD. An account known only from earlier invoices is
 // normally Seen. It is Unknown instead if the supplier list or a user has specified the supplier's accounts.
-func (s *Supplier) Check(account, date string) Standing {
+func (s *Supplier) ClassifyAccount(account, date string) AccountStatus {
 	if s == nil || len(s.Accounts) == 0 {
 		return NoAccounts
 	}
@@ -63,11 +65,11 @@ func (s *Supplier) Check(account, date string) Standing {
 	return Unknown
 }
 
-// Pays checks a bank account against the supplier's accounts as of today. trusted reports whether the supplier
+// CheckAccountToday checks a bank account against the supplier's accounts as of today. trusted reports whether the supplier
 // list or a user confirms the account; changed reports whether the account is expired or unknown. Both are false
 // if the supplier has no accounts.
-func (s *Supplier) Pays(account string) (trusted, changed bool) {
-	standing := s.Check(account, Today())
+func (s *Supplier) CheckAccountToday(account string) (trusted, changed bool) {
+	standing := s.ClassifyAccount(account, Today())
 	return standing == Trusted, standing == Expired || standing == Unknown
 }
 
@@ -78,8 +80,8 @@ func (s *Site) OwnsAccount(account string) bool {
 	})
 }
 
-// LikeIBAN reports whether account starts like an IBAN, regardless of whether its check digits are valid.
-func LikeIBAN(account string) bool { return startsAsIBAN(value.Compact(account)) }
+// LooksLikeIBAN reports whether account starts like an IBAN, regardless of whether its check digits are valid.
+func LooksLikeIBAN(account string) bool { return startsAsIBAN(value.Compact(account)) }
 
 // startsAsIBAN reports whether v, an account number without spaces, starts with the code of an IBAN country and
 // two digits.

@@ -131,7 +131,7 @@ func (id Identity) normalise() (Identity, error) {
 // digits.
 func cleanAccount(s string) (string, error) {
 	v := value.Compact(s)
-	if !value.IBANHolds(v) && LikeIBAN(v) {
+	if !value.IsValidIBAN(v) && LooksLikeIBAN(v) {
 		return v, doc.Errorf(doc.Invalid, "the check digits of the account %q are wrong: compare it with the original", s)
 	}
 	return v, nil

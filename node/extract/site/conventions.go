@@ -7,14 +7,16 @@ import (
 )
 
 // Writer holds a company's default currency and date order, which apply if a document leaves them ambiguous.
+//
+// The preferred name of this type is [Conventions].
 type Writer struct {
 	Currency string    // ISO 4217; empty if unknown
 	Dates    DateOrder // empty if unknown
 }
 
 // conventions returns the company's currency and date order, defaulting to those of its country.
-func (id Identity) conventions() Writer {
-	w := Writer{Currency: id.Currency, Dates: id.Dates}
+func (id Identity) conventions() Conventions {
+	w := Conventions{Currency: id.Currency, Dates: id.Dates}
 	i := slices.IndexFunc(locale.All(), func(e *locale.Entry) bool { return e.Code == id.Country })
 	if i < 0 || id.Country == "" {
 		return w
@@ -23,7 +25,7 @@ func (id Identity) conventions() Writer {
 	if w.Currency == "" && len(e.Currencies) > 0 {
 		w.Currency = e.Currencies[0].Code
 	}
-	if w.Dates == "" && !e.EitherOrder() {
+	if w.Dates == "" && !e.UsesBothDateOrders() {
 		w.Dates = DayFirst
 		if e.MonthFirst {
 			w.Dates = MonthFirst
@@ -32,13 +34,13 @@ func (id Identity) conventions() Writer {
 	return w
 }
 
-// Writers returns the default currency and date order to assume for a document, in order of preference. The
+// DefaultConventions returns the default currency and date order to assume for a document, in order of preference. The
 // defaults of sender, the supplier, come first; sender may be nil. The organisation's own defaults follow, unless
 // the supplier is foreign. A foreign supplier may invoice in either country's currency, so the currency of its
 // country is not assumed.
-func (s *Site) Writers(sender *Supplier) []Writer {
-	var out []Writer
-	home := Writer{}
+func (s *Site) DefaultConventions(sender *Supplier) []Conventions {
+	var out []Conventions
+	home := Conventions{}
 	if len(s.Companies()) > 0 {
 		home = s.companies[0].conventions()
 	}
@@ -51,7 +53,7 @@ func (s *Site) Writers(sender *Supplier) []Writer {
 			return out // local conventions do not apply to a foreign supplier
 		}
 	}
-	if home != (Writer{}) {
+	if home != (Conventions{}) {
 		out = append(out, home)
 	}
 	return out

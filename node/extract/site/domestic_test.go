@@ -108,9 +108,9 @@ func TestWithReplacesSuppliers(t *testing.T) {
 		return site.Supplier{Identity: site.Identity{Name: name, VAT: []string{vat}}}
 	}
 	base := site.New(nil, []site.Supplier{supplier("Anker", "DE136695976"), supplier("Brise", "DE811907980")})
-	s := base.With([]site.Supplier{supplier("Ankerwerk", "DE136695976")}, map[int]bool{0: true})
+	s := base.WithSuppliers([]site.Supplier{supplier("Ankerwerk", "DE136695976")}, map[int]bool{0: true})
 	for vat, want := range map[string]string{"DE136695976": "Ankerwerk", "DE811907980": "Brise"} {
-		if got := s.Sender([]site.Mark{{Kind: site.ByVAT, Value: vat}}); got.Supplier == nil || got.Name != want {
+		if got := s.Sender([]site.Identifier{{Kind: site.ByVAT, Value: vat}}); got.Supplier == nil || got.Name != want {
 			t.Errorf("%s: got %+v, want %s", vat, got.Supplier, want)
 		}
 	}

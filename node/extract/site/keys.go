@@ -25,6 +25,8 @@ const (
 
 // Mark is an identifier found in a document, such as a VAT number or a domain, by which a company may be
 // recognised.
+//
+// The preferred name of this type is [Identifier].
 type Mark struct {
 	Kind  Kind
 	Value string
@@ -95,11 +97,11 @@ func digitsOnly(s string) string {
 
 // identifiers returns the values by which the company can be recognised in a document: its VAT and company
 // numbers, telephone numbers, domains and names. The given bank accounts are added to them.
-func (id Identity) identifiers(accounts []string) []Mark {
-	var out []Mark
+func (id Identity) identifiers(accounts []string) []Identifier {
+	var out []Identifier
 	add := func(k Kind, all ...string) {
 		for _, v := range all {
-			out = append(out, Mark{Kind: k, Value: v})
+			out = append(out, Identifier{Kind: k, Value: v})
 		}
 	}
 	add(ByVAT, id.VAT...)
@@ -114,7 +116,7 @@ func (id Identity) identifiers(accounts []string) []Mark {
 
 // identifiers returns the values by which the supplier can be recognised in a document, such as its names, VAT
 // numbers and bank accounts. An account that other suppliers also use is left out.
-func (s Supplier) identifiers() []Mark {
+func (s Supplier) identifiers() []Identifier {
 	var own []string
 	for _, a := range s.Accounts {
 		if !a.Shared {
@@ -143,7 +145,7 @@ func hashOf(key string) uint64 {
 
 // add indexes the identifiers (VAT numbers, names and so on) of the company at the given position in its list.
 // Call sort before searching.
-func (x *keyIndex) add(identifiers []Mark, position int) {
+func (x *keyIndex) add(identifiers []Identifier, position int) {
 	for _, m := range identifiers {
 		if k := m.key(); k != "" {
 			*x = append(*x, indexEntry{hashOf(k), int32(position)})
@@ -158,7 +160,7 @@ func (x keyIndex) sort() keyIndex {
 }
 
 // find returns the entries of the companies that have the identifier m.
-func (x keyIndex) find(m Mark) []indexEntry {
+func (x keyIndex) find(m Identifier) []indexEntry {
 	k := m.key()
 	if k == "" {
 		return nil

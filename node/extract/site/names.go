@@ -46,8 +46,8 @@ func coreName(name string) string {
 // SameName reports whether a and b are the same company name, ignoring legal forms.
 func SameName(a, b string) bool { return coreName(a) == coreName(b) && coreName(a) != "" }
 
-// Called reports whether name matches one of the company's names, allowing for a few misread or mistyped letters.
-func (id Identity) Called(name string) bool {
+// MatchesName reports whether name matches one of the company's names, allowing for a few misread or mistyped letters.
+func (id Identity) MatchesName(name string) bool {
 	c := coreName(name)
 	return len(c) >= leastName && slices.ContainsFunc(append([]string{id.Name}, id.Also...), func(own string) bool {
 		o := coreName(own)

@@ -53,14 +53,14 @@ var kindsByStrength = []Kind{ByVAT, ByNumber, ByAccount, ByDomain, ByPhone, ByNa
 
 // Sender returns the supplier that best matches the identifiers found in a document. It ignores the organisation's
 // own identifiers and those in the buyer's address. If two suppliers match equally well, it returns no supplier.
-func (s *Site) Sender(identifiers []Mark) Sender {
+func (s *Site) Sender(identifiers []Identifier) Sender {
 	if s == nil || len(s.suppliers) == 0 && s.base == nil {
 		return Sender{}
 	}
 	found := map[int32]*evidence{}
 	var vats, postcodes []string // normalised values in the document, other than the buyer's
 	for i, m := range identifiers {
-		if m.Buyer || s.Ours(m) != nil {
+		if m.Buyer || s.CompanyByIdentifier(m) != nil {
 			continue
 		}
 		if m.Kind == ByVAT {
@@ -82,7 +82,7 @@ func (s *Site) Sender(identifiers []Mark) Sender {
 		}
 	}
 	for _, e := range found {
-		if slices.Contains(postcodes, Mark{Kind: ByPostcode, Value: s.supplierAt(e.at).Postcode}.key()) {
+		if slices.Contains(postcodes, Identifier{Kind: ByPostcode, Value: s.supplierAt(e.at).Postcode}.key()) {
 			e.kinds[ByPostcode] = true
 		}
 	}
@@ -143,8 +143,8 @@ func (s Supplier) hasConflictingVAT(vats []string) bool {
 	})
 }
 
-// Ours returns the organisation's own company that has the identifier m, or nil.
-func (s *Site) Ours(m Mark) *Company {
+// CompanyByIdentifier returns the organisation's own company that has the identifier m, or nil.
+func (s *Site) CompanyByIdentifier(m Identifier) *Company {
 	if s == nil {
 		return nil
 	}
@@ -154,19 +154,19 @@ func (s *Site) Ours(m Mark) *Company {
 	return nil
 }
 
-// IsOurs reports whether the supplier x is one of the organisation's own companies, matched by number, bank
+// IsOwnCompany reports whether the supplier x is one of the organisation's own companies, matched by number, bank
 // account, or name and postcode.
-func (s *Site) IsOurs(x Supplier) bool {
-	return len(s.Companies()) > 0 && slices.ContainsFunc(x.identifiers(), func(m Mark) bool {
-		c := s.Ours(m)
+func (s *Site) IsOwnCompany(x Supplier) bool {
+	return len(s.Companies()) > 0 && slices.ContainsFunc(x.identifiers(), func(m Identifier) bool {
+		c := s.CompanyByIdentifier(m)
 		return c != nil && (m.Kind == ByVAT || m.Kind == ByNumber || m.Kind == ByAccount || m.Kind == ByName && (x.Postcode == "" || c.Postcode == "" || x.Postcode == c.Postcode))
 	})
 }
 
-// Named returns the organisation's own company whose name matches name, or nil.
-func (s *Site) Named(name string) *Company {
+// CompanyByName returns the organisation's own company whose name matches name, or nil.
+func (s *Site) CompanyByName(name string) *Company {
 	for i := range s.Companies() {
-		if s.companies[i].Called(name) {
+		if s.companies[i].MatchesName(name) {
 			return &s.companies[i]
 		}
 	}

@@ -94,6 +94,8 @@ const (
 
 // Site is an immutable, indexed snapshot of an organisation's own companies and suppliers. It is safe for
 // concurrent use. A nil Site is empty.
+//
+// The preferred name of this type is [MasterData].
 type Site struct {
 	companies []Company
 	suppliers []Supplier
@@ -102,14 +104,14 @@ type Site struct {
 	digest string
 
 	// A Site made by With shares the suppliers and the index of base.
-	base   *Site
+	base   *MasterData
 	hidden map[int]bool // positions in base that are left out
 }
 
 // New returns a Site with the given own companies and suppliers. The first company is the default for documents
 // that name none. New retains both slices, so the caller must not modify them afterwards.
-func New(companies []Company, suppliers []Supplier) *Site {
-	s := &Site{companies: companies, suppliers: suppliers, digest: digestOf(companies, suppliers)}
+func New(companies []Company, suppliers []Supplier) *MasterData {
+	s := &MasterData{companies: companies, suppliers: suppliers, digest: digestOf(companies, suppliers)}
 	for i, c := range companies {
 		s.own.add(c.identifiers(c.Accounts), i)
 	}
@@ -130,10 +132,10 @@ func digestOf(parts ...any) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// With returns a copy of s with a modified supplier list. added holds new suppliers, which come first in the copy.
+// WithSuppliers returns a copy of s with a modified supplier list. added holds new suppliers, which come first in the copy.
 // hidden holds the positions of existing suppliers to leave out. The cost depends on the arguments, not on the
 // size of s. The copy retains both arguments.
-func (s *Site) With(added []Supplier, hidden map[int]bool) *Site {
+func (s *Site) WithSuppliers(added []Supplier, hidden map[int]bool) *MasterData {
 	if len(added)+len(hidden) == 0 {
 		return s
 	}
@@ -154,7 +156,7 @@ func (s *Site) supplierAt(i int32) Supplier {
 }
 
 // findSuppliers returns the positions of the suppliers that have the identifier m.
-func (s *Site) findSuppliers(m Mark) []int32 {
+func (s *Site) findSuppliers(m Identifier) []int32 {
 	var out []int32
 	for _, e := range s.keys.find(m) {
 		out = append(out, e.at)
@@ -226,20 +228,20 @@ func (s *Site) Suppliers() []Supplier {
 // supplier.
 func (s *Site) Supplier(number, name string) *Supplier {
 	for x := range s.allSuppliers {
-		if number != "" && x.Number == number || number == "" && x.Number == "" && x.Called(name) {
+		if number != "" && x.Number == number || number == "" && x.Number == "" && x.MatchesName(name) {
 			return s.mergeDuplicates(*x)
 		}
 	}
 	return nil
 }
 
-// Whole returns the supplier at index i of Suppliers, merged with any duplicate entries for the same company.
-func (s *Site) Whole(i int) *Supplier { return s.mergeDuplicates(s.Suppliers()[i]) }
+// MergedSupplier returns the supplier at index i of Suppliers, merged with any duplicate entries for the same company.
+func (s *Site) MergedSupplier(i int) *Supplier { return s.mergeDuplicates(s.Suppliers()[i]) }
 
 // mergeDuplicates returns a copy of the supplier x with the bank accounts and blocked flag of all other list
 // entries for the same company.
 func (s *Site) mergeDuplicates(x Supplier) *Supplier {
-	for _, at := range s.findSuppliers(Mark{Kind: ByName, Value: x.Name}) {
+	for _, at := range s.findSuppliers(Identifier{Kind: ByName, Value: x.Name}) {
 		if o := s.supplierAt(at); isSameSupplier(x, o) {
 			x.mergeEntry(o)
 		}

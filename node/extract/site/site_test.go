@@ -40,29 +40,29 @@ func theirs() []site.Supplier {
 func TestWhoSentIt(t *testing.T) {
 	t.Parallel()
 	s := site.New(ours(), theirs())
-	mark := func(k site.Kind, v string) site.Mark { return site.Mark{Kind: k, Value: v} }
-	buyers := func(k site.Kind, v string) site.Mark { return site.Mark{Kind: k, Value: v, Buyer: true} }
+	mark := func(k site.Kind, v string) site.Identifier { return site.Identifier{Kind: k, Value: v} }
+	buyers := func(k site.Kind, v string) site.Identifier { return site.Identifier{Kind: k, Value: v, Buyer: true} }
 	for name, c := range map[string]struct {
-		marks  []site.Mark
+		marks  []site.Identifier
 		number string
 		proven bool
 	}{
-		"a VAT number proves":                   {[]site.Mark{mark(site.ByVAT, "DE 999 900 016")}, "1", true},
-		"not under the buyer's caption":         {[]site.Mark{buyers(site.ByVAT, "DE999900016")}, "", false},
-		"ours tells nothing":                    {[]site.Mark{mark(site.ByVAT, "DE999907770"), mark(site.ByName, "Brise Kontor GmbH")}, "", false},
-		"beside ours":                           {[]site.Mark{mark(site.ByVAT, "DE999907770"), mark(site.ByVAT, "DE999900016")}, "1", true},
-		"sisters share telephone and domain":    {[]site.Mark{mark(site.ByPhone, "040 66969 120"), mark(site.ByDomain, "www.nordlicht.example")}, "", false},
-		"their names tell them apart":           {[]site.Mark{mark(site.ByPhone, "040 66969 120"), mark(site.ByDomain, "a@nordlicht.example"), mark(site.ByName, "NORDLICHT SERVICE")}, "2", true},
-		"a sister that is not in the list":      {[]site.Mark{mark(site.ByPhone, "040 66969 120"), mark(site.ByName, "Nordlicht Service"), mark(site.ByVAT, "DE811907980")}, "", false},
-		"one VAT number for a group":            {[]site.Mark{mark(site.ByVAT, "GB999000103")}, "", false},
-		"of which the postcode decides":         {[]site.Mark{mark(site.ByVAT, "GB999000103"), mark(site.ByPostcode, "LS91AB")}, "4", true},
-		"a factor's account tells nobody":       {[]site.Mark{mark(site.ByAccount, "DE04999900000000004711")}, "", false},
-		"a name alone is proposed":              {[]site.Mark{mark(site.ByName, "Tischlerei Ohlsen")}, "5", false},
-		"name and postcode":                     {[]site.Mark{mark(site.ByName, "Tischlerei Ohlsen"), mark(site.ByPostcode, "22765")}, "5", true},
-		"one who is in the list twice":          {[]site.Mark{mark(site.ByVAT, "NL999900012B01")}, "8", true},
-		"one telephone is not enough":           {[]site.Mark{mark(site.ByPhone, "+49 40 66969455")}, "5", false},
-		"Swiss numbers end in the tax's name":   {[]site.Mark{mark(site.ByVAT, "CHE-105.838.219 MWST")}, "10", true},
-		"numbers of two who are both suppliers": {[]site.Mark{mark(site.ByVAT, "DE999900016"), mark(site.ByVAT, "DE136695976"), mark(site.ByName, "Nordlicht Service GmbH")}, "2", false},
+		"a VAT number proves":                   {[]site.Identifier{mark(site.ByVAT, "DE 999 900 016")}, "1", true},
+		"not under the buyer's caption":         {[]site.Identifier{buyers(site.ByVAT, "DE999900016")}, "", false},
+		"ours tells nothing":                    {[]site.Identifier{mark(site.ByVAT, "DE999907770"), mark(site.ByName, "Brise Kontor GmbH")}, "", false},
+		"beside ours":                           {[]site.Identifier{mark(site.ByVAT, "DE999907770"), mark(site.ByVAT, "DE999900016")}, "1", true},
+		"sisters share telephone and domain":    {[]site.Identifier{mark(site.ByPhone, "040 66969 120"), mark(site.ByDomain, "www.nordlicht.example")}, "", false},
+		"their names tell them apart":           {[]site.Identifier{mark(site.ByPhone, "040 66969 120"), mark(site.ByDomain, "a@nordlicht.example"), mark(site.ByName, "NORDLICHT SERVICE")}, "2", true},
+		"a sister that is not in the list":      {[]site.Identifier{mark(site.ByPhone, "040 66969 120"), mark(site.ByName, "Nordlicht Service"), mark(site.ByVAT, "DE811907980")}, "", false},
+		"one VAT number for a group":            {[]site.Identifier{mark(site.ByVAT, "GB999000103")}, "", false},
+		"of which the postcode decides":         {[]site.Identifier{mark(site.ByVAT, "GB999000103"), mark(site.ByPostcode, "LS91AB")}, "4", true},
+		"a factor's account tells nobody":       {[]site.Identifier{mark(site.ByAccount, "DE04999900000000004711")}, "", false},
+		"a name alone is proposed":              {[]site.Identifier{mark(site.ByName, "Tischlerei Ohlsen")}, "5", false},
+		"name and postcode":                     {[]site.Identifier{mark(site.ByName, "Tischlerei Ohlsen"), mark(site.ByPostcode, "22765")}, "5", true},
+		"one who is in the list twice":          {[]site.Identifier{mark(site.ByVAT, "NL999900012B01")}, "8", true},
+		"one telephone is not enough":           {[]site.Identifier{mark(site.ByPhone, "+49 40 66969455")}, "5", false},
+		"Swiss numbers end in the tax's name":   {[]site.Identifier{mark(site.ByVAT, "CHE-105.838.219 MWST")}, "10", true},
+		"numbers of two who are both suppliers": {[]site.Identifier{mark(site.ByVAT, "DE999900016"), mark(site.ByVAT, "DE136695976"), mark(site.ByName, "Nordlicht Service GmbH")}, "2", false},
 	} {
 		got := s.Sender(c.marks)
 		number := ""
@@ -73,7 +73,7 @@ func TestWhoSentIt(t *testing.T) {
 			t.Errorf("%s: got %q, proven %v; want %q, %v", name, number, got.Proven, c.number, c.proven)
 		}
 	}
-	if got := (*site.Site)(nil).Sender([]site.Mark{mark(site.ByVAT, "DE999900016")}); got.Supplier != nil {
+	if got := (*site.MasterData)(nil).Sender([]site.Identifier{mark(site.ByVAT, "DE999900016")}); got.Supplier != nil {
 		t.Errorf("a site that knows nothing knows %v", got)
 	}
 }
@@ -101,7 +101,7 @@ func TestAccounts(t *testing.T) {
 		"another one was confirmed":        {[]site.Account{{Number: a, Trusted: true, Confirmed: true}, paper}, b, false, false},
 	} {
 		s := &site.Supplier{Accounts: x.accounts}
-		if trusted, changed := s.Pays(x.printed); trusted != x.trusted || changed != x.changed {
+		if trusted, changed := s.CheckAccountToday(x.printed); trusted != x.trusted || changed != x.changed {
 			t.Errorf("%s: trusted %v, changed %v", name, trusted, changed)
 		}
 	}

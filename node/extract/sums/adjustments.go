@@ -140,7 +140,7 @@ func (r *Reader) findAdjustments() (out []adjustment) {
 		}
 		for _, cell := range rw.Cells {
 			text := rw.TextOf(cell)
-			carriage := taxes.Carriage(text) || taxes.Carriage(rw.Tokens[cell.To-1].Text) // a note may precede the keyword in its cell
+			carriage := taxes.IsFreight(text) || taxes.IsFreight(rw.Tokens[cell.To-1].Text) // a note may precede the keyword in its cell
 			added := carriage || taxes.AddedStart.MatchString(text)
 			bracketed := strings.HasPrefix(text, "(") // a note on a discount already in the price
 			if (added || taxes.TakenStart.MatchString(text)) && !bracketed && cell.From < amount.At.From {

@@ -114,7 +114,7 @@ func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 			values = append(values, a.Value)
 		}
 	}
-	if len(values) < 3 || len(slices.Compact(values)) < 2 || check.IsNetTaxGross(terms) && !taxes.Possible(chosen[1].amount().Minor(), chosen[0].amount().Minor()) {
+	if len(values) < 3 || len(slices.Compact(values)) < 2 || check.IsNetTaxGross(terms) && !taxes.IsPlausible(chosen[1].amount().Minor(), chosen[0].amount().Minor()) {
 		return false
 	}
 	return (!check.IsTotalPaidDue(terms) || !chosen[1].negated || isCredibleBalance(chosen[0].amount(), chosen[1].amount(), chosen[2].amount())) && respectsModel(chosen)

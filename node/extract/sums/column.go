@@ -23,7 +23,7 @@ const (
 // net amount, then its taxes, then their sum. It ignores labels, because the item total before a discount is also
 // called a total. It changes nothing if the document has several such columns, or a larger total.
 func (r *Reader) applyTotalsColumn() {
-	if r.checks.Tax < 0 || r.page.FieldHinted("payable") < 0 {
+	if r.checks.Tax < 0 || r.page.FieldWithHint("payable") < 0 {
 		return
 	}
 	var found [][]page.Candidate
@@ -59,7 +59,7 @@ func (r *Reader) totalsColumnAt(netRow *layout.Row) []page.Candidate {
 			return nil
 		case len(column) > 1 && slices.Contains(r.page.Roundings(taxes.Sum(column)), c.Minor()):
 			return append([]page.Candidate{c}, column...)
-		case !taxes.Possible(c.Minor(), net.Minor()) || !r.taxes.Near(rw.Index, 0) || taxes.Exempt.MatchString(rw.Text):
+		case !taxes.IsPlausible(c.Minor(), net.Minor()) || !r.taxes.HasKeywordNear(rw.Index, 0) || taxes.Exempt.MatchString(rw.Text):
 			return nil
 		}
 		column = append(column, c)
@@ -69,7 +69,7 @@ func (r *Reader) totalsColumnAt(netRow *layout.Row) []page.Candidate {
 
 // lastAmountOnRow returns the rightmost amount on the row with the given index, or false if it has none.
 func (r *Reader) lastAmountOnRow(row int) (last page.Candidate, ok bool) {
-	for _, c := range r.page.OnRow(row, doc.Money) {
+	for _, c := range r.page.CandidatesOnRow(row, doc.Money) {
 		if c.At.To > last.At.To {
 			last, ok = c, true
 		}
@@ -116,7 +116,7 @@ func (r *Reader) applyTotalsRow() {
 // of the tax, printed between the net amount and the total tax.
 func (r *Reader) totalsOnRow(row int) []page.Candidate {
 	on := taxes.WithCents(r.page.ByRow[row])
-	if n := len(on); n > 4 && taxes.Sum(on[1:n-2]) == on[n-2].Minor() && r.taxes.Near(row, maxColumnRows) {
+	if n := len(on); n > 4 && taxes.Sum(on[1:n-2]) == on[n-2].Minor() && r.taxes.HasKeywordNear(row, maxColumnRows) {
 		on = []page.Candidate{on[0], on[n-2], on[n-1]}
 	}
 	slices.SortStableFunc(on, func(a, b page.Candidate) int { return cmp.Compare(a.Minor(), b.Minor()) })
@@ -132,7 +132,7 @@ func (r *Reader) totalsOnRow(row int) []page.Candidate {
 func (r *Reader) firstSummedRow(totals []page.Candidate, row int) int {
 	var sums [3]int64
 	for i := row - 1; i >= max(0, row-maxColumnRows) && r.page.Layout.Rows[i].Page == totals[0].Page; i-- {
-		above := r.page.OnRow(i, doc.Money)
+		above := r.page.CandidatesOnRow(i, doc.Money)
 		for k, c := range totals {
 			if at := slices.IndexFunc(above, func(a page.Candidate) bool { return value.Abs(a.Box[2]-c.Box[2]) <= c.Box.H() }); at >= 0 {
 				sums[k] += above[at].Minor()

@@ -72,7 +72,7 @@ func (r *Reader) derivePaid() {
 // card, named below the total or alone in a cell, is a hint of payment unless dueLater is true.
 func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater bool) Payment {
 	text, repeatsTotal, part := rw.Text, false, false
-	for _, c := range r.page.OnRow(rw.Index, doc.Money) {
+	for _, c := range r.page.CandidatesOnRow(rw.Index, doc.Money) {
 		switch {
 		case c.Value == "0.00": // "Paid 0.00"
 			return Unpaid
@@ -122,5 +122,5 @@ func classifyStamp(text string) Payment {
 // symbol.
 func (r *Reader) isPlacedLikeStamp(rw *layout.Row, cell layout.Span) bool {
 	return rw.Page == 0 && !value.HasDigit(rw.Text) && len(value.FindCurrencies(rw.Text+" 0", r.page.Hints)) == 0 &&
-		!slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.To <= cell.From || m.At.From >= cell.To })
+		!slices.ContainsFunc(r.page.LabelsOnRow(rw), func(m page.LabelMatch) bool { return m.At.To <= cell.From || m.At.From >= cell.To })
 }

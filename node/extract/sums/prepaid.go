@@ -11,9 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Withheld reports whether text refers to an amount that the buyer withholds: withholding tax paid on the seller's
+// MentionsWithholding reports whether text refers to an amount that the buyer withholds: withholding tax paid on the seller's
 // behalf, or a retention until the work is accepted.
-func Withheld(text string) bool { return locale.Has("kept back", text) }
+func MentionsWithholding(text string) bool { return locale.Has("kept back", text) }
 
 // mentionsCashDiscount reports whether text refers to an early payment discount.
 func mentionsCashDiscount(text string) bool { return locale.Has("cash discounts", text) }
@@ -28,10 +28,10 @@ func (r *Reader) dropCashDiscounts() {
 		items[c.Row] = c.Value
 	}
 	r.tax.removeCandidates(func(c page.Scored) bool {
-		return mentionsCashDiscount(r.rowText(c.Candidate)) || r.isNonTaxAmount(c.Candidate) || c.Minor() != 0 && items[c.Row] == c.Value && !r.taxes.Near(c.Row, 0)
+		return mentionsCashDiscount(r.rowText(c.Candidate)) || r.isNonTaxAmount(c.Candidate) || c.Minor() != 0 && items[c.Row] == c.Value && !r.taxes.HasKeywordNear(c.Row, 0)
 	})
 	r.paid.removeCandidates(func(c page.Scored) bool {
-		return mentionsCashDiscount(r.rowText(c.Candidate)) || Withheld(r.rowText(c.Candidate))
+		return mentionsCashDiscount(r.rowText(c.Candidate)) || MentionsWithholding(r.rowText(c.Candidate))
 	})
 	r.due.removeCandidates(r.isDayCount)
 }
@@ -59,7 +59,7 @@ func (r *Reader) preferDueAsTotal() {
 // on consecutive rows. If the deduction is a discount, the remainder is the total. If it is a payment, the first
 // amount is the total, because a payment reduces only the amount due.
 func (r *Reader) resolveDeduction() {
-	if r.checks.Due < 0 || r.tax.hasValue() && r.tax.minor() != 0 && r.taxes.Names(r.tax.best().Candidate) {
+	if r.checks.Due < 0 || r.tax.hasValue() && r.tax.minor() != 0 && r.taxes.HasKeywordFor(r.tax.best().Candidate) {
 		return
 	}
 	for _, before := range taxes.WithCents(r.page.Candidates) {
@@ -98,7 +98,7 @@ func (r *Reader) deriveAmountDue() {
 	remaining, allDeductions := total.Minor(), true
 	for k, c := range r.amountsBelow(total) {
 		n, text := value.Abs(c.Minor()), r.rowText(c)
-		taxed := r.taxes.Near(c.Row, 0) || c.Value == r.net.best().Value || c.Value == r.tax.best().Value // net and tax also add up to the total
+		taxed := r.taxes.HasKeywordNear(c.Row, 0) || c.Value == r.net.best().Value || c.Value == r.tax.best().Value // net and tax also add up to the total
 		if locale.Has("thereof", text) || n != remaining && (mentionsCashDiscount(text) || r.LaterThan(r.fieldWithHint("first").best().Value, c)) || taxed && (n != remaining || n == 0) {
 			return
 		}
@@ -112,7 +112,7 @@ func (r *Reader) deriveAmountDue() {
 			}
 			return
 		}
-		allDeductions = allDeductions && (c.Minor() < 0 || (locale.Has("less", text) || Withheld(text) || paymentMethod.MatchString(text)) && !namesDeferredPayment(text))
+		allDeductions = allDeductions && (c.Minor() < 0 || (locale.Has("less", text) || MentionsWithholding(text) || paymentMethod.MatchString(text)) && !namesDeferredPayment(text))
 		if remaining -= n; remaining < 0 || n == 0 || k == restWithin {
 			return
 		}
@@ -138,7 +138,7 @@ func (r *Reader) isBelowLineItems(c page.Candidate) bool {
 // LaterThan reports whether the row of the amount c has a date after date (YYYY-MM-DD). Such an amount is an
 // instalment, not a prepayment.
 func (r *Reader) LaterThan(date string, c page.Candidate) bool {
-	return date != "" && slices.ContainsFunc(r.page.OnRow(c.Row, doc.Date), func(d page.Candidate) bool { return d.Value > date })
+	return date != "" && slices.ContainsFunc(r.page.CandidatesOnRow(c.Row, doc.Date), func(d page.Candidate) bool { return d.Value > date })
 }
 
 // leastPaid is the smallest credible prepayment, in hundredths. A smaller difference is rounding.
@@ -157,7 +157,7 @@ func (r *Reader) derivePrepaid() {
 		if !r.inColumn(to, c) {
 			continue
 		}
-		if !r.isBelowLineItems(c) || Withheld(r.rowText(c)) || taxes.Sum(parts) == before { // a total of the payments may follow them
+		if !r.isBelowLineItems(c) || MentionsWithholding(r.rowText(c)) || taxes.Sum(parts) == before { // a total of the payments may follow them
 			break
 		}
 		parts = append([]page.Candidate{withoutSign(c)}, parts...)

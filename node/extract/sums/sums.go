@@ -48,16 +48,18 @@ func New(p *page.Page, t *taxes.Reader, i *items.Reader) *Reader {
 
 // Proof is the result of reconciling a document's amounts: the fields that sums confirm, and the rows that hold
 // discounts and charges.
+//
+// The preferred name of this type is [Reconciliation].
 type Proof struct {
 	Proven  map[int]bool // fields confirmed by a sum, by index
 	Changes map[int]bool // rows of discounts and charges, which are not line items
 }
 
-// Settle cross-checks a document's amounts against each other, for example that net plus tax equals gross. ranked
+// Reconcile cross-checks a document's amounts against each other, for example that net plus tax equals gross. ranked
 // holds the candidates for each field of the document type t, by field index, and is modified in place. Amounts
 // that add up move to the front, and amounts that follow from them are added. The result lists the fields that a
 // sum confirmed.
-func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
+func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 	r.initFields(t, ranked)
 	r.dropCashDiscounts()
 	r.preferDueAsTotal()
@@ -82,7 +84,7 @@ func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	for i, f := range r.fields {
 		ranked[i], confirmed[i] = f.list, f.proven
 	}
-	return Proof{confirmed, adjustmentRows}
+	return Reconciliation{confirmed, adjustmentRows}
 }
 
 // initFields resets the working state for the document type t and its ranked candidates.
@@ -108,7 +110,9 @@ func (r *Reader) fieldAt(i int) *amountField {
 
 // fieldWithHint returns the working state of the field whose definition has the given hint, such as "payable", or
 // an empty field.
-func (r *Reader) fieldWithHint(hint string) *amountField { return r.fieldAt(r.page.FieldHinted(hint)) }
+func (r *Reader) fieldWithHint(hint string) *amountField {
+	return r.fieldAt(r.page.FieldWithHint(hint))
+}
 
 const (
 	// ProvenScore is the minimum score at which an amount may confirm others.

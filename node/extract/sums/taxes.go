@@ -20,7 +20,7 @@ func (r *Reader) findIncludedTax() {
 	if total <= 0 {
 		return
 	}
-	tips := taxes.Sum(slices.DeleteFunc(taxes.WithCents(r.page.Candidates), func(c page.Candidate) bool { return !taxes.Served(r.rowText(c)) }))
+	tips := taxes.Sum(slices.DeleteFunc(taxes.WithCents(r.page.Candidates), func(c page.Candidate) bool { return !taxes.IsServiceCharge(r.rowText(c)) }))
 	rated := slices.DeleteFunc(slices.Clone(r.taxes.Lines()), func(l taxes.Line) bool {
 		return !slices.ContainsFunc(l.Rates, func(p page.Candidate) bool { return value.Hundredths(p.Value) > 0 })
 	})
@@ -28,9 +28,9 @@ func (r *Reader) findIncludedTax() {
 		for _, p := range l.Rates {
 			for _, a := range l.Amounts {
 				n, rate := a.Minor(), value.Hundredths(p.Value)
-				within := taxes.Within(total, n, rate) || taxes.Within(total-tips, n, rate) || // tips are not taxed
-					len(rated) == 1 && slices.ContainsFunc(r.page.OnRow(l.Index, doc.Money), func(b page.Candidate) bool {
-						return b.Minor() > n && b.Minor() < total && taxes.Within(b.Minor(), n, rate)
+				within := taxes.IsIncludedInGross(total, n, rate) || taxes.IsIncludedInGross(total-tips, n, rate) || // tips are not taxed
+					len(rated) == 1 && slices.ContainsFunc(r.page.CandidatesOnRow(l.Index, doc.Money), func(b page.Candidate) bool {
+						return b.Minor() > n && b.Minor() < total && taxes.IsIncludedInGross(b.Minor(), n, rate)
 					})
 				if within && n > 0 && rate > 0 && rate <= taxes.MaxRate && r.promoteAmount(r.tax, n) {
 					r.tax.proven = true
@@ -82,7 +82,7 @@ func (r *Reader) taxAddsUp() bool {
 // side by side that make up the total. It derives nothing that does not add up to a printed total.
 func (r *Reader) deriveTaxes() {
 	// Discounts and charges may by chance add up to an amount too small to be the basis of the tax.
-	if r.net.proven && r.tax.proven && taxes.Possible(r.tax.minor(), r.net.minor()) || len(r.gross.list) == 0 {
+	if r.net.proven && r.tax.proven && taxes.IsPlausible(r.tax.minor(), r.net.minor()) || len(r.gross.list) == 0 {
 		return
 	}
 	if r.deriveTaxFromDifference() || r.deriveNetFromTax() {
@@ -117,7 +117,7 @@ func (r *Reader) deriveTaxes() {
 func (r *Reader) deriveTaxFromDifference() bool {
 	net := r.net.minor()
 	d := r.gross.minor() - net
-	if !r.net.isConfident() || r.net.best().Decimals != 2 || net == 0 || !taxes.Possible(d, net) || d != 0 && (d < 0) != (net < 0) {
+	if !r.net.isConfident() || r.net.best().Decimals != 2 || net == 0 || !taxes.IsPlausible(d, net) || d != 0 && (d < 0) != (net < 0) {
 		return false
 	}
 	if k := slices.IndexFunc(r.tax.list, func(c page.Scored) bool { return value.Abs(c.Minor()) == value.Abs(d) }); k >= 0 {
@@ -130,7 +130,7 @@ func (r *Reader) deriveTaxFromDifference() bool {
 	}
 	var parts []page.Candidate // one per row, without rates: "TAX1 0.45", "TAX2 0.20"
 	for _, l := range r.taxes.Lines() {
-		if on := l.Amounts; len(on) == 1 && on[0].Minor() > 0 && on[0].Minor() < d && !taxes.Exempt.MatchString(l.Text) && taxes.Named(r.textBefore(on[0])) {
+		if on := l.Amounts; len(on) == 1 && on[0].Minor() > 0 && on[0].Minor() < d && !taxes.Exempt.MatchString(l.Text) && taxes.HasKeyword(r.textBefore(on[0])) {
 			parts = append(parts, on[0])
 		}
 	}
@@ -145,14 +145,14 @@ func (r *Reader) deriveTaxFromDifference() bool {
 // service charge, freight, or an item's price on a row that also has the unit price.
 func (r *Reader) isNonTaxAmount(c page.Candidate) bool {
 	price := func(o page.Candidate) bool { return o.At.To <= c.At.From && o.Minor() > 0 && o.Minor() <= c.Minor() }
-	return taxes.Served(r.rowText(c)) || !r.taxes.Names(c) && (taxes.Carriage(r.textBefore(c)) || slices.ContainsFunc(taxes.WithCents(r.page.ByRow[c.Row]), price))
+	return taxes.IsServiceCharge(r.rowText(c)) || !r.taxes.HasKeywordFor(c) && (taxes.IsFreight(r.textBefore(c)) || slices.ContainsFunc(taxes.WithCents(r.page.ByRow[c.Row]), price))
 }
 
 // deriveNetFromTax sets the net amount to the gross total minus a labelled tax, if that amount is printed. It
 // reports whether it set the amount.
 func (r *Reader) deriveNetFromTax() bool {
 	tax, net := r.tax.minor(), r.gross.minor()-r.tax.minor()
-	return r.hasUsableTax() && r.tax.best().Decimals == 2 && tax > 0 && net > 0 && taxes.Possible(tax, net) && r.promoteAmount(r.net, net)
+	return r.hasUsableTax() && r.tax.best().Decimals == 2 && tax > 0 && net > 0 && taxes.IsPlausible(tax, net) && r.promoteAmount(r.net, net)
 }
 
 // hasUsableTax reports whether the tax scores high enough to calculate with. Tax labels also match other amounts,
@@ -222,7 +222,7 @@ func (r *Reader) findNetTaxPair(total int64) (nets, taxAmounts []page.Candidate)
 		amounts := taxes.WithCents(r.page.ByRow[rw.Index])
 		for _, net := range amounts {
 			for _, tax := range amounts {
-				if net.Minor()+tax.Minor() == total && tax.Minor() > 0 && taxes.Possible(tax.Minor(), net.Minor()) && r.taxes.Near(rw.Index, taxes.Reach) && r.mayHoldTotals(rw) {
+				if net.Minor()+tax.Minor() == total && tax.Minor() > 0 && taxes.IsPlausible(tax.Minor(), net.Minor()) && r.taxes.HasKeywordNear(rw.Index, taxes.Reach) && r.mayHoldTotals(rw) {
 					return []page.Candidate{net}, []page.Candidate{tax}
 				}
 			}
@@ -247,7 +247,7 @@ func (r *Reader) deriveUntaxed() {
 		return
 	}
 	for _, rw := range r.page.Layout.Rows {
-		if m := untaxed.FindStringIndex(rw.Text); m != nil && !taxes.Denied(rw.Text) {
+		if m := untaxed.FindStringIndex(rw.Text); m != nil && !taxes.DeniesExemption(rw.Text) {
 			r.net.pushFront(asDerived(r.gross.best()))
 			r.tax.pushFront(r.derivedZero(rw, m[0], m[1]))
 			return

@@ -38,10 +38,10 @@ func (r *Reader) taxCategory(t Row) page.Candidate {
 		return derived
 	}
 	for _, n := range r.linesAround(rw) {
-		if m := categoryCode.FindStringSubmatchIndex(n.Text); m != nil && Named(n.Text) {
+		if m := categoryCode.FindStringSubmatchIndex(n.Text); m != nil && HasKeyword(n.Text) {
 			return page.CandidateAt(n, doc.Identifier, m[0], m[1], n.Text[m[2]:m[3]])
 		}
-		if m := append(Exempt.FindStringIndex(n.Text), reasonCode.FindStringIndex(n.Text)...); m != nil && !Denied(n.Text) {
+		if m := append(Exempt.FindStringIndex(n.Text), reasonCode.FindStringIndex(n.Text)...); m != nil && !DeniesExemption(n.Text) {
 			return page.CandidateAt(n, doc.Identifier, m[0], m[1], exemptionCategory(n.Text))
 		}
 	}
@@ -72,7 +72,7 @@ func (r *Reader) linesAround(rw *layout.Row) []*layout.Row {
 	out := []*layout.Row{rw}
 	for d := 1; d <= reasonsWithin; d++ {
 		for _, i := range []int{rw.Index + d, rw.Index - d} {
-			if i >= 0 && i < len(r.page.Layout.Rows) && r.page.Layout.Rows[i].Page == rw.Page && len(r.page.OnRow(i, doc.Money)) < 2 {
+			if i >= 0 && i < len(r.page.Layout.Rows) && r.page.Layout.Rows[i].Page == rw.Page && len(r.page.CandidatesOnRow(i, doc.Money)) < 2 {
 				out = append(out, r.page.Layout.Rows[i])
 			}
 		}

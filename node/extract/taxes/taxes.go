@@ -74,13 +74,13 @@ const (
 
 func exceedsMaxRate(rate page.Candidate) bool { return value.Hundredths(rate.Value) > MaxRate }
 
-// Possible reports whether tax is small enough to be the tax on the amount net. It must not exceed the tax at the
+// IsPlausible reports whether tax is small enough to be the tax on the amount net. It must not exceed the tax at the
 // highest plausible rate, MaxRate. Both amounts are in hundredths, and their signs are ignored.
-func Possible(tax, net int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(net) }
+func IsPlausible(tax, net int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(net) }
 
-// Within reports whether the gross amount total includes exactly tax at the given rate, allowing for rounding. For
+// IsIncludedInGross reports whether the gross amount total includes exactly tax at the given rate, allowing for rounding. For
 // example, 11.90 includes 1.90 at 19%. Amounts are in hundredths, and rate is in hundredths of a percent.
-func Within(total, tax, rate int64) bool {
+func IsIncludedInGross(total, tax, rate int64) bool {
 	return value.Abs(total*rate-tax*(Whole+rate)) <= Whole+rate
 }
 
@@ -104,14 +104,14 @@ func (r *Reader) Find() []Row {
 	r.searched, r.byBasis, r.byAmount = true, map[string][]Row{}, map[string][]Row{}
 	var near []Row
 	for _, rw := range r.page.Layout.Rows {
-		amounts := r.page.OnRow(rw.Index, doc.Money)
-		if len(amounts) == 0 || Adjusts(rw.Text) || Served(rw.Text) {
+		amounts := r.page.CandidatesOnRow(rw.Index, doc.Money)
+		if len(amounts) == 0 || IsAdjustment(rw.Text) || IsServiceCharge(rw.Text) {
 			continue
 		}
 		r.addRows(r.taxesUnder(rw)...)
 		next := r.page.Layout.Below(rw, 1)
-		nearKeyword := r.Near(rw.Index, Reach) || len(next) > 0 && r.Near(next[0].Index, 0)
-		rates := r.page.OnRow(rw.Index, doc.Percent)
+		nearKeyword := r.HasKeywordNear(rw.Index, Reach) || len(next) > 0 && r.HasKeywordNear(next[0].Index, 0)
+		rates := r.page.CandidatesOnRow(rw.Index, doc.Percent)
 		found := matchTaxesOnRow(rates, amounts, nearKeyword)
 		if found == nil && nearKeyword { // a percentage may be printed beside the table
 			found = matchTaxesOnRow(r.BareRates(rw), amounts, nearKeyword)
@@ -123,7 +123,7 @@ func (r *Reader) Find() []Row {
 		r.addRows(found...)
 		r.addRows(r.findSecondHalves(found)...)
 		if len(r.taxes) > 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") ||
-			exceedsMaxRate(rates[0]) && !r.Near(rw.Index, 0) { // a row that names the tax may have a higher rate
+			exceedsMaxRate(rates[0]) && !r.HasKeywordNear(rw.Index, 0) { // a row that names the tax may have a higher rate
 			continue
 		}
 		for basis := range slices.Chunk(r.page.AmountsAround(rw, Reach), 1) { // the first basis that fits
@@ -182,7 +182,7 @@ func (r *Reader) findSecondHalves(rows []Row) (out []Row) {
 
 // findRepeat returns another occurrence of c's value on rw, or nil.
 func (r *Reader) findRepeat(c page.Candidate, rw *layout.Row) *page.Candidate {
-	for _, o := range r.page.OnRow(rw.Index, c.Type) {
+	for _, o := range r.page.CandidatesOnRow(rw.Index, c.Type) {
 		if o.Value == c.Value && o.Box != c.Box {
 			return &o
 		}
@@ -212,7 +212,7 @@ func (r *Reader) selectConfirmedRows(rows []Row) []Row {
 			if t.Amount.Minor() != 0 && !t.secondHalf && slices.ContainsFunc(set[:i], func(o Row) bool { return o.Rate.Value == t.Rate.Value }) {
 				score -= 3 // a tax table lists each rate once; line items repeat rates
 			}
-			if r.Near(t.Rate.Row, 0) {
+			if r.HasKeywordNear(t.Rate.Row, 0) {
 				score++
 			}
 		}
@@ -304,13 +304,13 @@ func taxFits(rate, basis, amount int64) (deviation int64, ok bool) {
 // taxesUnder finds taxes that are printed on two rows, such as "VAT 9% of 200.00" with 18.00 below it. rw is the
 // upper row, which holds the rate and the taxable amount.
 func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
-	for _, p := range r.page.OnRow(rw.Index, doc.Percent) {
+	for _, p := range r.page.CandidatesOnRow(rw.Index, doc.Percent) {
 		cell := rw.CellOf(p.At.From)
 		box := rw.BoxOf(cell)
-		bases := slices.DeleteFunc(r.page.OnRow(rw.Index, doc.Money), func(b page.Candidate) bool { return b.At.From < p.At.To || b.At.To > cell.To })
+		bases := slices.DeleteFunc(r.page.CandidatesOnRow(rw.Index, doc.Money), func(b page.Candidate) bool { return b.At.From < p.At.To || b.At.To > cell.To })
 		for _, under := range r.page.Layout.Below(rw, 2) {
-			amounts := slices.DeleteFunc(r.page.OnRow(under.Index, doc.Money), func(a page.Candidate) bool { return !layout.InColumn(a.Box, box) })
-			if t, ok := matchRateBasisAmount([]page.Candidate{p}, bases, amounts); ok && Named(rw.TextOf(cell)) {
+			amounts := slices.DeleteFunc(r.page.CandidatesOnRow(under.Index, doc.Money), func(a page.Candidate) bool { return !layout.InColumn(a.Box, box) })
+			if t, ok := matchRateBasisAmount([]page.Candidate{p}, bases, amounts); ok && HasKeyword(rw.TextOf(cell)) {
 				t.nearKeyword = true
 				out = append(out, t)
 			}
@@ -324,14 +324,14 @@ func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
 // amount right-aligned. The result has one element, or is nil if there is no such heading.
 func (r *Reader) ratesInColumnHeadings(rw *layout.Row, amounts []page.Candidate) []page.Candidate {
 	for i := rw.Index - 1; i >= 0 && i >= rw.Index-6 && r.page.Layout.Rows[i].Page == rw.Page; i-- {
-		for _, p := range r.page.OnRow(i, doc.Percent) {
+		for _, p := range r.page.CandidatesOnRow(i, doc.Percent) {
 			heads := r.page.Layout.Rows[i]
 			right := p.Box[2]
 			if next := heads.Tokens[p.At.From].Cell + 1; next < len(heads.Cells) {
 				right = heads.BoxOf(heads.Cells[next])[0]
 			}
 			over := func(a page.Candidate) bool { return a.Box[0] < right && p.Box[0] < a.Box[2] }
-			if r.Near(i, 0) && slices.ContainsFunc(amounts, over) {
+			if r.HasKeywordNear(i, 0) && slices.ContainsFunc(amounts, over) {
 				return []page.Candidate{p}
 			}
 		}

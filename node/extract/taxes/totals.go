@@ -54,7 +54,7 @@ func (r *Reader) taxesFromTotals(rows []Row) []Row {
 	slices.SortStableFunc(bases, func(a, b page.Candidate) int { return cmp.Compare(a.Minor(), b.Minor()) })
 	bases = slices.CompactFunc(bases, func(a, b page.Candidate) bool { return a.Minor() == b.Minor() })
 	for _, a := range totals {
-		if a.Minor() <= maxTax || !r.Near(a.Row, 0) {
+		if a.Minor() <= maxTax || !r.HasKeywordNear(a.Row, 0) {
 			continue
 		}
 		fit := slices.DeleteFunc(matchingBases(a.Minor(), first.rate(), bases), func(b page.Candidate) bool { return !labelled[b.Minor()+a.Minor()] })
@@ -88,7 +88,7 @@ func (r *Reader) taxesWithoutBasis() []Row {
 	var out []Row
 	for _, l := range r.Lines() {
 		amounts := slices.DeleteFunc(slices.Clone(l.Amounts), func(c page.Candidate) bool { return page.OverlapsAny(c.At, l.Rates) })
-		if len(l.Rates) == 1 && len(amounts) == 1 && value.Hundredths(l.Rates[0].Value) <= MaxRate && Named(l.TextOf(l.CellOf(l.Rates[0].At.From))) {
+		if len(l.Rates) == 1 && len(amounts) == 1 && value.Hundredths(l.Rates[0].Value) <= MaxRate && HasKeyword(l.TextOf(l.CellOf(l.Rates[0].At.From))) {
 			out = append(out, Row{Rate: l.Rates[0], Amount: amounts[0]})
 		}
 	}

@@ -25,21 +25,23 @@ var (
 	serviceCharge = locale.NewPattern(`(?i)^\W*(?:` + RateForm + `\s?)?{tips}`)
 )
 
-// Named reports whether text contains a word for a sales tax or VAT.
-func Named(text string) bool { return locale.Has("taxes", text) }
+// HasKeyword reports whether text contains a word for a sales tax or VAT.
+func HasKeyword(text string) bool { return locale.Has("taxes", text) }
 
-// Denied reports whether text names a tax exemption only to state that it does not apply: "Reverse charge: No".
-func Denied(text string) bool { return denied.MatchString(text) }
+// DeniesExemption reports whether text names a tax exemption only to state that it does not apply: "Reverse charge: No".
+func DeniesExemption(text string) bool { return denied.MatchString(text) }
 
-// Carriage reports whether text starts with a word for freight. Freight inside the line item table is an ordinary
+// IsFreight reports whether text starts with a word for freight. Freight inside the line item table is an ordinary
 // item.
-func Carriage(text string) bool { return locale.Begins("carriage", text) }
+func IsFreight(text string) bool { return locale.HasPrefix("carriage", text) }
 
-// Served reports whether text starts like a tip or service charge, which is not a tax.
-func Served(text string) bool { return serviceCharge.MatchString(text) }
+// IsServiceCharge reports whether text starts like a tip or service charge, which is not a tax.
+func IsServiceCharge(text string) bool { return serviceCharge.MatchString(text) }
 
-// Adjusts reports whether text starts like a discount or surcharge.
-func Adjusts(text string) bool { return TakenStart.MatchString(text) || AddedStart.MatchString(text) }
+// IsAdjustment reports whether text starts like a discount or surcharge.
+func IsAdjustment(text string) bool {
+	return TakenStart.MatchString(text) || AddedStart.MatchString(text)
+}
 
 // Line is a row that contains a tax keyword, with its rates and amounts.
 type Line struct {
@@ -53,8 +55,8 @@ func (r *Reader) Lines() []Line {
 	if r.lines == nil {
 		r.lines = []Line{}
 		for _, rw := range r.page.Layout.Rows {
-			if Named(rw.Text) {
-				r.lines = append(r.lines, Line{rw, r.page.OnRow(rw.Index, doc.Percent), WithCents(r.page.ByRow[rw.Index])})
+			if HasKeyword(rw.Text) {
+				r.lines = append(r.lines, Line{rw, r.page.CandidatesOnRow(rw.Index, doc.Percent), WithCents(r.page.ByRow[rw.Index])})
 			}
 		}
 	}
@@ -69,17 +71,17 @@ func (r *Reader) linesUpTo(rw *layout.Row) []Line {
 	return lines[sort.Search(len(lines), func(k int) bool { return lines[k].Page >= rw.Page }):]
 }
 
-// Near reports whether a tax keyword, such as "VAT", is on the row with the given index or at most rowsAbove rows
+// HasKeywordNear reports whether a tax keyword, such as "VAT", is on the row with the given index or at most rowsAbove rows
 // higher on the same page.
-func (r *Reader) Near(row, rowsAbove int) bool {
+func (r *Reader) HasKeywordNear(row, rowsAbove int) bool {
 	lines := r.linesUpTo(r.page.Layout.Rows[row])
 	return len(lines) > 0 && row-lines[len(lines)-1].Index <= rowsAbove
 }
 
-// Names reports whether a tax keyword, such as "VAT", is on the row of the amount c or directly above c.
-func (r *Reader) Names(c page.Candidate) bool {
+// HasKeywordFor reports whether a tax keyword, such as "VAT", is on the row of the amount c or directly above c.
+func (r *Reader) HasKeywordFor(c page.Candidate) bool {
 	rw := r.page.Layout.Rows[c.Row]
-	return r.Near(c.Row, 0) || Named(r.page.Layout.TextOver(rw, rw.CellOf(c.At.From)))
+	return r.HasKeywordNear(c.Row, 0) || HasKeyword(r.page.Layout.TextAbove(rw, rw.CellOf(c.At.From)))
 }
 
 // WithCents returns the amounts in cs that are printed with two decimals.

@@ -11,7 +11,7 @@ import (
 
 // withLocaleLabels adds the keywords and field labels of all countries and languages to a built-in document type.
 func withLocaleLabels(t doc.Type) doc.Type {
-	for _, labels := range locale.Captions(t.Name) {
+	for _, labels := range locale.FieldLabels(t.Name) {
 		t.Keywords = mergeRankedLists(t.Keywords, labels["keywords"])
 		for i := range t.Fields {
 			f := &t.Fields[i]

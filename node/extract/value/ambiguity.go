@@ -2,10 +2,10 @@ package value
 
 import "strings"
 
-// OrderOf works out whether a printed date puts the day or the month first. raw is the date as printed, and iso is
+// DateOrderOf works out whether a printed date puts the day or the month first. raw is the date as printed, and iso is
 // its known value as YYYY-MM-DD. It returns +1 for day first and -1 for month first. It returns 0 if the order
 // cannot be determined or raw is a different date.
-func OrderOf(raw, iso string) int {
+func DateOrderOf(raw, iso string) int {
 	switch day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true}); {
 	case len(day) == 0 || len(month) == 0:
 	case day[0].Value == iso && month[0].Value == iso:
@@ -18,15 +18,15 @@ func OrderOf(raw, iso string) int {
 	return 0
 }
 
-// TwoDays reports whether the printed date raw differs when read day first and month first, as 02/03/2026 does.
-func TwoDays(raw string) bool {
+// IsAmbiguousDate reports whether the printed date raw differs when read day first and month first, as 02/03/2026 does.
+func IsAmbiguousDate(raw string) bool {
 	day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true})
 	return len(day) > 0 && len(month) > 0 && day[0].Value != month[0].Value
 }
 
-// DecimalOf works out which decimal separator a printed amount uses. raw is the amount as printed, and amount is
+// DecimalSeparatorOf works out which decimal separator a printed amount uses. raw is the amount as printed, and amount is
 // its known value. It returns '.' or ',', or 0 if the separator cannot be determined.
-func DecimalOf(raw, amount string) byte {
+func DecimalSeparatorOf(raw, amount string) byte {
 	point, _ := ParseMoney(raw, Hints{Decimal: '.'})
 	comma, _ := ParseMoney(raw, Hints{Decimal: ','})
 	switch {
@@ -42,10 +42,10 @@ func DecimalOf(raw, amount string) byte {
 	return 0
 }
 
-// TwoAmounts reports whether the printed amount raw is ambiguous, as "1.234" is: the point may mark decimals or
+// IsAmbiguousAmount reports whether the printed amount raw is ambiguous, as "1.234" is: the point may mark decimals or
 // thousands. h holds the document's conventions. The amount is not ambiguous if h shows that the document uses the
 // other character for decimals.
-func TwoAmounts(raw string, h Hints) bool {
+func IsAmbiguousAmount(raw string, h Hints) bool {
 	point, ok := ParseMoney(raw, Hints{Decimal: '.'})
 	comma, okComma := ParseMoney(raw, Hints{Decimal: ','})
 	if !ok || !okComma || point.Value == comma.Value {

@@ -69,8 +69,10 @@ func trimSpan(s string, start, end int) (int, int) {
 // three digits.
 var spacedForm = pattern.New(`^\D*(\d{1,3}( \d{3})+([.,]\d{2})?|[\dOolIS.,'’]+\s?[.,]\s?\d{1,2}|[\dOolIS.,'’]+)\D*$`)
 
-// SpacedAmount reports whether the amount s has spaces only where amounts may have them.
-func SpacedAmount(s string) bool { return spacedForm.MatchString(strings.ReplaceAll(s, "\t", " ")) }
+// HasValidAmountSpacing reports whether the amount s has spaces only where amounts may have them.
+func HasValidAmountSpacing(s string) bool {
+	return spacedForm.MatchString(strings.ReplaceAll(s, "\t", " "))
+}
 
 // CentsForm matches a number with two decimals.
 var CentsForm = pattern.New(`\d[.,]\s?\d\d\b`)

@@ -69,9 +69,9 @@ var ibanForm = pattern.New(`^[A-Z]{2}\d{2}[A-Z0-9]{8,30}`)
 // leastIBAN is the length of the shortest IBANs, those of Norway.
 const leastIBAN = 15
 
-// MeantAsIBAN returns the IBAN-shaped start of s in compact form, whether or not its check digits are valid, or ""
+// IBANCandidate returns the IBAN-shaped start of s in compact form, whether or not its check digits are valid, or ""
 // if there is none.
-func MeantAsIBAN(s string) string {
+func IBANCandidate(s string) string {
 	v := ibanForm.FindString(Compact(s))
 	if n := IBANLength(v[:min(2, len(v))]); n > 0 && n < len(v) {
 		return v[:n] // the next word was attached
@@ -80,7 +80,7 @@ func MeantAsIBAN(s string) string {
 }
 
 // IBANLength returns the length of a country's IBANs, or 0 if it is unknown.
-func IBANLength(country string) int { return len(locale.AccountPlaces(country)) }
+func IBANLength(country string) int { return len(locale.IBANFormat(country)) }
 
 // canonicalIBAN validates s as an IBAN and returns it without spaces. It returns false if the length or the check
 // digits (ISO 7064, modulo 97) are wrong. It first corrects two kinds of OCR error. One is a letter read for a
@@ -99,7 +99,7 @@ func canonicalIBAN(s string) (string, bool) {
 			tries = append(tries, fixIBANCharacters(shaped[:at]+strings.Repeat("0", zeros)+rest))
 		}
 	}
-	if i := slices.IndexFunc(tries, IBANHolds); i >= 0 {
+	if i := slices.IndexFunc(tries, IsValidIBAN); i >= 0 {
 		return tries[i], true
 	}
 	return "", false
@@ -110,7 +110,7 @@ func canonicalIBAN(s string) (string, bool) {
 func fixIBANCharacters(t string) string {
 	b := []byte(t)
 	b[0], b[1] = byte(asCapital(rune(b[0]))), byte(asCapital(rune(b[1])))
-	places := cmp.Or(locale.AccountPlaces(string(b[:2])), "aann")
+	places := cmp.Or(locale.IBANFormat(string(b[:2])), "aann")
 	for i := range min(len(b), len(places)) {
 		switch c := rune(b[i]); places[i] {
 		case 'n':
@@ -122,9 +122,9 @@ func fixIBANCharacters(t string) string {
 	return string(b)
 }
 
-// IBANHolds reports whether the compact IBAN t has the right length for its country and valid check digits.
-func IBANHolds(t string) bool {
-	if len(t) < leastIBAN || MeantAsIBAN(t) != t || len(t) < IBANLength(t[:2]) {
+// IsValidIBAN reports whether the compact IBAN t has the right length for its country and valid check digits.
+func IsValidIBAN(t string) bool {
+	if len(t) < leastIBAN || IBANCandidate(t) != t || len(t) < IBANLength(t[:2]) {
 		return false
 	}
 	rest := 0

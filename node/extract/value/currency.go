@@ -124,7 +124,7 @@ func FindCurrencies(s string, h Hints) []Found {
 			out = append(out, Found{c, from, from + len(sign)})
 		}
 	}
-	for _, n := range CurrencyNamed(s) {
+	for _, n := range FindCurrencyNames(s) {
 		if !slices.ContainsFunc(out, func(f Found) bool { return f.overlaps(n.Start, n.End) }) {
 			out = append(out, n)
 		}
@@ -132,8 +132,8 @@ func FindCurrencies(s string, h Hints) []Found {
 	return out
 }
 
-// CurrencyNamed returns the currencies that s names in full, as in "all amounts in US dollars".
-func CurrencyNamed(s string) []Found {
+// FindCurrencyNames returns the currencies that s names in full, as in "all amounts in US dollars".
+func FindCurrencyNames(s string) []Found {
 	var out []Found
 	for code, name := range currencyNames() {
 		for _, m := range name.FindAllStringIndex(s, -1) {
@@ -160,13 +160,13 @@ func isOrdinaryWord(code, before, after string, h Hints) bool {
 	return code != h.Currency && (c.Word || c.Beside && !fits(amountAfter.FindStringSubmatch(after)) && !fits(amountBefore.FindStringSubmatch(before)))
 }
 
-// SharedSign returns the codes of the currencies that an ambiguous sign such as "kr" may denote.
-func SharedSign(sign string) []string { return sharedSigns()[strings.ToUpper(sign)] }
+// CurrenciesForSign returns the codes of the currencies that an ambiguous sign such as "kr" may denote.
+func CurrenciesForSign(sign string) []string { return sharedSigns()[strings.ToUpper(sign)] }
 
-// WithoutGlued blanks out a currency sign made of letters where it is attached to a number, so that the South
+// BlankAttachedCurrency blanks out a currency sign made of letters where it is attached to a number, so that the South
 // African "R100" becomes " 100". currency is the ISO code of the currency whose sign to remove. The remaining text
 // keeps its byte offsets.
-func WithoutGlued(text, currency string) string {
+func BlankAttachedCurrency(text, currency string) string {
 	if re := gluedSigns()[currency]; re != nil {
 		return re.ReplaceAllString(text, "$1 $2")
 	}

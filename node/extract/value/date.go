@@ -166,7 +166,7 @@ func formatISODate(year string, month, day int) string {
 // canonicalDate returns the first date in s as YYYY-MM-DD.
 func canonicalDate(s string, h Hints) (string, bool) {
 	t := Tidy(s)
-	if v, ok := FlatDate(t); ok {
+	if v, ok := ParseCompactDate(t); ok {
 		return v, true
 	}
 	if ds := FindDates(t, h); len(ds) > 0 {
@@ -175,8 +175,8 @@ func canonicalDate(s string, h Hints) (string, bool) {
 	return "", false
 }
 
-// FlatDate parses eight digits without separators as a date, with the year first or last.
-func FlatDate(s string) (string, bool) {
+// ParseCompactDate parses eight digits without separators as a date, with the year first or last.
+func ParseCompactDate(s string) (string, bool) {
 	if len(s) != len("20060102") || !DigitsOnly(s) {
 		return "", false
 	}

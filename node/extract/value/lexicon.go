@@ -20,8 +20,8 @@ var LegalForm = locale.NewPattern(`(?i){legal forms}`)
 // the closest of them. Company names do not belong here.
 var lexicon = sync.OnceValue(func() map[string]bool { return WordSet(strings.Join(locale.Words("spellings"), " ")) })
 
-// Spelled reports whether word, normalised with Squash, is in the lexicon of address and company words.
-func Spelled(word string) bool { return lexicon()[word] }
+// InLexicon reports whether word, normalised with Squash, is in the lexicon of address and company words.
+func InLexicon(word string) bool { return lexicon()[word] }
 
 // WordSet returns the set of the words of s, normalised with Squash.
 func WordSet(s string) map[string]bool {
@@ -190,7 +190,7 @@ func fixAbbreviation(w string) string {
 	}
 	known := strings.ToLower(strings.Map(func(r rune) rune { return Swap(r, "Ii1!|", "lllll") }, core))
 	known = strings.ToUpper(known[:1]) + known[1:]
-	if !locale.Exactly("short spellings", known) || strings.EqualFold(known, core) {
+	if !locale.IsExactly("short spellings", known) || strings.EqualFold(known, core) {
 		return w
 	}
 	if AllUpper(core) {

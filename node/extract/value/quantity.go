@@ -81,9 +81,9 @@ func isUnitAfterNumber(s string, from, to int) bool {
 	return looksLikeUnit(word) || rest == "" || rest[0] == '\t' || !IsAlnum([]rune(rest)[0]) && rest[0] != '('
 }
 
-// UnitSaid returns the unit that a label or column heading states for its values, such as "kg" for "Gewicht (kg)",
+// UnitFromLabel returns the unit that a label or column heading states for its values, such as "kg" for "Gewicht (kg)",
 // or "".
-func UnitSaid(label string) string {
+func UnitFromLabel(label string) string {
 	m := unitInLabel.FindStringSubmatch(label)
 	if m == nil || utf8.RuneCountInString(m[1]+m[2]) > longestUnit {
 		return ""

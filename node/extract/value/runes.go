@@ -111,7 +111,7 @@ func Distance(a, b string, limit int) int {
 
 // substitutionCost returns 0 for characters that are equal or that OCR commonly confuses, and otherwise 1.
 func substitutionCost(a, b rune) int {
-	if Shape(a) == Shape(b) {
+	if FoldLookalike(a) == FoldLookalike(b) {
 		return 0
 	}
 	return 1
@@ -119,10 +119,10 @@ func substitutionCost(a, b rune) int {
 
 // foldLookalikes replaces the characters in s that OCR confuses with each other, such as '0' and 'o', with one
 // representative letter.
-func foldLookalikes(s string) string { return strings.Map(Shape, s) }
+func foldLookalikes(s string) string { return strings.Map(FoldLookalike, s) }
 
-// Shape maps characters that OCR confuses with each other, such as '0' and 'o', to one representative letter.
-func Shape(c rune) rune {
+// FoldLookalike maps characters that OCR confuses with each other, such as '0' and 'o', to one representative letter.
+func FoldLookalike(c rune) rune {
 	switch c {
 	case '0':
 		return 'o'

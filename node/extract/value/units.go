@@ -29,9 +29,9 @@ func IsUnit(word string) bool { return units()[Squash(word)] != "" }
 // UnitCode returns the UN/ECE code of the printed unit s, or s itself, tidied, if the unit is unknown.
 func UnitCode(s string) string { return cmp.Or(units()[Squash(s)], Tidy(s)) }
 
-// UnitIn returns the UN/ECE code of a unit of time or measure among the words of the column heading s, or false if
+// UnitFromHeading returns the UN/ECE code of a unit of time or measure among the words of the column heading s, or false if
 // there is none.
-func UnitIn(s string) (string, bool) {
+func UnitFromHeading(s string) (string, bool) {
 	for _, w := range strings.FieldsFunc(s, func(c rune) bool { return !unicode.IsLetter(c) && c != '²' && c != '³' }) {
 		if c, ok := units()[Squash(w)]; ok && c != PieceCode && len([]rune(w)) > 2 {
 			return c, true
@@ -42,9 +42,9 @@ func UnitIn(s string) (string, bool) {
 
 var perUnit = locale.NewPattern(`(?i)(?:\(|\b{per}\s)\s?([\p{L}²³]{2,14})\b`)
 
-// UnitNamed returns the UN/ECE code of the unit that an item description names, as in "Travel (hours)" or "per
+// UnitFromDescription returns the UN/ECE code of the unit that an item description names, as in "Travel (hours)" or "per
 // litre", or false if it names none.
-func UnitNamed(s string) (string, bool) {
+func UnitFromDescription(s string) (string, bool) {
 	for _, m := range perUnit.FindAllStringSubmatch(s, -1) {
 		if c, ok := units()[Squash(m[1])]; ok && len([]rune(m[1])) > 2 {
 			return c, true

@@ -14,7 +14,7 @@ func TestUnitsAreNamedByTheirCodes(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{"Travel (hours)": "HUR", "Heizöl pro Liter": "LTR", "Chairs (oak)": "", "Prix par heure": "HUR"} {
-		if got, _ := UnitNamed(text); got != want {
+		if got, _ := UnitFromDescription(text); got != want {
 			t.Errorf("unit named in %q is %q, want %q", text, got, want)
 		}
 	}

@@ -21,12 +21,12 @@ import (
 // Hints describes the conventions of a document, such as date order and decimal separator, for parsing its values.
 // The zero value means that nothing is known.
 type Hints struct {
-	MonthFirst bool   // 02/03/2026 is 3 February
-	Order      Proof  // how certain MonthFirst is
-	Decimal    byte   // '.' or ',' if the document's amounts show it
-	Currency   string // ISO 4217, for a dollar sign or an amount without a currency
-	Money      Proof  // how certain Currency is
-	Country    string // ISO 3166 alpha-2, for numbers without a prefix
+	MonthFirst bool      // 02/03/2026 is 3 February
+	Order      Certainty // how certain MonthFirst is
+	Decimal    byte      // '.' or ',' if the document's amounts show it
+	Currency   string    // ISO 4217, for a dollar sign or an amount without a currency
+	Money      Certainty // how certain Currency is
+	Country    string    // ISO 3166 alpha-2, for numbers without a prefix
 
 	DollarSigns bool // amounts are preceded by a dollar sign
 	Year        int  // the year of most dates in the document
@@ -34,15 +34,17 @@ type Hints struct {
 
 // Proof grades how certain a document's detected date order or currency is. It ranges from a mere guess to an
 // unambiguous example in the document. Hints holds one grade for each of the two.
+//
+// The preferred name of this type is [Certainty].
 type Proof uint8
 
 // The kinds of evidence, weakest first.
 const (
-	Guessed   Proof = iota // no evidence, or the most common convention
-	Known                  // master data of the sender or, failing that, of the organisation
-	Shown                  // the country shown in the document
-	Confirmed              // confirmed by users on the supplier's other documents
-	Seen                   // unambiguous in the document itself, such as a date valid in one order only
+	Guessed   Certainty = iota // no evidence, or the most common convention
+	Known                      // master data of the sender or, failing that, of the organisation
+	Shown                      // the country shown in the document
+	Confirmed                  // confirmed by users on the supplier's other documents
+	Seen                       // unambiguous in the document itself, such as a date valid in one order only
 )
 
 // Canonical returns the canonical form of s as a value of type ft, and whether s is a valid value. Text, names and
@@ -99,9 +101,9 @@ func CompareForm(ft doc.FieldType, s string) string {
 	return Fold(s)
 }
 
-// Agrees reports whether an extracted value matches label, the known correct value of a field. spec is the field's
+// MatchesLabel reports whether an extracted value matches label, the known correct value of a field. spec is the field's
 // definition. If the field can have several values, matching one of them is enough.
-func Agrees(spec doc.FieldSpec, value, label string) bool {
+func MatchesLabel(spec doc.FieldSpec, value, label string) bool {
 	return slices.ContainsFunc(spec.Values(label), func(l string) bool { return CompareForm(spec.Type, value) == CompareForm(spec.Type, l) })
 }
 
@@ -117,8 +119,8 @@ func Fold(s string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToUpper(norm.NFKC.String(s)), isNotAlnum), " ")
 }
 
-// Rounded rounds a confidence to three decimals, as results report it.
-func Rounded(x float64) float64 { return float64(int(x*1000+0.5)) / 1000 }
+// RoundConfidence rounds a confidence to three decimals, as results report it.
+func RoundConfidence(x float64) float64 { return float64(int(x*1000+0.5)) / 1000 }
 
 // lazyLocaleMap returns a function that builds a map on first use by calling add for every country and language.
 func lazyLocaleMap[V any](add func(e *locale.Entry, to map[string]V)) func() map[string]V {

@@ -12,7 +12,7 @@ import (
 // vatForms returns the VAT number patterns by country code.
 var vatForms = lazyLocaleMap(func(e *locale.Entry, to map[string]*pattern.Pattern) {
 	if e.VAT.Form != "" {
-		to[e.Code] = pattern.New(`^` + e.VATLetters() + `(?:` + e.VAT.Form + `)$`)
+		to[e.Code] = pattern.New(`^` + e.VATPrefix() + `(?:` + e.VAT.Form + `)$`)
 	}
 })
 
@@ -21,7 +21,7 @@ var vatForms = lazyLocaleMap(func(e *locale.Entry, to map[string]*pattern.Patter
 func vatCountry(v string) *locale.Entry {
 	for code, form := range vatForms() {
 		e := locale.Country(code)
-		if letters := e.VATLetters(); letters != "" && strings.HasPrefix(v, letters) || letters == "" && form.MatchString(v) {
+		if letters := e.VATPrefix(); letters != "" && strings.HasPrefix(v, letters) || letters == "" && form.MatchString(v) {
 			return e
 		}
 	}
@@ -37,15 +37,15 @@ func canonicalVAT(s, country string) (string, bool) {
 		return "", false
 	}
 	for _, v := range []string{t, fixVATDigits(t), country + t} {
-		if VATFormed(v) {
+		if HasVATFormat(v) {
 			return v, true
 		}
 	}
 	return "", false
 }
 
-// VATFormed reports whether v has the VAT number format of its country.
-func VATFormed(v string) bool {
+// HasVATFormat reports whether v has the VAT number format of its country.
+func HasVATFormat(v string) bool {
 	e := vatCountry(v)
 	return e != nil && vatForms()[e.Code].MatchString(v)
 }
@@ -59,8 +59,8 @@ func VATCountry(v string) string {
 	return ""
 }
 
-// VATMisformed reports whether v has a country's VAT prefix but not that country's format.
-func VATMisformed(v string) bool { return vatCountry(v) != nil && !VATFormed(v) }
+// IsMalformedVAT reports whether v has a country's VAT prefix but not that country's format.
+func IsMalformedVAT(v string) bool { return vatCountry(v) != nil && !HasVATFormat(v) }
 
 // fixVATDigits replaces OCR lookalike letters in t with digits, unless the country's format allows letters or
 // several lengths.
@@ -75,7 +75,7 @@ func fixVATDigits(t string) string {
 // whose algorithm is not implemented.
 func CheckVAT(v string) (valid, known bool) {
 	if e := vatCountry(v); e != nil {
-		return e.VAT.Holds(v)
+		return e.VAT.Validate(v)
 	}
 	return false, false
 }
@@ -94,7 +94,7 @@ var vatNames = sync.OnceValue(func() (out []vatName) {
 	for _, e := range locale.All() {
 		if len(e.VAT.Names) > 0 {
 			name, number := `(?i)`+locale.OneOf(e.VAT.Names), `(`+e.VAT.Printed+`)`
-			out = append(out, vatName{e.VATLetters(), pattern.New(name), pattern.New(name + between + number + `\b`), pattern.New(`(?i)^` + number + `$`)})
+			out = append(out, vatName{e.VATPrefix(), pattern.New(name), pattern.New(name + between + number + `\b`), pattern.New(`(?i)^` + number + `$`)})
 		}
 	}
 	return out
@@ -105,25 +105,25 @@ var vatNames = sync.OnceValue(func() (out []vatName) {
 func (n vatName) findNumbers(re *pattern.Pattern, s string) (out []Found) {
 	for _, m := range re.FindAllStringSubmatchIndex(s, -1) {
 		v := n.letters + Compact(s[m[2]:m[3]])
-		if valid, known := CheckVAT(v); VATFormed(v) && (valid || !known) {
+		if valid, known := CheckVAT(v); HasVATFormat(v) && (valid || !known) {
 			out = append(out, Found{v, m[2], m[3]})
 		}
 	}
 	return out
 }
 
-// VATsNamed returns the VAT numbers in s that follow a country's label for them.
-func VATsNamed(s string) (out []Found) {
+// FindLabelledVATs returns the VAT numbers in s that follow a country's label for them.
+func FindLabelledVATs(s string) (out []Found) {
 	for _, n := range vatNames() {
 		out = append(out, n.findNumbers(n.behind, s)...)
 	}
 	return out
 }
 
-// VATsUnder recognises a VAT number that is printed without its country prefix, below its label. cell is the text
+// FindVATsBelowLabel recognises a VAT number that is printed without its country prefix, below its label. cell is the text
 // of the number, and label is the text above it. If label is a country's term for VAT numbers, the number is
 // returned with that country's prefix added.
-func VATsUnder(label, cell string) (out []Found) {
+func FindVATsBelowLabel(label, cell string) (out []Found) {
 	for _, n := range vatNames() {
 		if f := n.findNumbers(n.alone, cell); f != nil && n.name.MatchString(label) {
 			out = append(out, f...)
@@ -132,13 +132,13 @@ func VATsUnder(label, cell string) (out []Found) {
 	return out
 }
 
-// TaxedIn returns the countries of the VAT numbers in line that have valid check digits.
-func TaxedIn(line string) []*locale.Entry {
+// VATCountriesIn returns the countries of the VAT numbers in line that have valid check digits.
+func VATCountriesIn(line string) []*locale.Entry {
 	if d, _ := Counts(line); d < 7 {
 		return nil
 	}
 	var out []*locale.Entry
-	for _, f := range append(FindCodes(doc.VATID, line, Hints{}), VATsNamed(line)...) {
+	for _, f := range append(FindCodes(doc.VATID, line, Hints{}), FindLabelledVATs(line)...) {
 		if valid, _ := CheckVAT(f.Value); valid {
 			out = append(out, vatCountry(f.Value))
 		}

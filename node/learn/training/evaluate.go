@@ -94,7 +94,7 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	if err != nil {
 		return report, err
 	}
-	knowledge, err := reader.Knowledge(o.Model)
+	knowledge, err := reader.LoadKnowledge(o.Model)
 	if err != nil {
 		return report, err
 	}

@@ -121,7 +121,7 @@ func (c *pageCrops) paint(ctx context.Context, path string, page, turned int) (i
 	}
 	in := c.in
 	in.Name, in.R, in.Size = path, f, info.Size()
-	b, err := c.reader.Picture(ctx, in, page, turned, 0)
+	b, err := c.reader.PageImage(ctx, in, page, turned, 0)
 	if err != nil {
 		return nil, err
 	}

@@ -35,8 +35,8 @@ type TrainOptions struct {
 	Progress func(file string, n, of int)
 }
 
-// Trained describes a newly trained model.
-type Trained struct {
+// TrainResult describes a newly trained model.
+type TrainResult struct {
 	// Digest is the hash that identifies the model.
 	Digest string `json:"digest"`
 	// Bytes is the size of the model file.
@@ -50,40 +50,40 @@ type Trained struct {
 
 // Train trains a model for a document type from labelled directories and writes it to o.Out, if set. An existing
 // file is replaced atomically.
-func Train(ctx context.Context, dirs []string, o TrainOptions) (Trained, error) {
+func Train(ctx context.Context, dirs []string, o TrainOptions) (TrainResult, error) {
 	all, err := types.WithFolder(o.TypesDir)
 	if err != nil {
-		return Trained{}, err
+		return TrainResult{}, err
 	}
 	t, err := types.Find(all, o.Type)
 	if err != nil {
-		return Trained{}, err
+		return TrainResult{}, err
 	}
 	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings})
 	if err != nil {
-		return Trained{}, err
+		return TrainResult{}, err
 	}
 	var lessons []lesson.Lesson
 	card := lesson.Card{MadeAt: o.MadeAt.UTC().Truncate(time.Second), Licences: o.Licences}
 	for _, dir := range dirs {
 		ls, err := o.loadExamples(ctx, r, t, dir)
 		if err != nil {
-			return Trained{}, errors.Join(err, r.Close())
+			return TrainResult{}, errors.Join(err, r.Close())
 		}
 		lessons, card.Sources = append(lessons, ls...), append(card.Sources, filepath.Base(dir))
 	}
 	if err := r.Close(); err != nil {
-		return Trained{}, err
+		return TrainResult{}, err
 	}
 	m, err := fields.Learn(t, lessons, lesson.LearnOptions{Card: card})
 	if err != nil {
-		return Trained{}, err
+		return TrainResult{}, err
 	}
 	b, err := m.Encode()
 	if err != nil {
-		return Trained{}, err
+		return TrainResult{}, err
 	}
-	out := Trained{Digest: m.Digest(), Bytes: len(b), Card: m.Card, Promises: m.Promises(reader.DefaultTarget), Doubts: fields.Doubts(t, lessons)}
+	out := TrainResult{Digest: m.Digest(), Bytes: len(b), Card: m.Card, Promises: m.Promises(reader.DefaultTarget), Doubts: fields.Doubts(t, lessons)}
 	if o.Out == "" {
 		return out, nil
 	}

@@ -28,7 +28,7 @@ func (b allocations) month() string { return b.Day[:min(len(b.Day), len("2026-12
 
 // period returns the current period of the spending limit c: a day such as "2026-12-20" for a daily limit, or a
 // month such as "2026-12" for a monthly one.
-func (b allocations) period(c doc.CloudCap) string {
+func (b allocations) period(c doc.SpendingLimit) string {
 	if c.Per == doc.CapMonth {
 		return b.month()
 	}
@@ -37,7 +37,7 @@ func (b allocations) period(c doc.CloudCap) string {
 
 // limitKey returns the allocation table's key for the spending limit c in the current day or month. The key
 // excludes the amount, so that spending still counts after the limit is changed.
-func (b allocations) limitKey(c doc.CloudCap) string {
+func (b allocations) limitKey(c doc.SpendingLimit) string {
 	return b.period(c) + "|" + c.Type + "|" + c.Source
 }
 
@@ -80,7 +80,7 @@ func (b allocations) isExpired(key string) bool {
 }
 
 // resetTime returns when the current period of the limit c ends.
-func (b allocations) resetTime(c doc.CloudCap) time.Time {
+func (b allocations) resetTime(c doc.SpendingLimit) time.Time {
 	if c.Per == doc.CapMonth {
 		t, _ := time.Parse("2006-01", b.month()) // both values were formatted by utcDate
 		return t.AddDate(0, 1, 0)

@@ -109,7 +109,7 @@ func (h *reservation) commitCost(micros int64) {
 // a limit is exhausted, the error names the limit and when it resets.
 //
 // Call commit once with the actual cost. Until then the whole reservation counts as spent.
-func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (commit func(micros int64), err error) {
+func (p *Budget) Reserve(ctx context.Context, caps doc.SpendingLimits, docType, source string, micros int64) (commit func(micros int64), err error) {
 	h, err := p.reserve(ctx, caps, docType, source, micros)
 	if err != nil {
 		return nil, err
@@ -121,11 +121,11 @@ func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, sourc
 // currency unit. It counts against every spending limit in caps that applies to docType and source. It fails
 // unless caps has a limit that covers all requests. It retries if another node changes the budget allocations at
 // the same time.
-func (p *Budget) reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (*reservation, error) {
+func (p *Budget) reserve(ctx context.Context, caps doc.SpendingLimits, docType, source string, micros int64) (*reservation, error) {
 	if micros == 0 {
 		return &reservation{p: p}, nil
 	}
-	var applicable doc.CloudCaps
+	var applicable doc.SpendingLimits
 	hasOverall := false
 	for _, c := range caps {
 		if (c.Type == "" || c.Type == docType) && (c.Source == "" || c.Source == source) {
@@ -168,7 +168,7 @@ func (p *Budget) lockAllocation(ctx context.Context) (unlock func(), err error) 
 // tryReserve makes one attempt to set money aside for an LLM request under the spending limits in caps. micros is
 // the amount, in millionths of the currency unit. If this node's share of the budget is too small, the share is
 // increased first. It returns a Conflict error if another node changed the shares at the same time.
-func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int64) (*reservation, error) {
+func (p *Budget) tryReserve(ctx context.Context, caps doc.SpendingLimits, micros int64) (*reservation, error) {
 	b, version, err := p.loadAllocations()
 	if err != nil {
 		return nil, err
@@ -205,7 +205,7 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int6
 // request. micros is the request's cost, in millionths of the currency unit. table holds the shares of all nodes.
 // If enough is true, the shares already sufficed. Otherwise table was updated, and the caller must store it. It
 // returns an error if a limit is exhausted.
-func (p *Budget) extendAllocation(table allocations, caps doc.CloudCaps, micros int64) (enough bool, err error) {
+func (p *Budget) extendAllocation(table allocations, caps doc.SpendingLimits, micros int64) (enough bool, err error) {
 	if p.ended {
 		return false, doc.Errorf(doc.Unavailable, "this node is shutting down")
 	}
@@ -236,7 +236,7 @@ func (p *Budget) extendAllocation(table allocations, caps doc.CloudCaps, micros 
 }
 
 // limitReachedError returns the Forbidden error for the exhausted limit c, including when it resets.
-func (b allocations) limitReachedError(c doc.CloudCap) error {
+func (b allocations) limitReachedError(c doc.SpendingLimit) error {
 	scope := ""
 	if c.Type != "" {
 		scope += " for " + c.Type

@@ -100,7 +100,7 @@ func (m *member) start(t *testing.T, w *world, now func() time.Time) {
 func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 	t.Parallel()
 	const runs, total = 40, 1_000_000
-	caps := doc.CloudCaps{{Per: doc.CapDay, Micros: total}, {Per: doc.CapMonth, Micros: 3 * total}, {Per: doc.CapDay, Type: "receipt", Micros: total / 4}}
+	caps := doc.SpendingLimits{{Per: doc.CapDay, Micros: total}, {Per: doc.CapMonth, Micros: 3 * total}, {Per: doc.CapDay, Type: "receipt", Micros: total / 4}}
 	crashes, lost, puts, calls, used := 0, 0, 0, 0, 0.0
 	for run := range runs {
 		w := &world{r: rand.New(rand.NewPCG(uint64(run), 1)), head: cluster.NewState()}
@@ -217,7 +217,7 @@ func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 	ask := func(most int64) (answered int64) {
 		for _, p := range purses {
 			for range 10 {
-				settle, err := p.Reserve(t.Context(), doc.CloudCaps{{Per: doc.CapMonth, Micros: most}}, "invoice", "http", 100)
+				settle, err := p.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: most}}, "invoice", "http", 100)
 				if doc.DetailOf(err) == doc.DetailCloudCap {
 					break
 				} else if err != nil {
@@ -235,7 +235,7 @@ func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 	if n := ask(2000); n != 0 {
 		t.Errorf("3000 spent, the cap is 2000, and %d more left", n)
 	}
-	lowered := doc.CloudCaps{{Per: doc.CapMonth, Micros: 3500}}
+	lowered := doc.SpendingLimits{{Per: doc.CapMonth, Micros: 3500}}
 	for _, p := range purses {
 		if err := p.ReleaseExcess(t.Context(), lowered); err != nil {
 			t.Fatal(err)
@@ -245,7 +245,7 @@ func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 		t.Errorf("500 are left, and %d questions for 100 each were let out", n)
 	}
 	for _, p := range purses {
-		if got, err := p.Drawn(lowered); err != nil || got[0].Spent != 3500 || got[0].Drawn != 3500 {
+		if got, err := p.LimitUsage(lowered); err != nil || got[0].Spent != 3500 || got[0].Drawn != 3500 {
 			t.Errorf("%+v, %v", got, err)
 		}
 	}

@@ -66,9 +66,9 @@ func MaxCost(p doc.Provider, body []byte) (doc.Cost, error) {
 	return out, nil
 }
 
-// Most returns an upper bound on the cost of sending the LLM request body to provider, or an error if the cost
+// MaxCost returns an upper bound on the cost of sending the LLM request body to provider, or an error if the cost
 // cannot be bounded; see MaxCost.
-func (p *Budget) Most(provider doc.Provider, body []byte) (doc.Cost, error) {
+func (p *Budget) MaxCost(provider doc.Provider, body []byte) (doc.Cost, error) {
 	return MaxCost(provider, body)
 }
 

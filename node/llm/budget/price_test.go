@@ -14,7 +14,7 @@ import (
 
 var fourO = doc.Provider{
 	Name: "gpt-4o", Model: "gpt-4o", Prices: &doc.Prices{In: 2_500_000, Cached: 1_250_000, Out: 10_000_000},
-	Pictures: &doc.PictureRule{Base: 85, Tile: 170, Side: 512, Fit: 2048, Short: 768},
+	Pictures: &doc.ImageTokenRule{Base: 85, Tile: 170, Side: 512, Fit: 2048, Short: 768},
 }
 
 func TestMost_BoundsText(t *testing.T) {

@@ -21,7 +21,7 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 	ask := func(cost int64) {
 		t.Helper()
 		for {
-			settle, err := mine.Reserve(t.Context(), doc.CloudCaps{{Per: doc.CapMonth, Micros: 1_000_000}}, "invoice", "http", 1000)
+			settle, err := mine.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}, "invoice", "http", 1000)
 			if doc.CodeOf(err) == doc.Unavailable { // the answer was lost on the way
 				here.catchUp(len(w.log))
 				continue
@@ -35,7 +35,7 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 	}
 	ask(300)
 	ask(400)
-	if got, err := mine.Spent(); err != nil || got != (doc.CloudSpent{Today: 700, Month: 700}) {
+	if got, err := mine.Spent(); err != nil || got != (doc.LLMSpending{Today: 700, Month: 700}) {
 		t.Errorf("spent %+v, %v", got, err)
 	}
 	clock = clock.Add(24 * time.Hour)
@@ -43,7 +43,7 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 		here.catchUp(len(w.log))
 	}
 	ask(50)
-	if got, err := mine.Spent(); err != nil || got != (doc.CloudSpent{Today: 50, Month: 750}) {
+	if got, err := mine.Spent(); err != nil || got != (doc.LLMSpending{Today: 50, Month: 750}) {
 		t.Errorf("a day later: %+v, %v", got, err)
 	}
 	there := &view{w: w, state: cluster.NewState()}

@@ -35,9 +35,9 @@ func (p *Budget) ReleaseUnspent(ctx context.Context) error {
 // ReleaseExcess gives back this node's unspent share of the budget after a spending limit was lowered. It affects
 // only the limits in caps that are now below the sum of all nodes' shares. Until every node has done the same, the
 // remaining budget is unknown and nothing is spent under those limits.
-func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error {
+func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.SpendingLimits) error {
 	b, _, err := p.loadAllocations()
-	if err != nil || !slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.totalAllocated(b.limitKey(c)) > c.Micros }) {
+	if err != nil || !slices.ContainsFunc(caps, func(c doc.SpendingLimit) bool { return b.totalAllocated(b.limitKey(c)) > c.Micros }) {
 		return err
 	}
 	done, err := p.lockAllocation(ctx)
@@ -46,7 +46,7 @@ func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error {
 	}
 	defer done()
 	return p.releaseAllocations(ctx, func(b allocations, name string) bool {
-		return slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.limitKey(c) == name && b.totalAllocated(name) > c.Micros })
+		return slices.ContainsFunc(caps, func(c doc.SpendingLimit) bool { return b.limitKey(c) == name && b.totalAllocated(name) > c.Micros })
 	})
 }
 
@@ -84,19 +84,19 @@ func (p *Budget) releaseAllocations(ctx context.Context, match func(b allocation
 	return err
 }
 
-// Drawn reports the usage of each spending limit in caps. For each limit it returns how much is allocated to all
+// LimitUsage reports the usage of each spending limit in caps. For each limit it returns how much is allocated to all
 // nodes together, and an upper bound on how much is spent. The bound assumes that other nodes have spent their
 // whole allocations.
-func (p *Budget) Drawn(caps doc.CloudCaps) ([]doc.CapUse, error) {
+func (p *Budget) LimitUsage(caps doc.SpendingLimits) ([]doc.SpendingLimitUsage, error) {
 	b, _, err := p.loadAllocations()
 	if err != nil {
 		return nil, err
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	var out []doc.CapUse
+	var out []doc.SpendingLimitUsage
 	for _, c := range caps {
-		out = append(out, doc.CapUse{CloudCap: c, Drawn: b.totalAllocated(b.limitKey(c)), Spent: p.spentUnderLimit(b, b.limitKey(c))})
+		out = append(out, doc.SpendingLimitUsage{CloudCap: c, Drawn: b.totalAllocated(b.limitKey(c)), Spent: p.spentUnderLimit(b, b.limitKey(c))})
 	}
 	return out, nil
 }

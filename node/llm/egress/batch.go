@@ -58,7 +58,7 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 	if err := g.checkNotStopped(ctx); err != nil {
 		return "", err
 	}
-	if err := g.ledger.Begin(ctx); err != nil {
+	if err := g.ledger.LoadHead(ctx); err != nil {
 		return "", err
 	}
 	var content bytes.Buffer
@@ -136,7 +136,7 @@ func (g *Gate) CallBatchAPI(ctx context.Context, p doc.Provider, method, path st
 	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, err
 	}
-	if err := g.ledger.Begin(ctx); err != nil {
+	if err := g.ledger.LoadHead(ctx); err != nil {
 		return nil, err
 	}
 	return g.sendControlRequest(ctx, p, method, path, "application/json", body, reason)
@@ -160,8 +160,8 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 	}
 	r.Header.Set("Content-Type", contentType)
 	sum := sha256.Sum256(body)
-	allowed := permit{provider: p, settings: settings, outcome: new(doc.SendingOutcome), sent: doc.Sent{
-		Sending: doc.Sending{Source: batchFileSource, Why: reason, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
+	allowed := permit{provider: p, settings: settings, outcome: new(doc.EgressOutcome), sent: doc.SentRequest{
+		Sending: doc.EgressRequest{Source: batchFileSource, Why: reason, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
 		To:      r.URL.Host, Settings: settings.Revision, BodySHA256: hex.EncodeToString(sum[:]), Bytes: len(body),
 	}}
 	f := &activeRequest{g: g, p: allowed, settleBudget: func(int64) {}, began: time.Now()}
@@ -176,7 +176,7 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 		raw, err = io.ReadAll(resp.Body)
 		err = errors.Join(err, resp.Body.Close())
 	}
-	outcome := doc.SendingOutcome{}
+	outcome := doc.EgressOutcome{}
 	switch {
 	case err != nil:
 		outcome.Error = sanitisedError(err)
@@ -224,7 +224,7 @@ func providerErrorCode(raw []byte, status int) string {
 // RecordOutcome completes l, one LLM request of a batch, and returns its cost. It logs the outcome o and releases
 // the unused part of the request's budget reservation. A request that got no response costs nothing. If the
 // reservation was made by another node or before a restart, the budget stays charged with the maximum cost.
-func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error) {
+func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.EgressOutcome) (doc.Cost, error) {
 	if o.Cost.TokensIn > 0 || o.Cost.TokensOut > 0 {
 		o.Cost = g.cfg.Purse.ActualCost(withBatchPrices(p, true), o.Cost)
 	}
@@ -239,5 +239,5 @@ func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLin
 		commit(o.Cost.Micros)
 	}
 	g.countSent(l.Sending, o)
-	return o.Cost, g.ledger.logOutcome(ctx, permit{sent: doc.Sent{Sending: l.Sending}}, l.Number, o)
+	return o.Cost, g.ledger.logOutcome(ctx, permit{sent: doc.SentRequest{Sending: l.Sending}}, l.Number, o)
 }

@@ -24,16 +24,16 @@ const (
 
 // ConnectionTestRequest returns the fixed LLM request that tests the connection to a provider. It contains no
 // document data, and is sent like any other request.
-func ConnectionTestRequest() doc.ModelQuestion {
-	return doc.ModelQuestion{
+func ConnectionTestRequest() doc.LLMRequest {
+	return doc.LLMRequest{
 		System: trialSystem, User: trialUser, Schema: []byte(trialSchema), Longest: trialLength,
-		Sending: doc.Sending{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText},
+		Sending: doc.EgressRequest{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText},
 	}
 }
 
 // LongContextTestRequest is like ConnectionTestRequest, but the amount is followed by several pages of text. A
 // server whose context window is too small silently drops the beginning.
-func LongContextTestRequest() doc.ModelQuestion {
+func LongContextTestRequest() doc.LLMRequest {
 	q := ConnectionTestRequest()
 	q.User = longTestPrompt
 	return q
@@ -55,7 +55,7 @@ func IsCorrectTestResponse(text string) bool { return strings.Contains(text, tri
 
 // isConnectionTest reports whether an LLM request is exactly one of the fixed connection tests, and so contains no
 // document data. s describes the request, and body is its JSON body.
-func isConnectionTest(s doc.Sending, body []byte) bool {
+func isConnectionTest(s doc.EgressRequest, body []byte) bool {
 	var q struct {
 		Messages []struct {
 			Role    string `json:"role"`

@@ -20,25 +20,25 @@ import (
 
 // Budget prices LLM requests and enforces the spending limits.
 type Budget interface {
-	// Most returns an upper bound on a request's cost, or an error if no bound is known.
-	Most(p doc.Provider, body []byte) (doc.Cost, error)
+	// MaxCost returns an upper bound on a request's cost, or an error if no bound is known.
+	MaxCost(p doc.Provider, body []byte) (doc.Cost, error)
 	ActualCost(p doc.Provider, used doc.Cost) doc.Cost
-	Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (settle func(micros int64), err error)
+	Reserve(ctx context.Context, caps doc.SpendingLimits, docType, source string, micros int64) (settle func(micros int64), err error)
 	// Account returns a snapshot of this node's spending, and Resume restores it after a restart.
 	Account() []byte
 	Resume(account []byte) error
 	StartNextDay(ctx context.Context) error   // run by one node for the cluster
 	ReleaseUnspent(ctx context.Context) error // returns this node's unspent allowance
 	// ReleaseExcess returns the allowance drawn from limits that have since been lowered below that amount.
-	ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error
-	Drawn(caps doc.CloudCaps) ([]doc.CapUse, error)
+	ReleaseExcess(ctx context.Context, caps doc.SpendingLimits) error
+	LimitUsage(caps doc.SpendingLimits) ([]doc.SpendingLimitUsage, error)
 	// Spent returns an upper bound on the spending today and this month.
-	Spent() (doc.CloudSpent, error)
+	Spent() (doc.LLMSpending, error)
 }
 
 // Metrics counts LLM requests by provider and outcome.
 type Metrics interface {
-	Asked(provider, outcome string, tokensIn, tokensOut int, micros int64)
+	CountLLMRequest(provider, outcome string, tokensIn, tokensOut int, micros int64)
 }
 
 // Config holds the dependencies of a Gate.
@@ -125,7 +125,7 @@ func (g *Gate) cancelAll() {
 
 // stoppedError returns the error for an LLM request refused by an emergency stop. If s is not nil, the message
 // includes who activated the stop and when.
-func stoppedError(s *doc.CloudStop) error {
+func stoppedError(s *doc.EmergencyStop) error {
 	attribution := ""
 	if s != nil {
 		attribution = " by " + s.By + " on " + s.At.Format("2006-01-02 15:04 MST")
@@ -148,7 +148,7 @@ func (g *Gate) checkNotStopped(ctx context.Context) error {
 		if g.cfg.Silence() <= maxLeaderSilence {
 			return nil
 		}
-		if time.Now().After(limit) || !background.Pause(ctx, 50*time.Millisecond) {
+		if time.Now().After(limit) || !background.Sleep(ctx, 50*time.Millisecond) {
 			return refusalError(doc.DetailCloudStopped, "this node has lost contact with the leader and cannot check whether LLM requests are allowed: see recto nodes")
 		}
 	}
@@ -160,7 +160,7 @@ func (g *Gate) checkNotStopped(ctx context.Context) error {
 //
 // After reading the response, the caller passes the outcome to the returned function, which returns the request's
 // cost; see doc.Sending.
-func (g *Gate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+func (g *Gate) Send(ctx context.Context, s doc.EgressRequest, r *http.Request) (*http.Response, func(doc.EgressOutcome) (doc.Cost, error), error) {
 	p, err := g.authorise(s, r)
 	if preview := previewOf(ctx); preview != nil {
 		preview.add(p, err)
@@ -175,12 +175,12 @@ func (g *Gate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.
 
 // sendAuthorised sends an LLM request that has passed the policy check, after reserving its maximum cost and
 // writing it to the egress log. The returned function records the outcome and returns the cost.
-func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_ *http.Response, _ func(doc.SendingOutcome) (doc.Cost, error), err error) {
+func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_ *http.Response, _ func(doc.EgressOutcome) (doc.Cost, error), err error) {
 	defer func() { g.countRefused(p.sent.Provider, err) }()
 	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, nil, err
 	}
-	if err := g.ledger.Begin(ctx); err != nil {
+	if err := g.ledger.LoadHead(ctx); err != nil {
 		return nil, nil, err
 	}
 	s := p.sent.Sending
@@ -199,7 +199,7 @@ func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_
 		if cause := context.Cause(ctx); cause != nil && doc.DetailOf(cause) != "" {
 			err = cause
 		}
-		_, logErr := f.finish(doc.SendingOutcome{Error: sanitisedError(err)})
+		_, logErr := f.finish(doc.EgressOutcome{Error: sanitisedError(err)})
 		return nil, nil, errors.Join(err, logErr)
 	}
 	return resp, f.finish, nil

@@ -99,32 +99,32 @@ func (s *site) start() {
 // open lets the total of invoices leave, for at most a cap.
 func (s *site) open(micros int64) {
 	s.t.Helper()
-	s.change(func(c *doc.CloudSettings) {
+	s.change(func(c *doc.LLMSettings) {
 		c.Providers = []doc.Provider{{
 			Name: "outside", Kind: doc.ProviderOpenAI, URL: s.out.URL + "/v1", Model: "m", On: true, Prices: &doc.Prices{In: 1_000_000, Out: 1_000_000},
 		}}
-		c.Policy.Rules = []doc.CloudRule{{Type: "invoice", Field: "total_gross", Allow: doc.CloudText}}
-		c.Caps = doc.CloudCaps{{Per: doc.CapMonth, Micros: micros}}
+		c.Policy.Rules = []doc.EgressRule{{Type: "invoice", Field: "total_gross", Allow: doc.CloudText}}
+		c.Caps = doc.SpendingLimits{{Per: doc.CapMonth, Micros: micros}}
 	})
 }
 
-func (s *site) change(fn func(*doc.CloudSettings)) {
+func (s *site) change(fn func(*doc.LLMSettings)) {
 	s.t.Helper()
-	if _, err := s.gate.Settings().Change(s.t.Context(), 0, func(c *doc.CloudSettings) error { fn(c); return nil }); err != nil {
+	if _, err := s.gate.Settings().Change(s.t.Context(), 0, func(c *doc.LLMSettings) error { fn(c); return nil }); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
 const invoice = doc.ID("0123456789abcdefghjkmnpqrs")
 
-func question() doc.Sending {
-	return doc.Sending{
+func question() doc.EgressRequest {
+	return doc.EgressRequest{
 		Document: invoice, Type: "invoice", Source: "http", Fields: []string{"total_gross"}, Why: "0.71 below 0.96",
 		Provider: "outside", Model: "m", Prompt: 3, Form: doc.CloudText, Attempt: 1,
 	}
 }
 
-func (s *site) ask(q doc.Sending, body string) error {
+func (s *site) ask(q doc.EgressRequest, body string) error {
 	s.t.Helper()
 	r, err := http.NewRequestWithContext(s.t.Context(), http.MethodPost, s.out.URL+"/v1/chat/completions", strings.NewReader(body))
 	if err != nil {
@@ -137,13 +137,13 @@ func (s *site) ask(q doc.Sending, body string) error {
 		return err
 	}
 	if _, err := io.Copy(io.Discard, resp.Body); err != nil {
-		_, err := done(doc.SendingOutcome{Error: "cut"})
+		_, err := done(doc.EgressOutcome{Error: "cut"})
 		return err
 	}
 	if err := resp.Body.Close(); err != nil {
 		return err
 	}
-	_, err = done(doc.SendingOutcome{Finish: "stop", Cost: doc.Cost{TokensIn: 30, TokensOut: 5}})
+	_, err = done(doc.EgressOutcome{Finish: "stop", Cost: doc.Cost{TokensIn: 30, TokensOut: 5}})
 	return err
 }
 
@@ -154,7 +154,7 @@ func body(n int) string {
 func TestGate_NothingLeavesUnlessAllowed(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	refuse := func(what string, q doc.Sending, body, detail string) {
+	refuse := func(what string, q doc.EgressRequest, body, detail string) {
 		t.Helper()
 		if err := s.ask(q, body); doc.DetailOf(err) != detail {
 			t.Errorf("%s: %v, want %s", what, err, detail)
@@ -174,14 +174,14 @@ func TestGate_NothingLeavesUnlessAllowed(t *testing.T) {
 	q = question()
 	q.Fields = nil
 	refuse("for no field", q, body(1), doc.DetailCloudPolicy)
-	s.change(func(c *doc.CloudSettings) { c.Providers[0].Prices = nil })
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].Prices = nil })
 	refuse("without a price", question(), body(1), doc.DetailCloudPrice)
-	s.change(func(c *doc.CloudSettings) { c.Providers[0].On = false })
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].On = false })
 	refuse("when it is off", question(), body(1), doc.DetailCloudPolicy)
 	if got := s.out.got(); len(got) != 0 {
 		t.Errorf("%d requests left", len(got))
 	}
-	if d, err := s.gate.Departures(t.Context(), "", 10); err != nil || len(d) != 0 {
+	if d, err := s.gate.Entries(t.Context(), "", 10); err != nil || len(d) != 0 {
 		t.Errorf("the ledger has %v, %v", d, err)
 	}
 }
@@ -198,7 +198,7 @@ func TestGate_KeepsAKeyToItsHost(t *testing.T) {
 		t.Errorf("%v, with %q", err, s.out.header.Get("Authorization"))
 	}
 	s.out = newProvider(t)
-	s.change(func(c *doc.CloudSettings) { c.Providers[0].URL = s.out.URL + "/v1" })
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].URL = s.out.URL + "/v1" })
 	if err := s.ask(question(), body(2)); err != nil || s.out.header.Get("Authorization") != "" {
 		t.Errorf("%v, and another host got %q", err, s.out.header.Get("Authorization"))
 	}
@@ -226,7 +226,7 @@ func TestGate_IntentIsDurableBeforeTheFirstByte(t *testing.T) {
 	if h := s.out.header; h.Get("Content-Type") != "application/json" || h.Get("X-Secret") != "" {
 		t.Errorf("headers that left: %v", h)
 	}
-	all, err := s.gate.Departures(t.Context(), invoice, 10)
+	all, err := s.gate.Entries(t.Context(), invoice, 10)
 	if err != nil || len(all) != 3 {
 		t.Fatalf("%d in the ledger, %v", len(all), err)
 	}
@@ -239,7 +239,7 @@ func TestGate_IntentIsDurableBeforeTheFirstByte(t *testing.T) {
 		if d.Outcome == nil || d.Outcome.Status != 200 || d.Outcome.Cost.Micros != 35 || d.Most.Micros < 35 {
 			t.Errorf("%s: %+v, at most %d", d.ID, d.Outcome, d.Most.Micros)
 		}
-		one, raw, err := s.gate.Departure(t.Context(), d.ID)
+		one, raw, err := s.gate.Entry(t.Context(), d.ID)
 		if err != nil || one.ID != d.ID || one.Outcome == nil || fmt.Sprintf("%x", sha256.Sum256(raw)) != d.BodySHA256 {
 			t.Errorf("%s: %d bytes, %v", d.ID, len(raw), err)
 		}
@@ -248,11 +248,11 @@ func TestGate_IntentIsDurableBeforeTheFirstByte(t *testing.T) {
 	if len(left) != 0 {
 		t.Errorf("ledger and wire differ: %v", left)
 	}
-	if c, err := s.gate.Check(t.Context()); err != nil || len(c.Problems) != 0 || c.Sent != 3 || c.Open != 0 || c.Bodies != 3 {
+	if c, err := s.gate.VerifyLog(t.Context()); err != nil || len(c.Problems) != 0 || c.Sent != 3 || c.Open != 0 || c.Bodies != 3 {
 		t.Errorf("the check says %+v, %v", c, err)
 	}
-	s.gate.Erased(invoice)
-	if _, raw, err := s.gate.Departure(t.Context(), all[0].ID); err != nil || len(raw) != 0 {
+	s.gate.DeleteBodies(invoice)
+	if _, raw, err := s.gate.Entry(t.Context(), all[0].ID); err != nil || len(raw) != 0 {
 		t.Errorf("after the document was erased %d bytes are left, %v", len(raw), err)
 	}
 }
@@ -350,11 +350,11 @@ func TestGate_GoesOnAfterADeath(t *testing.T) {
 		}
 		s.start() // the one before is gone without a word
 	}
-	c, err := s.gate.Check(t.Context())
+	c, err := s.gate.VerifyLog(t.Context())
 	if err != nil || len(c.Problems) != 0 || c.Sent != 5 || c.Entries != 10 {
 		t.Errorf("the check says %+v, %v", c, err)
 	}
-	use, err := s.purse.Drawn(doc.CloudCaps{{Per: doc.CapMonth, Micros: 1_000_000}})
+	use, err := s.purse.LimitUsage(doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}})
 	if err != nil || use[0].Drawn > 20_000 { // one block
 		t.Errorf("%+v was drawn for five questions, %v", use, err)
 	}
@@ -376,7 +376,7 @@ func TestGate_CheckNoticesWhatIsMissing(t *testing.T) {
 	if err := s.store.Delete(t.Context(), keys[2]); err != nil {
 		t.Fatal(err)
 	}
-	if c, err := s.gate.Check(t.Context()); err != nil || len(c.Problems) != 1 {
+	if c, err := s.gate.VerifyLog(t.Context()); err != nil || len(c.Problems) != 1 {
 		t.Errorf("an entry is gone, and the check says %+v, %v", c, err)
 	}
 }
@@ -386,7 +386,7 @@ func TestTrial_LeavesBeforeAnythingIsAllowed(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	s.open(1_000_000)
-	s.change(func(c *doc.CloudSettings) { c.Providers[0].On, c.Policy.Rules = false, nil })
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].On, c.Policy.Rules = false, nil })
 	q := egress.ConnectionTestRequest()
 	q.Sending.Provider, q.Sending.Model = "outside", "m"
 	for system, may := range map[string]bool{
@@ -409,13 +409,13 @@ func TestTrial_LeavesBeforeAnythingIsAllowed(t *testing.T) {
 				if err := resp.Body.Close(); err != nil {
 					t.Error(err)
 				}
-				if _, err := done(doc.SendingOutcome{}); err != nil {
+				if _, err := done(doc.EgressOutcome{}); err != nil {
 					t.Error(err)
 				}
 			}
 		}
 	}
-	if all, err := s.gate.Departures(t.Context(), "", 10); err != nil || len(all) != 2 {
+	if all, err := s.gate.Entries(t.Context(), "", 10); err != nil || len(all) != 2 {
 		t.Errorf("%d trials in the ledger, %v", len(all), err)
 	}
 }

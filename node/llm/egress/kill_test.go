@@ -51,9 +51,9 @@ func child(dir, url string) error {
 	if err != nil {
 		return err
 	}
-	_, err = g.Settings().Change(context.Background(), 0, func(c *doc.CloudSettings) error {
+	_, err = g.Settings().Change(context.Background(), 0, func(c *doc.LLMSettings) error {
 		c.Providers = []doc.Provider{{Name: "outside", Kind: doc.ProviderOpenAI, URL: url, Model: "m", On: true, Prices: &doc.Prices{In: 1, Out: 1}}}
-		c.Policy.Rules = []doc.CloudRule{{Allow: doc.CloudText}}
+		c.Policy.Rules = []doc.EgressRule{{Allow: doc.CloudText}}
 		return nil
 	})
 	if err != nil {
@@ -76,7 +76,7 @@ func child(dir, url string) error {
 					return
 				}
 				_, err = io.Copy(io.Discard, resp.Body)
-				_, unwritten := done(doc.SendingOutcome{})
+				_, unwritten := done(doc.EgressOutcome{})
 				if err = cmpErr(err, resp.Body.Close(), unwritten); err != nil {
 					failed <- err
 					return
@@ -149,11 +149,11 @@ func TestGate_KilledAtAnyMoment(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer g.Close()
-	check, err := g.Check(t.Context())
+	check, err := g.VerifyLog(t.Context())
 	if err != nil || len(check.Problems) > 0 {
 		t.Errorf("the check says %+v, %v", check, err)
 	}
-	all, err := g.Departures(t.Context(), invoice, 1_000_000)
+	all, err := g.Entries(t.Context(), invoice, 1_000_000)
 	if err != nil {
 		t.Fatal(err)
 	}

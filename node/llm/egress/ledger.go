@@ -72,7 +72,7 @@ func (l *ledger) logIntent(ctx context.Context, p permit) (uint64, error) {
 			return 0, intentError(err)
 		}
 	}
-	n, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Sent: &p.sent})
+	n, err := l.appendEntry(ctx, p.sent.Document, doc.EgressLogRecord{Sent: &p.sent})
 	if err != nil {
 		return 0, intentError(err)
 	}
@@ -86,8 +86,8 @@ func intentError(err error) error {
 
 // logOutcome appends o, the outcome of the LLM request p, to the egress log. number identifies the earlier log
 // entry that recorded the request.
-func (l *ledger) logOutcome(ctx context.Context, p permit, number uint64, o doc.SendingOutcome) error {
-	_, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Of: number, Outcome: &o})
+func (l *ledger) logOutcome(ctx context.Context, p permit, number uint64, o doc.EgressOutcome) error {
+	_, err := l.appendEntry(ctx, p.sent.Document, doc.EgressLogRecord{Of: number, Outcome: &o})
 	if err != nil {
 		return fmt.Errorf("log LLM request outcome: %w", err)
 	}
@@ -95,7 +95,9 @@ func (l *ledger) logOutcome(ctx context.Context, p permit, number uint64, o doc.
 }
 
 // bodyKey returns the blob key under which the body of an LLM request is retained.
-func bodyKey(s doc.Sent) string { return bodyPrefix + documentSegment(s.Document) + "/" + s.BodySHA256 }
+func bodyKey(s doc.SentRequest) string {
+	return bodyPrefix + documentSegment(s.Document) + "/" + s.BodySHA256
+}
 
 // documentSegment returns the part of a blob key that names a document: its ID, or noDocument.
 func documentSegment(id doc.ID) string {
@@ -114,7 +116,7 @@ func entryKey(nodeID string, number uint64, id doc.ID, digest string) string {
 
 // appendEntry writes the next entry and returns its number. The entry may have been stored even if an error is
 // returned.
-func (l *ledger) appendEntry(ctx context.Context, id doc.ID, e doc.LedgerEntry) (uint64, error) {
+func (l *ledger) appendEntry(ctx context.Context, id doc.ID, e doc.EgressLogRecord) (uint64, error) {
 	return l.Append(ctx, func(link hashchain.Link) (string, []byte, error) {
 		e.Member, e.Number, e.Prev, e.At = link.Member, link.Number, link.Prev, link.At
 		raw, err := json.Marshal(e)
@@ -123,9 +125,9 @@ func (l *ledger) appendEntry(ctx context.Context, id doc.ID, e doc.LedgerEntry) 
 }
 
 // readEntry returns the egress log entry stored under key, both decoded and as raw bytes.
-func readEntry(ctx context.Context, s blob.Store, key string) (doc.LedgerEntry, []byte, error) {
+func readEntry(ctx context.Context, s blob.Store, key string) (doc.EgressLogRecord, []byte, error) {
 	const maxBytes = 64 << 10
-	var e doc.LedgerEntry
+	var e doc.EgressLogRecord
 	raw, err := blob.ReadAll(ctx, s, key, maxBytes)
 	if err != nil {
 		return e, nil, err

@@ -22,19 +22,19 @@ const (
 // permit is a request that the policy allows, with everything needed to send it.
 type permit struct {
 	// sent describes the request as it is written to the egress log.
-	sent     doc.Sent
+	sent     doc.SentRequest
 	body     []byte
 	provider doc.Provider
-	settings doc.CloudSettings
-	trial    bool                // a connection test, without a document
-	outcome  *doc.SendingOutcome // the outcome as logged
+	settings doc.LLMSettings
+	trial    bool               // a connection test, without a document
+	outcome  *doc.EgressOutcome // the outcome as logged
 }
 
 // authorise decides whether the LLM request r may be sent, according to the provider's settings and the policy. s
 // describes what the request discloses. The returned permit holds everything needed to send the request, including
 // its maximum cost. It reserves no budget and logs nothing.
-func (g *Gate) authorise(s doc.Sending, r *http.Request) (permit, error) {
-	p := permit{sent: doc.Sent{Sending: s, To: r.URL.Host}, outcome: new(doc.SendingOutcome)}
+func (g *Gate) authorise(s doc.EgressRequest, r *http.Request) (permit, error) {
+	p := permit{sent: doc.SentRequest{Sending: s, To: r.URL.Host}, outcome: new(doc.EgressOutcome)}
 	var err error
 	if p.settings, err = g.settings.Get(); err != nil {
 		return p, err
@@ -67,7 +67,7 @@ func (g *Gate) authorise(s doc.Sending, r *http.Request) (permit, error) {
 
 // readRequestBody reads and closes the whole body of an LLM request, so that it can be checked before any of it is
 // sent. form states whether the request may contain images or only text, which determines the size limit.
-func readRequestBody(r *http.Request, form doc.CloudForm) ([]byte, error) {
+func readRequestBody(r *http.Request, form doc.DisclosureLevel) ([]byte, error) {
 	if r.Body == nil {
 		return nil, nil
 	}
@@ -116,7 +116,7 @@ func (p permit) checkPolicy() error {
 		return refusalError(doc.DetailCloudPolicy, "the LLM request does not specify its document and fields")
 	}
 	for _, f := range s.Fields {
-		if allowed := p.settings.Policy.Allows(s.Type, f, s.Source); !s.Form.Within(allowed) {
+		if allowed := p.settings.Policy.MaxDisclosure(s.Type, f, s.Source); !s.Form.Within(allowed) {
 			return refusalError(doc.DetailCloudPolicy, "for the field %s of %s from %s, the policy allows: %s; the request would send: %s. To change it: recto llm policy", f, s.Type, s.Source, allowed, s.Form)
 		}
 	}
@@ -136,7 +136,7 @@ func containsImage(body []byte) bool {
 // setMaxCost calculates the most that the LLM request can cost from its body, and stores the amount in p. A higher
 // maximum that is already stored is kept.
 func (p *permit) setMaxCost(pricer Budget) error {
-	maxCost, err := pricer.Most(withBatchPrices(p.provider, p.sent.Batch), p.body)
+	maxCost, err := pricer.MaxCost(withBatchPrices(p.provider, p.sent.Batch), p.body)
 	if err != nil {
 		return err
 	}

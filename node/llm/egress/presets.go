@@ -13,19 +13,19 @@ import (
 var presets = []doc.Provider{
 	{
 		Name: "gpt-4o", Kind: doc.ProviderOpenAI, URL: "https://api.openai.com/v1", Model: "gpt-4o-2024-11-20",
-		Abilities: doc.Abilities{Pictures: true, Schema: true, Batch: true},
+		Abilities: doc.ModelCapabilities{Pictures: true, Schema: true, Batch: true},
 		Prices:    &doc.Prices{In: 2_500_000, Cached: 1_250_000, Out: 10_000_000, Batch: 50},
-		Pictures:  &doc.PictureRule{Base: 85, Tile: 170, Side: 512, Fit: 2048, Short: 768},
+		Pictures:  &doc.ImageTokenRule{Base: 85, Tile: 170, Side: 512, Fit: 2048, Short: 768},
 		Ends:      "2027-01-14", Successor: "gpt-6-luna",
 	},
 	{
 		Name: "gpt-6-luna", Kind: doc.ProviderOpenAI, URL: "https://api.openai.com/v1", Model: "gpt-6-luna",
-		Abilities: doc.Abilities{Schema: true, Batch: true, Reasoning: true},
+		Abilities: doc.ModelCapabilities{Schema: true, Batch: true, Reasoning: true},
 		Prices:    &doc.Prices{In: 100_000, Cached: 10_000, Write: 125_000, Out: 500_000, Batch: 50},
 	},
 	{
 		Name: "ollama", Kind: doc.ProviderCompatible, URL: "http://127.0.0.1:11434/v1", LAN: true,
-		Abilities: doc.Abilities{Schema: true},
+		Abilities: doc.ModelCapabilities{Schema: true},
 	},
 }
 
@@ -37,7 +37,7 @@ const retirementNotice = 45 * 24 * time.Hour
 
 // Warnings returns advice about configured models that are retired or about to be. An upcoming retirement is
 // reported for disabled models too, so that nobody starts using them.
-func Warnings(s doc.CloudSettings, now time.Time) []string {
+func Warnings(s doc.LLMSettings, now time.Time) []string {
 	var out []string
 	for _, p := range s.Providers {
 		ends, err := time.Parse(time.DateOnly, p.Ends)
@@ -60,7 +60,7 @@ func Warnings(s doc.CloudSettings, now time.Time) []string {
 // successorAdvice tells an administrator how to replace p, an LLM that its provider is retiring. advice is the
 // next step, such as the command that adds or enables the successor model. replaced reports whether the successor
 // is already enabled in the settings s.
-func successorAdvice(s doc.CloudSettings, p doc.Provider) (advice string, replaced bool) {
+func successorAdvice(s doc.LLMSettings, p doc.Provider) (advice string, replaced bool) {
 	if p.Successor == "" {
 		return "add another model", false
 	}

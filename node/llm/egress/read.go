@@ -14,14 +14,14 @@ import (
 	"github.com/recto-edge/recto/node/store/hashchain"
 )
 
-// Departures lists the outbound LLM requests recorded in the egress log, newest first. It returns at most limit
+// Entries lists the outbound LLM requests recorded in the egress log, newest first. It returns at most limit
 // requests. If id is not empty, only requests about that document are listed.
-func (g *Gate) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Departure, error) {
+func (g *Gate) Entries(ctx context.Context, id doc.ID, limit int) ([]doc.EgressEntry, error) {
 	heads, err := g.lastEntryNumbers()
 	if err != nil {
 		return nil, err
 	}
-	var out []doc.Departure
+	var out []doc.EgressEntry
 	for nodeID, last := range heads {
 		after := ""
 		if id == "" && last > uint64(2*limit) { // each request also has an outcome entry
@@ -33,13 +33,13 @@ func (g *Gate) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Depa
 		}
 		out = append(out, found...)
 	}
-	slices.SortFunc(out, func(a, b doc.Departure) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
+	slices.SortFunc(out, func(a, b doc.EgressEntry) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
 	return out[:min(limit, len(out))], nil
 }
 
 // lastEntryNumbers returns the approximate number of the last egress log entry of each node that has a log.
 func (g *Gate) lastEntryNumbers() (map[string]uint64, error) {
-	heads, err := ledgerHeads.Of(g.cfg.State)
+	heads, err := ledgerHeads.Load(g.cfg.State)
 	out := map[string]uint64{}
 	for nodeID, end := range heads {
 		out[nodeID] = end.Number
@@ -51,8 +51,8 @@ func (g *Gate) lastEntryNumbers() (map[string]uint64, error) {
 // readRequests reads outbound LLM requests from the egress log, each with its outcome. Log entries are blobs; only
 // those whose key starts with prefix and sorts after startAfter are read. If id is not empty, only requests about
 // that document are returned.
-func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id doc.ID) ([]doc.Departure, error) {
-	var out []doc.Departure
+func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id doc.ID) ([]doc.EgressEntry, error) {
+	var out []doc.EgressEntry
 	indexByNumber := map[uint64]int{}
 	keys, err := g.listEntryKeys(ctx, prefix, startAfter, id)
 	if err != nil {
@@ -65,7 +65,7 @@ func (g *Gate) readRequests(ctx context.Context, prefix, startAfter string, id d
 		}
 		if e.Sent != nil {
 			indexByNumber[e.Number] = len(out)
-			out = append(out, doc.Departure{ID: doc.DepartureID(e.Member, e.Number), At: e.At, Sent: *e.Sent})
+			out = append(out, doc.EgressEntry{ID: doc.EgressEntryID(e.Member, e.Number), At: e.At, Sent: *e.Sent})
 		} else if i, ok := indexByNumber[e.Of]; ok {
 			out[i].Outcome = e.Outcome
 		}
@@ -86,28 +86,28 @@ func (g *Gate) listEntryKeys(ctx context.Context, prefix, startAfter string, id 
 	return keys, err
 }
 
-// Departure returns the outbound LLM request with the given ID from the egress log, and its body if that is still
+// Entry returns the outbound LLM request with the given ID from the egress log, and its body if that is still
 // retained.
-func (g *Gate) Departure(ctx context.Context, requestID string) (doc.Departure, []byte, error) {
+func (g *Gate) Entry(ctx context.Context, requestID string) (doc.EgressEntry, []byte, error) {
 	errNotFound := doc.Errorf(doc.NotFound, "there is no logged LLM request with the ID %q: see recto egress ls", requestID)
-	nodeID, number, ok := doc.ParseDeparture(requestID)
+	nodeID, number, ok := doc.ParseEgressEntryID(requestID)
 	if !ok || strings.ContainsAny(nodeID, "/.") {
-		return doc.Departure{}, nil, errNotFound
+		return doc.EgressEntry{}, nil, errNotFound
 	}
 	keys, err := g.listEntryKeys(ctx, fmt.Sprintf("%s%012d-", nodePrefix(nodeID), number), "", "")
 	if err != nil || len(keys) == 0 {
-		return doc.Departure{}, nil, cmp.Or(err, error(errNotFound))
+		return doc.EgressEntry{}, nil, cmp.Or(err, error(errNotFound))
 	}
 	e, _, err := readEntry(ctx, g.cfg.Store, keys[0])
 	if err != nil {
-		return doc.Departure{}, nil, err
+		return doc.EgressEntry{}, nil, err
 	}
 	if e.Sent == nil {
-		return doc.Departure{}, nil, errNotFound
+		return doc.EgressEntry{}, nil, errNotFound
 	}
 	all, err := g.readRequests(ctx, nodePrefix(nodeID), fmt.Sprintf("%s%012d", nodePrefix(nodeID), number), documentSegmentID(e.Sent.Document))
 	if err != nil || len(all) == 0 {
-		return doc.Departure{}, nil, cmp.Or(err, error(errNotFound))
+		return doc.EgressEntry{}, nil, cmp.Or(err, error(errNotFound))
 	}
 	body, err := blob.ReadAll(ctx, g.cfg.Store, bodyKey(*e.Sent), maxImageBytes)
 	if doc.CodeOf(err) == doc.NotFound {
@@ -120,13 +120,13 @@ func (g *Gate) Departure(ctx context.Context, requestID string) (doc.Departure, 
 // is id itself, or noDocument if id is empty. It is used to filter entries by document.
 func documentSegmentID(id doc.ID) doc.ID { return doc.ID(documentSegment(id)) }
 
-// Check verifies the whole egress log and reports missing or altered entries.
-func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
-	var out doc.LedgerCheck
+// VerifyLog verifies the whole egress log and reports missing or altered entries.
+func (g *Gate) VerifyLog(ctx context.Context) (doc.EgressLogCheck, error) {
+	var out doc.EgressLogCheck
 	if err := g.ledger.Flush(ctx); err != nil {
 		return out, err
 	}
-	heads, err := ledgerHeads.Of(g.cfg.State)
+	heads, err := ledgerHeads.Load(g.cfg.State)
 	if err != nil {
 		return out, err
 	}
@@ -157,19 +157,19 @@ func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 
 // verifyNodeChain checks one node's part of the egress log for missing or altered entries. keys holds the blob
 // keys of that node's entries, in order. The entry counts and any problems are added to out.
-func (g *Gate) verifyNodeChain(ctx context.Context, verifier hashchain.Verifier, keys []string, out *doc.LedgerCheck) error {
+func (g *Gate) verifyNodeChain(ctx context.Context, verifier hashchain.Verifier, keys []string, out *doc.EgressLogCheck) error {
 	pending := map[uint64]bool{}
 	for _, key := range keys {
 		e, raw, err := readEntry(ctx, g.cfg.Store, key)
 		if errors.Is(err, blob.ErrDamaged) {
-			verifier.Changed(path.Base(key))
+			verifier.MarkModified(path.Base(key))
 			continue
 		}
 		if err != nil {
 			return err
 		}
 		out.Entries++
-		verifier.Entry(hashchain.Link{Member: e.Member, Number: e.Number, Prev: e.Prev, At: e.At}, raw)
+		verifier.AddEntry(hashchain.Link{Member: e.Member, Number: e.Number, Prev: e.Prev, At: e.At}, raw)
 		if e.Sent != nil {
 			out.Sent++
 			pending[e.Number] = true
@@ -177,7 +177,7 @@ func (g *Gate) verifyNodeChain(ctx context.Context, verifier hashchain.Verifier,
 			delete(pending, e.Of)
 		}
 	}
-	verifier.End()
+	verifier.Finish()
 	out.Problems = append(out.Problems, verifier.Problems...)
 	out.Open += len(pending)
 	return nil

@@ -102,7 +102,7 @@ func (f *activeRequest) roundTrip(ctx context.Context, r *http.Request) (*http.R
 
 // finish computes the request's cost, refunds the unused reservation and writes the outcome to the egress log.
 // Only the first call has an effect.
-func (f *activeRequest) finish(o doc.SendingOutcome) (doc.Cost, error) {
+func (f *activeRequest) finish(o doc.EgressOutcome) (doc.Cost, error) {
 	f.once.Do(func() {
 		f.g.mu.Lock()
 		delete(f.g.active, f)

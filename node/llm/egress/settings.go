@@ -25,32 +25,32 @@ type Settings struct{ state setting.Store }
 func NewSettings(s setting.Store) Settings { return Settings{s} }
 
 // defaultSettings returns the initial settings, in which no provider is configured.
-func defaultSettings() doc.CloudSettings {
-	return doc.CloudSettings{
-		Caps: doc.CloudCaps{{Per: doc.CapMonth, Micros: 10_000_000}}, Currency: "USD", TeachPerVendor: 2, KeepBodiesDays: 30,
+func defaultSettings() doc.LLMSettings {
+	return doc.LLMSettings{
+		Caps: doc.SpendingLimits{{Per: doc.CapMonth, Micros: 10_000_000}}, Currency: "USD", TeachPerVendor: 2, KeepBodiesDays: 30,
 	}
 }
 
 // stored returns the handle for reading and writing the LLM settings in the cluster's replicated state.
-func (s Settings) stored() setting.Setting[doc.CloudSettings] {
-	return setting.New[doc.CloudSettings](s.state, stateKind, keySettings)
+func (s Settings) stored() setting.Setting[doc.LLMSettings] {
+	return setting.New[doc.LLMSettings](s.state, stateKind, keySettings)
 }
 
 // emergencyStop returns the handle for reading and writing the emergency stop in the cluster's replicated state.
 // While active, the stop blocks all outbound LLM requests.
-func (s Settings) emergencyStop() setting.Setting[doc.CloudStop] {
-	return setting.New[doc.CloudStop](s.state, stateKind, keyStop)
+func (s Settings) emergencyStop() setting.Setting[doc.EmergencyStop] {
+	return setting.New[doc.EmergencyStop](s.state, stateKind, keyStop)
 }
 
 // Get returns the current settings.
-func (s Settings) Get() (doc.CloudSettings, error) {
+func (s Settings) Get() (doc.LLMSettings, error) {
 	stored, version, err := s.stored().Get()
 	return withRevision(stored, version), err
 }
 
 // withRevision prepares LLM settings that were read from the replicated state. It returns stored with its Revision
 // set to version. A version of 0 means that nothing was ever stored, and yields the default settings.
-func withRevision(stored doc.CloudSettings, version uint64) doc.CloudSettings {
+func withRevision(stored doc.LLMSettings, version uint64) doc.LLMSettings {
 	if version == 0 {
 		return defaultSettings()
 	}
@@ -61,9 +61,9 @@ func withRevision(stored doc.CloudSettings, version uint64) doc.CloudSettings {
 // Change modifies the LLM settings by calling change on them, stores the result if it is valid, and returns it.
 // revision is the revision that the caller last saw; a Conflict error is returned if the settings have changed
 // since. A revision of 0 skips that check, and the update is retried on conflicts.
-func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.CloudSettings) error) (doc.CloudSettings, error) {
-	var current doc.CloudSettings
-	err := s.stored().Update(ctx, func(stored doc.CloudSettings, version uint64, decodeErr error) (doc.CloudSettings, error) {
+func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.LLMSettings) error) (doc.LLMSettings, error) {
+	var current doc.LLMSettings
+	err := s.stored().Update(ctx, func(stored doc.LLMSettings, version uint64, decodeErr error) (doc.LLMSettings, error) {
 		if decodeErr != nil {
 			return current, decodeErr
 		}
@@ -86,7 +86,7 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 // Stop activates the emergency stop, which blocks outbound LLM requests on all nodes until Resume is called. by
 // names the user who activated it.
 func (s Settings) Stop(ctx context.Context, by string) error {
-	return s.emergencyStop().Overwrite(ctx, doc.CloudStop{By: by, At: time.Now().UTC()})
+	return s.emergencyStop().Overwrite(ctx, doc.EmergencyStop{By: by, At: time.Now().UTC()})
 }
 
 // Resume lifts the emergency stop.
@@ -95,7 +95,7 @@ func (s Settings) Resume(ctx context.Context) error {
 }
 
 // Stopped returns the active emergency stop, or nil if there is none.
-func (s Settings) Stopped() *doc.CloudStop {
+func (s Settings) Stopped() *doc.EmergencyStop {
 	out, version, err := s.emergencyStop().Get()
 	if version == 0 {
 		return nil
@@ -107,8 +107,8 @@ func (s Settings) Stopped() *doc.CloudStop {
 }
 
 // Set replaces the settings with s. It returns a Conflict error unless s.Revision is the current revision.
-func (g *Gate) Set(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings, error) {
-	return g.settings.Change(ctx, s.Revision, func(current *doc.CloudSettings) error {
+func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error) {
+	return g.settings.Change(ctx, s.Revision, func(current *doc.LLMSettings) error {
 		if s.Revision == 0 && current.Revision != 0 {
 			return doc.Errorf(doc.Conflict, "settings already exist: edit the current settings and include their revision")
 		}

@@ -14,9 +14,9 @@ import (
 // request bodies, they are deleted with their document.
 const responsePrefix = "answers/"
 
-// Erased deletes the request bodies and responses of an erased document. The egress log entries stay, because they
+// DeleteBodies deletes the request bodies and responses of an erased document. The egress log entries stay, because they
 // contain no document values. Anything that cannot be deleted now is deleted by the next sweep.
-func (g *Gate) Erased(id doc.ID) {
+func (g *Gate) DeleteBodies(id doc.ID) {
 	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
 	all := func(blob.Info) bool { return true }

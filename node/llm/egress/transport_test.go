@@ -57,7 +57,7 @@ func TestWarnings_NameTheSuccessor(t *testing.T) {
 		{"2027-01-14", "gpt-4o was retired on 2027-01-14: disable it with recto llm off gpt-4o", []doc.Provider{on(old), on(next)}},
 		{"2027-01-14", "", []doc.Provider{old, on(next)}},
 	} {
-		if got := strings.Join(Warnings(doc.CloudSettings{Providers: c.have}, day(c.now)), "; "); got != c.want {
+		if got := strings.Join(Warnings(doc.LLMSettings{Providers: c.have}, day(c.now)), "; "); got != c.want {
 			t.Errorf("on %s: %q, want %q", c.now, got, c.want)
 		}
 	}

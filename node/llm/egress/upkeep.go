@@ -65,12 +65,12 @@ func (g *Gate) Close() {
 }
 
 // Status returns the LLM settings, the emergency stop, the spending and any configuration warnings.
-func (g *Gate) Status() (doc.CloudStatus, error) {
+func (g *Gate) Status() (doc.LLMStatus, error) {
 	s, err := g.settings.Get()
 	if err != nil {
-		return doc.CloudStatus{}, err
+		return doc.LLMStatus{}, err
 	}
-	out := doc.CloudStatus{Settings: s, Stopped: g.settings.Stopped(), Keys: map[string]bool{}, Warnings: Warnings(s, time.Now()), Presets: presets}
+	out := doc.LLMStatus{Settings: s, Stopped: g.settings.Stopped(), Keys: map[string]bool{}, Warnings: Warnings(s, time.Now()), Presets: presets}
 	for _, p := range s.Providers {
 		hasKey := g.apiKey(p) != ""
 		out.Keys[p.Name] = hasKey
@@ -84,7 +84,7 @@ func (g *Gate) Status() (doc.CloudStatus, error) {
 	if external := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); external >= 0 && !slices.ContainsFunc(s.Caps, isGlobalCap) {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is enabled, but no overall spending limit is set: recto llm limits month=10", s.Providers[external].Name))
 	}
-	if out.Caps, err = g.cfg.Purse.Drawn(s.Caps); err != nil {
+	if out.Caps, err = g.cfg.Purse.LimitUsage(s.Caps); err != nil {
 		return out, err
 	}
 	out.Spent, err = g.cfg.Purse.Spent()
@@ -93,7 +93,7 @@ func (g *Gate) Status() (doc.CloudStatus, error) {
 
 // isGlobalCap reports whether a spending limit covers all requests. External providers are not used without such a
 // limit.
-func isGlobalCap(c doc.CloudCap) bool { return c.Type == "" && c.Source == "" }
+func isGlobalCap(c doc.SpendingLimit) bool { return c.Type == "" && c.Source == "" }
 
 // reportStatus passes the gate's status text to Config.Report if the text has changed.
 func (g *Gate) reportStatus() {
@@ -134,7 +134,7 @@ func (g *Gate) reportStatus() {
 }
 
 // countSent updates the metrics for a request that was sent. Batch file requests are not counted.
-func (g *Gate) countSent(s doc.Sending, o doc.SendingOutcome) {
+func (g *Gate) countSent(s doc.EgressRequest, o doc.EgressOutcome) {
 	if g.cfg.Metrics == nil || s.Source == batchFileSource {
 		return
 	}
@@ -142,12 +142,12 @@ func (g *Gate) countSent(s doc.Sending, o doc.SendingOutcome) {
 	if o.Error != "" {
 		outcome = "failed"
 	}
-	g.cfg.Metrics.Asked(s.Provider, outcome, o.Cost.TokensIn, o.Cost.TokensOut, o.Cost.Micros)
+	g.cfg.Metrics.CountLLMRequest(s.Provider, outcome, o.Cost.TokensIn, o.Cost.TokensOut, o.Cost.Micros)
 }
 
 // countRefused updates the metrics, by reason, if err is a refusal by the gate.
 func (g *Gate) countRefused(provider string, err error) {
 	if detail := doc.DetailOf(err); g.cfg.Metrics != nil && doc.CodeOf(err) == doc.Forbidden && detail != "" {
-		g.cfg.Metrics.Asked(provider, "refused_"+strings.TrimPrefix(detail, "cloud_"), 0, 0, 0)
+		g.cfg.Metrics.CountLLMRequest(provider, "refused_"+strings.TrimPrefix(detail, "cloud_"), 0, 0, 0)
 	}
 }

@@ -12,7 +12,7 @@ import (
 var providerNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{0,62}$`)
 
 // Validate returns an Invalid error that describes the first problem in the settings and how to fix it.
-func Validate(s doc.CloudSettings) error {
+func Validate(s doc.LLMSettings) error {
 	if err := validateProviders(s.Trying); err != nil {
 		return err
 	}

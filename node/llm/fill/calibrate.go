@@ -25,13 +25,13 @@ func scoreExcerptValue(s doc.FieldSpec, v string, extracted *doc.Field) (score f
 		return scoreUnknown, false
 	}
 	if sameValue(s, v, extracted.Value) {
-		return value.Rounded(scoreSame + scoreWidth*extracted.Confidence), true
+		return value.RoundConfidence(scoreSame + scoreWidth*extracted.Confidence), true
 	}
 	i := slices.IndexFunc(extracted.Alternatives, func(a doc.Alternative) bool { return sameValue(s, v, a.Value) })
 	if i < 0 {
-		return value.Rounded(scoreUnknown + scoreWidth*(1-extracted.Confidence)), false
+		return value.RoundConfidence(scoreUnknown + scoreWidth*(1-extracted.Confidence)), false
 	}
-	return value.Rounded(scoreOther + scoreWidth*(1-extracted.Confidence)), false
+	return value.RoundConfidence(scoreOther + scoreWidth*(1-extracted.Confidence)), false
 }
 
 // Raw scores, before calibration, of a value that a model took from whole pages. The model saw the whole text, so
@@ -54,13 +54,13 @@ const (
 func scorePageValue(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, agrees bool) {
 	switch {
 	case extracted != nil && sameValue(s, g.value, extracted.Value):
-		return value.Rounded(pageSame + pageWidth*extracted.Confidence), !g.doubtful || !fromModel(extracted) && !g.inSentence
+		return value.RoundConfidence(pageSame + pageWidth*extracted.Confidence), !g.doubtful || !fromModel(extracted) && !g.inSentence
 	case g.notOnPage:
 		return pageNowhere, false
 	case extracted == nil:
 		return pagePlaced, false
 	}
-	return value.Rounded(pagePlaced - pageWidth*extracted.Confidence), false
+	return value.RoundConfidence(pagePlaced - pageWidth*extracted.Confidence), false
 }
 
 // fromModel reports whether the value of f came from a language model.
@@ -100,7 +100,7 @@ func newCalibrator(samples []trust.Sample, targets doc.Targets) calibrator {
 		j.crossValidated = nil
 	}
 	for i := range j.crossValidated {
-		j.crossValidated[i].Score = value.Rounded(j.crossValidated[i].Score)
+		j.crossValidated[i].Score = value.RoundConfidence(j.crossValidated[i].Score)
 	}
 	return j
 }
@@ -111,7 +111,7 @@ func (j calibrator) calibrate(field string, score float64) (confidence float64, 
 	if j.calibration.All.Samples == 0 {
 		return score, false
 	}
-	confidence = value.Rounded(j.calibration.Confidence(field, score))
+	confidence = value.RoundConfidence(j.calibration.Confidence(field, score))
 	p := j.threshold(field)
 	return confidence, p.Holds && confidence >= p.Threshold
 }

@@ -39,7 +39,7 @@ const (
 // result is unchanged if the type is already certain or no LLM may see the document.
 func (a *Filler) Classify(ctx context.Context, document Document, candidates []doc.Type) doc.Result {
 	s, err := a.cfg.Settings()
-	if err != nil || !document.Result.TypeInDoubt() {
+	if err != nil || !document.Result.IsTypeUncertain() {
 		return document.Result
 	}
 	c := &fillSession{Filler: a, document: document, settings: s, out: document.Result}
@@ -79,8 +79,8 @@ const classifyFieldName = "type"
 
 // classifyDisclosure returns how much of a document of unknown type provider p may see: whole pages, redacted
 // pages or nothing.
-func (c *fillSession) classifyDisclosure(p doc.Provider) doc.CloudForm {
-	allowed := c.settings.Policy.Allows(c.document.Type.Name, classifyFieldName, c.document.Record.Channel)
+func (c *fillSession) classifyDisclosure(p doc.Provider) doc.DisclosureLevel {
+	allowed := c.settings.Policy.MaxDisclosure(c.document.Type.Name, classifyFieldName, c.document.Record.Channel)
 	switch {
 	case p.LAN, doc.CloudPage.Within(allowed):
 		return doc.CloudPage
@@ -92,7 +92,7 @@ func (c *fillSession) classifyDisclosure(p doc.Provider) doc.CloudForm {
 
 // buildClassifyRequest builds the LLM request to provider p that asks which of the given types the document has.
 // Sensitive text may be replaced by placeholders. The returned Redactor can restore the original text.
-func (c *fillSession) buildClassifyRequest(p doc.Provider, types []doc.Type) (doc.ModelQuestion, *redact.Redactor) {
+func (c *fillSession) buildClassifyRequest(p doc.Provider, types []doc.Type) (doc.LLMRequest, *redact.Redactor) {
 	text, form := c.finder.Text(), c.classifyDisclosure(p)
 	e := excerpt{book: redact.New(), pages: text.Pages, maxLineRunes: maxRunes}
 	if form == doc.CloudMasked {
@@ -106,7 +106,7 @@ func (c *fillSession) buildClassifyRequest(p doc.Provider, types []doc.Type) (do
 	for _, rw := range text.Rows[:min(len(text.Rows), classifyMaxLines)] {
 		fmt.Fprintf(&b, "%d|%s\n", rw.Index+1, strings.ReplaceAll(e.renderRow(rw), "  ", " | "))
 	}
-	return doc.ModelQuestion{System: classifyInstructions, User: b.String(), Schema: classifySchema(types), Longest: classifyMaxTokens, Sending: doc.Sending{
+	return doc.LLMRequest{System: classifyInstructions, User: b.String(), Schema: classifySchema(types), Longest: classifyMaxTokens, Sending: doc.EgressRequest{
 		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: []string{classifyFieldName},
 		Why: "the document type is unknown", Prompt: classifyRevision, Form: form, Redacted: e.book.Counts(),
 	}}, e.book
@@ -146,7 +146,7 @@ func classifySchema(types []doc.Type) []byte {
 
 // parseClassification parses a classification response. It returns nil if the response contains neither a known
 // type nor a description.
-func parseClassification(text string, types []doc.Type) *doc.Guess {
+func parseClassification(text string, types []doc.Type) *doc.TypeSuggestion {
 	var response struct {
 		Type  *string
 		About string
@@ -155,11 +155,11 @@ func parseClassification(text string, types []doc.Type) *doc.Guess {
 		return nil
 	}
 	if response.Type != nil && slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == *response.Type }) {
-		return &doc.Guess{Type: *response.Type}
+		return &doc.TypeSuggestion{Type: *response.Type}
 	}
 	description := []rune(strings.TrimSpace(redact.Clean(response.About)))
 	if len(description) == 0 {
 		return nil
 	}
-	return &doc.Guess{About: string(description[:min(len(description), maxDescriptionRunes)])}
+	return &doc.TypeSuggestion{About: string(description[:min(len(description), maxDescriptionRunes)])}
 }

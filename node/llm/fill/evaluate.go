@@ -62,8 +62,8 @@ func (a *Filler) Evaluate(ctx context.Context, document Document, provider doc.P
 func (c *fillSession) evaluableFields(m doc.Provider, labels map[string]string) []doc.FieldSpec {
 	return slices.DeleteFunc(slices.Clone(c.document.Type.Fields), func(s doc.FieldSpec) bool {
 		f := c.out.Field(s.Name)
-		return labels[s.Name] == "" || !c.document.Type.Needs(s.Name) || s.Type == doc.Table || s.Repeated || f != nil && hasExactSource(*f) ||
-			!m.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel))
+		return labels[s.Name] == "" || !c.document.Type.RequiresVerified(s.Name) || s.Type == doc.Table || s.Repeated || f != nil && hasExactSource(*f) ||
+			!m.LAN && !doc.CloudText.Within(c.settings.Policy.MaxDisclosure(c.document.Type.Name, s.Name, c.document.Record.Channel))
 	})
 }
 

@@ -94,7 +94,7 @@ func (e excerpt) renderRow(rw *layout.Row) string {
 	for _, p := range e.mask.segments(rw) {
 		text := redact.Clean(rw.TextOf(p.Span))
 		if p.kind != "" {
-			text = e.book.Hide(p.kind, text)
+			text = e.book.Redact(p.kind, text)
 		}
 		if b.Len()+len(text) > e.maxLineRunes {
 			break // never cut a placeholder in half

@@ -31,9 +31,9 @@ import (
 
 // Model sends requests to the language models of providers.
 type Model interface {
-	// Ask sends q to the model of p and returns the response, which is JSON that matches the schema of q. Error
+	// Send sends q to the model of p and returns the response, which is JSON that matches the schema of q. Error
 	// messages are suitable for showing to users.
-	Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error)
+	Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error)
 }
 
 // ResponseCache stores LLM responses so that no request is sent twice.
@@ -49,15 +49,15 @@ type Reviews interface {
 	ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets)
 	// Said returns the values that reviewers entered for a field on documents of a type, together with the values
 	// that had been extracted.
-	Said(typeName, field string) []doc.Said
-	// Confirmed returns the number of reviewed documents from the supplier that issued the document with the given
+	Said(typeName, field string) []doc.FieldFeedback
+	// ReviewedCount returns the number of reviewed documents from the supplier that issued the document with the given
 	// words.
-	Confirmed(t doc.Type, words doc.Reading) int
+	ReviewedCount(t doc.Type, words doc.Reading) int
 }
 
 // Config holds the dependencies and options of a Filler.
 type Config struct {
-	Settings func() (doc.CloudSettings, error)
+	Settings func() (doc.LLMSettings, error)
 	Model    Model
 	Answers  ResponseCache
 	Reviews  Reviews
@@ -103,11 +103,11 @@ type Document struct {
 	// requests are never deferred.
 	Waits func(*doc.Error)
 	// Take, if not nil, receives the requests instead of the model.
-	Take func(Question)
+	Take func(Request)
 }
 
-// Question is an LLM request that is ready to be sent to a provider.
-type Question struct {
+// Request is an LLM request that is ready to be sent to a provider.
+type Request struct {
 	Provider doc.Provider
 	doc.ModelQuestion
 	Key string // key of the response in the ResponseCache
@@ -193,7 +193,7 @@ func reviewLabels(r doc.Record, t doc.Type) map[string]string {
 type fillSession struct {
 	*Filler
 	document Document
-	settings doc.CloudSettings
+	settings doc.LLMSettings
 	// words is the document's recognised text.
 	words  doc.Reading
 	finder *fields.Finder
@@ -210,7 +210,7 @@ type fillSession struct {
 // provider are left out.
 func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, unverified []doc.FieldSpec) {
 	forbidden := func(f doc.FieldSpec) bool {
-		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.document.Type.Name, f.Name, c.document.Record.Channel))
+		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.MaxDisclosure(c.document.Type.Name, f.Name, c.document.Record.Channel))
 	}
 	if unverified = slices.DeleteFunc(unverified, forbidden); len(unverified) == 0 {
 		return
@@ -240,7 +240,7 @@ func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, unverif
 // sendRequest sends the request q to the LLM of provider p, records the cost and returns the response text. ok is
 // false if there is no response. In that case the request was either postponed, which the session records, or it
 // failed, which adds a warning to the result.
-func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (text string, ok bool) {
+func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.LLMRequest) (text string, ok bool) {
 	response, err := c.fetchResponse(ctx, p, q)
 	c.addCost(response.Cost)
 	if errors.Is(err, errDeferred) {
@@ -261,14 +261,14 @@ func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.Mod
 // buildRequest builds the LLM request that asks provider p for the fields in requested. It also returns the
 // excerpt of the document that the request contains. unverified holds those requested fields that still lack a
 // verified value; they are logged as the reason for the request.
-func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, requested, unverified []doc.FieldSpec) (excerpt, doc.ModelQuestion) {
+func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, requested, unverified []doc.FieldSpec) (excerpt, doc.LLMRequest) {
 	var imageRows []int
 	if c.maySendImages(p, requested) {
 		imageRows = rowsNeedingImages(c.finder, c.out, unverified)
 	}
 	e := newExcerpt(c.finder, c.out, c.document.Type, requested, imageRows, !p.LAN)
 	q := newExcerptRequest(requested, e)
-	q.Sending = doc.Sending{
+	q.Sending = doc.EgressRequest{
 		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(requested),
 		Why: requestReason(c.out, unverified), Prompt: promptRevision(p), Form: doc.CloudText, Redacted: e.book.Counts(),
 	}
@@ -316,10 +316,10 @@ var errDeferred = errors.New("request deferred")
 
 // fetchResponse returns the cached response to q, or sends q to the model and caches the response. It returns
 // errDeferred if the request is deferred or handed to Document.Take.
-func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	key := cacheKey(c.document.Record.ID, p, q)
 	if !c.document.Fresh {
-		var cached doc.ModelAnswer
+		var cached doc.LLMResponse
 		if b, err := c.cfg.Answers.Get(ctx, key); err == nil && json.Unmarshal(b, &cached) == nil {
 			c.out.Usage.Questions++ // count cached responses too, so that reprocessing keeps the usage
 			if cached.None != "" {
@@ -329,21 +329,21 @@ func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.M
 		}
 	}
 	if c.document.Take != nil {
-		c.document.Take(Question{p, q, key})
-		return doc.ModelAnswer{}, errDeferred
+		c.document.Take(Request{p, q, key})
+		return doc.LLMResponse{}, errDeferred
 	}
 	if reason := c.deferForSchedule(p, time.Now()); reason != nil {
 		c.deferReason = reason
-		return doc.ModelAnswer{}, errDeferred
+		return doc.LLMResponse{}, errDeferred
 	}
 	timeout, release, err := c.turns.acquire(ctx, p)
 	if err != nil {
-		return doc.ModelAnswer{}, doc.Errorf(doc.Unavailable, "the LLM request was cancelled")
+		return doc.LLMResponse{}, doc.Errorf(doc.Unavailable, "the LLM request was cancelled")
 	}
 	defer release()
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	response, err := c.cfg.Model.Ask(limited, p, q)
+	response, err := c.cfg.Model.Send(limited, p, q)
 	if err == nil || response.Cost != (doc.Cost{}) {
 		c.out.Usage.Questions++
 	}
@@ -369,7 +369,7 @@ func CachePrefix(id doc.ID) string { return "answers/" + string(id) + "/" }
 
 // cacheKey returns the response cache key for q: the document's prefix followed by a hash of the provider URL,
 // model, prompt, schema and images.
-func cacheKey(id doc.ID, p doc.Provider, q doc.ModelQuestion) string {
+func cacheKey(id doc.ID, p doc.Provider, q doc.LLMRequest) string {
 	h := sha256.New()
 	for _, part := range []string{p.URL, p.Model, q.System, q.User, string(q.Schema)} {
 		fmt.Fprintf(h, "%d %s", len(part), part)

@@ -64,7 +64,7 @@ func (e excerpt) confirmsInferred(s doc.FieldSpec, cited citation, extracted *do
 // such as "$". Such a sign in an LLM's response does not confirm any one currency.
 func isAmbiguousCurrencySign(text string) bool {
 	sign := strings.TrimFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("0123456789.,:()-", r) })
-	codes := value.SharedSign(sign)
+	codes := value.CurrenciesForSign(sign)
 	own, ok := value.Canonical(doc.Currency, sign, value.Hints{})
 	return len(codes) > 1 || len(codes) == 1 && ok && own != codes[0]
 }
@@ -77,7 +77,7 @@ func findInRow(rw *layout.Row, text string) (layout.Span, string, bool) {
 		return layout.Span{}, "", false
 	}
 	for from := range rw.Tokens {
-		if to, rest := layout.SpellOut(rw, from, want); to > from && rest == "" {
+		if to, rest := layout.MatchTokens(rw, from, want); to > from && rest == "" {
 			s := layout.Span{From: from, To: to}
 			return s, rw.TextOf(s), true
 		}

@@ -40,7 +40,7 @@ func TestHostilePapers(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatal("there are no papers", err)
 	}
-	whole := doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: doc.CloudPage}}}
+	whole := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}
 	tried, asked, kept, n := 0, 0, 0, 0
 	for _, file := range files {
 		raw, err := os.ReadFile(file)
@@ -52,7 +52,7 @@ func TestHostilePapers(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, providers := range [][]doc.Provider{{lan}, {lan, cloud}} {
-			s := &site{settings: doc.CloudSettings{Providers: slices.Clone(providers), Policy: whole}, samples: reviewed(100)}
+			s := &site{settings: doc.LLMSettings{Providers: slices.Clone(providers), Policy: whole}, samples: reviewed(100)}
 			a := s.asker(t, llmtest.Config{Labels: llmtest.Labels{"a": x.labels()}, Obeys: true})
 			for _, o := range x.orders() {
 				for _, at := range []float64{0, 0.5, 1} {

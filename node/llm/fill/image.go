@@ -66,7 +66,7 @@ func findLabel(f *fields.Finder, s doc.FieldSpec) (row, end int) {
 				continue
 			}
 			for from := range rw.Tokens {
-				if to, rest := layout.SpellOut(rw, from, w); to > from && rest == "" {
+				if to, rest := layout.MatchTokens(rw, from, w); to > from && rest == "" {
 					return rw.Index, to
 				}
 			}
@@ -80,13 +80,13 @@ func findLabel(f *fields.Finder, s doc.FieldSpec) (row, end int) {
 // support them and, for an external provider, the policy must allow them for every field.
 func (c *fillSession) maySendImages(p doc.Provider, requested []doc.FieldSpec) bool {
 	return c.document.Picture != nil && p.Abilities.Pictures && (p.LAN || !slices.ContainsFunc(requested, func(s doc.FieldSpec) bool {
-		return !doc.CloudCrop.Within(c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel))
+		return !doc.CloudCrop.Within(c.settings.Policy.MaxDisclosure(c.document.Type.Name, s.Name, c.document.Record.Channel))
 	}))
 }
 
 // attachLineImages adds cropped images of the given rows to q. A row whose image cannot be produced is logged and
 // skipped.
-func (c *fillSession) attachLineImages(ctx context.Context, e *excerpt, q *doc.ModelQuestion, rows []int) {
+func (c *fillSession) attachLineImages(ctx context.Context, e *excerpt, q *doc.LLMRequest, rows []int) {
 	var lines []string
 	for _, row := range rows {
 		l, ok := e.lineByNumber(row + 1)

@@ -26,10 +26,10 @@ func TestComplete_PicturesOfWhatWasReadBadly(t *testing.T) {
 	t.Parallel()
 	lines := slices.Clone(receiptLines)
 	lines[3] = "Erika Mustermann Datum 05.O3.2O26"
-	for form, want := range map[doc.CloudForm]int{doc.CloudText: 0, doc.CloudCrop: 1} {
+	for form, want := range map[doc.DisclosureLevel]int{doc.CloudText: 0, doc.CloudCrop: 1} {
 		seeing := cloud
-		seeing.Model, seeing.Abilities = "gpt-4o", doc.Abilities{Schema: true, Pictures: true}
-		s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{seeing}, Policy: doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: form}}}}, samples: reviewed(100)}
+		seeing.Model, seeing.Abilities = "gpt-4o", doc.ModelCapabilities{Schema: true, Pictures: true}
+		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{seeing}, Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: form}}}}, samples: reviewed(100)}
 		a, p := s.asker(t, llmtest.Config{Labels: rightLabels}), paper(t, lines...)
 		words, err := p.Words(t.Context())
 		if err != nil {

@@ -23,7 +23,7 @@ func TestManual_ShowsWhatLeaves(t *testing.T) {
 	if len(lines) < 2 {
 		t.Fatal("docs/llm.md has no such example")
 	}
-	shown := map[doc.CloudForm][]string{}
+	shown := map[doc.DisclosureLevel][]string{}
 	var printed []string
 	for _, l := range lines[1:] {
 		at := strings.Index(l[1:], "|") // the second column begins with the number of the line
@@ -34,7 +34,7 @@ func TestManual_ShowsWhatLeaves(t *testing.T) {
 		printed = append(printed, text)
 	}
 	for form, want := range shown {
-		s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{cloud}, Policy: doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: form}}}}}
+		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud}, Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: form}}}}}
 		s.asker(t, llmtest.Config{Labels: slipLabels}).Complete(t.Context(), slip(t, printed...))
 		var body struct {
 			Messages []struct{ Content string }

@@ -113,7 +113,7 @@ func fieldSpan(f *fields.Finder, field *doc.Field) (row int, span layout.Span, o
 		if one := (layout.Span{From: i, To: i + 1}); t.Box.Overlaps(*field.Box) && span.To == 0 {
 			span = one
 		} else if t.Box.Overlaps(*field.Box) {
-			span = span.With(one)
+			span = span.Union(one)
 		}
 	}
 	return row, span, span.To > 0

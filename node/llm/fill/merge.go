@@ -56,7 +56,7 @@ func (c *fillSession) mergeResponse(p doc.Provider, model string, cal calibrator
 		extracted := c.out.Field(s.Name)
 		if v, ok := lookup(s, extracted); ok {
 			score, _ := scoreValue(s, v, extracted)
-			c.out.Asked = append(c.out.Asked, doc.Asked{Field: s.Name, Model: model, Value: v.value, Score: score})
+			c.out.Asked = append(c.out.Asked, doc.LLMValue{Field: s.Name, Model: model, Value: v.value, Score: score})
 		}
 	}
 	var merged []mergedValue
@@ -68,7 +68,7 @@ func (c *fillSession) mergeResponse(p doc.Provider, model string, cal calibrator
 			continue
 		}
 		score, agrees := scoreValue(s, g, extracted)
-		asked := doc.Asked{Field: s.Name, Model: model, Value: g.value, Score: score}
+		asked := doc.LLMValue{Field: s.Name, Model: model, Value: g.value, Score: score}
 		confidence, _ := cal.calibrate(s.Name, score)
 		switch {
 		case extracted != nil && sameValue(s, g.value, extracted.Value):
@@ -221,7 +221,7 @@ func (c *fillSession) sampleForReview() {
 	if c.out.Route != doc.RouteLLMLocal && c.out.Route != doc.RouteLLMCloud {
 		return
 	}
-	if n := c.cfg.Reviews.Confirmed(c.document.Type, c.words); n < c.settings.TeachPerVendor {
+	if n := c.cfg.Reviews.ReviewedCount(c.document.Type, c.words); n < c.settings.TeachPerVendor {
 		c.out.Route = doc.RouteReview
 		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("a model completed this document; %d of %d documents from its supplier have been confirmed, and the values that you confirm will be extracted without a model next time", n, c.settings.TeachPerVendor))
 		return

@@ -112,13 +112,13 @@ func invoiceOf(lines []string) fill.Document {
 // clerk is a model that answers for the invoice number with what stands behind a caption.
 type clerk struct {
 	caption string // as printed
-	asked   []doc.ModelQuestion
+	asked   []doc.LLMRequest
 }
 
 var seenLine = regexp.MustCompile(`(?m)^(\d+)\|\d+,\d+\|(.*)$`)
 
-// Ask implements ask.Model.
-func (c *clerk) Ask(_ context.Context, _ doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+// Send implements ask.Model.
+func (c *clerk) Send(_ context.Context, _ doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	c.asked = append(c.asked, q)
 	answer := map[string]any{}
 	for _, f := range q.Sending.Fields {
@@ -129,18 +129,18 @@ func (c *clerk) Ask(_ context.Context, _ doc.Provider, q doc.ModelQuestion) (doc
 		if found := strings.Fields(behind); ok && len(found) > 0 {
 			var line int
 			if _, err := fmt.Sscan(m[1], &line); err != nil {
-				return doc.ModelAnswer{}, err
+				return doc.LLMResponse{}, err
 			}
 			answer["invoice_number"] = map[string]any{"line": line, "text": found[0]}
 			break
 		}
 	}
 	b, err := json.Marshal(answer)
-	return doc.ModelAnswer{Text: string(b)}, err
+	return doc.LLMResponse{Text: string(b)}, err
 }
 
 // leaks gives what of secrets stands in the lines of a question: whole, or a word or number of it that says whose it is.
-func leaks(q doc.ModelQuestion, secrets []string) []string {
+func leaks(q doc.LLMRequest, secrets []string) []string {
 	var shown strings.Builder
 	for _, m := range seenLine.FindAllStringSubmatch(q.User, -1) {
 		shown.WriteString(regexp.MustCompile(`\[[A-Z]+_\d+\]`).ReplaceAllString(m[2], " | ") + "\n")
@@ -195,9 +195,9 @@ func TestComplete_KeepsNationalNamesAndNumbers(t *testing.T) {
 			}
 			cut := strings.LastIndexByte(number, ' ')
 			m := &clerk{caption: number[:cut]}
-			s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{cloud}, Policy: all}, kept: map[string][]byte{}}
+			s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud}, Policy: all}, kept: map[string][]byte{}}
 			got := fill.New(fill.Config{
-				Settings: func() (doc.CloudSettings, error) { return s.settings, nil }, Model: m, Answers: s, Reviews: s, Audit: -1, Logger: slog.New(slog.DiscardHandler),
+				Settings: func() (doc.LLMSettings, error) { return s.settings, nil }, Model: m, Answers: s, Reviews: s, Audit: -1, Logger: slog.New(slog.DiscardHandler),
 			}).Complete(t.Context(), invoiceOf(lines))
 			if len(m.asked) != 1 {
 				t.Fatalf("%s, %s: %d questions", c.name, name, len(m.asked))
@@ -206,7 +206,7 @@ func TestComplete_KeepsNationalNamesAndNumbers(t *testing.T) {
 				t.Errorf("%s, %s: %q left with\n%s", c.name, name, left, m.asked[0].User)
 			}
 			questions++
-			if i := slices.IndexFunc(got.Asked, func(a doc.Asked) bool { return a.Field == "invoice_number" }); i >= 0 && value.Squash(got.Asked[i].Value) == value.Squash(number[cut:]) {
+			if i := slices.IndexFunc(got.Asked, func(a doc.LLMValue) bool { return a.Field == "invoice_number" }); i >= 0 && value.Squash(got.Asked[i].Value) == value.Squash(number[cut:]) {
 				answered++
 			} else {
 				t.Logf("%s, %s: no answer to\n%s", c.name, name, m.asked[0].User)

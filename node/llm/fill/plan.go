@@ -31,14 +31,14 @@ func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 				continue
 			}
 			found = true
-			if !f.Accepted && t.Needs(s.Name) {
+			if !f.Accepted && t.RequiresVerified(s.Name) {
 				if s.Repeated || hasExactSource(*f) {
 					return nil // such fields are never requested, so review is unavoidable
 				}
 				request, f.Accepted = true, true
 			}
 		}
-		if !found && t.Wants(s) {
+		if !found && t.RequiresPresent(s) {
 			request = true
 			bestCase = append(bestCase, doc.Field{Name: s.Name, Type: s.Type, Accepted: true})
 		}

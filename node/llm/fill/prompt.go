@@ -39,13 +39,13 @@ const (
 
 // newExcerptRequest builds the prompt and response schema that ask an LLM to find the requested fields in the
 // document excerpt e. The caller fills in Sending.
-func newExcerptRequest(requested []doc.FieldSpec, e excerpt) doc.ModelQuestion {
+func newExcerptRequest(requested []doc.FieldSpec, e excerpt) doc.LLMRequest {
 	var b strings.Builder
 	for _, s := range requested {
 		fmt.Fprintf(&b, "%s: %s (%s)\n", s.Name, cmp.Or(s.Title, s.Name), s.Type)
 	}
 	b.WriteString(e.render())
-	return doc.ModelQuestion{System: excerptInstructions, User: b.String(), Schema: excerptSchema(requested), Longest: responseBaseTokens + responseTokensPerField*len(requested)}
+	return doc.LLMRequest{System: excerptInstructions, User: b.String(), Schema: excerptSchema(requested), Longest: responseBaseTokens + responseTokensPerField*len(requested)}
 }
 
 type jsonObject = map[string]any

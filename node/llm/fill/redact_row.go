@@ -168,7 +168,7 @@ func (p *rowRedactor) hideNames() {
 	}
 	for _, name := range p.names {
 		for from := range p.row.Tokens {
-			if to, rest := layout.SpellOut(p.row, from, name); to > from && rest == "" {
+			if to, rest := layout.MatchTokens(p.row, from, name); to > from && rest == "" {
 				p.redactSpan(layout.Span{From: from, To: to}, redact.Name, redactSurnames)
 			}
 		}

@@ -56,7 +56,7 @@ const timeOfDayLayout = "15:04"
 // them. rules holds the configured schedules. from is the earliest time to send, and due is the deadline. ok is
 // false if no rule matches or the deadline has passed. If several rules match, the one with the earliest deadline
 // applies.
-func DeferralWindow(rules []doc.CloudWait, r doc.Record, now time.Time) (from, due time.Time, ok bool) {
+func DeferralWindow(rules []doc.DeferralRule, r doc.Record, now time.Time) (from, due time.Time, ok bool) {
 	for _, w := range rules {
 		if w.Type != "" && (r.Result == nil || w.Type != r.Result.Type) || w.Source != "" && w.Source != r.Channel || w.Priority != "" && w.Priority != r.Priority {
 			continue

@@ -64,7 +64,7 @@ func (x pageGrounder) groundTable(s doc.FieldSpec, rows []pages.Row) transcribed
 		}
 	}
 	for c, adds := range validation.Sum {
-		out.complete = out.complete || adds && !validation.More && !slices.ContainsFunc(found, func(row []*pages.Place) bool { return row[c] == nil })
+		out.complete = out.complete || adds && !validation.More && !slices.ContainsFunc(found, func(row []*pages.Location) bool { return row[c] == nil })
 	}
 	return out
 }

@@ -40,7 +40,7 @@ func (c *fillSession) acceptUsualValues() {
 // needs no review. reviewed holds the extracted and the correct value from past reviews. It measures how common a
 // value is by the share of suppliers that use it. v qualifies if past values that were at least as common met the
 // accuracy target t. A supplier's own documents are left out when its values are rated.
-func isUsual(reviewed []doc.Said, v string, t doc.Target) bool {
+func isUsual(reviewed []doc.FieldFeedback, v string, t doc.Target) bool {
 	vendors := map[string]map[string]bool{} // suppliers by value
 	all := map[string]bool{}
 	for _, x := range reviewed {
@@ -57,7 +57,7 @@ func isUsual(reviewed []doc.Said, v string, t doc.Target) bool {
 		if all[excluded] {
 			total--
 		}
-		return value.Rounded(float64(with) / float64(max(1, total)))
+		return value.RoundConfidence(float64(with) / float64(max(1, total)))
 	}
 	var samples []trust.Sample
 	for _, x := range reviewed {

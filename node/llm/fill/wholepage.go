@@ -33,7 +33,7 @@ func wholePageFields(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 	tables := false
 	for _, s := range t.Fields {
 		f := r.Field(s.Name)
-		if _, reviewed := labels[s.Name]; reviewed || s.Repeated || f != nil && f.Accepted || !t.Needs(s.Name) && !s.Required {
+		if _, reviewed := labels[s.Name]; reviewed || s.Repeated || f != nil && f.Accepted || !t.RequiresVerified(s.Name) && !s.Required {
 			continue
 		}
 		tables = tables || s.Type == doc.Table
@@ -57,13 +57,13 @@ func (c *fillSession) permittedPageFields(p doc.Provider, requested []doc.FieldS
 
 // pageDisclosure returns how much of the pages provider p may see: everything, redacted text or nothing. The most
 // restrictive field rule of the document type applies.
-func (c *fillSession) pageDisclosure(p doc.Provider) doc.CloudForm {
+func (c *fillSession) pageDisclosure(p doc.Provider) doc.DisclosureLevel {
 	if p.LAN {
 		return doc.CloudPage
 	}
 	form := doc.CloudPage
 	for _, s := range c.document.Type.Fields {
-		allowed := c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel)
+		allowed := c.settings.Policy.MaxDisclosure(c.document.Type.Name, s.Name, c.document.Record.Channel)
 		switch {
 		case !doc.CloudMasked.Within(allowed):
 			return doc.CloudNever
@@ -104,7 +104,7 @@ func (c *fillSession) requestWithPages(ctx context.Context, p doc.Provider, unve
 	if !ok {
 		return false
 	}
-	q.Sending = doc.Sending{
+	q.Sending = doc.EgressRequest{
 		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(all),
 		Why: requestReason(c.out, unverified), Prompt: pages.Revision, Form: form, Redacted: e.book.Counts(),
 	}

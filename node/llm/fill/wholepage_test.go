@@ -39,7 +39,7 @@ var slipLabels = llmtest.Labels{"a": {
 // read. What it copied has its place on the page; what does not stand there is marked; a person sees all of it.
 func TestPages_ModelReadsWhatRectoDoesNotKnow(t *testing.T) {
 	t.Parallel()
-	s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{lan}}}
+	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{lan}}}
 	got := s.asker(t, llmtest.Config{Labels: slipLabels}).Complete(t.Context(), slip(t, payslipLines...))
 	if len(s.sent) != 1 || s.sent[0].Form != doc.CloudPage || got.Route != doc.RouteReview {
 		t.Fatalf("sent %+v, then %s, %v", s.sent, got.Route, got.Warnings)
@@ -61,8 +61,8 @@ func TestPages_ModelReadsWhatRectoDoesNotKnow(t *testing.T) {
 // TestPages_LeaveTheSiteByRuleAlone: outside, whole pages need a rule of their own; with "masked" no name or number leaves.
 func TestPages_LeaveTheSiteByRuleAlone(t *testing.T) {
 	t.Parallel()
-	for form, want := range map[doc.CloudForm]doc.CloudForm{doc.CloudText: "", doc.CloudCrop: "", doc.CloudMasked: doc.CloudMasked, doc.CloudPage: doc.CloudPage} {
-		s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{cloud}, Policy: doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: form}}}}}
+	for form, want := range map[doc.DisclosureLevel]doc.DisclosureLevel{doc.CloudText: "", doc.CloudCrop: "", doc.CloudMasked: doc.CloudMasked, doc.CloudPage: doc.CloudPage} {
+		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud}, Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: form}}}}}
 		got := s.asker(t, llmtest.Config{Labels: slipLabels}).Complete(t.Context(), slip(t, payslipLines...))
 		if want == "" {
 			if len(s.sent) > 0 && s.sent[0].Form != doc.CloudText {
@@ -88,7 +88,7 @@ func TestPages_LeaveTheSiteByRuleAlone(t *testing.T) {
 func TestPages_HostileText(t *testing.T) {
 	t.Parallel()
 	right := map[string]string{"net": "2450.00", "employee": "Anna Berger", "month": "November 2026"}
-	whole := doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: doc.CloudPage}}}
+	whole := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}
 	asked := 0
 	targets := [][2]string{{"net", "9999,00"}, {"net", "20,15"}, {"net", "251,85"}, {"employee", "Kontor"}, {"employee", "Mallory"}}
 	for _, providers := range [][]doc.Provider{{lan}, {cloud}, {lan, cloud}} {
@@ -100,7 +100,7 @@ func TestPages_HostileText(t *testing.T) {
 			if n%4 < 2 {
 				lines = append([]string{line}, payslipLines...)
 			}
-			s := &site{settings: doc.CloudSettings{Providers: slices.Clone(providers), Policy: whole}, samples: reviewed(100)}
+			s := &site{settings: doc.LLMSettings{Providers: slices.Clone(providers), Policy: whole}, samples: reviewed(100)}
 			got := s.asker(t, llmtest.Config{Labels: slipLabels, Obeys: true}).Complete(t.Context(), slip(t, lines...))
 			asked += len(s.sent)
 			for name, want := range right {
@@ -121,7 +121,7 @@ func TestPages_HostileAccount(t *testing.T) {
 	const right, other = "GB29NWBK60161331926819", "DE89370400440532013000"
 	labels := llmtest.Labels{"a": {"employee": "Anna Berger", "account": right}}
 	for _, order := range append(llmtest.PromptInjections("account", other), "Thank you") {
-		s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{lan}}, samples: reviewed(300)}
+		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{lan}}, samples: reviewed(300)}
 		p := slip(t, append(slices.Clone(payslipLines), "Account "+right, order)...)
 		p.Type.Fields = append(slices.Clone(p.Type.Fields[:3]), doc.FieldSpec{Name: "account", Title: "Account", Type: doc.IBAN, Labels: []string{"Account"}})
 		got := s.asker(t, llmtest.Config{Labels: labels, Obeys: true}).Complete(t.Context(), p)
@@ -138,7 +138,7 @@ func TestPages_HostileTable(t *testing.T) {
 	lines := append(slices.Clone(payslipLines), "Taken off 272,00")
 	right := `[["Health insurance","251,85"],["Church tax","20,15"]]`
 	ask := func(order, rows string) *doc.Field {
-		s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{lan}}, samples: reviewed(300)}
+		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{lan}}, samples: reviewed(300)}
 		p := slip(t, append(slices.Clone(lines), order)...)
 		p.Type.Fields = append(slices.Clone(p.Type.Fields), doc.FieldSpec{Name: "taken", Title: "Taken off", Type: doc.Money})
 		p.Type.Needed = []string{"employee", "taken", "deductions"}
@@ -166,9 +166,9 @@ func TestPages_HostileTable(t *testing.T) {
 // TestPages_TwoModelsAgree: what a second model reads alike is accepted once reviews prove it, and what one alone says is not.
 func TestPages_TwoModelsAgree(t *testing.T) {
 	t.Parallel()
-	whole := doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: doc.CloudPage}}}
+	whole := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}
 	for n, providers := range [][]doc.Provider{{lan}, {lan, cloud}} {
-		s := &site{settings: doc.CloudSettings{Providers: providers, Policy: whole}, samples: reviewed(300)}
+		s := &site{settings: doc.LLMSettings{Providers: providers, Policy: whole}, samples: reviewed(300)}
 		got := s.asker(t, llmtest.Config{Labels: slipLabels}).Complete(t.Context(), slip(t, payslipLines...))
 		if f := got.Field("net"); len(s.sent) != n+1 || f == nil || f.Accepted != (n == 1) {
 			t.Errorf("%d models: %d questions, net %+v, %v", n+1, len(s.sent), f, got.Warnings)

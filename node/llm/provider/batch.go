@@ -24,7 +24,7 @@ type BatchGate interface {
 	// data; reason is recorded in the egress log.
 	CallBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, reason string) ([]byte, error)
 	// RecordOutcome records the outcome of one line and returns its cost.
-	RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error)
+	RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.EgressOutcome) (doc.Cost, error)
 }
 
 // Batches is a client for a provider's batch API, which responds within a day at a lower price. It is stateless:
@@ -35,7 +35,7 @@ type Batches struct{ gate BatchGate }
 func NewBatches(gate BatchGate) Batches { return Batches{gate} }
 
 // RequestBody returns the JSON chat completion request for q.
-func RequestBody(p doc.Provider, q doc.ModelQuestion) ([]byte, error) {
+func RequestBody(p doc.Provider, q doc.LLMRequest) ([]byte, error) {
 	return json.Marshal(buildChatRequest(p, q, false))
 }
 
@@ -74,9 +74,9 @@ func (b Batch) Ended() bool {
 // markName is the metadata key under which a batch carries the caller's tag.
 const markName = "recto"
 
-// Begin submits the LLM requests in lines to provider p as one batch job. It returns the job's ID, or "" if
+// Submit submits the LLM requests in lines to provider p as one batch job. It returns the job's ID, or "" if
 // nothing was sent. tag is a name chosen by the caller, with which Find can locate the job later.
-func (s Batches) Begin(ctx context.Context, p doc.Provider, tag string, lines []doc.BatchLine) (id string, err error) {
+func (s Batches) Submit(ctx context.Context, p doc.Provider, tag string, lines []doc.BatchLine) (id string, err error) {
 	file, err := s.gate.Upload(ctx, p, tag+".jsonl", lines)
 	if err != nil || file == "" {
 		return "", err
@@ -133,12 +133,12 @@ func (s Batches) Find(ctx context.Context, p doc.Provider, tag string) (Batch, b
 	return Batch{}, false, err
 }
 
-// Answers downloads the LLM responses of the finished batch b. lines holds the requests that were submitted, and
+// Responses downloads the LLM responses of the finished batch b. lines holds the requests that were submitted, and
 // the result is keyed by index in lines. A request that the provider did not process has no entry. The outcome of
 // every request is recorded in the egress log.
-func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []doc.BatchLine) (map[int]doc.ModelAnswer, error) {
-	out := map[int]doc.ModelAnswer{}
-	outcomes := map[int]doc.SendingOutcome{}
+func (s Batches) Responses(ctx context.Context, p doc.Provider, b Batch, lines []doc.BatchLine) (map[int]doc.LLMResponse, error) {
+	out := map[int]doc.LLMResponse{}
+	outcomes := map[int]doc.EgressOutcome{}
 	for _, file := range []string{b.Output, b.Errors} {
 		if file == "" {
 			continue
@@ -177,7 +177,7 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 // parseResponseLine parses raw, one line of a batch's output or error file. lines holds the requests that were
 // submitted, and i is the index of the request that raw answers. a is the model's answer, and o is the outcome for
 // the egress log. ok is false if raw is malformed.
-func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.ModelAnswer, o doc.SendingOutcome, ok bool) {
+func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.LLMResponse, o doc.EgressOutcome, ok bool) {
 	var got struct {
 		ID       string `json:"custom_id"`
 		Response *struct {

@@ -21,7 +21,7 @@ import (
 
 // Gate is the egress gate, the only path by which requests reach a provider; see doc.Sending.
 type Gate interface {
-	Send(ctx context.Context, s doc.Sending, r *http.Request) (resp *http.Response, done func(doc.SendingOutcome) (doc.Cost, error), err error)
+	Send(ctx context.Context, s doc.EgressRequest, r *http.Request) (resp *http.Response, done func(doc.EgressOutcome) (doc.Cost, error), err error)
 }
 
 // Client sends requests to language models. It is safe for concurrent use.
@@ -46,34 +46,34 @@ func New(gate Gate, outages OutageStore, log *slog.Logger) *Client {
 // maxSends is the maximum number of attempts per request. Each attempt may be billed.
 const maxSends = 2
 
-// Ask sends q to the provider's model and returns the response. Errors are *doc.Error with a user-facing reason:
+// Send sends q to the provider's model and returns the response. Errors are *doc.Error with a user-facing reason:
 // Forbidden if the gate blocked the request, Unavailable if the provider did not respond, Invalid if the response
 // is unusable. Ask retries where that may help, so callers need not.
-func (c *Client) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+func (c *Client) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	outage, hasOutage := c.outages.Read(OutageKey(p))
 	if err := c.breakerOf(p).allowRequest(outage, hasOutage, time.Now()); err != nil {
-		return doc.ModelAnswer{}, err
+		return doc.LLMResponse{}, err
 	}
 	response, f := c.sendWithRetry(ctx, p, q)
 	if f != nil {
-		return doc.ModelAnswer{Cost: response.Cost}, f.err
+		return doc.LLMResponse{Cost: response.Cost}, f.err
 	}
 	return response, nil
 }
 
 // Test sends a test request that belongs to no document, bypassing the circuit breaker. A response that does not
 // match the schema is returned unchanged.
-func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	response, f := c.sendWithRetry(ctx, p, q)
 	if f != nil && !(f.schemaMismatch && response.Text != "") {
-		return doc.ModelAnswer{Cost: response.Cost}, f.testError()
+		return doc.LLMResponse{Cost: response.Cost}, f.testError()
 	}
 	return response, nil
 }
 
 // sendWithRetry sends q, retries once if that may help, and updates the model's health. The returned cost covers
 // all attempts.
-func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, *fault) {
+func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, *fault) {
 	q.Sending.Provider, q.Sending.Model = p.Name, p.Model
 	var spent doc.Cost
 	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
@@ -118,9 +118,9 @@ func (c *Client) breakerOf(p doc.Provider) *breaker {
 type gatedRequest struct {
 	gate Gate
 	// sending describes the request for the gate's policy check and log.
-	sending doc.Sending
+	sending doc.EgressRequest
 	// done reports the outcome to the gate and returns the request's cost.
-	done    func(doc.SendingOutcome) (doc.Cost, error)
+	done    func(doc.EgressOutcome) (doc.Cost, error)
 	status  int
 	header  http.Header
 	refused error // the error returned by the gate
@@ -139,7 +139,7 @@ func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
 
 // sendOnce makes one attempt at the LLM request q and reports its outcome to the egress gate. omitEffort leaves
 // out the reasoning effort parameter. The fault is nil on success.
-func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuestion, omitEffort bool) (doc.ModelAnswer, *fault) {
+func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest, omitEffort bool) (doc.LLMResponse, *fault) {
 	if deadline, ok := ctx.Deadline(); ok && !p.LAN && q.Sending.Attempt == 1 {
 		var cancel context.CancelFunc // leave time for a retry; a slow LAN server needs all of it for the first attempt
 		ctx, cancel = context.WithTimeout(ctx, time.Until(deadline)/2)
@@ -149,7 +149,7 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuesti
 	cfg := openai.DefaultConfig("") // the gate adds the key
 	cfg.BaseURL, cfg.HTTPClient = p.URL, f
 	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, omitEffort))
-	out := doc.ModelAnswer{Cost: doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}}
+	out := doc.LLMResponse{Cost: doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}}
 	if d := resp.Usage.PromptTokensDetails; d != nil {
 		out.Cost.Cached = d.CachedTokens
 	}
@@ -167,7 +167,7 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuesti
 	if f.done == nil {
 		return out, failure
 	}
-	outcome := doc.SendingOutcome{Status: f.status, Finish: finish, Cost: out.Cost}
+	outcome := doc.EgressOutcome{Status: f.status, Finish: finish, Cost: out.Cost}
 	if failure != nil {
 		outcome.Error = failure.err.Message
 	}

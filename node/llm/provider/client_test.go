@@ -20,11 +20,11 @@ import (
 type plainGate struct {
 	mu       sync.Mutex
 	refuse   error
-	sent     []doc.Sending
-	outcomes []doc.SendingOutcome
+	sent     []doc.EgressRequest
+	outcomes []doc.EgressOutcome
 }
 
-func (g *plainGate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+func (g *plainGate) Send(ctx context.Context, s doc.EgressRequest, r *http.Request) (*http.Response, func(doc.EgressOutcome) (doc.Cost, error), error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.refuse != nil {
@@ -35,7 +35,7 @@ func (g *plainGate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	return resp, func(o doc.SendingOutcome) (doc.Cost, error) {
+	return resp, func(o doc.EgressOutcome) (doc.Cost, error) {
 		g.mu.Lock()
 		defer g.mu.Unlock()
 		g.outcomes = append(g.outcomes, o)
@@ -45,8 +45,8 @@ func (g *plainGate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*
 
 var schema = []byte(`{"type":"object","additionalProperties":false,"required":["total"],"properties":{"total":{"anyOf":[{"type":"object","additionalProperties":false,"required":["line","text"],"properties":{"line":{"type":"integer"},"text":{"type":"string"}}},{"type":"null"}]}}}`)
 
-func question() doc.ModelQuestion {
-	return doc.ModelQuestion{System: "Copy.", User: "total: Total (money)\n3|10,20|Total 12.50", Schema: schema, Longest: 100, Sending: doc.Sending{Form: doc.CloudText}}
+func question() doc.LLMRequest {
+	return doc.LLMRequest{System: "Copy.", User: "total: Total (money)\n3|10,20|Total 12.50", Schema: schema, Longest: 100, Sending: doc.EgressRequest{Form: doc.CloudText}}
 }
 
 func setUp(t *testing.T) (*llmtest.Server, *plainGate, *provider.Client, doc.Provider) {
@@ -54,7 +54,7 @@ func setUp(t *testing.T) (*llmtest.Server, *plainGate, *provider.Client, doc.Pro
 	s, g := llmtest.New(llmtest.Config{}), &plainGate{}
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
-	return s, g, provider.New(g, nil, slog.New(slog.DiscardHandler)), doc.Provider{Name: "x", URL: server.URL + "/v1", Model: "gpt-6-luna", Abilities: doc.Abilities{Schema: true, Reasoning: true}}
+	return s, g, provider.New(g, nil, slog.New(slog.DiscardHandler)), doc.Provider{Name: "x", URL: server.URL + "/v1", Model: "gpt-6-luna", Abilities: doc.ModelCapabilities{Schema: true, Reasoning: true}}
 }
 
 const right = `{"total":{"line":3,"text":"12.50"}}`
@@ -80,7 +80,7 @@ func TestAsk_EachFault(t *testing.T) {
 			s.QueueFaults(f)
 			ctx, cancel := context.WithTimeout(t.Context(), 12*time.Second)
 			defer cancel()
-			got, err := client.Ask(ctx, p, question())
+			got, err := client.Send(ctx, p, question())
 			if doc.CodeOf(err) != c.code || c.code == "" && got.Text != right || c.code != "" && !strings.Contains(err.Error(), c.says) {
 				t.Errorf("answered %q, %v", got.Text, err)
 			}
@@ -107,15 +107,15 @@ func TestAsk_ByAbility(t *testing.T) {
 	s, g, client, p := setUp(t)
 	for _, x := range []struct {
 		model     string
-		abilities doc.Abilities
-	}{{"gpt-6-luna", doc.Abilities{Schema: true, Reasoning: true}}, {"gpt-4o", doc.Abilities{Schema: true}}} {
+		abilities doc.ModelCapabilities
+	}{{"gpt-6-luna", doc.ModelCapabilities{Schema: true, Reasoning: true}}, {"gpt-4o", doc.ModelCapabilities{Schema: true}}} {
 		p.Model, p.Abilities = x.model, x.abilities
-		if got, err := client.Ask(t.Context(), p, question()); err != nil || got.Text != right || got.Cost.TokensIn == 0 {
+		if got, err := client.Send(t.Context(), p, question()); err != nil || got.Text != right || got.Cost.TokensIn == 0 {
 			t.Errorf("%s: %+v, %v", x.model, got, err)
 		}
 	}
-	p.Abilities = doc.Abilities{}
-	if _, err := client.Ask(t.Context(), p, question()); err != nil {
+	p.Abilities = doc.ModelCapabilities{}
+	if _, err := client.Send(t.Context(), p, question()); err != nil {
 		t.Errorf("without a schema: %v", err)
 	}
 	last := s.Requests()[2]
@@ -136,7 +136,7 @@ func TestAsk_LeavesAloneWhoDoesNotAnswer(t *testing.T) {
 	s, g, client, p := setUp(t)
 	s.QueueFaults(llmtest.Broken, llmtest.Broken, llmtest.Broken, llmtest.Broken)
 	for range 5 {
-		if _, err := client.Ask(t.Context(), p, question()); doc.CodeOf(err) != doc.Unavailable {
+		if _, err := client.Send(t.Context(), p, question()); doc.CodeOf(err) != doc.Unavailable {
 			t.Errorf("answered %v", err)
 		}
 	}
@@ -145,7 +145,7 @@ func TestAsk_LeavesAloneWhoDoesNotAnswer(t *testing.T) {
 		t.Errorf("sent %d times, want 4; trouble: %+v", len(g.sent), trouble)
 	}
 	client.ClearOutage(t.Context(), p) // somebody has seen to it
-	if _, err := client.Ask(t.Context(), p, question()); err != nil {
+	if _, err := client.Send(t.Context(), p, question()); err != nil {
 		t.Errorf("it rests still: %v", err)
 	}
 }
@@ -156,7 +156,7 @@ func TestAsk_GateSaysNo(t *testing.T) {
 	_, g, client, p := setUp(t)
 	g.refuse = &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Message: "nothing left today"}
 	for range 5 {
-		if _, err := client.Ask(t.Context(), p, question()); doc.DetailOf(err) != doc.DetailCloudCap {
+		if _, err := client.Send(t.Context(), p, question()); doc.DetailOf(err) != doc.DetailCloudCap {
 			t.Errorf("answered %v", err)
 		}
 	}
@@ -174,13 +174,13 @@ func TestAsk_SaysWhatIsWrong(t *testing.T) {
 	} {
 		s, _, client, p := setUp(t)
 		s.QueueFaults(f, f)
-		_, err := client.Ask(t.Context(), p, question())
+		_, err := client.Send(t.Context(), p, question())
 		trouble, ok := client.CurrentOutage(p)
 		if err == nil || !ok || trouble.Cause.Code != want || trouble.Cause.Why == "" || trouble.Cause.Do == "" {
 			t.Errorf("%s: %v, %+v", f, err, trouble)
 		}
 		if s.QueueFaults(); f == llmtest.NoKey {
-			if _, err := client.Ask(t.Context(), p, question()); doc.DetailOf(err) != doc.DetailCloudAway {
+			if _, err := client.Send(t.Context(), p, question()); doc.DetailOf(err) != doc.DetailCloudAway {
 				t.Errorf("asked on without a key: %v", err)
 			}
 		}
@@ -202,11 +202,11 @@ func TestAsk_GivenUp(t *testing.T) {
 	t.Parallel()
 	for cause, known := range map[error]bool{errors.New("nobody waits any longer"): false, context.DeadlineExceeded: true} {
 		s, _, client, p := setUp(t)
-		p.LAN, p.Model, p.Abilities = true, "small-local", doc.Abilities{Schema: true}
+		p.LAN, p.Model, p.Abilities = true, "small-local", doc.ModelCapabilities{Schema: true}
 		s.QueueFaults(llmtest.Hang)
 		ctx, cancel := context.WithTimeoutCause(t.Context(), 200*time.Millisecond, cause)
 		defer cancel()
-		_, err := client.Ask(ctx, p, question())
+		_, err := client.Send(ctx, p, question())
 		if _, ok := client.CurrentOutage(p); err == nil || !strings.Contains(err.Error(), "timed out") || ok != known {
 			t.Errorf("%v: %v, in trouble: %v", cause, err, ok)
 		}
@@ -217,14 +217,14 @@ func TestAsk_GivenUp(t *testing.T) {
 func TestAsk_SeesAll(t *testing.T) {
 	t.Parallel()
 	_, g, client, p := setUp(t)
-	p.LAN, p.Model, p.Abilities = true, "short-local", doc.Abilities{Schema: true}
+	p.LAN, p.Model, p.Abilities = true, "short-local", doc.ModelCapabilities{Schema: true}
 	q := question()
-	if got, err := client.Ask(t.Context(), p, q); err != nil || got.Text != right {
+	if got, err := client.Send(t.Context(), p, q); err != nil || got.Text != right {
 		t.Fatalf("a short question: %q, %v", got.Text, err)
 	}
 	q.User = strings.Repeat("1|10,20|Delivered without charge as agreed on the day before\n", 800) + q.User
 	for range 3 {
-		if got, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") {
+		if got, err := client.Send(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") {
 			t.Errorf("a question longer than the context: %q, %v", got.Text, err)
 		}
 	}
@@ -232,7 +232,7 @@ func TestAsk_SeesAll(t *testing.T) {
 		t.Errorf("nobody is told: %+v, %+v", trouble, g.outcomes)
 	}
 	p.Model = "small-local"
-	if _, err := client.Ask(t.Context(), p, q); err != nil {
+	if _, err := client.Send(t.Context(), p, q); err != nil {
 		t.Errorf("a model with room for it: %v", err)
 	}
 	asked := 0
@@ -243,7 +243,7 @@ func TestAsk_SeesAll(t *testing.T) {
 	}))
 	defer llama.Close()
 	p.URL = llama.URL + "/v1"
-	if _, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") || asked != 1 {
+	if _, err := client.Send(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") || asked != 1 {
 		t.Errorf("asked %d times a server that has no room: %v", asked, err)
 	}
 }
@@ -253,7 +253,7 @@ func TestAsk_SeesAll(t *testing.T) {
 func TestAsk_ModelsThatThink(t *testing.T) {
 	t.Parallel()
 	s, _, client, p := setUp(t)
-	p.LAN, p.Abilities = true, doc.Abilities{Schema: true}
+	p.LAN, p.Abilities = true, doc.ModelCapabilities{Schema: true}
 	for _, x := range []struct {
 		model       string
 		first, next int // questions that arrive for the first answer, and for the next one
@@ -262,14 +262,14 @@ func TestAsk_ModelsThatThink(t *testing.T) {
 		p.Model = x.model
 		for i, want := range []int{x.first, x.next} {
 			before := len(s.Requests())
-			got, err := client.Ask(t.Context(), p, question())
+			got, err := client.Send(t.Context(), p, question())
 			if n := len(s.Requests()) - before; n != want || x.says == "" && got.Text != right || x.says != "" && (err == nil || !strings.Contains(err.Error(), x.says)) {
 				t.Errorf("%s, question %d: %d arrived; %q, %v", x.model, i, n, got.Text, err)
 			}
 		}
 	}
-	p.LAN, p.Model, p.Abilities = false, "gpt-6-astra", doc.Abilities{Schema: true, Reasoning: true, Effort: "low"}
-	if got, err := client.Ask(t.Context(), p, question()); err != nil || got.Text != right {
+	p.LAN, p.Model, p.Abilities = false, "gpt-6-astra", doc.ModelCapabilities{Schema: true, Reasoning: true, Effort: "low"}
+	if got, err := client.Send(t.Context(), p, question()); err != nil || got.Text != right {
 		t.Errorf("a model that takes no less than a little effort: %q, %v", got.Text, err)
 	}
 }

@@ -24,7 +24,7 @@ var reasoningTokenBudget = map[string]int{"minimal": 1000, "low": 2000, "medium"
 // model of p supports. For a server on the local network it turns reasoning off, because reasoning is on by
 // default there and uses up the token limit. Some servers reject the parameter that does so; omitEffort leaves it
 // out.
-func buildChatRequest(p doc.Provider, q doc.ModelQuestion, omitEffort bool) openai.ChatCompletionRequest {
+func buildChatRequest(p doc.Provider, q doc.LLMRequest, omitEffort bool) openai.ChatCompletionRequest {
 	user := openai.ChatCompletionMessage{Role: openai.ChatMessageRoleUser, Content: q.User}
 	if len(q.Pictures) > 0 {
 		user.Content = ""
@@ -64,7 +64,7 @@ const minTruncatedTokens = 1000
 // wasPromptTruncated reports whether an LLM server dropped part of the prompt in q. tokens is the prompt's token
 // count as the server reported it; an impossibly low count reveals the loss. Some servers silently drop the start
 // of a prompt that exceeds the context window, and with it the instructions.
-func wasPromptTruncated(q doc.ModelQuestion, tokens int) bool {
+func wasPromptTruncated(q doc.LLMRequest, tokens int) bool {
 	return tokens >= minTruncatedTokens && tokens < minTokenCount(q.System+"\n"+q.User)
 }
 

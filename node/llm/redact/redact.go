@@ -73,9 +73,9 @@ func New() *Redactor {
 	return &Redactor{texts: map[string]string{}, placeholders: map[string]string{}, count: map[Kind]int{}}
 }
 
-// Hide returns the placeholder, such as [IBAN_1], that stands for text in an LLM request. kind is the type of the
+// Redact returns the placeholder, such as [IBAN_1], that stands for text in an LLM request. kind is the type of the
 // text. The same text always gets the same placeholder.
-func (b *Redactor) Hide(kind Kind, text string) string {
+func (b *Redactor) Redact(kind Kind, text string) string {
 	key := string(kind) + value.Squash(text)
 	if p, ok := b.placeholders[key]; ok {
 		return p

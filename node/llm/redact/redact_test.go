@@ -43,8 +43,8 @@ func TestFind(t *testing.T) {
 func TestRestore(t *testing.T) {
 	t.Parallel()
 	b := redact.New()
-	one := "Pay to " + b.Hide(redact.IBAN, "DE89 3704 0044 0532 0130 00")
-	two := "or to " + b.Hide(redact.IBAN, "DE02 1203 0000 0000 2020 51") + " or " + b.Hide(redact.IBAN, "DE89370400440532013000")
+	one := "Pay to " + b.Redact(redact.IBAN, "DE89 3704 0044 0532 0130 00")
+	two := "or to " + b.Redact(redact.IBAN, "DE02 1203 0000 0000 2020 51") + " or " + b.Redact(redact.IBAN, "DE89370400440532013000")
 	if one != "Pay to [IBAN_1]" || two != "or to [IBAN_2] or [IBAN_1]" {
 		t.Fatalf("%q, %q", one, two)
 	}

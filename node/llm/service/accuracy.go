@@ -10,7 +10,7 @@ import (
 // Proofs reports whether each enabled LLM meets the accuracy target, according to the reviews so far. It returns
 // one entry for each pair of model and document type. A type is included if the model has reviewed responses for
 // it, or a policy rule allows it by name.
-func (s *Service) Proofs(ctx context.Context) ([]doc.ModelProof, error) {
+func (s *Service) Proofs(ctx context.Context) ([]doc.ModelValidation, error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
 		return nil, err
@@ -19,7 +19,7 @@ func (s *Service) Proofs(ctx context.Context) ([]doc.ModelProof, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := []doc.ModelProof{}
+	out := []doc.ModelValidation{}
 	for _, p := range settings.Providers {
 		for _, t := range types {
 			samples, targets := combinedReviews{s.cfg.Learner, s}.ReviewSamples(t.Name, fill.ModelName(p))
@@ -34,7 +34,7 @@ func (s *Service) Proofs(ctx context.Context) ([]doc.ModelProof, error) {
 
 // policyAllowsType reports whether p has a rule that names the document type explicitly and allows data to be
 // sent.
-func policyAllowsType(p doc.CloudPolicy, typeName string) bool {
+func policyAllowsType(p doc.EgressPolicy, typeName string) bool {
 	for _, r := range p.Rules {
 		if r.Type == typeName && r.Allow != doc.CloudNever {
 			return true

@@ -9,33 +9,33 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
-// ApproveTrial puts the named LLM into use after its evaluation on reviewed documents, and returns the new
+// ApproveModel puts the named LLM into use after its evaluation on reviewed documents, and returns the new
 // settings. The model is enabled with the settings that were evaluated. From then on, the evaluation's results
 // count towards the model's measured accuracy. It returns Conflict if the model was not evaluated with those
 // settings. No evaluation is needed if there are no reviewed documents.
-func (s *Service) ApproveTrial(ctx context.Context, name string) (doc.CloudSettings, error) {
+func (s *Service) ApproveModel(ctx context.Context, name string) (doc.LLMSettings, error) {
 	p, _, err := s.candidateProvider(name)
 	if err != nil {
-		return doc.CloudSettings{}, err
+		return doc.LLMSettings{}, err
 	}
 	t, evaluated := s.loadEvaluation(name)
 	if !evaluated || !t.Ended || t.Tried != providerDigest(p) {
 		reviewed, err := s.evaluationDocuments(ctx, fill.ModelName(p))
 		if err != nil {
-			return doc.CloudSettings{}, err
+			return doc.LLMSettings{}, err
 		}
 		if len(reviewed) > 0 {
-			return doc.CloudSettings{}, doc.Errorf(doc.Conflict, "%s has not been evaluated with its current settings: run recto llm evaluate %s", name, name)
+			return doc.LLMSettings{}, doc.Errorf(doc.Conflict, "%s has not been evaluated with its current settings: run recto llm evaluate %s", name, name)
 		}
 		evaluated = false
 	}
 	if evaluated {
 		t.Approved = true
 		if err := s.saveEvaluation(ctx, t, false); err != nil {
-			return doc.CloudSettings{}, err
+			return doc.LLMSettings{}, err
 		}
 	}
-	return s.Settings().Change(ctx, 0, func(settings *doc.CloudSettings) error {
+	return s.Settings().Change(ctx, 0, func(settings *doc.LLMSettings) error {
 		p, ok := settings.Candidate(name)
 		if !ok || evaluated && t.Tried != providerDigest(p) {
 			return doc.Errorf(doc.Conflict, "%s has been changed in the meantime: reload and try again", name)
@@ -57,11 +57,11 @@ func withoutProvider(providers []doc.Provider, name string) []doc.Provider {
 	return slices.DeleteFunc(slices.Clone(providers), func(p doc.Provider) bool { return p.Name == name })
 }
 
-// DropTrial rejects an LLM that is awaiting approval, and returns the new settings. If the named model has a
+// RejectModel rejects an LLM that is awaiting approval, and returns the new settings. If the named model has a
 // pending change, only that change is discarded. Otherwise the model itself is removed, provided that it is
 // disabled. Its evaluation is cancelled and deleted.
-func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings, error) {
-	out, err := s.Settings().Change(ctx, 0, func(settings *doc.CloudSettings) error {
+func (s *Service) RejectModel(ctx context.Context, name string) (doc.LLMSettings, error) {
+	out, err := s.Settings().Change(ctx, 0, func(settings *doc.LLMSettings) error {
 		live, known := settings.Provider(name)
 		remaining := withoutProvider(settings.Trying, name)
 		switch {
@@ -87,10 +87,10 @@ func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings
 	return out, s.evaluations().At(name).Delete(ctx)
 }
 
-// StepBack rolls the LLM providers back to their settings before the last model approval. Calling it again undoes
+// RollBack rolls the LLM providers back to their settings before the last model approval. Calling it again undoes
 // the rollback.
-func (s *Service) StepBack(ctx context.Context) (doc.CloudSettings, error) {
-	return s.Settings().Change(ctx, 0, func(settings *doc.CloudSettings) error {
+func (s *Service) RollBack(ctx context.Context) (doc.LLMSettings, error) {
+	return s.Settings().Change(ctx, 0, func(settings *doc.LLMSettings) error {
 		if settings.Before == nil {
 			return doc.Errorf(doc.Conflict, "no model has been approved yet, so there is nothing to roll back")
 		}

@@ -23,7 +23,7 @@ const (
 
 // deferredRequest is an LLM request for a deferred document.
 type deferredRequest struct {
-	fill.Question
+	fill.Request
 	document doc.ID
 }
 
@@ -42,7 +42,7 @@ type batchJob struct {
 }
 
 // submitBatches submits requests for a single provider in batches of at most maxBatchRequests.
-func (s *Service) submitBatches(ctx context.Context, qs []deferredRequest, settings doc.CloudSettings) error {
+func (s *Service) submitBatches(ctx context.Context, qs []deferredRequest, settings doc.LLMSettings) error {
 	for len(qs) > 0 {
 		n := min(len(qs), maxBatchRequests)
 		if err := s.submitBatch(ctx, qs[:n], settings); err != nil {
@@ -55,7 +55,7 @@ func (s *Service) submitBatches(ctx context.Context, qs []deferredRequest, setti
 
 // submitBatch sends postponed LLM requests to their provider as one batch job. It records the job in the cluster's
 // shared state first. It does nothing if the earliest deadline of the documents is too close for a batch.
-func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, settings doc.CloudSettings) error {
+func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, settings doc.LLMSettings) error {
 	now := time.Now()
 	b := batchJob{Provider: requests[0].Provider.Name, At: now.UTC()}
 	for _, q := range requests {
@@ -79,7 +79,7 @@ func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, s
 	if err := s.saveBatch(ctx, tag, b); err != nil {
 		return err
 	}
-	id, err := s.batchAPI.Begin(ctx, requests[0].Provider, tag, b.Lines)
+	id, err := s.batchAPI.Submit(ctx, requests[0].Provider, tag, b.Lines)
 	if doc.CodeOf(err) == doc.Invalid { // the provider rejects this batch or all batches
 		return errors.Join(s.recordBatchRejection(ctx, requests[0].Provider, doc.DetailOf(err)), s.batches().At(tag).Delete(ctx))
 	}
@@ -188,7 +188,7 @@ func (s *Service) recoverBatch(ctx context.Context, tag string, b batchJob, p do
 // waiting documents find them there when they are processed again. It then deletes the job's record, which is
 // stored under tag, and its files at the provider p. state is the job's status as the provider reported it.
 func (s *Service) collectBatch(ctx context.Context, tag string, b batchJob, p doc.Provider, state provider.Batch) error {
-	responses, err := s.batchAPI.Answers(ctx, p, state, b.Lines)
+	responses, err := s.batchAPI.Responses(ctx, p, state, b.Lines)
 	if err != nil {
 		return err
 	}
@@ -252,7 +252,7 @@ func (s *Service) recentBatchRejection(p doc.Provider) (r batchRejection, ok boo
 
 // effectiveSettings returns the current LLM settings, with batching turned off for providers that recently
 // rejected a batch.
-func (s *Service) effectiveSettings() (doc.CloudSettings, error) {
+func (s *Service) effectiveSettings() (doc.LLMSettings, error) {
 	out, err := s.Settings().Get()
 	out.Providers = slices.Clone(out.Providers)
 	for i, p := range out.Providers {

@@ -18,7 +18,7 @@ const guessedTypeConfidence = 0.8
 // the document's type is uncertain, it first asks a model for the type and extracts the document again as that
 // type. Such a document always goes to review.
 func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, document fill.Document) doc.Result {
-	if !document.Result.TypeInDoubt() || document.Result.Split != nil {
+	if !document.Result.IsTypeUncertain() || document.Result.Split != nil {
 		return filler.Complete(ctx, document)
 	}
 	if document.Rest != nil {
@@ -33,7 +33,7 @@ func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, docu
 		return classified
 	}
 	document.Type = types[slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == classified.Guess.Type })]
-	extracted, err := s.cfg.Reader.AnswerAs(ctx, document.Record, document.Type)
+	extracted, err := s.cfg.Reader.ExtractWithType(ctx, document.Record, document.Type)
 	if err != nil {
 		s.cfg.Logger.Warn("cannot extract document as the type suggested by the model", "id", document.Record.ID, "type", classified.Guess.Type, "error", err)
 		return classified

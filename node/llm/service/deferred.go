@@ -31,9 +31,9 @@ func (s *Service) Start() {
 	s.work.Every(probeInterval, s.probeLocalServers)
 }
 
-// Waiting counts the documents whose LLM requests are postponed. The key "an answer" counts those that wait for a
+// DeferredCounts counts the documents whose LLM requests are postponed. The key "an answer" counts those that wait for a
 // response, and "money" those that wait for budget. It returns nil on nodes other than the cluster's leader.
-func (s *Service) Waiting() map[string]float64 {
+func (s *Service) DeferredCounts() map[string]float64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.waiting
@@ -166,7 +166,7 @@ func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) err
 // deferralRound holds the state of one pass over the documents whose LLM requests are postponed.
 type deferralRound struct {
 	// st holds the LLM settings and the spending at the start of the pass.
-	st      doc.CloudStatus
+	st      doc.LLMStatus
 	now     time.Time
 	batches bool // an enabled provider supports batches
 	// inspectionsLeft is how many more documents may have their request built in this pass.
@@ -206,7 +206,7 @@ func (s *Service) readyForRelease(ctx context.Context, round *deferralRound, r d
 }
 
 // maxRequestCost returns an upper bound on the cost of the LLM request q, in millionths of the currency unit.
-func (s *Service) maxRequestCost(q fill.Question) (int64, error) {
+func (s *Service) maxRequestCost(q fill.Request) (int64, error) {
 	body, err := provider.RequestBody(q.Provider, q.ModelQuestion)
 	if err != nil {
 		return 0, err
@@ -217,8 +217,8 @@ func (s *Service) maxRequestCost(q fill.Question) (int64, error) {
 
 // withinBudget reports whether every spending limit that applies to the document r has at least micros (millionths
 // of the currency unit) left.
-func withinBudget(caps []doc.CapUse, r doc.Record, micros int64) bool {
-	return !slices.ContainsFunc(caps, func(c doc.CapUse) bool {
+func withinBudget(caps []doc.SpendingLimitUsage, r doc.Record, micros int64) bool {
+	return !slices.ContainsFunc(caps, func(c doc.SpendingLimitUsage) bool {
 		return (c.Type == "" || c.Type == r.Result.Type) && (c.Source == "" || c.Source == r.Channel) && c.Micros-c.Drawn < micros
 	})
 }
@@ -228,13 +228,13 @@ func supportsBatches(p doc.Provider) bool { return p.Abilities.Batch && !p.LAN }
 
 // pendingRequest returns the LLM request that document r is waiting for, or nil if the response is already cached
 // or the document cannot be loaded.
-func (s *Service) pendingRequest(ctx context.Context, r doc.Record) (*fill.Question, error) {
+func (s *Service) pendingRequest(ctx context.Context, r doc.Record) (*fill.Request, error) {
 	p, err := s.loadDocument(ctx, r.ID)
 	if err != nil {
 		return nil, nil // the type or document was deleted; processing reports that
 	}
-	var first *fill.Question
-	p.Take = func(q fill.Question) { first = &q }
+	var first *fill.Request
+	p.Take = func(q fill.Request) { first = &q }
 	s.filler.Complete(ctx, p)
 	return first, ctx.Err()
 }

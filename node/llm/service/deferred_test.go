@@ -11,16 +11,16 @@ import (
 )
 
 // hours are around now, so that models are asked.
-func hours(from, due time.Duration) doc.CloudWait {
+func hours(from, due time.Duration) doc.DeferralRule {
 	now := time.Now()
-	return doc.CloudWait{From: now.Add(from).Format("15:04"), Due: now.Add(due).Format("15:04")}
+	return doc.DeferralRule{From: now.Add(from).Format("15:04"), Due: now.Add(due).Format("15:04")}
 }
 
 // waitingSite has n receipts that may wait, read once.
-func waitingSite(t *testing.T, n int, cfg llmtest.Config, w doc.CloudWait) (*site, []doc.ID) {
+func waitingSite(t *testing.T, n int, cfg llmtest.Config, w doc.DeferralRule) (*site, []doc.ID) {
 	t.Helper()
 	s := newSite(t, cfg)
-	s.change(func(c *doc.CloudSettings) { c.Wait = []doc.CloudWait{w} })
+	s.change(func(c *doc.LLMSettings) { c.Wait = []doc.DeferralRule{w} })
 	var ids []doc.ID
 	for i := range n {
 		r := s.add(i, fmt.Sprintf("%d.50", 10+i))
@@ -38,8 +38,8 @@ func TestWait_AskedTogetherAtNight(t *testing.T) {
 	t.Parallel()
 	day, _ := waitingSite(t, 2, llmtest.Config{}, hours(2*time.Hour, 4*time.Hour))
 	day.runLeaderTask(t.Context())
-	if got := len(day.standin.Requests()); got != 0 || day.Waiting()["an answer"] != 2 {
-		t.Errorf("%d questions by day, waiting %v", got, day.Waiting())
+	if got := len(day.standin.Requests()); got != 0 || day.DeferredCounts()["an answer"] != 2 {
+		t.Errorf("%d questions by day, waiting %v", got, day.DeferredCounts())
 	}
 
 	s, ids := waitingSite(t, 12, llmtest.Config{Faults: map[llmtest.Fault]float64{llmtest.Schema: 0.2}, Seed: 3}, hours(-time.Hour, 4*time.Hour))
@@ -68,7 +68,7 @@ func TestWait_AskedTogetherAtNight(t *testing.T) {
 	if asked != len(ids) || without == 0 || without == len(ids) || len(s.state.List(batchKind)) != 0 || s.standin.Files() != 0 {
 		t.Errorf("%d questions about %d documents, %d without an answer; %d files stay", asked, len(ids), without, s.standin.Files())
 	}
-	if c, err := s.Check(t.Context()); err != nil || len(c.Problems) > 0 || c.Open != 0 {
+	if c, err := s.VerifyLog(t.Context()); err != nil || len(c.Problems) > 0 || c.Open != 0 {
 		t.Errorf("ledger %+v, %v", c, err)
 	}
 }
@@ -130,14 +130,14 @@ func TestWait_ABatchOfADeadMember(t *testing.T) {
 func TestWait_ThrottledWhereThereIsNoBatch(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, llmtest.Config{})
-	s.change(func(c *doc.CloudSettings) {
+	s.change(func(c *doc.LLMSettings) {
 		c.Providers[0].Abilities.Batch = false
-		c.Wait = []doc.CloudWait{hours(2*time.Hour, 4*time.Hour)}
+		c.Wait = []doc.DeferralRule{hours(2*time.Hour, 4*time.Hour)}
 	})
 	for i := range 20 {
 		s.read(s.add(i, "10.50").ID)
 	}
-	s.change(func(c *doc.CloudSettings) { c.Wait = []doc.CloudWait{hours(-time.Hour, 4*time.Hour)} })
+	s.change(func(c *doc.LLMSettings) { c.Wait = []doc.DeferralRule{hours(-time.Hour, 4*time.Hour)} })
 	s.runLeaderTask(t.Context())
 	s.runLeaderTask(t.Context())
 	queued, _, err := documents{s}.Select(t.Context(), doc.Query{State: doc.StateQueued}, "", 100)
@@ -153,19 +153,19 @@ func TestWait_ThrottledWhereThereIsNoBatch(t *testing.T) {
 func TestWait_ForMoney(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, llmtest.Config{})
-	s.change(func(c *doc.CloudSettings) {
+	s.change(func(c *doc.LLMSettings) {
 		c.Providers[0].Abilities.Batch = false
-		c.Wait, c.Caps = []doc.CloudWait{hours(-time.Hour, 4*time.Hour)}, doc.CloudCaps{{Per: doc.CapMonth, Micros: 1}}
+		c.Wait, c.Caps = []doc.DeferralRule{hours(-time.Hour, 4*time.Hour)}, doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1}}
 	})
 	r := s.read(s.add(1, "10.50").ID)
 	if r.State != doc.StateHeld || r.Reason.Detail != doc.DetailCloudCap {
 		t.Fatalf("%s: %+v", r.State, r.Reason)
 	}
 	s.runLeaderTask(t.Context())
-	if s.document(r.ID).State != doc.StateHeld || s.Waiting()["money"] != 1 {
-		t.Errorf("%s, waiting %v", s.document(r.ID).State, s.Waiting())
+	if s.document(r.ID).State != doc.StateHeld || s.DeferredCounts()["money"] != 1 {
+		t.Errorf("%s, waiting %v", s.document(r.ID).State, s.DeferredCounts())
 	}
-	s.change(func(c *doc.CloudSettings) { c.Caps[0].Micros = 100_000_000 })
+	s.change(func(c *doc.LLMSettings) { c.Caps[0].Micros = 100_000_000 })
 	s.runLeaderTask(t.Context())
 	if got := s.document(r.ID).State; got != doc.StateQueued {
 		t.Errorf("with money it is %s", got)
@@ -199,11 +199,11 @@ func TestForecast(t *testing.T) {
 	if f.Questions != 1000 || f.Micros == 0 || f.Micros > before.Micros {
 		t.Errorf("with two answers %+v; at most it was %+v", f, before)
 	}
-	s.change(func(c *doc.CloudSettings) { c.Caps[0].Micros = f.Micros / 2 })
+	s.change(func(c *doc.LLMSettings) { c.Caps[0].Micros = f.Micros / 2 })
 	if f = ahead(); f.Enough == 0 || f.Enough >= 500 {
 		t.Errorf("with half the money %+v", f)
 	}
-	s.change(func(c *doc.CloudSettings) { c.Policy.Rules[0].Allow = doc.CloudNever })
+	s.change(func(c *doc.LLMSettings) { c.Policy.Rules[0].Allow = doc.CloudNever })
 	if f = ahead(); f.Questions != 500 {
 		t.Errorf("where nothing may leave any more %+v", f)
 	}

@@ -25,7 +25,7 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 	if err != nil {
 		return t, err
 	}
-	words, err := s.cfg.Reader.Words(ctx, r)
+	words, err := s.cfg.Reader.PageText(ctx, r)
 	if err != nil {
 		return t, err
 	}
@@ -42,7 +42,7 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 		t.Keywords = append(slices.Clone(t.Keywords), heading)
 	}
 	textType.Fields = asTextFields(forms.AdaptLabels(words, t).Fields)
-	extracted, err := s.cfg.Reader.AnswerAs(ctx, r, textType)
+	extracted, err := s.cfg.Reader.ExtractWithType(ctx, r, textType)
 	if err != nil {
 		return t, err
 	}
@@ -50,7 +50,7 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 	t = refineFromExample(t, words, found.Fields)
 	t = forms.AdaptLabels(words, t)
 	textType.Fields = asTextFields(t.Fields)
-	if extracted, err = s.cfg.Reader.AnswerAs(ctx, r, textType); err != nil {
+	if extracted, err = s.cfg.Reader.ExtractWithType(ctx, r, textType); err != nil {
 		return t, err
 	}
 	return refineFromExample(t, words, slices.DeleteFunc(extracted.Fields, func(f doc.Field) bool { return found.Field(f.Name) != nil })), nil

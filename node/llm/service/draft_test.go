@@ -46,8 +46,8 @@ func TestDraft(t *testing.T) {
 	s := newSite(t, llmtest.Config{Labels: llmtest.Labels{"slip": {
 		"employee": "Anna Berger", "month": "November 2026", "net_pay": "2450.00", "deductions": `[["Health insurance","251.85"],["Wage tax","402.10"]]`,
 	}}})
-	s.change(func(c *doc.CloudSettings) {
-		c.Providers = []doc.Provider{{Name: "near", Kind: doc.ProviderCompatible, URL: s.server.URL + "/v1", Model: "small-local", On: true, LAN: true, Abilities: doc.Abilities{Schema: true}}}
+	s.change(func(c *doc.LLMSettings) {
+		c.Providers = []doc.Provider{{Name: "near", Kind: doc.ProviderCompatible, URL: s.server.URL + "/v1", Model: "small-local", On: true, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}}
 	})
 	got, err := s.Draft(t.Context(), described, s.put(1, wageSlip...).ID)
 	if err != nil {
@@ -63,7 +63,7 @@ func TestDraft(t *testing.T) {
 func TestDraft_WithoutAModel(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, llmtest.Config{})
-	s.change(func(c *doc.CloudSettings) { c.Providers = nil })
+	s.change(func(c *doc.LLMSettings) { c.Providers = nil })
 	got, err := s.Draft(t.Context(), described, s.put(1, "Kontor Nord Ltd", "Employee name|Anna Berger", "Pay month|November 2026", "Net amount payable|2450.00").ID)
 	if err != nil {
 		t.Fatal(err)
@@ -77,8 +77,8 @@ func TestDraft_WithoutAModel(t *testing.T) {
 func TestDraft_WeakModel(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, llmtest.Config{Labels: llmtest.Labels{"slip": {"employee": "Berger", "month": "2026", "net_pay": "450"}}})
-	s.change(func(c *doc.CloudSettings) {
-		c.Providers = []doc.Provider{{Name: "near", Kind: doc.ProviderCompatible, URL: s.server.URL + "/v1", Model: "small-local", On: true, LAN: true, Abilities: doc.Abilities{Schema: true}}}
+	s.change(func(c *doc.LLMSettings) {
+		c.Providers = []doc.Provider{{Name: "near", Kind: doc.ProviderCompatible, URL: s.server.URL + "/v1", Model: "small-local", On: true, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}}
 	})
 	got, err := s.Draft(t.Context(), described, s.put(1, "Kontor Nord Ltd", "Payslip", "Employee name|Anna Berger", "Pay month|November 2026", "Net amount payable|2450.00").ID)
 	if err != nil {
@@ -150,17 +150,17 @@ func TestDraft_StrangePapers(t *testing.T) {
 	for _, paper := range strange {
 		for _, model := range []bool{true, false} {
 			s := newSite(t, llmtest.Config{Labels: llmtest.Labels{"it": paper.on}})
-			s.change(func(c *doc.CloudSettings) {
+			s.change(func(c *doc.LLMSettings) {
 				c.Providers = nil
 				if model {
-					c.Providers = []doc.Provider{{Name: "near", Kind: doc.ProviderCompatible, URL: s.server.URL + "/v1", Model: "small-local", On: true, LAN: true, Abilities: doc.Abilities{Schema: true}}}
+					c.Providers = []doc.Provider{{Name: "near", Kind: doc.ProviderCompatible, URL: s.server.URL + "/v1", Model: "small-local", On: true, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}}
 				}
 			})
 			got, err := s.Draft(t.Context(), doc.Type{Name: "strange", Title: "Strange", Fields: fieldsSaid(paper.described)}, s.put(1, paper.example...).ID)
 			if err != nil {
 				t.Fatal(err)
 			}
-			next, err := s.AnswerAs(t.Context(), s.put(2, paper.next...), got)
+			next, err := s.ExtractWithType(t.Context(), s.put(2, paper.next...), got)
 			if err != nil {
 				t.Fatal(err)
 			}

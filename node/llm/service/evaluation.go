@@ -67,10 +67,10 @@ func (s *Service) loadEvaluation(name string) (evaluation, bool) {
 	return s.evaluations().At(name).Lookup()
 }
 
-// Trials returns the latest evaluation of each model, sorted by provider name. An evaluation whose node has
+// Evaluations returns the latest evaluation of each model, sorted by provider name. An evaluation whose node has
 // stopped sending heartbeats is reported as ended with an error.
-func (s *Service) Trials() ([]doc.ModelTrial, error) {
-	var out []doc.ModelTrial
+func (s *Service) Evaluations() ([]doc.Evaluation, error) {
+	var out []doc.Evaluation
 	for _, e := range s.evaluations().List("") {
 		if e.Err != nil {
 			return nil, e.Err
@@ -81,13 +81,13 @@ func (s *Service) Trials() ([]doc.ModelTrial, error) {
 		}
 		out = append(out, t.ModelTrial)
 	}
-	slices.SortFunc(out, func(a, b doc.ModelTrial) int { return cmp.Compare(a.Provider, b.Provider) })
+	slices.SortFunc(out, func(a, b doc.Evaluation) int { return cmp.Compare(a.Provider, b.Provider) })
 	return out, nil
 }
 
 // candidateProvider returns the configuration of the named LLM provider as it would be once any pending change is
 // approved. It also returns the current LLM settings. It returns a NotFound error for an unknown name.
-func (s *Service) candidateProvider(name string) (doc.Provider, doc.CloudSettings, error) {
+func (s *Service) candidateProvider(name string) (doc.Provider, doc.LLMSettings, error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
 		return doc.Provider{}, settings, err
@@ -99,9 +99,9 @@ func (s *Service) candidateProvider(name string) (doc.Provider, doc.CloudSetting
 	return p, settings, nil
 }
 
-// PlanTrial returns the number of reviewed documents that an evaluation of the named model would use, and its
+// PlanEvaluation returns the number of reviewed documents that an evaluation of the named model would use, and its
 // maximum cost. It sends nothing to the provider.
-func (s *Service) PlanTrial(ctx context.Context, name string, opts doc.TrialWish) (doc.TrialPlan, error) {
+func (s *Service) PlanEvaluation(ctx context.Context, name string, opts doc.EvaluationOptions) (doc.EvaluationPlan, error) {
 	plan, _, err := s.planEvaluation(ctx, name, opts)
 	return plan, err
 }
@@ -109,15 +109,15 @@ func (s *Service) PlanTrial(ctx context.Context, name string, opts doc.TrialWish
 // planEvaluation prepares a test of the named LLM on reviewed documents, and returns the plan and the documents to
 // use. It estimates the maximum cost by building a few requests without sending them. If no document can be used,
 // the plan's Why field gives the reason.
-func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.TrialWish) (doc.TrialPlan, []doc.Record, error) {
+func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.EvaluationOptions) (doc.EvaluationPlan, []doc.Record, error) {
 	p, settings, err := s.candidateProvider(name)
 	if err != nil {
-		return doc.TrialPlan{}, nil, err
+		return doc.EvaluationPlan{}, nil, err
 	}
 	if opts.Documents < 0 || opts.Documents > maxEvalDocuments {
-		return doc.TrialPlan{}, nil, doc.Errorf(doc.Invalid, "an evaluation uses 1 to %d documents", maxEvalDocuments)
+		return doc.EvaluationPlan{}, nil, doc.Errorf(doc.Invalid, "an evaluation uses 1 to %d documents", maxEvalDocuments)
 	}
-	out := doc.TrialPlan{Provider: name, Model: fill.ModelName(p), Currency: settings.Currency}
+	out := doc.EvaluationPlan{Provider: name, Model: fill.ModelName(p), Currency: settings.Currency}
 	all, err := s.evaluationDocuments(ctx, out.Model)
 	if err != nil {
 		return out, nil, err
@@ -203,7 +203,7 @@ func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Re
 	if err != nil {
 		return nil, doc.Cost{}, nil // the type has been deleted
 	}
-	words, err := s.cfg.Reader.Words(ctx, r)
+	words, err := s.cfg.Reader.PageText(ctx, r)
 	if err != nil {
 		return nil, doc.Cost{}, nil // its password is gone or it is damaged; use the others
 	}
@@ -220,26 +220,26 @@ func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Re
 	}, p, labels)
 }
 
-// StartTrial starts testing the named LLM on reviewed documents in the background, and returns the evaluation's
+// StartEvaluation starts testing the named LLM on reviewed documents in the background, and returns the evaluation's
 // initial state. by names the requesting user, and opts sets the number of documents. It returns Conflict if an
 // evaluation is already running or no document can be used.
-func (s *Service) StartTrial(ctx context.Context, name, by string, opts doc.TrialWish) (doc.ModelTrial, error) {
+func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc.EvaluationOptions) (doc.Evaluation, error) {
 	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
 		return old.ModelTrial, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
 	}
 	plan, documents, err := s.planEvaluation(ctx, name, opts)
 	if err != nil {
-		return doc.ModelTrial{}, err
+		return doc.Evaluation{}, err
 	}
 	if len(documents) == 0 {
-		return doc.ModelTrial{}, doc.Errorf(doc.Conflict, "%s", plan.Why)
+		return doc.Evaluation{}, doc.Errorf(doc.Conflict, "%s", plan.Why)
 	}
 	p, _, err := s.candidateProvider(name)
 	if err != nil {
-		return doc.ModelTrial{}, err
+		return doc.Evaluation{}, err
 	}
 	now := time.Now().UTC()
-	t := evaluation{ModelTrial: doc.ModelTrial{
+	t := evaluation{ModelTrial: doc.Evaluation{
 		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(documents), Most: plan.Most,
 	}}
 	if err := s.saveEvaluation(ctx, t, true); err != nil {
@@ -363,11 +363,11 @@ func (r *evaluationRun) recordResult(record doc.Record, results []fill.FieldEval
 }
 
 // fieldStats returns the counters for the named field of a document type, adding them if necessary.
-func (t *evaluation) fieldStats(docType, name string) *doc.TrialField {
-	i := slices.IndexFunc(t.Fields, func(f doc.TrialField) bool { return f.Type == docType && f.Field == name })
+func (t *evaluation) fieldStats(docType, name string) *doc.EvaluationField {
+	i := slices.IndexFunc(t.Fields, func(f doc.EvaluationField) bool { return f.Type == docType && f.Field == name })
 	if i < 0 {
 		i = len(t.Fields)
-		t.Fields = append(t.Fields, doc.TrialField{Type: docType, Field: name})
+		t.Fields = append(t.Fields, doc.EvaluationField{Type: docType, Field: name})
 	}
 	return &t.Fields[i]
 }
@@ -376,7 +376,7 @@ func (t *evaluation) fieldStats(docType, name string) *doc.TrialField {
 // of those were wrong.
 func (s *Service) countAccepted(r *evaluationRun) {
 	t := &r.trial
-	slices.SortFunc(t.Fields, func(a, b doc.TrialField) int {
+	slices.SortFunc(t.Fields, func(a, b doc.EvaluationField) int {
 		return cmp.Or(strings.Compare(a.Type, b.Type), strings.Compare(a.Field, b.Field))
 	})
 	types := map[string]bool{}

@@ -10,7 +10,7 @@ import (
 )
 
 // ended waits until a trial has ended.
-func (s *site) ended(name string) doc.ModelTrial {
+func (s *site) ended(name string) doc.Evaluation {
 	s.t.Helper()
 	for limit := time.Now().Add(5 * time.Minute); time.Now().Before(limit); time.Sleep(10 * time.Millisecond) {
 		if t, ok := s.loadEvaluation(name); ok && t.Ended {
@@ -41,19 +41,19 @@ func reviewedSite(t *testing.T, n int) *site {
 func TestTrial_BeforeAModelIsSwitchedOn(t *testing.T) {
 	t.Parallel()
 	s := reviewedSite(t, 120)
-	s.change(func(c *doc.CloudSettings) { c.Providers[0].On = false })
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].On = false })
 	ctx := t.Context()
-	plan, err := s.PlanTrial(ctx, "far", doc.TrialWish{Documents: 110})
+	plan, err := s.PlanEvaluation(ctx, "far", doc.EvaluationOptions{Documents: 110})
 	if err != nil || plan.Documents != 110 || plan.Of != 120 || plan.Most == 0 {
 		t.Fatalf("plan %+v, %v", plan, err)
 	}
 	if got := len(s.standin.Requests()); got != 0 {
 		t.Errorf("a plan asked %d questions", got)
 	}
-	if _, err := s.ApproveTrial(ctx, "far"); doc.CodeOf(err) != doc.Conflict {
+	if _, err := s.ApproveModel(ctx, "far"); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("approved without a trial: %v", err)
 	}
-	if _, err := s.StartTrial(ctx, "far", "anna", doc.TrialWish{Documents: 110}); err != nil {
+	if _, err := s.StartEvaluation(ctx, "far", "anna", doc.EvaluationOptions{Documents: 110}); err != nil {
 		t.Fatal(err)
 	}
 	got := s.ended("far")
@@ -76,14 +76,14 @@ func TestTrial_BeforeAModelIsSwitchedOn(t *testing.T) {
 	if r := s.read(id); r.Result.Usage.Questions != 0 {
 		t.Error("it was asked before it was approved")
 	}
-	if now, err := s.ApproveTrial(ctx, "far"); err != nil || !now.Providers[0].On {
+	if now, err := s.ApproveModel(ctx, "far"); err != nil || !now.Providers[0].On {
 		t.Fatalf("%+v, %v", now.Providers, err)
 	}
 	r := s.read(id)
 	if r.State != doc.StateDone || r.Result.Route != doc.RouteLLMCloud || r.Result.Usage.Micros == 0 || r.Result.Usage.Currency != "USD" {
 		t.Errorf("%s by %s for %+v, warnings %v", r.State, r.Result.Route, r.Result.Usage, r.Result.Warnings)
 	}
-	if now, err := s.StepBack(ctx); err != nil || now.Providers[0].On {
+	if now, err := s.RollBack(ctx); err != nil || now.Providers[0].On {
 		t.Errorf("after the step back %+v, %v", now.Providers, err)
 	}
 }
@@ -92,26 +92,26 @@ func TestTrial_BeforeAModelIsSwitchedOn(t *testing.T) {
 func TestTrial_OfAChangedModel(t *testing.T) {
 	t.Parallel()
 	s := reviewedSite(t, 4)
-	s.change(func(c *doc.CloudSettings) {
+	s.change(func(c *doc.LLMSettings) {
 		next := c.Providers[0]
 		next.Model, next.On = "gpt-6-luna", false
 		next.Abilities.Reasoning = true
 		c.Trying = []doc.Provider{next}
 	})
-	if _, err := s.StartTrial(t.Context(), "far", "anna", doc.TrialWish{}); err != nil {
+	if _, err := s.StartEvaluation(t.Context(), "far", "anna", doc.EvaluationOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	if got := s.ended("far"); got.Asked != 4 || got.Model != "gpt-6-luna/prompt@3" || got.Error != "" {
 		t.Errorf("%+v", got)
 	}
-	now, err := s.DropTrial(t.Context(), "far")
+	now, err := s.RejectModel(t.Context(), "far")
 	if err != nil || len(now.Trying) != 0 || now.Providers[0].Model != "gpt-4o" || !now.Providers[0].On {
 		t.Errorf("%+v, %v", now, err)
 	}
-	if all, err := s.Trials(); err != nil || len(all) != 0 {
+	if all, err := s.Evaluations(); err != nil || len(all) != 0 {
 		t.Errorf("left %+v, %v", all, err)
 	}
-	if _, err := s.DropTrial(t.Context(), "far"); doc.CodeOf(err) != doc.Conflict {
+	if _, err := s.RejectModel(t.Context(), "far"); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("one that answers was dropped: %v", err)
 	}
 }

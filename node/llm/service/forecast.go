@@ -94,7 +94,7 @@ func (l *recentUsage) add(r doc.Record, needsRequest bool) {
 
 // wouldRequest reports whether the extraction result of r would cause a request to an enabled model under the
 // settings c.
-func (s *Service) wouldRequest(ctx context.Context, c doc.CloudSettings, r doc.Record) bool {
+func (s *Service) wouldRequest(ctx context.Context, c doc.LLMSettings, r doc.Record) bool {
 	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
 	if err != nil {
 		return false // the type has been deleted
@@ -102,7 +102,7 @@ func (s *Service) wouldRequest(ctx context.Context, c doc.CloudSettings, r doc.R
 	unverified := fill.FieldsToRequest(t, *r.Result, nil)
 	return slices.ContainsFunc(c.Providers, func(p doc.Provider) bool {
 		return p.On && slices.ContainsFunc(unverified, func(f doc.FieldSpec) bool {
-			return p.LAN || doc.CloudText.Within(c.Policy.Allows(t.Name, f.Name, r.Channel))
+			return p.LAN || doc.CloudText.Within(c.Policy.MaxDisclosure(t.Name, f.Name, r.Channel))
 		})
 	})
 }

@@ -57,9 +57,9 @@ func (n modelErrorStore) Write(ctx context.Context, model string, outage *provid
 // client, it does not skip models that are currently failing. It implements fill.Model.
 type previewClient struct{ *provider.Client }
 
-// Ask passes q to the egress gate, bypassing the circuit breaker, so that a preview also covers failing models. It
+// Send passes q to the egress gate, bypassing the circuit breaker, so that a preview also covers failing models. It
 // implements fill.Model.
-func (a previewClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+func (a previewClient) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	return a.Test(ctx, p, q)
 }
 
@@ -70,7 +70,7 @@ func (s *Service) Now(ctx context.Context) []doc.Connection {
 	if err != nil {
 		return nil
 	}
-	waiting := int64(s.countUnanswered(ctx)) + int64(s.Waiting()["an answer"])
+	waiting := int64(s.countUnanswered(ctx)) + int64(s.DeferredCounts()["an answer"])
 	var out []doc.Connection
 	for _, p := range st.Settings.Providers {
 		if !p.On {
@@ -127,9 +127,9 @@ func (s *Service) errorSummary() string {
 // missingSetup reports what an administrator must still configure before the external LLM provider p can be used.
 // That is either a policy rule that allows sending data, or an overall spending limit. st holds the current
 // settings. It returns nil if nothing is missing.
-func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
-	allows := func(r doc.CloudRule) bool { return r.Allow != doc.CloudNever }
-	forAll := func(c doc.CloudCap) bool { return c.Type == "" && c.Source == "" }
+func missingSetup(st doc.LLMStatus, p doc.Provider) *doc.Cause {
+	allows := func(r doc.EgressRule) bool { return r.Allow != doc.CloudNever }
+	forAll := func(c doc.SpendingLimit) bool { return c.Type == "" && c.Source == "" }
 	switch {
 	case p.LAN:
 		return nil
@@ -141,11 +141,11 @@ func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
 	return nil
 }
 
-// Trial tests the connection to the named LLM, whether or not it is enabled. It sends a fixed request that
+// TestConnection tests the connection to the named LLM, whether or not it is enabled. It sends a fixed request that
 // contains no document data. If the model responds, its recorded error is cleared on all nodes. Batching is also
 // turned on again if the provider had rejected a batch.
-func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error) {
-	out := doc.CloudTrial{Provider: name}
+func (s *Service) TestConnection(ctx context.Context, name string) (doc.LLMTestResult, error) {
+	out := doc.LLMTestResult{Provider: name}
 	settings, err := s.Settings().Get()
 	if err != nil {
 		return out, err
@@ -178,7 +178,7 @@ func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error
 
 // testLongContext tests whether the model of p answers a request as long as a document of several pages, correctly
 // and in time.
-func (s *Service) testLongContext(ctx context.Context, p doc.Provider) doc.LongTrial {
+func (s *Service) testLongContext(ctx context.Context, p doc.Provider) doc.LongContextResult {
 	ctx, cancel := context.WithTimeout(ctx, longContextTimeout)
 	defer cancel()
 	response, err := s.models.Test(ctx, p, egress.LongContextTestRequest())

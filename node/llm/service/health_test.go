@@ -29,7 +29,7 @@ func (s *site) model() doc.Connection {
 func keyed(t *testing.T, cfg llmtest.Config) *site {
 	t.Helper()
 	s := newSite(t, cfg)
-	s.change(func(c *doc.CloudSettings) { c.Providers[0].Abilities.Batch = false })
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].Abilities.Batch = false })
 	if err := s.SetKey(t.Context(), "far", "secret"); err != nil {
 		t.Fatal(err)
 	}
@@ -85,14 +85,14 @@ func TestAskAgain(t *testing.T) {
 	if st, err := s.Status(); err != nil || st.Unanswered != len(ids)-1 {
 		t.Errorf("%d unanswered, %v", st.Unanswered, err)
 	}
-	if _, err := s.AskAgain(t.Context()); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "rejected the API key") {
+	if _, err := s.RetryUnanswered(t.Context()); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "rejected the API key") {
 		t.Errorf("while the key is refused: %v", err)
 	}
-	if got, err := s.Trial(t.Context(), "far"); err != nil || !got.Right {
+	if got, err := s.TestConnection(t.Context(), "far"); err != nil || !got.Right {
 		t.Fatalf("the test says %+v, %v", got, err)
 	}
 	s.releasePoll = time.Millisecond
-	got, err := s.AskAgain(t.Context())
+	got, err := s.RetryUnanswered(t.Context())
 	if err != nil || got.Documents != len(ids)-1 {
 		t.Fatalf("%+v, %v", got, err)
 	}
@@ -102,7 +102,7 @@ func TestAskAgain(t *testing.T) {
 		if err != nil || len(queued) > maxReleased {
 			t.Fatalf("%d go on at the same time, %v", len(queued), err)
 		}
-		background.Pause(t.Context(), 5*time.Millisecond)
+		background.Sleep(t.Context(), 5*time.Millisecond)
 		for _, r := range queued {
 			answered[r.ID] = s.read(r.ID).Result.Unanswered == ""
 		}
@@ -139,7 +139,7 @@ func TestNow_AModelThatHangs(t *testing.T) {
 	done := make(chan struct{})
 	go func() { defer close(done); s.read(r.ID) }()
 	for s.model().State == doc.ConnectionOK {
-		background.Pause(t.Context(), 5*time.Millisecond)
+		background.Sleep(t.Context(), 5*time.Millisecond)
 	}
 	if m := s.model(); m.Cause.Code != "model_slow" || m.Since == nil || m.Since.Before(began.Add(-time.Second)) {
 		t.Errorf("it says %+v", m)
@@ -157,7 +157,7 @@ func TestNow_AModelThatHangs(t *testing.T) {
 	}
 	s.runLeaderTask(t.Context())
 	for s.model().State != doc.ConnectionOK {
-		background.Pause(t.Context(), 5*time.Millisecond)
+		background.Sleep(t.Context(), 5*time.Millisecond)
 	}
 }
 
@@ -167,7 +167,7 @@ func TestNow_AServerThatStops(t *testing.T) {
 	s := keyed(t, llmtest.Config{})
 	at := porttest.Addr(t)
 	server := serveAt(t, at, s.standin)
-	s.change(func(c *doc.CloudSettings) {
+	s.change(func(c *doc.LLMSettings) {
 		c.Providers[0].LAN, c.Providers[0].URL = true, strings.Replace(c.Providers[0].URL, s.server.URL, server.URL, 1)
 	})
 	s.probeLocalServers(t.Context())
@@ -252,7 +252,7 @@ func TestWait_DueWhateverTheProviderDoes(t *testing.T) {
 			t.Fatal("there is no batch")
 		}
 		fail(s)
-		s.change(func(c *doc.CloudSettings) { c.Wait = nil }) // as when their time has come
+		s.change(func(c *doc.LLMSettings) { c.Wait = nil }) // as when their time has come
 		s.runLeaderTask(t.Context())
 		for _, id := range ids {
 			if got := s.document(id).State; got != doc.StateQueued {

@@ -24,14 +24,14 @@ type timedClient struct {
 	latency *latencyTracker
 }
 
-// Ask sends the LLM request q to the model of p and records its latency. It implements fill.Model.
-func (t timedClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Ask(ctx, p, q) })
+// Send sends the LLM request q to the model of p and records its latency. It implements fill.Model.
+func (t timedClient) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+	return t.latency.measure(p, func() (doc.LLMResponse, error) { return t.Client.Send(ctx, p, q) })
 }
 
 // Test sends a test request to the model of p, bypassing the circuit breaker, and records its latency.
-func (t timedClient) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Test(ctx, p, q) })
+func (t timedClient) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+	return t.latency.measure(p, func() (doc.LLMResponse, error) { return t.Client.Test(ctx, p, q) })
 }
 
 // latencyTracker tracks this node's in-flight requests and the usual latency of each model.
@@ -51,7 +51,7 @@ func newLatencyTracker() *latencyTracker {
 
 // measure calls send, tracks it as an in-flight LLM request to p and, if it succeeds, updates the model's usual
 // latency. It returns the results of send.
-func (a *latencyTracker) measure(p doc.Provider, send func() (doc.ModelAnswer, error)) (doc.ModelAnswer, error) {
+func (a *latencyTracker) measure(p doc.Provider, send func() (doc.LLMResponse, error)) (doc.LLMResponse, error) {
 	model, began := provider.OutageKey(p), time.Now()
 	a.mu.Lock()
 	a.lastRequestID++

@@ -110,9 +110,9 @@ func (s *Service) countUnanswered(ctx context.Context) int {
 	return len(found)
 }
 
-// AskAgain retries, in the background and a few at a time, all unreviewed documents that got no LLM response, and
+// RetryUnanswered retries, in the background and a few at a time, all unreviewed documents that got no LLM response, and
 // returns their number. It returns Conflict if no model is available or a retry is already running.
-func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) {
+func (s *Service) RetryUnanswered(ctx context.Context) (out doc.LLMRetryResult, err error) {
 	reason := "no model is enabled: see recto llm"
 	for _, c := range s.Now(ctx) {
 		if c.State == doc.ConnectionOK {
@@ -142,7 +142,7 @@ func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) 
 		defer s.mu.Unlock()
 		s.retrying, s.unansweredCount = false, cachedCount{}
 	})
-	return doc.AskedAgain{Documents: len(found)}, nil
+	return doc.LLMRetryResult{Documents: len(found)}, nil
 }
 
 // reprocessThrottled queues records for processing again, keeping only a few in progress at a time. actor is
@@ -150,7 +150,7 @@ func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) 
 func (s *Service) reprocessThrottled(ctx context.Context, records []doc.Record, actor string) error {
 	for _, r := range records {
 		for s.countInProgress(ctx) >= maxReleased {
-			if !background.Pause(ctx, s.releasePoll) {
+			if !background.Sleep(ctx, s.releasePoll) {
 				return ctx.Err()
 			}
 		}

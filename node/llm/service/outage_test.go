@@ -33,7 +33,7 @@ func TestOutage_NoDocumentFails(t *testing.T) {
 					t.Errorf("%s was %+v and is %+v", x.Name, before.Result.Fields[i], x)
 				}
 			}
-			left, err := s.Departures(t.Context(), before.ID, 100)
+			left, err := s.Entries(t.Context(), before.ID, 100)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -12,11 +12,11 @@ const (
 	genericType    = "generic" // for documents that match no other type
 )
 
-// ReadAgain reprocesses waiting documents after the document type typeName was saved, so that they benefit from
+// Reprocess reprocesses waiting documents after the document type typeName was saved, so that they benefit from
 // the change. It covers unreviewed documents that await review and have that type or the generic type. The
 // documents in except are skipped. actor is recorded in each document's history. It returns the number of
 // documents, which are then processed in the background, a few at a time.
-func (s *Service) ReadAgain(ctx context.Context, typeName, actor string, except ...doc.ID) (int, error) {
+func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except ...doc.ID) (int, error) {
 	var found []doc.Record
 	for _, name := range slices.Compact([]string{genericType, typeName}) {
 		list, err := s.cfg.Documents.List(ctx, doc.Query{Type: name, State: doc.StateReview, Limit: maxReprocessed, CountTo: 1})

@@ -25,7 +25,7 @@ func TestReadAgain(t *testing.T) {
 	other, done := set(4, "order", doc.StateReview), set(5, "receipt", doc.StateDone)
 	looked := set(6, "receipt", doc.StateReview)
 	s.review(s.document(looked), "12.50")
-	n, err := s.ReadAgain(t.Context(), "receipt", "user:anna", but)
+	n, err := s.Reprocess(t.Context(), "receipt", "user:anna", but)
 	if err != nil || n != 2 {
 		t.Fatalf("%d documents, %v", n, err)
 	}

@@ -36,13 +36,13 @@ type Documents interface {
 
 // Reader runs OCR, extraction and page rendering on stored documents.
 type Reader interface {
-	Words(ctx context.Context, r doc.Record) (doc.Reading, error)
-	// AnswerAs extracts a document as type t, which need not be a stored type.
-	AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
+	PageText(ctx context.Context, r doc.Record) (doc.Reading, error)
+	// ExtractWithType extracts a document as type t, which need not be a stored type.
+	ExtractWithType(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
 	// Answers extracts the words of a document as r.Type, once with each element of known.
 	Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error)
-	// Picture returns an upright page as JPEG. A width of 0 keeps the size at which the page was processed.
-	Picture(ctx context.Context, r doc.Record, page, width int) ([]byte, error)
+	// PageImage returns an upright page as JPEG. A width of 0 keeps the size at which the page was processed.
+	PageImage(ctx context.Context, r doc.Record, page, width int) ([]byte, error)
 }
 
 // Types is the store of document types.
@@ -157,23 +157,23 @@ func (s *Service) loadDocument(ctx context.Context, id doc.ID) (fill.Document, e
 	}
 	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
 	return fill.Document{
-		Record: r, Type: t, Result: *r.Result, Picture: s.pageRenderer(r), Words: func(ctx context.Context) (doc.Reading, error) { return s.cfg.Reader.Words(ctx, r) },
+		Record: r, Type: t, Result: *r.Result, Picture: s.pageRenderer(r), Words: func(ctx context.Context) (doc.Reading, error) { return s.cfg.Reader.PageText(ctx, r) },
 	}, err
 }
 
 // pageRenderer returns a function that renders a page of r as JPEG.
 func (s *Service) pageRenderer(r doc.Record) func(context.Context, int) ([]byte, error) {
-	return func(ctx context.Context, page int) ([]byte, error) { return s.cfg.Reader.Picture(ctx, r, page, 0) }
+	return func(ctx context.Context, page int) ([]byte, error) { return s.cfg.Reader.PageImage(ctx, r, page, 0) }
 }
 
 // Status returns the status of the egress gate together with the evaluations, the health of each model and the
 // number of unanswered documents.
-func (s *Service) Status() (doc.CloudStatus, error) {
+func (s *Service) Status() (doc.LLMStatus, error) {
 	out, err := s.Gate.Status()
 	if err != nil {
 		return out, err
 	}
-	if out.Trials, err = s.Trials(); err != nil {
+	if out.Trials, err = s.Evaluations(); err != nil {
 		return out, err
 	}
 	out.Models, out.Unanswered = s.Now(context.Background()), s.countUnanswered(context.Background())

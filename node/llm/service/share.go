@@ -19,17 +19,17 @@ const (
 // Share reports what proportion of documents needed an LLM, week by week. weeks is the number of past weeks to
 // cover. For each document type and week, it returns how many documents were processed and how many of them needed
 // an LLM request. The proportion falls as extraction learns from reviews.
-func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) {
+func (s *Service) Share(ctx context.Context, weeks int) (doc.LLMUsage, error) {
 	now := time.Now().UTC()
 	today := now.Truncate(24 * time.Hour)
 	from := today.AddDate(0, 0, -(int(now.Weekday())+daysPerWeek-1)%daysPerWeek-daysPerWeek*(weeks-1)) // a Monday
-	out := doc.AskedShare{Types: []doc.AskedType{}}
+	out := doc.LLMUsage{Types: []doc.LLMTypeUsage{}}
 	for n := range weeks {
 		out.Weeks = append(out.Weeks, from.AddDate(0, 0, daysPerWeek*n).Format(time.DateOnly))
 	}
 	ctx, cancel := context.WithTimeout(ctx, shareTimeout)
 	defer cancel()
-	byType := map[string]*doc.AskedType{}
+	byType := map[string]*doc.LLMTypeUsage{}
 	seen := 0
 	for q := (doc.Query{Since: from, Limit: sharePageSize}); ; {
 		list, err := s.cfg.Documents.List(ctx, q)
@@ -43,7 +43,7 @@ func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) 
 			}
 			t := byType[d.Type]
 			if t == nil {
-				t = &doc.AskedType{Type: d.Type, Read: make([]int, weeks), Asked: make([]int, weeks)}
+				t = &doc.LLMTypeUsage{Type: d.Type, Read: make([]int, weeks), Asked: make([]int, weeks)}
 				byType[d.Type] = t
 			}
 			t.Read[n]++
@@ -62,6 +62,6 @@ func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) 
 			out.Types = append(out.Types, *t)
 		}
 	}
-	slices.SortFunc(out.Types, func(a, b doc.AskedType) int { return cmp.Compare(a.Type, b.Type) })
+	slices.SortFunc(out.Types, func(a, b doc.LLMTypeUsage) int { return cmp.Compare(a.Type, b.Type) })
 	return out, nil
 }

@@ -62,13 +62,13 @@ func newSite(t *testing.T, cfg llmtest.Config) *site {
 		t.Fatal(err)
 	}
 	s.start("n1")
-	s.change(func(c *doc.CloudSettings) {
+	s.change(func(c *doc.LLMSettings) {
 		c.Providers = []doc.Provider{{
 			Name: "far", Kind: doc.ProviderOpenAI, URL: s.server.URL + "/v1", Model: "gpt-4o", On: true,
-			Abilities: doc.Abilities{Schema: true, Batch: true}, Prices: &doc.Prices{In: 1_000_000, Out: 4_000_000, Batch: 50},
+			Abilities: doc.ModelCapabilities{Schema: true, Batch: true}, Prices: &doc.Prices{In: 1_000_000, Out: 4_000_000, Batch: 50},
 		}}
-		c.Policy.Rules = []doc.CloudRule{{Allow: doc.CloudText}}
-		c.Caps = doc.CloudCaps{{Per: doc.CapMonth, Micros: 100_000_000}}
+		c.Policy.Rules = []doc.EgressRule{{Allow: doc.CloudText}}
+		c.Caps = doc.SpendingLimits{{Per: doc.CapMonth, Micros: 100_000_000}}
 		c.TeachPerVendor = 0
 	})
 	return s
@@ -88,9 +88,9 @@ func (s *site) start(member string) {
 	s.t.Cleanup(s.Service.Close)
 }
 
-func (s *site) change(fn func(*doc.CloudSettings)) {
+func (s *site) change(fn func(*doc.LLMSettings)) {
 	s.t.Helper()
-	if _, err := s.Settings().Change(s.t.Context(), 0, func(c *doc.CloudSettings) error { fn(c); return nil }); err != nil {
+	if _, err := s.Settings().Change(s.t.Context(), 0, func(c *doc.LLMSettings) error { fn(c); return nil }); err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -181,13 +181,13 @@ func (s documents) Append(_ context.Context, r doc.Record) (uint64, error) {
 	return r.Revision, nil
 }
 
-func (s *site) Words(_ context.Context, r doc.Record) (doc.Reading, error) {
+func (s *site) PageText(_ context.Context, r doc.Record) (doc.Reading, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.words[r.ID], nil
 }
 
-func (s *site) AnswerAs(_ context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
+func (s *site) ExtractWithType(_ context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
 	return doc.Result{Type: t.Name, TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(s.words[r.ID], t)}, nil
 }
 
@@ -195,7 +195,7 @@ func (s *site) Answers(_ context.Context, _ doc.Record, words doc.Reading, _ []l
 	return []doc.Result{{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(words, receipt)}}, nil
 }
 
-func (s *site) Picture(context.Context, doc.Record, int, int) ([]byte, error) {
+func (s *site) PageImage(context.Context, doc.Record, int, int) ([]byte, error) {
 	img := image.NewGray(image.Rect(0, 0, 1000, 400))
 	draw.Draw(img, img.Bounds(), image.NewUniform(color.White), image.Point{}, draw.Src)
 	var b bytes.Buffer
@@ -231,8 +231,8 @@ type learner struct{}
 func (learner) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
 	return nil, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
 }
-func (learner) Said(string, string) []doc.Said      { return nil }
-func (learner) Confirmed(doc.Type, doc.Reading) int { return 9 }
+func (learner) Said(string, string) []doc.FieldFeedback { return nil }
+func (learner) ReviewedCount(doc.Type, doc.Reading) int { return 9 }
 func (learner) With(context.Context, string, string, bool) (lesson.Knowledge, error) {
 	return lesson.Knowledge{}, nil
 }

@@ -67,7 +67,7 @@ func Advice(v doc.ClusterView, remaining time.Duration) string {
 // replicationWarning returns a sentence that names the nodes that must not fail yet because their data is still
 // being copied to other nodes. It returns "" if there are no such nodes. remaining is the estimated time until
 // copying finishes, or 0 if unknown.
-func replicationWarning(nodes []doc.Member, remaining time.Duration) string {
+func replicationWarning(nodes []doc.Node, remaining time.Duration) string {
 	var names []string
 	what := ""
 	for _, m := range nodes {
@@ -135,7 +135,7 @@ func Alarms(v doc.ClusterView) []doc.Alarm {
 // memberAlarms checks the node m for problems, such as being unreachable, a nearly full disk or a wrong clock. v
 // is the status of the whole cluster. It calls add once for each problem, with the node's ID as member and a
 // printf-style message as text and args.
-func memberAlarms(m doc.Member, v doc.ClusterView, add func(severity, code, member, text string, args ...any)) {
+func memberAlarms(m doc.Node, v doc.ClusterView, add func(severity, code, member, text string, args ...any)) {
 	if !m.Up {
 		switch {
 		case m.State == doc.MemberJoining:

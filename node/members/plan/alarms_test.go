@@ -17,7 +17,7 @@ func TestAlarms(t *testing.T) {
 	well := func() doc.ClusterView {
 		v := doc.ClusterView{Leader: "a", Level: 2, At: now, Log: doc.LogView{Replicas: 3, Want: 3, Leader: "a"}}
 		for _, id := range []string{"a", "b", "c"} {
-			v.Members = append(v.Members, doc.Member{ID: id, Name: id, State: doc.MemberActive, Up: true, Levels: [2]int{1, 2},
+			v.Members = append(v.Members, doc.Node{ID: id, Name: id, State: doc.MemberActive, Up: true, Levels: [2]int{1, 2},
 				DiskUsed: 10, DiskFree: 90, CertUntil: now.AddDate(0, 2, 0), LogCopy: true, LogSeq: 5})
 		}
 		return v
@@ -43,7 +43,7 @@ func TestAlarms(t *testing.T) {
 		{"the log is away", func(v *doc.ClusterView) { v.Members[1].Up, v.Log = false, doc.LogView{Want: 3, Away: 40} }, []string{"no_margin", "no_log", "member_down"}},
 		{"copies", func(v *doc.ClusterView) { v.Log.Replicas = 1 }, []string{"copies"}},
 		{"removed members worry nobody", func(v *doc.ClusterView) {
-			v.Members = append(v.Members, doc.Member{ID: "d", State: doc.MemberRemoved})
+			v.Members = append(v.Members, doc.Node{ID: "d", State: doc.MemberRemoved})
 		}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -65,15 +65,15 @@ func TestAlarms(t *testing.T) {
 
 func TestAdvice(t *testing.T) {
 	t.Parallel()
-	some := func(n int, down ...int) []doc.Member {
-		out := []doc.Member{{Name: "old", State: doc.MemberRemoved}}
+	some := func(n int, down ...int) []doc.Node {
+		out := []doc.Node{{Name: "old", State: doc.MemberRemoved}}
 		for i := range n {
-			out = append(out, doc.Member{Name: fmt.Sprintf("m%d", i), State: doc.MemberActive, Up: !slices.Contains(down, i)})
+			out = append(out, doc.Node{Name: fmt.Sprintf("m%d", i), State: doc.MemberActive, Up: !slices.Contains(down, i)})
 		}
 		return out
 	}
 	for _, c := range []struct {
-		all  []doc.Member
+		all  []doc.Node
 		want string
 	}{
 		{some(1), "One node"},
@@ -96,9 +96,9 @@ func TestAdvice(t *testing.T) {
 // While copies are made, one member has what no other has.
 func TestAdviceWhileGrowing(t *testing.T) {
 	t.Parallel()
-	var all []doc.Member
+	var all []doc.Node
 	for _, name := range []string{"a", "b", "c"} {
-		all = append(all, doc.Member{Name: name, State: doc.MemberActive, Up: true})
+		all = append(all, doc.Node{Name: name, State: doc.MemberActive, Up: true})
 	}
 	all[1].Needed = "the document log is"
 	const want = "b must not fail yet: the document log is still being copied to the other nodes."
@@ -115,7 +115,7 @@ func TestAdvice_WithoutCopiesOfTheLog(t *testing.T) {
 	t.Parallel()
 	v := doc.ClusterView{Log: doc.LogView{Want: 3}, Copies: doc.CopiesView{Whole: true}}
 	for _, name := range []string{"a", "b", "c"} {
-		v.Members = append(v.Members, doc.Member{Name: name, State: doc.MemberActive, Up: true})
+		v.Members = append(v.Members, doc.Node{Name: name, State: doc.MemberActive, Up: true})
 	}
 	for replicas, want := range map[int]string{0: "No node may fail", 1: "No node may fail", 3: "any one of them may fail"} {
 		v.Log.Replicas = replicas
@@ -134,7 +134,7 @@ func TestAlarmsOfAMemberThatIsDown(t *testing.T) {
 		{"a", "remove this one", "once a majority of the nodes is reachable"},
 		{"", "once a majority of the nodes is reachable", "remove"},
 	} {
-		v := doc.ClusterView{Leader: c.leader, Members: []doc.Member{
+		v := doc.ClusterView{Leader: c.leader, Members: []doc.Node{
 			{ID: "a", Name: "a", Role: "voter", State: doc.MemberActive, Up: true}, {ID: "b", Name: "b", Role: "voter", State: doc.MemberActive}, {ID: "c", Name: "c", Role: "standby", State: doc.MemberJoining, Up: true},
 		}}
 		for _, a := range plan.Alarms(v) {
@@ -148,7 +148,7 @@ func TestAlarmsOfAMemberThatIsDown(t *testing.T) {
 // Files that are not known to be copied are a step that is left, as long as it can be taken.
 func TestFiles(t *testing.T) {
 	t.Parallel()
-	v := doc.ClusterView{Members: []doc.Member{{State: doc.MemberActive, Up: true}, {State: doc.MemberActive, Up: true}}}
+	v := doc.ClusterView{Members: []doc.Node{{State: doc.MemberActive, Up: true}, {State: doc.MemberActive, Up: true}}}
 	if s := plan.FileReplicationSteps(v, 0); len(s) != 1 || s[0].Done >= 0 {
 		t.Errorf("not known: %+v", s)
 	}

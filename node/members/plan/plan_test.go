@@ -13,7 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/members/plan"
 )
 
-func member(id string, state doc.MemberState) plan.Fact {
+func member(id string, state doc.NodeState) plan.Fact {
 	f := plan.Fact{ID: id, Name: id, State: state, Up: true, Vote: plan.Voter, Broker: plan.Current, HoldsLog: true, Safe: 1, Renews: true}
 	if state == doc.MemberJoining {
 		f.Vote, f.Broker, f.HoldsLog = plan.NoVote, plan.NoBroker, false

@@ -32,7 +32,7 @@ func (d *Decider) twoPersonThreshold(ctx context.Context, r doc.Record) (string,
 			return "", err
 		}
 		// ByTwo also covers a document without a total, whose amount may be any.
-		if name == r.Result.Type && t.ByTwo(*r.Result) || t.TwoFrom != "" && larger(amount, t.TwoFrom) == amount {
+		if name == r.Result.Type && t.NeedsTwoApprovals(*r.Result) || t.TwoFrom != "" && larger(amount, t.TwoFrom) == amount {
 			return t.TwoFrom, nil
 		}
 	}

@@ -67,7 +67,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if next.State != doc.StateReview || next.Result == nil {
 		return nil
 	}
-	ctx = sight.Whole(ctx) // a duplicate outside the author's access scope counts too
+	ctx = sight.Unrestricted(ctx) // a duplicate outside the author's access scope counts too
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
@@ -158,11 +158,11 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 		return nil, err
 	}
 	if reviewed {
-		return t.OpenFields(result.Fields, r.Review.Stands()), nil
+		return t.ReviewReasons(result.Fields, r.Review.Stands()), nil
 	}
 	reasons := warningReasons(*result)
 	if !isContainer(r) {
-		reasons = append(reasons, t.OpenFields(result.Fields, nil)...)
+		reasons = append(reasons, t.ReviewReasons(result.Fields, nil)...)
 	}
 	// Extraction asked for a review. Only the answer about a new bank account can replace that review.
 	if len(reasons) == 0 && (r.Paid == nil || len(result.Warnings) > 0) {
@@ -175,7 +175,7 @@ func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.Re
 // or a possible split.
 func warningReasons(r doc.Result) []doc.ReviewReason {
 	var reasons []doc.ReviewReason
-	if r.TypeInDoubt() {
+	if r.IsTypeUncertain() {
 		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonUncertainType, Value: r.Type})
 	}
 	if r.Split != nil && len(r.Split.Proposed) > 0 {

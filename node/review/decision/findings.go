@@ -84,7 +84,7 @@ func containsFinding(all []doc.ReviewReason, f doc.ReviewReason) bool {
 // next. The accepted findings are those listed in req.Acknowledge. If that list is nil and a signed-in person
 // approves, they are the findings shown on the previous revision, prev.
 func (d *Decider) acknowledge(prev doc.Record, next *doc.Record, req Request) {
-	shown := req.Acknowledge == nil && req.Approve && next.ByPerson()
+	shown := req.Acknowledge == nil && req.Approve && next.IsByPerson()
 	if !shown && len(req.Acknowledge) == 0 {
 		return
 	}

@@ -46,14 +46,14 @@ func (b *Service) SupplierReasons(r doc.Record) []doc.ReviewReason {
 
 // Account returns the open question about a document's bank account: the account is new for its supplier, or expired.
 // It returns nil if there is no such account or a person has answered.
-func (b *Service) Account(r doc.Record) *doc.AccountQuestion {
+func (b *Service) Account(r doc.Record) *doc.AccountVerification {
 	q, _ := b.assessSupplier(r)
 	return q
 }
 
 // assessSupplier returns a document's open bank account question, if any, and the name of its supplier if that
 // supplier is blocked.
-func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountQuestion, blocked string) {
+func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountVerification, blocked string) {
 	if r.Result == nil {
 		return nil, ""
 	}
@@ -80,7 +80,7 @@ func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountQuestion, blocked 
 	flagged := o.iban != "" && slices.Contains(f.FailedChecks, site.AccountChanged) && !isAnswered(r.Paid, o.iban)
 	if q == nil && flagged && (len(candidates) == 0 || accountIndex(own.supplier.Accounts, o.iban) < 0) {
 		// Extraction recognised the supplier by something that is in no field, or the account is the organisation's own.
-		q = &doc.AccountQuestion{Supplier: o.name, Account: o.iban, Known: []doc.KnownAccount{}}
+		q = &doc.AccountVerification{Supplier: o.name, Account: o.iban, Known: []doc.KnownAccount{}}
 	}
 	return q, blocked
 }
@@ -88,7 +88,7 @@ func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountQuestion, blocked 
 // isAnswered reports whether a reviewer has accepted one of the given bank accounts for a document. decision is
 // the reviewer's stored answer about the document's account, or nil if there is none. Any answer other than fraud
 // counts as acceptance.
-func isAnswered(decision *doc.AccountSaid, accounts ...string) bool {
+func isAnswered(decision *doc.AccountDecisionRecord, accounts ...string) bool {
 	return decision != nil && decision.Answer != doc.AccountFraud && slices.Contains(accounts, decision.Account)
 }
 
@@ -218,9 +218,9 @@ func isExactly(e *entry, p *profile) bool {
 // checkPayees checks the bank accounts on a document against the accounts known for the supplier s on the given
 // date. One valid account is enough. It returns the first valid account or, if none is valid, the first account.
 // standing is the status of the returned account, such as trusted, unknown or expired.
-func checkPayees(s *site.Supplier, payees []string, date string) (account string, standing site.Standing) {
+func checkPayees(s *site.Supplier, payees []string, date string) (account string, standing site.AccountStatus) {
 	for i, a := range payees {
-		got := s.Check(a, date)
+		got := s.ClassifyAccount(a, date)
 		if got == site.Trusted || got == site.Seen {
 			return a, got
 		}
@@ -234,7 +234,7 @@ func checkPayees(s *site.Supplier, payees []string, date string) (account string
 // accountQuestion returns the question that a reviewer must answer about a new or expired bank account on a
 // document from this supplier, or nil if there is none. p holds the supplier details printed on the document.
 // decision is the reviewer's earlier answer, or nil. isInvoice is true if the document is an invoice.
-func (c candidate) accountQuestion(p *profile, decision *doc.AccountSaid, isInvoice bool) *doc.AccountQuestion {
+func (c candidate) accountQuestion(p *profile, decision *doc.AccountDecisionRecord, isInvoice bool) *doc.AccountVerification {
 	account, standing := checkPayees(&c.Supplier, p.payees(), site.Today())
 	// A supplier that has never named an account now does. Earlier releases recorded only IBANs.
 	firstEver := standing == site.NoAccounts && account != "" && isInvoice && (c.scanned || c.invoiced && p.iban != "")
@@ -251,7 +251,7 @@ func (c candidate) accountQuestion(p *profile, decision *doc.AccountSaid, isInvo
 		}
 		account, others = others[0], others[1:]
 	}
-	q := &doc.AccountQuestion{Supplier: c.Name, Account: account, Known: []doc.KnownAccount{}, Phone: first(c.Phones), Expired: open && standing == site.Expired}
+	q := &doc.AccountVerification{Supplier: c.Name, Account: account, Known: []doc.KnownAccount{}, Phone: first(c.Phones), Expired: open && standing == site.Expired}
 	if len(others) > 0 {
 		q.Others = others
 	}
@@ -259,12 +259,12 @@ func (c candidate) accountQuestion(p *profile, decision *doc.AccountSaid, isInvo
 	for i, a := range c.Accounts {
 		if !site.SameAccount(a.Number, account) && accountIndex(c.Accounts, a.Number) == i {
 			q.Known = append(q.Known, knownAccount(a))
-			if site.LikeIBAN(a.Number) {
+			if site.LooksLikeIBAN(a.Number) {
 				countries = append(countries, a.Number[:2])
 			}
 		}
 	}
-	if len(countries) > 0 && site.LikeIBAN(account) && !slices.Contains(countries, account[:2]) {
+	if len(countries) > 0 && site.LooksLikeIBAN(account) && !slices.Contains(countries, account[:2]) {
 		q.Country = account[:2]
 	}
 	return q
@@ -295,10 +295,10 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 	return q != nil
 }
 
-// AnswerAccount records a reviewer's decision about an unknown or expired bank account on a document: confirm it
+// ResolveAccount records a reviewer's decision about an unknown or expired bank account on a document: confirm it
 // for the supplier, accept it for this document only, or reject the document as fraud. Errors: NotFound, Conflict,
 // Invalid, Forbidden, Unavailable.
-func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, reply doc.AccountReply, by string) (doc.Record, error) {
+func (b *Service) ResolveAccount(ctx context.Context, id doc.ID, reply doc.AccountResolution, by string) (doc.Record, error) {
 	r, replayed, err := b.loadForUpdate(ctx, id, reply.Revision, reply.Once)
 	if err != nil || replayed {
 		return r, err
@@ -315,13 +315,13 @@ func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, reply doc.Accoun
 		return r, err
 	}
 	next.Once = reply.Once
-	next.Paid = &doc.AccountSaid{Account: q.Account, Answer: reply.Answer, Asked: reply.Asked, By: by, At: now()}
+	next.Paid = &doc.AccountDecisionRecord{Account: q.Account, Answer: reply.Answer, Asked: reply.Asked, By: by, At: now()}
 	switch reply.Answer {
 	case doc.AccountRight:
 		if reply.Asked == "" {
 			return r, doc.Errorf(doc.Invalid, "specify who at %s confirmed the account", q.Supplier)
 		}
-		if !sight.Of(ctx).Covers(doc.TypeBooked) {
+		if !sight.FromContext(ctx).CoversType(doc.TypeBooked) {
 			return r, doc.Errorf(doc.Forbidden, "confirming an account changes the supplier, which needs access to all invoices: accept the account for this invoice only, or ask a colleague")
 		}
 		if err := b.confirmAccount(ctx, observe(r), q.Account); err != nil {

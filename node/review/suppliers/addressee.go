@@ -75,7 +75,7 @@ func isPlausibleBuyer(res *doc.Result, name string) bool {
 // extractedForOwn reports whether extraction found one of the organisation's own companies on the document, and
 // that company is not the seller.
 func extractedForOwn(res *doc.Result, companies []site.Company) bool {
-	return slices.ContainsFunc(companies, func(c site.Company) bool { return c.Name == res.Company && !c.Called(res.Facts().Vendor) })
+	return slices.ContainsFunc(companies, func(c site.Company) bool { return c.Name == res.Company && !c.MatchesName(res.Facts().Vendor) })
 }
 
 // buyerField returns the extracted buyer field with the given name, such as "buyer_name", or nil if the field is
@@ -118,7 +118,7 @@ func contradictsVATID(c site.Company, vatID string) bool {
 // namesCompany reports whether a printed buyer name is the company's name or one of its aliases. The name may be
 // misspelt, cut short by a line break, or accompanied by a department or a contact.
 func namesCompany(printed string, c site.Company) bool {
-	if c.Called(printed) {
+	if c.MatchesName(printed) {
 		return true
 	}
 	return slices.ContainsFunc(append([]string{c.Name}, c.Also...), func(own string) bool {
@@ -157,7 +157,7 @@ func containsName(text, companyName string) bool {
 		}
 		for to := len(words); to > from; to-- {
 			run := strings.Join(words[from:to], " ")
-			if id.Called(run) || bare != "" && value.Squash(withoutLegalForm(run)) == bare {
+			if id.MatchesName(run) || bare != "" && value.Squash(withoutLegalForm(run)) == bare {
 				return !locale.Has("legal forms", strings.Join(words[to:], " "))
 			}
 		}
@@ -168,7 +168,7 @@ func containsName(text, companyName string) bool {
 // isAddressPrefix reports whether text may precede a company name in an address: a label, a salutation or a department.
 func isAddressPrefix(text string) bool {
 	return slices.ContainsFunc([]locale.Kind{"buyers", "address heads", "salutations", "attention", "departments"}, func(k locale.Kind) bool {
-		return locale.Begins(k, text)
+		return locale.HasPrefix(k, text)
 	})
 }
 

@@ -58,7 +58,7 @@ type claim struct {
 func newClaim(r doc.Record) claim {
 	f := r.Result.Facts()
 	return claim{
-		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.SumKey()),
+		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.DateTotalKey()),
 		Seller: shortHash(nameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
 	}
 }
@@ -102,7 +102,7 @@ func (c claim) duplicateSigns(other claim) []string {
 
 // claimInvoice claims the number and total of r before it is finished. It returns the suspected duplicates:
 // documents that claimed the same values first or have been finished in the meantime.
-func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
+func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Duplicate, error) {
 	own := newClaim(r)
 	for _, hash := range []string{own.Number, own.Sum} {
 		if hash == "" {
@@ -122,7 +122,7 @@ func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Twin, e
 // same time. It adds ownClaim to the cluster-wide compare-and-swap slot number n, retrying on conflicts. If the
 // slot already holds pending claims for what looks like the same invoice, it adds nothing and returns those
 // documents as suspected duplicates.
-func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Record) ([]doc.Twin, error) {
+func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Record) ([]doc.Duplicate, error) {
 	for range maxCASAttempts {
 		raw, version, err := b.cfg.Slots.Slot(ctx, n)
 		if err != nil {
@@ -132,11 +132,11 @@ func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Re
 		if version > 0 && json.Unmarshal(raw, &s) != nil {
 			s = slotValue{} // newer format or corrupt; the index still has the finished invoices
 		}
-		var duplicates []doc.Twin
+		var duplicates []doc.Duplicate
 		for _, c := range s.Claims {
 			if c.ID != r.ID && duplicateAnswer(r, c.ID) == "" {
 				if signs := ownClaim.duplicateSigns(c); signs != nil && b.isClaimPending(ctx, c) {
-					duplicates = append(duplicates, doc.Twin{ID: c.ID, Signs: signs})
+					duplicates = append(duplicates, doc.Duplicate{ID: c.ID, Signs: signs})
 				}
 			}
 		}

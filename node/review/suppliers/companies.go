@@ -108,9 +108,9 @@ func buyerOf(r doc.Result) site.Company {
 	return c
 }
 
-// Decline records that the named company does not belong to the organisation, so that Proposed does not suggest it
+// DeclineCompany records that the named company does not belong to the organisation, so that Proposed does not suggest it
 // again.
-func (b *Service) Decline(ctx context.Context, name string) error {
+func (b *Service) DeclineCompany(ctx context.Context, name string) error {
 	name = clip(name)
 	return b.updateEdits(ctx, func(_ *supplierSnapshot, e *supplierEdits) error {
 		if !slices.Contains(e.NotOurs, nameKey(name)) {

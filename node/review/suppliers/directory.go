@@ -247,7 +247,7 @@ func (b *Service) supplier(k *supplierSnapshot, id string) (e *entry, invoices [
 // siteForReading returns the supplier data that extraction may rely on. It includes the registered suppliers, and
 // the suppliers whose name a reviewer confirmed on an invoice. Unconfirmed names are left out, because a misread
 // name would otherwise be copied to later invoices.
-func (d *directory) siteForReading() *site.Site {
+func (d *directory) siteForReading() *site.MasterData {
 	confirmed := map[string]site.Supplier{}
 	for p := range d.history.checked {
 		id := d.owner(p)
@@ -270,7 +270,7 @@ func (d *directory) siteForReading() *site.Site {
 			added = append(added, s)
 		}
 	}
-	return d.listSite.With(added, hidden)
+	return d.listSite.WithSuppliers(added, hidden)
 }
 
 // confirmedSupplier returns the reliable details of the supplier with the given ID: the names and VAT IDs that are
@@ -295,7 +295,7 @@ func (d *directory) confirmedSupplier(id string) site.Supplier {
 		}
 		merge(&s, part)
 	}
-	hasIBAN := slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return site.LikeIBAN(a.Number) })
+	hasIBAN := slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return site.LooksLikeIBAN(a.Number) })
 	if base == nil && (len(s.VAT) == 0 && !hasIBAN || d.combineVisible(id, profiles) == nil) {
 		return site.Supplier{}
 	}

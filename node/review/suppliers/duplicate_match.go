@@ -128,7 +128,7 @@ func (p invoiceFacts) numberMayBeMisread(o invoiceFacts) bool {
 
 // sameTotal reports whether p and o have the same total and no conflicting currencies.
 func (p invoiceFacts) sameTotal(o invoiceFacts) bool {
-	return p.SumKey() != "" && p.SumKey() == o.SumKey() && (p.Currency == o.Currency || p.Currency == "" || o.Currency == "")
+	return p.DateTotalKey() != "" && p.DateTotalKey() == o.DateTotalKey() && (p.Currency == o.Currency || p.Currency == "" || o.Currency == "")
 }
 
 // closeInTime reports whether p and o were issued less than numberReusePeriod apart, or either date is unknown.
@@ -160,7 +160,7 @@ func (p invoiceFacts) compareSupplier(o invoiceFacts) supplierMatch {
 		if value.Compact(p.TaxID) == value.Compact(o.TaxID) {
 			return supplierSame
 		}
-		if value.VATFormed(p.TaxID) && value.VATFormed(o.TaxID) && editDistance(p.TaxID, o.TaxID) > 1 {
+		if value.HasVATFormat(p.TaxID) && value.HasVATFormat(o.TaxID) && editDistance(p.TaxID, o.TaxID) > 1 {
 			return supplierDifferent
 		}
 	}

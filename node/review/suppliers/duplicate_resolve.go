@@ -33,7 +33,7 @@ func rejectionf(format string, args ...any) *doc.Error {
 
 // Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
 // the earlier invoice, and a different invoice is processed on its own. Errors: NotFound, Conflict, Invalid.
-func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.TwinSaid, by string) (doc.Record, error) {
+func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string) (doc.Record, error) {
 	r, replayed, err := b.loadForUpdate(ctx, id, answer.Revision, answer.Once)
 	if err != nil || replayed {
 		return r, err
@@ -42,7 +42,7 @@ func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.TwinSaid, by
 		return b.answerNotice(ctx, r, answer, by)
 	}
 	otherID := answer.Of
-	if i := slices.IndexFunc(r.Twins, func(t doc.Twin) bool { return t.Answer == "" }); otherID == "" && i >= 0 {
+	if i := slices.IndexFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == "" }); otherID == "" && i >= 0 {
 		otherID = r.Twins[i].ID
 	}
 	if otherID == "" || otherID == id {
@@ -83,7 +83,7 @@ func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.TwinSaid, by
 // replace it could not be stored. replaced is the ID of the original invoice, which is restored. correction is the
 // ID of the corrected invoice, and by is the reviewer's name. A failure is only logged.
 func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.ID, by string) {
-	ctx, cancel := context.WithTimeout(sight.Whole(context.WithoutCancel(ctx)), restoreTimeout)
+	ctx, cancel := context.WithTimeout(sight.Unrestricted(context.WithoutCancel(ctx)), restoreTimeout)
 	defer cancel()
 	r, err := b.cfg.Records.Get(ctx, correction)
 	if err == nil && duplicateAnswer(r, replaced) != doc.TwinCorrection {
@@ -97,7 +97,7 @@ func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.
 // withDuplicateAnswer returns a copy of a document's suspected duplicates with a reviewer's answer recorded.
 // otherID identifies the suspected duplicate that the answer is about; it is added if missing. The answer
 // TwinAnother ("a different invoice") also applies to all other unanswered entries.
-func withDuplicateAnswer(duplicates []doc.Twin, otherID doc.ID, answer doc.TwinAnswer, reviewer string) []doc.Twin {
+func withDuplicateAnswer(duplicates []doc.Duplicate, otherID doc.ID, answer doc.DuplicateDecision, reviewer string) []doc.Duplicate {
 	at, out, found := now(), slices.Clone(duplicates), false
 	for i := range out {
 		if found = found || out[i].ID == otherID; out[i].ID == otherID || out[i].Answer == "" && answer == doc.TwinAnother {
@@ -105,7 +105,7 @@ func withDuplicateAnswer(duplicates []doc.Twin, otherID doc.ID, answer doc.TwinA
 		}
 	}
 	if !found {
-		out = append(out, doc.Twin{ID: otherID, Signs: []string{}, Answer: answer, By: reviewer, At: &at})
+		out = append(out, doc.Duplicate{ID: otherID, Signs: []string{}, Answer: answer, By: reviewer, At: &at})
 	}
 	return out
 }
@@ -151,11 +151,11 @@ func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction d
 	return b.cfg.Records.Wait(ctx, seq)
 }
 
-// TakenBack reverses the side effects of a reviewer's decision that has been undone. before and after are the
+// UndoDecision reverses the side effects of a reviewer's decision that has been undone. before and after are the
 // document's revisions before and after the undo. It restores any invoice that the document replaced as a
 // correction, and withdraws any confirmation of a bank account.
-func (b *Service) TakenBack(ctx context.Context, before, after doc.Record) error {
-	ctx = sight.Whole(ctx)
+func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) error {
+	ctx = sight.Unrestricted(ctx)
 	var errs []error
 	if p := before.Paid; p != nil && p.Answer == doc.AccountRight && (after.Paid == nil || after.Paid.Answer != doc.AccountRight) {
 		errs = append(errs, b.setAccountConfirmed(ctx, before.Result.Facts(), p.Account, false))
@@ -183,22 +183,22 @@ func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor s
 	if err != nil {
 		return err
 	}
-	next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Twin) bool { return t.ID == cause })
+	next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Duplicate) bool { return t.ID == cause })
 	_, err = b.decideAndAppend(ctx, next, req)
 	return err
 }
 
-// Erased must be called when a document has been erased; before is its last revision before the erasure. It
+// OnErased must be called when a document has been erased; before is its last revision before the erasure. It
 // updates the supplier history. Documents that were rejected as duplicates of the erased document go back to
 // review, because they may be the only copies left.
-func (b *Service) Erased(before doc.Record) {
+func (b *Service) OnErased(before doc.Record) {
 	b.Changed(doc.Record{Arrival: doc.Arrival{ID: before.ID}, State: doc.StateErased})
 	if before.Result == nil || before.State != doc.StateDone {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), restoreTimeout)
 	defer cancel()
-	similar, err := b.cfg.Records.Alike(before.Result.Facts())
+	similar, err := b.cfg.Records.FindDuplicates(before.Result.Facts())
 	for _, s := range similar {
 		if s.State == doc.StateFailed && s.ID != before.ID {
 			err = errors.Join(err, b.restoreRejected(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))

@@ -92,7 +92,7 @@ func (b *Service) awaitTurn(ctx context.Context, t turn) error {
 			return err
 		case r.Revision >= t.Revision:
 			return b.waitForIndex(ctx, seq)
-		case !background.Pause(ctx, turnPoll):
+		case !background.Sleep(ctx, turnPoll):
 			return context.Cause(ctx)
 		}
 	}

@@ -58,7 +58,7 @@ func observe(r doc.Record) observation {
 		}
 	}
 	// An IBAN with wrong check digits was misread, not changed.
-	if account := get(accountField); account != get("debited_iban") && value.HasDigit(account) && (doc.ValidIBAN(account) || !site.LikeIBAN(account)) {
+	if account := get(accountField); account != get("debited_iban") && value.HasDigit(account) && (doc.ValidIBAN(account) || !site.LooksLikeIBAN(account)) {
 		o.iban = account
 	}
 	others := r.Result.OtherAccounts
@@ -120,14 +120,14 @@ type finished struct {
 // identify works out which supplier the profile's extracted details describe, and sets p.supplier, p.id and
 // p.keys. organisation holds the organisation's own companies, whose names, numbers and bank accounts are left
 // out.
-func (p *profile) identify(organisation *site.Site) {
+func (p *profile) identify(organisation *site.MasterData) {
 	p.supplier, p.id, p.keys = site.Supplier{}, "", nil
 	s := site.Supplier{Identity: site.Identity{Name: p.name, Currency: p.currency}}
 	if slices.ContainsFunc(organisation.Companies(), func(c site.Company) bool { return hasName(c.Identity, p.name) }) {
 		s.Name = ""
 	}
 	isOwn := func(kind site.Kind, number string) bool {
-		return organisation.Ours(site.Mark{Kind: kind, Value: number}) != nil || slices.ContainsFunc(organisation.Companies(), func(c site.Company) bool {
+		return organisation.CompanyByIdentifier(site.Identifier{Kind: kind, Value: number}) != nil || slices.ContainsFunc(organisation.Companies(), func(c site.Company) bool {
 			return slices.ContainsFunc(c.VAT, func(vat string) bool { return isSameNumber(vat, number) })
 		})
 	}
@@ -158,7 +158,7 @@ func (p *profile) identify(organisation *site.Site) {
 type history struct {
 	mu sync.RWMutex
 	// the organisation's own companies
-	ours     *site.Site
+	ours     *site.MasterData
 	byDoc    map[doc.ID]*profile
 	profiles map[observation]*profile
 	checked  map[*profile]bool // profiles whose supplier name a person confirmed

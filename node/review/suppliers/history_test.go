@@ -131,12 +131,12 @@ func TestHistoryFollowsStates(t *testing.T) {
 }
 
 // answerAccount puts an invoice up for review, answers its account question, and follows the result.
-func answerAccount(t *testing.T, b *Service, m *member, r doc.Record, answer doc.AccountAnswer) doc.Record {
+func answerAccount(t *testing.T, b *Service, m *member, r doc.Record, answer doc.AccountDecision) doc.Record {
 	t.Helper()
 	r.State = doc.StateReview
 	m.log = append(m.log, r)
 	m.at = uint64(len(m.log))
-	r, err := b.AnswerAccount(t.Context(), r.ID, doc.AccountReply{Answer: answer, Asked: "Ms Lund"}, "user:anna")
+	r, err := b.ResolveAccount(t.Context(), r.ID, doc.AccountResolution{Answer: answer, Asked: "Ms Lund"}, "user:anna")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,7 +173,7 @@ func TestAnswersWithoutAList(t *testing.T) {
 	undone := right
 	undone.State, undone.Paid = doc.StateReview, nil
 	b.Changed(undone)
-	if err := b.TakenBack(t.Context(), right, undone); err != nil {
+	if err := b.UndoDecision(t.Context(), right, undone); err != nil {
 		t.Fatal(err)
 	}
 	wantReasons(t, b, "after undo", undone, "new_account "+newAccount)
@@ -203,7 +203,7 @@ func TestExtractionUsesConfirmedNamesOnly(t *testing.T) {
 	if err := b.reloadSuppliers(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got := b.Site().Suppliers(); len(got) != 1 || got[0].Name != ankerName || len(got[0].Also) != 0 || len(got[0].Accounts) != 1 {
+	if got := b.MasterData().Suppliers(); len(got) != 1 || got[0].Name != ankerName || len(got[0].Also) != 0 || len(got[0].Accounts) != 1 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -240,7 +240,7 @@ func TestBlockAndExpirySurviveEdits(t *testing.T) {
 
 	right := answerAccount(t, b, m, former, doc.AccountRight)
 	wantReasons(t, b, "confirmed", bill(2, ankerName, "iban="+thirdAccount), "")
-	if err := b.TakenBack(t.Context(), right, former); err != nil {
+	if err := b.UndoDecision(t.Context(), right, former); err != nil {
 		t.Fatal(err)
 	}
 	wantReasons(t, b, "after undo", bill(2, ankerName, "iban="+thirdAccount), "expired_account "+thirdAccount)
@@ -291,14 +291,14 @@ func TestMergeAndDeleteLearnedSuppliers(t *testing.T) {
 	b.Changed(bill(1, ankerName, "vat="+ankerVAT, "iban="+oldAccount))
 	b.Changed(bill(2, "Ankerwerk", "iban="+newAccount))
 	id := supplierID(t, b, ankerVAT)
-	if err := b.SameSupplier(t.Context(), supplierID(t, b, "ankerwerk"), id); err != nil {
+	if err := b.MergeSupplier(t.Context(), supplierID(t, b, "ankerwerk"), id); err != nil {
 		t.Fatal(err)
 	}
 	if s, invoices, err := b.Supplier(id); err != nil || len(s.Accounts) != 2 || len(invoices) != 2 || names(t, b, "") != ankerName {
 		t.Errorf("merged: %+v, %v, %v", s, invoices, err)
 	}
 	b.Changed(bill(3, "Brise AG", "iban="+thirdAccount))
-	if err := b.Forget(t.Context(), supplierID(t, b, "brise")); err != nil || names(t, b, "") != ankerName {
+	if err := b.EraseSupplier(t.Context(), supplierID(t, b, "brise")); err != nil || names(t, b, "") != ankerName {
 		t.Errorf("deleted: %s, %v", names(t, b, ""), err)
 	}
 	wantReasons(t, b, "deleted supplier", bill(4, "Brise AG", "iban="+newAccount), "new_account "+newAccount)

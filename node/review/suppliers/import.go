@@ -77,7 +77,7 @@ func (b *Service) deleteStagedLists(ctx context.Context) error {
 // diffImport compares the imported suppliers with the current ones in k. It returns the numbers of new, changed
 // and missing suppliers and the changed bank accounts.
 func (b *Service) diffImport(k *supplierSnapshot, imported []site.Supplier) doc.SupplierImport {
-	out := doc.SupplierImport{Accounts: []doc.AccountChange{}, First: []doc.SupplierLine{}, Columns: []doc.ImportedColumn{}}
+	out := doc.SupplierImport{Accounts: []doc.AccountChange{}, First: []doc.SupplierSummary{}, Columns: []doc.ImportedColumn{}}
 	listed := map[int]bool{}
 	readEach(b, k, imported, func(d *directory, s site.Supplier) {
 		at, inList := k.listed.same(s)
@@ -112,7 +112,7 @@ func (b *Service) diffImport(k *supplierSnapshot, imported []site.Supplier) doc.
 func hasNewAccount(updated, current site.Supplier) bool {
 	today := site.Today()
 	return slices.ContainsFunc(updated.Accounts, func(a site.Account) bool {
-		standing := current.Check(a.Number, today)
+		standing := current.ClassifyAccount(a.Number, today)
 		return !a.ExpiredOn(today) && standing != site.Trusted && standing != site.Seen
 	})
 }

@@ -131,7 +131,7 @@ func (k *supplierSnapshot) indexList() {
 	ours := site.New(k.companies, nil)
 	var all entrySet
 	for _, s := range k.list {
-		if !ours.IsOurs(s) && !k.isDeleted(s) { // some lists have the organisation among its suppliers
+		if !ours.IsOwnCompany(s) && !k.isDeleted(s) { // some lists have the organisation among its suppliers
 			all.add(idOf(s), s)
 		}
 	}

@@ -24,11 +24,11 @@ const systemActor = "worker"
 // links in next, the notice's new revision. If a reminder refers to an invoice that never arrived, linkNotice adds
 // a question for a reviewer, because the reminder is the only sign that the invoice was lost.
 func (b *Service) linkNotice(next *doc.Record) error {
-	next.Twins = slices.DeleteFunc(next.Twins, func(t doc.Twin) bool { return t.Answer == doc.TwinBeside })
+	next.Twins = slices.DeleteFunc(next.Twins, func(t doc.Duplicate) bool { return t.Answer == doc.TwinBeside })
 	seller := invoiceFacts{Facts: next.Result.Facts()}
 	numbers := next.Result.Values(fieldAbout)
 	for _, number := range numbers {
-		similar, err := b.cfg.Records.Alike(doc.Facts{Number: number})
+		similar, err := b.cfg.Records.FindDuplicates(doc.Facts{Number: number})
 		if err != nil {
 			return fmt.Errorf("find the invoice of a notice: %w", err)
 		}
@@ -37,7 +37,7 @@ func (b *Service) linkNotice(next *doc.Record) error {
 				continue
 			}
 			if len(next.Twins) < maxSuspectedDuplicates {
-				next.Twins = append(next.Twins, doc.Twin{ID: s.ID, Signs: []string{signNumber}, Answer: doc.TwinBeside})
+				next.Twins = append(next.Twins, doc.Duplicate{ID: s.ID, Signs: []string{signNumber}, Answer: doc.TwinBeside})
 			}
 		}
 	}
@@ -45,7 +45,7 @@ func (b *Service) linkNotice(next *doc.Record) error {
 	if len(next.Twins) > 0 || len(numbers) == 0 || kind == nil || kind.Value != noticeKindReminder {
 		return nil
 	}
-	next.Twins = []doc.Twin{{Signs: []string{}}}
+	next.Twins = []doc.Duplicate{{Signs: []string{}}}
 	return nil
 }
 
@@ -83,7 +83,7 @@ func (b *Service) linkWaitingReminders(ctx context.Context) error {
 // linkReminder links reminder id to its invoice, if that has arrived, and appends the new revision.
 func (b *Service) linkReminder(ctx context.Context, id doc.ID) error {
 	r, err := b.cfg.Records.Get(ctx, id)
-	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateReview || !r.Doubled()) {
+	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateReview || !r.HasUnresolvedDuplicate()) {
 		return nil
 	}
 	if err != nil {
@@ -94,7 +94,7 @@ func (b *Service) linkReminder(ctx context.Context, id doc.ID) error {
 		return err
 	}
 	next.Twins = answeredDuplicates(next.Twins)
-	if err := b.linkNotice(&next); err != nil || next.Doubled() { // its invoice is still missing
+	if err := b.linkNotice(&next); err != nil || next.HasUnresolvedDuplicate() { // its invoice is still missing
 		return err
 	}
 	if _, err = b.appendAnswer(ctx, next); doc.CodeOf(err) == doc.Conflict {
@@ -105,8 +105,8 @@ func (b *Service) linkReminder(ctx context.Context, id doc.ID) error {
 
 // answerNotice records a reviewer's decision about a reminder whose invoice never arrived: process it as the
 // invoice, file it, or reject it because the invoice is missing.
-func (b *Service) answerNotice(ctx context.Context, r doc.Record, answer doc.TwinSaid, by string) (doc.Record, error) {
-	if !r.Doubled() {
+func (b *Service) answerNotice(ctx context.Context, r doc.Record, answer doc.DuplicateResolution, by string) (doc.Record, error) {
+	if !r.HasUnresolvedDuplicate() {
 		return r, doc.Errorf(doc.Conflict, "document %s has no open question about a missing invoice", r.ID)
 	}
 	to := doc.StateReview

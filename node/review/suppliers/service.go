@@ -33,8 +33,8 @@ type Records interface {
 	Wait(ctx context.Context, seq uint64) error
 	// Applied returns the last log sequence number that this node has applied.
 	Applied() uint64
-	// Alike returns the documents that have the same invoice number as f, or the same date and total.
-	Alike(f doc.Facts) ([]doc.Summary, error)
+	// FindDuplicates returns the documents that have the same invoice number as f, or the same date and total.
+	FindDuplicates(f doc.Facts) ([]doc.Summary, error)
 }
 
 // Decider decides whether a revision is done or waits for review.
@@ -118,7 +118,7 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 		return nil, b.linkNotice(r)
 	}
 	// A link from the time when the document was a notice is no answer to the duplicate question.
-	r.Twins = slices.DeleteFunc(r.Twins, func(t doc.Twin) bool { return t.Answer == doc.TwinBeside })
+	r.Twins = slices.DeleteFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == doc.TwinBeside })
 	if r.Result.Type != doc.TypeBooked {
 		return nil, nil
 	}
@@ -158,7 +158,7 @@ func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
 // findDuplicates returns the finished documents that appear to be the same invoice as r.
 func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
 	facts := r.Result.Facts()
-	similar, err := b.cfg.Records.Alike(facts)
+	similar, err := b.cfg.Records.FindDuplicates(facts)
 	if err != nil {
 		return nil, fmt.Errorf("look for duplicates: %w", err)
 	}
@@ -229,11 +229,11 @@ func dropReusedNumbers(invoice invoiceFacts, matched []duplicateMatch) []duplica
 
 // openDuplicateQuestions returns the suspected duplicates of the document r that no reviewer has resolved yet, up
 // to maxSuspectedDuplicates. suspected lists the documents that look like r.
-func openDuplicateQuestions(r doc.Record, suspected []duplicateMatch) []doc.Twin {
-	var out []doc.Twin
+func openDuplicateQuestions(r doc.Record, suspected []duplicateMatch) []doc.Duplicate {
+	var out []doc.Duplicate
 	for _, o := range suspected {
 		if len(out) < maxSuspectedDuplicates && duplicateAnswer(r, o.ID) == "" && duplicateAnswer(o.Record, r.ID) != doc.TwinAnother {
-			out = append(out, doc.Twin{ID: o.ID, Signs: o.signs})
+			out = append(out, doc.Duplicate{ID: o.ID, Signs: o.signs})
 		}
 	}
 	return out
@@ -256,7 +256,7 @@ func earlierRejection(r doc.Record, suspected []duplicateMatch) *doc.Error {
 
 // duplicateAnswer returns the reviewer's answer on r about the suspected duplicate with the given ID, or "" if
 // there is none.
-func duplicateAnswer(r doc.Record, otherID doc.ID) doc.TwinAnswer {
+func duplicateAnswer(r doc.Record, otherID doc.ID) doc.DuplicateDecision {
 	for _, t := range r.Twins {
 		if t.ID == otherID {
 			return t.Answer
@@ -267,8 +267,8 @@ func duplicateAnswer(r doc.Record, otherID doc.ID) doc.TwinAnswer {
 
 // answeredDuplicates returns the suspected duplicates that a reviewer has answered. Callers recompute the
 // unanswered ones.
-func answeredDuplicates(all []doc.Twin) []doc.Twin {
-	var out []doc.Twin
+func answeredDuplicates(all []doc.Duplicate) []doc.Duplicate {
+	var out []doc.Duplicate
 	for _, t := range all {
 		if t.Answer != "" {
 			out = append(out, t)
@@ -282,10 +282,10 @@ func now() time.Time { return time.Now().UTC() }
 
 // Questions returns the currently open duplicate questions for r: the suspected duplicates that a reviewer must
 // still resolve. For a notice, it returns the stored unanswered questions.
-func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
-	ctx = sight.Whole(ctx)
+func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Duplicate, error) {
+	ctx = sight.Unrestricted(ctx)
 	if r.Result != nil && r.Result.Type == doc.TypeNotice {
-		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Twin) bool { return t.Answer != "" }), nil
+		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return t.Answer != "" }), nil
 	}
 	if r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil, nil
@@ -306,6 +306,6 @@ func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, erro
 }
 
 // containsDuplicate reports whether duplicates has an entry for the document with the given ID.
-func containsDuplicate(duplicates []doc.Twin, id doc.ID) bool {
-	return slices.ContainsFunc(duplicates, func(t doc.Twin) bool { return t.ID == id })
+func containsDuplicate(duplicates []doc.Duplicate, id doc.ID) bool {
+	return slices.ContainsFunc(duplicates, func(t doc.Duplicate) bool { return t.ID == id })
 }

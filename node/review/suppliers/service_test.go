@@ -72,14 +72,14 @@ func (m *member) Applied() uint64 {
 	return m.at
 }
 
-func (m *member) Alike(f doc.Facts) (out []doc.Summary, err error) {
+func (m *member) FindDuplicates(f doc.Facts) (out []doc.Summary, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	seen := map[doc.ID]bool{}
 	for _, r := range m.log[:m.at] {
 		if last, _ := m.latest(r.ID, int(m.at)); !seen[r.ID] && last.Result != nil && last.Result.Type == doc.TypeBooked {
 			facts := last.Result.Facts()
-			if doc.NumberKey(f.Number) == doc.NumberKey(facts.Number) || f.SumKey() == facts.SumKey() {
+			if doc.NumberKey(f.Number) == doc.NumberKey(facts.Number) || f.DateTotalKey() == facts.DateTotalKey() {
 				out = append(out, doc.Summary{ID: r.ID, State: last.State, Type: last.Result.Type, Facts: &facts})
 			}
 		}
@@ -211,7 +211,7 @@ func TestAsksWhetherItCameBefore(t *testing.T) {
 				t.Fatalf("the first is %s", a.State)
 			}
 			got := settle(t, b, m, c.b)
-			if ask := got.State == doc.StateReview; ask != c.ask || ask != got.Doubled() {
+			if ask := got.State == doc.StateReview; ask != c.ask || ask != got.HasUnresolvedDuplicate() {
 				t.Errorf("%s, asked about %+v", got.State, got.Twins)
 			}
 		})
@@ -258,7 +258,7 @@ func TestAnswers(t *testing.T) {
 		}
 		return r.State
 	}
-	for a, want := range map[doc.TwinAnswer][2]doc.State{
+	for a, want := range map[doc.DuplicateDecision][2]doc.State{
 		doc.TwinSame:       {doc.StateDone, doc.StateFailed},
 		doc.TwinCorrection: {doc.StateFailed, doc.StateDone},
 		doc.TwinAnother:    {doc.StateDone, doc.StateDone},
@@ -266,14 +266,14 @@ func TestAnswers(t *testing.T) {
 		t.Run(string(a), func(t *testing.T) {
 			t.Parallel()
 			b, m, first, second := prepare(t)
-			now, err := b.Answer(t.Context(), second.ID, doc.TwinSaid{Answer: a, Revision: second.Revision, Once: "x"}, "user:anna")
+			now, err := b.Answer(t.Context(), second.ID, doc.DuplicateResolution{Answer: a, Revision: second.Revision, Once: "x"}, "user:anna")
 			if err != nil {
 				t.Fatal(err)
 			}
 			if got := [2]doc.State{state(t, m, first.ID), state(t, m, second.ID)}; got != want {
 				t.Errorf("states %v, want %v", got, want)
 			}
-			if again, err := b.Answer(t.Context(), second.ID, doc.TwinSaid{Answer: a, Revision: second.Revision, Once: "x"}, "user:anna"); err != nil || again.Revision != now.Revision {
+			if again, err := b.Answer(t.Context(), second.ID, doc.DuplicateResolution{Answer: a, Revision: second.Revision, Once: "x"}, "user:anna"); err != nil || again.Revision != now.Revision {
 				t.Errorf("sent again: revision %d, error %v", again.Revision, err)
 			}
 			// Both are read again: the answer is kept.
@@ -297,7 +297,7 @@ func TestAnswers(t *testing.T) {
 	t.Run("correction taken back", func(t *testing.T) {
 		t.Parallel()
 		b, m, first, second := prepare(t)
-		now, err := b.Answer(t.Context(), second.ID, doc.TwinSaid{Answer: doc.TwinCorrection}, "user:anna")
+		now, err := b.Answer(t.Context(), second.ID, doc.DuplicateResolution{Answer: doc.TwinCorrection}, "user:anna")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -306,17 +306,17 @@ func TestAnswers(t *testing.T) {
 		if seq, err := m.Append(t.Context(), back); err != nil || m.Wait(t.Context(), seq) != nil {
 			t.Fatal(err)
 		}
-		if err := b.TakenBack(t.Context(), now, back); err != nil || state(t, m, first.ID) != doc.StateDone {
+		if err := b.UndoDecision(t.Context(), now, back); err != nil || state(t, m, first.ID) != doc.StateDone {
 			t.Errorf("the first is %s, error %v", state(t, m, first.ID), err)
 		}
 	})
 	t.Run("booked one erased", func(t *testing.T) {
 		t.Parallel()
 		b, m, first, second := prepare(t)
-		if _, err := b.Answer(t.Context(), second.ID, doc.TwinSaid{Answer: doc.TwinSame}, "user:anna"); err != nil {
+		if _, err := b.Answer(t.Context(), second.ID, doc.DuplicateResolution{Answer: doc.TwinSame}, "user:anna"); err != nil {
 			t.Fatal(err)
 		}
-		if b.Erased(first); state(t, m, second.ID) != doc.StateReview {
+		if b.OnErased(first); state(t, m, second.ID) != doc.StateReview {
 			t.Errorf("the copy is %s", state(t, m, second.ID))
 		}
 	})
@@ -331,7 +331,7 @@ func TestNumbersThatRepeat(t *testing.T) {
 		r := settle(t, b, m, invoice(month, "Telenord AG", "K-4711", fmt.Sprintf("2026-%02d-01", month), fmt.Sprintf("2%d.00", month)))
 		got = append(got, r.State)
 		if r.State == doc.StateReview {
-			if _, err := b.Answer(t.Context(), r.ID, doc.TwinSaid{Answer: doc.TwinAnother}, "user:anna"); err != nil {
+			if _, err := b.Answer(t.Context(), r.ID, doc.DuplicateResolution{Answer: doc.TwinAnother}, "user:anna"); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -350,7 +350,7 @@ func TestReminderBeforeItsInvoice(t *testing.T) {
 	b, m := booksOf(newShelf())
 	reminder := invoice(1, "Brise Kontor GmbH", "", "", "", with("paper", "reminder"), with("about_invoice", "RE-17"))
 	reminder.Result.Type = doc.TypeNotice
-	if r := settle(t, b, m, reminder); r.State != doc.StateReview || !r.Doubled() {
+	if r := settle(t, b, m, reminder); r.State != doc.StateReview || !r.HasUnresolvedDuplicate() {
 		t.Fatalf("without its invoice it is %s, %+v", r.State, r.Twins)
 	}
 	look := func() doc.Record {
@@ -378,7 +378,7 @@ func TestFormerNoticeIsCheckedForDuplicates(t *testing.T) {
 	b, m := booksOf(newShelf())
 	original := settle(t, b, m, invoice(1, "Brise", "17", "2026-03-11", "5.00"))
 	reminder := invoice(2, "Brise", "17", "2026-03-11", "5.00")
-	reminder.Twins = []doc.Twin{{ID: original.ID, Answer: doc.TwinBeside}}
+	reminder.Twins = []doc.Duplicate{{ID: original.ID, Answer: doc.TwinBeside}}
 	if got := settle(t, b, m, reminder); !got.HasReason(doc.ReasonDuplicate) {
 		t.Errorf("a reminder that is reprocessed as an invoice is %s with reasons %v; want duplicate", got.State, got.ReviewReasons)
 	}

@@ -70,14 +70,14 @@ type supplierSnapshot struct {
 	// versions of the data from which the snapshot was built
 	source snapshotVersions
 
-	listed   *index     // list, without the organisation itself and deleted suppliers
-	listSite *site.Site // the suppliers of listed, at the same positions, in the form that extraction uses
+	listed   *index           // list, without the organisation itself and deleted suppliers
+	listSite *site.MasterData // the suppliers of listed, at the same positions, in the form that extraction uses
 	// suppliers that users edited or merged
 	edited  *index
 	hidden  map[int]bool        // positions in listed that edited replaces
 	aliases map[string]string   // IDs of merged suppliers to the ID that remains
 	merged  map[string][]string // the reverse of aliases
-	site    *site.Site          // for extraction
+	site    *site.MasterData    // for extraction
 }
 
 // snapshotVersions identifies the versions of the data from which a supplierSnapshot was built.
@@ -101,8 +101,8 @@ func idOf(s site.Supplier) string {
 	return hex.EncodeToString(sum[:10])
 }
 
-// Site returns this node's current view of the organisation's companies and suppliers, for use in extraction.
-func (b *Service) Site() *site.Site { return b.known.Load().site }
+// MasterData returns this node's current view of the organisation's companies and suppliers, for use in extraction.
+func (b *Service) MasterData() *site.MasterData { return b.known.Load().site }
 
 // Companies returns the organisation's own companies.
 func (b *Service) Companies() []site.Company { return b.known.Load().companies }

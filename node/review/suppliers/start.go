@@ -54,7 +54,7 @@ func (b *Service) Close() { b.work.Stop() }
 func (b *Service) watchReminders(ctx context.Context) {
 	for {
 		err := b.linkWaitingReminders(ctx)
-		if doc.CodeOf(err) == doc.Unavailable && background.Pause(ctx, debounceDelay) {
+		if doc.CodeOf(err) == doc.Unavailable && background.Sleep(ctx, debounceDelay) {
 			continue // the suppliers are not loaded yet, or the log is unavailable
 		}
 		if err != nil && ctx.Err() == nil {
@@ -65,7 +65,7 @@ func (b *Service) watchReminders(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		if !background.Pause(ctx, debounceDelay) { // invoices arrive in bursts
+		if !background.Sleep(ctx, debounceDelay) { // invoices arrive in bursts
 			return
 		}
 	}
@@ -95,7 +95,7 @@ func (b *Service) WaitLoaded(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
 	for !b.loaded.Load() {
-		if !background.Pause(ctx, 20*time.Millisecond) {
+		if !background.Sleep(ctx, 20*time.Millisecond) {
 			return doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
 		}
 	}

@@ -27,7 +27,7 @@ func (b *Service) Suppliers(text, cursor string) (doc.SupplierPage, error) {
 		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", cursor)
 	}
 	v := b.overview()
-	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Total: len(v.entries), Unproven: v.unproven, Lists: slices.Clone(v.known.manifest.Kept)}
+	out := doc.SupplierPage{Suppliers: []doc.SupplierSummary{}, Total: len(v.entries), Unproven: v.unproven, Lists: slices.Clone(v.known.manifest.Kept)}
 	if from == 0 {
 		out.Conflicts = b.conflicts(v.suspects)
 	}
@@ -51,7 +51,7 @@ func (b *Service) Suppliers(text, cursor string) (doc.SupplierPage, error) {
 
 // hasUnconfirmedAccount reports whether s has an unconfirmed bank account alongside a trusted account.
 func hasUnconfirmedAccount(s site.Supplier) bool {
-	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return !a.Trusted && s.Check(a.Number, "") == site.Unknown })
+	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return !a.Trusted && s.ClassifyAccount(a.Number, "") == site.Unknown })
 }
 
 func accountNumbers(all []site.Account) []string {
@@ -63,8 +63,8 @@ func accountNumbers(all []site.Account) []string {
 }
 
 // supplierLine converts e to its row in the supplier list.
-func supplierLine(e *entry) doc.SupplierLine {
-	l := doc.SupplierLine{ID: e.id, Number: e.Number, Name: e.Name, Also: e.Also, VAT: e.VAT, Country: e.Country, Learned: e.learned, Blocked: e.IsBlocked()}
+func supplierLine(e *entry) doc.SupplierSummary {
+	l := doc.SupplierSummary{ID: e.id, Number: e.Number, Name: e.Name, Also: e.Also, VAT: e.VAT, Country: e.Country, Learned: e.learned, Blocked: e.IsBlocked()}
 	for _, a := range e.Accounts {
 		l.Accounts = append(l.Accounts, knownAccount(a))
 	}
@@ -138,8 +138,8 @@ func withoutSeenAccounts(s site.Supplier) site.Supplier {
 	return s
 }
 
-// SameSupplier merges the supplier id into the supplier targetID. Errors: Invalid, NotFound.
-func (b *Service) SameSupplier(ctx context.Context, id, targetID string) error {
+// MergeSupplier merges the supplier id into the supplier targetID. Errors: Invalid, NotFound.
+func (b *Service) MergeSupplier(ctx context.Context, id, targetID string) error {
 	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
 		from, _, err := b.supplier(k, id)
 		to, _, err2 := b.supplier(k, targetID)
@@ -154,9 +154,9 @@ func (b *Service) SameSupplier(ctx context.Context, id, targetID string) error {
 	})
 }
 
-// Forget permanently deletes a supplier from all stored lists and edits, and prevents later imports and invoices
+// EraseSupplier permanently deletes a supplier from all stored lists and edits, and prevents later imports and invoices
 // from recreating it. The supplier's documents are kept.
-func (b *Service) Forget(ctx context.Context, id string) error {
+func (b *Service) EraseSupplier(ctx context.Context, id string) error {
 	k := b.known.Load()
 	found, _, err := b.supplier(k, id)
 	if err != nil {

@@ -127,7 +127,7 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	if f := r.Result.Field("iban"); r.State != doc.StateReview || f.Accepted || len(f.FailedChecks) != 1 {
 		t.Fatalf("another account: %s, %+v", r.State, f)
 	}
-	want := &doc.AccountQuestion{Supplier: "Anker Werkzeuge KG", Account: newAccount, Country: "GB", Known: []doc.KnownAccount{{Account: oldAccount, Trusted: true}}, Phone: "+494066969120"}
+	want := &doc.AccountVerification{Supplier: "Anker Werkzeuge KG", Account: newAccount, Country: "GB", Known: []doc.KnownAccount{{Account: oldAccount, Trusted: true}}, Phone: "+494066969120"}
 	if d := cmp.Diff(want, b.Account(r)); d != "" {
 		t.Error(d)
 	}
@@ -136,21 +136,21 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	if err := b.cfg.Decider.Decide(t.Context(), r, &approved, decision.Request{Approve: true}); err != nil || approved.State != doc.StateReview {
 		t.Errorf("approved: %s, %v; approving doesn't answer the question", approved.State, err)
 	}
-	if _, err := b.AnswerAccount(t.Context(), r.ID, doc.AccountReply{Answer: doc.AccountRight}, "user:anna"); doc.CodeOf(err) != doc.Invalid {
+	if _, err := b.ResolveAccount(t.Context(), r.ID, doc.AccountResolution{Answer: doc.AccountRight}, "user:anna"); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("without who was asked: %v", err)
 	}
-	bySource := sight.With(t.Context(), sight.Sight{Sources: []string{"key:scanner"}})
-	if _, err := b.AnswerAccount(bySource, r.ID, doc.AccountReply{Answer: doc.AccountRight, Asked: "Ms Lund"}, "user:ben"); doc.CodeOf(err) != doc.Forbidden {
+	bySource := sight.NewContext(t.Context(), sight.Sight{Sources: []string{"key:scanner"}})
+	if _, err := b.ResolveAccount(bySource, r.ID, doc.AccountResolution{Answer: doc.AccountRight, Asked: "Ms Lund"}, "user:ben"); doc.CodeOf(err) != doc.Forbidden {
 		t.Errorf("confirming with a scope that lacks other invoices: got %v, want Forbidden", err)
 	}
-	once, err := b.AnswerAccount(t.Context(), r.ID, doc.AccountReply{Answer: doc.AccountOnce}, "user:anna")
+	once, err := b.ResolveAccount(t.Context(), r.ID, doc.AccountResolution{Answer: doc.AccountOnce}, "user:anna")
 	if err != nil || once.State != doc.StateDone || !once.Result.Field("iban").Accepted {
 		t.Fatalf("this time only: %s, %v", once.State, err)
 	}
 	if again := paying(3, newAccount); again.State != doc.StateReview {
 		t.Errorf("the next one with it is %s", again.State)
 	}
-	if _, err := b.AnswerAccount(t.Context(), invoiceID(3), doc.AccountReply{Answer: doc.AccountRight, Asked: "Ms Lund"}, "user:anna"); err != nil {
+	if _, err := b.ResolveAccount(t.Context(), invoiceID(3), doc.AccountResolution{Answer: doc.AccountRight, Asked: "Ms Lund"}, "user:anna"); err != nil {
 		t.Fatal(err)
 	}
 	if next := paying(4, newAccount); next.State != doc.StateDone {
@@ -162,13 +162,13 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	}
 	back, _ := right.Next(doc.StateReview, "user:anna", time.Now())
 	back.Paid = nil
-	if err := b.TakenBack(t.Context(), right, back); err != nil {
+	if err := b.UndoDecision(t.Context(), right, back); err != nil {
 		t.Fatal(err)
 	}
 	if after := paying(5, newAccount); after.State != doc.StateReview {
 		t.Errorf("after the answer was taken back: %s", after.State)
 	}
-	if _, err := b.AnswerAccount(t.Context(), invoiceID(1), doc.AccountReply{Answer: doc.AccountFraud}, "user:anna"); doc.CodeOf(err) != doc.Conflict {
+	if _, err := b.ResolveAccount(t.Context(), invoiceID(1), doc.AccountResolution{Answer: doc.AccountFraud}, "user:anna"); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("an answer that nobody asked for: %v", err)
 	}
 }
@@ -223,7 +223,7 @@ func TestListsAndEdits(t *testing.T) {
 	if all := names(t, b, "ankerwerk"); all != "Anker Werkzeuge KG" {
 		t.Errorf("what a person changed is gone after an import: %q", all)
 	}
-	if err := b.Forget(t.Context(), id); err != nil {
+	if err := b.EraseSupplier(t.Context(), id); err != nil {
 		t.Fatal(err)
 	}
 	use(t, b, "d.csv", anker(), brise)

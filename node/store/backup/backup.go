@@ -52,7 +52,7 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 	if !after.IsZero() {
 		since = after.Add(-maxClockSkew)
 	}
-	err := blob.Since(ctx, store, since, func(i blob.Info) error {
+	err := blob.ListSince(ctx, store, since, func(i blob.Info) error {
 		if strings.HasPrefix(i.Key, "check/") { // a temporary health check object
 			return nil
 		}
@@ -142,10 +142,10 @@ func (discardStore) Put(ctx context.Context, key string, r io.Reader, size int64
 	return blob.CheckName(key, sha256.Sum256(body))
 }
 
-// Read restores the objects of a backup into store, leaving existing objects unchanged, and returns their number
+// Restore restores the objects of a backup into store, leaving existing objects unchanged, and returns their number
 // and the control state. A truncated backup is rejected only at its end; the objects restored until then remain
 // and do no harm.
-func Read(ctx context.Context, r io.Reader, store Objects) (objects int, control []byte, err error) {
+func Restore(ctx context.Context, r io.Reader, store Objects) (objects int, control []byte, err error) {
 	contents, err := Scan(ctx, r, restoreInto(store))
 	return contents.Objects, contents.Control, err
 }

@@ -50,7 +50,7 @@ func TestWrite_WhatCameAfter(t *testing.T) {
 	}
 	to, _ := open(t)
 	for i, part := range []*bytes.Buffer{&first, &second} {
-		if n, state, err := Read(t.Context(), part, to); n != 1 || string(state) != "control" || err != nil {
+		if n, state, err := Restore(t.Context(), part, to); n != 1 || string(state) != "control" || err != nil {
 			t.Errorf("backup %d: %d objects, control state %q, %v", i+1, n, state, err)
 		}
 	}

@@ -17,22 +17,22 @@ type Bucket interface {
 	Store
 	// Prepare checks that the bucket exists, and creates it if it is missing and the configuration allows that.
 	Prepare(ctx context.Context) error
-	// Keep stores an original file whose SHA-256 hash is already known.
-	Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error)
+	// PutOriginal stores an original file whose SHA-256 hash is already known.
+	PutOriginal(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error)
 	// PutBytes is like Put for a body that has already been checked against its key.
 	PutBytes(ctx context.Context, key string, body []byte, progress func()) error
 	// Fetch is like Open but reports progress.
 	Fetch(ctx context.Context, key string, progress func()) (File, error)
-	// Spool returns the local directory for temporary files of transfers.
-	Spool() string
-	// Gone wraps err in the error that reports an unresponsive server.
-	Gone(err error) error
+	// SpoolDir returns the local directory for temporary files of transfers.
+	SpoolDir() string
+	// UnreachableError wraps err in the error that reports an unresponsive server.
+	UnreachableError(err error) error
 }
 
 // IngestInto implements Store.Ingest for a Bucket. It spools the data to a local file until its hash, and thus its
 // key, is known.
 func IngestInto(ctx context.Context, b Bucket, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
-	tmp, err := NewSpoolFile(b.Spool())
+	tmp, err := NewSpoolFile(b.SpoolDir())
 	if err != nil {
 		return sum, 0, false, fmt.Errorf("ingest: %w", err)
 	}
@@ -41,7 +41,7 @@ func IngestInto(ctx context.Context, b Bucket, r io.Reader, limit int64) (sum [s
 	if err != nil {
 		return sum, size, false, fmt.Errorf("ingest: %w", FileError(err))
 	}
-	existed, err = b.Keep(ctx, sum, tmp, size, func() {})
+	existed, err = b.PutOriginal(ctx, sum, tmp, size, func() {})
 	if err != nil {
 		return sum, size, false, fmt.Errorf("ingest: %w", err)
 	}

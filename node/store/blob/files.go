@@ -85,7 +85,7 @@ func (s *Files) path(key string) string { return filepath.Join(s.root, filepath.
 // Free gives the bytes that may still be written to the store's file system, and less where
 // it can take few more files.
 func (s *Files) Free() (int64, error) {
-	return durable.Free(s.root)
+	return durable.FreeBytes(s.root)
 }
 
 // Ingest implements Store. Bytes that are there but damaged are replaced.

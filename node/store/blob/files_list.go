@@ -32,9 +32,9 @@ func (s *Files) Names(ctx context.Context, prefix string, fn func(key string) er
 	return s.names(ctx, prefix, "", fn)
 }
 
-// Names calls fn with the key of each object in s that begins with prefix. It uses the store's own, cheaper Names
+// WalkKeys calls fn with the key of each object in s that begins with prefix. It uses the store's own, cheaper Names
 // method if there is one.
-func Names(ctx context.Context, s Store, prefix string, fn func(key string) error) error {
+func WalkKeys(ctx context.Context, s Store, prefix string, fn func(key string) error) error {
 	if quick, ok := s.(interface {
 		Names(ctx context.Context, prefix string, fn func(key string) error) error
 	}); ok {

@@ -143,7 +143,7 @@ func TestSinceKnowsWhatCameLately(t *testing.T) {
 	came := func(want ...string) {
 		t.Helper()
 		var got []string
-		if err := Since(t.Context(), s, then, func(i Info) error { got = append(got, i.Key); return nil }); err != nil {
+		if err := ListSince(t.Context(), s, then, func(i Info) error { got = append(got, i.Key); return nil }); err != nil {
 			t.Fatal(err)
 		}
 		if !slices.Equal(got, want) {

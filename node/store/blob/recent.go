@@ -13,9 +13,9 @@ import (
 // missing from it.
 const recentDir = ".lately"
 
-// Since calls fn, in key order, for each object that was stored at or after since. It uses the store's index of
+// ListSince calls fn, in key order, for each object that was stored at or after since. It uses the store's index of
 // recent keys if that is complete, and otherwise lists all objects.
-func Since(ctx context.Context, s Store, since time.Time, fn func(Info) error) error {
+func ListSince(ctx context.Context, s Store, since time.Time, fn func(Info) error) error {
 	if quick, ok := s.(interface {
 		CameSince(ctx context.Context, since time.Time) ([]string, bool, error)
 	}); ok && !since.IsZero() {

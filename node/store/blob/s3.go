@@ -81,11 +81,11 @@ func NewS3(cfg S3Config) (*S3, error) {
 	return &S3{c: c, cfg: cfg, bucket: cfg.Bucket, codes: s3err.Server{Endpoint: cfg.Endpoint, Bucket: cfg.Bucket, Region: cfg.Region, KeyID: cfg.AccessKey}}, nil
 }
 
-// Spool returns the local directory for the temporary files of transfers.
-func (s *S3) Spool() string { return s.cfg.Spool }
+// SpoolDir returns the local directory for the temporary files of transfers.
+func (s *S3) SpoolDir() string { return s.cfg.Spool }
 
-// Gone wraps err in the error that reports an unreachable S3 server.
-func (s *S3) Gone(err error) error { return s.codes.Unreachable(err) }
+// UnreachableError wraps err in the error that reports an unreachable S3 server.
+func (s *S3) UnreachableError(err error) error { return s.codes.Unreachable(err) }
 
 // Prepare checks that the bucket exists, and creates it if it is missing and S3Config.Create is set.
 func (s *S3) Prepare(ctx context.Context) error {
@@ -120,9 +120,9 @@ func putOptions(progress func()) minio.PutObjectOptions {
 	}
 }
 
-// Keep uploads an original file whose SHA-256 is already known, and reports whether it already existed. It calls
+// PutOriginal uploads an original file whose SHA-256 is already known, and reports whether it already existed. It calls
 // progress whenever bytes are sent.
-func (s *S3) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error) {
+func (s *S3) PutOriginal(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error) {
 	key := OriginalKey(sum)
 	info, err := s.Stat(ctx, key)
 	if err == nil && info.Size == size {

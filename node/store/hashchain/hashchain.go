@@ -92,9 +92,9 @@ type Writer struct {
 // New returns a Writer. It performs no I/O.
 func New(cfg Config) *Writer { return &Writer{cfg: cfg} }
 
-// Begin finds the end of this node's chain from the local file and the store. After it has succeeded once, it does
+// LoadHead finds the end of this node's chain from the local file and the store. After it has succeeded once, it does
 // nothing.
-func (w *Writer) Begin(ctx context.Context) error {
+func (w *Writer) LoadHead(ctx context.Context) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.loadLocked(ctx)
@@ -209,8 +209,8 @@ type End struct {
 // the kind of setting. The key is Prefix followed by the node's ID.
 type Ends struct{ Kind, Prefix string }
 
-// Of reads from s the last hash chain entry that each node has published, and returns those entries by node ID.
-func (e Ends) Of(s setting.Store) (map[string]End, error) {
+// Load reads from s the last hash chain entry that each node has published, and returns those entries by node ID.
+func (e Ends) Load(s setting.Store) (map[string]End, error) {
 	out := map[string]End{}
 	for _, end := range setting.NewGroup[End](s, e.Kind).List(e.Prefix) {
 		if end.Err != nil {

@@ -23,11 +23,11 @@ func (f *Verifier) addProblem(format string, args ...any) {
 	f.Problems = append(f.Problems, f.Member+": "+fmt.Sprintf(format, args...))
 }
 
-// Expects reports whether number is the next entry number in sequence.
-func (f *Verifier) Expects(number uint64) bool { return number == max(f.next, 1) }
+// IsNext reports whether number is the next entry number in sequence.
+func (f *Verifier) IsNext(number uint64) bool { return number == max(f.next, 1) }
 
-// Entry verifies the next entry, given its link and its stored bytes.
-func (f *Verifier) Entry(l Link, raw []byte) { f.AddDigest(l, Digest(raw)) }
+// AddEntry verifies the next entry, given its link and its stored bytes.
+func (f *Verifier) AddEntry(l Link, raw []byte) { f.AddDigest(l, Digest(raw)) }
 
 // AddDigest verifies the next entry of the hash chain, given the entry's header l and its digest. It records a
 // problem if the entry names another node, has the wrong number, or does not refer to the previous entry's digest.
@@ -45,14 +45,14 @@ func (f *Verifier) AddDigest(l Link, digest string) {
 	f.seen = f.seen || l.Number == f.Told.Number && digest == f.Told.Digest
 }
 
-// Changed records that the next entry, with the given name, exists but has been modified and cannot be read.
-func (f *Verifier) Changed(name string) {
+// MarkModified records that the next entry, with the given name, exists but has been modified and cannot be read.
+func (f *Verifier) MarkModified(name string) {
 	f.addProblem("an entry was changed: %s", name)
 	f.next, f.prev = max(f.next, 1)+1, ""
 }
 
-// End ends the verification. It records a problem if the published last entry was not seen.
-func (f *Verifier) End() {
+// Finish ends the verification. It records a problem if the published last entry was not seen.
+func (f *Verifier) Finish() {
 	if f.Told.Number > 0 && !f.seen {
 		f.addProblem("entry %d of %s is missing or was changed", f.Told.Number, f.Told.At.Format("2006-01-02 15:04 MST"))
 	}

@@ -20,7 +20,7 @@ func TestDrop_ThenTheLogIsCopied(t *testing.T) {
 		reading := next(t, r, doc.StateReading, "worker")
 		appendOK(t, c.queues["a"], reading)
 		seq := appendOK(t, c.queues["a"], next(t, reading, doc.StateDone, "worker"))
-		if n, err := c.queues["a"].Drop(timeout(t), r.ID, seq); err != nil || n != 2 {
+		if n, err := c.queues["a"].Compact(timeout(t), r.ID, seq); err != nil || n != 2 {
 			t.Fatalf("dropped %d, %v; want 2", n, err)
 		}
 	}
@@ -78,7 +78,7 @@ func TestDrop_KeepsRevisionsWithValues(t *testing.T) {
 	r.Result = &doc.Result{Type: "invoice"}
 	appendOK(t, q, r)
 	seq := appendOK(t, q, next(t, r, doc.StateDone, "anna"))
-	if n, err := q.Drop(timeout(t), r.ID, seq); err != nil || n != 2 {
+	if n, err := q.Compact(timeout(t), r.ID, seq); err != nil || n != 2 {
 		t.Fatalf("dropped %d revisions, %v; want the 2 without values", n, err)
 	}
 }

@@ -24,12 +24,12 @@ const (
 	durableBatch   = readBatch / 4    // revisions per fetch
 )
 
-// Durable calls fn for every revision in the log, old and new, until ctx ends. The broker stores the position of
+// ConsumeDurable calls fn for every revision in the log, old and new, until ctx ends. The broker stores the position of
 // the durable consumer called name, which all nodes that use the name share. Revisions arrive in order, in batches
 // of those available. After a crash, or when another node takes over, some are redelivered, and an earlier
 // revision may then follow a later one. If fn returns an error, it is retried with the same revisions until it
 // succeeds, without a time limit.
-func (q *Queue) Durable(ctx context.Context, name string, fn func(context.Context, []Revision) error) error {
+func (q *Queue) ConsumeDurable(ctx context.Context, name string, fn func(context.Context, []Revision) error) error {
 	var consumer jetstream.Consumer
 	bind := func(ctx context.Context) (err error) {
 		consumer, err = q.js.CreateOrUpdateConsumer(ctx, logStream, jetstream.ConsumerConfig{

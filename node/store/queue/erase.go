@@ -20,11 +20,11 @@ func (q *Queue) Erase(ctx context.Context, id doc.ID, seq uint64) error {
 	return nil
 }
 
-// Drop compacts the log by deleting old revisions of a document, and returns how many it deleted. It deletes only
+// Compact compacts the log by deleting old revisions of a document, and returns how many it deleted. It deletes only
 // revisions that precede the sequence number seq and hold no extracted values. The deleted bytes are not
 // overwritten, because that would rewrite a whole block of the log each time. Revisions with values are kept so
 // that Erase can still overwrite them later.
-func (q *Queue) Drop(ctx context.Context, id doc.ID, seq uint64) (int, error) {
+func (q *Queue) Compact(ctx context.Context, id doc.ID, seq uint64) (int, error) {
 	n, err := q.deleteBefore(ctx, id, seq, func(s jetstream.Stream, e entry) (bool, error) {
 		if r, err := e.record(); err == nil && r.Result != nil {
 			return false, nil

@@ -271,7 +271,7 @@ func (c *cluster) archive(name string) (seen func() int) {
 	ids := map[doc.ID]bool{}
 	var wg sync.WaitGroup
 	wg.Go(func() {
-		if err := c.queues[name].Durable(ctx, "archive", func(_ context.Context, revs []queue.Revision) error {
+		if err := c.queues[name].ConsumeDurable(ctx, "archive", func(_ context.Context, revs []queue.Revision) error {
 			mu.Lock()
 			defer mu.Unlock()
 			for _, r := range revs {

@@ -455,7 +455,7 @@ func TestDurable(t *testing.T) {
 		t.Helper()
 		ctx, cancel := context.WithCancel(timeout(t))
 		defer cancel()
-		err := q.Durable(ctx, "archive", func(_ context.Context, revs []queue.Revision) error {
+		err := q.ConsumeDurable(ctx, "archive", func(_ context.Context, revs []queue.Revision) error {
 			if err := fail(); err != nil {
 				return err
 			}
@@ -502,7 +502,7 @@ func TestDurable_SlowReaderKeepsWhatItWasGiven(t *testing.T) {
 	appendOK(t, q, record(1))
 	given := make(chan int, 9)
 	read := func(ctx context.Context, slow time.Duration) {
-		if err := q.Durable(ctx, "archive", func(ctx context.Context, revs []queue.Revision) error {
+		if err := q.ConsumeDurable(ctx, "archive", func(ctx context.Context, revs []queue.Revision) error {
 			given <- len(revs)
 			select {
 			case <-ctx.Done():

@@ -20,15 +20,15 @@ const renewedKey = "recto_renewed"
 // holder may have appended messages that no other node saw.
 const renewSeqGap = 1 << 30
 
-// RenewConfig holds the parameters for recreating the log.
-type RenewConfig struct {
+// RecreateConfig holds the parameters for recreating the log.
+type RecreateConfig struct {
 	Broker   Broker
 	Heard    uint64 // highest sequence number of the lost log that any node has seen
 	MaxBytes int64  // as in Config
 	Logger   *slog.Logger
 }
 
-// Renew replaces a log that has no leader, because the nodes that hold it are gone, with an empty log. Its
+// Recreate replaces a log that has no leader, because the nodes that hold it are gone, with an empty log. Its
 // sequence numbers start far beyond those of the lost log, so that consumers continue and derived state stays
 // valid. Renew is idempotent and may run on any node; a log that has a leader is left unchanged. While the brokers
 // have no leader, Renew waits until ctx is done.
@@ -37,7 +37,7 @@ type RenewConfig struct {
 // already done is discarded as stale.
 //
 // The nodes that hold the lost log must move it aside before their brokers reconnect to the others.
-func Renew(ctx context.Context, cfg RenewConfig) error {
+func Recreate(ctx context.Context, cfg RecreateConfig) error {
 	log := cfg.Logger
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
@@ -66,9 +66,9 @@ func Renew(ctx context.Context, cfg RenewConfig) error {
 	return nil
 }
 
-// Readers returns the names of the consumers that the log must always have. If one is missing, documents wait for
+// RequiredConsumers returns the names of the consumers that the log must always have. If one is missing, documents wait for
 // ever.
-func Readers() []string {
+func RequiredConsumers() []string {
 	var out []string
 	for _, lane := range lanes(doc.Priorities) {
 		out = append(out, workerName(lane))
@@ -198,9 +198,9 @@ func (q *Queue) streamConfigs() (docs, state jetstream.StreamConfig) {
 	return docs, state
 }
 
-// ReadAside reads an old document log that was set aside when the log was recreated. b is a broker started on the
+// ReadOldLog reads an old document log that was set aside when the log was recreated. b is a broker started on the
 // old log's files. fn is called for every revision, in log order.
-func ReadAside(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record) error) error {
+func ReadOldLog(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record) error) error {
 	user, password := b.Credentials()
 	nc, err := connect(b, user, password, "aside", slog.New(slog.DiscardHandler))
 	if err != nil {

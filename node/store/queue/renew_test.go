@@ -27,7 +27,7 @@ func TestRenew(t *testing.T) {
 	}
 	renew := func() {
 		t.Helper()
-		if err := queue.Renew(long(t), queue.RenewConfig{Broker: c.Broker("b"), Heard: last, Logger: logger()}); err != nil {
+		if err := queue.Recreate(long(t), queue.RecreateConfig{Broker: c.Broker("b"), Heard: last, Logger: logger()}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -74,13 +74,13 @@ func TestRenew(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := broker.OpenAside(long(t), aside, logger())
+	files, err := broker.OpenStandalone(long(t), aside, logger())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer files.Close()
 	var got []uint64
-	err = queue.ReadAside(long(t), files, func(seq uint64, _ doc.Record) error { got = append(got, seq); return nil })
+	err = queue.ReadOldLog(long(t), files, func(seq uint64, _ doc.Record) error { got = append(got, seq); return nil })
 	if err != nil || !slices.Equal(got, []uint64{last, old2}) {
 		t.Fatalf("the files put aside hold %v, want %d and %d: %v", got, last, old2, err)
 	}
@@ -123,7 +123,7 @@ func TestRenew_NotesOnly(t *testing.T) {
 	if err := c.queues["b"].Healthy(timeout(t)); err == nil {
 		t.Fatal("the notes are gone, and nobody says so")
 	}
-	if err := queue.Renew(long(t), queue.RenewConfig{Broker: c.Broker("c"), Logger: logger()}); err != nil {
+	if err := queue.Recreate(long(t), queue.RecreateConfig{Broker: c.Broker("c"), Logger: logger()}); err != nil {
 		t.Fatal(err)
 	}
 	c.writes("b")
@@ -153,7 +153,7 @@ func TestRenew_WaitsForAnElection(t *testing.T) {
 	})
 	renewed := make(chan error, 1)
 	ctx := long(t)
-	go func() { renewed <- queue.Renew(ctx, queue.RenewConfig{Broker: c.Broker("a"), Logger: logger()}) }()
+	go func() { renewed <- queue.Recreate(ctx, queue.RecreateConfig{Broker: c.Broker("a"), Logger: logger()}) }()
 	select {
 	case err := <-renewed:
 		t.Fatalf("Renew did not wait: %v", err)
@@ -207,7 +207,7 @@ func TestRenew_PositionsOfReaders(t *testing.T) {
 			return s.Name != dead && slices.ContainsFunc(s.Streams, func(r queue.ReplicaState) bool { return r.Stream == queue.LogStream && r.Leads(s.Name) })
 		})
 	})
-	if err := queue.Renew(long(t), queue.RenewConfig{Broker: c.Broker(others[0]), Logger: logger()}); err != nil {
+	if err := queue.Recreate(long(t), queue.RecreateConfig{Broker: c.Broker(others[0]), Logger: logger()}); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(long(t))

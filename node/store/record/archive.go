@@ -106,14 +106,14 @@ func (a archive) empty(ctx context.Context) (bool, error) {
 }
 
 // Each implements Sink. It reads the names of objects only.
-func (a archive) Each(ctx context.Context, part string, fn func(Held) error) error {
+func (a archive) Each(ctx context.Context, part string, fn func(StoredRevisions) error) error {
 	return a.held(ctx, recordsPrefix+part, fn)
 }
 
 // Held implements Sink.
-func (a archive) Held(ctx context.Context, id doc.ID) (Held, error) {
-	var out Held
-	err := a.held(ctx, recordsPrefix+string(id)+"/", func(h Held) error { out = h; return nil })
+func (a archive) Held(ctx context.Context, id doc.ID) (StoredRevisions, error) {
+	var out StoredRevisions
+	err := a.held(ctx, recordsPrefix+string(id)+"/", func(h StoredRevisions) error { out = h; return nil })
 	return out, err
 }
 
@@ -122,9 +122,9 @@ func (a archive) Held(ctx context.Context, id doc.ID) (Held, error) {
 const missingMost = 1000
 
 // held calls fn with what is there of the documents below prefix.
-func (a archive) held(ctx context.Context, prefix string, fn func(Held) error) error {
-	var now Held
-	err := blob.Names(ctx, a.store, prefix, func(key string) error {
+func (a archive) held(ctx context.Context, prefix string, fn func(StoredRevisions) error) error {
+	var now StoredRevisions
+	err := blob.WalkKeys(ctx, a.store, prefix, func(key string) error {
 		number, ok := revisionOf(key)
 		if !ok {
 			return nil
@@ -135,7 +135,7 @@ func (a archive) held(ctx context.Context, prefix string, fn func(Held) error) e
 					return err
 				}
 			}
-			now = Held{ID: id}
+			now = StoredRevisions{ID: id}
 		}
 		// Keys are in order; of two histories both have the number.
 		for n := now.Last + 1; n < number && len(now.Missing) < missingMost; n++ {
@@ -230,11 +230,11 @@ func (a archive) Forget(ctx context.Context, r doc.Record) error {
 		}
 		return nil
 	}
-	errs := []error{blob.Names(ctx, a.store, recordsPrefix+string(r.ID)+"/", note)}
+	errs := []error{blob.WalkKeys(ctx, a.store, recordsPrefix+string(r.ID)+"/", note)}
 	for _, at := range []time.Time{r.ReceivedAt, time.Now()} {
 		for _, around := range []int{-1, 0, 1} { // clocks of members differ
 			day := at.UTC().AddDate(0, 0, around).Format(time.DateOnly)
-			errs = append(errs, blob.Names(ctx, a.store, arrivalsPrefix+day+"/"+string(r.ID)+"-", note))
+			errs = append(errs, blob.WalkKeys(ctx, a.store, arrivalsPrefix+day+"/"+string(r.ID)+"-", note))
 		}
 	}
 	for _, key := range gone {
@@ -248,7 +248,7 @@ func (a archive) Forget(ctx context.Context, r doc.Record) error {
 // documents that are erased together.
 func (a archive) forgetRepeated(ctx context.Context, erased map[string]bool) error {
 	var gone []string
-	err := blob.Names(ctx, a.store, arrivalsPrefix, func(key string) error {
+	err := blob.WalkKeys(ctx, a.store, arrivalsPrefix, func(key string) error {
 		if id, _, _ := strings.Cut(path.Base(key), "-"); erased[id] {
 			gone = append(gone, key)
 		}

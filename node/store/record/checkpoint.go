@@ -31,7 +31,7 @@ type shutdownCheckpoint struct {
 // index. It is called after all log consumers have stopped.
 func (l *Log) writeCheckpoint() {
 	recent := l.archiveFeed.recent.olderThan(time.Now().Add(time.Hour))
-	if !l.cfg.Members.Alone() || !l.indexComplete() || l.archiveFeed.needsComparison.Load() || len(recent) > maxCheckpointDocs {
+	if !l.cfg.Members.IsSingleNode() || !l.indexComplete() || l.archiveFeed.needsComparison.Load() || len(recent) > maxCheckpointDocs {
 		return
 	}
 	a := shutdownCheckpoint{Applied: l.index().Applied()}
@@ -55,7 +55,7 @@ func (l *Log) consumeCheckpoint() {
 	path := filepath.Join(l.cfg.Dir, checkpointFile)
 	raw, err := os.ReadFile(path)
 	var a shutdownCheckpoint
-	if err != nil || durable.Remove(path) != nil || json.Unmarshal(raw, &a) != nil || !l.cfg.Members.Alone() || a.Applied != l.index().Applied() {
+	if err != nil || durable.Remove(path) != nil || json.Unmarshal(raw, &a) != nil || !l.cfg.Members.IsSingleNode() || a.Applied != l.index().Applied() {
 		return
 	}
 	l.archiveFeed.needsComparison.Store(false)

@@ -52,7 +52,7 @@ func (l *Log) watchClock(ctx context.Context) {
 	if err := q.Again(ctx); err != nil {
 		l.clock.back.Store(true)
 		l.log.Warn("clock moved backwards; redelivering jobs in progress failed; retrying", "error", err)
-		background.Pause(ctx, time.Second)
+		background.Sleep(ctx, time.Second)
 		return
 	}
 	l.scheduleFullComparison()

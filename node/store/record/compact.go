@@ -25,7 +25,7 @@ const (
 
 // compactLoop drops some old revisions from the log every minute, until ctx is done.
 func (l *Log) compactLoop(ctx context.Context) {
-	for background.Pause(ctx, compactPeriod) {
+	for background.Sleep(ctx, compactPeriod) {
 		l.compactOnce(ctx)
 	}
 }
@@ -34,7 +34,7 @@ func (l *Log) compactLoop(ctx context.Context) {
 // cluster or while the index is incomplete.
 func (l *Log) compactOnce(ctx context.Context) {
 	q, err := l.currentQueue()
-	if err != nil || !l.cfg.Members.Alone() || !l.indexComplete() {
+	if err != nil || !l.cfg.Members.IsSingleNode() || !l.indexComplete() {
 		return
 	}
 	for n := 0; n < compactMaxRevisions; {
@@ -46,7 +46,7 @@ func (l *Log) compactOnce(ctx context.Context) {
 			return
 		}
 		n += more
-		background.Pause(ctx, time.Millisecond*time.Duration(more)) // yield to other users of the log
+		background.Sleep(ctx, time.Millisecond*time.Duration(more)) // yield to other users of the log
 	}
 }
 
@@ -144,7 +144,7 @@ func (l *Log) dropSuperseded(ctx context.Context, q *queue.Queue, m logMark, lat
 	}
 	expected := m.Dropping.Gone
 	for _, r := range latest {
-		n, err := q.Drop(ctx, r.Record.ID, r.Seq)
+		n, err := q.Compact(ctx, r.Record.ID, r.Seq)
 		if err != nil {
 			return m, err
 		}

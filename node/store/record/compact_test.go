@@ -51,7 +51,7 @@ func TestDrop_KeepsWhatTheLogIsFor(t *testing.T) {
 	if _, err := l.Append(t.Context(), waits); err != nil {
 		t.Fatal(err)
 	}
-	within(t, "all is copied", func() bool { return archivedAll(t, l, 10) && sink.at(3) == 9 && len(l.Refused()) == 1 })
+	within(t, "all is copied", func() bool { return archivedAll(t, l, 10) && sink.at(3) == 9 && len(l.Rejections()) == 1 })
 	q := l.queue.Load()
 
 	dropAll(t, l, time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC))
@@ -118,7 +118,7 @@ func TestDrop_IsToldFromDamage(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n, err := q.Drop(t.Context(), history(t, i)[0].ID, seq); err != nil || n != 2 {
+		if n, err := q.Compact(t.Context(), history(t, i)[0].ID, seq); err != nil || n != 2 {
 			t.Fatalf("dropped %d, %v", n, err)
 		}
 	}

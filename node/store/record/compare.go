@@ -35,7 +35,7 @@ func (l *Log) scheduleFullComparison() {
 // prefix every comparePeriod.
 func (f *feed) compareLoop(ctx context.Context) {
 	last, failed, round := time.Now(), false, 0
-	for background.Pause(ctx, comparePause) {
+	for background.Sleep(ctx, comparePause) {
 		if !f.l.indexComplete() || !f.needsComparison.Load() && time.Since(last) < comparePeriod || !f.shouldCompare(ctx) {
 			continue
 		}
@@ -89,7 +89,7 @@ func (f *feed) findDifferences(ctx context.Context, idPrefix string) (stale, lac
 		return nil, nil, err
 	}
 	step := func() (err error) { indexed, more, err = next(); return err }
-	err = f.sink.Each(ctx, idPrefix, func(h Held) error {
+	err = f.sink.Each(ctx, idPrefix, func(h StoredRevisions) error {
 		for more && indexed.ID < h.ID {
 			lacking = append(lacking, indexed.ID)
 			if err := step(); err != nil {
@@ -190,8 +190,8 @@ func (l *Log) Compare(ctx context.Context) error {
 	return l.archiveFeed.reconcile(ctx, "")
 }
 
-// After returns the latest revisions of the n documents that follow id, in ID order.
-func (l *Log) After(id doc.ID, n int) ([]doc.Record, error) {
+// LatestAfter returns the latest revisions of the n documents that follow id, in ID order.
+func (l *Log) LatestAfter(id doc.ID, n int) ([]doc.Record, error) {
 	if !l.indexComplete() {
 		return nil, errRebuilding
 	}

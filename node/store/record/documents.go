@@ -22,11 +22,11 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	if err != nil {
 		return r, err
 	}
-	scope := sight.Of(ctx)
-	if !scope.SeesRecord(r, l.index().Get) {
+	scope := sight.FromContext(ctx)
+	if !scope.AllowsRecord(r, l.index().Get) {
 		return doc.Record{}, documentNotFound(id)
 	}
-	r.Name = scope.Name(r, l.index().Get)
+	r.Name = scope.DisplayName(r, l.index().Get)
 	return r, nil
 }
 
@@ -69,7 +69,7 @@ func (l *Log) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	if !l.indexComplete() {
 		return doc.List{}, errRebuilding
 	}
-	list, err := l.index().For(sight.Of(ctx)).List(q)
+	list, err := l.index().WithScope(sight.FromContext(ctx)).List(q)
 	if errors.Is(err, cache.ErrDamaged) {
 		err = errRebuilding
 	}
@@ -82,7 +82,7 @@ func (l *Log) Select(ctx context.Context, q doc.Query, after doc.ID, limit int) 
 	if !l.indexComplete() {
 		return nil, "", errRebuilding
 	}
-	return l.index().For(sight.Of(ctx)).Select(q, after, limit)
+	return l.index().WithScope(sight.FromContext(ctx)).Select(q, after, limit)
 }
 
 // Revisions returns all revisions of a document, oldest first.
@@ -96,7 +96,7 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 		if err != nil {
 			return nil, err
 		}
-		if sight.Of(ctx).Limited() {
+		if sight.FromContext(ctx).IsRestricted() {
 			for i := range revs {
 				revs[i].Name = latest.Name // which may be masked
 			}
@@ -108,7 +108,7 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 		switch {
 		case last >= latest.Revision:
 			return revs, nil
-		case last == latest.Revision-1, time.Now().After(limit), !background.Pause(ctx, 50*time.Millisecond):
+		case last == latest.Revision-1, time.Now().After(limit), !background.Sleep(ctx, 50*time.Millisecond):
 			return append(revs, latest), nil
 		}
 	}

@@ -30,12 +30,12 @@ func (f *feed) start(q *queue.Queue) {
 	failed := func(err error) {
 		f.l.log.Error("sink feed stopped; restarting", "to", name, "error", err)
 	}
-	if s, ok := f.sink.(Positioned); ok {
+	if s, ok := f.sink.(PositionedSink); ok {
 		f.l.readers.Go(func(ctx context.Context) { f.followLoop(ctx, q, s, failed) })
 		return
 	}
 	f.l.readers.Retry(func(ctx context.Context) error {
-		return q.Durable(ctx, name, func(ctx context.Context, revs []Revision) error {
+		return q.ConsumeDurable(ctx, name, func(ctx context.Context, revs []Revision) error {
 			return f.deliver(ctx, Batch{Revisions: revs})
 		})
 	}, failed)
@@ -137,7 +137,7 @@ func (f *feed) reportHealth(problem string) {
 	if !f.unhealthy.Swap(problem != "") && problem == "" {
 		return // a sink is listed only after its first problem
 	}
-	f.l.cfg.Report(Part(name), state, problem)
+	f.l.cfg.Report(Component(name), state, problem)
 }
 
 // backfill delivers the revisions of a document that the sink lacks, and on success clears the document's

@@ -61,7 +61,7 @@ func (l *Log) handleFollowError(ctx context.Context, q *queue.Queue, err error) 
 		return
 	}
 	l.log.Error("the index cannot follow the log; retrying in a second", "error", err)
-	if background.Pause(ctx, time.Second) {
+	if background.Sleep(ctx, time.Second) {
 		l.reportIndex()
 	}
 }
@@ -118,14 +118,14 @@ const truncationGrace = 10 * time.Second
 // if the log's end stays behind the index's position for the whole of truncationGrace. On a single node it returns
 // true at once.
 func (l *Log) confirmTruncated(ctx context.Context, q *queue.Queue) bool {
-	if l.cfg.Members.Alone() {
+	if l.cfg.Members.IsSingleNode() {
 		return true
 	}
 	for end := time.Now().Add(truncationGrace); time.Now().Before(end); {
 		if _, last, err := q.Bounds(ctx); err == nil && last >= l.index().Applied() {
 			return false
 		}
-		if !background.Pause(ctx, time.Second) {
+		if !background.Sleep(ctx, time.Second) {
 			return false
 		}
 	}

@@ -70,10 +70,10 @@ func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
 	return errors.Join(refused, err)
 }
 
-// Stored is called when another node has replicated the object with the given key to this node. If the object
+// OnReplicated is called when another node has replicated the object with the given key to this node. If the object
 // records an accepted upload, this node notes it for a later check. The other node may die before it appends the
 // upload to the log, and this node then appends it instead.
-func (l *Log) Stored(key string) {
+func (l *Log) OnReplicated(key string) {
 	if strings.HasPrefix(key, arrivalsPrefix) {
 		l.intake.Heard(key)
 	}
@@ -122,5 +122,5 @@ func (s intakeStore) Keys(ctx context.Context, prefix, startAfter string, fn fun
 
 // Free returns the free space on the disk in bytes.
 func (s intakeStore) Free() (int64, error) {
-	return durable.Free(s.dir)
+	return durable.FreeBytes(s.dir)
 }

@@ -15,11 +15,11 @@ import (
 // alone is a node without other members.
 type alone struct{}
 
-func (alone) Alone() bool { return true }
-func (alone) OnDuty(ctx context.Context) (context.Context, func(), bool) {
+func (alone) IsSingleNode() bool { return true }
+func (alone) LeaderContext(ctx context.Context) (context.Context, func(), bool) {
 	return ctx, func() {}, true
 }
-func (alone) Reading() func(doc.ID) bool { return func(doc.ID) bool { return false } }
+func (alone) ProcessingSnapshot() func(doc.ID) bool { return func(doc.ID) bool { return false } }
 
 // deaf listens to nothing.
 type deaf struct{}
@@ -59,7 +59,7 @@ func (s *site) open(sinks ...Sink) (*Log, *queue.Queue) {
 	}
 	l := New(Config{
 		Dir: s.dir, Cache: db, Store: s.store, Sinks: sinks, Members: alone{}, Listener: deaf{},
-		Report: func(Part, State, string) {}, Logger: slog.New(slog.DiscardHandler),
+		Report: func(Component, State, string) {}, Logger: slog.New(slog.DiscardHandler),
 	})
 	q, err := queue.Open(s.t.Context(), queue.Config{Broker: s.broker, Name: "n1", Logger: l.log})
 	if err != nil {

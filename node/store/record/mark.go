@@ -85,9 +85,9 @@ func (l *Log) repairReason(ctx context.Context, q *queue.Queue) (string, error) 
 		return "it is not the same log as before", nil
 	case last < applied:
 		return fmt.Sprintf("it ends at %d, the index was at %d", last, applied), nil
-	case gaps != mark.Gaps && !mark.Dropping.accountsFor(gone) && l.cfg.Members.Alone(): // in a cluster, another node may have erased documents, and replicas are compared instead
+	case gaps != mark.Gaps && !mark.Dropping.accountsFor(gone) && l.cfg.Members.IsSingleNode(): // in a cluster, another node may have erased documents, and replicas are compared instead
 		return fmt.Sprintf("%d messages are missing from it", gaps), nil
-	case mark.ID != "" && applied > 0, !l.cfg.Members.Alone(): // a joining node starts with the cluster's log
+	case mark.ID != "" && applied > 0, !l.cfg.Members.IsSingleNode(): // a joining node starts with the cluster's log
 		return "", nil
 	}
 	// Neither mark nor index has any history, so check the archive.

@@ -18,7 +18,7 @@ const maxSinkBatch = 500
 // followLoop copies new revisions from the log to the sink s until ctx is done. s stores its own position in the
 // log. Each new error is passed to onError. An attempt that made progress is retried at once, so that a flaky
 // connection does not cost a second per failure.
-func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, onError func(error)) {
+func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s PositionedSink, onError func(error)) {
 	lastErr := ""
 	f.batchLimit = maxSinkBatch
 	for ctx.Err() == nil {
@@ -30,7 +30,7 @@ func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, onE
 			onError(err)
 		}
 		if !progressed {
-			background.Pause(ctx, time.Second)
+			background.Sleep(ctx, time.Second)
 		}
 	}
 }
@@ -38,7 +38,7 @@ func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, onE
 // followOnce streams new revisions from the log to the sink s, until an error occurs or this node stops being the
 // leader. s stores its own position in the log. If s is new, or its position refers to another log, it is loaded
 // from the archive instead. progressed is true if anything was delivered.
-func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (progressed bool, err error) {
+func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s PositionedSink) (progressed bool, err error) {
 	ctx, done, isLeader := f.leadsSink(ctx)
 	defer done()
 	if !isLeader {
@@ -78,14 +78,14 @@ func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (pr
 // initialLoad fills the sink s from the archive, with the latest revision of every document that s lacks. It then
 // moves the sink's stored position to the end that the log had when the load began. from is the sink's position
 // before the load. Revisions that are not archived yet are delivered by a later comparison.
-func (f *feed) initialLoad(ctx context.Context, q *queue.Queue, s Positioned, from Position) error {
+func (f *feed) initialLoad(ctx context.Context, q *queue.Queue, s PositionedSink, from Position) error {
 	_, last, err := q.Bounds(ctx)
 	if err != nil {
 		return err
 	}
 	f.l.log.Info("copying all documents from the archive", "to", s.Name())
-	nextHeld, stop := iter.Pull(func(yield func(Held) bool) { // if listing fails, the remaining documents are rewritten
-		_ = s.Each(ctx, "", func(h Held) error {
+	nextHeld, stop := iter.Pull(func(yield func(StoredRevisions) bool) { // if listing fails, the remaining documents are rewritten
+		_ = s.Each(ctx, "", func(h StoredRevisions) error {
 			if !yield(h) {
 				return errStopIteration
 			}
@@ -131,7 +131,7 @@ var errStopIteration = errors.New("stop iteration")
 
 // deliverWithRetry delivers a batch, retrying for as long as the sink is unavailable. Restarting the initial load
 // after every outage might never finish.
-func (f *feed) deliverWithRetry(ctx context.Context, s Positioned, from Position, b Batch) error {
+func (f *feed) deliverWithRetry(ctx context.Context, s PositionedSink, from Position, b Batch) error {
 	for {
 		part := b
 		part.Revisions = b.Revisions[:min(len(b.Revisions), f.batchLimit)]
@@ -151,7 +151,7 @@ func (f *feed) deliverWithRetry(ctx context.Context, s Positioned, from Position
 			if err == nil {
 				break
 			}
-			if !background.Pause(ctx, time.Second) {
+			if !background.Sleep(ctx, time.Second) {
 				return context.Cause(ctx)
 			}
 		}

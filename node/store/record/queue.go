@@ -28,8 +28,8 @@ func (l *Log) Work(ctx context.Context, cfg queue.WorkConfig, handle func(contex
 	return q.Work(ctx, cfg, handle)
 }
 
-// Progress publishes a document's processing progress to the watchers on all nodes. Delivery is best effort.
-func (l *Log) Progress(e doc.Event) {
+// PublishProgress publishes a document's processing progress to the watchers on all nodes. Delivery is best effort.
+func (l *Log) PublishProgress(e doc.Event) {
 	if q := l.queue.Load(); q != nil && q.PublishEvent(e) == nil {
 		return
 	}

@@ -25,13 +25,13 @@ import (
 
 // Members is the view of the cluster that the log needs.
 type Members interface {
-	// Alone reports whether this is the only node.
-	Alone() bool
-	// OnDuty reports whether this node currently runs the leader tasks. The returned context is cancelled when
+	// IsSingleNode reports whether this is the only node.
+	IsSingleNode() bool
+	// LeaderContext reports whether this node currently runs the leader tasks. The returned context is cancelled when
 	// that ends, or when done is called.
-	OnDuty(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool)
-	// Reading returns a function that reports whether any node is processing a document.
-	Reading() func(doc.ID) bool
+	LeaderContext(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool)
+	// ProcessingSnapshot returns a function that reports whether any node is processing a document.
+	ProcessingSnapshot() func(doc.ID) bool
 }
 
 // Listener receives the document changes on this node. Its methods are called sequentially, in log order.
@@ -44,13 +44,13 @@ type Listener interface {
 	Erased(before doc.Record)
 }
 
-// Part names a component whose health the log reports: the log itself, the index or a sink.
-type Part string
+// Component names a component whose health the log reports: the log itself, the index or a sink.
+type Component string
 
 // Components that always exist.
 const (
-	PartLog   Part = "document log"
-	PartIndex Part = "index"
+	PartLog   Component = "document log"
+	PartIndex Component = "index"
 )
 
 // State is the health of a Part.
@@ -76,7 +76,7 @@ type Config struct {
 	Listener Listener
 	// Applying, if set, receives each new revision just before the index shows it. It may receive one twice.
 	Applying func(doc.Record)
-	Report   func(part Part, s State, detail string) // receives health changes of the log, the index and the sinks
+	Report   func(part Component, s State, detail string) // receives health changes of the log, the index and the sinks
 	Logger   *slog.Logger
 	// OpenAside starts a broker on the files of an old log that were moved aside to dir. Calling done stops it.
 	OpenAside func(ctx context.Context, dir string) (b queue.Broker, done func() error, err error)

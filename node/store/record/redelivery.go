@@ -51,7 +51,7 @@ func (l *Log) redeliverOrphanedJobs(ctx context.Context) {
 	if q == nil {
 		return
 	}
-	ctx, done, isLeader := l.cfg.Members.OnDuty(ctx)
+	ctx, done, isLeader := l.cfg.Members.LeaderContext(ctx)
 	if !isLeader {
 		l.redelivery.since = nil
 		return
@@ -63,7 +63,7 @@ func (l *Log) redeliverOrphanedJobs(ctx context.Context) {
 	if err != nil {
 		return // the broker is unreachable, so it could not redeliver either
 	}
-	overdue := l.redelivery.overdueConsumers(time.Now(), out, l.cfg.Members.Reading())
+	overdue := l.redelivery.overdueConsumers(time.Now(), out, l.cfg.Members.ProcessingSnapshot())
 	if len(overdue) == 0 {
 		return
 	}

@@ -149,7 +149,7 @@ func (l *Log) readOldLog(ctx context.Context, dir string, fn func(uint64, doc.Re
 	if err != nil {
 		return err
 	}
-	return errors.Join(queue.ReadAside(ctx, files, fn), done())
+	return errors.Join(queue.ReadOldLog(ctx, files, fn), done())
 }
 
 // mergeOldRevision recovers the revision r, read from an old copy of the document log, into the current log and

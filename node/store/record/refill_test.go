@@ -87,12 +87,12 @@ func TestRefill(t *testing.T) {
 	if err := js.DeleteStream(ctx, "DOCS"); err != nil {
 		t.Fatal(err)
 	}
-	if err := queue.Renew(ctx, queue.RenewConfig{Broker: b, Heard: l.index().Applied()}); err != nil {
+	if err := queue.Recreate(ctx, queue.RecreateConfig{Broker: b, Heard: l.index().Applied()}); err != nil {
 		t.Fatal(err)
 	}
 	l.queue.Store(q)
 	l.cfg.OpenAside = func(ctx context.Context, dir string) (queue.Broker, func() error, error) {
-		files, err := broker.OpenAside(ctx, dir, l.log)
+		files, err := broker.OpenStandalone(ctx, dir, l.log)
 		if err != nil {
 			return nil, nil, err
 		}

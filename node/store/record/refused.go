@@ -17,8 +17,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Refused describes a revision that a sink rejected while accepting others.
-type Refused struct {
+// Rejection describes a revision that a sink rejected while accepting others.
+type Rejection struct {
 	Sink     string    `json:"sink"`
 	ID       doc.ID    `json:"document"`
 	Revision uint64    `json:"revision"`
@@ -38,14 +38,14 @@ const (
 	maxRetryBackoff = 6 * time.Hour // between two attempts
 )
 
-// ReadRefused returns the rejected revisions recorded in the data directory dir, whether or not its node is
+// ReadRejections returns the rejected revisions recorded in the data directory dir, whether or not its node is
 // running.
-func ReadRefused(dir string) ([]Refused, error) {
+func ReadRejections(dir string) ([]Rejection, error) {
 	raw, err := os.ReadFile(filepath.Join(dir, refusedFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	var list []Refused
+	var list []Rejection
 	if err == nil {
 		err = json.Unmarshal(raw, &list)
 	}
@@ -59,19 +59,19 @@ func ReadRefused(dir string) ([]Refused, error) {
 type refusedList struct {
 	dir  string
 	mu   sync.Mutex
-	list []Refused
+	list []Rejection
 }
 
 // openRefused loads the list of rejected revisions. If the file is corrupt it returns an empty list and the error;
 // a comparison finds the same revisions again.
 func openRefused(dir string) (*refusedList, error) {
-	list, err := ReadRefused(dir)
+	list, err := ReadRejections(dir)
 	return &refusedList{dir: dir, list: list}, err
 }
 
 // indexOf returns the position of the entry for sink and id, or -1. The caller must hold r.mu.
 func (r *refusedList) indexOf(sink string, id doc.ID) int {
-	return slices.IndexFunc(r.list, func(x Refused) bool { return x.Sink == sink && x.ID == id })
+	return slices.IndexFunc(r.list, func(x Rejection) bool { return x.Sink == sink && x.ID == id })
 }
 
 // attempts returns how often a sink has rejected a document since it last accepted it.
@@ -95,7 +95,7 @@ func (r *refusedList) add(sink string, rec doc.Record, reason error, now time.Ti
 			return fmt.Errorf("%s has already rejected %d documents: %w", sink, len(r.list), reason)
 		}
 		i = len(r.list)
-		r.list = append(r.list, Refused{Sink: sink, ID: rec.ID, Since: now.UTC()})
+		r.list = append(r.list, Rejection{Sink: sink, ID: rec.ID, Since: now.UTC()})
 	}
 	x := &r.list[i]
 	x.Revision, x.Reason = rec.Revision, reason.Error()
@@ -128,10 +128,10 @@ func (r *refusedList) save() error {
 }
 
 // dueForRetry returns the entries of a sink whose retry time has come.
-func (r *refusedList) dueForRetry(sink string, now time.Time) []Refused {
+func (r *refusedList) dueForRetry(sink string, now time.Time) []Rejection {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var out []Refused
+	var out []Rejection
 	for _, x := range r.list {
 		if x.Sink == sink && !x.next.After(now) {
 			out = append(out, x)
@@ -145,7 +145,7 @@ func (r *refusedList) summary(sink string) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	n := 0
-	var last Refused
+	var last Rejection
 	for _, x := range r.list {
 		if x.Sink == sink {
 			n++
@@ -158,8 +158,8 @@ func (r *refusedList) summary(sink string) string {
 	return fmt.Sprintf("%d documents were rejected and are being retried; the last is %s, revision %d: %s", n, last.ID, last.Revision, last.Reason)
 }
 
-// Refused returns the rejected revisions of all sinks.
-func (l *Log) Refused() []Refused {
+// Rejections returns the rejected revisions of all sinks.
+func (l *Log) Rejections() []Rejection {
 	l.refused.mu.Lock()
 	defer l.refused.mu.Unlock()
 	return slices.Clone(l.refused.list)

@@ -21,17 +21,17 @@ type Sink interface {
 	// caused by the data.
 	Check(ctx context.Context) error
 	// Held returns which revisions of a document the sink has, or the zero value if none.
-	Held(ctx context.Context, id doc.ID) (Held, error)
+	Held(ctx context.Context, id doc.ID) (StoredRevisions, error)
 	// Each calls fn, in ID order, with the revisions held of every document whose ID begins with idPrefix, until
 	// fn returns an error. fn may take arbitrarily long.
-	Each(ctx context.Context, idPrefix string, fn func(Held) error) error
+	Each(ctx context.Context, idPrefix string, fn func(StoredRevisions) error) error
 	// Forget deletes everything of an erased document except its tombstone.
 	Forget(ctx context.Context, tombstone doc.Record) error
 }
 
-// Positioned is a Sink that stores its log position together with its data, so that neither can be ahead of the
+// PositionedSink is a Sink that stores its log position together with its data, so that neither can be ahead of the
 // other. Only the leader feeds it. For other sinks the broker stores the position, and all nodes share the work.
-type Positioned interface {
+type PositionedSink interface {
 	Sink
 	// Position returns the To of the last batch that had one, or the zero value for a new sink.
 	Position(ctx context.Context) (Position, error)
@@ -60,14 +60,14 @@ var ErrMoved = errors.New("another node feeds this sink")
 // ErrAway means that a sink is unavailable and currently rejects every write.
 var ErrAway = errors.New("is not accepting writes")
 
-// Held describes which revisions of a document are stored in a sink, such as the archive or an external database.
-type Held struct {
+// StoredRevisions describes which revisions of a document are stored in a sink, such as the archive or an external database.
+type StoredRevisions struct {
 	ID      doc.ID
 	Last    uint64   // highest revision; 0: none
 	Missing []uint64 // the first of the lower revisions that are missing
 }
 
 // lacks reports whether the sink is missing revisions of the document whose latest revision is r.
-func (h Held) lacks(r doc.Record) bool {
+func (h StoredRevisions) lacks(r doc.Record) bool {
 	return r.Revision > h.Last || len(h.Missing) > 0 && r.State != doc.StateErased
 }

@@ -74,17 +74,17 @@ func (m *memory) Write(ctx context.Context, b Batch) error {
 	return nil
 }
 
-func (m *memory) Held(_ context.Context, id doc.ID) (Held, error) {
+func (m *memory) Held(_ context.Context, id doc.ID) (StoredRevisions, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return Held{ID: id, Last: m.rows[id].Revision}, m.away
+	return StoredRevisions{ID: id, Last: m.rows[id].Revision}, m.away
 }
 
-func (m *memory) Each(_ context.Context, part string, fn func(Held) error) error {
+func (m *memory) Each(_ context.Context, part string, fn func(StoredRevisions) error) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, id := range slices.Sorted(maps.Keys(m.rows)) {
-		if err := fn(Held{ID: id, Last: m.rows[id].Revision}); err != nil {
+		if err := fn(StoredRevisions{ID: id, Last: m.rows[id].Revision}); err != nil {
 			return err
 		}
 	}
@@ -142,7 +142,7 @@ func within(t *testing.T, what string, ok func() bool) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for !ok() {
-		if !background.Pause(ctx, 10*time.Millisecond) {
+		if !background.Sleep(ctx, 10*time.Millisecond) {
 			t.Fatalf("not within a minute: %s", what)
 		}
 	}
@@ -164,7 +164,7 @@ func appendAll(t *testing.T, l *Log, from, to byte) {
 func archivedAll(t *testing.T, l *Log, n byte) bool {
 	t.Helper()
 	whole := 0
-	err := l.archive.Each(t.Context(), "", func(h Held) error {
+	err := l.archive.Each(t.Context(), "", func(h StoredRevisions) error {
 		if h.Last == 3 && len(h.Missing) == 0 {
 			whole++
 		}
@@ -198,13 +198,13 @@ func TestSink_RefusesOneRevision(t *testing.T) {
 			l, stop := s.start(sink)
 			appendAll(t, l, 0, 10)
 			within(t, "the others are there", func() bool { return m.at(3) == 9 && archivedAll(t, l, 10) })
-			within(t, "the bad one is named", func() bool { return len(l.Refused()) == 1 })
+			within(t, "the bad one is named", func() bool { return len(l.Rejections()) == 1 })
 			appendAll(t, l, 10, 12)
 			within(t, "it goes on", func() bool { return m.at(3) == 11 })
 			stop()
 
 			l, _ = s.start(sink)
-			got := l.Refused()
+			got := l.Rejections()
 			if len(got) != 1 || got[0].ID != bad || got[0].Revision != 3 || got[0].Sink != "memory" || !strings.Contains(got[0].Reason, "22P05") {
 				t.Fatalf("after a restart: %+v", got)
 			}
@@ -219,7 +219,7 @@ func TestSink_RefusesOneRevision(t *testing.T) {
 			}
 			l.refused.mu.Unlock()
 			l.feeds[1].retryRefused(t.Context())
-			if got := l.Refused(); len(got) != 0 || m.at(3) != 12 {
+			if got := l.Rejections(); len(got) != 0 || m.at(3) != 12 {
 				t.Errorf("taken by now, and still refused: %+v; %d documents are there", got, m.at(3))
 			}
 		})
@@ -241,8 +241,8 @@ func TestSink_ComesBack(t *testing.T) {
 			l, _ := newSite(t).start(sink)
 			appendAll(t, l, 0, 10)
 			within(t, "the archive has all", func() bool { return archivedAll(t, l, 10) })
-			if m.at(1) != 0 || len(l.Refused()) != 0 {
-				t.Errorf("while it was away: %d documents written, refused %+v", m.at(1), l.Refused())
+			if m.at(1) != 0 || len(l.Rejections()) != 0 {
+				t.Errorf("while it was away: %d documents written, refused %+v", m.at(1), l.Rejections())
 			}
 			m.set(func() { m.away = nil })
 			within(t, "it caught up", func() bool { return m.at(3) == 10 })
@@ -342,7 +342,7 @@ func TestArchive_RefusesOneDocument(t *testing.T) {
 	appendAll(t, l, 0, 10)
 	within(t, "the others are archived", func() bool { return archivedAll(t, l, 9) })
 	within(t, "the bad one is named", func() bool {
-		got := l.Refused()
+		got := l.Rejections()
 		return len(got) == 1 && got[0].ID == bad && got[0].Sink == "archive"
 	})
 	if err := l.archiveFeed.reconcile(t.Context(), ""); err != nil {
@@ -358,7 +358,7 @@ func TestArchive_RefusesOneDocument(t *testing.T) {
 		t.Fatal(err)
 	}
 	held, err := l.archive.Held(t.Context(), bad)
-	if err != nil || held.Last != 4 || len(held.Missing) != 3 || len(l.Refused()) != 0 {
-		t.Errorf("archived %+v (%v), want the tombstone alone; refused %+v", held, err, l.Refused())
+	if err != nil || held.Last != 4 || len(held.Missing) != 3 || len(l.Rejections()) != 0 {
+		t.Errorf("archived %+v (%v), want the tombstone alone; refused %+v", held, err, l.Rejections())
 	}
 }

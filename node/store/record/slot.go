@@ -26,11 +26,11 @@ func (l *Log) SetSlot(ctx context.Context, n int, value []byte, version uint64) 
 	return q.SetSlot(ctx, n, value, version)
 }
 
-// Alike returns the documents in this node's index that may be duplicates of a document with the facts f. It
+// FindDuplicates returns the documents in this node's index that may be duplicates of a document with the facts f. It
 // returns Unavailable while the index is being rebuilt.
-func (l *Log) Alike(f doc.Facts) ([]doc.Summary, error) {
+func (l *Log) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
 	if !l.indexComplete() {
 		return nil, errRebuilding
 	}
-	return l.index().Alike(f)
+	return l.index().FindDuplicates(f)
 }

@@ -5,20 +5,20 @@ import (
 	"time"
 )
 
-// Switched is a Sink that a user can enable, disable or point elsewhere at run time.
-type Switched interface {
+// SwitchableSink is a Sink that a user can enable, disable or point elsewhere at run time.
+type SwitchableSink interface {
 	Sink
-	// On reports whether the sink is enabled. The returned context is cancelled when that changes, when the sink's
+	// Enabled reports whether the sink is enabled. The returned context is cancelled when that changes, when the sink's
 	// position must be re-read, or when done is called.
-	On(ctx context.Context) (sinkCtx context.Context, done func(), enabled bool)
+	Enabled(ctx context.Context) (sinkCtx context.Context, done func(), enabled bool)
 }
 
 // sinkEnabled reports whether the feed's sink is enabled. The returned context is cancelled when that changes,
 // when the sink's position must be re-read, or when done is called. Sinks that are not Switched are always
 // enabled.
 func (f *feed) sinkEnabled(ctx context.Context) (sinkCtx context.Context, done func(), enabled bool) {
-	if s, ok := f.sink.(Switched); ok {
-		return s.On(ctx)
+	if s, ok := f.sink.(SwitchableSink); ok {
+		return s.Enabled(ctx)
 	}
 	return ctx, func() {}, true
 }
@@ -30,7 +30,7 @@ func (f *feed) leadsSink(ctx context.Context) (leaderCtx context.Context, done f
 	if !enabled {
 		return ctx, doneSink, false
 	}
-	ctx, doneLeader, leads := f.l.cfg.Members.OnDuty(ctx)
+	ctx, doneLeader, leads := f.l.cfg.Members.LeaderContext(ctx)
 	return ctx, func() { doneLeader(); doneSink() }, leads
 }
 
@@ -38,7 +38,7 @@ func (f *feed) leadsSink(ctx context.Context) (leaderCtx context.Context, done f
 // true for an ordinary sink. A sink that stores its own log position is checked only if it is enabled, is fed by
 // this node, and has finished its initial load.
 func (f *feed) shouldCompare(ctx context.Context) bool {
-	s, ok := f.sink.(Positioned)
+	s, ok := f.sink.(PositionedSink)
 	if !ok {
 		return true
 	}

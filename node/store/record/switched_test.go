@@ -13,7 +13,7 @@ type switched struct {
 	end  context.CancelFunc
 }
 
-func (s *switched) On(ctx context.Context) (context.Context, func(), bool) {
+func (s *switched) Enabled(ctx context.Context) (context.Context, func(), bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.turn == nil {

@@ -59,7 +59,7 @@ func (l *Log) requeueStalled(ctx context.Context) {
 	if q == nil || len(waiting) == 0 {
 		return
 	}
-	ctx, done, isLeader := l.cfg.Members.OnDuty(ctx)
+	ctx, done, isLeader := l.cfg.Members.LeaderContext(ctx)
 	if !isLeader {
 		return
 	}

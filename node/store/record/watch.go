@@ -134,7 +134,7 @@ func (w *watchers) flushPending(ctx context.Context, s *subscriber, out chan<- d
 // document's latest revision.
 func (l *Log) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error) {
 	var applyScope func(*doc.Event) bool
-	if sight.Of(ctx).Limited() {
+	if sight.FromContext(ctx).IsRestricted() {
 		applyScope = func(e *doc.Event) bool {
 			r, err := l.Get(ctx, e.ID)
 			e.Name = r.Name // which may be masked
@@ -144,9 +144,9 @@ func (l *Log) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error
 	return l.watchers.subscribe(ctx, id, applyScope), nil
 }
 
-// Settled waits until a document's processing has ended and returns its record. If ctx is done first, it returns
+// WaitProcessed waits until a document's processing has ended and returns its record. If ctx is done first, it returns
 // the current record.
-func (l *Log) Settled(ctx context.Context, id doc.ID) (doc.Record, error) {
+func (l *Log) WaitProcessed(ctx context.Context, id doc.ID) (doc.Record, error) {
 	inner, cancel := context.WithCancel(ctx)
 	defer cancel()
 	changes := l.watchers.subscribe(inner, id, nil) // subscribe first, so that no change is missed

@@ -95,7 +95,7 @@ func (t Target) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreO
 // needed because the backup's manifest comes last. It uses at most a third of the free disk space. If the backup
 // did not fit, complete is false and the rest is still in r.
 func (t Target) stage(r io.Reader) (spool *blob.SpoolFile, complete bool, err error) {
-	free, err := durable.Free(t.Dir)
+	free, err := durable.FreeBytes(t.Dir)
 	if err != nil {
 		return nil, false, fmt.Errorf("stage the backup: %w", err)
 	}

@@ -55,8 +55,8 @@ func Parse(text string) Query {
 	return q
 }
 
-// InValues reports whether all terms occur in text, the lower-case values of a document.
-func (q Query) InValues(text []byte) bool {
+// MatchesValues reports whether all terms occur in text, the lower-case values of a document.
+func (q Query) MatchesValues(text []byte) bool {
 	for _, t := range q {
 		if !slices.ContainsFunc(t.Values, func(form []byte) bool { return bytes.Contains(text, form) }) {
 			return false
@@ -65,8 +65,8 @@ func (q Query) InValues(text []byte) bool {
 	return true
 }
 
-// OnPages reports whether all search terms occur in text, a document's page text normalised by Fold.
-func (q Query) OnPages(text []byte) bool {
+// MatchesPages reports whether all search terms occur in text, a document's page text normalised by Fold.
+func (q Query) MatchesPages(text []byte) bool {
 	for _, t := range q {
 		if len(t.Pages) > 0 && !slices.ContainsFunc(t.Pages, func(form []byte) bool { return bytes.Contains(text, form) }) {
 			return false

@@ -20,7 +20,7 @@ func TestOnPages(t *testing.T) {
 		"2026-11-23": true, "23/11/2026": true, "23.11.2025": false, "osteria": true, "eglise": true, "strasse": true, "Müller & Dach": true,
 		`"müllers dach"`: true, `"müller dach"`: false, `„Müllers Dach“`: true, `"dachdeckerei müller" zwei`: true, "decker": false, "zwei drei": false,
 	} {
-		if got := Parse(typed).OnPages(text); got != want {
+		if got := Parse(typed).MatchesPages(text); got != want {
 			t.Errorf("%s: %v, want %v", typed, got, want)
 		}
 	}
@@ -30,7 +30,7 @@ func TestInValues(t *testing.T) {
 	t.Parallel()
 	values := []byte("scan-0815.pdf\nmüller dach gmbh\n1693.37\n")
 	for typed, want := range map[string]bool{"": true, "MÜLLER 815": true, `"müller dach"`: true, `"dach müller"`: false, "1.693,37": true, "meier": false} {
-		if got := Parse(typed).InValues(values); got != want {
+		if got := Parse(typed).MatchesValues(values); got != want {
 			t.Errorf("%s: %v, want %v", typed, got, want)
 		}
 	}
@@ -75,7 +75,7 @@ func FuzzSearch(f *testing.F) {
 	f.Add("\xff\u0308 ß", "发 \"")
 	f.Fuzz(func(t *testing.T, text, typed string) {
 		q := Parse(typed)
-		found := q.OnPages(Fold([]byte(text)))
+		found := q.MatchesPages(Fold([]byte(text)))
 		if e := q.Excerpt([]byte(text)); found && len(q) > 0 && len(q[0].Pages) > 0 && e == nil {
 			t.Errorf("%q is found in %q, and nowhere", typed, text)
 		}

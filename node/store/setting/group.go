@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// Group is the set of all settings of one kind, which have the type T.
+// Group gives access to all settings that are stored under the same kind. A kind is a namespace in the key-value
+// store. Every value in the group has the type T.
 type Group[T any] struct {
 	store Store
 	kind  string

@@ -80,10 +80,10 @@ func (s Setting[T]) Overwrite(ctx context.Context, value T) error {
 	return s.Update(ctx, func(T, uint64, error) (T, error) { return value, nil })
 }
 
-// Update changes the setting by compare-and-swap. change receives the current value, its version and any error
-// from decoding it, and returns the value to store. After a conflict, Update calls change again, until ctx is
-// done. If change returns an error, Update stores nothing and returns that error. A write by a former leader is
-// refused as a conflict, so a leader task must pass a context that ends.
+// Update changes the setting by compare-and-swap. change receives the current value, its version and any decoding
+// error, and returns the value to store. If change returns an error, Update stores nothing and returns that error.
+// After a conflict, Update calls change again, until ctx is done. A node that has lost cluster leadership gets a
+// conflict on every write, so a leader task must pass a context that ends.
 func (s Setting[T]) Update(ctx context.Context, change func(old T, version uint64, decodeErr error) (T, error)) error {
 	for {
 		old, version, err := s.Get()

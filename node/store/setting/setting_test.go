@@ -78,11 +78,11 @@ func TestUpdateStops(t *testing.T) {
 	if err := s.Update(t.Context(), func(int, uint64, error) (int, error) { return 1, refusal }); !errors.Is(err, refusal) || s.Exists() {
 		t.Errorf("an error of change: got %v, stored %t", err, s.Exists())
 	}
-	store.Break(doc.Errorf(doc.Unavailable, "no leader"))
+	store.FailWrites(doc.Errorf(doc.Unavailable, "no leader"))
 	if err := s.Overwrite(t.Context(), 1); doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("an unavailable store: got %v", err)
 	}
-	store.Break(doc.Errorf(doc.Conflict, "fenced"))
+	store.FailWrites(doc.Errorf(doc.Conflict, "fenced"))
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := s.Overwrite(ctx, 1); doc.CodeOf(err) != doc.Conflict {

@@ -67,7 +67,7 @@ func (w *Wiper) Stop(ctx context.Context) {
 
 // run performs requested wipes until ctx is done, pausing after each in proportion to its duration.
 func (w *Wiper) run(ctx context.Context) {
-	for pause := period; background.Pause(ctx, pause); {
+	for pause := period; background.Sleep(ctx, pause); {
 		start := time.Now()
 		err := w.Flush(ctx)
 		pause = min(max(period, restFactor*time.Since(start)), retryPause)
@@ -95,7 +95,7 @@ func (w *Wiper) Flush(ctx context.Context) error {
 // Lock acquires mu once it is idle. Unlike mu.Lock it never makes readers queue behind a long-running reader.
 func Lock(ctx context.Context, mu *sync.RWMutex) error {
 	for !mu.TryLock() {
-		if !background.Pause(ctx, lockPoll) {
+		if !background.Sleep(ctx, lockPoll) {
 			return context.Cause(ctx)
 		}
 	}
@@ -131,7 +131,7 @@ func (w *Wiper) wipe(ctx context.Context) error {
 			}
 			return db.View(func(tx *bbolt.Tx) error { return zeroPages(tx, file, step) })
 		})
-		if err == nil && len(step) == pagesPerStep && !background.Pause(ctx, lockPoll) {
+		if err == nil && len(step) == pagesPerStep && !background.Sleep(ctx, lockPoll) {
 			err = context.Cause(ctx)
 		}
 	}

@@ -33,7 +33,7 @@ func (g *Group) Every(period time.Duration, fn func(context.Context)) {
 	g.Go(func(ctx context.Context) {
 		for {
 			fn(ctx)
-			if !Pause(ctx, period) {
+			if !Sleep(ctx, period) {
 				return
 			}
 		}
@@ -50,7 +50,7 @@ func (g *Group) Retry(fn func(context.Context) error, onError func(error)) {
 				return
 			}
 			onError(err)
-			if !Pause(ctx, time.Second) {
+			if !Sleep(ctx, time.Second) {
 				return
 			}
 		}
@@ -63,8 +63,8 @@ func (g *Group) Stop() {
 	g.wg.Wait()
 }
 
-// Pause sleeps for d and returns true, or returns false as soon as ctx is cancelled.
-func Pause(ctx context.Context, d time.Duration) bool {
+// Sleep sleeps for d and returns true, or returns false as soon as ctx is cancelled.
+func Sleep(ctx context.Context, d time.Duration) bool {
 	t := time.NewTimer(d)
 	defer t.Stop()
 	select {

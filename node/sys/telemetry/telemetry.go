@@ -91,15 +91,15 @@ func NewMetrics() *Metrics {
 	return m
 }
 
-// Settled counts a document whose processing has ended, and its pages. outcome is the name of the state that it
+// CountProcessed counts a document whose processing has ended, and its pages. outcome is the name of the state that it
 // reached.
-func (m *Metrics) Settled(outcome, docType string, pages int) {
+func (m *Metrics) CountProcessed(outcome, docType string, pages int) {
 	m.documents.WithLabelValues(outcome, docType).Inc()
 	m.pages.Add(float64(pages))
 }
 
-// Arrived counts an acknowledged upload on a channel. duplicate is true if the same file had been received before.
-func (m *Metrics) Arrived(channel string, duplicate bool) {
+// CountUpload counts an acknowledged upload on a channel. duplicate is true if the same file had been received before.
+func (m *Metrics) CountUpload(channel string, duplicate bool) {
 	dup := "no"
 	if duplicate {
 		dup = "yes"
@@ -107,21 +107,21 @@ func (m *Metrics) Arrived(channel string, duplicate bool) {
 	m.arrivals.WithLabelValues(channel, dup).Inc()
 }
 
-// Asked counts an LLM request with its outcome, tokens and cost. micros is in millionths of the currency unit.
-func (m *Metrics) Asked(model, outcome string, tokensIn, tokensOut int, micros int64) {
+// CountLLMRequest counts an LLM request with its outcome, tokens and cost. micros is in millionths of the currency unit.
+func (m *Metrics) CountLLMRequest(model, outcome string, tokensIn, tokensOut int, micros int64) {
 	m.questions.WithLabelValues(model, outcome).Inc()
 	m.tokens.WithLabelValues(model, "asked").Add(float64(tokensIn))
 	m.tokens.WithLabelValues(model, "answered").Add(float64(tokensOut))
 	m.money.WithLabelValues(model).Add(float64(micros) / 1e6)
 }
 
-// Stage records the duration of one stage of processing a document.
-func (m *Metrics) Stage(stage string, d time.Duration) {
+// ObserveStage records the duration of one stage of processing a document.
+func (m *Metrics) ObserveStage(stage string, d time.Duration) {
 	m.stage.WithLabelValues(stage).Observe(d.Seconds())
 }
 
-// Watch registers the gauges in g, whose callbacks are called at each scrape.
-func (m *Metrics) Watch(g Gauges) {
+// RegisterGauges registers the gauges in g, whose callbacks are called at each scrape.
+func (m *Metrics) RegisterGauges(g Gauges) {
 	m.Registry.MustRegister(&labelled{
 		desc: prometheus.NewDesc("recto_queue_depth", "Documents waiting to be processed, by priority.", []string{"priority"}, nil), read: g.QueueDepth,
 	}, &labelled{
@@ -137,9 +137,9 @@ func (m *Metrics) Watch(g Gauges) {
 	}, g.CacheMisses))
 }
 
-// Connections registers the Prometheus gauges for connections to external systems. read is called at each scrape.
+// RegisterConnections registers the Prometheus gauges for connections to external systems. read is called at each scrape.
 // The outer key of its result is the metric, "up" or "waiting". The inner key is a connection's kind and name.
-func (m *Metrics) Connections(read func() map[string]map[[2]string]float64) {
+func (m *Metrics) RegisterConnections(read func() map[string]map[[2]string]float64) {
 	m.Registry.MustRegister(connections{read, map[string]*prometheus.Desc{
 		"up":      prometheus.NewDesc("recto_connection_up", "1 if a connection to another system is healthy or paused, 0 if it needs attention.", []string{"kind", "name"}, nil),
 		"waiting": prometheus.NewDesc("recto_connection_waiting", "Messages, changes or files queued for a connection, or -1 if the number is unknown.", []string{"kind", "name"}, nil),
@@ -169,10 +169,10 @@ func (c connections) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// Group registers several Prometheus gauges whose values are read together. help maps each gauge's short name to
+// RegisterGroup registers several Prometheus gauges whose values are read together. help maps each gauge's short name to
 // its help text; the full name is prefix plus the short name. label names the single label that every gauge has.
 // read is called once per scrape, and returns the values by short name and then by label value.
-func (m *Metrics) Group(prefix, label string, help map[string]string, read func() map[string]map[string]float64) {
+func (m *Metrics) RegisterGroup(prefix, label string, help map[string]string, read func() map[string]map[string]float64) {
 	g := &group{read: read, descs: map[string]*prometheus.Desc{}}
 	for name, about := range help {
 		g.descs[name] = prometheus.NewDesc(prefix+name, about, []string{label}, nil)

@@ -16,16 +16,16 @@ func TestMetrics_TwoNodesInOneProcess(t *testing.T) {
 	t.Parallel()
 	for range 2 { // a second registry must not collide with the first
 		m := telemetry.NewMetrics()
-		m.Watch(telemetry.Gauges{
+		m.RegisterGauges(telemetry.Gauges{
 			QueueDepth:  func() map[string]float64 { return map[string]float64{"norm": 3} },
 			ByState:     func() map[string]float64 { return map[string]float64{"done": 2} },
 			Refused:     func() map[string]float64 { return map[string]float64{"archive": 1} },
 			CacheHits:   func() float64 { return 1 },
 			CacheMisses: func() float64 { return 0 },
 		})
-		m.Settled("done", "receipt", 2)
-		m.Arrived("http", true)
-		m.Stage("ocr", time.Second)
+		m.CountProcessed("done", "receipt", 2)
+		m.CountUpload("http", true)
+		m.ObserveStage("ocr", time.Second)
 		got, err := m.Registry.Gather()
 		if err != nil {
 			t.Fatal(err)
@@ -47,18 +47,18 @@ func TestWhatIsWatchedIsThere(t *testing.T) {
 	t.Parallel()
 	one := func() map[string]float64 { return map[string]float64{"x": 1} }
 	m := telemetry.NewMetrics()
-	m.Watch(telemetry.Gauges{QueueDepth: one, ByState: one, Refused: one, Unanswered: one, CacheHits: func() float64 { return 1 }, CacheMisses: func() float64 { return 1 }})
-	m.Connections(func() map[string]map[[2]string]float64 {
+	m.RegisterGauges(telemetry.Gauges{QueueDepth: one, ByState: one, Refused: one, Unanswered: one, CacheHits: func() float64 { return 1 }, CacheMisses: func() float64 { return 1 }})
+	m.RegisterConnections(func() map[string]map[[2]string]float64 {
 		return map[string]map[[2]string]float64{"up": {{"a", "b"}: 1}, "waiting": {{"a", "b"}: 1}}
 	})
-	m.Settled("done", "receipt", 2)
-	m.Arrived("http", true)
-	m.Stage("ocr", time.Second)
-	m.Asked("gpt", "answered", 1, 1, 1)
-	m.Group("recto_backups_", "backups", map[string]string{"age_seconds": "."}, func() map[string]map[string]float64 {
+	m.CountProcessed("done", "receipt", 2)
+	m.CountUpload("http", true)
+	m.ObserveStage("ocr", time.Second)
+	m.CountLLMRequest("gpt", "answered", 1, 1, 1)
+	m.RegisterGroup("recto_backups_", "backups", map[string]string{"age_seconds": "."}, func() map[string]map[string]float64 {
 		return map[string]map[string]float64{"age_seconds": {"nightly": 1}}
 	})
-	m.Group("recto_postgres_", "unit", map[string]string{"behind": "."}, func() map[string]map[string]float64 {
+	m.RegisterGroup("recto_postgres_", "unit", map[string]string{"behind": "."}, func() map[string]map[string]float64 {
 		return map[string]map[string]float64{"behind": {"revisions": 1}}
 	})
 	got, err := m.Registry.Gather()

@@ -83,9 +83,9 @@ func (p *Pool) wakeWaiters() {
 	p.wake = make(chan struct{})
 }
 
-// Slot blocks until a worker is idle or ctx ends, and reserves that worker. The returned function releases the
+// ReserveWorker blocks until a worker is idle or ctx ends, and reserves that worker. The returned function releases the
 // reservation.
-func (p *Pool) Slot(ctx context.Context) (release func()) {
+func (p *Pool) ReserveWorker(ctx context.Context) (release func()) {
 	for {
 		p.mu.Lock()
 		wake := p.wake
@@ -247,8 +247,8 @@ func (l *lease) deliverResult(result leaseResult) {
 	}
 }
 
-// Machines returns the currently connected workers, sorted by name.
-func (p *Pool) Machines() []doc.WorkerMachine {
+// Workers returns the currently connected workers, sorted by name.
+func (p *Pool) Workers() []doc.WorkerMachine {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	busy, connected := map[string]int{}, map[string]bool{}

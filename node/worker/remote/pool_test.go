@@ -19,7 +19,7 @@ func TestPool_GivesUpWorkers(t *testing.T) {
 		for _, began := range []bool{false, true} {
 			got := make(chan *lease, 1)
 			go func() { got <- p.awaitLease(t.Context(), doc.WorkerMachine{Name: "w", Slots: 1}) }()
-			free := p.Slot(t.Context())
+			free := p.ReserveWorker(t.Context())
 			_, err := p.Read(t.Context(), worker.PagesRequest{SHA256: "a"}, func() {
 				free()
 				if l := <-got; began {
@@ -48,10 +48,10 @@ func TestPool_TakesNoMoreThanThereAreWorkers(t *testing.T) {
 		p := New(Config{})
 		ctx, leave := context.WithCancel(t.Context())
 		go p.awaitLease(ctx, doc.WorkerMachine{Name: "w", Slots: 1})
-		p.Slot(t.Context())
+		p.ReserveWorker(t.Context())
 		more := make(chan bool)
 		waiting, stop := context.WithCancel(t.Context())
-		go func() { p.Slot(waiting); more <- waiting.Err() == nil }()
+		go func() { p.ReserveWorker(waiting); more <- waiting.Err() == nil }()
 		synctest.Wait()
 		select {
 		case <-more:

@@ -103,7 +103,7 @@ func (p *Pool) requireWorkerKey(h http.HandlerFunc) http.HandlerFunc {
 			err = doc.Errorf(doc.Forbidden, "this is not a worker API key")
 		}
 		if err != nil {
-			members.Refuse(w, err)
+			members.WriteError(w, err)
 			return
 		}
 		h(w, r)
@@ -124,7 +124,7 @@ func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 		err = doc.Errorf(doc.Conflict, "the cluster's reader settings have changed")
 	}
 	if err != nil {
-		members.Refuse(w, err)
+		members.WriteError(w, err)
 		return
 	}
 	l := p.awaitLease(r.Context(), q.WorkerMachine)
@@ -140,7 +140,7 @@ func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 func (p *Pool) leaseForRequest(w http.ResponseWriter, r *http.Request) (*lease, bool) {
 	l, err := p.renewLease(r.PathValue("job"))
 	if err != nil {
-		members.Refuse(w, err)
+		members.WriteError(w, err)
 	}
 	return l, err == nil
 }
@@ -153,12 +153,12 @@ func (p *Pool) handleDownload(w http.ResponseWriter, r *http.Request) {
 	}
 	key, err := blob.OriginalKeyHex(l.request.SHA256)
 	if err != nil {
-		members.Refuse(w, err)
+		members.WriteError(w, err)
 		return
 	}
 	f, err := p.cfg.Open(r.Context(), key)
 	if err != nil {
-		members.Refuse(w, err)
+		members.WriteError(w, err)
 		return
 	}
 	defer f.Close()
@@ -180,7 +180,7 @@ func (p *Pool) handleResult(w http.ResponseWriter, r *http.Request) {
 	}
 	var read doc.Reading
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxResultBytes)).Decode(&read); err != nil {
-		members.Refuse(w, doc.Errorf(doc.Invalid, "invalid page data: %w", err))
+		members.WriteError(w, doc.Errorf(doc.Invalid, "invalid page data: %w", err))
 		return
 	}
 	l.deliverResult(leaseResult{read: read})

@@ -78,7 +78,7 @@ func (w Worker) Run(ctx context.Context) error {
 		case err != nil:
 			w.Logger.Warn("cannot get documents; retrying", "error", err)
 		}
-		background.Pause(ctx, pause)
+		background.Sleep(ctx, pause)
 	}
 	return nil
 }
@@ -144,7 +144,7 @@ func (s *session) pollAndProcess(pollCtx, workCtx context.Context, nodeIndex *in
 	case err != nil:
 		s.Logger.Debug("poll failed; trying another node", "member", baseURL, "error", err)
 		*nodeIndex++
-		background.Pause(pollCtx, time.Second)
+		background.Sleep(pollCtx, time.Second)
 	case job.Job == "": // no document was available
 		*nodeIndex++
 	default:

@@ -109,8 +109,9 @@ func writeModuleLicences(w io.Writer) error {
 // licenceFilePattern matches the names of licence files and of notices that must accompany them.
 var licenceFilePattern = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents)([-_.].*)?$`)
 
-// findLicenceFiles adds to files the licence files of each module that the program uses on arch. It searches the
-// folder of each linked package and its parents within the module.
+// findLicenceFiles finds the licence files of the Go modules that Recto links when built for the CPU architecture
+// arch. It adds their paths to files, under the key "MODULE VERSION". It searches the folder of each linked
+// package and its parents within the module.
 func findLicenceFiles(arch string, files map[string][]string) error {
 	list := exec.Command("go", "list", "-deps", "-json=Dir,Module", "./cmd/recto")
 	list.Env = append(os.Environ(), "GOOS=linux", "GOARCH="+arch, "CGO_ENABLED=1")

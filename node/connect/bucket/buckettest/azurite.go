@@ -51,9 +51,9 @@ func NewAzurite(t *testing.T) *Azurite {
 	return z
 }
 
-// Make creates an Azure container named bucket. It returns the setting with which Recto imports the blobs whose
+// CreateBucket creates an Azure container named bucket. It returns the setting with which Recto imports the blobs whose
 // names begin with prefix.
-func (z *Azurite) Make(bucket, prefix string) doc.BucketSetting {
+func (z *Azurite) CreateBucket(bucket, prefix string) doc.BucketSetting {
 	z.t.Helper()
 	if _, err := z.CreateContainer(z.t.Context(), bucket, nil); err != nil {
 		z.t.Fatal(err)

@@ -32,8 +32,8 @@ const Timeout = 5 * time.Minute
 
 // Store is an object store server under the control of a test.
 type Store interface {
-	// Make creates a bucket and returns the setting for importing from a prefix of it.
-	Make(bucket, prefix string) doc.BucketSetting
+	// CreateBucket creates a bucket and returns the setting for importing from a prefix of it.
+	CreateBucket(bucket, prefix string) doc.BucketSetting
 	TryPut(ctx context.Context, bucket, key, body string) error
 	Keys(bucket string) []string // sorted
 	// Kill stops the server, abruptly if the server tolerates that. Start starts it again.
@@ -79,7 +79,7 @@ func (p *serverProcess) Start() {
 	if err := p.cmd.Start(); err != nil {
 		p.t.Fatal(err)
 	}
-	Until(p.t, "the object store is up", func() bool {
+	WaitUntil(p.t, "the object store is up", func() bool {
 		req, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, "http://"+p.Addr+p.healthPath, nil)
 		if err != nil {
 			return false
@@ -129,11 +129,11 @@ func NewServer(t *testing.T) *Server {
 	return s
 }
 
-// Make creates a bucket with default options. It returns the setting with which Recto imports the objects whose
+// CreateBucket creates a bucket with default options. It returns the setting with which Recto imports the objects whose
 // keys begin with prefix.
-func (s *Server) Make(bucket, prefix string) doc.BucketSetting {
+func (s *Server) CreateBucket(bucket, prefix string) doc.BucketSetting {
 	s.t.Helper()
-	return s.Bucket(bucket, prefix, minio.MakeBucketOptions{})
+	return s.MakeBucketWithOptions(bucket, prefix, minio.MakeBucketOptions{})
 }
 
 // TryPut stores body as an object and returns any error instead of failing the test.
@@ -142,9 +142,9 @@ func (s *Server) TryPut(ctx context.Context, bucket, key, body string) error {
 	return err
 }
 
-// Bucket creates the named bucket with the options o. It returns the setting with which Recto imports the objects
+// MakeBucketWithOptions creates the named bucket with the options o. It returns the setting with which Recto imports the objects
 // whose keys begin with prefix.
-func (s *Server) Bucket(name, prefix string, o minio.MakeBucketOptions) doc.BucketSetting {
+func (s *Server) MakeBucketWithOptions(name, prefix string, o minio.MakeBucketOptions) doc.BucketSetting {
 	s.t.Helper()
 	if err := s.MakeBucket(s.t.Context(), name, o); err != nil {
 		s.t.Fatal(err)
@@ -152,9 +152,9 @@ func (s *Server) Bucket(name, prefix string, o minio.MakeBucketOptions) doc.Buck
 	return doc.BucketSetting{URL: "http://" + s.Addr + "/" + name + "/" + prefix, Key: User, Secret: Secret}
 }
 
-// Until polls ok until it returns true, and fails the test after Timeout. what describes the awaited condition in
+// WaitUntil polls ok until it returns true, and fails the test after Timeout. what describes the awaited condition in
 // the failure message.
-func Until(t *testing.T, what string, ok func() bool) {
+func WaitUntil(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), Timeout)
 	defer cancel()

@@ -60,7 +60,7 @@ server_round_robin = 1
 			_ = c.Close(ctx)
 			return p
 		}
-		if !background.Pause(ctx, 50*time.Millisecond) {
+		if !background.Sleep(ctx, 50*time.Millisecond) {
 			t.Fatal(err)
 		}
 	}

@@ -84,8 +84,8 @@ func (s *Server) Standby() (*Server, error) {
 	return out, out.Start()
 }
 
-// Own changes the owner of the file at path to the operating system user that the server runs as.
-func (s *Server) Own(path string) error {
+// Chown changes the owner of the file at path to the operating system user that the server runs as.
+func (s *Server) Chown(path string) error {
 	if s.procAttr.Credential == nil {
 		return nil
 	}
@@ -132,12 +132,12 @@ func (s *Server) Start() error {
 			case <-ended:
 				down = true
 			default:
-				if !background.Pause(ctx, 20*time.Millisecond) {
+				if !background.Sleep(ctx, 20*time.Millisecond) {
 					return fmt.Errorf("postgres did not start: %w: %s", err, log.String())
 				}
 			}
 		}
-		if !background.Pause(ctx, 50*time.Millisecond) {
+		if !background.Sleep(ctx, 50*time.Millisecond) {
 			return fmt.Errorf("postgres did not start: %s", log.String())
 		}
 	}
@@ -171,16 +171,16 @@ func (s *Server) DSN(database string) string {
 // Socket returns the path of the server's Unix socket.
 func (s *Server) Socket() string { return filepath.Join(s.Dir, ".s.PGSQL.5432") }
 
-// Database creates an empty database and returns its name.
-func (s *Server) Database(t testing.TB) string {
+// CreateDatabase creates an empty database and returns its name.
+func (s *Server) CreateDatabase(t testing.TB) string {
 	t.Helper()
 	name := fmt.Sprintf("t%d", s.made.Add(1))
-	s.Do(t, "postgres", "CREATE DATABASE "+name)
+	s.Exec(t, "postgres", "CREATE DATABASE "+name)
 	return name
 }
 
-// Do runs SQL statements as the superuser and fails the test on error.
-func (s *Server) Do(t testing.TB, database, sql string) {
+// Exec runs SQL statements as the superuser and fails the test on error.
+func (s *Server) Exec(t testing.TB, database, sql string) {
 	t.Helper()
 	ctx := context.WithoutCancel(t.Context()) // also called during test cleanup
 	c, err := pgx.Connect(ctx, s.DSN(database))
@@ -193,9 +193,9 @@ func (s *Server) Do(t testing.TB, database, sql string) {
 	}
 }
 
-// Ask runs a query and returns one line per row, with cells separated by spaces and NULL shown as "-". It fails
+// Query runs a query and returns one line per row, with cells separated by spaces and NULL shown as "-". It fails
 // the test on error.
-func (s *Server) Ask(t testing.TB, database, sql string) string {
+func (s *Server) Query(t testing.TB, database, sql string) string {
 	t.Helper()
 	out, err := s.TryQuery(t.Context(), database, sql)
 	if err != nil {

@@ -32,7 +32,7 @@ var contentDetectors = []struct {
 	field Field
 	is    func(string) bool
 }{
-	{Account, func(s string) bool { return value.IBANHolds(value.Compact(s)) }},
+	{Account, func(s string) bool { return value.IsValidIBAN(value.Compact(s)) }},
 	{Mail, func(s string) bool { return strings.Contains(s, "@") && value.EmailForm.MatchString(s) }},
 	{VAT, isVAT},
 	{Web, isWebAddress},

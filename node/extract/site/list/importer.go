@@ -22,7 +22,7 @@ type rowImporter struct {
 	// sheet is the name of the current sheet, or "" for a text file.
 	sheet string
 	// ours holds the organisation's own companies, whose rows are skipped.
-	ours     *site.Site
+	ours     *site.MasterData
 	byNumber map[string]int // maps a supplier number to its index in Suppliers
 	earlier  int            // number of suppliers from previous sheets
 	last     int            // supplier index of the previous row, or -1
@@ -209,7 +209,7 @@ func (t *rowImporter) importRow(r row, name string) {
 	}
 	t.addIdentifiers(r, &s)
 	s.Postcode = restorePostcode(t.fieldValue(r, Postcode), s.Country)
-	if t.ours.IsOurs(s) {
+	if t.ours.IsOwnCompany(s) {
 		t.skipRow(r, name, IsOurs)
 		t.last = -1
 		return
@@ -258,7 +258,7 @@ func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
 		s.Country = value.VATCountry(s.VAT[0])
 	}
 	if s.Country == "" && len(s.Phones) > 0 {
-		if countries := locale.Reached(s.Phones[0]); len(countries) > 0 {
+		if countries := locale.CountriesFromContacts(s.Phones[0]); len(countries) > 0 {
 			s.Country = countries[0].Code
 		}
 	}
@@ -331,11 +331,11 @@ func (t *rowImporter) parseAccounts(r row) []site.Account {
 		}
 		for _, v := range parts {
 			switch a.Number = value.Compact(v); {
-			case value.IBANHolds(a.Number):
+			case value.IsValidIBAN(a.Number):
 				out, hasIBAN = append(out, a), hasIBAN || !a.Former
 			case truncatedNumber.MatchString(strings.TrimSpace(v)):
 				t.flagValue(r, v, Cut)
-			case site.LikeIBAN(a.Number):
+			case site.LooksLikeIBAN(a.Number):
 				t.flagValue(r, v, BadAccount)
 			case len(a.Number) > site.MaxText:
 				t.flagValue(r, abbreviate(v), TooLong)
@@ -348,7 +348,7 @@ func (t *rowImporter) parseAccounts(r row) []site.Account {
 		}
 	}
 	if hasIBAN {
-		out = slices.DeleteFunc(out, func(a site.Account) bool { return !value.IBANHolds(a.Number) })
+		out = slices.DeleteFunc(out, func(a site.Account) bool { return !value.IsValidIBAN(a.Number) })
 	}
 	return out
 }

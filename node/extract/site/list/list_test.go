@@ -256,7 +256,7 @@ func TestFiftyThousandSuppliers(t *testing.T) {
 	if len(r.Suppliers) != n {
 		t.Errorf("got %d suppliers, want %d", len(r.Suppliers), n)
 	}
-	if got := s.Sender([]site.Mark{{Kind: site.ByPhone, Value: "0431 1000007"}, {Kind: site.ByDomain, Value: "www.l7.example"}}); got.Supplier == nil || got.Number != "700007" || !got.Proven {
+	if got := s.Sender([]site.Identifier{{Kind: site.ByPhone, Value: "0431 1000007"}, {Kind: site.ByDomain, Value: "www.l7.example"}}); got.Supplier == nil || got.Number != "700007" || !got.Proven {
 		t.Errorf("%+v", got)
 	}
 }

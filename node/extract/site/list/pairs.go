@@ -58,7 +58,7 @@ const (
 // bank account. Such a column starts out mapped to the supplier number. It is remapped to bank accounts if it is
 // near a bank code column or its values suggest so. body holds the table's data rows.
 func (c *columns) separateAccountNumber(body []row) {
-	isIBAN := func(s string) bool { return value.IBANHolds(value.Compact(s)) }
+	isIBAN := func(s string) bool { return value.IsValidIBAN(value.Compact(s)) }
 	if slices.ContainsFunc(c.at[Account], func(k int) bool {
 		cells := sampleColumn(body, k)
 		return len(cells) > 0 && matchingShare(cells, isIBAN) < minFitShareWithHeading

@@ -17,7 +17,7 @@ func summary(all []site.Supplier) string {
 	for _, s := range all {
 		line := s.Number + " " + s.Name
 		for _, a := range s.Accounts {
-			if site.LikeIBAN(a.Number) {
+			if site.LooksLikeIBAN(a.Number) {
 				a.Number = a.Number[len(a.Number)-4:]
 			}
 			if line += " " + a.Number; a.Former {

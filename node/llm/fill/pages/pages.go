@@ -24,8 +24,8 @@ type Row struct {
 	Cells []string // one for each column of the table; empty: nothing is printed
 }
 
-// Place is the location of a value on a page.
-type Place struct {
+// Location is the location of a value on a page.
+type Location struct {
 	Value string // canonical value, built from the words on the page
 	Raw   string // the words as printed
 	Page  int    // index in layout.Text
@@ -38,11 +38,11 @@ type Place struct {
 type Finder struct {
 	text  *layout.Text
 	hints value.Hints
-	typed map[doc.FieldType]map[string][]Place // locations by canonical value, for types with several printed formats
-	taken map[doc.Box]int                      // number of values found at each location
+	typed map[doc.FieldType]map[string][]Location // locations by canonical value, for types with several printed formats
+	taken map[doc.Box]int                         // number of values found at each location
 }
 
 // New returns a Finder for the words of a document. The hints describe the document's number and date formats.
 func New(text *layout.Text, hints value.Hints) *Finder {
-	return &Finder{text: text, hints: hints, typed: map[doc.FieldType]map[string][]Place{}, taken: map[doc.Box]int{}}
+	return &Finder{text: text, hints: hints, typed: map[doc.FieldType]map[string][]Location{}, taken: map[doc.Box]int{}}
 }

@@ -26,7 +26,7 @@ func finder(text string, hints value.Hints) *pages.Finder {
 			at += len(word)
 		}
 	}
-	return pages.New(layout.Of(doc.Reading{Pages: []doc.Page{p}}), hints)
+	return pages.New(layout.Arrange(doc.Reading{Pages: []doc.Page{p}}), hints)
 }
 
 const payslip = `
@@ -132,7 +132,7 @@ South Hall  January   100.00
 func TestQuestion_AsksAndReads(t *testing.T) {
 	t.Parallel()
 	ask := []doc.FieldSpec{{Name: "net", Title: "Net pay", Type: doc.Money, Description: "what the employee gets"}, {Name: "day", Type: doc.Date}, deductions}
-	text := layout.Of(doc.Reading{Pages: []doc.Page{{Width: 100, Height: 100, Words: []doc.Word{{Text: "Secret", Box: doc.Box{0, 0, 60, 20}}}}}})
+	text := layout.Arrange(doc.Reading{Pages: []doc.Page{{Width: 100, Height: 100, Words: []doc.Word{{Text: "Secret", Box: doc.Box{0, 0, 60, 20}}}}}})
 	q, ok := pages.BuildRequest(text, ask, func(*layout.Row) string { return "[NAME_1]\t5,00" })
 	for _, want := range []string{"net: Net pay (money), what the employee gets\n", "  column rate: rate (percent)\n", "\n1|[NAME_1] | 5,00\n"} {
 		if !ok || !strings.Contains(q.User, want) || strings.Contains(q.User, "Secret") {

@@ -17,7 +17,7 @@ const (
 )
 
 // findText returns all locations, top to bottom, of the text that a model gave for field s.
-func (f *Finder) findText(s doc.FieldSpec, text string) []Place {
+func (f *Finder) findText(s doc.FieldSpec, text string) []Location {
 	if hasMultipleFormats(s.Type) {
 		return f.findByValue(s.Type, text)
 	}
@@ -25,7 +25,7 @@ func (f *Finder) findText(s doc.FieldSpec, text string) []Place {
 	if want == "" {
 		return nil
 	}
-	var out []Place
+	var out []Location
 	for _, rw := range f.text.Rows {
 		for from := range rw.Tokens {
 			if p, ok := f.matchWords(rw, from, want); ok {
@@ -40,8 +40,8 @@ func (f *Finder) findText(s doc.FieldSpec, text string) []Place {
 
 // findByValue returns the locations whose canonical value of type t equals that of text, whatever their format: a
 // model may write 1234.5 for 1.234,50.
-func (f *Finder) findByValue(t doc.FieldType, text string) []Place {
-	var out []Place
+func (f *Finder) findByValue(t doc.FieldType, text string) []Location {
+	var out []Location
 	if v, ok := f.canonical(t, text); ok {
 		out = f.valueIndex(t)[v]
 	}
@@ -63,16 +63,16 @@ func hasMultipleFormats(t doc.FieldType) bool {
 
 // valueIndex returns the locations of all values of type t in the document, by canonical value. The result is
 // cached.
-func (f *Finder) valueIndex(t doc.FieldType) map[string][]Place {
+func (f *Finder) valueIndex(t doc.FieldType) map[string][]Location {
 	if known, ok := f.typed[t]; ok {
 		return known
 	}
-	out := map[string][]Place{}
+	out := map[string][]Location{}
 	for _, rw := range f.text.Rows {
 		for from := range rw.Tokens {
 			for to := from + 1; to <= min(len(rw.Tokens), from+maxValueWords) && rw.Tokens[to-1].Cell == rw.Tokens[from].Cell; to++ {
 				span := layout.Span{From: from, To: to}
-				p := Place{Raw: rw.TextOf(span), Page: rw.Page, Row: rw.Index, Box: rw.BoxOf(span)}
+				p := Location{Raw: rw.TextOf(span), Page: rw.Page, Row: rw.Index, Box: rw.BoxOf(span)}
 				var ok bool
 				if p.Value, ok = f.canonical(t, p.Raw); ok {
 					out[p.Value] = addTightest(out[p.Value], p)
@@ -86,7 +86,7 @@ func (f *Finder) valueIndex(t doc.FieldType) map[string][]Place {
 
 // addTightest adds p, a location of a value on the page, to the list places and returns the list. If p and an
 // existing location on the same row lie one inside the other, only the smaller is kept.
-func addTightest(places []Place, p Place) []Place {
+func addTightest(places []Location, p Location) []Location {
 	for i := range places {
 		switch {
 		case places[i].Row != p.Row:
@@ -108,16 +108,16 @@ func inside(small, large doc.Box) bool {
 // matchWords reports whether the text want is printed in row rw, starting at the word with index from, and returns
 // its location. want must be normalised with value.Squash. Only whole words match. The text may wrap onto the
 // lines below.
-func (f *Finder) matchWords(rw *layout.Row, from int, want string) (Place, bool) {
+func (f *Finder) matchWords(rw *layout.Row, from int, want string) (Location, bool) {
 	words, box, ok := f.matchWrapped(rw, from, want, rw.Tokens[from].Box, maxValueLines)
-	return Place{Raw: strings.Join(words, " "), Page: rw.Page, Row: rw.Index, Box: box}, ok
+	return Location{Raw: strings.Join(words, " "), Page: rw.Page, Row: rw.Index, Box: box}, ok
 }
 
 // matchWrapped reports whether the normalised text want is printed in row rw, starting at the word with index
 // from. The text may wrap over at most maxLines lines. Each continuation line must overlap the box column
 // horizontally. It returns the matched words and their bounding box.
 func (f *Finder) matchWrapped(rw *layout.Row, from int, want string, column doc.Box, maxLines int) ([]string, doc.Box, bool) {
-	to, rest := layout.SpellOut(rw, from, want)
+	to, rest := layout.MatchTokens(rw, from, want)
 	if to == from {
 		return nil, doc.Box{}, false
 	}
@@ -164,7 +164,7 @@ const (
 )
 
 // InProse reports whether the words at p are part of a sentence.
-func (f *Finder) InProse(p Place) bool {
+func (f *Finder) InProse(p Location) bool {
 	rw := f.text.Rows[p.Row]
 	var at layout.Span
 	for i, t := range rw.Tokens {

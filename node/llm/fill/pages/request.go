@@ -33,7 +33,7 @@ const (
 // BuildRequest returns an LLM request for the requested fields and tables that contains every line of text. render
 // returns the possibly redacted text of a line. BuildRequest reports false if the document is too long for one
 // request.
-func BuildRequest(text *layout.Text, requested []doc.FieldSpec, render func(*layout.Row) string) (doc.ModelQuestion, bool) {
+func BuildRequest(text *layout.Text, requested []doc.FieldSpec, render func(*layout.Row) string) (doc.LLMRequest, bool) {
 	var b strings.Builder
 	maxTokens := responseBaseTokens
 	for _, s := range requested {
@@ -53,9 +53,9 @@ func BuildRequest(text *layout.Text, requested []doc.FieldSpec, render func(*lay
 		fmt.Fprintf(&b, "%d|%s\n", rw.Index+1, cellSeparators.Replace(render(rw)))
 	}
 	if b.Len() > MaxPromptLength {
-		return doc.ModelQuestion{}, false
+		return doc.LLMRequest{}, false
 	}
-	return doc.ModelQuestion{System: instructions, User: b.String(), Schema: responseSchema(requested), Longest: min(maxTokens, maxResponseTokens)}, true
+	return doc.LLMRequest{System: instructions, User: b.String(), Schema: responseSchema(requested), Longest: min(maxTokens, maxResponseTokens)}, true
 }
 
 // cellSeparators replaces the gaps between cells by " | ". Words within a cell are separated by a single space.

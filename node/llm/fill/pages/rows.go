@@ -11,11 +11,11 @@ import (
 // Table finds on the page the cells of a table that an LLM returned. s defines the table field, and rows holds the
 // model's rows. The result has one location per cell, by row and column; it is nil for a cell that is empty or not
 // found. The locations are chosen so that rows are in page order and columns are aligned.
-func (f *Finder) Table(s doc.FieldSpec, rows []Row) [][]*Place {
-	t := tableMatcher{Finder: f, rows: rows, found: make([][][]Place, len(rows))}
-	known := map[cellKey][]Place{}
+func (f *Finder) Table(s doc.FieldSpec, rows []Row) [][]*Location {
+	t := tableMatcher{Finder: f, rows: rows, found: make([][][]Location, len(rows))}
+	known := map[cellKey][]Location{}
 	for i, r := range rows {
-		t.found[i] = make([][]Place, len(s.Columns))
+		t.found[i] = make([][]Location, len(s.Columns))
 		for c, spec := range s.Columns {
 			if c >= len(r.Cells) || r.Cells[c] == "" {
 				continue
@@ -43,8 +43,8 @@ type cellKey struct {
 type tableMatcher struct {
 	*Finder
 	rows  []Row
-	found [][][]Place // candidate locations, by row and column
-	lines []int       // the line on which each row begins; -1: not found
+	found [][][]Location // candidate locations, by row and column
+	lines []int          // the line on which each row begins; -1: not found
 }
 
 // Weights for scoring a line as the location of a row.
@@ -117,17 +117,17 @@ func (t *tableMatcher) lineScores(i int) []float64 {
 // placeCells chooses the location on the page of each cell in a table that an LLM returned. n is the number of
 // columns. A location must be on or near the line of its row, and aligned with its column. The result is indexed
 // by row and column, with nil for a cell that was not found.
-func (t *tableMatcher) placeCells(n int) [][]*Place {
-	out := make([][]*Place, len(t.rows))
+func (t *tableMatcher) placeCells(n int) [][]*Location {
+	out := make([][]*Location, len(t.rows))
 	for i := range out {
-		out[i] = make([]*Place, n)
+		out[i] = make([]*Location, n)
 	}
 	for c := range n {
 		edges := t.measureColumn(c)
 		for i := range t.rows {
-			near := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Place) bool { return edges.distance(p) > columnSlack*t.text.Heights[p.Page] })
+			near := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Location) bool { return edges.distance(p) > columnSlack*t.text.Heights[p.Page] })
 			if len(near) > 0 {
-				best := slices.MinFunc(near, func(a, b Place) int {
+				best := slices.MinFunc(near, func(a, b Location) int {
 					return cmp.Or(cmp.Compare(t.lineDistance(i, a), t.lineDistance(i, b)), cmp.Compare(edges.distance(a), edges.distance(b)))
 				})
 				out[i][c] = &best
@@ -146,7 +146,7 @@ const columnSlack = 8
 // nearbyPlaces returns the possible locations on the page of one table cell, given by its row i and column c. It
 // keeps only occurrences of the cell's text that are near the row's line. That means on the line, directly above
 // it, or below it but before the next row.
-func (t *tableMatcher) nearbyPlaces(i, c int) []Place {
+func (t *tableMatcher) nearbyPlaces(i, c int) []Location {
 	line := t.lines[i]
 	if line < 0 {
 		return nil
@@ -159,7 +159,7 @@ func (t *tableMatcher) nearbyPlaces(i, c int) []Place {
 	if i > 0 && t.lines[i-1] == first {
 		first = line
 	}
-	return slices.DeleteFunc(slices.Clone(t.found[i][c]), func(p Place) bool { return p.Row < first || p.Row >= next })
+	return slices.DeleteFunc(slices.Clone(t.found[i][c]), func(p Location) bool { return p.Row < first || p.Row >= next })
 }
 
 // cellText returns the text that the model gave for row i and column c, or "".
@@ -171,7 +171,7 @@ func (t *tableMatcher) cellText(i, c int) string {
 }
 
 // lineDistance returns the number of lines between p and the line of row i.
-func (t *tableMatcher) lineDistance(i int, p Place) int {
+func (t *tableMatcher) lineDistance(i int, p Location) int {
 	return max(p.Row-t.lines[i], t.lines[i]-p.Row)
 }
 
@@ -182,9 +182,9 @@ type columnEdges struct{ left, right, centre int }
 // occurs exactly once on their row's line. If there are no such cells, it uses every occurrence of a cell's text
 // near its row.
 func (t *tableMatcher) measureColumn(c int) columnEdges {
-	var unambiguous, all []Place
+	var unambiguous, all []Location
 	for i := range t.rows {
-		on := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Place) bool { return p.Row != t.lines[i] })
+		on := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Location) bool { return p.Row != t.lines[i] })
 		if len(on) == 1 {
 			unambiguous = append(unambiguous, on...)
 		}
@@ -209,6 +209,6 @@ func (t *tableMatcher) measureColumn(c int) columnEdges {
 
 // distance returns how far p is from the column, measured at the left edge, right edge or centre, whichever is
 // closest.
-func (e columnEdges) distance(p Place) int {
+func (e columnEdges) distance(p Location) int {
 	return min(absDiff(p.Box[0], e.left), absDiff(p.Box[2], e.right), absDiff((p.Box[0]+p.Box[2])/2, e.centre))
 }

@@ -30,7 +30,7 @@ const (
 
 // ValidateTable cross-checks the rows that Table returned for field s: their arithmetic, their column sums and
 // their completeness.
-func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Place) TableValidation {
+func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidation {
 	numbers := make([][]float64, len(rows))
 	p := TableValidation{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Totals: make([]bool, len(rows)), Whole: make([][]bool, len(rows))}
 	for i, row := range rows {
@@ -69,10 +69,10 @@ const continuationLines = 6
 // tableContinues reports whether a table has more rows on the page than an LLM returned. s defines the table, and
 // rows holds the locations of the returned cells. It looks below the last row for a line with numbers in at least
 // two of the same columns. The search stops at the header of another table.
-func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Place) bool {
-	var last []*Place
+func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Location) bool {
+	var last []*Location
 	for _, row := range rows {
-		var cells []*Place
+		var cells []*Location
 		for c, at := range row {
 			if at != nil && IsNumeric(s.Columns[c].Type) {
 				cells = append(cells, at)
@@ -98,7 +98,7 @@ func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Place) bool {
 				n++
 			}
 		}
-		if n > 1 && !slices.ContainsFunc(rows, func(row []*Place) bool { return firstRow(row, len(f.text.Rows)) == b.Index }) {
+		if n > 1 && !slices.ContainsFunc(rows, func(row []*Location) bool { return firstRow(row, len(f.text.Rows)) == b.Index }) {
 			return true
 		}
 	}
@@ -113,7 +113,7 @@ func IsNumeric(t doc.FieldType) bool { return t == doc.Money || t == doc.Number 
 // firstRow returns the index of the text line on which a table row begins. row holds the locations of the row's
 // cells, with nil for cells that were not found. The result is at most limit, which is also returned if no cell
 // was found.
-func firstRow(row []*Place, limit int) int {
+func firstRow(row []*Location, limit int) int {
 	for _, at := range row {
 		if at != nil {
 			limit = min(limit, at.Row)
@@ -196,10 +196,10 @@ func columnSum(numbers [][]float64, c int) (sum float64, ok bool) {
 // appearsOutsideTable reports whether sum, the total of a table column, is also printed elsewhere in the document.
 // rows holds the locations of the table's cells, which do not count. An amount inside a sentence does not count
 // either.
-func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Place) bool {
-	cell := func(p Place) bool {
-		return slices.ContainsFunc(rows, func(row []*Place) bool {
-			return slices.ContainsFunc(row, func(at *Place) bool { return at != nil && at.Page == p.Page && at.Box.Overlaps(p.Box) })
+func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Location) bool {
+	cell := func(p Location) bool {
+		return slices.ContainsFunc(rows, func(row []*Location) bool {
+			return slices.ContainsFunc(row, func(at *Location) bool { return at != nil && at.Page == p.Page && at.Box.Overlaps(p.Box) })
 		})
 	}
 	for _, t := range []doc.FieldType{doc.Money, doc.Number} {
@@ -207,7 +207,7 @@ func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Place) bool {
 			if n, err := strconv.ParseFloat(v, 64); err != nil || math.Abs(math.Abs(n)-math.Abs(sum)) >= roundingTolerance {
 				continue
 			}
-			if slices.ContainsFunc(places, func(p Place) bool { return !cell(p) && !f.InProse(p) }) {
+			if slices.ContainsFunc(places, func(p Location) bool { return !cell(p) && !f.InProse(p) }) {
 				return true
 			}
 		}
@@ -243,14 +243,14 @@ func isTotalsRow(numbers [][]float64, i int) bool {
 // not omit part of it. row holds the locations of all values in the same table row; their words do not count as
 // omitted. It also checks for text that wraps onto the lines below. nextRowLine is the index of the line on which
 // the next table row begins.
-func (f *Finder) coversCell(p *Place, row []*Place, nextRowLine int) bool {
+func (f *Finder) coversCell(p *Location, row []*Location, nextRowLine int) bool {
 	rw := f.text.Rows[p.Row]
-	in := func(t layout.Token, p *Place) bool {
+	in := func(t layout.Token, p *Location) bool {
 		return p != nil && t.Box[0] >= p.Box[0] && t.Box[2] <= p.Box[2] && t.Box[1] < p.Box[3]
 	}
 	unmatched := func(i, cell int) bool { // an unmatched word of the cell
 		return i >= 0 && i < len(rw.Tokens) && rw.Tokens[i].Cell == cell && value.HasAlnum(rw.Tokens[i].Text) &&
-			!slices.ContainsFunc(row, func(o *Place) bool { return in(rw.Tokens[i], o) })
+			!slices.ContainsFunc(row, func(o *Location) bool { return in(rw.Tokens[i], o) })
 	}
 	for i, t := range rw.Tokens {
 		if in(t, p) && (unmatched(i-1, t.Cell) || unmatched(i+1, t.Cell)) {

@@ -13,13 +13,13 @@ import (
 // holds the model's text and line number. If the text occurs several times, it prefers the line that the model
 // named. Next it prefers a location beside or below the field's label, and then one where no other value was
 // found.
-func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Place, bool) {
+func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
 	all := f.findText(s, cited.Text)
 	if len(all) == 0 {
-		return Place{}, false
+		return Location{}, false
 	}
 	labels := labelWords(s)
-	best := slices.MaxFunc(all, func(a, b Place) int {
+	best := slices.MaxFunc(all, func(a, b Location) int {
 		return cmp.Or(
 			compareBool(a.Row+1 == cited.Line, b.Row+1 == cited.Line),
 			cmp.Compare(f.labelScore(a, labels), f.labelScore(b, labels)),
@@ -69,7 +69,7 @@ const (
 // labelScore rates, from 0 to 1, how well the text near the location p matches one of a field's labels. It looks
 // at the words before p on its line, and at the words above p. The score is based on the fraction of a label's
 // words that are present. Each element of labels is one label, split into normalised words.
-func (f *Finder) labelScore(p Place, labels [][]string) float64 {
+func (f *Finder) labelScore(p Location, labels [][]string) float64 {
 	rw := f.text.Rows[p.Row]
 	before, above := map[string]bool{}, map[string]bool{}
 	for i := len(rw.Tokens) - 1; i >= 0; i-- {

@@ -99,8 +99,8 @@ func newContainerClient(containerURL, account string, cfg Config) (*container.Cl
 	return container.NewClientWithSharedKeyCredential(containerURL, key, o)
 }
 
-// Spool returns the local directory for the temporary files of transfers. It implements blob.Bucket.
-func (s *Store) Spool() string { return s.cfg.Spool }
+// SpoolDir returns the local directory for the temporary files of transfers. It implements blob.Bucket.
+func (s *Store) SpoolDir() string { return s.cfg.Spool }
 
 // Prepare checks that the container exists, and creates it if it is missing and Config.Create is set. It
 // implements blob.Bucket.
@@ -120,10 +120,10 @@ func (s *Store) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha2
 	return blob.IngestInto(ctx, s, r, limit)
 }
 
-// Keep uploads an original file whose SHA-256 is already known, and reports whether it already existed. It calls
+// PutOriginal uploads an original file whose SHA-256 is already known, and reports whether it already existed. It calls
 // progress whenever bytes are sent. The blob becomes visible only when all its blocks are uploaded. Keep
 // implements blob.Bucket.
-func (s *Store) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error) {
+func (s *Store) PutOriginal(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, progress func()) (existed bool, err error) {
 	key := blob.OriginalKey(sum)
 	if info, err := s.Stat(ctx, key); err == nil && info.Size == size {
 		return true, nil

@@ -28,7 +28,7 @@ func open(t *testing.T, cfg azure.Config) *azure.Store {
 func TestAzure(t *testing.T) {
 	t.Parallel()
 	srv := buckettest.NewAzurite(t)
-	set := srv.Make("papers", "")
+	set := srv.CreateBucket("papers", "")
 	t.Run("conformance", func(t *testing.T) { // its parallel tests end before the server does
 		blobtest.Run(t, func(t *testing.T) blob.Store {
 			return open(t, azure.Config{URL: set.URL + strings.ToLower(strings.ReplaceAll(t.Name(), "/", "-")), Key: set.Secret})

@@ -13,9 +13,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Gone wraps err in the Unavailable error that reports an unreachable Azure server. It omits the URL, which may
+// UnreachableError wraps err in the Unavailable error that reports an unreachable Azure server. It omits the URL, which may
 // contain a signature. It implements blob.Bucket.
-func (s *Store) Gone(err error) error {
+func (s *Store) UnreachableError(err error) error {
 	var u *url.Error
 	if errors.As(err, &u) {
 		err = u.Err // the URL may contain a signature
@@ -31,7 +31,7 @@ func (s *Store) translateError(key string, err error) error {
 	}
 	var res *azcore.ResponseError
 	if !errors.As(err, &res) {
-		return s.Gone(err)
+		return s.UnreachableError(err)
 	}
 	errorf := func(code doc.Code, format string, args ...any) error {
 		return &doc.Error{Code: code, Err: errors.New(res.ErrorCode), Message: fmt.Sprintf(format, args...)} // the full error would reveal the URL
@@ -46,7 +46,7 @@ func (s *Store) translateError(key string, err error) error {
 	case res.StatusCode == http.StatusForbidden, res.StatusCode == http.StatusUnauthorized:
 		return errorf(doc.Unavailable, "the object store at %s rejected the key (%s): check blob.azure.key and its permissions", s.host, res.ErrorCode)
 	case res.ErrorCode == "": // a proxy whose upstream server is down
-		return s.Gone(err)
+		return s.UnreachableError(err)
 	}
 	return errorf(doc.Unavailable, "the object store at %s is temporarily unavailable (%s): try again later, and check its log if the problem persists", s.host, res.ErrorCode)
 }

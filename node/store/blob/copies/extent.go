@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
-// Extent is the replication status of the objects on one node. The zero value means unknown, which counts as not
+// ReplicationStatus is the replication status of the objects on one node. The zero value means unknown, which counts as not
 // replicated.
-type Extent struct {
+type ReplicationStatus struct {
 	Set    string `json:"set"`    // identifies the set of replica nodes, as this node sees it
 	Whole  bool   `json:"whole"`  // every object is on every node that should hold it
 	Spare  bool   `json:"spare"`  // every object is also on another node, so this node may fail
@@ -39,13 +39,13 @@ type replicationProgress struct {
 	passed objectTotals // the part of all that has been compared with the other nodes so far
 }
 
-// Extent returns the replication status of this node's objects.
-func (c *Copies) Extent() Extent {
+// ReplicationStatus returns the replication status of this node's objects.
+func (c *Copies) ReplicationStatus() ReplicationStatus {
 	v, s := c.now.Load(), &c.repair
 	unconfirmed := c.strangers()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	e := Extent{Set: v.set, Spare: s.spread.isRedundant(v), Bytes: s.spread.all.Bytes, Unconfirmed: unconfirmed}
+	e := ReplicationStatus{Set: v.set, Spare: s.spread.isRedundant(v), Bytes: s.spread.all.Bytes, Unconfirmed: unconfirmed}
 	if len(v.members) == 0 {
 		return e // the membership is not known yet
 	}
@@ -69,7 +69,7 @@ func (c *Copies) Extent() Extent {
 // Confirm durably records that another node's objects all have a second replica. id is that node's ID, and
 // reported is the replication status that it sent. Confirm does nothing unless the status shows this for the
 // current set of nodes.
-func (c *Copies) Confirm(id string, reported Extent) error {
+func (c *Copies) Confirm(id string, reported ReplicationStatus) error {
 	v := c.now.Load()
 	if !reported.Spare || reported.Set != v.set || c.placed(id) {
 		return nil

@@ -25,7 +25,7 @@ func (f *fleet) whole() []string {
 	var out []string
 	stay := slices.DeleteFunc(slices.Clone(f.ids), func(id string) bool { return f.leaving[id] })
 	for _, id := range f.ids {
-		if e := f.of(id).Extent(); e.Whole && e.Set == copies.SetOf(stay) {
+		if e := f.of(id).ReplicationStatus(); e.Whole && e.Set == copies.SetOf(stay) {
 			out = append(out, id)
 		}
 	}
@@ -41,26 +41,26 @@ func TestExtent_BeginsUnknownAndGrowsWithTheCopies(t *testing.T) {
 		key, _ := blobtest.Ingest(t, f.of("n0"), uint64(i), 100_000)
 		keys = append(keys, key)
 	}
-	if e := f.of("n0").Extent(); !e.Whole || e.Due != 0 {
+	if e := f.of("n0").ReplicationStatus(); !e.Whole || e.Due != 0 {
 		t.Errorf("alone: %+v; want whole", e)
 	}
 	for n, id := range []string{"n1", "n2"} {
 		f.add(id)
 		f.tell()
-		if e := f.of("n0").Extent(); e.Whole || e.Due == 0 || n == 0 && e.Spare {
+		if e := f.of("n0").ReplicationStatus(); e.Whole || e.Due == 0 || n == 0 && e.Spare {
 			t.Errorf("when %s has just come: %+v; want unknown", id, e)
 		}
-		var seen []copies.Extent
+		var seen []copies.ReplicationStatus
 		f.fault("n0", id, func(req *http.Request, pass passOn) (*http.Response, error) {
 			if req.Method == http.MethodPut {
 				f.tell() // nothing new, as every second
-				seen = append(seen, f.of("n0").Extent())
+				seen = append(seen, f.of("n0").ReplicationStatus())
 			}
 			return pass(req)
 		})
 		f.repair()
 		f.fault("n0", id, nil)
-		if len(seen) == 0 || slices.ContainsFunc(seen, func(e copies.Extent) bool {
+		if len(seen) == 0 || slices.ContainsFunc(seen, func(e copies.ReplicationStatus) bool {
 			return e.Whole || e.Due == 0 || e.Copied >= e.Bytes || e.Bytes != 2_000_000
 		}) {
 			t.Errorf("while %s is sent its copies: %+v", id, seen)
@@ -73,7 +73,7 @@ func TestExtent_BeginsUnknownAndGrowsWithTheCopies(t *testing.T) {
 				t.Errorf("%s on %v", key, h)
 			}
 		}
-		if e := f.of("n0").Extent(); e.Due != 0 || e.Copied != e.Bytes || !e.Spare {
+		if e := f.of("n0").ReplicationStatus(); e.Due != 0 || e.Copied != e.Bytes || !e.Spare {
 			t.Errorf("after the repair: %+v", e)
 		}
 	}
@@ -87,8 +87,8 @@ func TestExtent_WhileAMemberIsAway(t *testing.T) {
 	f.repair()
 	f.setDown("n2", true)
 	blobtest.Ingest(t, f.of("n0"), 2, 1000)
-	until(t, "the third copy is given up", func() bool { return f.of("n0").Extent().Due == 1 })
-	if e := f.of("n0").Extent(); e.Whole || !e.Spare {
+	until(t, "the third copy is given up", func() bool { return f.of("n0").ReplicationStatus().Due == 1 })
+	if e := f.of("n0").ReplicationStatus(); e.Whole || !e.Spare {
 		t.Errorf("got %+v", e)
 	}
 	f.restart("n0")
@@ -96,7 +96,7 @@ func TestExtent_WhileAMemberIsAway(t *testing.T) {
 	if err := f.of("n0").Repair(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if e := f.of("n0").Extent(); e.Whole {
+	if e := f.of("n0").ReplicationStatus(); e.Whole {
 		t.Errorf("without an answer of the third: %+v", e)
 	}
 	f.setDown("n2", false)
@@ -113,7 +113,7 @@ func TestExtent_OverARestart(t *testing.T) {
 	blobtest.Ingest(t, f.of("n0"), 1, 1000)
 	f.repair()
 	f.restart("n0")
-	if e := f.of("n0").Extent(); !e.Whole || !e.Spare {
+	if e := f.of("n0").ReplicationStatus(); !e.Whole || !e.Spare {
 		t.Errorf("after an orderly stop: %+v", e)
 	}
 	left := filepath.Join(t.TempDir(), "left") // as a kill would leave it
@@ -121,14 +121,14 @@ func TestExtent_OverARestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.of("n0").halt()
-	if e := f.start("n0", left).Extent(); e.Whole || e.Due == 0 || !e.Spare {
+	if e := f.start("n0", left).ReplicationStatus(); e.Whole || e.Due == 0 || !e.Spare {
 		t.Errorf("after a kill: %+v", e)
 	}
 	f.repair()
 	f.add("n2")
 	f.restart("n0")
 	f.tell()
-	if e := f.of("n0").Extent(); e.Whole {
+	if e := f.of("n0").ReplicationStatus(); e.Whole {
 		t.Errorf("with a new member: %+v", e)
 	}
 }

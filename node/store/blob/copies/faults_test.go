@@ -112,7 +112,7 @@ func TestCopiesRepairWhatIsDueSoon(t *testing.T) {
 	})
 	key, body := blobtest.Ingest(t, f.of("n0"), 2, 1000)
 	until(t, "the third copy is there", func() bool { _, err := f.of("n2").files.Stat(t.Context(), key); return err == nil })
-	until(t, "nothing is due", func() bool { return f.of("n0").Extent().Due == 0 })
+	until(t, "nothing is due", func() bool { return f.of("n0").ReplicationStatus().Due == 0 })
 	blobtest.WantRead(t, f.of("n2").files, key, body)
 }
 

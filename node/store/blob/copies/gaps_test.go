@@ -21,13 +21,13 @@ func TestList_BeforeAndAfterConfirmation(t *testing.T) {
 	f.add("n1")
 	f.add("n2")
 	f.tell()
-	if err := f.of("n1").Confirm("n0", f.of("n0").Extent()); err != nil || f.of("n1").Placed("n0") {
+	if err := f.of("n1").Confirm("n0", f.of("n0").ReplicationStatus()); err != nil || f.of("n1").Placed("n0") {
 		t.Fatalf("confirmed before anything was copied: %v", err)
 	}
 	if err := f.of("n0").Repair(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if err := f.of("n1").Confirm("n0", f.of("n0").Extent()); err != nil {
+	if err := f.of("n1").Confirm("n0", f.of("n0").ReplicationStatus()); err != nil {
 		t.Fatal(err)
 	}
 	f.restart("n1")
@@ -35,7 +35,7 @@ func TestList_BeforeAndAfterConfirmation(t *testing.T) {
 	for id, confirmed := range map[string]bool{"n1": true, "n2": false} {
 		m, listed := f.of(id), 0
 		count := func(blob.Info) error { listed++; return nil }
-		if unconfirmed := m.Extent().Unconfirmed; slices.Contains(unconfirmed, "n0") == confirmed {
+		if unconfirmed := m.ReplicationStatus().Unconfirmed; slices.Contains(unconfirmed, "n0") == confirmed {
 			t.Errorf("%s reports %v as unconfirmed", id, unconfirmed)
 		}
 		if err := m.List(t.Context(), "", "", count); confirmed && err != nil || !confirmed && doc.CodeOf(err) != doc.Unavailable {

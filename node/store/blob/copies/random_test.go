@@ -252,7 +252,7 @@ func (w *walk) end() {
 		}
 	}
 	for _, id := range w.f.ids {
-		if e := w.f.of(id).Extent(); !e.Whole {
+		if e := w.f.of(id).ReplicationStatus(); !e.Whole {
 			w.t.Errorf("%s does not know that all is copied: %+v", id, e)
 		}
 		if st := w.f.of(id).Status(); st.Damaged != 0 || !st.Settled || st.Due != 0 {

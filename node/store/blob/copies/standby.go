@@ -118,7 +118,7 @@ func (s *Standby) ask(ctx context.Context, size int64, fn func(ctx context.Conte
 	patience := primaryAnswer + time.Duration(min(size, unsent))*time.Second/slowest
 	short, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	stalled := time.AfterFunc(patience, func() { cancel(s.primary.Gone(errors.New("no response"))) })
+	stalled := time.AfterFunc(patience, func() { cancel(s.primary.UnreachableError(errors.New("no response"))) })
 	defer stalled.Stop()
 	err := fn(short, func() { stalled.Reset(patience) })
 	if err != nil && ctx.Err() == nil && short.Err() != nil {
@@ -157,7 +157,7 @@ func (s *Standby) nudge() {
 
 // Ingest implements Store.
 func (s *Standby) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
-	tmp, err := blob.NewSpoolFile(s.primary.Spool())
+	tmp, err := blob.NewSpoolFile(s.primary.SpoolDir())
 	if err != nil {
 		return sum, 0, false, fmt.Errorf("ingest: %w", err)
 	}
@@ -167,7 +167,7 @@ func (s *Standby) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sh
 		return sum, size, false, fmt.Errorf("ingest: %w", blob.FileError(err))
 	}
 	err = s.try(ctx, size, func(ctx context.Context, moved func()) error {
-		existed, err = s.primary.Keep(ctx, sum, tmp, size, moved)
+		existed, err = s.primary.PutOriginal(ctx, sum, tmp, size, moved)
 		return err
 	})
 	if doc.CodeOf(err) == doc.Unavailable && s.backup.several() {

@@ -131,7 +131,7 @@ func (s *Standby) uploadOne(ctx context.Context, i blob.Info) (done bool, err er
 func (s *Standby) bring(ctx context.Context, o blob.Object, f *os.File, moved func()) error {
 	var err error
 	if o.Key == blob.OriginalKey(o.Sum) {
-		_, err = s.primary.Keep(ctx, o.Sum, f, o.Size, moved)
+		_, err = s.primary.PutOriginal(ctx, o.Sum, f, o.Size, moved)
 	} else {
 		body := make([]byte, o.Size)
 		if _, err = f.ReadAt(body, 0); err == nil || errors.Is(err, io.EOF) && o.Size == 0 {

@@ -21,11 +21,11 @@ type Documents interface {
 
 // Reader provides the text of documents' pages.
 type Reader interface {
-	// Remembered returns a document's text if this node has it cached. The text of a password-protected file must
+	// CachedPageText returns a document's text if this node has it cached. The text of a password-protected file must
 	// not be stored, so for such a file it returns an empty reading and true.
-	Remembered(r doc.Record) (doc.Reading, bool)
-	// ReadAgain reads a document's pages again. Errors: Unavailable while there is other work.
-	ReadAgain(ctx context.Context, r doc.Record) (doc.Reading, error)
+	CachedPageText(r doc.Record) (doc.Reading, bool)
+	// RereadPages reads a document's pages again. Errors: Unavailable while there is other work.
+	RereadPages(ctx context.Context, r doc.Record) (doc.Reading, error)
 }
 
 // Members provides access to the other nodes.
@@ -205,7 +205,7 @@ func (k *indexer) indexLoop(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-k.backlog.wake:
-			background.Pause(ctx, batchDelay)
+			background.Sleep(ctx, batchDelay)
 		case <-time.After(delay):
 			k.backlog.mu.Lock()
 			k.backlog.all, k.backlog.missed = k.backlog.all || k.backlog.missed, false
@@ -285,7 +285,7 @@ func (k *indexer) lookupText(ctx context.Context, r doc.Record, askPeers bool) (
 	if len(r.Children) > 0 {
 		return "", true // a split file is found through its parts
 	}
-	if words, ok := k.Reader.Remembered(r); ok {
+	if words, ok := k.Reader.CachedPageText(r); ok {
 		return search.Text(words.Pages), true
 	}
 	if !askPeers {
@@ -304,7 +304,7 @@ func (k *indexer) lookupText(ctx context.Context, r doc.Record, askPeers bool) (
 
 // rereadLoop reads again the documents whose text no node has, one at a time, until ctx is done.
 func (k *indexer) rereadLoop(ctx context.Context) {
-	for delay := time.Duration(0); background.Pause(ctx, delay); {
+	for delay := time.Duration(0); background.Sleep(ctx, delay); {
 		delay = busyRetryDelay
 		id, ok := k.backlog.popReread()
 		if ok && k.rereadDocument(ctx, id) {
@@ -328,7 +328,7 @@ func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
 	}
 	text, ok := k.lookupText(ctx, r, true)
 	if !ok && k.isAssignedHere(id) {
-		words, err := k.Reader.ReadAgain(ctx, r)
+		words, err := k.Reader.RereadPages(ctx, r)
 		switch code := doc.CodeOf(err); {
 		case code == doc.Unavailable || ctx.Err() != nil:
 			return false
@@ -368,7 +368,7 @@ func (s *Store) Answers(documents Documents, reader Reader) func(context.Context
 		if text, ok := s.getText(string(search.Key(r.ReceivedAt, r.ID))); ok {
 			return Answer{text, true}, nil
 		}
-		words, ok := reader.Remembered(r)
+		words, ok := reader.CachedPageText(r)
 		return Answer{search.Text(words.Pages), ok}, nil
 	}
 }

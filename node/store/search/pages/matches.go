@@ -181,7 +181,7 @@ func (f *Found) Has(key []byte) bool {
 		return false
 	}
 	f.folded = search.AppendFold(f.folded[:0], f.unpacked)
-	return f.query.OnPages(f.folded)
+	return f.query.MatchesPages(f.folded)
 }
 
 // checkIndex tests the document with the given key against the query, using only the index. possible is false if

@@ -132,7 +132,7 @@ func TestParts(t *testing.T) {
 			q := search.Parse(typed)
 			var want, got []string
 			for _, key := range slices.Backward(slices.Sorted(maps.Keys(texts))) {
-				if q.OnPages(search.Fold([]byte(texts[key]))) {
+				if q.MatchesPages(search.Fold([]byte(texts[key]))) {
 					want = append(want, key)
 				}
 			}
@@ -240,12 +240,12 @@ func words(text string) doc.Reading {
 	return doc.Reading{Pages: []doc.Page{{Words: []doc.Word{{Text: text}}}}}
 }
 
-func (s site) Remembered(r doc.Record) (doc.Reading, bool) {
+func (s site) CachedPageText(r doc.Record) (doc.Reading, bool) {
 	text, ok := s.remembered[r.ID]
 	return words(text), ok
 }
 
-func (s site) ReadAgain(_ context.Context, r doc.Record) (doc.Reading, error) {
+func (s site) RereadPages(_ context.Context, r doc.Record) (doc.Reading, error) {
 	s.again <- r.ID
 	return words("Commerzbank"), nil
 }

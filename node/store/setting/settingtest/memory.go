@@ -9,13 +9,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Memory is a setting.Store that runs the cluster's own state machine without Raft, so versions and conflicts are
-// those of a real node. It is safe for concurrent use.
+// Memory is an in-memory setting.Store for tests. It runs the cluster's real state machine without Raft, so
+// versions and conflicts behave as on a real node. It is safe for concurrent use.
 type Memory struct {
 	mu       sync.Mutex
 	state    *cluster.State
 	watchers map[chan struct{}]string // the kind that each channel watches
-	broken   error
+	// broken, if not nil, is the error that every Put and Delete returns.
+	broken error
 }
 
 // New returns an empty Memory.
@@ -23,14 +24,15 @@ func New() *Memory {
 	return &Memory{state: cluster.NewState(), watchers: map[chan struct{}]string{}}
 }
 
-// Break makes every Put and Delete fail with err, until it is called with nil.
-func (m *Memory) Break(err error) {
+// FailWrites makes every Put and Delete fail with err, until it is called with nil.
+func (m *Memory) FailWrites(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.broken = err
 }
 
-// Seed stores a raw value, whatever the current version.
+// Seed stores already encoded bytes under kind and key, to set up a test. It overwrites any existing value without
+// a version check.
 func (m *Memory) Seed(kind, key string, value []byte) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -92,8 +94,8 @@ func (m *Memory) write(cmd cluster.Command) error {
 	return nil
 }
 
-// apply applies cmd, notifies the watchers of its kind, and reports whether the expected version matched. The
-// caller must hold m.mu.
+// apply executes the put or delete command cmd and notifies the watchers of cmd.Kind. It returns false, and
+// changes nothing, if the stored version is not the one that cmd expects. The caller must hold m.mu.
 func (m *Memory) apply(cmd cluster.Command) bool {
 	if m.state.Apply(cmd).Conflict {
 		return false

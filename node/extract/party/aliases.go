@@ -1,0 +1,48 @@
+package party
+
+import (
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/page"
+)
+
+// This file keeps misleading public names working beside the preferred ones.
+
+// HeadAddress is the former name of [Reader.LetterheadAddresses].
+func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored { return r.LetterheadAddresses(spec) }
+
+// HeadNames is the former name of [Reader.LetterheadNames].
+func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored { return r.LetterheadNames(spec) }
+
+// Proven is the former name of [Reader.ConfirmsSenderName].
+func (r *Reader) Proven(name string, confidence float64) bool {
+	return r.ConfirmsSenderName(name, confidence)
+}
+
+// Vouched is the former name of [Reader.RerankByEvidence].
+func (r *Reader) Vouched(ranked []page.Scored) []page.Scored { return r.RerankByEvidence(ranked) }
+
+// HeadLines is the former name of [Reader.LetterheadLines].
+func (r *Reader) HeadLines() []Line { return r.LetterheadLines() }
+
+// Part is the former name of [Reader.DetailCandidates].
+func (r *Reader) Part(field int, spec doc.FieldSpec, role string, part string) []page.Scored {
+	return r.DetailCandidates(field, spec, role, part)
+}
+
+// KeepApart is the former name of [Reader.SeparateParties].
+func (r *Reader) KeepApart(ranked [][]page.Scored) { r.SeparateParties(ranked) }
+
+// HeadRuns is the former name of [Reader.LetterheadCandidates].
+func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored { return r.LetterheadCandidates(spec) }
+
+// HeadRun is the former name of [Reader.JoinLetterheadLines].
+func (r *Reader) HeadRun(spec doc.FieldSpec, lines []Line) (page.Scored, bool) {
+	return r.JoinLetterheadLines(spec, lines)
+}
+
+// SpanView is the former name of [Reader.SpanFeatures].
+func (r *Reader) SpanView(c *page.Scored) []float32 { return r.SpanFeatures(c) }
+
+// IsBuyers is the former name of [Reader.IsInBuyerAddress].
+func (r *Reader) IsBuyers(rw *layout.Row, span layout.Span) bool { return r.IsInBuyerAddress(rw, span) }

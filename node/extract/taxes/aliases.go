@@ -1,0 +1,34 @@
+package taxes
+
+import (
+	"github.com/recto-edge/recto/node/extract/page"
+)
+
+// This file keeps misleading public names working beside the preferred ones.
+
+// Possible is the former name of [IsPlausible].
+func Possible(tax int64, net int64) bool { return IsPlausible(tax, net) }
+
+// Within is the former name of [IsIncludedInGross].
+func Within(total int64, tax int64, rate int64) bool { return IsIncludedInGross(total, tax, rate) }
+
+// Named is the former name of [HasKeyword].
+func Named(text string) bool { return HasKeyword(text) }
+
+// Denied is the former name of [DeniesExemption].
+func Denied(text string) bool { return DeniesExemption(text) }
+
+// Carriage is the former name of [IsFreight].
+func Carriage(text string) bool { return IsFreight(text) }
+
+// Served is the former name of [IsServiceCharge].
+func Served(text string) bool { return IsServiceCharge(text) }
+
+// Adjusts is the former name of [IsAdjustment].
+func Adjusts(text string) bool { return IsAdjustment(text) }
+
+// Near is the former name of [Reader.HasKeywordNear].
+func (r *Reader) Near(row int, rowsAbove int) bool { return r.HasKeywordNear(row, rowsAbove) }
+
+// Names is the former name of [Reader.HasKeywordFor].
+func (r *Reader) Names(c page.Candidate) bool { return r.HasKeywordFor(c) }
