@@ -1,4 +1,4 @@
-# Recto's one Makefile. `make help` explains every target.
+# `make help` lists the targets.
 SHELL      := /bin/bash
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
@@ -10,7 +10,7 @@ VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 BUNDLE_KEY ?=
 LDFLAGS := -s -w -X main.version=$(VERSION) -X main.built=$(shell git log -1 --format=%cI 2>/dev/null) $(if $(BUNDLE_KEY),-X main.maker=$(shell tail -n 1 $(BUNDLE_KEY).pub))
 GOFLAGS_BUILD := -ldflags '$(LDFLAGS)'
-# apt-get needs root; sudo is used where we are not root.
+# apt-get needs root; other users run it with sudo.
 SUDO    := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 export CGO_ENABLED := 1
 # The build, the tests and the linters share compiled packages only if all of them use the same flags.
@@ -25,7 +25,7 @@ include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
 include lab/papers/papers.mk
 
-# debian PACKAGE... : install what is missing, quietly, once.
+# debian PACKAGE... : install the Debian packages that are missing.
 define debian
 	@missing=""; for p in $(1); do dpkg-query -W -f='$${Status}' $$p 2>/dev/null | grep -q 'ok installed' || missing="$$missing $$p"; done; \
 	if [ -n "$$missing" ]; then echo "installing$$missing"; $(SUDO) apt-get update -qq && \
@@ -33,7 +33,7 @@ define debian
 endef
 
 .PHONY: train help
-help: ## This list
+help: ## List the targets
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-12s %s\n", $$1, $$2}' Makefile lab/papers/papers.mk
 
 .PHONY: build-deps test-deps bench-deps
@@ -49,8 +49,8 @@ build: build-deps $(WASM_COMPILED) ## Build bin/recto: one binary with engines, 
 	$(GO) build $(GOFLAGS_BUILD) -o $(BIN) ./cmd/recto
 	@ls -lh $(BIN) | awk '{print $$9": "$$5}'
 
-# What is shipped is built for ARCH, amd64 or arm64. For another processor than this machine's, the engines in it
-# are compiled at its first document.
+# Release artefacts are built for ARCH, amd64 or arm64. A cross-compiled binary compiles its WebAssembly engines
+# when it processes its first document.
 HOST_ARCH := $(shell $(GO) env GOHOSTARCH)
 ARCH      ?= $(HOST_ARCH)
 TRIPLE    := $(if $(filter arm64,$(ARCH)),aarch64,x86_64)-linux-gnu
@@ -60,12 +60,12 @@ cross: build-deps
 	$(call debian,gcc-$(subst _,-,$(TRIPLE)) libc6-dev-$(ARCH)-cross)
 	GOARCH=$(ARCH) CC=$(TRIPLE)-gcc $(GO) build $(GOFLAGS_BUILD) -o $(SHIPPED) ./cmd/recto
 
-# Versions that packages sort rightly: 1.2.0~rc1, 1.2.0, and five commits later 1.2.0+5.4f2a91c. Without a tag, the day and the commit.
+# Package versions that sort correctly: 1.2.0~rc1, 1.2.0, and five commits later 1.2.0+5.4f2a91c. Without a tag, the date and the commit.
 NFPM_VERSION    := v2.48.0
 PACKAGE_VERSION ?= $(shell (git describe --tags --match 'v*' 2>/dev/null || git log -1 --format='0.0.0~%cd.%h' --date=format:%Y%m%d%H%M) | \
 	sed -E 's/^v//; s/-([0-9]+)-g/+\1./; s/-/~/')
 .PHONY: packages
-packages: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.deb and dist/recto-*.rpm: a hardened service that starts and prints its link (ARCH=arm64)
+packages: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.deb and dist/recto-*.rpm, which install and start a hardened service (ARCH=arm64)
 	@mkdir -p dist
 	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' \
 		$(GO) run github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION) package -f packaging/package/nfpm.yaml -p $$p -t dist/ || exit 1; done
@@ -73,13 +73,13 @@ packages: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.de
 IMAGE  = dist/recto-image-$(ARCH).tar
 BUNDLE = dist/recto-$(PACKAGE_VERSION)-$(ARCH).bundle
 .PHONY: image
-image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto-image-*.tar for Docker, Podman and Kubernetes, without any of them (ARCH=arm64)
+image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto-image-*.tar for Docker, Podman and Kubernetes; needs no container engine (ARCH=arm64)
 	$(call debian,jq)
 	packaging/image.sh $(SHIPPED) '$(PACKAGE_VERSION)' $(ARCH) $(IMAGE)
 
-# BUNDLE_KEY is the maker's secret key; its public one lies beside it (recto bundle new-key FILE makes both).
+# BUNDLE_KEY is the private signing key; the public key is BUNDLE_KEY.pub (recto bundle new-key FILE creates both).
 .PHONY: bundle
-bundle: build packages image ## Build dist/recto-*.bundle: packages, image, chart, manual and list of parts in one signed file (BUNDLE_KEY=FILE, ARCH=arm64)
+bundle: build packages image ## Build dist/recto-*.bundle: packages, image, chart, manual and SBOM in one signed file (BUNDLE_KEY=FILE, ARCH=arm64)
 	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
 	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle/manual
 	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml README.md LICENSE CHANGELOG.md $(CACHE)/bundle/
@@ -91,7 +91,7 @@ bundle: build packages image ## Build dist/recto-*.bundle: packages, image, char
 # The fresh Debian runs systemd in a container of its own. OLDER is a package to upgrade from.
 OLDER ?= $(firstword $(sort $(wildcard dist/recto_*_$(HOST_ARCH).deb)))
 .PHONY: bare
-bare: ## Install dist/recto-*.bundle in a fresh Debian without a network, read, upgrade from OLDER=FILE under load, remove and purge (root)
+bare: ## Install dist/recto-*.bundle in a fresh offline Debian, process documents, upgrade from OLDER=FILE under load, remove and purge (root)
 	$(call debian,debootstrap systemd-container)
 	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(BUNDLE_KEY).pub $(OLDER) $(CACHE)/debian
 
@@ -110,11 +110,11 @@ charts: $(HELM) $(SCHEMAS) ## Check the Helm chart and the Compose file against 
 
 PODS ?= 180
 .PHONY: pods
-pods: charts image ## Run the chart's pods as processes for PODS=180 seconds: documents come, workers come and go, some are killed (root)
+pods: charts image ## Run the chart's pods as processes under load for PODS=180 seconds while workers join, leave and are killed (root)
 	unshare --net --mount $(SCHEMAS)/python packaging/pods.py $(CACHE)/chart.yaml $(IMAGE) $(PODS)
 
 .PHONY: demo
-demo: build ## Start a node, read the sample documents, print their fields, leave the UI up
+demo: build ## Start a node, process the sample documents, print their fields and leave the web interface running
 	@packaging/demo.sh $(BIN)
 
 .PHONY: demo-stop
@@ -132,13 +132,13 @@ vet: ## go vet; the test targets do not repeat it
 GO_TEST      = RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -vet=off -timeout 30m
 LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | sed 's|^[^/]*/[^/]*/[^/]*|.|'
 IS_SYSTEM   := /nodetest(/browser)?[] ]|/brokertest[] ]|^\./(cluster|lab/chaos)[ ]
-test-unit: test-deps minio azurite signon build ## Stage 1 of make test: unit tests, and tests against single servers
+test-unit: test-deps minio azurite signon build ## Stage of make test: unit tests, and tests against single servers
 	@$(GO_TEST) -p 4 -parallel 4 ./node/store/blob/copies $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
 
-test-race: ## Stage 2 of make test: the short tests under the race detector
+test-race: ## Stage of make test: the short tests under the race detector
 	@$(GO_TEST) -race -short -p 3 $(RACE)
 
-test-system: test-deps minio azurite signon build ## Stage 3 of make test: whole nodes, clusters and the browser
+test-system: test-deps minio azurite signon build ## Stage of make test: whole nodes, clusters and the browser
 	@$(GO_TEST) -p 3 -parallel 4 ./node/e2e ./ui ./lab/chaos ./node/store/queue $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1)
 
 # The packages whose tests need no root, download, browser or server, and take a few seconds at most.
@@ -172,34 +172,34 @@ fuzz: build-deps ## Run each fuzz target for FUZZTIME=30s (FUZZ=regexp selects t
 	done; [ -z "$$failed" ] || { echo "failed:$$failed"; exit 1; }
 
 .PHONY: robust
-robust: test-deps build ## Every malformed file of the development data, through a node
+robust: test-deps build ## Upload every malformed file of the development data to a node
 	RECTO_ROBUST=full RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -count=1 -timeout 60m -run 'Hostile|Robust' -v ./node/e2e ./node/extract/decode
 
 .PHONY: many
-many: build ## 500 documents that want a model outside, on three members with one cap
+many: build ## Process 500 documents that need an external LLM on three nodes with one spending limit
 	RECTO_MANY=500 RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run ManyDocumentsKeepOneCap -v ./node/e2e
 
-# A binary of its own, in which reading a document takes five seconds that cost no processor: so one machine stands for many.
+# Builds a separate binary that sleeps five seconds for each document, so that one machine can simulate many.
 WORKERS ?= 10m
 .PHONY: workers
-workers: test-deps build ## Ten workers join, leave and are killed at three nodes for WORKERS=10m while documents come
+workers: test-deps build ## Test three nodes under load for WORKERS=10m while ten remote workers join, leave and are killed
 	$(GO) build -tags chaos $(GOFLAGS_BUILD) -o $(CACHE)/recto-slow ./cmd/recto
 	RECTO_CHAOS_DELAY=5s RECTO_WORKERS=$(WORKERS) RECTO_BIN=$(CACHE)/recto-slow $(GO) test -tags chaos $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestWorkers_ -v ./node/e2e
 
 TRACES ?= 1000
 .PHONY: traces
-traces: test-deps build ## TRACES=1000 documents while members are killed: each has one whole trace, and tracing costs at most 5 %
+traces: test-deps build ## Process TRACES=1000 documents while nodes are killed; check that each has one complete trace and that tracing costs at most 5 %
 	RECTO_TRACES=$(TRACES) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestTraces_ -v ./node/connect/all
 
 CLERK ?= 50
 .PHONY: clerk
-clerk: test-deps build ## Somebody checks CLERK=50 documents in a browser while the node is killed 10 times and the line cut 20 times
+clerk: test-deps build ## Review CLERK=50 documents in a browser while the node is killed 10 times and the network is interrupted 20 times
 	RECTO_CLERK=$(CLERK) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run 'TestClerk_' -v ./node/e2e
 
-# What clerks and admins do most, in each language, light and dark, on a desk and on a phone. make test tries three of the ways.
+# The most common tasks of reviewers and admins, in each language, colour scheme and screen width. make test runs three of the combinations.
 TASKS := Review_(Tasks|TwoClicks|TheLineBreaks|NothingTyped|ReloadInMid|SignedOut|TwoPeople|RowsLikeThis|DeleteAddPaste|UndoKeeps|CutAsProposed)|Admin_(NewType|PutAType|StopThe|WhoChanged)
 .PHONY: tasks
-tasks: test-deps ## The tasks of clerks and admins in a browser: every language, light and dark, 1440 and 390 pixels (half an hour)
+tasks: test-deps ## Test common reviewer and admin tasks in a browser: every language, light and dark, 1440 and 390 pixels (half an hour)
 	$(GO) test -c -o $(CACHE)/ui.test ./ui
 	@cd ui && failed=0; for language in en de fr; do for scheme in light dark; do for width in 1440 390; do \
 		RECTO_WAY="$$language $$scheme $$width" $(CACHE)/ui.test -test.run '$(TASKS)' -test.v > $(CACHE)/tasks.log 2>&1 || failed=1; \
@@ -207,44 +207,44 @@ tasks: test-deps ## The tasks of clerks and admins in a browser: every language,
 	done; done; done; exit $$failed
 
 .PHONY: mixed
-mixed: test-deps build ## Somebody checks all that waits of a folder of papers in a browser: PAPERS=FOLDER; RECTO_SCREENSHOTS=FOLDER keeps pictures
+mixed: test-deps build ## Upload the documents in PAPERS=FOLDER and review them in a browser; RECTO_SCREENSHOTS=FOLDER saves screenshots
 	RECTO_PAPERS=$(abspath $(PAPERS)) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run MixedPapers -v ./node/e2e
 
 .PHONY: connections
-connections: test-deps minio build ## Connections to real servers are broken in all ways: each is named everywhere within ten seconds
+connections: test-deps minio build ## Break connections to real servers in various ways; check that each failure is reported within ten seconds
 	RECTO_CONNECTIONS=all RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run BrokenConnections -v ./node/e2e
 
 .PHONY: keycloak
-keycloak: test-deps build $(KEYCLOAK)/ready ## People sign in through a real Keycloak (Java; 180 MB the first time)
+keycloak: test-deps build $(KEYCLOAK)/ready ## Test single sign-on against a real Keycloak (Java; downloads 180 MB once)
 	RECTO_KEYCLOAK=$(KEYCLOAK) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run Keycloak -v ./node/e2e
 
 DELIVERIES ?= 1000
 .PHONY: deliveries
-deliveries: test-deps build ## DELIVERIES=1000 files by mail, SFTP, FTP and HTTPS while members are killed and lines are cut: what devices were told is true
+deliveries: test-deps build ## Send DELIVERIES=1000 files by mail, SFTP, FTP and HTTPS during node and network failures; check that acknowledged files are stored
 	RECTO_DELIVERIES=$(DELIVERIES) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 90m -run KillsAndCuts -v ./node/connect/all
 
 DOCUMENTS ?= 100000
 .PHONY: postgres-faults
-postgres-faults: test-deps build ## Copies to Postgres over a line that breaks, while both sides are killed (DOCUMENTS=100000: 1,000 breaks, 20 kills of each)
+postgres-faults: test-deps build ## Replicate to Postgres during network failures while both sides are killed (DOCUMENTS=100000: 1,000 interruptions, 20 kills of each)
 	RECTO_POSTGRES_FAULTS=$(DOCUMENTS) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run '^(TestKills|TestFaults)' -v ./node/connect/postgres ./node/connect/all
 
-# Fault runs build a binary of their own, whose clock can jump and whose reading can wait.
+# Fault injection builds a separate binary, in which the clock can jump and extraction can be delayed.
 CHAOS_SEEDS ?= 1000
 CHAOS_LANES ?= 6
 CHAOS_ARGS  ?=
 CHAOS_OUT   ?= $(CACHE)/chaos
 .PHONY: chaos
-chaos: test-deps build ## Fault runs: clusters of real processes broken by seeds (root; CHAOS_SEEDS=1000; CHAOS_ARGS=-changes: while they grow)
+chaos: test-deps build ## Inject seeded faults into clusters of real processes (root; CHAOS_SEEDS=1000; CHAOS_ARGS=-changes adds membership changes)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
 	$(CACHE)/chaos-run -seeds $(CHAOS_SEEDS) -parallel $(CHAOS_LANES) -out $(CHAOS_OUT) $(CHAOS_ARGS)
 
 .PHONY: chaos-plain
-chaos-plain: ## The same seeds against plain JetStream, to see that loss is found
+chaos-plain: ## Run the same seeds against plain JetStream, to check that data loss is detected
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
 	$(CACHE)/chaos-run -system jetstream -seeds $(CHAOS_SEEDS) -parallel $(CHAOS_LANES) -out $(CHAOS_OUT)
 
 .PHONY: chaos-scenarios
-chaos-scenarios: build ## Growth, rolling upgrade, failover and spread of work, on real processes (root)
+chaos-scenarios: build ## Test cluster growth, rolling upgrade, failover and load distribution on real processes (root)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
 	for s in growth rolling failover spread; do $(CACHE)/chaos-run -scenario $$s -out $(CHAOS_OUT) || exit 1; done
 
@@ -253,7 +253,7 @@ SAFE_FIRST ?= 1
 SAFE_BOXES ?= 3
 SAFE_MB ?= 64
 .PHONY: safe
-safe: build ## Grow a cluster from one node with SAFE_MB=64 under a load of PDFs, kill that node at SAFE_SEEDS=10 moments, then remove it and verify a backup (SAFE_BOXES=3 or 2; SAFE_FIRST=4: go on there)
+safe: build ## Grow a cluster under load from one node with SAFE_MB=64 of data, kill that node at SAFE_SEEDS=10 moments, remove it and verify a backup (SAFE_BOXES=3 or 2 nodes; SAFE_FIRST=4 resumes at that seed)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
 	@mkdir -p $(CHAOS_OUT) && $(CACHE)/chaos-run -scenario safe -bin $(BIN) -members $(SAFE_BOXES) -mb $(SAFE_MB) -first $(SAFE_FIRST) -seeds $(SAFE_SEEDS) -out $(CHAOS_OUT)
 
@@ -263,40 +263,40 @@ eval: build ## Accuracy on the development data, as in docs/benchmarks.md
 
 OUT ?= $(CACHE)/answers
 .PHONY: answers
-answers: build ## What every development document is answered, into OUT: diff two builds' folders
+answers: build ## Write the extraction result of every development document to OUT, to compare two builds
 	@packaging/answers.sh $(BIN) $(OUT)
 
 RULES ?=
 .PHONY: rules
-rules: build papers ## Which functions, branches, conditions, weights and lists of words of the reading rules no development document needs (RULES='-only ^party/')
+rules: build papers ## List the functions, branches, conditions, weights and word lists of the extraction rules that no development document needs (RULES='-only ^party/')
 	$(GO) run ./lab/rules $(RULES)
 
 .PHONY: weights
-weights: build papers ## Fit the weights of the reading rules, and say what each is worth (RULES=-write takes the fit)
+weights: build papers ## Fit the weights of the extraction rules and report the effect of each (RULES=-write saves the fitted weights)
 	$(GO) run ./lab/rules -fit $(RULES)
 
 .PHONY: licences
-licences: ## Collect the licence texts that travel with the program (after go.mod has changed)
+licences: ## Collect the licence texts that are distributed with the program (after go.mod has changed)
 	$(GO) run ./cmd/recto/licences/collect > $(CACHE)/texts.zst
 	mv $(CACHE)/texts.zst cmd/recto/licences/texts.zst
 
-train: build ## train the field models that are shipped (needs the labelled data, RECTO_DATA)
+train: build ## Train the built-in field models (needs the labelled data in RECTO_DATA)
 	packaging/train.sh bin/recto
 
 .PHONY: bench bench-review
-bench: bench-deps build ## Speed against named peers, as in docs/benchmarks.md
+bench: bench-deps build ## Compare speed with other tools, as in docs/benchmarks.md
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e
 	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./node/extract/ocr
 
-bench-review: test-deps build ## Of these only how soon the next document under review is on the screen, 200 in a row, on a quiet machine
+bench-review: test-deps build ## Measure only the time to display the next document in review, over 200 documents (needs an idle machine)
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e
 
 GROWTH ?= 1000000
 .PHONY: growth
-growth: build ## A site in its third year beside a new one (GROWTH=1000000 documents, of which the last FILES have files; 30 GB below /var/tmp/growth)
+growth: build ## Compare a three-year-old installation with a new one (GROWTH=1000000 documents, of which the last FILES have files; 30 GB below /var/tmp/growth)
 	$(GO) run ./lab/growth -documents $(GROWTH) $(if $(FILES),-files $(FILES))
 
-# Linted is what is new since this commit; packaging/lint.sh says what new means.
+# Only code added since these commits is linted; see packaging/lint.sh.
 LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
 LINT_SCRIPTS_SINCE := 8239bf1f
 LINT_VERSION := v2.15.0
@@ -329,5 +329,5 @@ fmt: ## gofmt everything
 	gofmt -w $$(git ls-files '*.go')
 
 .PHONY: clean
-clean: ## Remove what was built (not what was downloaded)
+clean: ## Remove build output, but keep downloads
 	rm -rf bin dist

@@ -1,10 +1,10 @@
-# Compiles the engines' WebAssembly to machine code ahead, so that the first
-# document on a fresh machine does not wait for it: each engine carries the result
-# in the binary. The names say the version of wazero, so a new one compiles anew.
-# Not done for a cross build: that program compiles at its first document.
+# Compiles the engines' WebAssembly to machine code ahead of time and embeds the result,
+# so that the first document on a fresh machine does not wait for compilation. The file
+# names include the version of wazero, so an upgrade recompiles the engines.
+# A cross-compiled binary compiles them when it processes its first document.
 WAZERO_VERSION := $(shell awk '$$1 == "github.com/tetratelabs/wazero" { print $$2 }' go.mod)
-# A test binary does not know the version of wazero in it, and so would compile
-# instead of using what was compiled ahead.
+# A test binary has no record of its wazero version, and would otherwise
+# ignore the precompiled code.
 # Go's own linker takes a third less CPU than gcc for the test binaries that use cgo.
 TEST_LDFLAGS   := -ldflags '-linkmode=internal -X github.com/tetratelabs/wazero/internal/version.version=$(WAZERO_VERSION)'
 WASM_PLATFORM  := $(shell $(GO) env GOOS)-$(shell $(GO) env GOARCH)

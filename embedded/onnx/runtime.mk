@@ -1,8 +1,8 @@
-# The ONNX Runtime library that embedded/onnx carries inside the binary, for both
-# processors. It is committed, so that a plain `go build` or `go install` works.
-# `make onnxruntime` makes it anew after the version or a pin has changed: from the
-# pinned Python wheels, whose SHA-256 and that of the library inside are checked
-# before anything is kept. A test holds the committed files against the same pins.
+# The ONNX Runtime library that embedded/onnx embeds in the binary, for both
+# architectures. It is committed, so that a plain `go build` or `go install` works.
+# `make onnxruntime` rebuilds it from the pinned Python wheels after the version or a
+# checksum has changed. It verifies the SHA-256 of each wheel and of the library
+# inside. A test compares the committed files with the same checksums.
 ONNX_VERSION := 1.32.0
 ONNX_ARCHES  := arm64 amd64
 
@@ -16,7 +16,7 @@ ONNX_SO_arm64       := 49852228a93995158b2a813d4df487d47a1b76b0eaa894507ef49e91b
 ONNX_MEMBER := onnxruntime/capi/libonnxruntime.so.$(ONNX_VERSION)
 
 .PHONY: onnxruntime $(ONNX_ARCHES:%=onnxruntime-%)
-onnxruntime: $(ONNX_ARCHES:%=onnxruntime-%) ## Make the committed ONNX Runtime libraries anew from their pinned wheels
+onnxruntime: $(ONNX_ARCHES:%=onnxruntime-%) ## Rebuild the committed ONNX Runtime libraries from their pinned wheels
 
 $(ONNX_ARCHES:%=onnxruntime-%): onnxruntime-%:
 	$(call debian,python3-pip)

@@ -1,5 +1,5 @@
-# The printed papers and the cases that lab/rules reads beside the development data. Each set is made once.
-# Of the six halves, b, d and f are read without the site's details and suppliers.
+# The generated documents and test cases that lab/rules uses in addition to the development data. Each set is generated once.
+# Of the six halves, b, d and f are processed without company details and suppliers.
 PRINTED := $(CACHE)/papers
 HALVES  := a b c d e f
 CASES   ?= $(or $(RECTO_DATA),../shared/data)/../cases
@@ -9,12 +9,12 @@ FONTS   := liberation crosextra-carlito crosextra-caladea lato open-sans roboto-
 	sil-gentiumplus urw-base35
 
 .PHONY: papers print-deps
-papers: $(addprefix $(PRINTED)/,$(HALVES) aged traps $(if $(wildcard $(CASES)/cases.jsonl),cases)) ## Print labelled papers of 25 countries into .cache/papers (once)
+papers: $(addprefix $(PRINTED)/,$(HALVES) aged traps $(if $(wildcard $(CASES)/cases.jsonl),cases)) ## Generate labelled documents of 25 countries in .cache/papers (once)
 
 print-deps:
 	$(call debian,chromium poppler-utils python3-jinja2 python3-numpy python3-pil python3-segno $(addprefix fonts-,$(FONTS)))
 
-# A set has its name when it is whole.
+# A set gets its final name only when it is complete.
 define print
 	rm -rf $@.part && mkdir -p $@.part && $(PRINT)/$(1) && mv $@.part $@
 endef

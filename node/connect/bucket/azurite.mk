@@ -1,11 +1,11 @@
-# Azurite, only for tests: Microsoft's emulator of Azure Blob Storage. It is run as a
-# program of its own and never linked or shipped.
+# Azurite, only for tests: Microsoft's emulator of Azure Blob Storage. It runs as a
+# separate process and is never linked or shipped.
 AZURITE_VERSION := 3.35.0
 AZURITE_DIR     := $(CURDIR)/.cache/azurite/$(AZURITE_VERSION)
 AZURITE_BIN     := $(AZURITE_DIR)/node_modules/.bin/azurite-blob
 
 .PHONY: azurite
-azurite: $(AZURITE_BIN) ## install the Azurite emulator that Azure containers are tested against
+azurite: $(AZURITE_BIN) ## Install the Azurite emulator for the Azure tests
 	@mkdir -p .cache/bin && ln -sfn $(AZURITE_BIN) .cache/bin/azurite
 
 $(AZURITE_BIN):
@@ -14,8 +14,8 @@ $(AZURITE_BIN):
 	@mkdir -p $(AZURITE_DIR)
 	@nice -n 10 npm install --prefix $(AZURITE_DIR) --no-audit --no-fund --omit=optional --loglevel=error azurite@$(AZURITE_VERSION)
 
-# Many objects, dropped while node and object store are killed again and again.
+# Uploads many objects while the node and the object store are killed repeatedly.
 .PHONY: buckets
-buckets: minio azurite build ## 2,000 objects on MinIO and 200 on Azurite, through kills of Recto and of the servers
+buckets: minio azurite build ## Import 2,000 objects from MinIO and 200 from Azurite while Recto and the servers are killed
 	RECTO_BUCKET_LISTED=100000 $(GO) test -count=1 -timeout 60m -run ManyObjects -v ./node/connect/bucket
 	RECTO_BUCKET_OBJECTS=2000 RECTO_AZURE_OBJECTS=200 RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 90m -run 'OneDocumentAnObjectThroughKills' -v ./node/e2e

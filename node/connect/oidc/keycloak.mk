@@ -1,4 +1,4 @@
-# Keycloak, only for tests: the provider that many sites run themselves (Apache-2.0). It is run as a program of its own and never linked or shipped.
+# Keycloak, only for tests: the provider that many organisations host themselves (Apache-2.0). It runs as a separate process and is never linked or shipped.
 KEYCLOAK_VERSION := 26.7.3
 KEYCLOAK         := $(CURDIR)/.cache/keycloak/keycloak-$(KEYCLOAK_VERSION)
 

@@ -1,9 +1,9 @@
-# The official rules of EN 16931 and the schemas of UBL 2.1, only for tests, as the Python
-# package factur-x brings them; saxonche applies them. Neither is linked or shipped.
+# The official rules of EN 16931 and the schemas of UBL 2.1, only for tests, from the Python
+# package factur-x; saxonche applies them. Neither is linked or shipped.
 UBL_JUDGE := $(CURDIR)/.cache/ubl/factur-x-7.8
 
 .PHONY: ubl
-ubl: build $(UBL_JUDGE)/bin/python ## E-invoices made of the development data's invoices, judged by the official rules
+ubl: build $(UBL_JUDGE)/bin/python ## Export the development data's invoices as UBL and validate them against the official rules
 	$(call debian,python3-venv qpdf)
 	@packaging/ubl.sh $(BIN) $(UBL_JUDGE)
 

@@ -1,10 +1,10 @@
-# MinIO, only for tests: the object store that node/store/blob is tried against. It is
-# run as a program of its own and never linked or shipped (AGPL-3.0).
+# MinIO, only for tests: the object store that node/store/blob is tested against. It runs
+# as a separate process and is never linked or shipped (AGPL-3.0).
 MINIO_VERSION := v0.0.0-20260212201848-7aac2a2c5b7c
 MINIO_BIN     := $(CURDIR)/.cache/minio/$(MINIO_VERSION)/minio
 
 .PHONY: minio
-minio: $(MINIO_BIN) ## install the MinIO server that the blob store is tested against
+minio: $(MINIO_BIN) ## Install the MinIO server for the blob store tests
 	@mkdir -p .cache/bin && ln -sfn $(MINIO_BIN) .cache/bin/minio
 
 $(MINIO_BIN):
