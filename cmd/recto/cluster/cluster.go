@@ -150,7 +150,7 @@ func follow(ctx context.Context, s cli.Session, c *client.Client, wanted func(do
 				say(text, step.Done)
 			}
 			if len(v.Steps) == 0 {
-				say(cmp.Or(v.Unsettled(), fmt.Sprintf("waiting for others to join: %s so far", cli.Plural(v.Active(), "member"))), -1)
+				say(cmp.Or(v.Unsettled(), fmt.Sprintf("waiting for more nodes to join: %s so far", cli.Plural(v.Active(), "node"))), -1)
 			}
 		case doc.CodeOf(err) != doc.Unavailable:
 			return v, err
@@ -259,7 +259,7 @@ func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if before.LevelUp <= before.Level {
-		_, err = fmt.Fprintf(s.Out, "Nothing waits: all features that every node supports (level %d) are enabled.\n", before.Level)
+		_, err = fmt.Fprintf(s.Out, "No upgrade is pending: all features that every node supports (level %d) are enabled.\n", before.Level)
 		return err
 	}
 	if err := c.Finalise(ctx); err != nil {

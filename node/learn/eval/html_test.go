@@ -177,7 +177,7 @@ func TestPictures(t *testing.T) {
 		t.Errorf("region %v around 100,100 to 140,120 shows nothing of what is around", region)
 	}
 	order := regexp.MustCompile(`<p class="id">(v0-\d+)`).FindAllStringSubmatch(got, -1)
-	if len(order) != 3 || order[0][1] != "v0-3" || order[1][1] != "v0-29" || !strings.Contains(got, "Pictures that could not be made: 1") || !strings.Contains(got, "And 25 more") {
+	if len(order) != 3 || order[0][1] != "v0-3" || order[1][1] != "v0-29" || !strings.Contains(got, "Images that could not be rendered: 1") || !strings.Contains(got, "And 25 more") {
 		t.Errorf("pictures shown: %v", order)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
