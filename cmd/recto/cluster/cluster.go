@@ -273,7 +273,7 @@ func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if before.LevelUp <= before.Level {
-		_, err = fmt.Fprintf(s.Out, "No upgrade is pending: all features that every node supports (level %d) are enabled.\n", before.Level)
+		_, err = fmt.Fprintf(s.Out, "Nothing waits: all features that every node supports (level %d) are enabled.\n", before.Level)
 		return err
 	}
 	if err := c.Finalise(ctx); err != nil {

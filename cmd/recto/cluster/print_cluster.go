@@ -60,7 +60,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		}
 	}
 	if gone > 0 {
-		terminal.Fprintf(out, "%s removed earlier and blocked from rejoining\n", cli.Plural(gone, "node"))
+		terminal.Fprintf(out, "%s removed earlier and kept out\n", cli.Plural(gone, "member"))
 	}
 	if v.LevelUp > v.Level {
 		fmt.Fprintln(out, "an upgrade is pending: recto upgrade finalise enables its features permanently")
