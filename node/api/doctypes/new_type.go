@@ -34,7 +34,10 @@ func (h handlers) newTypePage(r *api.Request) error {
 		var outcome ui.TypeEdit
 		if len(examples) > 0 && len(draft.Fields) > 0 && r.Principal().May(auth.Read) {
 			r.AuditViews(examples...)
-			draft, outcome = h.refineWithExamples(r, draft, examples)
+			var err error
+			if draft, outcome, err = h.refineWithExamples(r, draft, examples); err != nil {
+				return err
+			}
 		}
 		view = typeFormView(draft)
 		view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", outcome.Trial, outcome.Tried, outcome.Error
@@ -58,15 +61,12 @@ const maxDescription = 4000 // bytes
 
 // refineWithExamples improves a draft document type by adding the field labels found in the example documents. It
 // then tests the draft on those documents. It returns the improved draft, and form data with the test result or an
-// error message.
-func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit) {
+// error message. It returns an error only for a failure that the user cannot correct in the form.
+func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit, error) {
 	draft.Name = slug(draft.Title, nil)
-	fail := func(err error) (doc.Type, ui.TypeEdit) {
+	fail := func(err error) (doc.Type, ui.TypeEdit, error) {
 		text, err := r.FormError(err)
-		if err != nil {
-			text = ""
-		}
-		return draft, ui.TypeEdit{Error: text}
+		return draft, ui.TypeEdit{Error: text}, err
 	}
 	for _, id := range examples {
 		refined, err := h.dryRunner.Draft(r.Context(), draft, id)
@@ -76,14 +76,14 @@ func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []
 		draft = refined
 	}
 	if draft.Title == "" {
-		return draft, ui.TypeEdit{}
+		return draft, ui.TypeEdit{}, nil
 	}
 	draft.Fields = normaliseLikeForm(draft.Fields)
 	trial, err := h.dryRun(r, draft, "", examples)
 	if err != nil {
 		return fail(err)
 	}
-	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()}
+	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()}, nil
 }
 
 // normaliseLikeForm returns a copy of fields as they would come back from the edit form without any edits. It

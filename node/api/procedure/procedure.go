@@ -111,7 +111,6 @@ type (
 		Out    []doc.Connection // destinations of data
 		Daily  []doc.Connection // the destinations that receive backups
 		Models []doc.Provider
-		Caps   int
 		// Stopped is true if outbound LLM requests are stopped.
 		Stopped bool
 		// Backup is the audit event of the last successful backup, if any.
