@@ -14,7 +14,7 @@ import (
 )
 
 // delayReading sleeps for RECTO_CHAOS_DELAY, which slows document processing without using CPU.
-func delayReading(ctx context.Context) { background.Pause(ctx, readingDelay) }
+func delayReading(ctx context.Context) { background.Sleep(ctx, readingDelay) }
 
 var readingDelay, _ = time.ParseDuration(os.Getenv("RECTO_CHAOS_DELAY")) // unset: no delay
 

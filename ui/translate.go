@@ -9,7 +9,7 @@ import (
 )
 
 // The node reports errors and warnings as English text, and stores some of them with documents. The message files
-// give each of them a stable key, such as "auth.user_name_password_wrong", in three groups:
+// give each of them a stable key, such as "auth.user_name_password_wrong", in the following groups.
 const (
 	// serverGroup, in English only, has the format that the node uses, with verbs such as %s for its arguments.
 	serverGroup = "server."

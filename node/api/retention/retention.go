@@ -189,14 +189,14 @@ func (h Pages) setTwoPersonForm(r *api.Request, form url.Values) error {
 }
 
 // renderPage renders the retention page, with errorMessage if that is not empty.
-func (p Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) error {
+func (h Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) error {
 	view := ui.Retention{Frame: r.Frame("people"), Error: errorMessage, Admin: r.Principal().May(auth.Maintain)}
-	s, err := p.Keeper.Rules()
+	s, err := h.Keeper.Rules()
 	if err != nil {
 		return err
 	}
 	view.Two = s.Two
-	types, err := p.Types(r.Context())
+	types, err := h.Types(r.Context())
 	if err != nil {
 		return err
 	}
@@ -205,7 +205,7 @@ func (p Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) err
 		titles[t.Name] = cmp.Or(t.Title, t.Name)
 		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
 	}
-	outlook, err := p.visibleOutlook(r)
+	outlook, err := h.visibleOutlook(r)
 	if err != nil {
 		return err
 	}
@@ -222,11 +222,11 @@ func (p Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) err
 	for _, c := range slices.Sorted(maps.Keys(countries)) {
 		view.Countries = append(view.Countries, ui.Option{Value: c})
 	}
-	for _, h := range p.Keeper.Holds(r.Context()) {
-		view.Holds = append(view.Holds, ui.HeldDocument{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
+	for _, hold := range h.Keeper.Holds(r.Context()) {
+		view.Holds = append(view.Holds, ui.HeldDocument{ID: string(hold.Document), Reason: hold.Reason, By: h.Named(hold.By), At: hold.At})
 	}
-	for _, w := range p.Keeper.PendingErasures(r.Context()) {
-		view.Waiting = append(view.Waiting, ui.HeldDocument{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
+	for _, w := range h.Keeper.PendingErasures(r.Context()) {
+		view.Waiting = append(view.Waiting, ui.HeldDocument{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: h.Named(w.By), At: w.At})
 	}
 	return r.Render(ui.PageRetention, view)
 }

@@ -180,7 +180,7 @@ func TestAnotherTypeEndsNoTime(t *testing.T) {
 	letter.Type = "letter"
 	papers["new"], papers["new before"] = letter, was
 	for _, by := range []string{"user:anna", "user:carl", automaticActor} {
-		if err := k.authoriseErasureAt(t.Context(), letter, by, now); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "done as invoice, and so must be kept until 2034-12-31") {
+		if err := k.authoriseErasureAt(t.Context(), letter, by, now); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "completed as invoice, and so must be kept until 2034-12-31") {
 			t.Errorf("what was done as an invoice, %s: %v", by, err)
 		}
 	}

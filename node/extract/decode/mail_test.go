@@ -131,15 +131,15 @@ func TestWhatIsLeftOutOfAMessageIsNamed(t *testing.T) {
 
 func TestRefusalsNameTheCause(t *testing.T) {
 	for want, b := range map[string][]byte{
-		"encrypted":   []byte(mailHead + "Content-Type: multipart/encrypted; protocol=\"application/pgp-encrypted\"; boundary=x\r\n\r\n--x--\r\n"),
-		"7z":          []byte("7z\xbc\xaf\x27\x1c\x00\x04"),
-		"Outlook":     append([]byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), make([]byte, 600)...),
-		"Pages":       zipOf(map[string][]byte{"Index/Document.iwa": []byte("x"), "preview.jpg": photo(t, 900, 1200)}),
-		"PowerPoint":  zipOf(map[string][]byte{"[Content_Types].xml": []byte("<x/>"), "ppt/presentation.xml": []byte("<x/>")}),
-		"Beleg.rar":   mixed(attachment("Content-Type: application/octet-stream; name=Beleg.rar", []byte("Rar!\x1a\x07\x00rest"))),
-		"PostScript":  []byte("%!PS-Adobe-3.0\n"),
-		"web page":    []byte("<!DOCTYPE html><html><body>Hello</body></html>"),
-		"an RTF text": []byte(`{\rtf1\ansi Hello}`),
+		"encrypted":  []byte(mailHead + "Content-Type: multipart/encrypted; protocol=\"application/pgp-encrypted\"; boundary=x\r\n\r\n--x--\r\n"),
+		"7z":         []byte("7z\xbc\xaf\x27\x1c\x00\x04"),
+		"Outlook":    append([]byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), make([]byte, 600)...),
+		"Pages":      zipOf(map[string][]byte{"Index/Document.iwa": []byte("x"), "preview.jpg": photo(t, 900, 1200)}),
+		"PowerPoint": zipOf(map[string][]byte{"[Content_Types].xml": []byte("<x/>"), "ppt/presentation.xml": []byte("<x/>")}),
+		"Beleg.rar":  mixed(attachment("Content-Type: application/octet-stream; name=Beleg.rar", []byte("Rar!\x1a\x07\x00rest"))),
+		"PostScript": []byte("%!PS-Adobe-3.0\n"),
+		"web page":   []byte("<!DOCTYPE html><html><body>Hello</body></html>"),
+		"RTF":        []byte(`{\rtf1\ansi Hello}`),
 	} {
 		if _, err := tryOpen(b, decode.Limits{}); err == nil || !strings.Contains(err.Error(), want) || doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("%s: %v", want, err)
