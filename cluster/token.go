@@ -78,7 +78,7 @@ const newToken = "create a new token on a cluster node: recto token create"
 func (c *Cluster) findToken(secret string) (Entry, token, error) {
 	e, ok := c.Get(kindToken, fingerprint([]byte(secret)))
 	if !ok {
-		return e, token{}, &Refusal{Err: ErrToken, Reason: "unknown join token", Remedy: newToken}
+		return e, token{}, &Refusal{Err: ErrToken, Reason: "the cluster does not recognise this join token", Remedy: newToken}
 	}
 	var t token
 	if err := json.Unmarshal(e.Value, &t); err != nil {

@@ -42,10 +42,10 @@ func Addr(t testing.TB) string {
 }
 
 // reserve tries to reserve the TCP ports port and port+1 until the test ends, and reports whether it succeeded. To
-// keep other tests away, it binds the UDP port with the same number as a lock. That lock does not block a TCP
-// listener, and the kernel releases it even if the test process is killed.
+// keep other tests away, it binds the UDP port with the same number on another loopback address as a lock. That
+// lock blocks no listener on 127.0.0.1, and the kernel releases it even if the test process is killed.
 func reserve(t testing.TB, port int) bool {
-	lock, err := net.ListenPacket("udp", loopback(port))
+	lock, err := net.ListenPacket("udp", net.JoinHostPort("127.0.0.250", strconv.Itoa(port)))
 	if err != nil {
 		return false
 	}

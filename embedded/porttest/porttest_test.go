@@ -10,6 +10,11 @@ func TestPortIsUsableAndReservedOnce(t *testing.T) {
 	if reserve(t, port) {
 		t.Errorf("port %d was reserved twice", port)
 	}
+	udp, err := net.ListenPacket("udp", loopback(port))
+	if err != nil {
+		t.Fatalf("listen for UDP on a reserved port: %v", err)
+	}
+	t.Cleanup(func() { _ = udp.Close() })
 	for _, p := range []int{port, port + 1} {
 		l, err := net.Listen("tcp", loopback(p))
 		if err != nil {

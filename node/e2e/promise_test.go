@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/printer"
@@ -226,11 +227,12 @@ func TestPromise_Go(t *testing.T) {
 			domain = append(domain, s)
 		}
 	}
-	have, names := exported(client, nil)
+	aliases := typeAliases(domain)
+	have, names := exported(client, nil, aliases)
 	for reached := map[string]bool{}; len(names) > len(reached); {
 		maps.Copy(reached, names)
 		var more []string
-		more, names = exported(domain, reached)
+		more, names = exported(domain, reached, aliases)
 		maps.Copy(names, reached)
 		have = append(have, more...)
 	}
@@ -257,9 +259,22 @@ func refusing(t *testing.T) string {
 
 var ofDomain = regexp.MustCompile(`\bdoc\.([A-Z]\w*)`)
 
+// typeAliases maps each type alias in the files of node/doc to the declared name of its type.
+func typeAliases(files []source) map[string]string {
+	aliases := map[string]string{}
+	for _, s := range files {
+		for n := range ast.Preorder(s.file) {
+			if spec, ok := n.(*ast.TypeSpec); ok && spec.Assign.IsValid() {
+				aliases["doc."+spec.Name.Name] = "doc." + typeName(spec.Type)
+			}
+		}
+	}
+	return aliases
+}
+
 // exported gives what a package lets others use, a line each, and the types of node/doc that occur
 // there. With only, it gives what belongs to these types.
-func exported(files []source, only map[string]bool) (lines []string, names map[string]bool) {
+func exported(files []source, only map[string]bool, aliases map[string]string) (lines []string, names map[string]bool) {
 	names = map[string]bool{}
 	say := func(fset *token.FileSet, what string, node any) {
 		var out bytes.Buffer
@@ -273,6 +288,7 @@ func exported(files []source, only map[string]bool) (lines []string, names map[s
 			text = regexp.MustCompile(`(^|[^.\w])([A-Z]\w*)`).ReplaceAllString(text, "${1}doc.$2")
 			what = "doc." + what
 		}
+		text = ofDomain.ReplaceAllStringFunc(text, func(name string) string { return cmp.Or(aliases[name], name) })
 		for _, m := range ofDomain.FindAllStringSubmatch(text, -1) {
 			names[m[1]] = true
 		}

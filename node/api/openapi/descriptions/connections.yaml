@@ -243,12 +243,12 @@ schemas:
       ways: The enabled protocols.
       stations: The scan stations.
       latest: Recent uploads to the responding node, newest first.
-  station.Way:
+  station.ProtocolPort:
     description: An enabled upload protocol.
     properties:
       name: One of smtp, sftp and ftp.
       port: TCP port; 0 if the server is not listening.
-  station.Arrival:
+  station.UploadAttempt:
     description: A device's attempt to upload a file.
     properties:
       at: Time of the attempt.
