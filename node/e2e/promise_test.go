@@ -276,6 +276,7 @@ func typeAliases(files []source) map[string]string {
 // there. With only, it gives what belongs to these types.
 func exported(files []source, only map[string]bool, aliases map[string]string) (lines []string, names map[string]bool) {
 	names = map[string]bool{}
+	isSelected := func(name string) bool { return only[name] || only[strings.TrimPrefix(aliases["doc."+name], "doc.")] }
 	say := func(fset *token.FileSet, what string, node any) {
 		var out bytes.Buffer
 		if node != nil {
@@ -309,7 +310,7 @@ func exported(files []source, only map[string]bool, aliases map[string]string) (
 				for _, spec := range d.Specs {
 					switch spec := spec.(type) {
 					case *ast.ValueSpec:
-						if spec.Names[0].IsExported() && (only == nil || spec.Type != nil && only[typeName(spec.Type)]) && len(spec.Values) > 0 {
+						if spec.Names[0].IsExported() && (only == nil || spec.Type != nil && isSelected(typeName(spec.Type))) && len(spec.Values) > 0 {
 							say(s.fset, spec.Names[0].Name+" =", spec.Values[0])
 						}
 					case *ast.TypeSpec:
