@@ -14,6 +14,8 @@ type Datev struct {
 	// DATEV client number
 	Client string
 	Year   string // first day of a financial year
+	// name of the company whose invoices are booked; empty if there is only one
+	Company string
 	// default expense account
 	Expense string
 	Keys    bool // the accounts imply no tax rate, so each booking gets a tax key

@@ -40,9 +40,10 @@ type Datev struct {
 	Digits     int    `json:"digits,omitempty"` // length of a general ledger account number; 0 means 4
 	// Expense is the default expense account for vendors that have none.
 	Expense string        `json:"expense"`
-	Vendors []DatevVendor `json:"vendors"`
+	Vendors []DatevVendor `json:"vendors,omitzero"`
 	// Keys maps tax rates to DATEV tax keys. If omitted, 19 % uses 9 and 7 % uses 8. Use {} for accounts with
-	// automatic tax (Automatikkonten).
+	// automatic tax (Automatikkonten). The entries "AE" (reverse charge), "K" (intra-community purchase), "foreign"
+	// (foreign VAT) and "foreign_untaxed" (no VAT from a foreign supplier) allow those invoices to be booked.
 	Keys map[string]string `json:"keys,omitzero"`
 	// Delivered includes the date of supply (Leistungsdatum) and uses it for the tax period. Enable it only in
 	// agreement with your tax adviser.
@@ -50,6 +51,9 @@ type Datev struct {
 	// Skip omits documents that cannot be booked. Otherwise the export fails with an error that lists the first of
 	// them.
 	Skip bool `json:"skip,omitempty"`
+	// Company is the name of the company whose invoices are booked. It is required if the invoices are addressed to
+	// several companies.
+	Company string `json:"company,omitempty"`
 }
 
 // DatevVendor maps a vendor, identified by name or VAT number, to its DATEV accounts.

@@ -124,6 +124,9 @@ func readableTables(title string, t doc.Type, translate Translator) []table {
 		}})
 	}
 	columns = append(columns, metadataColumns(translate)...)
+	if hasKindColumns(t) {
+		columns = append(columns, readableKindColumns(translate)...)
+	}
 	out := []table{readableTable(title, columns, t, translate)}
 	for _, f := range t.Fields {
 		if f.Type != doc.Table {

@@ -150,7 +150,7 @@ var factTableColumns = []column{
 // tablesOf returns the tables for a document type: the table of documents, followed by one table per table field.
 func tablesOf(t doc.Type) []table {
 	if t.Name == "" {
-		return []table{{name: "documents", columns: append(slices.Concat(commonColumns, factTableColumns, tagsColumn(nil)), unverifiedColumn(nil)), rows: factRows}}
+		return []table{{name: "documents", columns: append(slices.Concat(commonColumns, factTableColumns, tagsColumn(nil), kindColumns(nil)), unverifiedColumn(nil)), rows: factRows}}
 	}
 	docs := table{name: "documents", columns: slices.Clone(commonColumns)}
 	var single []string
@@ -175,6 +175,10 @@ func tablesOf(t doc.Type) []table {
 		docs.columns = append(docs.columns, column{"other_values", kindText})
 	}
 	docs.columns = append(docs.columns, tagsColumn(docs.columns)...)
+	withKind := hasKindColumns(t)
+	if withKind {
+		docs.columns = append(docs.columns, kindColumns(docs.columns)...)
+	}
 	docs.columns = append(docs.columns, unverifiedColumn(docs.columns))
 	docs.rows = func(r doc.Record, unverified map[string]bool) []row {
 		out := row{values: commonValues(r)}
@@ -188,6 +192,10 @@ func tablesOf(t doc.Type) []table {
 			out.add(undeclaredValues(r.Result, t, unverified))
 		}
 		out.add(strings.Join(r.Tags, ", "), false)
+		if withKind {
+			out.add(kindCell(r, unverified))
+			out.add(signedGrossCell(r, unverified))
+		}
 		for _, in := range inner {
 			if unverified[in.name] || unverified[in.name+"["] {
 				out.unverifiedTables = append(out.unverifiedTables, in.name)
@@ -207,6 +215,8 @@ func factRows(r doc.Record, unverified map[string]bool) []row {
 		out.add(v, v != "" && len(unverified) > 0 && unverified[r.Result.FactField(factTableColumns[i].name)])
 	}
 	out.add(strings.Join(r.Tags, ", "), false)
+	out.add(kindCell(r, unverified))
+	out.add(signedGrossCell(r, unverified))
 	return []row{out}
 }
 

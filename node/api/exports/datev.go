@@ -59,7 +59,7 @@ func (h DatevPages) monthPage(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Datev{Frame: r.Frame("documents"), Month: month.Format(monthLayout), Set: set.Consultant > 0, Year: set.Year, Expense: set.Expense, Keys: set.Keys == nil}
+	view := ui.Datev{Frame: r.Frame("documents"), Month: month.Format(monthLayout), Set: set.Consultant > 0, Year: set.Year, Company: set.Company, Expense: set.Expense, Keys: set.Keys == nil}
 	if !view.Set {
 		view.Year = month.Format("2006") + "-01-01"
 		return r.Render(ui.PageDatev, view)
@@ -88,8 +88,8 @@ func (h DatevPages) monthPage(r *api.Request) error {
 	return r.Render(ui.PageDatev, view)
 }
 
-// saveSettings stores the form's consultant and client numbers, fiscal year, default expense account and tax key
-// option.
+// saveSettings stores the form's consultant and client numbers, company, fiscal year, default expense account and
+// tax key option.
 func (h DatevPages) saveSettings(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
@@ -104,6 +104,7 @@ func (h DatevPages) saveSettings(r *api.Request) error {
 	}
 	err = h.Settings.Change(r.Context(), func(set *doc.Datev) {
 		set.Consultant, set.Client, set.Year, set.Expense = number("consultant"), number("client"), form.Get("year"), form.Get("expense")
+		set.Company = form.Get("company")
 		if set.Keys = nil; form.Get("keys") == "" {
 			set.Keys = map[string]string{}
 		}

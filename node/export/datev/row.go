@@ -86,10 +86,10 @@ func sanitiseReference(s string) string {
 // formulaStarts are the characters with which a spreadsheet formula begins.
 const formulaStarts = "=+-@"
 
-// quoted returns s as a quoted DATEV text cell of at most maxLen characters. Control characters become spaces, and
-// a text that a spreadsheet would evaluate gets a leading apostrophe.
+// quoted returns s as a quoted DATEV text cell of at most maxLen characters. Letters are transliterated, control
+// characters become spaces, and a text that a spreadsheet would evaluate gets a leading apostrophe.
 func quoted(s string, maxLen int) string {
-	s = strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
+	s = strings.Join(strings.FieldsFunc(transliterate(s), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
 	if s != "" && strings.ContainsAny(s[:1], formulaStarts) {
 		s = "'" + s
 	}

@@ -286,9 +286,10 @@ schemas:
       digits: "Length of general ledger account numbers. Default: 4."
       expense: Expense account for vendors that have none of their own.
       vendors: Accounts by vendor.
-      keys: DATEV tax key by tax rate. By default 19 % uses 9 and 7 % uses 8. Use an empty object for accounts with automatic tax (Automatikkonten).
+      keys: DATEV tax key by tax rate. By default 19 % uses 9 and 7 % uses 8. Use an empty object for accounts with automatic tax (Automatikkonten). The entries AE (reverse charge), K (intra-community purchase), foreign (foreign VAT) and foreign_untaxed (no VAT from a foreign supplier) allow those invoices to be booked.
       delivered: If true, the date of supply (Leistungsdatum) is included and determines the tax period.
       skip: If true, documents that cannot be booked are omitted. Otherwise they make the export fail.
+      company: Name of the company whose invoices are booked. Required if the invoices are addressed to several companies.
   doc.DatevVendor:
     description: The DATEV accounts of a vendor, who is identified by name or VAT number.
     properties:

@@ -1,0 +1,148 @@
+package datev
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/invoicekind"
+)
+
+// booking is one row of a DATEV accounting export. It credits an amount to a vendor account and debits an expense
+// account.
+type booking struct {
+	// cents is the gross amount. It is negative for a credit note.
+	cents int64
+	// account and expense are the vendor and expense account numbers. key is the DATEV tax key, and day is the
+	// invoice date.
+	account, expense, key, day string
+	// number is the invoice number, vendor the vendor's name and delivered the delivery date.
+	number, vendor, delivered string
+	// due is the due date.
+	due      string
+	document doc.ID
+	// automaticRate is the tax rate that the expense account must apply by itself. It is empty if the settings
+	// have a key for the booking, or the invoice states no tax.
+	automaticRate string
+}
+
+// entry is an invoice that was selected for a batch, reduced to what is needed to compare it with the others.
+type entry struct {
+	id    doc.ID
+	facts doc.Facts
+	kind  invoicekind.Kind
+	buyer buyer
+	// supplier identifies the vendor within the batch: its account, or else its name.
+	supplier string
+	// cents is the gross amount. It is negative for a credit note.
+	cents int64
+	// preceding is the number of the earlier invoice that an e-invoice refers to.
+	preceding string
+	// prepaid is set if the invoice deducts a payment, and compared if the review has looked at possible duplicates.
+	prepaid, compared bool
+	rows              []booking
+	// why is the reason why the invoice is left out, or "" if rows are booked.
+	why Reason
+}
+
+// leaveOut records why the invoice is not booked, unless it already has a reason.
+func (e *entry) leaveOut(why Reason) { e.why = cmp.Or(e.why, why) }
+
+// newEntry returns an invoice's bookings, one per tax rate, or a reason not to book it that does not depend on
+// other invoices.
+func (b *batch) newEntry(r doc.Record) *entry {
+	f := r.Result.Facts()
+	v := b.accountsFor(f)
+	gross, hasGross := doc.Cents(f.Gross)
+	e := &entry{
+		id: r.ID, facts: f, kind: invoicekind.Of(r.Result), buyer: buyerOf(r), supplier: cmp.Or(v.Account, f.Vendor), cents: gross,
+		preceding: fieldOf(r.Result, "preceding_invoice").Value, compared: len(r.Twins) > 0,
+	}
+	sign := int64(1)
+	if f.Credit && gross > 0 {
+		sign, e.cents = -1, -gross
+	}
+	deducted := deductedCents(r.Result, gross)
+	e.prepaid = deducted != 0 && e.cents > 0
+	switch {
+	case r.State == doc.StateFailed:
+		e.why = Rejected
+	case r.HasUnresolvedDuplicate():
+		e.why = SuspectedDuplicate
+	case !e.kind.Payable():
+		e.why = NotPayable
+	case v.Account == "":
+		e.why = NoAccount
+	case !hasGross:
+		e.why = NoAmount
+	case f.Currency != "" && f.Currency != "EUR":
+		e.why = NoRate
+	case v.Expense == "":
+		e.why = NoExpense
+	case e.prepaid && (deducted != gross || e.preceding != ""): // an invoice that was simply paid in full is booked
+		e.why = DepositDeducted
+	}
+	if e.why != "" {
+		return e
+	}
+	row := booking{
+		account: v.Account, expense: v.Expense, day: f.Issued, number: f.Number, vendor: f.Vendor, due: f.Due, document: r.ID,
+		delivered: fieldOf(r.Result, "delivery_date").Value,
+	}
+	for _, part := range taxParts(r.Result, f, gross) {
+		var why Reason
+		row.cents = sign * part.cents
+		row.key, row.automaticRate, why = b.chooseTaxKey(r.Result, part)
+		e.leaveOut(why)
+		e.rows = append(e.rows, row)
+	}
+	return e
+}
+
+// accountsFor returns a vendor's accounts from the settings, the supplier list and the default expense account. An
+// account that none of them provides is empty.
+func (b *batch) accountsFor(f doc.Facts) doc.DatevVendor {
+	i := slices.IndexFunc(b.set.Vendors, func(v doc.DatevVendor) bool {
+		return v.TaxID != "" && strings.EqualFold(v.TaxID, f.TaxID) || v.Name != "" && strings.EqualFold(v.Name, f.Vendor)
+	})
+	var v doc.DatevVendor
+	if i >= 0 {
+		v = b.set.Vendors[i]
+	} else if isCreditorAccount(f.Supplier, b.set.Digits) { // in supplier lists from DATEV, the number is the account
+		v.Account = f.Supplier
+	}
+	v.Expense = cmp.Or(v.Expense, b.set.Expense)
+	return v
+}
+
+// isCreditorAccount reports whether number is in DATEV's creditor range: it begins with 7, 8 or 9 and has one digit
+// more than a general ledger account.
+func isCreditorAccount(number string, ledgerDigits int) bool {
+	return number != "" && len(number) == ledgerDigits+1 && number[0] >= '7' && strings.Trim(number, "0123456789") == ""
+}
+
+// maxRoundingCents is the largest difference between the total and the amount due that counts as rounding.
+const maxRoundingCents = 100
+
+// deductedCents returns the amount that an invoice deducts from its total gross as already paid.
+func deductedCents(r *doc.Result, gross int64) int64 {
+	if prepaid, _ := doc.Cents(fieldOf(r, "prepaid_total").Value); prepaid != 0 {
+		return max(prepaid, -prepaid)
+	}
+	field := fieldOf(r, "due_total")
+	if due, ok := doc.Cents(field.Value); ok && field.Accepted && gross-due > maxRoundingCents {
+		return gross - due
+	}
+	return 0
+}
+
+// fieldOf returns the named field of r, or the zero value if there is none.
+func fieldOf(r *doc.Result, name string) doc.Field {
+	if r != nil {
+		if f := r.Field(name); f != nil {
+			return *f
+		}
+	}
+	return doc.Field{}
+}
