@@ -37,7 +37,7 @@ var (
 	currencyNames = []string{"currency"}
 
 	// creditCodes are the codes of UNTDID 1001 that mean a credit note.
-	creditCodes = []string{"261", "262", "296", "308", "381", "396", "420", "458", "532"}
+	creditCodes = []string{"81", "83", "261", "262", "296", "308", "381", "396", "420", "458", "502", "503", "532"}
 )
 
 // FactFields maps a summary value of a document, such as its vendor, to the names of the extracted fields that can
