@@ -141,6 +141,7 @@ func searchText(r doc.Record) []byte {
 	fields = func(list []doc.Field) {
 		for _, f := range list {
 			add(f.Value)
+			add(search.JoinNumber(f.Value))
 			if f.Raw != f.Value {
 				add(f.Raw)
 			}

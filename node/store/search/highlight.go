@@ -55,9 +55,24 @@ func (q Query) matchSpans(text []byte) []span {
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b span) int { return a.from - b.from })
+	slices.SortFunc(out, bySpanStart)
+	direct := len(out)
+	deriveSpellings(text, func(spelling []byte, at span) {
+		// A spelling can cover more words than the query, so prefer a direct match that starts at the same place.
+		if _, found := slices.BinarySearchFunc(out[:direct], at, bySpanStart); found {
+			return
+		}
+		if slices.ContainsFunc(q, func(t Term) bool {
+			return slices.ContainsFunc(t.Pages, func(form []byte) bool { return bytes.Contains(spelling, form) })
+		}) {
+			out = append(out, at)
+		}
+	})
+	slices.SortStableFunc(out, bySpanStart)
 	return out
 }
+
+func bySpanStart(a, b span) int { return a.from - b.from }
 
 // Boxes returns the box of each word on a page that matches a term.
 func (q Query) Boxes(words []doc.Word) []doc.Box {

@@ -2,7 +2,8 @@
 // the matches. It does no I/O; node/store/search/pages stores the page text.
 //
 // On pages, matching ignores case and accents and treats punctuation as a space, so R-2041 also finds "R 2041". A
-// word matches as a prefix; words in quotes match as an exact phrase.
+// word matches as a prefix; words in quotes match as an exact phrase. IndexText lists the other spellings that are
+// found.
 package search
 
 import (
@@ -37,6 +38,7 @@ func Parse(text string) Query {
 			if folded := Fold([]byte(phrase)); len(folded) > 1 {
 				t.Pages = [][]byte{folded}
 			}
+			t.addPhraseSpellings(phrase)
 			q = append(q, t)
 			continue
 		}
@@ -48,6 +50,7 @@ func Parse(text string) Query {
 			for _, form := range pageVariants(word) {
 				t.Pages = append(t.Pages, []byte(" "+form))
 			}
+			t.addWordSpellings(word)
 			q = append(q, t)
 		}
 	}
@@ -65,7 +68,7 @@ func (q Query) MatchesValues(text []byte) bool {
 	return true
 }
 
-// MatchesPages reports whether all search terms occur in text, a document's page text normalised by Fold.
+// MatchesPages reports whether all search terms occur in text, the IndexText of a document's pages.
 func (q Query) MatchesPages(text []byte) bool {
 	for _, t := range q {
 		if len(t.Pages) > 0 && !slices.ContainsFunc(t.Pages, func(form []byte) bool { return bytes.Contains(text, form) }) {

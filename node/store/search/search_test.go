@@ -13,9 +13,9 @@ const letter = "Dachdeckerei Müller GmbH\nAngebot R-2041 vom 23.11.2026 über 1
 // What people type finds what pages say, and nothing else.
 func TestOnPages(t *testing.T) {
 	t.Parallel()
-	text := Fold([]byte(letter))
+	text := IndexText([]byte(letter))
 	for typed, want := range map[string]bool{
-		"müller dach": true, "Muller DACH": true, "R-2041": true, "r 2041": true, "2041": true, "R2041": false, "041": false,
+		"müller dach": true, "Muller DACH": true, "R-2041": true, "r 2041": true, "2041": true, "R2041": true, "041": false,
 		"1693,37": true, "1.693,37": true, "1,693.37": true, "1693.37": true, "1693,38": false,
 		"2026-11-23": true, "23/11/2026": true, "23.11.2025": false, "osteria": true, "eglise": true, "strasse": true, "Müller & Dach": true,
 		`"müllers dach"`: true, `"müller dach"`: false, `„Müllers Dach“`: true, `"dachdeckerei müller" zwei`: true, "decker": false, "zwei drei": false,
@@ -75,7 +75,7 @@ func FuzzSearch(f *testing.F) {
 	f.Add("\xff\u0308 ß", "发 \"")
 	f.Fuzz(func(t *testing.T, text, typed string) {
 		q := Parse(typed)
-		found := q.MatchesPages(Fold([]byte(text)))
+		found := q.MatchesPages(IndexText([]byte(text)))
 		if e := q.Excerpt([]byte(text)); found && len(q) > 0 && len(q[0].Pages) > 0 && e == nil {
 			t.Errorf("%q is found in %q, and nowhere", typed, text)
 		}

@@ -180,7 +180,7 @@ func (f *Found) Has(key []byte) bool {
 	if !f.loadText(key) {
 		return false
 	}
-	f.folded = search.AppendFold(f.folded[:0], f.unpacked)
+	f.folded = search.AppendIndexText(f.folded[:0], f.unpacked)
 	return f.query.MatchesPages(f.folded)
 }
 

@@ -76,11 +76,11 @@ func Open(path string, log *slog.Logger) (*Store, error) {
 // openOrRecreate opens the index file, recreating it if it is unreadable, and requests a full scan unless the file
 // was complete when it was closed.
 func (s *Store) openOrRecreate() error {
-	db, err := openFile(s.path)
+	db, err := s.openFile()
 	if err != nil && !errors.Is(err, bolterrors.ErrTimeout) {
 		s.log.Warn("search index is unreadable; rebuilding", "path", s.path, "error", err)
 		if err = os.Remove(s.path); err == nil {
-			db, err = openFile(s.path)
+			db, err = s.openFile()
 		}
 	}
 	if err != nil {
@@ -96,10 +96,10 @@ func (s *Store) openOrRecreate() error {
 	})
 }
 
-// openFile opens the bbolt database at path and creates any missing buckets.
-func openFile(path string) (db *bbolt.DB, err error) {
+// openFile opens the bbolt database, creates any missing buckets and upgrades an index of an earlier release.
+func (s *Store) openFile() (db *bbolt.DB, err error) {
 	err = catchCorruption(func() error {
-		db, err = bbolt.Open(path, 0o600, &bbolt.Options{Timeout: 2 * time.Second, FreelistType: bbolt.FreelistMapType, NoFreelistSync: true})
+		db, err = bbolt.Open(s.path, 0o600, &bbolt.Options{Timeout: 2 * time.Second, FreelistType: bbolt.FreelistMapType, NoFreelistSync: true})
 		if err != nil {
 			return err
 		}
@@ -109,7 +109,7 @@ func openFile(path string) (db *bbolt.DB, err error) {
 					return err
 				}
 			}
-			return nil
+			return catchCorruption(func() error { return s.upgradeIndex(tx) })
 		})
 		if err != nil {
 			err = errors.Join(err, db.Close())
@@ -208,7 +208,7 @@ func (s *Store) updateTexts(texts map[string]string, deleted []string) error {
 	entries := make([]entry, 0, len(texts))
 	for _, key := range slices.Sorted(maps.Keys(texts)) { // most of the work, so done before locking the file
 		text := []byte(texts[key])
-		entries = append(entries, entry{[]byte(key), s.enc.EncodeAll(text, nil), trigramBitmap(search.Fold(text))})
+		entries = append(entries, entry{[]byte(key), s.enc.EncodeAll(text, nil), trigramBitmap(search.IndexText(text))})
 	}
 	return s.withDB(func(db *bbolt.DB) error {
 		return db.Update(func(tx *bbolt.Tx) error {

@@ -128,11 +128,11 @@ func TestParts(t *testing.T) {
 		}
 	}
 	check := func(when string) {
-		for _, typed := range []string{"mull", "müller dach", `"dach müller"`, "1693,37", "1.693,37", "693", "37", "2026-11-23", "r-2041 37", "東京", "東", strings.Repeat("x", 30), strings.Repeat("x", 41), `"` + strings.Repeat("x", 40) + `"`, "nowhere"} {
+		for _, typed := range []string{"mull", "mueller", "strasse", "r2041", "müller dach", `"dach müller"`, "1693,37", "1.693,37", "693", "37", "2026-11-23", "r-2041 37", "東京", "東", strings.Repeat("x", 30), strings.Repeat("x", 41), `"` + strings.Repeat("x", 40) + `"`, "nowhere"} {
 			q := search.Parse(typed)
 			var want, got []string
 			for _, key := range slices.Backward(slices.Sorted(maps.Keys(texts))) {
-				if q.MatchesPages(search.Fold([]byte(texts[key]))) {
+				if q.MatchesPages(search.IndexText([]byte(texts[key]))) {
 					want = append(want, key)
 				}
 			}

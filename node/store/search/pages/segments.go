@@ -16,7 +16,7 @@ import (
 var (
 	bucketParts = []byte("parts") // segment number → the sorted keys of its documents
 	bucketTerms = []byte("terms") // segment number and term → posting lists of that term and the next ones
-	bucketStale = []byte("stale") // numbers of segments from which a document was deleted
+	bucketStale = []byte("stale") // numbers of segments to rebuild, usually because a document was deleted
 )
 
 const (
@@ -124,7 +124,7 @@ func (s *Store) buildSegment(tx *bbolt.Tx, keys [][]byte) error {
 		if text, err = s.dec.DecodeAll(packed, text[:0]); err != nil {
 			return fmt.Errorf("%w: %w", errDamaged, err)
 		}
-		folded = search.AppendFold(folded[:0], text)
+		folded = search.AppendIndexText(folded[:0], text)
 		place := len(have) / keySize
 		forEachTerm(folded, func(term []byte, _ bool) { all.add(term, place) })
 		have = append(have, key...)
