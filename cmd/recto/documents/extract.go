@@ -21,7 +21,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
 	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
 	fs.StringVar(&o.Site, "site", "", "JSON file with your own companies, which are never taken for the seller and whose country is the default")
-	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV or Excel)")
+	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV, Excel or .ods)")
 	asJSON := fs.Bool("json", false, "print one JSON object per line")
 	files, err := s.Parse(fs, args, 1, -1)
 	if err != nil {

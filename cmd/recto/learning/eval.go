@@ -31,7 +31,7 @@ func runEval(ctx context.Context, s cli.Session, args []string) error {
 	fs.IntVar(&o.Confirm, "confirm", 0, "with --folds: first confirm this many other documents of the same supplier; suppliers with no further documents are skipped")
 	fs.StringVar(&o.Group, "group", "", "with --folds: key in the label records that names the supplier (default: vendor)")
 	fs.StringVar(&o.Site, "site", "", "JSON file with your own companies, which are never taken for the seller and whose country is the default")
-	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV or Excel)")
+	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV, Excel or .ods)")
 	asJSON := fs.Bool("json", false, "print the report as JSON")
 	dirs, err := s.Parse(fs, args, 1, 1)
 	if err != nil {

@@ -27,7 +27,7 @@ var Suppliers = cli.Command{
 		{Usage: "add NAME", Summary: "add a supplier"},
 		{Usage: "set SUPPLIER", Summary: "change the properties that the flags name"},
 		{Usage: "delete SUPPLIER", Summary: "delete a supplier and keep its documents", Alias: "forget"},
-		{Usage: "import FILE", Summary: "preview and import a supplier list (CSV or Excel)"},
+		{Usage: "import FILE", Summary: "preview and import a supplier list (CSV, Excel or .ods)"},
 		{Usage: "lists", Summary: "list the imported supplier lists"},
 		{Usage: "use LIST", Summary: "switch to an imported list, given by the start of its digest"},
 		{Usage: "conflicts", Summary: "list finished invoices that contradict the supplier list"},

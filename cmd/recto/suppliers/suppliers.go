@@ -213,6 +213,8 @@ var importNotes = map[string]string{
 	"account": "check digits are wrong: this account is not used", "vat": "check digits look wrong", "country": "unknown country",
 	"cut-short": "cut off by a spreadsheet: not used", "twice": "another supplier has this number, too",
 	"too-long": "too long: not used", "date": "not a date: treated as expired or blocked",
+	"which-number": "both columns could hold the supplier number: the first is used. If that is wrong, delete that column and import the list again",
+	"which-name":   "both columns could hold the name: the first is used. If that is wrong, delete that column and import the list again",
 }
 
 // printImport prints the preview of a supplier import: totals, changed accounts, column mapping, warnings and
@@ -229,7 +231,7 @@ func printImport(s cli.Session, x doc.SupplierImport) {
 	}
 	for _, n := range x.Notes {
 		if !n.Row {
-			terminal.Fprintf(s.Out, "  ! line %d: %s: %s\n", n.Line, cli.Clip(n.Value, 40), importNotes[n.Reason])
+			terminal.Fprintf(s.Out, "  ! line %d: %s: %s\n", n.Line, cli.Clip(n.Value, 130), importNotes[n.Reason])
 		}
 	}
 	for _, l := range x.First {

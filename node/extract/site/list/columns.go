@@ -25,6 +25,9 @@ type columns struct {
 	ledger  string      // if the table also lists customers, the digits with which supplier numbers start; otherwise ""
 	others  []string    // codes in the Kind column for rows that are not suppliers
 	ends    map[int]int // maps an account column to the column with its last valid date
+
+	headingLine int          // line of the heading row
+	ambiguous   []columnPair // choices between columns that the user should check
 }
 
 // contentDetectors lists the fields that are recognised by their cell values, whatever the heading.
@@ -76,10 +79,10 @@ func detectColumns(t table) (columns, []row, bool) {
 	}
 	head := t.rows[best]
 	body := slices.DeleteFunc(slices.Clone(t.rows[best+1:]), func(r row) bool { return slices.Equal(r.cells, head.cells) }) // headings repeated on each page
-	if len(body) > 0 && isHeading(body[0]) {                                                                                // some programs write the names of their database columns below
+	if len(body) > 0 && (isHeading(body[0]) || repeatsHeadings(head, body[0])) {                                            // some programs write the names of their database columns below
 		body = body[1:]
 	}
-	c := columns{at: map[Field][]int{}, heading: head.cells}
+	c := columns{at: map[Field][]int{}, heading: head.cells, headingLine: head.line}
 	ranks := map[int]int{}
 	for k, h := range head.cells {
 		field, rank := classifyColumn(w.meanings(h), sampleColumn(body, k))
@@ -106,6 +109,22 @@ func isHeading(r row) bool {
 	const minCells = 3
 	cells := slices.DeleteFunc(slices.Clone(r.cells), func(c string) bool { return c == "" })
 	return len(cells) >= minCells && matchingShare(cells, func(c string) bool { return len(loadVocabulary().meanings(c)) > 0 }) > minFitShare
+}
+
+// repeatsHeadings reports whether r is a second heading row: at least two of its cells are headings for the same
+// field as the cell of head above them. Unlike isHeading, it does not depend on how many headings are unknown.
+func repeatsHeadings(head, r row) bool {
+	w, repeated := loadVocabulary(), 0
+	for k := range min(len(head.cells), len(r.cells)) {
+		above := w.meanings(head.cells[k])
+		if slices.ContainsFunc(w.meanings(r.cells[k]), func(m headingMeaning) bool {
+			return slices.Contains([]Field{Number, Name, Legal, VAT, Account}, m.field) &&
+				slices.ContainsFunc(above, func(a headingMeaning) bool { return a.field == m.field })
+		}) {
+			repeated++
+		}
+	}
+	return repeated >= 2
 }
 
 // sampleColumn returns the non-empty cells of column k in the first sampleRows rows.

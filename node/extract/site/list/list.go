@@ -1,5 +1,6 @@
 // Package list imports supplier lists as exported by programs or saved by users: delimited text in any encoding
-// and with any separator, or an Excel workbook, with headings in many languages or none.
+// and with any separator, a workbook (.xlsx, .xls, Excel 2003 XML or .ods) or an HTML table, with headings in many
+// languages or none.
 //
 // It reports which column each field came from, and what it skipped and why. It makes no guess that could produce
 // a wrong account or number: an ambiguous file is rejected with advice on how to fix it.
@@ -8,6 +9,7 @@ package list
 import (
 	"bytes"
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -75,6 +77,10 @@ func Read(name string, b []byte, o Options) (Report, error) {
 			return out, tooManyRowsError()
 		}
 		out.Columns = append(out.Columns, c.describeColumns(x.sheet, rows)...)
+		for _, pair := range c.ambiguous {
+			headings := abbreviate(c.heading[pair.used]) + " / " + abbreviate(c.heading[pair.other])
+			out.Doubts = append(out.Doubts, Skip{x.sheet, c.headingLine, headings, pair.reason})
+		}
 		t.importTable(x.sheet, c, rows)
 	}
 	return out, out.validate(name, tables)
@@ -84,23 +90,34 @@ func Read(name string, b []byte, o Options) (Report, error) {
 // text, such as CSV. name is the file name, used in error messages. The encoding of a text file is recorded in
 // out.
 func parseTables(name string, b []byte, out *Report) ([]table, error) {
-	switch head := bytes.TrimLeft(b[:min(len(b), 512)], " \r\n\t\xef\xbb\xbf"); {
+	switch {
 	case len(bytes.TrimSpace(b)) == 0:
 		return nil, doc.Errorf(doc.Invalid, "%s is empty", name)
 	case bytes.HasPrefix(b, []byte("PK")):
 		return parseWorkbook(b)
 	case bytes.HasPrefix(b, []byte("\xd0\xcf\x11\xe0")):
-		return nil, doc.Errorf(doc.Invalid, "%s is in an old Excel format or is password-protected: save it as .xlsx or CSV without a password", name)
-	case bytes.HasPrefix(head, []byte("<")), bytes.HasPrefix(head, []byte("%PDF")), bytes.HasPrefix(head, []byte("{")):
-		return nil, doc.Errorf(doc.Invalid, "%s is not a table: export the list of suppliers as .xlsx or CSV", name)
+		return parseXLS(name, b)
 	}
 	text, encoding := decodeText(b)
 	out.Encoding = encoding
-	if strings.ContainsRune(text[:min(len(text), 4096)], 0) {
-		return nil, doc.Errorf(doc.Invalid, "%s is not a table: export the list of suppliers as .xlsx or CSV", name)
+	switch head := strings.TrimLeft(text[:min(len(text), 4096)], " \r\n\t\ufeff"); {
+	case strings.HasPrefix(head, "%PDF"), strings.HasPrefix(head, "{"), strings.ContainsRune(head, 0):
+		return nil, notTableError(name)
+	case strings.HasPrefix(head, "<") && excelXMLRoot.MatchString(head):
+		return parseExcelXML(name, text)
+	case strings.HasPrefix(head, "<"):
+		return parseHTML(name, text)
 	}
 	t, err := parseDelimited(text)
 	return []table{t}, err
+}
+
+// excelXMLRoot matches the start tag of an Excel 2003 XML workbook.
+var excelXMLRoot = regexp.MustCompile(`<(\w+:)?Workbook[\s>]`)
+
+// notTableError returns the error for a file that is in none of the supported formats.
+func notTableError(name string) error {
+	return doc.Errorf(doc.Invalid, "%s is not a table: export the list of suppliers as .xlsx or CSV", name)
 }
 
 // describeColumns returns the mapped columns for the report, in column order.

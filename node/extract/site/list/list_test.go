@@ -138,7 +138,7 @@ func TestWhatIsNoList(t *testing.T) {
 		"":                             "is empty",
 		"%PDF-1.7\n…":                  "export the list of suppliers as .xlsx or CSV",
 		"a;b;c\n1;2;3\n4;5;6\n":        "line 1 is \"a b c\": add a heading row",
-		"\xd0\xcf\x11\xe0\xa1\xb1\x1a": "old Excel format",
+		"\xd0\xcf\x11\xe0\xa1\xb1\x1a": "the workbook is damaged",
 		"Name,Ort,PLZ\nMüller, Schmidt,Kiel,24103\nHolz, Meier,Kiel,24103\nBau AG,Kiel,24103\n": "the first in line 2",
 		"Kategorie;Firma\nKunde;Café Möwe GbR\n":                                                "has only customers, such as \"Café Möwe GbR\" in line 2",
 	} {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -11,10 +12,22 @@ import (
 // other columns. It distinguishes bank account columns from supplier number columns, and keeps only one of the
 // latter. It also pairs each account column with the column of its expiry date. body holds the table's data rows.
 func (c *columns) resolveDependencies(body []row) {
+	candidates := slices.Clone(c.at[Number])
 	c.separateAccountNumber(body)
 	// One column numbers the suppliers. Falling back to another would mix two numberings.
 	if at := slices.IndexFunc(c.at[Number], func(k int) bool { return len(sampleColumn(body, k)) > 0 }); at >= 0 {
 		c.at[Number] = c.at[Number][at : at+1]
+		// A number beside a bank code is certainly a bank account.
+		candidates = slices.DeleteFunc(candidates, func(k int) bool {
+			code, hasCode := nearest(c.at[Sort], k)
+			return slices.Contains(c.at[Account], k) && hasCode && distance(code, k) <= bankColumnsApart
+		})
+		if len(c.at[Name])+len(c.at[Legal])+len(c.at[Last]) > 0 { // a sheet of bank accounts has codes of its own
+			c.noteAmbiguity(body, c.at[Number][0], candidates, AmbiguousNumber, strings.EqualFold)
+		}
+	}
+	if at := slices.IndexFunc(c.at[Name], func(k int) bool { return len(sampleColumn(body, k)) > 0 }); at >= 0 && len(c.at[Legal]) == 0 {
+		c.noteAmbiguity(body, c.at[Name][at], c.at[Name], AmbiguousName, site.SameName)
 	}
 	if len(c.at[Name])+len(c.at[Legal]) == 0 {
 		c.at[Name], c.at[NameRest] = c.at[NameRest], nil
@@ -37,6 +50,24 @@ func (c *columns) resolveDependencies(body []row) {
 			if containsWord(kind.Headings, c.heading[k]) {
 				c.others = append(c.others, kind.Others...)
 			}
+		}
+	}
+}
+
+// columnPair is two columns that could hold the same field.
+type columnPair struct {
+	used, other int
+	reason      Reason
+}
+
+// noteAmbiguity records each of the candidate columns that contradicts the used column in a sampled row of body.
+// same reports whether two cells agree.
+func (c *columns) noteAmbiguity(body []row, used int, candidates []int, reason Reason, same func(a, b string) bool) {
+	for _, k := range candidates {
+		if k != used && slices.ContainsFunc(body[:min(len(body), sampleRows)], func(r row) bool {
+			return max(k, used) < len(r.cells) && r.cells[k] != "" && r.cells[used] != "" && !same(r.cells[used], r.cells[k])
+		}) {
+			c.ambiguous = append(c.ambiguous, columnPair{used, k, reason})
 		}
 	}
 }

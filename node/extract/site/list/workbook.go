@@ -3,6 +3,7 @@ package list
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"errors"
 	"strconv"
 	"strings"
@@ -11,42 +12,46 @@ import (
 	"github.com/recto-edge/recto/node/extract/flow"
 )
 
-// parseWorkbook returns a table for each visible, non-empty sheet of an .xlsx workbook.
-func parseWorkbook(b []byte) (out []table, err error) {
+// parseWorkbook returns a table for each visible, non-empty sheet of an .xlsx or .ods workbook.
+func parseWorkbook(b []byte) ([]table, error) {
 	z, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
 	if err != nil {
-		return nil, doc.Errorf(doc.Invalid, "the workbook is damaged or incomplete: open it, save it again as .xlsx and import that")
+		return nil, damagedWorkbookError()
 	}
-	if flow.Recognise(z) != flow.Xlsx {
+	switch flow.Recognise(z) {
+	case flow.Xlsx:
+		return parseXLSX(z)
+	case flow.Ods:
+		return parseODS(z)
+	default:
 		return nil, doc.Errorf(doc.Invalid, "this is not an Excel workbook: save the list as .xlsx or CSV and import that")
 	}
+}
+
+// parseXLSX returns a table for each visible, non-empty sheet of an .xlsx workbook.
+func parseXLSX(z *zip.Reader) ([]table, error) {
 	book, err := flow.OpenWorkbook(z, normaliseCell)
 	if err != nil {
 		return nil, workbookError("xl/", err)
 	}
-	size := 0 // of all sheets; a workbook can repeat a string or a sheet, and omits empty cells
+	var sheets sheetSet
 	for _, s := range book.Sheets {
-		t := table{sheet: s.Name}
+		sheet := sheets.addSheet(s.Name)
+		var limitErr error
 		_, err := book.Lines(s, func(l flow.Line) error {
-			r := convertSheetRow(l)
-			if size += r.memorySize(); size > flow.MaxUnpacked {
-				return flow.ErrLarge
-			}
-			if t.rows = append(t.rows, r); len(t.rows) > maxRows+1 { // one more row for the headings
-				return flow.ErrLarge
-			}
-			return nil
+			limitErr = sheets.addRow(sheet, convertSheetRow(l))
+			return limitErr
 		})
-		switch {
-		case len(t.rows) > maxRows+1:
-			return nil, tooManyRowsError()
-		case err != nil:
-			return nil, workbookError(s.Name, err)
-		case len(t.rows) > 0:
-			out = append(out, t)
+		if err != nil {
+			return nil, workbookError(s.Name, cmp.Or(limitErr, err))
 		}
 	}
-	return out, nil
+	return sheets.filledTables(), nil
+}
+
+// damagedWorkbookError returns the error for a workbook that ends early or cannot be opened.
+func damagedWorkbookError() error {
+	return doc.Errorf(doc.Invalid, "the workbook is damaged or incomplete: open it, save it again as .xlsx and import that")
 }
 
 // memorySize returns the approximate number of bytes that r occupies if its cells share no text.
@@ -64,6 +69,9 @@ func workbookError(part string, err error) error {
 	if errors.Is(err, flow.ErrLarge) {
 		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: remove the sheets that are not supplier lists", flow.MaxUnpacked>>20)
 	}
+	if doc.CodeOf(err) == doc.TooLarge {
+		return err
+	}
 	return doc.Errorf(doc.Invalid, "the workbook is damaged in %s: open it, save it again and import that: %w", part, err)
 }
 
@@ -71,12 +79,12 @@ func workbookError(part string, err error) error {
 func convertSheetRow(l flow.Line) row {
 	r := row{line: l.Number, hidden: l.Hidden}
 	for _, v := range l.Values {
-		if v.Text == "" || v.Failed || v.Column >= maxColumns {
-			continue
-		}
-		r.cells = append(r.cells, make([]string, max(0, v.Column+1-len(r.cells)))...)
-		if r.cells[v.Column] = v.Text; v.IsNumber {
-			r.cells[v.Column] = formatNumberCell(v)
+		switch {
+		case v.Text == "" || v.Failed:
+		case v.IsNumber:
+			r.setCell(v.Column, formatNumberCell(v))
+		default:
+			r.setCell(v.Column, v.Text)
 		}
 	}
 	return r
