@@ -26,8 +26,13 @@ func (d *deriver) addToNumber(word []byte, at span) {
 		return
 	}
 	core := trimPunctuation(word)
-	isPrefix := len(core) > 0 && len(core) <= maxPrefixBytes && !bytes.ContainsFunc(core, unicode.IsLower)
+	hasLower := bytes.ContainsFunc(core, unicode.IsLower)
+	isPrefix := len(core) > 0 && len(core) <= maxPrefixBytes && !hasLower
 	if digits := countDigits(core); digits == 0 && !isPrefix || digits > 0 && isAmountOrDate(core) {
+		d.flushNumber()
+		return
+	}
+	if hasLower && bytes.Count(d.folded, []byte{' '}) == 2 { // a single word such as 10kg is no group of a number
 		d.flushNumber()
 		return
 	}

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -56,6 +57,20 @@ func TestJoinNumber(t *testing.T) {
 	for text, want := range map[string]string{"KB-2026-4400": "kb20264400", "2026.11.4": "2026114", "1693.37": "", "-1693.37": "", "2026-11-23": "", "4711": "", "Müller Dach": ""} {
 		if got := JoinNumber(text); got != want {
 			t.Errorf("%s: %q, want %q", text, got, want)
+		}
+	}
+}
+
+// The fixture holds the words of a PDF invoice as Recto reads them.
+func TestSpellingsInExtractedText(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("testdata/invoice.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for typed := range strings.FieldsSeq("Mueller Schröder Betriebshaftpflichtversicherung reinigung 4711 KB20264400 Instandhaltung Zertifikat 55120 KIHN482") {
+		if !Parse(typed).MatchesPages(IndexText(text)) {
+			t.Errorf("%s is not found", typed)
 		}
 	}
 }

@@ -180,6 +180,9 @@ func (f *Found) Has(key []byte) bool {
 	if !f.loadText(key) {
 		return false
 	}
+	if f.folded = search.AppendFold(f.folded[:0], f.unpacked); f.query.MatchesPages(f.folded) {
+		return true // most matches need none of the derived spellings, which are slower to produce
+	}
 	f.folded = search.AppendIndexText(f.folded[:0], f.unpacked)
 	return f.query.MatchesPages(f.folded)
 }
