@@ -77,11 +77,11 @@ func Read(name string, b []byte, o Options) (Report, error) {
 			return out, tooManyRowsError()
 		}
 		out.Columns = append(out.Columns, c.describeColumns(x.sheet, rows)...)
-		for _, pair := range c.ambiguous {
-			headings := abbreviate(c.heading[pair.used]) + " / " + abbreviate(c.heading[pair.other])
-			out.Doubts = append(out.Doubts, Skip{x.sheet, c.headingLine, headings, pair.reason})
-		}
+		doubts := len(out.Doubts)
 		t.importTable(x.sheet, c, rows)
+		if len(out.Suppliers) > t.earlier { // a sheet that only adds bank accounts has codes and names of its own
+			out.Doubts = slices.Insert(out.Doubts, doubts, c.describeAmbiguities(x.sheet)...)
+		}
 	}
 	return out, out.validate(name, tables)
 }
@@ -133,6 +133,15 @@ func (c columns) describeColumns(sheet string, rows []row) []Column {
 		}
 	}
 	slices.SortFunc(out, func(a, b Column) int { return a.Place - b.Place })
+	return out
+}
+
+// describeAmbiguities returns a warning for each pair of columns that could hold the same field.
+func (c columns) describeAmbiguities(sheet string) []Skip {
+	var out []Skip
+	for _, pair := range c.ambiguous {
+		out = append(out, Skip{sheet, c.headingLine, abbreviate(c.heading[pair.used]) + " / " + abbreviate(c.heading[pair.other]), pair.reason})
+	}
 	return out
 }
 

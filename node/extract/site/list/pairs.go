@@ -22,9 +22,7 @@ func (c *columns) resolveDependencies(body []row) {
 			code, hasCode := nearest(c.at[Sort], k)
 			return slices.Contains(c.at[Account], k) && hasCode && distance(code, k) <= bankColumnsApart
 		})
-		if len(c.at[Name])+len(c.at[Legal])+len(c.at[Last]) > 0 { // a sheet of bank accounts has codes of its own
-			c.noteAmbiguity(body, c.at[Number][0], candidates, AmbiguousNumber, strings.EqualFold)
-		}
+		c.noteAmbiguity(body, c.at[Number][0], candidates, AmbiguousNumber, strings.EqualFold)
 	}
 	if at := slices.IndexFunc(c.at[Name], func(k int) bool { return len(sampleColumn(body, k)) > 0 }); at >= 0 && len(c.at[Legal]) == 0 {
 		c.noteAmbiguity(body, c.at[Name][at], c.at[Name], AmbiguousName, site.SameName)
