@@ -65,6 +65,7 @@ func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok
 		result.Terms, result.Fields = append(result.Terms, x), append(result.Fields, i)
 	}
 	result.Left += result.Right // the loop subtracted the last term
+	result.Left += statedAdjustments(t.Fields[terms[len(terms)-1].Field].Name, fs)
 	result.Open = result.Cash && !result.Holds() && isCashRounding(result.Left, result.Right)
 	return result, len(result.Fields) > 1
 }
