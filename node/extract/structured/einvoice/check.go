@@ -46,8 +46,8 @@ func (b *builder) check() {
 	if taxes != nil {
 		b.sum(checkTaxes, columnSum(taxes.Rows, "amount", false), tax, "taxes", "tax_total")
 	}
-	b.sum(checkGross, add(net, tax), gross, "net_total", "tax_total", "gross_total")
-	b.sum(checkDue, add(gross, neg(prepaid), rounding, others), due, "gross_total", "due_total")
+	b.sum(checkGross, add(net, tax, cmp.Or(b.amount("gross_adjustment"), zero)), gross, "net_total", "tax_total", "gross_total")
+	b.sum(checkDue, add(gross, neg(prepaid), rounding, others, cmp.Or(b.amount("due_adjustment"), zero)), due, "gross_total", "due_total")
 }
 
 // sum compares two amounts, either of which may be unknown (nil), and notes the
@@ -86,6 +86,9 @@ func (b *builder) checkRows() {
 	}
 	if lines := b.find("line_items"); lines != nil {
 		for _, row := range lines.Rows {
+			if cellOf(row, "discount_percent") != nil || cellOf(row, "unit_discount") != nil {
+				continue // such discounts may be chained, and the row holds only the first
+			}
 			per := cmp.Or(cellValue(row, "price_quantity"), one)
 			computed := div(mul(cellValue(row, "quantity"), cellValue(row, "unit_price")), per)
 			computed = add(computed, neg(cmp.Or(cellValue(row, "allowances"), zero)), cmp.Or(cellValue(row, "charges"), zero))

@@ -1,6 +1,8 @@
 // Package einvoice reads electronic invoices: ZUGFeRD 1, ZUGFeRD 2 and
 // Factur-X, XRechnung in both syntaxes, and any other UN/CEFACT
-// CrossIndustryInvoice or UBL Invoice and CreditNote.
+// CrossIndustryInvoice or UBL Invoice and CreditNote. It also reads the national
+// formats KSeF, FatturaPA, Facturae, ebInterface, CFDI and NF-e, each of which
+// is a mapping table (see format).
 //
 // It guarantees that a value is exactly what the file says, in canonical form;
 // sums are checked and reported, never corrected. It never opens anything the
@@ -24,26 +26,40 @@ const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
 //
 // Errors are *doc.Error: Invalid with DetailDamaged for bytes that are not
 // well-formed XML or over the bounds, and with DetailUnsupported for XML that
-// is not an invoice.
+// is not an invoice or holds several. The XML may be in a CMS signature
+// envelope (.p7m); the signature is not verified.
 func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, err error) {
-	root, err := parseTree(xml)
+	var root *markup.Node
+	if len(xml) > maxBytes {
+		err = markup.ErrLimits
+	} else if xml, err = removeSignatures(xml); err == nil {
+		root, err = parseTree(xml)
+	}
 	if errors.Is(err, markup.ErrLimits) {
 		return nil, "", nil, doc.Unreadable(doc.DetailDamaged, "This XML is larger or more deeply nested than an invoice may be.", err)
 	}
 	if err != nil {
 		return nil, "", nil, doc.Unreadable(doc.DetailDamaged, "This XML file is damaged or cut off.", err)
 	}
-	root = unwrap(root)
+	national := findNationalFormat(root)
+	if national == nil {
+		root = unwrap(root)
+	}
 	b := &builder{guessed: undeclared(xml)}
 	switch {
+	case national != nil:
+		if err := b.parseNational(national, root); err != nil {
+			return nil, "", nil, err
+		}
 	case root == nil:
-		return nil, "", nil, doc.Unreadable(doc.DetailUnsupported, "This XML file is not an electronic invoice that Recto knows (CII, ZUGFeRD, Factur-X, XRechnung, UBL).", nil)
+		return nil, "", nil, doc.Unreadable(doc.DetailUnsupported, "This XML file is not an electronic invoice that Recto knows (CII, ZUGFeRD, Factur-X, XRechnung, UBL, KSeF, FatturaPA, Facturae, ebInterface, CFDI, NF-e).", nil)
 	case strings.HasPrefix(root.Space, ublSpace):
 		b.ubl, b.profile = true, root.Str("CustomizationID")
+		b.parseInvoice(root)
 	default:
 		b.profile = root.Str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/GuidelineSpecifiedDocumentContextParameter/ID")
+		b.parseInvoice(root)
 	}
-	b.parseInvoice(root)
 	b.check()
 	if b.guessed && slices.ContainsFunc(b.fields, func(f doc.Field) bool { return slices.Contains(f.FailedChecks, "code-page") }) {
 		b.warnings = append(b.warnings, "The e-invoice does not declare its character encoding: some characters may be wrong.")

@@ -29,9 +29,6 @@ const (
 
 // parseTree gives the root element of src.
 func parseTree(src []byte) (*markup.Node, error) {
-	if len(src) > maxBytes {
-		return nil, markup.ErrLimits
-	}
 	dec := xml.NewDecoder(bytes.NewReader(utf8Bytes(src)))
 	dec.CharsetReader = charsetReader
 	file, err := markup.Read(dec, markup.Limits{Elements: maxElements, Depth: maxDepth, Text: math.MaxInt}) // maxBytes bounds the text
@@ -96,6 +93,9 @@ func charsetReader(label string, r io.Reader) (io.Reader, error) {
 	label = strings.ToLower(strings.TrimSpace(label))
 	if label == "utf-8" || strings.HasPrefix(label, "utf-16") || label == "us-ascii" {
 		return r, nil // utf8Bytes has turned UTF-16 already
+	}
+	if page, ok := strings.CutPrefix(label, "cp125"); ok { // Java's name for the Windows code pages
+		label = "windows-125" + page
 	}
 	enc, err := ianaindex.IANA.Encoding(label)
 	if err != nil || enc == nil || enc == encoding.Replacement {
