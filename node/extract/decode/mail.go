@@ -130,7 +130,9 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, params map[string]s
 	case "message/rfc822":
 		return u.nested(b, KindMail, name, depth)
 	case "application/pkcs7-mime", "application/x-pkcs7-mime":
-		return u.unpackSMIME(b, name, folder, depth, level)
+		if kindOf(b[:min(len(b), 4096)]) != KindXML { // a signed e-invoice has the same media type
+			return u.unpackSMIME(b, name, folder, depth, level)
+		}
 	case "application/ms-tnef", "application/vnd.ms-tnef":
 		return u.unpackTNEF(b, folder, depth)
 	}

@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"io"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 )
 
 // sniff recognises a file by its first bytes.
@@ -51,7 +53,7 @@ func kindOf(head []byte) Kind {
 		return KindArchive
 	case starts("%PDF-"):
 		return KindPDF
-	case isXML(head):
+	case isXML(head), einvoice.IsSignedXML(head):
 		return KindXML
 	case isMail(head): // one may well mention what a PDF begins with
 		return KindMail
