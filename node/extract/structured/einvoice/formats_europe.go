@@ -53,7 +53,7 @@ var ksef = format{
 	},
 	lines: []rowMapping{
 		// A correction may list each line before and after the change. The former state is subtracted.
-		{"Fa/FaWiersz[StanPrzed=1]", withQueries(ksefLine, queries{"quantity": "-P_8B", "line_total": "-P_11", "gross_line_total": "-P_11A", "allowances": "-P_10"})},
+		{"Fa/FaWiersz[StanPrzed=1]", withQueries(ksefLine, queries{"quantity": "-P_8B", "line_total": "-P_11", "gross_line_total": "-P_11A"})},
 		{"Fa/FaWiersz[StanPrzed!=1]", ksefLine},
 	},
 	codes: map[string]map[string]string{
@@ -63,7 +63,7 @@ var ksef = format{
 
 var ksefLine = queries{
 	"pos": "NrWierszaFa", "article_no": "Indeks", "description": "P_7", "quantity": "P_8B", "unit": "P_8A", "unit_price": "P_9A",
-	"gross_unit_price": "P_9B", "allowances": "P_10", "tax_rate": "P_12", "line_total": "P_11", "gross_line_total": "P_11A",
+	"gross_unit_price": "P_9B", "unit_discount": "P_10", "tax_rate": "P_12", "line_total": "P_11", "gross_line_total": "P_11A",
 }
 
 // ksefTax maps the tax row whose net amount is P_13_suffix and whose tax is P_14_suffix.
