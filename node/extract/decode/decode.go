@@ -49,7 +49,7 @@ const (
 	KindHEIC    Kind = "heic"
 	KindXML     Kind = "xml"     // no pages: an e-invoice, read by who knows it
 	KindArchive Kind = "archive" // a ZIP: parts and no pages
-	KindMail    Kind = "mail"    // parts; or pages, where nothing is attached but an invoice is written in it
+	KindMail    Kind = "mail"    // e-mail, Outlook message or mbox: parts; or pages, if its body or a PDF with its XML is the only document
 	KindOffice  Kind = "office"  // a text or sheet of Word, Excel or LibreOffice
 )
 
@@ -163,7 +163,7 @@ func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
 	case KindTIFF:
 		return f.openTIFF(in, engine)
 	case KindArchive, KindMail:
-		return f.openContainer(ctx, in)
+		return f.openContainer(ctx, in, engine)
 	case KindXML:
 		return nil
 	default:

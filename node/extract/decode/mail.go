@@ -12,7 +12,6 @@ import (
 	"net/mail"
 	"net/textproto"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -24,20 +23,19 @@ const maxMultipart = 20
 // letter is what a person wrote in a message.
 type letter struct {
 	header      mail.Header
-	plain, html []byte // UTF-8
+	plain, html []byte      // UTF-8
+	images      []mailImage // attached images that may be logos
 }
 
-// mail collects the files attached to a message. Pictures that only decorate it are
-// no documents; what a person wrote in it is one only where nothing is attached.
+// mail collects the documents of one MIME message, and lists its other parts.
 func (u *unpacker) mail(r io.Reader, folder string, depth int) error {
 	m, err := mail.ReadMessage(within{u.ctx, r})
 	if err != nil {
 		return doc.Unreadable(doc.DetailDamaged, "the e-mail is damaged and cannot be read", err)
 	}
-	if depth == 1 {
-		u.letter.header = m.Header
-	}
-	return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, 0)
+	return u.collectMessage(m.Header, folder, depth, func() error {
+		return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, 0)
+	})
 }
 
 var boundary = regexp.MustCompile(`(?i)boundary\s*=\s*(?:"([^"]+)"|([^\s;]+))`)
@@ -71,7 +69,7 @@ func (u *unpacker) entity(h textproto.MIMEHeader, body io.Reader, folder string,
 		return doc.Unreadable(doc.DetailPassword, "the e-mail is encrypted: save the files in it and send them", nil)
 	}
 	if !strings.HasPrefix(kind, "multipart/") || params["boundary"] == "" {
-		return u.leaf(h, kind, params, body, folder, depth, level)
+		return u.leaf(h, kind, body, folder, depth, level)
 	}
 	if level >= maxMultipart {
 		return doc.Unreadable(doc.DetailDepth, "the parts of the e-mail are nested too deep", nil)
@@ -89,6 +87,9 @@ func (u *unpacker) entity(h textproto.MIMEHeader, body io.Reader, folder string,
 			u.omit("the e-mail is cut off or damaged; files at its end may be missing")
 			return nil
 		}
+		if kind == "multipart/digest" && p.Header.Get("Content-Type") == "" {
+			p.Header.Set("Content-Type", "message/rfc822")
+		}
 		if err := u.entity(p.Header, p, folder, depth, level+1); err != nil {
 			return err
 		}
@@ -96,13 +97,9 @@ func (u *unpacker) entity(h textproto.MIMEHeader, body io.Reader, folder string,
 }
 
 // leaf reads one attached file into memory, decoded.
-func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, params map[string]string, body io.Reader, folder string, depth, level int) error {
-	disposition, dparams, _ := mime.ParseMediaType(h.Get("Content-Disposition"))
-	name := dparams["filename"]
-	if name == "" {
-		name = params["name"]
-	}
-	name = decoded(name)
+func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, body io.Reader, folder string, depth, level int) error {
+	name, charset := attachmentName(h), headerParameter(h.Get("Content-Type"), "charset")
+	inline := name == "" && !strings.HasPrefix(strings.ToLower(h.Get("Content-Disposition")), "attachment")
 	switch strings.ToLower(strings.TrimSpace(h.Get("Content-Transfer-Encoding"))) {
 	case "base64":
 		body = base64.NewDecoder(base64.StdEncoding, noBlanks{body})
@@ -113,11 +110,8 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, params map[string]s
 	if err := u.take(int64(len(b))); err != nil {
 		return err
 	}
-	if len(b) == 0 {
-		return nil
-	}
-	if disposition != "attachment" && name == "" && strings.HasPrefix(kind, "text/") {
-		return u.written(b, kind, params["charset"], folder, depth)
+	if inline && (kind == "text/plain" || kind == "text/html" || kind == "text/enriched") && !bytes.HasPrefix(b, []byte("%PDF-")) {
+		return u.written(b, kind, charset, folder, depth)
 	}
 	if name = clean(name); name == "unnamed" && kind == "message/rfc822" {
 		name = "message.eml"
@@ -125,6 +119,9 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, params map[string]s
 	name = folder + name
 	if err != nil {
 		u.omit("%s is cut off or damaged", name)
+	}
+	if len(b) == 0 {
+		return u.addMailFile(mailFile{name: name, mediaType: kind}, depth)
 	}
 	switch kind {
 	case "message/rfc822":
@@ -136,7 +133,8 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, params map[string]s
 	case "application/ms-tnef", "application/vnd.ms-tnef":
 		return u.unpackTNEF(b, folder, depth)
 	}
-	return u.attached(b, name, depth)
+	id := strings.Trim(h.Get("Content-Id"), "<> ")
+	return u.addMailFile(mailFile{name: name, mediaType: kind, charset: charset, contentID: id, data: b}, depth)
 }
 
 // decoded gives a header as it is meant.
@@ -156,36 +154,6 @@ var harmless = regexp.MustCompile(`(?i)\.(ics|vcf|p7s|asc|sig|txt|html?|css|gif)
 
 // receipts begin files that tax offices and mail services put beside an invoice: its signature, what they noted of it.
 var receipts = regexp.MustCompile(`^\W*(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*-->\s*)*<(?:[\w.-]+:)?(?:Signature|FileMetadati|MetadatiInvioFile|RicevutaConsegna|postacert)\b`)
-
-// attached keeps a file that came with a message, or says that it was left out.
-func (u *unpacker) attached(b []byte, name string, depth int) error {
-	found := kindOf(b[:min(len(b), 4096)])
-	switch found {
-	case "":
-		if harmless.MatchString(name) {
-			u.warn("%s was left out", name)
-		} else {
-			u.omit("%s was left out: %s", name, describe(b[:min(len(b), 4096)]))
-		}
-		return nil
-	case KindArchive, KindMail:
-		return u.nested(b, found, name, depth)
-	case KindXML:
-		if receipts.Match(b[:min(len(b), 4096)]) {
-			u.warn("%s was left out", name)
-			return nil
-		}
-	}
-	p := Part{Name: name, Size: int64(len(b)), Kind: found, open: func() (io.ReadCloser, error) {
-		return io.NopCloser(bytes.NewReader(b)), nil
-	}}
-	if decorates(b, found) {
-		u.ornaments = append(u.ornaments, p)
-		return nil
-	}
-	u.parts = append(u.parts, p)
-	return nil
-}
 
 // What is smaller, or much wider than high, is a logo or a banner and no picture of a
 // document.
@@ -212,20 +180,17 @@ func (u *unpacker) written(b []byte, kind, charset, folder string, depth int) er
 			if err := u.take(int64(len(f.body))); err != nil {
 				return err
 			}
-			if err := u.attached(f.body, folder+clean(f.name), depth); err != nil {
+			if err := u.addMailFile(mailFile{name: folder + clean(f.name), data: f.body}, depth); err != nil {
 				return err
 			}
 		}
 		b = rest
 	}
-	if depth > 1 {
-		return nil
-	}
 	to := &u.letter.plain
 	if kind == "text/html" {
 		to = &u.letter.html
 	}
-	*to = slices.Concat(*to, toUTF8(b, charset), []byte("\n"))
+	*to = append(append(*to, decodeText(b, charset)...), '\n')
 	return nil
 }
 

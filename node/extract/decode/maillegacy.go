@@ -224,14 +224,14 @@ func (u *unpacker) unpackTNEF(b []byte, folder string, depth int) error {
 			file.body = body
 		}
 	}
+	if len(files) == 0 {
+		u.warn("%s was left out", folder+"winmail.dat")
+	}
 	for _, f := range files {
 		if err := u.take(int64(len(f.body))); err != nil {
 			return err
 		}
-		if len(f.body) == 0 {
-			continue
-		}
-		if err := u.attached(f.body, folder+clean(f.name), depth); err != nil {
+		if err := u.addMailFile(mailFile{name: folder + clean(f.name), data: f.body}, depth); err != nil {
 			return err
 		}
 	}

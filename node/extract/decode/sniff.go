@@ -16,6 +16,9 @@ func sniff(r io.ReaderAt, size int64) (Kind, error) {
 		return "", damaged(err)
 	}
 	kind := kindOf(head)
+	if kind == "" && isOutlookMessage(r, size) {
+		return KindMail, nil
+	}
 	if kind == "" {
 		return "", unsupported(describe(head))
 	}
@@ -100,7 +103,7 @@ var foreign = []struct {
 	{0, "BZh", "this is a bzip2 file: send the files in it, or a ZIP"},
 	{0, "\xfd7zXZ\x00", "this is an xz file: send the files in it, or a ZIP"},
 	{257, "ustar", "this is a tar archive: send the files in it, or a ZIP"},
-	{0, "\xd0\xcf\x11\xe0", "this is an Outlook message (.msg) or an old Office file (.doc, .xls): save the message as .eml, or the file as PDF"},
+	{0, compoundSignature, "this is an old Office file (.doc, .xls) or a damaged Outlook message (.msg): save it as PDF"},
 	{0, `{\rtf`, "this is an RTF document: save it as PDF"},
 	{0, "%!PS", "this is a PostScript file: save it as PDF"},
 	{4, "ftypavif", "this is an AVIF image: save it as JPEG"},
@@ -138,28 +141,29 @@ func isXML(head []byte) bool {
 	return strings.HasPrefix(s, "<?xml") || len(s) > 2 && s[0] == '<' && (s[1] >= 'a' && s[1] <= 'z' || s[1] == '!')
 }
 
-// isMail asks for two header lines that every message has.
+// isMail reports whether head begins with two typical e-mail headers. One such header, or an extension header, is
+// enough if the headers fill all 4096 bytes of head.
 func isMail(head []byte) bool {
-	known := 0
-	for i, line := range strings.Split(string(head), "\n") {
+	known, extended := 0, false
+	lines := strings.Split(string(head), "\n")
+	for i, line := range lines {
 		line = strings.TrimRight(line, "\r")
-		if line == "" {
-			break
+		last := i == len(lines)-1 // the last line may be cut
+		if line == "" && !last {
+			return known >= 2
 		}
-		if line[0] == ' ' || line[0] == '\t' {
+		if line == "" || line[0] == ' ' || line[0] == '\t' {
 			continue
 		}
-		name, _, ok := strings.Cut(line, ":")
-		if !ok || strings.ContainsAny(name, " \t") {
-			if i == 0 && strings.HasPrefix(line, "From ") { // as a mailbox begins
-				continue
-			}
-			return known >= 2 && i == strings.Count(string(head), "\n") // the last line may be cut
-		}
-		switch strings.ToLower(name) {
-		case "from", "to", "subject", "date", "message-id", "received", "mime-version", "return-path", "content-type", "delivered-to":
+		name, _, ok := strings.Cut(strings.ToLower(line), ":")
+		switch {
+		case ok && isMailHeader(name):
 			known++
+		case ok && !strings.ContainsAny(name, " \t"):
+			extended = extended || strings.HasPrefix(name, "x-")
+		case !last && (i > 0 || !strings.HasPrefix(line, "From ")): // an mbox file begins with "From "
+			return false
 		}
 	}
-	return known >= 2
+	return known >= 2 || len(head) >= 4096 && (known > 0 || extended)
 }

@@ -5,9 +5,10 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"image"
-	"io"
 	"regexp"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/flow"
@@ -85,30 +86,26 @@ func officeError(err error) error {
 // amountPattern matches an amount with two decimals, which every invoice contains and few other messages do.
 var amountPattern = regexp.MustCompile(`\d[.,]\d{2}(?:\D|$)`)
 
-// openMailBody lays out the body of an e-mail as the pages of f. It does so only if the body contains a monetary
-// amount, which hasAmount reports.
-func (f *File) openMailBody(message letter) (hasAmount bool, err error) {
-	if !amountPattern.Match(message.plain) && !amountPattern.Match(message.html) {
-		return false, nil
-	}
-	blocks, err := flow.HTML(string(message.html))
-	if errors.Is(err, flow.ErrLarge) && !amountPattern.Match(message.plain) {
-		return true, officeError(err)
-	}
-	if err != nil || flow.Empty(blocks) || !amountPattern.Match(message.html) {
-		blocks = flow.Plain(string(bytes.TrimSpace(message.plain)))
+// openMailBody lays out the body of an e-mail, whose visible text is given, as the pages of f.
+func (f *File) openMailBody(message letter, text string) error {
+	blocks, err := message.blocks()
+	if err != nil {
+		return officeError(err)
 	}
 	blocks = append(blocks, flow.Block{})
 	for _, name := range []string{"From", "Date", "Subject"} { // appended, because the body has its own letterhead
+		if name == "Date" && datePattern.MatchString(text) { // it would compete with the invoice date
+			continue
+		}
 		if v := decoded(message.header.Get(name)); v != "" {
 			blocks = append(blocks, flow.Block{Text: name + ": " + v})
 		}
 	}
-	return true, f.paginate(blocks)
+	return f.paginate(blocks)
 }
 
 // openContainer opens an archive, an e-mail or an Office document (which is a ZIP archive).
-func (f *File) openContainer(ctx context.Context, in Input) error {
+func (f *File) openContainer(ctx context.Context, in Input, engine PDF) error {
 	if f.Kind == KindArchive {
 		if z, err := zip.NewReader(in.R, in.Size); err == nil {
 			if kind := flow.Recognise(z); kind != "" {
@@ -116,29 +113,68 @@ func (f *File) openContainer(ctx context.Context, in Input) error {
 			}
 		}
 	}
-	u := &unpacker{ctx: ctx, limits: f.limits, left: f.limits.MaxUnpacked}
+	u := &unpacker{ctx: ctx, limits: f.limits, left: f.limits.MaxUnpacked, engine: engine}
 	var err error
 	if f.Kind == KindMail {
-		err = u.mail(io.NewSectionReader(in.R, 0, in.Size), "", 1)
+		err = u.unpackMail(in.R, in.Size, "", 1)
 	} else {
 		err = u.archive(in.R, in.Size, "", 1)
 	}
 	if err != nil {
 		return err
 	}
-	f.Parts, f.Warnings, f.Incomplete = u.parts, u.warnings, u.omitted
-	if len(f.Parts) > 0 {
-		return nil
+	switch {
+	case len(u.parts) == 0:
+		err = f.openWithoutParts(u)
+	case len(u.parts) == 1 && u.pair != nil && f.Kind == KindMail:
+		err = f.openInvoicePair(ctx, in, *u.pair, engine)
+	default:
+		f.Parts = u.parts
 	}
-	if hasAmount, err := f.openMailBody(u.letter); hasAmount || err != nil {
+	f.Warnings, f.Incomplete = append(f.Warnings, u.warnings...), f.Incomplete || u.omitted
+	if u.unlisted > 0 {
+		f.Warnings = append(f.Warnings, fmt.Sprintf("%d more parts were left out", u.unlisted))
+	}
+	return err
+}
+
+// openInvoicePair makes the pages of the pair's PDF the pages of f, and its XML an attachment.
+func (f *File) openInvoicePair(ctx context.Context, in Input, pair invoicePair, engine PDF) error {
+	in.R, in.Size = bytes.NewReader(pair.pdf.data), int64(len(pair.pdf.data))
+	if err := f.openPDF(ctx, in, engine); err != nil {
 		return err
 	}
-	if f.Parts = u.ornaments; len(f.Parts) > 0 { // fall back to the small decorative images
+	f.Attachments = append(f.Attachments, Attachment{Name: strings.TrimSuffix(pair.xml.name, ".xml") + ".xml", Data: pair.xml.data})
+	return nil
+}
+
+// openWithoutParts opens a container in which u found no document. It uses the body of the e-mail if the body
+// contains an amount, and otherwise the images that look like logos.
+func (f *File) openWithoutParts(u *unpacker) error {
+	text, err := u.outermost.text()
+	if err != nil {
+		return officeError(err)
+	}
+	switch link := u.outermost.linksToInvoice(text); {
+	case len(amountsIn(text)) > 0 || !link && amountPattern.MatchString(text):
+		for _, logo := range u.ornaments {
+			u.skip(logo.Name, reasonLogo)
+		}
+		return f.openMailBody(u.outermost, text)
+	case link:
+		u.warnings = append([]string{reasonLink}, u.warnings...)
+	case len(u.ornaments) > 0:
+		if f.Parts = u.ornaments; text != "" {
+			u.skip(bodyName, reasonNote)
+		}
 		return nil
 	}
 	message := "it contains no file that Recto can read"
 	if len(u.warnings) > 0 {
-		message += "; " + u.warnings[0]
+		message += "; " + strings.Join(u.warnings[:min(len(u.warnings), maxReasons)], "; ")
 	}
 	return doc.Unreadable(doc.DetailNoPages, message, nil)
 }
+
+// maxReasons limits the skipped parts that the error for a container without documents names.
+const maxReasons = 10

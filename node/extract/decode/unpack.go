@@ -40,8 +40,15 @@ type unpacker struct {
 	warnings []string
 	omitted  bool // something is missing that may be a document
 
-	letter    letter // of the outermost message
-	ornaments []Part // pictures that decorate a message
+	unlisted int // skipped parts beyond the limit on warnings
+
+	engine    PDF
+	previews  int          // attachments read in advance so far
+	pair      *invoicePair // the invoice that was last merged from a PDF and an XML file
+	mbox      bool         // the outermost container holds several messages
+	letter    *letter      // the message being unpacked; nil outside a message
+	outermost letter       // the outermost message, if it has no attached document
+	ornaments []Part       // the logos of outermost
 }
 
 // omit notes that something was left out that may be a document: a person has to know.
@@ -50,10 +57,15 @@ func (u *unpacker) omit(format string, args ...any) {
 	u.warn(format, args...)
 }
 
+// maxWarnings limits the skipped parts that are listed by name.
+const maxWarnings = 400
+
 func (u *unpacker) warn(format string, args ...any) {
-	if len(u.warnings) < 100 {
-		u.warnings = append(u.warnings, fmt.Sprintf(format, args...))
+	if len(u.warnings) >= maxWarnings {
+		u.unlisted++
+		return
 	}
+	u.warnings = append(u.warnings, fmt.Sprintf(format, args...))
 }
 
 // take counts a file of n bytes against the limits.
@@ -79,7 +91,11 @@ func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) 
 	}
 	for _, f := range z.File {
 		name := clean(f.Name)
-		if f.FileInfo().IsDir() || strings.HasPrefix(name, "__MACOSX/") || strings.HasPrefix(path.Base(name), ".") {
+		if f.FileInfo().IsDir() {
+			continue
+		}
+		if strings.HasPrefix(name, "__MACOSX/") {
+			u.skip(folder+name, reasonMetadata)
 			continue
 		}
 		if err := u.take(int64(f.UncompressedSize64)); err != nil {
@@ -90,7 +106,8 @@ func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) 
 			u.omit("%s has a password and was left out: send it without one", name)
 			continue
 		}
-		if !f.Mode().IsRegular() || f.UncompressedSize64 == 0 {
+		if !f.Mode().IsRegular() {
+			u.skip(name, reasonMetadata)
 			continue
 		}
 		if err := u.file(f, name, depth); err != nil {
@@ -123,26 +140,19 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 		return nil
 	}
 	kind := kindOf(head[:n])
-	switch kind {
-	case "":
-		if harmless.MatchString(name) {
-			u.warn("%s was left out", name)
-		} else {
-			u.omit("%s was left out: %s", name, describe(head))
-		}
+	switch {
+	case isMetadata(name, head):
+		u.skip(name, reasonMetadata)
 		return nil
-	case KindArchive, KindMail:
+	case kind == "" && !mayNeedContent(name, head):
+		return u.addMailFile(mailFile{name: name, data: head}, depth)
+	case kind == "" || kind == KindArchive || kind == KindMail || kind == KindXML && (receipts.Match(head) || textFileName.MatchString(name)):
 		body, err := io.ReadAll(r)
 		if err != nil {
 			u.omit("%s is damaged and was left out", name)
 			return nil
 		}
-		return u.nested(append(head, body...), kind, name, depth)
-	case KindXML:
-		if receipts.Match(head) {
-			u.warn("%s was left out", name)
-			return nil
-		}
+		return u.addMailFile(mailFile{name: name, data: append(head, body...)}, depth)
 	}
 	u.parts = append(u.parts, Part{Name: name, Size: int64(f.UncompressedSize64), Kind: kind, open: open})
 	return nil
@@ -157,21 +167,22 @@ func (u *unpacker) nested(b []byte, kind Kind, name string, depth int) error {
 			return nil
 		}
 	}
+	if err := u.checkDepth(name, depth); err != nil {
+		return err
+	}
+	if kind == KindMail {
+		return u.skipUnreadable(name, u.unpackMail(bytes.NewReader(b), int64(len(b)), name+"/", depth+1))
+	}
+	return u.skipUnreadable(name, u.archive(bytes.NewReader(b), int64(len(b)), name+"/", depth+1))
+}
+
+// checkDepth returns an error if the named container, found at the given depth, is nested too deeply.
+func (u *unpacker) checkDepth(name string, depth int) error {
 	if depth >= u.limits.MaxDepth {
 		return doc.Unreadable(doc.DetailDepth,
 			fmt.Sprintf("archives are nested more than %d deep (%s)", u.limits.MaxDepth, name), nil)
 	}
-	var err error
-	if kind == KindMail {
-		err = u.mail(bytes.NewReader(b), name+"/", depth+1)
-	} else {
-		err = u.archive(bytes.NewReader(b), int64(len(b)), name+"/", depth+1)
-	}
-	if d := doc.DetailOf(err); d == doc.DetailDamaged || d == doc.DetailUnsupported {
-		u.omit("%s was left out: %v", name, err)
-		return nil
-	}
-	return err
+	return nil
 }
 
 // office keeps an Office document that can be read.
@@ -180,9 +191,7 @@ func (u *unpacker) office(b []byte, kind flow.Format, name string) {
 		u.omit("%s was left out: this is a %s", name, kind)
 		return
 	}
-	u.parts = append(u.parts, Part{Name: name, Size: int64(len(b)), Kind: KindOffice, open: func() (io.ReadCloser, error) {
-		return io.NopCloser(bytes.NewReader(b)), nil
-	}})
+	u.parts = append(u.parts, memoryPart(name, KindOffice, b))
 }
 
 // limited reads no more than declared and closes what is below.

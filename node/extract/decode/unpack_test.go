@@ -43,7 +43,7 @@ func TestNestedContainers(t *testing.T) {
 	if d := cmp.Diff(want, names(f)); d != "" {
 		t.Error(d)
 	}
-	if len(f.Warnings) != 3 { // the note, the signature of the invoice, and the broken archive
+	if len(f.Warnings) != 6 { // two notes, the resource fork, the empty file, the signature of the invoice, and the broken archive
 		t.Errorf("warnings: %q", f.Warnings)
 	}
 	for _, p := range f.Parts {

@@ -1,0 +1,68 @@
+package decode
+
+import (
+	"net/textproto"
+	"net/url"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// parameterPattern matches one parameter of a MIME header. An unquoted value may contain spaces, which RFC 2045
+// forbids but many programs write.
+var parameterPattern = regexp.MustCompile(`;\s*([\w*-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^;]*))`)
+
+var unquoteParameter = strings.NewReplacer(`\"`, `"`, `\\`, `\`)
+
+// headerParameter returns the named parameter of a MIME header in UTF-8, or "". Unlike mime.ParseMediaType, it
+// accepts unquoted values, raw 8-bit values, and RFC 2231 values in any character set.
+func headerParameter(header, name string) string {
+	values := map[string]string{}
+	for _, m := range parameterPattern.FindAllStringSubmatch(header, -1) {
+		values[strings.ToLower(m[1])] = unquoteParameter.Replace(m[2]) + strings.TrimSpace(m[3])
+	}
+	if v, ok := values[name+"*"]; ok {
+		values[name+"*0*"] = v
+	}
+	var joined []byte
+	charset := ""
+	for i := 0; ; i++ {
+		key := name + "*" + strconv.Itoa(i)
+		v, encoded := values[key+"*"]
+		if !encoded {
+			if v = values[key]; v == "" {
+				break
+			}
+		} else {
+			if fields := strings.SplitN(v, "'", 3); i == 0 && len(fields) == 3 {
+				charset, v = fields[0], fields[2]
+			}
+			if unescaped, err := url.PathUnescape(v); err == nil {
+				v = unescaped
+			}
+		}
+		joined = append(joined, v...)
+	}
+	if len(joined) == 0 {
+		joined = []byte(values[name])
+	}
+	return decoded(string(toUTF8(joined, charset)))
+}
+
+// attachmentName returns the file name of a MIME part, or "" if the part has none.
+func attachmentName(h textproto.MIMEHeader) string {
+	if name := headerParameter(h.Get("Content-Disposition"), "filename"); name != "" {
+		return name
+	}
+	return headerParameter(h.Get("Content-Type"), "name")
+}
+
+// isMailHeader reports whether the lower-case header name is typical of an e-mail.
+func isMailHeader(name string) bool {
+	switch name {
+	case "from", "to", "subject", "date", "message-id", "received", "mime-version", "return-path", "content-type", "delivered-to",
+		"dkim-signature", "authentication-results", "received-spf":
+		return true
+	}
+	return strings.HasPrefix(name, "arc-")
+}

@@ -1,0 +1,187 @@
+package decode
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io"
+	"maps"
+	"net/mail"
+	"net/textproto"
+	"slices"
+	"strings"
+
+	"github.com/richardlehane/mscfb"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// compoundSignature begins a compound file, the container of Outlook messages and of old Office files.
+const compoundSignature = "\xd0\xcf\x11\xe0"
+
+// Names in an Outlook message (MS-OXMSG). A property's stream is named by the prefix, its ID and its type.
+const (
+	msgProperty   = "__substg1.0_"
+	msgAttachment = "__attach_version1.0_"
+
+	msgSubject     = "0037"
+	msgHeaders     = "007D"
+	msgSenderName  = "0C1A"
+	msgSenderEmail = "0C1F"
+	msgPlainBody   = "1000"
+	msgRTFBody     = "1009"
+	msgHTMLBody    = "1013"
+	msgDisplayName = "3001"
+	msgData        = "3701"
+	msgShortName   = "3704"
+	msgLongName    = "3707"
+	msgMediaType   = "370E"
+	msgContentID   = "3712"
+
+	msgTypeStorage = "000D"
+	msgTypeANSI    = "001E"
+	msgTypeUnicode = "001F"
+	msgTypeBinary  = "0102"
+)
+
+// msgEntry is a stream or a storage (a directory) of an Outlook message.
+type msgEntry struct {
+	data     []byte
+	children map[string]*msgEntry
+}
+
+// child returns the named entry of e, which is added if it is missing.
+func (e *msgEntry) child(name string) *msgEntry {
+	if e.children == nil {
+		e.children = map[string]*msgEntry{}
+	}
+	if e.children[name] == nil {
+		e.children[name] = &msgEntry{}
+	}
+	return e.children[name]
+}
+
+// binary returns the binary property with the given ID, or nil.
+func (e *msgEntry) binary(id string) []byte { return e.child(msgProperty + id + msgTypeBinary).data }
+
+// text returns the string property with the given ID in UTF-8, or "".
+func (e *msgEntry) text(id string) string {
+	b := toUTF8(e.child(msgProperty+id+msgTypeUnicode).data, "utf-16le")
+	if len(b) == 0 {
+		b = toUTF8(e.child(msgProperty+id+msgTypeANSI).data, "")
+	}
+	return strings.TrimRight(string(b), "\x00")
+}
+
+// isOutlookMessage reports whether r is a compound file with message properties.
+func isOutlookMessage(r io.ReaderAt, size int64) (found bool) {
+	head := make([]byte, len(compoundSignature))
+	if _, err := r.ReadAt(head, 0); err != nil || string(head) != compoundSignature {
+		return false
+	}
+	err := guard("open compound file", func() error {
+		file, err := mscfb.New(io.NewSectionReader(r, 0, size))
+		found = err == nil && slices.ContainsFunc(file.File, func(f *mscfb.File) bool {
+			return len(f.Path) == 0 && strings.HasPrefix(f.Name, msgProperty)
+		})
+		return err
+	})
+	return err == nil && found
+}
+
+// unpackOutlook collects the documents of an Outlook message (.msg).
+func (u *unpacker) unpackOutlook(r io.ReaderAt, size int64, folder string, depth int) error {
+	if size > u.left {
+		return u.take(size)
+	}
+	root := &msgEntry{}
+	err := guard("read Outlook message", func() error {
+		file, err := mscfb.New(io.NewSectionReader(r, 0, size))
+		if err != nil {
+			return err
+		}
+		left := size
+		for _, f := range file.File[1:] { // the first entry is the root
+			entry := root
+			for _, name := range f.Path {
+				entry = entry.child(name)
+			}
+			if entry = entry.child(f.Name); f.FileInfo().IsDir() {
+				continue
+			}
+			if left -= f.Size; left < 0 || f.Size < 0 {
+				return errors.New("streams exceed the file size")
+			}
+			entry.data = make([]byte, f.Size)
+			if _, err := io.ReadFull(f, entry.data); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return doc.Unreadable(doc.DetailDamaged, "the e-mail is damaged and cannot be read", err)
+	}
+	return u.unpackOutlookMessage(root, folder, depth)
+}
+
+// unpackOutlookMessage collects the documents of the message in storage m.
+func (u *unpacker) unpackOutlookMessage(m *msgEntry, folder string, depth int) error {
+	header := mail.Header{
+		"From":    {strings.TrimSpace(m.text(msgSenderName) + " " + m.text(msgSenderEmail))},
+		"Subject": {m.text(msgSubject)},
+	}
+	if original, err := mail.ReadMessage(strings.NewReader(m.text(msgHeaders) + "\r\n\r\n")); err == nil && original.Header.Get("From") != "" {
+		header = original.Header
+	}
+	return u.collectMessage(header, folder, depth, func() error {
+		u.letter.plain = []byte(m.text(msgPlainBody))
+		u.letter.html = append(decodeText(m.binary(msgHTMLBody), ""), m.text(msgHTMLBody)...)
+		size := len(u.letter.plain) + len(u.letter.html)
+		if size == 0 && len(m.binary(msgRTFBody)) > 0 {
+			u.omit("%s was left out: %s", folder+bodyName, describe([]byte(`{\rtf`)))
+		}
+		if err := u.take(int64(size)); err != nil {
+			return err
+		}
+		for _, name := range slices.Sorted(maps.Keys(m.children)) {
+			if !strings.HasPrefix(name, msgAttachment) {
+				continue
+			}
+			if err := u.unpackOutlookAttachment(m.children[name], folder, depth); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// unpackOutlookAttachment collects the documents of the attachment in storage a.
+func (u *unpacker) unpackOutlookAttachment(a *msgEntry, folder string, depth int) error {
+	name := folder + clean(cmp.Or(a.text(msgLongName), a.text(msgShortName), a.text(msgDisplayName)))
+	data, mediaType := a.binary(msgData), strings.ToLower(a.text(msgMediaType))
+	if err := u.take(int64(len(data))); err != nil {
+		return err
+	}
+	if embedded := a.children[msgProperty+msgData+msgTypeStorage]; embedded != nil {
+		if embedded.children["__properties_version1.0"] == nil { // an OLE object, not a message
+			u.omit("%s was left out: %s", name, describe(nil))
+			return nil
+		}
+		if err := u.checkDepth(name, depth); err != nil {
+			return err
+		}
+		return u.skipUnreadable(name, u.unpackOutlookMessage(embedded, name+"/", depth+1))
+	}
+	switch mediaType {
+	case "multipart/signed": // Outlook stores a signed message as one MIME attachment
+		if m, err := mail.ReadMessage(bytes.NewReader(data)); err == nil {
+			return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, 1)
+		}
+	case "application/pkcs7-mime", "application/x-pkcs7-mime":
+		if strings.EqualFold(name, folder+"smime.p7m") {
+			return u.unpackSMIME(data, name, folder, depth, 1)
+		}
+	}
+	return u.addMailFile(mailFile{name: name, mediaType: mediaType, contentID: a.text(msgContentID), data: data}, depth)
+}
