@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/jpegdnl"
 )
 
 // scannedPage is one side of a sheet of paper, spooled as the JPEG that the scanner sent.
@@ -24,8 +25,14 @@ type scannedPage struct {
 
 var errIncompleteImage = doc.NewCause("no_picture", "the page did not arrive in full", "check the scanner for jammed paper or an open cover, and scan this page again")
 
-// readImageHeader sets the page's size and colour space from the JPEG header, without decoding the pixels.
+// readImageHeader sets the page's size and colour space from the JPEG header, without decoding the pixels. If
+// the scanner wrote the height in a DNL marker, it first corrects the header of the spooled file.
 func (s *scannedPage) readImageHeader() error {
+	for _, p := range jpegdnl.Patches(s.file, s.size) {
+		if _, err := s.file.WriteAt(p.Data, p.Offset); err != nil {
+			return mapDiskFull(err)
+		}
+	}
 	c, err := jpeg.DecodeConfig(io.NewSectionReader(s.file, 0, s.size))
 	if err != nil || c.Width < 1 || c.Height < 1 {
 		return errIncompleteImage

@@ -166,6 +166,9 @@ func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
 		return f.openContainer(ctx, in, engine)
 	case KindXML:
 		return nil
+	case KindJPEG:
+		in = withDNLHeight(in)
+		fallthrough
 	default:
 		f.NumPages = 1
 		f.pages = &picture{in: in, kind: f.Kind, limits: f.limits, engine: engine}
