@@ -12,12 +12,13 @@ import (
 
 // Thresholds that distinguish logos from images of documents. Lengths are in pixels.
 const (
-	maxLogoWidth   = 300       // as displayed in the body
-	maxLogoSide    = 800       // of an image that the body displays at an unknown or larger size
-	maxLogoPixels  = 8_000_000 // larger images are documents
-	minReceiptSide = 150
-	minSidewaysTop = 250 // height of a receipt that lies on its side
-	minTextLines   = 6
+	maxLogoWidth      = 300       // as displayed in the body
+	maxLogoSide       = 800       // of an image that the body displays at an unknown or larger size
+	maxLogoPixels     = 8_000_000 // larger images are documents
+	minReceiptSide    = 150
+	minReceiptStrokes = 3000 // summed over all rows of pixels
+	minSidewaysHeight = 250  // height of a receipt that lies on its side
+	minTextLines      = 6
 )
 
 // mailImage is an attached image that may be a logo.
@@ -66,6 +67,13 @@ func (u *unpacker) removeLogos(m *letter) (logos []Part) {
 	return logos
 }
 
+// skipLogos lists logos as skipped parts.
+func (u *unpacker) skipLogos(logos []Part) {
+	for _, logo := range logos {
+		u.skip(logo.Name, reasonLogo)
+	}
+}
+
 // isLogo reports whether img has the size or name of a logo and shows no lines of text. displayed reports whether
 // the body displays the image, and width is the displayed width, or 0.
 func (u *unpacker) isLogo(img mailImage, displayed bool, width int) bool {
@@ -81,19 +89,31 @@ func (u *unpacker) isLogo(img mailImage, displayed bool, width int) bool {
 		return false
 	}
 	pixels, _, err := image.Decode(within{u.ctx, bytes.NewReader(img.data)})
-	return err == nil && !showsTextLines(pixels)
+	if err != nil {
+		return false
+	}
+	rows, columns := countStrokes(pixels)
+	if countTextLines(rows) >= minTextLines || c.Height >= minSidewaysHeight && countTextLines(columns) >= minTextLines {
+		return false
+	}
+	// The lines of a skewed scan blur into each other, so an ordinary attachment with much detail is a document too.
+	detail := 0
+	for _, n := range rows {
+		detail += n
+	}
+	return displayed || hasLogoName(img.mailFile) || detail < minReceiptStrokes
 }
 
-// showsTextLines reports whether img has as many lines of text as a short receipt, upright or sideways.
-func showsTextLines(img image.Image) bool {
+// countStrokes returns the number of dark strokes that each row and each column of pixels crosses.
+func countStrokes(img image.Image) (rows, columns []int) {
 	const contrast = 48 // change of brightness at the edge of a stroke
 	b := img.Bounds()
-	rows, columns := make([]int, b.Dy()), make([]int, b.Dx()) // strokes that each row and column crosses
-	// crossStroke follows the brightness along a row or column, and reports whether luma begins a dark stroke.
+	rows, columns = make([]int, b.Dy()), make([]int, b.Dx())
 	type scan struct {
 		extreme int
 		inside  bool
 	}
+	// crossStroke follows the brightness along a row or column, and reports whether luma begins a dark stroke.
 	crossStroke := func(s *scan, luma int) bool {
 		switch {
 		case s.inside && luma > s.extreme+contrast, !s.inside && luma < s.extreme-contrast:
@@ -120,7 +140,7 @@ func showsTextLines(img image.Image) bool {
 			}
 		}
 	}
-	return countTextLines(rows) >= minTextLines || b.Dy() >= minSidewaysTop && countTextLines(columns) >= minTextLines
+	return rows, columns
 }
 
 // countTextLines counts the lines of text, given the number of strokes that each row of pixels crosses. A line is a

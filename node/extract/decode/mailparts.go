@@ -160,9 +160,7 @@ func (u *unpacker) collectMessage(header mail.Header, folder string, depth int, 
 		u.outermost, u.ornaments = *m, logos
 		return u.ctx.Err()
 	}
-	for _, logo := range logos {
-		u.skip(logo.Name, reasonLogo)
-	}
+	u.skipLogos(logos)
 	attached := slices.Clone(u.parts[first:])
 	u.mergeInvoiceCopies(header, first)
 	u.addBody(m, folder+bodyName, attached)

@@ -3,6 +3,8 @@ package decode_test
 import (
 	"bytes"
 	"fmt"
+	"image"
+	"image/jpeg"
 	"io"
 	"math/rand/v2"
 	"slices"
@@ -116,6 +118,30 @@ func TestLinkOnlyMailNamesTheLink(t *testing.T) {
 	f := open(t, mixed(namedPart("R.pdf", textPDF("Total 119.00")), namedPart("link.eml", link)))
 	if !f.Incomplete || !strings.Contains(strings.Join(f.Warnings, "\n"), "behind a link") {
 		t.Errorf("forwarded: incomplete %v, warnings %q", f.Incomplete, f.Warnings)
+	}
+}
+
+func TestSkewedSidewaysReceiptIsNoLogo(t *testing.T) {
+	r, err := open(t, fixture(t, "mail/sideways-receipt-beside-pdf.eml")).Parts[0].Open()
+	if err != nil {
+		t.Fatal(err)
+	}
+	straight, err := jpeg.Decode(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	skewed := image.NewGray(straight.Bounds())
+	for y := range skewed.Rect.Dy() {
+		for x := range skewed.Rect.Dx() {
+			skewed.Set(x, y, straight.At((x+y/6)%skewed.Rect.Dx(), y))
+		}
+	}
+	var b bytes.Buffer
+	if err := jpeg.Encode(&b, skewed, nil); err != nil {
+		t.Fatal(err)
+	}
+	if f := open(t, mixed(namedPart("scan.jpg", b.Bytes()), namedPart("R.pdf", textPDF("Total 7.00")))); len(f.Parts) != 2 {
+		t.Errorf("parts %q, warnings %q", names(f), f.Warnings)
 	}
 }
 

@@ -157,12 +157,11 @@ func (f *File) openWithoutParts(u *unpacker) error {
 	}
 	switch link := u.outermost.linksToInvoice(text); {
 	case len(amountsIn(text)) > 0 || !link && amountPattern.MatchString(text):
-		for _, logo := range u.ornaments {
-			u.skip(logo.Name, reasonLogo)
-		}
+		u.skipLogos(u.ornaments)
 		return f.openMailBody(u.outermost, text)
 	case link:
 		u.warnings = append([]string{reasonLink}, u.warnings...)
+		u.skipLogos(u.ornaments)
 	case len(u.ornaments) > 0:
 		if f.Parts = u.ornaments; text != "" {
 			u.skip(bodyName, reasonNote)
