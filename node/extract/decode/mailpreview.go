@@ -3,6 +3,7 @@ package decode
 import (
 	"bytes"
 	"encoding/xml"
+	"errors"
 	"io"
 	"net/mail"
 	"path"
@@ -89,7 +90,7 @@ func previewXML(data []byte) preview {
 	var open, words []string
 	for d := xml.NewDecoder(bytes.NewReader(data)); len(open) < 100; {
 		token, err := d.Token()
-		if err == io.EOF && out.number != "" && out.total != "" {
+		if errors.Is(err, io.EOF) && out.number != "" && out.total != "" {
 			out.text = strings.Join(words, " ")
 			return out
 		}

@@ -16,10 +16,11 @@ var ksef = format{
 	seller: "Podmiot1",
 	buyer:  "Podmiot2",
 	party: queries{
-		"name":    "DaneIdentyfikacyjne/Nazwa",
-		"vat_id":  "=PL&DaneIdentyfikacyjne/NIP DaneIdentyfikacyjne/KodUE&DaneIdentyfikacyjne/NrVatUE",
-		"tax_no":  "DaneIdentyfikacyjne/NIP|NrID",
-		"street":  "Adres/AdresL1&Adres/AdresL2", // free text that includes postcode and city
+		"name":   "DaneIdentyfikacyjne/Nazwa",
+		"vat_id": "=PL&DaneIdentyfikacyjne/NIP DaneIdentyfikacyjne/KodUE&DaneIdentyfikacyjne/NrVatUE",
+		"tax_no": "DaneIdentyfikacyjne/NIP|NrID",
+		// The address lines are free text that includes postcode and city.
+		"street":  "Adres/AdresL1&Adres/AdresL2",
 		"country": "Adres/KodKraju",
 		"phone":   "DaneKontaktowe/Telefon",
 		"email":   "DaneKontaktowe/Email",
