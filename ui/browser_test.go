@@ -137,7 +137,7 @@ func (b *tab) do(what string, steps ...step) {
 	b.t.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
-	if err := chromedp.Do(ctx, steps...); err != nil {
+	if err := browser.Do(ctx, steps...); err != nil {
 		b.shot("failed")
 		b.t.Fatalf("%s: %v", what, err)
 	}

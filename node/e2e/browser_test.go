@@ -51,7 +51,7 @@ func (b *tab) leave() {
 
 func (b *tab) do(what string, steps ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
-	if err := chromedp.Do(b.ctx, steps...); err != nil {
+	if err := browser.Do(b.ctx, steps...); err != nil {
 		b.shot("failed")
 		b.t.Fatalf("%s: %v", what, err)
 	}
@@ -67,7 +67,7 @@ func (b *tab) signUp(p *process, origin string) {
 	})
 	b.do("make an account", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(origin+link),
 		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), "correct horse battery"),
-		chromedp.SendKeys(chromedp.CSS(`[name=again]`), "correct horse battery\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+		chromedp.SendKeys(chromedp.CSS(`[name=again]`), "correct horse battery\r"), chromedp.WaitReady(chromedp.CSS(`html[data-started] body[data-events]`)))
 }
 
 // reads chooses the language of the pages.

@@ -49,7 +49,9 @@ func (f *farmhands) end(i int, with os.Signal) {
 		f.t.Error(err)
 	}
 	err := cmd.Wait()
-	if killed := new(exec.ExitError); with == syscall.SIGTERM && errors.As(err, &killed) {
+	// A process that has logged nothing may still be loading, and handles no signal yet.
+	started := cmd.Stderr.(*bytes.Buffer).Len() > 0
+	if killed := new(exec.ExitError); with == syscall.SIGTERM && started && errors.As(err, &killed) {
 		f.t.Errorf("a worker that was told to leave ended with %v", err)
 	}
 	f.ended++

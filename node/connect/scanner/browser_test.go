@@ -52,7 +52,7 @@ func TestScan_InTheBrowser(t *testing.T) {
 	}
 	do := func(what string, steps ...chromedp.Action[chromedp.Void]) {
 		t.Helper()
-		if err := chromedp.Do(ctx, steps...); err != nil {
+		if err := browser.Do(ctx, steps...); err != nil {
 			shot("failed")
 			t.Fatalf("%s: %v", what, err)
 		}

@@ -148,7 +148,7 @@ func TestTablet_InTheBrowser(t *testing.T) {
 	}
 	do := func(what string, steps ...chromedp.Action[chromedp.Void]) {
 		t.Helper()
-		if err := chromedp.Do(ctx, steps...); err != nil {
+		if err := browser.Do(ctx, steps...); err != nil {
 			shot("failed")
 			t.Fatalf("%s: %v", what, err)
 		}

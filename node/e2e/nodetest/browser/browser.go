@@ -5,7 +5,9 @@ import (
 	"context"
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 )
@@ -41,4 +43,27 @@ func New(path string) (ctx context.Context, stop func()) {
 	allocator, stopAllocator := chromedp.NewExecAllocator(context.Background(), opts...)
 	ctx, closeBrowser := chromedp.NewContext(allocator)
 	return ctx, func() { closeBrowser(); stopAllocator() }
+}
+
+// Do runs steps in order and stops at the first error. It repeats a step that found its element under a stale node
+// ID. Chromium renumbers all nodes when it has finished parsing a page, which can happen between a step's query
+// and its action. Such a step has had no effect yet.
+func Do(ctx context.Context, steps ...chromedp.Action[chromedp.Void]) error {
+	const attempts = 5
+	for _, step := range steps {
+		err := chromedp.Do(ctx, step)
+		for try := 1; try < attempts && isStaleNode(err); try++ {
+			time.Sleep(100 * time.Millisecond) // chromedp fetches the renumbered document meanwhile
+			err = chromedp.Do(ctx, step)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isStaleNode reports whether err is Chromium's response to a node ID that is no longer valid.
+func isStaleNode(err error) bool {
+	return err != nil && (strings.Contains(err.Error(), "Could not find node with given id") || strings.Contains(err.Error(), "No node with given id found"))
 }
