@@ -53,7 +53,11 @@ func Do(ctx context.Context, steps ...chromedp.Action[chromedp.Void]) error {
 	for _, step := range steps {
 		err := chromedp.Do(ctx, step)
 		for try := 1; try < attempts && isStaleNode(err); try++ {
-			time.Sleep(100 * time.Millisecond) // chromedp fetches the renumbered document meanwhile
+			select {
+			case <-time.After(100 * time.Millisecond): // chromedp fetches the renumbered document meanwhile
+			case <-ctx.Done():
+				return err
+			}
 			err = chromedp.Do(ctx, step)
 		}
 		if err != nil {
