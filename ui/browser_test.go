@@ -162,8 +162,8 @@ func (b *tab) open(path string) {
 func (b *tab) signIn() {
 	b.t.Helper()
 	b.open("/login")
-	b.do("sign in", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password+"\r"),
-		chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+	b.do("sign in", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password+"\r"))
+	b.until("signed in", `document.documentElement.dataset.started !== undefined && document.querySelector('body[data-events]') !== null`)
 }
 
 // enter makes the tab anna's who signed in before: it loads no page for that.

@@ -17,7 +17,6 @@ import (
 // does not keep more than 64 MiB. RECTO_ROBUST=full takes every file, else a
 // sample. RECTO_DATA is the folder of development data.
 func TestHostileInput(t *testing.T) {
-	t.Parallel()
 	root := os.Getenv("RECTO_DATA")
 	if root == "" {
 		root = "../../../shared/data"
