@@ -18,7 +18,7 @@ for stage in "$@"; do
 	fi
 	summary+=$(printf '%-4s %5d s  %s' "$result" $((SECONDS - began)) "$stage")$'\n'
 	if [ "$result" = FAIL ]; then
-		summary+=$(grep -aE '^ *--- FAIL|^FAIL[[:space:]]|^panic:|^make.*\*\*\*' "$logs/$stage.log")$'\n'
+		summary+=$(grep -aE '^ *--- FAIL|^FAIL[[:space:]]|^panic:|^[[:space:]]+Test[^ ]* \([0-9hms]+\)$|^make.*\*\*\*' "$logs/$stage.log")$'\n'
 	fi
 done
 printf '=== summary (logs in %s)\n%s' "$logs" "$summary"

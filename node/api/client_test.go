@@ -6,6 +6,7 @@ import (
 	"io"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -52,11 +53,12 @@ func TestClientSubmitsAndWaits(t *testing.T) {
 
 	var seen []doc.State
 	waited := make(chan doc.Record, 1)
-	hello := make(chan struct{}, 1)
+	hello := make(chan struct{})
+	greet := sync.OnceFunc(func() { close(hello) }) // a slow client receives several events before the last
 	go func() {
 		rec, err := c.Wait(context.Background(), r.ID, func(e doc.Event) {
 			seen = append(seen, e.State)
-			hello <- struct{}{}
+			greet()
 		})
 		if err != nil {
 			t.Errorf("wait: %v", err)
