@@ -102,6 +102,10 @@ func (b *tab) hear(ev any) {
 			b.wrong = append(b.wrong, fmt.Sprint("console: ", e.Type))
 		}
 	case *cdplog.EventEntryAdded:
+		// Chromium drops requests when the host's network configuration changes. The event stream reconnects.
+		if strings.Contains(e.Entry.Text, "net::ERR_NETWORK_CHANGED") && strings.Contains(e.Entry.URL, "/api/v1/events") {
+			return
+		}
 		if e.Entry.Level == cdplog.EntryLevelError || e.Entry.Level == cdplog.EntryLevelWarning {
 			b.wrong = append(b.wrong, e.Entry.Text+" "+e.Entry.URL)
 		}
