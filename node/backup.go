@@ -7,13 +7,14 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/restore"
 )
 
 // Backup writes everything the node keeps to w, or what came since a backup of then.
 func (n *Node) Backup(ctx context.Context, w io.Writer, after time.Time) error {
-	return backup.Write(ctx, w, n.store, backup.Source{Version: n.build.Version, Node: n.id.Node, Control: n.members.Control().Backup}, after)
+	return backup.Write(ctx, w, n.store, backup.Source{Version: n.build.Version, Node: n.id.Node, Control: n.members.Control().Backup, Referenced: batches.Prefix}, after)
 }
 
 // Restored says what a restore brought back.
@@ -57,6 +58,7 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 	out.Documents, out.Returned = rep.Documents, rep.Restored
 	if err == nil {
 		n.learner.Load(ctx)
+		err = n.batches.Sweep(ctx)
 	}
 	return out, err
 }

@@ -35,12 +35,14 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),
 	}, n.auth, api.Ports{
 		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: llmapi.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
+		ExportMarks: n.batches.Marks,
 		More: slices.Concat(
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),
 			suppliersapi.Routes(n.books),
 			exportsapi.Routes(exportAdapter{n}),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
+			exportsapi.Batches{Service: n.batches, DisplayName: n.auth.DisplayName}.Routes(),
 			n.connectorRoutes(),
 			n.reviewAndComplianceRoutes(),
 		),

@@ -3,12 +3,41 @@ package node
 import (
 	"context"
 	"io"
+	"math"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/ubl"
+	"github.com/recto-edge/recto/node/sys/background"
 )
+
+// batchSweepInterval is how often the leader looks for export files that contain erased documents.
+const batchSweepInterval = 10 * time.Minute
+
+// openBatches creates the service for numbered export batches and starts its periodic sweep.
+func (n *Node) openBatches() {
+	n.batches = batches.New(batches.Config{
+		State: n.members.State(), Store: n.store, Documents: n.record, Types: n.types,
+		CatchUp: func(ctx context.Context) error {
+			return n.members.Reach(ctx, doc.Position{Log: math.MaxUint64, Control: math.MaxUint64})
+		},
+	})
+	sweeper := background.New()
+	sweeper.Every(batchSweepInterval, func(ctx context.Context) {
+		ctx, done, isLeader := n.members.LeaderContext(ctx)
+		defer done()
+		if !isLeader {
+			return
+		}
+		if err := n.batches.Sweep(ctx); err != nil && ctx.Err() == nil {
+			n.log.Warn("cannot check export files for erased documents; will retry", "error", err)
+		}
+	})
+	n.onStop("export batches", func(context.Context) error { sweeper.Stop(); return nil })
+}
 
 // exportAdapter provides document exports to the API: tabular files, UBL and DATEV batches.
 type exportAdapter struct{ n *Node }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/suppliers"
@@ -24,6 +25,8 @@ type recordParts struct {
 	db     *cache.DB
 	pages  *pages.Store // full-text search index
 	record *record.Log
+
+	batches *batches.Service // numbered export batches
 }
 
 // startRecord opens the indexes and creates the document store, so that uploads can be accepted. startLog attaches
@@ -57,8 +60,10 @@ func (n *Node) startRecord(context.Context) error {
 			Logger: n.log.With("component", "intake"),
 		},
 		Applying:  func(r doc.Record) { n.books.Changed(r) },
+		Purge:     func(ctx context.Context, id doc.ID) error { return n.batches.Purge(ctx, id) },
 		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
+	n.openBatches()
 	n.openConnectors()
 	return n.openSuppliers()
 }

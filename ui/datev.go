@@ -8,7 +8,9 @@ const PageDatev = "datev"
 type Datev struct {
 	Frame
 	Month string // 2026-11
-	Set   bool   // the settings below are complete
+	// first and last day of Month
+	From, To string
+	Set      bool // the settings below are complete
 	// DATEV consultant number
 	Consultant string
 	// DATEV client number

@@ -46,6 +46,7 @@ var pages = []string{
 	PageTypeEdit, PageTypeChanges, PageTargets, PageModels, PageMany, PageReports,
 	PageQueue, PageReview, PageDestinations,
 	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
+	PageExports, PageExportBatch,
 }
 
 // UI renders pages in one language. It is safe for concurrent use.

@@ -193,6 +193,8 @@ type Document struct {
 	ReceivedAt      time.Time
 	UpdatedAt       time.Time
 	Attempts        int
+	Exports         []ExportMark
+	ExportsUnknown  bool // the export batches could not be read
 	Reason          *Reason
 	Parent          *Link
 	Children        []Link

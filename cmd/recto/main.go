@@ -45,6 +45,7 @@ func commands() []cli.Group {
 			documents.Show,
 			documents.Review,
 			documents.Export,
+			documents.Batches,
 			documents.Erase,
 			documents.Separator,
 		}},

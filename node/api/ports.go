@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/ui"
 )
@@ -209,6 +210,9 @@ type Ports struct {
 	Costs       func() (*ui.Costs, error)                   // of models outside, nil while there are none; may be nil
 	Ours        func(ctx context.Context) *ui.CompanyPrompt // asks who the site is; nil: nobody asks; may be nil
 	More        []Route                                     // of the packages below this one
+
+	// ExportMarks returns the export batches that contain a document. It may be nil.
+	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }
 
 // Maintenance is the way to copies of everything the node keeps.

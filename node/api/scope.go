@@ -23,7 +23,7 @@ var filteredPaths = []string{
 	"/", "/api/v1/me", "/api/v1/overview", "/api/v1/events", "/status", "/api/v1/status", "/api/v1/connections",
 	"/documents", "/documents/", "/api/v1/documents", "/api/v1/documents/", "/many/", "/review", "/review/", "/api/v1/review/claims",
 	"/upload", "/scan", "/scan/", "/station", "/station/",
-	"/api/v1/export", "/api/v1/export/datev", "/reports", "/reports.csv", "/api/v1/reports",
+	"/api/v1/export", "/api/v1/export/datev", "/api/v1/export/datev/omissions", "/reports", "/reports.csv", "/api/v1/reports",
 	"/audit", "/audit.csv", "/audit/check", "/api/v1/audit/entries", "/api/v1/audit/check",
 	"/retention", "/retention/hold", "/retention/erased.csv", "/api/v1/keeping", "/api/v1/keeping/erased",
 	"/types", "/types/:type", "/api/v1/types", "/api/v1/types/:type",

@@ -39,6 +39,7 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/api/v1/(events|overview|status|connections)$|^/status$`, "how the work goes"},
 	{"GET", `reports(\.csv)?$`, "figures about many documents"},
 	{"GET", `^/datev$`, "figures; the file leaves a line"},
+	{"", `^/exports|^/api/v1/export/(batches|datev/omissions)|/:id/exports$`, "a list; creating or downloading a batch leaves a line"},
 	{"GET", `^/scan`, "pages that are not delivered yet"},
 	{"GET", `^/station`, "what a copier delivered today, by name"},
 	{"GET", `^/api/v1/queue$`, "how much waits"},
@@ -219,7 +220,7 @@ func each(routes []api.Route, do func(api.Route)) {
 // ask sends a request and gives status and what came of the answer within a second: some never end.
 func (w *rights) ask(key string, r api.Route, id, query string) (int, string) {
 	w.t.Helper()
-	path := strings.NewReplacer(":id", id, ":n.jpg", "1.jpg", ":n", "1", ":type", "invoice", ":supplier", "none", ":name", "none", ":key", "none", ":user", "nobody", ":member", "none", ":model", "shipped", ":sheet", "none", "*", "x").Replace(r.Path)
+	path := strings.NewReplacer(":id", id, ":n.jpg", "1.jpg", ":n", "1", ":type", "invoice", ":supplier", "none", ":name", "none", ":key", "none", ":user", "nobody", ":member", "none", ":model", "shipped", ":sheet", "none", ":batch", "1", "*", "x").Replace(r.Path)
 	ctx, cancel := context.WithCancel(w.t.Context())
 	defer cancel()
 	var body io.Reader

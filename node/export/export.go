@@ -127,6 +127,9 @@ var mediaTypes = map[doc.ExportFormat]string{
 	doc.ExportParquet: "application/vnd.apache.parquet",
 }
 
+// MediaType returns the media type of a file format, or "" if the format is unknown.
+func MediaType(format doc.ExportFormat) string { return mediaTypes[format] }
+
 // Write streams the export to w, reading the documents page by page. After an error the file is left unfinished,
 // so that it cannot be mistaken for a complete export.
 func (f *File) Write(ctx context.Context, w io.Writer) error {

@@ -204,5 +204,13 @@ func runShow(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	return printRecord(s, r, asJSON)
+	if err := printRecord(s, r, asJSON); err != nil || asJSON {
+		return err
+	}
+	marks, err := c.ExportMarks(ctx, r.ID)
+	if err != nil && doc.CodeOf(err) != doc.NotFound { // a node of an earlier release lacks this route
+		terminal.Fprintf(s.Err, "Warning: cannot check whether the document was exported: %v\n", err)
+	}
+	printExportMarks(s.Out, marks)
+	return nil
 }

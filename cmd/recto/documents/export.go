@@ -61,15 +61,36 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(strings.Join(rest, "")), ".")); format == "" && slices.Contains(doc.ExportFormats, extension) {
 		request.Format = extension
 	}
-	in, err := openExport(ctx, c, request, invoiceID, datevFile)
+	var settings *doc.Datev
+	if datevFile != "" && invoiceID == "" {
+		read, err := readDatevSettings(datevFile)
+		if err != nil {
+			return err
+		}
+		settings = &read
+	}
+	in, err := openExport(ctx, c, request, invoiceID, settings)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
-	if len(rest) == 0 || rest[0] == "-" {
+	if err := saveExport(s, strings.Join(rest, ""), in); err != nil || settings == nil {
+		return err
+	}
+	omitted, err := c.DatevOmissions(ctx, request.Query, *settings)
+	if err != nil { // the file is complete, and a node of an earlier release lacks this route
+		terminal.Fprintf(s.Err, "Warning: cannot list the invoices that were left out: %v\n", err)
+	}
+	printOmissions(s.Err, omitted)
+	return nil
+}
+
+// saveExport copies an export to the file at path, or to standard output if path is empty or "-".
+func saveExport(s cli.Session, path string, in io.Reader) (err error) {
+	if path == "" || path == "-" {
 		_, err = io.Copy(terminal.ForFile(s.Out), in)
 	} else {
-		err = writeFileAtomically(rest[0], in)
+		err = writeFileAtomically(path, in)
 	}
 	if err != nil {
 		return fmt.Errorf("the export is incomplete: %w", err)
@@ -78,28 +99,33 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 }
 
 // openExport starts downloading an export from the node and returns the stream. If invoiceID is set, the export is
-// that document as a UBL e-invoice. Otherwise, if datevFile is set, it is a DATEV booking batch, and datevFile is
-// the JSON file with the DATEV settings. If neither is set, request alone describes the export.
-func openExport(ctx context.Context, c *client.Client, request doc.Export, invoiceID, datevFile string) (io.ReadCloser, error) {
+// that document as a UBL e-invoice. Otherwise, if settings is set, it is a DATEV booking batch. If neither is set,
+// request alone describes the export.
+func openExport(ctx context.Context, c *client.Client, request doc.Export, invoiceID string, settings *doc.Datev) (io.ReadCloser, error) {
 	switch {
 	case invoiceID != "":
 		return c.UBL(ctx, doc.ID(invoiceID))
-	case datevFile != "":
-		raw, err := os.ReadFile(datevFile)
-		if err != nil {
-			return nil, err
-		}
-		var settings doc.Datev
-		in := json.NewDecoder(bytes.NewReader(raw))
-		in.DisallowUnknownFields()
-		if err := in.Decode(&settings); err != nil {
-			return nil, fmt.Errorf("%s: %w", datevFile, err)
-		}
+	case settings != nil:
 		request = doc.Export{Query: request.Query} // a DATEV batch has a fixed format
 		request.Query.Order = ""
-		return c.Datev(ctx, request, settings)
+		return c.Datev(ctx, request, *settings)
 	}
 	return c.Export(ctx, request)
+}
+
+// readDatevSettings reads DATEV settings from a JSON file.
+func readDatevSettings(path string) (doc.Datev, error) {
+	var settings doc.Datev
+	raw, err := os.ReadFile(path)
+	if err != nil {
+		return settings, err
+	}
+	in := json.NewDecoder(bytes.NewReader(raw))
+	in.DisallowUnknownFields()
+	if err := in.Decode(&settings); err != nil {
+		return settings, fmt.Errorf("%s: %w", path, err)
+	}
+	return settings, nil
 }
 
 // parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus a number of days. An empty string

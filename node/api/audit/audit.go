@@ -47,7 +47,7 @@ const defaultPageSize = 200
 
 // actionGroups are the groups of actions that the page can filter by. A group is the part of an action before the
 // dot.
-var actionGroups = []string{"document", "session", "user", "key", "type", "model", "targets", "member", "cluster", "cloud", "bucket", "postgres", "backup", "restore", "suppliers", "site", "datev", "keeping", "audit"}
+var actionGroups = []string{"document", "session", "user", "key", "type", "model", "targets", "member", "cluster", "cloud", "bucket", "postgres", "backup", "restore", "suppliers", "site", "datev", "export", "keeping", "audit"}
 
 // handlers holds the dependencies of the audit log's HTTP handlers.
 type handlers struct {
@@ -157,7 +157,7 @@ func kindInScope(scope sight.Sight, event doc.AuditEvent) bool {
 	switch kind, _, _ := strings.Cut(event.Action, "."); kind {
 	case "session", "user", "key":
 		return true
-	case "suppliers", "datev", "site":
+	case "suppliers", "datev", "export", "site":
 		return scope.CoversType(doc.TypeBooked)
 	case "type", "model", "targets":
 		return scope.CoversType(event.About)

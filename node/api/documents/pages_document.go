@@ -62,7 +62,21 @@ func (s *server) documentPage(c *api.Request) error {
 		s.result(c, &view, *rec.Result, types)
 	}
 	view.History = s.history(c, id)
+	view.Exports, view.ExportsUnknown = s.exportMarks(c, id)
 	return c.Render(ui.PageDocument, view)
+}
+
+// exportMarks returns the export batches that contain a document. If they cannot be read, it sets unknown instead
+// of failing, so that the document stays readable.
+func (s *server) exportMarks(c *api.Request, id doc.ID) (out []ui.ExportMark, unknown bool) {
+	if s.ports.ExportMarks == nil {
+		return nil, false
+	}
+	marks, err := s.ports.ExportMarks(c.Context(), id)
+	for _, m := range marks {
+		out = append(out, ui.ExportMark{Batch: m.Batch, Format: string(m.Format), At: m.CreatedAt, Change: string(m.Change)})
+	}
+	return out, err != nil
 }
 
 // result copies the extraction result r into v, the data for a document's detail page. It fills in the document

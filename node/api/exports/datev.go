@@ -60,6 +60,7 @@ func (h DatevPages) monthPage(r *api.Request) error {
 		return err
 	}
 	view := ui.Datev{Frame: r.Frame("documents"), Month: month.Format(monthLayout), Set: set.Consultant > 0, Year: set.Year, Company: set.Company, Expense: set.Expense, Keys: set.Keys == nil}
+	view.From, view.To = q.IssuedFrom, q.IssuedTo
 	if !view.Set {
 		view.Year = month.Format("2006") + "-01-01"
 		return r.Render(ui.PageDatev, view)

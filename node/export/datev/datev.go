@@ -28,6 +28,8 @@ const (
 	defaultDigits = 4  // length of an account number
 )
 
+var errTooManyBookings = doc.Errorf(doc.TooLarge, "a batch holds at most %d bookings: choose a shorter period with issued_from and issued_to", maxBookings)
+
 // Batch returns the DATEV file with the bookings of the invoices that match q within the financial year. It fails
 // if an invoice cannot be booked, unless settings.Skip is set. It always fails if the invoices are addressed to
 // several companies and settings.Company chooses none.
@@ -106,7 +108,7 @@ func (b *batch) selectEntries(ctx context.Context, docs Documents, q doc.Query) 
 		for _, r := range found {
 			e := b.newEntry(r)
 			if rows += len(e.rows); rows > maxBookings {
-				return nil, doc.Errorf(doc.TooLarge, "a batch holds at most %d bookings: choose a shorter period with issued_from and issued_to", maxBookings)
+				return nil, errTooManyBookings
 			}
 			entries = append(entries, e)
 		}
@@ -125,6 +127,8 @@ type batch struct {
 	automatic bool
 	// companies lists the invoices' addressees if there are several and the settings choose none.
 	companies []string
+	// withoutBookings is set if the invoices are selected for another file format, which needs no accounts.
+	withoutBookings bool
 }
 
 // prepare validates the settings and applies their defaults, restricts q to the invoices of the financial year,

@@ -44,10 +44,20 @@ type entry struct {
 	rows              []booking
 	// why is the reason why the invoice is left out, or "" if rows are booked.
 	why Reason
+	// versions are the documents that a reviewer found to be the same invoice.
+	versions []doc.ID
+	// exported is set if an earlier batch contains the invoice, and rejected if it has been rejected since.
+	exported, rejected bool
+	// replacedEarlier is set if an earlier batch contains a correction in place of the invoice.
+	replacedEarlier bool
 }
 
-// leaveOut records why the invoice is not booked, unless it already has a reason.
-func (e *entry) leaveOut(why Reason) { e.why = cmp.Or(e.why, why) }
+// leaveOut records why the invoice is not booked, unless it already has a reason or has been exported.
+func (e *entry) leaveOut(why Reason) {
+	if !e.exported {
+		e.why = cmp.Or(e.why, why)
+	}
+}
 
 // newEntry returns an invoice's bookings, one per tax rate, or a reason not to book it that does not depend on
 // other invoices.
@@ -57,7 +67,7 @@ func (b *batch) newEntry(r doc.Record) *entry {
 	gross, hasGross := doc.Cents(f.Gross)
 	e := &entry{
 		id: r.ID, facts: f, kind: invoicekind.Of(r.Result), buyer: buyerOf(r), supplier: cmp.Or(v.Account, f.Vendor), cents: gross,
-		preceding: fieldOf(r.Result, "preceding_invoice").Value, compared: len(r.Twins) > 0,
+		preceding: fieldOf(r.Result, "preceding_invoice").Value, compared: len(r.Twins) > 0, versions: otherVersions(r),
 	}
 	sign := int64(1)
 	if f.Credit && gross > 0 {
@@ -72,6 +82,10 @@ func (b *batch) newEntry(r doc.Record) *entry {
 		e.why = SuspectedDuplicate
 	case !e.kind.Payable():
 		e.why = NotPayable
+	case b.withoutBookings:
+		if !doc.IsDecimal(f.Gross) {
+			e.why = NoAmount
+		}
 	case v.Account == "":
 		e.why = NoAccount
 	case !hasGross:
@@ -80,10 +94,11 @@ func (b *batch) newEntry(r doc.Record) *entry {
 		e.why = NoRate
 	case v.Expense == "":
 		e.why = NoExpense
-	case e.prepaid && (deducted != gross || e.preceding != ""): // an invoice that was simply paid in full is booked
-		e.why = DepositDeducted
 	}
-	if e.why != "" {
+	if e.prepaid && (deducted != gross || e.preceding != "") { // an invoice that was simply paid in full is booked
+		e.leaveOut(DepositDeducted)
+	}
+	if e.why != "" || b.withoutBookings {
 		return e
 	}
 	row := booking{
@@ -109,7 +124,7 @@ func (b *batch) accountsFor(f doc.Facts) doc.DatevVendor {
 	var v doc.DatevVendor
 	if i >= 0 {
 		v = b.set.Vendors[i]
-	} else if isCreditorAccount(f.Supplier, b.set.Digits) { // in supplier lists from DATEV, the number is the account
+	} else if !b.withoutBookings && isCreditorAccount(f.Supplier, b.set.Digits) { // in supplier lists from DATEV, the number is the account
 		v.Account = f.Supplier
 	}
 	v.Expense = cmp.Or(v.Expense, b.set.Expense)

@@ -113,17 +113,18 @@ func expect(t *testing.T, name string, got []string, want ...string) {
 	}
 }
 
-// Each supplier's balance is what is owed, less what is owed on the invoices that are listed as left out.
-func TestMonthBalances(t *testing.T) {
-	t.Parallel()
+// monthItem is a document of mixedMonth with its expected outcome when the month is exported in one batch.
+type monthItem struct {
+	record  doc.Record
+	account string
+	owed    int64 // what the document adds to the debt, in cents
+	why     Reason
+}
+
+// mixedMonth returns a month with documents of every kind, and the settings to export it with.
+func mixedMonth() ([]monthItem, doc.Datev) {
 	reiger, pelican := []string{"seller_name=Reiger", "seller_vat_id=NL999999990B01"}, []string{"seller_name=Pelican", "seller_vat_id=CY99990001X"}
-	type item struct {
-		record  doc.Record
-		account string
-		owed    int64 // what the document adds to the debt, in cents
-		why     Reason
-	}
-	month := []item{
+	month := []monthItem{
 		{eInvoice("R1", "380", at19(6250)), "70001", 743750, ""},
 		{eInvoice("R2", "380", []string{"19 100.00 19.00 S", "7 50.00 3.50 S"}), "70001", 17250, ""},
 		{eInvoice("R3", "381", at19(6260)), "70001", -744940, ""},
@@ -148,6 +149,26 @@ func TestMonthBalances(t *testing.T) {
 	}
 	set := monthSettings()
 	set.Company, set.Keys = north, map[string]string{"19": "9", "7": "8", "AE": "94"}
+	return month, set
+}
+
+// balances returns the balance of each supplier account in rows, in cents.
+func balances(rows [][]string) map[string]int64 {
+	sums := map[string]int64{}
+	for _, row := range rows {
+		cents, _ := doc.Cents(strings.Replace(row[colAmount], ",", ".", 1))
+		if row[colSide] == "S" {
+			cents = -cents
+		}
+		sums[row[colAccount]] += cents
+	}
+	return sums
+}
+
+// Each supplier's balance is what is owed, less what is owed on the invoices that are listed as left out.
+func TestMonthBalances(t *testing.T) {
+	t.Parallel()
+	month, set := mixedMonth()
 	for seed := range uint64(20) {
 		rand.New(rand.NewPCG(seed, 0)).Shuffle(len(month), func(i, j int) { month[i], month[j] = month[j], month[i] })
 		var docs shelf
@@ -155,14 +176,7 @@ func TestMonthBalances(t *testing.T) {
 			docs = append(docs, m.record)
 		}
 		rows, left := export(t, docs, doc.Query{}, set)
-		got, want := map[string]int64{}, map[string]int64{}
-		for _, row := range rows {
-			cents, _ := doc.Cents(strings.Replace(row[colAmount], ",", ".", 1))
-			if row[colSide] == "S" {
-				cents = -cents
-			}
-			got[row[colAccount]] += cents
-		}
+		got, want := balances(rows), map[string]int64{}
 		for _, m := range month {
 			if left[m.record.ID] != m.why {
 				t.Fatalf("%s has the reason %q, want %q", m.record.ID, left[m.record.ID], m.why)

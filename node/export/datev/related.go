@@ -16,13 +16,15 @@ func (e *entry) keyFor(number string) invoiceKey {
 }
 
 // checkRelatedInvoices leaves out the invoices that would book an amount a second time: duplicates, final invoices
-// after a deposit, and either a correction or the invoice that it replaces.
+// after a deposit, and either a correction or the invoice that it replaces. Exported entries must come first.
 func checkRelatedInvoices(entries []*entry) {
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool {
 		return e.why == Rejected || e.why == OtherCompany || e.why == SisterCompany
 	})
 	checkDuplicates(entries)
 	checkDeposits(entries)
+	checkLateDeposits(entries)
+	checkExportedCorrections(entries)
 	checkCorrections(slices.DeleteFunc(entries, func(e *entry) bool { return e.why == Duplicate }))
 }
 
@@ -43,7 +45,7 @@ func checkDuplicates(entries []*entry) {
 		if other := first[id]; other == nil {
 			first[id] = e
 		} else if !e.compared && !other.compared {
-			e.why = Duplicate
+			e.leaveOut(Duplicate)
 		}
 	}
 }
@@ -86,13 +88,16 @@ func checkCorrections(entries []*entry) {
 		}
 	}
 	for _, e := range entries {
-		if e.kind != invoicekind.Correction || e.cents < 0 || e.why != "" {
+		if e.kind != invoicekind.Correction || e.cents < 0 || e.why != "" || e.exported {
 			continue
 		}
 		key := e.keyFor(e.preceding)
-		if found := originals[key]; key.number != "" && len(found) == 1 && references[key] == 1 && !refunds[refund{e.supplier, found[0].cents}] {
+		switch found := originals[key]; {
+		case key.number != "" && len(found) > 0 && found[0].exported:
+			e.why = OriginalExported
+		case key.number != "" && len(found) == 1 && references[key] == 1 && !found[0].replacedEarlier && found[0].why != OriginalExported && !refunds[refund{e.supplier, found[0].cents}]:
 			found[0].why = Replaced
-		} else {
+		default:
 			e.why = Correction
 		}
 	}

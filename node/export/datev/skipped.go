@@ -27,15 +27,22 @@ const (
 	OtherCompany    Reason = "other_company"    // not known to be addressed to the batch's company
 	SisterCompany   Reason = "sister_company"   // addressed to another of the organisation's companies
 	NoCompanyChosen Reason = "company_required" // the invoices are addressed to several companies
+
+	// Only numbered batches have the following reasons.
+
+	Waiting          Reason = "waiting"           // not done yet
+	OutsideYear      Reason = "outside_year"      // no invoice date in the financial year
+	OriginalExported Reason = "original_exported" // corrects or replaces an invoice of an earlier batch
+	FinalExported    Reason = "final_exported"    // a deposit that an invoice of an earlier batch may include
 )
 
-// explanations holds the English text for the reasons whose message needs only the document's ID.
+// explanations holds the English text of each reason.
 var explanations = map[Reason]string{
 	Rejected:        "was rejected or is a duplicate",
-	Duplicate:       "repeats another invoice in this batch: reject one of them",
+	Duplicate:       "repeats another invoice: reject one of them",
 	NotPayable:      "is a pro forma invoice or another document that is not payable",
 	Correction:      "corrects or cancels another invoice: set its type code to 381 if it is a refund, or book it manually",
-	Replaced:        "is replaced by a correction in this batch",
+	Replaced:        "is replaced by a correction, which is booked instead",
 	DepositDeducted: "deducts a deposit or an earlier payment: book it manually",
 	ReverseCharge:   `is a reverse charge or intra-community purchase: add the tax key "AE" or "K"`,
 	ForeignTax:      `charges foreign VAT: book it manually or add the tax key "` + keyForeign + `"`,
@@ -45,7 +52,21 @@ var explanations = map[Reason]string{
 	OtherCompany:    "is not addressed to the company of this batch",
 	SisterCompany:   "is addressed to another of your companies",
 	NoCompanyChosen: `cannot be assigned to a client: set "company"`,
+
+	Waiting:          "is waiting for review or still being processed",
+	OutsideYear:      "has no invoice date in the financial year of this batch",
+	OriginalExported: "corrects or replaces an invoice that was already exported: book the difference manually",
+	FinalExported:    "is a deposit that a paid invoice in an earlier batch may include: book it manually",
+
+	SuspectedDuplicate: "is a suspected duplicate: review it",
+	NoAccount:          "has no supplier account: add one to the DATEV settings",
+	NoExpense:          "has no expense account: add one to the DATEV settings",
+	NoAmount:           "has no gross amount",
+	NoRate:             "is not in euros: book it manually",
 }
+
+// Explanation returns an English phrase that explains the reason after the name of an invoice.
+func (r Reason) Explanation() string { return explanations[r] }
 
 // Skipped is an invoice that is left out of a batch, with the reason.
 type Skipped struct {

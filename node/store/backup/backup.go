@@ -38,6 +38,9 @@ type Source struct {
 	Version string // of the program
 	Node    string
 	Control func(io.Writer) error
+	// Referenced, if set, is the key prefix of objects that the control state needs. They are listed after the
+	// control state is captured, so that those added during the backup are included.
+	Referenced string
 }
 
 // Write writes all objects of store and the control state to w. If after is not zero, the backup is incremental:
@@ -52,7 +55,7 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 	if !after.IsZero() {
 		since = after.Add(-maxClockSkew)
 	}
-	err := blob.ListSince(ctx, store, since, func(i blob.Info) error {
+	writeObject := func(i blob.Info) error {
 		if strings.HasPrefix(i.Key, "check/") { // a temporary health check object
 			return nil
 		}
@@ -71,6 +74,12 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 		}
 		_, err = io.Copy(tw, blob.Reader(f))
 		return err
+	}
+	err := blob.ListSince(ctx, store, since, func(i blob.Info) error {
+		if from.Referenced != "" && strings.HasPrefix(i.Key, from.Referenced) {
+			return nil
+		}
+		return writeObject(i)
 	})
 	if err != nil {
 		return err
@@ -78,6 +87,17 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 	var control bytes.Buffer
 	if err := from.Control(&control); err != nil {
 		return fmt.Errorf("back up control state: %w", err)
+	}
+	if from.Referenced != "" {
+		err := store.List(ctx, from.Referenced, "", func(i blob.Info) error {
+			if i.Modified.Before(since) {
+				return nil
+			}
+			return writeObject(i)
+		})
+		if err != nil {
+			return err
+		}
 	}
 	manifest.Incomplete = blob.GapsOf(ctx).Reasons()
 	last, err := json.Marshal(manifest)

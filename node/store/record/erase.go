@@ -58,6 +58,9 @@ func (l *Log) purgeErased(ctx context.Context, seq uint64, r doc.Record) error {
 		l.archive.Forget(ctx, r),
 		l.dropDerived(r.SHA256),
 	)
+	if l.cfg.Purge != nil {
+		err = errors.Join(err, l.cfg.Purge(ctx, r.ID))
+	}
 	if err != nil {
 		return fmt.Errorf("erase document %s: %w", r.ID, err)
 	}

@@ -76,8 +76,10 @@ type Config struct {
 	Listener Listener
 	// Applying, if set, receives each new revision just before the index shows it. It may receive one twice.
 	Applying func(doc.Record)
-	Report   func(part Component, s State, detail string) // receives health changes of the log, the index and the sinks
-	Logger   *slog.Logger
+	// Purge, if set, deletes what other packages store about an erased document. It is repeated until it succeeds.
+	Purge  func(context.Context, doc.ID) error
+	Report func(part Component, s State, detail string) // receives health changes of the log, the index and the sinks
+	Logger *slog.Logger
 	// OpenAside starts a broker on the files of an old log that were moved aside to dir. Calling done stops it.
 	OpenAside func(ctx context.Context, dir string) (b queue.Broker, done func() error, err error)
 }

@@ -67,6 +67,8 @@ var rules = map[string]rule{
 	"datev":        {policy: preferBackup},
 	"target":       {label: "accuracy_target"},
 
+	"export_batch": {policy: union, label: "export_batch"},
+
 	"site/companies": {label: "companies"},
 	"site/suppliers": {label: "suppliers"},
 

@@ -20,6 +20,12 @@ operations:
   GET /api/v1/documents/{id}/ubl: Returns the invoice as UBL 2.1 according to EN 16931.
   GET /api/v1/export: Returns one row per document, ordered by ID, with a column for each field of the requested type.
   POST /api/v1/export/datev: Returns bookings of incoming invoices in the DATEV format EXTF 700, category 21, encoded as Windows-1252.
+  POST /api/v1/export/batches/preview: Returns the invoices, totals, omissions and warnings of the batch that the same request would create. Nothing is stored.
+  POST /api/v1/export/batches: Exports the done invoices that match the filters and that no earlier batch of the same format contains. The response is sent once the batch is durable. It is 409 with the detail empty_batch if there is nothing to export. After 503 the batch may exist, so check the list.
+  GET /api/v1/export/batches: Newest first.
+  GET /api/v1/export/batches/{batch}/file: Always returns the same bytes. Erasing one of the batch's documents deletes the file, and the response is then 404.
+  GET /api/v1/documents/{id}/exports: Oldest first. The list is empty if the document is in no batch.
+  POST /api/v1/export/datev/omissions: Takes the same filters and body as POST /api/v1/export/datev.
   GET /api/v1/events: "The stream begins with a hello event, followed by revision and progress events. Missed events are not replayed: after reconnecting, fetch the current state."
 
 schemas:
@@ -277,6 +283,77 @@ schemas:
       type: "Document type to use. Default: as before."
       password: Password of an encrypted file. It is never stored or logged.
       model: "Extraction model: a digest, shipped or rules. Default: the live model."
+  accounting.BatchRequest:
+    description: Options of an export batch.
+    properties:
+      format: "File format: datev, csv, xlsx, jsonl or parquet."
+      all: If true, invoices that an earlier batch of this format contains are included again.
+      datev: "DATEV settings for this batch. Default: those stored on the DATEV page. The setting skip is implied."
+      expect: The digest of a preview. If the invoices or warnings have changed since that preview, no batch is created.
+  accounting.Invoice:
+    description: A document with its current values. An erased document has only its ID.
+    properties:
+      id: Document ID. Absent, like all values, if the document is outside the caller's access scope.
+      name: File name.
+      vendor: Name of the supplier.
+      number: Invoice number.
+      issued_on: Invoice date.
+      amount: Gross total, negative for a credit note.
+      currency: Currency code (ISO 4217).
+  accounting.Omission:
+    description: An invoice that is left out.
+    properties:
+      reason: Stable code of the reason, such as waiting, rejected, duplicate, account or original_exported.
+      message: The reason in English.
+  accounting.Change:
+    description: A warning that an exported document has changed.
+    properties:
+      batch: Number of the batch that contains the document.
+      kind: One of changed (other values), rejected, erased, or restored (a reported change was undone).
+  accounting.Total:
+    description: The total of a batch in one currency.
+    properties:
+      currency: Currency code (ISO 4217). Empty for invoices that state none.
+      amount: Sum of the gross totals, less credit notes.
+      documents: Number of documents in this currency.
+  accounting.BatchPreview:
+    description: The batch that a request would create.
+    properties:
+      invoices: The invoices that would be exported.
+      totals: Totals by currency.
+      omitted: The selected invoices that would be left out.
+      changes: Changes to exported documents that no batch of this format has reported yet, regardless of the filters.
+      already_exported: Number of selected invoices that an earlier batch of this format contains.
+      digest: Identifies this preview. Pass it as expect when creating the batch.
+  accounting.Batch:
+    description: A stored export batch.
+    properties:
+      number: Batch number, counted from 1 across all formats.
+      format: File format.
+      all: True if already exported invoices were included.
+      created_at: When the batch was created.
+      created_by: User or API key that created the batch.
+      documents: Number of exported documents.
+      totals: Totals by currency, as exported.
+      file_name: Name of the file.
+      size: Size of the file in bytes.
+      sha256: SHA-256 of the file, in hexadecimal.
+  accounting.BatchDetails:
+    description: A stored export batch with its documents and warnings.
+    properties:
+      invoices: The exported invoices, with their current values.
+      omitted: The invoices that were left out, with the reason at that time.
+      changes: The documents of this batch that have changed since.
+      earlier_changes: Changes to documents of earlier batches that this batch reported when it was created.
+      file_deleted: True if the file was deleted because one of its documents was erased.
+  accounting.ExportMark:
+    description: An export batch that contains a document.
+    properties:
+      batch: Batch number.
+      format: File format of the batch.
+      created_at: When the batch was created.
+      revision: Revision of the document that was exported.
+      change: "What has happened to the document since: changed, rejected or erased. Absent if it still matches the batch."
   doc.Datev:
     description: Bookkeeping settings for a DATEV export.
     properties:

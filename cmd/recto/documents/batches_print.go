@@ -1,0 +1,100 @@
+package documents
+
+import (
+	"cmp"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// changeTexts explains each kind of change after the name of an invoice.
+var changeTexts = map[accounting.ChangeKind]string{
+	accounting.Changed:  "has other values now",
+	accounting.Rejected: "was rejected, replaced or could not be reprocessed",
+	accounting.Erased:   "was erased",
+	accounting.Restored: "matches its export again",
+}
+
+func printBatchList(w io.Writer, all []accounting.Batch) {
+	if len(all) == 0 {
+		terminal.Fprintf(w, "No export batches yet.\n")
+		return
+	}
+	terminal.Fprintf(w, "%6s  %-7s  %-19s  %8s  %s\n", "NUMBER", "FORMAT", "CREATED", "INVOICES", "TOTALS")
+	for _, b := range all {
+		terminal.Fprintf(w, "%6d  %-7s  %s  %8d  %s\n", b.Number, b.Format, b.CreatedAt.Local().Format(time.DateTime), b.Documents, formatTotals(b.Totals))
+	}
+}
+
+// printPreview prints a preview. all reports whether the request includes invoices that were already exported.
+func printPreview(w io.Writer, p accounting.BatchPreview, all bool) {
+	terminal.Fprintf(w, "Ready to export: %s, total %s\n", cli.Plural(len(p.Invoices), "invoice"), formatTotals(p.Totals))
+	switch {
+	case p.AlreadyExported > 0 && all:
+		terminal.Fprintf(w, "Warning: the selection includes %s already exported.\n", cli.Plural(p.AlreadyExported, "invoice"))
+	case p.AlreadyExported > 0:
+		terminal.Fprintf(w, "Already exported: %s\n", cli.Plural(p.AlreadyExported, "invoice"))
+	}
+	printChanges(w, p.Changes)
+	printOmissions(w, p.Omitted)
+	printInvoices(w, p.Invoices)
+}
+
+func printBatch(w io.Writer, b accounting.BatchDetails) {
+	terminal.Fprintf(w, "Batch %d (%s): %s, total %s\n", b.Number, b.Format, cli.Plural(b.Documents, "invoice"), formatTotals(b.Totals))
+	terminal.Fprintf(w, "File: %s, SHA-256 %s\n", b.FileName, b.SHA256)
+	if b.FileDeleted {
+		terminal.Fprintf(w, "The file was deleted because one of its documents was erased.\n")
+	}
+	printChanges(w, b.Changes)
+	printChanges(w, b.EarlierChanges)
+	printOmissions(w, b.Omitted)
+}
+
+func printChanges(w io.Writer, changes []accounting.Change) {
+	for _, c := range changes {
+		terminal.Fprintf(w, "Warning: %s from batch %d %s\n", formatInvoice(c.Invoice), c.Batch, changeTexts[c.Kind])
+	}
+}
+
+func printOmissions(w io.Writer, omitted []accounting.Omission) {
+	for _, o := range omitted {
+		terminal.Fprintf(w, "Left out: %s %s\n", formatInvoice(o.Invoice), o.Message)
+	}
+}
+
+func printInvoices(w io.Writer, invoices []accounting.Invoice) {
+	for _, invoice := range invoices {
+		terminal.Fprintf(w, "Included: %s\n", formatInvoice(invoice))
+	}
+}
+
+func printExportMarks(w io.Writer, marks []accounting.ExportMark) {
+	for _, m := range marks {
+		terminal.Fprintf(w, "Exported in batch %d (%s) on %s\n", m.Batch, m.Format, m.CreatedAt.Local().Format(time.DateOnly))
+		if m.Change != "" {
+			terminal.Fprintf(w, "Warning: since batch %d, the document %s\n", m.Batch, changeTexts[m.Change])
+		}
+	}
+}
+
+// formatInvoice returns an invoice's ID, followed by its supplier, number and total if they are known.
+func formatInvoice(i accounting.Invoice) string {
+	id := cmp.Or(string(i.ID), "a document outside your access scope")
+	if values := cli.Clip(strings.Join([]string{cli.Clip(i.Vendor, 40), cli.Clip(i.Number, 40), i.Amount, i.Currency}, " "), 120); values != "" {
+		return id + " (" + values + ")"
+	}
+	return id
+}
+
+func formatTotals(totals []accounting.Total) string {
+	var parts []string
+	for _, t := range totals {
+		parts = append(parts, strings.TrimSpace(t.Amount+" "+t.Currency))
+	}
+	return cmp.Or(strings.Join(parts, ", "), "0")
+}

@@ -1,0 +1,126 @@
+package exports
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/ui"
+)
+
+// maxPageRows is the length at which a page cuts a list of invoices. The API returns all of them.
+const maxPageRows = 500
+
+// parseSelection reads the form that selects the invoices of a batch. value returns one of its fields. The format
+// defaults to that of the latest batch, or else to DATEV if that is set up.
+func (h Batches) parseSelection(value func(string) string, existing []accounting.Batch) (doc.Query, accounting.BatchRequest) {
+	format := doc.ExportXLSX
+	if len(existing) > 0 {
+		format = existing[0].Format
+	} else if h.Service.HasDatevSettings() {
+		format = accounting.FormatDatev
+	}
+	return doc.Query{ByFacts: doc.ByFacts{IssuedFrom: value("issued_from"), IssuedTo: value("issued_to")}},
+		accounting.BatchRequest{Format: cmp.Or(doc.ExportFormat(value("format")), format), All: value("all") == "true", Expect: value("expect")}
+}
+
+// listPage renders the preview of the next batch and the list of existing batches.
+func (h Batches) listPage(r *api.Request) error { return h.renderList(r, r.Query, "") }
+
+// renderList renders the list page for the selection in value, with an optional error message.
+func (h Batches) renderList(r *api.Request, value func(string) string, message string) error {
+	existing, err := h.Service.List()
+	if err != nil {
+		return err
+	}
+	q, req := h.parseSelection(value, existing)
+	view := ui.Exports{Frame: r.Frame("documents"), Format: string(req.Format), From: q.IssuedFrom, To: q.IssuedTo, All: req.All, Error: message}
+	for _, b := range existing {
+		view.Batches = append(view.Batches, h.batchView(b))
+	}
+	if view.NeedsSettings = req.Format == accounting.FormatDatev && !h.Service.HasDatevSettings(); view.NeedsSettings {
+		return r.Render(ui.PageExports, view)
+	}
+	p, err := h.Service.Preview(r.Context(), q, req)
+	if err != nil {
+		view.Error = r.ShowError(err)
+		return r.Render(ui.PageExports, view)
+	}
+	view.Digest, view.AlreadyExported, view.Totals = p.Digest, p.AlreadyExported, totalsView(p.Totals)
+	view.Invoices, view.Omitted, view.Changes = invoicesView(p.Invoices), omissionsView(p.Omitted), changesView(p.Changes)
+	return r.Render(ui.PageExports, view)
+}
+
+// createFromPage creates the batch that the user has previewed, and redirects to its page.
+func (h Batches) createFromPage(r *api.Request) error {
+	form, err := r.Form()
+	if err != nil {
+		return err
+	}
+	q, req := h.parseSelection(form.Get, nil)
+	b, err := h.createAudited(r, q, req)
+	if err != nil {
+		return h.renderList(r, form.Get, r.ShowError(err))
+	}
+	return r.Redirect("/exports/" + strconv.Itoa(b.Number))
+}
+
+// batchPage renders a stored batch.
+func (h Batches) batchPage(r *api.Request) error {
+	b, err := h.Service.Get(r.Context(), batchNumber(r))
+	if err != nil {
+		return err
+	}
+	return r.Render(ui.PageExportBatch, ui.ExportBatchPage{
+		Frame: r.Frame("documents"), Batch: h.batchView(b.Batch), FileDeleted: b.FileDeleted,
+		Invoices: invoicesView(b.Invoices), Omitted: omissionsView(b.Omitted), Changes: changesView(b.Changes), EarlierChanges: changesView(b.EarlierChanges),
+	})
+}
+
+func (h Batches) batchView(b accounting.Batch) ui.ExportBatch {
+	return ui.ExportBatch{
+		Number: b.Number, Format: string(b.Format), All: b.All, CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
+		Documents: b.Documents, Totals: totalsView(b.Totals), FileName: b.FileName, Size: b.Size, SHA256: b.SHA256,
+	}
+}
+
+func totalsView(totals []accounting.Total) (out []ui.ExportTotal) {
+	for _, t := range totals {
+		out = append(out, ui.ExportTotal(t))
+	}
+	return out
+}
+
+func invoicesView(invoices []accounting.Invoice) ui.ExportRows {
+	return rowsView(invoices, func(i accounting.Invoice) ui.ExportRow { return invoiceRow(i, "", 0) })
+}
+
+func omissionsView(omitted []accounting.Omission) ui.ExportRows {
+	return rowsView(omitted, func(o accounting.Omission) ui.ExportRow { return invoiceRow(o.Invoice, "datev.why_"+o.Reason, 0) })
+}
+
+func changesView(changes []accounting.Change) ui.ExportRows {
+	return rowsView(changes, func(c accounting.Change) ui.ExportRow {
+		return invoiceRow(c.Invoice, "exports.change_"+string(c.Kind), c.Batch)
+	})
+}
+
+func invoiceRow(i accounting.Invoice, note string, batch int) ui.ExportRow {
+	return ui.ExportRow{ID: string(i.ID), Name: i.Name, Vendor: i.Vendor, Number: i.Number, Issued: i.Issued, Amount: i.Amount, Currency: i.Currency, Note: note, Batch: batch}
+}
+
+// rowsView converts items to table rows, of which it keeps the maxPageRows with the latest invoice dates.
+func rowsView[T any](items []T, convert func(T) ui.ExportRow) ui.ExportRows {
+	rows := make([]ui.ExportRow, len(items))
+	for i, item := range items {
+		rows[i] = convert(item)
+	}
+	slices.SortFunc(rows, func(a, b ui.ExportRow) int {
+		return cmp.Or(strings.Compare(b.Issued, a.Issued), strings.Compare(a.Vendor, b.Vendor), strings.Compare(a.Number, b.Number))
+	})
+	return ui.ExportRows{Rows: rows[:min(len(rows), maxPageRows)], Count: len(rows)}
+}

@@ -1,0 +1,83 @@
+package client
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+)
+
+const batchesPath = prefix + "/export/batches"
+
+// PreviewBatch returns what CreateBatch would export for the same arguments, and changes nothing.
+func (c *Client) PreviewBatch(ctx context.Context, q doc.Query, req accounting.BatchRequest) (accounting.BatchPreview, error) {
+	var out accounting.BatchPreview
+	err := c.postSelection(ctx, request{path: batchesPath + "/preview", again: true}, q, req, &out)
+	return out, err
+}
+
+// CreateBatch stores a numbered export batch of the invoices that match q, whose State and Type must be empty. If
+// there is nothing to export, the error has the detail accounting.DetailEmptyBatch. After an Unavailable error the
+// batch may exist: check Batches.
+func (c *Client) CreateBatch(ctx context.Context, q doc.Query, req accounting.BatchRequest) (accounting.BatchDetails, error) {
+	var out accounting.BatchDetails
+	err := c.postSelection(ctx, request{path: batchesPath}, q, req, &out)
+	return out, err
+}
+
+// Batches returns all export batches, newest first.
+func (c *Client) Batches(ctx context.Context) ([]accounting.Batch, error) {
+	var out []accounting.Batch
+	err := c.get(ctx, batchesPath, nil, &out)
+	return out, err
+}
+
+// Batch returns an export batch with its documents and warnings.
+func (c *Client) Batch(ctx context.Context, number int) (accounting.BatchDetails, error) {
+	var out accounting.BatchDetails
+	err := c.get(ctx, batchesPath+"/"+strconv.Itoa(number), nil, &out)
+	return out, err
+}
+
+// BatchFile returns the file of an export batch, always with the same bytes. The caller must close it. The error is
+// NotFound once a document in the batch has been erased.
+func (c *Client) BatchFile(ctx context.Context, number int) (io.ReadCloser, error) {
+	res, err := c.open(ctx, request{method: http.MethodGet, path: batchesPath + "/" + strconv.Itoa(number) + "/file"})
+	if err != nil {
+		return nil, err
+	}
+	return res.Body, nil
+}
+
+// ExportMarks returns the export batches that contain a document, oldest first.
+func (c *Client) ExportMarks(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error) {
+	var out []accounting.ExportMark
+	err := c.get(ctx, documents+"/"+segment(string(id))+"/exports", nil, &out)
+	return out, err
+}
+
+// DatevOmissions returns the invoices that Datev leaves out for the same selection and settings.
+func (c *Client) DatevOmissions(ctx context.Context, q doc.Query, settings doc.Datev) ([]accounting.Omission, error) {
+	var out []accounting.Omission
+	err := c.postSelection(ctx, request{path: prefix + "/export/datev/omissions", again: true}, q, settings, &out)
+	return out, err
+}
+
+// postSelection sends r as a POST request with the filters of q and the JSON body in, and decodes the response
+// into out.
+func (c *Client) postSelection(ctx context.Context, r request, q doc.Query, in, out any) error {
+	raw, err := json.Marshal(in)
+	if err != nil {
+		return fmt.Errorf("encode request: %w", err)
+	}
+	q.Order = ""
+	r.method, r.query = http.MethodPost, exportQuery(doc.Export{Query: q})
+	r.body, r.size, r.media = func() io.Reader { return bytes.NewReader(raw) }, int64(len(raw)), "application/json"
+	return c.call(ctx, r, out)
+}

@@ -1,0 +1,122 @@
+// Package accounting defines the requests and responses of numbered export batches, for the node and its clients.
+package accounting
+
+import (
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// FormatDatev is the format of a DATEV booking batch. A batch can also have any of doc.ExportFormats.
+const FormatDatev doc.ExportFormat = "datev"
+
+// DetailEmptyBatch is the doc.Error detail of a request for a batch that would contain no invoice.
+const DetailEmptyBatch = "empty_batch"
+
+// BatchRequest holds the options of an export batch.
+type BatchRequest struct {
+	Format doc.ExportFormat `json:"format"`
+	// All also includes the invoices that an earlier batch of the same format contains.
+	All bool `json:"all,omitempty"`
+	// Datev replaces the stored DATEV settings for this batch.
+	Datev *doc.Datev `json:"datev,omitempty"`
+	// Expect is the Digest of a preview. If it is set, the batch is created only if it still matches that preview.
+	Expect string `json:"expect,omitempty"`
+}
+
+// Invoice identifies a document by its current values. They are empty if the document is erased. ID is empty too
+// if the document is outside the caller's access scope.
+type Invoice struct {
+	ID     doc.ID `json:"id,omitempty"`
+	Name   string `json:"name,omitempty"`
+	Vendor string `json:"vendor,omitempty"`
+	Number string `json:"number,omitempty"`
+	Issued string `json:"issued_on,omitempty"`
+	// Amount is the gross total, negative for a credit note.
+	Amount   string `json:"amount,omitempty"`
+	Currency string `json:"currency,omitempty"`
+}
+
+// Omission is an invoice that an export leaves out.
+type Omission struct {
+	Invoice
+	// Reason is a stable code, such as "waiting", and Message its explanation in English.
+	Reason  string `json:"reason"`
+	Message string `json:"message"`
+}
+
+// ChangeKind describes what happened to a document after it was exported.
+type ChangeKind string
+
+// The kinds of change.
+const (
+	Changed  ChangeKind = "changed"  // corrected, or reprocessed to other values
+	Rejected ChangeKind = "rejected" // rejected, replaced, confirmed as a duplicate, or no longer readable
+	Erased   ChangeKind = "erased"
+	Restored ChangeKind = "restored" // a change that a batch has reported was undone
+)
+
+// Change is a warning that a document no longer matches the batch that exported it.
+type Change struct {
+	Invoice
+	Batch int        `json:"batch"`
+	Kind  ChangeKind `json:"kind"`
+}
+
+// Total is the sum of a batch's invoices in one currency, less its credit notes.
+type Total struct {
+	Currency  string `json:"currency"`
+	Amount    string `json:"amount"`
+	Documents int    `json:"documents"`
+}
+
+// BatchPreview describes the batch that a request would create.
+type BatchPreview struct {
+	Invoices []Invoice  `json:"invoices"`
+	Totals   []Total    `json:"totals"`
+	Omitted  []Omission `json:"omitted"`
+	// Changes lists the changes to exported documents that no batch of this format has reported yet.
+	Changes []Change `json:"changes"`
+	// AlreadyExported counts the selected invoices that an earlier batch of this format contains.
+	AlreadyExported int `json:"already_exported"`
+	// Digest identifies the invoices and their values, for BatchRequest.Expect.
+	Digest string `json:"digest"`
+}
+
+// Batch is the summary of a stored export batch.
+type Batch struct {
+	Number    int              `json:"number"`
+	Format    doc.ExportFormat `json:"format"`
+	All       bool             `json:"all,omitempty"`
+	CreatedAt time.Time        `json:"created_at"`
+	CreatedBy string           `json:"created_by"`
+	Documents int              `json:"documents"`
+	Totals    []Total          `json:"totals"`
+	FileName  string           `json:"file_name"`
+	Size      int64            `json:"size"`
+	SHA256    string           `json:"sha256"`
+}
+
+// BatchDetails is a stored batch with its documents and warnings.
+type BatchDetails struct {
+	Batch
+	Invoices []Invoice  `json:"invoices"`
+	Omitted  []Omission `json:"omitted"`
+	// Changes lists the documents of this batch that have changed since.
+	Changes []Change `json:"changes"`
+	// EarlierChanges lists the changes to earlier batches that were reported when this batch was created.
+	EarlierChanges []Change `json:"earlier_changes"`
+	// FileDeleted is set if the file is no longer available because one of its documents was erased.
+	FileDeleted bool `json:"file_deleted,omitempty"`
+}
+
+// ExportMark records that a batch contains a document.
+type ExportMark struct {
+	Batch     int              `json:"batch"`
+	Format    doc.ExportFormat `json:"format"`
+	CreatedAt time.Time        `json:"created_at"`
+	// Revision is the revision of the document that was exported.
+	Revision uint64 `json:"revision"`
+	// Change is empty while the document matches the batch.
+	Change ChangeKind `json:"change,omitempty"`
+}

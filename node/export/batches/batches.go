@@ -1,0 +1,191 @@
+// Package batches implements numbered export batches of invoices.
+//
+// A batch consists of a file and a manifest in the blob store, and a header in the replicated state. The manifest
+// lists the documents with a fingerprint of their values, but holds no values. The header is written last, under
+// the next free number and only if that number is still free. That write commits the batch: of two nodes that plan
+// at the same time, one fails and plans again with the other's batch in view.
+//
+// Documents are not modified. Their marks and warnings are derived from the manifests and the current records.
+package batches
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/setting"
+)
+
+// Documents reads stored documents within the access scope of the context.
+type Documents interface {
+	export.Documents
+	// Get returns the latest revision of a document. Errors: NotFound.
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+}
+
+// Config holds the dependencies of a Service.
+type Config struct {
+	State     setting.Store
+	Store     blob.Store
+	Documents Documents
+	Types     interface {
+		Get(ctx context.Context, name string) (doc.Type, error)
+	}
+	// CatchUp waits until State and Documents reflect everything that the cluster has acknowledged.
+	CatchUp func(context.Context) error
+}
+
+// Service creates and reads export batches. It is safe for concurrent use. Except for Marks, its callers must check
+// that the user's access scope covers all invoices.
+type Service struct {
+	cfg    Config
+	ledger ledger
+	// creating admits one Create at a time, so that requests to this node do not invalidate each other's plans.
+	creating chan struct{}
+}
+
+// New returns a Service. It reads the stored batches when they are first needed.
+func New(cfg Config) *Service {
+	return &Service{cfg: cfg, ledger: ledger{state: cfg.State, store: cfg.Store}, creating: make(chan struct{}, 1)}
+}
+
+// List returns all batches, newest first.
+func (s *Service) List() ([]accounting.Batch, error) {
+	headers, err := s.ledger.headers()
+	out := make([]accounting.Batch, 0, len(headers))
+	for _, h := range slices.Backward(headers) {
+		out = append(out, h.Batch)
+	}
+	return out, err
+}
+
+// Get returns a batch with its documents and warnings. Errors: NotFound.
+func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails, error) {
+	b, err := s.ledger.batch(ctx, number)
+	if err != nil {
+		return accounting.BatchDetails{}, err
+	}
+	out := accounting.BatchDetails{Batch: b.Batch, Omitted: []accounting.Omission{}, Changes: []accounting.Change{}, EarlierChanges: []accounting.Change{}}
+	for _, m := range b.Members {
+		r, invoice, err := s.lookUp(ctx, m.ID)
+		if err != nil {
+			return out, err
+		}
+		out.Invoices = append(out.Invoices, invoice)
+		if kind := m.changeIn(r); kind != "" {
+			out.Changes = append(out.Changes, accounting.Change{Invoice: invoice, Batch: number, Kind: kind})
+			out.FileDeleted = out.FileDeleted || kind == accounting.Erased
+		}
+	}
+	for _, o := range b.Omitted {
+		_, invoice, err := s.lookUp(ctx, o.ID)
+		if err != nil {
+			return out, err
+		}
+		out.Omitted = append(out.Omitted, newOmission(invoice, o.Reason))
+	}
+	for _, c := range b.Reported {
+		_, invoice, err := s.lookUp(ctx, c.ID)
+		if err != nil {
+			return out, err
+		}
+		out.EarlierChanges = append(out.EarlierChanges, accounting.Change{Invoice: invoice, Batch: c.Batch, Kind: c.Kind})
+	}
+	return out, nil
+}
+
+// Open returns a batch and its file, which the caller must close. Errors: NotFound (also if one of the documents
+// was erased), Forbidden (one of the documents has left the caller's access scope).
+func (s *Service) Open(ctx context.Context, number int) (accounting.Batch, io.ReadCloser, error) {
+	b, err := s.ledger.batch(ctx, number)
+	if err != nil {
+		return accounting.Batch{}, nil, err
+	}
+	for _, m := range b.Members {
+		r, invoice, err := s.lookUp(ctx, m.ID)
+		switch {
+		case err != nil:
+			return b.Batch, nil, err
+		case r.State == doc.StateErased:
+			return b.Batch, nil, doc.Errorf(doc.NotFound, "the file of batch %d was deleted because one of its documents was erased: create a batch that includes already exported invoices", number)
+		case invoice.ID == "":
+			return b.Batch, nil, doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
+		}
+	}
+	f, err := s.cfg.Store.Open(ctx, b.FileKey)
+	if err != nil {
+		return b.Batch, nil, fmt.Errorf("open the file of batch %d: %w", number, err)
+	}
+	return b.Batch, struct {
+		io.Reader
+		io.Closer
+	}{blob.Reader(f), f}, nil
+}
+
+// Marks returns the batches that contain a document, oldest first. It leaves out batches whose manifest is lost.
+// Errors: NotFound.
+func (s *Service) Marks(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error) {
+	r, err := s.cfg.Documents.Get(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.ledger.load(ctx)
+	marks := []accounting.ExportMark{}
+	for _, b := range all {
+		if m, ok := b.member(id); ok {
+			marks = append(marks, accounting.ExportMark{Batch: b.Number, Format: b.Format, CreatedAt: b.CreatedAt, Revision: m.Revision, Change: m.changeIn(r)})
+		}
+	}
+	return marks, err
+}
+
+// DatevOmissions returns the invoices that datev.Batch, the export without a number, leaves out.
+func (s *Service) DatevOmissions(ctx context.Context, q doc.Query, settings doc.Datev) ([]accounting.Omission, error) {
+	_, skipped, err := datev.Preview(ctx, s.cfg.Documents, q, settings)
+	if err != nil {
+		return nil, err
+	}
+	out := []accounting.Omission{}
+	for _, o := range skipped {
+		_, invoice, err := s.lookUp(ctx, o.Document)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, newOmission(invoice, o.Why))
+	}
+	return out, nil
+}
+
+// HasDatevSettings reports whether DATEV settings are stored.
+func (s *Service) HasDatevSettings() bool {
+	settings, err := datev.Settings{State: s.cfg.State}.Load()
+	return err == nil && settings.Consultant > 0
+}
+
+// lookUp returns a document's record regardless of the access scope, and as much of it as the caller may see. The
+// record is the zero value if the document is missing, as after a restore from an incomplete backup.
+func (s *Service) lookUp(ctx context.Context, id doc.ID) (doc.Record, accounting.Invoice, error) {
+	if ctx.Err() != nil {
+		return doc.Record{}, accounting.Invoice{}, context.Cause(ctx)
+	}
+	r, err := s.cfg.Documents.Get(ctx, id)
+	if doc.CodeOf(err) != doc.NotFound {
+		return r, describe(r), err
+	}
+	r, err = s.cfg.Documents.Get(sight.Unrestricted(ctx), id)
+	if doc.CodeOf(err) == doc.NotFound || r.State == doc.StateErased {
+		return r, accounting.Invoice{ID: id}, nil
+	}
+	return r, accounting.Invoice{}, err
+}
+
+func newOmission(invoice accounting.Invoice, reason datev.Reason) accounting.Omission {
+	return accounting.Omission{Invoice: invoice, Reason: string(reason), Message: reason.Explanation()}
+}

@@ -1,0 +1,214 @@
+package batches
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/datev"
+)
+
+// pageSize is the number of records held in memory at a time.
+const pageSize = 200
+
+// history is what the earlier batches of one format contain.
+type history struct {
+	// exported holds the latest export of each document.
+	exported map[doc.ID]lastExport
+	// replaced holds the invoices in place of which a correction was exported.
+	replaced map[doc.ID]bool
+	// reported holds the latest change of each document that a batch has reported.
+	reported map[doc.ID]reportedChange
+}
+
+// lastExport is a document in the latest batch that contains it.
+type lastExport struct {
+	member
+	batch int
+}
+
+// historyFor returns the history of the requested format. It fails if only new invoices are requested but the
+// contents of an earlier batch are unknown.
+func historyFor(req accounting.BatchRequest, all []storedBatch) (history, error) {
+	h := history{map[doc.ID]lastExport{}, map[doc.ID]bool{}, map[doc.ID]reportedChange{}}
+	for _, b := range all {
+		if b.Format != req.Format {
+			continue
+		}
+		if b.lost != nil && !req.All {
+			return h, b.lost
+		}
+		for _, m := range b.Members {
+			h.exported[m.ID] = lastExport{m, b.Number}
+		}
+		for _, o := range b.Omitted {
+			if o.Reason == datev.Replaced {
+				h.replaced[o.ID] = true
+			}
+		}
+		for _, c := range b.Reported {
+			h.reported[c.ID] = c
+		}
+	}
+	return h, nil
+}
+
+// plan is a batch that has not been stored yet.
+type plan struct {
+	accounting.BatchPreview
+	manifest manifest
+	number   int
+	planner  *datev.Planner
+}
+
+// Preview returns what Create would export for the same arguments, and stores nothing. Errors: Invalid, TooLarge.
+func (s *Service) Preview(ctx context.Context, q doc.Query, req accounting.BatchRequest) (accounting.BatchPreview, error) {
+	p, err := s.newPlan(ctx, q, req)
+	if err != nil {
+		return accounting.BatchPreview{}, err
+	}
+	return p.BatchPreview, nil
+}
+
+// newPlan plans the next batch from the invoices that match q, in any state.
+func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.BatchRequest) (*plan, error) {
+	planner, err := s.newPlanner(q, req)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.ledger.load(ctx)
+	if err != nil {
+		return nil, err
+	}
+	past, err := historyFor(req, all)
+	if err != nil {
+		return nil, err
+	}
+	p := &plan{number: 1, planner: planner}
+	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
+	if len(all) > 0 {
+		p.number = all[len(all)-1].Number + 1
+	}
+	var candidates []member
+	var invoices []accounting.Invoice
+	q.Type, q.State = doc.TypeBooked, ""
+	err = forEach(ctx, s.cfg.Documents, q, func(r doc.Record) error {
+		last, exported := past.exported[r.ID]
+		if exported {
+			delete(past.exported, r.ID)
+			p.AlreadyExported++
+			p.noteChange(past, last, r, describe(r))
+		}
+		if exported && !req.All {
+			planner.AddExported(r, true)
+			return nil
+		}
+		if r.Listed() == doc.StateErased {
+			return nil
+		}
+		candidates, invoices = append(candidates, member{r.ID, r.Revision, fingerprint(r.Result)}), append(invoices, describe(r))
+		return planner.Add(r, past.replaced[r.ID] && !req.All)
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range slices.Sorted(maps.Keys(past.exported)) { // those that q does not select
+		r, invoice, err := s.lookUp(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		p.noteChange(past, past.exported[id], r, invoice)
+		r.ID = id // the record may be missing
+		planner.AddExported(r, false)
+	}
+	p.decide(req.Format, candidates, invoices)
+	return p, nil
+}
+
+// newPlanner validates a request and returns the planner for its format.
+func (s *Service) newPlanner(q doc.Query, req accounting.BatchRequest) (*datev.Planner, error) {
+	switch {
+	case req.Format == accounting.FormatDatev && req.Datev != nil:
+		return datev.NewPlanner(q.ByFacts, req.Datev)
+	case req.Format == accounting.FormatDatev:
+		settings, err := datev.Settings{State: s.cfg.State}.Load()
+		if err != nil {
+			return nil, err
+		}
+		date, err := time.Parse(time.DateOnly, cmp.Or(q.IssuedFrom, q.IssuedTo))
+		if err != nil { // no period, or an invalid one that the planner reports
+			date = time.Now()
+		}
+		settings = datev.ForFinancialYear(settings, date)
+		return datev.NewPlanner(q.ByFacts, &settings)
+	case !slices.Contains(doc.ExportFormats, req.Format):
+		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use datev, csv, xlsx, jsonl or parquet", req.Format)
+	case req.Datev != nil:
+		return nil, doc.Errorf(doc.Invalid, "DATEV settings do not apply to the format %s: omit them, or use the format datev", req.Format)
+	}
+	return datev.NewPlanner(q.ByFacts, nil)
+}
+
+// noteChange adds a warning if the record r differs from its last export in a way that no batch has reported.
+func (p *plan) noteChange(past history, last lastExport, r doc.Record, invoice accounting.Invoice) {
+	c := reportedChange{ID: last.ID, Batch: last.batch, Kind: last.changeIn(r)}
+	if c.Kind == accounting.Changed {
+		c.Fingerprint = fingerprint(r.Result)
+	}
+	earlier, wasReported := past.reported[c.ID]
+	if c.Kind == "" && wasReported && earlier.Batch == c.Batch {
+		c.Kind = accounting.Restored // the bookkeeper may have acted on the earlier warning
+	}
+	if c.Kind != "" && c != earlier {
+		p.manifest.Reported = append(p.manifest.Reported, c)
+		p.Changes = append(p.Changes, accounting.Change{Invoice: invoice, Batch: c.Batch, Kind: c.Kind})
+	}
+}
+
+// decide divides the candidates, which invoices describes in the same order, into members and omissions.
+func (p *plan) decide(format doc.ExportFormat, candidates []member, invoices []accounting.Invoice) {
+	digest := sha256.New()
+	for i, reason := range p.planner.Decide() {
+		m, invoice := candidates[i], invoices[i]
+		if reason != "" {
+			p.manifest.Omitted, p.Omitted = append(p.manifest.Omitted, omitted{m.ID, reason}), append(p.Omitted, newOmission(invoice, reason))
+			continue
+		}
+		if format == accounting.FormatDatev {
+			invoice.Currency = "EUR" // also if the invoice states none
+		}
+		p.manifest.Members, p.Invoices = append(p.manifest.Members, m), append(p.Invoices, invoice)
+		digest.Write([]byte(string(m.ID) + m.Fingerprint))
+	}
+	for _, c := range p.manifest.Reported { // a batch must not dismiss a warning that its preview lacked
+		digest.Write([]byte(string(c.ID) + string(c.Kind) + c.Fingerprint))
+	}
+	p.Totals, p.Digest = sumByCurrency(p.Invoices), hex.EncodeToString(digest.Sum(nil)[:12])
+}
+
+// forEach calls fn for each document that matches q, in ID order.
+func forEach(ctx context.Context, docs export.Documents, q doc.Query, fn func(doc.Record) error) error {
+	for after, more := doc.ID(""), true; more; more = after != "" {
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		found, last, err := docs.Select(ctx, q, after, pageSize)
+		if err != nil {
+			return err
+		}
+		for _, r := range found {
+			if err := fn(r); err != nil {
+				return err
+			}
+		}
+		after = last
+	}
+	return nil
+}

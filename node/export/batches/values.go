@@ -1,0 +1,83 @@
+package batches
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"math/big"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+)
+
+// fingerprint returns a digest of a document's type and values. It ignores the order of fields, empty fields, and
+// how the values were found or approved.
+func fingerprint(r *doc.Result) string {
+	if r == nil {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(r.Type + "\x00" + r.Facts().Currency + "\x00" + strings.Join(valueLines("", r.Fields), "\x00")))
+	return hex.EncodeToString(sum[:12])
+}
+
+// valueLines returns a sorted "name=value" line for each value in fields, including table cells.
+func valueLines(prefix string, fields []doc.Field) []string {
+	var lines []string
+	for _, f := range fields {
+		if f.Value != "" && len(f.Rows) == 0 {
+			lines = append(lines, prefix+f.Name+"="+f.Value)
+		}
+		for i, row := range f.Rows {
+			lines = append(lines, valueLines(prefix+f.Name+"["+strconv.Itoa(i)+"].", row)...)
+		}
+	}
+	slices.Sort(lines)
+	return lines
+}
+
+// changeIn returns how the current record r differs from what was exported, or "" if it does not. A document that
+// is being reprocessed and has no values yet counts as unchanged.
+func (m member) changeIn(r doc.Record) accounting.ChangeKind {
+	switch {
+	case r.State == doc.StateErased:
+		return accounting.Erased
+	case r.State == doc.StateFailed:
+		return accounting.Rejected
+	case (r.Result != nil || r.State.Settled()) && fingerprint(r.Result) != m.Fingerprint:
+		return accounting.Changed
+	}
+	return ""
+}
+
+// describe returns the values by which a user recognises a document.
+func describe(r doc.Record) accounting.Invoice {
+	f := r.Result.Facts()
+	amount := f.Gross
+	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
+		amount = "-" + amount
+	}
+	return accounting.Invoice{ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency}
+}
+
+// sumByCurrency returns the exact totals of invoices, sorted by currency.
+func sumByCurrency(invoices []accounting.Invoice) []accounting.Total {
+	sums, counts := map[string]*big.Rat{}, map[string]int{}
+	for _, invoice := range invoices {
+		if sums[invoice.Currency] == nil {
+			sums[invoice.Currency] = new(big.Rat)
+		}
+		if amount, ok := new(big.Rat).SetString(invoice.Amount); ok {
+			sums[invoice.Currency].Add(sums[invoice.Currency], amount)
+		}
+		counts[invoice.Currency]++
+	}
+	totals := []accounting.Total{}
+	for _, currency := range slices.Sorted(maps.Keys(sums)) {
+		decimals, _ := sums[currency].FloatPrec() // a sum of decimals is always exact
+		totals = append(totals, accounting.Total{Currency: currency, Amount: sums[currency].FloatString(max(decimals, 2)), Documents: counts[currency]})
+	}
+	return totals
+}

@@ -1,0 +1,85 @@
+package ui
+
+import "time"
+
+// The pages of export batches.
+const (
+	PageExports     = "exports"
+	PageExportBatch = "export_batch"
+)
+
+// Exports is the data of the page that previews the next export batch and lists the existing ones.
+type Exports struct {
+	Frame
+	Format   string
+	From, To string // range of invoice dates
+	All      bool   // include invoices that were already exported
+	// NeedsSettings is set if the format is DATEV but its settings are missing.
+	NeedsSettings bool
+	// Digest identifies the preview. It is empty if there is no preview.
+	Digest                     string
+	AlreadyExported            int
+	Totals                     []ExportTotal
+	Invoices, Omitted, Changes ExportRows
+	Batches                    []ExportBatch
+	Error                      string
+}
+
+// ExportBatchPage is the data of the page of one export batch.
+type ExportBatchPage struct {
+	Frame
+	Batch       ExportBatch
+	FileDeleted bool // one of the documents was erased
+	// Changes concern the batch's own documents, and EarlierChanges those of earlier batches.
+	Invoices, Omitted, Changes, EarlierChanges ExportRows
+}
+
+// ExportBatch is the summary of an export batch.
+type ExportBatch struct {
+	Number            int
+	Format, CreatedBy string
+	All               bool
+	CreatedAt         time.Time
+	Documents         int
+	Totals            []ExportTotal
+	FileName, SHA256  string
+	Size              int64
+}
+
+// ExportTotal is the total of a batch in one currency.
+type ExportTotal struct {
+	Currency, Amount string
+	Documents        int
+}
+
+// ExportRows is a table of invoices. Count exceeds the number of rows if the table was cut.
+type ExportRows struct {
+	Rows  []ExportRow
+	Count int
+}
+
+// ExportRow is an invoice in a preview or a batch. ID is empty if the user may not see the document.
+type ExportRow struct {
+	ID, Name, Vendor, Number, Issued, Amount, Currency string
+	// Note is the message key of the reason for an omission, or of a change.
+	Note string
+	// Batch is the number of the batch that a change concerns.
+	Batch int
+}
+
+// ExportMark is an export batch that contains a document.
+type ExportMark struct {
+	Batch  int
+	Format string
+	At     time.Time
+	Change string // how the document has changed since; empty if it has not
+}
+
+// Month returns the month in which the selected period begins, such as "2026-11", or "" if it has no beginning.
+func (e Exports) Month() string {
+	from, err := time.Parse(time.DateOnly, e.From)
+	if err != nil {
+		return ""
+	}
+	return from.Format("2006-01")
+}
