@@ -142,6 +142,9 @@ func (s *Service) newPlanner(q doc.Query, req accounting.BatchRequest) (*datev.P
 		if err != nil {
 			return nil, err
 		}
+		if settings.Consultant == 0 {
+			return nil, doc.Errorf(doc.Invalid, "no DATEV settings are stored: enter them on the DATEV page, or pass them with the request (--datev FILE)")
+		}
 		date, err := time.Parse(time.DateOnly, cmp.Or(q.IssuedFrom, q.IssuedTo))
 		if err != nil { // no period, or an invalid one that the planner reports
 			date = time.Now()
