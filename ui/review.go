@@ -87,6 +87,7 @@ type Review struct {
 	Account *UnexpectedAccount // a bank account that is not the supplier's
 
 	Findings  []Finding // the open findings, then the acknowledged ones
+	Anomalies []string  // reason codes for differences from the supplier's history; keys below "finding" in the messages
 	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
 }
 

@@ -31,6 +31,8 @@ type Suppliers struct {
 	Lists     []ImportedList
 	Import    *ListImport // a parsed file that has not been applied yet
 	Conflicts *Conflicts  // nil: none
+
+	ReviewFirstInvoice bool // each supplier's first invoice waits for review
 }
 
 // Conflicts lists finished invoices that contradict the supplier list.

@@ -95,3 +95,15 @@ func (c *Client) ResolveBankAccount(ctx context.Context, id doc.ID, decision doc
 	err := c.send(ctx, http.MethodPost, "/api/v1/documents/"+string(id)+"/account", decision, &out)
 	return out, err
 }
+
+// SupplierSettings returns the review settings that apply to all suppliers.
+func (c *Client) SupplierSettings(ctx context.Context) (doc.SupplierSettings, error) {
+	var out doc.SupplierSettings
+	err := c.get(ctx, "/api/v1/suppliers/settings", nil, &out)
+	return out, err
+}
+
+// SetSupplierSettings replaces the review settings that apply to all suppliers.
+func (c *Client) SetSupplierSettings(ctx context.Context, settings doc.SupplierSettings) error {
+	return c.send(ctx, http.MethodPut, "/api/v1/suppliers/settings", settings, nil)
+}

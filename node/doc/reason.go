@@ -38,6 +38,14 @@ const (
 	ReasonCancelled ReasonCode = "cancelled"
 	// ReasonAdvancePayment means that the document requests an advance payment.
 	ReasonAdvancePayment ReasonCode = "advance_payment"
+	// ReasonFirstInvoice means that the supplier has no finished invoice, and [SupplierSettings] ask for a review.
+	ReasonFirstInvoice ReasonCode = "first_invoice"
+	// ReasonMissingTax means that the invoice has no tax, although all finished invoices of its supplier had.
+	ReasonMissingTax ReasonCode = "missing_tax"
+	// ReasonUnusualNumber means that the invoice number fits none of the supplier's number series.
+	ReasonUnusualNumber ReasonCode = "unusual_number"
+	// ReasonUnusualAmounts means that the totals or the amount due do not add up as on the supplier's finished invoices.
+	ReasonUnusualAmounts ReasonCode = "unusual_amounts"
 	// ReasonSecondApproval means that the amount requires two approvals, and fewer have been given.
 	ReasonSecondApproval ReasonCode = "second_approval"
 )

@@ -29,9 +29,9 @@ type Correction struct {
 	Whole bool `json:"whole,omitempty"`
 	// Revision is the one the person looked at; 0: whichever is newest.
 	Revision uint64 `json:"revision,omitempty"`
-	// Seen names the fields whose values the person looked at: only these teach, and prove how good
-	// reading is. Left out: those that were not sure when the document was approved. What a
-	// correction names has been looked at.
+	// Seen names the fields that the reviewer checked one by one, besides the corrected fields. Only these
+	// measure accuracy. If Seen is nil, an approval counts the unverified fields as checked. An approval also
+	// confirms the other required values (see [Review.Confirmed]), unless it comes from an API key that sets Seen.
 	Seen []string `json:"seen,omitempty"`
 	// Places says where values stand by name, as the person pointed at them; left out: where the
 	// pages have them.
@@ -58,8 +58,11 @@ type Review struct {
 	// a line, see JoinValues.
 	Labels map[string]string `json:"labels"`
 	// Approved is the value of each field that was approved with the document though nobody looked at
-	// it: it stands, and teaches nothing.
+	// it: it stands, and teaches nothing unless Confirmed names it.
 	Approved map[string]string `json:"approved,omitempty"`
+	// Confirmed names the fields of Approved that were shown to the reviewer who approved the document. Supplier
+	// memory learns their values, but they do not count towards calibration or accuracy.
+	Confirmed []string `json:"confirmed,omitempty"`
 	// Unfound names labels that do not stand on the document: their values are
 	// used, and nothing is learned from them.
 	Unfound []string `json:"unfound,omitempty"`
@@ -74,6 +77,19 @@ type Review struct {
 func (r Review) Stands() map[string]string {
 	out := map[string]string{}
 	maps.Copy(out, r.Approved)
+	maps.Copy(out, r.Labels)
+	return out
+}
+
+// ConfirmedValues returns the values that supplier memory may learn, by field name: the labels, and the approved
+// values that Confirmed names. To measure accuracy, use Labels instead.
+func (r Review) ConfirmedValues() map[string]string {
+	out := map[string]string{}
+	for _, name := range r.Confirmed {
+		if value, ok := r.Approved[name]; ok {
+			out[name] = value
+		}
+	}
 	maps.Copy(out, r.Labels)
 	return out
 }

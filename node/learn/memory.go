@@ -45,7 +45,7 @@ const (
 // lessonOf makes a lesson of a reviewed document. What does not stand on it
 // teaches nothing.
 func lessonOf(r doc.Record, t doc.Type, reading doc.Reading) lesson.Lesson {
-	labels := maps.Clone(r.Review.Labels)
+	labels := r.Review.ConfirmedValues()
 	for _, name := range r.Review.Unfound {
 		delete(labels, name)
 	}
@@ -57,7 +57,7 @@ func lessonOf(r doc.Record, t doc.Type, reading doc.Reading) lesson.Lesson {
 	if vendor == "" {
 		vendor = string(r.ID)
 	}
-	return lesson.Lesson{ID: string(r.ID), Vendor: vendor, Reading: reading, Labels: labels, Places: r.Review.Places, Tables: tablesOf(r.Result)}
+	return lesson.Lesson{ID: string(r.ID), Vendor: vendor, Reading: reading, Labels: labels, Unchecked: r.Review.Confirmed, Places: r.Review.Places, Tables: tablesOf(r.Result)}
 }
 
 // tablesOf gives the tables of a reviewed document that somebody looked through, or that their sums prove.
@@ -89,7 +89,7 @@ func (l *Learner) remember(r doc.Record, t doc.Type, reading doc.Reading) lesson
 
 // learn adds what a review says. One of a document at whose values nobody looked says only what kind of paper it is.
 func (m *remembered) learn(r doc.Record, t doc.Type, reading doc.Reading) (learned lesson.Learned) {
-	if len(r.Review.Labels) > 0 {
+	if len(r.Review.ConfirmedValues()) > 0 {
 		learned = m.Memory.Remember(t, lessonOf(r, t, reading))
 	} else {
 		m.Memory.RememberForm(t, lessonOf(r, t, reading))

@@ -47,3 +47,22 @@ func TestReviews_OnlyWhatWasSeenTeaches(t *testing.T) {
 		t.Errorf("%v: %d vendors are known still, and %v is proved", err, vendors(), proved())
 	}
 }
+
+func TestReviews_ConfirmedValuesTeachButDoNotCalibrate(t *testing.T) {
+	t.Parallel()
+	s := newSite()
+	l := s.learner()
+	rec, _ := s.document(1, "Papier GmbH", "Tel +49 30 1234567", "Amount 12.50 EUR")
+	next := s.review(t, nil, rec, doc.Correction{Approve: true, Seen: []string{}})
+	next.Review.Confirmed = []string{"amount"}
+	l.Reviewed(t.Context(), rec, next, slipType, s.pages[rec.ID])
+	if m := l.Knowledge()["slip"].Memory; m == nil || len(m.Vendors) != 1 {
+		t.Errorf("supplier memory is %+v, want one supplier", m)
+	}
+	if got := l.Said("slip", "amount"); len(got) > 0 {
+		t.Errorf("the confirmed value counts as evidence: %v", got)
+	}
+	if x := lessonOf(next, slipType, s.pages[rec.ID]); x.Labels["amount"] != "12.50" || !slices.Equal(x.Unchecked, []string{"amount"}) {
+		t.Errorf("the lesson has the labels %v, of which %v are unchecked", x.Labels, x.Unchecked)
+	}
+}

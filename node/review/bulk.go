@@ -8,7 +8,8 @@ import (
 
 // ApproveUnopened approves a document directly from the document list, where the approver sees neither its pages
 // nor its findings. by is the approver's name. The approval must either finish the document or be the first of two
-// required approvals. Otherwise it is refused and nothing changes. Errors: NotFound, Conflict, Unavailable.
+// required approvals. Otherwise it is refused and nothing changes. It confirms no value, so it teaches only the
+// document's type. Errors: NotFound, Conflict, Unavailable.
 func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	rec, err := s.Records.Get(ctx, id)
 	if err != nil {
@@ -25,6 +26,10 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 	if rec.Review != nil && rec.Review.Type == t.Name {
 		labels = rec.Review.Stands()
 	}
+	anomalies, err := s.Decider.OpenAnomalies(ctx, rec)
+	if err != nil {
+		return doc.Record{}, err
+	}
 	switch {
 	case rec.HasUnresolvedDuplicate():
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the document may be a duplicate: open it to decide")
@@ -32,6 +37,8 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the document is a spot check: check its values one by one")
 	case t.Open(rec.Result.Fields, labels):
 		return doc.Record{}, doc.Errorf(doc.Conflict, "some values are unverified: open the document to check them")
+	case len(anomalies) > 0:
+		return doc.Record{}, doc.Errorf(doc.Conflict, "the invoice is the supplier's first or differs from its earlier invoices: open it to check its values")
 	}
 	approval := doc.Correction{Approve: true, Revision: rec.Revision, Seen: []string{}, Acknowledge: []doc.ReasonCode{}}
 	return s.review(ctx, id, approval, by, func(next doc.Record) error {

@@ -52,9 +52,8 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 		}
 	}
 	approve(&result, t, c)
-	review.Unfound = unfound(result.Fields, review.Labels)
 	result.Warnings = warnings(result)
-	review.Vendor = vendorOf(t, review.Labels, reading)
+	describeConfirmed(&review, result, t, reading)
 	next, err := rec.Next(doc.StateReview, by, at)
 	if err != nil {
 		return doc.Record{}, err
@@ -89,7 +88,7 @@ func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]st
 	out := doc.Review{Type: t.Name, Labels: over(seen, labels), Approved: unseen}
 	if old := rec.Review; old != nil && old.Type == t.Name {
 		out.Labels, out.Approved = over(old.Labels, out.Labels), over(old.Approved, unseen)
-		out.Read = old.Read
+		out.Read, out.Confirmed = old.Read, slices.Clone(old.Confirmed)
 	} else {
 		out.Read = append(picked(rec.Result.Fields), asked(*rec.Result)...)
 	}
@@ -98,6 +97,7 @@ func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]st
 		_, looked := out.Labels[name]
 		return looked
 	})
+	out.Confirmed = slices.DeleteFunc(out.Confirmed, func(name string) bool { return out.Approved[name] == "" })
 	return out, nil
 }
 

@@ -83,10 +83,10 @@ func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	return s.review(ctx, id, c, by, nil)
 }
 
-// review applies a reviewer's correction or approval on behalf of the user by, and returns the new revision. If
-// validate is not nil, it receives that revision once its state is decided; if it returns an error, nothing is
-// stored.
-func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, validate func(next doc.Record) error) (doc.Record, error) {
+// review applies a reviewer's correction or approval on behalf of the user by, and returns the new revision. For a
+// bulk approval, checkBulk receives that revision once its state is decided; if it returns an error, nothing is
+// stored. For a document that the reviewer opened, checkBulk is nil.
+func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, checkBulk func(next doc.Record) error) (doc.Record, error) {
 	current, replayed, err := s.loadForUpdate(ctx, id, c.Revision, c.Once)
 	if err != nil || replayed != nil {
 		return recordOrZero(replayed), err
@@ -116,11 +116,14 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
+	if checkBulk == nil && confirmsShownValues(c, next) {
+		confirmShownValues(&next, t, words)
+	}
 	if err := s.Decider.Decide(ctx, prev, &next, decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge}); err != nil {
 		return doc.Record{}, err
 	}
-	if validate != nil {
-		if err := validate(next); err != nil {
+	if checkBulk != nil {
+		if err := checkBulk(next); err != nil {
 			return doc.Record{}, err
 		}
 	}

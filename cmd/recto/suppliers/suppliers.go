@@ -43,6 +43,8 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		return listImports(ctx, s, c, asJSON)
 	case subcommand == "conflicts" && len(rest) == 1:
 		return listConflicts(ctx, s, c, asJSON)
+	case subcommand == "review-first":
+		return runReviewFirst(ctx, s, c, rest[1:], asJSON)
 	case len(rest) != 2:
 	case subcommand == "import":
 		return importSuppliers(ctx, s, c, rest[1], yes, asJSON)

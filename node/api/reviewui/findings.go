@@ -1,7 +1,10 @@
 package reviewui
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -25,5 +28,16 @@ func (h Handlers) showFindings(view *ui.Review, rec doc.Record) {
 		if reason.Code == doc.ReasonSecondApproval {
 			view.Threshold = reason.Value
 		}
+		if code := string(reason.Code); decision.IsAnomaly(reason.Code) && !slices.Contains(view.Anomalies, code) {
+			view.Anomalies = append(view.Anomalies, code)
+		}
 	}
+}
+
+// historyReason explains why a value that differs from the supplier's history is listed for review.
+var historyReason = ui.ReviewReason{Key: "history"}
+
+// isAnomalous reports whether rec waits for review because the named field differs from the supplier's history.
+func isAnomalous(rec doc.Record, field string) bool {
+	return slices.ContainsFunc(rec.ReviewReasons, func(r doc.ReviewReason) bool { return decision.IsAnomaly(r.Code) && r.Field == field })
 }

@@ -65,9 +65,12 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		switch {
 		case view.Unknown && result.Guess == nil: // unknown type: the values are guesses, so ask for the type first
 			view.Doubt = append(view.Doubt, value)
-		case !f.Accepted && docType.RequiresVerified(f.Name):
+		case !f.Accepted && docType.RequiresVerified(f.Name), isAnomalous(rec, f.Name):
 			order[key] = reviewOrderOf(f)
 			value.Why, value.Crop = reviewReasons(f), b.cropAround(f)
+			if isAnomalous(rec, f.Name) {
+				value.Why = append(value.Why, historyReason)
+			}
 			view.Check = append(view.Check, value)
 		case !f.Accepted || f.Passed:
 			view.Doubt = append(view.Doubt, value)
@@ -75,7 +78,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 			view.Sure = append(view.Sure, value)
 		}
 	}
-	addMissingFields(&view, docType, result, &b)
+	addMissingFields(&view, docType, rec, &b)
 	if view.Unknown { // the type's other fields do not apply to this document
 		view.Absent = nil
 	}
@@ -91,7 +94,8 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 }
 
 // addMissingFields adds to view the fields of type docType that were not found in the document.
-func addMissingFields(view *ui.Review, docType doc.Type, result doc.Result, b *viewBuilder) {
+func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *viewBuilder) {
+	result := *rec.Result
 	for i, spec := range docType.Fields {
 		if result.Field(spec.Name) != nil {
 			continue
@@ -102,7 +106,7 @@ func addMissingFields(view *ui.Review, docType doc.Type, result doc.Result, b *v
 			continue
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
-		if !docType.RequiresPresent(spec) {
+		if !docType.RequiresPresent(spec) && !isAnomalous(rec, spec.Name) {
 			view.Absent = append(view.Absent, value)
 			continue
 		}

@@ -46,6 +46,8 @@ func (h handlers) renderList(r *api.Request, state listPageState) error {
 		Conflicts: conflictsView(found.Conflicts),
 	}
 	view.Fresh.At = -1
+	settings, err := h.books.Settings()
+	view.ReviewFirstInvoice = settings.ReviewFirstInvoice || err != nil // an unreadable setting counts as on; saving replaces it
 	for i, c := range h.books.Companies() {
 		party := partyView(site.Supplier{Identity: c.Identity})
 		party.At, party.Accounts = i, strings.Join(c.Accounts, "\n")

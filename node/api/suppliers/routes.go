@@ -47,6 +47,7 @@ type Service interface {
 	CompanyStore
 	Suppliers
 	ListImporter
+	SettingsStore
 	// WaitLoaded waits briefly for the suppliers after a start. Errors: Unavailable.
 	WaitLoaded(ctx context.Context) error
 }
@@ -97,6 +98,8 @@ func Routes(service Service) []api.Route {
 		{Method: "GET", Path: base, Perm: auth.Read, Summary: "List suppliers", Query: []api.Query{{Name: "q", About: "Words to find in the name, supplier number, VAT number or bank account."}, {Name: "after", About: "The value of next in the previous page."}}, Answer: doc.SupplierPage{}, Handle: h.listSuppliers},
 		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "Preview the import of a supplier list", Query: []api.Query{{Name: "name", About: "File name of the list."}}, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: h.previewImport},
 		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: h.applyList},
+		{Method: "GET", Path: base + "/settings", Perm: auth.Read, Summary: "Get the review settings for suppliers", Answer: doc.SupplierSettings{}, Handle: h.getSettings},
+		{Method: "PUT", Path: base + "/settings", Perm: auth.Suppliers, Action: "suppliers.settings", Summary: "Replace the review settings for suppliers", Body: doc.SupplierSettings{}, Answer: doc.SupplierSettings{}, Handle: h.setSettings},
 		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "Add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return h.saveSupplier(r, "") }},
 		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "Get a supplier", Answer: Detail{}, Handle: h.getSupplier},
 		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "Update a supplier", Body: Entered{}, Answer: Detail{}, Handle: h.updateSupplier},
@@ -107,6 +110,7 @@ func Routes(service Service) []api.Route {
 		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "List suppliers when an import preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
 		withoutTimeout(form("/suppliers/use", "suppliers.use", "Apply a supplier list", h.applyListForm)),
 		form("/suppliers/us", "site.set", "Save one of your organisation's companies", h.companyForm),
+		form("/suppliers/settings", "suppliers.settings", "Save the review settings for suppliers", h.settingsForm),
 		form("/suppliers", "suppliers.add", "Add a supplier", h.addSupplierForm),
 		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "Show a supplier", Handle: func(r *api.Request) error { return h.renderSupplier(r, nil, "") }},
 		h.supplierFormRoute("", "suppliers.set", "Change a supplier", h.updateSupplierForm),

@@ -86,7 +86,7 @@ func (d *preparedLesson) predict(answers Answers, t doc.Type, k Knowledge) []*pi
 	var out []*pickedField
 	for _, a := range answers(d.r, t, k) {
 		label, known := d.Labels[a.Field.Name]
-		if !known {
+		if !known || slices.Contains(d.Unchecked, a.Field.Name) {
 			continue
 		}
 		spec, _ := t.Field(a.Field.Name)

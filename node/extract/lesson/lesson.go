@@ -30,6 +30,9 @@ type Lesson struct {
 	// Labels is the right value of each field that somebody looked at, by field
 	// name, in any form; "" says that the document has no such value.
 	Labels map[string]string
+	// Unchecked names the labels that an approval confirmed but nobody checked one by one. They are learned, but
+	// are no evidence for confidence or thresholds.
+	Unchecked []string
 	// Places says where values of labels stand that a person pointed at: of equal ones, that one.
 	Places map[string][]doc.Place
 	// Tables are those that a person confirmed, with the places of their cells.

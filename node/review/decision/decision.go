@@ -32,6 +32,8 @@ type Ledger interface {
 	Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error)
 	// Findings returns the reasons that the supplier, the bank account and the addressee of r give.
 	Findings(r doc.Record) []doc.ReviewReason
+	// Anomalies returns the differences between r and the finished invoices of its supplier.
+	Anomalies(r doc.Record) []doc.ReviewReason
 	// Reserve claims the invoice number of a document that is about to be done. If another document has
 	// claimed the number in the meantime, Reserve adds a duplicate question to r. Afterwards Findings also
 	// reflects the supplier's invoices that were finished in the meantime.
@@ -103,7 +105,11 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 
 // reasons returns every reason that holds r for review, the most serious first, and updates the approvals of r.
 func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]doc.ReviewReason, error) {
-	reasons := slices.Concat(d.questions(*r), d.OpenFindings(*r))
+	anomalies, err := d.OpenAnomalies(ctx, *r)
+	if err != nil {
+		return nil, err
+	}
+	reasons := slices.Concat(d.questions(*r), d.OpenFindings(*r), anomalies)
 	if !req.Dismiss {
 		fromExtraction, err := d.extractionReasons(ctx, *r)
 		if err != nil {

@@ -39,6 +39,14 @@ type ledger struct{}
 func (ledger) Refresh(context.Context, *doc.Record) (*doc.Error, error) { return nil, nil }
 func (ledger) Reserve(context.Context, *doc.Record) error               { return nil }
 
+// Anomalies reports a missing tax for the seller "Taxed", and a first invoice for the seller "New".
+func (ledger) Anomalies(r doc.Record) []doc.ReviewReason {
+	return map[string][]doc.ReviewReason{
+		"Taxed": {{Code: doc.ReasonMissingTax, Field: "tax_total"}},
+		"New":   {{Code: doc.ReasonFirstInvoice}},
+	}[r.Result.Facts().Vendor]
+}
+
 func (ledger) Findings(r doc.Record) (found []doc.ReviewReason) {
 	for _, f := range r.Result.Fields {
 		switch f.Name {

@@ -44,7 +44,7 @@ func observe(r doc.Record) observation {
 	}
 	var labels map[string]string
 	if r.Review != nil {
-		labels = r.Review.Labels
+		labels = r.Review.ConfirmedValues()
 	}
 	o.nameChecked = labels["seller_name"] != ""
 	if name := r.Result.FactField("vendor_tax_id"); name != "" && name != "seller_tax_no" {
@@ -109,12 +109,14 @@ type profile struct {
 	// lookup keys, made from the VAT ID, name, account and so on
 	keys     []string
 	invoices map[doc.ID]finished
+	habits   habits // of invoices
 }
 
-// finished holds the arrival time, number and issue date of a finished invoice.
+// finished holds the arrival time, number, issue date and traits of a finished invoice.
 type finished struct {
 	received       int64 // Unix time in nanoseconds
 	number, issued string
+	traits         traits
 }
 
 // identify works out which supplier the profile's extracted details describe, and sets p.supplier, p.id and
@@ -230,6 +232,9 @@ func (h *history) snapshot() []*profile {
 // group of invoices with the same supplier details. The document is removed from any other group. The caller must
 // hold h.mu.
 func (h *history) set(r doc.Record) {
+	if old := h.byDoc[r.ID]; old != nil {
+		old.habits.count(old.invoices[r.ID].traits, -1)
+	}
 	var p *profile
 	if r.State == doc.StateDone && r.Result != nil && r.Result.Type == doc.TypeBooked {
 		o := observe(r)
@@ -240,8 +245,9 @@ func (h *history) set(r doc.Record) {
 			p = &profile{observation: o, invoices: map[doc.ID]finished{}}
 			h.add(p)
 		}
-		facts := r.Result.Facts()
-		p.invoices[r.ID] = finished{unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued)}
+		facts, t := r.Result.Facts(), traitsOf(r.Result)
+		p.invoices[r.ID] = finished{unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued), t}
+		p.habits.count(t, 1)
 	}
 	if old := h.byDoc[r.ID]; old != nil && old != p {
 		delete(h.byDoc, r.ID)

@@ -25,12 +25,13 @@ type Objects interface {
 	Keys(ctx context.Context, prefix string) ([]string, error)
 }
 
-// The organisation's companies and its suppliers are two entries of the control state. Supplier lists take
-// megabytes, so they are stored as objects to which the second entry refers.
+// The organisation's companies, its suppliers and their review settings are entries of the control state. Supplier
+// lists take megabytes, so they are stored as objects to which the second entry refers.
 const (
 	stateKind    = "site"
 	keyCompanies = "companies"
 	keySuppliers = "suppliers"
+	keySettings  = "settings"
 
 	maxKeptLists = 5
 )

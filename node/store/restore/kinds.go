@@ -69,6 +69,7 @@ var rules = map[string]rule{
 
 	"site/companies": {label: "companies"},
 	"site/suppliers": {label: "suppliers"},
+	"site/settings":  {label: "supplier_settings"},
 
 	"cloud/settings": {label: "llm_settings"},
 	"cloud/stop":     {policy: union, label: "llm_stop"},

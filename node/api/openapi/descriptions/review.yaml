@@ -24,7 +24,7 @@ schemas:
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
       whole: If true, the file is one document and is not split, also when it is reprocessed.
       revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
-      seen: "Names of the fields that the reviewer checked. Only these and the corrected fields are used for learning. Default: the fields that were unverified at approval."
+      seen: "Names of the fields that the reviewer checked. Only these and the corrected fields measure accuracy. Default: the fields that were unverified at approval. An approval also confirms the other required values for learning, unless an API key sends this property."
       places: Positions of values as marked by the reviewer, by field name.
       once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
   doc.Place:
@@ -40,7 +40,8 @@ schemas:
       type: Document type according to the review.
       vendor: Key that identifies the issuer for learning.
       labels: Confirmed values in canonical form, by field name. An empty string means that the document has no such value. The values of a repeated field are on separate lines.
-      approved: Values that were approved with the document without being checked, by field name. They are not used for learning.
+      approved: Values that were approved with the document without being checked, by field name. They are used for learning only if confirmed names them.
+      confirmed: Names of the approved fields that the reviewer was shown. Recto learns the supplier's layout from them, but does not count them towards accuracy.
       unfound: Names of confirmed fields whose values do not occur in the document. They are not used for learning.
       places: Positions of values as marked by the reviewer, by field name.
       read: Values that were extracted before the review.
@@ -68,7 +69,7 @@ schemas:
   doc.ReviewReason:
     description: A reason why a document waits for review.
     properties:
-      code: One of unverified_field, missing_field, uncertain_type, possible_split, warning, approval_required, duplicate, missing_invoice, new_account, expired_account, blocked_supplier, other_company, cancelled, advance_payment and second_approval. Clients must accept unknown codes.
+      code: One of unverified_field, missing_field, uncertain_type, possible_split, warning, approval_required, duplicate, missing_invoice, new_account, expired_account, blocked_supplier, other_company, cancelled, advance_payment, first_invoice, missing_tax, unusual_number, unusual_amounts and second_approval. Clients must accept unknown codes.
       field: Name of the field concerned, if any.
       value: Evidence, such as the bank account, the addressee, the text of a stamp or the ID of the other document.
   doc.Safeguards:

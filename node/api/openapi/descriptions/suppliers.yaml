@@ -9,6 +9,7 @@ operations:
   GET /api/v1/suppliers: Ordered by name, 50 per page.
   POST /api/v1/suppliers/import: Send a supplier list exported from your ERP system as the request body. Nothing changes until the list is applied by its digest.
   POST /api/v1/suppliers/use: Applies a previewed list, or restores an earlier one.
+  PUT /api/v1/suppliers/settings: Applies to invoices that are processed or reviewed afterwards. Finished invoices are not reopened.
   DELETE /api/v1/suppliers/{supplier}: Also removes the supplier from stored lists.
   POST /api/v1/suppliers/{supplier}/same: The supplier in the path is merged into the supplier in the body, which remains.
 
@@ -31,6 +32,10 @@ schemas:
       country: ISO 3166 alpha-2 country code.
       currency: ISO 4217 code of the currency in which the company invoices.
       dates: "Order of ambiguous dates such as 02/03: day-first or month-first. Default: that of the country."
+  doc.SupplierSettings:
+    description: Review settings that apply to all suppliers.
+    properties:
+      review_first_invoice: "If true, an invoice waits for review while its supplier has no finished invoice. Default: false."
   site.Company:
     description: One of your organisation's own companies.
     properties:

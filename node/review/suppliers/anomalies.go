@@ -1,0 +1,139 @@
+package suppliers
+
+import (
+	"context"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
+)
+
+// The invoice fields that are compared with the supplier's history.
+const (
+	numberField = "invoice_number"
+	netField    = "net_total"
+	taxField    = "tax_total"
+	grossField  = "gross_total"
+	dueField    = "due_total"
+)
+
+// Anomalies compares the invoice r with the finished invoices of its supplier, and returns a reason for review for
+// each habit that r breaks. If the supplier has no finished invoice and the settings ask for it, Anomalies returns
+// ReasonFirstInvoice. The cost does not depend on the number of suppliers or invoices.
+func (b *Service) Anomalies(r doc.Record) []doc.ReviewReason {
+	if r.Result == nil || r.Result.Type != doc.TypeBooked {
+		return nil
+	}
+	own := traitsOf(r.Result)
+	var usual habits
+	var known, unchanged bool
+	b.read(b.known.Load(), func(d *directory) {
+		finishedAs := d.history.byDoc[r.ID]
+		for _, p := range d.sameSupplier(d.profileOf(observe(r))) {
+			known = true
+			usual.merge(p.habits, own.year)
+			if p == finishedAs {
+				usual.count(p.invoices[r.ID].traits, -1)
+			}
+		}
+		// Reprocessing does not reopen a finished invoice, which may have been paid, unless it is now read differently.
+		if finishedAs != nil {
+			known, unchanged = true, finishedAs.invoices[r.ID].traits == own
+		}
+	})
+	if !known && b.reviewsFirstInvoice() {
+		return []doc.ReviewReason{{Code: doc.ReasonFirstInvoice, Value: clip(r.Result.Facts().Vendor)}}
+	}
+	if unchanged || !own.compared || usual.invoices == 0 || isEInvoice(r.Result) {
+		return nil
+	}
+	return usual.anomalies(own, r.Result)
+}
+
+// isEInvoice reports whether the amounts of an invoice come from structured data, and so cannot have been misread.
+func isEInvoice(res *doc.Result) bool {
+	f := res.Field(res.FactField("gross"))
+	return f != nil && f.Source == doc.FromXML
+}
+
+// anomalies returns the reasons for review that follow from comparing an invoice, which has the traits t, with h.
+func (h habits) anomalies(t traits, res *doc.Result) []doc.ReviewReason {
+	var out []doc.ReviewReason
+	add := func(code doc.ReasonCode, field string) {
+		out = append(out, doc.ReviewReason{Code: code, Field: field, Value: clip(fieldValue(res, field))})
+	}
+	switch {
+	case !t.taxed && h.taxed == h.invoices:
+		add(doc.ReasonMissingTax, taxField)
+	case t.taxed && !t.balanced && h.balanced == h.invoices:
+		add(doc.ReasonUnusualAmounts, netField)
+	}
+	if h.isUnusualDue(t) {
+		if strings.HasPrefix(fieldValue(res, grossField), "-") {
+			add(doc.ReasonUnusualAmounts, grossField)
+		} else {
+			add(doc.ReasonUnusualAmounts, dueField)
+		}
+	}
+	if h.isUnusualNumber(t) {
+		add(doc.ReasonUnusualNumber, numberField)
+	}
+	return out
+}
+
+// sameSupplier returns the profiles of the finished invoices from the supplier that p describes. A namesake with
+// another VAT ID is another supplier. A bank account identifies the supplier only if nothing else does.
+func (d *directory) sameSupplier(p *profile) []*profile {
+	var out []*profile
+	seen := map[string]bool{"": true}
+	add := func(id string) {
+		if !seen[id] {
+			seen[id], out = true, append(out, d.profilesOf(id)...)
+		}
+	}
+	add(d.owner(p))
+	for _, key := range p.keys {
+		if len(out) > 0 {
+			break
+		}
+		for _, other := range d.profiles(key) {
+			if id := d.owner(other); matches(key, p.supplier, other.supplier) && !d.hasOtherVAT(id, p) {
+				add(id)
+			}
+		}
+	}
+	return out
+}
+
+// hasOtherVAT reports whether the supplier with the given ID is known by VAT IDs, and p has a different one.
+func (d *directory) hasOtherVAT(id string, p *profile) bool {
+	e := d.combine(id, d.profilesOf(id))
+	return e != nil && differentVAT(e.Identity, p.supplier.Identity)
+}
+
+// Settings returns the review settings that apply to all suppliers.
+func (b *Service) Settings() (doc.SupplierSettings, error) {
+	settings, _, err := b.storedSettings().Get()
+	return settings, err
+}
+
+// SetSettings replaces the review settings on all nodes. They apply to later decisions. Errors: Conflict,
+// Unavailable.
+func (b *Service) SetSettings(ctx context.Context, settings doc.SupplierSettings) error {
+	return b.storedSettings().Set(ctx, settings)
+}
+
+// reviewsFirstInvoice reports whether a supplier's first invoice must be reviewed. A setting that cannot be decoded
+// counts as on.
+func (b *Service) reviewsFirstInvoice() bool {
+	if b.cfg.State == nil {
+		return false
+	}
+	settings, err := b.Settings()
+	return err != nil || settings.ReviewFirstInvoice
+}
+
+// storedSettings returns the review settings in the control state.
+func (b *Service) storedSettings() setting.Setting[doc.SupplierSettings] {
+	return setting.New[doc.SupplierSettings](b.cfg.State, stateKind, keySettings)
+}
