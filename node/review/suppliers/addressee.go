@@ -38,8 +38,11 @@ func (b *Service) AddresseeReasons(r doc.Record) []doc.ReviewReason {
 // returns nil.
 func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 	name, vat := buyerField(res, fieldBuyerName, "seller_name"), buyerField(res, fieldBuyerVAT, "seller_vat_id")
-	if name != nil && !isExact(*name) && !isPlausibleBuyer(res, name.Value) {
+	if name != nil && !isExact(*name) && !isPlausibleBuyer(res, *name) {
 		name = nil
+	}
+	if vat != nil && !isExact(*vat) && isSellerTakenForBuyer(res) && extractedForOwn(res, companies) {
+		vat = nil // the ID comes from the seller's address
 	}
 	ownVAT := vat != nil && slices.ContainsFunc(companies, func(c site.Company) bool { return hasVATID(c, *vat) })
 	named := slices.DeleteFunc(slices.Clone(companies), func(c site.Company) bool { return name == nil || !namesCompany(name.Value, c) })
@@ -64,12 +67,37 @@ func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 }
 
 // isPlausibleBuyer reports whether the extracted buyer name is likely to be a real buyer. That is so if the name
-// has a legal form such as "Ltd", if the result has a buyer address or VAT ID, or if the seller's name is
-// accepted. The check is needed because a ticket names no buyer, and extraction then picks some other text.
-func isPlausibleBuyer(res *doc.Result, name string) bool {
-	return locale.Has("legal forms", name) || slices.ContainsFunc(res.Fields, func(f doc.Field) bool {
-		return f.Name == "seller_name" && f.Accepted || slices.Contains([]string{"buyer_street", "buyer_postcode", fieldBuyerVAT}, f.Name)
+// has a legal form such as "Ltd", or if the result has a buyer address or VAT ID. A name alone counts if the seller's
+// name is accepted, unless it is part of the seller's details. The check is needed because a ticket names no buyer,
+// and extraction then picks some other text.
+func isPlausibleBuyer(res *doc.Result, name doc.Field) bool {
+	hasDetails := slices.ContainsFunc(res.Fields, func(f doc.Field) bool {
+		return slices.Contains([]string{"buyer_street", "buyer_postcode", fieldBuyerVAT}, f.Name)
 	})
+	seller := res.Field("seller_name")
+	return hasDetails || locale.Has("legal forms", name.Value) || seller != nil && seller.Accepted && !isInSellerAddress(res, name)
+}
+
+// addressLines is the greatest distance between a name and the street of its address, in line heights.
+const addressLines = 5
+
+// isInSellerAddress reports whether f is printed just above the seller's street, in the same column. The seller's
+// name must be near that street too; otherwise the address may really be the buyer's.
+func isInSellerAddress(res *doc.Result, f doc.Field) bool {
+	street, seller := res.Field("seller_street"), res.Field("seller_name")
+	if street == nil || street.Box == nil || seller == nil {
+		return false
+	}
+	at := *street.Box
+	isJustAbove := func(x doc.Field) bool {
+		return x.Box != nil && x.Page == street.Page && x.Box[1] < at[3] && at[1]-x.Box[1] <= addressLines*(at[3]-at[1])
+	}
+	return isJustAbove(f) && isJustAbove(*seller) && f.Box[0] < at[2] && at[0] < f.Box[2]
+}
+
+// isSellerTakenForBuyer reports whether extraction returned the seller's name as the buyer's.
+func isSellerTakenForBuyer(res *doc.Result) bool {
+	return fieldValue(res, fieldBuyerName) != "" && buyerField(res, fieldBuyerName, "seller_name") == nil
 }
 
 // extractedForOwn reports whether extraction found one of the organisation's own companies on the document, and

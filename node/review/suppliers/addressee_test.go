@@ -115,3 +115,46 @@ func TestAddresseeReasonsWithMisreadBuyer(t *testing.T) {
 		}
 	}
 }
+
+func TestAddresseeReasonsWithTextInTheSellersAddress(t *testing.T) {
+	b, err := New(Config{Ours: []doc.Company{{Name: "Hafenbau Nord AG"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	above, beside, letterhead := doc.Box{1000, 360, 1200, 380}, doc.Box{300, 400, 600, 420}, doc.Box{1000, 50, 1300, 80}
+	for name, tc := range map[string]struct {
+		buyer             string
+		buyerAt, sellerAt doc.Box
+		held              bool
+	}{
+		"text above the seller's street":  {"Second Class", above, beside, false},
+		"a company above the street":      {"Tischlerei Beispiel GmbH", above, beside, true},
+		"the address may be the buyer's":  {"Erika Mustermann", above, letterhead, true},
+		"a name in another column":        {"Erika Mustermann", doc.Box{300, 360, 500, 380}, above, true},
+		"a name below the seller's block": {"Erika Mustermann", doc.Box{1000, 460, 1200, 480}, above, true},
+	} {
+		r := doc.Record{Result: &doc.Result{Type: doc.TypeBooked, Fields: []doc.Field{
+			{Name: "seller_name", Value: "Küstenbus KG", Accepted: true, Page: 1, Box: &tc.sellerAt},
+			{Name: "seller_street", Value: "Kaiweg 3", Page: 1, Box: &doc.Box{1000, 400, 1200, 420}},
+			{Name: fieldBuyerName, Value: tc.buyer, Page: 1, Box: &tc.buyerAt},
+		}}}
+		if got := b.AddresseeReasons(r); (len(got) > 0) != tc.held {
+			t.Errorf("%s: got %v, want a reason: %v", name, got, tc.held)
+		}
+	}
+}
+
+func TestAddresseeReasonsWithSellerTakenForBuyer(t *testing.T) {
+	const own = "Hafenbau Nord AG"
+	b, err := New(Config{Ours: []doc.Company{{Name: own, VAT: []string{"DE999900016"}}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for company, held := range map[string]bool{own: false, "": true} {
+		r := invoiceTo("Nordhafen Bürobedarf GmbH", "DE999121210", doc.FromText)
+		r.Result.Company = company
+		if got := b.AddresseeReasons(r); (len(got) > 0) != held {
+			t.Errorf("company on the page %q: got %v, want a reason: %v", company, got, held)
+		}
+	}
+}
