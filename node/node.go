@@ -195,6 +195,10 @@ func (n *Node) stopOrLeave(ctx context.Context, errOut io.Writer) error {
 // Addr is the address the API listens on, host:port.
 func (n *Node) Addr() string { return n.server.Addr().String() }
 
+// RefreshSuppliers makes the suppliers of recently finished invoices available to extraction at once. Otherwise that
+// takes a few seconds.
+func (n *Node) RefreshSuppliers(ctx context.Context) error { return n.books.Reload(ctx) }
+
 // Stop gives everything back, last in, first out, and waits for all of it. It
 // may be called again.
 func (n *Node) Stop(ctx context.Context) error {

@@ -22,6 +22,7 @@ const module = "github.com/recto-edge/recto/"
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
 	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal"},
+	"cmd/recto/learning":        {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
 	"cluster":                   {},
 	"embedded":                  {"embedded/durable", "embedded/wasmcode"},
 	"embedded/precompile":       {"embedded/pdfium", "embedded/zxing"},
@@ -42,6 +43,7 @@ var layers = map[string][]string{
 	"node/client":               {"node/doc"},
 	"node/extract":              {"node/doc", "node/extract"},
 	"node/learn/eval":           {"node/doc"},
+	"node/learn/replay":         {"node/doc", "node/client", "node/learn/eval", "node/extract/value"},
 	"node/learn/training":       {"node/doc", "node/learn/eval", "node/extract", "node/reader", "embedded/durable"},
 	"node/api":                  {"node/doc", "node/auth", "node/store/search", "ui", "node/api", "embedded/durable"},
 	"node/api/bulk":             {"node/doc", "node/auth", "node/api", "node/review", "ui"},

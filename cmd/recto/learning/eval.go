@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/learn/training"
 )
 
@@ -32,14 +33,30 @@ func runEval(ctx context.Context, s cli.Session, args []string) error {
 	fs.StringVar(&o.Group, "group", "", "with --folds: key in the label records that names the supplier (default: vendor)")
 	fs.StringVar(&o.Site, "site", "", "JSON file with your own companies, which are never taken for the seller and whose country is the default")
 	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV, Excel or .ods)")
+	replaying := fs.Bool("replay", false, "process the documents in date order on a temporary node, and correct each one that waits from its labels; --site defaults to DIR/site.json")
+	var settings doc.SupplierSettings
+	fs.BoolVar(&settings.ReviewFirstInvoice, "review-first", false, "with --replay: review the first invoice of each supplier")
 	asJSON := fs.Bool("json", false, "print the report as JSON")
 	dirs, err := s.Parse(fs, args, 1, 1)
 	if err != nil {
 		return err
 	}
+	if err := checkReplayFlags(fs, *replaying); err != nil {
+		return err
+	}
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	o.Progress = func(file string, n, of int) { p.Show(filepath.Base(file), n, of) }
+	if *replaying {
+		report, err := replayFolder(ctx, s, dirs[0], o, settings)
+		if p.Done(); err != nil {
+			return err
+		}
+		if *asJSON {
+			return cli.PrintJSON(s.Out, report)
+		}
+		return report.WriteText(s.Out)
+	}
 	report, err := training.Evaluate(ctx, dirs[0], o)
 	if err != nil {
 		return err

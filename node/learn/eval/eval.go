@@ -37,6 +37,14 @@ type Case struct {
 	Boxes  string                     // path of the file of true words; empty: there is none
 	Line   int                        // in the label file, 1 for the first
 	Notes  map[string]string          // what else the record says in words, by its key
+	Also   map[string][]string        // other values that count as right, by the names in Labels
+	Paid   bool                       // the document states that it is paid
+}
+
+// Label returns the single value with which the named field is labelled, or "" if there is none.
+func (c Case) Label(name string) string {
+	text, _ := scalarOf(c.Labels[name])
+	return text
 }
 
 // record is a line of the label file; what else it holds goes to Case.Notes.
@@ -46,6 +54,8 @@ type record struct {
 	Fields map[string]json.RawMessage `json:"fields"`
 	Vendor string                     `json:"vendor"`
 	Boxes  string                     `json:"boxes"`
+	Also   json.RawMessage            `json:"also"`
+	Paid   json.RawMessage            `json:"paid"`
 }
 
 // maxLine is the longest line of a label file, in bytes.
@@ -102,7 +112,11 @@ func caseOf(dir string, line []byte) (Case, error) {
 	if r.ID == "" {
 		return Case{}, fmt.Errorf("there is no id")
 	}
-	c := Case{ID: r.ID, Labels: expand(r.Fields), Vendor: r.Vendor, Notes: notesOf(line)}
+	c := Case{ID: r.ID, Labels: expand(r.Fields), Vendor: r.Vendor, Notes: notesOf(line), Paid: string(r.Paid) == "true"}
+	// Any other kind of value under "also" is a note.
+	if bytes.HasPrefix(r.Also, []byte("{")) && json.Unmarshal(r.Also, &c.Also) != nil {
+		return Case{}, fmt.Errorf(`"also" must map field names to lists of strings, such as {"gross_total": ["12.00"]}`)
+	}
 	var err error
 	if r.File != nil && *r.File != "" {
 		if c.Path, err = below(dir, "file", *r.File); err != nil {

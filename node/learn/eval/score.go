@@ -147,6 +147,9 @@ func (s *scorer) document(i int, c Case, o Outcome) {
 			continue // neither a value, a list of values nor rows: nothing to compare with
 		}
 		f := compared{i, c, o, name, spec, text, labelled && text != "", fieldFor(o.Result, spec)}
+		if i := slices.IndexFunc(c.Also[name], func(v string) bool { return f.got != nil && s.same(f.kind(), f.got.Value, v) }); i >= 0 {
+			f.label, f.labelled = c.Also[name][i], true
+		}
 		marks.WriteByte(s.field(f))
 	}
 	s.report.Marks.Documents[c.ID] = Mark{Vendor: Vendor(c), Marks: marks.String()}

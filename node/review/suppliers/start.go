@@ -47,6 +47,9 @@ func (b *Service) Start() {
 	})
 }
 
+// Reload applies pending changes of the suppliers and the invoice history without the usual delay.
+func (b *Service) Reload(ctx context.Context) error { return b.reloadSuppliers(ctx) }
+
 // Close stops the background tasks and waits for them.
 func (b *Service) Close() { b.work.Stop() }
 

@@ -1,0 +1,100 @@
+package replay
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Group names the row of the report in which a document is counted.
+type Group string
+
+// The groups of documents.
+const (
+	GroupFirst   Group = "first"   // the first invoice of its supplier
+	GroupLater   Group = "later"   // any later invoice
+	GroupOther   Group = "other"   // labelled as another type than invoice
+	GroupSkipped Group = "skipped" // not counted
+)
+
+// Outcome describes the node's result for one document before any review.
+type Outcome struct {
+	ID              string             `json:"id"`
+	Supplier        string             `json:"vendor,omitempty"`
+	Group           Group              `json:"group"`
+	StraightThrough bool               `json:"straight_through"`
+	Wrong           []string           `json:"wrong,omitempty"` // required fields that are wrong or missing, or "type"
+	Reasons         []doc.ReviewReason `json:"review_reasons,omitempty"`
+	Problem         string             `json:"problem,omitempty"` // why the document could not be processed or approved
+}
+
+// Counts sums up the outcomes of one group.
+type Counts struct {
+	Documents            int `json:"documents"`
+	Right                int `json:"right"` // the type and all required fields are right
+	StraightThrough      int `json:"straight_through"`
+	StraightThroughWrong int `json:"straight_through_wrong"`
+}
+
+// Report is the result of a replay.
+type Report struct {
+	First     Counts    `json:"first_invoices"`
+	Later     Counts    `json:"later_invoices"`
+	Other     Counts    `json:"other_documents"`
+	Documents []Outcome `json:"documents"` // in the order of the replay
+}
+
+// add records the outcome of the next document.
+func (r *Report) add(o Outcome) {
+	r.Documents = append(r.Documents, o)
+	counts := map[Group]*Counts{GroupFirst: &r.First, GroupLater: &r.Later, GroupOther: &r.Other}[o.Group]
+	if counts == nil {
+		return
+	}
+	counts.Documents++
+	if len(o.Wrong) == 0 {
+		counts.Right++
+	}
+	if o.StraightThrough {
+		counts.StraightThrough++
+		if len(o.Wrong) > 0 {
+			counts.StraightThroughWrong++
+		}
+	}
+}
+
+// WriteText writes the counts as a table, followed by the documents that went straight through with a wrong value
+// and the documents that had a problem.
+func (r Report) WriteText(w io.Writer) error {
+	var rows, notes strings.Builder
+	rows.WriteString("\tcount\tall required fields right\tstraight-through\tof these wrong\n")
+	for _, row := range []struct {
+		title string
+		Counts
+	}{{"first invoices", r.First}, {"later invoices", r.Later}, {"other documents", r.Other}} {
+		share := func(n int) string {
+			return fmt.Sprintf("%d (%.0f %%)", n, 100*float64(n)/float64(max(1, row.Documents)))
+		}
+		fmt.Fprintf(&rows, "%s\t%d\t%s\t%s\t%d\n", row.title, row.Documents, share(row.Right), share(row.StraightThrough), row.StraightThroughWrong)
+	}
+	for _, o := range r.Documents {
+		if o.StraightThrough && len(o.Wrong) > 0 {
+			fmt.Fprintf(&notes, "\n%s went straight through with a wrong %s", o.ID, strings.Join(o.Wrong, ", "))
+		}
+		if o.Problem != "" {
+			fmt.Fprintf(&notes, "\n%s could not be replayed: %s", o.ID, o.Problem)
+		}
+	}
+	table := tabwriter.NewWriter(w, 0, 4, 3, ' ', 0)
+	if _, err := io.WriteString(table, rows.String()); err != nil {
+		return err
+	}
+	if err := table.Flush(); err != nil || notes.Len() == 0 {
+		return err
+	}
+	_, err := fmt.Fprintln(w, notes.String())
+	return err
+}
