@@ -24,7 +24,7 @@ func (b *Service) Anomalies(r doc.Record) []doc.ReviewReason {
 	if r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil
 	}
-	own := traitsOf(r.Result)
+	own := traitsOf(r)
 	var usual habits
 	var known, unchanged bool
 	b.read(b.known.Load(), func(d *directory) {

@@ -136,6 +136,19 @@ func TestAnomaliesFollowTheHistory(t *testing.T) {
 	wantAnomalies(t, b, "after erasure and undo", next, "")
 }
 
+func TestAnomaliesAfterARemovedAmountDue(t *testing.T) {
+	t.Parallel()
+	b, _, _ := officeBooks(t)
+	paid, due := numbered(1, "1", ""), numbered(3, "3", "due_total=119.00")
+	paid.Review = &doc.Review{Labels: map[string]string{"due_total": ""}, Read: []doc.Pick{{Field: "due_total", Value: "119.00"}}}
+	b.Changed(paid)
+	b.Changed(numbered(2, "2", ""))
+	wantAnomalies(t, b, "amount due found again", due, "unusual_amounts due_total")
+	wantAnomalies(t, b, "no amount due", numbered(4, "4", ""), "")
+	b.Changed(due)
+	wantAnomalies(t, b, "after an approved amount due", numbered(4, "4", "due_total=119.00"), "")
+}
+
 func TestFirstInvoice(t *testing.T) {
 	t.Parallel()
 	b, _, _ := officeBooks(t)

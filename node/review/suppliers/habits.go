@@ -1,6 +1,7 @@
 package suppliers
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -16,6 +17,9 @@ type traits struct {
 	due      dueKind
 	series   series
 	year     string // of the invoice date
+
+	dueStated  bool // the invoice has an amount due other than zero
+	dueRemoved bool // extraction found an amount due, and a reviewer removed it
 }
 
 // dueKind is the relation between an invoice's amount due and its total.
@@ -32,9 +36,9 @@ const (
 // roundingCents is the difference below which two amounts count as equal. Totals are often rounded to whole units.
 const roundingCents = 100
 
-// traitsOf returns the traits of an extracted invoice.
-func traitsOf(res *doc.Result) traits {
-	facts := res.Facts()
+// traitsOf returns the traits of the invoice r, which must have a result.
+func traitsOf(r doc.Record) traits {
+	facts := r.Result.Facts()
 	gross, ok := doc.Cents(facts.Gross)
 	if !ok || gross == 0 || facts.Credit {
 		return traits{}
@@ -45,7 +49,9 @@ func traitsOf(res *doc.Result) traits {
 	t := traits{compared: true, taxed: hasTax && tax != 0, balanced: hasNet && hasTax && isGross(net+tax)}
 	t.year, _, _ = strings.Cut(clip(facts.Issued), "-")
 	t.series = seriesOf(clip(facts.Number), t.year)
-	due, hasDue := doc.Cents(fieldValue(res, dueField))
+	due, hasDue := doc.Cents(fieldValue(r.Result, dueField))
+	t.dueStated = hasDue && due != 0
+	t.dueRemoved = !hasDue && r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Field == dueField })
 	switch {
 	case gross < 0 || hasDue && due < 0:
 		t.due = dueNegative
@@ -119,6 +125,7 @@ func (s series) continues(earlier series, newYear bool) bool {
 // habits counts the traits of finished invoices, so that a comparison need not visit the invoices.
 type habits struct {
 	invoices, taxed, balanced int
+	dueStated, dueRemoved     int
 	due                       [dueKinds]int
 	series                    map[series]int
 	years                     map[string]int
@@ -136,6 +143,12 @@ func (h *habits) count(t traits, n int) {
 	}
 	if t.balanced {
 		h.balanced += n
+	}
+	if t.dueStated {
+		h.dueStated += n
+	}
+	if t.dueRemoved {
+		h.dueRemoved += n
 	}
 	addCount(&h.years, t.year, n)
 	if t.series.pattern != "" {
@@ -161,6 +174,8 @@ func (h *habits) merge(other habits, year string) {
 	h.invoices += other.invoices
 	h.taxed += other.taxed
 	h.balanced += other.balanced
+	h.dueStated += other.dueStated
+	h.dueRemoved += other.dueRemoved
 	for kind, n := range other.due {
 		h.due[kind] += n
 	}
@@ -194,7 +209,11 @@ func (h habits) isUnusualNumber(t traits) bool {
 }
 
 // isUnusualDue reports whether all earlier invoices agree in their kind of amount due, and t differs from them.
+// An amount due is also unusual if no earlier invoice has one and a reviewer has removed one, as on a paid invoice.
 func (h habits) isUnusualDue(t traits) bool {
+	if t.dueStated && h.dueStated == 0 && h.dueRemoved > 0 {
+		return true
+	}
 	for kind, n := range h.due {
 		if n > 0 && n == h.invoices {
 			return dueKind(kind) != t.due

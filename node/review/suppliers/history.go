@@ -245,7 +245,7 @@ func (h *history) set(r doc.Record) {
 			p = &profile{observation: o, invoices: map[doc.ID]finished{}}
 			h.add(p)
 		}
-		facts, t := r.Result.Facts(), traitsOf(r.Result)
+		facts, t := r.Result.Facts(), traitsOf(r)
 		p.invoices[r.ID] = finished{unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued), t}
 		p.habits.count(t, 1)
 	}
