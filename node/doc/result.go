@@ -97,6 +97,8 @@ type Result struct {
 	// Flags lists findings on the pages that hold the document for review whatever its values are:
 	// ReasonCancelled and ReasonAdvancePayment.
 	Flags []ReviewReason `json:"flags,omitempty"`
+	// Attachments lists the files that are embedded in an e-invoice.
+	Attachments []Attachment `json:"attachments,omitempty"`
 }
 
 // Supplier is a supplier of the site as its list names them.

@@ -118,6 +118,31 @@ type SupplierImport struct {
 	Used bool `json:"used"`
 	// Conflicts lists the finished invoices that contradict the suppliers once this list is used.
 	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
+	// Choices lists the supplier fields that more than one column of the list could hold.
+	Choices []ColumnChoice `json:"choices,omitempty"`
+}
+
+// ColumnChoice lists the columns of a supplier list that could hold one supplier field.
+type ColumnChoice struct {
+	Field   string         `json:"field"` // number or name
+	Options []ColumnOption `json:"options"`
+	// Chosen is true if the request selected the column. Otherwise the used option is a guess.
+	Chosen bool `json:"chosen"`
+}
+
+// ColumnOption is one of the columns in a ColumnChoice.
+type ColumnOption struct {
+	Column  int    `json:"column"` // 1 for the first
+	Heading string `json:"heading"`
+	Example string `json:"example,omitempty"`
+	Used    bool   `json:"used"` // the preview takes the field from this column
+}
+
+// ColumnSelection selects columns of a supplier list, each by its heading or by its number (1 for the first). An
+// empty value leaves the choice to the importer.
+type ColumnSelection struct {
+	Number string // column of the supplier number
+	Name   string // column of the supplier's name
 }
 
 // ImportNote is a warning from importing a supplier list. It points to a row or a value that was skipped or looks
