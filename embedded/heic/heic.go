@@ -1,8 +1,9 @@
 // Package heic decodes phone photographs (HEIF files with HEVC images) using libheif and libde265, compiled to
-// WebAssembly and run by wazero. It needs neither cgo nor an installed library.
+// WebAssembly and run by wazero. It needs neither cgo nor an installed library. OpenAVIF does the same for AVIF
+// (HEIF files with AV1 images), using libavif and libaom.
 //
 // A malicious file can affect only its own decoding: each file runs in a fresh instance with bounded memory, which
-// stops when its context ends and is then discarded. The package has no knowledge of documents. Both libraries are
+// stops when its context ends and is then discarded. The package has no knowledge of documents. libheif and libde265 are
 // under the LGPL; README.md explains how to replace them.
 package heic
 
@@ -37,13 +38,14 @@ const (
 )
 
 // ErrPicture is returned for images that cannot be decoded.
-var ErrPicture = errors.New("not a readable heic image")
+var ErrPicture = errors.New("not a readable heic or avif image")
 
 // Engine holds the compiled decoder. It is safe for concurrent use.
 type Engine struct {
 	release func() error // frees the machine code
 	runtime wazero.Runtime
 	module  wazero.CompiledModule
+	decode  decodeFunc
 	close   sync.Once
 	err     error
 }
@@ -51,7 +53,15 @@ type Engine struct {
 // Open loads the decoder's machine code from cacheDir, a dedicated folder, or compiles it. Compiling takes seconds
 // of CPU time, so call Open on first use. Close releases the engine.
 func Open(ctx context.Context, cacheDir string) (*Engine, error) {
-	z, err := gzip.NewReader(bytes.NewReader(packed))
+	return open(ctx, cacheDir, packed, decodeInModule)
+}
+
+// decodeFunc decodes file in the module instance m, if allow accepts the image's size.
+type decodeFunc func(ctx context.Context, m api.Module, file []byte, allow func(w, h int) error) (image.Image, error)
+
+// open returns an engine that runs decode in the gzip-compressed WebAssembly module.
+func open(ctx context.Context, cacheDir string, module []byte, decode decodeFunc) (*Engine, error) {
+	z, err := gzip.NewReader(bytes.NewReader(module))
 	if err != nil {
 		return nil, fmt.Errorf("open heic decoder: %w", err)
 	}
@@ -59,7 +69,7 @@ func Open(ctx context.Context, cacheDir string) (*Engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open heic decoder: %w", err)
 	}
-	e := &Engine{}
+	e := &Engine{decode: decode}
 	e.release, err = wasmcode.Load(cacheDir, nil, func(rc wazero.RuntimeConfig) error { return e.compile(ctx, rc, code) })
 	if err != nil {
 		return nil, err
@@ -122,7 +132,7 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 			atomic.StoreUint32((*uint32)(unsafe.Pointer(&b[stopFlagAddr])), 1)
 		}
 	})
-	img, err := decodeInModule(moduleCtx, m, file, allow)
+	img, err := e.decode(moduleCtx, m, file, allow)
 	if !unwatch() {
 		<-stopped
 		return nil, fmt.Errorf("read heic: %w", context.Cause(ctx))
@@ -133,21 +143,14 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 // decodeInModule decodes file in the module instance m: first the image's size, which allow must accept, and then
 // its pixels.
 func decodeInModule(ctx context.Context, m api.Module, file []byte, allow func(w, h int) error) (image.Image, error) {
-	malloc := func(n int) (uint32, error) {
-		out, err := m.ExportedFunction("malloc").Call(ctx, uint64(n))
-		if err != nil || out[0] == 0 {
-			return 0, errors.Join(fmt.Errorf("%w: it needs too much memory", ErrPicture), err)
-		}
-		return uint32(out[0]), nil
-	}
-	in, err := malloc(len(file))
+	in, err := malloc(ctx, m, len(file))
 	if err != nil {
 		return nil, err
 	}
 	if !m.Memory().Write(in, file) {
 		return nil, ErrPicture
 	}
-	infoAddr, err := malloc(20)
+	infoAddr, err := malloc(ctx, m, 20)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +173,7 @@ func decodeInModule(ctx context.Context, m api.Module, file []byte, allow func(w
 	if err := allow(layout.w, layout.h); err != nil {
 		return nil, err
 	}
-	to, err := malloc(layout.size() + outputPadding)
+	to, err := malloc(ctx, m, layout.size()+outputPadding)
 	if err != nil {
 		return nil, err
 	}
@@ -182,4 +185,13 @@ func decodeInModule(ctx context.Context, m api.Module, file []byte, allow func(w
 		return nil, ErrPicture
 	}
 	return layout.image(bytes.Clone(pix)), nil
+}
+
+// malloc allocates n bytes in the module instance m and returns their address.
+func malloc(ctx context.Context, m api.Module, n int) (uint32, error) {
+	out, err := m.ExportedFunction("malloc").Call(ctx, uint64(n))
+	if err != nil || out[0] == 0 {
+		return 0, errors.Join(fmt.Errorf("%w: it needs too much memory", ErrPicture), err)
+	}
+	return uint32(out[0]), nil
 }

@@ -1,7 +1,7 @@
 // Package decode turns the bytes of a file into pages: upright pictures, and the
 // words of a text layer where it can be trusted.
 //
-// It owns the knowledge of formats: PDF, JPEG, PNG, TIFF, WebP, HEIC and JPEG 2000
+// It owns the knowledge of formats: PDF, JPEG, PNG, TIFF, WebP, HEIC, AVIF and JPEG 2000
 // become pages, ZIP and e-mail become parts, XML is only recognised. Texts of Office
 // programs and e-mails have no pages: package flow lays them out. It goes by content,
 // never by a file's name.
@@ -47,6 +47,7 @@ const (
 	KindWebP    Kind = "webp"
 	KindJP2     Kind = "jpeg2000"
 	KindHEIC    Kind = "heic"
+	KindAVIF    Kind = "avif"
 	KindXML     Kind = "xml"     // no pages: an e-invoice, read by who knows it
 	KindArchive Kind = "archive" // a ZIP: parts and no pages
 	KindMail    Kind = "mail"    // e-mail, Outlook message or mbox: parts; or pages, if its body or a PDF with its XML is the only document

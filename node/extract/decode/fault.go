@@ -25,7 +25,7 @@ func damaged(cause error) error {
 
 func unsupported(what string) error {
 	return doc.Unreadable(doc.DetailUnsupported,
-		what+"; Recto reads PDF, JPEG, PNG, TIFF, WebP, HEIC, Word, Excel, OpenDocument, e-invoice XML, ZIP and e-mail", nil)
+		what+"; Recto reads PDF, JPEG, PNG, TIFF, WebP, HEIC, AVIF, Word, Excel, OpenDocument, e-invoice XML, ZIP and e-mail", nil)
 }
 
 func tooManyPages(have, limit int) error {

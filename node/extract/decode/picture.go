@@ -29,6 +29,9 @@ func (p *picture) page(ctx context.Context, _ int) (*Page, error) {
 	if p.kind == KindHEIC {
 		return p.photograph(ctx)
 	}
+	if p.kind == KindAVIF {
+		return p.decodeAVIF(ctx)
+	}
 	about := p.about()
 	pg := &Page{DPI: about.dpi}
 	img, err := p.decode(ctx)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
@@ -50,8 +51,10 @@ func kindOf(head []byte) Kind {
 		return KindWebP
 	case starts("\x00\x00\x00\x0cjP  \r\n\x87\n"), starts("\xff\x4f\xff\x51"):
 		return KindJP2
-	case isHEIC(head):
+	case hasBrand(head, "heic", "heix", "heim", "heis", "hevc", "hevx"):
 		return KindHEIC
+	case hasBrand(head, "avif", "avis"):
+		return KindAVIF
 	case starts("PK\x03\x04"), starts("PK\x05\x06"):
 		return KindArchive
 	case starts("%PDF-"):
@@ -106,22 +109,20 @@ var foreign = []struct {
 	{0, compoundSignature, "this is an old Office file (.doc, .xls) or a damaged Outlook message (.msg): save it as PDF"},
 	{0, `{\rtf`, "this is an RTF document: save it as PDF"},
 	{0, "%!PS", "this is a PostScript file: save it as PDF"},
-	{4, "ftypavif", "this is an AVIF image: save it as JPEG"},
 	{4, "ftyp", "this is a video or audio file"},
 	{0, "MZ", "this is a Windows program"},
 	{0, "\x7fELF", "this is a program"},
 	{0, "BEGIN:VC", "this is a calendar entry or an address card"},
 }
 
-// isHEIC looks for the brands of HEVC pictures, which may stand behind a common one.
-func isHEIC(head []byte) bool {
+// hasBrand reports whether head starts an ISO media file with one of brands, which may follow a generic brand.
+func hasBrand(head []byte, brands ...string) bool {
 	if len(head) < 16 || string(head[4:8]) != "ftyp" {
 		return false
 	}
 	end := min(len(head), int(binary.BigEndian.Uint32(head)), 200)
 	for at := 8; at+4 <= end; at += 4 {
-		switch string(head[at : at+4]) {
-		case "heic", "heix", "heim", "heis", "hevc", "hevx":
+		if slices.Contains(brands, string(head[at:at+4])) {
 			return true
 		}
 	}

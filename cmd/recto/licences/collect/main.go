@@ -34,6 +34,7 @@ var nonModuleLicences = []struct{ title, file string }{
 	{"PDFium", "embedded/pdfium/LICENCES.txt"},
 	{"ZXing", "embedded/zxing/LICENCES.txt"},
 	{"libheif and libde265", "embedded/heic/LICENCES.txt"},
+	{"libavif, libaom and libyuv", "embedded/heic/LICENCES-AVIF.txt"},
 	{"ONNX Runtime", "embedded/onnx/LICENCES.txt"},
 }
 
