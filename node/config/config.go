@@ -158,8 +158,10 @@ func Default() Config {
 
 // Load reads a TOML file over the defaults. Unknown keys are errors, so that a
 // misspelt limit is not silently the default.
-func Load(path string) (Config, error) {
-	c := Default()
+func Load(path string) (Config, error) { return LoadWithDefaults(path, Default()) }
+
+// LoadWithDefaults is like Load, but the keys that the file omits keep their values from c.
+func LoadWithDefaults(path string, c Config) (Config, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {
 		return Config{}, fmt.Errorf("read configuration: %w", err)

@@ -21,7 +21,7 @@ const module = "github.com/recto-edge/recto/"
 // layers says which of our own packages a package may import. The longest
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
-	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal"},
+	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/extract/types", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal"},
 	"cluster":                   {},
 	"embedded":                  {"embedded/durable", "embedded/wasmcode"},
 	"embedded/precompile":       {"embedded/pdfium", "embedded/zxing"},

@@ -33,12 +33,14 @@ type configFlags struct {
 // is none, and then applies the flags that were set.
 func (f *configFlags) load() (config.Config, error) {
 	cfg := config.Default()
-	if home := os.Getenv("RECTO_HOME"); home != "" {
+	// Earlier releases ignored RECTO_HOME beside a configuration file. A folder that they created stays in use.
+	_, noDefaultFolder := os.Stat(cfg.Data)
+	if home := os.Getenv("RECTO_HOME"); home != "" && (f.file == "" || noDefaultFolder != nil) {
 		cfg.Data = home
 	}
 	if f.file != "" {
 		var err error
-		if cfg, err = config.Load(f.file); err != nil {
+		if cfg, err = config.LoadWithDefaults(f.file, cfg); err != nil {
 			return cfg, err
 		}
 	}

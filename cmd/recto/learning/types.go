@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -71,8 +72,9 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string) 
 		return err
 	}
 	var t doc.Type
-	if err := json.Unmarshal(doc.UTF8(raw), &t); err != nil {
-		return fmt.Errorf("%s: %w", path, err)
+	raw = doc.UTF8(raw)
+	if err := json.Unmarshal(raw, &t); err != nil {
+		return fmt.Errorf("%s: %w", path, types.WithLine(raw, err))
 	}
 	if err := c.PutType(ctx, t); err != nil {
 		return err

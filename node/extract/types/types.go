@@ -58,10 +58,11 @@ func parseShipped() (out []doc.Type) {
 // errors, with code Invalid.
 func Parse(b []byte) (doc.Type, error) {
 	var t doc.Type
-	d := json.NewDecoder(bytes.NewReader(doc.UTF8(b)))
+	b = doc.UTF8(b)
+	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&t); err != nil {
-		return doc.Type{}, doc.Errorf(doc.Invalid, "document type: %w", err)
+		return doc.Type{}, doc.Errorf(doc.Invalid, "document type: %w", WithLine(b, err))
 	}
 	if err := t.Validate(); err != nil {
 		return doc.Type{}, err
