@@ -90,6 +90,21 @@ type ListImport struct {
 	Notes     []ImportNote
 	Doubts    bool       // some of the notes are about suppliers
 	Conflicts *Conflicts // nil: none
+	Choices   []ColumnChoice
+	Undecided bool // the user must confirm the columns in Choices before using the list
+}
+
+// ColumnChoice offers the columns of a supplier list that could hold one field: "number" or "name".
+type ColumnChoice struct {
+	Field   string
+	Options []ColumnOption
+}
+
+// ColumnOption is one column of a ColumnChoice.
+type ColumnOption struct {
+	Column           int // 1 for the first
+	Heading, Example string
+	Used             bool
 }
 
 // ImportNote is a row or value that was skipped or looks wrong. Reason is a message key in the group "left".

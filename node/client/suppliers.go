@@ -45,8 +45,21 @@ func (c *Client) Suppliers(ctx context.Context, text, after string) (doc.Supplie
 // ImportSuppliers uploads a supplier list and returns a preview of the changes, which ActivateSupplierList then applies.
 // name is the list's file name, r its content and size its length in bytes.
 func (c *Client) ImportSuppliers(ctx context.Context, name string, r io.Reader, size int64) (doc.SupplierImport, error) {
+	return c.ImportSuppliersWithColumns(ctx, name, r, size, doc.ColumnSelection{})
+}
+
+// ImportSuppliersWithColumns is like ImportSuppliers, but takes the supplier number and name from the selected
+// columns. The Choices of a preview list the columns that could be meant.
+func (c *Client) ImportSuppliersWithColumns(ctx context.Context, name string, r io.Reader, size int64, columns doc.ColumnSelection) (doc.SupplierImport, error) {
+	query := url.Values{"name": {name}}
+	if columns.Number != "" {
+		query.Set("number_column", columns.Number)
+	}
+	if columns.Name != "" {
+		query.Set("name_column", columns.Name)
+	}
 	var out doc.SupplierImport
-	err := c.call(ctx, request{method: http.MethodPost, path: "/api/v1/suppliers/import", query: url.Values{"name": {name}}, body: func() io.Reader { return r }, once: true, size: size, media: "application/octet-stream"}, &out)
+	err := c.call(ctx, request{method: http.MethodPost, path: "/api/v1/suppliers/import", query: query, body: func() io.Reader { return r }, once: true, size: size, media: "application/octet-stream"}, &out)
 	return out, err
 }
 

@@ -24,8 +24,11 @@ import (
 func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 	var yes, asJSON bool
 	var flags supplierFlags
+	var columns doc.ColumnSelection
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.BoolVar(&yes, "yes", false, "import: apply the list without asking for confirmation")
+		fs.StringVar(&columns.Number, "number-column", "", "import: take the supplier number from this `column`, given by heading or number")
+		fs.StringVar(&columns.Name, "name-column", "", "import: take the name from this `column`, given by heading or number")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 		flags.register(fs)
 	})
@@ -45,7 +48,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		return listConflicts(ctx, s, c, asJSON)
 	case len(rest) != 2:
 	case subcommand == "import":
-		return importSuppliers(ctx, s, c, rest[1], yes, asJSON)
+		return importSuppliers(ctx, s, c, rest[1], columns, yes, asJSON)
 	case subcommand == "use":
 		return connect.PrintIfOK(s.Out, restoreSupplierList(ctx, c, rest[1]), "this list is in use now")
 	case subcommand == "add":
@@ -176,7 +179,7 @@ func restoreSupplierList(ctx context.Context, c *client.Client, digestPrefix str
 
 // importSuppliers uploads the supplier list in the file at path and prints a preview of the changes. It then asks
 // for confirmation and applies the list. If yes is true, it does not ask.
-func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path string, yes, asJSON bool) error {
+func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path string, columns doc.ColumnSelection, yes, asJSON bool) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -186,7 +189,7 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 	if err != nil {
 		return err
 	}
-	preview, err := c.ImportSuppliers(ctx, filepath.Base(path), f, info.Size())
+	preview, err := c.ImportSuppliersWithColumns(ctx, filepath.Base(path), f, info.Size(), columns)
 	if err != nil {
 		return err
 	}
@@ -213,8 +216,8 @@ var importNotes = map[string]string{
 	"account": "check digits are wrong: this account is not used", "vat": "check digits look wrong", "country": "unknown country",
 	"cut-short": "cut off by a spreadsheet: not used", "twice": "another supplier has this number, too",
 	"too-long": "too long: not used", "date": "not a date: treated as expired or blocked",
-	"which-number": "both columns could hold the supplier number: the first is used. If that is wrong, delete that column and import the list again",
-	"which-name":   "both columns could hold the name: the first is used. If that is wrong, delete that column and import the list again",
+	"which-number": "both columns could hold the supplier number: the first is used. Choose one with --number-column",
+	"which-name":   "both columns could hold the name: the first is used. Choose one with --name-column",
 }
 
 // printImport prints the preview of a supplier import: totals, changed accounts, column mapping, warnings and

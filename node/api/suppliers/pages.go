@@ -91,6 +91,13 @@ func importPreviewView(preview doc.SupplierImport) *ui.ListImport {
 	for _, c := range preview.Columns {
 		out.Columns = append(out.Columns, ui.ComparisonRow{Own: c.Heading, Title: c.Field, Other: c.Example})
 	}
+	for _, c := range preview.Choices {
+		choice := ui.ColumnChoice{Field: c.Field}
+		for _, o := range c.Options {
+			choice.Options = append(choice.Options, ui.ColumnOption(o))
+		}
+		out.Choices, out.Undecided = append(out.Choices, choice), out.Undecided || !c.Chosen
+	}
 	for _, n := range preview.Notes {
 		out.Notes = append(out.Notes, ui.ImportNote{Sheet: n.Sheet, Line: n.Line, Value: n.Value, Reason: n.Reason, Row: n.Row})
 		out.Doubts = out.Doubts || !n.Row
@@ -140,11 +147,7 @@ func formatAccounts(accounts []string) string {
 
 // previewImportForm parses an uploaded supplier list and renders the page with a preview of the changes.
 func (h handlers) previewImportForm(r *api.Request) error {
-	name, raw, err := r.File(maxListBytes)
-	var out doc.SupplierImport
-	if err == nil {
-		out, err = h.books.Import(r.Context(), name, raw)
-	}
+	out, err := h.importFromForm(r)
 	if err != nil {
 		errorMessage, err := r.FormError(err)
 		if err != nil {
@@ -153,6 +156,24 @@ func (h handlers) previewImportForm(r *api.Request) error {
 		return h.renderListWithError(r, nil, errorMessage)
 	}
 	return h.renderList(r, listPageState{preview: &out})
+}
+
+// importFromForm previews the uploaded file or, if the URL has a digest, repeats that preview with the columns that
+// the form selects.
+func (h handlers) importFromForm(r *api.Request) (doc.SupplierImport, error) {
+	if digest := r.Query("digest"); digest != "" {
+		form, err := r.Form()
+		if err != nil {
+			return doc.SupplierImport{}, err
+		}
+		columns := doc.ColumnSelection{Number: form.Get("number_column"), Name: form.Get("name_column")}
+		return h.books.ChooseColumns(r.Context(), digest, api.CleanFileName(form.Get("name")), columns)
+	}
+	name, raw, err := r.File(maxListBytes)
+	if err != nil {
+		return doc.SupplierImport{}, err
+	}
+	return h.books.ImportColumns(r.Context(), name, raw, doc.ColumnSelection{})
 }
 
 // applyListForm applies the supplier list that the form names and returns the URL to redirect to.

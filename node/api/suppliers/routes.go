@@ -36,9 +36,11 @@ type Suppliers interface {
 
 // ListImporter imports supplier lists exported by other software.
 type ListImporter interface {
-	// Import parses a list and returns the changes that it would make, without applying them.
-	Import(ctx context.Context, name string, raw []byte) (doc.SupplierImport, error)
-	// Use applies a list that Import parsed, or restores an earlier list.
+	// ImportColumns parses a list and returns the changes that it would make, without applying them.
+	ImportColumns(ctx context.Context, name string, raw []byte, columns doc.ColumnSelection) (doc.SupplierImport, error)
+	// ChooseColumns repeats the preview that has the given digest with other columns.
+	ChooseColumns(ctx context.Context, digest, name string, columns doc.ColumnSelection) (doc.SupplierImport, error)
+	// Use applies a list that ImportColumns parsed, or restores an earlier list.
 	Use(ctx context.Context, digest, name, by string) error
 }
 
@@ -81,6 +83,13 @@ const maxListBytes = 64 << 20
 
 const octetStream = "application/octet-stream"
 
+// importQuery describes the query parameters of an import preview.
+var importQuery = []api.Query{
+	{Name: "name", About: "File name of the list."},
+	{Name: "number_column", About: "Heading or number (1 for the first) of the column with the supplier number. Default: detected."},
+	{Name: "name_column", About: "Heading or number of the column with the supplier's name. Default: detected."},
+}
+
 // handlers implements the company and supplier routes.
 type handlers struct{ books Service }
 
@@ -95,7 +104,7 @@ func Routes(service Service) []api.Route {
 		{Method: "GET", Path: "/api/v1/site", Perm: auth.Read, Summary: "List your organisation's companies", Answer: Site{}, Handle: h.getCompanies},
 		{Method: "PUT", Path: "/api/v1/site", Perm: auth.Suppliers, Action: "site.set", Summary: "Replace your organisation's companies", Body: Site{}, Answer: Site{}, Handle: h.setCompanies},
 		{Method: "GET", Path: base, Perm: auth.Read, Summary: "List suppliers", Query: []api.Query{{Name: "q", About: "Words to find in the name, supplier number, VAT number or bank account."}, {Name: "after", About: "The value of next in the previous page."}}, Answer: doc.SupplierPage{}, Handle: h.listSuppliers},
-		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "Preview the import of a supplier list", Query: []api.Query{{Name: "name", About: "File name of the list."}}, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: h.previewImport},
+		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "Preview the import of a supplier list", Query: importQuery, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: h.previewImport},
 		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "Apply a supplier list", Body: Using{}, Status: 204, Long: true, Handle: h.applyList},
 		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "Add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return h.saveSupplier(r, "") }},
 		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "Get a supplier", Answer: Detail{}, Handle: h.getSupplier},
@@ -165,7 +174,7 @@ func (h handlers) previewImport(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	out, err := h.books.Import(r.Context(), name, raw)
+	out, err := h.books.ImportColumns(r.Context(), name, raw, doc.ColumnSelection{Number: r.Query("number_column"), Name: r.Query("name_column")})
 	if err != nil {
 		return err
 	}

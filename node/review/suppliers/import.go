@@ -24,8 +24,13 @@ const (
 // the file's name and raw its content. Import stores the list but changes no supplier; call Use to apply it.
 // Errors: Invalid, TooLarge.
 func (b *Service) Import(ctx context.Context, name string, raw []byte) (doc.SupplierImport, error) {
+	return b.ImportColumns(ctx, name, raw, doc.ColumnSelection{})
+}
+
+// ImportColumns is like Import, but takes the supplier number and name from the selected columns.
+func (b *Service) ImportColumns(ctx context.Context, name string, raw []byte, columns doc.ColumnSelection) (doc.SupplierImport, error) {
 	k := b.known.Load()
-	report, err := list.Read(name, raw, list.Options{Ours: k.companies})
+	report, err := list.Read(name, raw, list.Options{Ours: k.companies, Columns: columns})
 	if err != nil {
 		return doc.SupplierImport{}, err
 	}
@@ -42,7 +47,7 @@ func (b *Service) Import(ctx context.Context, name string, raw []byte) (doc.Supp
 	for _, s := range report.Skipped {
 		out.Left[string(s.Reason)]++
 	}
-	out.Notes = importNotes(report)
+	out.Notes, out.Choices = importNotes(report), report.Choices
 	for _, s := range report.Suppliers[:min(previewRows, len(report.Suppliers))] {
 		out.First = append(out.First, supplierLine(&entry{id: idOf(s), Supplier: s}))
 	}
@@ -50,7 +55,35 @@ func (b *Service) Import(ctx context.Context, name string, raw []byte) (doc.Supp
 		return out, err
 	}
 	out.Digest, err = b.storeObjectAt(ctx, stagedPrefix, report.Suppliers)
+	if err == nil && len(out.Choices) > 0 {
+		err = b.cfg.Objects.Put(ctx, stagedPrefix+out.Digest+stagedFileSuffix, raw)
+	}
 	return out, err
+}
+
+// stagedFileSuffix ends the key of an uploaded file. The file is stored beside its staged list if the preview
+// offers a choice of columns, and is deleted with that list.
+const stagedFileSuffix = "-file"
+
+// ChooseColumns repeats the last preview with other columns. digest identifies that preview, which must have
+// offered a choice, and name is the file's name. Errors: Invalid, NotFound.
+func (b *Service) ChooseColumns(ctx context.Context, digest, name string, columns doc.ColumnSelection) (doc.SupplierImport, error) {
+	if err := checkDigest(digest); err != nil {
+		return doc.SupplierImport{}, err
+	}
+	raw, err := b.cfg.Objects.Get(ctx, stagedPrefix+digest+stagedFileSuffix)
+	if err != nil {
+		return doc.SupplierImport{}, &doc.Error{Code: doc.NotFound, Message: "this list is no longer stored: import the file again", Err: err}
+	}
+	return b.ImportColumns(ctx, name, raw, columns)
+}
+
+// checkDigest returns an Invalid error unless digest has the form of a list's digest.
+func checkDigest(digest string) error {
+	if _, err := hex.DecodeString(digest); err != nil || len(digest) != 2*sha256.Size {
+		return doc.Errorf(doc.Invalid, "%q is not a valid list digest: use the digest that the import returned", digest)
+	}
+	return nil
 }
 
 // importNotes returns up to maxImportNotes notes about the suspicious values and skipped rows of a parsed supplier
@@ -155,8 +188,8 @@ func (b *Service) Use(ctx context.Context, digest, name, by string) error {
 	if earlier {
 		key = objectsPrefix + digest
 	}
-	if _, err := hex.DecodeString(digest); err != nil || len(digest) != 2*sha256.Size {
-		return doc.Errorf(doc.Invalid, "%q is not a valid list digest: use the digest that the import returned", digest)
+	if err := checkDigest(digest); err != nil {
+		return err
 	}
 	if err := b.loadObjectAt(ctx, key, &all); err != nil {
 		return &doc.Error{Code: doc.NotFound, Message: "this list is no longer stored: import the file again", Err: err}

@@ -140,6 +140,20 @@ schemas:
       notes: Skipped or suspicious data.
       used: True if the list is in use.
       conflicts: Finished invoices that would contradict the supplier data.
+      choices: Supplier fields that more than one column could hold. To choose, repeat the request with number_column or name_column.
+  doc.ColumnChoice:
+    description: The columns of a supplier list that could hold one supplier field.
+    properties:
+      field: Either number or name.
+      options: The columns.
+      chosen: True if the request selected the column. Otherwise the used option is a guess.
+  doc.ColumnOption:
+    description: A column that could hold a supplier field.
+    properties:
+      column: Column number, counted from 1.
+      heading: Column heading.
+      example: The first value in the column.
+      used: True if the preview takes the field from this column.
   doc.ImportNote:
     description: A row or value of a supplier list that was skipped or looks wrong.
     properties:

@@ -101,7 +101,7 @@ func detectColumns(t table) (columns, []row, bool) {
 			c.ledger = l.Suppliers
 		}
 	}
-	return c, body, len(c.at[Name])+len(c.at[Legal])+len(c.at[Last]) > 0 || len(c.at[Number]) > 0 && len(c.at[Account]) > 0
+	return c, body, c.addsSuppliers() || len(c.at[Number]) > 0 && len(c.at[Account]) > 0
 }
 
 // isHeading reports whether a row consists mostly of known headings.

@@ -27,6 +27,8 @@ const (
 // Options configures Read.
 type Options struct {
 	Ours []site.Company // the organisation's own companies; their rows are skipped
+	// Columns selects columns of the first table that names suppliers.
+	Columns doc.ColumnSelection
 }
 
 // Report is the result of reading a supplier list.
@@ -37,6 +39,8 @@ type Report struct {
 	Columns   []Column        `json:"columns"`            // the columns that were used
 	Skipped   []Skip          `json:"skipped,omitempty"`  // rows that are not suppliers
 	Doubts    []Skip          `json:"doubts,omitempty"`   // supplier values that were dropped or look wrong
+	// Choices lists the fields that several columns of the first table of suppliers could hold.
+	Choices []doc.ColumnChoice `json:"choices,omitempty"`
 }
 
 // Column describes a column that was used and the field it was mapped to.
@@ -75,6 +79,11 @@ func Read(name string, b []byte, o Options) (Report, error) {
 		}
 		if out.Rows+len(rows) > maxRows {
 			return out, tooManyRowsError()
+		}
+		if len(out.Suppliers) == 0 && c.addsSuppliers() {
+			if out.Choices, err = c.choose(o.Columns, rows); err != nil {
+				return out, err
+			}
 		}
 		out.Columns = append(out.Columns, c.describeColumns(x.sheet, rows)...)
 		doubts := len(out.Doubts)
