@@ -137,6 +137,10 @@ func (s content) Original(_ context.Context, id doc.ID) (api.Original, error) {
 	return api.Original{Body: io.NopCloser(bytes.NewReader(b)), Size: int64(len(b)), Name: s.last(id).Name, ContentType: "application/pdf", SHA256: s.last(id).SHA256}, nil
 }
 
+func (content) Attachment(context.Context, doc.ID, int) (api.Original, error) {
+	return api.Original{}, doc.Errorf(doc.NotFound, "the document has no such attachment")
+}
+
 func (s content) PageImage(ctx context.Context, id doc.ID, n, _ int) ([]byte, error) {
 	s.mu.Lock()
 	drawing := s.drawing

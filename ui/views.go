@@ -225,6 +225,15 @@ type Document struct {
 	Missing  []string
 	Choices  []Option // types it can be read again as
 	History  []Revision
+
+	Attachments []Attachment
+}
+
+// Attachment is a file that is embedded in an e-invoice.
+type Attachment struct {
+	Number int // 1 for the first
+	Name   string
+	Size   int64
 }
 
 // Reason says why a document is held or failed.

@@ -179,6 +179,10 @@ func (f fakeContent) Original(_ context.Context, id doc.ID) (Original, error) {
 	return Original{Body: io.NopCloser(bytes.NewReader(f.bytes[id])), Size: rec.Size, Name: rec.Name, ContentType: "text/html", SHA256: rec.SHA256}, nil
 }
 
+func (f fakeContent) Attachment(ctx context.Context, id doc.ID, _ int) (Original, error) {
+	return f.Original(ctx, id)
+}
+
 func (f fakeContent) PageImage(_ context.Context, _ doc.ID, n, width int) ([]byte, error) {
 	if n > 2 {
 		return nil, doc.Errorf(doc.NotFound, "there is no page %d", n)

@@ -65,6 +65,8 @@ type Models interface {
 type Content interface {
 	// Original opens the bytes as they were delivered; the caller closes Body.
 	Original(ctx context.Context, id doc.ID) (Original, error)
+	// Attachment opens file n (1 for the first) of those embedded in an e-invoice; the caller closes Body.
+	Attachment(ctx context.Context, id doc.ID, n int) (Original, error)
 	// PageImage gives page n (1 for the first) upright as JPEG, width pixels
 	// wide; 0 means as it was read. Never wider than it was read.
 	PageImage(ctx context.Context, id doc.ID, n, width int) ([]byte, error)

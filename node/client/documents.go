@@ -124,6 +124,15 @@ func (c *Client) Original(ctx context.Context, id doc.ID) (io.ReadCloser, int64,
 	return res.Body, res.ContentLength, nil
 }
 
+// Attachment opens file n (1 for the first) of the Attachments in an e-invoice's result. The caller closes it.
+func (c *Client) Attachment(ctx context.Context, id doc.ID, n int) (io.ReadCloser, error) {
+	res, err := c.open(ctx, request{method: http.MethodGet, path: documents + "/" + segment(string(id)) + "/attachments/" + strconv.Itoa(n)})
+	if err != nil {
+		return nil, err
+	}
+	return res.Body, nil
+}
+
 // PageImage gives page n as JPEG, width pixels wide (0: as it was read).
 func (c *Client) PageImage(ctx context.Context, id doc.ID, n, width int) ([]byte, error) {
 	q := url.Values{}

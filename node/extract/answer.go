@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/split"
+	"github.com/recto-edge/recto/node/extract/statement"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
@@ -67,6 +68,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		learned = q.knowledge().Of(t.Name)
 	}
 	fs, notes, sender := pick(t, known, w.Reading.Pages, learned, q.Site)
+	fs, unbalanced := withTransactions(t, fs, w.Reading.Pages)
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
 	if t.OpenKeys && len(fs) > maxOpen {
@@ -80,13 +82,14 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
 	}
 	markAccepted(t, res.Fields, learned)
+	statement.AcceptAmounts(res.Fields)
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	way, warnings := route(t, res.Fields), res.Warnings
 	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
 		verdict.Confidence = kind.Sure
 	}
 	way = cmp.Or(res.Route, way)
-	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), bookingWarnings(q, t, res.Fields, w.Reading.Pages)) {
+	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), unbalanced, bookingWarnings(q, t, res.Fields, w.Reading.Pages)) {
 		way, warnings = doc.RouteReview, append(warnings, doubt)
 	}
 	if len(flags) > 0 || w.incomplete || hasUnreadablePage(w.Reading.Pages) {
@@ -97,7 +100,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
 		Fields: orEmpty(res.Fields), Route: way, TimingsMS: sw.milliseconds(w.spent), Supplier: res.Supplier, Company: res.Company,
 		Warnings: orEmpty(warnings), Models: append(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name)...), Split: proposed(w.plan), Flags: flags,
-		OtherAccounts: res.OtherAccounts,
+		OtherAccounts: res.OtherAccounts, Attachments: w.attachments,
 	}}, nil
 }
 
@@ -136,7 +139,8 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Classificatio
 	case len(f.mrz) > 0:
 		v.Type, v.Confidence = typeIdentity, sureZone
 	default:
-		v = classifyByLayout(q, reclassifyAsNotice(classifyByFields(kind.Classify(doc.Reading{Pages: pages}, types), types, pages), types, pages), types, pages)
+		v = classifyByFields(kind.Classify(doc.Reading{Pages: pages}, types), types, pages)
+		v = classifyByLayout(q, reclassifyAsNotice(reclassifyAsBankStatement(v, types, pages), types, pages), types, pages)
 	}
 	t, ok := findType(types, v.Type)
 	if !ok {

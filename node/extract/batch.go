@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/split"
+	"github.com/recto-edge/recto/node/extract/statement"
 )
 
 // batchOf says which documents a file consists of. A file that is certainly one
@@ -21,7 +22,11 @@ func batchOf(in Input, f *decode.File, pages []doc.Page, invoice []doc.Field) sp
 	if in.Whole || in.PictureOnly || in.Password != "" || len(invoice) > 0 || f.NumPages < 2 {
 		return split.Plan{}
 	}
-	return split.Find(pages)
+	plan := split.Find(pages)
+	if len(plan.Sheets) == 0 && (!plan.Whole() || len(plan.Proposed) > 0) && statement.Read(pages, false).SpansAllPages() {
+		return split.Plan{} // each page of a bank statement repeats the letterhead
+	}
+	return plan
 }
 
 // partsOf gives the documents of a batch as files of their own.

@@ -18,15 +18,20 @@ const headingConfidence = 0.97
 
 // reclassifyAsNotice corrects a classification by looking at the document's heading. An invoice or generic
 // document that is headed as a reminder, statement, delivery note or the like gets the type notice. A notice is
-// filed but not booked. In all other cases verdict, the earlier classification, is returned unchanged.
+// filed but not booked. A custom type that has the heading as a keyword takes precedence. In all other cases
+// verdict, the earlier classification, is returned unchanged.
 func reclassifyAsNotice(verdict kind.Classification, types []doc.Type, pages []doc.Page) kind.Classification {
 	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, kind.IsFiledOnly) {
 		return verdict
 	}
-	if _, ok := kind.DetectNonInvoice(pages); ok {
-		return kind.Classification{Type: kind.Notice, Confidence: headingConfidence, Closest: kind.Notice, Closeness: headingConfidence}
+	heading, ok := kind.DetectNonInvoice(pages)
+	if !ok {
+		return verdict
 	}
-	return verdict
+	if own, ok := findCustomType(types, func(t doc.Type) bool { return namesHeading(t, heading.Raw) }); ok {
+		return own
+	}
+	return classifiedByRule(kind.Notice, headingConfidence)
 }
 
 // withNoticeKind prepends a field to fs that states which kind of notice the document is, according to its

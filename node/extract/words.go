@@ -3,10 +3,7 @@ package extract
 import (
 	"context"
 	"errors"
-	"fmt"
-	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -26,6 +23,8 @@ type Words struct {
 	Parts   []Part // for an archive, e-mail or batch: the files in it
 
 	invoice []doc.Field // from an e-invoice that the file is or holds
+	// attachments describes the files embedded in the e-invoice.
+	attachments []doc.Attachment
 	// pages is the number of pages.
 	pages    int
 	unpacked bool // an archive or e-mail: there is nothing but Parts
@@ -62,14 +61,16 @@ func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *
 	var invoices []einvoice.File
 	if !in.PictureOnly || f.Kind == decode.KindXML {
 		stop := sw.stage("structured")
-		var notes []string
-		var err error
-		invoices, notes, err = parseEInvoices(in, f)
+		found, err := parseEInvoices(in, f)
 		stop()
 		if err != nil {
 			return err
 		}
-		w.warnings = append(w.warnings, notes...)
+		if len(found.lot) > 0 {
+			w.Parts, w.unpacked = found.lot, true
+			return nil
+		}
+		invoices, w.warnings, w.attachments = found.invoices, append(w.warnings, found.warnings...), describeAttachments(found.attachments)
 	}
 	in.exact = len(invoices) > 0
 	if in.Reading != nil {
@@ -118,35 +119,6 @@ func orEmpty[T any](s []T) []T {
 		return []T{}
 	}
 	return s
-}
-
-// parseEInvoices parses the file itself or its XML attachments as e-invoices. An attachment that looks like an
-// e-invoice but cannot be parsed yields a warning, and the pages are used instead. A standalone XML file that is
-// not an invoice is an error.
-func parseEInvoices(in Input, f *decode.File) (out []einvoice.File, warnings []string, err error) {
-	if f.Kind == decode.KindXML {
-		raw, err := io.ReadAll(io.NewSectionReader(in.R, 0, min(in.Size, maxXML+1)))
-		if err != nil {
-			return nil, nil, fmt.Errorf("read xml: %w", err)
-		}
-		fs, _, notes, err := einvoice.Parse(raw)
-		return []einvoice.File{{Name: in.Name, Fields: fs, Warnings: notes}}, nil, err
-	}
-	for _, a := range f.Attachments {
-		if !strings.HasSuffix(strings.ToLower(a.Name), ".xml") {
-			continue
-		}
-		fs, _, notes, err := einvoice.Parse(a.Data)
-		if err == nil {
-			out = append(out, einvoice.File{Name: a.Name, Fields: fs, Warnings: notes})
-		} else if doc.DetailOf(err) != doc.DetailUnsupported {
-			warnings = append(warnings, "the attached invoice data cannot be read, the page was read instead: "+err.Error())
-		}
-	}
-	if len(out) > 0 {
-		warnings = nil // another attachment was usable
-	}
-	return out, warnings, nil
 }
 
 // errorMessage returns the user-facing message of a doc.Error, or the text of any other error.

@@ -102,7 +102,7 @@ func Open(c Config) (*Reader, error) {
 	}
 	pdf := pdfium.New(pdfium.Config{CacheDir: filepath.Join(c.EngineDir, "pdfium"), Instances: c.Parallel, CallTimeout: callTimeout(c.Limits)})
 	codes := &codeReader{dir: filepath.Join(c.EngineDir, "zxing")}
-	photos := &photoReader{dir: filepath.Join(c.EngineDir, "heic")}
+	photos := newPhotoReader(c.EngineDir)
 	r.close = func() error { return errors.Join(pdf.Close(), codes.Close(), photos.Close(), runtime.Close()) }
 	detector, err := runtime.Net(onnx.Detector)
 	if err != nil {
@@ -158,6 +158,11 @@ func languagesKey(languages []string) string {
 // extract.Reader.Picture.
 func (r *Reader) PageImage(ctx context.Context, in extract.Input, n, rotation, width int) ([]byte, error) {
 	return r.engine.Picture(ctx, in, n, rotation, width)
+}
+
+// Attachment returns the content of a file embedded in an e-invoice; see extract.Reader.Attachment.
+func (r *Reader) Attachment(ctx context.Context, in extract.Input, digest string) ([]byte, error) {
+	return r.engine.Attachment(ctx, in, digest)
 }
 
 // ReadPages reads the pages of a file with the given numbers; see extract.Reader.Pages.

@@ -151,6 +151,17 @@ func (w *Worker) PageImage(ctx context.Context, r doc.Record, page, width int) (
 	return b, err
 }
 
+// Attachment returns the content of the file with the given SHA-256 that is embedded in an e-invoice. The content
+// is taken from the original each time and never cached, so erasing the document leaves no copy.
+func (w *Worker) Attachment(ctx context.Context, r doc.Record, digest string) ([]byte, error) {
+	in, done, err := w.openInput(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	return w.cfg.Reader.Attachment(ctx, in, digest)
+}
+
 // extractionInput is like openInput but also sets the candidate document types, the models and the organisation's
 // data.
 func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.Input, done func(), err error) {

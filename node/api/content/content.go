@@ -2,6 +2,7 @@
 package content
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -41,6 +42,27 @@ func (c Content) Original(ctx context.Context, id doc.ID) (api.Original, error) 
 	return api.Original{
 		Body: readCloser{blob.Reader(f), f}, Size: f.Size(), Name: rec.Name,
 		ContentType: http.DetectContentType(head[:headSize]), SHA256: rec.SHA256,
+	}, nil
+}
+
+// Attachment returns attachment n of the e-invoice id. Attachments are numbered from 1. The caller must close the
+// result's Body.
+func (c Content) Attachment(ctx context.Context, id doc.ID, n int) (api.Original, error) {
+	rec, err := c.Get(ctx, id)
+	if err != nil {
+		return api.Original{}, err
+	}
+	if rec.Result == nil || n < 1 || n > len(rec.Result.Attachments) {
+		return api.Original{}, doc.Errorf(doc.NotFound, "the document has no such attachment")
+	}
+	a := rec.Result.Attachments[n-1]
+	data, err := c.Worker.Attachment(ctx, rec, a.SHA256)
+	if err != nil {
+		return api.Original{}, err
+	}
+	return api.Original{
+		Body: io.NopCloser(bytes.NewReader(data)), Size: int64(len(data)), Name: a.Name,
+		ContentType: http.DetectContentType(data), SHA256: a.SHA256,
 	}, nil
 }
 

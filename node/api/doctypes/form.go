@@ -180,6 +180,9 @@ func validateSumChecks(docType doc.Type) error {
 			return doc.Errorf(doc.Invalid, "check %q: write a sum of fields, such as net+tax=total", c)
 		}
 		for _, name := range append(strings.FieldsFunc(left, func(r rune) bool { return r == '+' || r == '-' }), right) {
+			if isMoneyColumn(docType, name) {
+				continue
+			}
 			m := checkTermPattern.FindStringSubmatch(name)
 			if m == nil {
 				return doc.Errorf(doc.Invalid, "check %q: %q is not a valid field name", c, name)
@@ -190,4 +193,11 @@ func validateSumChecks(docType doc.Type) error {
 		}
 	}
 	return nil
+}
+
+// isMoneyColumn reports whether a term of a check, such as "rows.amount", names a column of amounts in docType.
+func isMoneyColumn(docType doc.Type, term string) bool {
+	name, column, _ := strings.Cut(term, ".")
+	table, _ := docType.Field(name)
+	return slices.ContainsFunc(table.Columns, func(c doc.FieldSpec) bool { return c.Name == column && c.Type == doc.Money })
 }

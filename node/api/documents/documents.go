@@ -56,6 +56,7 @@ func (s *server) documentRoutes() []api.Route {
 		{Method: "GET", Path: base + "/:id/state", Perm: auth.Submit, Handle: s.standing, Summary: "Get a document's processing state", Answer: Standing{}},
 		{Method: "GET", Path: base + "/:id/revisions", Perm: auth.Read, Sees: "document.view", Handle: s.revisions, Summary: "List a document's revisions", Answer: []doc.Record{}},
 		{Method: "GET", Path: base + "/:id/original", Perm: auth.Read, Sees: "document.download", Handle: s.original, Long: true, Summary: "Download a document's original file", Media: fiber.MIMEOctetStream},
+		{Method: "GET", Path: base + "/:id/attachments/:n", Perm: auth.Read, Sees: "document.download", Handle: s.attachment, Long: true, Summary: "Download a file that is embedded in an e-invoice", Media: fiber.MIMEOctetStream},
 		{
 			Method: "GET", Path: base + "/:id/pages/:n.jpg", Perm: auth.Read, Sees: "document.view", Prefetch: true, Handle: s.image, Summary: "Get the image of a page", Media: "image/jpeg",
 			Query: []api.Query{{Name: "width", About: "Width in pixels. Default and maximum: the width at which the page was processed.", Schema: openapi3.NewIntegerSchema().WithMin(minWidth).WithMax(maxWidth)}},
@@ -142,8 +143,7 @@ func (s *server) retry(c *api.Request) error {
 	return c.JSON(rec)
 }
 
-// original sends a document's original file as a download. The file is untrusted, so the response headers make the
-// browser save it and never run it as part of this site.
+// original sends a document's original file as a download.
 func (s *server) original(c *api.Request) error {
 	if err := c.CheckOriginal(); err != nil {
 		return err
@@ -152,6 +152,25 @@ func (s *server) original(c *api.Request) error {
 	if err != nil {
 		return err
 	}
+	return sendDownload(c, o)
+}
+
+// attachment sends a file that is embedded in an e-invoice as a download.
+func (s *server) attachment(c *api.Request) error {
+	n, err := s.page(c)
+	if err != nil {
+		return err
+	}
+	o, err := s.ports.Content.Attachment(c.Context(), c.DocumentID(), n)
+	if err != nil {
+		return err
+	}
+	return sendDownload(c, o)
+}
+
+// sendDownload sends a file and closes it. The file is untrusted, so the response headers make the browser save it
+// and never run it as part of this site.
+func sendDownload(c *api.Request, o api.Original) error {
 	if c.NotModified(o.SHA256) {
 		return o.Body.Close()
 	}

@@ -92,6 +92,9 @@ func (s *server) result(c *api.Request, v *ui.Document, r doc.Result, types cata
 		v.TypeTitle = types.title(r.Type)
 	}
 	v.Route, v.Cached, v.Models = string(r.Route), r.Cached, r.Models
+	for i, a := range r.Attachments {
+		v.Attachments = append(v.Attachments, ui.Attachment{Number: i + 1, Name: a.Name, Size: a.Size})
+	}
 	for _, n := range r.Notices() {
 		said := c.Translate(n.Text)
 		if v.State == string(doc.StateReview) && n.Asks {

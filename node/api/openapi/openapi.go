@@ -57,7 +57,7 @@ func PathSchema(name string) *openapi3.Schema { return pathParams[name].Schema }
 // pathParams has the usual description and schema of each path parameter, by name.
 var pathParams = map[string]Parameter{
 	"id":     {About: "Document ID.", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
-	"n":      {About: "Page number, counted from 1.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(1_000_000)},
+	"n":      {About: "Number of the page or attachment, counted from 1.", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(1_000_000)},
 	"type":   {About: "Name of a document type.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
 	"model":  {About: "Digest of a model, at least its first 8 hexadecimal digits, or shipped.", Schema: openapi3.NewStringSchema().WithPattern("^(shipped|([a-z0-9_-]+@sha256:)?[0-9a-f]{8,64})$")},
 	"user":   {About: "User name.", Schema: openapi3.NewStringSchema().WithMaxLength(63)},

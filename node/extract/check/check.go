@@ -39,6 +39,7 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	}
 	for _, c := range t.Checks {
 		checkSum(t, c, out)
+		checkColumnSum(c, out)
 	}
 	return out
 }

@@ -45,7 +45,7 @@ func Classify(reading doc.Reading, types []doc.Type) Classification {
 
 // Classify is like the function Classify, but uses the model m instead of the built-in one.
 func (m *Classes) Classify(reading doc.Reading, types []doc.Type) Classification {
-	known := slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return t.Name == Generic || IsFiledOnly(t) }) // notices are detected by their heading: see PaperOf
+	known := slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return t.Name == Generic || isDetectedByRule(t) })
 	generic := indexOf(types, Generic) >= 0
 	switch {
 	case len(known) == 0 && generic:

@@ -105,6 +105,13 @@ schemas:
       other_accounts: Bank accounts on an invoice besides the one in its iban field.
       company: Your organisation's company to which the document is addressed. Empty if unknown.
       flags: "Findings that require review regardless of the values: cancelled or advance_payment."
+      attachments: Files that are embedded in an e-invoice. Download the nth from /api/v1/documents/{id}/attachments/{n}.
+  doc.Attachment:
+    description: A file that is embedded in an e-invoice.
+    properties:
+      name: File name as the sender wrote it.
+      size: Size in bytes.
+      sha256: SHA-256 of the content, in hexadecimal.
   doc.Field:
     description: One extracted value, with its confidence and position.
     properties:

@@ -19,6 +19,8 @@ type builder struct {
 	fields   []doc.Field
 	warnings []string
 	guessed  bool // the code page
+
+	attachments []Attachment
 }
 
 // add appends a field unless raw is empty.

@@ -8,11 +8,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// File is an e-invoice found in a PDF.
+// File is a parsed e-invoice.
 type File struct {
 	Name     string
 	Fields   []doc.Field
 	Warnings []string
+
+	Profile     string // the identifier of the profile that the file claims, or ""
+	Attachments []Attachment
 }
 
 // standardFileNames are the file names that the standards give to the invoice data. Other files are attachments.

@@ -26,9 +26,15 @@ const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
 //
 // Errors are *doc.Error: Invalid with DetailDamaged for bytes that are not
 // well-formed XML or over the bounds, and with DetailUnsupported for XML that
-// is not an invoice or holds several. The XML may be in a CMS signature
+// is not an invoice or holds several (see Split). The XML may be in a CMS signature
 // envelope (.p7m); the signature is not verified.
 func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, err error) {
+	f, err := ParseFile("", xml)
+	return f.Fields, f.Profile, f.Warnings, err
+}
+
+// ParseFile is like Parse, but also returns the e-invoice's attachments. name becomes the Name of the result.
+func ParseFile(name string, xml []byte) (_ File, err error) {
 	var root *markup.Node
 	if len(xml) > maxBytes {
 		err = markup.ErrLimits
@@ -36,10 +42,10 @@ func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, e
 		root, err = parseTree(xml)
 	}
 	if errors.Is(err, markup.ErrLimits) {
-		return nil, "", nil, doc.Unreadable(doc.DetailDamaged, "This XML is larger or more deeply nested than an invoice may be.", err)
+		return File{}, doc.Unreadable(doc.DetailDamaged, "This XML is larger or more deeply nested than an invoice may be.", err)
 	}
 	if err != nil {
-		return nil, "", nil, doc.Unreadable(doc.DetailDamaged, "This XML file is damaged or cut off.", err)
+		return File{}, doc.Unreadable(doc.DetailDamaged, "This XML file is damaged or cut off.", err)
 	}
 	national := findNationalFormat(root)
 	if national == nil {
@@ -49,10 +55,10 @@ func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, e
 	switch {
 	case national != nil:
 		if err := b.parseNational(national, root); err != nil {
-			return nil, "", nil, err
+			return File{}, err
 		}
 	case root == nil:
-		return nil, "", nil, doc.Unreadable(doc.DetailUnsupported, "This XML file is not an electronic invoice that Recto knows (CII, ZUGFeRD, Factur-X, XRechnung, UBL, KSeF, FatturaPA, Facturae, ebInterface, CFDI, NF-e).", nil)
+		return File{}, doc.Unreadable(doc.DetailUnsupported, "This XML file is not an electronic invoice that Recto knows (CII, ZUGFeRD, Factur-X, XRechnung, UBL, KSeF, FatturaPA, Facturae, ebInterface, CFDI, NF-e).", nil)
 	case strings.HasPrefix(root.Space, ublSpace):
 		b.ubl, b.profile = true, root.Str("CustomizationID")
 		b.parseInvoice(root)
@@ -64,7 +70,7 @@ func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, e
 	if b.guessed && slices.ContainsFunc(b.fields, func(f doc.Field) bool { return slices.Contains(f.FailedChecks, "code-page") }) {
 		b.warnings = append(b.warnings, "The e-invoice does not declare its character encoding: some characters may be wrong.")
 	}
-	return b.fields, b.profile, b.warnings, nil
+	return File{Name: name, Fields: b.fields, Warnings: b.warnings, Profile: b.profile, Attachments: b.attachments}, nil
 }
 
 // unwrap gives the invoice's own element: the root, or what a Peppol envelope

@@ -58,6 +58,7 @@ var nfe = format{
 	roots:      "NFe|nfeProc|enviNFe",
 	wrapper:    "NFe",
 	invoices:   "infNFe",
+	lot:        "NFe",
 	typeCodes: []typeRule{
 		{brInvoice + "ide[finNFe=4|5]", "381"},
 		{brInvoice + "ide[finNFe=2|6]", "383"},
@@ -93,9 +94,12 @@ var nfe = format{
 		"gross_total":        brTotals + "/vNF",
 		"notes":              brInvoice + "infAdic/infCpl",
 	},
-	// Exempted ICMS may be deducted. On imports, the taxes that prices otherwise include are added.
-	grossAdjustments: []query{"-" + brTotals + "/vICMSDeson", brTotals + "/vICMS", "+" + brTotals + "/vPIS|vCOFINS", brTotals + "/vICMSMonoReten"},
-	taxes:            []rowMapping{nfeTax("vST"), nfeTax("vFCPST"), nfeTax("vII"), nfeTax("vIPI"), nfeTax("vIPIDevol")},
+	// Exempted ICMS may be deducted. On imports, the taxes that prices otherwise include are added, and the
+	// import duty may already be in the prices.
+	grossAdjustments: []query{
+		"-" + brTotals + "/vICMSDeson", brTotals + "/vICMS", "+" + brTotals + "/vPIS|vCOFINS", brTotals + "/vICMSMonoReten", "-" + brTotals + "/vII",
+	},
+	taxes: []rowMapping{nfeTax("vST"), nfeTax("vFCPST"), nfeTax("vII"), nfeTax("vIPI"), nfeTax("vIPIDevol")},
 	lines: []rowMapping{{brInvoice + "det", queries{
 		"pos": "@nItem", "article_no": "prod/cProd", "description": "prod/xProd", "quantity": "prod/qCom", "unit": "prod/uCom",
 		"unit_price": "prod/vUnCom", "allowances": "prod/vDesc", "line_total": "+prod/vProd-prod/vDesc",

@@ -43,6 +43,7 @@ var ksef = format{
 		"due_total":              "Fa/Rozliczenie/DoZaplaty",
 		"notes":                  "Fa/PrzyczynaKorekty Stopka/Informacje/StopkaFaktury",
 	},
+	roundsTotals:   true,
 	dueAdjustments: []query{"+Fa/Rozliczenie/Obciazenia/Kwota", "-Fa/Rozliczenie/Odliczenia/Kwota", "-Fa/Platnosc/ZaplataCzesciowa/KwotaZaplatyCzesciowej"},
 	taxes: []rowMapping{
 		ksefTax("1", "=23", "=S"), ksefTax("2", "=8", "=S"), ksefTax("3", "=5", "=S"),
@@ -89,7 +90,10 @@ const (
 	itPayment  = "FatturaElettronicaBody/DatiPagamento/DettaglioPagamento/"
 	itWithheld = itDocument + "/DatiRitenuta/ImportoRitenuta"
 	itStamp    = itDocument + "/DatiBollo/ImportoBollo"
-	itSplitVAT = itSummary + "[EsigibilitaIVA=S]/Imposta" // split payment: the buyer pays the VAT to the state
+	// A pension fund contribution may be in the tax summary although the seller bears it, as with ENASARCO (TC07).
+	itAgentFund = itDocument + "/DatiCassaPrevidenziale[TipoCassa=TC07]/ImportoContributoCassa"
+	itOtherFund = itDocument + "/DatiCassaPrevidenziale[TipoCassa!=TC07][Natura]/ImportoContributoCassa"
+	itSplitVAT  = itSummary + "[EsigibilitaIVA=S]/Imposta" // split payment: the buyer pays the VAT to the state
 )
 
 // fatturaPA maps the ordinary Italian invoice, versions 1.0 to 1.2.
@@ -98,6 +102,7 @@ var fatturaPA = format{
 	namespaces: []string{"ivaservizi.agenziaentrate.gov.it/docs/xsd/fatture", "www.fatturapa.gov.it/sdi/"},
 	roots:      "FatturaElettronica",
 	invoices:   "FatturaElettronicaBody",
+	lot:        "FatturaElettronicaBody",
 	typeCodes: []typeRule{
 		{itDocument + "[TipoDocumento=TD04]", "381"},
 		{itDocument + "[TipoDocumento=TD05]", "383"},
@@ -139,8 +144,11 @@ var fatturaPA = format{
 	grossAdjustments: []query{
 		"-" + itWithheld, "-" + itSplitVAT, itStamp, itDocument + "/Arrotondamento", "+" + itSummary + "/Arrotondamento",
 		"-" + itDocument + "/ScontoMaggiorazione[Tipo=SC]/Importo+" + itDocument + "/ScontoMaggiorazione[Tipo=MG]/Importo",
+		"-" + itAgentFund, "-" + itOtherFund,
 	},
-	dueAdjustments: []query{"-" + itWithheld, "-" + itSplitVAT, itStamp, itDocument + "/Arrotondamento"},
+	grossPercent:   "-" + itDocument + "/ScontoMaggiorazione[Tipo=SC]/Percentuale+" + itDocument + "/ScontoMaggiorazione[Tipo=MG]/Percentuale",
+	roundsTotals:   true,
+	dueAdjustments: []query{"-" + itWithheld, "-" + itSplitVAT, itStamp, itDocument + "/Arrotondamento", "-" + itAgentFund},
 	taxes: []rowMapping{{itSummary, queries{
 		"rate": "AliquotaIVA", "basis": "ImponibileImporto", "amount": "Imposta", "category": "Natura =S", "exemption_reason": "RiferimentoNormativo",
 	}}},
@@ -150,7 +158,7 @@ var fatturaPA = format{
 		"discount_percent": "ScontoMaggiorazione[Tipo=SC]/Percentuale -ScontoMaggiorazione[Tipo=MG]/Percentuale",
 		"unit_discount":    "+ScontoMaggiorazione[Tipo=SC]/Importo-ScontoMaggiorazione[Tipo=MG]/Importo",
 	}}},
-	attachments: "FatturaElettronicaBody/Allegati/NomeAttachment",
+	attachments: []attachmentMapping{{path: "FatturaElettronicaBody/Allegati", name: "NomeAttachment", format: "FormatoAttachment", data: "Attachment"}},
 	codes: map[string]map[string]string{"category": {
 		"N1": "O", "N2": "O", "N2.1": "O", "N2.2": "O", "N3": "Z", "N3.1": "G", "N3.2": "K", "N3.3": "G", "N3.4": "G", "N3.5": "Z",
 		"N3.6": "Z", "N4": "E", "N5": "E", "N6": "AE", "N6.1": "AE", "N6.2": "AE", "N6.3": "AE", "N6.4": "AE", "N6.5": "AE",
@@ -174,6 +182,7 @@ var facturae = format{
 	namespaces: []string{"www.facturae.es/", "www.facturae.gob.es/"},
 	roots:      "Facturae",
 	invoices:   "Invoices/Invoice",
+	lot:        "Invoices/Invoice",
 	typeCodes: []typeRule{
 		{esHeader + "/Corrective[CorrectionMethod=01]", "384"}, // restates the whole invoice
 		{esHeader + "/Corrective[CorrectionMethod=03]", "381"}, // volume discount
@@ -221,6 +230,7 @@ var facturae = format{
 		"due_total":              esTotals + "TotalExecutableAmount",
 		"notes":                  esInvoice + "AdditionalData/InvoiceAdditionalInformation",
 	},
+	roundsTotals:     true,
 	grossAdjustments: []query{"-" + esTotals + "TotalTaxesWithheld"},
 	dueAdjustments: []query{
 		"-" + esTotals + "Subsidies/Subsidy/SubsidyAmount", "-" + esTotals + "AmountsWithheld/WithholdingAmount",
@@ -238,8 +248,10 @@ var facturae = format{
 		"unit_price": "UnitPriceWithoutTax", "tax_rate": "TaxesOutputs/Tax/TaxRate", "line_total": "GrossAmount",
 		"allowances": "+DiscountsAndRebates/Discount/DiscountAmount", "charges": "+Charges/Charge/ChargeAmount",
 	}}},
-	attachments: esInvoice + "AdditionalData/RelatedDocuments/Attachment/AttachmentDescription " +
-		esInvoice + "AdditionalData/RelatedDocuments/Attachment[AttachmentDescription!]/AttachmentFormat",
+	attachments: []attachmentMapping{{
+		path: esInvoice + "AdditionalData/RelatedDocuments/Attachment", name: "AttachmentDescription", format: "AttachmentFormat",
+		data: "AttachmentData", plainText: "[AttachmentEncoding=NONE]",
+	}},
 	codes: map[string]map[string]string{"tax_type": {"01": "IVA", "02": "IPSI", "03": "IGIC"}},
 }
 

@@ -35,7 +35,7 @@ func (b *builder) parseInvoice(root *markup.Node) {
 	for _, g := range tableMappings {
 		b.table(g.name, b.tableRows(root, g))
 	}
-	b.warnOfAttachments(root, embeddedFiles)
+	b.addAttachments(root, embeddedFiles)
 }
 
 // addUBLSpecificFields adds the creditor ID and the third-party total, which UBL represents differently from CII.

@@ -25,6 +25,8 @@ type format struct {
 	wrapper string
 	// invoices is the path of the element that occurs once for each invoice, if the format allows several.
 	invoices string
+	// lot is the path of the elements that Split separates. It is empty if the format has one invoice per file.
+	lot string
 
 	typeCodes []typeRule // the first matching rule applies; a file that matches none is not an invoice
 	reviewIf  []reviewRule
@@ -34,11 +36,15 @@ type format struct {
 	party         queries
 	fields        queries // without net_total or tax_total, these are the sums of the tax rows
 	taxes, lines  []rowMapping
-	attachments   query // names of embedded files; every alternative is a path
+	attachments   []attachmentMapping
 
 	// grossAdjustments are signed amounts that the total may include besides net and tax. dueAdjustments are signed
 	// amounts by which the amount due may differ from the total, besides prepayments and rounding.
 	grossAdjustments, dueAdjustments []query
+	// grossPercent is a signed percentage of net plus tax that the total may include, such as a discount.
+	grossPercent query
+	// roundsTotals means that a total may be off by one cent, because net and tax may be derived from gross prices.
+	roundsTotals bool
 
 	codes         map[string]map[string]string // by field name, replacements for the format's own codes
 	fractionRates bool                         // a tax rate of 16 % is written as 0.16
@@ -115,7 +121,7 @@ func findNationalFormat(root *markup.Node) *format {
 func (f *format) findTypeCode(n *markup.Node) (string, error) {
 	if slices.Contains(strings.Split(f.roots, "|"), n.Name) {
 		if count := len(selectNodes(n, f.invoices)); count > 1 {
-			return "", doc.Unreadable(doc.DetailUnsupported, fmt.Sprintf("This %s file holds %d invoices, and Recto reads one invoice per file. Ask the sender for separate files.", f.name, count), nil)
+			return "", doc.Unreadable(doc.DetailUnsupported, fmt.Sprintf("This %s file holds %d invoices, and cannot be read as one document. Submit it with splitting allowed, or ask the sender for separate files.", f.name, count), nil)
 		}
 		for _, rule := range f.typeCodes {
 			if len(selectNodes(n, rule.path)) > 0 {
@@ -151,12 +157,10 @@ func (b *builder) parseNational(f *format, n *markup.Node) error {
 	b.addNationalAccounts(n, f.fields["iban"])
 	b.fields = append(b.fields, b.mapFields(f, n, "", nationalBody, f.fields)...)
 	b.addNationalTaxes(b.mapRows(f, n, nationalTax, f.taxes))
-	b.addAdjustment("gross_adjustment", n, f.grossAdjustments, add(b.amount("gross_total"), neg(b.amount("net_total")), neg(b.amount("tax_total"))))
-	b.addAdjustment("due_adjustment", n, f.dueAdjustments,
-		add(b.amount("due_total"), neg(b.amount("gross_total")), cmp.Or(b.amount("prepaid_total"), zero), neg(cmp.Or(b.amount("rounding"), zero))))
+	b.addAdjustments(f, n)
 	b.table("line_items", b.mapRows(f, n, nationalLine, f.lines))
 	b.applyReviewRules(f, n)
-	b.warnOfAttachments(n, f.attachments)
+	b.addAttachments(n, f.attachments)
 	return nil
 }
 
@@ -246,19 +250,40 @@ func (b *builder) addNationalTaxes(rows [][]doc.Field) {
 	b.table("taxes", rows)
 }
 
-// addAdjustment adds the field name with the value difference, if some of the amounts that the file states add up
-// to exactly that difference. Every combination is tried, because issuers disagree on whether a total includes
-// amounts such as stamp duty. An unexplained difference adds no field, so the sum check fails.
-func (b *builder) addAdjustment(name string, n *markup.Node, candidates []query, difference *big.Rat) {
+// addAdjustments adds the fields that explain why the total differs from net plus tax, and the amount due from the
+// total.
+func (b *builder) addAdjustments(f *format, n *markup.Node) {
+	evaluate := func(queries ...query) (out []*big.Rat) {
+		for _, q := range queries {
+			if amount, ok := decimal(q.evaluate(n)); ok {
+				out = append(out, amount)
+			}
+		}
+		return out
+	}
+	netAndTax, stated := add(b.amount("net_total"), b.amount("tax_total")), evaluate(f.grossAdjustments...)
+	if percent := evaluate(f.grossPercent); len(percent) > 0 && netAndTax != nil {
+		stated = append(stated, div(mul(netAndTax, percent[0]), hundred))
+	}
+	b.addAdjustment(f, "gross_adjustment", stated, add(b.amount("gross_total"), neg(netAndTax)))
+	b.addAdjustment(f, "due_adjustment", evaluate(f.dueAdjustments...),
+		add(b.amount("due_total"), neg(b.amount("gross_total")), cmp.Or(b.amount("prepaid_total"), zero), neg(cmp.Or(b.amount("rounding"), zero))))
+}
+
+// addAdjustment adds the field name with the value difference, if some of the stated amounts add up to that
+// difference. Every combination is tried, because issuers disagree on whether a total includes amounts such as
+// stamp duty. An unexplained difference adds no field, so the sum check fails.
+func (b *builder) addAdjustment(f *format, name string, stated []*big.Rat, difference *big.Rat) {
 	if difference == nil || difference.Sign() == 0 {
 		return
 	}
 	sums := []*big.Rat{zero}
-	for _, q := range candidates {
-		if amount, ok := decimal(q.evaluate(n)); ok {
-			for _, sum := range slices.Clone(sums) {
-				sums = append(sums, add(sum, amount))
-			}
+	if cent := big.NewRat(1, 100); f.roundsTotals {
+		sums = append(sums, cent, neg(cent))
+	}
+	for _, amount := range stated {
+		for _, sum := range slices.Clone(sums) {
+			sums = append(sums, add(sum, amount))
 		}
 	}
 	want := difference.FloatString(b.places())

@@ -26,6 +26,7 @@ func edited(t testing.TB, format string, pairs ...string) []byte {
 
 const (
 	italianWithholding = "<DatiRitenuta><ImportoRitenuta>240.00</ImportoRitenuta></DatiRitenuta><DatiBollo><ImportoBollo>2.00</ImportoBollo></DatiBollo></DatiGeneraliDocumento>"
+	italianFund        = "<DatiCassaPrevidenziale><TipoCassa>TC07</TipoCassa><ImportoContributoCassa>238.00</ImportoContributoCassa></DatiCassaPrevidenziale></DatiGeneraliDocumento>"
 	italianPayment     = "<DatiPagamento><DettaglioPagamento><DataScadenzaPagamento>2026-12-09</DataScadenzaPagamento><ImportoPagamento>1226.00</ImportoPagamento>" +
 		"<IBAN>IT60X0542811101000000123456</IBAN></DettaglioPagamento></DatiPagamento></FatturaElettronicaBody>"
 )
@@ -47,7 +48,12 @@ func TestNationalFormats(t *testing.T) {
 		{"unexplained total", "fatturapa", []string{"</DatiGeneraliDocumento>", italianWithholding, "1464.00", "1467.00"}, "gross_adjustment=", "does not add up"},
 		{"credit note without total", "fatturapa", []string{"TD01", "TD04", "<ImportoTotaleDocumento>1464.00</ImportoTotaleDocumento>", ""}, "type_code=381;gross_total=1464.00", ""},
 		{"issued by the buyer", "fatturapa", []string{"TD01", "TD17"}, "type_code=389", "special document"},
-		{"attachment", "fatturapa", []string{"</DatiBeniServizi>", "</DatiBeniServizi><Allegati><NomeAttachment>ore.pdf</NomeAttachment></Allegati>"}, "type_code=380", "ore.pdf"},
+		{"discount as a percentage", "fatturapa", []string{"</DatiGeneraliDocumento>", "<ScontoMaggiorazione><Tipo>SC</Tipo><Percentuale>10.00</Percentuale></ScontoMaggiorazione></DatiGeneraliDocumento>", "1464.00", "1317.60"},
+			"gross_adjustment=-146.40", ""},
+		{"agents' pension fund", "fatturapa", []string{"</DatiGeneraliDocumento>", italianFund, "</FatturaElettronicaBody>", italianPayment}, "gross_adjustment=;due_adjustment=-238.00", ""},
+		{"total rounded by a cent", "ksef", []string{"<P_15>1476.00", "<P_15>1476.01"}, "gross_adjustment=0.01", ""},
+		{"total off by two cents", "ksef", []string{"<P_15>1476.00", "<P_15>1476.02"}, "gross_adjustment=", "does not add up"},
+		{"import duty in the prices", "nfe", []string{"<vNF>", "<vII>60.00</vII><vNF>"}, "tax_total=60.00;gross_adjustment=-60.00", ""},
 		{"withholding", "facturae", []string{"Withheld>0.00", "Withheld>180.00", "1452.00", "1272.00"},
 			"seller_vat_id=ESB99999997;seller_country=ES;gross_total=1272.00;gross_adjustment=-180.00;line_items.0.tax_rate=21", ""},
 		{"replacement", "facturae", []string{"OO</InvoiceClass>", "OR</InvoiceClass><Corrective><InvoiceNumber>7</InvoiceNumber><CorrectionMethod>01</CorrectionMethod></Corrective>"},
@@ -59,8 +65,6 @@ func TestNationalFormats(t *testing.T) {
 		{"added tax", "nfe", []string{"<vNF>1200.00", "<vST>0.00</vST><vIPI>60.00</vIPI><vNF>1260.00"},
 			"invoice_number=9041;currency=BRL;net_total=1200.00;tax_total=60.00;included_tax_total=216.00;taxes.0.tax_type=IPI", ""},
 		{"denied", "nfe", []string{"</NFe>", "</NFe><protNFe><infProt><cStat>302</cStat></infProt></protNFe>"}, "gross_total=1200.00", "special document"},
-		{"attachment", "ubl_invoice", []string{"<cac:AccountingSupplierParty>", `<cac:AdditionalDocumentReference><cac:Attachment><cbc:EmbeddedDocumentBinaryObject filename="hours.pdf">` +
-			"AA==</cbc:EmbeddedDocumentBinaryObject></cac:Attachment></cac:AdditionalDocumentReference><cac:AccountingSupplierParty>"}, "rounding=0.50", "hours.pdf"},
 	}
 	for _, test := range tests {
 		t.Run(test.format+" "+test.name, func(t *testing.T) {
