@@ -48,6 +48,9 @@ func groupIntoRows(words []doc.Word, wordHeight int, reliableLines bool) [][]doc
 			from, _ := middle(last.box)
 			beside := lowered(last.box, skew, x-from)
 			o := Overlap(beside, s.box)
+			if reliableLines && o <= rowOverlap && last.sameLine(s) { // a text layer's line is level, whatever its letters suggest
+				beside, o = last.box, Overlap(last.box, s.box)
+			}
 			same := reliableLines && o > rowOverlap && slices.ContainsFunc(r, s.sameLine)
 			d := value.Abs(beside[1] + beside[3] - s.box[1] - s.box[3])
 			if same && !own || same == own && (o > bestOverlap || o == bestOverlap && d < off) { // handwriting can span several rows
@@ -72,11 +75,18 @@ func groupIntoRows(words []doc.Word, wordHeight int, reliableLines bool) [][]doc
 // groupBySourceLine groups words by their source line, in order of first appearance.
 func groupBySourceLine(words []doc.Word) (lines [][]doc.Word) {
 	at := map[int]int{}
-	for _, w := range words {
-		if _, ok := at[w.Line]; !ok {
-			at[w.Line], lines = len(lines), append(lines, nil)
+	words = slices.Clone(words)
+	for len(words) > 0 { // one run of words of the same line at a time; most lines are a single run
+		n := 1
+		for n < len(words) && words[n].Line == words[0].Line {
+			n++
 		}
-		lines[at[w.Line]] = append(lines[at[w.Line]], w)
+		if i, ok := at[words[0].Line]; ok {
+			lines[i] = append(lines[i], words[:n]...)
+		} else {
+			at[words[0].Line], lines = len(lines), append(lines, words[:n:n])
+		}
+		words = words[n:]
 	}
 	return lines
 }
@@ -89,12 +99,13 @@ func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 	var out []segment
 	for _, line := range groupBySourceLine(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" })) {
 		slices.SortStableFunc(line, leftToRight)
+		from := 0
 		for i, w := range line {
 			if i == 0 || w.Box[0]-out[len(out)-1].box[2] > 2*wordHeight || Overlap(line[i-1].Box, w.Box) < wordOverlap {
-				out = append(out, segment{})
+				out, from = append(out, segment{}), i
 			}
 			s := &out[len(out)-1]
-			s.words, s.box = append(s.words, w), s.box.Union(w.Box)
+			s.words, s.box = line[from:i+1:i+1], s.box.Union(w.Box)
 		}
 	}
 	return out
@@ -104,7 +115,7 @@ func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 // wordHeight is the page's median.
 func newRow(page int, words []doc.Word, wordHeight int) *Row {
 	slices.SortStableFunc(words, leftToRight)
-	r := &Row{Page: page}
+	r := &Row{Page: page, Tokens: make([]Token, 0, len(words)), Starts: make([]int, 0, len(words))}
 	var b strings.Builder
 	for i, w := range words {
 		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(wordHeight, w.Box.H())*maxGapAfter(words[i-1].Text)/10

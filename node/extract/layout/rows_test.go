@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/papertest"
 )
 
@@ -139,5 +140,18 @@ func TestRightToLeft(t *testing.T) {
 	}
 	if f := papertest.Field(fs, "whom"); f.Value != "אקו גורן" {
 		t.Errorf("whom %+v", f)
+	}
+}
+
+func TestLineOfATextLayerStaysOneRowAmongSlopingLines(t *testing.T) {
+	t.Parallel()
+	words := []doc.Word{{Text: "Invoice", Box: doc.Box{90, 65, 200, 88}}, {Text: "20260306", Box: doc.Box{1430, 66, 1570, 88}}}
+	for line := 1; line <= 8; line++ { // descenders make each line seem to fall
+		y := 100 + 40*line
+		words = append(words, doc.Word{Text: "Street", Box: doc.Box{90, y, 170, y + 18}, Line: line}, doc.Word{Text: "way", Box: doc.Box{260, y + 5, 320, y + 23}, Line: line})
+	}
+	text := layout.Arrange(doc.Reading{Pages: []doc.Page{{Number: 1, Width: 1654, Height: 2339, Source: doc.FromText, Words: words}}})
+	if got := text.Rows[0].Text; got != "Invoice\t20260306" {
+		t.Errorf("the first row is %q", got)
 	}
 }
