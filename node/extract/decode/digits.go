@@ -73,47 +73,63 @@ func sampleShape(img *image.Gray, x0, y0, x1, y1 float64) (s digitShape, ok bool
 		return s, false
 	}
 	s.aspect = w / h
+	var columns [2 * gridWide]samplePoint // two samples a grid cell in each direction
+	for i := range columns {
+		columns[i] = samplePointAt(x0+(float64(i)/2+0.25)*w/gridWide-0.5, img.Rect.Dx())
+	}
 	for gy := range gridHigh {
-		for gx := range gridWide {
-			sum := 0.0
-			for _, dy := range [2]float64{0.25, 0.75} {
-				for _, dx := range [2]float64{0.25, 0.75} {
-					sum += bilinearGray(img, x0+(float64(gx)+dx)*w/gridWide-0.5, y0+(float64(gy)+dy)*h/gridHigh-0.5)
-				}
+		var sums [gridWide]float64
+		for _, dy := range [2]float64{0.25, 0.75} {
+			row := samplePointAt(y0+(float64(gy)+dy)*h/gridHigh-0.5, img.Rect.Dy())
+			upper, lower := img.Pix[row.before*img.Stride:], img.Pix[row.after*img.Stride:]
+			for i, c := range &columns {
+				sums[i/2] += c.interpolate(upper)*(1-row.fraction) + c.interpolate(lower)*row.fraction
 			}
+		}
+		for gx, sum := range sums {
 			s.ink[gy*gridWide+gx] = uint8(255 * (float64(light) - sum/4) / span)
 		}
 	}
 	return s, true
 }
 
-// bilinearGray returns the brightness at a fractional position, by bilinear interpolation.
-func bilinearGray(img *image.Gray, x, y float64) float64 {
-	x, y = math.Max(x, 0), math.Max(y, 0)
-	i, j := int(x), int(y)
-	fx, fy := x-float64(i), y-float64(j)
-	i2, j2 := min(i+1, img.Rect.Dx()-1), min(j+1, img.Rect.Dy()-1)
-	at := func(x, y int) float64 { return float64(img.Pix[y*img.Stride+x]) }
-	return (at(i, j)*(1-fx)+at(i2, j)*fx)*(1-fy) + (at(i, j2)*(1-fx)+at(i2, j2)*fx)*fy
+// samplePoint is a position between two adjacent pixels on one axis.
+type samplePoint struct {
+	before, after int
+	fraction      float64 // of the way from before to after
+}
+
+func samplePointAt(position float64, pixels int) samplePoint {
+	position = max(position, 0)
+	i := int(position)
+	return samplePoint{i, min(i+1, pixels-1), position - float64(i)}
+}
+
+func (p samplePoint) interpolate(row []uint8) float64 {
+	return float64(row[p.before])*(1-p.fraction) + float64(row[p.after])*p.fraction
 }
 
 // distanceTo returns how much the bitmap s differs from the given digit, from 0 (identical) to 1. It compares s
-// with that digit in each reference typeface and uses the closest match.
-func (s digitShape) distanceTo(digit int) float64 {
-	best := 1.0
-	for _, t := range referenceDigits()[digit] {
-		sum := 0
-		for i, v := range s.ink {
-			sum += max(int(v)-int(t.ink[i]), int(t.ink[i])-int(v))
+// with that digit in each reference typeface and uses the closest match, or the first one within goodEnough.
+func (s *digitShape) distanceTo(digit int, goodEnough float64) float64 {
+	best, references := 1.0, referenceDigits()[digit]
+	for k := 0; k < len(references) && best > goodEnough; k++ {
+		t, sum := &references[k], 0
+		if widthWeight*math.Abs(s.aspect-t.aspect) >= best {
+			continue
 		}
-		best = math.Min(best, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
+		for i, v := range &s.ink {
+			d := int32(v) - int32(t.ink[i])
+			sum += int((d ^ d>>31) - d>>31) // the absolute value, without a branch
+		}
+		best = min(best, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
 	}
 	return best
 }
 
 // resemblesOtherDigit reports whether s, which should show digit, clearly looks like a different digit.
-func (s digitShape) resemblesOtherDigit(digit int) bool {
-	own := s.distanceTo(digit)
+func (s *digitShape) resemblesOtherDigit(digit int) bool {
+	own := s.distanceTo(digit, maxMatchDistance)
 	if own <= maxMatchDistance {
 		return false
 	}
@@ -121,7 +137,7 @@ func (s digitShape) resemblesOtherDigit(digit int) bool {
 		if d == digit {
 			continue
 		}
-		if distance := s.distanceTo(d); distance <= maxMatchDistance && distance < maxDistanceRatio*own {
+		if distance := s.distanceTo(d, 0); distance <= maxMatchDistance && distance < maxDistanceRatio*own {
 			return true
 		}
 	}
@@ -181,6 +197,5 @@ func (v *view) inkBounds(r PDFRect) (ink PDFRect, ok bool) {
 			}
 		}
 	}
-	s := v.scale
-	return PDFRect{float64(found.Min.X) / s, float64(found.Min.Y) / s, float64(found.Max.X) / s, float64(found.Max.Y) / s}, !found.Empty()
+	return v.points(found), !found.Empty()
 }

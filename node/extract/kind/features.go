@@ -2,6 +2,7 @@ package kind
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -24,7 +25,7 @@ type features struct {
 	words  map[string]bool // normalised words and word pairs
 	text   string          // all words in order, each surrounded by spaces
 	glued  string          // text without spaces inside rows, since OCR drops spaces
-	starts string          // the first words of every cell, separated by "|"
+	starts []string        // the first words of every cell, sorted
 	titles map[string]bool // short cells in the top half of the first page
 
 	zoneLines float64 // machine-readable zone lines on all pages, at most 2
@@ -33,7 +34,7 @@ type features struct {
 // extractFeatures computes the classifier's features from the text of a document.
 func extractFeatures(l *layout.Text) *features {
 	s := &features{l: l, words: map[string]bool{}, titles: map[string]bool{}, zoneLines: min(mrzLines(l), 2)}
-	var text, glued, starts strings.Builder
+	var text, glued strings.Builder
 	text.WriteByte(' ')
 	for _, r := range l.Rows {
 		first := l.Rows[0].Page
@@ -60,14 +61,14 @@ func extractFeatures(l *layout.Text) *features {
 		top := r.Page == first && r.Box[3] < l.Pages[first].Height/2
 		for _, c := range r.Cells {
 			start := normalisePhrase(r.TextOf(layout.Span{From: c.From, To: min(c.To, c.From+labelWords)}))
-			starts.WriteString("|" + start)
+			s.starts = append(s.starts, start)
 			if top && c.To-c.From <= labelWords {
 				s.titles[start] = true
 			}
 		}
 	}
-	starts.WriteByte('|')
-	s.text, s.glued, s.starts = text.String(), glued.String(), starts.String()
+	slices.Sort(s.starts)
+	s.text, s.glued = text.String(), glued.String()
 	return s
 }
 
@@ -107,13 +108,14 @@ func (s *features) containsPhrase(phrase string) bool {
 	if strings.Contains(s.text, phrase) {
 		return true
 	}
-	together := strings.ReplaceAll(phrase, " ", "")
-	return len(together) >= 9 && strings.Count(phrase, " ") > 2 && strings.Contains(s.glued, together)
+	spaces := strings.Count(phrase, " ")
+	return len(phrase)-spaces >= 9 && spaces > 2 && strings.Contains(s.glued, strings.ReplaceAll(phrase, " ", ""))
 }
 
 // startsCell reports whether a cell begins with phrase, as a label does.
 func (s *features) startsCell(phrase string) bool {
-	return phrase != "" && strings.Contains(s.starts, "|"+phrase)
+	i, _ := slices.BinarySearch(s.starts, phrase)
+	return phrase != "" && i < len(s.starts) && strings.HasPrefix(s.starts[i], phrase)
 }
 
 // shapeNames names the values that shapeFeatures returns, in order.

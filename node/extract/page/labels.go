@@ -101,8 +101,10 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 	}
 	limit, letters := 1+len(s)/9, letterMask(s)
 	best := limit + 1
-	for n := len(s) - limit; n <= len(s)+limit; n++ {
-		for _, l := range x.length[n] {
+	for n := len(s) - limit; n <= min(len(s)+limit, x.maxFormLen); n++ {
+		sameLength := x.length[n]
+		for i := range sameLength {
+			l := &sameLength[i]
 			if bits.OnesCount64(l.letters^letters) > 2*limit || !sameShape(l.Form[0], s[0]) && !sameShape(l.Form[n-1], s[len(s)-1]) {
 				continue
 			}
@@ -118,8 +120,9 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 	if found != nil {
 		return found, 1 - float64(best)/float64(len(s))
 	}
-	for _, l := range x.length[len(s)] {
-		if equalIfFaded(l.Form, s) {
+	sameLength := x.length[len(s)]
+	for i := range sameLength {
+		if l := &sameLength[i]; fadedForms[l.Form[0]] == fadedForms[s[0]] && equalIfFaded(l.Form, s) {
 			found = append(found, l.Label)
 		}
 	}
@@ -132,13 +135,20 @@ func sameShape(a, b byte) bool { return value.FoldLookalike(rune(a)) == value.Fo
 // minFuzzyLen is the minimum length of a label that allows fuzzy matches.
 const minFuzzyLen = 5
 
+// fadedForms maps each byte to the character that OCR reads if the top edge of the print has faded.
+var fadedForms = func() (forms [256]byte) {
+	for c := range forms {
+		forms[c] = byte(value.Swap(value.FoldLookalike(rune(c)), "tor", "luk"))
+	}
+	return forms
+}()
+
 // equalIfFaded reports whether the texts a and b could be the same word if the top edge of the print has faded.
 // OCR then reads T as I, O as U and R as K, so "TUIAL" matches "TOTAL". The usual OCR confusions are allowed too.
 // Both texts must be normalised and of equal length.
 func equalIfFaded(a, b string) bool {
-	left := func(c byte) rune { return value.Swap(value.FoldLookalike(rune(c)), "tor", "luk") }
 	for i := range len(a) {
-		if left(a[i]) != left(b[i]) {
+		if fadedForms[a[i]] != fadedForms[b[i]] {
 			return false
 		}
 	}

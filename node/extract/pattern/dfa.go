@@ -22,6 +22,10 @@ type lazyDFA struct {
 	// transitions on non-ASCII characters
 	others map[transition]stateID
 	size   int // bytes used by the cache
+
+	// scratch space of nextState
+	todo []uint32
+	seen []bool
 }
 
 // dfaState is one state of the automaton (lazyDFA) that tests a text against a regular expression. It records how
@@ -64,7 +68,7 @@ func newLazyDFA(expr string) *lazyDFA {
 	if err != nil {
 		panic("pattern: " + err.Error())
 	}
-	s := &lazyDFA{prog: prog, anchored: prog.StartCond()&syntax.EmptyBeginText != 0}
+	s := &lazyDFA{prog: prog, anchored: prog.StartCond()&syntax.EmptyBeginText != 0, seen: make([]bool, len(prog.Inst))}
 	s.resetCache()
 	return s
 }
@@ -115,12 +119,14 @@ func (s *lazyDFA) tryMatch(text string) (found, ok bool) {
 func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 	was := s.states[from]
 	here := syntax.EmptyOpContext(was.before, r)
-	todo := []uint32{uint32(s.prog.Start)}
+	todo, seen := append(s.todo[:0], uint32(s.prog.Start)), s.seen
+	defer func() { s.todo = todo }()
+	clear(seen)
 	for b := range slices.Chunk([]byte(was.open), 4) {
 		todo = append(todo, binary.LittleEndian.Uint32(b))
 	}
 	var open []uint32
-	for seen := make([]bool, len(s.prog.Inst)); len(todo) > 0; {
+	for len(todo) > 0 {
 		pc := todo[len(todo)-1]
 		if todo = todo[:len(todo)-1]; seen[pc] {
 			continue

@@ -1,6 +1,7 @@
 package split
 
 import (
+	"bytes"
 	"image"
 	"math"
 	"slices"
@@ -74,7 +75,7 @@ func Patches(img image.Image) []doc.Symbol {
 	return out
 }
 
-// small gives a grey copy of img of at most about 1500 pixels a side, and by what
+// small gives a grey version of img of at most about 1500 pixels a side, and by what
 // its coordinates are to be multiplied; nil for a picture too small to hold a code.
 func small(img image.Image) (*image.Gray, int) {
 	b := img.Bounds()
@@ -82,6 +83,9 @@ func small(img image.Image) (*image.Gray, int) {
 		return nil, 0
 	}
 	scale := max(1, (max(b.Dx(), b.Dy())+750)/1500)
+	if gray, ok := img.(*image.Gray); ok && scale == 1 && b.Min == (image.Point{}) && len(gray.Pix) == b.Dx()*b.Dy() {
+		return gray, 1
+	}
 	out := image.NewGray(image.Rect(0, 0, b.Dx()/scale, b.Dy()/scale))
 	whole, sums := grey.Of(img), make([]int, out.Rect.Dx())
 	for y := range out.Rect.Dy() {
@@ -106,9 +110,17 @@ func small(img image.Image) (*image.Gray, int) {
 func threshold(img *image.Gray) uint8 {
 	var count [256]float64
 	var sum, below, sumBelow, most float64
-	for _, v := range img.Pix {
-		count[v]++
-		sum += float64(v)
+	for row := range slices.Chunk(img.Pix, 64) {
+		if bytes.Count(row, []byte{0xff}) == len(row) { // most of a page
+			count[0xff] += float64(len(row))
+			continue
+		}
+		for _, v := range row {
+			count[v]++
+		}
+	}
+	for v, n := range count {
+		sum += float64(v) * n
 	}
 	best, total := 128, float64(len(img.Pix))
 	for v := range 256 {

@@ -1,6 +1,8 @@
 package stamp
 
 import (
+	"bytes"
+	"encoding/binary"
 	"image"
 	"image/color"
 	"math"
@@ -67,10 +69,12 @@ func inkLayers(img image.Image, words []image.Rectangle) []*layer {
 // background level.
 func (l *layer) fillGray(img *image.Gray, background int) {
 	for y := range l.h {
-		row := img.Pix[y*l.step*img.Stride:]
-		for x := range l.w {
-			if d := background - int(row[x*l.step]); d >= minDarkness {
-				l.ink[y*l.w+x], l.inked[y] = uint8(d), true
+		row, ink := img.Pix[y*l.step*img.Stride:], l.ink[y*l.w:][:l.w]
+		for x := 0; x < len(ink); x++ {
+			if l.step == 1 && x%8 == 0 && x+8 <= len(ink) && binary.LittleEndian.Uint64(row[x:]) == math.MaxUint64 {
+				x += 7 // white, like most of a page
+			} else if d := background - int(row[x*l.step]); d >= minDarkness {
+				ink[x], l.inked[y] = uint8(d), true
 			}
 		}
 	}
@@ -139,23 +143,37 @@ func backgroundColour(pixelAt func(x, y int) [3]int, w, h int) (background [3]in
 func (l *layer) dropLongRuns() {
 	for y := range l.h {
 		row := l.ink[y*l.w:][:l.w]
-		for from := 0; l.inked[y] && from < l.w; from++ {
-			to := from
-			for to < l.w && row[to] > 0 {
-				to++
+		for from := 0; l.inked[y] && from+maxRun < l.w; {
+			if gap := bytes.LastIndexByte(row[from:from+maxRun+1], 0); gap >= 0 {
+				from += gap + 1
+				continue
 			}
-			if to-from > maxRun {
-				subtractMedian(row[from:to])
+			length := bytes.IndexByte(row[from:], 0)
+			if length < 0 {
+				length = l.w - from
 			}
-			from = to
+			subtractMedian(row[from:][:length])
+			from += length + 1
 		}
 	}
+}
+
+// nthLevel returns the value that would be at index n if levels were sorted.
+func nthLevel(levels []uint8, n int) (level uint8) {
+	var count [256]int
+	for _, v := range levels {
+		count[v]++
+	}
+	for ; n >= count[level]; level++ {
+		n -= count[level]
+	}
+	return level
 }
 
 // subtractMedian subtracts the median from a run of ink strengths in place, and zeroes results below minDarkness.
 // This removes a shaded background.
 func subtractMedian(run []uint8) {
-	shade := int(slices.Sorted(slices.Values(run))[len(run)/2])
+	shade := int(nthLevel(run, len(run)/2))
 	for x, strength := range run {
 		if run[x] = 0; int(strength)-shade >= minDarkness {
 			run[x] = strength - uint8(shade)
@@ -178,7 +196,13 @@ func (l *layer) at(x, y int) float64 {
 
 // sample returns the ink strength at a fractional position, by bilinear interpolation.
 func (l *layer) sample(x, y float64) float64 {
-	x0, y0 := math.Floor(x), math.Floor(y)
-	i, j, fx, fy := int(x0), int(y0), x-x0, y-y0
+	if x < 0 || y < 0 || x >= float64(l.w-1) || y >= float64(l.h-1) {
+		return 0
+	}
+	i, j := int(x), int(y)
+	if k := j*l.w + i; l.ink[k]|l.ink[k+1]|l.ink[k+l.w]|l.ink[k+l.w+1] == 0 {
+		return 0
+	}
+	fx, fy := x-float64(i), y-float64(j)
 	return (l.at(i, j)*(1-fx)+l.at(i+1, j)*fx)*(1-fy) + (l.at(i, j+1)*(1-fx)+l.at(i+1, j+1)*fx)*fy
 }

@@ -71,16 +71,28 @@ func (m Mark) Image() *image.Gray {
 	for i := range out.Pix {
 		out.Pix[i] = 0xff
 	}
-	samples := int(math.Ceil(2 / zoom)) // per pixel and direction
+	samples := int(math.Ceil(2 / zoom))     // per pixel and direction
+	offsets := func(pixels int) []float64 { // of each sample from the centre
+		out := make([]float64, pixels*samples)
+		for i := range out {
+			out[i] = (float64(i/samples-pixels/2) + float64(i%samples)/float64(samples)) / zoom
+		}
+		return out
+	}
+	columns, rows := offsets(w), offsets(h)
 	for v := range h {
 		for u := range w {
 			sum := 0.0
-			for s := range samples * samples {
-				along := (float64(u-w/2) + float64(s%samples)/float64(samples)) / zoom
-				across := (float64(v-h/2) + float64(s/samples)/float64(samples)) / zoom
-				sum += min(1, m.layer.sample(m.x+along*m.cos-across*m.sin, m.y+along*m.sin+across*m.cos)/float64(m.level))
+			for _, across := range rows[v*samples:][:samples] {
+				for _, along := range columns[u*samples:][:samples] {
+					if ink := m.layer.sample(m.x+along*m.cos-across*m.sin, m.y+along*m.sin+across*m.cos); ink > 0 {
+						sum += min(1, ink/float64(m.level))
+					}
+				}
 			}
-			out.Pix[(v+cropMargin)*out.Stride+u+cropMargin] = uint8(255 * (1 - sum/float64(samples*samples)))
+			if sum > 0 {
+				out.Pix[(v+cropMargin)*out.Stride+u+cropMargin] = uint8(255 * (1 - sum/float64(samples*samples)))
+			}
 		}
 	}
 	return out
@@ -124,10 +136,11 @@ func (l *layer) strokes(x0, y0 int) []image.Point {
 	var perRow, perColumn [cellSide]int
 	var points []image.Point
 	for y := y0; y < y0+cellSide; y++ {
-		if !l.inked[y] {
+		row := l.ink[y*l.w+x0:][:cellSide]
+		if !l.inked[y] || [cellSide]uint8(row) == [cellSide]uint8{} {
 			continue
 		}
-		for x, strength := range l.ink[y*l.w+x0:][:cellSide] {
+		for x, strength := range row {
 			if strength > 0 && !l.known[y*l.w+x0+x] {
 				perRow[y-y0]++
 				perColumn[x]++
@@ -166,6 +179,9 @@ func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
 		levels[i] = l.ink[p.Y*l.w+p.X]
 		m.Bounds = m.Bounds.Union(image.Rect(p.X*l.step, p.Y*l.step, (p.X+1)*l.step, (p.Y+1)*l.step))
 	}
+	if size := m.Bounds.Size().Div(l.step); math.Hypot(float64(size.X), float64(size.Y))+1 < minLength {
+		return m, false
+	}
 	m.sin, m.cos = math.Sincos(math.Atan2(2*(xy-x*y), xx-x*x-yy+y*y) / 2)
 	along, across := make([]float64, len(points)), make([]float64, len(points))
 	for i, p := range points {
@@ -174,17 +190,33 @@ func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
 	}
 	u, length := extent(along)
 	v, height := extent(across)
-	slices.Sort(levels)
-	m.layer, m.length, m.height, m.level = l, length, height, levels[len(levels)*2/3]
+	m.layer, m.length, m.height, m.level = l, length, height, nthLevel(levels, len(levels)*2/3)
 	m.x, m.y = x+u*m.cos-v*m.sin, y+u*m.sin+v*m.cos
 	fill := n / (length * height)
 	return m, length >= minLength && height >= minHeight && length >= minAspect*height && fill >= minFill && fill <= maxFill
 }
 
 // extent returns the midpoint and the width of the range of values. It ignores outliers: the lowest and the
-// highest 0.5% of the values. It sorts values in place.
+// highest 0.5% of the values.
 func extent(values []float64) (middle, size float64) {
-	slices.Sort(values)
-	low, high := values[len(values)/200], values[len(values)-1-len(values)/200]
+	outliers := len(values) / 200
+	low, high := nthLowest(values, outliers, 1), -nthLowest(values, outliers, -1)
 	return (low + high) / 2, high - low + 1
+}
+
+// nthLowest returns the number that would be at index n if values were multiplied by sign and sorted. It is fast
+// for a small n.
+func nthLowest(values []float64, n int, sign float64) float64 {
+	lowest, limit := make([]float64, 0, 4*(n+1)), math.Inf(1)
+	for _, v := range values {
+		if v *= sign; v >= limit {
+			continue
+		}
+		if lowest = append(lowest, v); len(lowest) == cap(lowest) {
+			slices.Sort(lowest)
+			lowest, limit = lowest[:n+1], lowest[n]
+		}
+	}
+	slices.Sort(lowest)
+	return lowest[n]
 }

@@ -10,6 +10,7 @@ import (
 	"encoding/binary"
 	"image"
 	"math"
+	"math/bits"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -38,11 +39,9 @@ func Find(img image.Image, wordHeight int) []doc.Tick {
 	for y := 0; y+minSide < p.h; y++ {
 		p.markHorizontalInk(y, level)
 		for x := 0; ; {
-			next := bytes.IndexByte(level[x:], 1) // nearly all of a page is white
-			if next < 0 {
+			if x = nextInk(level, x); x == p.w {
 				break
 			}
-			x += next
 			from := x
 			for x < p.w && (level[x] == 1 || x+1 < p.w && level[x+1] == 1) { // a one-pixel gap does not break a line
 				x++
@@ -60,6 +59,19 @@ func Find(img image.Image, wordHeight int) []doc.Tick {
 		}
 	}
 	return out
+}
+
+// nextInk returns the index of the first 1 in row from x on, or len(row).
+func nextInk(row []uint8, x int) int {
+	if x+8 <= len(row) { // within text, the next stroke is near
+		if v := binary.LittleEndian.Uint64(row[x:]); v != 0 {
+			return x + bits.TrailingZeros64(v)/8
+		}
+	}
+	if next := bytes.IndexByte(row[x:], 1); next >= 0 {
+		return x + next
+	}
+	return len(row)
 }
 
 // DropLetters removes false check boxes, which are really letters inside a word, and returns the rest. found holds
@@ -134,16 +146,24 @@ func binarise(img image.Image) *inkMap {
 					continue
 				}
 				from, to := c*cell, min((c+1)*cell, p.w)
-				ink := p.ink[y*p.w+from : y*p.w+to]
-				for x, v := range g.Pix[y*g.Stride+from : y*g.Stride+to] {
-					if v < threshold {
-						ink[x] = 1
-					}
-				}
+				markBelow(p.ink[y*p.w+from:y*p.w+to], g.Pix[y*g.Stride+from:y*g.Stride+to], threshold)
 			}
 		}
 	}
 	return p
+}
+
+// markBelow sets each element of ink to 1 if the corresponding pixel is below threshold, and to 0 otherwise.
+func markBelow(ink, pixels []uint8, threshold uint8) {
+	const low, ones = 0x00ff00ff00ff00ff, 0x0001000100010001
+	x, limit := 0, (0xff+uint64(threshold))*ones // subtracting a pixel leaves bit 8 set if it is below threshold
+	for ; x+8 <= len(pixels); x += 8 {
+		v := binary.LittleEndian.Uint64(pixels[x:])
+		binary.LittleEndian.PutUint64(ink[x:], (limit-v&low)>>8&ones|(limit-v>>8&low)&(ones<<8))
+	}
+	for ; x < len(pixels); x++ {
+		ink[x] = uint8((int(pixels[x]) - int(threshold)) >> 8 & 1)
+	}
 }
 
 // toGrey returns img in greyscale. For an RGBA image it uses the green channel, in which pale red boxes show best.
@@ -177,6 +197,13 @@ func isBlankRegion(g *image.Gray, x0, x1, y0, y1 int) bool {
 
 // backgroundBrightness returns the upper quartile of the brightness in a region of g.
 func backgroundBrightness(g *image.Gray, x0, x1, y0, y1 int) int {
+	white := 0
+	for y := y0; y < y1; y += 2 {
+		white += bytes.Count(g.Pix[y*g.Stride+x0:y*g.Stride+x1], whiteRow[:1])
+	}
+	if white > (y1-y0+1)/2*(x1-x0)/4 {
+		return 0xff
+	}
 	var count [256]int
 	n := 0
 	for y := y0; y < y1; y += 2 {
@@ -228,9 +255,10 @@ func (p *inkMap) boxUnder(x0, x1, y, minSide int) (doc.Box, bool) {
 		if h < minSide || y+h+1 >= p.h {
 			continue
 		}
-		side := func(x int) bool {
-			return p.fractionWhere(y, y+h, func(k int) bool { return p.onVerticalLine(x, k) }) >= straight
+		if !p.mayBeBottomSide(x0, x1, y+h) {
+			continue
 		}
+		side := func(x int) bool { return p.isVerticalSide(x, y, h) }
 		left, right := -1, -1
 		for d := 0; d <= width/4; d++ {
 			if left < 0 && side(x0+d-1) {
@@ -249,6 +277,32 @@ func (p *inkMap) boxUnder(x0, x1, y, minSide int) (doc.Box, bool) {
 		}
 	}
 	return doc.Box{}, false
+}
+
+// mayBeBottomSide is a quick test of whether row y could hold the bottom side of a box whose top side runs from x0 to
+// x1. The sides of a box lie in the outer quarters, so the middle may lack no more ink than the whole side.
+func (p *inkMap) mayBeBottomSide(x0, x1, y int) bool {
+	width := x1 - x0
+	gaps := int(float64(width)*(1-straight)) + 1
+	for x := x0 + width/4; x < x1-width/4-1 && gaps >= 0; x++ {
+		if !p.onHorizontalLine(x, y) {
+			gaps--
+		}
+	}
+	return gaps >= 0
+}
+
+// isVerticalSide reports whether a nearly unbroken vertical line of height h starts at (x, y).
+func (p *inkMap) isVerticalSide(x, y, h int) bool {
+	inked := h
+	for k := y; k < y+h; k++ {
+		if !p.onVerticalLine(x, k) {
+			if inked--; float64(inked)/float64(h) < straight {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // hasVerticalSides is a quick test of whether a horizontal line could be the top side of a check box. The line
@@ -315,5 +369,11 @@ func (p *inkMap) inkFraction(b doc.Box) float64 {
 	if b.Empty() {
 		return 0
 	}
-	return p.fractionWhere(0, b.W()*b.H(), func(i int) bool { return p.inkAt(b[0]+i%b.W(), b[1]+i/b.W()) })
+	inked, inside := 0, image.Rect(b[0], b[1], b[2], b[3]).Intersect(image.Rect(0, 0, p.w, p.h))
+	for y := inside.Min.Y; y < inside.Max.Y; y++ {
+		for _, ink := range p.ink[y*p.w+inside.Min.X : y*p.w+inside.Max.X] {
+			inked += int(ink)
+		}
+	}
+	return float64(inked) / float64(b.W()*b.H())
 }

@@ -3,6 +3,7 @@ package value
 import (
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
@@ -23,6 +24,40 @@ func IsDigit(r rune) bool { return r >= '0' && r <= '9' }
 // Squash returns only the letters and digits of s, in lower case and without accents. Labels and keywords are
 // compared in this form.
 func Squash(s string) string {
+	var buffer [64]byte
+	out := buffer[:0]
+	for _, r := range s {
+		switch {
+		case r >= 'a' && r <= 'z', r >= '0' && r <= '9':
+			out = append(out, byte(r))
+		case r >= 'A' && r <= 'Z':
+			out = append(out, byte(r)+'a'-'A')
+		case r >= latinEnd:
+			return squashUnicode(s)
+		case r >= 0x80:
+			out = append(out, squashedLatin()[r]...)
+		}
+	}
+	if string(out) == s {
+		return s
+	}
+	return string(out)
+}
+
+// latinEnd is the first code point after Latin Extended-B.
+const latinEnd = 0x250
+
+// squashedLatin returns the result of Squash for each Latin character.
+var squashedLatin = sync.OnceValue(func() *[latinEnd]string {
+	var table [latinEnd]string
+	for r := range table {
+		table[r] = squashUnicode(string(rune(r)))
+	}
+	return &table
+})
+
+// squashUnicode implements Squash for any script, but slowly.
+func squashUnicode(s string) string {
 	return strings.Map(alnumOnly, norm.NFKD.String(strings.ReplaceAll(strings.ToLower(s), "ß", "ss")))
 }
 

@@ -1,0 +1,14 @@
+package value
+
+import "testing"
+
+func TestSquashAgreesWithTheGeneralImplementation(t *testing.T) {
+	t.Parallel()
+	for r := range rune(latinEnd + 0x200) {
+		for _, s := range []string{string(r), "Ab " + string(r) + "é1", string(r) + "\xff"} {
+			if got, want := Squash(s), squashUnicode(s); got != want {
+				t.Errorf("Squash(%q) = %q, want %q", s, got, want)
+			}
+		}
+	}
+}
