@@ -109,7 +109,7 @@ func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
 				w.Digits = append(w.Digits, Digit{c, l.box})
 			}
 		}
-		w.Text = string(text)
+		w.Text, w.Garbled = string(text), w.Broken > 0
 		r.place(&w, run[0].order)
 		r.words = append(r.words, w)
 	}

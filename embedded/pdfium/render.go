@@ -14,7 +14,6 @@ const (
 	bitmapGray   = 1
 	bitmapBGRx   = 3
 	drawAnnots   = 0x01
-	drawGray     = 0x08
 	reverseBytes = 0x10
 	white        = 0xffffffff
 )
@@ -23,7 +22,13 @@ const (
 // *image.Gray or *image.RGBA. The caller has decided that so many pixels may be
 // had: 1 byte (grey) or 4 bytes each, once in the instance and once here.
 func (d *Document) Render(ctx context.Context, i, width, height int, gray bool) (image.Image, error) {
-	if width < 1 || height < 1 || width > math.MaxInt32/4/height {
+	return d.RenderRegion(ctx, i, width, height, image.Rect(0, 0, width, height), gray)
+}
+
+// RenderRegion returns one region of the image that Render would return, with region as its bounds. Objects outside
+// the region cost nothing; in particular, their images are not decoded.
+func (d *Document) RenderRegion(ctx context.Context, i, width, height int, region image.Rectangle, gray bool) (image.Image, error) {
+	if width < 1 || height < 1 || width > math.MaxInt32/4/height || region.Empty() || !region.In(image.Rect(0, 0, width, height)) {
 		return nil, fmt.Errorf("render page %d: unsupported size of %d x %d pixels", i+1, width, height)
 	}
 	var img image.Image
@@ -32,7 +37,7 @@ func (d *Document) Render(ctx context.Context, i, width, height int, gray bool) 
 			return err
 		}
 		var err error
-		img, err = d.paint(ctx, in, width, height, gray)
+		img, err = d.paint(ctx, in, width, height, region, gray)
 		return err
 	})
 	if err != nil {
@@ -41,12 +46,14 @@ func (d *Document) Render(ctx context.Context, i, width, height int, gray bool) 
 	return img, nil
 }
 
-func (d *Document) paint(ctx context.Context, in *instance, width, height int, gray bool) (image.Image, error) {
+func (d *Document) paint(ctx context.Context, in *instance, width, height int, region image.Rectangle, gray bool) (image.Image, error) {
 	format, flags := uint64(bitmapBGRx), uint64(drawAnnots|reverseBytes)
 	if gray {
-		format, flags = bitmapGray, drawAnnots|drawGray
+		format, flags = bitmapGray, drawAnnots
 	}
-	w, h := api.EncodeI32(int32(width)), api.EncodeI32(int32(height))
+	arg := func(n int) uint64 { return api.EncodeI32(int32(n)) }
+	w, h := arg(region.Dx()), arg(region.Dy())
+	left, top := arg(-region.Min.X), arg(-region.Min.Y)
 	bitmap, err := in.long(ctx, "FPDFBitmap_CreateEx", w, h, format, 0, 0)
 	if err != nil {
 		return nil, err
@@ -57,18 +64,18 @@ func (d *Document) paint(ctx context.Context, in *instance, width, height int, g
 	if _, err = in.long(ctx, "FPDFBitmap_FillRect", bitmap, 0, 0, w, h, white); err != nil {
 		return nil, err
 	}
-	if _, err = in.long(ctx, "FPDF_RenderPageBitmap", bitmap, uint64(d.page), 0, 0, w, h, 0, flags); err != nil {
+	if _, err = in.long(ctx, "FPDF_RenderPageBitmap", bitmap, uint64(d.page), left, top, arg(width), arg(height), 0, flags); err != nil {
 		return nil, err
 	}
 	if d.form {
 		if err := d.forms(ctx, in); err != nil {
 			return nil, err
 		}
-		if _, err = in.long(ctx, "FPDF_FFLDraw", uint64(d.formEnv), bitmap, uint64(d.page), 0, 0, w, h, 0, flags); err != nil {
+		if _, err = in.long(ctx, "FPDF_FFLDraw", uint64(d.formEnv), bitmap, uint64(d.page), left, top, arg(width), arg(height), 0, flags); err != nil {
 			return nil, err
 		}
 	}
-	img, err := copyOut(in, bitmap, width, height, gray)
+	img, err := copyOut(in, bitmap, region, gray)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +85,8 @@ func (d *Document) paint(ctx context.Context, in *instance, width, height int, g
 
 // copyOut makes a Go image of a bitmap: the instance's memory must not be seen
 // from outside.
-func copyOut(in *instance, bitmap uint64, width, height int, gray bool) (image.Image, error) {
+func copyOut(in *instance, bitmap uint64, bounds image.Rectangle, gray bool) (image.Image, error) {
+	height := bounds.Dy()
 	stride, err := in.quick("FPDFBitmap_GetStride", bitmap)
 	if err != nil {
 		return nil, err
@@ -92,13 +100,13 @@ func copyOut(in *instance, bitmap uint64, width, height int, gray bool) (image.I
 		return nil, ErrTrapped
 	}
 	if gray {
-		img := image.NewGray(image.Rect(0, 0, width, height))
+		img := image.NewGray(bounds)
 		for y := range height {
 			copy(img.Pix[y*img.Stride:(y+1)*img.Stride], view[y*int(stride):])
 		}
 		return img, nil
 	}
-	img := image.NewRGBA(image.Rect(0, 0, width, height))
+	img := image.NewRGBA(bounds)
 	for y := range height {
 		row := img.Pix[y*img.Stride : (y+1)*img.Stride]
 		copy(row, view[y*int(stride):])

@@ -31,6 +31,7 @@ type Word struct {
 	Luma     uint8   // brightness of the paint, 0 black to 255 white
 	Hidden   Hidden  // 0: nothing speaks against it being seen
 	Broken   int     // characters whose meaning the font does not tell
+	Garbled  bool    // at least one character is wrong or has no meaning; checked more thoroughly than Broken
 	Digits   []Digit // of upright text, with the ink of each
 }
 
@@ -52,6 +53,9 @@ func (d *Document) words(ctx context.Context, in *instance, g geometry, s *surve
 	r := &textReader{in: in, g: g, s: s, page: tp}
 	r.width, r.height = g.size()
 	err = r.read(ctx)
+	if !r.glyphCodes {
+		trustUnmappedCodes(r.words)
+	}
 	if !in.dead {
 		_, closeErr := in.long(ctx, "FPDFText_ClosePage", tp)
 		if err == nil {
@@ -75,6 +79,9 @@ type textReader struct {
 	inked  []Rect // places of blanks that seem to be painted
 	object uint32 // the text object that style was read from
 	style  Word
+
+	// glyphCodes is set if a character without a Unicode mapping has a code that is probably a glyph index.
+	glyphCodes bool
 }
 
 func (r *textReader) read(ctx context.Context) error {
@@ -285,6 +292,11 @@ func (r *textReader) add(chars []rune, first, end int, box Rect) error {
 		text = append(text, c)
 	}
 	w.Text = string(text)
+	if w.Garbled = w.Broken > 0; !w.Garbled {
+		if w.Garbled, err = r.hasUnmapped(chars, first, end); err != nil {
+			return err
+		}
+	}
 	r.place(&w, r.s.order[uint32(obj)])
 	if w.Angle == 0 && w.Hidden == 0 {
 		if w.Digits, err = r.digits(chars, first, end); err != nil {
@@ -321,6 +333,11 @@ func (r *textReader) paint(i, obj uint64) error {
 	}
 	if bad == 1 {
 		w.Broken = 1
+		code, err := in.quick("FPDFText_GetUnicode", r.page, i)
+		if err != nil {
+			return err
+		}
+		r.glyphCodes = r.glyphCodes || !isLatinExtendedA(rune(uint32(code)))
 	}
 	if err := r.direction(w, i); err != nil {
 		return err

@@ -14,6 +14,8 @@ func reserve(size uint64) []byte {
 	if err != nil {
 		return nil
 	}
+	// The memory is emptied after each document. With small pages, faulting it in again takes a tenth of PDFium's time.
+	_ = unix.Madvise(b, unix.MADV_HUGEPAGE)
 	return b
 }
 

@@ -3,7 +3,7 @@
 // fields, barcodes and machine-readable zones; then the text layer where it
 // agrees with the picture; then OCR; then typed candidates picked by labels and
 // position; then checks. It is pure of transport and storage: it knows nothing of
-// queues, stores or HTTP, and keeps nothing between two documents.
+// queues, stores or HTTP, and no document affects the answer for another.
 //
 // Reading is two calls. Words opens a file and reads what stands on its pages; that
 // takes nearly all the time. Answer says what the words mean, as often as somebody
@@ -44,10 +44,13 @@ type Config struct {
 }
 
 // Reader reads documents. It is safe for concurrent use.
-type Reader struct{ cfg Config }
+type Reader struct {
+	cfg     Config
+	regions regionCache
+}
 
 // New makes a Reader; it acquires nothing.
-func New(cfg Config) *Reader { return &Reader{cfg} }
+func New(cfg Config) *Reader { return &Reader{cfg: cfg} }
 
 // Question is what is asked about the words of a document.
 type Question struct {

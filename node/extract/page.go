@@ -32,69 +32,42 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	if page.Dropped > 0 {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("%d words of the text layer cannot be seen on the page and were left out", page.Dropped))
 	}
-	useText := page.TextOK && !in.PictureOnly
-	if useText {
-		stop := sw.stage("stamps")
-		err := r.readStamps(ctx, page.Stamps(), &out)
-		if stop(); err != nil {
+	src := pageSource{page, file, sw}
+	if page.TextOK && !in.PictureOnly {
+		if trusted, err := r.readTextPage(ctx, in, src, &out); trusted || err != nil {
 			return out, err
 		}
 	}
-	// A separator sheet is made of bars and few words, drawn or scanned.
-	sheet := useText && in.batch && len(page.Words) <= split.SheetWords && page.Marks()
-	paint := page.Image
-	var places []image.Rectangle // where codes may stand
-	if useText && !sheet {
-		places = codePlaces(page)
-	}
-	if useText && !sheet && (len(page.Rest) == 0 || in.exact) && len(page.Doubts) == 0 {
-		if len(places) == 0 {
-			return out, nil // nothing on it but text: no picture is painted for it
-		}
-		paint = page.Gray // only codes are looked for
-	}
-	file.Lock()
-	stop := sw.stage("render")
-	img, err := paint(ctx)
-	stop()
-	file.Unlock()
+	img, err := src.render(func() (image.Image, error) { return page.Image(ctx) })
 	if err != nil {
 		return out, err
 	}
-	if useText {
-		if useText, err = r.verifyTextLayer(ctx, in, img, page, &out, sw); err != nil {
-			return out, err
-		}
-	}
-	if !useText {
-		if err := r.recognise(ctx, img, &out, sw); err != nil {
-			return out, err
-		}
+	if err := r.recognise(ctx, img, &out, sw); err != nil {
+		return out, err
 	}
 	defer sw.stage("symbols")()
+	img = grey.Of(img) // once, for bars and for codes
 	if in.batch {
-		img = grey.Of(img) // once, for bars and for codes
-		addSymbols(&out, split.Patches(img), img, img)
+		addSymbols(&out, split.Patches(img), img)
 	}
-	if !useText || sheet {
-		places = []image.Rectangle{img.Bounds()}
-	}
-	for _, place := range places {
-		if err := r.findCodes(ctx, img, place, &out); err != nil {
-			// The words are worth having without the codes.
-			out.Warnings = append(out.Warnings, "barcode detection failed on this page: "+err.Error())
-			break
-		}
-	}
+	found, err := symbol.Find(ctx, r.cfg.Codes, img)
+	addSymbols(&out, found, img)
+	warnOfCodeFailure(&out, err)
 	return out, nil
 }
 
-// addSymbols adds what was found on a part of the picture, with its place on the upright page.
-func addSymbols(out *doc.Page, found []doc.Symbol, part, img image.Image) {
-	whole := img.Bounds()
+// addSymbols adds the symbols that were found on img, the image of a whole page, with their places on the upright page.
+func addSymbols(out *doc.Page, found []doc.Symbol, img image.Image) {
 	for _, s := range found {
-		s.Box = turn(placed(s.Box, 1, part.Bounds().Min.Sub(whole.Min)), out.Turned, whole.Dx(), whole.Dy())
+		s.Box = turn(s.Box, out.Turned, img.Bounds().Dx(), img.Bounds().Dy())
 		out.Symbols = append(out.Symbols, s)
+	}
+}
+
+// warnOfCodeFailure adds a warning to out if err is not nil. The words are worth having without the codes.
+func warnOfCodeFailure(out *doc.Page, err error) {
+	if err != nil {
+		out.Warnings = append(out.Warnings, "barcode detection failed on this page: "+err.Error())
 	}
 }
 
@@ -110,6 +83,9 @@ func around(b doc.Box, x, y int) image.Rectangle { return image.Rect(b[0]-x, b[1
 // more than half of a page of text is its background.
 const minCode = 40
 
+// minCodeDark is the fraction of dark pixels in the preview below which an image cannot be twoToned.
+const minCodeDark = 0.08
+
 // codePlaces gives where images stand on a page of text that may hold a code.
 func codePlaces(page *decode.Page) []image.Rectangle {
 	var out []image.Rectangle
@@ -117,7 +93,7 @@ func codePlaces(page *decode.Page) []image.Rectangle {
 		if b.W() >= minCode && b.H() >= minCode/2 && 2*b.W()*b.H() <= page.Width*page.Height {
 			quiet := minCode / 4 // a code needs some white around it
 			place := around(b, quiet, quiet).Intersect(image.Rect(0, 0, page.Width, page.Height))
-			if !page.Shaded(doc.Box{place.Min.X, place.Min.Y, place.Max.X, place.Max.Y}) {
+			if box := (doc.Box{place.Min.X, place.Min.Y, place.Max.X, place.Max.Y}); page.DarkShare(box) >= minCodeDark && !page.Shaded(box) {
 				out = append(out, place)
 			}
 		}
@@ -130,11 +106,12 @@ func codePlaces(page *decode.Page) []image.Rectangle {
 // of every third row is asked.
 func twoToned(img image.Image) bool {
 	const most = 0.3 // of all pixels may lie between
-	b := img.Bounds()
+	g := grey.Of(img)
+	b := g.Bounds()
 	dark, between, all := 0, 0, 0
 	for y := b.Min.Y; y < b.Max.Y; y += 3 {
 		for x := b.Min.X; x < b.Max.X; x += 3 {
-			switch luma := grey.At(img, x, y); {
+			switch luma := g.Pix[y*g.Stride+x]; {
 			case luma < 80:
 				dark++
 			case luma < 176:
@@ -144,26 +121,6 @@ func twoToned(img image.Image) bool {
 		}
 	}
 	return 10*dark > all && float64(between) <= most*float64(all)
-}
-
-// findCodes looks for codes in one part of the picture.
-func (r *Reader) findCodes(ctx context.Context, img image.Image, place image.Rectangle, out *doc.Page) error {
-	whole := img.Bounds()
-	part := img
-	if sub, ok := img.(interface {
-		SubImage(image.Rectangle) image.Image
-	}); ok && place != whole {
-		part = sub.SubImage(place.Add(whole.Min))
-		if !twoToned(part) {
-			return nil
-		}
-	}
-	found, err := symbol.Find(ctx, r.cfg.Codes, part)
-	if err != nil {
-		return err
-	}
-	addSymbols(out, found, part, img)
-	return nil
 }
 
 // recognise reads the words of the picture and turns the page upright.
@@ -202,9 +159,10 @@ const (
 // no words a reader could guess from, and each wrong character costs a field.
 func (r *Reader) lookCloser(ctx context.Context, upright image.Image, out *doc.Page) (err error) {
 	if band, ok := mrz.Band(*out); ok && band.W() <= smallZone {
-		if out.Zone, err = r.ocrRegion(ctx, upright, around(band, 0, 0), closer); err != nil {
+		if out.Zone, err = r.ocrRegion(ctx, upright, around(band, 0, 0).Add(upright.Bounds().Min), closer); err != nil {
 			return fmt.Errorf("recognise the machine-readable zone of page %d at higher resolution: %w", out.Number, err)
 		}
+		moveWords(out.Zone, image.Point{}.Sub(upright.Bounds().Min))
 	}
 	return nil
 }

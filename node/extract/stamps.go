@@ -14,18 +14,51 @@ import (
 // readStamps runs OCR on stamp-like regions of a page and appends each line of their text to out.Overlays.
 func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Page) error {
 	for _, m := range marks {
-		words, _, err := r.cfg.OCR.Read(ctx, m.Image())
+		words, err := r.readRegion(ctx, m.Image(), false)
 		if err != nil {
 			return fmt.Errorf("read a stamp on page %d: %w", out.Number, err)
 		}
-		var line []string
-		for i, w := range words {
-			if line = append(line, w.Text); i+1 == len(words) || words[i+1].Line != w.Line {
-				out.Overlays, line = append(slices.Clip(out.Overlays), strings.Join(line, " ")), nil
-			}
-		}
+		addOverlays(out, words)
 	}
 	return nil
+}
+
+// addOverlays appends each line of words to out.Overlays.
+func addOverlays(out *doc.Page, words []doc.Word) {
+	var line []string
+	for i, w := range words {
+		if line = append(line, w.Text); i+1 == len(words) || words[i+1].Line != w.Line {
+			out.Overlays, line = append(slices.Clip(out.Overlays), strings.Join(line, " ")), nil
+		}
+	}
+}
+
+// unreadStamps returns the possible stamps on a page with a text layer that still need OCR. uncovered holds the words
+// that OCR has read outside the text layer. A level mark that consists of such words is not read twice: the words
+// are appended to out.Overlays.
+func unreadStamps(src pageSource, uncovered []doc.Word, out *doc.Page) []stamp.Mark {
+	const minConfidence, minCover = 0.8, 0.5
+	marks := src.Stamps()
+	if len(uncovered) == 0 || src.Rotation != 0 { // marks are located on the page before it is turned
+		return marks
+	}
+	return slices.DeleteFunc(marks, func(m stamp.Mark) bool {
+		bounds := around(src.fromPreview(doc.Box{m.Bounds.Min.X, m.Bounds.Min.Y, m.Bounds.Max.X, m.Bounds.Max.Y}, src.Preview()), 0, 0)
+		var inside []doc.Word
+		covered := 0
+		for _, w := range uncovered {
+			if common := around(w.Box, 0, 0).Intersect(bounds); !common.Empty() {
+				if inside = append(inside, w); w.Confidence >= minConfidence {
+					covered += common.Dx() * common.Dy()
+				}
+			}
+		}
+		if m.Slanted() || float64(covered) < minCover*float64(bounds.Dx()*bounds.Dy()) {
+			return false
+		}
+		addOverlays(out, inside)
+		return true
+	})
 }
 
 // scannedStamps returns the regions of a scanned page that look like stamps and that OCR did not read as ordinary

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"image"
+	"image/color"
 	"math"
 	"slices"
 	"strings"
@@ -13,51 +14,57 @@ import (
 	"golang.org/x/image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 const (
 	maxSpotChecks      = 3   // suspicious words compared per page
 	minWordMargin      = 40  // pixels that OCR needs around a word
 	minExtraConfidence = 0.6 // for a word outside the text layer
+	minRegionSide      = 8   // pixels; a smaller region holds no text
 )
 
-// verifyTextLayer uses OCR to check the embedded text (the text layer) of a PDF page against img, the rendered
-// page. It verifies suspicious words, and adds to out any text that the layer lacks. trusted is false if the layer
-// contradicts the image. The caller must then read the page from the image alone.
-func (r *Reader) verifyTextLayer(ctx context.Context, in Input, img image.Image, page *decode.Page, out *doc.Page, sw *stopwatch) (trusted bool, err error) {
-	if (len(page.Rest) == 0 || in.exact) && len(page.Doubts) == 0 {
-		return true, nil
-	}
-	defer sw.stage("ocr")()
-	wrong, err := r.imageContradictsText(ctx, img, page)
+// verifyTextLayer uses OCR to check the embedded text (the text layer) of a PDF page against the rendered page. It
+// verifies suspicious words, and adds to out the words that the layer lacks, which it also returns as uncovered.
+// trusted is false if the layer contradicts the image. The caller must then read the page from the image alone.
+func (r *Reader) verifyTextLayer(ctx context.Context, in Input, src pageSource, out *doc.Page) (uncovered []doc.Word, trusted bool, err error) {
+	wrong, err := r.imageContradictsText(ctx, src)
 	if err != nil {
-		return true, fmt.Errorf("verify the text layer of page %d: %w", page.Number, err)
+		return nil, true, fmt.Errorf("verify the text layer of page %d: %w", src.Number, err)
 	}
 	if wrong {
 		out.Warnings = append(out.Warnings, "the file's text layer differs from what the page shows; the page image was read instead")
-		return false, nil
+		return nil, false, nil
 	}
-	if in.exact {
-		return true, nil
+	if out.Words, trusted, err = r.repairGarbledWords(ctx, src); !trusted || in.exact {
+		return nil, trusted, err
 	}
-	if err := r.addUncoveredText(ctx, img, page, out); err != nil {
-		return true, fmt.Errorf("read text outside the text layer of page %d: %w", page.Number, err)
+	if uncovered, err = r.readUncoveredText(ctx, src); err != nil {
+		return nil, true, fmt.Errorf("read text outside the text layer of page %d: %w", src.Number, err)
 	}
-	return true, nil
+	if len(uncovered) > 0 {
+		out.Words = mergeIntoLines(out.Words, uncovered)
+	}
+	return uncovered, true, nil
 }
 
 // imageContradictsText reports whether a PDF page visibly shows different digits from those in its embedded text
-// layer. It runs OCR on img, the rendered page, but only where words were flagged as suspicious. A word that OCR
-// cannot read is ignored.
-func (r *Reader) imageContradictsText(ctx context.Context, img image.Image, page *decode.Page) (bool, error) {
-	for _, b := range page.Doubts[:min(len(page.Doubts), maxSpotChecks)] {
+// layer. It runs OCR only where words were flagged as suspicious. A word that OCR cannot read is ignored.
+func (r *Reader) imageContradictsText(ctx context.Context, src pageSource) (bool, error) {
+	for _, b := range src.Doubts[:min(len(src.Doubts), maxSpotChecks)] {
 		margin := max(2*b.H(), minWordMargin) // small, so that neighbouring lines cost little
-		words, err := r.ocrRegion(ctx, img, around(b, 2*margin, margin), 1)
+		img, err := src.region(ctx, around(b, 2*margin, margin), false)
 		if err != nil {
 			return false, err
 		}
-		inLayer, shown := digitsAt(page.Words, b), digitsAt(words, b)
+		if img == nil {
+			continue
+		}
+		stop := src.sw.stage("ocr")
+		words, err := r.ocrRegion(ctx, img, img.Bounds(), 1)
+		if stop(); err != nil {
+			return false, err
+		}
+		inLayer, shown := digitsAt(src.Words, b), digitsAt(words, b)
 		if shown != "" && inLayer != shown && strings.ContainsFunc(shown, unicode.IsDigit) {
 			return true, nil
 		}
@@ -82,11 +89,11 @@ func digitsAt(words []doc.Word, box doc.Box) string {
 	return strings.Trim(b.String(), ".,")
 }
 
-// ocrRegion runs OCR on a region of an upright image, enlarged by the factor scale. The words' boxes are in the
-// coordinates of the whole image.
+// ocrRegion runs OCR on a region of an upright image, enlarged by the factor scale. region and the words' boxes
+// are in the coordinates of img.
 func (r *Reader) ocrRegion(ctx context.Context, img image.Image, region image.Rectangle, scale int) ([]doc.Word, error) {
-	from := region.Add(img.Bounds().Min).Intersect(img.Bounds())
-	if from.Dx() < 8 || from.Dy() < 8 {
+	from := region.Intersect(img.Bounds())
+	if from.Dx() < minRegionSide || from.Dy() < minRegionSide {
 		return nil, nil
 	}
 	part := image.NewRGBA(image.Rectangle{Max: from.Size().Mul(scale)})
@@ -100,29 +107,78 @@ func (r *Reader) ocrRegion(ctx context.Context, img image.Image, region image.Re
 		return nil, err
 	}
 	for i := range words {
-		words[i].Box = placed(words[i].Box, scale, from.Min.Sub(img.Bounds().Min))
+		words[i].Box = placed(words[i].Box, scale, from.Min)
 	}
 	return words, nil
 }
 
-// addUncoveredText runs OCR on the regions that the text layer does not cover and merges the words found into out.
-func (r *Reader) addUncoveredText(ctx context.Context, img image.Image, page *decode.Page, out *doc.Page) error {
-	var found []doc.Word
-	for _, b := range page.Rest {
-		words, err := r.ocrRegion(ctx, img, around(b, 8, 8), 1)
-		if err != nil {
-			return err
+func moveWords(words []doc.Word, by image.Point) {
+	for i := range words {
+		words[i].Box = placed(words[i].Box, 1, by)
+	}
+}
+
+// regionRecogniser is a Recogniser with a faster method for small parts of a page; see ocr.Engine.ReadRegion.
+type regionRecogniser interface {
+	ReadRegion(ctx context.Context, img image.Image, upright bool) ([]doc.Word, error)
+}
+
+// readRegion returns the words on a small part of a page, with boxes relative to its top left corner. If upright is
+// true, only upright text is read. Results are cached.
+func (r *Reader) readRegion(ctx context.Context, img image.Image, upright bool) ([]doc.Word, error) {
+	return cached(&r.regions, fmt.Sprint("words ", upright), img, func() ([]doc.Word, error) {
+		if engine, ok := r.cfg.OCR.(regionRecogniser); ok {
+			return engine.ReadRegion(ctx, img, upright)
 		}
+		words, rotation, err := r.cfg.OCR.Read(ctx, img)
+		if upright && rotation != 0 {
+			return nil, err
+		}
+		return words, err
+	})
+}
+
+// readUncoveredText runs OCR on the regions that the text layer does not cover and returns the words found there.
+func (r *Reader) readUncoveredText(ctx context.Context, src pageSource) (found []doc.Word, err error) {
+	for _, b := range src.Rest {
+		img, err := src.region(ctx, around(b, 8, 8), false)
+		if err != nil {
+			return nil, err
+		}
+		if img == nil {
+			continue
+		}
+		eraseWords(img, src.Words)
+		stop := src.sw.stage("ocr")
+		words, err := r.readRegion(ctx, img, true)
+		if stop(); err != nil {
+			return nil, err
+		}
+		moveWords(words, img.Bounds().Min)
 		for _, w := range words {
-			if w.Confidence >= minExtraConfidence && !slices.ContainsFunc(page.Words, func(t doc.Word) bool { return boxesOverlap(t.Box, w.Box) }) {
+			if w.Confidence >= minExtraConfidence && !slices.ContainsFunc(src.Words, func(t doc.Word) bool { return boxesOverlap(t.Box, w.Box) }) {
 				found = append(found, w)
 			}
 		}
 	}
-	if len(found) > 0 {
-		out.Words = mergeIntoLines(page.Words, found)
+	return found, nil
+}
+
+// eraseWords paints over the words of the text layer in img, a region of the page, so that OCR does not spend time on
+// them. It leaves a word whose background is not plain.
+func eraseWords(img image.Image, words []doc.Word) {
+	canvas, ok := img.(draw.Image)
+	if !ok {
+		return
 	}
-	return nil
+	for _, w := range words {
+		if b := around(w.Box, 2, 2).Intersect(img.Bounds()); !b.Empty() {
+			corners := []color.Color{img.At(b.Min.X, b.Min.Y), img.At(b.Max.X-1, b.Min.Y), img.At(b.Min.X, b.Max.Y-1), img.At(b.Max.X-1, b.Max.Y-1)}
+			if len(slices.Compact(corners)) == 1 {
+				draw.Draw(canvas, b, image.NewUniform(corners[0]), image.Point{}, draw.Src)
+			}
+		}
+	}
 }
 
 // boxesOverlap reports whether the box of a text layer word and that of an OCR word overlap by more than a third

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"runtime"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -38,6 +39,10 @@ type FileResult struct {
 	Error   *doc.Error   `json:"error,omitempty"`
 }
 
+// gcBallast is the size of an allocation that is never touched, and so uses no memory itself. It lets this many more
+// bytes of garbage accumulate between collections. Unlike a higher GOGC, the addition does not grow with large scans.
+const gcBallast = 48 << 20
+
 // Extract reads files right here and calls emit with each answer, in the order
 // of files, from one goroutine. A file that cannot be read is an answer with an
 // error, and the others go on. Archives and e-mails answer for each file in them.
@@ -55,6 +60,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 	if err != nil {
 		return err
 	}
+	defer runtime.KeepAlive(make([]byte, gcBallast))
 	workers := Workers(o.Workers)
 	r, err := Open(Config{Parallel: workers})
 	if err != nil {

@@ -33,6 +33,11 @@ func (p pdfDocument) Render(ctx context.Context, i, width, height int, gray bool
 	return p.d.Render(ctx, i, width, height, gray)
 }
 
+// RenderRegion implements decode.RegionRenderer.
+func (p pdfDocument) RenderRegion(ctx context.Context, i, width, height int, region image.Rectangle, gray bool) (image.Image, error) {
+	return p.d.RenderRegion(ctx, i, width, height, region, gray)
+}
+
 func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 	page, err := p.d.Page(ctx, i)
 	if err != nil {
@@ -57,7 +62,7 @@ func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 			Text: w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle, Slanted: w.Slanted, Luma: w.Luma,
 			Invisible: w.Hidden&(pdfium.Invisible|pdfium.Covered) != 0,
 			Misplaced: w.Hidden&(pdfium.Tiny|pdfium.OffPage) != 0,
-			Broken:    w.Broken, Digits: digits,
+			Broken:    w.Broken, Garbled: w.Garbled, Digits: digits,
 		})
 	}
 	return out, nil

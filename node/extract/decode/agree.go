@@ -25,6 +25,7 @@ const (
 // layer is what came out of comparing.
 type layer struct {
 	words   []PDFWord // seen
+	garbled []PDFWord // those of words that OCR must read
 	dropped int
 	angle   int // of most words
 	blank   bool
@@ -64,8 +65,10 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 		hidden += before - len(l.words)
 		l.words = append(l.words, small.formFieldWords(fields)...)
 		share, rest := small.uncovered(l.words, src.Pictures)
-		if l.ok = readable(l.words) && share <= maxUncovered; l.ok {
-			l.rest, l.doubts, l.ticks = rest, small.suspectRegions(l.words, src.InkedBlanks), small.findCheckboxes(l.words, fields)
+		intact, garbled := splitGarbled(l.words)
+		if l.ok = readable(intact) && share <= maxUncovered; l.ok {
+			l.garbled = garbled
+			l.rest, l.doubts, l.ticks = rest, small.suspectRegions(intact, src.InkedBlanks), small.findCheckboxes(l.words, fields)
 		}
 	}
 	if len(l.words) == 0 && len(src.Pictures) == 0 {
@@ -162,12 +165,15 @@ func halved(img *image.Gray) *image.Gray {
 	for y := range out.Rect.Dy() {
 		to := out.Pix[y*out.Stride : (y+1)*out.Stride]
 		a, b := img.Pix[2*y*img.Stride:][:2*len(to)], img.Pix[(2*y+1)*img.Stride:][:2*len(to)]
-		for x := 0; x < len(to); x++ {
-			if x+4 <= len(to) && binary.LittleEndian.Uint64(a[2*x:])&binary.LittleEndian.Uint64(b[2*x:]) == math.MaxUint64 {
-				copy(to[x:x+4], "\xff\xff\xff\xff") // white, as most of a page
-				x += 3
-				continue
-			}
+		x := 0
+		for ; x+4 <= len(to); x += 4 { // four pixels at a time, each in 16 bits
+			const low = 0x00ff00ff00ff00ff
+			upper, lower := binary.LittleEndian.Uint64(a[2*x:]), binary.LittleEndian.Uint64(b[2*x:])
+			means := (upper&low + upper>>8&low + lower&low + lower>>8&low + 0x0002000200020002) >> 2 & low
+			means |= means >> 8
+			binary.LittleEndian.PutUint32(to[x:], uint32(means&0xffff|means>>16&0xffff0000))
+		}
+		for ; x < len(to); x++ {
 			to[x] = uint8((int(a[2*x]) + int(a[2*x+1]) + int(b[2*x]) + int(b[2*x+1]) + 2) / 4)
 		}
 	}
@@ -180,6 +186,12 @@ func (v *view) box(r PDFRect, margin int) image.Rectangle {
 		int(r.X0*v.scale)-margin, int(r.Y0*v.scale)-margin,
 		int(math.Ceil(r.X1*v.scale))+margin, int(math.Ceil(r.Y1*v.scale))+margin,
 	).Intersect(v.img.Rect)
+}
+
+// points converts a rectangle from pixels of the view to points.
+func (v *view) points(b image.Rectangle) PDFRect {
+	s := v.scale
+	return PDFRect{float64(b.Min.X) / s, float64(b.Min.Y) / s, float64(b.Max.X) / s, float64(b.Max.Y) / s}
 }
 
 // seen keeps the words that stand out from what they stand on, in the direction

@@ -35,8 +35,7 @@ func (v *view) uncovered(words []PDFWord, pictures []PDFPicture) (share float64,
 		}
 	}
 	for _, b := range mergeNearbyBoxes(lines) {
-		s := v.scale
-		rest = append(rest, PDFRect{float64(b.Min.X) / s, float64(b.Min.Y) / s, float64(b.Max.X) / s, float64(b.Max.Y) / s})
+		rest = append(rest, v.points(b))
 	}
 	page := v.img.Rect.Dx() * v.img.Rect.Dy()
 	for _, p := range pictures {
@@ -135,10 +134,13 @@ func (v *view) inkIn(b image.Rectangle, out *image.Gray) {
 	}
 	ground := v.ground(b)
 	for y := b.Min.Y; y < b.Max.Y; y++ {
-		for x := b.Min.X; x < b.Max.X; x++ {
-			if d := int(v.img.Pix[y*v.img.Stride+x]) - ground; d > 2*contrast || d < -2*contrast {
-				out.Pix[y*out.Stride+x] = 1
+		marks := out.Pix[y*out.Stride+b.Min.X:][:b.Dx()]
+		for x, g := range v.img.Pix[y*v.img.Stride+b.Min.X:][:len(marks)] {
+			var mark uint8 // assigned without a branch
+			if uint(int(g)-ground+2*contrast) > 4*contrast {
+				mark = 1
 			}
+			marks[x] = mark
 		}
 	}
 }
@@ -157,23 +159,30 @@ func (v *view) white(b image.Rectangle) bool {
 
 // ground gives the middle brightness of b, which is not empty.
 func (v *view) ground(b image.Rectangle) int {
+	white := 0
+	for y := b.Min.Y; y < b.Max.Y; y++ {
+		white += bytes.Count(v.img.Pix[y*v.img.Stride+b.Min.X:y*v.img.Stride+b.Max.X], whiteRow[:1])
+	}
+	if 2*white >= b.Dx()*b.Dy() {
+		return 0xff
+	}
 	var count [256]int
 	for y := b.Min.Y; y < b.Max.Y; y++ {
 		for _, g := range v.img.Pix[y*v.img.Stride+b.Min.X : y*v.img.Stride+b.Max.X] {
 			count[g]++
 		}
 	}
-	ground, below := 0, 0
-	for half := b.Dx() * b.Dy() / 2; below+count[ground] <= half; ground++ {
-		below += count[ground]
+	ground, above := 255, 0 // from the top, because most backgrounds are white
+	for half := (b.Dx()*b.Dy() + 1) / 2; above+count[ground] < half; ground-- {
+		above += count[ground]
 	}
 	return ground
 }
 
-// marks says whether something stands outside the words that may be a code: a
+// marks returns the regions outside the words that may hold a code. Each has a
 // place, as large as the smallest code, where dark and light take turns. A rule
 // is too thin for that, and an area that is filled has one edge at most.
-func (v *view) marks(words []PDFWord) bool {
+func (v *view) marks(words []PDFWord) []image.Rectangle {
 	img := image.NewGray(v.img.Rect)
 	copy(img.Pix, v.img.Pix)
 	for _, w := range words {
@@ -181,14 +190,16 @@ func (v *view) marks(words []PDFWord) bool {
 			draw.Draw(img, b, image.NewUniform(color.Gray{Y: uint8(v.ground(b))}), image.Point{}, draw.Src)
 		}
 	}
+	var seeds []image.Point
+	wiped := view{img: img}
 	for y := 0; y+cell <= img.Rect.Dy(); y += cell / 2 {
 		for x := 0; x+cell <= img.Rect.Dx(); x += cell / 2 {
-			if striped(img, x, y) {
-				return true
+			if !wiped.white(image.Rect(x, y, x+cell, y+cell)) && striped(img, x, y) {
+				seeds = append(seeds, image.Pt(x, y))
 			}
 		}
 	}
-	return false
+	return inkClusters(img, seeds)
 }
 
 // striped says whether dark and light take turns in the cell at x, y, in either
@@ -235,12 +246,7 @@ const (
 
 // shaded says whether so much of a place is a shade; it is given in pixels of so many points.
 func (v *view) shaded(b doc.Box, points float64) bool {
-	img, scale := v.img, v.scale*points
-	if v.fine != nil {
-		img, scale = v.fine, 2*scale
-	}
-	at := func(n int) int { return int(float64(n) * scale) }
-	r := image.Rect(at(b[0]), at(b[1]), at(b[2]), at(b[3])).Intersect(img.Rect.Inset(1))
+	img, r := v.finest(b, points)
 	even, all := 0, 0
 	for y := r.Min.Y; y < r.Max.Y; y += 2 {
 		for x := r.Min.X; x < r.Max.X; x += 2 {

@@ -33,7 +33,9 @@ type Page struct {
 	Rest []doc.Box
 	// Doubts are words that do not look on the picture as the text says: a digit looks
 	// like another one, or there is something where it has a blank.
-	Doubts   []doc.Box
+	Doubts []doc.Box
+	// Garbled are the Words whose text is wrong and must be read from the image.
+	Garbled  []GarbledWord
 	Fields   []FormField
 	Ticks    []doc.Tick // boxes to tick, on a page whose text is good
 	Warnings []string
@@ -41,10 +43,15 @@ type Page struct {
 	Overlays []string
 
 	stamps func() []stamp.Mark
-	marks  func() bool
 	shaded func(doc.Box) bool
 	image  image.Image
 	render func(ctx context.Context, gray bool) (image.Image, error)
+
+	darkShare     func(doc.Box) float64
+	preview       func() image.Image
+	markRegions   func() []image.Rectangle
+	renderRegion  func(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) // nil if unsupported
+	regionRenders int
 }
 
 // Image gives the upright picture, Width x Height pixels, as *image.Gray,
@@ -75,7 +82,7 @@ func (p *Page) Gray(ctx context.Context) (image.Image, error) {
 
 // Marks says whether something is printed on a page whose text is good that no
 // word explains and that may be a code: bars, or the like. It paints nothing.
-func (p *Page) Marks() bool { return p.marks != nil && p.marks() }
+func (p *Page) Marks() bool { return len(p.MarkRegions()) > 0 }
 
 // Shaded says whether a good part of a place on a page whose text is good is evenly of
 // a middle brightness, as on logos and photographs and on no printed code. It paints nothing.

@@ -113,11 +113,8 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 		}
 		place := placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned}
 		pg.Words = lines(layer.words, place)
-		pg.marks = func() bool { return layer.small.marks(layer.words) }
-		pg.stamps = func() []stamp.Mark { return layer.small.stamps(src, layer.words) }
-		if layer.small != nil && turned == 0 {
-			pg.shaded = func(b doc.Box) bool { return layer.small.shaded(b, 72/dpi) }
-		}
+		pg.Garbled = locateGarbled(layer.garbled, pg.Words, place)
+		p.attachImages(pg, n, src, layer, place)
 		for _, pic := range src.Pictures {
 			if b := place.box(pic.Box); b.W() >= 8 && b.H() >= 8 {
 				pg.Pictures = append(pg.Pictures, b)
@@ -141,6 +138,32 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	}
 	fill(pg, n, fields, placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned})
 	return pg, nil
+}
+
+// attachImages sets the functions with which a page that has a trusted text layer renders regions and analyses its
+// preview. n is the page number.
+func (p *pdfPages) attachImages(pg *Page, n int, src *PDFPage, l layer, place placer) {
+	pg.preview = func() image.Image { return turn(l.small.img, place.turn) }
+	pg.stamps = func() []stamp.Mark { return l.small.stamps(src, l.words) }
+	pg.markRegions = func() (out []image.Rectangle) {
+		for _, r := range l.small.marks(l.words) {
+			b := place.box(l.small.points(r.Inset(-cell)))
+			out = append(out, image.Rect(b[0], b[1], b[2], b[3]))
+		}
+		return out
+	}
+	if place.turn != 0 {
+		return
+	}
+	pg.shaded = func(b doc.Box) bool { return l.small.shaded(b, 1/place.scale) }
+	pg.darkShare = func(b doc.Box) float64 { return l.small.darkShare(b, 1/place.scale) }
+	if engine, ok := p.d.(RegionRenderer); ok {
+		pg.renderRegion = func(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) {
+			ctx, budget := withCPULimit(ctx, p.limits.PageTimeout)
+			defer budget.stop()
+			return engine.RenderRegion(ctx, n-1, pg.Width, pg.Height, bounds, gray)
+		}
+	}
 }
 
 // checkLimits returns an error if a page has too much text or too large an image.

@@ -72,6 +72,7 @@ type PDFWord struct {
 	Invisible bool    // painted without ink, or hidden below a picture
 	Misplaced bool    // too small to read, or outside the page
 	Broken    int     // characters whose meaning the font does not tell
+	Garbled   bool    // at least one character is wrong, which Broken may not count
 	Digits    []PDFDigit
 }
 

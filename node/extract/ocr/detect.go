@@ -16,10 +16,17 @@ const (
 	minSide = 3   // pixels of the map: thinner specks are dust
 )
 
+// coarsePixels is the size to which a coarse raster is reduced for the detector, but by no more than half a side.
+const coarsePixels = 48_000
+
 // findIn gives the lines of text in a piece of the upright image, by their place on the whole.
 func (e *Engine) findIn(ctx context.Context, r raster, piece image.Rectangle) ([]quad, error) {
 	w, h := piece.Dx(), piece.Dy()
-	tw, th := detectorSize(w, h, e.cfg.DetectorSide)
+	side := e.cfg.DetectorSide
+	if r.coarse {
+		side = min(side, int(float64(max(w, h))*max(0.5, math.Sqrt(coarsePixels/float64(w*h)))))
+	}
+	tw, th := detectorSize(w, h, side)
 	in := detectorInput(r, piece, tw, th)
 	out, shape, err := e.cfg.Detector.Run(ctx, in, []int64{1, 3, int64(th), int64(tw)})
 	if err != nil {

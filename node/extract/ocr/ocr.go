@@ -97,14 +97,31 @@ func (e *Engine) Digests() []string {
 // pixels of the upright image, whose upper left corner is 0,0 (see Upright).
 // A page without text gives no words and no error.
 func (e *Engine) Read(ctx context.Context, img image.Image) (words []doc.Word, rotation int, err error) {
-	if img == nil || img.Bounds().Empty() {
+	return e.readImage(ctx, raster{img: img}, (*page).upright)
+}
+
+// ReadRegion is like Read for a small part of a page of about 200 dpi. It detects lines at down to half the resolution,
+// which is still more than Read uses for a whole page. If upright is true, ReadRegion does not try other orientations,
+// and returns no words if the text is sideways.
+func (e *Engine) ReadRegion(ctx context.Context, img image.Image, upright bool) ([]doc.Word, error) {
+	orient := (*page).upright
+	if upright {
+		orient = (*page).dropSideways
+	}
+	words, _, err := e.readImage(ctx, raster{img: img, coarse: true}, orient)
+	return words, err
+}
+
+// readImage detects the lines of r, calls orient to turn the page upright, and recognises the lines.
+func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, context.Context) error) (words []doc.Word, rotation int, err error) {
+	if r.img == nil || r.img.Bounds().Empty() {
 		return nil, 0, errors.New("ocr: image is empty")
 	}
-	p := &page{e: e, r: raster{img: img}}
+	p := &page{e: e, r: r}
 	if err := p.find(ctx); err != nil {
 		return nil, 0, err
 	}
-	if err := p.upright(ctx); err != nil {
+	if err := orient(p, ctx); err != nil {
 		return nil, 0, err
 	}
 	lines, err := p.read(ctx)

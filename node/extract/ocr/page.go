@@ -68,6 +68,14 @@ func (p *page) upright(ctx context.Context) error {
 	return nil
 }
 
+// dropSideways discards all lines if most of the text runs up or down.
+func (p *page) dropSideways(context.Context) error {
+	if sideways(p.quads) {
+		p.quads = nil
+	}
+	return nil
+}
+
 // sideways says whether most of the text runs up or down.
 func sideways(quads []quad) bool {
 	var tall, wide float64

@@ -9,8 +9,9 @@ import (
 // copied. Only the windows asked for are ever unpacked, so a scan of 35
 // megapixels costs its own pixels and no more.
 type raster struct {
-	img  image.Image
-	turn int // degrees clockwise: 0, 90, 180, 270
+	img    image.Image
+	turn   int  // degrees clockwise: 0, 90, 180, 270
+	coarse bool // lines are detected at a reduced resolution; see coarsePixels
 }
 
 // size is the width and height of the upright image in pixels.
@@ -197,7 +198,7 @@ func Upright(img image.Image, rotation int) image.Image {
 	if rotation == 0 || rotation%90 != 0 {
 		return img
 	}
-	r := raster{img, rotation}
+	r := raster{img: img, turn: rotation}
 	w, h := r.size()
 	if g, ok := img.(*image.Gray); ok {
 		out := image.NewGray(image.Rect(0, 0, w, h))

@@ -26,7 +26,7 @@ func TestWindowTurns(t *testing.T) {
 	t.Parallel()
 	for name, img := range speckled() {
 		for _, turn := range []int{0, 90, 180, 270} {
-			r := raster{img, turn}
+			r := raster{img: img, turn: turn}
 			w, h := r.size()
 			whole := r.window(image.Rect(0, 0, w, h), 1)
 			// The pixel that stands upper left after turning clockwise.
@@ -47,7 +47,7 @@ func TestWindowTurns(t *testing.T) {
 			if turn != 0 && up.Bounds() != image.Rect(0, 0, w, h) {
 				t.Errorf("%s turned %d: bounds %v", name, turn, up.Bounds())
 			}
-			again := raster{up, 0}.window(image.Rect(0, 0, w, h), 1)
+			again := raster{img: up, turn: 0}.window(image.Rect(0, 0, w, h), 1)
 			if !bytes.Equal(again.pix, whole.pix) {
 				t.Errorf("%s turned %d: Upright differs from the turned view", name, turn)
 			}
@@ -59,7 +59,7 @@ func TestWindowAverages(t *testing.T) {
 	t.Parallel()
 	img := image.NewGray(image.Rect(0, 0, 4, 2))
 	copy(img.Pix, []uint8{0, 100, 10, 10, 100, 200, 10, 30})
-	p := raster{img, 0}.window(img.Rect, 2)
+	p := raster{img: img, turn: 0}.window(img.Rect, 2)
 	if p.w != 2 || p.h != 1 || p.pix[0] != 100 || p.pix[3] != 15 {
 		t.Errorf("got %+v, want 2×1 with 100 and 15", p)
 	}
@@ -75,7 +75,7 @@ func TestYCbCrIsConverted(t *testing.T) {
 		img.Cb[i], img.Cr[i] = 90, 200
 	}
 	r, g, b := color.YCbCrToRGB(120, 90, 200)
-	if p := (raster{img, 0}).window(img.Rect, 2); !bytes.Equal(p.pix[:3], []uint8{r, g, b}) {
+	if p := (raster{img: img, turn: 0}).window(img.Rect, 2); !bytes.Equal(p.pix[:3], []uint8{r, g, b}) {
 		t.Errorf("got %v, want %v", p.pix[:3], []uint8{r, g, b})
 	}
 }

@@ -47,10 +47,11 @@ func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, 
 	if err != nil {
 		return nil, err
 	}
-	// Linear codes along the edge of a page stand sideways.
-	sideways, err := decoder.Decode(ctx, turned(gray), false)
-	if err != nil {
-		return nil, err
+	var sideways []Code // linear codes along the edge of a page stand sideways
+	if !slices.ContainsFunc(codes, func(c Code) bool { return fillsImage(c, gray.Rect) }) {
+		if sideways, err = decoder.Decode(ctx, turned(gray), false); err != nil {
+			return nil, err
+		}
 	}
 	for _, c := range sideways {
 		for n, p := range c.Corners {
@@ -73,6 +74,12 @@ func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, 
 		}
 	}
 	return out, nil
+}
+
+// fillsImage reports whether c spans most of the width and height of an image, which leaves no room for another code.
+func fillsImage(c Code, bounds image.Rectangle) bool {
+	b := box(c.Corners, 1, bounds)
+	return 3*b.W() >= 2*bounds.Dx() && 3*b.H() >= 2*bounds.Dy()
 }
 
 // turned gives img turned by 90 degrees clockwise.

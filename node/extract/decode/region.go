@@ -1,0 +1,117 @@
+package decode
+
+import (
+	"context"
+	"image"
+	"image/draw"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// RegionRenderer is a PDFDocument that can render part of a page.
+type RegionRenderer interface {
+	// RenderRegion returns one region of the image that Render would return, with region as its bounds.
+	RenderRegion(ctx context.Context, i, width, height int, region image.Rectangle, gray bool) (image.Image, error)
+}
+
+// maxRegionRenders limits how many regions of a page are rendered separately. Each rendering visits all objects of
+// the page, so further regions are cut from one image of the whole page.
+const maxRegionRenders = 8
+
+// Region returns the part of the page image within bounds, in the coordinates of the page. Where possible, it renders
+// only that part. If gray is true, the result may lack colour. bounds must overlap the page, and the File must be open.
+func (p *Page) Region(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) {
+	bounds = bounds.Intersect(image.Rect(0, 0, p.Width, p.Height))
+	if p.regionRenders++; p.image == nil && p.renderRegion != nil && p.regionRenders <= maxRegionRenders {
+		img, err := p.renderRegion(ctx, bounds, gray)
+		if err != nil {
+			return nil, explain(ctx, err)
+		}
+		return img, nil
+	}
+	whole, err := p.Image(ctx)
+	if err != nil {
+		return nil, err
+	}
+	part := image.NewRGBA(bounds)
+	draw.Draw(part, bounds, whole, whole.Bounds().Min.Add(bounds.Min), draw.Src)
+	return part, nil
+}
+
+// Preview returns the upright greyscale image, of about 72 dpi, with which the text layer was compared. It renders
+// nothing, and returns nil unless TextOK is set. The caller must not modify the image.
+func (p *Page) Preview() image.Image {
+	if p.preview == nil {
+		return nil
+	}
+	return p.preview()
+}
+
+// DarkShare returns the fraction of the pixels within b that are darker than middle grey, or 1 if that is not known.
+// It renders nothing.
+func (p *Page) DarkShare(b doc.Box) float64 {
+	if p.darkShare == nil {
+		return 1
+	}
+	return p.darkShare(b)
+}
+
+// darkShare implements [Page.DarkShare]. points is the size of a pixel of b.
+func (v *view) darkShare(b doc.Box, points float64) float64 {
+	img, r := v.finest(b, points)
+	dark := 0
+	for y := r.Min.Y; y < r.Max.Y; y++ {
+		for _, g := range img.Pix[y*img.Stride+r.Min.X:][:r.Dx()] {
+			dark += int(^g >> 7)
+		}
+	}
+	return float64(dark) / float64(max(1, r.Dx()*r.Dy()))
+}
+
+// finest returns the view's image with the highest resolution, and the pixels of b in it, without the image's
+// outermost ones. points is the size of a pixel of b.
+func (v *view) finest(b doc.Box, points float64) (*image.Gray, image.Rectangle) {
+	img, scale := v.img, v.scale*points
+	if v.fine != nil {
+		img, scale = v.fine, 2*scale
+	}
+	at := func(n int) int { return int(float64(n) * scale) }
+	return img, image.Rect(at(b[0]), at(b[1]), at(b[2]), at(b[3])).Intersect(img.Rect.Inset(1))
+}
+
+// MarkRegions returns the regions of the page image that contain what [Page.Marks] reports. It renders nothing.
+func (p *Page) MarkRegions() []image.Rectangle {
+	if p.markRegions == nil {
+		return nil
+	}
+	return p.markRegions()
+}
+
+// inkClusters returns the bounding box of each group of connected non-white cells of img that contains one of seeds.
+func inkClusters(img *image.Gray, seeds []image.Point) (out []image.Rectangle) {
+	const side = cell / 2
+	v, columns := view{img: img}, img.Rect.Dx()/side+1
+	visited := make([]bool, columns*(img.Rect.Dy()/side+1))
+	for _, seed := range seeds {
+		var cluster image.Rectangle
+		for stack := []image.Point{seed.Div(side), seed.Div(side).Add(image.Pt(1, 1))}; len(stack) > 0; {
+			c := stack[len(stack)-1]
+			stack = stack[:len(stack)-1]
+			b := image.Rect(c.X*side, c.Y*side, (c.X+1)*side, (c.Y+1)*side).Intersect(img.Rect)
+			if b.Empty() || visited[c.Y*columns+c.X] {
+				continue
+			}
+			if visited[c.Y*columns+c.X] = true; v.white(b) {
+				continue
+			}
+			cluster = cluster.Union(b)
+			for i := range 25 { // two cells in each direction, to cross the gaps between bars
+				stack = append(stack, c.Add(image.Pt(i%5-2, i/5-2)))
+			}
+		}
+		if !cluster.Empty() {
+			out = append(out, cluster)
+		}
+	}
+	return out
+}
