@@ -27,7 +27,7 @@ func cost(t *testing.T, name string, args ...string) (cpu time.Duration, peak in
 	var says bytes.Buffer
 	cmd := exec.Command(name, args...)
 	cmd.Stderr = &says
-	cmd.Env = append(os.Environ(), "OMP_THREAD_LIMIT=1")
+	cmd.Env = append(os.Environ(), "OMP_THREAD_LIMIT=1", "ORT_DISABLE_TELEMETRY=1")
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("%s: %v: %s", name, err, says.String())
 	}
@@ -100,7 +100,24 @@ func TestP2(t *testing.T) {
 		n := time.Duration(3 * (len(set.pages) - 1))
 		t.Logf("P2 | %s, %d pages, 3 turns | recto %v a page | tesseract %v | ratio %.2f (%.2f to %.2f)", set.name, len(set.pages)-1,
 			(recto / n).Round(time.Millisecond), (peer / n).Round(time.Millisecond), ratios[1], ratios[0], ratios[2])
+		compareWithRapidOCR(t, set.name, set.pages, recto/n)
 	}
+}
+
+// compareWithRapidOCR logs RapidOCR's CPU time for a page, with default settings, beside Recto's time ours. The first of
+// pages only measures the start-up.
+func compareWithRapidOCR(t *testing.T, set string, pages []string, ours time.Duration) {
+	t.Helper()
+	python := os.Getenv("RECTO_RAPIDOCR")
+	if python == "" {
+		t.Log("RapidOCR is not measured: run make bench, or set RECTO_RAPIDOCR to a Python that has it")
+		return
+	}
+	const script = "import sys, rapidocr\nengine = rapidocr.RapidOCR()\nfor page in sys.argv[1:]: assert engine(page).txts, page"
+	start, _ := cost(t, python, "-c", script, pages[0])
+	all, _ := cost(t, python, append([]string{"-c", script}, pages...)...)
+	theirs := (all - start) / time.Duration(len(pages)-1)
+	t.Logf("P2 | %s, %d pages, 1 turn | rapidocr %v a page | ratio %.2f", set, len(pages)-1, theirs.Round(time.Millisecond), ours.Seconds()/theirs.Seconds())
 }
 
 // TestP4 measures what reading an invoice that is exact data costs, start included, and

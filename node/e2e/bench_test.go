@@ -70,7 +70,7 @@ func pagesOf(t *testing.T, file string) int {
 // TestP1 compares born-digital pages to checked JSON, durably stored, with
 // pdftotext as a process a page, two at a time as Recto has two workers.
 func TestP1(t *testing.T) {
-	files := benchFiles(t, "einvoice", "*.pdf", 40)
+	files := bornDigitalInvoices(t)
 	pages := 0
 	perFile := make([]int, len(files))
 	for i, f := range files {
