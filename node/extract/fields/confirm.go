@@ -109,6 +109,8 @@ func (r *reader) pageConfirms(f doc.Field) bool {
 		return printed && r.totalConfirmed(f)
 	case f.Type == doc.Money:
 		return r.amountConfirmed(f) && !r.isServiceCharge(f)
+	case f.Type == doc.Currency && r.page.HasEarlierTotalCurrency(f.Value):
+		return false
 	case f.Type == doc.Currency:
 		return r.page.ConfirmsCurrency(f.Value) && !r.mayMeanUSD(f.Value) || r.isUsualCurrency(f.Value) || printed && r.isDocumentCurrency(f)
 	case !printed:

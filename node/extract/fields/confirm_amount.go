@@ -3,6 +3,7 @@ package fields
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
@@ -42,7 +43,8 @@ func (r *reader) totalConfirmed(f doc.Field) bool {
 	cashBack := slices.ContainsFunc(r.amountsAbove(f), func(c page.Candidate) bool { // cash back makes the total exceed the purchase
 		return c.Minor() > 0 && locale.Has("cash back", r.text(c))
 	})
-	return p.count() >= minTotalChecks && !p.rival && !cashBack && !r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow)
+	return p.count() >= minTotalChecks && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
+		!r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow)
 }
 
 // crossCheckTotal collects the evidence on the page for and against f being the document's total: its label, sums
@@ -58,8 +60,13 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 		own = page.Scored{}
 	}
 	decimals, invoice, totals := r.amountDecimals(f), r.isInvoice(), r.page.Totals()
-	amount := func(c page.Candidate) bool { return c.Decimals == 2 || c.Decimals == decimals }
-	larger := func(c page.Candidate) bool { return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 }
+	source, _ := r.sourceAmount(f)
+	amount := func(c page.Candidate) bool { // on an invoice whose total has a currency, other whole numbers are postcodes and references
+		return c.Decimals == 2 || invoice && c.Currency != "" && c.Currency == f.Currency || c.Decimals == decimals && (!invoice || source.Currency == "")
+	}
+	larger := func(c page.Candidate) bool {
+		return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 && !(invoice && r.page.IsRounding(n, c.Minor()))
+	}
 	for _, c := range r.choices.Candidates(i) {
 		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactLabelMatch && c.Between == 0 && amount(c.Candidate) {
 			evidence.totalAbove = evidence.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
@@ -68,14 +75,18 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 	}
 	evidence.largerBelow = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && isBelow(c, f) })
 	evidence.taxed = r.inValidTaxSum(f.Name)
-	if due, samePosition := r.labelledAmount(r.checks.Due, f); samePosition && due.Between == 0 && (evidence.taxed || r.isTaxFree()) {
+	due, atDueLabel := r.labelledAmount(r.checks.Due, f)
+	atDueLabel = atDueLabel && due.Between == 0 || slices.ContainsFunc(r.sums.LabelledDue(), func(c page.Scored) bool { return c.Box == *f.Box })
+	if atDueLabel && (evidence.taxed || r.isTaxFree() || r.printsNoTax()) {
 		evidence.labelled = true // without a prepayment, many invoices only print "To pay"
 	}
 	_, samePosition := r.labelledAmount(i, f)
 	evidence.added = (evidence.labelled || samePosition) && r.columnAddsUp(f)
 	evidence.tendered = r.page.Tender[n] == 1
 	unexplained := (r.extractedField(r.checks.Net).Name != "" || r.extractedField(r.checks.Tax).Name != "") && !r.isTaxFree() // net or tax must account for the total
-	evidence.largest = (evidence.taxed || !unexplained && (evidence.tendered || len(r.amountsAbove(f)) < 2)) && !r.anyAmount(larger)
+	above := r.amountsAbove(f)
+	singleItem := len(above) < 2 || invoice && above[0].Value == f.Value
+	evidence.largest = (evidence.taxed || !unexplained && (evidence.tendered || singleItem)) && !r.anyAmount(larger)
 	evidence.repeated = r.anyAmount(func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && locale.HasPrefix("payment methods", r.text(c))
 	}) || slices.ContainsFunc(totals, func(c page.Candidate) bool {
@@ -190,6 +201,10 @@ func (r *reader) sumMismatchExplained(f doc.Field) bool {
 	if slices.Contains([]string{net.Name, tax.Name, gross.Name}, f.Name) && r.differsByRounding() {
 		return true
 	}
+	if r.dueIsRounded() && slices.Contains([]int{r.checks.Total, r.checks.Paid, r.checks.Due}, r.fieldIndex(f.Name)) &&
+		(f.Name != gross.Name || net.Name == "" || tax.Name == "") {
+		return true
+	}
 	if r.specOf(f).Hint != "largest" {
 		return f.Type == doc.Money && r.isRemainder(r.fieldWithHint("largest"), f)
 	}
@@ -249,11 +264,41 @@ func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
 	case !isConfirmed(total) || r.sums.Payment == sums.Inferred:
 		return false
 	case minorUnits(paid) != 0:
-		return minorUnits(total)-minorUnits(paid) == minorUnits(due) && paid.Box != nil && len(paid.FailedChecks) == 0
-	case minorUnits(total) != minorUnits(due):
+		return (minorUnits(total)-minorUnits(paid) == minorUnits(due) || r.dueIsRounded()) && paid.Box != nil && len(paid.FailedChecks) == 0
+	case minorUnits(total) != minorUnits(due) && !r.dueIsRounded():
 		return r.isRemainder(total, due)
 	}
-	return r.sums.Payment == sums.Unpaid && !r.hasZeroBalance(total) && !r.hasUnexplainedAmountBelow(total)
+	return r.sums.Payment == sums.Unpaid && !r.hasZeroBalance(total) && !r.hasUnexplainedAmountBelow(r.closingAmount(total)) && !r.hasOtherDue(due)
+}
+
+// closingAmount returns total at the position where the invoice last repeats it as the amount due, or unchanged if
+// there is no such position. Amounts above that position have not been deducted.
+func (r *reader) closingAmount(total doc.Field) doc.Field {
+	if dues := r.sums.LabelledDue(); len(dues) > 0 {
+		if last := dues[len(dues)-1]; last.Value == total.Value && isBelow(last.Candidate, total) {
+			total.Box = &last.Box
+		}
+	}
+	return total
+}
+
+// dueIsRounded reports whether an invoice's amount due is printed at its label and is the rounded difference
+// between the total and the prepaid amount.
+func (r *reader) dueIsRounded() bool {
+	total, paid, due := r.extractedField(r.checks.Total), r.extractedField(r.checks.Paid), r.extractedField(r.checks.Due)
+	return r.isInvoice() && total.Name != "" && r.page.IsRounding(minorUnits(total)-minorUnits(paid), minorUnits(due)) &&
+		slices.ContainsFunc(r.sums.LabelledDue(), func(c page.Scored) bool { return c.Value == due.Value })
+}
+
+// minDueLabel is the length of the shortest label that is specific to the amount due, unlike "due" or "Saldo".
+const minDueLabel = 7
+
+// hasOtherDue reports whether specific labels of the amount due are followed by amounts, none of which is due.
+func (r *reader) hasOtherDue(due doc.Field) bool {
+	labelled := slices.DeleteFunc(r.sums.LabelledDue(), func(c page.Scored) bool {
+		return c.Value != due.Value && (c.LabelLen < minDueLabel || c.Decimals == 0 && c.Currency == "" || c.Currency != "" && c.Currency != due.Currency)
+	})
+	return (len(labelled) > 0 || r.sums.HasDiscountedDue()) && !slices.ContainsFunc(labelled, func(c page.Scored) bool { return c.Value == due.Value })
 }
 
 // isRemainder reports whether the amount rest is what remains of total after deductions. The deductions are the
@@ -287,12 +332,17 @@ func (r *reader) hasUnexplainedAmountBelow(total doc.Field) bool {
 		known[f.Value] = true
 	}
 	for _, x := range r.taxes.Find() {
-		known[x.Amount.Value], known[x.Basis.Value] = true, true
+		known[x.Amount.Value], known[x.Basis.Value], known[value.FromMinor(x.Basis.Minor()+x.Amount.Minor())] = true, true, true
+	}
+	for _, n := range r.page.RoundedBy {
+		known[value.FromMinor(n)] = true
 	}
 	rows, instalments := r.page.Layout.Rows, int64(0)
 	for _, c := range taxes.WithCents(r.page.Candidates) {
 		switch cell := r.cellOf(c); {
-		case known[c.Value] || !isBelow(c, total):
+		case known[c.Value] || !isBelow(c, total) || r.page.IsRounding(c.Minor(), minorUnits(total)):
+		case c.Currency == "" && strings.Contains(c.Raw, ", ") && cell.To-cell.From >= minSentenceWords: // a list: "sections 13, 14"
+		case c.Minor() > 0 && r.taxes.IsRateRow(c.Row) && !sums.MentionsAdvance(r.text(c)):
 		case cell.To-cell.From >= minSentenceWords:
 			if value.Abs(c.Minor()) < minorUnits(total) && !informationalAmount.MatchString(r.text(c)) && !(r.continuesSentence(rows[c.Row]) && informationalAmount.MatchString(rows[c.Row-1].Text)) {
 				return true
@@ -311,10 +361,11 @@ func (r *reader) hasUnexplainedAmountBelow(total doc.Field) bool {
 const maxBalanceDistance = 5
 
 // hasZeroBalance reports whether the document shows its total as already paid. This is the case if a line just
-// below the total reads 0.00 and is not a tax. The total must not be repeated further down.
+// below the total reads 0.00 and is not a tax, a rounding or a payment. The total must not be repeated further down.
 func (r *reader) hasZeroBalance(total doc.Field) bool {
 	return r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0)
+		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0) &&
+			len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 && !sums.IsZeroEntry(r.text(c))
 	}) && !r.anyAmount(func(c page.Candidate) bool {
 		return isBelow(c, total) && c.Value == total.Value && len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
 	})

@@ -31,16 +31,33 @@ func (r *reader) inValidTaxSum(name string) bool {
 	return part && len(printed) > 2 && (minorUnits(net)+minorUnits(tax) == minorUnits(gross) || r.differsByRounding()) && r.isTotalTax(tax)
 }
 
-// differsByRounding reports whether net plus tax differs from the total by exactly the amount of a rounding line.
+// differsByRounding reports whether net plus tax differs from the total only by rounding. Without a
+// rounding line, the tax must agree with its rate, because a misread digit makes a small difference too.
 func (r *reader) differsByRounding() bool {
 	net, tax, gross := r.netTaxGross()
 	off := minorUnits(net) + minorUnits(tax) - minorUnits(gross)
-	return net.Name != "" && tax.Name != "" && gross.Name != "" && (slices.Contains(r.page.RoundedBy, off) || slices.Contains(r.page.RoundedBy, -off))
+	return net.Name != "" && tax.Name != "" && gross.Name != "" && (slices.Contains(r.page.RoundedBy, off) || slices.Contains(r.page.RoundedBy, -off) || off != 0 && r.matchesBreakdown())
 }
 
-// isTotalTax reports whether f is the tax of the whole document: it appears on a row that mentions a tax, and is
-// not just the tax for one of several rates.
+// matchesBreakdown reports whether an invoice's extracted net amount and tax are those into which the printed tax
+// rates break its total down.
+func (r *reader) matchesBreakdown() bool {
+	if !r.isInvoice() {
+		return false
+	}
+	net, tax, gross := r.netTaxGross()
+	b, ok := r.taxes.BreakDown(minorUnits(gross))
+	return ok && taxes.Sum(b.Nets) == minorUnits(net) && taxes.Sum(b.Taxes) == minorUnits(tax)
+}
+
+// isTotalTax reports whether f is the tax of the whole document: it appears on a row that mentions a tax or
+// agrees with the printed rates, and is not just the tax for one of several rates.
 func (r *reader) isTotalTax(f doc.Field) bool {
+	return r.isLabelledTotalTax(f) || r.matchesBreakdown()
+}
+
+// isLabelledTotalTax reports whether the tax table or the words beside f mark it as the tax of the whole document.
+func (r *reader) isLabelledTotalTax(f doc.Field) bool {
 	n, rows := minorUnits(f), r.taxes.Find()
 	if slices.ContainsFunc(rows, func(x taxes.Row) bool { return x.Basis.Value == f.Value && x.Amount.Value != f.Value }) {
 		return false // f is the tax base
@@ -138,4 +155,11 @@ func (r *reader) isTaxFree() bool {
 		none = none || exempt || len(rates) > 0
 	}
 	return none
+}
+
+// printsNoTax reports whether neither a net amount nor a tax was found, and no row names a tax beside an amount or
+// a rate. Suppliers that are not registered for tax print only the amount to pay.
+func (r *reader) printsNoTax() bool {
+	net, tax, _ := r.netTaxGross()
+	return net.Name == "" && tax.Name == "" && !slices.ContainsFunc(r.taxes.Lines(), func(l taxes.Line) bool { return len(l.Rates)+len(l.Amounts) > 0 })
 }

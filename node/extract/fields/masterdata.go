@@ -109,7 +109,7 @@ func (r *reader) senderCountry(sender party.Sender) string {
 // isUsualCurrency reports whether currency is the usual currency of the sender or the organisation, and nothing on
 // the page points to a country with another currency.
 func (r *reader) isUsualCurrency(currency string) bool {
-	return r.page.Hints.Money == value.Known && r.page.Hints.Currency == currency && !slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+	return r.page.Hints.Money == value.Known && r.page.Hints.Currency == currency && !r.page.NamesOtherCurrency(currency) && !slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		return slices.ContainsFunc(slices.Concat(r.page.Shown(rw), locale.CountriesFromContacts(rw.Text), value.VATCountriesIn(rw.Text)), func(e *locale.Entry) bool {
 			return len(e.Currencies) > 0 && e.Currencies[0].Code != currency
 		})

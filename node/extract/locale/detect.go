@@ -203,6 +203,19 @@ func DayFirst(currency string) bool {
 	return some
 }
 
+// RoundingStep returns the multiple of hundredths to which totals in a currency are customarily rounded, or 0 if
+// they are not rounded. currency is an ISO 4217 code.
+func RoundingStep(currency string) int64 {
+	for _, e := range All() {
+		for _, c := range e.Currencies {
+			if c.Code == currency && c.Step > 0 {
+				return c.Step
+			}
+		}
+	}
+	return 0
+}
+
 // HasThreeDecimals reports whether amounts in currency have three decimal places.
 func HasThreeDecimals(currency string) bool {
 	return slices.ContainsFunc(All(), func(e *Entry) bool {

@@ -122,10 +122,12 @@ type Entry struct {
 type Currency struct {
 	Code   string   `json:"code"`   // ISO 4217
 	Names  []string `json:"names"`  // full names, as in "all amounts in US dollars"
+	Units  []string `json:"units"`  // stems of the words in "currency units" that can mean this currency: dollar-
 	Signs  []string `json:"signs"`  // symbols as printed
 	Shared []string `json:"shared"` // symbols shared with other currencies
 	Glued  []string `json:"glued"`  // single letters that are symbols only right before a digit: R100
 	Places int      `json:"places"` // decimal places, if not 2: 3 for a dinar
+	Step   int64    `json:"step"`   // the multiple of hundredths to which totals are customarily rounded: 100 for whole crowns
 	Beside bool     `json:"beside"` // the currency code is recognised only beside an amount or in brackets
 	Word   bool     `json:"word"`   // the code is also an ordinary word: TOP, ALL
 }

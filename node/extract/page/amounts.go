@@ -32,7 +32,7 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		}
 		raw := r.Text[start:end]
 		number := value.DigitsOnly(raw) && (len(raw) > 7 || len(raw) > 1 && raw[0] == '0') // an identifier, not an amount
-		if number || strings.Contains(raw, " ") && !value.HasValidAmountSpacing(raw) {
+		if number || monthAndYear.MatchString(raw) || strings.Contains(raw, " ") && !value.HasValidAmountSpacing(raw) {
 			continue
 		}
 		if rest, ok := strings.CutPrefix(raw, "S"); ok && h.DollarSigns && !strings.HasPrefix(rest, "$") { // "S8.20"
@@ -47,6 +47,30 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		}
 	}
 	return out
+}
+
+// monthAndYear matches a month such as 12.2024, which resembles an amount with four decimals.
+var monthAndYear = pattern.New(`^\W*[01]?\d\.(?:19|20)\d\d\W*$`)
+
+// markLongTotals treats labelled amounts with four decimals, which some programs print, as amounts with cents.
+// Their values are already rounded to cents. Unit prices and quantities have no such label and stay unchanged. It
+// modifies all in place and returns it.
+func (r *Page) markLongTotals(all []Candidate) []Candidate {
+	const longDecimals = 4
+	totals := map[string]bool{}
+	for _, c := range all {
+		if c.Type == doc.Money && c.Decimals == longDecimals && slices.ContainsFunc(r.rowLabels[c.Row], func(m LabelMatch) bool {
+			return r.Fields[m.Field].Type == doc.Money && m.Sim == 1 && m.At.From == m.cell().From && m.At.To <= c.At.From
+		}) {
+			totals[c.Value] = true
+		}
+	}
+	for i, c := range all {
+		if c.Type == doc.Money && c.Decimals == longDecimals && totals[c.Value] {
+			all[i].Decimals = 2
+		}
+	}
+	return all
 }
 
 // misreadSeparator matches an amount whose decimal separator was misread: as a dash or colon after a currency

@@ -48,6 +48,9 @@ func (r *Page) ConfirmsCurrency(currency string) bool {
 	if len(named) > 0 {
 		return len(named) == 1 && named[currency]
 	}
+	if !supports[0] && (against[0] || r.NamesOtherCurrency(currency)) {
+		return false // the sender's country does not outweigh a currency that the document names
+	}
 	n := 0
 	for k := range kinds {
 		switch {
@@ -59,6 +62,22 @@ func (r *Page) ConfirmsCurrency(currency string) bool {
 	}
 	abroad := against[1] || against[2] || against[3]
 	return n > 1 || n > 0 && (supports[0] || !abroad && (shared && !supports[4] || len(marks) > 1))
+}
+
+// NamesOtherCurrency reports whether the document names a currency unit in words, such as "dollars" or "euros",
+// and never names the unit of the given currency, an ISO 4217 code.
+func (r *Page) NamesOtherCurrency(currency string) bool {
+	other := false
+	for _, rw := range r.origin {
+		if rw.inMiddle || !locale.Has("currency units", rw.Text) || locale.Has("converted", rw.Text) || locale.Has("stated capital", rw.Text) {
+			continue
+		}
+		if value.NamesCurrencyUnit(rw.Text, currency) {
+			return false
+		}
+		other = true
+	}
+	return other
 }
 
 // minSymbolRows is the number of rows that must have a currency symbol. A single symbol may be an OCR error.

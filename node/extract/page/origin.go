@@ -125,7 +125,28 @@ func (o originEvidence) inferCurrency() (string, value.Certainty) {
 	if slices.Contains(shared[mostFrequent], named) { // "Amounts are in Canadian funds"
 		return named, value.Seen
 	}
+	if stated := o.statedCurrency(); slices.Contains(shared[mostFrequent], stated) { // "$" and "All prices in NZD"
+		return stated, value.Seen
+	}
 	return o.currencyFromCountry(mostFrequent, shared[mostFrequent])
+}
+
+// statedCurrency returns the currency of the document's unambiguous symbols and codes, or "" if they denote no
+// currency or several. Exchange rates and converted amounts are ignored.
+func (o originEvidence) statedCurrency() string {
+	stated := ""
+	for _, r := range o {
+		for _, s := range r.signs {
+			if len(s.shared) > 0 || s.Value == stated || unitRM.MatchString(r.Text) || r.exchange != nil || locale.Has("converted", r.Text) {
+				continue
+			}
+			if stated != "" {
+				return ""
+			}
+			stated = s.Value
+		}
+	}
+	return stated
 }
 
 // currencyFromCountry infers a document's currency from the countries that its text points to. It is used when the

@@ -49,6 +49,8 @@ type Page struct {
 	rounded   map[int64]bool        // amounts that equal another amount plus a printed rounding
 	first     map[doc.FieldType]int // row of the first and last candidate of each type
 	last      map[doc.FieldType]int
+	// totalCurrencies holds the result of findTotalCurrencies.
+	totalCurrencies []string
 	// account describes the running account, if the document is one, such as a hotel bill.
 	account folio
 	// origin is the evidence for the document's currency and country.
@@ -68,7 +70,8 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 	l := layout.Arrange(joinCents(reading))
 	r := &Page{Layout: l, Type: t, Fields: t.Fields, Wide: wide, origin: findOriginEvidence(l), strength: strength, patterns: compileFieldPatterns(t), labels: IndexLabels(LabelsOf(t.Fields))}
 	r.findLabels()
-	return r.WithHints(r.origin.inferHints())
+	r.totalCurrencies = r.findTotalCurrencies()
+	return r.WithHints(r.withTotalCurrency(r.origin.inferHints()))
 }
 
 // At returns a copy of r that uses the organisation's master data (companies and suppliers).
@@ -88,7 +91,8 @@ func (r *Page) WithHints(h value.Hints) *Page {
 
 // findCandidates finds the typed candidates and computes the relations between them.
 func (r *Page) findCandidates() {
-	r.Candidates = dropSuggestedTips(r.dropConvertedAmounts(findCandidates(r.Layout, r.Hints)))
+	r.Candidates = r.markLongTotals(r.dropSpecimens(findCandidates(r.Layout, r.Hints)))
+	r.Candidates = dropSuggestedTips(r.dropConvertedAmounts(r.dropLocalTaxSummary(r.Candidates)))
 	if slices.ContainsFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.Duration }) { // search for durations only if a field needs them
 		for _, rw := range r.Layout.Rows {
 			r.Candidates = append(r.Candidates, candidatesFromMatches(rw, doc.Duration, value.Find(doc.Duration, strings.ReplaceAll(rw.Text, "\t", " "), r.Hints))...)

@@ -7,8 +7,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// maxRounding is the largest rounding on a till receipt, in hundredths.
-const maxRounding = 50
+// maxRounding is the largest rounding, in hundredths: up or down to a whole currency unit.
+const maxRounding = 99
+
+// IsRounding reports whether rounded differs from exact only by rounding. Either the difference is printed on a
+// rounding line, or totals in the document's currency are customarily rounded in this way. Both amounts are in
+// hundredths.
+func (r *Page) IsRounding(exact, rounded int64) bool {
+	off := value.Abs(exact - rounded)
+	if off == 0 || off > maxRounding {
+		return false
+	}
+	step := locale.RoundingStep(r.Hints.Currency)
+	return slices.Contains(r.RoundedBy, off) || slices.Contains(r.RoundedBy, -off) || off < step && rounded%step == 0
+}
 
 // Roundings returns the values that amount could have after cash rounding. The first element is amount itself. For
 // each rounding printed on the document, amount minus and amount plus that rounding follow, because a rounding may

@@ -23,7 +23,7 @@ const (
 // net amount, then its taxes, then their sum. It ignores labels, because the item total before a discount is also
 // called a total. It changes nothing if the document has several such columns, or a larger total.
 func (r *Reader) applyTotalsColumn() {
-	if r.checks.Tax < 0 || r.page.FieldWithHint("payable") < 0 {
+	if !r.isInvoice() {
 		return
 	}
 	var found [][]page.Candidate

@@ -2,6 +2,7 @@ package sums
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -22,7 +23,7 @@ const (
 	// Inferred means that the amount due follows from a sentence or from amounts without known labels, and needs
 	// review.
 	Inferred
-	// Stamped means that the invoice has a plain "paid" stamp, so nothing is due.
+	// Stamped means that the invoice has a plain "paid" stamp or notice, so nothing is due.
 	Stamped
 )
 
@@ -32,6 +33,10 @@ var (
 	// paidStamp matches the whole text of a stamp or short line such as "PAID" or "Fattura pagata". Its first
 	// group captures the preceding words.
 	paidStamp = locale.NewPattern(`(?i)^\W*((?:\pL+\W+){0,2}?){paid stamps}\W*$`)
+	// paidNotice matches a cell that says only that the invoice is paid and must not be paid again, with an optional date.
+	paidNotice = locale.NewPattern(`(?i)^\PL*(?:(?:(?:{before stamps}|{invoices})\PL+){0,2}{paid stamps}\PL+{do not pay}|{do not pay}\PL+(?:(?:{before stamps}|{invoices})\PL+){0,2}{paid stamps})\PL*$`)
+	// totalPaid matches the label "Total paid" at the end of a text.
+	totalPaid = locale.NewPattern(`(?i)(?:{sums}\PL+{paid stamps}|{paid stamps}\PL+{sums})\PL*$`)
 	// paymentMethodOnly matches a cell that holds only a payment method, with an optional label and card number.
 	paymentMethodOnly = locale.NewPattern(`(?i)^(?:[^:]*:)?\W*(?:{payment methods})[\W\dx]*$`)
 )
@@ -91,6 +96,8 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 	byCard := methods > 0 && !namesDeferredPayment(text)
 	statesPaid := settled || byCard && (repeatsTotal || paidWord || locale.Has("money taken", text))
 	switch {
+	case settled && !conditional && !part && r.declaresPaid(rw, total):
+		return Stamped
 	case statesPaid && !conditional && !part && (!dueLater || repeatsTotal):
 		return Inferred
 	case statesPaid && (!conditional || repeatsTotal), settled, stamp >= 0:
@@ -102,6 +109,27 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		return Hinted
 	}
 	return Unpaid
+}
+
+// declaresPaid reports whether the row rw states beyond doubt that the whole invoice is paid: "Paid, do not pay", or
+// the total under the label "Total paid". The invoice must not print an amount to pay.
+func (r *Reader) declaresPaid(rw *layout.Row, total page.Candidate) bool {
+	if !locale.Has("paid stamps", rw.Text) || MentionsAdvance(rw.Text) || slices.ContainsFunc(r.LabelledDue(), func(c page.Scored) bool {
+		return c.Minor() != 0 && (c.Currency == "" || c.Currency == r.page.Hints.Currency)
+	}) {
+		return false
+	}
+	return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paidNotice.MatchString(rw.TextOf(c)) }) ||
+		slices.ContainsFunc(r.page.CandidatesOnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
+			return c.Value == total.Value && totalPaid.MatchString(r.textBefore(c))
+		})
+}
+
+// IsZeroEntry reports whether text, a row with the amount 0.00, states a rounding or the total of payments, and so
+// does not mean that the balance is zero.
+func IsZeroEntry(text string) bool {
+	label := text[:max(0, strings.IndexByte(text, '0'))]
+	return (locale.HasPrefix("rounding", label) || totalPaid.MatchString(label)) && !locale.Has("left to pay", text)
 }
 
 // classifyStamp rates how strongly the text of a "paid" stamp shows that the invoice is paid. The words before

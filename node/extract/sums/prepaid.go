@@ -15,6 +15,11 @@ import (
 // behalf, or a retention until the work is accepted.
 func MentionsWithholding(text string) bool { return locale.Has("kept back", text) }
 
+// MentionsAdvance reports whether text refers to an advance payment.
+func MentionsAdvance(text string) bool {
+	return locale.Has("advances", text) || locale.Has("advances deducted", text)
+}
+
 // mentionsCashDiscount reports whether text refers to an early payment discount.
 func mentionsCashDiscount(text string) bool { return locale.Has("cash discounts", text) }
 
@@ -165,6 +170,7 @@ func (r *Reader) derivePrepaid() {
 	if taxes.Sum(parts) != before {
 		parts = r.findPaymentLine(from, before)
 	}
+	parts = slices.DeleteFunc(parts, func(c page.Candidate) bool { return slices.Contains(r.page.RoundedBy, -c.Minor()) })
 	if len(parts) > 0 {
 		r.setFromParts(r.paid, parts...)
 		r.paid.proven = true
@@ -181,6 +187,24 @@ func (r *Reader) findPaymentLine(total page.Candidate, amount int64) []page.Cand
 		}
 	}
 	return nil
+}
+
+// applyLabelledPayment picks the prepaid amount from several labelled payments, if no sum has confirmed one. It
+// picks the payment that leads from the total to the amount due, or else a payment that exceeds the total by an
+// amount that is printed as negative.
+func (r *Reader) applyLabelledPayment() {
+	if r.paid.proven || !r.total.isConfident() || r.total.minor() <= 0 {
+		return
+	}
+	for _, c := range r.labelled(r.checks.Paid) {
+		paid := withoutSign(c.Candidate)
+		rest := r.total.minor() - paid.Minor()
+		leadsToDue := r.due.isConfident() && r.due.best().Relation != page.NoLabel && r.sameAfterRounding(rest, r.due.minor())
+		if paid.Minor() >= leastPaid && c.Label == 1 && (leadsToDue || !r.due.isConfident() && rest < 0 && r.page.LastAmount(rest) != nil) {
+			r.setExactly(r.paid, paid)
+			return
+		}
+	}
 }
 
 // deriveCredit sets a negative amount due if the prepaid amount exceeds the total and the difference is printed,

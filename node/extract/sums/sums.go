@@ -38,6 +38,9 @@ type Reader struct {
 	// total.
 	base, taken, added, adjusted *amountField
 
+	// discounted holds the amounts that are payable only on early payment.
+	discounted map[string]bool
+
 	Payment Payment // set by Settle
 }
 
@@ -62,6 +65,7 @@ type Proof struct {
 func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 	r.initFields(t, ranked)
 	r.dropCashDiscounts()
+	r.dropDiscountedAmounts()
 	r.preferDueAsTotal()
 	r.resolveDeduction()
 	r.applySumChecks()
@@ -69,9 +73,16 @@ func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 	r.dropLineItemAmounts()
 	r.applyTaxTable()
 	r.deriveTaxes()
+	r.applyBreakdown()
+	r.applyDueAsTotal()
+	r.applyDeductedAdvance()
+	r.dropContradictedTax()
 	r.deriveUntaxed()
 	r.deriveAmountDue()
+	r.dropDiscountedAmounts() // again, for an amount due that was derived
+	r.applyRoundedDue()
 	r.derivePrepaid()
+	r.applyLabelledPayment()
 	r.deriveCredit()
 	r.derivePaid()
 	dropClaimedAmounts(r.paid, r.net, r.tax) // net and tax may have been confirmed in the meantime
@@ -91,6 +102,7 @@ func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 func (r *Reader) initFields(t doc.Type, ranked [][]page.Scored) {
 	s := check.SumsOf(t)
 	r.checks, r.fields, r.Payment = s, make([]amountField, len(ranked)), Unpaid
+	r.discounted = map[string]bool{}
 	for i := range ranked {
 		r.fields[i].list = ranked[i]
 	}

@@ -24,6 +24,10 @@ type Reader struct {
 	searched bool
 
 	byBasis, byAmount map[string][]Row // the rows found so far, by basis and by amount
+
+	rates        []int64            // cached result of printedRates
+	amounts      [][]page.Candidate // cached result of summaryAmounts
+	combinations [][]taxedAmount    // cached result of rateCombinations
 }
 
 // New returns a Reader for p.

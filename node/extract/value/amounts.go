@@ -42,6 +42,7 @@ func isCurrencySignRune(r rune) bool {
 var (
 	moneyForm = locale.NewPattern(`(?i)(?:(?:\b(?:{money signs}|[a-z]{1,2}\$)|\p{Sc})\s?)?[-–−(]?\s?(?:(?:\b{money signs}|\p{Sc})\s?)?` +
 		`(?:\d{1,2}(?:,\d{2})+,\d{3}(?:\.\d{2})?|` + // lakhs and crores
+		`\d{1,3}(?:(?:[.'’ \x{a0}\x{202f}]\d{3})+,|(?:[,'’ \x{a0}\x{202f}]\d{3})+\.)(?:\d{4}|\d)\b|\d{1,3}[.,]\d{4}\b|` + // one or four decimals
 		`\d[\dOolIS]{0,2}(?:[.,'’ \x{a0}\x{202f}][\dOolIS]{3})+(?:\s?[.,]\s?[\dOolIS]{2})?|[\dOoIlS]*\d[\dOolIS]*(?:\s?[.,·]\s?[\dOolIS]{1,4}\d?)?|[.,][\d]{2})` +
 		`(?:[.,][-–—]{1,2})?\)?(?:\s?(?:{money signs}|\p{Sc})| ?(?:-|−|CR))?`)
 	// PercentForm matches a percentage and captures its number in the first group.
@@ -57,7 +58,7 @@ func trimSpan(s string, start, end int) (int, int) {
 	before, after, cut := strings.Cut(s[start:end], "\t")
 	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(after, " \t"))
 	switch _, sign := currencyOf(before, Hints{}); {
-	case !cut || sign && !unicode.Is(unicode.Sc, first):
+	case !cut || sign && !unicode.Is(unicode.Sc, first) && !unicode.IsLetter(first):
 		return start, end
 	case HasDigit(before):
 		return start, start + len(before)
@@ -67,7 +68,7 @@ func trimSpan(s string, start, end int) (int, int) {
 
 // spacedForm matches an amount that has spaces only next to a currency sign or separator, or between groups of
 // three digits.
-var spacedForm = pattern.New(`^\D*(\d{1,3}( \d{3})+([.,]\d{2})?|[\dOolIS.,'’]+\s?[.,]\s?\d{1,2}|[\dOolIS.,'’]+)\D*$`)
+var spacedForm = pattern.New(`^\D*(\d{1,3}( \d{3})+([.,](\d{1,2}|\d{4}))?|[\dOolIS.,'’]+\s?[.,]\s?\d{1,2}|[\dOolIS.,'’]+)\D*$`)
 
 // HasValidAmountSpacing reports whether the amount s has spaces only where amounts may have them.
 func HasValidAmountSpacing(s string) bool {

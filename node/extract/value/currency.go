@@ -32,6 +32,12 @@ var (
 			to[c.Code] = pattern.New(`(?i)` + locale.OneOf(c.Names))
 		}
 	})
+	// currencyUnits maps each currency code to a pattern for the words for the currency's unit.
+	currencyUnits = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
+		if len(c.Units) > 0 {
+			to[c.Code] = pattern.New(`(?i)` + locale.OneOf(c.Units))
+		}
+	})
 	// gluedSigns maps each currency code to a pattern for letters that are its sign only directly before a digit.
 	gluedSigns = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
 		if len(c.Glued) > 0 {
@@ -142,6 +148,13 @@ func FindCurrencyNames(s string) []Found {
 	}
 	slices.SortFunc(out, func(a, b Found) int { return cmp.Or(a.Start-b.Start, cmp.Compare(a.Value, b.Value)) })
 	return out
+}
+
+// NamesCurrencyUnit reports whether s has a word for the unit of a currency, such as "dollars" for CAD. currency is
+// an ISO 4217 code.
+func NamesCurrencyUnit(s, currency string) bool {
+	unit := currencyUnits()[currency]
+	return unit != nil && unit.MatchString(s)
 }
 
 // Patterns for an amount directly after or before a currency code, capturing its decimals, or for a bracket before
