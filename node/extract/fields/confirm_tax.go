@@ -154,7 +154,21 @@ func (r *reader) isTaxFree() bool {
 		}
 		none = none || exempt || len(rates) > 0
 	}
-	return none
+	return none || r.printsOnlyZeroRate()
+}
+
+// printsOnlyZeroRate reports whether the document prints a rate beside an amount, and every such rate is 0 %.
+func (r *reader) printsOnlyZeroRate() bool {
+	zero := false
+	for _, c := range r.page.Candidates {
+		if c.Type == doc.Percent && r.page.AmountsOn(r.page.Layout.Rows[c.Row]) > 0 {
+			if value.Hundredths(c.Value) != 0 {
+				return false
+			}
+			zero = true
+		}
+	}
+	return zero
 }
 
 // printsNoTax reports whether neither a net amount nor a tax was found, and no row names a tax beside an amount or

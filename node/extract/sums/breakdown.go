@@ -119,7 +119,9 @@ func (r *Reader) applyBreakdown() {
 	same := r.gross.hasValue() && r.sameAfterRounding(taxes.Sum(b.Nets)+taxes.Sum(b.Taxes), current.Minor())
 	inAttachment := !slices.ContainsFunc(r.page.Places(doc.Money, current.Value), func(c page.Candidate) bool { return c.Page <= lastPage }) && current.Page > lastPage
 	larger := value.Abs(current.Minor()) > total.Minor() && (r.gross.isConfident() || r.totalsAddUp()) && !inAttachment && !r.isAdvance(current)
-	if same && r.totalsAddUp() || !same && larger {
+	// A printed net amount and tax that add up exactly take precedence over those of a line item that need rounding.
+	moreExact := len(b.Nets) == 1 && b.Nets[0].Minor()+b.Taxes[0].Minor() == current.Minor() && r.net.minor()+r.tax.minor() != current.Minor()
+	if same && r.totalsAddUp() && !moreExact || !same && larger {
 		return
 	}
 	if !same {

@@ -15,7 +15,7 @@ func (r *Reader) dropContradictedTax() {
 	if r.checks.Tax < 0 || r.isInvoice() || r.tax.minor() <= 0 || r.gross.minor() <= 0 || !r.isTaxContradicted() {
 		return
 	}
-	if r.net.minor()+r.tax.minor() == r.gross.minor() && r.net.best().Relation == page.NoLabel {
+	if r.net.minor()+r.tax.minor() == r.gross.minor() && r.net.best().Relation == page.NoLabel && !locale.Has("service", r.rowText(r.tax.best().Candidate)) {
 		r.net.list = nil // chosen only because it adds up with the wrong tax
 	}
 	r.tax.list, r.tax.proven, r.net.proven = nil, false, false
@@ -38,7 +38,7 @@ func (r *Reader) isTaxContradicted() bool {
 		slices.ContainsFunc(rows, func(x taxes.Row) bool { return x.Basis.Value == tax.Value }) {
 		return true
 	}
-	if named || r.tax.best().Relation == page.RightOf && r.tax.best().Label >= minLabelMatch {
+	if named || r.taxes.IsRateRow(tax.Row) || r.tax.best().Relation == page.RightOf && r.tax.best().Label >= minLabelMatch {
 		return false
 	}
 	if r.sameAfterRounding(r.net.minor()+tax.Minor(), total) {
