@@ -43,6 +43,9 @@ func (r *reader) totalConfirmed(f doc.Field) bool {
 	cashBack := slices.ContainsFunc(r.amountsAbove(f), func(c page.Candidate) bool { // cash back makes the total exceed the purchase
 		return c.Minor() > 0 && locale.Has("cash back", r.text(c))
 	})
+	if r.checks.Due >= 0 && minorUnits(r.extractedField(r.checks.Paid)) != 0 && r.extractedField(r.checks.Due).Name == "" {
+		return false // without review, the prepaid part would be paid again
+	}
 	return p.count() >= minTotalChecks && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
 		!r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow)
 }

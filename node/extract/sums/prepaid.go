@@ -191,7 +191,7 @@ func (r *Reader) findPaymentLine(total page.Candidate, amount int64) []page.Cand
 
 // applyLabelledPayment picks the prepaid amount from several labelled payments, if no sum has confirmed one. It
 // picks the payment that leads from the total to the amount due, or else a payment that exceeds the total by an
-// amount that is printed as negative.
+// amount that is printed as negative. If the amount due has no label, it may be the remainder on the next row.
 func (r *Reader) applyLabelledPayment() {
 	if r.paid.proven || !r.total.isConfident() || r.total.minor() <= 0 {
 		return
@@ -202,6 +202,15 @@ func (r *Reader) applyLabelledPayment() {
 		leadsToDue := r.due.isConfident() && r.due.best().Relation != page.NoLabel && r.sameAfterRounding(rest, r.due.minor())
 		if paid.Minor() >= leastPaid && c.Label == 1 && (leadsToDue || !r.due.isConfident() && rest < 0 && r.page.LastAmount(rest) != nil) {
 			r.setExactly(r.paid, paid)
+			return
+		}
+		if paid.Minor() < leastPaid || rest <= 0 || paid.Row+1 == len(r.page.ByRow) || len(r.LabelledDue()) > 0 {
+			continue
+		}
+		if next, ok := r.lastAmountOnRow(paid.Row + 1); ok && next.Minor() == rest && !r.LaterThan(r.fieldWithHint("first").best().Value, next) {
+			r.setExactly(r.paid, paid)
+			r.setExactly(r.due, next)
+			r.Payment = Inferred
 			return
 		}
 	}
