@@ -80,6 +80,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
 	}
 	markAccepted(t, res.Fields, learned)
+	res.Warnings = append(res.Warnings, withdrawUnreliablePages(t, res.Fields, w.Reading.Pages)...)
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	way, warnings := route(t, res.Fields), res.Warnings
 	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
@@ -92,6 +93,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if len(flags) > 0 || w.incomplete || hasUnreadablePage(w.Reading.Pages) {
 		way = doc.RouteReview
 	}
+	calibrateUnverified(res.Fields)
 	stop()
 	return Output{Reading: w.Reading, Parts: w.Parts, Result: doc.Result{
 		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
@@ -177,6 +179,7 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Si
 		fs, sender = fields.ExtractWithMasterData(rest, t, k, at)
 	}
 	unconfirmUnrelatedPayee(f.code, fs)
+	doubtPayeeAsSeller(f.code, fs, pages)
 	for _, exact := range slices.Concat(f.xml, usableCodeFields(f.code, fs), f.form) {
 		fs = overrule(fs, t, exact)
 	}

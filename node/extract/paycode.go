@@ -24,7 +24,7 @@ func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 	for _, f := range codes {
 		shown, unrelated, payee := findField(pageFields, f.Name), isFromUnrelatedCode(f, codes, pageFields), isFromPaymentCode(f) && f.Name == "seller_name"
 		switch {
-		case shown != nil && (unrelated || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier)):
+		case shown != nil && (unrelated || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier || isBetterThanPayee(*shown, f))):
 			continue
 		case unrelated, payee && shown == nil:
 			f.Confidence = min(f.Confidence, unverifiedConfidence)
@@ -32,6 +32,35 @@ func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 		out = append(out, f)
 	}
 	return out
+}
+
+// isBetterThanPayee reports whether the seller name from the page must be kept although the payee of a payment code
+// has a similar name. That is the case if the page confirms a longer name, or if the name is in doubt.
+func isBetterThanPayee(shown, payee doc.Field) bool {
+	return isPageConfirmed(shown) && len(value.Squash(shown.Value)) > len(value.Squash(payee.Value)) || slices.Contains(shown.Checks, page.Derived)
+}
+
+// doubtPayeeAsSeller marks the seller name in pageFields as doubtful if nothing but a payment code speaks for it: the
+// page does not confirm the name, and the upper half of the first page does not show it.
+func doubtPayeeAsSeller(codes, pageFields []doc.Field, pages []doc.Page) {
+	seller := findField(pageFields, "seller_name")
+	if seller == nil || len(codes) == 0 || isPageConfirmed(*seller) || isPrintedAbove(pages[0], seller.Value, pages[0].Height/2) {
+		return
+	}
+	if slices.ContainsFunc(codes, func(f doc.Field) bool { return isFromPaymentCode(f) && f.Name == seller.Name }) {
+		seller.Checks = withCheck(withoutChecks(seller.Checks, page.FoundOnPage), page.Derived)
+	}
+}
+
+// isPrintedAbove reports whether p shows name, with or without its legal form, above the coordinate y.
+func isPrintedAbove(p doc.Page, name string, y int) bool {
+	var text strings.Builder
+	for _, w := range p.Words {
+		if w.Box[1] < y {
+			text.WriteString(w.Text)
+		}
+	}
+	return strings.Contains(value.Squash(text.String()), value.Squash(value.LegalForm.ReplaceAllString(name, "")))
 }
 
 // unconfirmUnrelatedPayee guards against taking the payee of an enclosed payment slip, such as a donation slip,
@@ -55,16 +84,19 @@ func unconfirmUnrelatedPayee(codes, pageFields []doc.Field) {
 const slipCodeMM, slipAboveCodeMM = 46, 17
 
 // withoutUnrelatedSlip removes the text of a Swiss payment slip that does not belong to the document, such as a
-// donation slip. Otherwise the slip's payee, who is named repeatedly, would be taken for the sender. codes are the
+// donation slip, or whose payee is a third party. Otherwise the slip's payee, who is named repeatedly, would be taken for the sender. codes are the
 // fields decoded from barcodes, and pageFields are the fields from the page text. It returns the remaining text
 // and reports whether a page was cropped.
 func withoutUnrelatedSlip(reading doc.Reading, codes, pageFields []doc.Field) (doc.Reading, bool) {
 	out, cropped := doc.Reading{Pages: slices.Clone(reading.Pages)}, false
 	for _, f := range codes {
-		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil || !isFromUnrelatedCode(f, codes, pageFields) {
+		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil {
 			continue
 		}
 		top := f.Box[1] - f.Box.H()*slipAboveCodeMM/slipCodeMM
+		if !isFromUnrelatedCode(f, codes, pageFields) && !isThirdPartyPayee(f, pageFields, reading.Pages[0], top) {
+			continue
+		}
 		for i := range out.Pages {
 			if p := &out.Pages[i]; p.Number == f.Page {
 				above := slices.DeleteFunc(slices.Clone(p.Words), func(w doc.Word) bool { return w.Box[1] >= top })
@@ -74,6 +106,16 @@ func withoutUnrelatedSlip(reading doc.Reading, codes, pageFields []doc.Field) (d
 		}
 	}
 	return out, cropped
+}
+
+// isThirdPartyPayee reports whether the payee of a Swiss payment slip was taken for the seller although the first page
+// does not name it outside the slip, as when a billing service collects the money. top is the slip's upper edge.
+func isThirdPartyPayee(payee doc.Field, pageFields []doc.Field, first doc.Page, top int) bool {
+	if payee.Page != first.Number {
+		top = first.Height
+	}
+	seller := fieldOrZero(pageFields, payee.Name)
+	return sameName(seller.Value, payee.Value) && seller.Method != fields.BySupplier && !isPrintedAbove(first, seller.Value, top)
 }
 
 // isFromUnrelatedCode reports whether f comes from a payment QR code that shares no amount, invoice number or

@@ -119,7 +119,7 @@ func (r *reader) pageConfirms(f doc.Field) bool {
 		confirmed, _ := r.confirmDate(r.page.Type, r.found, f)
 		return confirmed && isUnambiguousDate(f.Raw)
 	case isNumber(spec):
-		return f.Confidence >= minNumberConfidence && !isVAT(f.Value) && r.isInHeader(f) && r.isLabelledNumber(f) && !r.maybeMisread(f)
+		return r.numberConfirmed(f)
 	case spec.Hint == "seller name":
 		return r.party.ConfirmsSenderName(f.Value, f.Confidence)
 	}

@@ -18,7 +18,7 @@ import (
 type dateEvidence int
 
 const (
-	dateUnrelated    dateEvidence = iota // nearby words are unknown or indicate another date
+	dateUnrelated    dateEvidence = iota // nearby words indicate another date, or are not a label
 	dateUnlabelled                       // no words nearby
 	dateInUsualPlace                     // where letters are dated, or beside the document number
 	dateWithTime                         // with a time of day, as on receipts
@@ -72,12 +72,14 @@ func (r *reader) gradeDate(field int, c page.Candidate) dateEvidence {
 	f := r.page.FeaturesOf(c)
 	otherDateLabel = otherDateLabel || r.isInvoice() && r.page.IsExcludedLabel(labelText)
 	switch {
-	case own && locale.Is("tax points", labelText):
+	case (own || r.isInvoice()) && locale.Is("tax points", labelText):
 		return dateTaxPoint
 	case own, f.BesideID && !otherDateLabel: // "Rechnung      Zahlbar bis 15.12.2026"
 		return dateLabelled
 	case others || otherDateLabel || otherDay.MatchString(labelText) || locale.Has("prizes", r.text(c)):
 		return dateUnrelated
+	case r.isInvoice() && r.isIssueLabel(rw, at):
+		return dateLabelled
 	case f.Clock && value.TimeOfDay.MatchString(r.text(c)):
 		return dateWithTime
 	case rw.Index != c.Row && letters > 2:
@@ -217,17 +219,23 @@ func (r *reader) confirmDate(t doc.Type, fs []doc.Field, f doc.Field) (confirmed
 	if i < 0 {
 		return false, false
 	}
+	if _, short := value.ParseYearFirst(f.Raw); short && r.page.Hints.YearUncertain {
+		return false, true
+	}
 	all := r.evidenceByDate(i)
 	own := all[f.Value]
+	if r.hasUnknownLabelOnly(i, all, f.Value) {
+		return r.isReadClearly(f.Value), false
+	}
+	if own == dateTaxPoint && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value != f.Value && r.hasUnknownLabel(i, c) }) {
+		return false, true // the other date may be the date of issue
+	}
 	for date, s := range all {
 		if date != f.Value && s >= own && !(s <= dateInUsualPlace && len(date) == len(f.Value) && date > f.Value && isDueDate(t, fs, date)) {
 			return false, own <= dateInUsualPlace || s > own
 		}
 	}
-	readClearly := slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-		return c.Type == doc.Date && c.Value == f.Value && c.Conf >= minDateConfidence
-	})
-	return own > dateUnrelated && readClearly && (own >= dateWithTime || f.Confidence >= minDateConfidence), own == dateUnrelated
+	return own > dateUnrelated && r.isReadClearly(f.Value) && (own >= dateWithTime || f.Confidence >= minDateConfidence), own == dateUnrelated
 }
 
 // endsInNumber matches text that ends in a number, as before the date on a receipt: "Bon 4711".

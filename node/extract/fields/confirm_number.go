@@ -6,10 +6,19 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/legible"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
+
+// numberConfirmed reports whether the page confirms the extracted document number f, by its label or by the payment
+// reference.
+func (r *reader) numberConfirmed(f doc.Field) bool {
+	return !isVAT(f.Value) && r.isInHeader(f) && !r.maybeMisread(f) &&
+		(f.Confidence >= minNumberConfidence && r.isLabelledNumber(f) || r.matchesPaymentReference(f))
+}
 
 // isInHeader reports whether the extracted document number f is printed anywhere above the document's total. It
 // does not matter if f itself was read from a payment slip or a later page. The test rules out numbers of card
@@ -104,27 +113,62 @@ func (r *reader) hasInterveningLabel(field int, c page.Scored) bool {
 		return false
 	}
 	between := rw.TextOf(layout.Span{From: end, To: c.At.From})
-	return value.HasLetters(between, 3) && strings.Contains(between, ":")
+	return value.HasLetters(between, 3) && strings.Contains(between, ":") && !locale.Is("numbers", between)
 }
 
 // confusableRuns match the parts of a number where letters and digits mix, so that neither print nor OCR reliably
 // distinguishes 0 from O or 1 from I.
-
-// confusableRuns are parts of a number in which such a letter may be a digit, or a digit a letter.
 var confusableRuns = []*pattern.Pattern{
 	pattern.New(`(?i)[a-z]\d+[a-z]|\d[a-z]+\d`),            // 0B8, A1B
 	pattern.New(`(?i)[a-z][oil]\d|\d[oi]$|\d[oi][^a-z\d]`), // RO12, 12O
+	pattern.New(`(?i)(?:^|[^a-z\d])o+\d`),                  // O12, 2026-O12
+	pattern.New(`(?i)(?:^|[^a-z\d])0+[a-z]`),               // 0RD-12
+	pattern.New(`(?i)[a-z]0(?:$|[^a-z\d])`),                // P0-12
 	pattern.New(`(?i)[a-z]{5,}`),                           // OCBPPIHO, unless it is a word
 }
 
-// maybeMisread reports whether the number f came from OCR, contains easily confused characters and is printed only
-// once.
+// minNumberOCRConfidence is the OCR confidence below which a number that is printed once may be misread.
+const minNumberOCRConfidence = 0.9
+
+// maybeMisread reports whether OCR may have misread the number f. A second occurrence removes the doubt, unless f has
+// a letter O among its digits or may be in another script: OCR makes these errors every time.
 func (r *reader) maybeMisread(f doc.Field) bool {
+	if f.Source != doc.FromOCR {
+		return false
+	}
 	doubtful := func(run string) bool {
 		return strings.ContainsAny(run, "0oO1iIlL") && !value.InLexicon(value.Squash(run))
 	}
-	return f.Source == doc.FromOCR && slices.ContainsFunc(confusableRuns, func(re *pattern.Pattern) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) }) &&
-		r.timesPrinted(f.Value) < 2
+	confusable := slices.ContainsFunc(confusableRuns, func(re *pattern.Pattern) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) })
+	return letterOAmongDigits.MatchString(f.Value) || (confusable || r.isPoorlyRead(f)) && r.timesPrinted(f.Value) < 2 || r.followsGarbledLabel(f)
+}
+
+// letterOAmongDigits matches a letter O that has no other letter beside it, and is therefore probably a zero.
+var letterOAmongDigits = pattern.New(`(?i)\do+(?:$|[^a-z])|[^a-z]o+\d`)
+
+// wordsOnLineOf returns the words on the line of the extracted value f, up to the end of f.
+func (r *reader) wordsOnLineOf(f doc.Field) []doc.Word {
+	k := slices.IndexFunc(r.page.Layout.Pages, func(p doc.Page) bool { return p.Number == f.Page })
+	if k < 0 || f.Box == nil {
+		return nil
+	}
+	middle := (f.Box[1] + f.Box[3]) / 2
+	return slices.DeleteFunc(slices.Clone(r.page.Layout.Pages[k].Words), func(w doc.Word) bool { return w.Box[0] >= f.Box[2] || w.Box[1] > middle || w.Box[3] < middle })
+}
+
+// isPoorlyRead reports whether the number f has letters, and OCR had a low confidence in one of its words.
+func (r *reader) isPoorlyRead(f doc.Field) bool {
+	return value.HasLetters(f.Value, 1) && slices.ContainsFunc(r.wordsOnLineOf(f), func(w doc.Word) bool {
+		return w.Box.Overlaps(*f.Box) && w.Confidence < minNumberOCRConfidence
+	})
+}
+
+// followsGarbledLabel reports whether the number f has letters, or has lost them, on a line with a word that OCR
+// could not read. On a bilingual invoice, such letters may be Greek or Cyrillic ones that look like Latin letters.
+func (r *reader) followsGarbledLabel(f doc.Field) bool {
+	return strings.IndexAny(f.Raw, "-/") == 0 || value.HasLetters(f.Value, 1) && slices.ContainsFunc(r.wordsOnLineOf(f), func(w doc.Word) bool {
+		return legible.IsGarbled(w) && !locale.Is("numbers", w.Text)
+	})
 }
 
 // timesPrinted counts the occurrences of number, including those inside a longer word such as a payment reference

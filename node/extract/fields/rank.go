@@ -164,9 +164,13 @@ func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scor
 	if r.page.FieldWithHint("seller vat") >= 0 {
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return isVAT(c.Value) })
 		list = butNotAll(list, func(c page.Scored) bool { return r.refersBack(c.Candidate) })
+		list = slices.DeleteFunc(list, func(c page.Scored) bool { return !value.HasDigit(c.Value) && !c.Recalled })
+		if !likelyEnough(spec, list) {
+			list = slices.Concat(r.findNumberBesideTitle(), list)
+		}
 	}
 	if !likelyEnough(spec, list) {
-		list = append(r.overTitle(), list...)
+		list = slices.Concat(r.overTitle(), r.referenceAsNumber(), list)
 	}
 	if spec.Pattern != "" || len(list) == 0 || list[0].At.To == 0 {
 		return list

@@ -28,6 +28,7 @@
 //	iban         format after the check digits: "n14" is 14 digits, a is letters, c is either
 //	place        the last line of an address, see below
 //	month first  true if 02/03 means 3 February
+//	year first   true if 26-01-12 is likely to mean 12 January 2026
 //	shows        text found only on this country's documents, in the word notation
 //	suggests     common words and large towns, to choose among countries that share a symbol;
 //	             in world.json, shows and suggests are single words, as written or in capitals
@@ -99,6 +100,8 @@ type Entry struct {
 	Place AddressFormat `json:"place"`
 	// MonthFirst is true if 02/03 means 3 February.
 	MonthFirst bool `json:"month first"`
+	// YearFirst is true if 26-01-12 is likely to mean 12 January 2026.
+	YearFirst bool `json:"year first"`
 	// Suggests lists common words and large towns that hint at the country.
 	Suggests []string `json:"suggests"`
 	// Shows lists text that is found only on this country's documents.

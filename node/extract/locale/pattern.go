@@ -49,7 +49,7 @@ type kindMatchers struct {
 }
 
 var matchersByKind = sync.OnceValue(func() map[Kind]*kindMatchers {
-	const marks = `[^\p{Latin}\p{Greek}\d]*` // also skips unsupported scripts, as in the bilingual "发票 Invoice"
+	const marks = `[^\p{Latin}\p{Greek}\p{Cyrillic}\d]*` // also skips unsupported scripts, as in the bilingual "发票 Invoice"
 	out := map[Kind]*kindMatchers{}
 	for k := range Kinds {
 		word := "{" + string(k) + "}"
@@ -126,7 +126,7 @@ func currencySymbolExpr(symbolsOf func(Currency) []string, transform func(string
 		for _, c := range e.Currencies {
 			for _, s := range symbolsOf(c) {
 				letters := strings.TrimSuffix(s, ".")
-				other := strings.ContainsFunc(letters, func(r rune) bool { return !unicode.IsLetter(r) }) || len(letters) > maxSymbolLen
+				other := strings.ContainsFunc(letters, func(r rune) bool { return !unicode.IsLetter(r) }) || utf8.RuneCountInString(letters) > maxSymbolLen
 				mixed := letters != strings.ToUpper(letters) && letters != strings.ToLower(letters) // but "Ft" is forints
 				if !other && (!slices.Contains(units, strings.ToLower(letters)) || mixed && transform(letters) == letters) {
 					out = append(out, transform(letters)+`\.?`)

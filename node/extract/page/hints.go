@@ -36,6 +36,7 @@ func (n *separatorCounts) addText(text string) {
 func (o originEvidence) inferHints() value.Hints {
 	var h value.Hints
 	var n separatorCounts
+	h.YearFirst, h.YearUncertain = o.inferYearOrder()
 	dollars, order := 0, 0
 	years, short := map[int]int{}, map[int]int{} // by year: number of dates; date order of those with a two-digit year
 	for _, r := range o {

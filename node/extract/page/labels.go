@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -39,17 +40,32 @@ func (m LabelMatch) cell() layout.Span { return m.Row.CellOf(m.At.From) }
 func LabelsOf(specs []doc.FieldSpec) []Label {
 	var out []Label
 	for i, f := range specs {
-		rank := 0
+		var rank, total [2]int // by rankGroup
+		for _, s := range f.Labels {
+			total[rankGroup(s)]++
+		}
 		for _, s := range f.Labels {
 			if strings.HasPrefix(s, "!") {
 				out = append(out, Label{Field: -1, Form: value.Squash(s)})
 			} else if !IsDefinedTerm(s) || f.Hint == "prose" { // defined terms occur only in prose
-				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank, Of: len(f.Labels)})
-				rank++
+				g := rankGroup(s)
+				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank[g], Of: total[g]})
+				rank[g]++
 			}
 		}
 	}
 	return slices.DeleteFunc(out, func(l Label) bool { return l.Form == "" })
+}
+
+// rankGroup returns 1 for a label in Cyrillic or an East Asian script, and otherwise 0. Each group is ranked on its
+// own, so that adding a script does not change the strength of the labels on which the models were trained.
+func rankGroup(label string) int {
+	if strings.ContainsFunc(label, func(r rune) bool {
+		return r > unicode.MaxLatin1 && unicode.In(r, unicode.Cyrillic, unicode.Han, unicode.Hiragana, unicode.Katakana)
+	}) {
+		return 1
+	}
+	return 0
 }
 
 // LabelIndex finds labels by their normalised form, exactly or with a few wrong characters.

@@ -78,7 +78,7 @@ func (r *Page) matchesFieldPattern(spec doc.FieldSpec, value string) bool {
 // repaired.
 func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, span layout.Span, text string, score float64) Scored {
 	read := text
-	if layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromOCR {
+	if conf := rw.ConfOf(span); layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromOCR || conf > 0 && conf < 1 { // or from an image on a page of text
 		switch ft {
 		case doc.Name:
 			read = value.RepairName(text)

@@ -103,6 +103,11 @@ func (p piece) label() string {
 	return value.Squash(left)
 }
 
+// isNameLabel reports whether the normalised label announces a name.
+func isNameLabel(label string) bool {
+	return strings.Contains(label, "name") || locale.IsExactly("name labels", label)
+}
+
 // gapTo returns the vertical gap between p and the piece above, in half row heights.
 func (p piece) gapTo(above piece) int {
 	return 2 * (p.box()[1] - above.box()[3]) / max(p.Row.Box.H(), 1)
@@ -120,7 +125,7 @@ var careOf = locale.NewPattern(`(?i)^(?:{attention}|{owners}[.:]|{post boxes}\W*
 // registration number with a label also counts.
 func (p piece) isSupplementLine() bool {
 	label := p.label()
-	return careOf.MatchString(p.Text) || hasKeyword(label, "contact persons") || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
+	return careOf.MatchString(p.Text) || isStatusNote(p.Text) || hasKeyword(label, "contact persons") || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
 }
 
 // isTradeDescription reports whether the text p only describes a company's line of business, such as "Cleaning
@@ -186,7 +191,7 @@ func findNameLine(above []piece) (index int, best piece) {
 		if a.isSupplementLine() || i == 1 && gap < paragraphGap && locale.Is("addresses", a.Text) {
 			continue
 		}
-		switch labelled := strings.Contains(a.label(), "name"); {
+		switch labelled := isNameLabel(a.label()); {
 		case !canBeName(a.Text), index >= 0 && strings.HasPrefix(a.Text, "("):
 		case labelled && index >= 0 && best.label() == "":
 			return -1, a.withText(a.Text + " " + best.Text) // the name takes two lines
@@ -212,6 +217,12 @@ const maxHouseNumberGap = 12
 // streetFromBlock returns the street and house number in the lines above a postcode line.
 func (r *Reader) streetFromBlock(above []piece) piece {
 	street := above[0]
+	if len(above) > 1 && !value.HasLetters(street.Text, 1) { // a house number or a customer number on its own line
+		if houseNumber.MatchString(street.Text) && !value.HasDigit(above[1].Text) {
+			return above[1].withText(above[1].Text + " " + street.Text)
+		}
+		return above[1]
+	}
 	if len(above) > 1 && street.label() == "" && beginsStreet(above[1], street.Text) {
 		street = above[1].withText(above[1].Text + ", " + street.Text)
 	}
@@ -229,7 +240,7 @@ func (r *Reader) streetFromBlock(above []piece) piece {
 // only names a floor or building.
 func beginsStreet(upper piece, lower string) bool {
 	label, numbered, worded := upper.label(), value.HasDigit(upper.Text), hasStreetWord(upper.Text)
-	return label != "" && !strings.Contains(label, "name") && !upper.isSupplementLine() && (!looksLikeStreet(lower) || looksLikeStreet(upper.Text)) ||
+	return label != "" && !isNameLabel(label) && !upper.isSupplementLine() && (!looksLikeStreet(lower) || looksLikeStreet(upper.Text)) ||
 		worded && numbered && !hasStreetWord(lower) && !hasLegalForm(upper.Text) ||
 		beginsWithKeyword(lower, "parts of houses") && (numbered || worded)
 }

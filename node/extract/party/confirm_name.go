@@ -26,6 +26,9 @@ func (r *Reader) ConfirmsSenderName(name string, confidence float64) bool {
 	if hasKeyword(name, "factors") || looksLikeStreet(name) || linked.MatchString(name) || r.hasLongerName(name) || r.addressedTwice(name) || !legal && !r.isCompleteName(name) {
 		return false
 	}
+	if mayIncludeAddress(name) || r.contradictsSellerLabel(name) || r.isOnlyPayee(name) || r.mayBeHalfOfName(name) {
+		return false
+	}
 	n := r.countNameLocations(name)
 	return confidence >= sureName && n > 1 && (legal || r.appearsOutsideHeader(name) && !r.namesOtherCompany(name)) ||
 		confidence >= knownName && n > 2 && legal ||
@@ -85,12 +88,23 @@ func (r *Reader) appearsOutsideHeader(name string) bool {
 // address must be labelled as the buyer's, and OCR must have read the name with high confidence. A name that is
 // not the first line of its address must include a legal form, because it could otherwise be part of the street.
 func (r *Reader) isLabelledAsSeller(name string) bool {
+	hasBuyerLabel := slices.ContainsFunc(r.parties().marks, func(m page.LabelMatch) bool { return roles[m.Field] == "buyer" && m.Row.Page == 0 })
+	if labelled, ok := r.labelledSellerName(); ok && hasBuyerLabel && equalNormalised(labelled.Text, name) &&
+		(isCompany(name) || r.isAboveStreet(labelled)) {
+		return labelled.Row.ConfOf(labelled.At) >= clearName
+	}
 	s, b := r.parties().byRole("seller")
 	if s == nil || b == nil || s.role != "seller" || b.role != "buyer" || s.name.Row == nil || !s.hasPlace() || !b.hasPlace() {
 		return false
 	}
 	printed := s.name.name()
 	return (hasLegalForm(name) || s.nameFirst()) && equalNormalised(printed.Text, name) && printed.Row.ConfOf(printed.At) >= clearName
+}
+
+// isAboveStreet reports whether name is on one line and the next line is a street, so that the name is complete.
+func (r *Reader) isAboveStreet(name piece) bool {
+	below := r.followColumn(name, down, 1)
+	return len(below) > 0 && name.Text == name.Row.TextOf(name.At) && (looksLikeStreet(below[0].Text) || isOneLineAddress(below[0].Text))
 }
 
 // nameFirst reports whether only labels and their values appear above the name in the address.
@@ -109,7 +123,7 @@ func (r *Reader) namesOtherCompany(name string) bool {
 	b := r.parties().buyer
 	return slices.ContainsFunc(r.cells(), func(c piece) bool {
 		other := c.extractCompanyName().Text
-		return len(c.Text) <= longestName && len(coreName(other)) >= leastName && !eitherContainsOther(other, name) && !hasKeyword(other, "banks") &&
+		return len(c.Text) <= longestName && len(coreName(other)) >= leastName && !eitherContainsOther(other, name) && !hasKeyword(other, "banks") && !c.isSoftwareCredit() &&
 			!r.onlyInBuyerAddress(c.Row, coreName(other)) && r.page.Site.CompanyByName(other) == nil && !(b != nil && b.role == "buyer" && eitherContainsOther(b.name.Text, other))
 	})
 }

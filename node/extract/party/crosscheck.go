@@ -47,7 +47,7 @@ func (r *Reader) countNameLocations(name string) int {
 		}
 	}
 	for _, rw := range r.rowsWith(core) {
-		if r.onlyInBuyerAddress(rw, core) {
+		if r.onlyInBuyerAddress(rw, core) || r.onlyInSoftwareCredit(rw, core) {
 			continue
 		}
 		if locations[r.nameLocationOf(rw, core)] = true; r.inImprint(rw) {
@@ -94,6 +94,14 @@ func (r *Reader) onlyInBuyerAddress(rw *layout.Row, name string) bool {
 		!slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
 			return !inColumn(rw.BoxOf(c), b.box) && containsNormalised(rw.TextOf(c), name)
 		})
+}
+
+// onlyInSoftwareCredit reports whether rw has the normalised name only in the credit of the invoicing software.
+func (r *Reader) onlyInSoftwareCredit(rw *layout.Row, name string) bool {
+	return hasKeyword(rw.Text, "software credits") && !slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
+		cell := pieceAt(rw, c)
+		return containsNormalised(cell.Text, name) && !cell.isSoftwareCredit()
+	})
 }
 
 // RerankByEvidence re-ranks the candidates for the sender's name by how widely each appears in the document. It counts the

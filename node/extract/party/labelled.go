@@ -121,7 +121,7 @@ func startsWithRoleLabel(s string) bool {
 // a name label.
 func (p piece) isSecondaryLine() bool {
 	cell := p.cell()
-	return p.isSupplementLine() || careOf.MatchString(cell.Text) || cell.At != p.At && !strings.Contains(p.label(), "name")
+	return p.isSupplementLine() || careOf.MatchString(cell.Text) || cell.At != p.At && !isNameLabel(p.label())
 }
 
 // canStartBlock reports whether line, the first line below a seller or buyer label, can be a name. "Billing

@@ -41,6 +41,9 @@ func (p piece) name() piece {
 	_, text := cutRoleLabel(strings.TrimSpace(p.Text))
 	text = cutAddress(text)
 	if form := value.LegalForm.FindStringIndex(text); form != nil {
+		if rest := strings.TrimPrefix(text[form[1]:], "."); form[0] > 0 && isStreetAfterName(rest) {
+			text = strings.TrimSuffix(text, rest)
+		}
 		if cut := regNumber.FindStringIndex(text[form[1]:]); cut != nil {
 			text = text[:form[1]+cut[0]]
 		}
@@ -65,6 +68,13 @@ func (p piece) name() piece {
 // an address.
 func addressFollows(rest string) bool {
 	return strings.HasPrefix(rest, ", ") && !hasLegalForm(rest) && (value.HasDigit(rest) || hasStreetWord(rest))
+}
+
+// isStreetAfterName reports whether rest, the text after a legal form, is a street with a house number or a postcode
+// line, with or without a separator.
+func isStreetAfterName(rest string) bool {
+	s := strings.TrimLeft(rest, nameSeparators)
+	return s != rest && !strings.HasPrefix(s, "(") && !hasLegalForm(s) && (looksLikeStreet(s) || beginsWithPlace(s) || isOneLineAddress(s))
 }
 
 // cutAddress returns s without the address that follows the name on the same line.

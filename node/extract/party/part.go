@@ -39,6 +39,8 @@ func (r *Reader) DetailCandidates(field int, spec doc.FieldSpec, role, part stri
 		return r.partyVAT(field, role)
 	case "name":
 		return slices.DeleteFunc(r.addressPart(field, spec, role, part), func(c page.Scored) bool { return r.isInvalidName(role, c) })
+	case "street":
+		return slices.DeleteFunc(r.addressPart(field, spec, role, part), func(c page.Scored) bool { return !value.HasLetters(c.Value, 1) })
 	}
 	return r.addressPart(field, spec, role, part)
 }
@@ -50,6 +52,9 @@ func (r *Reader) DetailCandidates(field int, spec doc.FieldSpec, role, part stri
 func (r *Reader) isInvalidName(role string, c page.Scored) bool {
 	own, other := r.parties().byRole(role)
 	if r.consistsOfLabels(c) || hasLegalForm(c.Value) && coreName(c.Value) == "" || equalNormalised(c.Value, own.component("street").Text) && isStreet(c.Value) {
+		return true
+	}
+	if role == "seller" && r.isNoSellerName(c) {
 		return true
 	}
 	if role != "seller" || other == nil {
@@ -79,7 +84,7 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) [
 	p, _ := r.parties().byRole(role)
 	own, ranked := p.component(part), append(r.page.Rank(field), r.otherValues(spec, role, part, p)...)
 	if role == "seller" && part == "name" { // only the seller is printed with register details, though other parties may have a number
-		ranked = append(ranked, r.legalNameCandidates(spec, weight.ImprintOnLetter)...)
+		ranked = slices.Concat(ranked, r.legalNameCandidates(spec, weight.ImprintOnLetter), r.labelledCandidates(spec))
 		if own.Text = own.name().Text; own.Text == "" || looksLikeStreet(own.Text) { // the name is printed elsewhere
 			if ranked = append(ranked, r.LetterheadNames(spec)...); p == nil {
 				ranked = append(ranked, r.accountHolders(spec)...)
@@ -220,13 +225,23 @@ func (r *Reader) SeparateParties(ranked [][]page.Scored) {
 			if !equalNormalised(s.Value, b.Value) && !equalNormalised(named, b.Value) || part == "name" && buyers && equalNormalised(ps.seller.component(part).Text, s.Value) {
 				break
 			}
-			if buyers {
+			if buyers && !(part == "name" && r.isOnlySeller(ranked[seller])) {
 				ranked[seller] = ranked[seller][1:]
 			} else {
 				ranked[buyer] = ranked[buyer][1:]
 			}
 		}
 	}
+}
+
+// minRivalScore is the score from which another name competes for the seller.
+const minRivalScore = 0.1
+
+// isOnlySeller reports whether the best of the ranked names must be the seller although its address was taken for
+// the buyer's. That is the case if no label marks the address, it is not the organisation's, and no other name competes.
+func (r *Reader) isOnlySeller(ranked []page.Scored) bool {
+	b := r.parties().buyer
+	return len(r.page.Site.Companies()) > 0 && b != nil && b.role == "" && !b.addressed && (len(ranked) == 1 || ranked[1].Score < minRivalScore)
 }
 
 // separateAddressPart stops the seller and the buyer from taking the same printed text as their street, postcode

@@ -38,6 +38,8 @@ type Reader struct {
 	forms   []string // row texts, normalised for comparison
 	domains []string // cached result of domainNames
 	sender  *Sender  // cached result of Sender
+
+	labelledSeller *piece // cached result of labelledSellerName
 }
 
 // New returns a Reader for p.

@@ -125,6 +125,9 @@ func beginsWithPlace(s string) bool {
 	return whole || first
 }
 
+// commaAfterPostcode matches a postcode that is printed in two groups and followed by a comma: "602 00, Brno".
+var commaAfterPostcode = pattern.New(`^(\d{3} \d{2}), `)
+
 // parsePlace splits the postcode line of an address into postcode, town and country. It returns false if s is not
 // such a line. Examples are "80333 München", "DE 80333 München", "75018 PARIS, FR", "M1 1AA Manchester" and
 // "Fremont, CA 94538".
@@ -133,6 +136,7 @@ func parsePlace(s string) (place, bool) {
 		return place{}, false
 	}
 	s = strings.TrimSpace(strings.Trim(value.Tidy(s), ",;.·•|"))
+	s = commaAfterPostcode.ReplaceAllString(s, "$1 ")
 	for _, f := range placeFormats() {
 		m := f.line.FindStringSubmatch(s)
 		if m == nil {

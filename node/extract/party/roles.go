@@ -102,8 +102,11 @@ func (r *Reader) assignRoles(ps *parties) {
 	for _, p := range ps.list {
 		addresses[p.page] = append(addresses[p.page], p)
 	}
+	labelled, hasLabelled := r.labelledSellerName()
 	for _, p := range ps.list {
-		if p.role == "" {
+		if hasLabelled && p.role == "" && p.name.Row == labelled.Row && p.name.At.Overlaps(labelled.At) {
+			p.role = "seller"
+		} else if p.role == "" {
 			p.role, distance[p] = r.nearestLabelRole(p, labels[p.page], addresses[p.page])
 		} else if !p.hasPlace() {
 			distance[p] = math.MaxInt

@@ -109,6 +109,10 @@ func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	if f.parts != "dmy" {
 		return d, d.Value != ""
 	}
+	if iso, ok := ParseYearFirst(text); ok && h.YearFirst {
+		d.Value = iso
+		return d, true
+	}
 	dotted := !f.loose && strings.Contains(text, ".") // dotted dates are day first everywhere
 	switch other := formatISODate(year, day, month); {
 	case other == "":
@@ -122,6 +126,16 @@ func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 		d.Order = 0
 	}
 	return d, d.Value != ""
+}
+
+// ParseYearFirst parses a date of three two-digit parts that begins with a year of this century, such as 26-01-12.
+// It returns the date as YYYY-MM-DD, or false if s is no such date.
+func ParseYearFirst(s string) (string, bool) {
+	if len(s) != len("06-01-02") || s[2] != s[5] || !strings.Contains("-/.", s[2:3]) || !DigitsOnly(s[:2]+s[3:5]+s[6:]) {
+		return "", false
+	}
+	iso := formatISODate("20"+s[:2], Int(s[3:5]), Int(s[6:]))
+	return iso, iso != ""
 }
 
 // isInsideLongerToken reports whether s[start:end] only looks like a date and is really part of a word or a longer

@@ -30,6 +30,9 @@ type Hints struct {
 
 	DollarSigns bool // amounts are preceded by a dollar sign
 	Year        int  // the year of most dates in the document
+
+	YearFirst     bool // 26-01-12 is 12 January 2026
+	YearUncertain bool // the document leaves open whether such a date begins or ends with the year
 }
 
 // Proof grades how certain a document's detected date order or currency is. It ranges from a mere guess to an

@@ -109,7 +109,7 @@ schemas:
       currency: ISO 4217 currency code of an amount.
       unit: Unit of a number as printed, such as kg.
       confidence: Confidence in the value, from 0 to 1.
-      confidence_before: Confidence before your organisation's reviews adjusted it. Absent if they did not.
+      confidence_before: The model's confidence before it was adjusted, either by your organisation's reviews or because the value is unverified. Absent if it was not adjusted.
       accepted: True if the value is accepted; false if it is unverified.
       passed: True if the value is accepted only because its document was approved, without the value itself being checked.
       page: Page number, counted from 1. It is 0 or absent for a value that is on no page, such as one from XML.

@@ -1,0 +1,39 @@
+package extract
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// unverifiedOdds is the factor by which the odds of an unverified value are lower than a built-in model estimates.
+// The models are calibrated on all values together, but a value that no cross-check confirms is wrong more often.
+// The factor was fitted on real invoices that the models were not trained on; see docs/benchmarks.md.
+const unverifiedOdds = 0.37
+
+// builtInModels returns the digests of the models to which unverifiedOdds applies.
+var builtInModels = sync.OnceValue(func() []string {
+	files := types.Models()
+	return []string{lesson.ModelDigest(typeInvoice, files[typeInvoice]), lesson.ModelDigest(typeReceipt, files[typeReceipt])}
+})
+
+// calibrateUnverified lowers the confidence of the values in fs that a built-in model picked and that were not
+// accepted. It must run after acceptance is decided. The model's own confidence is kept in Before, from which
+// thresholds are learned. Values that the organisation's reviews have calibrated or confirmed are left unchanged.
+func calibrateUnverified(fs []doc.Field) {
+	for i := range fs {
+		f := &fs[i]
+		if f.Accepted || f.Model == "" || f.Before > 0 || f.Confidence == 0 || slices.Contains(f.Checks, lesson.FromVendor) || !slices.Contains(builtInModels(), f.Model) {
+			continue
+		}
+		f.Before = f.Confidence
+		f.Confidence = value.RoundConfidence(unverifiedOdds * f.Before / (unverifiedOdds*f.Before + 1 - f.Before))
+		for k, a := range f.Alternatives { // they keep their proportion to the value
+			f.Alternatives[k].Confidence = value.RoundConfidence(a.Confidence * f.Confidence / f.Before)
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package fields
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// maxTitleWords is the maximum number of words in a title such as "Faktura - daňový doklad".
+const maxTitleWords = 5
+
+// findNumberBesideTitle returns the number that stands alone on the line of an invoice's title, at any distance, or
+// nil. Because of its different type size, the number may be in the row before or after the title.
+func (r *reader) findNumberBesideTitle() []page.Scored {
+	rows := r.page.Layout.Rows
+	for k, rw := range rows {
+		if rw.Page > 0 || !r.isAboveTotal(0, rw.Box) {
+			break
+		}
+		title := rw.Cells[len(rw.Cells)-1]
+		if text := rw.TextOf(title); title.To-title.From > maxTitleWords || value.HasDigit(text) || !locale.HasPrefix("invoices", text) {
+			continue
+		}
+		box := rw.BoxOf(title)
+		for _, near := range rows[max(0, k-1):min(len(rows), k+2)] {
+			c := near.Cells[len(near.Cells)-1]
+			b, text := near.BoxOf(c), near.TextOf(c)
+			if near.Page == 0 && c.To-c.From == 1 && b[0] > box[2] && b[1] < box[3] && box[1] < b[3] && hasEnoughDigits(text) &&
+				value.LooksLikeIdentifier(text) && !page.BeginsWithDate(text) && len(near.Cells) == 1 {
+				return []page.Scored{r.page.LineValue(doc.Identifier, near, c, text, overTitleScore)}
+			}
+		}
+	}
+	return nil
+}
+
+// paymentReferences returns the labelled candidates for the payment reference of an invoice, best first.
+func (r *reader) paymentReferences() []page.Scored {
+	i := r.fieldIndex("payment_reference")
+	if i < 0 {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(r.choices.Candidates(i)), func(c page.Scored) bool {
+		return c.Relation == page.NoLabel || c.Score < page.MinScore || !hasEnoughDigits(c.Value)
+	})
+}
+
+// referenceAsNumber returns the payment reference as a candidate for the invoice number, or nil. It applies to
+// references that the issuer usually derives from the number, and which many invoices print in its place.
+func (r *reader) referenceAsNumber() []page.Scored {
+	for _, c := range r.paymentReferences() {
+		if rw := r.page.Layout.Rows[c.Row]; locale.Has("number references", rw.Text) {
+			return []page.Scored{r.page.LineValue(doc.Identifier, rw, c.At, c.Raw, overTitleScore)}
+		}
+	}
+	return nil
+}
+
+// minReferenceDigits is the number of digits from which a match of two numbers is not a coincidence.
+const minReferenceDigits = 5
+
+// matchesPaymentReference reports whether the invoice number f is confirmed by the payment reference: the reference
+// is printed separately and consists of the digits of f. f must be beside the title or a label, and no other number
+// may have a label.
+func (r *reader) matchesPaymentReference(f doc.Field) bool {
+	digits := strings.Map(func(c rune) rune {
+		if value.IsDigit(c) {
+			return c
+		}
+		return -1
+	}, f.Value)
+	if len(digits) < minReferenceDigits || f.Box == nil || !slices.ContainsFunc(r.paymentReferences(), func(c page.Scored) bool { return c.Value == digits && c.Box != *f.Box }) {
+		return false
+	}
+	if c, conflict := r.findAtLabel(r.fieldIndex(f.Name), f.Value, hasEnoughDigits); c != nil {
+		return !conflict && isCompleteNumber(r.page.Layout.Rows[c.Row], c.At)
+	}
+	return slices.ContainsFunc(r.findNumberBesideTitle(), func(c page.Scored) bool { return c.Value == f.Value })
+}

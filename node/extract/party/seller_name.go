@@ -1,0 +1,229 @@
+package party
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
+)
+
+// This file corrects the seller's name where other text resembles it: a line of the address, the credit of the
+// invoicing software, a stamp or a payee.
+
+// isSoftwareCredit reports whether p is part of a note that names the software that produced the document. The note
+// begins with words such as "created with", and includes the next cell unless the row has register details.
+func (p piece) isSoftwareCredit() bool {
+	return hasKeyword(p.Row.TextOf(layout.Span{From: p.cell().At.From, To: p.At.To}), "software credits") ||
+		slices.ContainsFunc(p.Row.Cells, func(c layout.Span) bool {
+			return c.To == p.At.From && beginsWithKeyword(p.Row.TextOf(c), "software credits")
+		}) &&
+			!hasKeyword(p.Row.Text, "registers")
+}
+
+// isStatusNote reports whether s states the tax status or the registration of a business, as the lines around the
+// name of a sole trader do.
+func isStatusNote(s string) bool {
+	return !hasLegalForm(s) && hasKeyword(s, "status notes")
+}
+
+// isNoSellerName reports whether the candidate c is a software credit, a status note, a paid stamp, the label of a
+// name or labelled contact details.
+func (r *Reader) isNoSellerName(c page.Scored) bool {
+	label, _, labelled := strings.Cut(c.Value, ":")
+	return r.pieceOf(c).isSoftwareCredit() || isStatusNote(c.Value) || locale.Is("paid stamps", c.Value) || locale.IsExactly("name labels", value.Squash(c.Value)) ||
+		labelled && beginsWithKeyword(label, "reached by")
+}
+
+// labelledSellerName returns the name that follows the first seller label, such as "Supplier", and whether there
+// is one. A name without a legal form counts only if an address follows it.
+func (r *Reader) labelledSellerName() (piece, bool) {
+	if r.labelledSeller == nil {
+		name, _ := r.findLabelledSellerName()
+		r.labelledSeller = &name
+	}
+	return *r.labelledSeller, r.labelledSeller.Row != nil
+}
+
+// findLabelledSellerName computes the result of labelledSellerName.
+func (r *Reader) findLabelledSellerName() (piece, bool) {
+	for _, m := range r.parties().marks {
+		if roles[m.Field] != "seller" || m.Row.Page > 0 || !value.HasLetters(m.Form, leastLeading) || locale.Is("payees", m.Row.TextOf(m.At)) {
+			continue
+		}
+		block := r.labelledBlock(m)
+		if indented := r.indentedBlock(m); len(block) == 0 || len(indented) > 0 && indented[0].Row.Index < block[0].Row.Index { // the block may be a logo
+			block = indented
+		}
+		if len(block) == 0 {
+			continue
+		}
+		if first := block[0]; locale.IsExactly("name labels", value.Squash(first.Text)) && first.At.To < len(first.Row.Tokens) { // a form
+			first = pieceAt(first.Row, first.Row.CellOf(first.At.To))
+			block = slices.Insert(r.followColumn(first, down, linesAbove), 0, first)
+		}
+		name, n := leadingName(block)
+		if n == 1 && len(block) > 2 && r.wrapsOnto(name, block[1]) {
+			name, n = name.withText(name.Text+" "+block[1].Text), 2
+		}
+		if !isCompany(name.Text) && slices.ContainsFunc(block[n:], func(l piece) bool { return isCompany(l.Text) && !hasKeyword(l.Text, "banks") }) {
+			return piece{}, false // a brand or a contact above the company
+		}
+		addressed := slices.ContainsFunc(block[n:], func(l piece) bool { return beginsWithPlace(l.Text) || hasPostcode(l.Text) || isCodeAlone(l.Text) })
+		if name = name.name(); (isCompany(name.Text) || addressed) && !r.namesOwnCompany(name.Text) {
+			return name, true
+		}
+	}
+	return piece{}, false
+}
+
+// wrapsOnto reports whether the name under a seller label continues on the line next. A first line that ends in a
+// lower-case word is neither a person nor a brand, but the beginning of a descriptive name.
+func (r *Reader) wrapsOnto(first, next piece) bool {
+	words := strings.Fields(first.Text)
+	last, _ := utf8.DecodeRuneInString(words[len(words)-1])
+	below, ok := r.neighbourLine(first, down)
+	return ok && below.Row == next.Row && len(words) >= minWrappedWords && unicode.IsLower(last) && !isCompany(first.Text) && !strings.ContainsAny(first.Text, ",-–")
+}
+
+// minWrappedWords is the minimum number of words on the first line of a name that fills the line.
+const minWrappedWords = 3
+
+func isOneLineAddress(s string) bool {
+	_, ok := parseOneLine(s)
+	return ok
+}
+
+// maxIndent is the maximum distance, in text heights, by which a block below its label may be indented, for example
+// to make room for a logo.
+const maxIndent = 30
+
+// indentedBlock returns the lines of an address that begins just below the seller label m but further to the right,
+// or nil. The address must lie to the left of any other address label, and begin with a name.
+func (r *Reader) indentedBlock(m page.LabelMatch) []piece {
+	label, h := pieceAt(m.Row, m.At).cell(), r.page.Layout.Heights[m.Row.Page]
+	if !isRoleLabel(label.Text) {
+		return nil
+	}
+	from, limit := label.box(), label.box()[0]+maxIndent*h
+	for _, o := range r.parties().marks {
+		if b := o.Row.BoxOf(o.At); o.Row.Page == m.Row.Page && b[0] > from[2] && value.Abs(b[1]-from[1]) < labelWithin*h {
+			limit = min(limit, b[0]-h)
+		}
+	}
+	for _, rw := range r.page.Layout.Below(m.Row, blockGap) {
+		for _, c := range rw.Cells {
+			first := pieceAt(rw, c)
+			if b := first.box(); b[0] < from[0]-h || b[0] >= limit || b[1]-from[3] > blockGap*h {
+				continue
+			}
+			if !r.canStartBlock(first, label) {
+				return nil
+			}
+			return slices.Insert(r.followColumn(first, down, linesAbove), 0, first)
+		}
+	}
+	return nil
+}
+
+// preferLabelledName replaces name with the name under the seller label, unless name is a company that contains it.
+// A company that the document names in several places also wins over a labelled name without a legal form.
+func (r *Reader) preferLabelledName(name page.Scored) page.Scored {
+	labelled, ok := r.labelledSellerName()
+	if !ok || equalNormalised(name.Value, labelled.Text) || isCompany(name.Value) &&
+		(containsNormalised(name.Value, labelled.Text) || !isCompany(labelled.Text) && r.countNameLocations(name.Value) > 1) {
+		return name
+	}
+	return r.replaceCandidate(name, labelled)
+}
+
+// labelledCandidates returns the name under the seller label, and the companies that follow a label such as "Issued
+// by". A person after that label is an employee.
+func (r *Reader) labelledCandidates(spec doc.FieldSpec) []page.Scored {
+	var out []page.Scored
+	if name, ok := r.labelledSellerName(); ok {
+		out = append(out, r.candidate(spec.Type, name, weight.AddressCaptioned))
+	}
+	for _, c := range r.cells() {
+		if name := c.afterLabel(); c.Row.Page == 0 && isCompany(name.Text) && locale.Is("issuers", name.label()) {
+			out = append(out, r.candidate(spec.Type, name.name(), weight.AddressCaptioned))
+		}
+	}
+	return out
+}
+
+// maxStampErrors is the number of characters by which a name that OCR read from a stamp may differ from the printed
+// name.
+const maxStampErrors = 2
+
+// findBetterReading returns another occurrence of the company name that is spelt slightly differently and was read
+// at least as reliably. A stamp or a logo repeats the printed name, but OCR often misreads it.
+func (r *Reader) findBetterReading(name string) (piece, bool) {
+	want, confidence := value.Squash(name), 0.0
+	if len(want) < minPlaceLen || !hasLegalForm(name) {
+		return piece{}, false
+	}
+	var variants []piece
+	for _, c := range r.cells() {
+		if !r.isOuterPage(c.Row.Page, 1) || !hasLegalForm(c.Text) {
+			continue
+		}
+		other := c.name()
+		switch form := value.Squash(value.RepairName(other.Text)); {
+		case strings.Contains(form, want) || strings.Contains(value.Squash(other.Text), want):
+			confidence = max(confidence, c.Row.ConfOf(other.At))
+		case value.Distance(form, want, maxStampErrors) <= maxStampErrors && !r.namesOwnCompany(other.Text) && !r.onlyInBuyerAddress(c.Row, form):
+			variants = append(variants, other)
+		}
+	}
+	k := slices.IndexFunc(variants, func(p piece) bool { return confidence > 0 && p.Row.ConfOf(p.At) > confidence })
+	if k < 0 {
+		return piece{}, false
+	}
+	return variants[k], true
+}
+
+// contradictsSellerLabel reports whether the seller label names somebody other than name.
+func (r *Reader) contradictsSellerLabel(name string) bool {
+	labelled, ok := r.labelledSellerName()
+	return ok && !eitherContainsOther(value.RepairName(labelled.Text), name) && !eitherContainsOther(labelled.Text, name)
+}
+
+// isOnlyPayee reports whether name follows a label such as "Pay to" and is missing from the top of the first page,
+// which names another company. The payee may be a factor or a payment provider.
+func (r *Reader) isOnlyPayee(name string) bool {
+	rows := r.rowsWith(coreName(name))
+	atTop := func(rw *layout.Row) bool { return rw.Page == 0 && rw.Box[3] < r.yAtPercent(0, headTo) }
+	labelled := slices.ContainsFunc(r.parties().marks, func(m page.LabelMatch) bool {
+		return locale.Is("payees", m.Row.TextOf(m.At)) && slices.ContainsFunc(rows, func(rw *layout.Row) bool { return rw == m.Row || isWithinRowsAbove(m.Row, rw, captionWithin) })
+	})
+	return labelled && !slices.ContainsFunc(rows, atTop) && slices.ContainsFunc(r.parties().list, func(p *party) bool {
+		return p != r.parties().buyer && p.role != "buyer" && p.role != "other" && p.name.Row != nil && atTop(p.name.Row)
+	})
+}
+
+// preferRegisteredName replaces a web address with the company in the imprint, and a logo with the same name that
+// the first page prints with its legal form.
+func (r *Reader) preferRegisteredName(name page.Scored, candidates []page.Scored) page.Scored {
+	if hasLegalForm(name.Value) {
+		return name
+	}
+	for _, c := range candidates {
+		if linked.MatchString(name.Value) && isCompany(c.Value) && r.inImprint(r.page.Layout.Rows[c.Row]) && !hasKeyword(c.Value, "banks") {
+			return inheritScore(name, c)
+		}
+	}
+	own := value.Squash(name.Value)
+	for _, c := range r.cells() {
+		if c.Row.Page == 0 && len(own) >= minPlaceLen && isCompany(c.Text) && isCompany(c.name().Text) && coreName(c.name().Text) == own {
+			return r.replaceCandidate(name, c.name())
+		}
+	}
+	return name
+}

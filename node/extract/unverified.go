@@ -1,0 +1,73 @@
+package extract
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/legible"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/split"
+)
+
+// severalReceipts is the warning for a page with more than one receipt.
+const severalReceipts = "the page seems to hold several receipts: scan each one separately, because the values shown may be mixed and others may be missing"
+
+// withdrawUnreliablePages withdraws the acceptance of the values in fs that were read from an unreliable page: a
+// scan in a script that OCR cannot read, or a sheet with several receipts. It returns a warning for each such page.
+// t is the document's type.
+func withdrawUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []string) {
+	for _, p := range pages {
+		var reason string
+		switch {
+		case t.Name != typeIdentity && legible.HasUnsupportedScript(p): // a passport is read from its machine-readable zone
+			reason = legible.UnsupportedScript
+		case t.Name == typeReceipt && holdsSeveralReceipts(t, p):
+			reason = severalReceipts
+		default:
+			continue
+		}
+		warnings = append(warnings, fmt.Sprintf("page %d: %s", p.Number, reason))
+		withdrawAcceptance(fs, p.Number)
+	}
+	return warnings
+}
+
+// withdrawAcceptance marks the values in fs that were read from the words of the given page as unverified. It also
+// removes the checks on which a later acceptance could be based.
+func withdrawAcceptance(fs []doc.Field, pageNumber int) {
+	for i := range fs {
+		f := &fs[i]
+		if f.Page == pageNumber && (f.Source == doc.FromOCR || f.Source == doc.FromText) {
+			f.Accepted, f.Checks = false, withCheck(withoutChecks(f.Checks, page.Proven, page.FoundOnPage), page.Derived)
+		}
+		for _, row := range f.Rows {
+			withdrawAcceptance(row, pageNumber)
+		}
+	}
+}
+
+// holdsSeveralReceipts reports whether a gap divides p into two parts that are each a receipt of type t, with a date
+// and a labelled total. The parts must differ in date or total, because a card slip repeats both.
+func holdsSeveralReceipts(t doc.Type, p doc.Page) bool {
+	return slices.ContainsFunc(split.Halves(p), func(halves [2]doc.Page) bool {
+		first, ok := summariseReceipt(t, halves[0])
+		if !ok {
+			return false
+		}
+		second, ok := summariseReceipt(t, halves[1])
+		return ok && first != second
+	})
+}
+
+// receiptSummary holds the values that tell two receipts apart.
+type receiptSummary struct{ date, total string }
+
+// summariseReceipt reads p as a receipt of type t. It returns false if p lacks a name, a date or a labelled total.
+func summariseReceipt(t doc.Type, p doc.Page) (receiptSummary, bool) {
+	fs := fields.Pick(doc.Reading{Pages: []doc.Page{p}}, t)
+	date, total := fieldOrZero(fs, "date"), fieldOrZero(fs, "total")
+	labelled := total.Method == "label" || total.Method == "sum"
+	return receiptSummary{date.Value, total.Value}, date.Value != "" && labelled && fieldOrZero(fs, "company").Value != ""
+}
