@@ -80,8 +80,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
 	}
 	markAccepted(t, res.Fields, learned)
-	res.Warnings = append(res.Warnings, withdrawUnreliablePages(t, res.Fields, w.Reading.Pages)...)
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
+	res.Warnings = append(res.Warnings, withdrawUnreliablePages(t, res.Fields, w.Reading.Pages)...)
 	way, warnings := route(t, res.Fields), res.Warnings
 	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
 		verdict.Confidence = kind.Sure
