@@ -13,7 +13,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/kind"
 	"github.com/recto-edge/recto/node/extract/legible"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/split"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
@@ -66,7 +65,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if !known.answer(t) {
 		learned = q.knowledge().Of(t.Name)
 	}
-	fs, notes, sender := pick(t, known, w.Reading.Pages, learned, q.Site)
+	picked, notes := pick(t, known, w.Reading.Pages, learned, q.Site)
+	fs, sender := picked.Fields, picked.Sender
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
 	if t.OpenKeys && len(fs) > maxOpen {
@@ -96,7 +96,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	return Output{Reading: w.Reading, Parts: w.Parts, Result: doc.Result{
 		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
 		Fields: orEmpty(res.Fields), Route: way, TimingsMS: sw.milliseconds(w.spent), Supplier: res.Supplier, Company: res.Company,
-		Warnings: orEmpty(warnings), Models: append(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name)...), Split: proposed(w.plan), Flags: flags,
+		Warnings: orEmpty(warnings), Models: slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name), templateUsed(picked)), Split: proposed(w.plan), Flags: flags,
 		OtherAccounts: res.OtherAccounts,
 	}}, nil
 }
@@ -159,23 +159,25 @@ func typeInDoubt(v kind.Classification) []string {
 
 // pick gives the fields of a document as type t: exact sources first, then what
 // the words say about fields no exact source knows.
-func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Site) (fs []doc.Field, warnings []string, sender party.Sender) {
+func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Site) (out fields.Extraction, warnings []string) {
+	var fs []doc.Field
 	switch {
 	case f.answer(t) && t.Name == typeInvoice:
 		fs = einvoice.Reconcile(f.xml, pages)
-		return fs, crossCheckEInvoice(t, fs, pages), senderFromFields(at, t, fs)
+		return fields.Extraction{Fields: fs, Sender: senderFromFields(at, t, fs)}, crossCheckEInvoice(t, fs, pages)
 	case f.answer(t):
 		if len(f.mrz) == 0 {
-			return nil, []string{"no machine-readable zone was found: does the image include the lower edge of the page?"}, sender
+			return out, []string{"no machine-readable zone was found: does the image include the lower edge of the page?"}
 		}
-		fs, warnings = completeMRZ(t, f.mrz, pages)
-		return fs, warnings, sender
+		out.Fields, warnings = completeMRZ(t, f.mrz, pages)
+		return out, warnings
 	}
 	reading := doc.Reading{Pages: pages}
-	fs, sender = fields.ExtractWithMasterData(reading, t, k, at)
-	if rest, left := withoutUnrelatedSlip(reading, f.code, fs); left {
-		fs, sender = fields.ExtractWithMasterData(rest, t, k, at)
+	out = fields.Extract(reading, t, k, at)
+	if rest, left := withoutUnrelatedSlip(reading, f.code, out.Fields); left {
+		out = fields.Extract(rest, t, k, at)
 	}
+	fs = out.Fields
 	unconfirmUnrelatedPayee(f.code, fs)
 	for _, exact := range slices.Concat(f.xml, usableCodeFields(f.code, fs), f.form) {
 		fs = overrule(fs, t, exact)
@@ -183,7 +185,8 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Si
 	if t.OpenKeys {
 		fs = append(open(reading, f, fs), fs...)
 	}
-	return fs, warnings, sender
+	out.Fields = fs
+	return out, warnings
 }
 
 // overrule puts an exact value in the place of the picked one for the same

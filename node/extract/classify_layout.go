@@ -2,9 +2,19 @@ package extract
 
 import (
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/kind"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/template"
 )
+
+// templateUsed returns the entry of Result.Models for the layout template that read a document, if any.
+func templateUsed(picked fields.Extraction) []string {
+	if picked.Template == nil {
+		return nil
+	}
+	return []string{template.ModelPrefix + picked.Template.Source.Digest()}
+}
 
 // layoutMatchConfidence is the confidence in the type of a document whose layout matches that of a reviewed
 // document.

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -27,18 +28,39 @@ const knownSenderConfidence = 0.99
 // and the organisation's master data (companies and suppliers). It also returns the sender, if the master data
 // identifies one.
 func ExtractWithMasterData(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData) ([]doc.Field, party.Sender) {
+	out := Extract(reading, t, knowledge, masterData)
+	return out.Fields, out.Sender
+}
+
+// Extraction is the result of Extract.
+type Extraction struct {
+	Fields []doc.Field
+	Sender party.Sender
+	// Template is what a layout template read, or nil if none was used.
+	Template *template.Reading
+}
+
+// Extract is like ExtractWithMasterData, and also reports which layout template was used.
+func Extract(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData) Extraction {
 	reading, rotation := layout.Deskew(reading)
 	r := newReader(lesson.NewWithLearnedLabels(reading, t, knowledge.WordingOf, knowledge.Model != nil).WithMasterData(masterData))
+	match := knowledge.Memory.Match(r.page.Layout)
+	r.match = match
 	if vendor := knowledge.Memory.VendorOf(r.lesson); vendor != nil {
-		if !r.page.Wide { // vendor memory also covers positions without a label
+		if !r.page.Wide && !r.usesTemplate() { // vendor memory also covers positions without a label
 			r = newReader(r.lesson.Widened())
 		}
 		r = newReader(r.lesson.WithVendorConventions(vendor))
 	}
 	r = newReader(r.lesson.WithSenderConventions())
+	r.match = match
 	fs := r.confirmFields(t, r.applyMasterData(t, r.pick(t, knowledge)))
-	knowledge.Memory.MarkReliableFields(r.page.Layout, fs)
-	return rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender()
+	read := r.readTemplate(t, fs)
+	if knowledge.Memory != nil {
+		fs = r.applyLayout(t, fs, read)
+	}
+	lesson.MarkReliable(match, fs)
+	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read}
 }
 
 // applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller

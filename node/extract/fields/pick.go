@@ -23,6 +23,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/sums"
 	"github.com/recto-edge/recto/node/extract/taxes"
+	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -37,13 +38,15 @@ type reader struct {
 	choices *choices.Reader
 	lesson  *lesson.Reader
 
+	match *template.Match // the document's supplier and layout samples
+
 	checks check.Sums  // of the type
 	found  []doc.Field // while they are proven
 }
 
 func newReader(l *lesson.Reader) *reader {
 	c := l.Choices
-	return &reader{page: l.Page, party: c.Party, taxes: c.Taxes, items: c.Items, sums: c.Sums, choices: c, lesson: l, checks: check.SumsOf(l.Page.Type)}
+	return &reader{page: l.Page, party: c.Party, taxes: c.Taxes, items: c.Items, sums: c.Sums, choices: c, lesson: l, match: &template.Match{}, checks: check.SumsOf(l.Page.Type)}
 }
 
 // The fields that are a document's own day, total and number.
@@ -125,7 +128,7 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 	}
 	for _, spec := range r.page.Fields { // with the captions that were learned
 		if spec.Type == doc.Table {
-			if f, ok := r.table(spec, changes); ok {
+			if f, ok := r.layoutTable(spec, changes); ok {
 				out = append(out, f)
 			}
 		}
@@ -174,7 +177,7 @@ func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.
 // answers gives the fields of t that are no tables, with what the judge of confidence sees of them,
 // and the rows that a sum has proven to be discounts or charges: these are no line items.
 func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, changes map[int]bool) {
-	vendor := k.Memory.VendorOf(r.lesson)
+	vendor := r.recalledVendor(k)
 	ranked := make([][]page.Scored, len(t.Fields))
 	for i := range t.Fields {
 		ranked[i] = k.Model.Rank(r.lesson, i, vendor)

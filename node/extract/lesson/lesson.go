@@ -16,6 +16,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/trust"
@@ -30,6 +31,13 @@ type Lesson struct {
 	// Labels is the right value of each field that somebody looked at, by field
 	// name, in any form; "" says that the document has no such value.
 	Labels map[string]string
+	// Approved holds further values that only layout templates learn: those that were accepted on their own
+	// evidence when a person approved the document, and corrections that are not printed as entered.
+	Approved map[string]string
+	// Read holds the values that had been extracted before the review, by field name.
+	Read map[string]string
+	// At is the time of the review. Newer layout samples take precedence.
+	At time.Time
 	// Places says where values of labels stand that a person pointed at: of equal ones, that one.
 	Places map[string][]doc.Place
 	// Tables are those that a person confirmed, with the places of their cells.

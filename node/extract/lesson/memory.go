@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -24,7 +25,10 @@ type Memory struct {
 	Vendors []*VendorMemory `json:"vendors"`
 	// Wording holds the learned field labels.
 	Wording Wording `json:"wording,omitempty"`
-	Forms   []*Form `json:"forms,omitempty"` // learned document layouts; each is immutable once added
+	// Templates holds a layout sample of each reviewed document.
+	Templates *template.Set `json:"templates,omitempty"`
+	// Deprecated: Forms is always empty. Layouts are stored in Templates.
+	Forms []*Form `json:"-"`
 
 	key atomic.Pointer[string] // cached result of Key, or nil
 	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
@@ -33,7 +37,7 @@ type Memory struct {
 // Clone returns a copy-on-write copy of m that can be updated while m is being read. A vendor is copied only when
 // it changes, so the cost of an update does not grow with the number of vendors.
 func (m *Memory) Clone() *Memory {
-	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Forms: m.Forms, own: map[*VendorMemory]bool{}}
+	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Templates: m.Templates.Clone(), own: map[*VendorMemory]bool{}}
 }
 
 // writableVendor implements copy-on-write for vendor records. It returns v if m owns it; otherwise it replaces v
@@ -98,7 +102,7 @@ func (m *Memory) Fingerprint() string {
 	if k := m.key.Load(); k != nil {
 		return *k
 	}
-	key := keyOf(m)
+	key := keyOf([]any{m.Vendors, m.Wording}, m.Templates.Digest())
 	m.key.Store(&key)
 	return key
 }
@@ -112,7 +116,7 @@ func (m *Memory) Remember(t doc.Type, l Lesson) Learned {
 	m.Wording.Learn(t, l)
 	m.key.Store(nil)
 	r := NewWithLearnedLabels(l.Reading, t, func(string) Wording { return m.Wording }, true)
-	m.learnForm(r, t, l)
+	m.learnLayout(r, t, l)
 	out := m.rememberVendor(r, t, l)
 	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(before, l) })
 	return out

@@ -1,0 +1,191 @@
+package lesson
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/forms"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Checks that a layout template records on a field.
+const (
+	// FromTemplate is passed by a value that stands where it was confirmed on a document in the same layout.
+	FromTemplate = "template"
+	// AsForm is passed by a value whose field was extracted correctly on the latest documents in the same layout.
+	AsForm = "same-form"
+	// CorrectedBefore is failed by a value that a reviewer has already corrected for the supplier.
+	CorrectedBefore = "corrected-before"
+	// TemplateDisagrees is failed by a value for which the template and the rules have different answers.
+	TemplateDisagrees = "template-disagrees"
+	// NewPaymentPhrase is failed by the total of a document that mentions a payment, deposit, pro forma or credit,
+	// unlike the confirmed documents in its layout.
+	NewPaymentPhrase = "new-payment-phrase"
+	// UnusualAmountDue is failed by an amount due that is not the total, or not zero, as it was on the confirmed
+	// documents in its layout.
+	UnusualAmountDue = "unusual-amount-due"
+)
+
+// minCorrectStreak is the number of consecutive correct documents that AsForm requires.
+const minCorrectStreak = 2
+
+// Match returns the supplier and the layout samples that fit a document. m may be nil.
+func (m *Memory) Match(text *layout.Text) *template.Match {
+	if m == nil || m.Templates.Len() == 0 {
+		return &template.Match{}
+	}
+	return m.Templates.Match(template.NewPage(text))
+}
+
+// RememberForm learns the layout of a document whose values no reviewer entered or checked, so that similar
+// documents are recognised as type t. Values in l.Approved are learned too.
+func (m *Memory) RememberForm(t doc.Type, l Lesson) {
+	l.Labels, l.Tables = nil, nil
+	m.learnLayout(nil, t, l)
+}
+
+// learnLayout adds the sample of the reviewed document l. taught reads l with the labels learned so far, and may
+// be nil.
+func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) {
+	m.key.Store(nil)
+	if m.Templates == nil {
+		m.Templates = &template.Set{}
+	}
+	values := map[string]string{}
+	maps.Copy(values, l.Approved)
+	maps.Copy(values, l.Labels)
+	l.Labels = values
+	straight, _ := layout.Deskew(l.Reading)
+	plain := New(straight, t)
+	c := template.Confirmation{ID: l.ID, At: l.At, Values: values, Read: l.Read, Places: l.Places, Supplier: value.Tidy(confirmedSellerName(t, values))}
+	if c.At.IsZero() {
+		c.At = time.Unix(int64(m.Templates.Len()), 0) // lessons without a time count in the order of their arrival
+	}
+	for _, identifier := range plain.vendorIdentifiers() {
+		_, text, _ := strings.Cut(identifier, " ")
+		c.Marks = append(c.Marks, template.MarkOf(text))
+	}
+	sample := template.Learn(template.NewPage(plain.Page.Layout), t, c)
+	sample.RulesRight, sample.Reliable = plain.correctFields(t, l), taught.correctFields(t, l)
+	for _, table := range l.Tables {
+		if spec, ok := t.Field(table.Name); ok && spec.Hint != "taxes" && !sample.RulesRight[table.Name] {
+			ensureFieldMap(&sample.Headings, table.Name)
+			maps.Copy(sample.Headings[table.Name], findColumnHeadings(l.Reading, table))
+		}
+	}
+	m.Templates.Add(sample)
+}
+
+// correctFields reports, for each field that is confirmed in l, whether r extracts the confirmed value.
+func (r *Reader) correctFields(t doc.Type, l Lesson) map[string]bool {
+	if r == nil {
+		return nil
+	}
+	out := map[string]bool{}
+	for i, spec := range t.Fields {
+		if correct, known := r.extractsCorrectly(i, spec, l); known {
+			out[spec.Name] = correct
+		}
+	}
+	return out
+}
+
+// extractsCorrectly reports whether the field at index i is extracted with the value that a reviewer confirmed in
+// l. known is false if l has no confirmed value for the field.
+func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct, known bool) {
+	if spec.Type == doc.Table {
+		k := slices.IndexFunc(l.Tables, func(f doc.Field) bool { return f.Name == spec.Name })
+		if k < 0 {
+			return false, false
+		}
+		var read doc.Field
+		if spec.Hint == "" {
+			read, _ = forms.Reader{Page: r.Page}.Table(r.Page.Fields[i])
+		} else {
+			read, _ = r.Choices.Items.Table(r.Page.Fields[i], nil)
+		}
+		return len(read.Rows) > 0 && sameRows(read, l.Tables[k]), true
+	}
+	confirmed, known := l.Labels[spec.Name]
+	if !known {
+		return false, false
+	}
+	cs := r.Choices.Candidates(i)
+	if len(cs) == 0 || cs[0].Score < page.MinScore {
+		return confirmed == "", true
+	}
+	return confirmed != "" && value.MatchesLabel(spec, cs[0].Value, confirmed), true
+}
+
+// MarkReliable adds the check AsForm to the fields in fs that were extracted correctly on the latest reviewed
+// documents in the matched layout, or that a template of at least as many documents has read. Fields with a failed
+// check are not marked.
+func MarkReliable(match *template.Match, fs []doc.Field) {
+	for i := range fs {
+		f, streak := &fs[i], 0
+		for _, s := range match.Similar {
+			correct, known := s.Reliable[f.Name]
+			if known && !correct && !slices.Contains(f.Checks, FromTemplate) {
+				break
+			}
+			if known {
+				streak++
+			}
+		}
+		if streak >= minCorrectStreak && len(f.FailedChecks) == 0 {
+			f.Checks = append(slices.Clone(f.Checks), AsForm)
+		}
+	}
+}
+
+// MarkReliableFields is MarkReliable for the layout of text.
+func (m *Memory) MarkReliableFields(text *layout.Text, fs []doc.Field) {
+	MarkReliable(m.Match(text), fs)
+}
+
+// Form summarises the reviewed documents in one layout.
+type Form struct {
+	// Deprecated: Printed is always empty. Layouts are stored in Memory.Templates.
+	Printed map[string]int `json:"printed"`
+	Seen    int            `json:"seen"` // number of reviewed documents that matched
+	// Deprecated: Right is always empty. Use MarkReliable.
+	Right map[string]int `json:"right,omitempty"`
+}
+
+// FormOf returns the learned layout that matches text, and their similarity from 0 to 1. best is nil if no layout
+// matches.
+func (m *Memory) FormOf(text *layout.Text) (best *Form, similarity float64) {
+	match := m.Match(text)
+	if len(match.Similar) == 0 {
+		return nil, 0
+	}
+	return &Form{Seen: len(match.Similar)}, match.Similarity
+}
+
+// WithLayoutHeadings returns the definition of a table with the column headings that were confirmed in the matched
+// layout. Each heading identifies only the column for which it was confirmed. ok is false if there are none.
+func WithLayoutHeadings(match *template.Match, table doc.FieldSpec) (_ doc.FieldSpec, ok bool) {
+	i := slices.IndexFunc(match.Samples, func(s *template.Sample) bool { return len(s.Headings[table.Name]) > 0 })
+	if i < 0 {
+		return table, false
+	}
+	headings, taken := match.Samples[i].Headings[table.Name], map[string]bool{}
+	for _, heading := range headings {
+		taken[value.Squash(heading)] = true
+	}
+	table.Columns = slices.Clone(table.Columns)
+	for k, c := range table.Columns {
+		labels := slices.DeleteFunc(slices.Clone(c.Labels), func(l string) bool { return taken[value.Squash(l)] })
+		if heading := headings[c.Name]; heading != "" {
+			labels = slices.Insert(labels, 0, heading)
+		}
+		table.Columns[k].Labels = labels
+	}
+	return table, true
+}

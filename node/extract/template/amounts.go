@@ -1,0 +1,215 @@
+package template
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// amountFields holds the names of the amounts that a type's arithmetic relates. A name is "" if there is none.
+type amountFields struct{ net, tax, total, due string }
+
+func amountFieldsOf(t doc.Type) amountFields {
+	sums := check.SumsOf(t)
+	name := func(i int) string {
+		if i < 0 {
+			return ""
+		}
+		return t.Fields[i].Name
+	}
+	if sums.Gross < 0 {
+		sums.Gross = slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Hint == "largest" })
+	}
+	return amountFields{name(sums.Net), name(sums.Tax), name(sums.Gross), name(sums.Due)}
+}
+
+// unit is one unit of a currency in hundredths. A total in whole units may have been rounded by less than that.
+const unit = 100
+
+// addsUp reports whether net plus tax equals the total, allowing for rounding.
+func addsUp(net, tax, total int64) bool {
+	const centsTolerance = 2
+	difference := value.Abs(net + tax - total)
+	return difference <= centsTolerance || total%unit == 0 && difference < unit
+}
+
+// reconcile settles dissent about the amounts by arithmetic, derives those that the layout does not print, and
+// records doubts if the amounts do not relate as they did on the samples.
+func (r *Reading) reconcile(t doc.Type, samples []*Sample, ballots map[string]*ballot, rules Rules) {
+	a := amountFieldsOf(t)
+	if ballots[a.total] == nil {
+		return
+	}
+	r.settleTotal(a.total, ballots[a.total])
+	r.settleNetAndTax(a, ballots)
+	r.deriveUnprinted(a)
+	total := r.amount(a.total)
+	if before := r.Source.Value(a.total); before != "" {
+		r.doubtIf((total > 0) != (value.Hundredths(before) > 0), "sign of the total")
+	}
+	if r.has(a.net) && r.has(a.tax) {
+		if addsUp(r.amount(a.net), r.amount(a.tax), total) {
+			r.Balanced = append(r.Balanced, a.net, a.tax, a.total)
+		} else {
+			r.Doubts = append(r.Doubts, "net and tax do not add up")
+			r.unsettle(a.net, a.tax, a.total)
+		}
+	}
+	if b := ballots[a.due]; b != nil {
+		r.settleDue(a, b, ballots[a.total])
+	}
+	if r.has(a.due) {
+		r.checkDue(a, samples)
+	}
+	r.adoptRepeatedTotal(a, rules)
+}
+
+// unsettle marks values as uncertain.
+func (r *Reading) unsettle(fields ...string) {
+	for _, field := range fields {
+		v := r.Values[field]
+		v.Certain = false
+		r.Values[field] = v
+	}
+}
+
+func (r *Reading) has(field string) bool     { return r.Values[field].Value != "" }
+func (r *Reading) amount(field string) int64 { return value.Hundredths(r.Values[field].Value) }
+func (c candidate) amount() int64            { return value.Hundredths(c.value) }
+
+// settle makes candidate i the value of a field.
+func (r *Reading) settle(field string, b *ballot, i int) {
+	b.promote(i)
+	v := b.candidates[0].asValue()
+	v.Certain = !b.candidates[0].doubtful
+	r.Values[field] = v
+}
+
+// settleTotal accepts the best-supported total if its rivals are smaller, as items and subtotals are, or differ
+// only by rounding. Of two totals that differ by rounding, the rounded one is payable.
+func (r *Reading) settleTotal(field string, b *ballot) {
+	if len(b.candidates) == 1 || b.conflict || r.Values[field].Certain {
+		return
+	}
+	largest := 0
+	for i, c := range b.candidates {
+		if value.Abs(c.amount()) > value.Abs(b.candidates[largest].amount()) {
+			largest = i
+		}
+	}
+	if i := slices.IndexFunc(b.candidates, func(c candidate) bool {
+		return c.amount()%unit == 0 && value.Abs(c.amount()-b.candidates[largest].amount()) < unit
+	}); i >= 0 {
+		largest = i
+	}
+	if c := b.candidates[largest]; c.lowest != nil {
+		r.settle(field, b, largest)
+		if b.hasRivalBelow(c) {
+			r.unsettle(field)
+		}
+	}
+}
+
+// settleNetAndTax chooses the net amount and the tax that add up to the total, if exactly one pair does.
+func (r *Reading) settleNetAndTax(a amountFields, ballots map[string]*ballot) {
+	nets, taxes, total := ballots[a.net], ballots[a.tax], r.amount(a.total)
+	if nets == nil || taxes == nil {
+		if nets != nil && r.Values[a.total].Certain && value.Hundredths(r.Source.Value(a.tax)) == 0 {
+			if i := slices.IndexFunc(nets.candidates, func(c candidate) bool { return c.amount() == total }); i >= 0 {
+				r.settle(a.net, nets, i)
+			}
+		}
+		return
+	}
+	var exact, rounded [][2]int
+	for i, net := range nets.candidates {
+		for k, tax := range taxes.candidates {
+			if net.amount()+tax.amount() == total {
+				exact = append(exact, [2]int{i, k})
+			} else if addsUp(net.amount(), tax.amount(), total) {
+				rounded = append(rounded, [2]int{i, k})
+			}
+		}
+	}
+	if len(exact) == 0 {
+		exact = rounded
+	}
+	if len(exact) != 1 {
+		return
+	}
+	r.settle(a.net, nets, exact[0][0])
+	r.settle(a.tax, taxes, exact[0][1])
+	if b := ballots[a.total]; r.amount(a.tax) != 0 && len(b.candidates) == 1 {
+		r.settle(a.total, b, 0)
+	}
+}
+
+// deriveUnprinted calculates a confirmed net amount, tax or amount due that the layout does not print.
+func (r *Reading) deriveUnprinted(a amountFields) {
+	unprinted := func(field string) bool {
+		f := r.Source.Fields[field]
+		return f != nil && f.Value != "" && len(f.Slots) == 0 && !r.has(field)
+	}
+	certain := r.Values[a.total].Certain
+	for _, field := range []string{a.tax, a.due} {
+		if unprinted(field) && isZero(r.Source.Value(field)) {
+			r.Values[field] = Value{Value: value.FromMinor(0), Certain: certain}
+		}
+	}
+	for _, pair := range [][2]string{{a.net, a.tax}, {a.tax, a.net}} {
+		if missing, other := pair[0], pair[1]; unprinted(missing) && r.has(other) {
+			r.Values[missing] = Value{Value: value.FromMinor(r.amount(a.total) - r.amount(other)), Certain: certain && r.Values[other].Certain}
+		}
+	}
+}
+
+// settleDue chooses the total as the amount due if the rivals come from the same slots, so that the choice of the
+// total has settled them. A rival below the total may be what is left to pay.
+func (r *Reading) settleDue(a amountFields, due, totals *ballot) {
+	i := slices.IndexFunc(due.candidates, func(c candidate) bool { return c.amount() == r.amount(a.total) })
+	if i < 0 || !r.Values[a.total].Certain || due.hasRivalBelow(due.candidates[i]) {
+		return
+	}
+	if !slices.ContainsFunc(due.candidates, func(c candidate) bool {
+		return !slices.ContainsFunc(totals.candidates, func(o candidate) bool { return o.value == c.value })
+	}) {
+		r.settle(a.due, due, i)
+	}
+}
+
+// hasRivalBelow reports whether an amount that differs from c by more than rounding stands below c.
+func (b *ballot) hasRivalBelow(c candidate) bool {
+	return slices.ContainsFunc(b.candidates, func(o candidate) bool {
+		return value.Abs(o.amount()-c.amount()) >= unit && cmp.Or(o.lowest, o.span).row.Index > cmp.Or(c.lowest, c.span).row.Index
+	})
+}
+
+// adoptRepeatedTotal takes over a net amount or an amount due that the sample lacked, if the rules found that it
+// only repeats the total.
+func (r *Reading) adoptRepeatedTotal(a amountFields, rules Rules) {
+	total := r.Values[a.total]
+	for _, field := range []string{a.net, a.due} {
+		taxed := field == a.net && (r.amount(a.tax) != 0 || value.Hundredths(rules[a.tax].Value) != 0)
+		if r.Source.Lacks(field) && r.Source.Fields[field].Wrong == "" && !r.has(field) && rules[field].Value == total.Value && !taxed {
+			r.Values[field] = total
+		}
+	}
+}
+
+// checkDue checks that the amount due is the total, or zero, as on one of the samples.
+func (r *Reading) checkDue(a amountFields, samples []*Sample) {
+	isOpen := func(due, total int64) bool { return value.Abs(due-total) < unit }
+	now := r.amount(a.due)
+	if slices.ContainsFunc(samples, func(s *Sample) bool {
+		before := value.Hundredths(s.Value(a.due))
+		return s.Value(a.due) != "" && (now == 0 && before == 0 || isOpen(now, r.amount(a.total)) && isOpen(before, value.Hundredths(s.Value(a.total))))
+	}) {
+		r.Balanced = append(r.Balanced, a.due, a.total)
+		return
+	}
+	r.Doubts, r.UnusualDue = append(r.Doubts, "unusual amount due"), a.due
+	r.unsettle(a.due)
+}

@@ -1,0 +1,276 @@
+package template
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Confirmation is what a person confirmed about one document. All maps are keyed by field name.
+type Confirmation struct {
+	ID string
+	At time.Time
+	// Values holds the confirmed values; "" means that the document has no such value.
+	Values map[string]string
+	// Read holds the values that had been extracted before the review.
+	Read map[string]string
+	// Places holds the positions that the reviewer pointed at.
+	Places map[string][]doc.Place
+	// Supplier is the confirmed name of the issuer, or "".
+	Supplier string
+	// Marks are the issuer's identifiers, in the form of MarkOf.
+	Marks []string
+}
+
+// Sample is what one confirmed document shows about its layout. It must not be changed once it is in a Set.
+type Sample struct {
+	ID       string    `json:"id"`
+	At       time.Time `json:"at"`
+	Supplier string    `json:"supplier,omitempty"`
+	// Headings holds the printed headings of table columns, by table and column name.
+	Headings map[string]map[string]string `json:"headings,omitempty"`
+	// RulesRight reports, by field, whether the extraction rules find the confirmed value without any learning.
+	RulesRight map[string]bool `json:"rules_right,omitempty"`
+	// Reliable reports, by field, whether the rules find the confirmed value with the labels learned so far.
+	Reliable map[string]bool `json:"reliable,omitempty"`
+
+	Fields     map[string]*fieldSample `json:"fields,omitempty"`
+	Names      []namePlace             `json:"names,omitempty"` // where the supplier's name is printed
+	Marks      []string                `json:"marks,omitempty"`
+	Words      []placedWord            `json:"words"`           // of the first page, sorted
+	Vocabulary []hash                  `json:"other,omitempty"` // words of the other pages that have values, sorted
+	Cells      []hash                  `json:"cells,omitempty"` // the cells under which the sample is indexed
+	Phrases    []hash                  `json:"phrases,omitempty"`
+	Currencies []hash                  `json:"currencies,omitempty"`
+	Negative   bool                    `json:"negative,omitempty"` // a negative amount is printed
+}
+
+// fieldSample is a confirmed value with the places where it was printed.
+type fieldSample struct {
+	Value string `json:"value"`
+	Slots []slot `json:"slots,omitempty"`
+	// Wrong is the extracted value that the reviewer replaced, and WrongSlots are the places where that was printed.
+	Wrong      string `json:"wrong,omitempty"`
+	WrongSlots []slot `json:"wrong_slots,omitempty"`
+	// Literal means that Wrong is also wrong on the supplier's other documents, which is not so for an amount or date.
+	Literal bool `json:"literal,omitempty"`
+}
+
+// namePlace is one occurrence of a supplier's name: the cells that contain it, and the position of the first.
+type namePlace struct {
+	Cells []hash `json:"cells"`
+	X     int    `json:"x"`
+	Y     int    `json:"y"`
+}
+
+// placedWord packs a word's digest with its left edge, in 250ths of the page width.
+type placedWord uint32
+
+func placeWord(w word) placedWord { return placedWord(w.key)<<8 | placedWord(min(max(w.x0/4, 0), 255)) }
+func (w placedWord) key() hash    { return hash(w >> 8) }
+func (w placedWord) x() int       { return int(w&0xff) * 4 }
+
+// Limits on the size of a sample.
+const (
+	maxSlots      = 8
+	maxWords      = 600
+	maxIndexCells = 24
+	maxMarks      = 12
+)
+
+// Learn returns the sample of a document of type t.
+func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
+	s := &Sample{ID: c.ID, At: c.At.UTC(), Supplier: c.Supplier, Fields: map[string]*fieldSample{}, Words: p.fingerprint(),
+		Phrases: p.findPhrases(), Currencies: p.findCurrencies(), Negative: p.hasNegativeAmount()}
+	pages, own := map[int]bool{}, map[string]bool{"": true}
+	for _, spec := range t.Fields {
+		label, known := c.Values[spec.Name]
+		if !known || spec.Type == doc.Table || spec.Repeated {
+			continue
+		}
+		f := p.learnField(spec, label, c)
+		s.Fields[spec.Name] = f
+		for _, at := range f.Slots {
+			pages[at.Page] = true
+		}
+		if spec.Type == doc.Date || spec.Type == doc.Identifier && spec.Required {
+			own[MarkOf(f.Value)] = true // identifies the document, not its issuer
+		}
+	}
+	s.Marks = sortedSet(slices.DeleteFunc(slices.Clone(c.Marks), func(m string) bool { return own[m] || !p.identifiers()[m] }), maxMarks)
+	s.Names = p.findName(c.Supplier)
+	for _, w := range p.words {
+		if w.page != p.firstPage() && pages[w.page] {
+			s.Vocabulary = append(s.Vocabulary, w.key)
+		}
+	}
+	s.Vocabulary, s.Cells = sortedSet(s.Vocabulary, maxWords), sortedSet(slices.Collect(maps.Keys(p.cells(true))), maxIndexCells)
+	return s
+}
+
+// ModelPrefix precedes the digest of a sample in the list of models that read a document.
+const ModelPrefix = "template@sha256:"
+
+// Digest returns a reference to the sample that does not reveal the ID of its document.
+func (s *Sample) Digest() string {
+	sum := sha256.Sum256([]byte("layout " + s.ID))
+	return hex.EncodeToString(sum[:])
+}
+
+// Value returns the confirmed value of a field, or "".
+func (s *Sample) Value(field string) string {
+	if f := s.Fields[field]; f != nil {
+		return f.Value
+	}
+	return ""
+}
+
+// HasValues reports whether any field of the sample was confirmed.
+func (s *Sample) HasValues() bool { return len(s.Fields) > 0 }
+
+// Lacks reports whether a reviewer confirmed that the sample has no value for a field.
+func (s *Sample) Lacks(field string) bool { return s.Fields[field] != nil && s.Value(field) == "" }
+
+// sortedSet returns the smallest distinct elements of list, at most limit. It reorders list.
+func sortedSet[T cmp.Ordered](list []T, limit int) []T {
+	slices.Sort(list)
+	list = slices.Compact(list)
+	return slices.Clone(list[:min(len(list), limit)])
+}
+
+// fingerprint returns the words of the first page with their horizontal positions. Vertical positions are left
+// out, because they depend on the length of tables.
+func (p *Page) fingerprint() []placedWord {
+	var out []placedWord
+	for _, w := range p.words[:min(len(p.words), maxWords)] {
+		if w.page == p.firstPage() {
+			out = append(out, placeWord(w))
+		}
+	}
+	return sortedSet(out, maxWords)
+}
+
+func (p *Page) learnField(spec doc.FieldSpec, label string, c Confirmation) *fieldSample {
+	f := &fieldSample{Value: canonical(spec.Type, label), Literal: kindOf(spec.Type) == textSpan}
+	f.Slots = p.findSlots(spec.Type, f.Value, c.Places[spec.Name])
+	if read := c.Read[spec.Name]; read != "" && !Same(spec.Type, read, label) {
+		f.Wrong = canonical(spec.Type, read)
+		f.WrongSlots = p.findSlots(spec.Type, f.Wrong, nil)
+	}
+	return f
+}
+
+func canonical(ft doc.FieldType, text string) string {
+	if v, ok := value.Canonical(ft, text, value.Hints{Decimal: '.'}); ok {
+		return v
+	}
+	return text
+}
+
+// Same reports whether two values of a field type are equal, apart from case, spacing and punctuation.
+func Same(ft doc.FieldType, a, b string) bool {
+	return a == b || value.CompareForm(ft, a) == value.CompareForm(ft, b)
+}
+
+// hasSlots reports whether values of a type are read at a position. Accounts never are, so that no template can
+// vouch for an account. The other types are inferred, or read from checkboxes.
+func hasSlots(ft doc.FieldType) bool {
+	return !slices.Contains([]doc.FieldType{doc.IBAN, doc.Currency, doc.Country, doc.Choice, doc.YesNo, doc.Table}, ft)
+}
+
+// findSlots returns a slot for each occurrence of a canonical value, or for those that the reviewer pointed at.
+func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place) []slot {
+	if value.Squash(want) == "" || !hasSlots(ft) {
+		return nil
+	}
+	found := p.findValue(ft, want)
+	if ft == doc.Money && isZero(want) { // a bare 0 within a row is more likely a rate or a quantity
+		found = slices.DeleteFunc(found, func(o occurrence) bool { return o.span.text == "0" && o.span.rank > 0 || o.span.text != "0" && decimalsOf(o.span.text) == 0 })
+	} else if len(found) == 0 && ft == doc.Money {
+		found = p.findValue(ft, value.Negate(want))
+		for i := range found {
+			found[i].format.Negated = true
+		}
+	}
+	if pointed := slices.DeleteFunc(slices.Clone(found), func(o occurrence) bool { return !p.isAt(o.span, places) }); len(pointed) > 0 {
+		found = pointed
+	}
+	if len(found) > maxSlots { // headers come first and totals last
+		found = slices.Delete(found, maxSlots/2, len(found)-maxSlots/2)
+	}
+	var out []slot
+	for _, o := range found {
+		s := p.newSlot(kindOf(ft), o.span)
+		s.Format, s.Extent = o.format, o.extent
+		out = append(out, s)
+	}
+	return out
+}
+
+// occurrence is a place where a known value is printed.
+type occurrence struct {
+	span   *span
+	format format
+	extent extent
+	cells  []hash
+}
+
+func (p *Page) findValue(ft doc.FieldType, want string) (out []occurrence) {
+	squashed := value.Squash(want)
+	for _, s := range p.spansOf(kindOf(ft)).all {
+		o, ok := occurrence{span: s}, false
+		if kindOf(ft) == textSpan {
+			o.extent, o.cells, ok = p.extentAt(s, squashed)
+			o.extent.Digits = value.HasDigit(want)
+		} else {
+			o.format, ok = formatOf(ft, s.text, want)
+		}
+		if ok {
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+// isAt reports whether s overlaps one of the places.
+func (p *Page) isAt(s *span, places []doc.Place) bool {
+	return slices.ContainsFunc(places, func(place doc.Place) bool {
+		return place.Page == cmp.Or(p.text.Pages[s.page].Number, s.page+1) && place.Box.Overlaps(s.row.BoxOf(s.at))
+	})
+}
+
+// findName returns the places where a supplier's name is printed.
+func (p *Page) findName(name string) (out []namePlace) {
+	if lettersOf(name) == "" {
+		return nil
+	}
+	for _, o := range p.findValue(doc.Name, name) {
+		if len(out) < maxSlots {
+			at := p.rectOf(o.span.page, o.span.row.BoxOf(o.span.row.CellOf(o.span.at.From)))
+			out = append(out, namePlace{o.cells, at.x0, at.y})
+		}
+	}
+	return out
+}
+
+// cells returns the positions of the document's cells by the digest of their letters.
+func (p *Page) cells(firstPageOnly bool) map[hash][]rect {
+	out := map[hash][]rect{}
+	for _, row := range p.rows {
+		if firstPageOnly && row.Page != p.firstPage() {
+			break
+		}
+		for _, cell := range row.Cells {
+			if key := cellKey(row, cell); key != 0 {
+				out[key] = append(out[key], p.rectOf(row.Page, row.BoxOf(cell)))
+			}
+		}
+	}
+	return out
+}

@@ -1,0 +1,208 @@
+package template
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+const (
+	maxCandidates = 24 // samples that are compared with a document
+	maxSamples    = 5  // samples that make up a template
+
+	minSupplierSimilarity = 0.4  // for a layout of the document's supplier
+	minSimilarity         = 0.55 // for a layout on its own
+	minSharedWords        = 5
+	maxColumnShift        = 36 // thousandths of the page width
+)
+
+// Match is what a Set holds about one document.
+type Match struct {
+	// Supplier is the confirmed name of the document's issuer, or "" if the issuer is unknown.
+	Supplier string
+	// Samples are the newest samples of that supplier in the document's layout, newest first. If the issuer is
+	// unknown, they are the samples in that layout that name no supplier.
+	Samples []*Sample
+	// Similar are the newest samples in the document's layout, whoever issued them, and Similarity rates the
+	// closest from 0 to 1.
+	Similar    []*Sample
+	Similarity float64
+
+	set  *Set
+	page *Page
+	// certain means that the supplier's name is printed in its usual place, or was not printed on the samples
+	// either, and that no identifier contradicts it.
+	certain bool
+}
+
+// Match returns the supplier and the layout of a document. Its cost does not depend on the size of s.
+func (s *Set) Match(p *Page) *Match {
+	m := &Match{set: s, page: p}
+	if s.Len() == 0 {
+		return m
+	}
+	cells, words := p.cells(false), p.fingerprint()
+	candidates := s.findCandidates(p, cells)
+	evidence, similar := map[*Sample]int{}, map[*Sample]float64{}
+	var best *Sample
+	for _, c := range candidates {
+		evidence[c], similar[c] = s.supplierEvidence(c, p, cells), similarity(c.Words, words)
+		if evidence[c] > evidence[best] {
+			best = c
+		}
+	}
+	if best != nil {
+		m.Supplier, m.certain = best.Supplier, evidence[best] >= certainEvidence
+	}
+	for _, c := range candidates {
+		own := SupplierKey(c.Supplier) == SupplierKey(m.Supplier)
+		if !own && evidence[c] > 0 && evidence[c] == evidence[best] && similar[c] >= minSupplierSimilarity {
+			m.certain = m.certain && sharesName(best, c) // under a former name; otherwise two suppliers fit
+		}
+		if own && len(m.Samples) < maxSamples && (similar[c] >= minSimilarity || best != nil && similar[c] >= minSupplierSimilarity) {
+			m.Samples = append(m.Samples, c)
+		}
+		if similar[c] >= minSimilarity && len(m.Similar) < maxSamples {
+			m.Similar, m.Similarity = append(m.Similar, c), max(m.Similarity, similar[c])
+		}
+	}
+	return m
+}
+
+// IsScan reports whether any words of the matched document were read by OCR.
+func (m *Match) IsScan() bool { return m.page != nil && m.page.isScan() }
+
+// findCandidates returns the samples that share the most distinctive cells and identifiers with a document,
+// newest first.
+func (s *Set) findCandidates(p *Page, cells map[hash][]rect) []*Sample {
+	const unit = 840 // divisible by every length of a posting list
+	votes := map[*Sample]int{}
+	vote := func(key uint64, weight int) {
+		postings := s.lookup(key)
+		for _, sample := range postings {
+			votes[sample] += weight * unit / countSuppliers(postings)
+		}
+	}
+	for cell := range cells {
+		vote(cellIndexKey(cell), 1)
+	}
+	const markWeight = 4
+	for mark := range p.identifiers() {
+		vote(markIndexKey(mark), markWeight)
+	}
+	out := slices.SortedFunc(maps.Keys(votes), func(a, b *Sample) int { return cmp.Or(votes[b]-votes[a], newestFirst(a, b)) })
+	out = out[:min(len(out), maxCandidates)]
+	slices.SortFunc(out, newestFirst)
+	return out
+}
+
+func countSuppliers(samples []*Sample) (n int) {
+	for i, s := range samples {
+		if !slices.ContainsFunc(samples[:i], func(o *Sample) bool { return o.Supplier == s.Supplier }) {
+			n++
+		}
+	}
+	return n
+}
+
+// Grades of evidence that a document comes from the supplier of a sample.
+const (
+	noEvidence      = iota
+	weakEvidence    // the name or the identifiers alone
+	certainEvidence // the name in its place, or the identifiers where the name is not printed
+	fullEvidence    // the name in its place, and an identifier
+)
+
+// supplierEvidence grades the evidence that the document p comes from the supplier of a sample. Identifiers that
+// several suppliers print, such as the buyer's, do not count.
+func (s *Set) supplierEvidence(sample *Sample, p *Page, cells map[hash][]rect) int {
+	if sample.Supplier == "" {
+		return noEvidence
+	}
+	own, shared := 0, 0
+	for _, mark := range sample.Marks {
+		if slices.ContainsFunc(s.lookup(markIndexKey(mark)), func(o *Sample) bool { return o.Supplier != "" && !sharesName(o, sample) }) {
+			continue
+		}
+		if own++; p.identifiers()[mark] {
+			shared++
+		}
+	}
+	named := slices.ContainsFunc(sample.Names, func(n namePlace) bool { return n.isOn(cells) })
+	switch {
+	case named && shared > 0:
+		return fullEvidence
+	case named && own == 0, len(sample.Names) == 0 && shared >= 2 && 3*shared >= 2*own:
+		return certainEvidence
+	case named || 2*shared > own:
+		return weakEvidence
+	}
+	return noEvidence
+}
+
+// isOn reports whether a document with the given cells has the name in about the same place. The buyer's name is
+// printed beside or below the seller's, so the tolerance is below the size of an address.
+func (n namePlace) isOn(cells map[hash][]rect) bool {
+	const tolerance, footer = 80, 900
+	return len(n.Cells) > 0 && !slices.ContainsFunc(n.Cells, func(c hash) bool { return len(cells[c]) == 0 }) &&
+		slices.ContainsFunc(cells[n.Cells[0]], func(at rect) bool {
+			return value.Abs(at.x0-n.X) <= tolerance && (value.Abs(at.y-n.Y) <= tolerance || min(at.y, n.Y) > footer)
+		})
+}
+
+// sharesName reports whether two samples name the same supplier, or one corrected the name that the other has.
+func sharesName(a, b *Sample) bool {
+	replaced := func(s *Sample, name string) bool {
+		for _, f := range s.Fields {
+			if f.Value == s.Supplier && SupplierKey(f.Wrong) == SupplierKey(name) {
+				return true
+			}
+		}
+		return false
+	}
+	return a.Supplier == b.Supplier || SupplierKey(a.Supplier) == SupplierKey(b.Supplier) || replaced(a, b.Supplier) || replaced(b, a.Supplier)
+}
+
+// similarity returns the share of the shorter fingerprint's words that the other has in the same column. All
+// columns may be shifted by the same distance, as on a scan.
+func similarity(a, b []placedWord) float64 {
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	var shifts []int
+	forEachPair(a, b, func(w placedWord, others []placedWord) {
+		if len(others) == 1 {
+			shifts = append(shifts, w.x()-others[0].x())
+		}
+	})
+	if len(shifts) == 0 {
+		return 0
+	}
+	slices.Sort(shifts)
+	shift, shared := shifts[len(shifts)/2], 0
+	forEachPair(a, b, func(w placedWord, others []placedWord) {
+		if slices.ContainsFunc(others, func(o placedWord) bool { return value.Abs(w.x()-o.x()-shift) <= maxColumnShift }) {
+			shared++
+		}
+	})
+	if shared < minSharedWords {
+		return 0
+	}
+	return float64(shared) / float64(len(a))
+}
+
+// forEachPair calls fn for each word of a with its occurrences in b. Both lists must be sorted.
+func forEachPair(a, b []placedWord, fn func(w placedWord, others []placedWord)) {
+	for _, w := range a {
+		for len(b) > 0 && b[0].key() < w.key() {
+			b = b[1:]
+		}
+		n := 0
+		for n < len(b) && b[n].key() == w.key() {
+			n++
+		}
+		fn(w, b[:n])
+	}
+}

@@ -1,0 +1,250 @@
+package template
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// spanKind selects the places on a page at which a value can begin.
+type spanKind int
+
+const (
+	numberSpan spanKind = iota
+	dateSpan
+	textSpan // any token
+	spanKinds
+)
+
+func kindOf(ft doc.FieldType) spanKind {
+	switch ft {
+	case doc.Money, doc.Number, doc.Percent:
+		return numberSpan
+	case doc.Date:
+		return dateSpan
+	}
+	return textSpan
+}
+
+// span is a number, a date or a token.
+type span struct {
+	rect
+	row   *layout.Row
+	at    layout.Span
+	text  string
+	label hash
+	rank  int // numbers and dates: how many follow in the row; tokens: 0 at the start of a cell, otherwise 1
+}
+
+// spanList holds the spans of one kind, ordered by page and height.
+type spanList struct {
+	all     []*span
+	byLabel map[hash][]*span
+}
+
+// spansOf returns the document's spans of one kind.
+func (p *Page) spansOf(kind spanKind) *spanList {
+	if p.spans[kind] != nil {
+		return p.spans[kind]
+	}
+	list := &spanList{byLabel: map[hash][]*span{}}
+	for _, row := range p.rows {
+		if len(row.Tokens) > maxRowTokens {
+			continue
+		}
+		found := findRanges(row, kind)
+		for i, r := range found {
+			at := row.SpanAt(r[0], r[1])
+			s := &span{p.rectOf(row.Page, row.BoxOf(at)), row, at, row.Text[r[0]:r[1]], p.labelBefore(row, at.From), len(found) - 1 - i}
+			if kind == textSpan {
+				s.rank = min(1, at.From-row.CellOf(at.From).From)
+			}
+			list.all, list.byLabel[s.label] = append(list.all, s), append(list.byLabel[s.label], s)
+		}
+	}
+	slices.SortStableFunc(list.all, func(a, b *span) int { return cmp.Or(a.page-b.page, a.y-b.y) })
+	p.spans[kind] = list
+	return list
+}
+
+// between returns the spans of a page whose vertical centre lies in [top, bottom].
+func (l *spanList) between(page, top, bottom int) []*span {
+	search := func(y int) int {
+		i, _ := slices.BinarySearchFunc(l.all, y, func(s *span, y int) int { return cmp.Or(s.page-page, s.y-y) })
+		return i
+	}
+	return l.all[search(top):search(bottom+1)]
+}
+
+// findRanges returns the byte ranges of a row's spans, from left to right.
+func findRanges(row *layout.Row, kind spanKind) (out [][2]int) {
+	switch kind {
+	case numberSpan:
+		return findNumbers(row.Text)
+	case dateSpan:
+		return findDates(row.Text)
+	}
+	for i, t := range row.Tokens {
+		if t.Squash != "" {
+			out = append(out, [2]int{row.Starts[i], row.Starts[i] + len(t.Text)})
+		}
+	}
+	return out
+}
+
+// findDates returns the ranges of text that are a date with either the day or the month first.
+func findDates(text string) (out [][2]int) {
+	const minDigits = 3
+	if digits, _ := value.Counts(text); digits < minDigits {
+		return nil
+	}
+	for _, d := range value.FindDates(strings.ReplaceAll(text, "\t", " "), value.Hints{}) {
+		out = append(out, [2]int{d.Start, d.End})
+	}
+	slices.SortFunc(out, func(a, b [2]int) int { return a[0] - b[0] })
+	return out
+}
+
+// findNumbers returns the ranges of the numbers in text, with any grouping and any number of decimals. A range
+// includes a minus sign or enclosing brackets. Parts of dates, times and codes are left out.
+func findNumbers(text string) (out [][2]int) {
+	for start := 0; start < len(text); {
+		if !value.IsDigit(rune(text[start])) {
+			start++
+			continue
+		}
+		end := numberEnd(text, start)
+		before, after := text[:start], text[end:]
+		if !continuesCode(before, after) {
+			out = append(out, withSign(text, start, end))
+		}
+		start = end
+	}
+	return out
+}
+
+// numberEnd returns the end of the number that begins at the byte offset start.
+func numberEnd(text string, start int) int {
+	group := value.LeadingDigits(text[start:])
+	end, decimals := start+group, false
+	for end < len(text) {
+		separator, size := utf8.DecodeRuneInString(text[end:])
+		next := value.LeadingDigits(text[end+size:])
+		punctuation := strings.ContainsRune(".,'’", separator)
+		space := separator != '\t' && unicode.IsSpace(separator) && !decimals && group <= 3 && next == 3
+		if next == 0 || !punctuation && !space {
+			break
+		}
+		end, group, decimals = end+size+next, next, decimals || punctuation
+	}
+	return end
+}
+
+// continuesCode reports whether the number between the texts before and after is part of a date, time or code.
+func continuesCode(before, after string) bool {
+	if n := len(before); n > 1 && strings.Contains("/-:", before[n-1:]) && value.IsDigit(rune(before[n-2])) {
+		return true
+	}
+	return len(after) > 1 && strings.Contains("/-:", after[:1]) && value.IsDigit(rune(after[1]))
+}
+
+// withSign extends the range of a number over whatever makes it negative: a minus sign, which may precede a
+// currency symbol or follow the decimals, or brackets.
+func withSign(text string, start, end int) [2]int {
+	before := strings.TrimRightFunc(text[:start], func(r rune) bool { return unicode.Is(unicode.Sc, r) })
+	after := text[end:]
+	last, size := utf8.DecodeLastRuneInString(before)
+	switch {
+	case strings.ContainsRune("-−–\u00ad", last):
+		start = len(before) - size
+	case last == '(' && strings.HasPrefix(after, ")"):
+		start, end = len(before)-1, end+1
+	case strings.HasPrefix(after, "-") && decimalsOf(text[start:end]) == 2:
+		end++
+	}
+	return [2]int{start, end}
+}
+
+// decimalsOf returns the number of digits after the last point or comma of a printed number.
+func decimalsOf(text string) int {
+	return value.LeadingDigits(text[strings.LastIndexAny(text, ".,")+1:]) * min(1, strings.LastIndexAny(text, ".,")+1)
+}
+
+// format is the way in which a number or date is printed.
+type format struct {
+	// Decimal is the decimal separator, or 0 if the confirmed number did not show it.
+	Decimal byte `json:"decimal,omitempty"`
+	// Order is 1 if the day comes first, -1 if the month does, and 0 if the confirmed date fits both.
+	Order int `json:"order,omitempty"`
+	// Negated means that the confirmed amount has the opposite sign of the printed one.
+	Negated bool `json:"negated,omitempty"`
+}
+
+// formatOf returns the format in which text reads as the canonical value want.
+func formatOf(ft doc.FieldType, text, want string) (format, bool) {
+	candidates := []format{{Decimal: '.'}, {Decimal: ','}}
+	if ft == doc.Date {
+		candidates = []format{{Order: 1}, {Order: -1}}
+	}
+	fits := slices.DeleteFunc(candidates, func(f format) bool { return f.parse(ft, text, value.Hints{}) != want })
+	switch {
+	case len(fits) == 0:
+		return format{}, false
+	case len(fits) == 1:
+		return fits[0], true
+	case ft != doc.Date && decimalsOf(text) > 0:
+		return format{Decimal: text[strings.LastIndexAny(text, ".,")]}, true
+	}
+	return format{}, true
+}
+
+// parse returns the canonical value of a printed number or date, or "". h supplies what the format leaves open.
+func (f format) parse(ft doc.FieldType, text string, h value.Hints) string {
+	h.Decimal = cmp.Or(f.Decimal, h.Decimal)
+	if f.Order != 0 {
+		h.MonthFirst, h.Order = f.Order < 0, value.Confirmed
+	}
+	v, ok := value.Canonical(ft, strings.ReplaceAll(text, "\u00ad", "-"), h)
+	if !ok {
+		return ""
+	}
+	if f.Negated {
+		return value.Negate(v)
+	}
+	return v
+}
+
+// isAmbiguous reports whether text has two readings that neither the format nor the document's hints decide.
+func (f format) isAmbiguous(ft doc.FieldType, text string, h value.Hints) bool {
+	if ft == doc.Date {
+		return f.Order == 0 && h.Order == value.Guessed && value.IsAmbiguousDate(text)
+	}
+	return ft == doc.Money && f.Decimal == 0 && value.IsAmbiguousAmount(text, h)
+}
+
+// shapeOf returns the digest of a value's outline. For a number that is the count of its decimals. For other
+// values it is the sequence of letter runs, digit runs and punctuation.
+func shapeOf(kind spanKind, text string) hash {
+	if kind == numberSpan {
+		return hash(1 + decimalsOf(text))
+	}
+	var shape []rune
+	for _, r := range text {
+		switch {
+		case unicode.IsLetter(r):
+			r = 'A'
+		case unicode.IsDigit(r):
+			r = '9'
+		}
+		if len(shape) == 0 || shape[len(shape)-1] != r {
+			shape = append(shape, r)
+		}
+	}
+	return hashOf(string(shape))
+}
