@@ -46,7 +46,7 @@ func Extract(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, master
 	r := newReader(lesson.NewWithLearnedLabels(reading, t, knowledge.WordingOf, knowledge.Model != nil).WithMasterData(masterData))
 	match := knowledge.Memory.Match(r.page.Layout)
 	r.match = match
-	if vendor := knowledge.Memory.VendorOf(r.lesson); vendor != nil {
+	if vendor := knowledge.Memory.Vendor(match); vendor != nil {
 		if !r.page.Wide && !r.usesTemplate() { // vendor memory also covers positions without a label
 			r = newReader(r.lesson.Widened())
 		}

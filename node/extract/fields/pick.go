@@ -169,7 +169,9 @@ func inOrder(t doc.Type, fs []doc.Field) []doc.Field {
 // field of t, no readable page.
 func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.Model, error) {
 	return lesson.Learn(t, lessons, o, func(r *lesson.Reader, t doc.Type, k lesson.Knowledge) []lesson.Answer {
-		out, _ := newReader(r).answers(t, k)
+		rules := newReader(r)
+		rules.match.Issuer = k.Memory.Match(r.Page.Layout).Issuer // a model is trained on the rules with vendor memory, without templates
+		out, _ := rules.answers(t, k)
 		return out
 	})
 }

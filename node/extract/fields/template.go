@@ -1,7 +1,6 @@
 package fields
 
 import (
-	"os"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -29,7 +28,7 @@ const (
 // usesTemplate reports whether the document is read with a template. Scans are not, because OCR noise breaks the
 // anchors and the rules cross-check misread digits.
 func (r *reader) usesTemplate() bool {
-	return (os.Getenv("SCAN") != "" || !r.match.IsScan()) && slices.ContainsFunc(r.match.Samples, (*template.Sample).HasValues)
+	return !r.match.IsScan() && slices.ContainsFunc(r.match.Samples, (*template.Sample).HasValues)
 }
 
 // recalledVendor returns the vendor memory that re-ranks the rules' candidates, or nil. Beside a template the rules
@@ -38,7 +37,7 @@ func (r *reader) recalledVendor(k lesson.Knowledge) *lesson.VendorMemory {
 	if r.usesTemplate() {
 		return nil
 	}
-	return k.Memory.VendorOf(r.lesson)
+	return k.Memory.Vendor(r.match)
 }
 
 // layoutTable reads a table by the column headings that were confirmed in the document's layout, or else by the

@@ -50,28 +50,20 @@ func (m *Memory) RememberForm(t doc.Type, l Lesson) {
 	m.learnLayout(nil, t, l)
 }
 
-// learnLayout adds the sample of the reviewed document l. taught reads l with the labels learned so far, and may
+// learnLayout adds and returns the sample of the reviewed document l. taught reads l with the labels learned so far, and may
 // be nil.
-func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) {
+func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sample {
 	m.key.Store(nil)
-	if m.Templates == nil {
-		m.Templates = &template.Set{}
-	}
 	values := map[string]string{}
 	maps.Copy(values, l.Approved)
 	maps.Copy(values, l.Labels)
 	l.Labels = values
 	straight, _ := layout.Deskew(l.Reading)
 	plain := New(straight, t)
-	c := template.Confirmation{ID: l.ID, At: l.At, Values: values, Read: l.Read, Places: l.Places, Supplier: value.Tidy(confirmedSellerName(t, values))}
-	if c.At.IsZero() {
-		c.At = time.Unix(int64(m.Templates.Len()), 0) // lessons without a time count in the order of their arrival
+	if l.At.IsZero() {
+		l.At = time.Unix(int64(m.Templates.Len()), 0) // lessons without a time count in the order of their arrival
 	}
-	for _, identifier := range plain.vendorIdentifiers() {
-		_, text, _ := strings.Cut(identifier, " ")
-		c.Marks = append(c.Marks, template.MarkOf(text))
-	}
-	sample := template.Learn(template.NewPage(plain.Page.Layout), t, c)
+	sample := plain.newSample(t, l)
 	sample.RulesRight, sample.Reliable = plain.correctFields(t, l), taught.correctFields(t, l)
 	for _, table := range l.Tables {
 		if spec, ok := t.Field(table.Name); ok && spec.Hint != "taxes" && !sample.RulesRight[table.Name] {
@@ -79,7 +71,25 @@ func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) {
 			maps.Copy(sample.Headings[table.Name], findColumnHeadings(l.Reading, table))
 		}
 	}
-	m.Templates.Add(sample)
+	m.addSample(sample)
+	return sample
+}
+
+func (m *Memory) addSample(s *template.Sample) {
+	if m.Templates == nil {
+		m.Templates = &template.Set{}
+	}
+	m.Templates.Add(s)
+}
+
+// newSample returns the layout sample of the reviewed document l, which r reads.
+func (r *Reader) newSample(t doc.Type, l Lesson) *template.Sample {
+	c := template.Confirmation{ID: l.ID, At: l.At, Values: l.Labels, Read: l.Read, Places: l.Places, Supplier: value.Tidy(confirmedSellerName(t, l.Labels))}
+	for _, identifier := range r.vendorIdentifiers() {
+		_, text, _ := strings.Cut(identifier, " ")
+		c.Marks = append(c.Marks, template.MarkOf(text))
+	}
+	return template.Learn(template.NewPage(r.Page.Layout), t, c)
 }
 
 // correctFields reports, for each field that is confirmed in l, whether r extracts the confirmed value.

@@ -15,14 +15,15 @@ import (
 // Memory holds what was learned from reviews about the vendors of one document type. For each vendor, it stores
 // the values that the vendor's documents repeat and the words printed next to other values.
 //
-// Extraction uses Memory to adjust the scores of candidate values. Memory also corrects a candidate that differs
+// Templates identifies a document's vendor and layout, and reads born-digital documents in a known layout. For the
+// vendor's other documents, extraction uses Vendors to adjust the scores of candidate values. Memory also corrects a candidate that differs
 // from a confirmed value only by OCR errors (misread.go) or a hole in the paper (torn.go). It never supplies a
 // value that is not on the page.
 //
 // When a review is withdrawn, Memory is rebuilt from the remaining ones. It is not safe for concurrent use while
 // being written.
 type Memory struct {
-	Vendors []*VendorMemory `json:"vendors"`
+	Vendors []*VendorMemory `json:"vendors"` // ordered by Issuer
 	// Wording holds the learned field labels.
 	Wording Wording `json:"wording,omitempty"`
 	// Templates holds a layout sample of each reviewed document.
@@ -46,7 +47,7 @@ func (m *Memory) writableVendor(v *VendorMemory) *VendorMemory {
 	if m.own == nil || m.own[v] {
 		return v
 	}
-	next := &VendorMemory{Marks: maps.Clone(v.Marks), Lasts: cloneNestedMap(v.Lasts), Lines: cloneNestedMap(v.Lines), Habits: cloneNestedMap(v.Habits), Notes: cloneNestedMap(v.Notes), Seen: v.Seen}
+	next := &VendorMemory{Issuer: v.Issuer, Lasts: cloneNestedMap(v.Lasts), Lines: cloneNestedMap(v.Lines), Habits: cloneNestedMap(v.Habits), Notes: cloneNestedMap(v.Notes), Seen: v.Seen}
 	m.Vendors[slices.Index(m.Vendors, v)] = next
 	m.own[next] = true
 	return next
@@ -63,8 +64,11 @@ func cloneNestedMap[V any](all map[string]map[string]V) map[string]map[string]V 
 // VendorMemory holds what was learned about one vendor from reviewed documents. In the nested maps, the outer key
 // is the field name.
 type VendorMemory struct {
-	// Marks counts the vendor's identifiers: VAT IDs, IBANs, phone and registration numbers, and the folded name.
-	Marks  map[string]int              `json:"marks"`
+	// Issuer is the key under which layout templates identify the vendor.
+	Issuer string `json:"issuer"`
+	// Deprecated: Marks is always empty. The vendor's identifiers are stored in Memory.Templates.
+	Marks map[string]int `json:"-"`
+
 	Lasts  map[string]map[string]int   `json:"lasts,omitempty"`  // how often reviewers confirmed each value
 	Lines  map[string]map[string]int   `json:"lines,omitempty"`  // how often each address line was read
 	Habits map[string]map[string]habit `json:"habits,omitempty"` // where the value appeared, keyed by the words before it
@@ -116,37 +120,28 @@ func (m *Memory) Remember(t doc.Type, l Lesson) Learned {
 	m.Wording.Learn(t, l)
 	m.key.Store(nil)
 	r := NewWithLearnedLabels(l.Reading, t, func(string) Wording { return m.Wording }, true)
-	m.learnLayout(r, t, l)
-	out := m.rememberVendor(r, t, l)
+	out := m.rememberVendor(m.learnLayout(r, t, l).Issuer(), r, t, l)
 	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(before, l) })
 	return out
 }
 
-// rememberVendor finds or creates the vendor of the confirmed document l and records the document's identifiers,
-// values and positions.
-func (m *Memory) rememberVendor(r *Reader, t doc.Type, l Lesson) (out Learned) {
-	identifiers, name := r.vendorIdentifiers(), value.Fold(confirmedSellerName(t, l.Labels))
-	if name != "" {
-		identifiers = append(identifiers, "name "+name)
-	}
-	if len(identifiers) == 0 {
+// rememberVendor records the values and positions of the confirmed document l for the vendor with the key issuer.
+func (m *Memory) rememberVendor(issuer string, r *Reader, t doc.Type, l Lesson) (out Learned) {
+	if issuer == "" {
 		return out
 	}
 	m.key.Store(nil)
-	v := m.matchVendor(identifiers, r, name)
-	if v == nil {
-		v, out.New = &VendorMemory{Marks: map[string]int{}}, true
-		m.Vendors = append(m.Vendors, v)
+	at, found := m.findVendor(issuer)
+	if !found {
+		v := &VendorMemory{Issuer: issuer}
+		m.Vendors, out.New = slices.Insert(m.Vendors, at, v), true
 		if m.own != nil {
 			m.own[v] = true
 		}
 	}
-	v = m.writableVendor(v)
+	v := m.writableVendor(m.Vendors[at])
 	oldDayFirst := v.dayFirst()
 	v.Seen++
-	for _, k := range identifiers {
-		v.Marks[k]++
-	}
 	for i, spec := range t.Fields {
 		if label := l.Labels[spec.Name]; label != "" && isMemorisable(spec) {
 			missed := v.Notes[spec.Name][noteMissed]
@@ -291,5 +286,21 @@ func (m *Memory) VendorOf(r *Reader) *VendorMemory {
 	if m == nil || len(m.Vendors) == 0 {
 		return nil
 	}
-	return m.matchVendor(r.vendorIdentifiers(), r, "")
+	return m.Vendor(m.Match(r.Page.Layout))
+}
+
+// Vendor returns the memory of the issuer that match identifies, or nil. m may be nil.
+func (m *Memory) Vendor(match *template.Match) *VendorMemory {
+	if m == nil {
+		return nil
+	}
+	if at, found := m.findVendor(match.Issuer); found {
+		return m.Vendors[at]
+	}
+	return nil
+}
+
+// findVendor returns the position of an issuer in m.Vendors, or where it would be inserted.
+func (m *Memory) findVendor(issuer string) (at int, found bool) {
+	return slices.BinarySearchFunc(m.Vendors, issuer, func(v *VendorMemory, issuer string) int { return strings.Compare(v.Issuer, issuer) })
 }

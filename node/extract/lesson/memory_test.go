@@ -50,7 +50,7 @@ func TestMemory_Next(t *testing.T) {
 	if next.Fingerprint() != copied.Fingerprint() {
 		t.Error("it learned something else than a whole copy does")
 	}
-	if next.Vendors[0] == m.Vendors[0] || next.Vendors[1] != m.Vendors[1] {
+	if next.Vendors[1] == m.Vendors[1] || next.Vendors[0] != m.Vendors[0] {
 		t.Error("one vendor is to be copied, the other not")
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -26,18 +27,26 @@ func buildHeldOutMemories(t doc.Type, lessons []*preparedLesson, folds int) []he
 		parts[i] = int(hash(d.ID) % uint64(folds))
 	}
 	out := make([]heldOutMemories, len(lessons))
+	samples := map[*preparedLesson]*template.Sample{}
+	for _, d := range lessons {
+		samples[d] = d.r.newSample(t, d.Lesson)
+	}
+	remember := func(m *Memory, d *preparedLesson) {
+		m.addSample(samples[d])
+		m.rememberVendor(samples[d].Issuer(), d.r, t, d.Lesson)
+	}
 	memories := make([]*Memory, folds) // each from all folds but one
 	for k := range memories {
 		memories[k] = &Memory{}
 		for _, d := range outside(lessons, parts, k) {
-			memories[k].rememberVendor(d.r, t, d.Lesson)
+			remember(memories[k], d)
 		}
 	}
 	for i := range lessons {
 		out[i].all = memories[parts[i]]
 		if other := pickSameVendorLesson(lessons, i); other != nil {
 			out[i].one = &Memory{}
-			out[i].one.rememberVendor(other.r, t, other.Lesson)
+			remember(out[i].one, other)
 		}
 	}
 	return out

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -88,7 +89,7 @@ const (
 func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 	s := &Sample{ID: c.ID, At: c.At.UTC(), Supplier: c.Supplier, Fields: map[string]*fieldSample{}, Words: p.fingerprint(),
 		Phrases: p.findPhrases(), Currencies: p.findCurrencies(), Negative: p.hasNegativeAmount()}
-	pages, own := map[int]bool{}, map[string]bool{"": true}
+	pages := map[int]bool{}
 	for _, spec := range t.Fields {
 		label, known := c.Values[spec.Name]
 		if !known || spec.Type == doc.Table || spec.Repeated {
@@ -99,11 +100,8 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 		for _, at := range f.Slots {
 			pages[at.Page] = true
 		}
-		if spec.Type == doc.Date || spec.Type == doc.Identifier && spec.Required {
-			own[MarkOf(f.Value)] = true // identifies the document, not its issuer
-		}
 	}
-	s.Marks = sortedSet(slices.DeleteFunc(slices.Clone(c.Marks), func(m string) bool { return own[m] || !p.identifiers()[m] }), maxMarks)
+	s.Marks = p.issuerMarks(t, c)
 	s.Names = p.findName(c.Supplier)
 	for _, w := range p.words {
 		if w.page != p.firstPage() && pages[w.page] {
@@ -112,6 +110,30 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 	}
 	s.Vocabulary, s.Cells = sortedSet(s.Vocabulary, maxWords), sortedSet(slices.Collect(maps.Keys(p.cells(true))), maxIndexCells)
 	return s
+}
+
+// issuerMarks returns the confirmation's marks without those that identify the document or its recipient: dates,
+// the document's number and the buyer's identifiers.
+func (p *Page) issuerMarks(t doc.Type, c Confirmation) []string {
+	other := map[string]bool{}
+	for _, date := range p.spansOf(dateSpan).all {
+		other[MarkOf(date.text)] = true
+	}
+	for _, spec := range t.Fields {
+		if spec.Type == doc.Identifier && spec.Required || strings.HasPrefix(spec.Hint, "buyer") {
+			other[MarkOf(c.Values[spec.Name])] = true
+		}
+	}
+	return sortedSet(slices.DeleteFunc(slices.Clone(c.Marks), func(m string) bool { return other[m] || !p.identifiers()[m] }), maxMarks)
+}
+
+// Issuer returns a key for the issuer of the sample's document: its normalised name, or else one of its
+// identifiers. It returns "" if there is neither.
+func (s *Sample) Issuer() string {
+	if key := SupplierKey(s.Supplier); key != "" || len(s.Marks) == 0 {
+		return key
+	}
+	return "#" + s.Marks[0]
 }
 
 // ModelPrefix precedes the digest of a sample in the list of models that read a document.
@@ -191,7 +213,9 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place) []sl
 	}
 	found := p.findValue(ft, want)
 	if ft == doc.Money && isZero(want) { // a bare 0 within a row is more likely a rate or a quantity
-		found = slices.DeleteFunc(found, func(o occurrence) bool { return o.span.text == "0" && o.span.rank > 0 || o.span.text != "0" && decimalsOf(o.span.text) == 0 })
+		found = slices.DeleteFunc(found, func(o occurrence) bool {
+			return o.span.text == "0" && o.span.rank > 0 || o.span.text != "0" && decimalsOf(o.span.text) == 0
+		})
 	} else if len(found) == 0 && ft == doc.Money {
 		found = p.findValue(ft, value.Negate(want))
 		for i := range found {

@@ -22,6 +22,8 @@ const (
 type Match struct {
 	// Supplier is the confirmed name of the document's issuer, or "" if the issuer is unknown.
 	Supplier string
+	// Issuer is the Sample.Issuer of the document's issuer, who may have no confirmed name, or "".
+	Issuer string
 	// Samples are the newest samples of that supplier in the document's layout, newest first. If the issuer is
 	// unknown, they are the samples in that layout that name no supplier.
 	Samples []*Sample
@@ -45,23 +47,16 @@ func (s *Set) Match(p *Page) *Match {
 	}
 	cells, words := p.cells(false), p.fingerprint()
 	candidates := s.findCandidates(p, cells)
-	evidence, similar := map[*Sample]int{}, map[*Sample]float64{}
-	var best *Sample
+	similar := map[*Sample]float64{}
 	for _, c := range candidates {
-		evidence[c], similar[c] = s.supplierEvidence(c, p, cells), similarity(c.Words, words)
-		if evidence[c] > evidence[best] {
-			best = c
-		}
+		similar[c] = similarity(c.Words, words)
 	}
-	if best != nil {
-		m.Supplier, m.certain = best.Supplier, evidence[best] >= certainEvidence
+	if best, certain := s.identifyIssuer(p, cells, candidates, similar); best != nil {
+		m.Supplier, m.Issuer, m.certain = best.Supplier, best.Issuer(), certain
 	}
 	for _, c := range candidates {
 		own := SupplierKey(c.Supplier) == SupplierKey(m.Supplier)
-		if !own && evidence[c] > 0 && evidence[c] == evidence[best] && similar[c] >= minSupplierSimilarity {
-			m.certain = m.certain && sharesName(best, c) // under a former name; otherwise two suppliers fit
-		}
-		if own && len(m.Samples) < maxSamples && (similar[c] >= minSimilarity || best != nil && similar[c] >= minSupplierSimilarity) {
+		if own && len(m.Samples) < maxSamples && (similar[c] >= minSimilarity || m.Supplier != "" && similar[c] >= minSupplierSimilarity) {
 			m.Samples = append(m.Samples, c)
 		}
 		if similar[c] >= minSimilarity && len(m.Similar) < maxSamples {
@@ -105,64 +100,6 @@ func countSuppliers(samples []*Sample) (n int) {
 		}
 	}
 	return n
-}
-
-// Grades of evidence that a document comes from the supplier of a sample.
-const (
-	noEvidence      = iota
-	weakEvidence    // the name or the identifiers alone
-	certainEvidence // the name in its place, or the identifiers where the name is not printed
-	fullEvidence    // the name in its place, and an identifier
-)
-
-// supplierEvidence grades the evidence that the document p comes from the supplier of a sample. Identifiers that
-// several suppliers print, such as the buyer's, do not count.
-func (s *Set) supplierEvidence(sample *Sample, p *Page, cells map[hash][]rect) int {
-	if sample.Supplier == "" {
-		return noEvidence
-	}
-	own, shared := 0, 0
-	for _, mark := range sample.Marks {
-		if slices.ContainsFunc(s.lookup(markIndexKey(mark)), func(o *Sample) bool { return o.Supplier != "" && !sharesName(o, sample) }) {
-			continue
-		}
-		if own++; p.identifiers()[mark] {
-			shared++
-		}
-	}
-	named := slices.ContainsFunc(sample.Names, func(n namePlace) bool { return n.isOn(cells) })
-	switch {
-	case named && shared > 0:
-		return fullEvidence
-	case named && own == 0, len(sample.Names) == 0 && shared >= 2 && 3*shared >= 2*own:
-		return certainEvidence
-	case named || 2*shared > own:
-		return weakEvidence
-	}
-	return noEvidence
-}
-
-// isOn reports whether a document with the given cells has the name in about the same place. The buyer's name is
-// printed beside or below the seller's, so the tolerance is below the size of an address.
-func (n namePlace) isOn(cells map[hash][]rect) bool {
-	const tolerance, footer = 80, 900
-	return len(n.Cells) > 0 && !slices.ContainsFunc(n.Cells, func(c hash) bool { return len(cells[c]) == 0 }) &&
-		slices.ContainsFunc(cells[n.Cells[0]], func(at rect) bool {
-			return value.Abs(at.x0-n.X) <= tolerance && (value.Abs(at.y-n.Y) <= tolerance || min(at.y, n.Y) > footer)
-		})
-}
-
-// sharesName reports whether two samples name the same supplier, or one corrected the name that the other has.
-func sharesName(a, b *Sample) bool {
-	replaced := func(s *Sample, name string) bool {
-		for _, f := range s.Fields {
-			if f.Value == s.Supplier && SupplierKey(f.Wrong) == SupplierKey(name) {
-				return true
-			}
-		}
-		return false
-	}
-	return a.Supplier == b.Supplier || SupplierKey(a.Supplier) == SupplierKey(b.Supplier) || replaced(a, b.Supplier) || replaced(b, a.Supplier)
 }
 
 // similarity returns the share of the shorter fingerprint's words that the other has in the same column. All

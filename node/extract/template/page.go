@@ -61,11 +61,12 @@ type Page struct {
 	spans   [spanKinds]*spanList // found on first use
 	phrases []hash               // found on first use; see findPhrases
 	marks   map[string]bool      // found on first use; see identifiers
+	names   map[string]bool      // results of printsName
 }
 
 // NewPage prepares the arranged text of a document.
 func NewPage(text *layout.Text) *Page {
-	p := &Page{text: text, rows: text.Rows[:min(len(text.Rows), maxRows)], byKey: map[hash][]word{}, line: minLineSize}
+	p := &Page{text: text, rows: text.Rows[:min(len(text.Rows), maxRows)], byKey: map[hash][]word{}, names: map[string]bool{}, line: minLineSize}
 	p.keys = make([][]hash, len(p.rows))
 	for i, row := range p.rows {
 		p.keys[i] = make([]hash, len(row.Tokens))
@@ -156,7 +157,7 @@ func cellKey(row *layout.Row, cell layout.Span) hash {
 }
 
 // minMarkDigits is the length of the shortest number that can identify a supplier.
-const minMarkDigits = 5
+const minMarkDigits = 6
 
 // identifiers returns the set of long numbers and e-mail addresses in the document, in the form of MarkOf. A
 // number that is printed in groups is included both whole and by group.

@@ -147,6 +147,9 @@ func (s *Sample) indexKeys() []uint64 {
 			keys = append(keys, cellIndexKey(cell))
 		}
 	}
+	if key := hashOf(lettersOf(SupplierKey(s.Supplier))); key != 0 {
+		keys = append(keys, cellIndexKey(key))
+	}
 	for _, mark := range s.Marks {
 		keys = append(keys, markIndexKey(mark))
 	}

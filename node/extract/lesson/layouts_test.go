@@ -60,8 +60,8 @@ func TestForm(t *testing.T) {
 		m = m.Clone()
 		m.Remember(hiveType, card(n))
 	}
-	if len(m.Forms) != 1 || m.Forms[0].Seen != 3 {
-		t.Errorf("forms %+v", m.Forms)
+	if f, _ := m.FormOf(layout.Arrange(card(4).Reading)); f == nil || f.Seen != 3 {
+		t.Errorf("layout %+v", f)
 	}
 	other := hive("Sunny Vale Apiary", "Order form", "Customer|Ben Holt", "Jars|Lids", "Large|Small", "Sent to|Harbour Town")
 	if f, like := m.FormOf(layout.Arrange(other)); f != nil {
