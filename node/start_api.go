@@ -38,7 +38,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		More: slices.Concat(
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),
-			suppliersapi.Routes(n.books),
+			suppliersapi.Routes(n.books, suppliersapi.Layouts{Store: n.learner, Record: n.record.Get}),
 			exportsapi.Routes(exportAdapter{n}),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
 			n.connectorRoutes(),

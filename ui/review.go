@@ -74,6 +74,9 @@ type Review struct {
 	Warnings []string // warnings that need action from the reviewer
 	Notes    []string // notes about the file that need no action
 
+	// TemplateID and TemplateNumber identify the confirmed document by whose layout the values were read, if any.
+	TemplateID, TemplateNumber string
+
 	Pages  []Page
 	Sums   []ArithmeticCheck
 	Check  []Value // values to review, in page order

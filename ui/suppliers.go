@@ -113,6 +113,15 @@ type Supplier struct {
 	// the supplier's bank accounts
 	Known  []KnownAccount
 	Papers []string // IDs of the documents from which supplier data was learned
+
+	Layouts []SupplierLayout
+}
+
+// SupplierLayout is a layout that was learned from a supplier's confirmed invoices.
+type SupplierLayout struct {
+	ID, Number  string // of the newest of the invoices
+	ConfirmedAt time.Time
+	Documents   int
 }
 
 // CompanyPrompt is the prompt on the home page that asks which company the organisation is.

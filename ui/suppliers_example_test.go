@@ -21,7 +21,8 @@ func exampleSuppliers(frame Frame) Suppliers {
 }
 
 func exampleSupplier(frame Frame) Supplier {
-	return Supplier{Frame: frame, ID: "a", Edit: true, Error: "no", Party: Party{Name: "Van der Heul", DaysToPay: 30, Blocked: true}, Known: exampleSuppliers(frame).List[0].Accounts, Papers: []string{"x"}}
+	return Supplier{Frame: frame, ID: "a", Edit: true, Error: "no", Party: Party{Name: "Van der Heul", DaysToPay: 30, Blocked: true}, Known: exampleSuppliers(frame).List[0].Accounts, Papers: []string{"x"},
+		Layouts: []SupplierLayout{{ID: "x", Number: "A-1", Documents: 2}, {ID: "y", Documents: 1}}}
 }
 
 func exampleBefore() *DuplicateCheck {

@@ -219,6 +219,9 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 	case same && exact.Box == nil: // seen on the page too
 		exact.Page, exact.Box, exact.Raw = picked.Page, picked.Box, picked.Raw
 	}
+	if slices.Contains(picked.FailedChecks, lesson.NewPaymentPhrase) { // concerns the document, wherever the value comes from
+		exact.FailedChecks = withCheck(exact.FailedChecks, lesson.NewPaymentPhrase)
+	}
 	*picked = exact
 	return fs
 }

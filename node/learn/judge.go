@@ -14,12 +14,17 @@ import (
 // How a new model is compared with the live one, and whether it takes its place.
 
 // judge keeps a model and decides whether it goes live.
-func (l *Learner) judge(ctx context.Context, m *lesson.Model, set string, g doc.Gain, lessons []lesson.Lesson) error {
+func (l *Learner) judge(ctx context.Context, t doc.Type, m *lesson.Model, set string, g doc.Gain, lessons []lesson.Lesson) error {
 	gone, err := l.erasedBehindLive(ctx, m.Type)
 	if err != nil {
 		return err
 	}
 	better, why := goesLive(g, l.liveOf(m.Type), gone)
+	if better {
+		if objection := l.objection(t, m, lessons); objection != "" {
+			better, why = false, objection
+		}
+	}
 	e := entry{Set: set, ModelInfo: doc.ModelInfo{
 		Digest: m.Digest(), MadeAt: m.Card.MadeAt, Documents: m.Card.Documents, Vendors: m.Card.Vendors, Labels: m.Card.Labels, Gain: &g, Why: why,
 	}}

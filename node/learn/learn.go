@@ -216,6 +216,7 @@ func (l *Learner) Start() {
 	l.cancel = cancel
 	l.done.Go(func() { l.run(ctx) })
 	l.done.Go(func() { l.followChoices(ctx) })
+	l.done.Go(func() { l.followForgotten(ctx) })
 	l.done.Go(func() { l.storeMemories(ctx) })
 }
 

@@ -30,7 +30,7 @@ type remembered struct {
 }
 
 const (
-	memoryFormat = 3
+	memoryFormat = 4
 	memoryPrefix = "memory/"
 	maxMemory    = 256 << 20 // bytes
 )
@@ -90,9 +90,9 @@ func (l *Learner) remember(r doc.Record, t doc.Type, reading doc.Reading) lesson
 // learn adds what a review says. One of a document at whose values nobody looked says only what kind of paper it is.
 func (m *remembered) learn(r doc.Record, t doc.Type, reading doc.Reading) (learned lesson.Learned) {
 	if len(r.Review.Labels) > 0 {
-		learned = m.Memory.Remember(t, lessonOf(r, t, reading))
+		learned = m.Memory.Remember(t, withLayoutData(lessonOf(r, t, reading), r, t))
 	} else {
-		m.Memory.RememberForm(t, lessonOf(r, t, reading))
+		m.Memory.RememberForm(t, withLayoutData(lessonOf(r, t, reading), r, t))
 	}
 	m.Documents[r.ID] = r.Review.At
 	return learned
@@ -204,6 +204,10 @@ func (l *Learner) loadMemory(ctx context.Context, name string) *remembered {
 		if m, err = readMemory(ctx, l.cfg.Own, key); err == nil {
 			m.key = key
 			return m
+		}
+		if doc.CodeOf(err) == doc.Invalid { // an earlier format; its object is deleted once the rebuilt memory is stored
+			l.log.Info("rebuilding the vendor memory of an earlier version from the reviews", "type", name)
+			return &remembered{key: key}
 		}
 	}
 	if err != nil {
@@ -340,7 +344,7 @@ func (l *Learner) catchUpType(ctx context.Context, name string, have *remembered
 		return nil // the type is gone; what was learned of it waits for it
 	}
 	l.count(name, reviewed)
-	reviewed = reviewed[:min(len(reviewed), maxRemembered)]
+	reviewed = l.teachingReviews(reviewed)
 	missing, surplus := difference(have, t, reviewed)
 	for _, id := range surplus {
 		if r, ok := l.cfg.Documents.Known(id); ok && r.State == doc.StateErased {

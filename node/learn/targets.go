@@ -56,7 +56,7 @@ func (l *Learner) targetsOf(typeName string) doc.Targets {
 // updateKnowledge makes what documents of a type are read with. The caller holds mu.
 func (l *Learner) updateKnowledge(typeName string, s *typeState) {
 	s.known = lesson.Knowledge{Model: s.live}
-	if s.memory != nil && s.memory.Memory != nil && len(s.memory.Memory.Vendors) > 0 {
+	if s.memory != nil && s.memory.Memory != nil && s.memory.Memory.Templates.Len() > 0 {
 		s.known.Memory = s.memory.Memory
 	}
 	l.applyReviews(typeName, &s.known, s.verdicts)

@@ -161,7 +161,7 @@ func (l *Learner) train(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	return l.judge(ctx, candidate, set, g, lessons)
+	return l.judge(ctx, t, candidate, set, g, lessons)
 }
 
 // lessons gives the newest reviewed documents of a type as lessons. One without a

@@ -187,6 +187,8 @@ func (h Handlers) reviewPage(r *api.Request) error {
 	if err := h.addSupplierChecks(r.Context(), &view, rec); err != nil {
 		return err
 	}
+	use := h.templateUse(r, rec)
+	view.TemplateID, view.TemplateNumber = string(use.Document), use.Number
 	return r.Render(ui.PageReview, view)
 }
 

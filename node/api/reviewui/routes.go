@@ -35,6 +35,8 @@ type Handlers struct {
 	Content Content
 	People  UserLister     // may be nil
 	Books   SupplierChecks // may be nil
+
+	Templates Templates // may be nil
 }
 
 // Request and response bodies.
@@ -86,6 +88,7 @@ func Routes(h Handlers) []api.Route {
 		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "Undo a document's last approval or rejection", Body: Change{}, Answer: doc.Record{}, Handle: h.reopenDocument},
 		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "Split a file into documents, or undo the split", Body: Cutting{}, Answer: doc.Record{}, Handle: h.splitFile},
 		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: h.getLearned},
+		{Method: "GET", Path: base + "/template", Perm: auth.Read, Sees: "document.view", Summary: "Get the fields that a layout template read, and the document it was learned from", Answer: TemplateUse{}, Handle: h.getTemplateUse},
 		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "Show the review queue", Query: filterParams, Handle: h.queuePage},
 		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "Claim the next document to review", Handle: h.startReview},
 		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "Show the review screen", Query: filterParams, Handle: h.reviewPage},

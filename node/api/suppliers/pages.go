@@ -287,6 +287,9 @@ func (h handlers) renderSupplier(r *api.Request, form values, errorMessage strin
 	for _, d := range sourceDocuments[:min(len(sourceDocuments), maxSourceDocuments)] {
 		view.Papers = append(view.Papers, string(d))
 	}
+	if err := h.addLayouts(r, &view); err != nil {
+		return err
+	}
 	return r.Render(ui.PageSupplier, view)
 }
 

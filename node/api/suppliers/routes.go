@@ -82,11 +82,14 @@ const maxListBytes = 64 << 20
 const octetStream = "application/octet-stream"
 
 // handlers implements the company and supplier routes.
-type handlers struct{ books Service }
+type handlers struct {
+	books   Service
+	layouts Layouts
+}
 
 // Routes returns the pages and API routes for companies and suppliers.
-func Routes(service Service) []api.Route {
-	h := handlers{service}
+func Routes(service Service, layouts Layouts) []api.Route {
+	h := handlers{service, layouts}
 	const base = "/api/v1/suppliers"
 	form := func(path, action, summary string, do func(*api.Request, values) (string, error)) api.Route {
 		return forms.Form{Path: path, Perm: auth.Suppliers, Action: action, Summary: summary, Do: do, Again: h.renderListWithError}.Route()
@@ -102,6 +105,8 @@ func Routes(service Service) []api.Route {
 		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "Update a supplier", Body: Entered{}, Answer: Detail{}, Handle: h.updateSupplier},
 		{Method: "POST", Path: base + "/:supplier/same", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "Merge a supplier into another", Body: SameAs{}, Status: 204, Handle: h.mergeSupplier},
 		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "Delete a supplier", Status: 204, Long: true, Handle: h.deleteSupplier},
+		{Method: "GET", Path: base + "/:supplier/layouts", Perm: auth.Read, Summary: "List the layouts learned from a supplier's invoices", Answer: LayoutList{}, Handle: h.listLayouts},
+		{Method: "DELETE", Path: base + "/:supplier/layouts/:layout", Perm: auth.Suppliers, Action: "suppliers.forget_layout", Summary: "Forget a supplier's layout", Status: 204, Handle: h.deleteLayout},
 		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "List suppliers and companies", Handle: func(r *api.Request) error { return h.renderList(r, listPageState{}) }},
 		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "Preview a supplier list", Long: true, Handle: h.previewImportForm},
 		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "List suppliers when an import preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
@@ -112,6 +117,7 @@ func Routes(service Service) []api.Route {
 		h.supplierFormRoute("", "suppliers.set", "Change a supplier", h.updateSupplierForm),
 		h.supplierFormRoute("/trust", "suppliers.set", "Trust a bank account", h.trustAccountForm),
 		h.supplierFormRoute("/same", "suppliers.same", "Merge two suppliers", h.mergeSupplierForm),
+		h.supplierFormRoute("/forget-layout", "suppliers.forget_layout", "Forget a supplier's layout", h.forgetLayoutForm),
 		withoutTimeout(h.supplierFormRoute("/forget", "suppliers.forget", "Delete a supplier", h.deleteSupplierForm)),
 	}
 	for i := range routes {

@@ -60,7 +60,11 @@ func (r *reader) readTemplate(t doc.Type, fs []doc.Field) *template.Reading {
 	for _, f := range fs {
 		rules[f.Name] = template.RuleValue{Value: f.Value, Confirmed: isConfirmed(f) && len(f.FailedChecks) == 0}
 	}
-	return r.match.Read(t, r.page.Hints, rules)
+	reading := r.match.Read(t, r.page.Hints, rules)
+	if r.match.Supplier == "" && slices.ContainsFunc(t.Fields, isSenderName) {
+		reading.Doubts = append(reading.Doubts, "supplier unknown") // the same software prints for many suppliers
+	}
+	return reading
 }
 
 // applyLayout returns the rules' fields fs combined with what reviewers confirmed and corrected for the supplier.
@@ -125,6 +129,8 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 		return f
 	case wrong && reading != nil && reading.Source.Lacks(spec.Name):
 		return doc.Field{}
+	case wrong && isSenderName(spec) && r.match.Supplier != "":
+		return r.confirmedName(spec, old)
 	case wrong && spec.Type == doc.IBAN:
 		return r.confirmedAccount(spec, old)
 	case wrong:
@@ -169,6 +175,17 @@ func (r *reader) templateField(spec doc.FieldSpec, v template.Value, old doc.Fie
 	}
 	if old.Value != "" {
 		f.Alternatives = []doc.Alternative{{Value: old.Value, Confidence: min(old.Confidence, 1-f.Confidence)}}
+	}
+	return f
+}
+
+// confirmedName replaces old, a supplier's name in a form that a reviewer corrected, by the corrected name. It
+// serves documents that no template reads, such as scans.
+func (r *reader) confirmedName(spec doc.FieldSpec, old doc.Field) doc.Field {
+	f := r.templateField(spec, template.Value{Value: r.match.Supplier, Certain: r.match.Certain}, old)
+	f.Raw, f.Page, f.Box, f.Checks = old.Raw, old.Page, old.Box, []string{page.Derived, lesson.FromVendor}
+	if r.match.Certain {
+		f = withChecks(f, page.Proven)
 	}
 	return f
 }

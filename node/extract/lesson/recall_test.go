@@ -285,7 +285,7 @@ func TestMemoryKnowsWhereAnAddressBegins(t *testing.T) {
 			"JALAN BESAR, 50480 KUALA LUMPUR",
 		},
 	} {
-		m := lesson.NewMemory(typ, []lesson.Lesson{known("1", c.confirmed, map[string]string{"address": c.label})})
+		m := lesson.NewMemory(typ, []lesson.Lesson{known("1", c.confirmed, map[string]string{"company": "GREEN LEAF TRADING SDN BHD", "address": c.label})})
 		f := papertest.Field(fields.PickWith(c.next, typ, lesson.Knowledge{Model: model, Memory: m}), "address")
 		if value.CompareForm(doc.Address, f.Value) != value.CompareForm(doc.Address, c.want) {
 			t.Errorf("%s: the address is read as %q", name, f.Value)

@@ -22,6 +22,9 @@ const (
 type Match struct {
 	// Supplier is the confirmed name of the document's issuer, or "" if the issuer is unknown.
 	Supplier string
+	// Certain means that the document shows the supplier's name and an identifier, or whichever of them the
+	// supplier prints, and that no other supplier fits as well.
+	Certain bool
 	// Issuer is the Sample.Issuer of the document's issuer, who may have no confirmed name, or "".
 	Issuer string
 	// Samples are the newest samples of that supplier in the document's layout, newest first. If the issuer is
@@ -34,9 +37,6 @@ type Match struct {
 
 	set  *Set
 	page *Page
-	// certain means that the supplier's name is printed in its usual place, or was not printed on the samples
-	// either, and that no identifier contradicts it.
-	certain bool
 }
 
 // Match returns the supplier and the layout of a document. Its cost does not depend on the size of s.
@@ -52,7 +52,7 @@ func (s *Set) Match(p *Page) *Match {
 		similar[c] = similarity(c.Words, words)
 	}
 	if best, certain := s.identifyIssuer(p, cells, candidates, similar); best != nil {
-		m.Supplier, m.Issuer, m.certain = best.Supplier, best.Issuer(), certain
+		m.Supplier, m.Issuer, m.Certain = best.Supplier, best.Issuer(), certain
 	}
 	for _, c := range candidates {
 		own := SupplierKey(c.Supplier) == SupplierKey(m.Supplier)

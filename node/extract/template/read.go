@@ -73,7 +73,7 @@ func (m *Match) Read(t doc.Type, h value.Hints, rules Rules) *Reading {
 	m.readConstants(r, t, rules)
 	r.reconcile(t, samples, ballots, rules)
 	r.doubtIf(!familiar, "payment phrases differ")
-	r.doubtIf(m.Supplier != "" && !m.certain, "supplier uncertain")
+	r.doubtIf(m.Supplier != "" && !m.Certain, "supplier uncertain")
 	m.compareLayout(r, t, ballots)
 	return r
 }
@@ -191,7 +191,7 @@ func (m *Match) readConstants(r *Reading, t doc.Type, rules Rules) {
 			if !Same(spec.Type, v.Value, confirmed) {
 				v = Value{}
 			}
-			if v.Value, v.Certain = confirmed, m.certain; m.certain || !v.Box.Empty() {
+			if v.Value, v.Certain = confirmed, m.Certain; m.Certain || !v.Box.Empty() {
 				r.Values[spec.Name] = v
 			} else {
 				delete(r.Values, spec.Name)

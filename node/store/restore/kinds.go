@@ -67,6 +67,8 @@ var rules = map[string]rule{
 	"datev":        {policy: preferBackup},
 	"target":       {label: "accuracy_target"},
 
+	"forgotten_layout": {policy: union},
+
 	"site/companies": {label: "companies"},
 	"site/suppliers": {label: "suppliers"},
 

@@ -115,7 +115,7 @@ schemas:
       page: Page number, counted from 1. It is 0 or absent for a value that is on no page, such as one from XML.
       box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner. Absent for a value that is on no page.
       source: "Where the value came from: xml, form, barcode, mrz, text, ocr, llm-local, llm-cloud or person."
-      method: How the value was selected, such as label, scorer, checksum or key.
+      method: How the value was selected, such as label, scorer, checksum, key or template.
       model: Model that selected the value, as name@sha256:digest.
       checks: Names of the checks that the value passed.
       failed_checks: Names of the checks that the value failed.

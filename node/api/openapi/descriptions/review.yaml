@@ -9,6 +9,7 @@ operations:
   PUT /api/v1/documents/{id}/claim: Reserves the document for another five minutes. If someone else has claimed it, the response is 409 and names them.
   POST /api/v1/documents/{id}/reject: Ends work on a document. The sender can see the reason.
   POST /api/v1/documents/{id}/reopen: Also reverts what was learned from that review.
+  GET /api/v1/documents/{id}/template: The confirmed document is looked up on each request, so it is omitted once it is erased.
   GET /api/v1/documents/{id}/learned: Available only for a short time after the review.
   POST /api/v1/documents/{id}/account: Applies to an invoice whose bank account is not on file for the supplier.
 
@@ -167,6 +168,12 @@ schemas:
       day_first: "The vendor's date order, if newly learned: true for day before month."
       labels: Printed labels that now identify a field.
       places: Titles of the fields whose position the reviewer marked.
+  reviewui.TemplateUse:
+    description: The use of a layout template on a document.
+    properties:
+      fields: Names of the fields that the template read. Empty if no template was used.
+      document: ID of the newest confirmed document behind the template. Omitted if that document was erased, reopened or forgotten, or is outside your access scope.
+      number: Number of the confirmed document, such as its invoice number.
   reviewui.LearnedLabel:
     description: A printed label that now identifies a field.
     properties:

@@ -9,13 +9,26 @@ operations:
   GET /api/v1/suppliers: Ordered by name, 50 per page.
   POST /api/v1/suppliers/import: Send a supplier list exported from your ERP system as the request body. Nothing changes until the list is applied by its digest.
   POST /api/v1/suppliers/use: Applies a previewed list, or restores an earlier one.
+  DELETE /api/v1/suppliers/{supplier}/layouts/{layout}: The reviews of the layout's invoices no longer teach. The invoices are unchanged, and later reviews teach the layout again.
   DELETE /api/v1/suppliers/{supplier}: Also removes the supplier from stored lists.
   POST /api/v1/suppliers/{supplier}/same: The supplier in the path is merged into the supplier in the body, which remains.
 
 parameters:
   /api/v1/suppliers/{supplier}: ID of the supplier, as in the list of suppliers.
+  /api/v1/suppliers/{supplier}/layouts/{layout}: ID of the layout, as in the list of the supplier's layouts.
 
 schemas:
+  suppliers.LayoutList:
+    description: The layouts learned from a supplier's invoices.
+    properties:
+      layouts: The layouts, most recently confirmed first.
+  suppliers.Layout:
+    description: A layout learned from confirmed invoices. Only invoices within your access scope are counted.
+    properties:
+      id: ID of the layout's most recently confirmed invoice. The ID of any of its invoices identifies the layout.
+      number: Number of that invoice.
+      confirmed_at: When that invoice was confirmed.
+      documents: Number of confirmed invoices in the layout.
   site.Identity:
     description: The names, numbers and contact details of a company.
     properties:

@@ -1,0 +1,168 @@
+package learn
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/store/setting"
+)
+
+// kindForgotten is the kind of the settings that record forgotten layouts. The key is the ID of one of the layout's
+// documents, and the value is a reviewTimes.
+const kindForgotten = "forgotten_layout"
+
+// reviewTimes identifies reviews by document and time. A later review of the same document is another review.
+type reviewTimes map[doc.ID]time.Time
+
+func (times reviewTimes) has(id doc.ID, at time.Time) bool {
+	stored, ok := times[id]
+	return ok && stored.Equal(at)
+}
+
+// withLayoutData adds to the lesson of the reviewed document r what only layout templates learn. An approval
+// confirms the required values that were accepted or absent, provided that the reviewer checked any value at all.
+func withLayoutData(l lesson.Lesson, r doc.Record, t doc.Type) lesson.Lesson {
+	l.At, l.Read, l.Approved = r.Review.At, map[string]string{}, map[string]string{}
+	for _, pick := range slices.Backward(r.Review.Read) { // the first pick of a field is the one that was shown
+		l.Read[pick.Field] = pick.Value
+	}
+	stands := r.Review.Stands()
+	for _, name := range r.Review.Unfound {
+		l.Approved[name] = stands[name]
+	}
+	if len(l.Labels)+len(l.Approved) == 0 || r.Result == nil {
+		return l
+	}
+	for name, approved := range r.Review.Approved {
+		if f := r.Result.Field(name); t.RequiresVerified(name) && (approved == "" || f != nil && !f.Passed) {
+			l.Approved[name] = approved
+		}
+	}
+	return l
+}
+
+// forgottenReviews returns the reviews that no longer teach, because their layout was forgotten.
+func (l *Learner) forgottenReviews() reviewTimes {
+	out := reviewTimes{}
+	for _, entry := range setting.NewGroup[reviewTimes](l.cfg.State, kindForgotten).List("") {
+		for id, at := range entry.Value {
+			if at.After(out[id]) {
+				out[id] = at
+			}
+		}
+	}
+	return out
+}
+
+// teachingReviews returns the reviewed documents that memory is built from, the latest review first.
+func (l *Learner) teachingReviews(reviewed []doc.Record) []doc.Record {
+	forgotten := l.forgottenReviews()
+	out := slices.DeleteFunc(slices.Clone(reviewed), func(r doc.Record) bool { return forgotten.has(r.ID, r.Review.At) })
+	slices.SortStableFunc(out, func(a, b doc.Record) int { return b.Review.At.Compare(a.Review.At) })
+	return out[:min(len(out), maxRemembered)]
+}
+
+// templatesOf returns the layout samples of a document type, or nil.
+func (l *Learner) templatesOf(typeName string) *template.Set {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if s := l.types[typeName]; s != nil && s.memory.Memory != nil {
+		return s.memory.Memory.Templates
+	}
+	return nil
+}
+
+// isCurrent reports whether the review behind a sample still teaches. Memory is rebuilt in the background, so it may
+// hold the sample of an erased, reopened or forgotten document for a while.
+func (l *Learner) isCurrent(s *template.Sample, forgotten reviewTimes) bool {
+	r, ok := l.cfg.Documents.Known(doc.ID(s.ID))
+	return ok && r.State != doc.StateErased && r.Review != nil && r.Review.At.Equal(s.At) && !forgotten.has(r.ID, s.At)
+}
+
+// TemplateSource returns the confirmed document by whose layout a result was read. It returns false if no template
+// was used, or if that document no longer teaches.
+func (l *Learner) TemplateSource(result doc.Result) (doc.ID, bool) {
+	for _, model := range result.Models {
+		if digest, ok := strings.CutPrefix(model, template.ModelPrefix); ok {
+			if s := l.templatesOf(result.Type).Find(digest); s != nil && l.isCurrent(s, l.forgottenReviews()) {
+				return doc.ID(s.ID), true
+			}
+		}
+	}
+	return "", false
+}
+
+// SupplierLayouts returns the confirmed invoices of a supplier, grouped by layout, newest first. An invoice belongs
+// to the supplier if it was confirmed under one of the names, or is among the documents.
+func (l *Learner) SupplierLayouts(names []string, documents []doc.ID) (layouts [][]doc.ID) {
+	keys, own, forgotten := map[string]bool{}, map[doc.ID]bool{}, l.forgottenReviews()
+	for _, name := range names {
+		keys[template.SupplierKey(name)] = name != ""
+	}
+	for _, id := range documents {
+		own[id] = true
+	}
+	for _, group := range l.templatesOf(doc.TypeBooked).Layouts(func(s *template.Sample) bool {
+		return s.Supplier != "" && (own[doc.ID(s.ID)] || keys[s.Issuer()]) && l.isCurrent(s, forgotten)
+	}) {
+		ids := make([]doc.ID, len(group))
+		for i, s := range group {
+			ids[i] = doc.ID(s.ID)
+		}
+		layouts = append(layouts, ids)
+	}
+	return layouts
+}
+
+// ForgetLayout stops the present reviews of a layout's documents from teaching, on all nodes. The documents and
+// their reviews are unchanged, and memory is rebuilt in the background.
+func (l *Learner) ForgetLayout(ctx context.Context, documents []doc.ID) error {
+	reviews := reviewTimes{}
+	for _, id := range documents {
+		if r, ok := l.cfg.Documents.Known(id); ok && r.Review != nil {
+			reviews[id] = r.Review.At
+		}
+	}
+	if len(reviews) == 0 {
+		return nil
+	}
+	stored := setting.New[reviewTimes](l.cfg.State, kindForgotten, string(documents[0]))
+	err := stored.Update(ctx, func(old reviewTimes, _ uint64, _ error) (reviewTimes, error) {
+		next := reviewTimes{}
+		maps.Copy(next, old)
+		maps.Copy(next, reviews)
+		return next, nil
+	})
+	l.markAllStale()
+	return err
+}
+
+// followForgotten rebuilds memory whenever a layout is forgotten on any node, until ctx ends.
+func (l *Learner) followForgotten(ctx context.Context) {
+	changed, stop := l.cfg.State.Watch(kindForgotten)
+	defer stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-changed:
+			l.markAllStale()
+		}
+	}
+}
+
+// markAllStale schedules a comparison of every type's memory with the reviews.
+func (l *Learner) markAllStale() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, s := range l.types {
+		s.stale = true
+	}
+	l.wakeUp()
+}
