@@ -31,7 +31,7 @@ func TestMemory_LearnsPlacesOfAVendorStoredWithoutAny(t *testing.T) {
 	other, _ := s.document(2, "Papier GmbH", "Tel +49 30 1234567", "Amount 13.50 EUR")
 	s.review(t, again, other, doc.Correction{Approve: true})
 	for name, l := range map[string]*Learner{"in memory": l, "stored": again} {
-		if v := l.Knowledge()["slip"].Memory.Vendors; len(v) != 1 || len(v[0].Habits["amount"]) == 0 {
+		if v := l.Knowledge()["slip"].Memory.VendorOf(lesson.New(s.pages[other.ID], slipType)); v == nil || len(v.Habits["amount"]) == 0 {
 			t.Errorf("%s: no place of the amount was learned: %+v", name, v)
 		}
 	}

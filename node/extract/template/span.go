@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -188,20 +189,36 @@ type format struct {
 
 // formatOf returns the format in which text reads as the canonical value want.
 func formatOf(ft doc.FieldType, text, want string) (format, bool) {
-	candidates := []format{{Decimal: '.'}, {Decimal: ','}}
 	if ft == doc.Date {
-		candidates = []format{{Order: 1}, {Order: -1}}
+		f := format{Order: dateOrder(text, want)}
+		return f, f.parse(ft, text, value.Hints{}) == want
 	}
-	fits := slices.DeleteFunc(candidates, func(f format) bool { return f.parse(ft, text, value.Hints{}) != want })
+	fits := slices.DeleteFunc([]format{{Decimal: '.'}, {Decimal: ','}}, func(f format) bool { return f.parse(ft, text, value.Hints{}) != want })
 	switch {
 	case len(fits) == 0:
 		return format{}, false
 	case len(fits) == 1:
 		return fits[0], true
-	case ft != doc.Date && decimalsOf(text) > 0:
+	case decimalsOf(text) > 0:
 		return format{Decimal: text[strings.LastIndexAny(text, ".,")]}, true
 	}
 	return format{}, true
+}
+
+// dateOrder returns 1 if the printed date text begins with the day of the ISO date want, -1 if it begins with the
+// month, and 0 if it begins with neither or they are equal.
+func dateOrder(text, want string) int {
+	date, err := time.Parse(time.DateOnly, want)
+	first := value.Int(text[:min(value.LeadingDigits(text), len("2006"))])
+	switch {
+	case err != nil || date.Day() == int(date.Month()):
+		return 0
+	case first == date.Day():
+		return 1
+	case first == int(date.Month()):
+		return -1
+	}
+	return 0
 }
 
 // parse returns the canonical value of a printed number or date, or "". h supplies what the format leaves open.

@@ -1,0 +1,126 @@
+package learn
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+// misleadingSlip returns the lines of a slip whose true amount has a label that the type does not know.
+func misleadingSlip(amount string) []string {
+	return []string{"Papier GmbH", "Tel +49 30 1234567", "Amount 99.00 EUR", "Levied today " + amount + " EUR", "Thanks for calling"}
+}
+
+// readSlip returns the amount of the supplier's next slip, and the document by whose layout it was read, if any.
+func readSlip(l *Learner) (string, doc.ID) {
+	out := fields.Extract(reading(misleadingSlip("31.40")...), slipType, l.Knowledge()[slipType.Name], nil)
+	result := doc.Result{Type: slipType.Name, Fields: out.Fields}
+	if out.Template != nil {
+		result.Models = []string{template.ModelPrefix + out.Template.Source.Digest()}
+	}
+	source, _ := l.TemplateSource(result)
+	return result.Field("amount").Value, source
+}
+
+func catchUp(t *testing.T, learners ...*Learner) {
+	t.Helper()
+	for _, l := range learners {
+		if err := l.catchUp(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestTemplatesFollowReviews(t *testing.T) {
+	t.Parallel()
+	correction := doc.Correction{Approve: true, Fields: map[string]*string{"amount": pointer("12.50")}}
+	for name, withdraw := range map[string]func(*site, *Learner, doc.Record) error{
+		"erased": func(s *site, l *Learner, r doc.Record) error {
+			s.put(doc.Record{Arrival: r.Arrival, State: doc.StateErased})
+			l.Forget(r)
+			return nil
+		},
+		"reopened": func(s *site, l *Learner, r doc.Record) error {
+			s.put(doc.Record{Arrival: r.Arrival, State: doc.StateReview})
+			l.TakenBack(r)
+			return nil
+		},
+		"forgotten": func(_ *site, l *Learner, r doc.Record) error { return l.ForgetLayout(t.Context(), []doc.ID{r.ID}) },
+	} {
+		s := newSite()
+		l := s.learner()
+		rec, _ := s.document(1, misleadingSlip("12.50")...)
+		done := s.review(t, l, rec, correction)
+		rebuilt := s.learner()
+		catchUp(t, l, rebuilt)
+		for _, l := range []*Learner{l, rebuilt} {
+			if amount, source := readSlip(l); amount != "31.40" || source != rec.ID {
+				t.Fatalf("read %s by %q", amount, source)
+			}
+		}
+		if l.Knowledge()[slipType.Name].Key() != rebuilt.Knowledge()[slipType.Name].Key() {
+			t.Error("rebuilding gives another memory")
+		}
+		if err := withdraw(s, l, done); err != nil {
+			t.Fatal(err)
+		}
+		if _, source := readSlip(l); source != "" {
+			t.Errorf("%s: the document is still named as the source", name)
+		}
+		restarted := s.learner()
+		catchUp(t, l, restarted)
+		for _, l := range []*Learner{l, restarted} {
+			if amount, _ := readSlip(l); amount != "99.00" {
+				t.Errorf("%s: read %s", name, amount)
+			}
+		}
+		other, _ := s.document(2, misleadingSlip("12.50")...)
+		s.review(t, l, other, correction)
+		if amount, source := readSlip(l); amount != "31.40" || source != other.ID {
+			t.Errorf("%s: after another review, read %s by %q", name, amount, source)
+		}
+	}
+}
+
+func TestApprovalTeachesAcceptedValues(t *testing.T) {
+	t.Parallel()
+	s := newSite()
+	l := s.learner()
+	rec, _ := s.document(1, "Papier GmbH", "Tel +49 30 1234567", "Amount 12.50 EUR", "Thanks for calling")
+	rec.Result.Field("amount").Accepted = true // so the reviewer is asked only about the company
+	s.review(t, l, rec, doc.Correction{Approve: true, Seen: []string{"company"}})
+	out := fields.Extract(reading("Papier GmbH", "Tel +49 30 1234567", "Amount 7.10 EUR", "Thanks for calling"), slipType, l.Knowledge()[slipType.Name], nil)
+	if f := (&doc.Result{Fields: out.Fields}).Field("amount"); f == nil || f.Value != "7.10" || !slices.Contains(f.Checks, lesson.FromTemplate) {
+		t.Errorf("%+v", f)
+	}
+}
+
+func TestFewDocumentsDoNotReplaceShippedModel(t *testing.T) {
+	t.Parallel()
+	shipped, err := lesson.DecodeModel(types.Models()["receipt"])
+	if err != nil {
+		t.Fatal(err)
+	}
+	receipt, err := types.Find(types.Shipped(), "receipt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newSite()
+	l := New(Config{State: s.state, Objects: siteObjects{s}, Documents: siteDocuments{s}, Shipped: map[string]*lesson.Model{"receipt": shipped}, Usual: doc.Target{Precision: 0.96, Delta: 0.1}})
+	slip := lesson.Lesson{Reading: reading("Corner Cafe Ltd", "Date 14.03.2026", "Total 4.00 EUR")}
+	if why := l.objection(receipt, shipped, slices.Repeat([]lesson.Lesson{slip}, 14)); !strings.Contains(why, "14 documents") {
+		t.Errorf("14 documents: %q", why)
+	}
+	if why := l.objection(receipt, shipped, slices.Repeat([]lesson.Lesson{slip}, minDocumentsToReplace)); why != "" {
+		t.Errorf("enough documents and an equal model: %q", why)
+	}
+	if why := l.objection(slipType, shipped, nil); why != "" {
+		t.Errorf("a type without a shipped model: %q", why)
+	}
+}
