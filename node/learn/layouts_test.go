@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
@@ -119,6 +120,12 @@ func TestFewDocumentsDoNotReplaceShippedModel(t *testing.T) {
 	}
 	if why := l.objection(receipt, shipped, slices.Repeat([]lesson.Lesson{slip}, minDocumentsToReplace)); why != "" {
 		t.Errorf("enough documents and an equal model: %q", why)
+	}
+	l.mu.Lock()
+	l.stateOf("receipt").training.Reviews = 14
+	l.mu.Unlock()
+	if name, _ := l.due(time.Now()); name != "" {
+		t.Errorf("%s is trained although the model could not be activated", name)
 	}
 	if why := l.objection(slipType, shipped, nil); why != "" {
 		t.Errorf("a type without a shipped model: %q", why)

@@ -59,6 +59,9 @@ func (l *Learner) due(now time.Time) (name string, wait time.Duration) {
 	wait = time.Hour
 	for _, name := range slices.Sorted(maps.Keys(l.types)) {
 		s := l.types[name]
+		if !s.asked && s.live != nil && !l.madeHere(name, s.live) && len(s.verdicts) < minDocumentsToReplace {
+			continue // the model could not replace the shipped one
+		}
 		// The more there is, the longer a training takes and the less a few change.
 		after := max(l.cfg.After, len(s.verdicts)/20)
 		left := s.first.Add(l.cfg.Quiet * time.Duration(1+len(s.verdicts)/100)).Sub(now)
