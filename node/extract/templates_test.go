@@ -127,6 +127,15 @@ func TestAlteredInvoiceInKnownLayoutWaits(t *testing.T) {
 	}
 }
 
+func TestLayoutWithoutSupplierAcceptsNothing(t *testing.T) {
+	t.Parallel()
+	form := doc.Type{Name: "form", Needed: []string{"mark"}, Fields: []doc.FieldSpec{{Name: "mark", Type: doc.Identifier}}}
+	m := lesson.NewMemory(form, []lesson.Lesson{{ID: "1", Reading: printedFrom(doc.FromText, traderInvoice), Labels: map[string]string{"mark": "W-0417"}}})
+	if f := papertest.Field(answerWithMemory(t, form, m, printedFrom(doc.FromText, nextTraderInvoice)).Fields, "mark"); f.Value != "W-0431" || f.Accepted {
+		t.Errorf("%+v", f)
+	}
+}
+
 func TestUsualPhraseHoldsOnlyWhenItChanges(t *testing.T) {
 	t.Parallel()
 	withDeposit := func(text, amount string) string { return text + "Deposit " + amount + "\n" }

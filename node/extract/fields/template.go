@@ -60,11 +60,7 @@ func (r *reader) readTemplate(t doc.Type, fs []doc.Field) *template.Reading {
 	for _, f := range fs {
 		rules[f.Name] = template.RuleValue{Value: f.Value, Confirmed: isConfirmed(f) && len(f.FailedChecks) == 0}
 	}
-	reading := r.match.Read(t, r.page.Hints, rules)
-	if r.match.Supplier == "" && slices.ContainsFunc(t.Fields, isSenderName) {
-		reading.Doubts = append(reading.Doubts, "supplier unknown") // the same software prints for many suppliers
-	}
-	return reading
+	return r.match.Read(t, r.page.Hints, rules)
 }
 
 // applyLayout returns the rules' fields fs combined with what reviewers confirmed and corrected for the supplier.
@@ -86,7 +82,9 @@ func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Readi
 	}
 	if reading != nil {
 		fs = recheckAmounts(t, fs, reading, amountChanged)
-		vouch(t, fs, reading)
+		if r.match.Certain { // a layout alone proves too little: the same software prints for many issuers
+			vouch(t, fs, reading)
+		}
 	}
 	for i, f := range fs {
 		if isTotal(r.specOf(f)) && r.isInvoice() && r.match.HasNewPhrase() {
@@ -119,6 +117,9 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 		return withChecks(old, lesson.FromTemplate, lesson.FromVendor)
 	}
 	wrong := old.Value != "" && (r.match.IsRejected(spec, old.Value) || r.match.RepeatsError(spec, old.Value, r.page.Hints))
+	if r.match.Supplier == "" && old.Model != "" && reading != nil && (len(reading.Doubts) > 0 || !v.Certain || !wrong) {
+		v = template.Value{} // the samples may be another issuer's, so they replace a model's value only to repeat a correction
+	}
 	switch {
 	case v.Value != "" && !r.match.IsRejected(spec, v.Value) && (wrong || !r.rulesPrevail(spec, old, v, reading)):
 		f := r.templateField(spec, v, old)
