@@ -235,17 +235,18 @@ func recheckAmounts(t doc.Type, fs []doc.Field, reading *template.Reading, chang
 	return check.Fields(t, fs)
 }
 
-// vouch confirms the values of which the template is certain. It confirms none if the document differs from its
-// samples, or lacks a value that is required for automatic approval and that the newest sample had.
+// vouch confirms the values that are required for automatic approval and of which the template is certain. Other
+// values may have been approved unseen. It confirms none if the document differs from its samples, or lacks a
+// required value that the newest sample had.
 func vouch(t doc.Type, fs []doc.Field, reading *template.Reading) {
-	if len(reading.Doubts) > 0 || len(t.Needed) == 0 || slices.ContainsFunc(t.Needed, func(name string) bool {
+	if len(reading.Doubts) > 0 || slices.ContainsFunc(t.Needed, func(name string) bool {
 		spec, _ := t.Field(name)
 		return spec.Type != doc.IBAN && reading.Source.Value(name) != "" && !check.HasField(fs, name)
 	}) {
 		return
 	}
 	for i, f := range fs {
-		if reading.Values[f.Name].Certain && slices.Contains(f.Checks, lesson.FromTemplate) && len(f.FailedChecks) == 0 {
+		if slices.Contains(t.Needed, f.Name) && reading.Values[f.Name].Certain && slices.Contains(f.Checks, lesson.FromTemplate) && len(f.FailedChecks) == 0 {
 			fs[i] = withChecks(f, page.Proven)
 		}
 	}
