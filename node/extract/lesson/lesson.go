@@ -16,6 +16,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/trust"
@@ -33,6 +34,13 @@ type Lesson struct {
 	// Unchecked names the labels that an approval confirmed but nobody checked one by one. They are learned, but
 	// are no evidence for confidence or thresholds.
 	Unchecked []string
+	// Approved holds further values that only layout templates learn: "" for a required value that was absent
+	// when a person approved the document, and corrections that are not printed as entered.
+	Approved map[string]string
+	// Read holds the values that had been extracted before the review, by field name.
+	Read map[string]string
+	// At is the time of the review. Newer layout samples take precedence.
+	At time.Time
 	// Places says where values of labels stand that a person pointed at: of equal ones, that one.
 	Places map[string][]doc.Place
 	// Tables are those that a person confirmed, with the places of their cells.

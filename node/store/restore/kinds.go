@@ -69,6 +69,8 @@ var rules = map[string]rule{
 
 	"export_batch": {policy: union, label: "export_batch"},
 
+	"forgotten_layout": {policy: union},
+
 	"site/companies": {label: "companies"},
 	"site/suppliers": {label: "suppliers"},
 	"site/settings":  {label: "supplier_settings"},
