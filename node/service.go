@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/content"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -29,6 +30,10 @@ func (d documents) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 
 func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	return d.n.record.List(ctx, q)
+}
+
+func (d documents) Browse(ctx context.Context, q listing.Query) (listing.Page, error) {
+	return d.n.record.Browse(ctx, q)
 }
 
 func (d documents) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {

@@ -24,7 +24,7 @@ func (n *Node) reviewAndComplianceRoutes() []api.Route {
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
 	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Named: n.auth.DisplayName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
-		Desk: &review.Dispatcher{Service: n.reviews, State: n.members.State()}, Content: n.content(), People: n.auth, Books: n.books, Templates: n.learner,
+		Desk: &review.Dispatcher{Service: n.reviews, State: n.members.State()}, Documents: documents{n}, Content: n.content(), People: n.auth, Books: n.books, Templates: n.learner,
 	}))
 }
 

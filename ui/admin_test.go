@@ -121,14 +121,16 @@ func TestManyDocumentsAtOnce(t *testing.T) {
 	s.mu.Lock()
 	before := len(s.records)
 	s.mu.Unlock()
-	b.do("erase them", chromedp.Click(chromedp.CSS(`[formaction="/many/ask"]`)), chromedp.WaitReady(chromedp.CSS(`[action="/many/erase"]`)))
+	b.bulkAction("/many/ask")
+	b.do("the dialog asks", chromedp.WaitVisible(chromedp.CSS(`dialog [action="/many/erase"]`)))
 	b.shot("documents-erase")
-	b.do("yes", chromedp.Click(chromedp.CSS(`[action="/many/erase"] .danger`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [href="/documents"].primary`)))
+	b.confirmBulkAction()
+	b.untilBulkOutcome("2 documents erased")
+	b.until("the list counts neither them nor the archive", fmt.Sprintf(`document.querySelector('[data-live=matched]').textContent === '%d documents'`, before-3))
 	b.open("/documents")
-	if left := eval[string](b, `document.querySelector('[data-live=matched]').textContent`); left != fmt.Sprintf("%d documents", before-2) {
-		t.Errorf("%s are left of %d", left, before)
-	}
-	b.do("tick all", chromedp.Click(chromedp.CSS(`[data-tick-all]`)), chromedp.Click(chromedp.CSS(`[formaction="/many/read"]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [href="/documents"].primary`)))
+	b.do("tick all", chromedp.Click(chromedp.CSS(`[data-tick-all]`)))
+	b.bulkAction("/many/read")
+	b.until("the outcome is shown", `document.querySelector('[data-bulk-result]') !== null`)
 	if s.mu.Lock(); len(s.retries) == 0 {
 		t.Error("nothing is read again")
 	}

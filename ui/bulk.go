@@ -1,7 +1,5 @@
 package ui
 
-import "slices"
-
 // PageMany is the name of the page that confirms a bulk action or shows its result.
 const PageMany = "many"
 
@@ -19,12 +17,3 @@ type BulkAction struct {
 
 // BulkFailure is a document for which a bulk action failed, with the reason.
 type BulkFailure struct{ ID, Name, Why string }
-
-// selectableRows returns a copy of rows with their checkboxes enabled.
-func selectableRows(rows []Row) []Row {
-	out := slices.Clone(rows)
-	for i := range out {
-		out[i].Pick = true
-	}
-	return out
-}

@@ -3,7 +3,9 @@ package ui_test
 import (
 	"context"
 	"io"
+	"strconv"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -29,10 +31,19 @@ func (m manyReviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Recor
 	return m.erasing.Erase(ctx, id, by)
 }
 
+// retainedName is the name of a document that must not be erased.
+const retainedName = "retained.pdf"
+
 func (s *site) many() bulk.Ports {
 	return bulk.Ports{
 		Documents: documents{s}, Reviews: manyReviews{erasing{s}, reviews{s.desk().Service}}, Types: s.types, People: s.auth.ListUsers,
 		Desk: s.desk().Service,
+		CheckErasure: func(_ context.Context, r doc.Record) error {
+			if r.Name == retainedName {
+				return doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, "2036-12-31")
+			}
+			return nil
+		},
 		Export: func(_ context.Context, ask doc.Export, _ func(string, string) string) (doc.File, func(context.Context, io.Writer) error, error) {
 			s.mu.Lock()
 			defer s.mu.Unlock()
@@ -42,42 +53,83 @@ func (s *site) many() bulk.Ports {
 	}
 }
 
-// What waits is handed on, approved where nothing is open, and read as another type, many at once.
-func TestMany_OfWhatWaits(t *testing.T) {
+// bulkAction presses a button of the bar of bulk actions.
+func (b *tab) bulkAction(path string) {
+	b.t.Helper()
+	b.do("press "+path, chromedp.Click(chromedp.CSS(`[formaction="`+path+`"]`)))
+}
+
+// confirmBulkAction submits the dialog of a bulk action.
+func (b *tab) confirmBulkAction() {
+	b.t.Helper()
+	b.do("confirm", chromedp.Click(chromedp.CSS(`dialog[open] [data-bulk-prompt] button`)))
+}
+
+// untilBulkOutcome waits until the list reports the outcome of a bulk action with the given heading.
+func (b *tab) untilBulkOutcome(heading string) {
+	b.t.Helper()
+	b.until(heading, `document.querySelector('[data-many-outcome]:not([hidden]) h2')?.textContent === `+strconv.Quote(heading))
+}
+
+// Bulk actions prompt and report without leaving the list, and documents that were refused stay selected.
+func TestBulkActionsWorkInPlace(t *testing.T) {
 	t.Parallel()
-	s := openSite(t, true)
-	b := openTab(t, openBrowser(t), s)
-	b.signIn()
+	s, b := signedIn(t)
 	b.size(1440, 900)
+	b.open("/documents?state=review")
+	b.do("mark this page", chromedp.Evaluate[chromedp.Void](`void (window.same = true)`))
+	const twoSelected = `document.querySelector('[data-many-count]').textContent === '2 selected'`
 	tick := func() {
 		t.Helper()
-		b.open("/documents?state=review")
-		b.do("tick two", chromedp.Click(chromedp.CSS(`tbody tr:nth-child(2) [data-tick]`)), chromedp.Click(chromedp.CSS(`tbody tr:nth-child(3) [data-tick]`)))
-		b.until("the bar counts", `document.querySelector('[data-many-count]').textContent === '2 selected'`)
+		b.do("tick two", chromedp.Evaluate[chromedp.Void](`[...document.querySelectorAll('[data-tick]')].slice(1, 3).forEach((box) => box.click())`))
+		b.until("the bar counts", twoSelected)
 	}
-	done := chromedp.WaitReady(chromedp.CSS(`html[data-started] [href="/documents"].primary`))
 	tick()
-	b.do("hand on", chromedp.Click(chromedp.CSS(`[formaction="/many/to"]`)), chromedp.WaitReady(chromedp.CSS(`[action="/many/assign"] select`)))
+	b.bulkAction("/many/to")
+	b.until("the dialog asks for the assignee", `document.activeElement.matches('dialog[open] [name=to]')`)
 	b.shot("many-assign")
-	b.do("to anna", chromedp.Click(chromedp.CSS(`[action="/many/assign"] .primary`)), done)
-	if said := eval[string](b, `document.querySelector('h1').textContent`); said != "2 documents assigned" {
-		t.Errorf("handed on: %q", said)
-	}
+	b.confirmBulkAction()
+	b.untilBulkOutcome("2 documents assigned")
+
 	tick()
-	b.do("approve what is sure", chromedp.Click(chromedp.CSS(`[formaction="/many/approve"]`)), done)
+	b.bulkAction("/many/mark")
+	b.do("type a tag", chromedp.SendKeys(chromedp.CSS(`dialog[open] [name=tag]`), "rent\r"))
+	b.until("the rows show the tag", `document.querySelectorAll('.rows .tags').length === 2`)
+
+	tick()
+	b.bulkAction("/many/approve")
+	b.untilBulkOutcome("0 documents approved") // both have unverified values
+	b.until("both are named and stay selected", `document.querySelectorAll('[data-refused]').length === 2 && `+twoSelected)
 	b.shot("many-approved")
-	if refused := eval[int](b, `document.querySelectorAll('.plain-list li').length`); refused != 2 { // both have values in doubt
-		t.Errorf("%d were refused", refused)
+
+	b.bulkAction("/many/as")
+	b.do("choose a type", chromedp.SetValue(chromedp.CSS(`dialog[open] [name=type]`), "contract"))
+	b.confirmBulkAction()
+	b.untilBulkOutcome("2 documents are being reprocessed")
+	if !eval[bool](b, `window.same === true`) {
+		t.Error("a bulk action left the page")
 	}
-	tick()
-	b.do("another type", chromedp.Click(chromedp.CSS(`[formaction="/many/as"]`)), chromedp.WaitReady(chromedp.CSS(`[action="/many/read"] [value=contract]`)))
-	b.shot("many-type")
-	b.do("a contract", chromedp.Evaluate[chromedp.Void](`void (document.querySelector('[name=type]').value = 'contract')`), chromedp.Click(chromedp.CSS(`[action="/many/read"] .primary`)), done)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if n := len(s.retries); n != 2 {
-		t.Errorf("%d were read again", n)
+	if len(s.retries) != 2 || s.retries[0].Type != "contract" {
+		t.Errorf("reprocessed with %+v, want two contracts", s.retries)
 	}
+}
+
+// The prompt for erasing names the documents that must be retained, and does not offer to erase them.
+func TestErasePromptNamesRetainedDocuments(t *testing.T) {
+	t.Parallel()
+	s, b := signedIn(t)
+	s.mu.Lock()
+	id := s.put(retainedName, doc.StateDone, nil, nil, time.Now().UTC())
+	s.mu.Unlock()
+	b.open("/documents?q=" + retainedName)
+	b.do("tick it", chromedp.Click(chromedp.CSS(`[data-tick]`)))
+	b.bulkAction("/many/ask")
+	b.until("the dialog refuses", `document.querySelector('dialog[open] [data-refused="`+string(id)+`"]')?.textContent.includes('retained.pdf must be') &&
+		!document.querySelector('dialog[open] :is(button, [name=id])')`)
+	b.do("cancel", chromedp.Click(chromedp.CSS(`dialog[open] [data-cancel]`)))
+	b.until("the list is as before", `!document.querySelector('dialog[open]') && location.search !== ''`)
 }
 
 // A list that somebody needs again is kept under a name, in three steps, and goes with one.

@@ -30,8 +30,6 @@ func functions(m messages) template.FuncMap {
 		"moment":  moment,
 		"short":   short,
 		"tail":    tail,
-		"pick":    selectableRows,
-		"picked":  func(rows []Row) bool { return len(rows) > 0 && rows[0].Pick },
 		"few":     few,
 		"tells":   tells,
 		"check":   m.check,
@@ -59,6 +57,8 @@ func functions(m messages) template.FuncMap {
 			}
 			return strings.Join(words, ", ")
 		},
+		"plainTable": plainTable,
+		"reasonName": m.reasonName,
 	}
 }
 
@@ -177,16 +177,22 @@ func few(words []string) string {
 // query makes the query of a link from pairs of name and value; empty values
 // are left out.
 func query(pairs ...string) template.URL {
+	v := queryValues(pairs...)
+	if len(v) == 0 {
+		return ""
+	}
+	return template.URL("?" + v.Encode())
+}
+
+// queryValues returns the parameters for pairs of name and value, without those whose value is empty.
+func queryValues(pairs ...string) url.Values {
 	v := url.Values{}
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] != "" {
 			v.Set(pairs[i], pairs[i+1])
 		}
 	}
-	if len(v) == 0 {
-		return ""
-	}
-	return template.URL("?" + v.Encode())
+	return v
 }
 
 // groupIdentifier sets an IBAN in groups of four for the eye; what is copied

@@ -11,3 +11,16 @@ func exampleReports(frame Frame) Reports {
 		ByWeek: []ReportLine{line, {Name: "2026-11-30"}}, Tables: []ReportTable{{By: "type", Lines: []ReportLine{line}}, {By: "channel", Lines: []ReportLine{line}}, {By: "vendor", Lines: []ReportLine{line}}},
 	}
 }
+
+func exampleTable(row Row) DocumentTable {
+	waiting := Row{
+		ID: "y", Name: "b.pdf", State: "review", Type: "Invoice", Known: Headline{"Ada", "-1234.50", "EUR", "R-1", "2026-11-03"}, Due: "2026-11-17", Overdue: true, Credit: true,
+		Reasons:  []WaitReason{{Code: "duplicate", Control: true}, {Code: "unverified_field", Fields: []string{"Total", "Date"}}, {Code: "warning", Text: "Odd."}},
+		Assigned: "anna", Tags: []string{"rent"}, Found: &Excerpt{Page: 1, Text: "rent"},
+	}
+	return DocumentTable{
+		Rows: []Row{row, waiting, {ID: "z", State: "erased"}, {ID: "w", Name: "c.pdf", State: "duplicate", DuplicateOf: "R-1"}}, Selectable: true,
+		Sorts: map[string]*SortLink{"due": {"/documents?order=-due", "ascending"}}, Totals: []Money{{"10.00", "EUR"}, {"1.00", ""}}, PageTotals: true,
+		First: 51, Last: 54, Previous: "/documents", Next: "/documents?cursor=54",
+	}
+}

@@ -22,14 +22,15 @@ type Queue struct {
 	Samples int    // accepted without review and selected for the random sample
 	Cut     string // file that this reviewer has just split; empty: none
 	Kinds   []QueueTypeSummary
-	Next    []Row // the first documents in the queue
+	Table   DocumentTable
+	// MoreFailed reports that counting stopped at Failed.
+	MoreFailed bool
 }
 
 // QueueTypeSummary summarises the waiting documents of one type.
 type QueueTypeSummary struct {
 	Name, Title string
 	Count       int
-	Oldest      time.Time
 }
 
 // Way is a reviewer's queue filter, which is carried from one document to the next.

@@ -132,7 +132,7 @@ func TestAdmin_SeesTroubleAndCostsAtOnce(t *testing.T) {
 	s, a := openAdmin(t)
 	a.begin("/")
 	duties := `document.querySelector('[data-live=duties]').innerText`
-	if text := eval[string](a.tab, duties); !containsAll(text, "1 document failed or was rejected", "1 document is on hold") || strings.Contains(text, "Models") {
+	if text := eval[string](a.tab, duties); !containsAll(text, "1 document could not be processed", "1 document is on hold") || strings.Contains(text, "Models") {
 		t.Errorf("without models it says %q", text)
 	}
 	s.cloud.mu.Lock()
@@ -164,7 +164,8 @@ func TestAdmin_DeedsSayWhatTheyWereDoneTo(t *testing.T) {
 	a.do("make a key", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "Copier\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
 	a.open("/documents?state=failed")
 	a.do("tick and erase", chromedp.Click(chromedp.CSS(`[data-tick-all]`)), chromedp.Click(chromedp.CSS(`[formaction="/many/ask"]`)), chromedp.WaitReady(chromedp.CSS(`[action="/many/erase"]`)))
-	a.do("yes", chromedp.Click(chromedp.CSS(`[action="/many/erase"] .danger`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [href="/documents"].primary`)))
+	a.confirmBulkAction()
+	a.untilBulkOutcome("1 document erased")
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var got []string

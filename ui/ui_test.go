@@ -12,11 +12,11 @@ import (
 func example() map[string]any {
 	frame := Frame{Broken: []Connection{{Kind: "postgres", State: "trouble", Since: time.Now(), Why: "no answer", Waits: 3, Of: "changes"}}, User: "anna", Role: "admin", Urgent: 2, May: May{Submit: true, Read: true, Retry: true, Review: true, Types: true, Status: true, Cluster: true, Members: true, People: true, Connect: true}, Types: []Option{{Value: "receipt", Text: "Receipt"}}}
 	cell := Field{Key: "f1r0c0", Name: "amount", Title: "Amount", Kind: "money", Value: "1.00", Failed: []string{"product"}, Page: 1}
-	row := Row{ID: "x", Name: "a.pdf", State: "failed", Reason: "it is damaged", Channel: "http", Lowest: 0.5, HasLowest: true, ReceivedAt: time.Now()}
+	row := Row{ID: "x", Name: "a.pdf", State: "failed", Reason: "it is damaged", ReceivedAt: time.Now()}
 	return map[string]any{
 		PageSetup: Setup{Token: "t", Error: "no", Mismatch: true}, PageLogin: Login{Next: "/", Error: "no", NeedsSetup: true},
 		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, PerHour: make([]int, 24), Latest: []Row{row}, Ours: &CompanyPrompt{Name: "Brise", Place: "Hamburg", Senders: 4}, Costs: &Costs{Today: "0.01 EUR", Month: "1.00 EUR", Cap: "1.00 EUR", Reached: true}},
-		PageDocuments: Documents{Frame: frame, Query: Query{Text: "a", Cursor: "c"}, Rows: []Row{row}, Next: "n"},
+		PageDocuments: Documents{Frame: frame, Query: Query{Text: "a"}, Table: exampleTable(row), Export: "/api/v1/export"},
 		PageDocument: Document{
 			Twins: []Twin{{Link{ID: "t", Name: "b.pdf"}, "same"}, {Link{ID: "u"}, "correction"}, {Link{ID: "v"}, "another"}, {Link{ID: "w"}, "beside"}, {Link{ID: "x"}, "open"}},
 			Frame: frame, ID: "x", Name: "a.pdf", State: "held", Settled: true, Reason: &Reason{Detail: "password", Message: "locked"},

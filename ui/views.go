@@ -2,8 +2,8 @@ package ui
 
 import (
 	"html/template"
+	"net/url"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -80,38 +80,6 @@ type Overview struct {
 	Ours     *CompanyPrompt // asks who the site is; nil: nobody asks
 }
 
-// Row is a document in a list.
-type Row struct {
-	ID, Name, State string
-	Type            string // title of the type; empty while unknown
-	Channel         string
-	Headline        string   // what a person knows it by
-	Known           Headline // the same in its parts, where they are known
-	Reason          string
-	Pages           int
-	Size            int64
-	ReceivedAt      time.Time
-	Lowest          float64 // least confidence among its fields
-	HasLowest       bool
-	Urgent          bool // a person waits for it
-	Revision        uint64
-	Pick            bool     // can be ticked
-	Tags            []string // that people gave it
-	Find            string   // what was looked for
-	Found           *Excerpt // where its pages say it, if its values do not
-}
-
-// Link leads to the document, where what was looked for is marked.
-func (r Row) Link() template.URL {
-	return "/documents/" + template.URL(r.ID) + query("find", r.Find)
-}
-
-// Excerpt is a place on the pages of a document.
-type Excerpt struct {
-	Page                int
-	Before, Text, After string
-}
-
 // Documents is the list with search and filters.
 type Documents struct {
 	Frame
@@ -119,14 +87,13 @@ type Documents struct {
 	States   []Option
 	TypeList []Option
 	Channels []Option
-	Rows     []Row
+	Table    DocumentTable
 	Matched  int
-	More     bool   // than Matched
-	Unread   int    // older documents whose text cannot be searched yet
-	Next     string // cursor of the page after this one
-	Orders   []Option
-	Pick     bool // rows can be ticked
-	Views    []View
+	More     bool // than Matched
+	Unread   int  // older documents whose text cannot be searched yet
+	// Export is the address of the list as an Excel file; empty: an export cannot select these documents.
+	Export template.URL
+	Views  []View
 }
 
 // View is a list that the person keeps under a name.
@@ -151,13 +118,13 @@ func (d Documents) Shown() string {
 
 // Query is what the list was asked for.
 type Query struct {
-	Text, State, Type, Channel, Cursor string
-	Bucket                             string // that it was taken from
-	Tag                                string // that it has
-	From, To                           string // days on which it was received
-	Vendor, IssuedFrom, IssuedTo       string
-	Least, Most                        string // bounds of the amount
-	Order                              string
+	Text, State, Type, Channel   string
+	Bucket                       string // that it was taken from
+	Tag                          string // that it has
+	From, To                     string // days on which it was received
+	Vendor, IssuedFrom, IssuedTo string
+	Least, Most                  string // bounds of the amount
+	Order                        string
 }
 
 // Filtered says whether anything narrows the list.
@@ -172,12 +139,18 @@ func (q Query) More() bool {
 func (q Query) Is(kept string) bool { return q.Kept() == kept }
 
 // Kept gives the filters and the order as they are kept.
-func (q Query) Kept() string { return strings.TrimPrefix(string(q.At("")), "?") }
+func (q Query) Kept() string {
+	v := q.Filters()
+	if q.Order != "" {
+		v.Set("order", q.Order)
+	}
+	return v.Encode()
+}
 
-// At is the query of a link to a page of the same list.
-func (q Query) At(cursor string) template.URL {
-	return query("q", q.Text, "state", q.State, "type", q.Type, "channel", q.Channel, "bucket", q.Bucket, "tag", q.Tag, "from", q.From, "to", q.To, "vendor", q.Vendor,
-		"issued_from", q.IssuedFrom, "issued_to", q.IssuedTo, "least", q.Least, "most", q.Most, "order", q.Order, "cursor", cursor)
+// Filters returns the filters as URL query parameters.
+func (q Query) Filters() url.Values {
+	return queryValues("q", q.Text, "state", q.State, "type", q.Type, "channel", q.Channel, "bucket", q.Bucket, "tag", q.Tag, "from", q.From, "to", q.To, "vendor", q.Vendor,
+		"issued_from", q.IssuedFrom, "issued_to", q.IssuedTo, "least", q.Least, "most", q.Most)
 }
 
 // Document is one document: its pages, what was read, and its history.

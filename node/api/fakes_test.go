@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
 // node is the ports kept in memory. Submit reads to the end and keeps small
@@ -149,6 +150,16 @@ func (f fakeDocs) List(_ context.Context, q doc.Query) (doc.List, error) {
 		l.Documents, l.Next = l.Documents[:q.Limit], "more"
 	}
 	return l, nil
+}
+
+func (f fakeDocs) Browse(ctx context.Context, q listing.Query) (listing.Page, error) {
+	q.Filter.State, q.Filter.Limit = q.Status.State(), q.Limit
+	list, err := f.List(ctx, q.Filter)
+	page := listing.Page{Matched: list.Matched, HasNext: list.Next != ""}
+	for _, s := range list.Documents {
+		page.Entries = append(page.Entries, listing.Entry{Summary: s, Details: listing.Details{Status: listing.Status(s.State)}})
+	}
+	return page, err
 }
 
 func (f fakeDocs) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {

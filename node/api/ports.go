@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/ui"
 )
@@ -22,6 +23,8 @@ type Documents interface {
 	// List gives one page of the documents that match q, newest first. A cursor
 	// that List did not make is Invalid.
 	List(ctx context.Context, q doc.Query) (doc.List, error)
+	// Browse returns one page of a document list for people, with totals by currency.
+	Browse(ctx context.Context, q listing.Query) (listing.Page, error)
 	// Revisions gives all revisions of a document, oldest first, or NotFound.
 	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 	// Retry has a settled document read again and gives the new revision.

@@ -8,12 +8,14 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
 // Counters are kept in the transaction that changes a row, so that the first page
 // a person sees costs the same with ten documents and with ten million:
 //
 //	's' state      documents in that state
+//	'c'            done documents that are containers (see listing.Container)
 //	'r' hour       documents received in that hour   (hours since 1970, 8 bytes)
 //	'd' minute     documents settled in that minute  (minutes since 1970, 8 bytes)
 //
@@ -25,6 +27,9 @@ const (
 	keepHours   = 72
 	keepMinutes = 180
 )
+
+// keyContainers is the key of the counter of containers.
+var keyContainers = []byte{'c'}
 
 // counts gathers the changes of one transaction.
 type counts struct {
@@ -39,6 +44,9 @@ func (c *counts) add(r doc.Record, n int64) {
 	hour, minute := r.ReceivedAt.Unix()/3600, r.UpdatedAt.Unix()/60
 	c.delta[string(countState)+string(r.Listed())] += n
 	c.delta[string(timeKey(countHour, hour))] += n
+	if listing.StatusOf(r) == listing.Container {
+		c.delta[string(keyContainers)] += n
+	}
 	if r.State.Settled() {
 		c.delta[string(timeKey(countMinute, minute))] += n
 	}

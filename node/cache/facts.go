@@ -98,14 +98,14 @@ func sortKeyPrefix(indexID byte, number float64) []byte {
 // narrowestRangeRows uses the sort indexes to narrow down a search. Of the filter's conditions on supplier, date
 // and amount, it picks the one that the fewest documents satisfy. It returns an iterator over the rows of those
 // documents, newest first. It returns nil if there is no such condition, or if each matches more than
-// maxNarrowRange documents.
-func (f filter) narrowestRangeRows(tx *bbolt.Tx) rowIterator {
+// limit documents.
+func (f filter) narrowestRangeRows(tx *bbolt.Tx, limit int) rowIterator {
 	var best [][]byte
 	found := false
 	for _, s := range f.sortRanges() {
 		var keys [][]byte
-		s.forEach(tx, func(k []byte) bool { keys = append(keys, k); return len(keys) <= maxNarrowRange })
-		if len(keys) <= maxNarrowRange && (!found || len(keys) < len(best)) {
+		s.forEach(tx, func(k []byte) bool { keys = append(keys, k); return len(keys) <= limit })
+		if len(keys) <= limit && (!found || len(keys) < len(best)) {
 			best, found = keys, true
 		}
 	}

@@ -96,7 +96,7 @@ func (s *scan) run(tx *bbolt.Tx) error {
 	if s.few(tx.Bucket(bucketCounts)) {
 		next = newestRowsInState(tx, byte(s.filter.state), from)
 	}
-	if some := s.filter.narrowestRangeRows(tx); some != nil {
+	if some := s.filter.narrowestRangeRows(tx, maxNarrowRange); some != nil {
 		next = some
 	}
 	for k, v := next(); k != nil; k, v = next() {

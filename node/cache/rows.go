@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/node/store/search/pages"
@@ -36,23 +37,38 @@ const sumSize = crc32.Size
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func encodeRow(r doc.Record) ([]byte, error) {
-	s := summarize(r)
-	shown, err := json.Marshal(struct { // the sender always stands there: rows without it are of an earlier version
+	summary, err := encodeSummary(r)
+	if err != nil {
+		return nil, err
+	}
+	state := byte(slices.Index(doc.States, r.Listed()))
+	return row{state, []byte(r.Kind()), []byte(r.Channel), summary, searchText(r)}.encode(), nil
+}
+
+// encodeSummary returns the JSON summary in the row of a document.
+func encodeSummary(r doc.Record) ([]byte, error) {
+	summary, err := json.Marshal(struct { // rows without a status or a sender are of an earlier version
+		listing.Details
 		doc.Summary
 		Sender string `json:"sender"`
-	}{s, r.Sender})
+	}{listing.DetailsOf(r), summarize(r), r.Sender})
 	if err != nil {
 		return nil, fmt.Errorf("encode row: %w", err)
 	}
-	b := make([]byte, sumSize, len(shown)+256)
-	b = append(b, byte(slices.Index(doc.States, r.Listed())))
-	for _, part := range []string{s.Type, s.Channel, string(shown)} {
+	return summary, nil
+}
+
+// encode returns the row as it is stored.
+func (r row) encode() []byte {
+	b := make([]byte, sumSize, len(r.summary)+len(r.text)+64)
+	b = append(b, r.state)
+	for _, part := range [][]byte{r.kind, r.channel, r.summary} {
 		b = binary.AppendUvarint(b, uint64(len(part)))
 		b = append(b, part...)
 	}
-	b = append(b, searchText(r)...)
+	b = append(b, r.text...)
 	binary.BigEndian.PutUint32(b, crc32.Checksum(b[sumSize:], castagnoli))
-	return b, nil
+	return b
 }
 
 // row is an encoded row taken apart; its parts are the file's memory.

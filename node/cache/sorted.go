@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
 // nonBucketChannels lists the common channels whose documents never come from a bucket.
@@ -69,7 +70,7 @@ func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
 // sortEntry holds the values by which one document is placed in a sorted list. Entries are compared by number
 // first and then by text.
 type sortEntry struct {
-	// key is the document's row key in the index. text is the lower-case supplier name when sorting by supplier.
+	// key is the document's row key in the index. text is set when sorting by supplier or number.
 	key, text string
 	number    float64
 }
@@ -81,6 +82,23 @@ const sortLast = 1e300
 func dayNumber(date string) float64 {
 	n, _ := strconv.Atoi(strings.ReplaceAll(date, "-", ""))
 	return float64(n)
+}
+
+// naturalSortText returns a form of an identifier that sorts R-9 before R-10: every run of digits loses its leading
+// zeros and is preceded by its length in two digits.
+func naturalSortText(identifier string) string {
+	var out []byte
+	for rest := strings.ToLower(identifier); rest != ""; {
+		after := strings.TrimLeft(rest, "0123456789")
+		if len(after) == len(rest) {
+			out, rest = append(out, rest[0]), rest[1:]
+			continue
+		}
+		digits := strings.TrimLeft(rest[:len(rest)-len(after)], "0")
+		length := byte(min(len(digits), 99))
+		out, rest = append(append(out, '0'+length/10, '0'+length%10), digits...), after
+	}
+	return string(out)
 }
 
 // newSortEntry computes the values by which a document is placed in a list with the given sort order. key is the
@@ -95,7 +113,10 @@ func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
 	switch order {
 	case doc.Oldest:
 		r.number = float64(s.ReceivedAt.UnixMilli())
-	case doc.ByAmount:
+	case doc.ByAmount, bySignedAmount:
+		if order == bySignedAmount {
+			facts.Gross = listing.SignedGross(facts)
+		}
 		if r.number = last; doc.IsDecimal(facts.Gross) {
 			amount, _ := strconv.ParseFloat(facts.Gross, 64) // a decimal always parses
 			r.number = -amount
@@ -107,6 +128,14 @@ func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
 	case doc.ByIssued:
 		if r.number = last; facts.Issued != "" {
 			r.number = -dayNumber(facts.Issued)
+		}
+	case listing.ByDue:
+		if r.number = last; facts.Due != "" {
+			r.number = dayNumber(facts.Due)
+		}
+	case listing.ByNumber:
+		if r.text = naturalSortText(facts.Number); r.text == "" {
+			r.number = last
 		}
 	case doc.LeastSure:
 		if r.number = s.Lowest; s.Lowest == 0 {
@@ -143,7 +172,7 @@ func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 		if few {
 			next = newestRowsInState(tx, byte(f.state), nil)
 		}
-		if rangeRows := f.narrowestRangeRows(tx); rangeRows != nil {
+		if rangeRows := f.narrowestRangeRows(tx, maxNarrowRange); rangeRows != nil {
 			next = rangeRows
 		}
 		for k, v := next(); k != nil && string(k) >= f.since; k, v = next() {

@@ -10,6 +10,7 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
 // Each sort order, such as by amount or by supplier, has its own index, so that the cost of a page does not depend
@@ -20,10 +21,17 @@ import (
 // The complement puts the newest first among equal values. As for the state index, the log position up to which
 // the indexes are valid is stored.
 var (
-	bucketSortKeys = []byte("places")
-	keySortKeys    = []byte("places")
-	sortIndexes    = []sortIndex{{doc.ByAmount, 'a'}, {doc.ByIssued, 'i'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'}}
+	bucketSortKeys = []byte("sortkeys")
+	keySortKeys    = []byte("sortkeys")
+	sortIndexes    = []sortIndex{
+		{doc.ByAmount, 'a'}, {listing.ByDue, 'd'}, {doc.ByIssued, 'i'}, {listing.ByNumber, 'n'}, {bySignedAmount, 's'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'},
+	}
+	// bucketFormerSortKeys is where earlier versions keep their sort indexes, which cover fewer orders.
+	bucketFormerSortKeys = []byte("places")
 )
+
+// bySignedAmount is like doc.ByAmount, but treats the total of a credit note as negative.
+const bySignedAmount doc.Order = "signed_amount"
 
 // sortIndex identifies one of the indexes that list the documents in a sort order, such as by amount.
 type sortIndex struct {
@@ -99,15 +107,20 @@ func prepareSortIndexes(b *bbolt.DB, d *DB) error {
 	current := false
 	err := b.View(func(tx *bbolt.Tx) error {
 		applied = getUint(tx.Bucket(bucketMeta), keyApplied)
-		current = tx.Bucket(bucketSortKeys) != nil && getUint(tx.Bucket(bucketMeta), keySortKeys) == applied
+		current = tx.Bucket(bucketSortKeys) != nil && tx.Bucket(bucketFormerSortKeys) == nil && getUint(tx.Bucket(bucketMeta), keySortKeys) == applied
 		return nil
 	})
 	if err != nil || current {
 		return err
 	}
+	if err := upgradeRows(b, d); err != nil { // an earlier version has written to the file
+		return err
+	}
 	err = b.Update(func(tx *bbolt.Tx) error {
-		if err := tx.DeleteBucket(bucketSortKeys); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
-			return err
+		for _, name := range [][]byte{bucketSortKeys, bucketFormerSortKeys} {
+			if err := tx.DeleteBucket(name); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+				return err
+			}
 		}
 		_, err := tx.CreateBucket(bucketSortKeys)
 		return err

@@ -39,6 +39,7 @@ var layers = map[string][]string{
 	"node/e2e/nodetest":         {"node", "node/config", "node/client", "node/doc", "node/api"},
 	"node":                      {"node", "cluster", "embedded", "ui"},
 	"node/doc":                  {},
+	"node/doc/listing":          {"node/doc", "node/export/invoicekind"},
 	"node/doc/sight":            {"node/doc"},
 	"node/client":               {"node/doc"},
 	"node/extract":              {"node/doc", "node/extract"},

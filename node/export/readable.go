@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
 // Lists is the interface through which an export reads documents in the sort order of the document list in the UI.
@@ -199,7 +200,7 @@ func metadataColumns(translate Translator) []readableColumn {
 		return readableColumn{column{translate("excel", name), k}, func(r doc.Record, _ map[string]bool) (string, bool) { return value(r), false }}
 	}
 	return []readableColumn{
-		newColumn("state", kindText, func(r doc.Record) string { return translate("state", string(r.Listed())) }),
+		newColumn("state", kindText, func(r doc.Record) string { return translate("state", string(listing.StatusOf(r))) }),
 		newColumn("reviewed_by", kindText, func(r doc.Record) string {
 			if r.Review == nil {
 				return ""

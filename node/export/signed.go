@@ -1,8 +1,6 @@
 package export
 
 import (
-	"strings"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
@@ -30,23 +28,14 @@ func kindCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	return string(invoicekind.Of(r.Result)), unverified[invoicekind.CodeField]
 }
 
-// signedGrossCell is the cellFunc for the total of an invoice or a receipt, negative for a credit note. The value
-// is empty if the document is not payable. It is also empty for a printed correction with a positive total,
-// because suppliers use that form both for refunds and for replacement invoices.
+// signedGrossCell is the cellFunc for invoicekind.SignedTotal.
 func signedGrossCell(r doc.Record, unverified map[string]bool) (string, bool) {
-	kind, gross := invoicekind.Of(r.Result), r.Result.Facts().Gross
-	if !doc.IsDecimal(gross) || !kind.Payable() && r.Result.Type != "receipt" {
+	total := invoicekind.SignedTotal(r.Result)
+	if total == "" {
 		return "", false
 	}
-	isUnverified := unverified[r.Result.FactField("gross")]
-	switch {
-	case strings.HasPrefix(gross, "-") || strings.Trim(gross, "0.") == "":
-	case kind == invoicekind.CreditNote:
-		return "-" + gross, isUnverified || unverified[invoicekind.CodeField]
-	case kind == invoicekind.Correction && r.Result.Field(invoicekind.CodeField).Source != doc.FromXML:
-		return "", false
-	}
-	return gross, isUnverified
+	negated := total != r.Result.Facts().Gross
+	return total, unverified[r.Result.FactField("gross")] || negated && unverified[invoicekind.CodeField]
 }
 
 // readableKindColumns returns kindColumns with translated headings and kinds.

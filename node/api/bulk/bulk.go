@@ -8,6 +8,7 @@ package bulk
 import (
 	"context"
 	"io"
+	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
@@ -29,6 +30,8 @@ type Ports struct {
 	People func() ([]auth.User, error)
 	// Desk is the service behind the review screen.
 	Desk *review.Service
+	// CheckErasure returns an error if a legal hold or a retention period forbids erasing a document.
+	CheckErasure func(ctx context.Context, r doc.Record) error
 	// Export prepares an export file. It returns the file's description f, and a function that writes the content.
 	Export func(ctx context.Context, export doc.Export, translate func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
 }
@@ -107,12 +110,19 @@ func (h handlers) apply(r *api.Request, outcome string, do func(ctx context.Cont
 	for _, id := range ids {
 		name := h.documentName(r.Context(), id)
 		if err := r.ChangeDocument(id, func() error { return do(r.Context(), id, formValue) }); err != nil {
-			view.Refused = append(view.Refused, ui.BulkFailure{ID: string(id), Name: name, Why: r.ErrorMessage(err)})
+			view.Refused = append(view.Refused, failure(r, id, name, err))
 			continue
 		}
 		view.Count++
 	}
 	return view, nil
+}
+
+// failure describes why an action is not possible for a document. The description has the document's name in place
+// of its ID.
+func failure(r *api.Request, id doc.ID, name string, err error) ui.BulkFailure {
+	why := regexp.MustCompile("(?i)"+string(id)).ReplaceAllLiteralString(r.ErrorMessage(err), name) // a sentence starts in upper case
+	return ui.BulkFailure{ID: string(id), Name: name, Why: why}
 }
 
 // documentName returns a document's name, or its ID if the name is unavailable.

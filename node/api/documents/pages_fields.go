@@ -85,14 +85,6 @@ func columnsOf(f doc.Field, spec doc.FieldSpec) []doc.FieldSpec {
 	return append(out, extra...)
 }
 
-// known is HeadlineOf a row of a list.
-func known(s doc.Summary) (h ui.Headline) {
-	if s.Facts != nil {
-		h = api.HeadlineOf(*s.Facts)
-	}
-	return h
-}
-
 // catalogue is the document types by name, for titles and choices.
 type catalogue struct {
 	list   []doc.Type

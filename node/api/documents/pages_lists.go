@@ -1,22 +1,20 @@
 package documents
 
 import (
+	"html/template"
 	"slices"
 
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/ui"
 )
 
-const (
-	latestRows = 8
-	listRows   = 50
-	// listCounts is up to how many documents a page counts; beyond, it says that there are more.
-	listCounts = 10_000
-)
+const latestRows = 8
 
 // channels are the ways in that the list offers to filter by.
 var channels = []string{"http", "folder", "cli", "archive", "batch"}
@@ -60,13 +58,29 @@ func (s *server) overviewPage(c *api.Request) error {
 		view.Ours = s.ports.Ours(c.Context())
 	}
 	if c.Principal().May(auth.Read) {
-		list, err := s.ports.Documents.List(c.Context(), doc.Query{Limit: latestRows})
-		if err != nil {
+		if err := s.addLatest(c, &view, types); err != nil {
 			return err
 		}
-		view.Latest = s.rows(c, list, types)
 	}
 	return c.Render(ui.PageOverview, view)
+}
+
+// addLatest adds the latest documents to the overview, and removes duplicates and rejected documents from its count
+// of failures.
+func (s *server) addLatest(c *api.Request, view *ui.Overview, types catalogue) error {
+	latest, err := s.ports.Documents.Browse(c.Context(), listing.Query{Limit: latestRows})
+	if err != nil {
+		return err
+	}
+	view.Latest = s.listBuilder(c, types).Rows(latest.Entries)
+	if view.Counts[string(doc.StateFailed)] == 0 {
+		return nil
+	}
+	failed, err := s.ports.Documents.Browse(c.Context(), listing.Query{Status: listing.Status(doc.StateFailed), Limit: 1})
+	if err == nil && !failed.More {
+		view.Counts[string(doc.StateFailed)] = failed.Matched
+	}
+	return err
 }
 
 // uploadForm handles a file upload from a plain HTML form, for browsers without JavaScript. It then redirects to
@@ -92,36 +106,36 @@ func (s *server) documentsPage(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	q.Limit, q.CountTo = listRows, listCounts
-	if q.State != "" && !slices.Contains(doc.States, q.State) {
+	status := listing.Status(q.State)
+	if status != "" && !slices.Contains(listing.Statuses, status) {
 		return doc.Errorf(doc.Invalid, "there is no state %q", q.State)
 	}
-	list, err := s.ports.Documents.List(c.Context(), q)
+	types := s.catalogue(c)
+	view := ui.Documents{
+		Frame: c.Frame("documents"), TypeList: types.options(q.Type),
+		Query: ui.Query{
+			Text: q.Text, State: string(q.State), Type: q.Type, Channel: q.Channel, Bucket: q.Bucket, Tag: q.Tag, From: c.Query("from"), To: c.Query("to"),
+			Vendor: q.Vendor, IssuedFrom: q.IssuedFrom, IssuedTo: q.IssuedTo, Least: q.Least, Most: q.Most, Order: string(q.Order),
+		},
+	}
+	table, page, err := s.listBuilder(c, types).Table(listing.Query{Filter: q, Status: status}, "/documents", view.Query.Filters())
 	if err != nil {
 		return err
 	}
-	c.AuditSearch(q, list)
-	types := s.catalogue(c)
-	view := ui.Documents{
-		Unread: list.Unread,
-		Frame:  c.Frame("documents"), TypeList: types.options(q.Type),
-		Query: ui.Query{
-			Text: q.Text, State: string(q.State), Type: q.Type, Channel: q.Channel, Cursor: q.Cursor, Bucket: q.Bucket, Tag: q.Tag, From: c.Query("from"), To: c.Query("to"),
-			Vendor: q.Vendor, IssuedFrom: q.IssuedFrom, IssuedTo: q.IssuedTo, Least: q.Least, Most: q.Most, Order: string(q.Order),
-		},
-		Pick: c.Principal().May(auth.Retry) || c.Principal().May(auth.Erase),
-		Rows: s.rows(c, list, types), Matched: list.Matched, More: list.More, Next: list.Next,
+	found := doc.List{Matched: page.Matched}
+	for _, e := range page.Entries {
+		found.Documents = append(found.Documents, e.Summary)
 	}
+	c.AuditSearch(q, found)
+	table.Selectable = view.May.Review || view.May.Retry || view.May.Erase
+	view.Table, view.Matched, view.More, view.Unread, view.Export = table, page.Matched, page.More, page.Unindexed, exportLink(view.Query)
 	if c.Principal().May(auth.Account) {
 		for _, v := range s.auth.Views(c.Principal().ID) {
 			view.Views = append(view.Views, ui.View{Name: v.Name, Query: v.Query, Shown: view.Query.Is(v.Query)})
 		}
 	}
-	for _, state := range doc.States {
-		view.States = append(view.States, ui.Option{Value: string(state), Selected: state == q.State})
-	}
-	for _, order := range doc.Orders {
-		view.Orders = append(view.Orders, ui.Option{Value: string(order), Selected: order == q.Order})
+	for _, option := range listing.Statuses {
+		view.States = append(view.States, ui.Option{Value: string(option), Selected: option == status})
 	}
 	known := channels
 	if q.Channel != "" && !slices.Contains(known, q.Channel) {
@@ -133,23 +147,22 @@ func (s *server) documentsPage(c *api.Request) error {
 	return c.Render(ui.PageDocuments, view)
 }
 
-// rows converts the documents in list to rows of the HTML document table. types supplies the titles of the
-// document types.
-func (s *server) rows(c *api.Request, list doc.List, types catalogue) []ui.Row {
-	out := make([]ui.Row, 0, len(list.Documents))
-	for _, d := range list.Documents {
-		row := ui.Row{
-			ID: string(d.ID), Name: d.Name, State: string(d.State), Channel: d.Channel, Headline: d.Headline, Known: known(d),
-			Reason: c.Translate(d.Reason), Pages: d.Pages, Size: d.Size, ReceivedAt: d.ReceivedAt, Revision: d.Revision, Tags: d.Tags,
-			Find: c.Query("q"), Lowest: d.Lowest, HasLowest: d.Lowest > 0 && d.State == doc.StateReview, // of a finished one nobody has to look at it
-		}
-		if d.Type != "" {
-			row.Type = types.title(d.Type)
-		}
-		if d.Found != nil {
-			row.Found = &ui.Excerpt{Page: d.Found.Page, Before: d.Found.Before, Text: d.Found.Text, After: d.Found.After}
-		}
-		out = append(out, row)
+// exportLink returns the address of an Excel export of the list q. It returns "" if the list is filtered by a status
+// that exports, which filter by state, cannot tell from others.
+func exportLink(q ui.Query) template.URL {
+	if status := listing.Status(q.State); status.State() == doc.StateFailed || status == listing.Container {
+		return ""
 	}
-	return out
+	query := q.Filters()
+	query.Set("format", "xlsx")
+	query.Set("readable", "true")
+	if slices.Contains(doc.Orders, doc.Order(q.Order)) {
+		query.Set("order", q.Order)
+	}
+	return template.URL("/api/v1/export?" + query.Encode())
+}
+
+// listBuilder returns the builder of document tables for a request.
+func (s *server) listBuilder(c *api.Request, types catalogue) doclist.Builder {
+	return doclist.Builder{Request: c, Documents: s.ports.Documents, Types: types.list}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/url"
-	"slices"
 	"strconv"
 
 	"github.com/recto-edge/recto/node/api"
@@ -12,9 +11,6 @@ import (
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
-
-// queuePageRows is the number of waiting documents listed on the queue page.
-const queuePageRows = 12
 
 // filterFromQuery returns the review queue filter in the request's query.
 func filterFromQuery(r *api.Request) review.QueueFilter {
@@ -34,53 +30,6 @@ func filterFromForm(form url.Values, finishedIDs ...doc.ID) review.QueueFilter {
 // filterView converts a review queue filter to its view model.
 func filterView(filter review.QueueFilter) ui.Way {
 	return ui.Way{Only: filter.Type, Mine: filter.Mine, Sample: filter.Sample}
-}
-
-// queuePage renders the review queue: the number of waiting documents by type, and the first of them.
-func (h Handlers) queuePage(r *api.Request) error {
-	queue, err := h.Desk.Queue(r.Context(), reviewerOf(r), filterFromQuery(r))
-	if err != nil {
-		return err
-	}
-	failed, err := h.Desk.Records.List(r.Context(), doc.Query{State: doc.StateFailed, Limit: 1})
-	if err != nil {
-		return err
-	}
-	samples, err := h.Desk.Samples(r.Context())
-	if err != nil {
-		return err
-	}
-	view := ui.Queue{Samples: len(samples), Frame: r.Frame("review"), Cut: h.visibleID(r, justSplitID(r)), Waiting: len(queue.Waiting), Mine: queue.Mine, Others: queue.Others, Failed: failed.Matched}
-	for i, summary := range queue.Waiting {
-		title := h.typeTitle(r.Context(), summary.Type)
-		k := slices.IndexFunc(view.Kinds, func(k ui.QueueTypeSummary) bool { return k.Name == summary.Type })
-		if k < 0 {
-			k, view.Kinds = len(view.Kinds), append(view.Kinds, ui.QueueTypeSummary{Name: summary.Type, Title: title, Oldest: summary.ReceivedAt})
-		}
-		view.Kinds[k].Count++
-		if summary.ReceivedAt.Before(view.Kinds[k].Oldest) {
-			view.Kinds[k].Oldest = summary.ReceivedAt
-		}
-		if i < queuePageRows {
-			row := ui.Row{
-				ID: string(summary.ID), Name: summary.Name, State: string(summary.State), Type: title, Channel: summary.Channel, Headline: summary.Headline,
-				Pages: summary.Pages, ReceivedAt: summary.ReceivedAt, Revision: summary.Revision, Urgent: summary.Priority == doc.High,
-			}
-			if summary.Facts != nil {
-				row.Known = api.HeadlineOf(*summary.Facts)
-			}
-			view.Next = append(view.Next, row)
-		}
-	}
-	return r.Render(ui.PageQueue, view)
-}
-
-// typeTitle returns the display title of the named document type.
-func (h Handlers) typeTitle(ctx context.Context, name string) string {
-	if docType, err := h.Desk.Types.Get(ctx, name); err == nil && docType.Title != "" {
-		return docType.Title
-	}
-	return titleFromName(name)
 }
 
 // startReview redirects to the first waiting document that matches the form's filter.

@@ -13,6 +13,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review"
@@ -31,10 +32,12 @@ type UserLister interface {
 // Handlers holds the dependencies of the review screen's HTTP handlers.
 type Handlers struct {
 	// Desk hands out the documents in the review queue to reviewers.
-	Desk    *review.Dispatcher
-	Content Content
-	People  UserLister     // may be nil
-	Books   SupplierChecks // may be nil
+	Desk *review.Dispatcher
+	// Documents lists the documents of the inbox.
+	Documents doclist.Documents
+	Content   Content
+	People    UserLister     // may be nil
+	Books     SupplierChecks // may be nil
 
 	Templates Templates // may be nil
 }

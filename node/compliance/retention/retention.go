@@ -189,6 +189,12 @@ func (k *Manager) AuthoriseErasure(ctx context.Context, r doc.Record, by string)
 	return k.authoriseErasureAt(ctx, r, by, time.Now())
 }
 
+// CheckErasure returns a Conflict if a legal hold or a retention period forbids erasing r. It changes nothing.
+func (k *Manager) CheckErasure(ctx context.Context, r doc.Record) error {
+	_, err := k.checkProtection(ctx, r, time.Now())
+	return err
+}
+
 // CheckHold returns a Conflict if a document is under legal hold, and otherwise nil.
 func (k *Manager) CheckHold(id doc.ID) error {
 	if h, ok := k.loadHold(id); ok {

@@ -21,11 +21,11 @@ func (s Sight) CoversType(docType string) bool { return s.Allows(docType, "") }
 // AllowsRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
 // e-mail or batch), s must also allow every document inside it. lookup fetches the records of those documents.
 func (s Sight) AllowsRecord(r doc.Record, lookup Lookup) bool {
-	return s.Allows(r.Kind(), r.Sender) && (!isContainer(r) || s.AllowsParts(r, lookup))
+	return s.Allows(r.Kind(), r.Sender) && (!IsContainer(r) || s.AllowsParts(r, lookup))
 }
 
-// isContainer reports whether a document has no content besides its parts, unlike a PDF with attachments.
-func isContainer(r doc.Record) bool {
+// IsContainer reports whether a document has no content besides its parts, unlike a PDF with attachments.
+func IsContainer(r doc.Record) bool {
 	return len(r.Children) > 0 && (r.Result == nil || r.Result.Pages == 0 || r.Result.Split != nil && len(r.Result.Split.Documents) > 0)
 }
 

@@ -64,3 +64,21 @@ func Of(r *doc.Result) Kind {
 
 // Payable reports whether a document of this kind changes what is owed to its supplier.
 func (k Kind) Payable() bool { return k != "" && k != ProForma && k != Other }
+
+// SignedTotal returns the total of an invoice or a receipt, negative for a credit note. It returns "" if the
+// document is not payable. It also returns "" for a printed correction with a positive total, because suppliers use
+// that form both for refunds and for replacement invoices.
+func SignedTotal(r *doc.Result) string {
+	kind, gross := Of(r), r.Facts().Gross
+	if !doc.IsDecimal(gross) || !kind.Payable() && r.Type != "receipt" {
+		return ""
+	}
+	switch {
+	case strings.HasPrefix(gross, "-") || strings.Trim(gross, "0.") == "":
+	case kind == CreditNote:
+		return "-" + gross
+	case kind == Correction && r.Field(CodeField).Source != doc.FromXML:
+		return ""
+	}
+	return gross
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -74,6 +75,18 @@ func (l *Log) List(ctx context.Context, q doc.Query) (doc.List, error) {
 		err = errRebuilding
 	}
 	return list, err
+}
+
+// Browse returns one page of a document list for people, with totals by currency.
+func (l *Log) Browse(ctx context.Context, q listing.Query) (listing.Page, error) {
+	if !l.indexComplete() {
+		return listing.Page{}, errRebuilding
+	}
+	page, err := l.index().WithScope(sight.FromContext(ctx)).Browse(q)
+	if errors.Is(err, cache.ErrDamaged) {
+		err = errRebuilding
+	}
+	return page, err
 }
 
 // Select returns up to limit documents with IDs greater than after that match q, in ID order. It also returns the

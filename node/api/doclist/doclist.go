@@ -1,0 +1,162 @@
+// Package doclist builds the table of documents that the inbox, the document list and the overview share.
+package doclist
+
+import (
+	"cmp"
+	"context"
+	"html/template"
+	"maps"
+	"net/url"
+	"strconv"
+	"time"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/ui"
+)
+
+// pageRows is the number of documents on a page.
+const pageRows = 50
+
+// maxOffset limits how far a user can page into a list, because the cost of a page grows with its position.
+const maxOffset = 100_000
+
+// Documents lists documents and looks up the documents that their reasons refer to.
+type Documents interface {
+	Browse(ctx context.Context, q listing.Query) (listing.Page, error)
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+}
+
+// Builder builds the tables for one request.
+type Builder struct {
+	Request   *api.Request
+	Documents Documents
+	Types     []doc.Type // supplies the titles of types and fields
+}
+
+// columns lists the sortable columns, with the direction of their unreversed order.
+var columns = []struct {
+	name      string
+	order     doc.Order
+	ascending bool
+}{
+	{"vendor", doc.ByVendor, true}, {"number", listing.ByNumber, true}, {"issued", doc.ByIssued, false},
+	{"due", listing.ByDue, true}, {"amount", doc.ByAmount, false}, {"received", doc.Newest, false},
+}
+
+// Table returns the page of the list q that the request's "order" and "cursor" parameters select. Its links lead
+// to path, with the query parameters in filters. Errors: Invalid, Unavailable.
+func (b Builder) Table(q listing.Query, path string, filters url.Values) (ui.DocumentTable, listing.Page, error) {
+	var err error
+	if q.Sort, err = listing.ParseSort(b.Request.Query("order")); err != nil {
+		return ui.DocumentTable{}, listing.Page{}, err
+	}
+	cursor := b.Request.Query("cursor")
+	if q.Offset, err = strconv.Atoi(cmp.Or(cursor, "0")); err != nil || q.Offset < 0 || q.Offset > maxOffset {
+		return ui.DocumentTable{}, listing.Page{}, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", cursor)
+	}
+	q.Limit = pageRows
+	page, err := b.Documents.Browse(b.Request.Context(), q)
+	if err == nil && len(page.Entries) == 0 && q.Offset > 0 { // the documents of this page have left the list
+		q.Offset = max(0, page.Matched-1) / pageRows * pageRows
+		page, err = b.Documents.Browse(b.Request.Context(), q)
+	}
+	if err != nil {
+		return ui.DocumentTable{}, page, err
+	}
+	table := ui.DocumentTable{
+		Rows: b.Rows(page.Entries), Totals: Money(page.Totals), PageTotals: page.PageTotals,
+		First: q.Offset + 1, Last: q.Offset + len(page.Entries), Sorts: sortLinks(q, path, filters),
+	}
+	if q.Offset > 0 {
+		table.Previous = pageLink(path, filters, q.Sort, max(0, q.Offset-pageRows))
+	}
+	if page.HasNext && table.Last <= maxOffset {
+		table.Next = pageLink(path, filters, q.Sort, table.Last)
+	}
+	return table, page, nil
+}
+
+// sortLinks returns the header link of each column. The link of the current column reverses the order.
+func sortLinks(q listing.Query, path string, filters url.Values) map[string]*ui.SortLink {
+	current := q.Sort
+	if q.IDs == nil {
+		current.Order = cmp.Or(current.Order, doc.Newest)
+	}
+	links := map[string]*ui.SortLink{}
+	for _, c := range columns {
+		next, direction := listing.Sort{Order: c.order}, ""
+		if current.Order == c.order {
+			next.Reversed, direction = !current.Reversed, "descending"
+			if c.ascending != current.Reversed {
+				direction = "ascending"
+			}
+		}
+		links[c.name] = &ui.SortLink{Link: pageLink(path, filters, next, 0), Direction: direction}
+	}
+	return links
+}
+
+// pageLink returns the address of the page of a list that starts at offset.
+func pageLink(path string, filters url.Values, sort listing.Sort, offset int) template.URL {
+	query := url.Values{"order": {sort.String()}}
+	maps.Copy(query, filters)
+	if offset > 0 {
+		query.Set("cursor", strconv.Itoa(offset))
+	}
+	maps.DeleteFunc(query, func(_ string, values []string) bool { return len(values) == 0 || values[0] == "" })
+	return template.URL((&url.URL{Path: path, RawQuery: query.Encode()}).String())
+}
+
+// Money converts totals to their view model.
+func Money(totals []listing.Total) []ui.Money {
+	var out []ui.Money
+	for _, t := range totals {
+		out = append(out, ui.Money{Amount: t.Amount, Currency: t.Currency})
+	}
+	return out
+}
+
+// Rows converts the entries of a list to table rows.
+func (b Builder) Rows(entries []listing.Entry) []ui.Row {
+	rows, today := make([]ui.Row, 0, len(entries)), time.Now().Format(time.DateOnly)
+	for _, e := range entries {
+		docType := b.typeNamed(e.Type)
+		row := ui.Row{
+			ID: string(e.ID), Name: e.Name, State: cmp.Or(string(e.Status), string(e.State)), Type: docType.Title, Headline: e.Headline,
+			Payable: e.Payable != "", ReceivedAt: e.ReceivedAt, Revision: e.Revision, Tags: e.Tags, Find: b.Request.Query("q"),
+		}
+		if f := e.Facts; f != nil {
+			row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit
+			row.Known.Amount = listing.SignedGross(*f)
+		}
+		if e.Status == listing.Container {
+			row.Type = ""
+		}
+		if e.State == doc.StateReview {
+			row.Reasons, row.Assigned, row.Urgent = b.waitReasons(e.Summary, docType), e.Assigned, e.Priority == doc.High
+			row.Overdue = row.Payable && !row.Credit && row.Due != "" && row.Due < today
+		} else if e.State != doc.StateErased {
+			row.Reason, row.DuplicateOf = b.explain(e)
+		}
+		if e.Found != nil {
+			row.Found = &ui.Excerpt{Page: e.Found.Page, Before: e.Found.Before, Text: e.Found.Text, After: e.Found.After}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// typeNamed returns the document type with the given name. A type that is unknown or has no title gets a title
+// made from the name.
+func (b Builder) typeNamed(name string) doc.Type {
+	found := doc.Type{Name: name}
+	for _, t := range b.Types {
+		if t.Name == name {
+			found = t
+		}
+	}
+	found.Title = cmp.Or(found.Title, api.Readable(name))
+	return found
+}

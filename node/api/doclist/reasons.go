@@ -1,0 +1,66 @@
+package doclist
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/ui"
+)
+
+// codeAwaitsSecondApproval replaces doc.ReasonSecondApproval once the first approval has been given.
+const codeAwaitsSecondApproval = "awaits_second_approval"
+
+// waitReasons returns why a document of type t awaits review, with one entry for all fields that share a reason.
+// It returns at least one reason.
+func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
+	var out []ui.WaitReason
+	for _, r := range s.ReviewReasons {
+		reason := ui.WaitReason{Code: string(r.Code), Control: r.Code.IsControl() && r.Code != doc.ReasonSecondApproval}
+		switch {
+		case r.Code == doc.ReasonWarning:
+			reason.Text = b.Request.Translate(r.Value)
+		case r.Code == doc.ReasonSecondApproval && len(s.Looks) > 0:
+			reason.Code = codeAwaitsSecondApproval
+		}
+		at := slices.IndexFunc(out, func(o ui.WaitReason) bool { return o.Code == reason.Code && o.Text == reason.Text })
+		if at < 0 {
+			at, out = len(out), append(out, reason)
+		}
+		if r.Field != "" && !r.Code.IsControl() {
+			spec, _ := t.Field(r.Field)
+			if title := cmp.Or(spec.Title, api.Readable(r.Field)); !slices.Contains(out[at].Fields, title) {
+				out[at].Fields = append(out[at].Fields, title)
+			}
+		}
+	}
+	if len(out) == 0 { // earlier releases stored no reasons
+		return []ui.WaitReason{{Code: string(doc.ReasonApprovalRequired)}}
+	}
+	return out
+}
+
+// referencePattern matches the end of a rejection reason that refers to another document.
+var referencePattern = regexp.MustCompile(`: document ([0-9a-z]{26})$`)
+
+// explain returns the translated reason why a document is on hold, failed or was rejected, with the name of any
+// document that the reason refers to in place of its ID. For a duplicate of a known document, it returns the name of
+// the original instead.
+func (b Builder) explain(e listing.Entry) (reason, duplicateOf string) {
+	reference := referencePattern.FindStringSubmatch(e.Reason)
+	if reference == nil {
+		return b.Request.Translate(e.Reason), ""
+	}
+	name := ""
+	if other, err := b.Documents.Get(b.Request.Context(), doc.ID(reference[1])); err == nil {
+		name = other.Name
+	}
+	if e.Status == listing.Duplicate { // without a name, the status says all that the user may know
+		return "", name
+	}
+	return strings.Replace(b.Request.Translate(e.Reason), reference[1], cmp.Or(name, "…"), 1), ""
+}

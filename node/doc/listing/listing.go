@@ -1,0 +1,133 @@
+// Package listing defines the document lists that people work with: the status under which a document is listed,
+// the sort orders of the columns, and totals by currency. The index in package cache answers its queries.
+package listing
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/export/invoicekind"
+)
+
+// Status is the state of a document as people see it. It is a doc.State, or one of the constants below, which
+// refine a state.
+type Status string
+
+const (
+	// Duplicate is a failed document that was rejected because it had been received before.
+	Duplicate Status = "duplicate"
+	// Rejected is a failed document that was rejected for any other reason.
+	Rejected Status = "rejected"
+	// Container is a finished email, archive or split file whose parts are separate documents.
+	Container Status = "container"
+)
+
+// Statuses lists the statuses in the order in which a filter offers them.
+var Statuses = []Status{
+	Status(doc.StateReview), Status(doc.StateDone), Duplicate, Rejected, Status(doc.StateFailed), Status(doc.StateHeld),
+	Status(doc.StateReading), Status(doc.StateQueued), Status(doc.StateReceived), Container, Status(doc.StateErased),
+}
+
+// duplicatePrefix starts the reason of every document that was rejected as a duplicate. Stored documents have no
+// other mark in common.
+const duplicatePrefix = "it was delivered before"
+
+// StatusOf returns the status of a document.
+func StatusOf(r doc.Record) Status {
+	state := r.Listed()
+	switch {
+	case state == doc.StateDone && sight.IsContainer(r):
+		return Container
+	case state != doc.StateFailed || r.Reason == nil || r.Reason.Detail != doc.DetailRejected:
+		return Status(state)
+	case strings.HasPrefix(r.Reason.Message, duplicatePrefix):
+		return Duplicate
+	}
+	return Rejected
+}
+
+// refinedStates maps each status that is not a state to the state that it refines.
+var refinedStates = map[Status]doc.State{Duplicate: doc.StateFailed, Rejected: doc.StateFailed, Container: doc.StateDone}
+
+// State returns the state of the documents that have this status.
+func (s Status) State() doc.State { return cmp.Or(refinedStates[s], doc.State(s)) }
+
+// Hidden reports whether lists leave out documents of this status, unless a query asks for the status or finds the
+// documents by name or tag.
+func (s Status) Hidden() bool { return s == Container || s == Status(doc.StateErased) }
+
+// Details holds what lists and reports need to know about a document besides its doc.Summary.
+type Details struct {
+	Status Status `json:"status"`
+	// Payable is the amount that the document adds to totals, negative for a credit note. It is empty if the
+	// document requests no payment, is a duplicate, was rejected or has failed.
+	Payable string `json:"payable,omitempty"`
+	// Corrections is the number of fields that reviewers changed, entered or cleared.
+	Corrections int `json:"corrections,omitempty"`
+}
+
+// DetailsOf returns the details of a document.
+func DetailsOf(r doc.Record) Details {
+	d := Details{Status: StatusOf(r), Corrections: countCorrections(r)}
+	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
+		d.Payable = invoicekind.SignedTotal(r.Result)
+	}
+	return d
+}
+
+// countCorrections returns the number of fields of r that reviewers changed, entered or cleared. A table counts
+// as one field.
+func countCorrections(r doc.Record) int {
+	if r.Review == nil || r.Result == nil {
+		return 0
+	}
+	corrected := map[string]bool{}
+	for _, f := range r.Result.Fields {
+		if f.Source == doc.FromPerson {
+			corrected[f.Name] = true
+		}
+	}
+	for _, extracted := range r.Review.Read {
+		if label, checked := r.Review.Labels[extracted.Field]; checked && label == "" && extracted.Value != "" {
+			corrected[extracted.Field] = true
+		}
+	}
+	return len(corrected)
+}
+
+// Entry is one document in a list.
+type Entry struct {
+	doc.Summary
+	Details
+}
+
+// Query selects one page of a list.
+type Query struct {
+	// Filter selects the documents. Its State, Order, Cursor, Limit and CountTo are ignored.
+	Filter doc.Query
+	Status Status // empty: any that is not hidden
+	// IDs, if not nil, limits the list to these documents. The zero Sort keeps their order.
+	IDs           []doc.ID
+	Sort          Sort // the zero value lists the newest first
+	Offset, Limit int
+}
+
+// MaxTotalled is the largest number of matching documents that a list counts and adds up.
+const MaxTotalled = 10_000
+
+// Page is the result of a Query.
+type Page struct {
+	Entries []Entry
+	HasNext bool // another page follows
+	// Matched is the number of matching documents. If More is set, counting stopped there and more match.
+	Matched int
+	More    bool
+	// Totals covers all matching documents. If more than MaxTotalled match, it covers only Entries, and
+	// PageTotals is set.
+	Totals     []Total
+	PageTotals bool
+	// Unindexed is the number of older documents whose page text cannot be searched yet.
+	Unindexed int
+}

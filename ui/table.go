@@ -1,0 +1,84 @@
+package ui
+
+import (
+	"cmp"
+	"html/template"
+	"time"
+)
+
+// DocumentTable is one page of a list of documents, as the inbox, the document list and the overview show it.
+type DocumentTable struct {
+	Rows       []Row
+	Selectable bool // rows have checkboxes for bulk actions
+	Inbox      bool // all rows await review, and open the review screen
+	// Sorts holds the sort link of each column, by the column's name. A column without one is not sortable.
+	Sorts  map[string]*SortLink
+	Totals []Money
+	// PageTotals reports that Totals covers only Rows, because too many documents match.
+	PageTotals bool
+	// First and Last are the positions of the first and last row in the list, counting from 1.
+	First, Last    int
+	Previous, Next template.URL // links to the adjacent pages; empty: none
+}
+
+// SortLink is the link in the header of a sortable column.
+type SortLink struct {
+	Link      template.URL
+	Direction string // "ascending" or "descending" if the list is sorted by this column
+}
+
+// Money is a decimal amount with its currency, which may be empty.
+type Money struct{ Amount, Currency string }
+
+// Row is a document in a list.
+type Row struct {
+	ID, Name string
+	State    string   // a key below "state" in the messages
+	Type     string   // title of the type; empty while unknown
+	Headline string   // describes a document that has no supplier
+	Known    Headline // supplier, number, date and signed amount
+	Due      string
+	Overdue  bool // the document awaits review past its due date
+	Credit   bool // a credit note
+	Payable  bool // the amount counts towards totals
+	// Reasons lists why the document awaits review, the most serious reason first.
+	Reasons []WaitReason
+	// Reason is the translated explanation of why the document is on hold, failed or was rejected.
+	Reason      string
+	DuplicateOf string // file name of the original of a duplicate
+	Assigned    string // the user or role that is to review the document
+	ReceivedAt  time.Time
+	Urgent      bool // a person waits for it
+	Revision    uint64
+	Tags        []string
+	Find        string   // the search text
+	Found       *Excerpt // the passage that matches the search
+}
+
+// Link returns the address of the document's page, on which the search text is highlighted.
+func (r Row) Link() template.URL {
+	return "/documents/" + template.URL(r.ID) + query("find", r.Find)
+}
+
+// WaitReason is a reason why a document awaits review.
+type WaitReason struct {
+	Code    string
+	Fields  []string // titles of the fields concerned
+	Text    string   // a translated sentence that replaces the name of the code
+	Control bool     // a payment control, as opposed to a doubt about the extraction
+}
+
+// Excerpt is a passage of a document that matches a search. Page is 0 for an extracted value.
+type Excerpt struct {
+	Page                int
+	Before, Text, After string
+}
+
+// plainTable returns a table of rows without sorting, totals or selection.
+func plainTable(rows []Row) DocumentTable { return DocumentTable{Rows: rows} }
+
+// reasonName returns the name of a review reason: the heading that the review screen uses for a finding, if there
+// is one.
+func (m messages) reasonName(code string) string {
+	return cmp.Or(m["finding."+code], m.known("waiting", code))
+}
