@@ -28,7 +28,7 @@ func (n *Node) managementRoutes() []api.Route {
 		return n.models.Curve(ctx, typeName, n.db.Index())
 	}
 	return slices.Concat(users.Routes(users.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), doctypesapi.Routes(n.types, dryRunner, documents{n}, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
-		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, CheckErasure: n.keeper.CheckErasure, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), workers.Routes(n.farm, n.record.Depth))
+		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, CheckErasure: n.keeper.CheckErasure, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth))
 }
 
 // lastUsedSavePeriod is how often a node saves the last-used times of users and API keys.

@@ -57,8 +57,9 @@ func functions(m messages) template.FuncMap {
 			}
 			return strings.Join(words, ", ")
 		},
-		"plainTable": plainTable,
-		"reasonName": m.reasonName,
+		"plainTable":  plainTable,
+		"reasonName":  m.reasonName,
+		"dayAndMonth": m.dayAndMonth,
 	}
 }
 

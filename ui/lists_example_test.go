@@ -5,8 +5,13 @@ func exampleMany(frame Frame) BulkAction {
 }
 
 func exampleReports(frame Frame) Reports {
-	line := ReportLine{Name: "2026-11-23", Text: "Receipt", Read: 9, Through: 3, Waiting: 1, Share: 1.0 / 3, Alone: "4 s", Most: "9 s", People: "2 h"}
+	line := ReportLine{Name: "2026-11-23", Text: "Receipt", Read: 9, Through: 3, Waiting: 1, Share: 1.0 / 3, Alone: "4 s", People: "2 h"}
+	euros := Money{"10.00", "EUR"}
+	suppliers := ReportBars{{Name: "Ada", Count: 2, Value: 10, Part: 1, Whole: 2, Totals: []Money{euros}}, {Value: -1}}
+	bands := ReportBars{{Name: "within_7_days", Count: 1, Value: 1, Totals: []Money{euros}}, {Name: "later"}}
 	return Reports{
+		Backlog: bands, Due: bands, Corrections: suppliers, Spend: []SpendChart{{euros, suppliers, true}, {Suppliers: suppliers}},
+		Reasons: ReportBars{{Reason: WaitReason{Code: "missing_field", Fields: []string{"Total"}}, Count: 1, Value: 1}}, ReasonDocuments: 1,
 		Frame: frame, Weeks: 12, Types: []Option{{Value: "receipt", Text: "Receipt"}}, Periods: []Option{{Value: "12", Selected: true}}, All: line, Cut: true,
 		ByWeek: []ReportLine{line, {Name: "2026-11-30"}}, Tables: []ReportTable{{By: "type", Lines: []ReportLine{line}}, {By: "channel", Lines: []ReportLine{line}}, {By: "vendor", Lines: []ReportLine{line}}},
 	}

@@ -42,3 +42,14 @@ func (s documents) Browse(ctx context.Context, q listing.Query) (listing.Page, e
 	end := min(len(all), q.Offset+q.Limit)
 	return listing.Page{Entries: all[min(q.Offset, end):end], HasNext: end < len(all), Matched: len(all), Totals: totals.List()}, err
 }
+
+// Walk selects like the index, but always visits the newest first.
+func (s documents) Walk(ctx context.Context, selection listing.Selection, visit func(listing.Entry) bool) error {
+	all, err := s.entries(ctx, doc.Query{State: selection.State, Type: selection.Type})
+	for _, e := range all {
+		if !e.ReceivedAt.Before(selection.Since) && e.Facts.Due >= selection.DueFrom && !visit(e) {
+			break
+		}
+	}
+	return err
+}

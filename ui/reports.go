@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 )
 
 // PageReports is the name of the reports page.
@@ -22,7 +23,12 @@ type Reports struct {
 	All    ReportLine
 	ByWeek []ReportLine
 	Tables []ReportTable
-	Hours  [7][24]int // received by weekday, Monday first, and hour
+	Since  string // first day of the period
+
+	Backlog, Due, Reasons, Corrections ReportBars
+	ReasonDocuments                    int // number of documents whose reasons were counted
+	Spend                              []SpendChart
+
 	// Results of reviewing a random sample of accepted documents. Samples is the number of documents reviewed, and
 	// Faulty is how many had an error.
 	Samples, Faulty int
@@ -45,53 +51,69 @@ type ReportLine struct {
 	// many now await review.
 	Read, Through, Waiting int
 	// fraction of the documents that finished without review
-	Share               float64
-	Values, Wrong       int    // accepted values reviewed in the random sample; how many were wrong
-	Alone, Most, People string // formatted times from receipt to completion: the median and 95th percentile without review, and the median with review; empty: none
+	Share         float64
+	Values, Wrong int    // accepted values reviewed in the random sample; how many were wrong
+	Alone, People string // formatted median times from receipt to completion, without and with review; empty: none
 }
 
-// Week is one week's bar in the chart, at most 100 units high. Its lower part represents straight-through
-// documents.
-type Week struct {
-	ReportLine
-	High, Low int // heights for all documents and for straight-through documents
+// Reviewed returns the number of documents that were finished after a review.
+func (l ReportLine) Reviewed() int { return l.Read - l.Through - l.Waiting }
+
+// ReportBar is one bar of a horizontal bar chart.
+type ReportBar struct {
+	Name        string     // of the supplier, or a key below "band" in the messages
+	Reason      WaitReason // in the chart of reasons
+	Value       float64    // determines the length of the bar
+	Count       int        // documents or, in the chart of corrections, fields
+	Part, Whole int        // in the chart of corrections: the corrected documents, and all documents
+	Totals      []Money
 }
 
-// Columns returns the bars of the chart of documents processed per week. A week with documents always has a
-// visible bar.
-func (r Reports) Columns() []Week {
-	most := 1
-	for _, w := range r.ByWeek {
-		most = max(most, w.Read)
+// ReportBars is a horizontal bar chart.
+type ReportBars []ReportBar
+
+// Length returns the length of a bar as a percentage of the longest. A positive value always has a visible bar.
+func (bars ReportBars) Length(bar ReportBar) int {
+	longest := bar.Value
+	for _, b := range bars {
+		longest = max(longest, b.Value)
 	}
-	out := make([]Week, 0, len(r.ByWeek))
-	for _, w := range r.ByWeek {
-		c := Week{ReportLine: w, High: int(math.Round(100 * float64(w.Read) / float64(most)))}
-		if w.Read > 0 {
-			c.High = max(c.High, 3)
-		}
-		c.Low = int(math.Round(float64(c.High) * w.Share))
-		out = append(out, c)
+	if bar.Value <= 0 {
+		return 0
 	}
-	return out
+	return max(1, int(math.Round(100*bar.Value/longest)))
 }
 
-// Hour is one cell of the load heat map: the number of documents received, and its relative level from 0 to 4.
-type Hour struct{ Count, Level int }
+// Count returns the sum of the bars' counts.
+func (bars ReportBars) Count() (n int) {
+	for _, b := range bars {
+		n += b.Count
+	}
+	return n
+}
 
-// Load returns the heat map of documents received by weekday and hour.
-func (r Reports) Load() [7][24]Hour {
-	most := 1
-	for _, day := range r.Hours {
-		most = max(most, slices.Max(day[:]))
+// Named returns the bar with the given name, or the zero ReportBar.
+func (bars ReportBars) Named(name string) ReportBar {
+	if i := slices.IndexFunc(bars, func(b ReportBar) bool { return b.Name == name }); i >= 0 {
+		return bars[i]
 	}
-	var out [7][24]Hour
-	for d, day := range r.Hours {
-		for h, n := range day {
-			out[d][h] = Hour{n, (4*n + most - 1) / most}
-		}
+	return ReportBar{}
+}
+
+// SpendChart shows the suppliers with the largest spend in one currency.
+type SpendChart struct {
+	Total     Money
+	Suppliers ReportBars
+	Shortened bool // Total includes suppliers that are not shown
+}
+
+// dayAndMonth formats a canonical date without its year. It returns any other text unchanged.
+func (m messages) dayAndMonth(date string) string {
+	t, err := time.Parse(time.DateOnly, date)
+	if err != nil {
+		return date
 	}
-	return out
+	return t.Format(m["language.day_and_month"])
 }
 
 // formatPerThousand formats a fraction as a rate per 1,000, with at most one decimal place.

@@ -189,6 +189,7 @@ func TestBrowseBeyondTheLimit(t *testing.T) {
 		records[n], ids[n] = randomInvoice(t, n, random), docID(n)
 	}
 	applyRecords(t, x, records)
+	checkWalks(t, x, records)
 	browse := func(q listing.Query) listing.Page {
 		t.Helper()
 		page, err := x.WithScope(sight.Sight{}).Browse(q)
@@ -219,6 +220,23 @@ func TestBrowseBeyondTheLimit(t *testing.T) {
 	}
 }
 
+// checkWalks checks that walks over several batches visit each selected record once.
+func checkWalks(t *testing.T, x *Index, records []doc.Record) {
+	t.Helper()
+	for _, s := range []listing.Selection{{Since: records[10].ReceivedAt}, {State: doc.StateDone}, {DueFrom: "2026-03-01"}, {State: doc.StateReview}} {
+		visits := map[doc.ID]int{}
+		if err := x.WithScope(sight.Sight{}).Walk(s, func(e listing.Entry) bool { visits[e.ID]++; return true }); err != nil {
+			t.Fatal(err)
+		}
+		for _, r := range records {
+			selected := !r.ReceivedAt.Before(s.Since) && (s.State == "" || s.State == r.State) && r.Result.Facts().Due >= s.DueFrom
+			if n := visits[r.ID]; n > 1 || selected != (n == 1) {
+				t.Fatalf("%+v visits %s %d times; selected: %v", s, r.Name, n, selected)
+			}
+		}
+	}
+}
+
 func BenchmarkBrowse(b *testing.B) {
 	x, random := openTest(b).Index(), rand.New(rand.NewPCG(1, 2))
 	records := make([]doc.Record, many)
@@ -226,6 +244,13 @@ func BenchmarkBrowse(b *testing.B) {
 		records[n] = randomInvoice(b, n, random)
 	}
 	applyRecords(b, x, records)
+	b.Run("walk", func(b *testing.B) {
+		for b.Loop() {
+			if err := x.WithScope(sight.Sight{}).Walk(listing.Selection{}, func(listing.Entry) bool { return true }); err != nil {
+				b.Fatal(err)
+			}
+		}
+	})
 	byDue, invoices := listing.Sort{Order: listing.ByDue, Reversed: true}, doc.Query{Type: doc.TypeBooked}
 	recent := doc.Query{Since: records[many-listing.MaxTotalled].ReceivedAt}
 	for name, q := range map[string]listing.Query{

@@ -23,7 +23,7 @@ func textBetween(page, start, end string) string {
 	return part
 }
 
-// The inbox and the document list of a real node show reasons, true statuses and totals, within the access scope.
+// The inbox, the document list and the reports of a real node show reasons, true statuses and totals, within the access scope.
 func TestLists(t *testing.T) {
 	t.Parallel()
 	s := newControlledSite(t)
@@ -65,7 +65,16 @@ func TestLists(t *testing.T) {
 	if state := s.processed(duplicate.ID).State; state != doc.StateFailed {
 		t.Errorf("the API state of a duplicate is %s, want failed", state)
 	}
-	if page := s.must(s.key("operator", "contract"), "GET", "/documents", ""); strings.Contains(page, `class="totals"`) {
+	outsider := s.key("operator", "contract")
+	if strings.Contains(s.must(outsider, "GET", "/documents", ""), `class="totals"`) || strings.Contains(s.must(outsider, "GET", "/api/v1/reports", ""), "EUR") {
 		t.Error("a key without access to invoices is shown their total")
+	}
+
+	s.must(anna, "POST", path(waiting)+"/account", `{"answer":"once"}`)
+	report := s.must(anna, "GET", "/reports", "")
+	for chart, want := range map[string]string{"spend": "Werkzeuge KG 3 documents 1,428.00 EUR", "reason": "New bank account 1", "corrections": "Werkzeuge KG in 1 of 3 1"} {
+		if got := visibleText(textBetween(report, `data-report="`+chart, "</section>")); !strings.Contains(got, want) {
+			t.Errorf("the chart %s shows %q, want it to contain %q", chart, got, want)
+		}
 	}
 }

@@ -1,5 +1,5 @@
-// Package reports serves processing statistics: the straight-through rate, processing times, and the types,
-// sources and vendors that cause the most reviews.
+// Package reports serves the figures that accounts payable needs: amounts due, spend by supplier, the age of the
+// backlog, the straight-through rate, and the reasons and suppliers that cause the most review work.
 //
 // It counts from each node's document index, so it needs no separate database. A table and its CSV export hold the
 // same data.
@@ -72,14 +72,14 @@ func (h handlers) getReport(r *api.Request) error {
 	return r.JSON(out)
 }
 
-// reportsPage renders the report's tables by week, type, channel and vendor.
+// reportsPage renders the report's charts and tables.
 func (h handlers) reportsPage(r *api.Request) error {
 	report, weeks, err := h.reportForRequest(r)
 	if err != nil {
 		return err
 	}
 	titles := map[string]string{}
-	view := ui.Reports{Frame: r.Frame("reports"), Weeks: weeks, Type: r.Query("type"), All: lineView(report.All), Cut: report.Cut, Hours: report.Hours}
+	view := ui.Reports{Frame: r.Frame("reports"), Weeks: weeks, Type: r.Query("type"), All: lineView(report.All), Cut: report.Cut, Since: report.From.Format(time.DateOnly)}
 	sample := report.All.Sample
 	view.Samples, view.Faulty = sample.Documents, sample.Faulty
 	view.From, view.To = sample.ErrorRateInterval()
@@ -91,6 +91,7 @@ func (h handlers) reportsPage(r *api.Request) error {
 		titles[t.Name] = t.Title
 		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: t.Title, Selected: t.Name == view.Type})
 	}
+	addCharts(&view, report, types)
 	for _, n := range periodWeeks {
 		view.Periods = append(view.Periods, ui.Option{Value: strconv.Itoa(n), Selected: n == weeks})
 	}
@@ -118,7 +119,7 @@ func (h handlers) reportsPage(r *api.Request) error {
 func lineView(l Line) ui.ReportLine {
 	return ui.ReportLine{
 		Name: l.Name, Read: l.Read, Through: l.Through, Waiting: l.Waiting, Share: l.StraightThroughRate(),
-		Values: l.Sample.Values, Wrong: l.Sample.Wrong, Alone: formatSeconds(l.Seconds), Most: formatSeconds(l.Seconds95), People: formatSeconds(l.People),
+		Values: l.Sample.Values, Wrong: l.Sample.Wrong, Alone: formatSeconds(l.Seconds), People: formatSeconds(l.People),
 	}
 }
 
@@ -148,9 +149,12 @@ func (h handlers) exportCSV(r *api.Request) error {
 	if grouping == "hour" {
 		return sendHourlyCSV(r, report)
 	}
+	if rows := chartCSV(report, grouping); rows != nil {
+		return sendCSV(r, grouping, rows)
+	}
 	lines, ok := map[string][]Line{"week": report.Weeks, "type": report.Types, "channel": report.Sources, "vendor": report.Vendors}[grouping]
 	if !ok {
-		return doc.Errorf(doc.Invalid, "by: use week, hour, type, channel or vendor")
+		return doc.Errorf(doc.Invalid, "by: use week, hour, type, channel, vendor, reason, corrections, backlog, due or spend")
 	}
 	rows := [][]string{{grouping, "read", "without_a_person", "waiting", "share", "median_seconds", "seconds_95_in_100", "median_seconds_with_a_person", "sampled_values", "sampled_wrong"}}
 	for _, l := range lines {

@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
 // Documents lists documents and their revisions.
 type Documents interface {
-	List(ctx context.Context, q doc.Query) (doc.List, error)
+	Walk(ctx context.Context, s listing.Selection, visit func(listing.Entry) bool) error
 	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 }
 
@@ -26,6 +27,13 @@ type Report struct {
 	Vendors   []Line     `json:"vendors"`
 	Hours     [7][24]int `json:"hours"`         // documents received by weekday (Monday first) and hour, in the node's time zone
 	Cut       bool       `json:"cut,omitempty"` // truncated: too many documents to count
+
+	Reasons         []ReasonCount         `json:"reasons"`          // most frequent first
+	ReasonDocuments int                   `json:"reason_documents"` // the latest documents, whose reasons are counted
+	Corrections     []SupplierCorrections `json:"corrections"`      // most corrected fields first
+	Spend           []Spend               `json:"spend"`            // by currency
+	Backlog         []Band                `json:"backlog"`          // all waiting documents by age, regardless of the period
+	Due             []Band                `json:"due"`              // payable documents by due date, regardless of the period
 }
 
 // Line holds the statistics of one group of documents, such as a week or a vendor.
@@ -49,7 +57,6 @@ func (l Line) StraightThroughRate() float64 {
 }
 
 const (
-	listPageSize   = 500
 	maxCounted     = 200_000
 	maxVendorLines = 100
 )
@@ -62,7 +69,7 @@ type tally struct {
 
 // add counts one document in the statistics. spotCheck is the result of the document's random spot check, or the
 // zero Sample if it had none.
-func (t *tally) add(summary doc.Summary, spotCheck Sample) {
+func (t *tally) add(summary listing.Entry, spotCheck Sample) {
 	t.Sample.add(spotCheck)
 	seconds := max(0, int(summary.UpdatedAt.Sub(summary.ReceivedAt).Seconds()))
 	t.Read++
@@ -71,7 +78,7 @@ func (t *tally) add(summary doc.Summary, spotCheck Sample) {
 		t.Waiting++
 	case spotCheck.Documents > 0:
 		t.Through++ // finished before the spot check; its processing time is no longer known
-	case summary.Reviewed:
+	case summary.Reviewed || summary.Answered:
 		t.reviewed = append(t.reviewed, seconds)
 	default:
 		t.Through++
@@ -99,7 +106,7 @@ type tallies map[string]*tally
 
 // add counts one document in the statistics of the named group, creating the group if needed. spotCheck is the
 // result of the document's random spot check, or the zero Sample if it had none.
-func (t tallies) add(name string, summary doc.Summary, spotCheck Sample) {
+func (t tallies) add(name string, summary listing.Entry, spotCheck Sample) {
 	if t[name] == nil {
 		t[name] = &tally{Line: Line{Name: name}}
 	}
@@ -125,56 +132,94 @@ func startOfWeek(t time.Time) time.Time {
 }
 
 // buildReport computes the report for the documents received in the given number of weeks, including the current
-// week. A non-empty typeName limits it to that type. It omits documents that were never processed, and containers
-// whose parts are counted separately, such as e-mails and split files.
+// week. A non-empty typeName limits it to that type.
 func buildReport(ctx context.Context, documents Documents, now time.Time, weeks int, typeName string) (Report, error) {
 	out := Report{From: startOfWeek(now).AddDate(0, 0, -7*(weeks-1))}
-	all, byWeek, byType, bySource, byVendor := &tally{}, tallies{}, tallies{}, tallies{}, tallies{}
-	seen := 0
-	for q := (doc.Query{Limit: listPageSize}); ; {
-		list, err := documents.List(ctx, q)
-		if err != nil {
-			return out, err
-		}
-		for _, d := range list.Documents {
-			if d.ReceivedAt.Before(out.From) {
-				list.Next = ""
-				break
+	walk := func(s listing.Selection, visit func(listing.Entry) error) (visitErr error) {
+		seen := 0
+		s.Type = typeName
+		err := documents.Walk(ctx, s, func(e listing.Entry) bool {
+			if seen++; seen > maxCounted || ctx.Err() != nil {
+				out.Cut = true
+				return false
 			}
-			if d.Type == "" || d.Parts > 0 || typeName != "" && d.Type != typeName || d.State != doc.StateDone && d.State != doc.StateReview {
-				continue
-			}
-			spotCheck, err := spotCheckResult(ctx, documents, d)
-			if err != nil {
-				return out, err
-			}
-			all.add(d, spotCheck)
-			byWeek.add(startOfWeek(d.ReceivedAt).Format(time.DateOnly), d, spotCheck)
-			byType.add(d.Type, d, spotCheck)
-			bySource.add(d.Channel, d, spotCheck)
-			if d.Facts != nil && d.Facts.Vendor != "" {
-				byVendor.add(d.Facts.Vendor, d, spotCheck)
-			}
-			at := d.ReceivedAt.Local()
-			out.Hours[(int(at.Weekday())+6)%7][at.Hour()]++
-		}
-		seen += len(list.Documents)
-		if out.Cut = list.Next != "" && (seen >= maxCounted || ctx.Err() != nil); list.Next == "" || out.Cut {
-			break
-		}
-		q.Cursor = list.Next
+			visitErr = visit(e)
+			return visitErr == nil
+		})
+		return cmp.Or(err, visitErr)
 	}
-	out.All = all.finish()
-	out.Documents = out.All.Read
+	today := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, time.UTC)
+	backlog, due := newBandTally(ageBands), newBandTally(dueBands)
+	period := periodTally{byWeek: tallies{}, byType: tallies{}, bySource: tallies{}, byVendor: tallies{}}
+	err := cmp.Or(
+		walk(listing.Selection{State: doc.StateReview}, func(e listing.Entry) error {
+			backlog.add(e, int(now.Sub(e.ReceivedAt).Hours()/24))
+			return nil
+		}),
+		walk(listing.Selection{DueFrom: today.AddDate(0, 0, -overdueDays).Format(time.DateOnly)}, func(e listing.Entry) error {
+			due.addDue(e, today)
+			return nil
+		}),
+		walk(listing.Selection{Since: out.From}, func(e listing.Entry) error { return period.add(ctx, documents, e) }),
+	)
+	if err != nil {
+		return out, err
+	}
+	out.Backlog, out.Due = backlog.bands(), due.bands()
+	period.fill(&out, weeks)
+	out.Reasons, out.ReasonDocuments, err = countReasons(ctx, documents, period.neededReview)
+	out.Cut = out.Cut || ctx.Err() != nil
+	return out, err
+}
+
+// periodTally accumulates the statistics of the documents that were received in a report's period.
+type periodTally struct {
+	all                                tally
+	byWeek, byType, bySource, byVendor tallies
+	suppliers                          supplierTallies
+	hours                              [7][24]int
+	neededReview                       []listing.Entry // the latest, at most maxReasonDocuments
+}
+
+// add counts a document if it is finished or awaits review. It omits files whose parts are counted separately, such
+// as emails and split files, unless the file itself is payable.
+func (p *periodTally) add(ctx context.Context, documents Documents, e listing.Entry) error {
+	if e.Type == "" || e.Parts > 0 && e.Payable == "" || e.State != doc.StateDone && e.State != doc.StateReview {
+		return nil
+	}
+	spotCheck, err := spotCheckResult(ctx, documents, e.Summary)
+	if err != nil {
+		return err
+	}
+	through := p.all.Through
+	p.all.add(e, spotCheck)
+	if p.all.Through == through && len(p.neededReview) < maxReasonDocuments {
+		p.neededReview = append(p.neededReview, e)
+	}
+	p.byWeek.add(startOfWeek(e.ReceivedAt).Format(time.DateOnly), e, spotCheck)
+	p.byType.add(e.Type, e, spotCheck)
+	p.bySource.add(e.Channel, e, spotCheck)
+	if e.Facts != nil && e.Facts.Vendor != "" {
+		p.byVendor.add(e.Facts.Vendor, e, spotCheck)
+	}
+	p.suppliers.add(e)
+	at := e.ReceivedAt.Local()
+	p.hours[(int(at.Weekday())+6)%7][at.Hour()]++
+	return nil
+}
+
+// fill writes the statistics into a report that covers the given number of weeks.
+func (p *periodTally) fill(out *Report, weeks int) {
+	out.All, out.Documents, out.Hours = p.all.finish(), p.all.Read, p.hours
 	for w := range weeks {
 		name := out.From.AddDate(0, 0, 7*w).Format(time.DateOnly)
-		if t := byWeek[name]; t != nil {
+		if t := p.byWeek[name]; t != nil {
 			out.Weeks = append(out.Weeks, t.finish())
 		} else {
 			out.Weeks = append(out.Weeks, Line{Name: name})
 		}
 	}
-	out.Types, out.Sources, out.Vendors = byType.sortedLines(), bySource.sortedLines(), byVendor.sortedLines()
+	out.Types, out.Sources, out.Vendors = p.byType.sortedLines(), p.bySource.sortedLines(), p.byVendor.sortedLines()
 	out.Vendors = out.Vendors[:min(len(out.Vendors), maxVendorLines)]
-	return out, nil
+	out.Corrections, out.Spend = p.suppliers.mostCorrected(), p.suppliers.spendByCurrency()
 }

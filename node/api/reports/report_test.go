@@ -7,22 +7,18 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
-// list is documents, the newest first, on pages of two.
+// list is documents, the newest first.
 type list []doc.Summary
 
-func (l list) List(_ context.Context, q doc.Query) (doc.List, error) {
-	from := 0
-	if q.Cursor != "" {
-		from = int(q.Cursor[0] - '0')
+func (l list) Walk(ctx context.Context, s listing.Selection, visit func(listing.Entry) bool) error {
+	var all entries
+	for _, summary := range l {
+		all = append(all, listing.Entry{Summary: summary})
 	}
-	to := min(from+2, len(l))
-	out := doc.List{Documents: l[from:to]}
-	if to < len(l) {
-		out.Next = string(rune('0' + to))
-	}
-	return out, nil
+	return all.Walk(ctx, s, visit)
 }
 
 // Revisions gives a document that was accepted with two values, of which a person found one wrong.

@@ -4,7 +4,9 @@ package listing
 
 import (
 	"cmp"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -66,11 +68,14 @@ type Details struct {
 	Payable string `json:"payable,omitempty"`
 	// Corrections is the number of fields that reviewers changed, entered or cleared.
 	Corrections int `json:"corrections,omitempty"`
+	// Answered reports that a reviewer decided on a suspected duplicate or an unknown bank account.
+	Answered bool `json:"answered,omitempty"`
 }
 
 // DetailsOf returns the details of a document.
 func DetailsOf(r doc.Record) Details {
 	d := Details{Status: StatusOf(r), Corrections: countCorrections(r)}
+	d.Answered = r.Paid != nil || slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer != "" && t.Answer != doc.TwinBeside })
 	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
 		d.Payable = invoicekind.SignedTotal(r.Result)
 	}
@@ -112,6 +117,15 @@ type Query struct {
 	IDs           []doc.ID
 	Sort          Sort // the zero value lists the newest first
 	Offset, Limit int
+}
+
+// Selection selects the documents that a report counts. They are visited newest first or, if DueFrom is set, by due
+// date.
+type Selection struct {
+	State   doc.State // empty: any
+	Type    string    // empty: any
+	Since   time.Time // received then or later; zero: any
+	DueFrom string    // due on this date or later, such as 2026-11-23; empty: with or without a due date
 }
 
 // MaxTotalled is the largest number of matching documents that a list counts and adds up.

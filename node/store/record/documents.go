@@ -89,6 +89,18 @@ func (l *Log) Browse(ctx context.Context, q listing.Query) (listing.Page, error)
 	return page, err
 }
 
+// Walk calls visit for each document that s selects, until visit returns false.
+func (l *Log) Walk(ctx context.Context, s listing.Selection, visit func(listing.Entry) bool) error {
+	if !l.indexComplete() {
+		return errRebuilding
+	}
+	err := l.index().WithScope(sight.FromContext(ctx)).Walk(s, visit)
+	if errors.Is(err, cache.ErrDamaged) {
+		err = errRebuilding
+	}
+	return err
+}
+
 // Select returns up to limit documents with IDs greater than after that match q, in ID order. It also returns the
 // last ID scanned, or "" at the end.
 func (l *Log) Select(ctx context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error) {

@@ -98,6 +98,50 @@ schemas:
       vendors: Statistics by vendor, most reviews first.
       hours: Number of documents received by weekday (Monday first) and hour, in the node's time zone.
       cut: True if there were too many documents to count them all.
+      reasons: Reasons for review, the most frequent first.
+      reason_documents: Number of documents whose reasons are counted. They are the latest of the period that needed review, at most 200.
+      corrections: Suppliers whose documents reviewers corrected, the most corrected fields first, at most 100.
+      spend: Totals of the finished invoices and receipts of the period, by currency.
+      backlog: "All documents that await review, regardless of the period, by age: under_1_day, 1_to_3_days, 4_to_7_days, 8_to_30_days and over_30_days."
+      due: "Payable documents by due date, regardless of the period and of payments: past_30_days, within_7_days, in_8_to_30_days and later."
+  reports.ReasonCount:
+    description: How many documents waited for review for one reason.
+    properties:
+      code: The reason, as in a document's review_reasons.
+      field: Name of the unverified or missing field.
+      documents: Number of documents.
+  reports.SupplierCorrections:
+    description: What reviewers corrected in the documents of one supplier.
+    properties:
+      name: Name of the supplier.
+      fields: Number of fields that reviewers changed, entered or cleared.
+      corrected: Number of documents with a correction.
+      documents: Number of the supplier's documents.
+  reports.Spend:
+    description: The gross total of finished invoices and receipts in one currency, less credit notes.
+    properties:
+      currency: ISO 4217 code. Empty for documents that state no currency.
+      amount: Total of all suppliers, as a decimal.
+      documents: Number of documents.
+      suppliers: The suppliers with the largest totals, at most 100.
+  reports.SupplierSpend:
+    description: One supplier's part of the spend in a currency.
+    properties:
+      name: Name of the supplier. Empty if unknown.
+      amount: Total, as a decimal.
+      documents: Number of documents.
+  reports.Band:
+    description: The documents whose age or due date lies in one range.
+    properties:
+      name: Name of the range.
+      documents: Number of documents.
+      totals: Totals of the payable documents, by currency.
+  listing.Total:
+    description: The sum of gross totals in one currency, less credit notes.
+    properties:
+      currency: ISO 4217 code. Empty for documents that state no currency.
+      amount: The sum, as a decimal.
+      documents: Number of documents in the sum.
   reports.Line:
     description: The statistics of a group of documents.
     properties:
