@@ -127,7 +127,7 @@ func (n *Node) startConnectors(stage connect.Stage) func(context.Context) error 
 
 // connectorRoutes returns the API and page routes of all connectors, and their overview page.
 func (n *Node) connectorRoutes() []api.Route {
-	out := []api.Route{connect.OverviewRoute(n.connections.All)}
+	out := connect.GalleryRoutes(n.connections.All)
 	for _, k := range n.kinds {
 		out = append(out, k.Routes()...)
 	}

@@ -141,7 +141,7 @@ func TestCloud_TrialOfAModel(t *testing.T) {
 	b.until("the model is on", on)
 
 	b.open("/documents")
-	b.do("stop it from anywhere with two clicks", chromedp.Click(chromedp.CSS(`.nav [href="/destinations"]`)), chromedp.Click(chromedp.CSS(`form[action="/cloud/stop"] button`)), chromedp.WaitReady(chromedp.CSS(`form[action="/cloud/resume"]`)))
+	b.do("stop it from anywhere with two clicks", chromedp.Click(chromedp.CSS(`.nav [href="/settings"]`)), chromedp.Click(chromedp.CSS(`form[action="/cloud/stop"] button`)), chromedp.WaitReady(chromedp.CSS(`form[action="/cloud/resume"]`)))
 	b.open("/destinations")
 	b.shot("connections-stopped")
 	b.open("/cloud")

@@ -34,9 +34,9 @@ func (c Connection) Colour() string {
 	return "queued"
 }
 
-// ConnectionList is the data of the page that lists all connections, one per line.
+// ConnectionList is the data of the gallery of connections.
 type ConnectionList struct {
 	Frame
-	Of      map[string][]Connection // by kind
-	Stopped bool                    // all LLM requests are stopped
+	Of     map[string][]Connection // by kind
+	SignOn bool                    // only the sign-in group is shown
 }

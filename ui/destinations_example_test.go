@@ -22,7 +22,7 @@ func exampleNamed(frame Frame) SectionPage {
 }
 
 // exampleSection is what a package of connections brings.
-var exampleSection = Section{Name: "example", Path: "/destinations/example", Files: fstest.MapFS{
+var exampleSection = Section{Name: "example", Path: "/destinations/example", Listing: Listing{Group: "inputs", Icon: "mail"}, Files: fstest.MapFS{
 	"en.json": texts("Examples"), "de.json": texts("Beispiele"), "fr.json": texts("Exemples"),
 }}
 

@@ -7,7 +7,19 @@ import (
 
 // icons are drawn on a grid of 24 with strokes of the text's colour.
 var icons = map[string]string{
-	"home":     `<path d="M4 11.5 12 5l8 6.5"/><path d="M6 10v9h12v-9"/>`,
+	"bucket":   `<ellipse cx="12" cy="6.5" rx="8" ry="2.5"/><path d="m4 6.5 2 12c2 2 10 2 12 0l2-12"/>`,
+	"database": `<ellipse cx="12" cy="6" rx="7" ry="2.5"/><path d="M5 6v12c1 3.3 13 3.3 14 0V6M5 12c1 3.3 13 3.3 14 0"/>`,
+	"printer":  `<path d="M7 9V4h10v5M7 17H4V9h16v8h-3M7 14h10v6H7z"/>`,
+	"scan":     `<path d="M4 8V4h4M16 4h4v4M20 16v4h-4M8 20H4v-4M4 12h16"/>`,
+	"mail":     `<rect x="3.5" y="5.5" width="17" height="13" rx="2"/><path d="m4 7 8 6 8-6"/>`,
+	"bell":     `<path d="M4.5 17 6 14.5V10a6 6 0 0 1 12 0v4.5l1.5 2.5zM10 20h4"/>`,
+	"inbox":    `<path d="M4 13.5 6.5 5h11l2.5 8.5V19H4z"/><path d="M4 13.5h4.5l1 2.5h5l1-2.5H20"/>`,
+	"settings": `<path d="M4 7h9M17 7h3M4 17h3M11 17h9"/><circle cx="15" cy="7" r="2"/><circle cx="9" cy="17" r="2"/>`,
+	"company":  `<path d="M5 20V4h10v16M15 10h4v10M3 20h18M8.5 8h3M8.5 12h3M8.5 16h3"/>`,
+	"approval": `<path d="m2.5 12.5 4.5 4.5 9.5-9.5M12 16l1 1 9-9.5"/>`,
+	"key":      `<circle cx="8" cy="15.5" r="4"/><path d="M11 12.5 19.5 4M16 7.5l3 3"/>`,
+	"archive":  `<path d="M3.5 5h17v4h-17zM5 9v10h14V9M10 13h4"/>`,
+	"calendar": `<rect x="4" y="5.5" width="16" height="14.5" rx="2"/><path d="M4 10h16M8.5 3.5v4M15.5 3.5v4"/>`,
 	"docs":     `<path d="M8 3.5h7l4 4V17H8z"/><path d="M15 3.5V8h4"/><path d="M8 7H5v13.5h10V17"/>`,
 	"types":    `<rect x="4" y="4" width="16" height="16" rx="2"/><path d="M8 9h8M8 13h8M8 17h4"/>`,
 	"cluster":  `<rect x="9" y="3.5" width="6" height="5" rx="1"/><rect x="3" y="15.5" width="6" height="5" rx="1"/><rect x="15" y="15.5" width="6" height="5" rx="1"/><path d="M12 8.5v3.5M6 15.5V12h12v3.5"/>`,

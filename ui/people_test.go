@@ -37,7 +37,7 @@ func TestAColleagueJoins(t *testing.T) {
 	carla.shot("welcome")
 	carla.do("choose a password", chromedp.SendKeys(chromedp.CSS(`[name=password]`), "tea for two and two"), chromedp.SendKeys(chromedp.CSS(`[name=again]`), "tea for two and two\r"),
 		chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	if eval[bool](carla, `!!document.querySelector('.nav [href="/people"]')`) {
+	if eval[bool](carla, `!!document.querySelector('[href="/people"]')`) {
 		t.Error("a reviewer is offered the people")
 	}
 	carla.open(strings.TrimPrefix(link, s.url))

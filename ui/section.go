@@ -9,15 +9,22 @@ import (
 // PageNamed is the name of the generic page for connections that have a name and a setting.
 const PageNamed = "named"
 
-// Section is a plug-in for the web UI. A package uses one to add a tab for its own kind of connection to an
+// Section is a plug-in for the web UI. A package uses one to add a page for its own kind of connection to an
 // external system.
 type Section struct {
 	Name string // name of its message group (title, lead, add, none) and kind of its connections
 	Path string // URL path of its page
+	Listing
 	Adds string // path of a page for adding documents this way, labelled by the message "open"; empty: none
 	// Files holds the messages in en.json, de.json and fr.json, and a template for each of the section's own
 	// pages.
 	Files fs.FS
+}
+
+// Listing describes how a kind of connection appears in the gallery.
+type Listing struct {
+	Group string // inputs, outputs, monitoring or sign_in
+	Icon  string
 }
 
 // pageNames returns the names of the section's own pages.

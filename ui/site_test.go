@@ -94,7 +94,7 @@ func openSite(t *testing.T, filled bool) *site {
 		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Costs: llmapi.Costs(s.cloud),
 		More: slices.Concat(users.Routes(users.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), doctypesapi.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: drafts{s}}, documents{s}, s.auth.DisplayName),
 			learning.Routes(s.types, models{s}, curve, s.auth.DisplayName), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
-			[]api.Route{connect.OverviewRoute(s.connections)}, bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
+			connect.GalleryRoutes(s.connections), bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),
 			llmapi.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Content: content{s}, People: s.auth})),
 		Reviews: reviews{s.desk().Service},

@@ -13,13 +13,9 @@ type Suppliers struct {
 	Frame
 	Edit  bool // the user may make changes
 	Error string
-	// the organisation's own companies
-	Ours     []Party
-	Proposed *Party // a company that appears to be our own; nil: none
-	Senders  int    // number of senders whose documents name Proposed
-	Fresh    Party  // values previously entered in the form
-	Text     string // search text
-	List     []SupplierRow
+	Fresh Party  // values previously entered in the form
+	Text  string // search text
+	List  []SupplierRow
 	// number of all suppliers
 	Total int
 	// number of suppliers that match Text

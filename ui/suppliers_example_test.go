@@ -3,12 +3,11 @@ package ui
 import "time"
 
 func exampleSuppliers(frame Frame) Suppliers {
-	party := Party{Name: "Brise Kontor GmbH", VAT: "DE999907770", Town: "Hamburg", Postcode: "20457"}
 	accounts := []KnownAccount{{Groups: []string{"DE07", "0001"}, Trusted: true}, {Groups: []string{"NL91"}}, {Groups: []string{"DE29"}, Trusted: true, Expired: true, ValidUntil: "2024-12-31"}}
 	conflicts := &Conflicts{Total: 3, More: 2, Invoices: []Conflict{{ID: "x", Number: "RE-17", Issued: "2026-03-11", Supplier: "Anker KG", Reason: "new_account", Account: "PL12"}}}
 	row := SupplierRow{ID: "a", Number: "70005", Name: "Van der Heul Transport B.V.", Also: "VDH", VAT: "NL1", Learned: true, Blocked: true, Accounts: accounts}
 	return Suppliers{
-		Frame: frame, Edit: true, Error: "no", Ours: []Party{party}, Proposed: &party, Senders: 4, Fresh: Party{At: -1}, Text: "heul", List: []SupplierRow{row}, Total: 412, Matched: 1, Unproven: 2, Next: "50",
+		Frame: frame, Edit: true, Error: "no", Fresh: Party{At: -1}, Text: "heul", List: []SupplierRow{row}, Total: 412, Matched: 1, Unproven: 2, Next: "50",
 		Lists:     []ImportedList{{Digest: "x", Name: "a.csv", By: "anna", At: time.Now(), Count: 400, Used: true}, {Digest: "y", Name: "b.csv", At: time.Now()}},
 		Conflicts: conflicts,
 		Import: &ListImport{

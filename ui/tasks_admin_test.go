@@ -198,7 +198,7 @@ func TestAdmin_WhoChangedATarget(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.begin("/types/invoice/targets")
-	a.click("who changed it", `[href^="/audit"]`, `.filters [name=from]`)
+	a.click("who changed it", `main [href^="/audit"]`, `.filters [name=from]`)
 	a.act("from 1 May", chromedp.SetValue(chromedp.CSS(`[name=from]`), "2026-05-01"))
 	a.act("to 31 May", chromedp.SetValue(chromedp.CSS(`[name=to]`), "2026-05-31"))
 	a.act("as CSV", chromedp.Click(chromedp.CSS(`[formaction="/audit.csv"]`)))

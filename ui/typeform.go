@@ -19,7 +19,6 @@ type TypeEdit struct {
 	Name, Caption    string // identifier; display name
 	Fields           []FieldEdit
 	Keywords, Checks string
-	TwoFrom          string // total from which two-person approval is required
 	Error            string
 	// result of a dry run on existing documents; nil: none
 	Trial     *Trial

@@ -11,6 +11,7 @@ import (
 type Frame struct {
 	Title   string       // of the page; empty: the page's own
 	Section string       // which entry of the navigation is the current one
+	Path    string       // URL path of the request; selects the entry of the settings menu
 	User    string       // who is signed in; empty: nobody
 	Role    string       // of User
 	Tablet  bool         // beside a copier, signed in as that
@@ -30,6 +31,7 @@ type May struct {
 	EditTypes, Learn                                             bool // document types; models and targets
 	Erase                                                        bool // documents
 	Connect                                                      bool // other systems
+	Suppliers                                                    bool // suppliers and the organisation's companies
 }
 
 // Option is one entry of a choice.

@@ -54,7 +54,7 @@ func TestAdmin_StopTheCloud(t *testing.T) {
 	s.cloud.settings.Providers[0].On = true
 	s.cloud.mu.Unlock()
 	a.begin("/documents")
-	a.click("connections", `.nav [href="/destinations"]`, `form[action="/cloud/stop"]`)
+	a.click("settings", `.nav [href="/settings"]`, `form[action="/cloud/stop"]`)
 	a.click("stop", `form[action="/cloud/stop"] button`, `form[action="/cloud/resume"]`)
 	a.took(2)
 	s.cloud.mu.Lock()

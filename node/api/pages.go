@@ -18,13 +18,14 @@ import (
 // frame is what stands around every page.
 func (c *call) frame(section string) ui.Frame {
 	return ui.Frame{
-		Section: section, User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Urgent: c.urgent(), Broken: c.brokenConnections(),
+		Section: section, Path: c.Path(), User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Urgent: c.urgent(), Broken: c.brokenConnections(),
 		Scope: ui.Scope{Limited: c.limited(), Types: sight.FromContext(c.ctx).Types},
 		May: ui.May{
 			Submit: c.who.May(auth.Submit), Read: c.who.May(auth.Read), Retry: c.who.May(auth.Retry), Review: c.who.May(auth.Review),
 			Types: c.who.May(auth.TypesRead), Status: c.who.May(auth.StatusRead),
 			Cluster: c.s.ports.Cluster != nil && c.who.May(auth.StatusRead) && !c.limited(), Members: c.who.May(auth.Members),
 			People: c.who.May(auth.Users), Audit: c.who.May(auth.Audit), Erase: c.who.May(auth.Erase), EditTypes: c.who.May(auth.TypesWrite) && !c.limited(), Learn: c.who.May(auth.Learn), Connect: c.who.May(auth.Maintain),
+			Suppliers: c.who.May(auth.Suppliers),
 		},
 	}
 }

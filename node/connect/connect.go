@@ -30,10 +30,22 @@ type Kind struct {
 	Figures      map[string]string  // help texts of its metrics, such as recto_webhook_waiting{webhook="erp"}
 	Label        string             // label of its metrics; empty: Name
 	MoreCommands map[string]Command // further commands, by name: recto reconcile
+	Listing      Listing            // its place in the gallery
 	Open         func(Site) Connection
 	Stage        Stage  // when it starts
 	Adds         string // path of a page on which users add documents through it; empty: none
 }
+
+// Listing describes how a kind of connection appears in the gallery.
+type Listing = ui.Listing
+
+// The groups of the gallery.
+const (
+	Inputs     = "inputs"
+	Outputs    = "outputs"
+	Monitoring = "monitoring"
+	SignIn     = "sign_in"
+)
 
 // Stage is the point in a node's start-up at which a connection starts. Connections stop in the reverse order.
 type Stage int
@@ -47,7 +59,7 @@ const (
 
 // Section returns the UI section that the kind adds to the web pages.
 func (k Kind) Section() ui.Section {
-	return ui.Section{Name: k.Name, Path: k.Path, Adds: k.Adds, Files: k.Files}
+	return ui.Section{Name: k.Name, Path: k.Path, Listing: k.Listing, Adds: k.Adds, Files: k.Files}
 }
 
 // Connection is the running instance of a Kind on a node.

@@ -20,9 +20,10 @@ import (
 // the API routes, settings page, CLI command, connection test, pausing and metrics. The cluster's leader runs the
 // integration for every system, and by default feeds it the document log.
 type Named[S System] struct {
-	Name    string // such as syslog
-	Summary string // one-line description of the CLI command
-	Texts   fs.FS  // en.json etc., with a group Name: title, lead, add, none and one text per field
+	Name    string  // such as syslog
+	Summary string  // one-line description of the CLI command
+	Texts   fs.FS   // en.json etc., with a group Name: title, lead, add, none and one text per field
+	Listing Listing // its place in the gallery
 	// Fields describes the settings in S, for the form and the CLI command.
 	Fields []Field
 	Apart  bool // true if the external systems do not receive the document log
@@ -81,7 +82,7 @@ func (n Named[S]) Kind() Kind {
 	figures := map[string]string{"behind": "Items queued for the connection, such as document events that have not been sent."}
 	maps.Copy(figures, n.Figures)
 	return Kind{
-		Name: n.Name, Path: n.pagePath(), Files: n.Texts,
+		Name: n.Name, Path: n.pagePath(), Files: n.Texts, Listing: n.Listing,
 		Command: n.command(),
 		Figures: figures,
 		Open:    func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} },

@@ -37,7 +37,7 @@ func TestPasskeys(t *testing.T) {
 	b.shot("passkeys")
 	b.do("sign in with it", chromedp.Click(chromedp.CSS(signOut)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-passkey=enter]`)), chromedp.Click(chromedp.CSS(`[data-passkey=enter]`)), chromedp.WaitReady(chromedp.CSS(signedIn)))
 	b.do("look whose account it is", chromedp.Navigate(at+"/account"), chromedp.WaitReady(chromedp.CSS(`#passkeys tbody tr`)))
-	if who := eval[string](b, `document.querySelector('h1').textContent`); who != "anna" {
+	if who := eval[string](b, `document.querySelector('.who').textContent`); who != "anna" {
 		t.Errorf("signed in as %q", who)
 	}
 

@@ -1,5 +1,5 @@
 // Package core assembles a server with the routes that need only api.Ports: sign-in, documents, document types,
-// models, status, cluster and backups. Routes with other dependencies are passed in Ports.More.
+// models, status, cluster, backups and settings. Routes with other dependencies are passed in Ports.More.
 package core
 
 import (
@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/documents"
 	"github.com/recto-edge/recto/node/api/learning"
+	"github.com/recto-edge/recto/node/api/settings"
 	"github.com/recto-edge/recto/node/api/status"
 	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/auth"
@@ -26,6 +27,7 @@ func NewServer(cfg api.Config, a *auth.Auth, ports api.Ports) (*api.Server, erro
 		users.CoreRoutes(a),
 		cluster.Routes(ports),
 		backup.Routes(ports),
+		settings.Routes(),
 		ports.More,
 	)
 	return api.New(cfg, a, ports)

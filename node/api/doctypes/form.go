@@ -32,7 +32,7 @@ func fieldTypeOptions(selected doc.FieldType, inTable bool) []ui.Option {
 // typeFormView converts a type to the view model of its edit form.
 func typeFormView(docType doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
-		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"), TwoFrom: docType.TwoFrom,
+		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"),
 		Fields: fieldFormViews(docType.Fields, "", docType.RequiresVerified),
 	}
 }
@@ -75,7 +75,6 @@ func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 			t.Checks = append(t.Checks, line)
 		}
 	}
-	t.TwoFrom = strings.TrimSpace(form.Get("two_people_from"))
 	var needed []string
 	t.Fields, needed = parseFieldRows(form, "", base.Fields)
 	switch t.Needed = needed; {

@@ -18,7 +18,7 @@ type server struct {
 // CoreRoutes returns the API routes that list, store and delete document types, and the pages that show them.
 func CoreRoutes(ports api.Ports) []api.Route {
 	s := &server{ports: ports}
-	return slices.Concat(s.typeRoutes(), s.typePages())
+	return slices.Concat(s.typeRoutes(), s.typePages(), s.approvalRoutes())
 }
 
 // typeRoutes returns the API routes that list, get, store and delete document types.

@@ -34,7 +34,7 @@ func (h handlers) renderListWithError(r *api.Request, form values, errorMessage 
 	return h.renderList(r, listPageState{errorText: errorMessage, input: form})
 }
 
-// renderList renders the page with the suppliers, the organisation's own companies and the imported lists.
+// renderList renders the page with the suppliers and the imported lists.
 func (h handlers) renderList(r *api.Request, state listPageState) error {
 	found, err := h.books.Suppliers(r.Query("q"), r.Query("after"))
 	if err != nil {
@@ -44,20 +44,6 @@ func (h handlers) renderList(r *api.Request, state listPageState) error {
 		Frame: r.Frame(menuSection), Edit: r.Principal().May(auth.Suppliers), Error: state.errorText, Fresh: partyView(parsePartyForm(state.input)), Text: r.Query("q"),
 		Total: found.Total, Matched: found.Matched, Unproven: found.Unproven, Next: found.Next, List: supplierRows(found.Suppliers),
 		Conflicts: conflictsView(found.Conflicts),
-	}
-	view.Fresh.At = -1
-	for i, c := range h.books.Companies() {
-		party := partyView(site.Supplier{Identity: c.Identity})
-		party.At, party.Accounts = i, strings.Join(c.Accounts, "\n")
-		view.Ours = append(view.Ours, party)
-	}
-	proposed, senders, err := h.books.Proposed(r.Context())
-	if err != nil {
-		return err
-	}
-	if proposed != nil {
-		party := partyView(site.Supplier{Identity: proposed.Identity})
-		view.Proposed, view.Senders = &party, senders
 	}
 	for _, l := range found.Lists {
 		view.Lists = append(view.Lists, ui.ImportedList{Digest: l.Digest, Name: l.Name, By: l.By, At: l.At, Count: l.Count, Used: l.Used})
@@ -158,35 +144,6 @@ func (h handlers) previewImportForm(r *api.Request) error {
 // applyListForm applies the supplier list that the form names and returns the URL to redirect to.
 func (h handlers) applyListForm(r *api.Request, form values) (string, error) {
 	return "/suppliers", h.books.Use(r.Context(), form.Get("digest"), form.Get("name"), r.Principal().String())
-}
-
-// companyForm adds, changes or removes one of the organisation's own companies, or accepts or declines the
-// proposed company. It returns the URL to redirect to.
-func (h handlers) companyForm(r *api.Request, form values) (string, error) {
-	companies := slices.Clone(h.books.Companies())
-	at, err := strconv.Atoi(form.Get("at"))
-	if err != nil || at >= len(companies) {
-		at = -1
-	}
-	next := site.Company{Identity: parsePartyForm(form).Identity, Accounts: splitLines(form.Get("accounts"))}
-	switch do := form.Get("do"); {
-	case do == "decline":
-		return "/suppliers", h.books.DeclineCompany(r.Context(), form.Get("name"))
-	case do == "remove" && at >= 0:
-		return "/suppliers#us", h.books.SetCompanies(r.Context(), slices.Delete(companies, at, at+1))
-	case do == "proposed":
-		c, _, err := h.books.Proposed(r.Context())
-		if err != nil || c == nil || c.Name != form.Get("name") {
-			return "/suppliers", err // already answered on another page
-		}
-		next = *c
-	}
-	if at < 0 {
-		return "/suppliers#us", h.books.SetCompanies(r.Context(), append(companies, next))
-	}
-	next.Domains, next.Phones, next.Street, next.Postcode, next.Town, next.Dates, next.Numbers = companies[at].Domains, companies[at].Phones, companies[at].Street, companies[at].Postcode, companies[at].Town, companies[at].Dates, companies[at].Numbers
-	companies[at] = next
-	return "/suppliers#us", h.books.SetCompanies(r.Context(), companies)
 }
 
 // addSupplierForm creates a supplier from the form and returns the URL of its page.

@@ -5,6 +5,7 @@
 package suppliers
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/recto-edge/recto/node/api"
@@ -102,11 +103,10 @@ func Routes(service Service) []api.Route {
 		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "Update a supplier", Body: Entered{}, Answer: Detail{}, Handle: h.updateSupplier},
 		{Method: "POST", Path: base + "/:supplier/same", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "Merge a supplier into another", Body: SameAs{}, Status: 204, Handle: h.mergeSupplier},
 		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "Delete a supplier", Status: 204, Long: true, Handle: h.deleteSupplier},
-		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "List suppliers and companies", Handle: func(r *api.Request) error { return h.renderList(r, listPageState{}) }},
+		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "List suppliers", Handle: func(r *api.Request) error { return h.renderList(r, listPageState{}) }},
 		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "Preview a supplier list", Long: true, Handle: h.previewImportForm},
 		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "List suppliers when an import preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
 		withoutTimeout(form("/suppliers/use", "suppliers.use", "Apply a supplier list", h.applyListForm)),
-		form("/suppliers/us", "site.set", "Save one of your organisation's companies", h.companyForm),
 		form("/suppliers", "suppliers.add", "Add a supplier", h.addSupplierForm),
 		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "Show a supplier", Handle: func(r *api.Request) error { return h.renderSupplier(r, nil, "") }},
 		h.supplierFormRoute("", "suppliers.set", "Change a supplier", h.updateSupplierForm),
@@ -114,8 +114,9 @@ func Routes(service Service) []api.Route {
 		h.supplierFormRoute("/same", "suppliers.same", "Merge two suppliers", h.mergeSupplierForm),
 		withoutTimeout(h.supplierFormRoute("/forget", "suppliers.forget", "Delete a supplier", h.deleteSupplierForm)),
 	}
+	routes = append(h.companyRoutes(), routes...)
 	for i := range routes {
-		routes[i].Of = doc.TypeBooked // supplier data is derived from invoices
+		routes[i].Of = cmp.Or(routes[i].Of, doc.TypeBooked) // supplier data is derived from invoices
 		handle := routes[i].Handle
 		routes[i].Handle = func(r *api.Request) error {
 			if err := service.WaitLoaded(r.Context()); err != nil {

@@ -21,8 +21,8 @@ func TestPageRendersInAllLanguages(t *testing.T) {
 	for _, view := range []pageView{configured, {Anyway: true}} {
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := pages.In(language).Render(&out, templateName, view); err != nil || !strings.Contains(out.String(), `href="`+pagePath+`" aria-current="page"`) {
-				t.Errorf("%s: the page does not render with its tab selected: %v", language, err)
+			if err := pages.In(language).Render(&out, templateName, view); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {
+				t.Errorf("%s: the page does not render with its link to the gallery: %v", language, err)
 			}
 		}
 	}

@@ -50,7 +50,7 @@ func TestPage(t *testing.T) {
 	for _, v := range views {
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := all.In(language).Render(&out, setupTemplate, v); err != nil || !strings.Contains(out.String(), `href="`+setupPath+`" aria-current="page"`) {
+			if err := all.In(language).Render(&out, setupTemplate, v); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {
 				t.Errorf("%s: %v", language, err)
 			}
 			if v.User != "" && !strings.Contains(out.String(), `<nav class="nav"`) {

@@ -27,7 +27,7 @@ func TestPage(t *testing.T) {
 	for _, v := range []pageView{v, {Trial: &deliveryRow{To: "erp", Why: "no answer"}}} {
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := all.In(language).Render(&out, templateName, v); err != nil || !strings.Contains(out.String(), `href="`+pagePath+`" aria-current="page"`) {
+			if err := all.In(language).Render(&out, templateName, v); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {
 				t.Errorf("%s: %v", language, err)
 			}
 		}

@@ -16,5 +16,6 @@ for (const start of Object.values(parts)) start();
 if (document.querySelector('[data-desk]')) (await import('./review/desk.js')).startDesk();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
 if (document.querySelector('[data-stack-page]')) (await import('./review/last.js')).startStack();
+if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();
 if (document.querySelector('[data-passkey]')) (await import('./passkey.js')).startPasskeys();
 document.documentElement.dataset.started = '';

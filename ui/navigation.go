@@ -1,0 +1,154 @@
+package ui
+
+import (
+	"slices"
+	"strings"
+)
+
+// Names of the settings pages that belong to no other group of pages.
+const (
+	PageSettings = "settings"
+	PageCompany  = "company"
+	PageApproval = "approval"
+)
+
+// settingsEntry is one entry of the settings menu.
+type settingsEntry struct {
+	group, name, icon string   // group and name are message keys in "menu"
+	paths             []string // the entry's page, then other URL prefixes that belong to the entry
+	visible           func(Frame) bool
+}
+
+// settingsEntries is the settings menu, in the order in which it is shown.
+var settingsEntries = []settingsEntry{
+	{"organisation", "company", "company", []string{"/settings/company", "/suppliers/us"}, func(f Frame) bool { return f.May.Suppliers && !f.Scope.Limited }},
+	{"organisation", "approval", "approval", []string{"/settings/approval"}, func(f Frame) bool { return f.May.EditTypes }},
+	{"organisation", "types", "types", []string{"/types", "/new-type"}, Frame.operates},
+	{"access", "users", "people", []string{"/people"}, func(f Frame) bool { return f.May.People }},
+	{"access", "sign_on", "lock", []string{"/settings/sign-on", "/destinations/oidc", "/destinations/ldap"}, Frame.connects},
+	{"access", "keys", "key", []string{"/keys"}, func(f Frame) bool { return f.May.People }},
+	{"integrations", "connections", "connect", []string{"/destinations"}, Frame.connects},
+	{"integrations", "models", "words", []string{"/cloud"}, Frame.connects},
+	{"data", "backups", "archive", []string{"/destinations/backups"}, Frame.connects},
+	{"data", "retention", "calendar", []string{"/retention"}, func(f Frame) bool { return f.May.Erase || f.May.Audit }},
+	{"data", "audit", "history", []string{"/audit"}, func(f Frame) bool { return f.May.Audit }},
+	{"system", "nodes", "cluster", []string{"/cluster"}, func(f Frame) bool { return f.May.Cluster && f.operates() }},
+	{"system", "status", "status", []string{"/status"}, func(f Frame) bool { return f.May.Status }},
+	{"personal", "account", "person", []string{"/account"}, func(Frame) bool { return true }},
+}
+
+// operates reports whether the user runs the installation, as opposed to only working with its documents.
+func (f Frame) operates() bool { return f.Role == "admin" || f.Role == "operator" }
+
+// connects reports whether the user may configure connections.
+func (f Frame) connects() bool { return f.May.Connect }
+
+// MenuGroup is a titled group of links in the settings menu.
+type MenuGroup struct {
+	Name  string
+	Links []MenuLink
+}
+
+// MenuLink is a link in the settings menu.
+type MenuLink struct {
+	Name, Icon, Path string
+	Current          bool // the page that is shown belongs to this link
+	Problems         int  // number of failing connections or critical alarms
+}
+
+// hasPathPrefix reports whether path is prefix or lies below it.
+func hasPathPrefix(path, prefix string) bool {
+	return path == prefix || strings.HasPrefix(path, prefix+"/")
+}
+
+// settingsEntryOf returns the name of the menu entry with the longest prefix of path, or "" if there is none.
+func settingsEntryOf(path string) string {
+	name, longest := "", 0
+	for _, e := range settingsEntries {
+		for _, prefix := range e.paths {
+			if len(prefix) > longest && hasPathPrefix(path, prefix) {
+				name, longest = e.name, len(prefix)
+			}
+		}
+	}
+	return name
+}
+
+// InSettings reports whether the page is shown beside the settings menu.
+func (f Frame) InSettings() bool {
+	return f.User != "" && f.May.Status && (f.Path == "/settings" || settingsEntryOf(f.Path) != "")
+}
+
+// SettingsMenu returns the entries of the settings menu that the user's role can use.
+func (f Frame) SettingsMenu() []MenuGroup {
+	var groups []MenuGroup
+	current := settingsEntryOf(f.Path)
+	for _, e := range settingsEntries {
+		if !e.visible(f) {
+			continue
+		}
+		if len(groups) == 0 || groups[len(groups)-1].Name != e.group {
+			groups = append(groups, MenuGroup{Name: e.group})
+		}
+		last := &groups[len(groups)-1]
+		last.Links = append(last.Links, MenuLink{Name: e.name, Icon: e.icon, Path: e.paths[0], Current: e.name == current, Problems: f.problemsOf(e.name)})
+	}
+	return groups
+}
+
+// problemsOf returns the number of problems that the named menu entry leads to.
+func (f Frame) problemsOf(entry string) int {
+	switch entry {
+	case "connections":
+		return len(f.Broken)
+	case "nodes":
+		return f.Urgent
+	}
+	return 0
+}
+
+// Problems returns the number of problems on the settings pages that the user can open.
+func (f Frame) Problems() int {
+	n := 0
+	for _, e := range settingsEntries {
+		if e.visible(f) {
+			n += f.problemsOf(e.name)
+		}
+	}
+	return n
+}
+
+// Settings is the data of the settings overview page.
+type Settings struct {
+	Frame
+	Models []Connection // the language models
+}
+
+// ModelsRunning reports whether a language model is enabled and not stopped.
+func (s Settings) ModelsRunning() bool {
+	return slices.ContainsFunc(s.Models, func(c Connection) bool { return !c.Paused() })
+}
+
+// Company is the data of the page that edits the organisation's own companies.
+type Company struct {
+	Frame
+	Error    string
+	List     []Party
+	Proposed *Party // a company that appears to be the organisation's own; nil: none
+	Senders  int    // number of senders whose documents name Proposed
+	New      Party  // values of the form that adds a company
+}
+
+// Approval is the data of the two-person approval page.
+type Approval struct {
+	Frame
+	Error string
+	Saved bool
+	Rules []ApprovalRule
+}
+
+// ApprovalRule is the two-person approval threshold of one document type.
+type ApprovalRule struct {
+	Type, Title string
+	Threshold   string // the amount from which two approvals are needed; empty: one approval is enough
+}

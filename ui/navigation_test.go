@@ -1,0 +1,58 @@
+package ui
+
+import (
+	"strings"
+	"testing"
+)
+
+func exampleSettings(frame Frame) Settings {
+	frame.Path = "/settings"
+	return Settings{Frame: frame, Models: []Connection{{State: "ok"}}}
+}
+
+func exampleCompany(frame Frame) Company {
+	party := Party{Name: "Brise Kontor GmbH", VAT: "DE999907770", Town: "Hamburg", Postcode: "20457"}
+	return Company{Frame: frame, Error: "no", List: []Party{party}, Proposed: &party, Senders: 4, New: Party{At: -1}}
+}
+
+func exampleApproval(frame Frame) Approval {
+	return Approval{Frame: frame, Saved: true, Rules: []ApprovalRule{{Type: "invoice", Title: "Invoice", Threshold: "5000"}, {Type: "receipt", Title: "Receipt"}}}
+}
+
+func TestSettingsMenuByRole(t *testing.T) {
+	t.Parallel()
+	operator := May{Status: true, Cluster: true, Erase: true, EditTypes: true, Suppliers: true}
+	for _, c := range []struct {
+		frame    Frame
+		want     string
+		problems int
+	}{
+		{Frame{Role: "reviewer", May: May{Status: true, Cluster: true, Types: true}}, "status account", 0},
+		{Frame{Role: "auditor", May: May{Status: true, Cluster: true, Audit: true}}, "retention audit status account", 0},
+		{Frame{Role: "operator", May: operator}, "company approval types retention nodes status account", 2},
+		{Frame{Role: "operator", May: May{Status: true, Erase: true, Suppliers: true}, Scope: Scope{Limited: true}}, "types retention status account", 0},
+	} {
+		c.frame.Urgent = 2
+		var names []string
+		for _, group := range c.frame.SettingsMenu() {
+			for _, link := range group.Links {
+				names = append(names, link.Name)
+			}
+		}
+		if got := strings.Join(names, " "); got != c.want || c.frame.Problems() != c.problems {
+			t.Errorf("%s: menu %q with %d problems, want %q with %d", c.frame.Role, got, c.frame.Problems(), c.want, c.problems)
+		}
+	}
+}
+
+func TestSettingsEntryOf(t *testing.T) {
+	t.Parallel()
+	for path, want := range map[string]string{
+		"/destinations/webhooks": "connections", "/destinations/backups/nightly/test": "backups", "/destinations/ldap": "sign_on",
+		"/suppliers/us": "company", "/suppliers/use": "", "/new-type": "types", "/documents": "",
+	} {
+		if got := settingsEntryOf(path); got != want {
+			t.Errorf("%s belongs to %q, want %q", path, got, want)
+		}
+	}
+}
