@@ -27,8 +27,13 @@ func (n *Node) managementRoutes() []api.Route {
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {
 		return n.models.Curve(ctx, typeName, n.db.Index())
 	}
-	return slices.Concat(users.Routes(users.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), doctypesapi.Routes(n.types, dryRunner, documents{n}, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
+	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(n.types, dryRunner, documents{n}, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
 		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), workers.Routes(n.farm, n.record.Depth))
+}
+
+// userServices returns the services behind the pages for users, API keys and access scopes.
+func (n *Node) userServices() users.Site {
+	return users.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}
 }
 
 // lastUsedSavePeriod is how often a node saves the last-used times of users and API keys.

@@ -18,6 +18,10 @@ func exampleNamed(frame Frame) SectionPage {
 	return SectionPage{
 		Frame: frame, Kind: "example", At: "/destinations/example", Error: "no", Tried: "logs", Trouble: "no answer", List: []Connection{{Name: "logs", State: "ok"}, {Name: "old", State: "paused"}},
 		Fields: []SectionField{{Name: "address", Form: "text"}, {Name: "key", Form: "secret"}, {Name: "trust", Form: "file"}},
+		Folds: []SectionFold{{Name: "more", Fields: []SectionField{
+			{Name: "key", Form: "language"}, {Name: "key", Form: "type", Options: []Option{{Value: "invoice", Text: "Invoice"}}},
+			{Name: "key", Form: "mailboxes", Options: []Option{{Value: "smtp"}}}, {Name: "sees", Form: "scopes", Scopes: []GroupScope{{Options: []Option{{Text: "Invoice"}}}}},
+		}}},
 	}
 }
 

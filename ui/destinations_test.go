@@ -69,6 +69,12 @@ func TestAReceiverIsTold(t *testing.T) {
 	if eval[bool](b, `document.body.innerHTML.includes('whsec_')`) {
 		t.Error("the secret is shown again")
 	}
+	b.open("/destinations/webhooks?edit=erp")
+	b.do("edit it", chromedp.Click(chromedp.CSS(`#add [name=only_sure]`)), chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
+	if list, err := s.hooks.List(t.Context()); err != nil || len(list) != 1 || !list[0].OnlySure || list[0].URL != receiver.URL || len(list[0].Private) != 1 {
+		t.Errorf("after editing, the webhooks are %+v (%v)", list, err)
+	}
+	b.open("/destinations/webhooks")
 	b.do("send again what changed today", chromedp.Evaluate[chromedp.Void](`void (window.before = true)`), chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/webhooks/erp/replay"] button`)))
 	b.until("the page is another one", `!window.before`) // going on at once would take the form back
 	for end := time.Now().Add(patience); !eval[bool](b, `!!document.querySelector('[action*="/documents/"]')`); b.open("/destinations/webhooks") {

@@ -15,6 +15,7 @@ import (
 func functions(m messages) template.FuncMap {
 	return template.FuncMap{
 		"t":       m.text,
+		"first":   m.first,
 		"count":   m.count,
 		"known":   m.known,
 		"title":   m.title,

@@ -71,6 +71,16 @@ func (m messages) text(key string, args ...any) (string, error) {
 	return fmt.Sprintf(s, args...), nil
 }
 
+// first returns the text of the first key that has one, or "".
+func (m messages) first(keys ...string) string {
+	for _, key := range keys {
+		if s, ok := m[key]; ok {
+			return s
+		}
+	}
+	return ""
+}
+
 // count gives the text of key for n things: key_one or key_other. In French nothing
 // is counted like one thing.
 func (m messages) count(key string, n any) (string, error) {

@@ -3,6 +3,7 @@ package ui
 import (
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -12,7 +13,7 @@ const PageNamed = "named"
 // Section is a plug-in for the web UI. A package uses one to add a page for its own kind of connection to an
 // external system.
 type Section struct {
-	Name string // name of its message group (title, lead, add, none) and kind of its connections
+	Name string // name of its message group (title, heading, lead, add) and kind of its connections
 	Path string // URL path of its page
 	Listing
 	Adds string // path of a page for adding documents this way, labelled by the message "open"; empty: none
@@ -43,11 +44,54 @@ type SectionPage struct {
 	Error          string
 	Tried, Trouble string // the connection that was just tested, and its error
 	List           []Connection
-	Name           string // as entered
-	Fields         []SectionField
+	Origin         string         // scheme and host of this installation
+	Name           string         // as entered
+	Editing        bool           // the form changes an existing connection
+	Fields         []SectionField // always visible
+	Folds          []SectionFold
 }
 
-// SectionField is one input of the form that adds a connection to an external system. Name is the field's name and
-// the message key of its label. Form is the kind of input, such as a secret. Example is a sample value, and Value
-// is what the user entered.
-type SectionField struct{ Name, Form, Example, Value string }
+// AddField appends a field to the named collapsed section of the form, or to the visible fields if fold is empty.
+func (p *SectionPage) AddField(fold string, field SectionField) {
+	if fold == "" {
+		p.Fields = append(p.Fields, field)
+		return
+	}
+	i := slices.IndexFunc(p.Folds, func(f SectionFold) bool { return f.Name == fold })
+	if i < 0 {
+		i, p.Folds = len(p.Folds), append(p.Folds, SectionFold{Name: fold})
+	}
+	p.Folds[i].Fields = append(p.Folds[i].Fields, field)
+}
+
+// SectionFold is a collapsed section of a connection's form.
+type SectionFold struct {
+	Name   string // message key in "fold"
+	Fields []SectionField
+}
+
+// Filled reports whether one of the section's fields has a value.
+func (f SectionFold) Filled() bool {
+	return slices.ContainsFunc(f.Fields, func(field SectionField) bool { return field.Value != "" })
+}
+
+// SectionField is one control of a connection's form.
+type SectionField struct {
+	// Name is the field's name, and the message key of its label in the kind's group or else in "connect_field".
+	// The key with the suffix "_hint" holds an optional explanation.
+	Name    string
+	Form    string // the kind of control, such as "secret"
+	Example string
+	Value   string
+	Options []Option     // of a choice
+	Scopes  []GroupScope // of the control "scopes"
+}
+
+// GroupScope is the access scope of one single sign-on group: the document types and sources that it may see.
+type GroupScope struct {
+	Group   string
+	Options []Option
+}
+
+// IsSource reports whether an option names a source, such as "key:4k2m", and not a document type.
+func (GroupScope) IsSource(o Option) bool { return strings.Contains(o.Value, ":") }

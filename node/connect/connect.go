@@ -108,6 +108,8 @@ type Site struct {
 	// supplied it.
 	Unlock func(ctx context.Context, id doc.ID, password, by string) error
 	Types  func(ctx context.Context) ([]doc.Type, error)
+	// ScopeSources lists the API keys, connections and users that an access scope can name.
+	ScopeSources func() ([]ui.Option, error)
 	// OnDuty reports whether this node runs the leader task. The returned context is cancelled when leadership
 	// ends or done is called.
 	OnDuty func(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool)

@@ -22,7 +22,7 @@ import (
 type Named[S System] struct {
 	Name    string  // such as syslog
 	Summary string  // one-line description of the CLI command
-	Texts   fs.FS   // en.json etc., with a group Name: title, lead, add, none and one text per field
+	Texts   fs.FS   // en.json etc., with a group Name: title, heading, lead, add and one text per field
 	Listing Listing // its place in the gallery
 	// Fields describes the settings in S, for the form and the CLI command.
 	Fields []Field
@@ -51,7 +51,25 @@ type Field struct {
 	About         string // help text for the command
 	// Form is the kind of input, such as text, list or secret.
 	Form InputType
+	// Control is the control of the web form, if a text box is not enough.
+	Control Control
+	// Fold names the collapsed section of the web form that holds the field: a message key in "fold". Empty: none.
+	Fold string
 }
+
+// Control is a control of the web form that spares the user a code or a syntax.
+type Control string
+
+// The controls.
+const (
+	TimeOfDay      Control = "time"
+	Number         Control = "number"
+	LanguageChoice Control = "language"
+	TypeChoice     Control = "type"      // one document type, or none
+	GroupLines     Control = "lines"     // one group per line; stored with semicolons
+	MailboxChoices Control = "mailboxes" // any of the mailboxes, and mail received over SMTP
+	GroupScopes    Control = "scopes"    // the document types and sources that each group may see
+)
 
 // InputType is how the value of a Field is entered.
 type InputType string

@@ -63,27 +63,34 @@ func (s *namedConnection[S]) Routes() []api.Route {
 func (s *namedConnection[S]) pageRoutes() []api.Route {
 	at, one := s.pagePath(), s.pagePath()+"/:name"
 	redisplay := func(r *api.Request, form url.Values, errMsg string) error {
-		return s.renderPage(r, ui.SectionPage{Error: errMsg}, form)
+		return s.renderPage(r, ui.SectionPage{Error: errMsg, Editing: form.Get("editing") != ""}, s.flagValues(form))
+	}
+	show := func(r *api.Request) error {
+		if name := r.Query("edit"); name != "" {
+			return s.renderEditPage(r, ui.SectionPage{}, name)
+		}
+		return s.renderPage(r, ui.SectionPage{}, nil)
 	}
 	pause := func(paused bool) FormHandler {
 		return func(r *api.Request, name string, _ url.Values) (string, error) {
 			return at, s.setPaused(r.Context(), name, paused)
 		}
 	}
-	test := func(r *api.Request, name string, form url.Values) (string, error) {
+	test := func(r *api.Request, name string, _ url.Values) (string, error) {
 		t, err := s.testSystem(r.Context(), name)
 		if err != nil {
 			return "", err
 		}
-		if t.Trouble == "" { // after a failure, keep the input so that it can be corrected
-			form = nil
+		view := ui.SectionPage{Tried: name, Trouble: t.Trouble}
+		if t.Trouble == "" {
+			return "", s.renderPage(r, view, nil)
 		}
-		return "", s.renderPage(r, ui.SectionPage{Tried: name, Trouble: t.Trouble}, form)
+		return "", s.renderEditPage(r, view, name) // so that the settings can be corrected
 	}
 	return []api.Route{
-		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: func(r *api.Request) error { return s.renderPage(r, ui.SectionPage{}, nil) }},
+		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: show},
 		forms.Form{Path: at, Action: s.Name + ".set", Summary: "add a system, or change it", Perm: auth.Maintain, Again: redisplay, Do: func(r *api.Request, form url.Values) (string, error) {
-			setting, err := s.parseSettings(form)
+			setting, err := s.parseSettings(s.flagValues(form))
 			if err == nil {
 				err = s.setSystem(r.Context(), form.Get("name"), setting, r.Principal().String())
 			}
@@ -114,30 +121,4 @@ func (n Named[S]) parseSettings(v url.Values) (S, error) {
 		}
 	}
 	return n.settingsFromMap(fields)
-}
-
-// renderPage renders the settings page for this kind of connection with its configured systems. It fills the form
-// with the submitted values, except for secrets.
-func (s *namedConnection[S]) renderPage(r *api.Request, view ui.SectionPage, submitted url.Values) error {
-	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.pagePath(), submitted.Get("name")
-	for _, f := range s.Fields {
-		field := ui.SectionField{Name: f.Name, Form: string(f.Form), Example: f.Example}
-		if f.Form != Secret {
-			field.Value = submitted.Get(f.Name)
-		}
-		view.Fields = append(view.Fields, field)
-	}
-	list, err := s.listSystems()
-	if err != nil {
-		return err
-	}
-	for _, x := range list {
-		e, _, err := s.loadEntry(x.Name)
-		at := ""
-		if err == nil {
-			at = e.Setting.DisplayAddress()
-		}
-		view.List = append(view.List, s.site.StatusRow(s.Name, x.Name, at, x.Paused))
-	}
-	return r.Render(ui.PageNamed, view)
 }

@@ -50,9 +50,10 @@ func TestTold_WhatWaits(t *testing.T) {
 	b.signUp(p, site)
 	b.reads("de", site)
 	b.do("alarms", chromedp.Navigate(site+"/destinations/alarm"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
-	for _, typed := range [][2]string{{"name", "office"}, {"address", "smtp://" + l.Addr().String()}, {"to", "anna@site.example"}, {"from", "recto@site.example"}, {"daily", "00:00"}} {
+	for _, typed := range [][2]string{{"name", "office"}, {"address", "smtp://" + l.Addr().String()}, {"to", "anna@site.example"}, {"from", "recto@site.example"}} {
 		b.do("type "+typed[0], chromedp.SendKeys(chromedp.CSS(`#add [name=`+typed[0]+`]`), typed[1]))
 	}
+	eval[string](b, `document.querySelector('#add [name=daily]').value = '00:00'`)
 	b.do("save what cannot work", chromedp.Click(chromedp.CSS(`#add form button`)), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
 	b.shot("told-wrong")
 	b.do("mend it", chromedp.SendKeys(chromedp.CSS(`#add [name=private]`), "127.0.0.1"), chromedp.Click(chromedp.CSS(`#add form button`)), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))

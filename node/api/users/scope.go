@@ -115,7 +115,7 @@ func (h handlers) renderScope(r *api.Request, param, listURL string, form url.Va
 	for _, t := range types {
 		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name), Selected: slices.Contains(s.Types, t.Name)})
 	}
-	sources, err := h.sourceOptions()
+	sources, err := h.deps.SourceOptions()
 	if err != nil {
 		return err
 	}
@@ -136,10 +136,10 @@ func (h handlers) renderScope(r *api.Request, param, listURL string, form url.Va
 	return r.Render(ui.PageSees, view)
 }
 
-// sourceOptions returns the choices for restricting access by where a document came from. There is one choice for
+// SourceOptions returns the choices for restricting access by where a document came from. There is one choice for
 // each connection to another system, and for each API key and user that may upload documents.
-func (h handlers) sourceOptions() ([]ui.Option, error) {
-	keys, err := h.auth.ListKeys()
+func (s Site) SourceOptions() ([]ui.Option, error) {
+	keys, err := s.Auth.ListKeys()
 	if err != nil {
 		return nil, err
 	}
@@ -149,12 +149,12 @@ func (h handlers) sourceOptions() ([]ui.Option, error) {
 			out = append(out, ui.Option{Value: string(auth.ByKey) + ":" + k.ID, Text: k.Name})
 		}
 	}
-	if h.deps.Sources != nil {
-		for _, from := range h.deps.Sources() {
+	if s.Sources != nil {
+		for _, from := range s.Sources() {
 			out = append(out, ui.Option{Value: from, Text: from[strings.Index(from, ":")+1:]})
 		}
 	}
-	users, err := h.auth.ListUsers()
+	users, err := s.Auth.ListUsers()
 	for _, u := range users {
 		if slices.Contains(u.Role.Permissions(), auth.Submit) {
 			out = append(out, ui.Option{Value: string(auth.ByPassword) + ":" + u.Name, Text: u.Name})

@@ -33,11 +33,11 @@ var Kind = connect.Named[Recipients]{
 		{Name: "from", Example: "recto@site.example", Form: connect.Text, About: "email address of the sender"},
 		{Name: "user", Example: "recto", Form: connect.Text, About: "user name for the mail server"},
 		{Name: "password", Form: connect.Secret, About: "password for the mail server"},
-		{Name: "daily", Example: "08:00", Form: connect.Text, About: "time of day at which to send a daily summary, such as 08:00"},
-		{Name: "answer", Example: "invoices, smtp", Form: connect.List, About: "comma-separated mailboxes whose senders get an automatic reply if a file cannot be read; smtp means email delivered directly to Recto"},
-		{Name: "language", Example: "en", Form: connect.Text, About: "language of the messages: en, de or fr"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
+		{Name: "daily", Example: "08:00", Form: connect.Text, Control: connect.TimeOfDay, Fold: "more", About: "time of day at which to send a daily summary, such as 08:00"},
+		{Name: "answer", Example: "invoices, smtp", Form: connect.List, Control: connect.MailboxChoices, Fold: "more", About: "comma-separated mailboxes whose senders get an automatic reply if a file cannot be read; smtp means email delivered directly to Recto"},
+		{Name: "language", Example: "en", Form: connect.Text, Control: connect.LanguageChoice, Fold: "more", About: "language of the messages: en, de or fr"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 

@@ -37,7 +37,7 @@ func TestKindsSpeakAllLanguages(t *testing.T) {
 			}
 			texts[language] = own
 		}
-		for _, name := range []string{"title", "heading", "lead", "add", "none"} {
+		for _, name := range []string{"title", "heading", "lead", "add"} {
 			if texts["en"][k.Name][name] == "" {
 				t.Errorf("%s has no text %s", k.Name, name)
 			}

@@ -25,7 +25,7 @@ var namedKind = connect.Named[Scanner]{
 	Listing: connect.Listing{Group: connect.Inputs, Icon: "scan"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address or URL"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the scanner or its certificate authority, for HTTPS"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the scanner or its certificate authority, for HTTPS"},
 	},
 }
 

@@ -35,8 +35,8 @@ var Kind = connect.Named[Syslog]{
 	Listing: connect.Listing{Group: connect.Monitoring, Icon: "types"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "tls://logs.example:6514", Form: connect.Text, About: "URL of the syslog server"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 

@@ -3,6 +3,7 @@ package webhook
 import (
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
@@ -50,8 +51,30 @@ type shownSecret struct {
 	Rotated bool
 }
 
-// formValues holds the input of the "add webhook" form, to show it again after an error.
-type formValues struct{ Name, URL, Private, CA string }
+// formValues holds the values of the form that adds or edits a webhook.
+type formValues struct {
+	Name, URL, Private, CA string
+	States                 []doc.State // empty: the default states
+	Types                  []string
+	OnlySure               bool
+	Editing                bool // the webhook exists already
+}
+
+// formOf returns the form values for a webhook's settings.
+func formOf(s doc.WebhookSetting, editing bool) formValues {
+	return formValues{Name: s.Name, URL: s.URL, Private: strings.Join(s.Private, ", "), CA: s.CA, States: s.States, Types: s.Types, OnlySure: s.OnlySure, Editing: editing}
+}
+
+// parseForm returns the settings in a submitted form.
+func parseForm(v url.Values) doc.WebhookSetting {
+	in := doc.WebhookSetting{Name: v.Get("name"), URL: connect.NormaliseURL(v.Get("url")), CA: v.Get("ca"), OnlySure: v.Get("only_sure") != ""}
+	in.Private = connect.SplitList(v.Get("private"))
+	in.Types = connect.SplitList(strings.Join(v["type"], ","))
+	for _, s := range v["state"] {
+		in.States = append(in.States, doc.State(s))
+	}
+	return in
+}
 
 // deliveryRow is a delivery attempt and the receiver's response, for display on the page.
 type deliveryRow struct {
@@ -75,13 +98,16 @@ func (h *Hooks) pageRoutes() []api.Route {
 		}
 	}
 	return []api.Route{
-		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "systems that are told of documents", Handle: func(r *api.Request) error { return h.render(r, pageView{}) }},
+		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "systems that are told of documents", Handle: h.showPage},
 		forms.Form{
 			Path: pagePath, Action: "webhook.add", Summary: "tell another system what becomes of documents", Perm: auth.Maintain, Do: h.handleAdd,
 			Again: func(r *api.Request, v url.Values, errMsg string) error {
-				return h.render(r, pageView{Error: errMsg, Typed: formValues{Name: v.Get("name"), URL: v.Get("url"), Private: v.Get("private"), CA: v.Get("ca")}})
+				return h.render(r, pageView{Error: errMsg, Typed: formOf(parseForm(v), false)})
 			},
 		}.Route(),
+		connect.FormRoute(one+"/edit", param, "webhook.set", "Change a webhook", h.handleEdit, func(r *api.Request, v url.Values, errMsg string) error {
+			return h.render(r, pageView{Error: errMsg, Typed: formOf(parseForm(v), true)})
+		}),
 		connect.FormRoute(one+"/test", param, "webhook.test", "send a test message", func(r *api.Request, name string, _ url.Values) (string, error) {
 			t, err := h.Test(r.Context(), name)
 			if err != nil {
@@ -118,17 +144,36 @@ func (h *Hooks) pageRoutes() []api.Route {
 	}
 }
 
+// showPage renders the webhooks page. The query parameter "edit" names a webhook whose settings fill the form.
+func (h *Hooks) showPage(r *api.Request) error {
+	name := r.Query("edit")
+	if name == "" {
+		return h.render(r, pageView{})
+	}
+	s, _, err := h.getSetting(name)
+	if err != nil {
+		return err
+	}
+	return h.render(r, pageView{Typed: formOf(s.WebhookSetting, true)})
+}
+
+// handleEdit saves the submitted settings of the named webhook, and shows the result of a test message.
+func (h *Hooks) handleEdit(r *api.Request, name string, v url.Values) (string, error) {
+	in := parseForm(v)
+	in.Name = name
+	if err := h.update(r.Context(), in, r.Principal().String()); err != nil {
+		return "", err
+	}
+	t, err := h.Test(r.Context(), name)
+	if err != nil {
+		return "", err
+	}
+	return "", h.render(r, pageView{Trial: rowFromTest(name, t)})
+}
+
 // handleAdd creates a webhook from the submitted form, and shows its secret and the result of a test message.
 func (h *Hooks) handleAdd(r *api.Request, v url.Values) (string, error) {
-	in := doc.WebhookSetting{Name: v.Get("name"), URL: connect.NormaliseURL(v.Get("url")), CA: v.Get("ca"), OnlySure: v.Get("only_sure") != ""}
-	in.Private = connect.SplitList(v.Get("private"))
-	for _, s := range v["state"] {
-		in.States = append(in.States, doc.State(s))
-	}
-	if t := v.Get("type"); t != "" {
-		in.Types = []string{t}
-	}
-	w, err := h.Add(r.Context(), in, r.Principal().String())
+	w, err := h.Add(r.Context(), parseForm(v), r.Principal().String())
 	if err != nil {
 		return "", err
 	}
@@ -159,8 +204,13 @@ func (h *Hooks) render(r *api.Request, v pageView) error {
 	if v.Types, err = h.site.TypeOptions(r.Context(), ""); err != nil {
 		return err
 	}
-	for _, s := range []doc.State{doc.StateDone, doc.StateReview, doc.StateFailed, doc.StateHeld, doc.StateErased} {
-		v.States = append(v.States, ui.Option{Value: string(s), Selected: true})
+	v.Types = connect.SelectOptions(v.Types, v.Typed.Types)
+	states := []doc.State{doc.StateDone, doc.StateReview, doc.StateFailed, doc.StateHeld, doc.StateErased}
+	for _, s := range doc.States {
+		chosen := slices.Contains(v.Typed.States, s)
+		if chosen || slices.Contains(states, s) {
+			v.States = append(v.States, ui.Option{Value: string(s), Selected: chosen || len(v.Typed.States) == 0})
+		}
 	}
 	for _, w := range list {
 		l := webhookRow{Connection: h.site.StatusRow(settingKind, w.Name, w.URL, w.Paused)}

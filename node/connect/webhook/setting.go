@@ -108,6 +108,20 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 	return doc.Webhook{WebhookSetting: in, Secret: s.Secrets[0].encoded()}, nil
 }
 
+// update changes the settings of an existing webhook. Its secrets, its queue and its paused state stay.
+func (h *Hooks) update(ctx context.Context, in doc.WebhookSetting, by string) error {
+	if err := validateSetting(in); err != nil {
+		return err
+	}
+	s, version, err := h.getSetting(in.Name)
+	if err != nil {
+		return err
+	}
+	in.Paused = s.Paused
+	s.WebhookSetting, s.By = in, by
+	return h.settings().At(s.Name).Put(ctx, s, version)
+}
+
 // getSetting returns a webhook's configuration and its version. Errors: NotFound.
 func (h *Hooks) getSetting(name string) (storedSetting, uint64, error) {
 	s, version, err := h.settings().At(name).Get()

@@ -1,0 +1,174 @@
+package connect
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/ui"
+)
+
+// flagValues converts a submitted web form to the notation of the command's flags, in which settings are stored.
+func (n Named[S]) flagValues(form url.Values) url.Values {
+	out := url.Values{"name": {form.Get("name")}}
+	for _, f := range n.Fields {
+		value := form.Get(f.Name)
+		switch f.Control {
+		case GroupLines:
+			value = strings.Join(splitTrimmed(value, "\n"), "; ")
+		case MailboxChoices:
+			value = strings.Join(form[f.Name], ",")
+		case GroupScopes:
+			value = cmp.Or(joinScopes(form, f.Name), value)
+		}
+		out.Set(f.Name, value)
+	}
+	return out
+}
+
+// splitTrimmed splits s at separator and returns the trimmed parts that are not empty.
+func splitTrimmed(s, separator string) []string {
+	var out []string
+	for part := range strings.SplitSeq(s, separator) {
+		if part = strings.TrimSpace(part); part != "" {
+			out = append(out, part)
+		}
+	}
+	return out
+}
+
+// joinScopes returns the rows of a GroupScopes control as "GROUP = A, B; GROUP = C". A half-filled row is kept, so
+// that validation refuses it: dropping the row would let the group see all documents.
+func joinScopes(form url.Values, name string) string {
+	var rows []string
+	for i, group := range form[name+".group"] {
+		group, ticked := strings.TrimSpace(group), form[name+"."+strconv.Itoa(i)]
+		if group != "" || len(ticked) > 0 {
+			rows = append(rows, group+" = "+strings.Join(ticked, ", "))
+		}
+	}
+	return strings.Join(rows, "; ")
+}
+
+// scopeRows returns the rows of a GroupScopes control for a stored value, followed by an empty row.
+func scopeRows(value string, choices []ui.Option) []ui.GroupScope {
+	var rows []ui.GroupScope
+	for _, row := range splitTrimmed(value, ";") {
+		group, ticked := row, ""
+		if at := strings.LastIndex(row, "="); at >= 0 { // a distinguished name contains "=" too
+			group, ticked = row[:at], row[at+1:]
+		}
+		rows = append(rows, ui.GroupScope{Group: strings.TrimSpace(group), Options: SelectOptions(choices, splitTrimmed(ticked, ","))})
+	}
+	return append(rows, ui.GroupScope{Options: choices})
+}
+
+// SelectOptions returns a copy of options in which the given values are selected. A value without an option is
+// added, so that saving the form does not drop it.
+func SelectOptions(options []ui.Option, values []string) []ui.Option {
+	out := slices.Clone(options)
+	for _, value := range values {
+		if i := slices.IndexFunc(out, func(o ui.Option) bool { return o.Value == value }); i >= 0 {
+			out[i].Selected = true
+		} else {
+			out = append(out, ui.Option{Value: value, Text: value, Selected: true})
+		}
+	}
+	return out
+}
+
+// fieldView returns the form control of field f. value is in the notation of the command's flags.
+func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionField, error) {
+	view := ui.SectionField{Name: f.Name, Form: cmp.Or(string(f.Control), string(f.Form)), Example: f.Example}
+	if f.Form != Secret {
+		view.Value = value
+	}
+	switch f.Control {
+	case TimeOfDay:
+		if at, err := time.Parse("15:04", value); err == nil { // browsers discard 8:00
+			view.Value = at.Format("15:04")
+		}
+	case GroupLines:
+		view.Value, view.Example = strings.Join(splitTrimmed(value, ";"), "\n"), ""
+	case MailboxChoices:
+		options := []ui.Option{{Value: "smtp"}}
+		for _, c := range s.How() {
+			if c.Kind == "mailbox" {
+				options = append(options, ui.Option{Value: c.Name, Text: c.Name})
+			}
+		}
+		view.Options = SelectOptions(options, SplitList(value))
+	case TypeChoice:
+		types, err := s.TypeOptions(ctx, "")
+		view.Options = SelectOptions(types, SplitList(value))
+		return view, err
+	case GroupScopes:
+		types, err := s.TypeOptions(ctx, "")
+		if err != nil {
+			return view, err
+		}
+		sources, err := s.ScopeSources()
+		view.Scopes = scopeRows(value, append(types, sources...))
+		return view, err
+	}
+	return view, nil
+}
+
+// renderEditPage renders the kind's page with the stored settings of the named system in the form.
+func (s *namedConnection[S]) renderEditPage(r *api.Request, view ui.SectionPage, name string) error {
+	e, _, err := s.loadEntry(name)
+	if err != nil {
+		return err
+	}
+	stored, err := toJSONMap(e.Setting)
+	if err != nil {
+		return err
+	}
+	values := url.Values{"name": {name}}
+	for key, value := range stored {
+		items, isList := value.([]any)
+		if !isList {
+			items = []any{value}
+		}
+		var texts []string
+		for _, item := range items {
+			if item != nil {
+				texts = append(texts, fmt.Sprint(item))
+			}
+		}
+		values.Set(key, strings.Join(texts, ", "))
+	}
+	view.Editing = true
+	return s.renderPage(r, view, values)
+}
+
+// renderPage renders the kind's page with its configured systems. It fills the form with values, except for secrets.
+func (s *namedConnection[S]) renderPage(r *api.Request, view ui.SectionPage, values url.Values) error {
+	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.pagePath(), values.Get("name")
+	view.Origin = r.Origin()
+	for _, f := range s.Fields {
+		field, err := s.site.fieldView(r.Context(), f, values.Get(f.Name))
+		if err != nil {
+			return err
+		}
+		view.AddField(f.Fold, field)
+	}
+	list, err := s.listSystems()
+	if err != nil {
+		return err
+	}
+	for _, x := range list {
+		address := ""
+		if e, _, err := s.loadEntry(x.Name); err == nil {
+			address = e.Setting.DisplayAddress()
+		}
+		view.List = append(view.List, s.site.StatusRow(s.Name, x.Name, address, x.Paused))
+	}
+	return r.Render(ui.PageNamed, view)
+}
