@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -10,12 +11,15 @@ import (
 	doctypesapi "github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/learning"
 	"github.com/recto-edge/recto/node/api/reports"
+	"github.com/recto-edge/recto/node/api/settings"
 	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/api/workers"
 	"github.com/recto-edge/recto/node/auth/passkey"
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
+	"github.com/recto-edge/recto/ui"
 )
 
 // managementRoutes returns the routes for users, document types, learning, bulk actions, reports and
@@ -34,6 +38,20 @@ func (n *Node) managementRoutes() []api.Route {
 // userServices returns the services behind the pages for users, API keys and access scopes.
 func (n *Node) userServices() users.Site {
 	return users.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}
+}
+
+// checklist returns the first-run checklist, or nil while its facts cannot be read.
+func (n *Node) checklist() ui.Checklist {
+	accounts, usersErr := n.auth.ListUsers()
+	keys, keysErr := n.auth.ListKeys()
+	suppliers, suppliersErr := n.books.Suppliers("", "")
+	if err := errors.Join(usersErr, keysErr, suppliersErr); err != nil {
+		n.log.Warn("cannot load the first-run checklist", "error", err)
+		return nil
+	}
+	return settings.Installation{
+		Companies: len(n.books.Companies()), Suppliers: suppliers.Total, Users: len(accounts), Keys: keys, Connections: n.connections.All(), Sections: all.Sections(),
+	}.Checklist()
 }
 
 // lastUsedSavePeriod is how often a node saves the last-used times of users and API keys.

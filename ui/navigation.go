@@ -121,7 +121,8 @@ func (f Frame) Problems() int {
 // Settings is the data of the settings overview page.
 type Settings struct {
 	Frame
-	Models []Connection // the language models
+	Models    []Connection // the language models
+	Checklist Checklist    // for admins
 }
 
 // ModelsRunning reports whether a language model is enabled and not stopped.

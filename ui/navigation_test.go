@@ -1,13 +1,14 @@
 package ui
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
 
 func exampleSettings(frame Frame) Settings {
 	frame.Path = "/settings"
-	return Settings{Frame: frame, Models: []Connection{{State: "ok"}}}
+	return Settings{Frame: frame, Models: []Connection{{State: "ok"}}, Checklist: Checklist{{Name: "company", Done: true}, {Name: "backup"}}}
 }
 
 func exampleCompany(frame Frame) Company {
@@ -53,6 +54,35 @@ func TestSettingsEntryOf(t *testing.T) {
 	} {
 		if got := settingsEntryOf(path); got != want {
 			t.Errorf("%s belongs to %q, want %q", path, got, want)
+		}
+	}
+}
+
+// Every page with a menu links to its own section of the manual. Package manual checks that the sections exist.
+func TestEveryPageLinksToTheManual(t *testing.T) {
+	t.Parallel()
+	for _, page := range pages {
+		if helpTopics[page] == "" && !slices.Contains([]string{PageSetup, PageLogin, PageWelcome, PageNamed}, page) {
+			t.Errorf("page %s has no entry in helpTopics", page)
+		}
+	}
+	section := exampleSection
+	section.Manual = "inputs.md#example"
+	u, err := New(section)
+	if err != nil {
+		t.Fatal(err)
+	}
+	frame := Frame{User: "anna", Path: section.Path + "/logs/test"}
+	for want, view := range map[string]struct {
+		page string
+		data any
+	}{
+		"inputs.md#example":             {PageNamed, exampleNamed(frame)},
+		"review.md#two-person-approval": {PageApproval, exampleApproval(Frame{User: "anna"})},
+	} {
+		var out strings.Builder
+		if err := u.Render(&out, view.page, view.data); err != nil || !strings.Contains(out.String(), `href="/manual/`+want+`"`) {
+			t.Errorf("page %s does not link to %s (%v)", view.page, want, err)
 		}
 	}
 }

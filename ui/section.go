@@ -24,8 +24,9 @@ type Section struct {
 
 // Listing describes how a kind of connection appears in the gallery.
 type Listing struct {
-	Group string // inputs, outputs, monitoring or sign_in
-	Icon  string
+	Group  string // inputs, outputs, monitoring or sign_in
+	Icon   string
+	Manual string // its section of the manual, such as inputs.md#buckets
 }
 
 // pageNames returns the names of the section's own pages.

@@ -16,6 +16,7 @@ type templateSet struct {
 	base         *template.Template // never executed, so that it can be cloned
 	words        messages
 	sentences    messageTranslator
+	helpTopics   map[string]string
 	sectionFiles map[string]fs.FS // file systems of the sections' pages, by page name
 
 	mu    sync.Mutex
@@ -40,12 +41,13 @@ func newTemplateSet(language, version string, sections []Section) (*templateSet,
 	funcs["sections"] = func() []Section { return sections }
 	funcs["language"] = func() string { return language }
 	funcs["asset"] = func(name string) string { return path.Join("/static", version, name) }
+	funcs["help"] = func(string) string { return ManualIndex } // replaced for each page
 	funcs["modules"] = reviewScripts
 	base, err := template.New("").Funcs(funcs).ParseFS(files, "templates/layout.html", "templates/parts/*.html")
 	if err != nil {
 		return nil, fmt.Errorf("parse the layout: %w", err)
 	}
-	return &templateSet{base: base, words: words, sentences: translator, sectionFiles: others, pages: map[string]*template.Template{}}, nil
+	return &templateSet{base: base, words: words, sentences: translator, sectionFiles: others, helpTopics: HelpTopics(sections), pages: map[string]*template.Template{}}, nil
 }
 
 // pageTemplate returns the template of the named page, parsing it on first use.
@@ -63,6 +65,7 @@ func (p *templateSet) pageTemplate(name string) (*template.Template, error) {
 	}
 	t, err := p.base.Clone()
 	if err == nil {
+		t.Funcs(template.FuncMap{"help": func(urlPath string) string { return helpLink(p.helpTopics, name, urlPath) }})
 		parts, _ := fs.Glob(from, strings.TrimSuffix(file, "html")+"*.html") // a long page may span several files
 		t, err = t.ParseFS(from, append(parts, file)...)
 	}

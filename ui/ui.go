@@ -47,7 +47,7 @@ var pages = []string{
 	PageQueue, PageReview, PageDestinations,
 	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch,
-	PageSettings, PageCompany, PageApproval,
+	PageSettings, PageCompany, PageApproval, PageManual,
 }
 
 // UI renders pages in one language. It is safe for concurrent use.

@@ -70,16 +70,16 @@ type Login struct {
 // Overview is the first page a person sees.
 type Overview struct {
 	Frame
-	Missing  []string // parts that are not ready
-	Total    int
-	Today    int // received since midnight UTC
-	LastHour int // settled within the last 60 minutes
-	Counts   map[string]int
-	PerHour  []int // received in each of the last hours, oldest first
-	Latest   []Row
-	Origin   string         // scheme and host of this site, for examples
-	Costs    *Costs         // of models outside; nil: none is asked, or it is not this person's business
-	Ours     *CompanyPrompt // asks who the site is; nil: nobody asks
+	Missing   []string // parts that are not ready
+	Total     int
+	Today     int // received since midnight UTC
+	LastHour  int // settled within the last 60 minutes
+	Counts    map[string]int
+	PerHour   []int // received in each of the last hours, oldest first
+	Latest    []Row
+	Checklist Checklist      // for admins, until the first document arrives
+	Costs     *Costs         // of models outside; nil: none is asked, or it is not this person's business
+	Ours      *CompanyPrompt // asks who the site is; nil: nobody asks
 }
 
 // Row is a document in a list.

@@ -211,6 +211,9 @@ type Ports struct {
 	Ours        func(ctx context.Context) *ui.CompanyPrompt // asks who the site is; nil: nobody asks; may be nil
 	More        []Route                                     // of the packages below this one
 
+	// Checklist returns the state of the first-run checklist. It may be nil.
+	Checklist func() ui.Checklist
+
 	// ExportMarks returns the export batches that contain a document. It may be nil.
 	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }

@@ -68,7 +68,7 @@ type crawler struct {
 var (
 	documentID = regexp.MustCompile(`[0-9a-z]{26}`)
 	// Pages of document types are full of captions, as documents of all languages have them.
-	elsewhere = regexp.MustCompile(`^/(api/|static/|logout|metrics|types/.)|\.csv`)
+	elsewhere = regexp.MustCompile(`^/(api/|static/|manual/|logout|metrics|types/.)|\.csv`)
 )
 
 func (c crawler) visit(path string) {

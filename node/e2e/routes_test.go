@@ -48,6 +48,7 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/(people|keys)|^/api/v1/(users|api-keys|second-factor)$`, "who has which rights"},
 	{"GET", `keeping|^/retention`, "periods, holds and what is left of erased documents"},
 	{"GET", `audit/check$`, "checks the log"},
+	{"GET", `^/manual/`, "the manual"},
 	{"GET", `^/settings`, "settings, without secrets"},
 	{"GET", `^/cluster|^/api/v1/cluster`, "nodes"},
 	{"GET", `cloud|^/api/v1/egress(/check)?$`, "settings, figures and what left: its content leaves a line"},

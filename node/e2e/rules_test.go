@@ -45,6 +45,8 @@ var layers = map[string][]string{
 	"node/learn/training":       {"node/doc", "node/learn/eval", "node/extract", "node/reader", "embedded/durable"},
 	"node/api":                  {"node/doc", "node/auth", "node/store/search", "ui", "node/api", "embedded/durable"},
 	"node/api/bulk":             {"node/doc", "node/auth", "node/api", "node/review", "ui"},
+	"docs":                      {},
+	"node/api/manual":           {"node/doc", "node/auth", "node/api", "docs", "ui"},
 	"node/api/certs":            {"embedded/durable"},
 	"node/api/exports":          {"node/doc", "node/auth", "node/api", "node/export/datev", "node/export/batches", "ui"},
 	"node/export/batches":       {"node/doc", "node/store/setting", "node/store/blob", "node/export"},
@@ -140,6 +142,7 @@ var homes = map[string][]string{
 	"github.com/go-webauthn/":             {"node/auth/passkey"},
 	"go.opentelemetry.io/":                {"node/connect/traces", "node/connect/all"},
 	"filippo.io/age":                      {"cmd", "node/connect/backups"},
+	"github.com/yuin/goldmark":            {"node/api/manual"},
 	"github.com/miekg/dns":                {"node/connect/scanner"},
 }
 

@@ -1,5 +1,5 @@
 // Package core assembles a server with the routes that need only api.Ports: sign-in, documents, document types,
-// models, status, cluster, backups and settings. Routes with other dependencies are passed in Ports.More.
+// models, status, cluster, backups, settings and the manual. Routes with other dependencies are passed in Ports.More.
 package core
 
 import (
@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/documents"
 	"github.com/recto-edge/recto/node/api/learning"
+	"github.com/recto-edge/recto/node/api/manual"
 	"github.com/recto-edge/recto/node/api/settings"
 	"github.com/recto-edge/recto/node/api/status"
 	"github.com/recto-edge/recto/node/api/users"
@@ -28,6 +29,7 @@ func NewServer(cfg api.Config, a *auth.Auth, ports api.Ports) (*api.Server, erro
 		cluster.Routes(ports),
 		backup.Routes(ports),
 		settings.Routes(),
+		manual.Routes(),
 		ports.More,
 	)
 	return api.New(cfg, a, ports)

@@ -37,7 +37,7 @@ func (s *server) documentPages() []api.Route {
 // caller may not see are left out.
 func (s *server) overviewPage(c *api.Request) error {
 	types := s.catalogue(c)
-	view := ui.Overview{Frame: c.Frame("overview"), Counts: map[string]int{}, Origin: c.Origin()}
+	view := ui.Overview{Frame: c.Frame("overview"), Counts: map[string]int{}}
 	view.Types = types.options("")
 	if c.Principal().May(auth.StatusRead) {
 		view.Missing = s.ports.Status.Missing()
@@ -49,6 +49,9 @@ func (s *server) overviewPage(c *api.Request) error {
 		for state, n := range o.ByState {
 			view.Counts[string(state)] = n
 		}
+	}
+	if view.Total == 0 {
+		view.Checklist = c.Checklist()
 	}
 	if s.ports.Costs != nil && c.Principal().May(auth.Maintain) {
 		var err error

@@ -1,4 +1,4 @@
-// Package settings serves the overview page of the settings.
+// Package settings serves the overview page of the settings, and derives the first-run checklist.
 package settings
 
 import (
@@ -15,7 +15,7 @@ func Routes() []api.Route {
 
 // renderOverview renders the settings overview page.
 func renderOverview(r *api.Request) error {
-	view := ui.Settings{Frame: r.Frame("settings")}
+	view := ui.Settings{Frame: r.Frame("settings"), Checklist: r.Checklist()}
 	if r.Principal().May(auth.Maintain) {
 		for _, c := range r.Connections() {
 			if c.Kind == doc.KindModel {

@@ -15,7 +15,7 @@ import (
 // Kind is the connection kind for the buckets from which documents are imported.
 var Kind = connect.Kind{
 	Name: doc.KindBucket, Path: pagePath, Files: pageFiles, Command: bucketCommand, Stage: connect.BeforeLog, Open: openConnection,
-	Listing: connect.Listing{Group: connect.Inputs, Icon: "bucket"},
+	Listing: connect.Listing{Group: connect.Inputs, Icon: "bucket", Manual: "inputs.md#buckets"},
 	Figures: map[string]string{
 		"waiting":        "Objects in the bucket that are waiting to be imported.",
 		"taken":          "Objects in the bucket that have been imported.",

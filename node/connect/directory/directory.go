@@ -29,7 +29,7 @@ const kindName = "ldap"
 // Kind is the connection kind for LDAP directories.
 var Kind = connect.Named[Directory]{
 	Name: kindName, Summary: "configure single sign-on with LDAP or Active Directory", Texts: texts, Apart: true,
-	Listing: connect.Listing{Group: connect.SignIn, Icon: "people"},
+	Listing: connect.Listing{Group: connect.SignIn, Icon: "people", Manual: "users.md#ldap-and-active-directory"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "ldaps://dc.site.example:636", Form: connect.Text, About: "URL of the LDAP server"},
 		{Name: "user", Example: "cn=recto,ou=services,dc=site,dc=example", Form: connect.Text, About: "service account with which Recto searches the directory"},

@@ -25,7 +25,7 @@ var texts embed.FS
 // Kind is the connection kind for mailboxes.
 var Kind = connect.Named[Mailbox]{
 	Name: "mailbox", Summary: "import documents from mailboxes (IMAP, Microsoft 365)", Texts: texts, Apart: true,
-	Listing: connect.Listing{Group: connect.Inputs, Icon: "mail"},
+	Listing: connect.Listing{Group: connect.Inputs, Icon: "mail", Manual: "inputs.md#fetch-a-mailbox"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "imaps://mail.example:993", Form: connect.Text, About: "URL of the mail server"},
 		{Name: "user", Example: "invoices@site.example", Form: connect.Text, About: "user name of the mailbox"},

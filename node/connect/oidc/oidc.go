@@ -31,7 +31,7 @@ const kindName = "oidc"
 // Kind is the connection kind for OpenID Connect providers.
 var Kind = connect.Named[Provider]{
 	Name: kindName, Summary: "configure single sign-on with OpenID Connect (Entra ID, Keycloak, Google)", Texts: texts, Apart: true,
-	Listing: connect.Listing{Group: connect.SignIn, Icon: "lock"},
+	Listing: connect.Listing{Group: connect.SignIn, Icon: "lock", Manual: "users.md#openid-connect"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "https://login.example/realms/site", Form: connect.Text, About: "issuer URL"},
 		{Name: "client", Example: "recto", Form: connect.Text, About: "client ID"},

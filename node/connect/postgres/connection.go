@@ -12,7 +12,7 @@ import (
 // Kind is the connection kind for the PostgreSQL copy.
 var Kind = connect.Kind{
 	Name: doc.KindPostgres, Path: pagePath, Files: pageFiles, Stage: connect.BeforeLog,
-	Listing: connect.Listing{Group: connect.Outputs, Icon: "database"},
+	Listing: connect.Listing{Group: connect.Outputs, Icon: "database", Manual: "outputs.md#postgres"},
 	Command: postgresCommand, MoreCommands: map[string]connect.Command{"reconcile": reconcileCommand},
 	Figures: map[string]string{"behind": "Lag of the PostgreSQL replica, by unit: the number of pending revisions, and the age of the oldest in seconds."},
 	Label:   "unit",

@@ -22,7 +22,7 @@ var texts embed.FS
 
 var namedKind = connect.Named[Scanner]{
 	Name: kindName, Summary: "add network scanners (eSCL) for scanning from the browser", Texts: texts, Apart: true,
-	Listing: connect.Listing{Group: connect.Inputs, Icon: "scan"},
+	Listing: connect.Listing{Group: connect.Inputs, Icon: "scan", Manual: "inputs.md#scan-from-the-browser"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address or URL"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the scanner or its certificate authority, for HTTPS"},

@@ -35,7 +35,7 @@ var texts embed.FS
 // Kind is the connection kind for tracing systems.
 var Kind = connect.Named[Traces]{
 	Name: "traces", Summary: "send a trace of each document to a tracing system (OpenTelemetry)", Texts: texts,
-	Listing: connect.Listing{Group: connect.Monitoring, Icon: "status"},
+	Listing: connect.Listing{Group: connect.Monitoring, Icon: "status", Manual: "operate.md#send-logs-and-traces"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "https://traces.example:4318/v1/traces", Form: connect.Text, About: "OTLP/HTTP endpoint"},
 		{Name: "header", Form: connect.Secret, About: "HTTP header for authentication, such as Authorization: Bearer …"},

@@ -19,7 +19,7 @@ import (
 // Kind is the connection kind for webhooks.
 var Kind = connect.Kind{
 	Name: settingKind, Path: pagePath, Files: texts, Command: command,
-	Listing: connect.Listing{Group: connect.Outputs, Icon: "connect"},
+	Listing: connect.Listing{Group: connect.Outputs, Icon: "connect", Manual: "outputs.md#webhooks"},
 	Figures: map[string]string{
 		"waiting": "Messages that the receiver did not accept and that will be retried.", "failed": "Messages that failed and are no longer retried.",
 		"oldest_seconds": "Age of the oldest message that is waiting for a retry.",

@@ -1,0 +1,35 @@
+package settings
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// Installation describes what has been set up so far.
+type Installation struct {
+	Companies, Suppliers, Users int
+	Keys                        []auth.Key
+	Connections                 []doc.Connection
+	Sections                    []ui.Section // all kinds of connection
+}
+
+// Checklist returns the first-run checklist for the installation.
+func (in Installation) Checklist() ui.Checklist {
+	hasKind := func(kind string) bool {
+		return slices.ContainsFunc(in.Connections, func(c doc.Connection) bool { return c.Kind == kind })
+	}
+	hasGroup := func(group string) bool {
+		return slices.ContainsFunc(in.Sections, func(s ui.Section) bool { return s.Group == group && hasKind(s.Name) })
+	}
+	hasDevice := slices.ContainsFunc(in.Keys, func(k auth.Key) bool { return k.Role == auth.Station })
+	return ui.Checklist{
+		{Name: "company", Path: "/settings/company", Done: in.Companies > 0},
+		{Name: "suppliers", Path: "/suppliers", Done: in.Suppliers > 0},
+		{Name: "inputs", Path: "/destinations#inputs", Done: hasGroup("inputs") || hasKind(doc.KindFolder) || hasDevice},
+		{Name: "colleagues", Path: "/people", Done: in.Users > 1 || hasGroup("sign_in")},
+		{Name: "backup", Path: "/destinations/backups", Done: hasKind("backups")},
+	}
+}

@@ -1,0 +1,31 @@
+package e2e_test
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+)
+
+// An admin follows the checklist to the backups, adds a schedule, edits it, and opens the manual's section.
+func TestChecklistLeadsToAnEditableBackup(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, patience)
+	p := newProcess(t)
+	p.start()
+	p.ready()
+	b.signUp(p, "http://"+p.addr)
+	folder := t.TempDir()
+	b.do("add a schedule", chromedp.Click(chromedp.CSS(`.checklist [href="/destinations/backups"]`)), chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "nightly"),
+		chromedp.SendKeys(chromedp.CSS(`#add [name=address]`), folder+"\r"), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
+	b.do("edit it", chromedp.Click(chromedp.CSS(`[href$="?edit=nightly#add"]`)), chromedp.WaitReady(chromedp.CSS(`[name=editing]`)),
+		chromedp.SendKeys(chromedp.CSS(`#add [name=keep]`), "30\r"), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
+	var saved []struct{ Setting map[string]any }
+	p.ask(http.MethodGet, "/api/v1/backups", "", http.StatusOK, &saved)
+	if len(saved) != 1 || fmt.Sprint(saved[0].Setting) != fmt.Sprint(map[string]any{"address": folder, "keep": "30"}) {
+		t.Errorf("the schedules are %v", saved)
+	}
+	help := eval[string](b, `document.querySelector('[data-help]').href`)
+	b.do("open the manual", chromedp.Navigate(help), chromedp.WaitReady(chromedp.CSS(`#schedule-backups:target`)))
+}
