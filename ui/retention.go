@@ -15,6 +15,11 @@ type Retention struct {
 	Types, Countries []Option
 	Holds            []HeldDocument
 	Waiting          []HeldDocument // erasures that await a second approval
+
+	Search    string // text with which the user looks for a document to put on hold
+	Searched  bool
+	Found     []HeldDocument // the first matches; At is their time of arrival
+	MoreFound bool
 }
 
 // RetentionRule is the retention period of one document type; "*" stands for all other types.

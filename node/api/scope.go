@@ -25,7 +25,7 @@ var filteredPaths = []string{
 	"/upload", "/scan", "/scan/", "/station", "/station/",
 	"/api/v1/export", "/api/v1/export/datev", "/api/v1/export/datev/omissions", "/reports", "/reports.csv", "/api/v1/reports",
 	"/audit", "/audit.csv", "/audit/check", "/api/v1/audit/entries", "/api/v1/audit/check",
-	"/retention", "/retention/hold", "/retention/erased.csv", "/api/v1/keeping", "/api/v1/keeping/erased",
+	"/retention", "/retention/find", "/retention/hold", "/retention/erased.csv", "/api/v1/keeping", "/api/v1/keeping/erased",
 	"/settings", "/manual/",
 	"/types", "/types/:type", "/api/v1/types", "/api/v1/types/:type",
 }

@@ -28,7 +28,9 @@ type Pages struct {
 	// Keeper manages the retention rules and legal holds.
 	Keeper *retention.Manager
 	Types  func(ctx context.Context) ([]doc.Type, error)
-	Named  func(by string) string // returns a principal's display name
+	// Documents lists the documents that match a query and that the caller may see.
+	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
+	Named     func(by string) string // returns a principal's display name
 }
 
 // Outlook is the JSON response with the retention rules, the documents that are due, the legal holds and the
@@ -73,6 +75,7 @@ func (h Pages) Routes() []api.Route {
 		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: dateParams, Summary: "Download proof of erasure", Media: "text/csv", Handle: h.exportErasures},
 		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "Show the retention policy", Handle: func(r *api.Request) error { return h.renderPage(r, nil, "") }},
 		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: dateParams, Summary: "Download proof of erasure", Handle: h.exportErasures},
+		{Method: "GET", Path: pagePath + "/find", Perm: auth.Erase, Sees: "document.search", Page: true, Summary: "Find a document for a legal hold", Handle: h.findDocuments},
 		form("", "keeping.set", "Set a retention period", auth.Maintain, h.setRuleForm),
 		form("/country", "keeping.set", "Apply a country's retention periods", auth.Maintain, h.applyCountryForm),
 		form("/two", "keeping.set", "Set two-person approval of erasure", auth.Maintain, h.setTwoPersonForm),
@@ -188,9 +191,35 @@ func (h Pages) setTwoPersonForm(r *api.Request, form url.Values) error {
 	return h.updateRules(r, func(policy *doc.Retention) { policy.Two = form.Get("two") != "" })
 }
 
+// maxCandidates is the most documents that a search for a legal hold shows.
+const maxCandidates = 10
+
+// findDocuments renders the retention page with the documents that match the search text, to choose one for a
+// legal hold.
+func (h Pages) findDocuments(r *api.Request) error {
+	q := doc.Query{Text: strings.TrimSpace(r.Query("q")), Limit: maxCandidates}
+	list, err := h.Documents(r.Context(), q)
+	if err != nil {
+		return err
+	}
+	r.AuditSearch(q, list)
+	view := ui.Retention{Search: q.Text, Searched: true, MoreFound: list.Next != ""}
+	for _, d := range list.Documents {
+		if d.State != doc.StateErased {
+			view.Found = append(view.Found, ui.HeldDocument{ID: string(d.ID), Name: d.Name, At: d.ReceivedAt})
+		}
+	}
+	return h.render(r, view)
+}
+
 // renderPage renders the retention page, with errorMessage if that is not empty.
 func (h Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) error {
-	view := ui.Retention{Frame: r.Frame("people"), Error: errorMessage, Admin: r.Principal().May(auth.Maintain)}
+	return h.render(r, ui.Retention{Error: errorMessage})
+}
+
+// render completes view with the retention rules and legal holds, and renders it.
+func (h Pages) render(r *api.Request, view ui.Retention) error {
+	view.Frame, view.Admin = r.Frame("settings"), r.Principal().May(auth.Maintain)
 	s, err := h.Keeper.Rules()
 	if err != nil {
 		return err
@@ -223,7 +252,11 @@ func (h Pages) renderPage(r *api.Request, _ url.Values, errorMessage string) err
 		view.Countries = append(view.Countries, ui.Option{Value: c})
 	}
 	for _, hold := range h.Keeper.Holds(r.Context()) {
-		view.Holds = append(view.Holds, ui.HeldDocument{ID: string(hold.Document), Reason: hold.Reason, By: h.Named(hold.By), At: hold.At})
+		name := string(hold.Document)
+		if link := r.DocumentLink(hold.Document); link != nil {
+			name = cmp.Or(link.Name, name)
+		}
+		view.Holds = append(view.Holds, ui.HeldDocument{ID: string(hold.Document), Name: name, Reason: hold.Reason, By: h.Named(hold.By), At: hold.At})
 	}
 	for _, w := range h.Keeper.PendingErasures(r.Context()) {
 		view.Waiting = append(view.Waiting, ui.HeldDocument{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: h.Named(w.By), At: w.At})
