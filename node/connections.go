@@ -77,7 +77,8 @@ func (n *Node) notifyFollowers(revision doc.Record) {
 func (n *Node) connectorServices() connect.Site {
 	return connect.Site{
 		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.LeaderContext, How: func() []doc.Connection { return n.connections.All() },
-		Records: n.record, Cluster: peerAdapter{n}, KnownType: n.types.Has, Local: func(name string) connect.LocalStore { return n.db.Namespace(name) },
+		ScopeSources: n.userServices().SourceOptions,
+		Records:      n.record, Cluster: peerAdapter{n}, KnownType: n.types.Has, Local: func(name string) connect.LocalStore { return n.db.Namespace(name) },
 		Ready: func() bool { return n.parts.ok(partIndex) && n.parts.ok(partLog) }, URL: func() string { return n.server.URL() },
 		Original: func(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 			o, err := n.content().Original(ctx, id)
@@ -127,7 +128,7 @@ func (n *Node) startConnectors(stage connect.Stage) func(context.Context) error 
 
 // connectorRoutes returns the API and page routes of all connectors, and their overview page.
 func (n *Node) connectorRoutes() []api.Route {
-	out := []api.Route{connect.OverviewRoute(n.connections.All)}
+	out := connect.GalleryRoutes(n.connections.All)
 	for _, k := range n.kinds {
 		out = append(out, k.Routes()...)
 	}

@@ -11,6 +11,7 @@ import (
 type Frame struct {
 	Title   string       // of the page; empty: the page's own
 	Section string       // which entry of the navigation is the current one
+	Path    string       // URL path of the request; selects the entry of the settings menu
 	User    string       // who is signed in; empty: nobody
 	Role    string       // of User
 	Tablet  bool         // beside a copier, signed in as that
@@ -30,6 +31,7 @@ type May struct {
 	EditTypes, Learn                                             bool // document types; models and targets
 	Erase                                                        bool // documents
 	Connect                                                      bool // other systems
+	Suppliers                                                    bool // suppliers and the organisation's companies
 }
 
 // Option is one entry of a choice.
@@ -68,16 +70,16 @@ type Login struct {
 // Overview is the first page a person sees.
 type Overview struct {
 	Frame
-	Missing  []string // parts that are not ready
-	Total    int
-	Today    int // received since midnight UTC
-	LastHour int // settled within the last 60 minutes
-	Counts   map[string]int
-	PerHour  []int // received in each of the last hours, oldest first
-	Latest   []Row
-	Origin   string         // scheme and host of this site, for examples
-	Costs    *Costs         // of models outside; nil: none is asked, or it is not this person's business
-	Ours     *CompanyPrompt // asks who the site is; nil: nobody asks
+	Missing   []string // parts that are not ready
+	Total     int
+	Today     int // received since midnight UTC
+	LastHour  int // settled within the last 60 minutes
+	Counts    map[string]int
+	PerHour   []int // received in each of the last hours, oldest first
+	Latest    []Row
+	Checklist Checklist      // for admins, until the first document arrives
+	Costs     *Costs         // of models outside; nil: none is asked, or it is not this person's business
+	Ours      *CompanyPrompt // asks who the site is; nil: nobody asks
 }
 
 // Documents is the list with search and filters.

@@ -20,9 +20,10 @@ import (
 // the API routes, settings page, CLI command, connection test, pausing and metrics. The cluster's leader runs the
 // integration for every system, and by default feeds it the document log.
 type Named[S System] struct {
-	Name    string // such as syslog
-	Summary string // one-line description of the CLI command
-	Texts   fs.FS  // en.json etc., with a group Name: title, lead, add, none and one text per field
+	Name    string  // such as syslog
+	Summary string  // one-line description of the CLI command
+	Texts   fs.FS   // en.json etc., with a group Name: title, heading, lead, add and one text per field
+	Listing Listing // its place in the gallery
 	// Fields describes the settings in S, for the form and the CLI command.
 	Fields []Field
 	Apart  bool // true if the external systems do not receive the document log
@@ -50,7 +51,25 @@ type Field struct {
 	About         string // help text for the command
 	// Form is the kind of input, such as text, list or secret.
 	Form InputType
+	// Control is the control of the web form, if a text box is not enough.
+	Control Control
+	// Fold names the collapsed section of the web form that holds the field: a message key in "fold". Empty: none.
+	Fold string
 }
+
+// Control is a control of the web form that spares the user a code or a syntax.
+type Control string
+
+// The controls.
+const (
+	TimeOfDay      Control = "time"
+	Number         Control = "number"
+	LanguageChoice Control = "language"
+	TypeChoice     Control = "type"      // one document type, or none
+	GroupLines     Control = "lines"     // one group per line; stored with semicolons
+	MailboxChoices Control = "mailboxes" // any of the mailboxes, and mail received over SMTP
+	GroupScopes    Control = "scopes"    // the document types and sources that each group may see
+)
 
 // InputType is how the value of a Field is entered.
 type InputType string
@@ -81,7 +100,7 @@ func (n Named[S]) Kind() Kind {
 	figures := map[string]string{"behind": "Items queued for the connection, such as document events that have not been sent."}
 	maps.Copy(figures, n.Figures)
 	return Kind{
-		Name: n.Name, Path: n.pagePath(), Files: n.Texts,
+		Name: n.Name, Path: n.pagePath(), Files: n.Texts, Listing: n.Listing,
 		Command: n.command(),
 		Figures: figures,
 		Open:    func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} },

@@ -5,6 +5,7 @@
 package suppliers
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/recto-edge/recto/node/api"
@@ -119,11 +120,10 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "Delete a supplier", Status: 204, Long: true, Handle: h.deleteSupplier},
 		{Method: "GET", Path: base + "/:supplier/layouts", Perm: auth.Read, Summary: "List the layouts learned from a supplier's invoices", Answer: LayoutList{}, Handle: h.listLayouts},
 		{Method: "DELETE", Path: base + "/:supplier/layouts/:layout", Perm: auth.Suppliers, Action: "suppliers.forget_layout", Summary: "Forget a supplier's layout", Status: 204, Handle: h.deleteLayout},
-		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "List suppliers and companies", Handle: func(r *api.Request) error { return h.renderList(r, listPageState{}) }},
+		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "List suppliers", Handle: func(r *api.Request) error { return h.renderList(r, listPageState{}) }},
 		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "Preview a supplier list", Long: true, Handle: h.previewImportForm},
 		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "List suppliers when an import preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
 		withoutTimeout(form("/suppliers/use", "suppliers.use", "Apply a supplier list", h.applyListForm)),
-		form("/suppliers/us", "site.set", "Save one of your organisation's companies", h.companyForm),
 		form("/suppliers/settings", "suppliers.settings", "Save the review settings for suppliers", h.settingsForm),
 		form("/suppliers", "suppliers.add", "Add a supplier", h.addSupplierForm),
 		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "Show a supplier", Handle: func(r *api.Request) error { return h.renderSupplier(r, nil, "") }},
@@ -133,8 +133,9 @@ func Routes(service Service, layouts Layouts) []api.Route {
 		h.supplierFormRoute("/forget-layout", "suppliers.forget_layout", "Forget a supplier's layout", h.forgetLayoutForm),
 		withoutTimeout(h.supplierFormRoute("/forget", "suppliers.forget", "Delete a supplier", h.deleteSupplierForm)),
 	}
+	routes = append(h.companyRoutes(), routes...)
 	for i := range routes {
-		routes[i].Of = doc.TypeBooked // supplier data is derived from invoices
+		routes[i].Of = cmp.Or(routes[i].Of, doc.TypeBooked) // supplier data is derived from invoices
 		handle := routes[i].Handle
 		routes[i].Handle = func(r *api.Request) error {
 			if err := service.WaitLoaded(r.Context()); err != nil {

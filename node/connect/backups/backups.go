@@ -32,16 +32,17 @@ var texts embed.FS
 // Kind is the connection kind for scheduled backups.
 var Kind = connect.Named[Schedule]{
 	Name: "backups", Summary: "schedule daily backups to a folder or bucket", Texts: texts, Apart: true,
+	Listing: connect.Listing{Group: connect.Outputs, Icon: "archive", Manual: "operate.md#schedule-backups"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "/mnt/backup", Form: connect.Text, About: "folder or bucket URL"},
-		{Name: "time", Example: "02:00", Form: connect.Text, About: "time of the daily backup, by the node's clock (default: 02:00)"},
-		{Name: "keep", Example: "14", Form: connect.Text, About: "number of backups to keep (default: 14)"},
-		{Name: "full", Example: "7", Form: connect.Text, About: "make every Nth backup a full one, and the others incremental (default: 7)"},
-		{Name: "to", Example: "age1…", Form: connect.Text, About: "public key to encrypt the backups to; create one with recto backup --new-key FILE"},
-		{Name: "access_key", Example: "recto", Form: connect.Text, About: "access key ID for the bucket"},
-		{Name: "secret", Form: connect.Secret, About: "secret access key for the bucket"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
+		{Name: "time", Example: "02:00", Form: connect.Text, Control: connect.TimeOfDay, About: "time of the daily backup, by the node's clock (default: 02:00)"},
+		{Name: "keep", Example: "14", Form: connect.Text, Control: connect.Number, About: "number of backups to keep (default: 14)"},
+		{Name: "full", Example: "7", Form: connect.Text, Control: connect.Number, Fold: "backup", About: "make every Nth backup a full one, and the others incremental (default: 7)"},
+		{Name: "to", Example: "age1…", Form: connect.Text, Fold: "backup", About: "public key to encrypt the backups to; create one with recto backup --new-key FILE"},
+		{Name: "access_key", Example: "recto", Form: connect.Text, Fold: "bucket", About: "access key ID for the bucket"},
+		{Name: "secret", Form: connect.Secret, Fold: "bucket", About: "secret access key for the bucket"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
 	Figures: map[string]string{"age_seconds": "Age of the last backup that can be restored, or -1 if there is none."},
 	Measure: func(state json.RawMessage) map[string]float64 {

@@ -35,11 +35,12 @@ var texts embed.FS
 // Kind is the connection kind for tracing systems.
 var Kind = connect.Named[Traces]{
 	Name: "traces", Summary: "send a trace of each document to a tracing system (OpenTelemetry)", Texts: texts,
+	Listing: connect.Listing{Group: connect.Monitoring, Icon: "status", Manual: "operate.md#send-logs-and-traces"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "https://traces.example:4318/v1/traces", Form: connect.Text, About: "OTLP/HTTP endpoint"},
 		{Name: "header", Form: connect.Secret, About: "HTTP header for authentication, such as Authorization: Bearer …"},
-		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
-		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the server's certificate authority"},
+		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
+		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
 }.Kind()
 
