@@ -95,7 +95,9 @@ func TestApprovalTeachesAcceptedValues(t *testing.T) {
 	l := s.learner()
 	rec, _ := s.document(1, "Papier GmbH", "Tel +49 30 1234567", "Amount 12.50 EUR", "Thanks for calling")
 	rec.Result.Field("amount").Accepted = true // so the reviewer is asked only about the company
-	s.review(t, l, rec, doc.Correction{Approve: true, Seen: []string{"company"}})
+	next := s.review(t, nil, rec, doc.Correction{Approve: true, Seen: []string{"company"}})
+	next.Review.Confirmed = []string{"amount"} // as the review service sets it
+	l.Reviewed(t.Context(), rec, next, slipType, s.pages[rec.ID])
 	out := fields.Extract(reading("Papier GmbH", "Tel +49 30 1234567", "Amount 7.10 EUR", "Thanks for calling"), slipType, l.Knowledge()[slipType.Name], nil)
 	if f := (&doc.Result{Fields: out.Fields}).Field("amount"); f == nil || f.Value != "7.10" || !slices.Contains(f.Checks, lesson.FromTemplate) {
 		t.Errorf("%+v", f)
