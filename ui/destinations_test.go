@@ -38,7 +38,7 @@ func TestABucketIsConnected(t *testing.T) {
 	b.do("pause it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/pause"] button`)), chromedp.WaitReady(chromedp.CSS(`[action="/destinations/buckets/scans/resume"]`)))
 	b.open("/destinations/buckets?edit=scans")
 	b.do("change it: it stays paused", chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.abilities`)), chromedp.WaitReady(chromedp.CSS(`[action="/destinations/buckets/scans/resume"]`)))
-	b.do("remove it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/remove"] button`)), chromedp.WaitReady(chromedp.CSS(`.nothing`)))
+	b.do("remove it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/remove"] button`)), chromedp.WaitReady(chromedp.CSS(`.wrap:not(:has(.systems)) > #add`)))
 }
 
 // A receiver is added, its secret shown once, and a message sent again.
