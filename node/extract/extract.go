@@ -46,11 +46,11 @@ type Config struct {
 // Reader reads documents. It is safe for concurrent use.
 type Reader struct {
 	cfg     Config
-	regions regionCache
+	regions *regionCache
 }
 
 // New makes a Reader; it acquires nothing.
-func New(cfg Config) *Reader { return &Reader{cfg: cfg} }
+func New(cfg Config) *Reader { return &Reader{cfg: cfg, regions: &regionCache{}} }
 
 // Question is what is asked about the words of a document.
 type Question struct {

@@ -126,7 +126,7 @@ type regionRecogniser interface {
 // readRegion returns the words on a small part of a page, with boxes relative to its top left corner. If upright is
 // true, only upright text is read. Results are cached.
 func (r *Reader) readRegion(ctx context.Context, img image.Image, upright bool) ([]doc.Word, error) {
-	return cached(&r.regions, fmt.Sprint("words ", upright), img, func() ([]doc.Word, error) {
+	return cached(r.regions, fmt.Sprint("words ", upright), img, func() ([]doc.Word, error) {
 		if engine, ok := r.cfg.OCR.(regionRecogniser); ok {
 			return engine.ReadRegion(ctx, img, upright)
 		}

@@ -80,7 +80,7 @@ func (r *Reader) findCodes(ctx context.Context, in Input, src pageSource, out *d
 			continue
 		}
 		stop := src.sw.stage("symbols")
-		found, err := cached(&r.regions, "codes", img, func() ([]doc.Symbol, error) { return symbol.Find(ctx, r.cfg.Codes, img) })
+		found, err := cached(r.regions, "codes", img, func() ([]doc.Symbol, error) { return symbol.Find(ctx, r.cfg.Codes, img) })
 		if stop(); err != nil {
 			warnOfCodeFailure(out, err)
 			break
