@@ -21,8 +21,8 @@ const module = "github.com/recto-edge/recto/"
 // layers says which of our own packages a package may import. The longest
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
-	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/extract/types", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal"},
-	"cmd/recto/learning":        {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
+	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal"},
+	"cmd/recto/learning":        {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
 	"cluster":                   {},
 	"embedded":                  {"embedded/durable", "embedded/wasmcode"},
 	"embedded/precompile":       {"embedded/pdfium", "embedded/zxing"},
