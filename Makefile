@@ -121,9 +121,9 @@ demo: build ## Start a node, process the sample documents, print their fields an
 demo-stop: ## Stop the demo node (its data stays in .cache/demo)
 	@if [ -f .cache/demo/pid ]; then kill "$$(cat .cache/demo/pid)" 2>/dev/null || true; rm -f .cache/demo/pid; echo stopped; fi
 
-.PHONY: test test-unit test-system test-race vet
+.PHONY: test test-unit test-system test-race test-chaos vet
 test: test-deps lint-deps minio azurite signon build ## Run the linters and all tests, in stages (installs what they need)
-	@packaging/stages.sh $(CACHE)/test vet test-unit,lint,apidiff test-race test-system
+	@packaging/stages.sh $(CACHE)/test vet test-unit,lint,apidiff test-race,test-chaos test-system
 
 vet: ## go vet; the test targets do not repeat it
 	$(GO) vet ./... && $(GO) vet -tags chaos ./node/e2e
@@ -138,8 +138,12 @@ test-unit: test-deps minio azurite signon build ## Stage of make test: unit test
 test-race: ## Stage of make test: the short tests under the race detector
 	@$(GO_TEST) -race -short -p 3 $(RACE)
 
+# These tests add network devices, which makes Chromium drop requests. They must not run beside a browser.
+test-chaos: test-deps minio azurite signon build ## Stage of make test: clusters under injected faults
+	@$(GO_TEST) -parallel 4 ./lab/chaos
+
 test-system: test-deps minio azurite signon build ## Stage of make test: whole nodes, clusters and the browser
-	@$(GO_TEST) -p 3 -parallel 4 ./node/e2e ./ui ./lab/chaos ./node/store/queue $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1)
+	@$(GO_TEST) -p 3 -parallel 4 ./node/e2e ./ui ./node/store/queue $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1 | grep -vx ./lab/chaos)
 
 # The packages whose tests need no root, download, browser or server, and take a few seconds at most.
 RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \

@@ -171,6 +171,7 @@ func TestStaticFiles(t *testing.T) {
 	w := start(t)
 	files := fstest.MapFS{"a/style.css": {Data: []byte("body{}")}, "x.bin": {Data: []byte{1}}}
 	w.srv.register(route{method: "GET", path: "/assets/*", perm: auth.Public, handler: w.srv.static(files)})
+	w.srv.app.Handler() // rebuilds the route tree, which Serve may have built already
 	a := w.do("GET", "/assets/a/style.css", nil)
 	if a.StatusCode != 200 || a.text != "body{}" || !strings.HasPrefix(a.Header.Get("Content-Type"), "text/css") || !strings.Contains(a.Header.Get("Cache-Control"), "max-age") {
 		t.Errorf("static: %d %q %v", a.StatusCode, a.text, a.Header)
