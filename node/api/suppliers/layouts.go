@@ -19,7 +19,7 @@ type LayoutStore interface {
 	ForgetLayout(ctx context.Context, documents []doc.ID) error
 }
 
-// Layouts gives the handlers access to learned layouts.
+// Layouts lists and deletes the layouts learned for a supplier.
 type Layouts struct {
 	Store LayoutStore
 	// Record returns a document, or an error if it lies outside the access scope of ctx.

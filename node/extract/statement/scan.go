@@ -97,7 +97,7 @@ func isTotal(row *layout.Row, line transaction) bool {
 }
 
 // scanBalances records the labelled balances in a row. It reports whether the row states a balance or an amount
-// carried over, and so is no transaction.
+// carried over, and is therefore not a transaction.
 func (s *scanner) scanBalances(row *layout.Row, amounts []amount) (found bool) {
 	first := 0
 	for first < min(len(row.Tokens), maxRowTokens) {

@@ -129,7 +129,7 @@ func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 }
 
 // ParseYearFirst parses a date of three two-digit parts that begins with a year of this century, such as 26-01-12.
-// It returns the date as YYYY-MM-DD, or false if s is no such date.
+// It returns the date as YYYY-MM-DD, or false if s is not a date in that form.
 func ParseYearFirst(s string) (string, bool) {
 	if len(s) != len("06-01-02") || s[2] != s[5] || !strings.Contains("-/.", s[2:3]) || !DigitsOnly(s[:2]+s[3:5]+s[6:]) {
 		return "", false
