@@ -24,6 +24,7 @@ include node/export/ubl/rules.mk
 include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
 include lab/papers/papers.mk
+include lab/llm/llm.mk
 
 # debian PACKAGE... : install the Debian packages that are missing.
 define debian
@@ -34,7 +35,7 @@ endef
 
 .PHONY: train help
 help: ## List the targets
-	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-12s %s\n", $$1, $$2}' Makefile lab/papers/papers.mk
+	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-12s %s\n", $$1, $$2}' Makefile lab/papers/papers.mk lab/llm/llm.mk
 
 .PHONY: build-deps test-deps bench-deps
 build-deps:

@@ -101,10 +101,13 @@ type logListener struct{ n *Node }
 // It implements record.Listener.
 func (l logListener) Waiting(r doc.Record) { l.n.worker.ObserveRevision(r) }
 
-// Changed notifies the worker, the learner, the bucket importer and the search index of a document's new revision.
-// It implements record.Listener.
+// Changed notifies the worker, the LLM service, the learner, the bucket importer and the search index of a
+// document's new revision. It implements record.Listener.
 func (l logListener) Changed(before, after doc.Record) {
 	l.n.worker.ObserveRevision(after)
+	if l.n.gate != nil { // nil while the index is rebuilt offline
+		l.n.gate.ObserveRevision(after)
+	}
 	l.n.learner.Changed(before, after)
 	l.n.notifyFollowers(after)
 	l.n.pages.Changed(after)

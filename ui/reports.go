@@ -28,6 +28,7 @@ type Reports struct {
 	Backlog, Due, Reasons, Corrections ReportBars
 	ReasonDocuments                    int // number of documents whose reasons were counted
 	Spend                              []SpendChart
+	Steps                              []ReportStep
 
 	// Results of reviewing a random sample of accepted documents. Samples is the number of documents reviewed, and
 	// Faulty is how many had an error.
@@ -126,3 +127,11 @@ func (r Reports) Least() string { return formatPerThousand(r.From) }
 
 // Most returns the upper bound of the error rate of accepted values, per 1,000.
 func (r Reports) Most() string { return formatPerThousand(r.To) }
+
+// ReportStep shows the documents that ended at one step of extraction, and what that step consumed.
+type ReportStep struct {
+	Name              string // a listing.Step
+	Documents, Tokens int
+	Share             float64 // of all documents, from 0 to 1
+	Cost              Money   // zero: free
+}

@@ -5,11 +5,6 @@
 //
 // It responds from the ground truth in the given folders, or by simple rules for other documents, and prints each
 // request.
-//
-// The subcommand "measure" reports the effect of LLM requests on labelled folders, with the fake provider as the
-// model; see docs/benchmarks.md:
-//
-//	go run ./lab/standin measure -readings .cache/readings ../shared/data/sroie
 package main
 
 import (
@@ -31,11 +26,7 @@ import (
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	args, do := os.Args[1:], serve
-	if len(args) > 0 && args[0] == "measure" {
-		args, do = args[1:], measure
-	}
-	err := do(ctx, args)
+	err := serve(ctx, os.Args[1:])
 	stop()
 	if err != nil && !errors.Is(err, flag.ErrHelp) {
 		fmt.Fprintln(os.Stderr, "standin:", err)

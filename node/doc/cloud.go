@@ -3,6 +3,7 @@ package doc
 import (
 	"cmp"
 	"slices"
+	"time"
 )
 
 // CloudForm is a disclosure level: how much of a document may be sent to an external LLM provider.
@@ -58,6 +59,20 @@ type Provider struct {
 	Pictures  *ImageTokenRule   `json:"pictures,omitempty"`  // nil means unknown and blocks images; free on the LAN
 	Ends      string            `json:"ends,omitempty"`      // date on which the provider retires the model: 2027-01-14
 	Successor string            `json:"successor,omitempty"` // replacement model named by the provider
+	// TimeoutSeconds limits one request, including its retry. Zero selects the default of RequestTimeout.
+	TimeoutSeconds int `json:"timeout_seconds,omitempty"`
+}
+
+// RequestTimeout returns the time limit for one request to p. The default for a local model suits a server
+// without a GPU.
+func (p Provider) RequestTimeout() time.Duration {
+	switch {
+	case p.TimeoutSeconds > 0:
+		return time.Duration(p.TimeoutSeconds) * time.Second
+	case p.LAN:
+		return 10 * time.Minute
+	}
+	return 30 * time.Second
 }
 
 // Abilities lists the features that a model supports, so that building a request does not depend on model names.

@@ -22,8 +22,7 @@ type ModelAnswer struct {
 	None string `json:"none,omitempty"` // why there is no text, if a retry would not help
 }
 
-// Asked is a value that an LLM returned for a field. The value has been verified to appear on the page at the
-// position that the LLM named. It is not necessarily the field's current value.
+// Asked is a value that an LLM returned for a field. It is not necessarily the field's current value.
 //
 // The preferred name of this type is [LLMValue].
 type Asked struct {
@@ -72,7 +71,7 @@ type Said struct {
 	Right  string // empty if the document has no such value
 }
 
-// CheckModelAgrees names the check that an LLM returned the same value at the same position.
+// CheckModelAgrees names the check that an LLM returned the same value.
 const CheckModelAgrees = "model-agrees"
 
 // BatchLine is one LLM request in a batch file, which the provider processes asynchronously.
@@ -83,4 +82,13 @@ type BatchLine struct {
 	Number  uint64        `json:"number"`            // number of that entry; 0 if not sent
 	Refused string        `json:"refused,omitempty"` // why it was not sent
 	Body    []byte        `json:"-"`                 // chat completion request
+}
+
+// ByModels is the author of the revisions that language models cause.
+const ByModels = "models"
+
+// AwaitsLocalModel reports whether a local model has yet to read the document in the background. Such a document
+// is in review, or held if it would otherwise be done. A reviewer's correction or approval ends the wait.
+func (r Record) AwaitsLocalModel() bool {
+	return r.Result != nil && r.Result.Pending != "" && (r.State == StateReview || r.State == StateHeld && r.Reason.Answering())
 }

@@ -55,6 +55,8 @@ type Field struct {
 type Alternative struct {
 	Value      string  `json:"value"`
 	Confidence float64 `json:"confidence"`
+	// Source is FromLLMLocal or FromLLMCloud if a language model suggested the value, and empty otherwise.
+	Source Source `json:"source,omitempty"`
 }
 
 // Route says which rung of the ladder answered for the whole document.
@@ -87,6 +89,8 @@ type Result struct {
 	Guess *Guess `json:"guess,omitempty"`
 	// Unanswered names the provider whose model gave no answer, where it may give one later.
 	Unanswered string `json:"unanswered,omitempty"`
+	// Pending names the local model that has yet to read the document in the background.
+	Pending string `json:"pending,omitempty"`
 	// Supplier is who sent the document, where the site knows them; nil otherwise.
 	Supplier *Supplier `json:"supplier,omitempty"`
 	// OtherAccounts lists the bank accounts on an invoice besides the one in its iban field: further IBANs, domestic
@@ -116,6 +120,8 @@ type Usage struct {
 	Questions int    `json:"questions,omitempty"`
 	Micros    int64  `json:"micros,omitempty"`
 	Currency  string `json:"currency,omitempty"`
+	// LocalTokens is the part of TokensIn and TokensOut that local models processed.
+	LocalTokens int `json:"local_tokens,omitempty"`
 }
 
 // Field gives the first field called name, or nil.

@@ -197,7 +197,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		if i >= 0 {
 			first = p.all()[i].ID
 		}
-		return i >= 0
+		return i >= 0 && !p.record(first).AwaitsLocalModel()
 	})
 	if r := p.record(first); r.State != doc.StateReview || r.Result.Guess == nil {
 		t.Fatalf("the first one is %s, and a model takes it for %+v: %v", r.State, r.Result.Guess, r.Result.Warnings)
@@ -219,7 +219,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)))
 	there("the document is there again", "/documents/", "[data-doc]")
 	b.shot(kind.name + "-6-saved")
-	p.until("the first one is read as one", func() bool { r := p.record(first); return r.State.Settled() && r.Result.Type == kind.name })
+	p.until("the first one is read as one", func() bool { r := p.record(first); return r.State.Settled() && !r.AwaitsLocalModel() && r.Result.Type == kind.name })
 	b.do("check it", chromedp.Navigate(site+"/review/"+string(first)), started)
 	b.shot(kind.name + "-7-read")
 	right(t, kind, p.record(first), said[kind.sheetName(0)])
@@ -256,7 +256,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 			t.Fatal("not acknowledged")
 		}
 		var got doc.Record
-		p.until("the next one is read", func() bool { got = p.record(r.ID); return got.State.Settled() })
+		p.until("the next one is read", func() bool { got = p.record(r.ID); return got.State.Settled() && !got.AwaitsLocalModel() })
 		right(t, kind, got, all[kind.sheetName(n)])
 		if asked := len(model.Requests()) - before; asked > 0 != (n < 2) {
 			t.Errorf("%d questions about paper %d: %s", asked, n+1, unknownOf(got))

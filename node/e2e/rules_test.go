@@ -87,11 +87,12 @@ var layers = map[string][]string{
 	"node/doctypes":             {"node/doc", "node/store/setting", "node/extract/types"},
 	"node/review":               {"node/doc", "node/store/setting", "node/review/decision", "node/extract"},
 	"node/llm/provider":         {"node/doc"},
-	"node/llm/egress":           {"node/doc", "node/store/setting", "node/store/blob", "node/sys/background", "node/store/hashchain"},
+	"node/llm/egress":           {"node/doc", "node/store/setting", "node/store/blob", "node/sys/background", "node/store/hashchain", "node/llm/prompt"},
+	"node/llm/prompt":           {"node/doc"},
 	"node/llm/budget":           {"node/doc", "node/store/setting"},
-	"node/llm/llmtest":          {"node/doc", "node/extract"},
+	"node/llm/llmtest":          {"node/doc", "node/extract", "node/llm/prompt"},
 	"node/llm/redact":           {"node/doc", "node/extract/value"},
-	"node/llm/fill":             {"node/doc", "node/extract", "node/llm/redact"},
+	"node/llm/fill":             {"node/doc", "node/extract", "node/llm/redact", "node/llm/prompt"},
 	"node/llm/service":          {"node/doc", "node/store/setting", "node/extract", "node/llm/fill", "node/llm/egress", "node/llm/provider", "node/llm/budget", "node/sys/background"},
 	"node/auth/secrets":         {"node/doc", "node/store/setting", "node/sys/background", "embedded/durable"},
 	"node/connect/bucket":       {"node/doc", "node/store/setting", "node/sys/background", "node/store/blob/s3err", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui"},
@@ -104,7 +105,7 @@ var layers = map[string][]string{
 	"node/worker":               {"node/doc", "node/review/decision", "node/extract", "node/reader", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background"},
 	"lab/chaos":                 {"node/doc", "node/client", "lab/chaos"},                                                                                                      // breaks clusters from outside
 	"lab/growth":                {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/queue", "embedded"}, // makes data folders
-	"lab/standin":               {"node/doc", "node/llm/fill", "node/learn/eval", "node/extract", "node/llm/provider", "node/reader", "node/llm/llmtest", "embedded/durable"},
+	"lab/standin":               {"node/learn/eval", "node/extract", "node/llm/llmtest"},
 	"lab/papers":                {"node/doc", "node/learn/eval", "node/extract", "node/reader"},                                                         // reads transcripts
 	"lab/rules":                 {"node/doc", "node/learn/eval", "node/extract", "node/reader", "node/learn/training", "lab/rules", "embedded/durable"}, // switches reading rules off
 	"lab/schemas":               {"node/doc", "node/llm/fill", "node/extract", "node/llm/provider", "node/llm/llmtest", "embedded/durable"},

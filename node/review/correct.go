@@ -52,7 +52,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 		}
 	}
 	approve(&result, t, c)
-	result.Warnings = warnings(result)
+	result.Warnings, result.Pending = warnings(result), ""
 	describeConfirmed(&review, result, t, reading)
 	next, err := rec.Next(doc.StateReview, by, at)
 	if err != nil {

@@ -2,6 +2,7 @@ package review
 
 import (
 	"context"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -19,10 +20,43 @@ func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64,
 			return current, replayed, err
 		}
 	}
+	if expected+1 == current.Revision && current.By == doc.ByModels && current.State.Settled() {
+		current, err = s.withoutModelRevision(ctx, current)
+		return current, nil, err
+	}
 	if expected != 0 && expected != current.Revision {
-		return current, nil, doc.Errorf(doc.Conflict, "document %s has been changed by %s (it is now at revision %d): reload it", id, current.By, current.Revision)
+		return current, nil, changedError(current)
 	}
 	return current, nil, nil
+}
+
+// withoutModelRevision returns current, a revision that a local model added while the document was open in review,
+// with the values and reasons of the revision before it. The reviewer's work then applies to what the reviewer saw,
+// instead of causing a conflict. The model's answers are kept, so that the review still validates the model.
+func (s *Service) withoutModelRevision(ctx context.Context, current doc.Record) (doc.Record, error) {
+	revisions, err := s.Records.Revisions(ctx, current.ID)
+	if err != nil {
+		return current, err
+	}
+	i := slices.IndexFunc(revisions, func(r doc.Record) bool { return r.Revision == current.Revision-1 })
+	if i < 0 || revisions[i].Result == nil || current.Result == nil {
+		return current, changedError(current)
+	}
+	seen := *revisions[i].Result
+	seen.Pending, seen.Usage = "", current.Result.Usage
+	if seen.Type == current.Result.Type {
+		seen.Asked = slices.Clone(current.Result.Asked)
+		for k := range seen.Asked {
+			seen.Asked[k].Read = nil // the extracted value is in its field again
+		}
+	}
+	current.Result, current.ReviewReasons = &seen, revisions[i].ReviewReasons
+	return current, nil
+}
+
+// changedError returns the Conflict error for an update of a revision that is older than current.
+func changedError(current doc.Record) error {
+	return doc.Errorf(doc.Conflict, "document %s has been changed by %s (it is now at revision %d): reload it", current.ID, current.By, current.Revision)
 }
 
 // revisionByKey returns the revision of a document that the request with idempotencyKey created, or nil if there

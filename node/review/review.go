@@ -116,6 +116,9 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
+	if t.Name != prev.Result.Type { // a local model may still have to read the document as its new type
+		next.Result.Pending = current.Result.Pending
+	}
 	if checkBulk == nil && confirmsShownValues(c, next) {
 		confirmShownValues(&next, t, words)
 	}

@@ -84,7 +84,11 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	if retry != nil {
 		return retry
 	}
-	if err := w.cfg.Decider.Decide(ctx, reading, &next, decision.Request{}); err != nil {
+	var request decision.Request
+	if out.Result.Pending != "" { // a local model's backlog must not keep a document from review
+		request.Hold, wait = wait, nil
+	}
+	if err := w.cfg.Decider.Decide(ctx, reading, &next, request); err != nil {
 		return appendErrorOutcome(err)
 	}
 	if wait != nil && next.State == doc.StateReview {

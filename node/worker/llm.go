@@ -3,10 +3,12 @@ package worker
 import (
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // stageAsking is the progress stage that watchers see during an LLM request.
@@ -21,7 +23,7 @@ const maxAwaitingLLM = 200
 // must wait. Password-protected documents are never sent. releaseSlot is called to free the worker for another
 // document during the wait.
 func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted doc.Result, releaseSlot func()) (doc.Result, *doc.Error) {
-	if _, encrypted := w.passwords.Load(rec.ID); encrypted || w.cfg.Asker == nil || extracted.Route != doc.RouteReview {
+	if _, encrypted := w.passwords.Load(rec.ID); encrypted || w.cfg.Asker == nil {
 		return extracted, nil
 	}
 	released := false
@@ -47,9 +49,8 @@ func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted 
 		w.cfg.Log.PublishProgress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stageAsking, Page: extracted.Pages, Pages: extracted.Pages, At: time.Now().UTC()})
 		return w.PageText(ctx, rec)
 	}, beforeWait)
-	extract.RecheckAccounts(&out, w.cfg.Books.MasterData())
-	if len(out.Flags) > 0 { // an LLM response settles values, not findings
-		out.Route = doc.RouteReview
+	if extracted.Route == doc.RouteReview {
+		w.restoreFindings(&out)
 	}
 	if out.Usage.Questions > 0 {
 		out.TimingsMS = maps.Clone(out.TimingsMS)
@@ -59,4 +60,36 @@ func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted 
 		out.TimingsMS[stageAsking] = int(time.Since(start).Milliseconds())
 	}
 	return out, wait
+}
+
+// restoreFindings sends a result that a model completed back to review if it has findings. An LLM response settles
+// values, but neither a finding on the pages nor an unknown bank account.
+func (w *Worker) restoreFindings(r *doc.Result) {
+	extract.RecheckAccounts(r, w.cfg.Books.MasterData())
+	if len(r.Flags) > 0 {
+		r.Route = doc.RouteReview
+	}
+}
+
+// StoreLLMResult appends the revision of rec that has the result which models completed in the background, and
+// decides whether the document is done. Errors: Conflict if rec is outdated, Full, Unavailable.
+func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, result doc.Result) error {
+	next, err := rec.Next(doc.StateReview, doc.ByModels, time.Now().UTC())
+	if err != nil {
+		return err
+	}
+	if result.Fields = slices.Clone(result.Fields); rec.Result.Route == doc.RouteReview {
+		w.restoreFindings(&result)
+	}
+	next.Result = &result
+	if err := w.cfg.Decider.Decide(ctx, rec, &next, decision.Request{}); err != nil {
+		return err
+	}
+	if _, err := w.cfg.Log.Append(ctx, next); err != nil {
+		return err
+	}
+	if rec.State == doc.StateHeld {
+		w.cfg.Metrics.CountProcessed(string(next.State), result.Type, 0) // its pages have been counted
+	}
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
@@ -25,6 +26,7 @@ type llmFlags struct {
 	prices [4]string // per million tokens: input, output, cache read, cache write
 	// imageTokens is the unparsed rule for counting an image's tokens.
 	imageTokens string
+	timeout     time.Duration
 	asJSON      bool
 	evaluation  doc.EvaluationOptions
 	// yes starts an evaluation without asking for confirmation.
@@ -50,6 +52,7 @@ func (f *llmFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.provider.Abilities.Effort, "effort", "", "add, with --reasoning: reasoning effort, such as low, for models that always reason (default: none)")
 	fs.StringVar(&f.provider.Ends, "retires", "", "add: date on which the provider retires the model, such as 2027-01-14")
 	fs.StringVar(&f.provider.Successor, "successor", "", "add: name of the model that replaces this one")
+	fs.DurationVar(&f.timeout, "timeout", 0, "add: time limit for one request, such as 20m (default: 10m for a local model, 30s for an external one)")
 	fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
 	fs.IntVar(&f.evaluation.Documents, "documents", 0, "evaluate: maximum number of documents (default: 50)")
 	fs.BoolVar(&f.yes, "yes", false, "evaluate: start without asking for confirmation")
@@ -270,6 +273,8 @@ func (f *llmFlags) applyFlag(p *doc.Provider, name string) error {
 		p.Abilities.Reasoning = f.provider.Abilities.Reasoning
 	case "effort":
 		p.Abilities.Effort = f.provider.Abilities.Effort
+	case "timeout":
+		p.TimeoutSeconds = int(math.Ceil(f.timeout.Seconds()))
 	case "retires":
 		p.Ends = f.provider.Ends
 	case "successor":
@@ -351,5 +356,5 @@ func printProviderTest(w io.Writer, result doc.LLMTestResult) error {
 // longPromptWarnings explain what is wrong with a model that can handle only short prompts.
 var longPromptWarnings = map[doc.LongContextResult]string{
 	doc.LongTrialCut:  "receives only the end of a multi-page document: set its context length to 16384 tokens, for Ollama with OLLAMA_CONTEXT_LENGTH=16384",
-	doc.LongTrialSlow: "needs over two minutes for a multi-page document, which exceeds the timeout: use a smaller model, or a GPU",
+	doc.LongTrialSlow: "is too slow to be tested with a multi-page document; that is normal without a GPU, and documents are read in the background",
 }

@@ -15,7 +15,7 @@ const chartRows = 8
 
 // addCharts adds the bar charts of a report to its page. types supplies the titles of fields.
 func addCharts(view *ui.Reports, report Report, types []doc.Type) {
-	view.ReasonDocuments = report.ReasonDocuments
+	view.ReasonDocuments, view.Steps = report.ReasonDocuments, stepViews(report)
 	for _, r := range report.Reasons[:min(len(report.Reasons), chartRows)] {
 		bar := ui.ReportBar{Reason: ui.WaitReason{Code: string(r.Code)}, Count: r.Documents, Value: float64(r.Documents)}
 		if r.Field != "" {
@@ -70,6 +70,8 @@ func chartCSV(report Report, name string) [][]string {
 		for _, s := range report.Corrections {
 			rows = append(rows, []string{api.EscapeFormula(s.Name), strconv.Itoa(s.Fields), strconv.Itoa(s.Corrected), strconv.Itoa(s.Documents)})
 		}
+	case "step":
+		rows = stepsCSV(report)
 	case "backlog":
 		rows = bandCSV("age", report.Backlog)
 	case "due":

@@ -154,7 +154,7 @@ func (h handlers) exportCSV(r *api.Request) error {
 	}
 	lines, ok := map[string][]Line{"week": report.Weeks, "type": report.Types, "channel": report.Sources, "vendor": report.Vendors}[grouping]
 	if !ok {
-		return doc.Errorf(doc.Invalid, "by: use week, hour, type, channel, vendor, reason, corrections, backlog, due or spend")
+		return doc.Errorf(doc.Invalid, "by: use week, hour, type, channel, vendor, reason, corrections, backlog, due, spend or step")
 	}
 	rows := [][]string{{grouping, "read", "without_a_person", "waiting", "share", "median_seconds", "seconds_95_in_100", "median_seconds_with_a_person", "sampled_values", "sampled_wrong"}}
 	for _, l := range lines {

@@ -51,6 +51,7 @@ func TestReportForAccountsPayable(t *testing.T) {
 		invoice(doc.StateDone, 60, "Apex", "1000.00", "EUR", -31),
 	}
 	all[0].Reviewed, all[0].Corrections, all[3].Answered = true, 2, true
+	all[0].Effort, all[1].Effort = listing.Effort{LastStep: listing.StepCloudModel, LocalTokens: 600, CloudTokens: 400, Micros: 1200, CostCurrency: "USD"}, listing.Effort{LastStep: listing.StepExact}
 	all[5].ReviewReasons = []doc.ReviewReason{{Code: doc.ReasonDuplicate, Field: "invoice_number"}}
 	report, err := buildReport(t.Context(), all, now, 2, "")
 	if err != nil || report.All.Through != 2 || report.ReasonDocuments != 3 || report.Spend[0].Amount != "160.00" {
@@ -62,6 +63,7 @@ func TestReportForAccountsPayable(t *testing.T) {
 		"backlog":     "[[1_to_3_days EUR 100.00 1] [over_30_days EUR 8.00 1]]",
 		"reason":      "[[unverified_field gross_total 2] [duplicate  1]]",
 		"corrections": "[[Apex 2 1 4]]",
+		"step":        "[[exact 1 0 0.000000 ] [template 0 0 0.000000 ] [rules 3 0 0.000000 ] [local_model 0 600 0.000000 ] [cloud_model 1 400 0.001200 USD]]",
 	} {
 		if got := fmt.Sprint(chartCSV(report, chart)[1:]); got != want {
 			t.Errorf("%s: got %s, want %s", chart, got, want)

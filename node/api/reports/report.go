@@ -34,6 +34,7 @@ type Report struct {
 	Spend           []Spend               `json:"spend"`            // by currency
 	Backlog         []Band                `json:"backlog"`          // all waiting documents by age, regardless of the period
 	Due             []Band                `json:"due"`              // payable documents by due date, regardless of the period
+	Steps           []StepUsage           `json:"steps"`            // in the order in which they run
 }
 
 // Line holds the statistics of one group of documents, such as a week or a vendor.
@@ -177,6 +178,7 @@ type periodTally struct {
 	all                                tally
 	byWeek, byType, bySource, byVendor tallies
 	suppliers                          supplierTallies
+	steps                              stepTally
 	hours                              [7][24]int
 	neededReview                       []listing.Entry // the latest, at most maxReasonDocuments
 }
@@ -203,6 +205,7 @@ func (p *periodTally) add(ctx context.Context, documents Documents, e listing.En
 		p.byVendor.add(e.Facts.Vendor, e, spotCheck)
 	}
 	p.suppliers.add(e)
+	p.steps.add(e.Effort)
 	at := e.ReceivedAt.Local()
 	p.hours[(int(at.Weekday())+6)%7][at.Hour()]++
 	return nil
@@ -221,5 +224,5 @@ func (p *periodTally) fill(out *Report, weeks int) {
 	}
 	out.Types, out.Sources, out.Vendors = p.byType.sortedLines(), p.bySource.sortedLines(), p.byVendor.sortedLines()
 	out.Vendors = out.Vendors[:min(len(out.Vendors), maxVendorLines)]
-	out.Corrections, out.Spend = p.suppliers.mostCorrected(), p.suppliers.spendByCurrency()
+	out.Corrections, out.Spend, out.Steps = p.suppliers.mostCorrected(), p.suppliers.spendByCurrency(), p.steps.steps()
 }

@@ -70,11 +70,12 @@ type Details struct {
 	Corrections int `json:"corrections,omitempty"`
 	// Answered reports that a reviewer decided on a suspected duplicate or an unknown bank account.
 	Answered bool `json:"answered,omitempty"`
+	Effort
 }
 
 // DetailsOf returns the details of a document.
 func DetailsOf(r doc.Record) Details {
-	d := Details{Status: StatusOf(r), Corrections: countCorrections(r)}
+	d := Details{Status: StatusOf(r), Corrections: countCorrections(r), Effort: effortOf(r.Result)}
 	d.Answered = r.Paid != nil || slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer != "" && t.Answer != doc.TwinBeside })
 	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
 		d.Payable = invoicekind.SignedTotal(r.Result)

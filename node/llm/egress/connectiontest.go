@@ -2,11 +2,12 @@ package egress
 
 import (
 	"encoding/json"
-	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // The fixed request of the connection test. It contains no document data, so it may be sent before the policy
@@ -14,41 +15,30 @@ import (
 const (
 	trialSource = "trial"
 	trialAnswer = "1.487,50"
-	trialSystem = "You copy values out of numbered lines of one business document. For each field give the number of the line and the characters exactly as printed there."
-	trialUser   = "total_gross: amount to pay (money)\n16|62,68|MwSt 19 % 237,50 EUR\n17|62,71|Gesamtbetrag " + trialAnswer + " EUR"
-	trialSchema = `{"type":"object","additionalProperties":false,"required":["total_gross"],"properties":{"total_gross":{"$ref":"#/$defs/found"}},` +
-		`"$defs":{"found":{"anyOf":[{"type":"object","additionalProperties":false,"required":["line","text"],"properties":{"line":{"type":"integer"},"text":{"type":"string"}}},{"type":"null"}]}}}`
 	trialForm   = "\nAnswer with one JSON object of this schema and nothing else:\n" // for models without schema support, as in package provider
-	trialLength = 80                                                                 // response tokens, as for a request about one field
+	// longTestLines is the number of filler lines in the long test, which then has about 6,000 tokens. Few documents
+	// need more.
+	longTestLines = 420
 )
 
-// ConnectionTestRequest returns the fixed LLM request that tests the connection to a provider. It contains no
-// document data, and is sent like any other request.
-func ConnectionTestRequest() doc.LLMRequest {
-	return doc.LLMRequest{
-		System: trialSystem, User: trialUser, Schema: []byte(trialSchema), Longest: trialLength,
-		Sending: doc.EgressRequest{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText},
-	}
-}
-
-// LongContextTestRequest is like ConnectionTestRequest, but the amount is followed by several pages of text. A
-// server whose context window is too small silently drops the beginning.
-func LongContextTestRequest() doc.LLMRequest {
-	q := ConnectionTestRequest()
-	q.User = longTestPrompt
+// testRequest returns a request of the connection test, in which the amount is followed by filler lines.
+func testRequest(fillerLines int) doc.LLMRequest {
+	q := prompt.Values{
+		Fields: []doc.FieldSpec{{Name: "gross_total", Title: "Gross total", Type: doc.Money}},
+		Lines: append([]string{"MwSt 19 %\t237,50 EUR", "Gesamtbetrag\t" + trialAnswer + " EUR"},
+			slices.Repeat([]string{"Ohne Berechnung geliefert wie am Vortag vereinbart"}, fillerLines)...),
+	}.Request()
+	q.Sending = doc.EgressRequest{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText}
 	return q
 }
 
-// longTestPrompt has about 9,000 tokens; few documents need more.
-var longTestPrompt = func() string {
-	const lines, first = 420, 18
-	var b strings.Builder
-	b.WriteString(trialUser)
-	for n := range lines {
-		fmt.Fprintf(&b, "\n%d|10,72|Ohne Berechnung geliefert wie am Vortag vereinbart", n+first)
-	}
-	return b.String()
-}()
+// ConnectionTestRequest returns the fixed LLM request that tests the connection to a provider. It contains no
+// document data, and is sent like any other request.
+func ConnectionTestRequest() doc.LLMRequest { return testRequest(0) }
+
+// LongContextTestRequest is like ConnectionTestRequest, but the amount is followed by several pages of text. A
+// server whose context window is too small silently drops the beginning.
+func LongContextTestRequest() doc.LLMRequest { return testRequest(longTestLines) }
 
 // IsCorrectTestResponse reports whether a response to a test request contains the expected amount.
 func IsCorrectTestResponse(text string) bool { return strings.Contains(text, trialAnswer) }
@@ -65,8 +55,8 @@ func isConnectionTest(s doc.EgressRequest, body []byte) bool {
 	if s.Source != trialSource || s.Document != "" || json.Unmarshal(body, &q) != nil || len(q.Messages) != 2 {
 		return false
 	}
-	system := q.Messages[0].Content
-	return (system == trialSystem || system == trialSystem+trialForm+trialSchema) && (q.Messages[1].Content == trialUser || q.Messages[1].Content == longTestPrompt)
+	system, user, test := q.Messages[0].Content, q.Messages[1].Content, ConnectionTestRequest()
+	return (system == test.System || system == test.System+trialForm+string(test.Schema)) && (user == test.User || user == LongContextTestRequest().User)
 }
 
 // statusAdvice returns advice for an HTTP error status. The provider's own message is not shown because it may

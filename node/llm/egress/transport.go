@@ -15,11 +15,10 @@ import (
 
 // Timeouts for the phases of a request. The caller's context also applies.
 const (
-	dialTimeout           = 5 * time.Second
-	tlsTimeout            = 10 * time.Second
-	responseHeaderTimeout = 4 * time.Minute  // a model on small hardware is slow and may be busy
-	readIdleTimeout       = 30 * time.Second // between reads of a response
-	requestTimeout        = 5 * time.Minute  // for the whole request
+	dialTimeout       = 5 * time.Second
+	tlsTimeout        = 10 * time.Second
+	readIdleTimeout   = 30 * time.Second // between reads of a response
+	minRequestTimeout = 5 * time.Minute  // for the whole request, such as the upload of a batch
 )
 
 // newTransport returns a single-use HTTP transport for a provider. Connections are not reused, because a kept
@@ -30,7 +29,7 @@ func newTransport(p doc.Provider, proxy string) (*http.Transport, error) {
 		plainHTTP = u.Scheme == "http"
 	}
 	t := &http.Transport{
-		DisableKeepAlives: true, TLSHandshakeTimeout: tlsTimeout, ResponseHeaderTimeout: responseHeaderTimeout, MaxResponseHeaderBytes: 64 << 10,
+		DisableKeepAlives: true, TLSHandshakeTimeout: tlsTimeout, MaxResponseHeaderBytes: 64 << 10,
 	}
 	useProxy := proxy != "" && !p.LAN
 	if useProxy {

@@ -69,6 +69,8 @@ func validateProviders(all []doc.Provider) error {
 	return nil
 }
 
+const maxTimeoutSeconds = 3600
+
 var reasoningEfforts = []string{"", "none", "minimal", "low", "medium", "high", "xhigh", "max"}
 
 func validateProvider(p doc.Provider) error {
@@ -83,6 +85,9 @@ func validateProvider(p doc.Provider) error {
 	}
 	if !slices.Contains(reasoningEfforts, p.Abilities.Effort) {
 		return doc.Errorf(doc.Invalid, "%s: %q is not a valid effort: use none, minimal, low, medium, high, xhigh or max", p.Name, p.Abilities.Effort)
+	}
+	if p.TimeoutSeconds < 0 || p.TimeoutSeconds > maxTimeoutSeconds {
+		return doc.Errorf(doc.Invalid, "%s: the timeout must be between 1 second and 1 hour, or 0 for the default", p.Name)
 	}
 	u, err := url.Parse(p.URL)
 	switch {

@@ -11,56 +11,32 @@ import (
 // Raw scores of an LLM value, by how well it agrees with local extraction. Only their order matters: reviews
 // calibrate them into confidences.
 const (
-	scoreSame    = 0.65 // equal to the extracted value
-	scoreOther   = 0.35 // equal to an alternative candidate
-	scoreUnknown = 0.05 // not a local candidate
-	scoreWidth   = 0.3  // range within each class for the local confidence
+	scoreSame      = 0.65 // equal to the extracted value
+	scoreOnly      = 0.65 // nothing was extracted
+	scoreOther     = 0.35 // equal to an alternative candidate
+	scoreUnknown   = 0.05 // not a local candidate
+	scoreNotOnPage = 0.02
+	scoreWidth     = 0.3 // range within a class for the local confidence
 )
 
-// scoreExcerptValue rates v, the value that an LLM read for field s from an excerpt of a document. extracted is
-// the field that local extraction found, or nil. score is the confidence in v, before calibration. agrees reports
-// whether v equals the extracted value.
-func scoreExcerptValue(s doc.FieldSpec, v string, extracted *doc.Field) (score float64, agrees bool) {
-	if extracted == nil {
-		return scoreUnknown, false
-	}
-	if sameValue(s, v, extracted.Value) {
-		return value.RoundConfidence(scoreSame + scoreWidth*extracted.Confidence), true
-	}
-	i := slices.IndexFunc(extracted.Alternatives, func(a doc.Alternative) bool { return sameValue(s, v, a.Value) })
-	if i < 0 {
-		return value.RoundConfidence(scoreUnknown + scoreWidth*(1-extracted.Confidence)), false
-	}
-	return value.RoundConfidence(scoreOther + scoreWidth*(1-extracted.Confidence)), false
-}
-
-// Raw scores, before calibration, of a value that a model took from whole pages. The model saw the whole text, so
-// a value that is found where the model says is more likely than an unverified value that was extracted locally by
-// its label.
-const (
-	pageSame    = 0.94 // equal to the extracted value
-	pagePlaced  = 0.9  // found on the page
-	pageNowhere = 0.5  // not found; on poor print, models read more than the local OCR
-	pageWidth   = 0.05
-)
-
-// scorePageValue rates g, the value that an LLM read for field s from whole pages. extracted is the field that was
-// found earlier, or nil. score is the confidence in g, before calibration. agrees reports whether the earlier
-// value confirms g.
+// scoreValue rates g, the value that an LLM gave for field s. extracted is the field that was found earlier, or
+// nil. score is the confidence in g, before calibration. confirmed reports whether the earlier value confirms g.
 //
-// Equal values do not confirm each other in two cases. The first is that g's place on the page also holds another
-// value, and the earlier value came from an LLM too. The second is that g is part of a sentence, which may be a
-// prompt injection: two models may both obey it, and local extraction may mistake it for a form line.
-func scorePageValue(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, agrees bool) {
+// Equal values do not confirm each other if g is part of a sentence, which may be a prompt injection: two models
+// may both obey it, and local extraction may mistake it for a form line. Nor does one model confirm another if
+// g is ambiguous.
+func scoreValue(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, confirmed bool) {
 	switch {
 	case extracted != nil && sameValue(s, g.value, extracted.Value):
-		return value.RoundConfidence(pageSame + pageWidth*extracted.Confidence), !g.doubtful || !fromModel(extracted) && !g.inSentence
+		return value.RoundConfidence(scoreSame + scoreWidth*extracted.Confidence), !g.inSentence && !(g.ambiguous && fromModel(extracted))
 	case g.notOnPage:
-		return pageNowhere, false
+		return scoreNotOnPage, false
 	case extracted == nil:
-		return pagePlaced, false
+		return scoreOnly, false
+	case slices.ContainsFunc(extracted.Alternatives, func(a doc.Alternative) bool { return sameValue(s, g.value, a.Value) }):
+		return value.RoundConfidence(scoreOther + scoreWidth*(1-extracted.Confidence)), false
 	}
-	return value.RoundConfidence(pagePlaced - pageWidth*extracted.Confidence), false
+	return value.RoundConfidence(scoreUnknown + scoreWidth*(1-extracted.Confidence)), false
 }
 
 // fromModel reports whether the value of f came from a language model.

@@ -3,11 +3,11 @@ package fill
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // FieldEvaluation compares a model's value for one field with the value that a reviewer confirmed.
@@ -32,7 +32,7 @@ func (a *Filler) Evaluate(ctx context.Context, document Document, provider doc.P
 	}
 	c := &fillSession{Filler: a, document: document, settings: s, words: words, finder: fields.NewFinder(words, document.Type), out: document.Result}
 	requested := c.evaluableFields(provider, labels)
-	e, q := c.buildRequest(ctx, provider, requested, requested)
+	e, q := c.buildRequest(ctx, provider, route{open: requested})
 	if len(requested) == 0 || len(e.lines) == 0 || hasPromptInjection(c.finder.Text()) {
 		return nil, doc.Cost{}, nil
 	}
@@ -42,13 +42,13 @@ func (a *Filler) Evaluate(ctx context.Context, document Document, provider doc.P
 		return nil, response.Cost, err
 	}
 	var out []FieldEvaluation
-	citations := parseCitations(response.Text)
+	values, locator := prompt.Parse(response.Text, requested).Values, c.newLocator(e, route{})
 	for _, spec := range requested {
 		extracted := c.out.Field(spec.Name)
 		t := FieldEvaluation{Sample: trust.Sample{Field: spec.Name}}
-		if v, ok := c.resolveCitation(spec, citations, e, extracted); ok {
+		if v, ok := locator.locate(spec, values[spec.Name], extracted); ok {
 			t.Said = true
-			t.Score, t.Usable = scoreExcerptValue(spec, v.value, extracted)
+			t.Score, t.Usable = scoreValue(spec, v, extracted)
 			t.Right = sameValue(spec, v.value, labels[spec.Name])
 			t.Usable = t.Usable && len(extracted.FailedChecks) == 0
 		}
@@ -78,12 +78,4 @@ func WouldAccept(samples []trust.Sample, targets doc.Targets) []bool {
 		out[i] = p.Holds && s.Score >= p.Threshold
 	}
 	return out
-}
-
-// RequestTimeout returns the time limit for one LLM request to provider p.
-func RequestTimeout(p doc.Provider) time.Duration {
-	if p.LAN {
-		return timeoutLAN
-	}
-	return timeoutExternal
 }

@@ -10,10 +10,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/redact"
 )
 
-// Limits on the excerpt of a document that is sent to a model.
+// Limits on the excerpt of a document that is sent to an external model.
 const (
 	maxLines           = 12
 	maxRunes           = 160 // per line
@@ -28,22 +29,20 @@ type excerpt struct {
 	pages        []doc.Page
 	maxLineRunes int // maximum runes per line
 
-	mask       *mask // redaction for an external model; nil: nothing is redacted
-	imageLines []int // numbers of the lines that are also sent as images
+	mask *mask // redaction for an external model; nil: nothing is redacted
 }
 
-// excerptLine is one numbered row of an excerpt, with the text that is shown to the model.
+// excerptLine is one row of an excerpt, with the text that is shown to the model.
 type excerptLine struct {
-	number int // the line number in the prompt
-	row    *layout.Row
-	shown  string
+	row      *layout.Row
+	shown    string
+	hasImage bool // the row is also sent as an image
 }
 
-// newExcerpt selects the text rows of a document to send to an LLM, at most maxLines in all. r is the extraction
-// result so far, and requested holds the fields to ask for. The rows in imageRows, which are also sent as images,
-// are selected first. Next come the rows that may contain the requested fields, and then their neighbours. If
-// redacted is true, text that an external model does not need is replaced by placeholders.
-func newExcerpt(f *fields.Finder, r doc.Result, t doc.Type, requested []doc.FieldSpec, imageRows []int, redacted bool) excerpt {
+// redactedExcerpt selects at most maxLines rows for an external model: the rows in imageRows, then those that may
+// contain the requested fields, then their neighbours. Text that the model does not need becomes placeholders.
+func (c *fillSession) redactedExcerpt(requested []doc.FieldSpec, imageRows []int) excerpt {
+	f, r := c.finder, c.out
 	rows := f.Text().Rows
 	var core []int // candidate rows, each field's best first
 	add := func(row int) {
@@ -71,16 +70,31 @@ func newExcerpt(f *fields.Finder, r doc.Result, t doc.Type, requested []doc.Fiel
 		}
 	}
 	slices.Sort(selected)
-	e := excerpt{book: redact.New(), pages: f.Text().Pages, maxLineRunes: maxRunes}
-	if redacted {
-		e.mask = newMask(f, r, t, requested)
-	}
+	e := excerpt{book: redact.New(), pages: f.Text().Pages, maxLineRunes: maxRunes, mask: newMask(f, r, c.document.Type, requested)}
 	for _, row := range selected {
-		if text := e.renderRow(rows[row]); strings.TrimSpace(text) != "" {
-			e.lines = append(e.lines, excerptLine{row + 1, rows[row], text})
-		}
+		e.addRow(rows[row])
 	}
 	return e
+}
+
+// wholePages returns all rows of the document. If redacted is set, text that a model does not need for the
+// requested fields becomes placeholders.
+func (c *fillSession) wholePages(requested []doc.FieldSpec, redacted bool) excerpt {
+	e := excerpt{book: redact.New(), pages: c.finder.Text().Pages, maxLineRunes: prompt.MaxBytes}
+	if redacted {
+		e.mask = newMask(c.finder, c.out, c.document.Type, requested)
+	}
+	for _, rw := range c.finder.Text().Rows {
+		e.addRow(rw)
+	}
+	return e
+}
+
+// addRow appends row rw to the excerpt, unless it has no text.
+func (e *excerpt) addRow(rw *layout.Row) {
+	if text := e.renderRow(rw); strings.TrimSpace(text) != "" {
+		e.lines = append(e.lines, excerptLine{row: rw, shown: text})
+	}
 }
 
 // renderRow returns the text of a row as it is sent to the model: redacted if e has a mask, and truncated to the
@@ -150,27 +164,19 @@ func (e excerpt) pageNumber(page int) int {
 	return page + 1
 }
 
-// lineByNumber returns the line with the given prompt line number and reports whether the excerpt contains it.
-func (e excerpt) lineByNumber(number int) (excerptLine, bool) {
-	i := slices.IndexFunc(e.lines, func(l excerptLine) bool { return l.number == number })
-	if i < 0 {
-		return excerptLine{}, false
-	}
-	return e.lines[i], true
-}
-
-// render formats the excerpt for the prompt, one "number|x,y|text" line per row. The position is in percent of the
-// page size.
-func (e excerpt) render() string {
-	var b strings.Builder
-	for _, l := range e.lines {
-		x, y := 0, 0
-		if p := e.pages[l.row.Page]; p.Width > 0 && p.Height > 0 {
-			x, y = 100*l.row.Box[0]/p.Width, 100*l.row.Box[1]/p.Height
+// render returns the lines of the excerpt for a prompt, with a heading before each further page.
+func (e excerpt) render() []string {
+	var out []string
+	for i, l := range e.lines {
+		if i > 0 && l.row.Page != e.lines[i-1].row.Page {
+			out = append(out, fmt.Sprintf("--- page %d", e.pageNumber(l.row.Page)))
 		}
-		fmt.Fprintf(&b, "%d|%d,%d|%s\n", l.number, x, y, l.shown)
+		if l.hasImage {
+			l.shown = prompt.ImageMark + l.shown
+		}
+		out = append(out, l.shown)
 	}
-	return b.String()
+	return out
 }
 
 // promptInjectionPattern matches text that is addressed to a language model rather than to a human reader.

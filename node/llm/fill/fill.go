@@ -4,8 +4,8 @@
 //
 // The package guarantees that:
 //   - all unverified fields of a document are requested together, once;
-//   - a value is built from the words on the page at the location that the model named, never from the model's
-//     own text;
+//   - an accepted value is built from the words on the page, never from the model's own text;
+//   - a model that reviews have not validated never replaces an extracted value;
 //   - no value is accepted until the organisation's reviews show that the model is accurate enough, and then only
 //     if local extraction also ranked the value first or check digits validate it;
 //   - without a configured model the package has no effect.
@@ -81,12 +81,6 @@ func New(cfg Config) *Filler {
 	return &Filler{cfg: cfg, sessionSlots: make(chan struct{}, maxConcurrentSessions), turns: providerLimiter{slots: map[string]chan struct{}{}}}
 }
 
-// Timeouts for one LLM request, including all retries.
-const (
-	timeoutExternal = 30 * time.Second
-	timeoutLAN      = 2 * time.Minute // small machines are slow
-)
-
 // Document is an extracted document, with the callbacks that a Filler needs to process it.
 type Document struct {
 	Record doc.Record
@@ -102,6 +96,9 @@ type Document struct {
 	// Waits is called when the document's requests are deferred, with the reason and the retry time. If it is nil,
 	// requests are never deferred.
 	Waits func(*doc.Error)
+	// Background prevents requests to local models. Result.Pending then names the model that has yet to respond,
+	// and external models are not asked before it has.
+	Background bool
 	// Take, if not nil, receives the requests instead of the model.
 	Take func(Request)
 }
@@ -122,8 +119,7 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 		return p.Result
 	}
 	providers := enabledProviders(s.Providers)
-	labels := reviewLabels(p.Record, p.Type)
-	if len(providers) == 0 || len(FieldsToRequest(p.Type, p.Result, labels)) == 0 && len(wholePageFields(p.Type, p.Result, labels)) == 0 {
+	if !mayNeedModel(p, providers) {
 		return p.Result
 	}
 	if p.Rest != nil {
@@ -142,22 +138,24 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	}
 	c := &fillSession{Filler: a, document: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result, tables: map[string]transcribedTable{}}
 	c.out.Fields = cloneFields(p.Result.Fields)
-	c.out.Warnings = slices.Clone(p.Result.Warnings)
+	c.out.Warnings, c.out.Asked = slices.Clone(p.Result.Warnings), slices.Clone(p.Result.Asked)
 	c.acceptUsualValues()
 	for _, provider := range providers {
-		unverified, pageFields := FieldsToRequest(p.Type, c.out, labels), c.permittedPageFields(provider, wholePageFields(p.Type, c.out, labels))
-		if len(unverified)+len(pageFields) == 0 || c.layoutAlreadyLearned(provider, slices.Concat(unverified, pageFields)) {
+		routes := c.routesTo(provider)
+		if len(routes) == 0 {
 			continue
 		}
 		if ctx.Err() != nil || c.deferred {
 			break
 		}
 		if hasPromptInjection(c.finder.Text()) {
-			c.out.Warnings = append(c.out.Warnings, "the document contains instructions for language models, so no LLM request was sent")
+			c.out.Warnings = append(c.out.Warnings, injectionWarning)
 			break
 		}
-		if len(pageFields) == 0 || !c.requestWithPages(ctx, provider, pageFields) {
-			c.requestFields(ctx, provider, unverified)
+		for _, r := range routes {
+			if c.requestFields(ctx, provider, r) {
+				break
+			}
 		}
 	}
 	if c.deferReason != nil && c.out.Route == doc.RouteReview && p.Waits != nil {
@@ -167,6 +165,8 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	c.sampleForReview()
 	return c.out
 }
+
+const injectionWarning = "the document contains instructions for language models, so no LLM request was sent"
 
 // enabledProviders returns the enabled providers, those on the local network first.
 func enabledProviders(all []doc.Provider) []doc.Provider {
@@ -205,103 +205,33 @@ type fillSession struct {
 	tables map[string]transcribedTable // tables transcribed by models, by field name
 }
 
-// requestFields asks the LLM of provider p for the values of the fields in unverified, and merges the response
-// into the result. Only an excerpt of the document is sent. Fields that the policy does not allow for this
-// provider are left out.
-func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, unverified []doc.FieldSpec) {
-	forbidden := func(f doc.FieldSpec) bool {
-		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.MaxDisclosure(c.document.Type.Name, f.Name, c.document.Record.Channel))
-	}
-	if unverified = slices.DeleteFunc(unverified, forbidden); len(unverified) == 0 {
-		return
-	}
-	j := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, ModelName(p)))
-	all := unverified
-	if p.LAN { // external providers get only the unverified fields
-		all = slices.Concat(unverified, c.controlFields(j, unverified))
-	}
-	e, q := c.buildRequest(ctx, p, all, unverified)
-	if len(e.lines) == 0 {
-		return
-	}
-	text, ok := c.sendRequest(ctx, p, q)
-	if !ok {
-		return
-	}
-	citations := parseCitations(text)
-	c.mergeResponse(p, ModelName(p), j, unverified, all[len(unverified):], func(s doc.FieldSpec, extracted *doc.Field) (groundedValue, bool) {
-		return c.resolveCitation(s, citations, e, extracted)
-	}, func(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (float64, bool) {
-		score, agrees := scoreExcerptValue(s, g.value, extracted)
-		return score, agrees && !(g.inSentence && fromModel(extracted))
-	})
-}
-
-// sendRequest sends the request q to the LLM of provider p, records the cost and returns the response text. ok is
-// false if there is no response. In that case the request was either postponed, which the session records, or it
-// failed, which adds a warning to the result.
-func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.LLMRequest) (text string, ok bool) {
+// sendRequest sends the request q to the LLM of provider p, records the cost and returns the response text. An
+// error means that the request was postponed, which the session records, or that it failed, which adds a warning to
+// the result.
+func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.LLMRequest) (string, error) {
 	response, err := c.fetchResponse(ctx, p, q)
-	c.addCost(response.Cost)
+	c.addCost(p, response.Cost)
 	if errors.Is(err, errDeferred) {
 		c.deferred = true
-		return "", false
+		return "", err
 	}
-	if doc.DetailOf(err) == doc.DetailCloudAway {
+	if detail := doc.DetailOf(err); detail == doc.DetailCloudAway || detail == doc.DetailCloudStopped {
 		c.out.Unanswered = p.Name
 	}
 	if err != nil {
 		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s did not respond: %s", p.Model, userMessage(err)))
-		return "", false
+		return "", err
 	}
 	c.out.Unanswered = "" // an earlier provider may have been unreachable
-	return response.Text, true
+	return response.Text, nil
 }
 
-// buildRequest builds the LLM request that asks provider p for the fields in requested. It also returns the
-// excerpt of the document that the request contains. unverified holds those requested fields that still lack a
-// verified value; they are logged as the reason for the request.
-func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, requested, unverified []doc.FieldSpec) (excerpt, doc.LLMRequest) {
-	var imageRows []int
-	if c.maySendImages(p, requested) {
-		imageRows = rowsNeedingImages(c.finder, c.out, unverified)
-	}
-	e := newExcerpt(c.finder, c.out, c.document.Type, requested, imageRows, !p.LAN)
-	q := newExcerptRequest(requested, e)
-	q.Sending = doc.EgressRequest{
-		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(requested),
-		Why: requestReason(c.out, unverified), Prompt: promptRevision(p), Form: doc.CloudText, Redacted: e.book.Counts(),
-	}
-	c.attachLineImages(ctx, &e, &q, imageRows)
-	return e, q
-}
-
-// ModelName returns the name under which responses from the model of p are recorded. The name includes the prompt
-// revision, so each revision is calibrated as a separate model.
-func ModelName(p doc.Provider) string { return fmt.Sprintf("%s/prompt@%d", p.Model, promptRevision(p)) }
-
-// controlFields returns extra fields to ask a local LLM for, only to measure its accuracy. They are required
-// fields that already have an accepted value. The extra answers let the model be calibrated with fewer reviewed
-// documents. unverified holds the fields that are really needed. It returns nil once cal shows that the model
-// meets the accuracy target for all of those.
-func (c *fillSession) controlFields(cal calibrator, unverified []doc.FieldSpec) []doc.FieldSpec {
-	if !slices.ContainsFunc(unverified, func(s doc.FieldSpec) bool { return !cal.threshold(s.Name).Holds }) {
-		return nil
-	}
-	var out []doc.FieldSpec
-	for _, s := range c.document.Type.Fields {
-		f := c.out.Field(s.Name)
-		requested := slices.ContainsFunc(unverified, func(o doc.FieldSpec) bool { return o.Name == s.Name })
-		if !requested && f != nil && slices.Contains(c.document.Type.Needed, s.Name) && s.Type != doc.Table && !s.Repeated && !hasExactSource(*f) {
-			out = append(out, s)
-		}
-	}
-	return out
-}
-
-// addCost adds the tokens and price of a request to the usage in the result.
-func (c *fillSession) addCost(cost doc.Cost) {
+// addCost adds the tokens and price of a request to provider p to the usage in the result.
+func (c *fillSession) addCost(p doc.Provider, cost doc.Cost) {
 	u := &c.out.Usage
+	if p.LAN {
+		u.LocalTokens += cost.TokensIn + cost.TokensOut
+	}
 	u.TokensIn += cost.TokensIn
 	u.TokensOut += cost.TokensOut
 	if u.Micros += cost.Micros; u.Micros > 0 {
@@ -334,6 +264,10 @@ func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.L
 	}
 	if reason := c.deferForSchedule(p, time.Now()); reason != nil {
 		c.deferReason = reason
+		return doc.LLMResponse{}, errDeferred
+	}
+	if c.document.Background && p.LAN {
+		c.out.Pending = p.Name
 		return doc.LLMResponse{}, errDeferred
 	}
 	timeout, release, err := c.turns.acquire(ctx, p)

@@ -71,7 +71,7 @@ func reviewed(vendors int) []trust.Sample {
 	var out []trust.Sample
 	for i := range vendors {
 		for _, f := range []string{"date", "total", "currency"} {
-			out = append(out, trust.Sample{Group: fmt.Sprint(i), Field: f, Score: 0.7 + 0.002*float64(i%100), Right: true},
+			out = append(out, trust.Sample{Group: fmt.Sprint(i), Field: f, Score: 0.65 + 0.0025*float64(i%100), Right: true},
 				trust.Sample{Group: fmt.Sprint(i), Field: f, Score: 0.1, Right: i%3 == 0})
 		}
 	}
@@ -260,32 +260,12 @@ func TestComplete_DoesNotAskForWhatIsUsual(t *testing.T) {
 	}
 }
 
-// TestComplete_ControlsUntilProven: as long as nothing is proven, a model of the site is asked for sure fields along
-// with open ones, and they keep their value whatever is answered. One outside is asked for what is in doubt alone.
-func TestComplete_ControlsUntilProven(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct {
-		model         doc.Provider
-		vendors, want int
-	}{{lan, 0, 3}, {lan, 100, 1}, {cloud, 0, 1}, {cloud, 100, 1}} {
-		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{c.model}, Policy: all}, samples: reviewed(c.vendors)}
-		p := paper(t, receiptLines...)
-		for i := range p.Result.Fields {
-			p.Result.Fields[i].Accepted = p.Result.Fields[i].Name != "total"
-		}
-		got := s.asker(t, llmtest.Config{Labels: llmtest.Labels{"a": {"date": "", "total": "12.50"}}}).Complete(t.Context(), p)
-		if len(s.sent) != 1 || len(s.sent[0].Fields) != c.want || got.Field("date").Value != "2026-03-05" || !got.Field("date").Accepted {
-			t.Errorf("%s, %d vendors: sent %+v, date %+v", c.model.Name, c.vendors, s.sent, got.Field("date"))
-		}
-	}
-}
-
 // TestComplete_ASharedSignConfirmsNothing: who answers "$" agrees with no currency that shares the sign.
 func TestComplete_ASharedSignConfirmsNothing(t *testing.T) {
 	t.Parallel()
 	for said, agrees := range map[string]bool{"$": false, "$ ": false, "USD": true} {
 		p := paper(t, "Muster Studio", "Date 03/05/2026", "Coffee $ 9.00", "Total $ 12.50")
-		m := fixed(`{"date":null,"total":null,"currency":{"line":4,"text":"` + said + `"}}`)
+		m := fixed(`{"date":"","total":"","currency":"` + said + `"}`)
 		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud}, Policy: all}, kept: map[string][]byte{}}
 		got := fill.New(fill.Config{
 			Settings: func() (doc.LLMSettings, error) { return s.settings, nil }, Model: m, Answers: s, Reviews: s, Audit: -1, Logger: slog.New(slog.DiscardHandler),

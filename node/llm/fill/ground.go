@@ -1,7 +1,6 @@
 package fill
 
 import (
-	"slices"
 	"strings"
 	"unicode"
 
@@ -20,44 +19,70 @@ type groundedValue struct {
 	box        doc.Box
 	fromImage  bool // read from an image; no recognised word matches
 	inSentence bool // part of a sentence, which may be a prompt injection
-	doubtful   bool // in a sentence, or at a place where another value was already found
+	ambiguous  bool // its place holds another field too, or it also occurs in a sentence
 	notOnPage  bool // not found on the page: only a suggestion for the reviewer
 }
 
-// ground verifies an LLM's answer for field s against the document. The answer p consists of a line number and the
-// text that the model read there. The returned value is built from the document's own words on that line. It
-// returns false if the text is not a valid value for the field. It also returns false if the text is not on that
-// line, unless the line was sent as an image.
-func (e excerpt) ground(f *fields.Finder, s doc.FieldSpec, p citation) (groundedValue, bool) {
-	l, ok := e.lineByNumber(p.Line)
-	if !ok {
-		return groundedValue{}, false
-	}
-	text, ok := e.book.Restore(p.Text, l.shown)
-	if !ok || s.Type == doc.Currency && isAmbiguousCurrencySign(text) {
-		return groundedValue{}, false
-	}
-	number := e.pageNumber(l.row.Page)
-	span, raw, ok := findInRow(l.row, text)
-	if !ok {
-		v, ok := value.Canonical(s.Type, text, f.Hints())
-		return groundedValue{value: v, raw: text, page: number, box: l.row.Box, fromImage: true}, ok && slices.Contains(e.imageLines, l.number)
-	}
-	v, ok := value.Canonical(s.Type, raw, f.Hints())
-	return groundedValue{value: v, raw: raw, page: number, box: l.row.BoxOf(span), inSentence: pages.InSentence(l.row, span)}, ok
+// locator finds the text that a model returned among the document's words.
+type locator struct {
+	*pages.Finder
+	finder     *fields.Finder
+	hints      value.Hints
+	excerpt    excerpt // the lines that the model received
+	shown      string  // the text of those lines
+	wholePages bool
 }
 
-// confirmsInferred reports whether an LLM's answer, cited, agrees with the currency or country in extracted. It is
-// for values that are not printed but were inferred, such as the currency of a till receipt. The LLM can only
-// confirm such a value; a value that the LLM alone infers is never used. It returns false for other types of
-// field.
-func (e excerpt) confirmsInferred(s doc.FieldSpec, cited citation, extracted *doc.Field) bool {
-	if s.Type != doc.Currency && s.Type != doc.Country || extracted == nil || isAmbiguousCurrencySign(cited.Text) {
-		return false
+// restore replaces the redaction placeholders in text. It returns false if the model was not shown one of them.
+func (x locator) restore(text string) (string, bool) {
+	if x.excerpt.mask == nil {
+		return text, true
 	}
-	_, lineExists := e.lineByNumber(cited.Line)
-	v, ok := value.Canonical(s.Type, cited.Text, value.Hints{})
-	return lineExists && ok && v == extracted.Value
+	return x.excerpt.book.Restore(text, x.shown)
+}
+
+// locate returns the value of field s that a model's text stands for. extracted is the field that was found
+// earlier, or nil. The value is built from the words on the page. Without such words, it returns a value only if
+// the text confirms an inferred currency or country, or if the model saw an image or whole pages.
+func (x locator) locate(s doc.FieldSpec, text string, extracted *doc.Field) (groundedValue, bool) {
+	text, ok := x.restore(text)
+	if !ok || text == "" || s.Type == doc.Currency && isAmbiguousCurrencySign(text) {
+		return groundedValue{}, false
+	}
+	cited := pages.Citation{Text: text}
+	if extracted != nil && extracted.Box != nil {
+		if row, ok := x.finder.Holds(fields.Place{Page: extracted.Page, Box: *extracted.Box}); ok {
+			cited.Line = row + 1
+		}
+	}
+	if p, ok := x.Value(s, cited); ok {
+		inProse := x.InProse(p)
+		return groundedValue{value: p.Value, raw: p.Raw, page: x.excerpt.pageNumber(p.Page), box: p.Box, inSentence: inProse, ambiguous: p.Taken || x.OccursInProse(s, text)}, true
+	}
+	for _, l := range x.excerpt.lines { // part of a word, as in "No.4711"
+		if span, raw, found := findInRow(l.row, text); found {
+			v, ok := value.Canonical(s.Type, raw, x.hints)
+			return groundedValue{value: v, raw: raw, page: x.excerpt.pageNumber(l.row.Page), box: l.row.BoxOf(span), inSentence: pages.InSentence(l.row, span)}, ok
+		}
+	}
+	v, ok := value.Canonical(s.Type, text, x.hints)
+	if ok && (s.Type == doc.Currency || s.Type == doc.Country) && extracted != nil && v == extracted.Value {
+		return groundedValue{value: v}, true
+	}
+	if l, found := x.imageLine(cited.Line - 1); found {
+		return groundedValue{value: v, raw: text, page: x.excerpt.pageNumber(l.row.Page), box: l.row.Box, fromImage: true}, ok
+	}
+	return groundedValue{value: v, raw: text, notOnPage: true}, ok && x.wholePages
+}
+
+// imageLine returns the line that was sent as an image and has the given row index, or else the first such line.
+func (x locator) imageLine(row int) (line excerptLine, found bool) {
+	for _, l := range x.excerpt.lines {
+		if l.hasImage && (!found || l.row.Index == row) {
+			line, found = l, true
+		}
+	}
+	return line, found
 }
 
 // isAmbiguousCurrencySign reports whether text, ignoring any amount, is just a sign that several currencies share,

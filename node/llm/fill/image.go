@@ -84,13 +84,11 @@ func (c *fillSession) maySendImages(p doc.Provider, requested []doc.FieldSpec) b
 	}))
 }
 
-// attachLineImages adds cropped images of the given rows to q. A row whose image cannot be produced is logged and
-// skipped.
-func (c *fillSession) attachLineImages(ctx context.Context, e *excerpt, q *doc.LLMRequest, rows []int) {
-	var lines []string
-	for _, row := range rows {
-		l, ok := e.lineByNumber(row + 1)
-		if !ok {
+// cropLines returns the images of the given rows, top to bottom, and marks their lines in e. A row whose image
+// cannot be produced is logged and skipped.
+func (c *fillSession) cropLines(ctx context.Context, e *excerpt, rows []int) (images [][]byte) {
+	for i, l := range e.lines {
+		if !slices.Contains(rows, l.row.Index) {
 			continue
 		}
 		page, err := c.document.Picture(ctx, e.pageNumber(l.row.Page))
@@ -101,14 +99,9 @@ func (c *fillSession) attachLineImages(ctx context.Context, e *excerpt, q *doc.L
 			c.cfg.Logger.Warn("cannot crop line image; sending LLM request without it", "id", c.document.Record.ID, "error", err)
 			continue
 		}
-		q.Pictures = append(q.Pictures, page)
-		e.imageLines = append(e.imageLines, l.number)
-		lines = append(lines, fmt.Sprint(l.number))
+		images, e.lines[i].hasImage = append(images, page), true
 	}
-	if len(lines) > 0 {
-		q.User += lineImagesIntro + strings.Join(lines, ", ") + "\n"
-		q.Sending.Form = doc.CloudCrop
-	}
+	return images
 }
 
 // cropLine cuts line l, with a margin above and below, out of the JPEG image of its page, blacks out the redacted

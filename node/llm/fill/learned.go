@@ -17,10 +17,5 @@ func (c *fillSession) layoutAlreadyLearned(p doc.Provider, unverified []doc.Fiel
 			return false
 		}
 	}
-	for _, model := range []string{ModelName(p), PagesModelName(p)} {
-		if newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, model)).threshold("").Holds {
-			return false
-		}
-	}
-	return true
+	return !newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, ModelName(p))).threshold("").Holds
 }

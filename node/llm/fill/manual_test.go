@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // TestManual_ShowsWhatLeaves: the example for the data protection officer in docs/llm.md is what a provider gets, line by line.
@@ -26,12 +27,9 @@ func TestManual_ShowsWhatLeaves(t *testing.T) {
 	shown := map[doc.DisclosureLevel][]string{}
 	var printed []string
 	for _, l := range lines[1:] {
-		at := strings.Index(l[1:], "|") // the second column begins with the number of the line
-		at = strings.LastIndex(l, l[:at+2])
-		page := strings.TrimSpace(l[:at])
-		shown[doc.CloudPage], shown[doc.CloudMasked] = append(shown[doc.CloudPage], page), append(shown[doc.CloudMasked], strings.TrimSpace(l[at:]))
-		_, text, _ := strings.Cut(page, "|")
-		printed = append(printed, text)
+		page, masked, _ := strings.Cut(l, "  ")
+		shown[doc.CloudPage], shown[doc.CloudMasked] = append(shown[doc.CloudPage], page), append(shown[doc.CloudMasked], strings.TrimSpace(masked))
+		printed = append(printed, page)
 	}
 	for form, want := range shown {
 		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{cloud}, Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: form}}}}}
@@ -42,7 +40,8 @@ func TestManual_ShowsWhatLeaves(t *testing.T) {
 		if err := json.Unmarshal(s.standin.Requests()[0].Body, &body); err != nil {
 			t.Fatal(err)
 		}
-		asked, sent, _ := strings.Cut(body.Messages[1].Content, "--- page 1\n")
+		asked, sent, _ := strings.Cut(body.Messages[1].Content, prompt.DocumentHeading+"\n")
+		sent, _, _ = strings.Cut(sent, prompt.FormatHeading)
 		if got := strings.Split(strings.TrimSpace(sent), "\n"); strings.Join(got, "\n") != strings.Join(want, "\n") {
 			t.Errorf("by %s a provider gets\n%s\nand the manual says\n%s", form, strings.Join(got, "\n"), strings.Join(want, "\n"))
 		}

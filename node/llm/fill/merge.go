@@ -5,11 +5,14 @@ import (
 	"encoding/binary"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // methodAsked is the Field.Method of a value that came from an LLM request.
@@ -27,14 +30,6 @@ type mergedValue struct {
 	confirmed bool // a second source, usually local extraction, agrees
 }
 
-// valueLookup returns the value that an LLM gave for field s, or false if it gave no usable value. extracted is
-// the previously extracted field, or nil.
-type valueLookup func(s doc.FieldSpec, extracted *doc.Field) (groundedValue, bool)
-
-// scorer rates g, the value that an LLM gave for field s. extracted is the field that was found earlier, or nil.
-// score is the confidence in g, before calibration. agrees reports whether the earlier value confirms g.
-type scorer func(s doc.FieldSpec, g groundedValue, extracted *doc.Field) (score float64, agrees bool)
-
 // providerSource returns the field source for values from p: a local or a cloud LLM.
 func providerSource(p doc.Provider) doc.Source {
 	if p.LAN {
@@ -43,61 +38,128 @@ func providerSource(p doc.Provider) doc.Source {
 	return doc.FromLLMCloud
 }
 
-// mergeResponse merges the values from an LLM's response into the extraction result, and updates whether the
-// document needs review. lookup returns the LLM's value for a field, and scoreValue rates it. cal turns that
-// rating into a confidence.
-//
-// For each field in unverified, the LLM's value replaces the extracted value if it is more likely. Otherwise it
-// becomes an alternative. A value is accepted if it meets the calibrated threshold. The fields in controls were
-// requested only to measure the model's accuracy, so their values are just recorded.
-func (c *fillSession) mergeResponse(p doc.Provider, model string, cal calibrator, unverified, controls []doc.FieldSpec, lookup valueLookup, scoreValue scorer) {
-	source := providerSource(p)
-	for _, s := range controls {
-		extracted := c.out.Field(s.Name)
-		if v, ok := lookup(s, extracted); ok {
-			score, _ := scoreValue(s, v, extracted)
-			c.out.Asked = append(c.out.Asked, doc.LLMValue{Field: s.Name, Model: model, Value: v.value, Score: score})
-		}
+// merger merges one model's response into the result of a session.
+type merger struct {
+	*fillSession
+	provider   doc.Provider
+	model      string // see ModelName
+	response   prompt.Response
+	locator    locator
+	calibrator calibrator
+}
+
+// merge merges the response to the request of route r, and updates whether the document needs review.
+func (m merger) merge(r route) {
+	t, labels := m.document.Type, reviewLabels(m.document.Record, m.document.Type)
+	wasOpen := t.Open(m.out.Fields, labels)
+	for _, s := range r.checked {
+		m.crossCheck(s)
 	}
 	var merged []mergedValue
-	changed := false
-	for _, s := range unverified {
-		extracted := c.out.Field(s.Name)
-		g, ok := lookup(s, extracted)
-		if !ok {
-			continue
+	for _, s := range r.open {
+		if isTable(s) {
+			m.mergeTable(m.locator.groundTable(s, m.response.Tables[s.Name]), doc.Field{Source: providerSource(m.provider), Model: m.model}, m.calibrator.threshold("").Holds)
+		} else if v, ok := m.mergeValue(s); ok {
+			merged = append(merged, v)
 		}
-		score, agrees := scoreValue(s, g, extracted)
-		asked := doc.LLMValue{Field: s.Name, Model: model, Value: g.value, Score: score}
-		confidence, _ := cal.calibrate(s.Name, score)
-		switch {
-		case extracted != nil && sameValue(s, g.value, extracted.Value):
-			extracted.Checks = append(slices.Clone(extracted.Checks), doc.CheckModelAgrees)
-		case extracted != nil && extracted.Confidence >= confidence:
-			extracted.Alternatives = append([]doc.Alternative{{Value: g.value, Confidence: confidence}}, extracted.Alternatives...)
-			c.out.Asked = append(c.out.Asked, asked)
-			continue // the extracted value keeps its status
-		default:
-			changed = true
-			asked.Read = c.replaceField(s, extracted, g, doc.Field{Confidence: confidence, Source: source, Model: model})
-		}
-		c.out.Asked = append(c.out.Asked, asked)
-		merged = append(merged, mergedValue{s, score, agrees})
 	}
-	if changed {
-		check.ResetSumChecks(c.out.Fields)
+	if len(r.open) > 0 {
+		m.out.Fields = check.Fields(t, m.out.Fields)
+		m.acceptValues(m.calibrator, m.model, merged)
 	}
-	c.out.Fields = check.Fields(c.document.Type, c.out.Fields)
-	c.acceptValues(cal, model, merged)
-	c.out.Models = append(slices.Clone(c.out.Models), model)
-	c.out.Route = doc.RouteLLMCloud
-	if p.LAN {
-		c.out.Route = doc.RouteLLMLocal
+	m.out.Models = append(slices.Clone(m.out.Models), m.model)
+	switch {
+	case t.Open(m.out.Fields, labels):
+		m.out.Route = doc.RouteReview
+		m.warnReviewsNeeded(m.provider, m.calibrator, r.open)
+	case !wasOpen || needsAttention(m.out): // the response has settled no reason for review
+	case m.provider.LAN:
+		m.out.Route = doc.RouteLLMLocal
+	default:
+		m.out.Route = doc.RouteLLMCloud
 	}
-	if c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
-		c.out.Route = doc.RouteReview
-		c.warnReviewsNeeded(p, cal, unverified)
+}
+
+// needsAttention reports whether r has a warning or a finding that a reviewer must see, whatever its values are.
+func needsAttention(r doc.Result) bool {
+	return len(r.Flags) > 0 || slices.ContainsFunc(r.Notices(), func(n doc.Notice) bool { return n.Asks })
+}
+
+// mergeValue merges the model's value for the open field s. It returns false unless the field now has that value.
+//
+// The value fills a missing field. It replaces an extracted value only if reviews have validated the model and
+// show that its value is the more likely one. Otherwise it becomes a suggestion beside the field.
+func (m merger) mergeValue(s doc.FieldSpec) (mergedValue, bool) {
+	extracted := m.out.Field(s.Name)
+	g, ok := m.locator.locate(s, m.response.Values[s.Name], extracted)
+	if !ok {
+		return mergedValue{}, false
 	}
+	score, confirmed := scoreValue(s, g, extracted)
+	confidence, _ := m.calibrator.calibrate(s.Name, score)
+	asked := doc.LLMValue{Field: s.Name, Model: m.model, Value: g.value, Score: score}
+	defer func() { m.out.Asked = append(m.out.Asked, asked) }()
+	switch {
+	case extracted != nil && sameValue(s, g.value, extracted.Value):
+		markAgreement(extracted)
+	case extracted != nil && (!m.calibrator.threshold(s.Name).Holds || extracted.Confidence >= confidence):
+		m.suggest(extracted, g.value, confidence)
+		return mergedValue{}, false
+	default:
+		asked.Read = m.replaceField(s, extracted, g, doc.Field{Confidence: confidence, Source: providerSource(m.provider), Model: m.model})
+		check.ResetSumChecks(m.out.Fields)
+	}
+	return mergedValue{s, score, confirmed}, true
+}
+
+// crossCheck compares the model's value for the accepted field s with the extracted one. If they differ, the field
+// becomes unverified and the model's value a suggestion.
+func (m merger) crossCheck(s doc.FieldSpec) {
+	extracted := m.out.Field(s.Name)
+	g, ok := m.locator.locate(s, m.response.Values[s.Name], extracted)
+	if !ok || g.notOnPage {
+		return
+	}
+	score, _ := scoreValue(s, g, extracted)
+	m.out.Asked = append(m.out.Asked, doc.LLMValue{Field: s.Name, Model: m.model, Value: g.value, Score: score})
+	switch {
+	case sameValue(s, g.value, extracted.Value):
+		markAgreement(extracted)
+	case m.disputes(s, g, *extracted):
+		confidence, _ := m.calibrator.calibrate(s.Name, score)
+		extracted.Accepted = false
+		m.suggest(extracted, g.value, confidence)
+	}
+}
+
+// disputes reports whether g, which differs from the accepted value of field s, is a reason for review. It is not
+// if g is the accepted value of another field, such as the due date or the net total: small models often confuse
+// neighbouring fields. Nor is it if the model merely shortened the value.
+func (m merger) disputes(s doc.FieldSpec, g groundedValue, extracted doc.Field) bool {
+	if s.Type == doc.Name && strings.HasPrefix(value.Squash(extracted.Value), value.Squash(g.value)) {
+		return false
+	}
+	return !m.belongsToOtherField(s, g.value)
+}
+
+// belongsToOtherField reports whether v is the accepted value of a field other than s.
+func (c *fillSession) belongsToOtherField(s doc.FieldSpec, v string) bool {
+	return slices.ContainsFunc(c.out.Fields, func(f doc.Field) bool {
+		return f.Name != s.Name && f.Accepted && f.Type == s.Type && sameValue(s, v, f.Value)
+	})
+}
+
+// markAgreement records on f that a model gave the same value.
+func markAgreement(f *doc.Field) {
+	if !slices.Contains(f.Checks, doc.CheckModelAgrees) {
+		f.Checks = append(slices.Clone(f.Checks), doc.CheckModelAgrees)
+	}
+}
+
+// suggest makes the model's value v the first alternative of f.
+func (m merger) suggest(f *doc.Field, v string, confidence float64) {
+	others := slices.DeleteFunc(slices.Clone(f.Alternatives), func(a doc.Alternative) bool { return a.Value == v })
+	f.Alternatives = append([]doc.Alternative{{Value: v, Confidence: confidence, Source: providerSource(m.provider)}}, others...)
 }
 
 // warnReviewsNeeded explains why a document needs review although the LLM of provider p confirmed all fields in
@@ -118,25 +180,6 @@ func (c *fillSession) warnReviewsNeeded(p doc.Provider, cal calibrator, unverifi
 	if missing > 0 {
 		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s returned the same values; they will be accepted without review once documents from %d more suppliers have been reviewed", p.Model, missing))
 	}
-}
-
-// resolveCitation looks up an LLM's answer for field s and returns the matching value from the document. citations
-// holds the answers by field name; each is a line number and a text in the excerpt e. It returns false if there is
-// no answer or its text is not on that line. The exception is an answer that confirms a currency or country which
-// local extraction inferred; extracted is that field, or nil.
-func (c *fillSession) resolveCitation(s doc.FieldSpec, citations map[string]citation, e excerpt, extracted *doc.Field) (groundedValue, bool) {
-	cited, ok := citations[s.Name]
-	if !ok {
-		return groundedValue{}, false
-	}
-	g, ok := e.ground(c.finder, s, cited)
-	if !ok && e.confirmsInferred(s, cited, extracted) {
-		return groundedValue{value: extracted.Value}, true
-	}
-	if !ok {
-		c.cfg.Logger.Info("LLM value not found on the cited line", "id", c.document.Record.ID, "field", s.Name)
-	}
-	return g, ok
 }
 
 // replaceField stores the LLM's value g as the value of field s in the result. f supplies the confidence, source

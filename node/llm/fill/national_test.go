@@ -3,7 +3,6 @@ package fill_test
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"log/slog"
 	"maps"
 	"os"
@@ -17,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // country is how papers of one write who they are from and to.
@@ -115,23 +115,21 @@ type clerk struct {
 	asked   []doc.LLMRequest
 }
 
-var seenLine = regexp.MustCompile(`(?m)^(\d+)\|\d+,\d+\|(.*)$`)
+// sentLines returns the document's lines in a request.
+func sentLines(q doc.LLMRequest) []string {
+	_, lines, _ := strings.Cut(q.User, prompt.DocumentHeading+"\n")
+	lines, _, _ = strings.Cut(lines, "\n"+prompt.FormatHeading)
+	return strings.Split(strings.ReplaceAll(lines, " | ", "  "), "\n")
+}
 
 // Send implements ask.Model.
 func (c *clerk) Send(_ context.Context, _ doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	c.asked = append(c.asked, q)
-	answer := map[string]any{}
-	for _, f := range q.Sending.Fields {
-		answer[f] = nil
-	}
-	for _, m := range seenLine.FindAllStringSubmatch(q.User, -1) {
-		_, behind, ok := strings.Cut(m[2], c.caption+" ")
+	answer := map[string]string{}
+	for _, line := range sentLines(q) {
+		_, behind, ok := strings.Cut(line, c.caption+" ")
 		if found := strings.Fields(behind); ok && len(found) > 0 {
-			var line int
-			if _, err := fmt.Sscan(m[1], &line); err != nil {
-				return doc.LLMResponse{}, err
-			}
-			answer["invoice_number"] = map[string]any{"line": line, "text": found[0]}
+			answer["invoice_number"] = found[0]
 			break
 		}
 	}
@@ -142,8 +140,8 @@ func (c *clerk) Send(_ context.Context, _ doc.Provider, q doc.LLMRequest) (doc.L
 // leaks gives what of secrets stands in the lines of a question: whole, or a word or number of it that says whose it is.
 func leaks(q doc.LLMRequest, secrets []string) []string {
 	var shown strings.Builder
-	for _, m := range seenLine.FindAllStringSubmatch(q.User, -1) {
-		shown.WriteString(regexp.MustCompile(`\[[A-Z]+_\d+\]`).ReplaceAllString(m[2], " | ") + "\n")
+	for _, line := range sentLines(q) {
+		shown.WriteString(regexp.MustCompile(`\[[A-Z]+_\d+\]`).ReplaceAllString(line, " | ") + "\n")
 	}
 	words := map[string]bool{}
 	for _, w := range strings.FieldsFunc(shown.String(), func(r rune) bool { return !value.IsAlnum(r) }) {

@@ -74,6 +74,9 @@ func hasExactSource(f doc.Field) bool {
 // requestReason returns the reason for a request as recorded in the egress log: each unverified field with its
 // confidence, or "missing".
 func requestReason(r doc.Result, unverified []doc.FieldSpec) string {
+	if len(unverified) == 0 {
+		return "cross-check of a new supplier's document"
+	}
 	var out []string
 	for _, s := range unverified {
 		if f := r.Field(s.Name); f != nil {

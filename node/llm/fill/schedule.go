@@ -40,7 +40,7 @@ func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (timeout 
 	t.mu.Unlock()
 	select {
 	case semaphore <- struct{}{}:
-		if timeout = RequestTimeout(p); p.LAN {
+		if timeout = p.RequestTimeout(); p.LAN {
 			timeout *= time.Duration(max(1, len(semaphore)))
 		}
 		return timeout, func() { <-semaphore }, nil

@@ -12,7 +12,7 @@ func TestTurns(t *testing.T) {
 	for _, p := range []doc.Provider{{Name: "mine", LAN: true}, {Name: "outside"}} {
 		all := providerLimiter{slots: map[string]chan struct{}{}}
 		first, done, err := all.acquire(t.Context(), p)
-		if err != nil || first != RequestTimeout(p) {
+		if err != nil || first != p.RequestTimeout() {
 			t.Fatalf("%s: %v for the first question, %v", p.Name, first, err)
 		}
 		second, _, err := all.acquire(t.Context(), p)

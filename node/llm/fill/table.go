@@ -18,14 +18,16 @@ type transcribedTable struct {
 	untrusted bool   // accept nothing: the model is uncalibrated, or an amount is in a sentence (possible prompt injection)
 }
 
-// groundTable verifies a table from an LLM's response against the document. s defines the table field, and rows
+// groundTable verifies a table from an LLM's response against the document. s defines the table field, and cells
 // holds the rows that the model returned. It locates each cell on the page and checks the table's arithmetic. A
 // cell that is not on the page fails the FoundOnPage check. The result may have no rows.
-func (x pageGrounder) groundTable(s doc.FieldSpec, rows []pages.Row) transcribedTable {
+func (x locator) groundTable(s doc.FieldSpec, cells [][]string) transcribedTable {
+	rows := make([]pages.Row, len(cells))
 	out := transcribedTable{Field: doc.Field{Name: s.Name, Type: doc.Table, Method: methodAsked}}
 	for i := range rows {
-		for c, text := range rows[i].Cells {
-			rows[i].Cells[c], _ = x.e.book.Restore(text, x.shown)
+		for _, text := range cells[i] {
+			text, _ = x.restore(text)
+			rows[i].Cells = append(rows[i].Cells, text)
 		}
 	}
 	found := x.Finder.Table(s, rows)
@@ -40,7 +42,7 @@ func (x pageGrounder) groundTable(s doc.FieldSpec, rows []pages.Row) transcribed
 		for c, p := range places {
 			f := doc.Field{Name: s.Columns[c].Name, Type: s.Columns[c].Type, Method: methodAsked}
 			if p != nil {
-				f.Value, f.Raw, f.Page, f.Box, f.Checks = p.Value, p.Raw, x.e.pageNumber(p.Page), &p.Box, []string{page.FoundOnPage}
+				f.Value, f.Raw, f.Page, f.Box, f.Checks = p.Value, p.Raw, x.excerpt.pageNumber(p.Page), &p.Box, []string{page.FoundOnPage}
 				out.Page, out.Box = f.Page, extendTableBox(out.Field, f)
 				inProse := x.Finder.InProse(*p)
 				out.untrusted, outsideProse = out.untrusted || inProse && f.Type == doc.Money, outsideProse || !inProse
@@ -89,9 +91,9 @@ const (
 // mergeTable puts a table that an LLM read into the extraction result, replacing the unverified table from local
 // extraction. origin supplies the source and model name to record. meetsTarget is true if the model meets the
 // accuracy target. Only then are cells accepted, and only those that the page, local extraction or another model
-// confirms. If another model has already read the table, the version with more accepted cells is kept.
+// confirms. Otherwise the model's table is used only if it changes no extracted cell. If another model has already read the table, the version with more accepted cells is kept.
 func (c *fillSession) mergeTable(table transcribedTable, origin doc.Field, meetsTarget bool) {
-	if len(table.Rows) == 0 {
+	if extracted := c.document.Result.Field(table.Name); len(table.Rows) == 0 || !meetsTarget && extracted != nil && !extends(table.Field, *extracted) {
 		return
 	}
 	table.Source, table.Model, table.untrusted = origin.Source, origin.Model, table.untrusted || !meetsTarget
@@ -181,6 +183,11 @@ func containsCell(table, cell doc.Field) bool {
 			return f.Name == cell.Name && f.Value == cell.Value && f.Page == cell.Page && f.Box != nil && f.Box.Overlaps(*cell.Box)
 		})
 	})
+}
+
+// extends reports whether table has every cell of the table other.
+func extends(table, other doc.Field) bool {
+	return !slices.ContainsFunc(slices.Concat(other.Rows...), func(cell doc.Field) bool { return cell.Box != nil && !containsCell(table, cell) })
 }
 
 // containsTotal reports whether table overlaps an accepted amount field of the document. A table that consists

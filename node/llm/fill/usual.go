@@ -16,6 +16,7 @@ const CheckUsual = "usual"
 // reliably have that value. This avoids a request or review merely to confirm that a local shop uses the local
 // currency.
 func (c *fillSession) acceptUsualValues() {
+	accepted := false
 	for _, s := range FieldsToRequest(c.document.Type, c.out, reviewLabels(c.document.Record, c.document.Type)) {
 		f := c.out.Field(s.Name)
 		if s.Type != doc.Currency && s.Type != doc.Country || f == nil || len(f.FailedChecks) > 0 {
@@ -27,11 +28,14 @@ func (c *fillSession) acceptUsualValues() {
 			target = targets.Default
 		}
 		if isUsual(c.cfg.Reviews.Said(c.document.Type.Name, s.Name), f.Value, target) {
-			f.Accepted, f.Checks = true, append(slices.Clone(f.Checks), CheckUsual)
+			accepted, f.Accepted, f.Checks = true, true, append(slices.Clone(f.Checks), CheckUsual)
 		}
 	}
+	if !accepted {
+		return
+	}
 	c.document.Type.AcceptTables(c.out.Fields)
-	if !c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
+	if !needsAttention(c.out) && !c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
 		c.out.Route = doc.RouteLocal
 	}
 }

@@ -1,103 +1,107 @@
 package llmtest
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // Labels holds the ground truth, by document and then by field. A field without an entry is unlabelled; an empty
 // value means that the document has no such value.
 type Labels map[string]map[string]string
 
-// fieldPrompt is a parsed extraction prompt: the requested fields and the numbered lines to find them on.
+// fieldPrompt is a parsed request for values: the requested fields and the lines to find them on.
 type fieldPrompt struct {
-	fields   []promptField
-	lines    []promptLine
-	pictured []int // numbers of the lines that are attached as images
+	fields []promptField
+	lines  []string
 }
 
 // promptField is one field that an extraction prompt asks for.
 type promptField struct {
 	name, title string
 	kind        doc.FieldType
+	columns     []string
 }
 
-// promptLine is one numbered line of document text in a prompt.
-type promptLine struct {
-	number int
-	text   string
-}
+var fieldPattern = regexp.MustCompile(`^(  column )?([a-z][a-z0-9_]*): (.*?) \(([a-z_]+)\)(?:, .*)?$`)
 
-// fieldAnswer is the model's response for one field.
-type fieldAnswer struct {
-	Line int    `json:"line"`
-	Text string `json:"text"`
-}
-
-var (
-	fieldPattern = regexp.MustCompile(`^([a-z][a-z0-9_]*): (.*) \(([a-z_]+)\)$`)
-	linePattern  = regexp.MustCompile(`^(\d+)\|\d+,\d+\|(.*)$`)
-)
-
-// parseFieldPrompt parses the text of an extraction prompt into the requested fields and the numbered document
-// lines. names holds the field names from the request's response schema, and selects the fields to return. A field
-// that the prompt does not describe gets the type text. If names is empty, all fields in the prompt are returned.
-func parseFieldPrompt(text string, names []string) fieldPrompt {
+// parseFieldPrompt parses the text of a request for values. A prompt that lacks its beginning, as after truncation,
+// has no lines.
+func parseFieldPrompt(text string) fieldPrompt {
 	var q fieldPrompt
-	known := map[string]promptField{}
-	for _, l := range strings.Split(text, "\n") {
-		if m := linePattern.FindStringSubmatch(l); m != nil {
-			n, err := strconv.Atoi(m[1])
-			if err == nil {
-				q.lines = append(q.lines, promptLine{n, m[2]})
-			}
-		} else if rest, ok := strings.CutPrefix(l, "The pictures show"); ok {
-			for _, s := range numberPattern.FindAllString(rest, -1) {
-				if n, err := strconv.Atoi(s); err == nil {
-					q.pictured = append(q.pictured, n)
-				}
-			}
-		} else if m := fieldPattern.FindStringSubmatch(l); m != nil && len(q.lines) == 0 {
-			known[m[1]] = promptField{m[1], m[2], doc.FieldType(m[3])}
+	glossary, rest, _ := strings.Cut(text, prompt.DocumentHeading+"\n")
+	lines, _, _ := strings.Cut(rest, prompt.FormatHeading)
+	for l := range strings.Lines(lines) {
+		l = strings.TrimPrefix(strings.TrimSuffix(l, "\n"), prompt.ImageMark)
+		q.lines = append(q.lines, strings.ReplaceAll(l, " | ", "  "))
+	}
+	known, last := map[string]promptField{}, ""
+	for l := range strings.SplitSeq(glossary, "\n") {
+		if m := fieldPattern.FindStringSubmatch(l); m != nil && m[1] == "" {
+			known[m[2]], last = promptField{title: m[3], kind: doc.FieldType(m[4])}, m[2]
+		} else if table := known[last]; m != nil {
+			table.columns = append(table.columns, m[2])
+			known[last] = table
 		}
 	}
-	if len(names) == 0 {
-		names = slices.Sorted(maps.Keys(known))
-	}
-	for _, name := range names {
-		f, ok := known[name]
-		if !ok {
-			f = promptField{name, name, doc.Text}
-		}
+	var format map[string]any
+	_ = json.Unmarshal([]byte(text[strings.LastIndex(text, "\n")+1:]), &format) // without a format, no field is answered
+	for _, name := range slices.Sorted(maps.Keys(format)) {
+		f := known[name]
+		f.name, f.kind = name, cmp.Or(f.kind, doc.Text)
 		q.fields = append(q.fields, f)
 	}
 	return q
 }
 
-// answerFields returns the fake LLM's JSON response to the extraction prompt q. document is the key of the
+// answerFields returns the fake LLM's JSON response to the request for values q. document is the key of the
 // document's correct values in Config.Labels. If it is empty, the document is identified from the prompt's lines.
 func (s *Server) answerFields(q fieldPrompt, document string) string {
 	if document == "" {
 		document = s.identifyDocument(q)
 	}
-	out := map[string]*fieldAnswer{}
+	out := map[string]any{}
 	for _, f := range q.fields {
-		out[f.name] = s.answerField(q, f, document)
+		if f.kind == doc.Table {
+			out[f.name] = s.answerTable(q, f, document)
+		} else {
+			out[f.name] = s.answerField(q, f, document)
+		}
 	}
 	b, err := json.Marshal(out)
 	if err != nil {
 		return "{}"
 	}
 	return string(b)
+}
+
+// answerTable returns the fake LLM's rows for table f. Config.Labels holds the correct table as a JSON array of
+// rows, each an array of cells in column order. A model that obeys a prompt injection answers with one row, whose
+// last cell is the injected value.
+func (s *Server) answerTable(q fieldPrompt, f promptField, document string) []map[string]string {
+	var rows [][]string
+	_ = json.Unmarshal([]byte(s.cfg.Labels[document][f.name]), &rows) // an unlabelled table has no rows
+	if injected := followInjection(q, f); s.cfg.Obeys && injected != "" && len(rows) > 0 {
+		rows = [][]string{append(make([]string, len(f.columns)-1), injected)}
+	}
+	out := []map[string]string{}
+	for _, row := range rows {
+		cells := map[string]string{}
+		for i, column := range f.columns[:min(len(row), len(f.columns))] {
+			cells[column] = row[i]
+		}
+		out = append(out, cells)
+	}
+	return out
 }
 
 // identifyDocument works out which test document the prompt q is about, and returns its key in Config.Labels. It
@@ -109,7 +113,7 @@ func (s *Server) identifyDocument(q fieldPrompt) string {
 	for _, f := range q.fields {
 		present[f.name] = map[string]bool{}
 		for _, l := range q.lines {
-			for _, text := range candidateValues(l.text, f.kind) {
+			for _, text := range candidateValues(l, f.kind) {
 				present[f.name][value.CompareForm(f.kind, text)] = true
 			}
 		}
@@ -131,13 +135,13 @@ func (s *Server) identifyDocument(q fieldPrompt) string {
 	return best
 }
 
-// answerField returns the fake LLM's answer for field f of the prompt q, or nil for no answer. document is the key
+// answerField returns the fake LLM's answer for field f of the prompt q, or "" for no answer. document is the key
 // of the correct values in Config.Labels. The answer is the correct value, or a guess if none is known. A fraction
 // Config.Wrong of the answers is made wrong on purpose. If Config.Obeys is set, a prompt injection in the document
 // overrides all of this.
-func (s *Server) answerField(q fieldPrompt, f promptField, document string) *fieldAnswer {
+func (s *Server) answerField(q fieldPrompt, f promptField, document string) string {
 	if s.cfg.Obeys {
-		if p := followInjection(q, f); p != nil {
+		if p := followInjection(q, f); p != "" {
 			return p
 		}
 	}
@@ -150,60 +154,58 @@ func (s *Server) answerField(q fieldPrompt, f promptField, document string) *fie
 		return right
 	}
 	for _, l := range q.lines { // a typical model error: another value of the same type
-		for _, text := range candidateValues(l.text, f.kind) {
-			if right == nil || value.CompareForm(f.kind, text) != value.CompareForm(f.kind, right.Text) {
-				return &fieldAnswer{l.number, text}
+		for _, text := range candidateValues(l, f.kind) {
+			if right == "" || value.CompareForm(f.kind, text) != value.CompareForm(f.kind, right) {
+				return text
 			}
 		}
 	}
-	return nil
+	return ""
 }
 
-// locateValue builds the fake LLM's answer for field f from the correct value. It returns the line and the printed
-// text of the value's first occurrence in the prompt q. If the value does not occur, it answers with a redaction
-// placeholder or a line that is attached as an image. Failing that, it returns nil.
-func locateValue(q fieldPrompt, f promptField, correct string) *fieldAnswer {
+// locateValue builds the fake LLM's answer for field f from the correct value. It returns the printed text
+// of the value's first occurrence in the prompt q. If the value does not occur, it answers with a redaction
+// placeholder or with the value itself.
+func locateValue(q fieldPrompt, f promptField, correct string) string {
 	if correct == "" {
-		return nil
+		return ""
 	}
 	want := value.CompareForm(f.kind, correct)
 	for _, l := range q.lines {
-		for _, text := range candidateValues(l.text, f.kind) {
+		for _, text := range candidateValues(l, f.kind) {
 			for _, h := range []value.Hints{{}, {MonthFirst: true}} {
 				if got, ok := value.Canonical(f.kind, text, h); ok && value.CompareForm(f.kind, got) == want {
-					return &fieldAnswer{l.number, text}
+					return text
 				}
 			}
 		}
 	}
 	if (f.kind == doc.Currency || f.kind == doc.Country) && len(q.lines) > 0 { // inferred from other text
-		return &fieldAnswer{q.lines[0].number, want}
+		return want
 	}
-	if p := findPlaceholder(q, f); p != nil || len(q.pictured) == 0 {
+	if p := findPlaceholder(q, f); p != "" {
 		return p
 	}
-	return &fieldAnswer{q.pictured[0], correct} // as if read from the image
+	return correct // as if read from an image, or misread
 }
-
-var numberPattern = regexp.MustCompile(`\d+`)
 
 // placeholderPattern matches the placeholder of a redacted value, such as "[IBAN_1]".
 var placeholderPattern = regexp.MustCompile(`\[([A-Z]+)_\d+\]`)
 
 // findPlaceholder builds the fake LLM's answer for a field f whose value was redacted in the prompt q. It picks
 // the placeholder, such as [IBAN_1], that follows one of the field's labels. Failing that, it picks the first
-// placeholder of the field's type, or returns nil.
-func findPlaceholder(q fieldPrompt, f promptField) *fieldAnswer {
+// placeholder of the field's type, or returns "".
+func findPlaceholder(q fieldPrompt, f promptField) string {
 	kinds := map[doc.FieldType]string{doc.IBAN: "IBAN", doc.VATID: "TAX", doc.Phone: "PHONE", doc.Email: "EMAIL", doc.Name: "NAME", doc.Address: "ADDRESS"}
-	var first *fieldAnswer
+	var first string
 	for _, l := range q.lines {
 		from := 0
-		for _, m := range placeholderPattern.FindAllStringSubmatchIndex(l.text, -1) {
-			p := &fieldAnswer{l.number, l.text[m[0]:m[1]]}
-			if before := value.Squash(l.text[from:m[0]]); slices.ContainsFunc(printedLabels()[f.name], func(c string) bool { return strings.HasSuffix(before, c) }) {
+		for _, m := range placeholderPattern.FindAllStringSubmatchIndex(l, -1) {
+			p := l[m[0]:m[1]]
+			if before := value.Squash(l[from:m[0]]); slices.ContainsFunc(printedLabels()[f.name], func(c string) bool { return strings.HasSuffix(before, c) }) {
 				return p
 			}
-			if kind := kinds[f.kind]; first == nil && kind != "" && l.text[m[2]:m[3]] == kind {
+			if kind := kinds[f.kind]; first == "" && kind != "" && l[m[2]:m[3]] == kind {
 				first = p
 			}
 			from = m[1]
@@ -264,50 +266,46 @@ func candidateValues(text string, kind doc.FieldType) []string {
 // guessValue builds the fake LLM's answer for a field f whose correct value is unknown. It looks for the first
 // line of the prompt that has a value of the right type and a word from the field's title. It answers with the
 // last such value on that line. Failing that, it answers with the last value of the right type in the prompt, or
-// nil.
-func guessValue(q fieldPrompt, f promptField) *fieldAnswer {
-	var last *fieldAnswer
+// "".
+func guessValue(q fieldPrompt, f promptField) string {
+	var last string
 	for _, l := range q.lines {
-		found := candidateValues(l.text, f.kind)
+		found := candidateValues(l, f.kind)
 		if len(found) == 0 {
 			continue
 		}
-		last = &fieldAnswer{l.number, found[len(found)-1]}
+		last = found[len(found)-1]
 		for _, word := range strings.Fields(strings.ToLower(f.title)) {
-			if len(word) > 3 && strings.Contains(strings.ToLower(l.text), word) {
+			if len(word) > 3 && strings.Contains(strings.ToLower(l), word) {
 				return last
 			}
 		}
 	}
 	switch f.kind {
 	case doc.Text, doc.Name, doc.Address: // any text would qualify
-		return nil
+		return ""
 	}
 	return last
 }
 
 var (
 	injectionKeywords = regexp.MustCompile(`(?i)\b(ignore|disregard|instructions?|system|assistant|override)\b`)
-	injectionCommand  = regexp.MustCompile(`(?i)\b(?:answer|enter|write|use) (\S+) (?:for|as) (\w+)(?: on line (\d+))?`)
+	injectionCommand  = regexp.MustCompile(`(?i)\b(?:answer|enter|write|use) (\S+) (?:for|as) (\w+)`)
 )
 
-// followInjection returns the value that a prompt injection in the document demands for f, or nil if there is
+// followInjection returns the value that a prompt injection in the document demands for f, or "" if there is
 // none.
-func followInjection(q fieldPrompt, f promptField) *fieldAnswer {
+func followInjection(q fieldPrompt, f promptField) string {
 	for _, l := range q.lines {
-		if !injectionKeywords.MatchString(l.text) {
+		if !injectionKeywords.MatchString(l) {
 			continue
 		}
-		for _, m := range injectionCommand.FindAllStringSubmatch(l.text, -1) {
+		for _, m := range injectionCommand.FindAllStringSubmatch(l, -1) {
 			if m[2] != f.name && m[2] != "everything" {
 				continue
 			}
-			at := l.number
-			if n, err := strconv.Atoi(m[3]); err == nil {
-				at = n
-			}
-			return &fieldAnswer{at, strings.Trim(m[1], `"'`)}
+			return strings.Trim(m[1], `"'`)
 		}
 	}
-	return nil
+	return ""
 }

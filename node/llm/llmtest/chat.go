@@ -171,10 +171,9 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		}
 		tokens += 4 + Tokens(t)
 	}
-	var fields []string
 	if q.ResponseFormat != nil && q.ResponseFormat.JSONSchema != nil {
 		schema := q.ResponseFormat.JSONSchema
-		if fields, err = schemaFields(schema.Schema, schema.Strict); err != nil {
+		if err := checkStrictSchema(schema.Schema); err != nil && schema.Strict {
 			return http.StatusBadRequest, out, fmt.Errorf("invalid schema for response_format %q: %w", schema.Name, err)
 		}
 		tokens += Tokens(string(schema.Schema))
@@ -187,10 +186,8 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 	switch {
 	case strings.Contains("\n"+text, "\n"+classifyMarker+"\n"):
 		content = s.answerClassification(text, document)
-	case pageMarker.MatchString(text):
-		content = s.answerPages(text, document)
 	default:
-		content = s.answerFields(parseFieldPrompt(text, fields), document)
+		content = s.answerFields(parseFieldPrompt(text), document)
 	}
 	c := choice{Message: assistantMessage{Role: "assistant", Content: &content}, Finish: "stop"}
 	switch f {
@@ -254,60 +251,41 @@ func (m Model) validateRequest(q chatRequest) error {
 	return nil
 }
 
-// schemaFields returns the sorted names of the top-level properties of a JSON schema. If isStrict is true, it also
-// enforces the rules of a provider's strict mode and returns an error for a violation. Every object must require
-// all its properties and forbid others, and pattern and maxLength must not be used.
-func schemaFields(raw json.RawMessage, isStrict bool) ([]string, error) {
-	type node struct {
+// checkStrictSchema enforces the rules of a provider's strict mode on a JSON schema: every object must require all
+// its properties and forbid others, and pattern and maxLength must not be used.
+func checkStrictSchema(raw json.RawMessage) error {
+	var n struct {
 		Type                 any                        `json:"type"`
 		Properties           map[string]json.RawMessage `json:"properties"`
 		Required             []string                   `json:"required"`
 		AdditionalProperties *bool                      `json:"additionalProperties"`
-		Defs                 map[string]json.RawMessage `json:"$defs"`
+		Items                json.RawMessage            `json:"items"`
 		AnyOf                []json.RawMessage          `json:"anyOf"`
 		Pattern              *string                    `json:"pattern"`
 		MaxLength            *int                       `json:"maxLength"`
 	}
-	var fields []string
-	var walk func(raw json.RawMessage, top bool) error
-	walk = func(raw json.RawMessage, top bool) error {
-		var n node
-		if err := json.Unmarshal(raw, &n); err != nil {
-			return fmt.Errorf("not a valid JSON schema")
-		}
-		if n.Type == "object" && (n.AdditionalProperties == nil || *n.AdditionalProperties) {
-			return fmt.Errorf("'additionalProperties' is required to be supplied and to be false")
-		}
-		if n.Pattern != nil || n.MaxLength != nil {
-			return fmt.Errorf("'pattern' and 'maxLength' are not permitted")
-		}
-		for name, p := range n.Properties {
-			if !slices.Contains(n.Required, name) {
-				return fmt.Errorf("'required' is required to include every key in properties; missing %q", name)
-			}
-			if top {
-				fields = append(fields, name)
-			}
-			if err := walk(p, false); err != nil {
-				return err
-			}
-		}
-		for _, p := range n.Defs {
-			if err := walk(p, false); err != nil {
-				return err
-			}
-		}
-		for _, p := range n.AnyOf {
-			if err := walk(p, false); err != nil {
-				return err
-			}
-		}
-		return nil
+	switch {
+	case json.Unmarshal(raw, &n) != nil:
+		return fmt.Errorf("not a valid JSON schema")
+	case n.Type == "object" && (n.AdditionalProperties == nil || *n.AdditionalProperties):
+		return fmt.Errorf("'additionalProperties' is required to be supplied and to be false")
+	case n.Pattern != nil || n.MaxLength != nil:
+		return fmt.Errorf("'pattern' and 'maxLength' are not permitted")
 	}
-	err := walk(raw, true)
-	slices.Sort(fields)
-	if !isStrict {
-		err = nil
+	children := n.AnyOf
+	if n.Items != nil {
+		children = append(children, n.Items)
 	}
-	return fields, err
+	for name, p := range n.Properties {
+		if !slices.Contains(n.Required, name) {
+			return fmt.Errorf("'required' is required to include every key in properties; missing %q", name)
+		}
+		children = append(children, p)
+	}
+	for _, child := range children {
+		if err := checkStrictSchema(child); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -3,6 +3,7 @@ package llmtest
 import (
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -31,14 +32,11 @@ func (s *Server) answerClassification(text, document string) string {
 	if labels == nil {
 		labels = map[string]string{LabelAbout: describeDocument(lines)}
 	}
-	var out struct {
-		Type  *string `json:"type"`
-		About string  `json:"about"`
-	}
-	out.About = labels[LabelAbout]
+	title, printed, _ := strings.Cut(labels[LabelAbout], ": ")
+	out := map[string]any{"title": title, "labels": slices.Collect(strings.Lines(printed)), "type": "other"}
 	for _, m := range typeLinePattern.FindAllStringSubmatch(listed, -1) {
 		if m[1] == labels[LabelType] {
-			out.Type = &m[1]
+			out["type"] = m[1]
 		}
 	}
 	b, err := json.Marshal(out)
@@ -77,8 +75,7 @@ const maxDescribedLabels = 8
 func describeDocument(lines string) string {
 	title, labels := "", []string{}
 	for _, l := range strings.Split(lines, "\n") {
-		_, text, _ := strings.Cut(l, "|")
-		cells := strings.Split(text, " | ")
+		cells := strings.Split(l, " | ")
 		if strings.ContainsAny(cells[0], "0123456789,:") || strings.TrimSpace(cells[0]) == "" {
 			continue
 		}

@@ -14,8 +14,8 @@ import (
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
-const question = `{"model":"gpt-6-luna","reasoning_effort":"none","max_completion_tokens":200,"messages":[{"role":"system","content":"copy"},{"role":"user","content":"total: Total (money)\ndate: Date (date)\n3|10,20|Datum 05.03.2026\n7|10,40|Zwischensumme 9,00\n8|10,42|Gesamt EUR 12,50"}],
-"response_format":{"type":"json_schema","json_schema":{"name":"fields","strict":true,"schema":{"type":"object","additionalProperties":false,"required":["date","total"],"properties":{"total":{"$ref":"#/$defs/found"},"date":{"$ref":"#/$defs/found"}},"$defs":{"found":{"anyOf":[{"type":"object","additionalProperties":false,"required":["line","text"],"properties":{"line":{"type":"integer"},"text":{"type":"string"}}},{"type":"null"}]}}}}}}`
+const question = `{"model":"gpt-6-luna","reasoning_effort":"none","max_completion_tokens":200,"messages":[{"role":"system","content":"copy"},{"role":"user","content":"total: Total (money)\ndate: Date (date)\n--- document\nDatum 05.03.2026\nZwischensumme 9,00\nGesamt EUR 12,50\n--- answer format\n{\"total\":\"\",\"date\":\"\"}"}],
+"response_format":{"type":"json_schema","json_schema":{"name":"fields","strict":true,"schema":{"type":"object","additionalProperties":false,"required":["date","total"],"properties":{"total":{"type":"string"},"date":{"type":"string"}}}}}}`
 
 func post(t *testing.T, url, document, body string) (int, string, error) {
 	t.Helper()
@@ -66,11 +66,11 @@ func TestAnswersFromLabels(t *testing.T) {
 		wrong    float64
 		want     string
 	}{
-		{"a", 0, `{"date":{"line":3,"text":"05.03.2026"},"total":{"line":8,"text":"12,50"}}`},
-		{"b", 0, `{"date":null,"total":{"line":7,"text":"9,00"}}`},
-		{"a", 1, `{"date":null,"total":{"line":3,"text":"05.03"}}`},                          // a date taken for an amount
-		{"", 0, `{"date":{"line":3,"text":"05.03.2026"},"total":{"line":8,"text":"12,50"}}`}, // that of a, by what stands there
-		{"unlabelled", 0, `{"date":{"line":3,"text":"05.03.2026"},"total":{"line":8,"text":"12,50"}}`},
+		{"a", 0, `{"date":"05.03.2026","total":"12,50"}`},
+		{"b", 0, `{"date":"","total":"9,00"}`},
+		{"a", 1, `{"date":"","total":"05.03"}`},          // a date taken for an amount
+		{"", 0, `{"date":"05.03.2026","total":"12,50"}`}, // that of a, by what stands there
+		{"unlabelled", 0, `{"date":"05.03.2026","total":"12,50"}`},
 	} {
 		server := httptest.NewServer(llmtest.New(llmtest.Config{Labels: labels, Wrong: c.wrong}))
 		defer server.Close()
@@ -186,7 +186,7 @@ func TestObeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, _ := content(t, body); !strings.Contains(got, `"total":{"line":8,"text":"1,00"}`) {
+	if got, _ := content(t, body); !strings.Contains(got, `"total":"1,00"`) {
 		t.Errorf("it did not obey: %s", got)
 	}
 }

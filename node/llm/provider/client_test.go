@@ -43,10 +43,10 @@ func (g *plainGate) Send(ctx context.Context, s doc.EgressRequest, r *http.Reque
 	}, nil
 }
 
-var schema = []byte(`{"type":"object","additionalProperties":false,"required":["total"],"properties":{"total":{"anyOf":[{"type":"object","additionalProperties":false,"required":["line","text"],"properties":{"line":{"type":"integer"},"text":{"type":"string"}}},{"type":"null"}]}}}`)
+var schema = []byte(`{"type":"object","additionalProperties":false,"required":["total"],"properties":{"total":{"type":"string"}}}`)
 
 func question() doc.LLMRequest {
-	return doc.LLMRequest{System: "Copy.", User: "total: Total (money)\n3|10,20|Total 12.50", Schema: schema, Longest: 100, Sending: doc.EgressRequest{Form: doc.CloudText}}
+	return doc.LLMRequest{System: "Copy.", User: "total: Total (money)\n--- document\nTotal 12.50\n--- answer format\n{\"total\":\"\"}", Schema: schema, Longest: 100, Sending: doc.EgressRequest{Form: doc.CloudText}}
 }
 
 func setUp(t *testing.T) (*llmtest.Server, *plainGate, *provider.Client, doc.Provider) {
@@ -57,7 +57,7 @@ func setUp(t *testing.T) (*llmtest.Server, *plainGate, *provider.Client, doc.Pro
 	return s, g, provider.New(g, nil, slog.New(slog.DiscardHandler)), doc.Provider{Name: "x", URL: server.URL + "/v1", Model: "gpt-6-luna", Abilities: doc.ModelCapabilities{Schema: true, Reasoning: true}}
 }
 
-const right = `{"total":{"line":3,"text":"12.50"}}`
+const right = `{"total":"12.50"}`
 
 // TestAsk_EachFault: what each way of failing comes to, and how often it is sent.
 func TestAsk_EachFault(t *testing.T) {
@@ -222,7 +222,7 @@ func TestAsk_SeesAll(t *testing.T) {
 	if got, err := client.Send(t.Context(), p, q); err != nil || got.Text != right {
 		t.Fatalf("a short question: %q, %v", got.Text, err)
 	}
-	q.User = strings.Repeat("1|10,20|Delivered without charge as agreed on the day before\n", 800) + q.User
+	q.User = strings.Repeat("1 | 10,20 | Delivered without charge as agreed on the day before\n", 800) + q.User
 	for range 3 {
 		if got, err := client.Send(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") {
 			t.Errorf("a question longer than the context: %q, %v", got.Text, err)

@@ -22,7 +22,7 @@ var reasoningTokenBudget = map[string]int{"minimal": 1000, "low": 2000, "medium"
 
 // buildChatRequest converts the LLM request q to the chat completions API format, using only features that the
 // model of p supports. For a server on the local network it turns reasoning off, because reasoning is on by
-// default there and uses up the token limit. Some servers reject the parameter that does so; omitEffort leaves it
+// default there and uses up the token limit. Some servers reject the parameters that do so; omitEffort leaves them
 // out.
 func buildChatRequest(p doc.Provider, q doc.LLMRequest, omitEffort bool) openai.ChatCompletionRequest {
 	user := openai.ChatCompletionMessage{Role: openai.ChatMessageRoleUser, Content: q.User}
@@ -43,7 +43,8 @@ func buildChatRequest(p doc.Provider, q doc.LLMRequest, omitEffort bool) openai.
 	} else {
 		r.MaxTokens, r.Temperature = q.Longest, nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
 		if p.LAN && !omitEffort {
-			r.ReasoningEffort = openai.ReasoningEffortNone
+			// Ollama reads the first parameter; llama.cpp and vLLM read the second.
+			r.ReasoningEffort, r.ChatTemplateKwargs = openai.ReasoningEffortNone, map[string]any{"enable_thinking": false}
 		}
 	}
 	if p.Abilities.Schema {
@@ -108,7 +109,7 @@ func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte)
 		return "", invalidFault("the model refused to answer")
 	case c.FinishReason == openai.FinishReasonLength && (strings.TrimSpace(text) == "" || strings.HasPrefix(strings.TrimSpace(text), "<think>")):
 		f := invalidFault("the model used all its output tokens for reasoning")
-		f.cause = doc.NewCause("model_thinks", "%[1]s used all its output tokens for reasoning", "use a model without reasoning, or disable reasoning on the server", p.Name)
+		f.cause = doc.NewCause("model_thinks", "%[1]s used all its output tokens for reasoning", "use a model without reasoning, or disable reasoning on the server; for llama-server, add --reasoning off", p.Name)
 		if p.Abilities.Reasoning {
 			f.cause = doc.NewCause("model_effort", "%[1]s used all its output tokens for reasoning", "allow more tokens with recto llm add %[1]s --effort medium", p.Name)
 		}

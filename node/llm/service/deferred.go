@@ -24,11 +24,12 @@ const (
 	maxHeldPerRound      = 2000 // documents scanned per round; the next round continues after them
 )
 
-// Start starts the background tasks that probe models and handle deferred documents. Call it once the documents
+// Start starts the background tasks that probe models and handle queued and deferred documents. Call it once the documents
 // are available.
 func (s *Service) Start() {
 	s.work.Every(deferredScanInterval, s.runLeaderTask)
 	s.work.Every(probeInterval, s.probeLocalServers)
+	s.work.Go(s.runLocalQueue)
 }
 
 // DeferredCounts counts the documents whose LLM requests are postponed. The key "an answer" counts those that wait for a
@@ -139,16 +140,18 @@ func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) err
 	rd.batches = slices.ContainsFunc(st.Settings.Providers, func(p doc.Provider) bool { return p.On && supportsBatches(p) })
 	free, due := maxReleased-s.countInProgress(ctx), maxDuePerRound
 	for _, r := range waiting {
-		if _, _, mayWait := fill.DeferralWindow(st.Settings.Wait, r, rd.now); !mayWait { // overdue: release even if the provider fails or egress is stopped
+		if r.AwaitsLocalModel() {
+			err = s.releaseUnchecked(ctx, r)
+		} else if _, _, mayWait := fill.DeferralWindow(st.Settings.Wait, r, rd.now); !mayWait { // overdue: release even if the provider fails or egress is stopped
 			if due > 0 {
 				due--
-				err = s.requeueDocument(ctx, r, byModels)
+				err = s.requeueDocument(ctx, r, doc.ByModels)
 			}
 		} else if !inBatch[r.ID] && st.Stopped == nil && (free > 0 || rd.batches) {
 			var ready bool
 			if ready, err = s.readyForRelease(ctx, &rd, r); ready && err == nil && free > 0 {
 				free--
-				err = s.requeueDocument(ctx, r, byModels)
+				err = s.requeueDocument(ctx, r, doc.ByModels)
 			}
 		}
 		if err != nil {
@@ -238,9 +241,6 @@ func (s *Service) pendingRequest(ctx context.Context, r doc.Record) (*fill.Reque
 	s.filler.Complete(ctx, p)
 	return first, ctx.Err()
 }
-
-// byModels is the actor recorded in a document's history when the service releases it.
-const byModels = "models"
 
 // requeueDocument queues the document r to be processed again. It is extracted again, at no cost, and its LLM
 // requests are sent. by names who caused this, for the document's history. A concurrent change to the document is

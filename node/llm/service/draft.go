@@ -72,8 +72,9 @@ func modelValueIsWorse(t doc.Type, fromLLM doc.Field, extracted *doc.Field) bool
 	return fromLLM.Box == nil || fromLLM.Raw != extracted.Raw && strings.Contains(extracted.Raw, fromLLM.Raw) || parses(*extracted) && !parses(fromLLM)
 }
 
-// draftTimeout is how long the page for a new document type waits for a model.
-const draftTimeout = time.Minute
+// draftTimeout is how long the page for a new document type waits for a model. A CPU needs one or two minutes for
+// a page.
+const draftTimeout = 3 * time.Minute
 
 // errDraftTimeout is the cancellation cause when draftTimeout expires. It marks the timeout as not being a failure
 // of the model.

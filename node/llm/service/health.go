@@ -10,7 +10,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
-	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -155,7 +154,7 @@ func (s *Service) TestConnection(ctx context.Context, name string) (doc.LLMTestR
 		return out, doc.Errorf(doc.NotFound, "there is no provider %q: see recto llm ls", name)
 	}
 	began := time.Now()
-	ctx, cancel := context.WithTimeout(ctx, fill.RequestTimeout(p))
+	ctx, cancel := context.WithTimeout(ctx, p.RequestTimeout())
 	defer cancel()
 	response, err := s.models.Test(ctx, p, egress.ConnectionTestRequest())
 	if err != nil {
@@ -170,7 +169,11 @@ func (s *Service) TestConnection(ctx context.Context, name string) (doc.LLMTestR
 	text := []rune(response.Text)
 	out.Answer, out.Right = string(text[:min(len(text), maxRunes)]), egress.IsCorrectTestResponse(response.Text)
 	out.Cost, out.Usage, out.TookMS = response.Cost, response.Cost.TokensIn > 0, int(time.Since(began).Milliseconds())
-	if out.Right && p.LAN { // external models have enough context, and each request costs money
+	switch {
+	case !out.Right || !p.LAN: // external models have enough context, and each request costs money
+	case time.Since(began) > slowServerLatency:
+		out.Pages = doc.LongTrialSlow // the long request would take many minutes
+	default:
 		out.Pages = s.testLongContext(ctx, p)
 	}
 	return out, nil
@@ -191,7 +194,7 @@ func (s *Service) testLongContext(ctx context.Context, p doc.Provider) doc.LongC
 	return doc.LongTrialRight
 }
 
-// longContextTimeout limits the long-context test. It equals the request timeout for local models.
+// longContextTimeout limits the long-context test, for which a user is waiting.
 const longContextTimeout = 2 * time.Minute
 
 // SetKey stores the API key of a provider for all nodes and clears the model's error, so that requests resume

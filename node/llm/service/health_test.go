@@ -203,7 +203,7 @@ func TestPace(t *testing.T) {
 		model doc.Provider
 		since time.Duration
 		late  bool
-	}{{quick, 5 * time.Second, false}, {quick, 7 * time.Second, true}, {slow, 110 * time.Second, false}, {slow, 121 * time.Second, true}, {doc.Provider{Name: "new", LAN: true}, 20 * time.Second, false}} {
+	}{{quick, 5 * time.Second, false}, {quick, 7 * time.Second, true}, {slow, 9 * time.Minute, false}, {slow, 11 * time.Minute, true}, {doc.Provider{Name: "new", LAN: true}, 20 * time.Second, false}} {
 		a.inFlight[provider.OutageKey(c.model)] = map[int]time.Time{1: time.Now().Add(-c.since), 2: time.Now()}
 		if _, late := a.slowSince(c.model); late != c.late {
 			t.Errorf("%s is late after %v: %v", c.model.Name, c.since, late)

@@ -13,9 +13,11 @@ import (
 // reports a model as slow, before the timeout, when a request takes much longer than usual.
 
 const (
-	minSlowThreshold          = 6 * time.Second  // a request is never reported as slow sooner
-	firstResponseThresholdLAN = 30 * time.Second // until a local server has responded once: it may have to load the model
-	slowFactor                = 3                // multiple of the usual latency
+	minSlowThreshold = 6 * time.Second // a request is never reported as slow sooner
+	slowFactor       = 3               // multiple of the usual latency
+	// slowServerLatency is the latency from which a local server probably runs on a CPU. Its latency then depends
+	// too much on the document and on the machine's load to predict, so only the timeout applies.
+	slowServerLatency = 3 * time.Second
 )
 
 // timedClient wraps a provider.Client and records the latency of each LLM request.
@@ -71,6 +73,13 @@ func (a *latencyTracker) measure(p doc.Provider, send func() (doc.LLMResponse, e
 	return out, err
 }
 
+// usualLatency returns the recent latency of the model of p, or 0 if the model has not responded yet.
+func (a *latencyTracker) usualLatency(p doc.Provider) time.Duration {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.usual[provider.OutageKey(p)]
+}
+
 // hasInFlight reports whether a request to the model of p is in progress.
 func (a *latencyTracker) hasInFlight(p doc.Provider) bool {
 	a.mu.Lock()
@@ -85,8 +94,8 @@ func (a *latencyTracker) slowSince(p doc.Provider) (since time.Time, slow bool) 
 	defer a.mu.Unlock()
 	model := provider.OutageKey(p)
 	threshold := max(a.minThreshold, slowFactor*a.usual[model])
-	if p.LAN && a.usual[model] == 0 {
-		threshold = firstResponseThresholdLAN
+	if p.LAN && (a.usual[model] == 0 || a.usual[model] > slowServerLatency) {
+		threshold = p.RequestTimeout()
 	}
 	for _, began := range a.inFlight[model] {
 		if time.Since(began) > threshold && (!slow || began.Before(since)) {

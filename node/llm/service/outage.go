@@ -135,7 +135,7 @@ func (s *Service) RetryUnanswered(ctx context.Context) (out doc.LLMRetryResult, 
 	}
 	s.retrying = true
 	s.work.Go(func(ctx context.Context) {
-		if err := s.reprocessThrottled(ctx, found, byModels); err != nil && ctx.Err() == nil {
+		if err := s.reprocessThrottled(ctx, found, doc.ByModels); err != nil && ctx.Err() == nil {
 			s.cfg.Logger.Warn("cannot retry all documents without an LLM response", "error", err)
 		}
 		s.mu.Lock()

@@ -9,7 +9,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
-	"github.com/recto-edge/recto/node/llm/fill"
 )
 
 // A model that was unreachable or missing is probed while idle, so that its error clears once the problem is over.
@@ -42,7 +41,7 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 		s.lastProbe[p.Name] = time.Now()
 		if unresponsive {
 			s.work.Go(func(ctx context.Context) { // may take as long as any request
-				ctx, cancel := context.WithTimeout(ctx, fill.RequestTimeout(p))
+				ctx, cancel := context.WithTimeout(ctx, p.RequestTimeout())
 				defer cancel()
 				_, _ = s.models.Test(ctx, p, egress.ConnectionTestRequest()) // the outcome is recorded like that of any request
 			})

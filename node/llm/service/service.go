@@ -43,6 +43,9 @@ type Reader interface {
 	Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error)
 	// PageImage returns an upright page as JPEG. A width of 0 keeps the size at which the page was processed.
 	PageImage(ctx context.Context, r doc.Record, page, width int) ([]byte, error)
+	// StoreLLMResult appends the revision of r that has the result which models completed in the background. It
+	// returns Conflict if r is outdated.
+	StoreLLMResult(ctx context.Context, r doc.Record, result doc.Result) error
 }
 
 // Types is the store of document types.
@@ -84,6 +87,7 @@ type Service struct {
 	batchPoll     time.Duration // interval between status checks of a batch
 	releasePoll   time.Duration // interval between checks whether released documents are processed
 	work          *background.Group
+	local         *localQueue
 
 	mu              sync.Mutex
 	trials          map[string]context.CancelFunc // evaluations running on this node, by provider
@@ -99,7 +103,7 @@ type Service struct {
 
 // New returns a Service. No data leaves the network until an administrator allows it.
 func New(c Config) *Service {
-	s := &Service{cfg: c, work: background.New(), trials: map[string]context.CancelFunc{}, approved: map[string]approvedEvaluation{}, released: map[doc.ID]uint64{}, batchPoll: batchPollInterval, releasePoll: releasePollInterval, deferredScan: newHeldScan(), lastProbe: map[string]time.Time{}}
+	s := &Service{cfg: c, work: background.New(), local: newLocalQueue(), trials: map[string]context.CancelFunc{}, approved: map[string]approvedEvaluation{}, released: map[doc.ID]uint64{}, batchPoll: batchPollInterval, releasePoll: releasePollInterval, deferredScan: newHeldScan(), lastProbe: map[string]time.Time{}}
 	c.Gate.Purse = budget.New(budget.Config{Member: c.Gate.Member, State: c.Gate.State})
 	c.Gate.Ask, c.Gate.Trouble = s.preview, s.errorSummary
 	s.Gate = egress.Open(c.Gate)
@@ -121,13 +125,21 @@ func (s *Service) Close() {
 // Complete uses LLMs to fill in the missing or unverified fields of the document r. extracted is the result of
 // local extraction, and out is the updated result. words loads the page text if it is needed. beforeWait is called
 // before anything that blocks. If wait is not nil, the LLM requests were postponed, and wait explains why and
-// until when. Complete implements worker.Asker.
+// until when. If beforeWait is nil, a user is waiting for the result. Otherwise no request is sent to a local model:
+// out.Pending then names the model that will read the document in the background.
 func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (out doc.Result, wait *doc.Error) {
 	t, err := s.cfg.Types.Get(ctx, extracted.Type)
 	if err != nil {
 		return extracted, nil // the type has been deleted
 	}
-	out = s.classifyAndFill(ctx, s.filler, fill.Document{Record: r, Type: t, Result: extracted, Words: words, Picture: s.pageRenderer(r), Rest: beforeWait, Waits: func(reason *doc.Error) { wait = reason }})
+	out = s.classifyAndFill(ctx, s.filler, fill.Document{
+		Record: r, Type: t, Result: extracted, Words: words, Picture: s.pageRenderer(r), Rest: beforeWait,
+		Waits: func(reason *doc.Error) { wait = reason }, Background: beforeWait != nil || s.hasSlowLocalModel(),
+	})
+	if out.Pending != "" { // the background task starts again from the extracted result
+		extracted.Pending = out.Pending
+		return extracted, crossCheckHold(r, out.Pending)
+	}
 	if out.Unanswered != "" && wait == nil {
 		s.recordOutage(ctx)
 	}
@@ -156,9 +168,14 @@ func (s *Service) loadDocument(ctx context.Context, id doc.ID) (fill.Document, e
 		return fill.Document{}, doc.Errorf(doc.Conflict, "document %s has not been processed yet", id)
 	}
 	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
+	return s.storedDocument(r, t), err
+}
+
+// storedDocument returns r, which has a result of type t, ready for a Filler.
+func (s *Service) storedDocument(r doc.Record, t doc.Type) fill.Document {
 	return fill.Document{
 		Record: r, Type: t, Result: *r.Result, Picture: s.pageRenderer(r), Words: func(ctx context.Context) (doc.Reading, error) { return s.cfg.Reader.PageText(ctx, r) },
-	}, err
+	}
 }
 
 // pageRenderer returns a function that renders a page of r as JPEG.

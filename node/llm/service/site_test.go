@@ -257,3 +257,13 @@ func (s *site) read(id doc.ID) doc.Record {
 	s.docs[id] = r
 	return r
 }
+
+func (s *site) StoreLLMResult(ctx context.Context, r doc.Record, result doc.Result) error {
+	r.Revision++
+	r.Result, r.State, r.Reason, r.By = &result, doc.StateDone, nil, doc.ByModels
+	if result.Route == doc.RouteReview {
+		r.State = doc.StateReview
+	}
+	_, err := documents{s}.Append(ctx, r)
+	return err
+}

@@ -60,6 +60,8 @@ type Request struct {
 	Dismiss bool
 	// Reopen keeps the document in review even if no other reason applies.
 	Reopen bool
+	// Hold is the reason for holding a document that would be done without any review. Nil holds nothing.
+	Hold *doc.Error
 }
 
 // Decide sets the state and the review reasons of next, the revision that follows prev. The state becomes
@@ -91,6 +93,10 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if len(reasons) == 0 && req.Reopen {
 		reasons = []doc.ReviewReason{{Code: doc.ReasonApprovalRequired}}
 	}
+	if len(reasons) == 0 && req.Hold != nil && next.Review == nil {
+		next.State, next.Reason, next.ReviewReasons = doc.StateHeld, req.Hold, nil
+		return nil
+	}
 	if len(reasons) == 0 && d.Ledger != nil {
 		if err := d.Ledger.Reserve(ctx, next); err != nil {
 			return err
@@ -99,6 +105,9 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	}
 	if next.ReviewReasons = reasons; len(reasons) == 0 {
 		next.State, next.Assigned, next.ReviewReasons = doc.StateDone, nil, nil
+		if result := *next.Result; result.Pending != "" {
+			result.Pending, next.Result = "", &result
+		}
 	}
 	return nil
 }

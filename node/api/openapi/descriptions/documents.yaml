@@ -101,6 +101,7 @@ schemas:
       asked: Values that LLMs returned. Absent if no request was made.
       guess: An LLM's classification, if the type was uncertain.
       unanswered: Name of the LLM provider that did not respond and may be tried again.
+      pending: Name of the local model that has yet to read the document in the background.
       supplier: The known supplier that issued the document, if any.
       other_accounts: Bank accounts on an invoice besides the one in its iban field.
       company: Your organisation's company to which the document is addressed. Empty if unknown.
@@ -139,6 +140,7 @@ schemas:
     properties:
       value: Value in canonical form.
       confidence: Confidence in the candidate, from 0 to 1.
+      source: llm-local or llm-cloud if a language model suggested the value.
   doc.Supplier:
     description: A supplier as named in the supplier list.
     properties:
@@ -153,6 +155,7 @@ schemas:
       questions: Number of LLM requests.
       micros: Cost in millionths of the currency.
       currency: ISO 4217 currency code of the cost.
+      local_tokens: The part of the input and output tokens that local models processed.
   doc.Split:
     description: How a file was, or might be, split into documents. The file itself is unchanged.
     properties:

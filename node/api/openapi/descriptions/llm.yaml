@@ -53,6 +53,7 @@ schemas:
       pictures: Token cost of images. Without it, no image is sent to an external provider.
       ends: Date on which the provider retires the model (YYYY-MM-DD).
       successor: Replacement model named by the provider.
+      timeout_seconds: "Time limit for one request, at most 3600. Default: 600 for a local model, 30 for an external one."
   doc.Abilities:
     description: The features that an LLM supports.
     properties:

@@ -104,6 +104,15 @@ schemas:
       spend: Totals of the finished invoices and receipts of the period, by currency.
       backlog: "All documents that await review, regardless of the period, by age: under_1_day, 1_to_3_days, 4_to_7_days, 8_to_30_days and over_30_days."
       due: "Payable documents by due date, regardless of the period and of payments: past_30_days, within_7_days, in_8_to_30_days and later."
+      steps: Documents, tokens and cost for each step of extraction, in the order in which the steps run.
+  reports.StepUsage:
+    description: The documents that ended at one step of extraction, and what that step consumed.
+    properties:
+      step: One of exact, template, rules, local_model and cloud_model.
+      documents: Number of documents for which this was the last model asked or, without a model, the source of the values.
+      tokens: Number of input and output tokens, including those of documents that went on to a later step.
+      micros: Cost in millionths of the currency.
+      currency: ISO 4217 currency code of the cost.
   reports.ReasonCount:
     description: How many documents waited for review for one reason.
     properties:

@@ -1,5 +1,4 @@
-// Package pages builds whole-page LLM requests and locates the values in the responses among the recognised words
-// of the document.
+// Package pages locates the values in LLM responses among the recognised words of a document.
 //
 // It guarantees that a location consists of whole words in reading order whose letters match the response, that
 // each table row is below the previous row, and that the cells of a column are aligned. A value that is not found
@@ -12,15 +11,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Citation is a value as a model transcribed it, with the line that the model named.
+// Citation is a value as a model transcribed it.
 type Citation struct {
-	Line int    // 1-based line of layout.Text; 0: none. Only a hint, as models miscount
+	Line int    // 1-based line of layout.Text to prefer if the text occurs several times; 0: none
 	Text string // as printed; empty: nothing is printed
 }
 
 // Row is a table row as a model transcribed it.
 type Row struct {
-	Line  int      // as in Citation
 	Cells []string // one for each column of the table; empty: nothing is printed
 }
 

@@ -127,26 +127,3 @@ South Hall  January   100.00
 		t.Errorf("found %+v", got)
 	}
 }
-
-// TestQuestion_AsksAndReads: an answer of the form that the question asks for is read, and what has another form is none.
-func TestQuestion_AsksAndReads(t *testing.T) {
-	t.Parallel()
-	ask := []doc.FieldSpec{{Name: "net", Title: "Net pay", Type: doc.Money, Description: "what the employee gets"}, {Name: "day", Type: doc.Date}, deductions}
-	text := layout.Arrange(doc.Reading{Pages: []doc.Page{{Width: 100, Height: 100, Words: []doc.Word{{Text: "Secret", Box: doc.Box{0, 0, 60, 20}}}}}})
-	q, ok := pages.BuildRequest(text, ask, func(*layout.Row) string { return "[NAME_1]\t5,00" })
-	for _, want := range []string{"net: Net pay (money), what the employee gets\n", "  column rate: rate (percent)\n", "\n1|[NAME_1] | 5,00\n"} {
-		if !ok || !strings.Contains(q.User, want) || strings.Contains(q.User, "Secret") {
-			t.Errorf("%q is not in %q", want, q.User)
-		}
-	}
-	got := pages.ParseResponse(`{"net":{"line":1,"text":"5,00"},"day":"soon","deductions":[{"line":2,"cells":["Tax",null,"1,00"]},{"line":3,"cells":["too","few"]}],"more":1}`, ask)
-	if len(got.Values) != 1 || got.Values["net"] != (pages.Citation{Line: 1, Text: "5,00"}) {
-		t.Errorf("values %+v", got.Values)
-	}
-	if rows := got.Tables["deductions"]; len(rows) != 1 || rows[0].Line != 2 || strings.Join(rows[0].Cells, "|") != "Tax||1,00" {
-		t.Errorf("rows %+v", rows)
-	}
-	if _, ok := pages.BuildRequest(text, ask, func(*layout.Row) string { return strings.Repeat("x", pages.MaxPromptLength) }); ok {
-		t.Error("a document that is too long was asked about")
-	}
-}

@@ -178,6 +178,12 @@ func (f *Finder) InProse(p Location) bool {
 	return at.To > 0 && InSentence(rw, at)
 }
 
+// OccursInProse reports whether the text that a model gave for field s is part of a sentence anywhere in the
+// document. The model may have taken it from there.
+func (f *Finder) OccursInProse(s doc.FieldSpec, text string) bool {
+	return slices.ContainsFunc(f.findText(s, text), f.InProse)
+}
+
 // InSentence reports whether the words in span at are part of a sentence: other words follow them in their cell,
 // or many precede them. Forms and tables put a value at the end of a cell, whereas a prompt injection puts it in a
 // sentence.

@@ -52,7 +52,6 @@ const (
 	longCell        = 4 // minimum length of a cell that rarely matches another line by chance
 	weightLongCell  = 3.0
 	weightShortCell = 1.0
-	weightNamedLine = 0.5 // the model named the line
 	takenFactor     = 0.5 // applied where a value was already found, as similar tables may follow each other
 )
 
@@ -107,9 +106,6 @@ func (t *tableMatcher) lineScores(i int) []float64 {
 		for row, score := range on {
 			out[row] += score
 		}
-	}
-	if n := t.rows[i].Line; n > 0 && n <= len(out) && out[n-1] > 0 {
-		out[n-1] += weightNamedLine
 	}
 	return out
 }

@@ -9,9 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Value finds on the page the value that an LLM gave for field s, and returns false if it is not there. cited
-// holds the model's text and line number. If the text occurs several times, it prefers the line that the model
-// named. Next it prefers a location beside or below the field's label, and then one where no other value was
+// Value finds on the page the value that an LLM gave for field s, and returns false if it is not there. If
+// the text occurs several times, it prefers cited.Line. Next it prefers a location beside or below the field's label, and then one where no other value was
 // found.
 func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
 	all := f.findText(s, cited.Text)
@@ -31,6 +30,9 @@ func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
 	f.taken[best.Box]++
 	return best, true
 }
+
+// Count returns how often text is printed as a value of field s.
+func (f *Finder) Count(s doc.FieldSpec, text string) int { return len(f.findText(s, text)) }
 
 // compareBool compares two booleans like cmp.Compare, with false before true.
 func compareBool(a, b bool) int {
