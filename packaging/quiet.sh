@@ -38,24 +38,24 @@ there "$standin" -listen $far:80 >"$dir/standin.log" & provider=$!
 trap 'kill $node; wait $node || true; kill $provider $beyond; rm -rf "$dir"' EXIT
 until grep -q 'msg=ready' "$dir/node.log"; do kill -0 $node; sleep 1; done
 recto() { "$program" "$@"; }
-model() { recto cloud add "$@" --kind openai --model gpt-4o --price-in 1 --price-out 1 >/dev/null; }
+model() { recto llm add "$@" --kind openai --model gpt-4o --price-in 1 --price-out 1 >/dev/null; }
 
-model outside --at https://models.example/v1
-recto cloud caps month=1 >/dev/null
-recto cloud on outside >/dev/null
+model outside --endpoint https://models.example/v1
+recto llm limits month=1 >/dev/null
+recto llm on outside >/dev/null
 before=$(sent)
 recto submit --wait "$@" >/dev/null || true # some files of a set cannot be read
 left=$(($(sent) - before))
 echo "nothing allowed: $left packets left while $# files were read, names included"
 before=$(sent)
-recto cloud test outside >/dev/null 2>&1 || true
+recto llm test outside >/dev/null 2>&1 || true
 seen=$(($(sent) - before))
 echo "a name asked for on purpose: $seen packets"
 
-recto cloud remove outside >/dev/null
-model near --at http://$far/v1
-recto cloud policy all=text >/dev/null
-recto cloud on near >/dev/null
+recto llm remove outside >/dev/null
+model near --endpoint http://$far/v1
+recto llm policy all=text >/dev/null
+recto llm on near >/dev/null
 mkdir "$dir/again"
 for f in "$@"; do # with one more byte they are other documents, and look the same
 	{ cat "$f"; echo; } >"$dir/again/$(basename "$f")"

@@ -23,6 +23,7 @@ const module = "github.com/recto-edge/recto/"
 var layers = map[string][]string{
 	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal"},
 	"cmd/recto/learning":        {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
+	"cmd/recto/llm":             {"node/client", "cmd/recto/cli", "node/doc", "node/llm/local", "node/sys/terminal"},
 	"cluster":                   {},
 	"embedded":                  {"embedded/durable", "embedded/wasmcode"},
 	"embedded/precompile":       {"embedded/pdfium", "embedded/zxing"},
@@ -89,6 +90,7 @@ var layers = map[string][]string{
 	"node/llm/provider":         {"node/doc"},
 	"node/llm/egress":           {"node/doc", "node/store/setting", "node/store/blob", "node/sys/background", "node/store/hashchain"},
 	"node/llm/budget":           {"node/doc", "node/store/setting"},
+	"node/llm/local":            {"embedded/durable"},
 	"node/llm/llmtest":          {"node/doc", "node/extract"},
 	"node/llm/redact":           {"node/doc", "node/extract/value"},
 	"node/llm/fill":             {"node/doc", "node/extract", "node/llm/redact"},

@@ -70,6 +70,20 @@ func LocalDataDir() string {
 // command's own flags. There must be between minArgs and maxArgs positional arguments; a negative maxArgs means no
 // limit.
 func (s Session) Connect(args []string, minArgs, maxArgs int, defineFlags func(*flag.FlagSet)) (*client.Client, []string, error) {
+	connect, rest, err := s.ParseRemote(args, minArgs, maxArgs, defineFlags)
+	if err != nil {
+		return nil, nil, err
+	}
+	c, err := connect()
+	return c, rest, err
+}
+
+// Connector returns an API client for the node that the command line selects.
+type Connector func() (*client.Client, error)
+
+// ParseRemote is like Connect, but leaves connecting to the caller. It suits a command that does not always need a
+// node.
+func (s Session) ParseRemote(args []string, minArgs, maxArgs int, defineFlags func(*flag.FlagSet)) (Connector, []string, error) {
 	var r remote
 	fs := s.Flags()
 	r.flags(fs)
@@ -77,9 +91,5 @@ func (s Session) Connect(args []string, minArgs, maxArgs int, defineFlags func(*
 		defineFlags(fs)
 	}
 	rest, err := s.Parse(fs, args, minArgs, maxArgs)
-	if err != nil {
-		return nil, nil, err
-	}
-	c, err := r.client()
-	return c, rest, err
+	return r.client, rest, err
 }

@@ -33,7 +33,7 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 		for _, preset := range status.Presets {
 			names = append(names, preset.Name)
 		}
-		printLine("no model is configured, so no requests are sent. Add one with recto llm add NAME; the presets are %s", strings.Join(names, ", "))
+		printLine("no model is configured, so no requests are sent. Install a local one with recto llm install, or add one with recto llm add NAME; the presets are %s", strings.Join(names, ", "))
 		return nil
 	}
 	printProviders(printLine, status)

@@ -29,13 +29,16 @@ type llmFlags struct {
 	evaluation  doc.EvaluationOptions
 	// yes starts an evaluation without asking for confirmation.
 	yes bool
+	// local holds the flags of install, serve and uninstall.
+	local localFlags
 }
 
 // register defines the flags on fs.
 func (f *llmFlags) register(fs *flag.FlagSet) {
 	f.fs = fs
-	fs.StringVar(&f.provider.URL, "endpoint", "", "add: base URL of the model's API, such as http://10.0.0.5:11434/v1")
-	fs.StringVar(&f.provider.Model, "model", "", "add: the provider's name for the model; for Azure, the deployment")
+	f.local.register(fs)
+	fs.StringVar(&f.provider.URL, "endpoint", "", "add: base URL of the model's API, such as http://10.0.0.5:11434/v1; install: use the llama-server that already runs at this URL")
+	fs.StringVar(&f.provider.Model, "model", "", "add: the provider's name for the model; for Azure, the deployment; install, serve: a built-in model (default: granite-3.3-2b)")
 	fs.StringVar(&f.kind, "kind", "", "add: type of API, one of openai, azure or compatible")
 	fs.BoolVar(&f.provider.LAN, "lan", false, "add: the model runs on your own network, so it is free and needs no policy rule")
 	fs.StringVar(&f.prices[0], "price-in", "", "add: price per million input tokens, such as 2.50")
@@ -59,7 +62,14 @@ func (f *llmFlags) register(fs *flag.FlagSet) {
 // spending limits.
 func runLLM(ctx context.Context, s cli.Session, args []string) error {
 	var f llmFlags
-	c, rest, err := s.Connect(args, 0, -1, f.register)
+	connect, rest, err := s.ParseRemote(args, 0, -1, f.register)
+	if err != nil {
+		return err
+	}
+	if len(rest) == 1 && localCommands[rest[0]] != nil {
+		return f.runLocalCommand(ctx, s, connect, rest[0])
+	}
+	c, err := connect()
 	if err != nil {
 		return err
 	}
@@ -154,8 +164,16 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 	return s.UnknownSubcommand()
 }
 
-// updateLLMSettings applies change to the LLM settings, retrying after a concurrent update, and prints the result.
+// updateLLMSettings applies change to the LLM settings and prints the result.
 func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, change func(*doc.LLMSettings) error) error {
+	if err := changeLLMSettings(ctx, c, change); err != nil {
+		return err
+	}
+	return printLLMSettings(ctx, s, c, false)
+}
+
+// changeLLMSettings applies change to the LLM settings, retrying after a concurrent update.
+func changeLLMSettings(ctx context.Context, c *client.Client, change func(*doc.LLMSettings) error) error {
 	for {
 		status, err := c.LLMStatus(ctx)
 		if err != nil {
@@ -168,10 +186,7 @@ func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, cha
 		if doc.CodeOf(err) == doc.Conflict && ctx.Err() == nil {
 			continue
 		}
-		if err != nil {
-			return err
-		}
-		return printLLMSettings(ctx, s, c, false)
+		return err
 	}
 }
 
