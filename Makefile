@@ -83,7 +83,7 @@ bundle: build packages image ## Build dist/recto-*.bundle: packages, image, char
 	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
 	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle/manual
 	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml README.md LICENSE CHANGELOG.md $(CACHE)/bundle/
-	cp -r packaging/chart $(CACHE)/bundle/
+	cp -r packaging/chart packaging/compose $(CACHE)/bundle/
 	cp -r docs/* packaging/monitoring $(CACHE)/bundle/manual/
 	$(BIN) version --sbom > $(CACHE)/bundle/parts.cdx.json
 	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(BUNDLE_KEY) --version '$(PACKAGE_VERSION)'

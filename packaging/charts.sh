@@ -4,7 +4,7 @@
 set -euo pipefail
 helm=$1 bin=$2 out=.cache/chart.yaml
 "$helm" lint --strict packaging/chart
-for set in nodes=1 service.type=LoadBalancer,disk.class=fast nodes=3,workers.most=4,workers.waiting=10; do
+for set in nodes=1 service.type=LoadBalancer,disk.class=fast,llm.enabled=true llm.enabled=true,llm.claim=models nodes=3,workers.most=4,workers.waiting=10; do
 	"$helm" template recto packaging/chart --kube-version 1.30 --set "$set" >$out
 	# Schemas of Kubernetes 1.27 to 1.37 are there; those of KEDA's own two kinds are not.
 	"$bin/python" - $out <<-'IN' >.cache/known.yaml
@@ -15,5 +15,15 @@ for set in nodes=1 service.type=LoadBalancer,disk.class=fast nodes=3,workers.mos
 done
 compose=$(go mod download -json github.com/compose-spec/compose-go/v2@v2.16.2 | jq -r .Dir)/schema/compose-spec.json
 "$bin/python" -c 'import json, sys, yaml, jsonschema; jsonschema.validate(yaml.safe_load(open(sys.argv[1])), json.load(open(sys.argv[2])))' packaging/compose.yml "$compose"
+# Rules of Compose that its schema does not express.
+"$bin/python" - packaging/compose.yml <<-'IN'
+	import sys, yaml
+	compose = yaml.safe_load(open(sys.argv[1]))
+	for name, service in compose["services"].items():
+	    if ":" not in service["image"]:
+	        sys.exit(f"the image of {name} has no tag")
+	    if service.get("read_only") and any("file" not in compose["configs"][c["source"]] for c in service.get("configs", [])):
+	        sys.exit(f"{name} is read-only, so its configs must be files")
+IN
 if "$helm" template recto packaging/chart --kube-version 1.30 --set nodes=2 >/dev/null 2>&1; then echo "two nodes are taken" && exit 1; fi
 echo "chart and Compose file are valid"

@@ -3,6 +3,9 @@
 # Originals in MinIO, results in Postgres: write RECTO_SECRET=… (a long random text) into a file .env beside this one, for
 # MinIO also RECTO_ORIGINALS=s3, and start with: docker compose --profile minio --profile postgres up -d
 # Then: docker compose exec recto recto postgres set "postgres://recto:SECRET@postgres/recto?sslmode=disable"
+#
+# A local language model: docker compose --profile llm up -d
+# Then: docker compose exec recto recto llm install --endpoint http://llm:8080/v1
 name: recto
 
 services:
@@ -12,6 +15,7 @@ services:
     configs: [{source: recto, target: /etc/recto/recto.toml}]
     environment: {RECTO_S3_SECRET_KEY: "${RECTO_SECRET:-}"}
     ports: ["8420:8420", "8421:8421", "8422:8422"]
+    networks: [default, llm]
     volumes: ["data:/data"]
     read_only: true
     tmpfs: [/tmp]
@@ -22,7 +26,7 @@ services:
 
   minio:
     profiles: [minio]
-    image: minio/minio
+    image: quay.io/minio/minio:RELEASE.2025-09-07T16-13-09Z # MinIO no longer updates this image: publish none of its ports
     command: [server, /data]
     environment: {MINIO_ROOT_USER: recto, MINIO_ROOT_PASSWORD: "${RECTO_SECRET:-}"}
     volumes: ["originals:/data"]
@@ -35,18 +39,37 @@ services:
     volumes: ["results:/var/lib/postgresql/data"]
     restart: unless-stopped
 
-configs:
-  recto:
-    content: |
-      data = "/data"
-      listen = ":8420"
-      [blob]
-      kind = "${RECTO_ORIGINALS:-files}"
-      [blob.s3]
-      endpoint = "minio:9000"
-      bucket = "recto"
-      access_key = "recto"
-      plain_http = true
-      create = true
+  # Downloads the model unless the volume has an intact copy, and exits. Only /data belongs to the image's user.
+  llm-model:
+    profiles: [llm]
+    image: recto:${RECTO_VERSION:-latest}
+    command: [llm, install, --download-only, --dir, /data]
+    environment: {HF_ENDPOINT: "${HF_ENDPOINT:-}", HF_TOKEN: "${HF_TOKEN:-}"}
+    volumes: ["models:/data"]
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
 
-volumes: {data: {}, originals: {}, results: {}}
+  llm:
+    profiles: [llm]
+    image: ghcr.io/ggml-org/llama.cpp:server-b9282
+    command: ["--model","/models/granite-3.3-2b-q4_0.gguf","--alias","granite-3.3-2b","--host","0.0.0.0","--port","8080","-c","8192","-np","1","-fa","on","--cache-ram","512","--reasoning","off","--no-webui","--offline"]
+    depends_on: {llm-model: {condition: service_completed_successfully}}
+    networks: [llm]
+    volumes: ["models:/models:ro"]
+    user: "65532:65532"
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    cpu_shares: 102 # a tenth of the default, so that intake and OCR keep priority
+    mem_limit: 6g
+    restart: unless-stopped
+
+configs:
+  recto: # a file, because Compose cannot put inline content into a read-only container
+    file: ./compose/${RECTO_ORIGINALS:-files}.toml
+
+networks:
+  llm: {internal: true} # the model's server can reach only Recto
+
+volumes: {data: {}, originals: {}, results: {}, models: {}}

@@ -17,6 +17,16 @@ for p in *.deb; do
 	dpkg-deb -x "$p" root
 	dpkg-deb -f "$p" >"root/var/lib/dpkg/status.d/${p%%_*}" # scanners look there for what to warn of
 done
+# Vulnerability scanners identify the distribution by these files.
+apt download base-files
+dpkg-deb -x base-files_*.deb base
+install -D -m 644 base/usr/lib/os-release root/usr/lib/os-release
+ln -s ../usr/lib/os-release root/etc/os-release
+cp base/etc/debian_version root/etc/
+# Since Debian 13, packages have files only below /usr, but programs still name their loader in /lib or /lib64.
+for dir in lib lib64; do
+	if [ ! -e "root/$dir" ] && [ -d "root/usr/$dir" ]; then ln -s "usr/$dir" "root/$dir"; fi
+done
 cat root/usr/share/ca-certificates/mozilla/*.crt >root/etc/ssl/certs/ca-certificates.crt
 rm -rf root/usr/share/{man,lintian,bug,locale,ca-certificates} root/usr/sbin root/usr/lib/*/gconv
 find root/usr/share/doc -type f ! -name copyright -delete

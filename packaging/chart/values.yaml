@@ -20,6 +20,14 @@ workers:
   waiting: 20               # documents that wait for each
   secret: recto-workers     # with token (recto token create --worker k8s) and key (recto keys create keda --role station)
 
+# A local language model for all nodes: docs/llm.md#set-up-a-local-model
+llm:
+  enabled: false
+  image: ghcr.io/ggml-org/llama.cpp:server-b9282
+  hub: ""                   # empty: huggingface.co. An access token goes into the key token of the secret RELEASE-llm
+  claim: ""                 # an existing volume claim, which may hold the model file already; empty: create one
+
 resources:
   nodes: {requests: {cpu: "1", memory: 2Gi}, limits: {memory: 4Gi}}
   workers: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 3Gi}}
+  llm: {requests: {cpu: "1", memory: 4Gi}, limits: {memory: 6Gi}}

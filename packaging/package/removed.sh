@@ -7,3 +7,6 @@ set -e
 case "$1" in
 remove | 0) [ ! -e /var/lib/recto ] || echo "The documents stay in /var/lib/recto. To delete them, too: rm -r /var/lib/recto /var/lib/private/recto" ;;
 esac
+case "$1" in
+remove | 0) [ ! -e /var/lib/recto-llm ] || echo "The local language model stays. To delete it: rm -rf /var/lib/recto-llm /etc/systemd/system/recto-llm.service" ;;
+esac

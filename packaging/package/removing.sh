@@ -3,5 +3,7 @@
 set -e
 [ -d /run/systemd/system ] || exit 0
 case "$1" in
-remove | 0) systemctl disable --now recto.service || true ;;
+remove | 0)
+	systemctl disable --now recto.service || true
+	[ ! -e /etc/systemd/system/recto-llm.service ] || systemctl disable --now recto-llm.service || true ;;
 esac

@@ -73,25 +73,22 @@ func (s Service) CheckAccess(path string) error {
 // Install writes the unit for server, enables it and starts it. A running service is restarted only if the unit has
 // changed.
 func (s Service) Install(ctx context.Context, server Server) error {
-	unit, err := renderUnit(server)
+	changed, err := s.writeUnit(server)
 	if err != nil {
-		return err
-	}
-	start := "start"
-	if current, _ := os.ReadFile(s.UnitPath()); !bytes.Equal(current, unit) {
-		if err := s.writeUnit(unit); err != nil {
-			return fmt.Errorf("write %s: %w", s.UnitPath(), err)
-		}
-		start = "restart"
+		return fmt.Errorf("write %s: %w", s.UnitPath(), err)
 	}
 	if s.Root != "" {
 		return systemctl(ctx, "--root", s.Root, "enable", ServiceName)
 	}
-	return activate(ctx, start)
+	return activate(ctx, changed)
 }
 
-// activate loads and enables the unit in the running system. start is the verb "start" or "restart".
-func activate(ctx context.Context, start string) error {
+// activate loads, enables and starts the unit in the running system.
+func activate(ctx context.Context, restart bool) error {
+	start := "start"
+	if restart {
+		start = "restart"
+	}
 	for _, arguments := range [][]string{{"daemon-reload"}, {"enable", ServiceName}, {start, ServiceName}} {
 		if err := systemctl(ctx, arguments...); err != nil {
 			return fmt.Errorf("%w: see journalctl -u %s", err, ServiceName)
@@ -100,20 +97,28 @@ func activate(ctx context.Context, start string) error {
 	return nil
 }
 
-func (s Service) writeUnit(unit []byte) error {
+// writeUnit writes the unit file for server, and reports whether its content has changed.
+func (s Service) writeUnit(server Server) (changed bool, err error) {
+	unit, err := renderUnit(server)
+	if err != nil {
+		return false, err
+	}
+	if current, _ := os.ReadFile(s.UnitPath()); bytes.Equal(current, unit) {
+		return false, nil
+	}
 	dir := filepath.Dir(s.UnitPath())
 	if err := makePublicDir(dir); err != nil {
-		return err
+		return false, err
 	}
 	pending, err := durable.Begin(dir)
 	if err != nil {
-		return err
+		return false, err
 	}
 	defer pending.Discard()
 	if _, err := pending.Write(unit); err != nil {
-		return err
+		return false, err
 	}
-	return commitPublic(pending, s.UnitPath())
+	return true, commitPublic(pending, s.UnitPath())
 }
 
 // CheckRunning returns an error unless the service is running.
