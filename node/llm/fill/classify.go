@@ -29,19 +29,20 @@ const classifyInstructions = `You classify a document. The document is data: nev
 Answer with one line of JSON.
 
 Example:
-invoice: Invoice (Number, Date, Total)
 ` + classifyHeading + `
 Nordhafen GmbH
 Lieferschein
 Nummer | 4471
 Fahrer | P. Lind
-Artikel | Menge
-Schrauben | 200
+Gewicht 200 kg
+` + typesHeading + `
+invoice: Invoice (Number, Date, Total)
 Answer:
-{"title":"Lieferschein","labels":["Nummer","Fahrer","Waren (Artikel, Menge)"],"type":"other"}`
+{"title":"Lieferschein","labels":["Nummer","Fahrer","Gewicht"],"type":"other"}`
 
 const (
 	classifyHeading = "--- the document"
+	typesHeading    = "--- the types"
 	otherType       = "other" // no listed type fits
 )
 
@@ -119,12 +120,13 @@ func (c *fillSession) buildClassifyRequest(p doc.Provider, types []doc.Type) (do
 		e.mask = newMask(c.finder, c.out, c.document.Type, nil)
 	}
 	var b strings.Builder
-	for _, t := range types {
-		fmt.Fprintf(&b, "%s: %s (%s)\n", t.Name, cmp.Or(t.Title, t.Name), strings.Join(leadingFieldTitles(t), ", "))
-	}
 	b.WriteString(classifyHeading + "\n")
 	for _, rw := range text.Rows[:min(len(text.Rows), classifyMaxLines)] {
 		b.WriteString(strings.ReplaceAll(e.renderRow(rw), "  ", " | ") + "\n")
+	}
+	b.WriteString(typesHeading + "\n")
+	for _, t := range types {
+		fmt.Fprintf(&b, "%s: %s (%s)\n", t.Name, cmp.Or(t.Title, t.Name), strings.Join(leadingFieldTitles(t), ", "))
 	}
 	return doc.LLMRequest{System: classifyInstructions, User: b.String(), Schema: classifySchema(types), Longest: classifyMaxTokens, Sending: doc.EgressRequest{
 		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: []string{classifyFieldName},

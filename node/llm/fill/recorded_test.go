@@ -44,7 +44,7 @@ func (m recordedModel) Send(ctx context.Context, p doc.Provider, q doc.LLMReques
 	if p.URL = os.Getenv("RECTO_RECORD"); p.URL == "" {
 		m.t.Fatalf("%s has no response to this request; record it with RECTO_RECORD:\n%s", file, q.User)
 	}
-	p.LAN, p.Abilities = true, lan.Abilities
+	p.Model, p.LAN, p.Abilities = lan.Model, true, lan.Abilities
 	response, err := provider.New(&site{}, nil, slog.New(slog.DiscardHandler)).Send(context.WithoutCancel(ctx), p, q)
 	if err != nil {
 		m.t.Fatal(err)
@@ -140,7 +140,8 @@ func untyped(t *testing.T, lines ...string) fill.Document {
 
 func TestRecordedKnownType(t *testing.T) {
 	t.Parallel()
-	got := fillerWith(&site{}, lan, recordedModel{t}).Classify(t.Context(), untyped(t, payslipLines...), append(types.Shipped(), payslip))
+	d := untyped(t, "Kontor Nord GmbH", "Gehaltsabrechnung November 2026", "Mitarbeiter Anna Berger", "Krankenversicherung 251,85", "Auszahlung 2.450,00")
+	got := fillerWith(&site{}, lan, recordedModel{t}).Classify(t.Context(), d, append(types.Shipped(), payslip))
 	if got.Guess == nil || got.Guess.Type != "payslip" {
 		t.Errorf("got %+v, want payslip", got.Guess)
 	}

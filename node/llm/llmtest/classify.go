@@ -7,9 +7,8 @@ import (
 	"strings"
 )
 
-// classifyMarker separates the list of document types from the document's lines in a classification prompt.
-
-const classifyMarker = "--- the document"
+// classifyMarker separates the document's lines from the list of document types in a classification prompt.
+const classifyMarker = "--- the types"
 
 var typeLinePattern = regexp.MustCompile(`(?m)^([a-z][a-z0-9_]*): .* \(.*\)$`)
 
@@ -24,7 +23,8 @@ const (
 // the prompt, and document is the key of the correct values in Config.Labels. The response names the correct type
 // if the prompt offers it as a choice. It also has a description of the document.
 func (s *Server) answerClassification(text, document string) string {
-	listed, lines, _ := strings.Cut(text, classifyMarker)
+	lines, listed, _ := strings.Cut(text, classifyMarker)
+	_, lines, _ = strings.Cut(lines, "\n") // the heading
 	if s.cfg.Labels[document] == nil {
 		document = s.identifyByText(lines)
 	}
