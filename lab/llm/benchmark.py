@@ -92,7 +92,7 @@ def measure(args: argparse.Namespace, invoices: list[Json], with_model: bool) ->
             options = ["--server", args.server, "--dir", args.models, "--port", free_port()]
             # One thread: idle threads spin, which would count as work.
             processes.append(stack.enter_context(running([args.recto, "llm", "serve", *options], env | {"LLAMA_ARG_THREADS": "1"})))
-            print(recto("llm", "install", "--no-service", *options).splitlines()[-2], flush=True)
+            print(recto("llm", "install", "--no-service", *options), flush=True)
         for company in json.loads((args.data / "site.json").read_text())["companies"]:
             recto("site", "set", company["name"], "--vat", ",".join(company["vat_ids"]), "--country", company["country"], "--currency", company["currency"])
         recto("submit", "--wait", str(SAMPLES / "invoice-scanned.pdf"))  # loads the engines and caches the prompt's prefix

@@ -71,7 +71,7 @@ func reviewed(vendors int) []trust.Sample {
 	var out []trust.Sample
 	for i := range vendors {
 		for _, f := range []string{"date", "total", "currency"} {
-			out = append(out, trust.Sample{Group: fmt.Sprint(i), Field: f, Score: 0.65 + 0.0025*float64(i%100), Right: true},
+			out = append(out, trust.Sample{Group: fmt.Sprint(i), Field: f, Score: 0.55 + 0.0035*float64(i%100), Right: true},
 				trust.Sample{Group: fmt.Sprint(i), Field: f, Score: 0.1, Right: i%3 == 0})
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
@@ -91,7 +92,7 @@ func needsAttention(r doc.Result) bool {
 // show that its value is the more likely one. Otherwise it becomes a suggestion beside the field.
 func (m merger) mergeValue(s doc.FieldSpec) (mergedValue, bool) {
 	extracted := m.out.Field(s.Name)
-	g, ok := m.locator.locate(s, m.response.Values[s.Name], extracted)
+	g, ok := m.locate(s)
 	if !ok {
 		return mergedValue{}, false
 	}
@@ -116,7 +117,7 @@ func (m merger) mergeValue(s doc.FieldSpec) (mergedValue, bool) {
 // becomes unverified and the model's value a suggestion.
 func (m merger) crossCheck(s doc.FieldSpec) {
 	extracted := m.out.Field(s.Name)
-	g, ok := m.locator.locate(s, m.response.Values[s.Name], extracted)
+	g, ok := m.locate(s)
 	if !ok || g.notOnPage {
 		return
 	}
@@ -134,12 +135,32 @@ func (m merger) crossCheck(s doc.FieldSpec) {
 
 // disputes reports whether g, which differs from the accepted value of field s, is a reason for review. It is not
 // if g is the accepted value of another field, such as the due date or the net total: small models often confuse
-// neighbouring fields. Nor is it if the model merely shortened the value.
+// neighbouring fields. Nor is it if the model merely shortened a name, or gave a date from another season,
+// such as that of a contract or of the supplier's registration.
 func (m merger) disputes(s doc.FieldSpec, g groundedValue, extracted doc.Field) bool {
 	if s.Type == doc.Name && strings.HasPrefix(value.Squash(extracted.Value), value.Squash(g.value)) {
 		return false
 	}
+	if s.Type == doc.Date && !isNear(g.value, extracted.Value) {
+		return false
+	}
 	return !m.belongsToOtherField(s, g.value)
+}
+
+// isNear reports whether two dates in canonical form are at most maxDisputedDays apart.
+func isNear(a, b string) bool {
+	x, errA := time.Parse(time.DateOnly, a)
+	y, errB := time.Parse(time.DateOnly, b)
+	return errA == nil && errB == nil && x.Sub(y).Abs() <= maxDisputedDays*24*time.Hour
+}
+
+const maxDisputedDays = 92
+
+// locate returns the model's value for field s. The organisation's own name is never a supplier's.
+func (m merger) locate(s doc.FieldSpec) (groundedValue, bool) {
+	g, ok := m.locator.locate(s, m.response.Values[s.Name], m.out.Field(s.Name))
+	isOwnName := m.out.Company != "" && slices.Contains(doc.FactFields("vendor"), s.Name) && sameValue(s, g.value, m.out.Company)
+	return g, ok && !isOwnName
 }
 
 // belongsToOtherField reports whether v is the accepted value of a field other than s.

@@ -15,8 +15,9 @@ import (
 const guessedTypeConfidence = 0.8
 
 // classifyAndFill uses LLMs to fill in a document's missing or unverified fields, and returns the new result. If
-// the document's type is uncertain, it first asks a model for the type and extracts the document again as that
-// type. Such a document always goes to review.
+// the document's type is uncertain, it first asks a model for the type. If no type had fitted, or the model confirms
+// the uncertain one, the document is extracted again as that type. Otherwise the model's type is only a suggestion,
+// because a wrong one would discard all extracted values. Such a document always goes to review.
 func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, document fill.Document) doc.Result {
 	if !document.Result.IsTypeUncertain() || document.Result.Split != nil {
 		return filler.Complete(ctx, document)
@@ -32,7 +33,13 @@ func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, docu
 	if classified.Guess == nil || classified.Guess.Type == "" {
 		return classified
 	}
-	document.Type = types[slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == classified.Guess.Type })]
+	suggested := types[slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == classified.Guess.Type })]
+	suggestion := fmt.Sprintf("the document type is not certain: %s suggests %s", classified.Guess.Model, typeTitle(suggested))
+	if !document.Type.OpenKeys && suggested.Name != document.Type.Name {
+		classified.Warnings = append(slices.Clone(classified.Warnings), suggestion)
+		return classified
+	}
+	document.Type = suggested
 	extracted, err := s.cfg.Reader.ExtractWithType(ctx, document.Record, document.Type)
 	if err != nil {
 		s.cfg.Logger.Warn("cannot extract document as the type suggested by the model", "id", document.Record.ID, "type", classified.Guess.Type, "error", err)
@@ -43,7 +50,7 @@ func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, docu
 		extracted = filler.Complete(ctx, document)
 	}
 	extracted.TypeConfidence, extracted.Route = guessedTypeConfidence, doc.RouteReview
-	extracted.Warnings = append(slices.Clone(extracted.Warnings), fmt.Sprintf("the document type is not certain: %s suggests %s", classified.Guess.Model, typeTitle(document.Type)))
+	extracted.Warnings = append(slices.Clone(extracted.Warnings), suggestion)
 	return extracted
 }
 

@@ -101,7 +101,7 @@ func TestTrial_OfAChangedModel(t *testing.T) {
 	if _, err := s.StartEvaluation(t.Context(), "far", "anna", doc.EvaluationOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	if got := s.ended("far"); got.Asked != 4 || got.Model != "gpt-6-luna/prompt@3" || got.Error != "" {
+	if got := s.ended("far"); got.Asked != 4 || got.Model != "gpt-6-luna/prompt@12" || got.Error != "" {
 		t.Errorf("%+v", got)
 	}
 	now, err := s.RejectModel(t.Context(), "far")

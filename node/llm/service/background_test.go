@@ -1,0 +1,63 @@
+package service
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+)
+
+// newLocalSite returns a site whose only model is a local one.
+func newLocalSite(t *testing.T, cfg llmtest.Config) *site {
+	t.Helper()
+	s := newSite(t, cfg)
+	s.change(func(c *doc.LLMSettings) {
+		c.Providers = []doc.Provider{{Name: "near", Kind: doc.ProviderCompatible, URL: s.server.URL + "/v1", Model: "small-local", On: true, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}}
+	})
+	return s
+}
+
+func TestHeldDocumentIsReleasedAtItsDeadline(t *testing.T) {
+	t.Parallel()
+	s := newLocalSite(t, llmtest.Config{})
+	for n, age := range []time.Duration{time.Minute, 2 * time.Hour} {
+		r := s.add(n, "10.50")
+		r.ReceivedAt = time.Now().Add(-age)
+		r.State, r.Reason, r.Result.Route, r.Result.Pending = doc.StateHeld, crossCheckHold(r, "near"), doc.RouteLocal, "near"
+		s.docs[r.ID] = r
+		s.runLeaderTask(t.Context())
+		got := s.document(r.ID)
+		released := got.State == doc.StateDone && strings.Contains(strings.Join(got.Result.Warnings, ""), "did not cross-check")
+		if released != (age > time.Hour) || got.AwaitsLocalModel() == released {
+			t.Errorf("after %v the document is %s with the warnings %q", age, got.State, got.Result.Warnings)
+		}
+	}
+}
+
+func TestLocalQueueOrder(t *testing.T) {
+	t.Parallel()
+	q := newLocalQueue()
+	for n, state := range []doc.State{doc.StateReview, doc.StateReview, doc.StateHeld, doc.StateDone} {
+		r := doc.Record{Arrival: doc.Arrival{ID: doc.ID(rune('a' + n)), ReceivedAt: time.Unix(int64(n), 0)}, State: state, Result: &doc.Result{Pending: "near"}}
+		r.Reason = crossCheckHold(r, "near")
+		q.update(r)
+	}
+	if order := q.pop() + q.pop() + q.pop() + q.pop(); order != "cab" {
+		t.Errorf("the order is %s, want the held document first and then the oldest", order)
+	}
+}
+
+func TestSuggestedTypeKeepsExtractedValues(t *testing.T) {
+	t.Parallel()
+	s := newLocalSite(t, llmtest.Config{Labels: llmtest.Labels{"a": {llmtest.LabelType: "receipt", "city": "Berlin"}}})
+	r := s.add(1, "10.50")
+	d := s.storedDocument(r, doc.Type{Name: "invoice"})
+	d.Result.Type, d.Result.Warnings = "invoice", []string{"the document type is not certain"}
+	d.Words = func(context.Context) (doc.Reading, error) { return s.words[r.ID], nil }
+	if got := s.classifyAndFill(t.Context(), s.filler, d); got.Type != "invoice" || got.Guess == nil || got.Guess.Type != "receipt" {
+		t.Errorf("the type is %s and the suggestion %+v, want an invoice with the suggestion receipt", got.Type, got.Guess)
+	}
+}
