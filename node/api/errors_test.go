@@ -236,7 +236,7 @@ func TestHugeHeaders(t *testing.T) {
 	wantFailure(t, "huge address", readAnswer(t, r), 431, doc.TooLarge, "")
 	c, r = w.raw()
 	fmt.Fprintf(c, "\x16\x03\x01 this is no HTTP\r\n\r\n")
-	wantFailure(t, "no HTTP", readAnswer(t, r), 405, doc.Invalid, "")
+	wantFailure(t, "no HTTP", readAnswer(t, r), 400, doc.Invalid, "")
 	c, r = w.raw()
 	fmt.Fprintf(c, "GET / SPDY/9\r\nHost : x\r\n\r\n")
 	wantFailure(t, "no header", readAnswer(t, r), 400, doc.Invalid, "")
