@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"os"
 	"sync"
 	"time"
 )
@@ -96,9 +97,9 @@ type deviceConn struct {
 	once     sync.Once
 
 	// Guarded by listener.mu.
-	timeout      time.Duration
-	busy         int  // transfers in progress
-	disconnected bool // a read failed: the device has disconnected
+	timeout time.Duration
+	busy    int   // transfers in progress
+	readErr error // of the last read that failed
 }
 
 // markAuthenticated switches the connection to the longer idle timeout for signed-in devices.
@@ -142,7 +143,7 @@ func (c *deviceConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if err != nil {
 		c.listener.mu.Lock()
-		c.disconnected = true
+		c.readErr = err
 		c.listener.mu.Unlock()
 	}
 	return n, err
@@ -162,16 +163,17 @@ func (w truncationReader) Read(p []byte) (int, error) {
 	if errors.Is(err, io.EOF) {
 		w.line.listener.mu.Lock()
 		defer w.line.listener.mu.Unlock()
-		if w.line.disconnected {
+		if w.line.readErr != nil {
 			err = io.ErrUnexpectedEOF
 		}
 	}
 	return n, err
 }
 
-// Write implements net.Conn.
+// Write implements net.Conn. It also restarts the timeout of a blocked read, so that the idle time of an FTP control
+// connection counts from the reply that ends a transfer.
 func (c *deviceConn) Write(p []byte) (int, error) {
-	if err := c.extendDeadline(c.SetWriteDeadline); err != nil {
+	if err := c.extendDeadline(c.SetDeadline); err != nil {
 		return 0, err
 	}
 	return c.Conn.Write(p)
@@ -203,9 +205,10 @@ func (l *connListener) connByPeer(peer net.Addr) *deviceConn {
 	return nil
 }
 
-// isDisconnected reports whether the device has closed the connection.
+// isDisconnected reports whether the device has closed the connection. A timeout does not count, because an FTP
+// control connection is idle during a transfer.
 func (c *deviceConn) isDisconnected() bool {
 	c.listener.mu.Lock()
 	defer c.listener.mu.Unlock()
-	return c.disconnected
+	return c.readErr != nil && !errors.Is(c.readErr, os.ErrDeadlineExceeded)
 }
