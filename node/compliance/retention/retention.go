@@ -150,7 +150,8 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Retention, now time.Time
 //go:embed countries.json
 var countries []byte
 
-// StatutoryRules returns the statutory retention rules of each country.
+// StatutoryRules returns the statutory retention rules of each country. Rules count from the end of a calendar
+// year, so a period that the law counts from the end of the financial year, as in France, has one more year.
 func StatutoryRules() (map[string][]doc.RetentionRule, error) {
 	var years map[string]map[string]int
 	if err := json.Unmarshal(countries, &years); err != nil {

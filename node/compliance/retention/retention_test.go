@@ -247,7 +247,7 @@ func TestASecondHoldKeepsTheFirst(t *testing.T) {
 func TestCountries(t *testing.T) {
 	t.Parallel()
 	all, err := StatutoryRules()
-	for country, years := range map[string]int{"DE": 8, "FR": 10} {
+	for country, years := range map[string]int{"DE": 8, "FR": 11} {
 		if want := []doc.RetentionRule{{Type: "invoice", Years: years}}; err != nil || !slices.Equal(all[country], want) {
 			t.Errorf("%s: %v, %v", country, all[country], err)
 		}
