@@ -3,6 +3,7 @@ package connect
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"io/fs"
 	"maps"
 	"regexp"
@@ -53,6 +54,9 @@ type Field struct {
 	Form InputType
 	// Control is the control of the web form, if a text box is not enough.
 	Control Control
+	// Choices lists the values of a Choice besides the default. The label of each is the message NAME_VALUE, and
+	// that of the default is NAME_default.
+	Choices []string
 	// Fold names the collapsed section of the web form that holds the field: a message key in "fold". Empty: none.
 	Fold string
 }
@@ -64,6 +68,7 @@ type Control string
 const (
 	TimeOfDay      Control = "time"
 	Number         Control = "number"
+	Choice         Control = "choice" // one of Field.Choices, or the default
 	LanguageChoice Control = "language"
 	TypeChoice     Control = "type"      // one document type, or none
 	GroupLines     Control = "lines"     // one group per line; stored with semicolons
@@ -220,7 +225,7 @@ func (s *namedConnection[S]) removeSystem(ctx context.Context, name string) erro
 	if err := s.systems(s.site).At(name).Delete(ctx); err != nil {
 		return err
 	}
-	return s.site.checkpointOf(s.Name, name).Delete(ctx)
+	return errors.Join(s.site.checkpointOf(s.Name, name).Delete(ctx), s.site.clearRefusal(ctx, s.Name, name))
 }
 
 // setPaused pauses or resumes the named system.
@@ -234,7 +239,7 @@ func (s *namedConnection[S]) setPaused(ctx context.Context, name string, paused 
 }
 
 // testSystem runs the connection test of the named system. A failed test is reported in the result, not as an
-// error.
+// error. A successful test ends the delay after refused credentials.
 func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial, error) {
 	e, _, err := s.loadEntry(name)
 	if err != nil {
@@ -243,7 +248,7 @@ func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial
 	if err := e.Setting.Test(ctx); err != nil {
 		return Trial{Trouble: err.Error()}, nil
 	}
-	return Trial{}, nil
+	return Trial{}, s.site.clearRefusal(ctx, s.Name, name)
 }
 
 // Settings returns the settings of all external systems of this kind that are not paused, keyed by system name. s

@@ -104,6 +104,10 @@ func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionF
 			}
 		}
 		view.Options = SelectOptions(options, SplitList(value))
+	case Choice:
+		for _, choice := range append([]string{""}, f.Choices...) {
+			view.Options = append(view.Options, ui.Option{Value: choice, Selected: choice == value})
+		}
 	case TypeChoice:
 		types, err := s.TypeOptions(ctx, "")
 		view.Options = SelectOptions(types, SplitList(value))

@@ -75,8 +75,8 @@ func (s Site) loadCheckpoint(kind, name string, addedAt time.Time, from record.P
 }
 
 // runSystem runs the integration with one external system until ctx is done, and restarts it with exponential
-// backoff after errors. name is the system's name, and raw is its stored configuration as JSON. It returns at once
-// if the system is paused or raw cannot be decoded.
+// backoff after errors; refused credentials are not used again for RefusalDelay. name is the system's name, and
+// raw is its stored configuration as JSON. It returns at once if the system is paused or raw cannot be decoded.
 func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []byte) {
 	var e systemEntry[S]
 	if err := json.Unmarshal(raw, &e); err != nil || e.Paused {
@@ -87,7 +87,7 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 	defer func() { t.saveCheckpoint(ctx, true) }()
 	for backoff := time.Second; ctx.Err() == nil; backoff = min(2*backoff, maxRetryDelay) {
 		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
-		err := e.Setting.Run(ctx, t)
+		err := s.site.guardCredentials(ctx, s.Name, name, t.settingsSaved.At, func() error { return e.Setting.Run(ctx, t) })
 		if ctx.Err() != nil {
 			return
 		}
@@ -113,6 +113,9 @@ func (t *Task) recordFailure(ctx context.Context, err error) {
 	}
 	if t.progress.Cause == nil {
 		t.site.Logger.Warn("connection failed", slog.String("kind", t.kind), slog.String("name", t.name), slog.Any("error", err))
+	}
+	if errors.As(err, new(CredentialsError)) && !t.dirty && t.progress.Cause != nil && t.progress.Cause.Error() == cause.Error() {
+		return // the refusal is already saved
 	}
 	t.progress.Cause, t.dirty = cause, true
 	t.saveCheckpoint(ctx, true)

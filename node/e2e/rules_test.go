@@ -136,6 +136,7 @@ var homes = map[string][]string{
 	"github.com/BurntSushi/toml":          {"node/config"},
 	"golang.org/x/crypto/argon2":          {"node/auth"},
 	"github.com/emersion/":                {"node/connect/station", "node/connect/mailbox"},
+	"github.com/wneessen/go-mail":         {"node/connect/alarm"},
 	"github.com/pkg/sftp":                 {"node/connect/station"},
 	"github.com/fclairamb/":               {"node/connect/station"},
 	"golang.org/x/crypto/ssh":             {"node/connect/station"},

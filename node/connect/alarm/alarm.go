@@ -5,6 +5,7 @@
 package alarm
 
 import (
+	"cmp"
 	"context"
 	"embed"
 	"fmt"
@@ -16,7 +17,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -33,9 +33,15 @@ var Kind = connect.Named[Recipients]{
 		{Name: "from", Example: "recto@site.example", Form: connect.Text, About: "email address of the sender"},
 		{Name: "user", Example: "recto", Form: connect.Text, About: "user name for the mail server"},
 		{Name: "password", Form: connect.Secret, About: "password for the mail server"},
+		{Name: "token_url", Example: "https://login.microsoftonline.com/TENANT/oauth2/v2.0/token", Form: connect.Text, Fold: "oauth", About: "OAuth 2 token endpoint"},
+		{Name: "client", Form: connect.Text, Fold: "oauth", About: "OAuth 2 client ID"},
+		{Name: "client_secret", Form: connect.Secret, Fold: "oauth", About: "OAuth 2 client secret"},
+		{Name: "refresh_token", Form: connect.Secret, Fold: "oauth", About: "OAuth 2 refresh token; without one, the client itself needs permission to send"},
 		{Name: "daily", Example: "08:00", Form: connect.Text, Control: connect.TimeOfDay, Fold: "more", About: "time of day at which to send a daily summary, such as 08:00"},
 		{Name: "answer", Example: "invoices, smtp", Form: connect.List, Control: connect.MailboxChoices, Fold: "more", About: "comma-separated mailboxes whose senders get an automatic reply if a file cannot be read; smtp means email delivered directly to Recto"},
 		{Name: "language", Example: "en", Form: connect.Text, Control: connect.LanguageChoice, Fold: "more", About: "language of the messages: en, de or fr"},
+		{Name: "format", Form: connect.Text, Control: connect.Choice, Choices: chatFormats, Fold: "more", About: "format of chat messages: text or teams (default: detected from the address)"},
+		{Name: "helo", Example: "recto.site.example", Form: connect.Text, Fold: "network", About: "host name that Recto sends to the mail server with EHLO (default: the node's fully qualified name, or else the sender's domain)"},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
@@ -57,10 +63,22 @@ type Recipients struct {
 	Daily    string   `json:"daily,omitempty"`    // time of the daily backlog summary, in this node's local time: 08:00
 	Answer   []string `json:"answer,omitempty"`   // Answer lists the mailboxes whose senders get an automatic reply if a file cannot be read. The name "smtp" stands for mail delivered directly to Recto.
 	Language string   `json:"language,omitempty"` // of all messages
+	// TokenURL, Client, ClientSecret and RefreshToken are the OAuth 2 settings; Client is the client ID. If TokenURL
+	// is set, Password is not used.
+	TokenURL     string `json:"token_url,omitempty"`
+	Client       string `json:"client,omitempty"`
+	ClientSecret string `json:"client_secret,omitempty"`
+	RefreshToken string `json:"refresh_token,omitempty"`
+	// Helo is the host name for the EHLO command. If it is empty, a name is derived.
+	Helo string `json:"helo,omitempty"`
+	// Format is the format of chat messages: text or teams. If it is empty, it is detected from Address.
+	Format string `json:"format,omitempty"`
 	// Private lists the private IP addresses and ranges that Recto may connect to.
 	Private []string `json:"private,omitempty"`
 	// Trust is the certificate (PEM) of the server's certificate authority.
 	Trust string `json:"trust,omitempty"`
+
+	tokens *tokenKeeper // set by Run
 }
 
 // DisplayAddress returns the display address of the alert channel: its mail recipients, or else the server's scheme and host.
@@ -92,8 +110,20 @@ func (a Recipients) Check() error {
 	if !slices.Contains([]string{"", "en", "de", "fr"}, a.Language) {
 		return doc.Errorf(doc.Invalid, "there are no texts in the language %q: use en, de or fr", a.Language)
 	}
+	if a.Format != "" && !slices.Contains(chatFormats, a.Format) {
+		return doc.Errorf(doc.Invalid, "there is no chat format %q: use text or teams", a.Format)
+	}
+	if u.Scheme == "https" && a.TokenURL != "" {
+		return doc.Errorf(doc.Invalid, "a chat webhook does not use OAuth 2: remove the token URL")
+	}
 	if u.Scheme == "https" {
-		return dial.Target{Private: a.Private, CA: a.Trust}.Check()
+		return a.dialTarget().Check()
+	}
+	if a.Helo != "" && !hostNamePattern.MatchString(a.Helo) {
+		return doc.Errorf(doc.Invalid, "%q is not a host name for EHLO: use the form recto.site.example", a.Helo)
+	}
+	if (a.TokenURL != "" || a.Client != "") && (a.TokenURL == "" || a.Client == "" || a.User == "") {
+		return doc.Errorf(doc.Invalid, "the OAuth 2 settings are incomplete: enter the user name, token URL and client ID")
 	}
 	if len(a.To)+len(a.Answer) == 0 {
 		return doc.Errorf(doc.Invalid, "enter at least one recipient")
@@ -103,7 +133,7 @@ func (a Recipients) Check() error {
 			return doc.Errorf(doc.Invalid, "%q is not a mail address", addr)
 		}
 	}
-	return dial.Target{Private: a.Private, CA: a.Trust}.Check()
+	return cmp.Or(connect.CheckTokenURL(a.TokenURL), a.dialTarget().Check())
 }
 
 // Test sends a test alert. For a channel that only sends auto-replies, it checks the mail server without sending
@@ -125,6 +155,7 @@ func (a Recipients) Test(ctx context.Context) error {
 type alertState struct {
 	Told  map[string]string `json:"told,omitempty"`  // names of the reported problems, by ID
 	Daily string            `json:"daily,omitempty"` // date of the last summary
+	OAuth rotatedToken      `json:"oauth,omitzero"`
 	replyHistory
 }
 
@@ -133,9 +164,13 @@ type alertState struct {
 func (a Recipients) Run(ctx context.Context, t *connect.Task) error {
 	var state alertState
 	t.LoadState(&state)
+	a.tokens = &tokenKeeper{stored: &state.OAuth, save: func() { t.SaveState(ctx, state) }}
 	in := translator{t.Translations(a.Language)}
 	tracker := problemTracker{in: in, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
 	for ctx.Err() == nil {
+		if err := a.renewToken(ctx); err != nil {
+			return err
+		}
 		if err := a.pollAutoReplies(ctx, t, &state); err != nil {
 			return err
 		}

@@ -8,7 +8,6 @@ import (
 	"io"
 	"maps"
 	"net/mail"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -272,12 +271,6 @@ func (a Recipients) replyAddress(r doc.Record, h mail.Header) *mail.Address {
 // sendAutoReply sends the reply about unreadable files. It uses an empty envelope sender, so that a bounce cannot
 // cause a mail loop.
 func (a Recipients) sendAutoReply(ctx context.Context, to *mail.Address, h mail.Header, unreadable []unreadableFile) error {
-	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
-	defer cancel()
-	u, err := url.Parse(a.Address)
-	if err != nil {
-		return err
-	}
 	from, err := mail.ParseAddress(a.From)
 	if err != nil {
 		return err
@@ -286,11 +279,13 @@ func (a Recipients) sendAutoReply(ctx context.Context, to *mail.Address, h mail.
 	if err != nil {
 		return err
 	}
-	headers := [][2]string{{"Auto-Submitted", "auto-replied"}}
+	env := envelope{to: []*mail.Address{to}}
+	env.mail = composeMail(from, env.to, m, "auto-replied")
 	if id := h.Get("Message-Id"); isSafeMessageID(id) {
-		headers = append(headers, [2]string{"In-Reply-To", id}, [2]string{"References", id})
+		env.mail.SetGenHeader("In-Reply-To", id)
+		env.mail.SetGenHeader("References", id)
 	}
-	return a.sendSMTP(ctx, u, envelope{to: []*mail.Address{to}, text: formatMail(from, []*mail.Address{to}, m, time.Now(), headers...)})
+	return a.sendSMTP(ctx, env)
 }
 
 // isSafeMessageID reports whether id is a well-formed Message-ID that can be copied into a header unchanged.

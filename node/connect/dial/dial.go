@@ -4,9 +4,11 @@
 package dial
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/pem"
 	"errors"
 	"fmt"
 	"net"
@@ -37,6 +39,9 @@ type Target struct {
 	Private []string // allowed private addresses: 10.0.0.5, 10.0.0.0/24
 	CA      string   // PEM of the trusted CA; empty for the system roots
 	Plain   bool     // no TLS; only for addresses in Private
+	// Device is the address of a device whose own certificate may be listed in CA. That certificate is accepted
+	// whatever its name and dates, because devices generate it before they have an address or a clock.
+	Device string
 }
 
 // Check returns an error if Private or CA cannot be parsed.
@@ -68,7 +73,28 @@ func (t Target) dialer() (*net.Dialer, error) {
 // tlsConfig returns a client TLS configuration that trusts the target's CA, or the system roots if it has none.
 func (t Target) tlsConfig() (*tls.Config, error) {
 	roots, err := parseCertPool(t.CA)
-	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots}, err
+	cfg := &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots}
+	if t.Device != "" && roots != nil {
+		cfg.InsecureSkipVerify = true // replaced by VerifyConnection
+		cfg.VerifyConnection = func(s tls.ConnectionState) error { return t.verifyDevice(s.PeerCertificates, roots) }
+	}
+	return cfg, err
+}
+
+// verifyDevice accepts a server's certificate chain if its first certificate is listed in t.CA, or is valid for
+// t.Device under roots.
+func (t Target) verifyDevice(chain []*x509.Certificate, roots *x509.CertPool) error {
+	for block, rest := pem.Decode([]byte(t.CA)); block != nil; block, rest = pem.Decode(rest) {
+		if bytes.Equal(block.Bytes, chain[0].Raw) {
+			return nil
+		}
+	}
+	intermediates := x509.NewCertPool()
+	for _, c := range chain[1:] {
+		intermediates.AddCert(c)
+	}
+	_, err := chain[0].Verify(x509.VerifyOptions{DNSName: t.Device, Roots: roots, Intermediates: intermediates})
+	return err
 }
 
 // Client returns an HTTP client that enforces the target's address and TLS policy and keeps up to maxIdle idle

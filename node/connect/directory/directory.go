@@ -262,7 +262,7 @@ func explainError(err error) error {
 	}
 	switch ldapErr.ResultCode {
 	case ldap.LDAPResultInvalidCredentials, ldap.ErrorEmptyPassword:
-		return doc.NewCause("account_refused", "the directory rejects the service account", "enter its name and password again")
+		return connect.CredentialsError{Cause: doc.NewCause("account_refused", "the directory rejects the service account", "enter its name and password again")}
 	case ldap.LDAPResultNoSuchObject:
 		return doc.NewCause("no_such_place", "the base DN does not exist in the directory", "correct the base DN for users")
 	case ldap.LDAPResultInsufficientAccessRights, ldap.LDAPResultOperationsError:

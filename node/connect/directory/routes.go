@@ -2,6 +2,7 @@ package directory
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 
@@ -19,7 +20,15 @@ func registerPasswordSignIn(site connect.Site, get func() map[string]Directory) 
 		directories := get()
 		err := doc.Errorf(doc.NotFound, "the user was not found in any directory")
 		for _, name := range slices.Sorted(maps.Keys(directories)) {
-			ext, authErr := directories[name].authenticate(ctx, name, login, password)
+			var ext auth.ExternalUser
+			authErr := site.GuardCredentials(ctx, kindName, name, func() (err error) { // every sign-in uses the service account
+				ext, err = directories[name].authenticate(ctx, name, login, password)
+				return err
+			})
+			var refused connect.CredentialsError
+			if errors.As(authErr, &refused) {
+				return auth.ExternalUser{}, wrapUnavailable(refused)
+			}
 			if doc.CodeOf(authErr) != doc.NotFound {
 				return ext, authErr
 			}

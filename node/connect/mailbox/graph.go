@@ -25,6 +25,7 @@ const (
 	maxThrottleWait  = 5 * time.Minute  // total throttling delay before an error is reported
 	messageTimeout   = 10 * time.Minute // for downloading one message
 	maxResponseBytes = 16 << 20         // of a JSON response
+	maxErrorBytes    = 64 << 10         // of an error response
 )
 
 // graphClient is a Microsoft Graph client for one mailbox.
@@ -142,7 +143,7 @@ func (g *graphClient) doOnce(ctx context.Context, method, address string, body [
 	errResp := struct {
 		Error graphError `json:"error"`
 	}{graphError{Message: resp.Status}}
-	_ = json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&errResp) // a proxy's response may not be JSON
+	_ = json.NewDecoder(io.LimitReader(resp.Body, maxErrorBytes)).Decode(&errResp) // a proxy's response may not be JSON
 	errResp.Error.status = resp.StatusCode
 	if slices.Contains([]int{http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusGatewayTimeout, 509}, resp.StatusCode) {
 		seconds, _ := strconv.ParseFloat(resp.Header.Get("Retry-After"), 64) // 0 if absent

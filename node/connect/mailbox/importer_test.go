@@ -262,6 +262,7 @@ func TestPlace_Adapt(t *testing.T) {
 func TestToken_RevokedStoredTokenFallsBackToTheSetting(t *testing.T) {
 	t.Parallel()
 	issuer := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
 		answer := `{"access_token":"good"}`
 		if r.FormValue("refresh_token") != "entered" {
 			w.WriteHeader(http.StatusBadRequest)

@@ -90,8 +90,8 @@ func (m Mailbox) Check() error {
 	if m.usesGraph() && m.TokenURL == "" {
 		return doc.Errorf(doc.Invalid, "Microsoft Graph does not support passwords: enter the OAuth 2 settings")
 	}
-	if t, err := url.Parse(m.TokenURL); m.TokenURL != "" && (err != nil || t.Scheme != "https" || t.Host == "") {
-		return doc.Errorf(doc.Invalid, "invalid token URL: it must begin with https://")
+	if err := connect.CheckTokenURL(m.TokenURL); err != nil {
+		return err
 	}
 	if m.User == "" || m.Password == "" && m.TokenURL == "" {
 		return doc.Errorf(doc.Invalid, "enter a user name, and a password or the settings of OAuth 2")

@@ -319,6 +319,7 @@ func TestMailbox_SignsInWithATokenAndSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	s := newServer(t)
 	tokens := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
 		if r.FormValue("client_id") != "recto" || r.FormValue("refresh_token") != "r1" {
 			w.WriteHeader(http.StatusBadRequest)
 			fmt.Fprint(w, `{"error":"invalid_grant","error_description":"the token has expired"}`)

@@ -1,19 +1,16 @@
 package mailbox
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"net/http"
 	"net/url"
-	"strings"
+	"slices"
 
 	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapclient"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -43,7 +40,7 @@ func (m Mailbox) dialIMAP(ctx context.Context, state *importState) (*imapclient.
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
 	if err := m.signIn(ctx, c, state); err != nil {
 		_ = c.Close() // the sign-in error takes precedence
-		return nil, explainIMAPError(err)
+		return nil, explainSignInError(err)
 	}
 	return c, nil
 }
@@ -71,69 +68,31 @@ func (b *xoauth2Client) Start() (mech string, first []byte, err error) {
 // Next implements sasl.Client. The server sends a challenge only to reject the token.
 func (b *xoauth2Client) Next([]byte) ([]byte, error) { return nil, errSignIn }
 
-var errSignIn = doc.NewCause("sign_in_refused", "the mail server rejected the sign-in", "check the user name and password; some providers require an app password or OAuth 2")
+var errSignIn = connect.CredentialsError{Cause: doc.NewCause("sign_in_refused", "the mail server rejected the sign-in", "check the user name and password; some providers require an app password or OAuth 2")}
 
-const maxTokenResponseBytes = 64 << 10 // of a token or error response
-
-// accessToken requests an OAuth 2 access token, which is valid for about an hour. If the stored refresh token is
-// refused, it tries the configured one.
+// accessToken requests an OAuth 2 access token, which is valid for about an hour, and updates the refresh token in
+// state.
 func (m Mailbox) accessToken(ctx context.Context, state *importState) (string, error) {
-	token, err := m.requestToken(ctx, state, cmp.Or(state.Refresh, m.RefreshToken))
-	var cause *doc.Cause
-	if errors.As(err, &cause) && cause.Code == codeNoToken && state.Refresh != "" && state.Refresh != m.RefreshToken {
-		return m.requestToken(ctx, state, m.RefreshToken) // the stored token may be older than the settings
+	oauth := connect.OAuth{TokenURL: m.TokenURL, ClientID: m.Client, ClientSecret: m.ClientSecret, RefreshToken: m.RefreshToken, Scope: connect.ExchangeOnlineScope, Target: m.dialTarget()}
+	if u, err := url.Parse(m.Address); err == nil && m.usesGraph() {
+		oauth.Scope = "https://" + u.Host + "/.default"
 	}
-	return token, err
+	return oauth.AccessToken(ctx, &state.Refresh)
 }
 
-const codeNoToken = "no_token"
+// temporaryCodes are the IMAP response codes with which a server refuses a sign-in for a reason of its own.
+var temporaryCodes = []imap.ResponseCode{imap.ResponseCodeUnavailable, imap.ResponseCodeServerBug, imap.ResponseCodeLimit, imap.ResponseCodeInUse}
 
-// requestToken requests an OAuth 2 access token with refreshToken or, if that is empty, with the client's
-// credentials. It stores the refresh token to use next in state.
-func (m Mailbox) requestToken(ctx context.Context, state *importState, refreshToken string) (string, error) {
-	form := url.Values{"client_id": {m.Client}}
-	if m.ClientSecret != "" {
-		form.Set("client_secret", m.ClientSecret)
+// explainSignInError is explainIMAPError for the response to a sign-in. Any lasting refusal is a CredentialsError,
+// because Exchange sends no response code for a wrong password.
+func explainSignInError(err error) error {
+	var response *imap.Error
+	var cause *doc.Cause
+	explained := explainIMAPError(err)
+	if errors.As(err, &response) && response.Type == imap.StatusResponseTypeNo && !slices.Contains(temporaryCodes, response.Code) && errors.As(explained, &cause) {
+		return connect.CredentialsError{Cause: cause}
 	}
-	if refreshToken != "" {
-		form.Set("grant_type", "refresh_token")
-		form.Set("refresh_token", refreshToken)
-	} else {
-		form.Set("grant_type", "client_credentials")
-		form.Set("scope", "https://outlook.office365.com/.default") // only Microsoft has this for mailboxes
-		if u, err := url.Parse(m.Address); err == nil && m.usesGraph() {
-			form.Set("scope", "https://"+u.Host+"/.default")
-		}
-	}
-	client, err := m.dialTarget().Client(1)
-	if err != nil {
-		return "", err
-	}
-	defer client.CloseIdleConnections()
-	q, err := http.NewRequestWithContext(ctx, http.MethodPost, m.TokenURL, strings.NewReader(form.Encode()))
-	if err != nil {
-		return "", err
-	}
-	q.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	resp, err := client.Do(q)
-	if err != nil {
-		return "", dial.Explain(err)
-	}
-	defer resp.Body.Close()
-	var tokenResp struct {
-		AccessToken  string `json:"access_token"`
-		RefreshToken string `json:"refresh_token"`
-		Error        string `json:"error"`
-		Description  string `json:"error_description"`
-	}
-	if err := json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&tokenResp); err != nil || tokenResp.AccessToken == "" {
-		reason, _, _ := strings.Cut(cmp.Or(tokenResp.Description, tokenResp.Error, resp.Status), "\n")
-		return "", doc.NewCause(codeNoToken, "no token was issued: %[1]s", "check the settings of OAuth 2", reason)
-	}
-	if tokenResp.RefreshToken != "" || refreshToken != state.Refresh {
-		state.Refresh = tokenResp.RefreshToken
-	}
-	return tokenResp.AccessToken, nil
+	return explained
 }
 
 // explainIMAPError converts an IMAP or network error to a doc.Cause with advice for the administrator.

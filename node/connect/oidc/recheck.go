@@ -99,7 +99,7 @@ func (c *client) recheck(ctx context.Context, state setting.Store, people *auth.
 	var refusal *oauth2.RetrieveError
 	switch {
 	case clientRejected(err):
-		c.rejected = doc.NewCause("wrong_secret", "the provider does not accept the client ID and secret", "an admin has to check them")
+		c.rejected = connect.CredentialsError{Cause: doc.NewCause("wrong_secret", "the provider does not accept the client ID and secret", "an admin has to check them")}
 		return c.rejected
 	case errors.As(err, &refusal) && refusal.Response != nil && slices.Contains([]int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, refusal.Response.StatusCode):
 		return expel()

@@ -30,6 +30,8 @@ type storedSetting struct {
 	DSN string    `json:"dsn"` // includes the password; never shown or logged
 	By  string    `json:"by"`
 	At  time.Time `json:"at"`
+	// Tested is when a connection test last succeeded.
+	Tested time.Time `json:"tested,omitzero"`
 }
 
 // stored returns the database setting's entry in the replicated state.
@@ -100,6 +102,7 @@ func (s *Sink) applySetting() {
 	}
 	on, old := version != 0, s.db.Load()
 	if on && old != nil && old.dsn == current.DSN {
+		old.guard.reset() // the setting was saved again, or passed a test
 		return
 	}
 	var next *targetDB
@@ -192,7 +195,20 @@ func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
 	if !errors.Is(err, errRollback) {
 		return out, unavailableError(p.classifyError(err))
 	}
+	s.announcePassedTest(ctx, dsn)
 	return out, nil
+}
+
+// announcePassedTest rewrites the setting if it is dsn, so that all nodes try a refused password again at once.
+func (s *Sink) announcePassedTest(ctx context.Context, dsn string) {
+	current, version, err := s.stored().Get()
+	if err != nil || current.DSN != dsn {
+		return
+	}
+	current.Tested = time.Now().UTC()
+	if err := s.stored().Put(ctx, current, version); err != nil {
+		s.cfg.Logger.Warn("cannot record the connection test; a refused password is tried again later", "error", err)
+	}
 }
 
 // Status returns the health of the PostgreSQL copy and how far it lags behind. It also restarts copying if the

@@ -31,6 +31,8 @@ type targetDB struct {
 	name string // user and address for display; never a password
 	dsn  string
 	pool *pgxpool.Pool
+	// guard keeps the pool from repeating a refused password.
+	guard *passwordGuard
 	// cluster is the ID of this cluster.
 	cluster string
 
@@ -78,11 +80,13 @@ func newTargetDB(dsn, cluster string) (*targetDB, error) {
 	if err := normaliseOptions(&c.Config); err != nil {
 		return nil, err
 	}
+	guard := &passwordGuard{}
+	cfg.BeforeConnect, c.Tracer = guard.beforeConnect, guard
 	pool, err := pgxpool.NewWithConfig(context.Background(), cfg)
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "this database address cannot be used")
 	}
-	p := &targetDB{name: displayAddress(c), dsn: dsn, pool: pool, cluster: cluster}
+	p := &targetDB{name: displayAddress(c), dsn: dsn, pool: pool, guard: guard, cluster: cluster}
 	p.session, p.endSession = context.WithCancel(context.Background())
 	return p, nil
 }

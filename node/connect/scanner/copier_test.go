@@ -32,6 +32,7 @@ type copier struct {
 	hurry    time.Duration // who asks for the next page sooner is told that there is none
 	jam      int           // at this page
 	cut      int           // this page breaks off
+	blind    bool          // it always reports an empty feeder
 	keeps    bool          // it counts as wrong to delete a job that is over
 
 	mu     sync.Mutex
@@ -111,7 +112,7 @@ func (c *copier) status(w http.ResponseWriter, _ *http.Request) {
 	switch {
 	case c.jam > 0 && c.given == c.jam-1 && c.number > 0:
 		feeder = "ScannerAdfJam"
-	case c.paper == 0, c.hurry > 0 && time.Since(c.last) < c.hurry:
+	case c.paper == 0, c.blind, c.hurry > 0 && time.Since(c.last) < c.hurry:
 		feeder = "ScannerAdfEmpty"
 	}
 	w.Header().Set("Content-Type", "text/xml")

@@ -40,6 +40,8 @@ type esclClient struct {
 	capabilities
 	base   *url.URL
 	client *http.Client
+	// ignoreSensor is true if a job starts even when the scanner reports an empty feeder.
+	ignoreSensor bool
 }
 
 // scanOptions are the settings of a scan: paper source, resolution, colour and area.
@@ -62,7 +64,7 @@ func (s Scanner) openClient(ctx context.Context) (*esclClient, error) {
 		return nil, err
 	}
 	client.Timeout = pageTimeout
-	d := &esclClient{base: base, client: client}
+	d := &esclClient{base: base, client: client, ignoreSensor: s.Sensor == ignoreSensor}
 	ctx, cancel := context.WithTimeout(ctx, dial.RequestTimeout)
 	defer cancel()
 	resp, err := d.doRequest(ctx, http.MethodGet, base.JoinPath("ScannerCapabilities"), "")
@@ -166,7 +168,7 @@ func (d *esclClient) createJob(ctx context.Context, o scanOptions) (*url.URL, er
 		if err := s.feederError(); err != nil {
 			return nil, err
 		}
-		if s.feederEmpty() {
+		if s.feederEmpty() && !d.ignoreSensor {
 			return nil, errEmpty
 		}
 	}

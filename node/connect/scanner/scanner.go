@@ -15,7 +15,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const kindName = "scanner"
+const (
+	kindName     = "scanner"
+	ignoreSensor = "ignore" // a value of Scanner.Sensor
+)
 
 //go:embed *.json *.html
 var texts embed.FS
@@ -25,6 +28,7 @@ var namedKind = connect.Named[Scanner]{
 	Listing: connect.Listing{Group: connect.Inputs, Icon: "scan", Manual: "inputs.md#scan-from-the-browser"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address or URL"},
+		{Name: "sensor", Form: connect.Text, Control: connect.Choice, Choices: []string{ignoreSensor}, Fold: "more", About: "set to ignore if the scanner reports an empty feeder although it holds paper"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the scanner or its certificate authority, for HTTPS"},
 	},
 }
@@ -46,7 +50,10 @@ func newKind() connect.Kind {
 // Scanner holds the settings of a connection to one network scanner.
 type Scanner struct {
 	Address string `json:"address"` // 10.0.0.20, or the URL of the eSCL service
-	// Trust is the certificate (PEM) of the scanner's certificate authority.
+	// Sensor is "ignore" if a scan starts even when the scanner reports an empty feeder. Some scanners always report
+	// that, and others jam if they are asked to scan without paper.
+	Sensor string `json:"sensor,omitempty"`
+	// Trust is the certificate (PEM) of the scanner or its certificate authority.
 	Trust string `json:"trust,omitempty"`
 }
 
@@ -55,6 +62,9 @@ func (s Scanner) DisplayAddress() string { return s.Address }
 
 // Check returns Invalid if the scanner's address or certificate is malformed.
 func (s Scanner) Check() error {
+	if s.Sensor != "" && s.Sensor != ignoreSensor {
+		return doc.Errorf(doc.Invalid, "%q is not a setting of the paper sensor: use ignore, or leave it empty", s.Sensor)
+	}
 	_, target, err := s.endpoint()
 	if err != nil {
 		return err
@@ -84,7 +94,7 @@ func (s Scanner) endpoint() (*url.URL, dial.Target, error) {
 	if strings.Trim(u.Path, "/") == "" {
 		u.Path = "/eSCL"
 	}
-	return u, dial.Target{Private: []string{ip.WithZone("").String()}, CA: s.Trust, Plain: u.Scheme == "http"}, nil
+	return u, dial.Target{Private: []string{ip.WithZone("").String()}, CA: s.Trust, Device: ip.WithZone("").String(), Plain: u.Scheme == "http"}, nil
 }
 
 // Test checks that an eSCL scanner responds at the address, by fetching its capabilities.

@@ -275,6 +275,7 @@ schemas:
     description: The settings of a network scanner.
     properties:
       address: IP address of the scanner, or the URL of its eSCL service.
+      sensor: Set to ignore to start a scan even if the scanner reports an empty feeder.
       trust: PEM certificate of the scanner or its certificate authority, for HTTPS.
   scanner.Found:
     description: A scanner discovered on the local network by mDNS.
@@ -320,6 +321,12 @@ schemas:
       from: Email address of the sender.
       user: User name at the mail server.
       password: Password at the mail server. It is never returned; omit it to keep the stored value.
+      token_url: OAuth 2 token endpoint. If it is set, Recto signs in with XOAUTH2 instead of the password.
+      client: OAuth 2 client ID.
+      client_secret: OAuth 2 client secret. It is never returned; omit it to keep the stored value.
+      refresh_token: OAuth 2 refresh token. Without one, the client itself must have permission to send. It is never returned; omit it to keep the stored value.
+      helo: "Host name for the EHLO command. Default: the node's fully qualified name, or else the sender's domain."
+      format: "Format of chat messages: text, or teams for an Adaptive Card. Default: detected from the address."
       daily: Time of the daily summary in the node's local time, such as 08:00.
       answer: Names of the mailbox connections whose senders get a reply about unreadable files; smtp for mail received directly.
       language: "Language of the messages: en, de or fr."
