@@ -147,7 +147,7 @@ test-system: test-deps minio azurite signon build ## Stage of make test: whole n
 
 # The packages whose tests need no root, download, browser or server, and take a few seconds at most.
 RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
-	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
+	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/health ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
 	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... setting wipe) \
 	$(addprefix ./node/extract/,check fields finding flow forms items kind layout lesson locale page party site/... sums taxes ticks types value)
 # These link the engines and most libraries, which would double what is compiled for the race detector.
@@ -217,6 +217,19 @@ mixed: test-deps build ## Upload the documents in PAPERS=FOLDER and review them 
 .PHONY: connections
 connections: test-deps minio build ## Break connections to real servers in various ways; check that each failure is reported within ten seconds
 	RECTO_CONNECTIONS=all RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run BrokenConnections -v ./node/e2e
+
+# Debian's package is unpacked and not installed, because installing it would start a service.
+PROMETHEUS = $(CACHE)/prometheus/usr/bin
+$(PROMETHEUS)/promtool:
+	mkdir -p $(CACHE)/prometheus && cd $(CACHE)/prometheus && rm -f *.deb && \
+		{ apt-get download -qq prometheus || { $(SUDO) apt-get update -qq && apt-get download -qq prometheus; }; } && dpkg -x prometheus_*.deb .
+
+.PHONY: alert-rules health
+alert-rules: $(PROMETHEUS)/promtool ## Test the Prometheus alert rules with promtool
+	$(PROMETHEUS)/promtool test rules packaging/monitoring/alerts_test.yml
+
+health: alert-rules build ## Induce ten failures on three nodes; check that the page, the commands and a Prometheus alert report each within a minute
+	RECTO_PROMETHEUS=$(abspath $(PROMETHEUS))/prometheus RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run TestHealth_TenFailures -v ./node/e2e
 
 .PHONY: keycloak
 keycloak: test-deps build $(KEYCLOAK)/ready ## Test single sign-on against a real Keycloak (Java; downloads 180 MB once)

@@ -88,7 +88,7 @@ func (n *Node) connectorServices() connect.Site {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})
 			return err
 		},
-		Journal: func() *audit.Log { return n.journal }, Alarms: n.alarms, Backup: n.Backup, Copied: n.replicaPosition,
+		Journal: func() *audit.Log { return n.journal }, Health: n.health.Report, Backup: n.Backup, Copied: n.replicaPosition,
 		Waiting: func(context.Context) (connect.ReviewBacklog, error) { return connect.CountReviewBacklog(n.db.Index()) }, In: all.Translations, Deliver: connect.Intake{
 			Listen: n.cfg.Station, Member: n.cfg.Address().DisplayName(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
 			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary,
@@ -100,15 +100,6 @@ func (n *Node) connectorServices() connect.Site {
 			},
 		},
 	}
-}
-
-// alarms returns the current alarms for nodes and disks. It reports a full disk on a single node too.
-func (n *Node) alarms() []doc.Alarm {
-	out := n.members.Alarms()
-	if len(out) == 0 && n.members.DiskLow() {
-		out = []doc.Alarm{{Severity: "critical", Code: "disk", Text: "the disk is full: documents are not accepted until space is freed"}}
-	}
-	return out
 }
 
 // startConnectors returns a function that starts connectors, the integrations with external systems. stage is a

@@ -28,6 +28,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -80,6 +81,9 @@ type Node struct {
 	kinds []openConnector  // the ways to other systems that are folders below node/connect
 	// connections knows how all of them are, on all members.
 	connections *connect.Monitor
+	health      *health.Monitor
+	// localFacts is what the health checks last found on this node. The other nodes poll it.
+	localFacts atomic.Pointer[health.NodeFacts]
 	// secrets are settings of all members that are sealed.
 	secrets secrets.Settings
 	recordParts

@@ -26,6 +26,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 	n.started = n.began.UTC()
 	ctx, n.endStart = context.WithCancelCause(ctx)
 	defer n.endStart(nil)
+	n.openHealth()
 	for _, step := range []struct {
 		name string
 		fn   func(context.Context) error
@@ -44,6 +45,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{"arrivals", n.startConnectors(connect.BeforeBroker)},
 		{partBroker, n.startBroker},
 		{"members", n.startMembers},
+		{"health checks", n.startHealth},
 		{"followers of the log", n.startConnectors(connect.BeforeLog)},
 		{partLog, n.startLog},
 		{"connections", n.startConnectors(connect.AfterLog)},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
@@ -45,6 +46,7 @@ func (n *Node) startPeers(context.Context) error {
 	n.registerWorkerHandlers()
 	n.members.Handle("POST /train", members.Answering(n.models.HandleTrainerRequest))
 	a := members.Appliance{Copies: n.copies, Log: n.record, Work: n.worker, Ready: readiness{n.parts}, Workers: n.farm.Workers}
+	a.Health, a.Facts = n.health.Report, func() health.NodeFacts { return *n.localFacts.Load() }
 	if b, ok := n.store.(*copies.Standby); ok {
 		a.Bucket = func() (int, string) { s := b.Status(); return int(s.Waiting), s.Why }
 	}

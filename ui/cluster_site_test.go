@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 )
 
 // cluster is a cluster kept in memory; it refuses to remove a machine that is
@@ -78,10 +79,16 @@ func (s *site) change(f func(*doc.ClusterView)) {
 
 func (s cluster) Standing() doc.MemberState { return doc.MemberActive }
 
-func (s cluster) Alarms() []doc.Alarm {
+// health reports the cluster's alarms and the failing connections.
+func (s cluster) health() health.Report {
+	problems := health.CheckConnections(s.connections(), nil)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Clone(s.members.Alarms)
+	for _, a := range s.members.Alarms {
+		severity := map[string]health.Status{"warn": health.Warning, "critical": health.Critical}[a.Severity]
+		problems = append(problems, health.Problem{Check: health.Nodes, Severity: severity, Message: a.Text})
+	}
+	return health.NewReport(problems, time.Now(), time.Now())
 }
 
 func (s cluster) Position() doc.Position                    { return doc.Position{Log: 312, Control: 40} }

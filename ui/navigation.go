@@ -98,11 +98,12 @@ func (f Frame) SettingsMenu() []MenuGroup {
 
 // problemsOf returns the number of problems that the named menu entry leads to.
 func (f Frame) problemsOf(entry string) int {
+	connections, critical := f.Health.counts()
 	switch entry {
 	case "connections":
-		return len(f.Broken)
+		return connections
 	case "nodes":
-		return f.Urgent
+		return critical
 	}
 	return 0
 }

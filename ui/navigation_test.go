@@ -33,7 +33,7 @@ func TestSettingsMenuByRole(t *testing.T) {
 		{Frame{Role: "operator", May: operator}, "company approval types retention nodes status account", 2},
 		{Frame{Role: "operator", May: May{Status: true, Erase: true, Suppliers: true}, Scope: Scope{Limited: true}}, "types retention status account", 0},
 	} {
-		c.frame.Urgent = 2
+		c.frame.Health.Problems = []HealthProblem{{Critical: true}, {Critical: true}, {}}
 		var names []string
 		for _, group := range c.frame.SettingsMenu() {
 			for _, link := range group.Links {

@@ -10,7 +10,7 @@ import (
 
 // example gives a full view model of each page.
 func example() map[string]any {
-	frame := Frame{Broken: []Connection{{Kind: "postgres", State: "trouble", Since: time.Now(), Why: "no answer", Waits: 3, Of: "changes"}}, User: "anna", Role: "admin", Urgent: 2, May: May{Submit: true, Read: true, Retry: true, Review: true, Types: true, Status: true, Cluster: true, Members: true, People: true, Connect: true}, Types: []Option{{Value: "receipt", Text: "Receipt"}}}
+	frame := Frame{Health: exampleHealth(), User: "anna", Role: "admin", May: May{Submit: true, Read: true, Retry: true, Review: true, Types: true, Status: true, Cluster: true, Members: true, People: true, Connect: true}, Types: []Option{{Value: "receipt", Text: "Receipt"}}}
 	cell := Field{Key: "f1r0c0", Name: "amount", Title: "Amount", Kind: "money", Value: "1.00", Failed: []string{"product"}, Page: 1}
 	row := Row{ID: "x", Name: "a.pdf", State: "failed", Reason: "it is damaged", ReceivedAt: time.Now()}
 	return map[string]any{

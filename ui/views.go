@@ -9,18 +9,17 @@ import (
 
 // Frame is what every page has around its content. View models embed it.
 type Frame struct {
-	Title   string       // of the page; empty: the page's own
-	Section string       // which entry of the navigation is the current one
-	Path    string       // URL path of the request; selects the entry of the settings menu
-	User    string       // who is signed in; empty: nobody
-	Role    string       // of User
-	Tablet  bool         // beside a copier, signed in as that
-	May     May          // what User may do: what is not allowed is not offered
-	Scope   Scope        // the access scope of User
-	Types   []Option     // document types to choose from when adding files
-	Version string       // of the program
-	Urgent  int          // alarms of the cluster that cannot wait
-	Broken  []Connection // that somebody should look after
+	Title   string   // of the page; empty: the page's own
+	Section string   // which entry of the navigation is the current one
+	Path    string   // URL path of the request; selects the entry of the settings menu
+	User    string   // who is signed in; empty: nobody
+	Role    string   // of User
+	Tablet  bool     // beside a copier, signed in as that
+	May     May      // what User may do: what is not allowed is not offered
+	Scope   Scope    // the access scope of User
+	Types   []Option // document types to choose from when adding files
+	Version string   // of the program
+	Health  Health   // results of the health checks
 }
 
 // May says what the person may do. Cluster is for looking, Members for changing.

@@ -71,6 +71,7 @@ func commands() []cli.Group {
 			cluster.Up,
 			cluster.Worker,
 			cluster.Status,
+			cluster.Health,
 			cluster.Nodes,
 			cluster.Token,
 			cluster.Drain,

@@ -76,7 +76,8 @@ func TestReferenceCommands(t *testing.T) {
 		t.Setenv(variable, "") // help shows their values as defaults
 	}
 	page := newReferencePage("Command reference", "`recto help COMMAND` prints the same text. Flags may stand before or after the arguments, with one dash or two.\n"+
-		"The exit code is 0 on success, 1 on failure, 2 for an invalid command line and 130 after an interrupt.")
+		"The exit code is 0 on success, 1 on failure, 2 for an invalid command line and 130 after an interrupt.\n"+
+		"Only [health](#recto-health) has other exit codes.")
 	flagTable := func(flags []flagHelp) {
 		if len(flags) > 0 {
 			page.table("flag", "description")
@@ -157,7 +158,10 @@ func TestReferenceMetrics(t *testing.T) {
 	}
 	slices.SortFunc(rows, slices.Compare)
 	page := newReferencePage("Metrics reference", "Each node serves these metrics at `GET /metrics` in the Prometheus text format, together with the standard `go_*` and\n"+
-		"`process_*` metrics. A metric with labels appears once it has a value. A connection's own metrics appear on the node that serves the connection.")
+		"`process_*` metrics. A metric with labels appears once it has a value. A connection's own metrics appear on the node that serves the connection.\n\n"+
+		"Counters (`_total`) and histograms count the work of one node: add them up with `sum`. Every node reports the gauges of health, nodes, disks, certificates,\n"+
+		"workers, backups, documents and the queue for the whole cluster: combine them with `max`, or with `min` where 0 is the bad value.\n"+
+		"[Backups and monitoring](../operate.md#check-health) describes the checks and the alert rules.")
 	page.table("name", "type", "labels", "description")
 	for _, row := range rows {
 		page.row(codeSpan(row[0]), row[1], row[2], row[3])

@@ -239,6 +239,14 @@ func (s *Server) Fingerprint() string {
 	return s.certs.Fingerprint()
 }
 
+// CertificateExpiry returns when the server's certificate expires, or the zero time on plain HTTP.
+func (s *Server) CertificateExpiry() time.Time {
+	if s.certs == nil {
+		return time.Time{}
+	}
+	return s.certs.Expiry()
+}
+
 // Serve answers requests until Shutdown; then it gives nil.
 func (s *Server) Serve() error {
 	if s.guard == nil {

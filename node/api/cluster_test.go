@@ -61,14 +61,12 @@ func (f *fakeCluster) Finalise(_ context.Context, by string) error {
 type fakeMember struct {
 	mu       sync.Mutex
 	standing doc.MemberState
-	alarms   []doc.Alarm
 	at       doc.Position
 	moved    chan struct{} // closed and replaced when at changes
 	waits    chan struct{} // if set, told of each wait
 }
 
 func (f *fakeMember) Standing() doc.MemberState { f.mu.Lock(); defer f.mu.Unlock(); return f.standing }
-func (f *fakeMember) Alarms() []doc.Alarm       { f.mu.Lock(); defer f.mu.Unlock(); return f.alarms }
 func (f *fakeMember) Position() doc.Position    { f.mu.Lock(); defer f.mu.Unlock(); return f.at }
 
 func (f *fakeMember) move(p doc.Position) {

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
@@ -13,19 +12,6 @@ func (c *call) connections() []doc.Connection {
 		return []doc.Connection{}
 	}
 	return c.s.ports.Connections()
-}
-
-// brokenConnections returns the failing connections, or nil if the caller may not read the status.
-func (c *call) brokenConnections() (out []ui.Connection) {
-	if !c.who.May(auth.StatusRead) {
-		return nil
-	}
-	for _, x := range c.connections() {
-		if x.IsFailing() {
-			out = append(out, ConnectionView(x))
-		}
-	}
-	return out
 }
 
 // ConnectionView converts a connection's status to its UI view model.

@@ -18,7 +18,7 @@ import (
 // frame is what stands around every page.
 func (c *call) frame(section string) ui.Frame {
 	return ui.Frame{
-		Section: section, Path: c.Path(), User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Urgent: c.urgent(), Broken: c.brokenConnections(),
+		Section: section, Path: c.Path(), User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Health: c.healthView(),
 		Scope: ui.Scope{Limited: c.limited(), Types: sight.FromContext(c.ctx).Types},
 		May: ui.May{
 			Submit: c.who.May(auth.Submit), Read: c.who.May(auth.Read), Retry: c.who.May(auth.Retry), Review: c.who.May(auth.Review),
@@ -71,20 +71,6 @@ func Readable(name string) string {
 		return name
 	}
 	return strings.ToUpper(s[:1]) + s[1:]
-}
-
-// urgent counts the alarms that show on every page.
-func (c *call) urgent() int {
-	if c.s.ports.Member == nil || !c.who.May(auth.StatusRead) || c.limited() {
-		return 0
-	}
-	n := 0
-	for _, a := range c.s.ports.Member.Alarms() {
-		if a.Severity == SeverityCritical {
-			n++
-		}
-	}
-	return n
 }
 
 // HeadlineOf is what a person knows a document by, from what is known of it whatever its type.

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -187,8 +188,6 @@ type Member interface {
 	// Standing is where this member stands: a draining one takes no new work, a
 	// removed one belongs to nothing any more.
 	Standing() doc.MemberState
-	// Alarms are those that this member knows of, for every page.
-	Alarms() []doc.Alarm
 	// Position is what this member's index and control state hold right now. After
 	// a write it holds that write.
 	Position() doc.Position
@@ -215,6 +214,9 @@ type Ports struct {
 	Costs       func() (*ui.Costs, error)                   // of models outside, nil while there are none; may be nil
 	Ours        func(ctx context.Context) *ui.CompanyPrompt // asks who the site is; nil: nobody asks; may be nil
 	More        []Route                                     // of the packages below this one
+
+	// Health returns the results of the health checks, without blocking. It may be nil.
+	Health func() health.Report
 
 	// Checklist returns the state of the first-run checklist. It may be nil.
 	Checklist func() ui.Checklist

@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/ui"
@@ -114,7 +115,7 @@ type Site struct {
 	// ends or done is called.
 	OnDuty func(ctx context.Context) (leaderCtx context.Context, done func(), isLeader bool)
 	How    func() []doc.Connection // status of all connections, from the Monitor
-	Alarms func() []doc.Alarm      // node and disk alerts
+	Health func() health.Report    // results of the health checks
 	// Waiting returns the numbers of documents that await review or have failed.
 	Waiting func(ctx context.Context) (ReviewBacklog, error)
 	// In returns the UI translations for a language, for use in notifications.

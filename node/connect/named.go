@@ -34,6 +34,8 @@ type Named[S System] struct {
 	// system saved with Task.SaveState.
 	Figures map[string]string
 	Measure func(state json.RawMessage) map[string]float64
+	// Preset, if set, returns the settings of a system that the process's environment configures, if there is one.
+	Preset func() (S, bool)
 }
 
 // System is the configuration of one external system, with the operations on it.
@@ -150,6 +152,9 @@ type namedConnection[S System] struct {
 // Start runs the configured external systems in the background whenever this node is the leader.
 func (s *namedConnection[S]) Start() {
 	s.workers.Every(time.Second, func(ctx context.Context) { s.site.RunForEachSystem(ctx, s.Name, s.runSystem) })
+	if s.Preset != nil {
+		s.workers.Go(s.followPreset)
+	}
 }
 
 // Stop stops all running systems and waits for them to exit.

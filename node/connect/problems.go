@@ -52,26 +52,21 @@ func CountReviewBacklog(index interface {
 	return out, err
 }
 
-// Problems returns all current faults of connections, disks and nodes. It leaves out a fault of the external
+// Problems returns the problems that the health checks report. It leaves out a fault of the external
 // system that this task serves, because an alert about that fault could not be delivered through the faulty
 // system.
 func (t *Task) Problems() []Problem {
 	var out []Problem
-	for _, c := range t.site.How() {
-		if !c.IsFailing() || c.Kind == t.kind && c.Name == t.name {
-			continue
+	for _, p := range t.site.Health().Problems {
+		switch c := p.Connection; {
+		case c == nil:
+			out = append(out, Problem{ID: "alarm/" + p.ID, Name: p.Node, Text: p.Message, Since: p.Since})
+		case c.Kind == t.kind && c.Name == t.name:
+		case c.Name == c.Kind:
+			out = append(out, Problem{ID: p.ID, Kind: c.Kind, Text: c.Text, Since: p.Since})
+		default:
+			out = append(out, Problem{ID: p.ID, Kind: c.Kind, Name: c.Name, Text: c.Text, Since: p.Since})
 		}
-		x := Problem{ID: c.ID(), Kind: c.Kind, Text: c.Text}
-		if c.Name != c.Kind {
-			x.Name = c.Name
-		}
-		if c.Since != nil {
-			x.Since = *c.Since
-		}
-		out = append(out, x)
-	}
-	for _, a := range t.site.Alarms() {
-		out = append(out, Problem{ID: "alarm/" + a.Code + "/" + a.Member, Name: a.Member, Text: a.Text})
 	}
 	return out
 }

@@ -55,6 +55,8 @@ type Task struct {
 	saved time.Time
 	// dirty is true if progress has changed since it was last saved.
 	dirty bool
+	// failed is true from MarkFailed until MarkHealthy or a restart.
+	failed bool
 }
 
 // checkpointOf returns a handle for reading and writing the delivery progress of the external system with the
@@ -88,6 +90,7 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 	for backoff := time.Second; ctx.Err() == nil; backoff = min(2*backoff, maxRetryDelay) {
 		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
 		err := e.Setting.Run(ctx, t)
+		t.failed = false
 		if ctx.Err() != nil {
 			return
 		}
@@ -227,7 +230,7 @@ func (t *Task) SaveState(ctx context.Context, v any) bool {
 // the system's recorded error, once the task has run for stableAfter without a restart. Next calls Heartbeat, so
 // only integrations that do not use Next must call it themselves.
 func (t *Task) Heartbeat(ctx context.Context) {
-	if t.progress.Cause != nil && time.Since(t.began) > stableAfter {
+	if t.progress.Cause != nil && !t.failed && time.Since(t.began) > stableAfter {
 		t.progress.Cause, t.dirty = nil, true
 	}
 	t.saveCheckpoint(ctx, false)
@@ -236,6 +239,7 @@ func (t *Task) Heartbeat(ctx context.Context) {
 // MarkHealthy clears the external system's recorded error and saves the task's progress immediately. Call it when
 // all requests to the system have succeeded and the task is about to become idle.
 func (t *Task) MarkHealthy(ctx context.Context) {
+	t.failed = false
 	if t.progress.Cause != nil {
 		t.progress.Cause, t.dirty = nil, true
 	}
@@ -249,6 +253,14 @@ func (t *Task) MarkDegraded(ctx context.Context, cause *doc.Cause) {
 		t.recordFailure(ctx, cause)
 	}
 	t.saveCheckpoint(ctx, false)
+}
+
+// MarkFailed shows err as the external system's current problem, while the task keeps running. Unlike after
+// MarkDegraded, the problem stays until MarkHealthy is called.
+func (t *Task) MarkFailed(ctx context.Context, err error) {
+	if t.failed = true; t.progress.Cause == nil || t.progress.Cause.Error() != err.Error() {
+		t.recordFailure(ctx, err)
+	}
 }
 
 // Edited reports whether the system's setting was changed after the system was added.
@@ -302,27 +314,40 @@ func (s *namedConnection[S]) Statuses(ctx context.Context) []doc.Connection {
 }
 
 // Metrics returns the metrics of the configured external systems, by metric name and system name. Only the leader
-// reports values. It implements Connection.
+// reports the backlog. It implements Connection.
 func (s *namedConnection[S]) Metrics() map[string]map[string]float64 {
+	out := s.measureSavedStates()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	_, done, isLeader := s.site.OnDuty(ctx)
 	defer done()
-	out := map[string]map[string]float64{"behind": {}}
-	if !isLeader {
+	if out["behind"] = map[string]float64{}; !isLeader {
 		return out
 	}
 	for _, c := range s.Statuses(ctx) {
 		if out["behind"][c.Name] = 0; c.Waits != nil {
 			out["behind"][c.Name] = float64(c.Waits.Count)
 		}
-		if e, _, err := s.loadEntry(c.Name); err == nil && s.Measure != nil {
-			for metric, v := range s.Measure(s.site.loadCheckpoint(s.Name, c.Name, e.Made, e.From).Note) {
-				if out[metric] == nil {
-					out[metric] = map[string]float64{}
-				}
-				out[metric][c.Name] = v
+	}
+	return out
+}
+
+// measureSavedStates returns the metrics that Named.Measure computes, by metric name and system name.
+func (s *namedConnection[S]) measureSavedStates() map[string]map[string]float64 {
+	out := map[string]map[string]float64{}
+	if s.Measure == nil {
+		return out
+	}
+	for _, name := range s.systems(s.site).Keys("") {
+		e, _, err := s.loadEntry(name)
+		if err != nil {
+			continue // Statuses reports this
+		}
+		for metric, v := range s.Measure(s.site.loadCheckpoint(s.Name, name, e.Made, e.From).Note) {
+			if out[metric] == nil {
+				out[metric] = map[string]float64{}
 			}
+			out[metric][name] = v
 		}
 	}
 	return out

@@ -110,7 +110,7 @@ func (s *brokenSite) page(path string) string {
 }
 
 var (
-	needsYou = regexp.MustCompile(`(?s)<li class="needs-connection">.*?</li>`)
+	needsYou = regexp.MustCompile(`(?s)<li class="health-problem" data-check="connections".*?</li>`)
 	badLine  = regexp.MustCompile(`(?s)<tr><th[^>]*>[^\n]*data-state="failed"[^\n]*</tr>`)
 )
 

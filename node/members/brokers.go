@@ -81,7 +81,7 @@ func (m *Members) OpenLog(ctx context.Context, cfg queue.Config) (*queue.Queue, 
 		return nil, err
 	}
 	cfg.Broker, cfg.Name, cfg.MaxBytes = b, m.cfg.Node, int64(storage.Max)
-	cfg.First, cfg.Full = m.isFirstLog, m.DiskLow
+	cfg.First, cfg.Full, cfg.DisplayName = m.isFirstLog, m.DiskLow, m.cfg.Address.DisplayName()
 	return queue.Open(ctx, cfg)
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/broker"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/members/plan"
 	"github.com/recto-edge/recto/node/store/blob/copies"
 	"github.com/recto-edge/recto/node/store/queue"
@@ -98,6 +99,9 @@ type Appliance struct {
 	Ready  Readiness
 	// Workers returns the remote workers that fetch documents from this node.
 	Workers func() []doc.WorkerMachine
+	// Health returns the latest health report, and Facts this node's own part of the facts behind it. Neither blocks.
+	Health func() health.Report
+	Facts  func() health.NodeFacts
 }
 
 // Members manages this node's membership of the cluster. Its methods are safe for concurrent use. Methods that
@@ -116,7 +120,6 @@ type Members struct {
 	reconciler   *plan.Reconciler
 	logProgress  plan.ETA // progress of log replication
 	fileProgress plan.ETA // progress of file replication
-	alarms       atomic.Pointer[[]doc.Alarm]
 
 	mu     sync.Mutex // guards broker and routed
 	broker *broker.Broker
@@ -179,7 +182,6 @@ func (m *Members) Start() (stop func()) {
 	g.Go(m.watchControlPlane)
 	g.Go(m.notifyStateChanges)
 	g.Go(func(ctx context.Context) { m.reconciler.Run(ctx, changed) })
-	g.Every(alarmPeriod, m.refreshAlarms)
 	return func() { g.Stop(); cancel() }
 }
 

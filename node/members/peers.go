@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/blob/copies"
 )
 
@@ -51,6 +52,8 @@ type vitals struct {
 	Now time.Time `json:"now"`
 	// Machines lists the remote workers that fetch documents from this node.
 	Machines []doc.WorkerMachine `json:"machines,omitempty"`
+	// Facts holds what the health checks need to know about the node.
+	Facts health.NodeFacts `json:"facts,omitzero"`
 }
 
 // peerStatus is the latest status response of another node.
@@ -197,7 +200,7 @@ func (m *Members) localVitals() vitals {
 		Workers: m.cfg.Workers, Busy: m.appliance.Work.Busy(), Reading: m.appliance.Work.Reading(),
 		CertUntil: m.control.Status().CertUntil, IndexSeq: m.appliance.Log.Applied(),
 		Copies: m.copiesView(), Extent: m.appliance.Copies.ReplicationStatus(), LogWorks: m.appliance.Ready.Works(PartLog), LogRoom: m.logCapacity(), Now: time.Now().UTC(),
-		Machines: m.appliance.Workers(),
+		Machines: m.appliance.Workers(), Facts: m.appliance.Facts(),
 	}
 	var st syscall.Statfs_t
 	if syscall.Statfs(m.cfg.Dir, &st) == nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/members/plan"
 )
 
@@ -46,7 +47,7 @@ func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
 	files := m.fileProgress.Remaining(now, int(v.Copies.Bytes-v.Copies.Copied))
 	v.Steps = append(slices.Clip(v.Steps), plan.FileReplicationSteps(v, files)...) // clipped because the slice is shared
 	v.Advice = plan.Advice(v, max(files, m.logProgress.Remaining(now, log.messagesToReplicate(v.Log.Want))))
-	v.Alarms = plan.Alarms(v)
+	v.Alarms = m.Alarms()
 	return v, nil
 }
 
@@ -160,30 +161,18 @@ func (m *Members) memberView(o cluster.Member, log logReplication) doc.Node {
 	return x
 }
 
-// alarmPeriod is how often a node re-evaluates the cluster's alarms.
-const alarmPeriod = 5 * time.Second
+// Alarms returns the problems that the health checks last found, except those of connections.
+func (m *Members) Alarms() []doc.Alarm { return m.appliance.Health().Alarms() }
 
-// refreshAlarms recomputes the cluster alarms and stores them for Alarms to return. It keeps the previous alarms
-// if the cluster's status is unavailable. A single node has no cluster alarms.
-func (m *Members) refreshAlarms(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, alarmPeriod)
-	defer cancel()
-	v, err := m.View(ctx)
-	if err != nil {
-		return
+// NodeFacts returns the health facts that this node and each reachable node last reported, by node ID.
+func (m *Members) NodeFacts() map[string]health.NodeFacts {
+	facts := map[string]health.NodeFacts{m.cfg.Node: m.appliance.Facts()}
+	for _, o := range m.otherNodes() {
+		if status, up := m.peerStatuses.get(o.ID); up {
+			facts[o.ID] = status.Facts
+		}
 	}
-	if len(v.Members) < 2 {
-		v.Alarms = nil // a single node has its own status page
-	}
-	m.alarms.Store(&v.Alarms)
-}
-
-// Alarms returns the cluster alarms that this node last computed.
-func (m *Members) Alarms() []doc.Alarm {
-	if a := m.alarms.Load(); a != nil {
-		return *a
-	}
-	return nil
+	return facts
 }
 
 // Position returns how far this node has applied the log and the shared state.

@@ -10,12 +10,15 @@ import (
 // handleRemoteJob processes a document whose pages are read by a remote worker. Field extraction and all writes
 // happen on this node, so a remote worker that dies midway changes nothing.
 func (w *Worker) handleRemoteJob(ctx context.Context, job queue.Job) error {
-	return w.processJob(ctx, job, func(ctx context.Context, rec doc.Record) error { return w.readPagesRemotely(ctx, rec, job.Rest) })
+	var remoteWorker string
+	return w.processJob(queue.WithRemoteWorker(ctx, &remoteWorker), job, func(ctx context.Context, rec doc.Record) error {
+		return w.readPagesRemotely(ctx, rec, func(name string) { remoteWorker = name; job.Rest() })
+	})
 }
 
 // readPagesRemotely has a remote worker read a document's pages, and caches them. It calls onStart when the worker
 // begins. A file that cannot be read remotely is then read locally, which yields the reason.
-func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, onStart func()) error {
+func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, onStart func(worker string)) error {
 	if _, encrypted := w.passwords.Load(rec.ID); encrypted {
 		return nil
 	}

@@ -99,7 +99,7 @@ type RemoteWorkers interface {
 	// Read has a remote worker read a whole file, and calls onStart when it starts. A result without pages means
 	// that the worker cannot read the file. Errors: Unavailable if no worker started or the worker returned the
 	// file; others if the worker was lost while reading it.
-	Read(ctx context.Context, req PagesRequest, onStart func()) (doc.Reading, error)
+	Read(ctx context.Context, req PagesRequest, onStart func(worker string)) (doc.Reading, error)
 }
 
 // Metrics records processing times and outcomes.

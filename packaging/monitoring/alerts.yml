@@ -1,28 +1,90 @@
-# Alert rules for Prometheus. What each means and what to do: docs/operate.md
+# Alert rules for Prometheus. docs/operate.md describes them; "make alert-rules" tests them.
 groups:
-  - name: recto
+  # One rule for each health check. Recto decides what is a problem and how severe it is: the label severity comes from
+  # the metric. Every node reports the whole cluster, so max gives one alert for each cluster (job).
+  - name: recto-health
+    interval: 5s
     rules:
+      - alert: RectoNodes
+        expr: max by (job, check, severity) (recto_health_problems{check="nodes"}) > 0
+        for: 15s
+        annotations:
+          summary: A node is unreachable, not ready, or has a wrong clock or version
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoQuorum
+        expr: max by (job, check, severity) (recto_health_problems{check="quorum"}) > 0
+        for: 15s
+        annotations:
+          summary: The cluster has lost its quorum, or will with one more failure
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoCopies
+        expr: max by (job, check, severity) (recto_health_problems{check="copies"}) > 0
+        for: 15s
+        annotations:
+          summary: Files or the document log lack copies
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoIntegrity
+        expr: max by (job, check, severity) (recto_health_problems{check="integrity"}) > 0
+        for: 15s
+        annotations:
+          summary: Stored files are damaged and have no good copy
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoDisk
+        expr: max by (job, check, severity) (recto_health_problems{check="disk"}) > 0
+        for: 15s
+        annotations:
+          summary: The disk of a node is full or nearly full
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoCertificate
+        expr: max by (job, check, severity) (recto_health_problems{check="certificates"}) > 0
+        for: 15s
+        annotations:
+          summary: The certificate of a node has expired or expires within 14 days
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoBackup
+        expr: max by (job, check, severity) (recto_health_problems{check="backups"}) > 0
+        for: 15s
+        annotations:
+          summary: A scheduled backup has failed or is older than 36 hours
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoConnection
+        expr: max by (job, check, severity) (recto_health_problems{check="connections"}) > 0
+        for: 15s
+        annotations:
+          summary: A connection to an external system is failing
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoAuditLog
+        expr: max by (job, check, severity) (recto_health_problems{check="audit_log"}) > 0
+        for: 15s
+        annotations:
+          summary: A node cannot write the audit log and refuses changes
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoQueue
+        expr: max by (job, check, severity) (recto_health_problems{check="queue"}) > 0
+        for: 15s
+        annotations:
+          summary: Documents are waiting and none is being finished
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
       - alert: RectoDown
         expr: up{job="recto"} == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "Prometheus cannot scrape the Recto node {{ $labels.instance }}"}
+      - alert: RectoHealthUnknown
+        expr: count by (job, instance) (recto_health_status == 3)
         for: 5m
-        labels: {severity: critical}
-        annotations: {summary: "The Recto node {{ $labels.instance }} does not answer"}
-      - alert: RectoConnection
-        expr: recto_connection_up == 0
-        for: 15m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.kind }} {{ $labels.name }} does not work: see Connections"}
-      - alert: RectoQueue
-        expr: sum(recto_queue_depth) > 100 and sum(rate(recto_documents_total[30m])) == 0
-        for: 30m
-        labels: {severity: critical}
-        annotations: {summary: "Documents wait and none is read"}
+        annotations: {summary: "The health checks on {{ $labels.instance }} do not finish"}
+  - name: recto
+    rules:
       - alert: RectoFailing
-        expr: sum(increase(recto_documents_total{outcome="failed"}[1h])) > 10 and sum(increase(recto_documents_total{outcome="failed"}[1h])) > 0.2 * sum(increase(recto_documents_total[1h]))
+        expr: >-
+          sum by (job) (increase(recto_documents_total{outcome="failed"}[1h])) > 10
+          and sum by (job) (increase(recto_documents_total{outcome="failed"}[1h])) > 0.2 * sum by (job) (increase(recto_documents_total[1h]))
         labels: {severity: warning}
         annotations: {summary: "More than one document in five cannot be read"}
       - alert: RectoRefused
-        expr: sum by (to) (recto_refused_documents) > 0
+        expr: sum by (job, to) (recto_refused_documents) > 0
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "Documents cannot be copied to {{ $labels.to }}"}
@@ -30,9 +92,4 @@ groups:
         expr: recto_postgres_behind{unit="seconds"} > 900
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "The copy in Postgres is a quarter of an hour behind"}
-      - alert: RectoBackup
-        expr: recto_backups_age_seconds > 129600 or recto_backups_age_seconds < 0
-        for: 1h
-        labels: {severity: critical}
-        annotations: {summary: "The backup {{ $labels.backups }} is older than a day and a half"}
+        annotations: {summary: "The copy in PostgreSQL is more than 15 minutes behind"}

@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// Exit codes, the same for every command.
+// Exit codes, the same for every command that does not return an ExitCode.
 const (
 	ExitOK     = 0
 	ExitFailed = 1   // something asked for did not succeed; what did is printed
@@ -55,6 +55,12 @@ type Session struct {
 // ErrUsage is returned by a command that has already printed a message about its invalid arguments.
 var ErrUsage = connect.ErrUsage
 
+// ExitCode is returned by a command that has printed its result and has exit codes of its own.
+type ExitCode int
+
+// Error implements error.
+func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
+
 // Run runs the command that args names and returns the exit code.
 func Run(groups []Group, s Session, args []string) int {
 	s.Out, s.Err = terminal.NewWriter(s.Out), terminal.NewWriter(s.Err)
@@ -80,7 +86,10 @@ func Run(groups []Group, s Session, args []string) int {
 		}
 		s.command = c
 		err := c.Run(ctx, s, args[1:])
+		var code ExitCode
 		switch {
+		case errors.As(err, &code):
+			return int(code)
 		case err == nil, errors.Is(err, flag.ErrHelp):
 			return ExitOK
 		case errors.Is(err, ErrUsage):

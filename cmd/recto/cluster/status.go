@@ -7,12 +7,15 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/cmd/recto/doctor"
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runStatus implements "recto status": it prints the node's readiness, the health of its engines and connections,
-// and the number of documents in each state.
+// the number of documents in each state and the problems that the health checks report.
 func runStatus(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
@@ -26,8 +29,15 @@ func runStatus(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
+	report, err := doctor.FetchHealth(ctx, c)
+	if code := doc.CodeOf(err); err != nil && code != doc.NotFound && code != doc.Forbidden { // an earlier version, or a limited access scope
+		return err
+	}
 	if asJSON {
-		return cli.PrintJSON(s.Out, st)
+		return cli.PrintJSON(s.Out, struct {
+			client.Status
+			Health health.Report `json:"health,omitzero"`
+		}{st, report})
 	}
 	state := "ready"
 	if !st.Ready {
@@ -60,5 +70,9 @@ func runStatus(ctx context.Context, s cli.Session, args []string) error {
 		}
 	}
 	_, err = fmt.Fprintln(s.Out)
+	if report.Status != "" {
+		terminal.Fprintf(s.Out, "health %s: %s\n", report.Status, summariseHealth(report))
+		printProblems(s.Out, report.Problems)
+	}
 	return err
 }

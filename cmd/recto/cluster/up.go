@@ -155,12 +155,19 @@ func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 	if *asJSON {
 		return cli.PrintJSON(s.Out, findings)
 	}
-	bad := 0
+	bad, critical := 0, false
 	for _, d := range findings {
 		terminal.Fprintf(s.Out, "%-4s %-12s %s\n", d.Verdict, d.Part, d.Text)
-		if d.Verdict == doctor.Bad {
+		switch {
+		case d.Verdict != doctor.Bad:
+		case d.Check == "":
 			bad++
+		default: // scripts rely on an exit code that reflects only this machine
+			critical = true
 		}
+	}
+	if critical {
+		fmt.Fprintln(s.Err, "The cluster has critical problems. The exit code of doctor covers only this machine; use recto health in scripts.")
 	}
 	if bad > 0 {
 		return fmt.Errorf("%d of %d checks failed", bad, len(findings))

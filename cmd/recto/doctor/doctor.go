@@ -22,6 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
@@ -44,6 +45,8 @@ type Finding struct {
 	Part    string   `json:"part"`
 	Verdict Severity `json:"verdict"`
 	Text    string   `json:"text"`
+	// Check names the health check of the cluster that reported the finding. It is empty for the doctor's own checks.
+	Check health.Check `json:"check,omitempty"`
 }
 
 // RunChecks runs all diagnostic checks and returns their findings. It writes only temporary probe objects.
@@ -52,7 +55,7 @@ func RunChecks(ctx context.Context, cfg config.Config) []Finding {
 	defer cancel()
 	var out []Finding
 	report := func(part string, v Severity, format string, args ...any) {
-		out = append(out, Finding{part, v, fmt.Sprintf(format, args...)})
+		out = append(out, Finding{Part: part, Verdict: v, Text: fmt.Sprintf(format, args...)})
 	}
 	if err := cfg.Validate(); err != nil {
 		report("config", Bad, "%v", err)
@@ -68,7 +71,7 @@ func RunChecks(ctx context.Context, cfg config.Config) []Finding {
 	checkBlobStore(ctx, cfg, running, report)
 	checkRefusedRevisions(cfg, report)
 	if running {
-		checkConnections(ctx, cfg, report)
+		out = append(out, checkHealth(ctx, cfg)...)
 	}
 	checkOCRModels(ctx, cfg, report)
 	for _, f := range cfg.Folder {
@@ -136,12 +139,9 @@ func checkDisk(cfg config.Config, report reportFunc) {
 		free = inodes * durable.BytesPerInode
 		available += fmt.Sprintf(" and %d inodes", inodes)
 	}
-	verdict, remedy := Good, ""
-	if free < 4*cfg.Limits.MinFree {
-		verdict, remedy = Warn, ": free some disk space, because uploads are refused below limits.min_free"
-	}
-	if free < cfg.Limits.MinFree {
-		verdict = Bad
+	verdict, remedy := verdicts[health.DiskStatus(free, cfg.Limits.MinFree)], ""
+	if verdict != Good {
+		remedy = ": free some disk space, because uploads are refused below limits.min_free"
 	}
 	report("disk", verdict, "%s free at %s%s", available, dir, remedy)
 }
@@ -174,7 +174,7 @@ func checkPort(cfg config.Config, report reportFunc) {
 func checkBlobStore(ctx context.Context, cfg config.Config, nodeRunning bool, report reportFunc) {
 	if cfg.Blob.Kind == "files" {
 		if nodeRunning {
-			report("blobs", Good, "files, checked by the running node")
+			report("blobs", Good, "stored as files; the running node reports damaged files as the check integrity")
 		}
 		return
 	}

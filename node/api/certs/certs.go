@@ -109,6 +109,10 @@ func (c *Certificates) current() *tls.Certificate {
 	return c.cert
 }
 
+// Expiry returns when the certificate expires. It first reloads changed files, and renews a self-signed certificate
+// that is due.
+func (c *Certificates) Expiry() time.Time { return c.current().Leaf.NotAfter }
+
 func (c *Certificates) stamps() (out [2]time.Time) {
 	for i, name := range []string{c.certFile, c.keyFile} {
 		if st, err := os.Stat(name); err == nil {

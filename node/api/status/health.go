@@ -9,12 +9,19 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 )
 
 func (s *server) healthRoutes() []api.Route {
 	rs := []api.Route{
 		{Method: "GET", Path: "/healthz", Perm: auth.Public, Handle: s.healthz, Summary: "Check that the node is alive", Answer: Health{}},
 		{Method: "GET", Path: "/readyz", Perm: auth.Public, Handle: s.readyz, Summary: "Check that the node is ready", Answer: Health{}},
+	}
+	if s.ports.Health != nil {
+		rs = append(rs, api.Route{
+			Method: "GET", Path: api.Prefix + "/health", Perm: auth.StatusRead, Summary: "Get the results of the health checks", Answer: health.Report{},
+			Handle: func(c *api.Request) error { return c.JSON(s.ports.Health()) },
+		})
 	}
 	if s.metricsHandler != nil {
 		rs = append(rs, api.Route{

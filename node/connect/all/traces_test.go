@@ -11,12 +11,14 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	common "go.opentelemetry.io/proto/otlp/common/v1"
 	trace "go.opentelemetry.io/proto/otlp/trace/v1"
 	"google.golang.org/protobuf/proto"
 
@@ -58,7 +60,11 @@ func (r *tracer) take(w http.ResponseWriter, req *http.Request) {
 		w.WriteHeader(http.StatusServiceUnavailable)
 		return
 	}
-	for _, s := range all.ResourceSpans[0].ScopeSpans[0].Spans {
+	var spans []*trace.Span
+	for _, node := range all.ResourceSpans {
+		spans = append(spans, node.ScopeSpans[0].Spans...)
+	}
+	for _, s := range spans {
 		for _, a := range s.Attributes {
 			if a.Key != "recto.document" {
 				continue
@@ -86,6 +92,8 @@ func (r *tracer) whole() (n int) {
 		names, ids, broken := map[string]bool{}, map[string]bool{}, false
 		for _, x := range spans {
 			names[x.Name], ids[string(x.TraceId)] = true, true
+			namesNode := slices.ContainsFunc(x.Attributes, func(a *common.KeyValue) bool { return a.Key == "recto.node" })
+			broken = broken || x.Name == "read" && !namesNode
 			broken = broken || len(x.ParentSpanId) > 0 && spans[string(x.ParentSpanId)] == nil
 		}
 		if !broken && len(ids) == 1 && names["arrive"] && names["wait"] && names["read"] {

@@ -108,6 +108,7 @@ func (q *Queue) submit(ctx context.Context, rec doc.Record) (*pending, answer) {
 	if err != nil {
 		return nil, answer{err: err}
 	}
+	q.setOrigin(ctx, m.Header)
 	if q.cfg.Full() {
 		return nil, answer{err: doc.Errorf(doc.Full, "no space left on the disk of the document log")}
 	}

@@ -17,6 +17,7 @@ import (
 type Revision struct {
 	Seq    uint64
 	Record doc.Record
+	Origin Origin // set by Read and FollowBatches
 }
 
 const (
@@ -162,7 +163,7 @@ func (q *Queue) decode(name string, batch []jetstream.Msg) (readable []jetstream
 			q.sendAcks(name, "skip revision", []jetstream.Msg{m}, jetstream.Msg.Term)
 			continue
 		}
-		readable, revs = append(readable, m), append(revs, Revision{meta.Sequence.Stream, rec})
+		readable, revs = append(readable, m), append(revs, Revision{Seq: meta.Sequence.Stream, Record: rec})
 	}
 	return readable, revs
 }

@@ -104,7 +104,7 @@ func revisions(read []entry) ([]Revision, error) {
 		if err != nil {
 			return out, err
 		}
-		out = append(out, Revision{e.seq, rec})
+		out = append(out, Revision{Seq: e.seq, Record: rec, Origin: e.origin})
 	}
 	return out, nil
 }

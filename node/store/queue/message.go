@@ -41,6 +41,7 @@ type entry struct {
 	subject  string
 	revision uint64
 	body     []byte
+	origin   Origin
 }
 
 func (e entry) record() (doc.Record, error) {
@@ -70,5 +71,5 @@ func entryOf(m *nats.Msg) (entry, error) {
 	if err != nil {
 		return entry{}, fmt.Errorf("read revision at sequence %d: %w", seq, err)
 	}
-	return entry{seq: seq, subject: m.Header.Get(jetstream.SubjectHeader), revision: revision, body: m.Data}, nil
+	return entry{seq: seq, subject: m.Header.Get(jetstream.SubjectHeader), revision: revision, body: m.Data, origin: originOf(m.Header)}, nil
 }

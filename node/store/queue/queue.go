@@ -60,6 +60,8 @@ type Config struct {
 	// work of its priority as long as others wait. nil: never.
 	Bulk   func(doc.Record) bool
 	Logger *slog.Logger
+	// DisplayName is this node's name in the Origin of the revisions that it appends. It may be empty.
+	DisplayName string
 }
 
 // Queue is the open log. Its methods may be called from any goroutine.

@@ -80,6 +80,7 @@ func (q *Queue) get(ctx context.Context, stream string, request getRequest) (ent
 		if err != nil {
 			return entry{}, fmt.Errorf("read headers at sequence %d: %w", m.Seq, err)
 		}
+		e.origin = originOf(header)
 		if revision := header.Get(headerRevision); revision != "" {
 			if e.revision, err = strconv.ParseUint(revision, 10, 64); err != nil {
 				return entry{}, fmt.Errorf("read revision at sequence %d: %w", m.Seq, err)

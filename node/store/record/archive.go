@@ -31,8 +31,11 @@ const (
 	maxRecord      = 8 << 20 // bytes; the broker's largest message is half of it
 )
 
+// ArchiveSink is the name of the sink that archives records in the blob store.
+const ArchiveSink = "archive"
+
 // Name implements Sink.
-func (a archive) Name() string { return "archive" }
+func (a archive) Name() string { return ArchiveSink }
 
 // Check implements Sink.
 func (a archive) Check(ctx context.Context) error { return blob.Check(ctx, a.store) }

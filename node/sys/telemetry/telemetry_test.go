@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -70,6 +71,9 @@ func TestWhatIsWatchedIsThere(t *testing.T) {
 		if strings.HasPrefix(f.GetName(), "recto_") {
 			there[f.GetName()] = true
 		}
+	}
+	for _, g := range health.Gauges {
+		there[g.Name] = true
 	}
 	named := regexp.MustCompile(`recto_[a-z_]+`)
 	for _, file := range []string{"packaging/monitoring/alerts.yml", "packaging/monitoring/dashboard.json"} {

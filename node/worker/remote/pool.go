@@ -111,12 +111,12 @@ func (p *Pool) ReserveWorker(ctx context.Context) (release func()) {
 // Read has an idle remote worker read the pages of the document in req, and returns the page text. It calls
 // onStart once the document is leased to a worker. It fails if no worker starts or the worker stops responding. It
 // implements worker.RemoteWorkers.
-func (p *Pool) Read(ctx context.Context, req worker.PagesRequest, onStart func()) (doc.Reading, error) {
+func (p *Pool) Read(ctx context.Context, req worker.PagesRequest, onStart func(worker string)) (doc.Reading, error) {
 	l, err := p.assignLease(ctx, req)
 	if err != nil {
 		return doc.Reading{}, err
 	}
-	onStart()
+	onStart(l.worker)
 	defer p.removeLease(l)
 	ticker := time.NewTicker(time.Second)
 	defer ticker.Stop()

@@ -20,7 +20,7 @@ func TestPool_GivesUpWorkers(t *testing.T) {
 			got := make(chan *lease, 1)
 			go func() { got <- p.awaitLease(t.Context(), doc.WorkerMachine{Name: "w", Slots: 1}) }()
 			free := p.ReserveWorker(t.Context())
-			_, err := p.Read(t.Context(), worker.PagesRequest{SHA256: "a"}, func() {
+			_, err := p.Read(t.Context(), worker.PagesRequest{SHA256: "a"}, func(string) {
 				free()
 				if l := <-got; began {
 					if _, err := p.renewLease(l.id); err != nil {
@@ -64,7 +64,7 @@ func TestPool_TakesNoMoreThanThereAreWorkers(t *testing.T) {
 		}
 		leave()
 		synctest.Wait()
-		if _, err := p.Read(t.Context(), worker.PagesRequest{}, func() {}); doc.CodeOf(err) != doc.Unavailable {
+		if _, err := p.Read(t.Context(), worker.PagesRequest{}, func(string) {}); doc.CodeOf(err) != doc.Unavailable {
 			t.Errorf("a document for a worker that left: %v", err)
 		}
 	})

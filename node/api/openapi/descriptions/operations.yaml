@@ -3,6 +3,7 @@ title: Status and administration
 tags:
   healthz: Liveness check.
   readyz: Readiness check.
+  health: The health checks of the cluster.
   metrics: Prometheus metrics.
   openapi.json: This document.
   status: The status of the responding node.
@@ -16,6 +17,7 @@ tags:
 
 operations:
   GET /readyz: Responds with 503 and the missing components if the node is not ready, or if it is draining, leaving or removed.
+  GET /api/v1/health: Responds with 200 whatever the result, from facts that are a few seconds old. It needs no quorum.
   GET /api/v1/queue: Intended for autoscalers that start remote workers.
   POST /api/v1/cluster/tokens: The token admits one node and is returned only in this response.
   POST /api/v1/cluster/members/{member}/drain: A draining node finishes its work and accepts no more.
@@ -37,6 +39,30 @@ schemas:
       detail: Machine-readable cause, if there is a specific one, such as unknown_type or truncated.
       message: What is wrong and what to do, for people. The wording may change.
       request_id: ID of the request in the node's log, also sent as the X-Request-Id header.
+  health.Report:
+    description: The health of the cluster as the responding node sees it.
+    properties:
+      status: The worst status of any check, which is ok, unknown, warning or critical.
+      checked_at: When the facts about the nodes were collected. Absent while the node starts.
+      checks: The status of every check.
+      problems: The current problems, critical ones first.
+  health.Result:
+    description: The status of one health check.
+    properties:
+      name: One of nodes, quorum, copies, integrity, disk, certificates, backups, connections, audit_log and queue. Later versions may add checks.
+      status: One of ok, warning and critical, or unknown if the node has collected no facts in the last minute.
+  health.Problem:
+    description: A fault that a health check found.
+    properties:
+      id: Identifies the problem for as long as it lasts.
+      check: The name of the check.
+      code: Machine-readable cause, such as member_down or disk_full.
+      severity: Either warning or critical.
+      node: The name of the node concerned, if any.
+      node_id: The ID of the node concerned, unless the problem is that of a connection.
+      message: The cause and the remedy, in English.
+      since: When the responding node first saw the problem.
+      connection: The failing connection, if the problem concerns one.
   status.Health:
     description: The result of a health check.
     properties:
@@ -262,7 +288,7 @@ schemas:
       done: Progress from 0 to 1; -1 if unknown.
       error: Why the step is stuck.
   doc.Alarm:
-    description: A problem in the cluster that needs an administrator.
+    description: A problem that a health check found, other than a failing connection.
     properties:
       severity: Either warn or critical.
       code: Machine-readable cause, such as no_margin, no_quorum, replica_behind, replica_bad, disk, clock, certificate, member_down, version or copies.

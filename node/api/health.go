@@ -1,0 +1,28 @@
+package api
+
+import (
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/health"
+	"github.com/recto-edge/recto/ui"
+)
+
+// healthView returns the results of the health checks for a page. It is empty if the caller may not read the status,
+// or has a limited access scope: problems count and name documents of all types.
+func (c *call) healthView() (view ui.Health) {
+	if c.s.ports.Health == nil || !c.who.May(auth.StatusRead) || c.limited() {
+		return view
+	}
+	report := c.s.ports.Health()
+	for _, result := range report.Checks {
+		view.Checks = append(view.Checks, ui.HealthCheck{Name: string(result.Name), Status: string(result.Status)})
+	}
+	for _, p := range report.Problems {
+		problem := ui.HealthProblem{Check: string(p.Check), Critical: p.Severity == health.Critical, Message: p.Message}
+		if p.Connection != nil {
+			connection := ConnectionView(*p.Connection)
+			problem.Connection = &connection
+		}
+		view.Problems = append(view.Problems, problem)
+	}
+	return view
+}

@@ -1,0 +1,258 @@
+package health
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Thresholds of the checks. docs/operate.md lists them.
+const (
+	diskWarningShare   = 0.85 // of the disk in use
+	diskWarningFactor  = 4    // times limits.min_free
+	maxClockSkew       = 5.0  // seconds
+	certificateWarning = 14 * 24 * time.Hour
+	maxLogLag          = 1000             // messages
+	maxLogElection     = 30 * time.Second // without a leader of the document log
+	copyGrace          = 20 * time.Second // copies are normally made within this time
+	maxBackupAge       = 36 * time.Hour
+	idleQueueGrace     = 2 * time.Minute // documents are queued, and none is being processed
+	busyQueueGrace     = time.Hour       // documents are being processed, and none finishes
+)
+
+// BackupKind is the kind of connection that makes scheduled backups.
+const BackupKind = "backups"
+
+// NodeFacts are the facts that only a node itself can collect. Nodes exchange them; earlier versions send none.
+type NodeFacts struct {
+	Disk Status `json:"disk,omitempty"` // see DiskStatus
+	// CertificateExpiry is when the node's HTTPS certificate expires. It is zero if the node serves plain HTTP.
+	CertificateExpiry time.Time `json:"certificate_expiry,omitzero"`
+	AuditError        string    `json:"audit_error,omitempty"` // why the audit log cannot be written
+	Unarchived        int       `json:"unarchived,omitempty"`  // documents whose records could not be archived
+}
+
+// Facts is everything that the checks examine, apart from the connections.
+type Facts struct {
+	Cluster doc.ClusterView
+	Nodes   map[string]NodeFacts // by node ID
+	// BackupAges holds the age of the last good backup by schedule name. It is negative if there is no backup yet.
+	BackupAges map[string]time.Duration
+	Documents  map[doc.State]int // number of documents in each state
+}
+
+// DiskStatus classifies a disk with the given free bytes. Uploads are refused once only minFree bytes are left.
+func DiskStatus(free, minFree int64) Status {
+	switch {
+	case free <= minFree:
+		return Critical
+	case free/diskWarningFactor < minFree:
+		return Warning
+	}
+	return OK
+}
+
+// problemList collects the problems of one evaluation.
+type problemList []Problem
+
+// add appends a problem with a Printf-style message and returns it. node is nil for a problem of the whole cluster.
+func (l *problemList) add(check Check, severity Status, code string, node *doc.Node, format string, args ...any) *Problem {
+	p := Problem{Check: check, Severity: severity, Code: code, Message: fmt.Sprintf(format, args...)}
+	if node != nil {
+		p.Node, p.NodeID = node.Name, node.ID
+	}
+	p.ID = code + "/" + p.NodeID
+	*l = append(*l, p)
+	return &(*l)[len(*l)-1]
+}
+
+// evaluate returns the problems that f shows, including those whose grace period has not passed.
+func evaluate(f Facts) []Problem {
+	var l problemList
+	for _, node := range f.Cluster.Members {
+		switch {
+		case node.State == doc.MemberRemoved && node.ID != f.Cluster.Self:
+		case node.Up:
+			l.checkNode(&node, f.Cluster)
+			l.checkStorage(&node, f.Nodes[node.ID])
+			l.checkCertificates(&node, f.Nodes[node.ID], f.Cluster.At)
+		case node.State != doc.MemberJoining:
+			l.addUnreachable(&node, f.Cluster.Leader != "")
+		}
+	}
+	l.checkQuorum(f.Cluster)
+	l.checkCopies(f.Cluster)
+	l.checkBackupAges(f.BackupAges)
+	l.checkQueue(f.Documents)
+	return l
+}
+
+// addUnreachable reports a node that does not respond. Only a cluster with a leader can remove the node.
+func (l *problemList) addUnreachable(node *doc.Node, hasLeader bool) {
+	format := "%s has been unreachable since %s: start it. It can be replaced once a majority of the nodes is reachable."
+	if hasLeader {
+		format = "%s has been unreachable since %s: start it; if it is permanently lost, add a new node and remove this one."
+	}
+	l.add(Nodes, Warning, "member_down", node, format, node.Name, node.SeenAt.UTC().Format("2006-01-02 15:04 UTC"))
+}
+
+// checkNode checks the clock, version, readiness and log replica of a reachable node.
+func (l *problemList) checkNode(node *doc.Node, v doc.ClusterView) {
+	if node.ClockSkew > maxClockSkew || node.ClockSkew < -maxClockSkew {
+		l.add(Nodes, Warning, "clock", node, "The clock of %s is off by %.0f seconds: synchronise the nodes with the same time server (NTP).", node.Name, node.ClockSkew)
+	}
+	if node.Levels[1] < v.Level || node.Levels[0] > v.Level {
+		l.add(Nodes, Critical, "version", node, "%s runs version %s, which is incompatible with this cluster: install the version that the other nodes run.", node.Name, node.Version)
+	}
+	if len(node.Missing) > 0 {
+		severity := Critical
+		if slices.ContainsFunc(v.Members, func(other doc.Node) bool { return other.Ready }) {
+			severity = Warning
+		}
+		l.add(Nodes, severity, "not_ready", node, "%s is not ready: %s", node.Name, node.Missing[0])
+	}
+	if node.LogCopy && node.LogBehind > maxLogLag {
+		l.add(Copies, Warning, "replica_behind", node, "The replica of the document log on %s is %d messages behind.", node.Name, node.LogBehind)
+	}
+}
+
+// checkStorage checks the disk, the audit log and the archive of a reachable node.
+func (l *problemList) checkStorage(node *doc.Node, facts NodeFacts) {
+	used := float64(node.DiskUsed) / float64(max(1, node.DiskUsed+node.DiskFree))
+	switch {
+	case facts.Disk == Critical:
+		l.add(Disk, Critical, "disk_full", node, "The disk of %s is full, so the node cannot accept or process documents: free some space, or install a larger disk.", node.Name)
+	case used > diskWarningShare:
+		l.add(Disk, Warning, "disk", node, "The disk of %s is %.0f %% full: free some space, or install a larger disk.", node.Name, 100*used)
+	case facts.Disk == Warning:
+		l.add(Disk, Warning, "disk", node, "The free space or inodes of %s are close to limits.min_free, where uploads are refused: free some space, or install a larger disk.", node.Name)
+	}
+	if facts.AuditError != "" {
+		l.add(AuditLog, Critical, "audit_log", node, "%s cannot write the audit log, so it refuses changes (%s): check its disk, and that the other nodes are running.", node.Name, facts.AuditError)
+	}
+	if facts.Unarchived > 0 {
+		l.add(Copies, Warning, "unarchived", node, "%s cannot archive the records of some documents (%d): run recto doctor on that node for the reasons.", node.Name, facts.Unarchived).grace = copyGrace
+	}
+}
+
+// checkCertificates checks a node's HTTPS certificate and the certificate that it shows to other nodes.
+func (l *problemList) checkCertificates(node *doc.Node, facts NodeFacts, now time.Time) {
+	if !node.CertUntil.IsZero() && node.CertUntil.Sub(now) < certificateWarning {
+		l.add(Certificates, Warning, "certificate", node, "The cluster certificate of %s expires on %s and should have been renewed automatically: check the node's log, or restart it.", node.Name, node.CertUntil.UTC().Format(time.DateOnly))
+	}
+	switch expiry := facts.CertificateExpiry.UTC(); {
+	case expiry.IsZero():
+	case expiry.Before(now):
+		l.add(Certificates, Critical, "https_expired", node, "The HTTPS certificate of %s expired on %s, so browsers and programs refuse to connect: replace the files that tls_cert and tls_key name.", node.Name, expiry.Format(time.DateOnly))
+	case expiry.Sub(now) < certificateWarning:
+		l.add(Certificates, Warning, "https_expiring", node, "The HTTPS certificate of %s expires on %s: replace the files that tls_cert and tls_key name.", node.Name, expiry.Format(time.DateOnly))
+	}
+}
+
+// countVoters returns the number of nodes that count towards the quorum, and how many of them are reachable.
+func countVoters(v doc.ClusterView) (all, up int) {
+	for _, node := range v.Members {
+		if node.State == doc.MemberActive || node.State == doc.MemberDraining || node.Role == "leader" || node.Role == "voter" {
+			all++
+			if node.Up {
+				up++
+			}
+		}
+	}
+	return all, up
+}
+
+// formatNodes returns a number of nodes with the noun.
+func formatNodes(n int) string {
+	if n == 1 {
+		return "1 node"
+	}
+	return fmt.Sprintf("%d nodes", n)
+}
+
+// checkQuorum checks that the cluster has a leader, a document log and a node to spare.
+func (l *problemList) checkQuorum(v doc.ClusterView) {
+	all, up := countVoters(v)
+	switch {
+	case up*2 <= all:
+		l.add(Quorum, Critical, "no_quorum", nil, "%d of %s are reachable: settings cannot be changed and results are delayed. Start the others. Only if they are permanently lost, stop recto on the node with the newest documents and run recto recover there.", up, formatNodes(all))
+		return
+	case v.Leader == "":
+		l.add(Quorum, Warning, "no_leader", nil, "The nodes are electing a leader. If this takes more than a minute, check that they can reach each other on their cluster ports.")
+		return
+	case all >= 3 && (up-1)*2 <= all:
+		l.add(Quorum, Critical, "no_margin", nil, "%d of %s are reachable: one more failure stops the cluster. Start the missing one, or replace it.", up, formatNodes(all))
+	}
+	if up < all && v.Log.Away > maxLogElection.Seconds() {
+		l.add(Quorum, Critical, "no_log", nil, "The reachable nodes do not have the document log. Documents are accepted and wait to be processed. Start the missing nodes; if they remain unreachable, the log is rebuilt from the files in a few minutes.")
+	}
+}
+
+// checkCopies checks that the document log and the files have all their copies, and that no file is damaged.
+func (l *problemList) checkCopies(v doc.ClusterView) {
+	all, up := countVoters(v)
+	if all >= 3 && v.Log.Replicas > 0 && v.Log.Replicas < v.Log.Want {
+		l.add(Copies, Warning, "copies", nil, "The document log has %d of %d replicas.", v.Log.Replicas, v.Log.Want)
+	}
+	if all > 1 && up == all && v.Copies.Kind == "files" && !v.Copies.Whole { // an unreachable node is a problem of its own
+		l.add(Copies, Warning, "files_missing", nil, "Some files lack a copy on another node, or are still being compared. If this lasts, check the free disk space of each node and the progress in recto nodes.").grace = copyGrace
+	}
+	if v.Copies.Away != "" {
+		l.add(Copies, Warning, "bucket", nil, "The bucket cannot be used (%s): %d objects are held on the nodes' disks until it is available.", v.Copies.Away, v.Copies.Waiting)
+	}
+	if v.Copies.Damaged > 0 {
+		l.add(Integrity, Critical, "damaged", nil, "%d originals or records are damaged and no good copy was found: restore them from a backup, or upload the files again.", v.Copies.Damaged)
+	}
+}
+
+// checkBackupAges reports each backup schedule whose last good backup is too old.
+func (l *problemList) checkBackupAges(ages map[string]time.Duration) {
+	for _, name := range slices.Sorted(maps.Keys(ages)) {
+		if ages[name] > maxBackupAge {
+			l.add(Backups, Critical, "backup_old", nil, "The last backup of the schedule %s is %d hours old: check in recto backups ls whether the schedule is paused or failing.", name, int(ages[name].Hours())).ID += name
+		}
+	}
+}
+
+// checkQueue reports waiting documents. The Monitor restarts the grace period whenever a document finishes, so only
+// a stalled queue is reported.
+func (l *problemList) checkQueue(documents map[doc.State]int) {
+	switch queued, busy := documents[doc.StateQueued], documents[doc.StateReading]; {
+	case busy > 0:
+		l.add(Queue, Critical, "queue_stuck", nil, "No document has finished processing for an hour (waiting: %d): check the log of each node, and restart a node that hangs.", queued+busy).grace = busyQueueGrace
+	case queued > 0:
+		l.add(Queue, Critical, "queue_stalled", nil, "No node is processing the queued documents (waiting: %d): check in recto nodes whether the nodes are drained or their disks are full.", queued).grace = idleQueueGrace
+	}
+}
+
+// CheckConnections returns a problem for each failing connection. A failing backup schedule belongs to the Backups
+// check, and is critical if it has never made a backup. See Facts for backupAges.
+func CheckConnections(connections []doc.Connection, backupAges map[string]time.Duration) []Problem {
+	var problems []Problem
+	for _, c := range connections {
+		if !c.IsFailing() {
+			continue
+		}
+		p := Problem{
+			ID: c.ID(), Check: Connections, Code: string(c.State), Severity: Warning, Node: c.Member,
+			Message: strings.TrimSpace(c.DisplayName()) + ": " + c.String(), Connection: &c,
+		}
+		if c.Cause != nil {
+			p.Code = c.Cause.Code
+		}
+		if c.Since != nil {
+			p.Since = *c.Since
+		}
+		if c.Kind == BackupKind {
+			if p.Check = Backups; backupAges[c.Name] < 0 {
+				p.Severity = Critical
+			}
+		}
+		problems = append(problems, p)
+	}
+	return problems
+}

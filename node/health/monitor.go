@@ -1,0 +1,118 @@
+package health
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+const (
+	pollPeriod     = 4 * time.Second
+	fastPollPeriod = time.Second // while a node starts or a leader is elected, so that the end is seen promptly
+	pollTimeout    = 5 * time.Second
+)
+
+// Monitor runs the checks periodically and keeps their results. It is safe for concurrent use.
+type Monitor struct {
+	connections func() []doc.Connection
+	log         *slog.Logger
+	now         func() time.Time
+
+	mu        sync.Mutex
+	facts     Facts
+	checkedAt time.Time
+	firstSeen map[string]time.Time // when each current condition began, by problem ID
+	problems  []Problem            // the conditions that have outlasted their grace period
+}
+
+// NewMonitor returns a Monitor whose checks are Unknown until Run has collected facts. connections returns the status
+// of all connections, and must not block.
+func NewMonitor(connections func() []doc.Connection, log *slog.Logger) *Monitor {
+	return &Monitor{connections: connections, log: log, now: time.Now}
+}
+
+// Run collects facts and evaluates them every few seconds until ctx ends. It logs the start and end of each problem.
+func (m *Monitor) Run(ctx context.Context, collect func(context.Context) (Facts, error)) {
+	for period := time.Duration(0); background.Sleep(ctx, period); {
+		limited, cancel := context.WithTimeout(ctx, pollTimeout)
+		facts, err := collect(limited)
+		cancel()
+		if period = pollPeriod; ctx.Err() != nil {
+			return
+		}
+		if err != nil {
+			m.log.Warn("cannot collect the facts for the health checks; retrying", "error", err)
+			continue
+		}
+		m.update(facts)
+		if facts.Cluster.Leader == "" || slices.ContainsFunc(facts.Cluster.Members, func(n doc.Node) bool { return n.Up && !n.Ready }) {
+			period = fastPollPeriod
+		}
+	}
+}
+
+// update evaluates facts and stores the result.
+func (m *Monitor) update(facts Facts) {
+	now := m.now()
+	m.mu.Lock()
+	progressed := countFinished(facts.Documents) != countFinished(m.facts.Documents)
+	firstSeen, before := map[string]time.Time{}, m.problems
+	var problems []Problem
+	for _, p := range evaluate(facts) {
+		since, known := m.firstSeen[p.ID]
+		if !known || p.Check == Queue && progressed {
+			since = now
+		}
+		firstSeen[p.ID], p.Since = since, since.UTC().Truncate(time.Second)
+		if now.Sub(since) >= p.grace {
+			problems = append(problems, p)
+		}
+	}
+	m.facts, m.checkedAt, m.firstSeen, m.problems = facts, now, firstSeen, problems
+	m.mu.Unlock()
+
+	for _, p := range missingFrom(before, problems) {
+		m.log.Warn("health check failed", "check", p.Check, "severity", p.Severity, "problem", p.Message)
+	}
+	for _, p := range missingFrom(problems, before) {
+		m.log.Info("health problem resolved", "check", p.Check, "code", p.Code, "node", p.Node)
+	}
+}
+
+// missingFrom returns the problems that list lacks. It omits readiness and elections, which are part of every start
+// and are logged where they happen.
+func missingFrom(list, problems []Problem) []Problem {
+	return slices.DeleteFunc(slices.Clone(problems), func(p Problem) bool {
+		return p.Code == "not_ready" || p.Code == "no_leader" || slices.ContainsFunc(list, func(other Problem) bool { return other.ID == p.ID })
+	})
+}
+
+// countFinished returns the number of documents whose processing has ended.
+func countFinished(documents map[doc.State]int) (n int) {
+	for state, count := range documents {
+		if state.Settled() {
+			n += count
+		}
+	}
+	return n
+}
+
+// Report returns the current results of all checks.
+func (m *Monitor) Report() Report {
+	m.mu.Lock()
+	problems, backupAges, checkedAt := m.problems, m.facts.BackupAges, m.checkedAt
+	m.mu.Unlock()
+	return NewReport(slices.Concat(problems, CheckConnections(m.connections(), backupAges)), checkedAt, m.now())
+}
+
+// Facts returns the facts that were collected last. The caller must not modify them.
+func (m *Monitor) Facts() Facts {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.facts
+}

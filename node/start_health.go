@@ -1,0 +1,81 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
+	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// auditProbeTimeout limits the attempt to write an audit log that has failed.
+const auditProbeTimeout = 2 * time.Second
+
+// openHealth creates the health monitor and registers its metrics. It collects no facts until startHealth.
+func (n *Node) openHealth() {
+	n.health = health.NewMonitor(func() []doc.Connection { return n.connections.All() }, n.log.With("component", "health"))
+	n.localFacts.Store(&health.NodeFacts{})
+	n.metrics.RegisterSet(health.Gauges, n.health.Measure)
+	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
+}
+
+// startHealth starts the health checks. It runs before the document log is opened, which needs a quorum.
+func (n *Node) startHealth(context.Context) error {
+	checks := background.New()
+	checks.Go(func(ctx context.Context) { n.health.Run(ctx, n.collectFacts) })
+	n.onStop("health checks", func(context.Context) error { checks.Stop(); return nil })
+	return nil
+}
+
+// collectFacts returns the facts that the health checks examine, and publishes this node's own to the other nodes.
+func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
+	local := n.collectLocalFacts(ctx)
+	n.localFacts.Store(&local)
+	view, err := n.members.View(ctx)
+	if err != nil {
+		return health.Facts{}, fmt.Errorf("get the cluster status: %w", err)
+	}
+	overview, _ := n.db.Index().Overview(time.Now().UTC()) // empty if the index cannot be read; readiness reports that
+	return health.Facts{Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState}, nil
+}
+
+// collectLocalFacts examines this node's disk, certificate, audit log and archive.
+func (n *Node) collectLocalFacts(ctx context.Context) health.NodeFacts {
+	facts := health.NodeFacts{CertificateExpiry: n.server.CertificateExpiry()}
+	if free, err := durable.FreeBytes(n.cfg.Data); err == nil { // readiness reports a disk that cannot be used
+		facts.Disk = health.DiskStatus(free, n.cfg.Limits.MinFree)
+	}
+	if n.members.DiskLow() {
+		facts.Disk = health.Critical
+	}
+	ctx, cancel := context.WithTimeout(ctx, auditProbeTimeout)
+	defer cancel()
+	if err := n.journal.Ready(ctx); err != nil {
+		facts.AuditError = cmp.Or(errors.Unwrap(err), err).Error()
+	}
+	for _, rejection := range n.record.Rejections() {
+		if rejection.Sink == record.ArchiveSink { // a connection reports its own rejections
+			facts.Unarchived++
+		}
+	}
+	return facts
+}
+
+// backupAges returns the age of the last good backup of each schedule, or a negative age if there is no backup.
+func (n *Node) backupAges() map[string]time.Duration {
+	ages := map[string]time.Duration{}
+	for _, k := range n.kinds {
+		if k.Name == health.BackupKind {
+			for name, seconds := range k.Metrics()["age_seconds"] {
+				ages[name] = time.Duration(seconds) * time.Second
+			}
+		}
+	}
+	return ages
+}

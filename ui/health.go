@@ -1,0 +1,62 @@
+package ui
+
+import "slices"
+
+// Health holds the results of the health checks. It is empty for a user who may not see them.
+type Health struct {
+	Checks   []HealthCheck
+	Problems []HealthProblem // critical problems first
+}
+
+// HealthCheck is the result of one health check.
+type HealthCheck struct {
+	Name   string
+	Status string // ok, warning, critical or unknown
+}
+
+// HealthProblem is a fault that a health check found.
+type HealthProblem struct {
+	Check      string
+	Critical   bool
+	Message    string      // the cause and the remedy, in English
+	Connection *Connection // the failing connection, if the problem concerns one
+}
+
+// Colour returns the document state whose colour is used to display the check's status.
+func (c HealthCheck) Colour() string {
+	switch c.Status {
+	case "ok":
+		return "done"
+	case "warning":
+		return "review"
+	case "critical":
+		return "failed"
+	}
+	return "queued"
+}
+
+// Severity returns the problem's severity: warning or critical.
+func (p HealthProblem) Severity() string {
+	if p.Critical {
+		return "critical"
+	}
+	return "warning"
+}
+
+// ProblemsOf returns the problems that the named check found.
+func (h Health) ProblemsOf(check string) []HealthProblem {
+	return slices.DeleteFunc(slices.Clone(h.Problems), func(p HealthProblem) bool { return p.Check != check })
+}
+
+// counts returns the number of failing connections, and the number of other problems that are critical.
+func (h Health) counts() (connections, critical int) {
+	for _, p := range h.Problems {
+		switch {
+		case p.Connection != nil:
+			connections++
+		case p.Critical:
+			critical++
+		}
+	}
+	return connections, critical
+}
