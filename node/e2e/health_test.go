@@ -49,7 +49,7 @@ type inducedFailure struct {
 	check    health.Check
 	severity health.Status
 	text     string // part of the message
-	induce   func()
+	induce   func() // returns once the failure exists
 }
 
 // TestHealth_TenFailures induces ten failures on real processes. The home page, the commands and a firing Prometheus
@@ -94,6 +94,7 @@ func TestHealth_TenFailures(t *testing.T) {
 			h.c.kill()
 			h.configure(h.c, "node-c", "[limits]\nmin_free = 1000000000000000\n")
 			h.c.start()
+			h.awaitNodeC()
 		}},
 	)
 	h.expect(inducedFailure{"missing copy", health.Copies, health.Warning, "lack a copy", func() { h.upload("third") }})
@@ -105,9 +106,11 @@ func TestHealth_TenFailures(t *testing.T) {
 	h.c.kill()
 	h.configure(h.c, "node-c", "")
 	h.c.start()
+	h.awaitNodeC()
 	h.a.until("no alert about nodes fires", func() bool { return !h.fires(health.Nodes, health.Warning) && !h.fires(health.Quorum, health.Critical) })
 
 	h.expect(inducedFailure{"dead node", health.Nodes, health.Warning, "node-c has been unreachable", h.c.kill})
+	// RectoQuorum already fires, because the dead node left no node to spare.
 	h.expect(inducedFailure{"lost quorum", health.Quorum, health.Critical, "1 of 3 nodes are reachable", h.b.kill})
 	for _, path := range []string{"/api/v1/health", "/metrics"} {
 		began := time.Now()
@@ -210,14 +213,29 @@ func (h *healthCluster) request(method, path string, in any) (response []byte) {
 	return response
 }
 
-// upload submits the invoice with the given number to node a.
+// upload submits the invoice with the given number to node a, and waits until it is processed.
 func (h *healthCluster) upload(number string) (id doc.ID) {
 	h.a.until("the upload is accepted", func() bool {
 		receipt, ok := h.a.upload(number+".xml", invoiceXML(number))
 		id = receipt.ID
 		return ok
 	})
+	h.a.until("the document is processed", func() bool {
+		var r doc.Record
+		_, raw, err := h.a.call(http.MethodGet, "/api/v1/documents/"+string(id), nil)
+		return err == nil && json.Unmarshal(raw, &r) == nil && r.State.Settled()
+	})
 	return id
+}
+
+// awaitNodeC waits until node c responds to node a after a restart.
+func (h *healthCluster) awaitNodeC() {
+	restarted := time.Now()
+	h.a.until("node c responds", func() bool {
+		var v doc.ClusterView
+		h.decode(h.request(http.MethodGet, "cluster", nil), &v)
+		return slices.ContainsFunc(v.Members, func(n doc.Node) bool { return n.Name == "node-c" && n.SeenAt.After(restarted) })
+	})
 }
 
 // writeCertificate replaces the HTTPS certificate of node c by one that expires after validFor.
@@ -305,8 +323,8 @@ func (h *healthCluster) expect(failures ...inducedFailure) {
 		if _, found := f.find(h.report()); found {
 			h.t.Fatalf("%s is reported before it was induced", f.name)
 		}
-		began[f.name] = time.Now()
 		f.induce()
+		began[f.name] = time.Now()
 	}
 	ctx, cancel := context.WithTimeout(h.t.Context(), patience)
 	defer cancel()
@@ -332,27 +350,34 @@ func (h *healthCluster) expect(failures ...inducedFailure) {
 			return true
 		})
 	}
-	h.compareViews(failures)
+	for attempt := 1; ; attempt++ { // an election between two views changes the problems
+		if differences := h.compareViews(failures); len(differences) == 0 {
+			return
+		} else if attempt == 3 {
+			h.t.Fatal(strings.Join(differences, "\n"))
+		}
+	}
 }
 
-// compareViews checks that the commands and the home page report each failure with the same check, severity and text.
-func (h *healthCluster) compareViews(failures []inducedFailure) {
+// compareViews describes where the commands and the home page differ in the check, severity or text of a failure.
+func (h *healthCluster) compareViews(failures []inducedFailure) (differences []string) {
 	h.t.Helper()
+	differ := func(format string, args ...any) { differences = append(differences, fmt.Sprintf(format, args...)) }
 	out, code := h.run("health", "--json")
 	var report health.Report
 	if h.decode([]byte(out), &report); code != report.Status.Code() || code == 0 {
-		h.t.Errorf("recto health exits with %d for the status %s", code, report.Status)
+		differ("recto health exits with %d for the status %s", code, report.Status)
 	}
 	status, statusCode := h.run("status")
 	doctor, _ := h.run("doctor")
 	_, page, err := h.a.call(http.MethodGet, "/", nil)
 	if h.must(err); statusCode != 0 {
-		h.t.Errorf("recto status exits with %d", statusCode)
+		differ("recto status exits with %d", statusCode)
 	}
 	for _, f := range failures {
 		p, found := f.find(report)
 		if !found {
-			h.t.Errorf("%s: recto health does not report it:\n%s", f.name, out)
+			differ("%s: recto health does not report it:\n%s", f.name, out)
 			continue
 		}
 		text := p.Message
@@ -366,8 +391,9 @@ func (h *healthCluster) compareViews(failures []inducedFailure) {
 			"the home page": {html.UnescapeString(string(page)), fmt.Sprintf(`data-check="%s" data-severity="%s">.*\n.*\n.*%s`, f.check, f.severity, regexp.QuoteMeta(h.pages.Said(text)))},
 		} {
 			if !regexp.MustCompile(c.pattern).MatchString(c.output) {
-				h.t.Errorf("%s: %s does not match %s:\n%s", f.name, view, c.pattern, c.output)
+				differ("%s: %s does not match %s:\n%s", f.name, view, c.pattern, c.output)
 			}
 		}
 	}
+	return differences
 }

@@ -162,23 +162,30 @@ func (t Traces) Run(ctx context.Context, task *connect.Task) error {
 		return err
 	}
 	task.LoadState(&source.exported)
-	failing := false
+	failing := true // so that the first success clears an error that an earlier run saved
 	markFailed := func(err error) { failing = true; task.MarkFailed(ctx, err) }
+	export := func(spans []*trace.Span) (interrupted bool) {
+		switch err := e.deliver(ctx, spans, markFailed); {
+		case err != nil && ctx.Err() != nil:
+			return true
+		case err != nil:
+			markFailed(err)
+		case failing:
+			failing = false
+			task.MarkHealthy(ctx)
+		}
+		return false
+	}
+	if export(nil) { // shows a wrong address or header at once, also after a change of leader
+		return ctx.Err()
+	}
 	for acked := uint64(0); ; {
 		spans, err := source.nextBatch(ctx, task)
 		if err != nil {
 			return err
 		}
-		if len(spans) > 0 {
-			switch err := e.deliver(ctx, spans, markFailed); {
-			case err != nil && ctx.Err() != nil:
-				return err
-			case err != nil:
-				markFailed(err)
-			case failing:
-				failing = false
-				task.MarkHealthy(ctx)
-			}
+		if len(spans) > 0 && export(spans) {
+			return ctx.Err()
 		}
 		if at := source.pending.checkpoint(source.read.Seq); at != acked {
 			task.Ack(at)
