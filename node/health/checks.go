@@ -18,7 +18,7 @@ const (
 	certificateWarning = 14 * 24 * time.Hour
 	maxLogLag          = 1000             // messages
 	maxLogElection     = 30 * time.Second // without a leader of the document log
-	copyGrace          = 20 * time.Second // copies are normally made within this time
+	copyGrace          = 15 * time.Second // copies are normally made within this time
 	maxBackupAge       = 36 * time.Hour
 	idleQueueGrace     = 2 * time.Minute // documents are queued, and none is being processed
 	busyQueueGrace     = time.Hour       // documents are being processed, and none finishes

@@ -19,7 +19,7 @@ func (s *server) healthRoutes() []api.Route {
 	}
 	if s.ports.Health != nil {
 		rs = append(rs, api.Route{
-			Method: "GET", Path: api.Prefix + "/health", Perm: auth.StatusRead, Summary: "Get the results of the health checks", Answer: health.Report{},
+			Method: "GET", Path: api.Prefix + "/health", Perm: auth.StatusRead, Summary: "Get the results of the health checks", Answer: HealthReport{},
 			Handle: func(c *api.Request) error { return c.JSON(s.ports.Health()) },
 		})
 	}
@@ -30,6 +30,9 @@ func (s *server) healthRoutes() []api.Route {
 	}
 	return rs
 }
+
+// HealthReport is the response of /api/v1/health. It gives the OpenAPI schema a name that no other report has.
+type HealthReport health.Report
 
 // Health is the answer of /healthz and /readyz.
 type Health struct {

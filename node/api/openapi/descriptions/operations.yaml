@@ -39,7 +39,7 @@ schemas:
       detail: Machine-readable cause, if there is a specific one, such as unknown_type or truncated.
       message: What is wrong and what to do, for people. The wording may change.
       request_id: ID of the request in the node's log, also sent as the X-Request-Id header.
-  health.Report:
+  status.HealthReport:
     description: The health of the cluster as the responding node sees it.
     properties:
       status: The worst status of any check, which is ok, unknown, warning or critical.
