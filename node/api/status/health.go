@@ -9,12 +9,19 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 )
 
 func (s *server) healthRoutes() []api.Route {
 	rs := []api.Route{
 		{Method: "GET", Path: "/healthz", Perm: auth.Public, Handle: s.healthz, Summary: "Check that the node is alive", Answer: Health{}},
 		{Method: "GET", Path: "/readyz", Perm: auth.Public, Handle: s.readyz, Summary: "Check that the node is ready", Answer: Health{}},
+	}
+	if s.ports.Health != nil {
+		rs = append(rs, api.Route{
+			Method: "GET", Path: api.Prefix + "/health", Perm: auth.StatusRead, Summary: "Get the results of the health checks", Answer: HealthReport{},
+			Handle: func(c *api.Request) error { return c.JSON(s.ports.Health()) },
+		})
 	}
 	if s.metricsHandler != nil {
 		rs = append(rs, api.Route{
@@ -23,6 +30,9 @@ func (s *server) healthRoutes() []api.Route {
 	}
 	return rs
 }
+
+// HealthReport is the response of /api/v1/health. It gives the OpenAPI schema a name that no other report has.
+type HealthReport health.Report
 
 // Health is the answer of /healthz and /readyz.
 type Health struct {
