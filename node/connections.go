@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/split"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/blob"
@@ -92,6 +93,7 @@ func (n *Node) connectorServices() connect.Site {
 		Waiting: func(context.Context) (connect.ReviewBacklog, error) { return connect.CountReviewBacklog(n.db.Index()) }, In: all.Translations, Deliver: connect.Intake{
 			Listen: n.cfg.Station, Member: n.cfg.Address().DisplayName(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
 			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary,
+			SeparatorSheet: split.Sheet, WatchFolder: n.watchFolder, DataFolder: n.cfg.Data, ProgramFolders: n.programFolders(),
 			TLS:   func() (*tls.Config, error) { return n.server.TLS() },
 			Spool: func() (connect.Spool, error) { return blob.NewSpoolFile(n.cfg.Data) },
 			Room: func() (int64, error) {

@@ -2,8 +2,12 @@ package node
 
 import (
 	"context"
+	"io"
+	"os"
+	"path/filepath"
 
 	"github.com/recto-edge/recto/node/config"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -56,4 +60,41 @@ func (n *Node) folderConfig(f config.Folder) intake.FolderConfig {
 		c.Priority = doc.Batch
 	}
 	return c
+}
+
+// watchFolder imports the files of a folder that an admin added, until ctx is done. It implements
+// connect.Intake.WatchFolder.
+func (n *Node) watchFolder(ctx context.Context, w connect.FolderWatch) error {
+	cfg := n.folderConfig(config.Folder{Path: w.Path, Type: w.Type, Delete: w.Delete})
+	cfg.Report = w.Report
+	folder, err := intake.NewFolder(cfg, guardedSubmitter{documents{n}, w.Allow})
+	if err == nil {
+		folder.Run(ctx)
+	}
+	return err
+}
+
+// guardedSubmitter submits a document only if allow returns nil.
+type guardedSubmitter struct {
+	intake.Submitter
+	allow func() error
+}
+
+// Submit implements intake.Submitter. A refusal is Unavailable, so that the file is left in place.
+func (g guardedSubmitter) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
+	if err := g.allow(); err != nil {
+		return doc.Receipt{}, &doc.Error{Code: doc.Unavailable, Message: err.Error()}
+	}
+	return g.Submitter.Submit(ctx, r, d)
+}
+
+// programFolders returns the folders of the executable and of the configured TLS certificate and key.
+func (n *Node) programFolders() (folders []string) {
+	executable, _ := os.Executable() // empty on error
+	for _, file := range []string{executable, n.cfg.TLSCert, n.cfg.TLSKey} {
+		if file != "" {
+			folders = append(folders, filepath.Dir(file))
+		}
+	}
+	return folders
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/api/core"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
 	llmapi "github.com/recto-edge/recto/node/api/llm"
+	"github.com/recto-edge/recto/node/api/samples"
 	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
@@ -35,7 +36,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),
 	}, n.auth, api.Ports{
 		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: llmapi.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
-		ExportMarks: n.batches.Marks, Checklist: n.checklist,
+		ExportMarks: n.batches.Marks, Checklist: n.checklist, CountSamples: n.db.Index().CountSamples,
 		More: slices.Concat(
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),
@@ -43,6 +44,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.Routes(exportAdapter{n}),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
 			exportsapi.Batches{Service: n.batches, DisplayName: n.auth.DisplayName}.Routes(),
+			samples.Handlers{Documents: documents{n}, Erase: reviews{n.reviews, n}.Erase}.Routes(),
 			n.connectorRoutes(),
 			n.reviewAndComplianceRoutes(),
 		),

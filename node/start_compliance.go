@@ -23,7 +23,7 @@ func (n *Node) reviewAndComplianceRoutes() []api.Route {
 		Auth: n.auth, Status: statusAdapter{n}.Status, Members: clusterAdmin{n.members}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
-	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
+	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName, AccountName: n.auth.AccountName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
 		Desk: &review.Dispatcher{Service: n.reviews, State: n.members.State()}, Documents: documents{n}, Content: n.content(), People: n.auth, Books: n.books, Templates: n.learner,
 	}))
 }

@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // PageDestinations is the name of the page that lists all connections.
 const PageDestinations = "destinations"
@@ -39,4 +42,13 @@ type ConnectionList struct {
 	Frame
 	Of     map[string][]Connection // by kind
 	SignOn bool                    // only the sign-in group is shown
+}
+
+// RowsOf returns the connections on the card of the named kind. The card of watched folders includes those of the
+// nodes' configuration files.
+func (l ConnectionList) RowsOf(kind string) []Connection {
+	if kind == "folders" {
+		return slices.Concat(l.Of[kind], l.Of["folder"])
+	}
+	return l.Of[kind]
 }

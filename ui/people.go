@@ -25,6 +25,8 @@ type UserList struct {
 	Link  *PasswordLink // just created; shown only once
 	// Demands are the options for who must use a second factor: "", admins or all.
 	Demands []Option
+
+	NewDisplayName string // as previously entered
 }
 
 // UserRow is a user in the list on the People page.
@@ -38,6 +40,8 @@ type UserRow struct {
 	Self       bool   // the user who is viewing the page
 	AddedAt    time.Time
 	SeenAt     time.Time // zero: never
+
+	DisplayName string // may be empty
 }
 
 // ScopeForm is the data of the page that edits the access scope of a user or API key: the document types and sources

@@ -50,6 +50,8 @@ type SectionPage struct {
 	Editing        bool           // the form changes an existing connection
 	Fields         []SectionField // always visible
 	Folds          []SectionFold
+	Configured     []Connection // set in a node's configuration, and so read-only
+	Backups        []BackupList
 }
 
 // AddField appends a field to the named collapsed section of the form, or to the visible fields if fold is empty.

@@ -21,6 +21,9 @@ type Frame struct {
 	Version string       // of the program
 	Urgent  int          // alarms of the cluster that cannot wait
 	Broken  []Connection // that somebody should look after
+
+	DisplayName     string // of User; may be empty
+	SampleDocuments int    // number of sample documents
 }
 
 // May says what the person may do. Cluster is for looking, Members for changing.
@@ -49,6 +52,8 @@ type Setup struct {
 	Done  bool   // there is a user already
 
 	Mismatch bool // the two passwords were not the same
+
+	NewDisplayName string // as previously entered
 }
 
 // Login is the sign-in page.

@@ -19,6 +19,7 @@ import (
 func (c *call) frame(section string) ui.Frame {
 	return ui.Frame{
 		Section: section, Path: c.Path(), User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Urgent: c.urgent(), Broken: c.brokenConnections(),
+		SampleDocuments: c.countSamples(), DisplayName: c.displayName(),
 		Scope: ui.Scope{Limited: c.limited(), Types: sight.FromContext(c.ctx).Types},
 		May: ui.May{
 			Submit: c.who.May(auth.Submit), Read: c.who.May(auth.Read), Retry: c.who.May(auth.Retry), Review: c.who.May(auth.Review),
@@ -113,3 +114,23 @@ func (r *Request) Checklist() ui.Checklist {
 	}
 	return r.c.s.ports.Checklist()
 }
+
+// countSamples returns the number of sample documents, or 0 if the caller may not see all documents.
+func (c *call) countSamples() int {
+	if c.s.ports.CountSamples == nil || !c.who.May(auth.Read) || c.limited() {
+		return 0
+	}
+	n, _ := c.s.ports.CountSamples() // 0 if the index is unreadable, which the page's own content reports
+	return n
+}
+
+// displayName returns the display name of a signed-in user, or "" for any other caller.
+func (c *call) displayName() string {
+	if c.who.Kind != auth.ByPassword {
+		return ""
+	}
+	return c.s.auth.UserDisplayName(c.who.ID)
+}
+
+// UserDisplayName returns the display name of the user with the given sign-in name. It returns any other name unchanged.
+func (r *Request) UserDisplayName(name string) string { return r.c.s.auth.UserDisplayName(name) }

@@ -219,6 +219,9 @@ type Ports struct {
 	// Checklist returns the state of the first-run checklist. It may be nil.
 	Checklist func() ui.Checklist
 
+	// CountSamples returns the number of sample documents. It may be nil.
+	CountSamples func() (int, error)
+
 	// ExportMarks returns the export batches that contain a document. It may be nil.
 	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }

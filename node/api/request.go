@@ -204,7 +204,7 @@ func (c *call) end(err error) {
 	attrs := []slog.Attr{
 		slog.String("method", c.Method()), slog.String("route", c.route.path), slog.Int("status", status),
 		slog.Int64("ms", took.Milliseconds()), slog.Int64("bytes_in", c.in.read),
-		slog.String("who", c.who.String()), slog.String("name", c.s.auth.DisplayName(c.who.String())), slog.String("from", c.IP()), slog.String("request_id", c.id),
+		slog.String("who", c.who.String()), slog.String("name", c.s.auth.AccountName(c.who.String())), slog.String("from", c.IP()), slog.String("request_id", c.id),
 	}
 	if c.route.action != "" {
 		attrs = append(attrs, slog.String("action", c.route.action))

@@ -43,15 +43,23 @@ var keyEncoding = base32.NewEncoding("0123456789abcdefghjkmnpqrstvwxyz").WithPad
 
 var errKey = &doc.Error{Code: doc.Unauthorized, Message: "the API key is unknown or has expired"}
 
+// checkKeyName returns Invalid unless name can be the name of an API key.
+func checkKeyName(name string) error {
+	if name == "" || len(name) > 100 || !utf8.ValidString(name) {
+		return doc.Errorf(doc.Invalid, "key name: use 1 to 100 characters that identify who will use the key")
+	}
+	return nil
+}
+
 // CreateKey makes an API key and gives its only copy as secret: rk_<id>_<secret>.
 // A zero expires means never. Errors: Invalid.
 func (a *Auth) CreateKey(ctx context.Context, by, name string, role Role, expires time.Time) (key Key, secret string, err error) {
 	name = strings.TrimSpace(name)
 	now := a.cfg.Clock().UTC()
-	switch {
-	case name == "" || len(name) > 100 || !utf8.ValidString(name):
-		return Key{}, "", doc.Errorf(doc.Invalid, "key name: use 1 to 100 characters that identify who will use the key")
-	case !expires.IsZero() && !expires.After(now):
+	if err := checkKeyName(name); err != nil {
+		return Key{}, "", err
+	}
+	if !expires.IsZero() && !expires.After(now) {
 		return Key{}, "", doc.Errorf(doc.Invalid, "the key's expiry date is in the past")
 	}
 	if err := role.Validate(); err != nil {

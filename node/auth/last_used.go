@@ -57,9 +57,9 @@ func (a *Auth) lastUse(id string) *time.Time {
 	return nil
 }
 
-// DisplayName returns the display name for a principal as stored in records and logs: anna for user:anna, and for an API
+// AccountName returns the name that identifies a principal as stored in records and logs: anna for user:anna, and for an API
 // key its name, even after the key is deleted. Any other string is returned unchanged.
-func (a *Auth) DisplayName(principal string) string {
+func (a *Auth) AccountName(principal string) string {
 	if name, ok := strings.CutPrefix(principal, string(ByPassword)+":"); ok {
 		return name
 	}

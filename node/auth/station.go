@@ -80,6 +80,35 @@ func (a *Auth) IssueStationLogin(ctx context.Context, keyID string, from []strin
 	return "", "", doc.Errorf(doc.Conflict, "too many stations are called %s: use another name", name)
 }
 
+// UpdateStation renames a scanner or copier and replaces the local addresses that may upload without a password.
+// keyID is the ID of its API key. Its login name and password stay valid. Errors: NotFound, Invalid.
+func (a *Auth) UpdateStation(ctx context.Context, keyID, name string, from []string) error {
+	var key storedKey
+	keyVersion, ok, err := a.load(KindKey, keyID, &key)
+	if err != nil {
+		return err
+	}
+	if !ok || key.Role != Station {
+		return doc.Errorf(doc.NotFound, "there is no API key %q", keyID)
+	}
+	key.Name = strings.TrimSpace(name)
+	if err := checkKeyName(key.Name); err != nil {
+		return err
+	}
+	for _, address := range from {
+		if _, err := parsePrivatePrefix(address); err != nil {
+			return err
+		}
+	}
+	if login, credentials, version := a.findStationLogin(keyID); login != "" {
+		credentials.From = from
+		if err := a.save(ctx, KindStation, login, credentials, version); err != nil {
+			return err
+		}
+	}
+	return a.save(ctx, KindKey, keyID, key, keyVersion)
+}
+
 var notInLogin = regexp.MustCompile(`[^a-z0-9]+`)
 
 // deriveLoginName converts a station's name to a login name that can be typed on any panel: "Empfang, 2. Stock"

@@ -26,6 +26,8 @@ type User struct {
 	Invited bool       `json:"invited,omitempty"`
 	SeenAt  *time.Time `json:"seen_at,omitempty"` // last, to some minutes; nil: never
 	From    string     `json:"from,omitempty"`    // the system through which they sign in: ldap:house; empty: by a password of this site
+	// DisplayName is shown in place of Name, except in the audit log. It may be empty.
+	DisplayName string `json:"display_name,omitempty"`
 	// Sees is which documents the user sees; nil: all.
 	Sees *sight.Sight `json:"sees,omitempty"`
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/doc/sample"
 )
 
 // Counters are kept in the transaction that changes a row, so that the first page
@@ -16,6 +17,7 @@ import (
 //
 //	's' state      documents in that state
 //	'c'            done documents that are containers (see listing.Container)
+//	'x'            sample documents that are not erased
 //	'r' hour       documents received in that hour   (hours since 1970, 8 bytes)
 //	'd' minute     documents settled in that minute  (minutes since 1970, 8 bytes)
 //
@@ -31,6 +33,9 @@ const (
 // keyContainers is the key of the counter of containers.
 var keyContainers = []byte{'c'}
 
+// keySamples is the key of the counter of sample documents.
+var keySamples = []byte{'x'}
+
 // counts gathers the changes of one transaction.
 type counts struct {
 	bucket *bbolt.Bucket
@@ -41,6 +46,12 @@ func newCounts(b *bbolt.Bucket) *counts { return &counts{bucket: b, delta: map[s
 
 // add counts r by n: +1 when it comes, -1 when another revision replaces it.
 func (c *counts) add(r doc.Record, n int64) {
+	if r.Channel == sample.Channel {
+		if r.State == doc.StateErased {
+			return // lists omit a removed sample; see filter.matches
+		}
+		c.delta[string(keySamples)] += n
+	}
 	hour, minute := r.ReceivedAt.Unix()/3600, r.UpdatedAt.Unix()/60
 	c.delta[string(countState)+string(r.Listed())] += n
 	c.delta[string(timeKey(countHour, hour))] += n

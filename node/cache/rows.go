@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/node/store/search/pages"
@@ -133,6 +134,7 @@ func (f filter) matches(key []byte, r row) bool {
 	if f.state >= 0 && int(r.state) != f.state ||
 		len(f.kind) > 0 && !bytes.Equal(f.kind, r.kind) ||
 		len(f.channel) > 0 && !bytes.Equal(f.channel, r.channel) ||
+		r.state == erasedState && string(r.channel) == sample.Channel ||
 		!bytes.Contains(r.text, f.tag) || // known says whether it is one
 		f.reviewed && !bytes.Contains(r.summary, reviewedMark) {
 		return false

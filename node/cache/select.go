@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/store/search/pages"
 )
 
@@ -17,6 +18,8 @@ const maxSelectRows = 5000
 // Select returns one batch of up to limit documents that match q, in ID order. The batch starts after the document
 // id, or at the beginning if id is empty. last is the ID to pass as id for the next batch, or "" when no documents
 // are left. The Cursor and Limit of q are ignored.
+//
+// Once there are other documents, Select returns sample documents only if q names their channel.
 func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, last doc.ID, err error) {
 	x, f := v.x, newFilter(q)
 	f.sight = v.sight
@@ -25,6 +28,7 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 	}
 	scanRows := func(tx *bbolt.Tx) error {
 		docs, rows := tx.Bucket(bucketDocs), tx.Bucket(bucketRows)
+		skipSamples := q.Channel != sample.Channel && !hasOnlySamples(tx)
 		c := docs.Cursor()
 		k, v := c.Seek([]byte(id))
 		if string(k) == string(id) {
@@ -43,7 +47,7 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 			}
 			if ok, err := f.matchesInScope(tx, x.db, key, r); err != nil {
 				return err
-			} else if !ok {
+			} else if !ok || skipSamples && string(r.channel) == sample.Channel {
 				continue
 			}
 			rec, _, err := getRecord(docs, x.db, last)

@@ -29,6 +29,29 @@ type Intake struct {
 	// Spool creates a temporary file for an upload in progress.
 	Spool func() (Spool, error)
 	Room  func() (int64, error) // free storage in bytes
+	// SeparatorSheet returns a printable PDF that separates scanned documents. typeName may be empty.
+	SeparatorSheet func(typeName string) ([]byte, error)
+	// WatchFolder imports the files of a folder until ctx is done. It fails if the folder does not exist.
+	WatchFolder func(ctx context.Context, w FolderWatch) error
+	// DataFolder is the node's data folder. ProgramFolders hold its executable and TLS keys.
+	DataFolder     string
+	ProgramFolders []string
+}
+
+// FolderWatch describes a folder to import files from.
+type FolderWatch struct {
+	Path   string
+	Type   string // document type; empty: detect it
+	Delete bool   // delete imported files instead of moving them to done/
+	// Allow is called before each import. After an error, the file stays where it is.
+	Allow func() error
+	// Report receives what keeps files from being imported, or "" once nothing does.
+	Report func(problem string)
+}
+
+// WatchFolder imports the files of a folder until ctx is done. It fails if the folder does not exist.
+func (t *Task) WatchFolder(ctx context.Context, w FolderWatch) error {
+	return t.site.Deliver.WatchFolder(ctx, w)
 }
 
 // Spool is a temporary file for an upload in progress. It is deleted when it is closed or the process exits.

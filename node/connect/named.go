@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/ui"
 )
 
 // Named defines a kind of integration, such as syslog, that can connect to several external systems. The
@@ -30,10 +31,22 @@ type Named[S System] struct {
 	// Besides, if set, is called once when a node starts and returns additional routes for the kind. Its argument
 	// get returns the configured, unpaused systems by name.
 	Besides func(site Site, get func() map[string]S) []api.Route
+	// CheckOnNode, if set, validates the settings of the named system against this node and against all unpaused
+	// systems of the kind. It is called before settings are saved or tested, and by Task.CheckOnNode.
+	CheckOnNode func(site Site, name string, all map[string]S) error
+	// ExtendPage, if set, adds content to the kind's page. It is called once, with the systems in order of name.
+	ExtendPage func(site Site, systems []SystemState[S], view *ui.SectionPage)
 	// Figures holds the help texts of the kind's additional metrics. Measure computes them from the state that a
 	// system saved with Task.SaveState.
 	Figures map[string]string
 	Measure func(state json.RawMessage) map[string]float64
+}
+
+// SystemState is a configured system with the state that it last saved with Task.SaveState.
+type SystemState[S System] struct {
+	Name    string
+	Setting S
+	State   json.RawMessage // nil if the system has saved none
 }
 
 // System is the configuration of one external system, with the operations on it.
@@ -55,6 +68,8 @@ type Field struct {
 	Control Control
 	// Fold names the collapsed section of the web form that holds the field: a message key in "fold". Empty: none.
 	Fold string
+	// Choices are the values of the control Choice. The first is the default; each has the message NAME_VALUE.
+	Choices []string
 }
 
 // Control is a control of the web form that spares the user a code or a syntax.
@@ -64,6 +79,7 @@ type Control string
 const (
 	TimeOfDay      Control = "time"
 	Number         Control = "number"
+	Choice         Control = "choice"
 	LanguageChoice Control = "language"
 	TypeChoice     Control = "type"      // one document type, or none
 	GroupLines     Control = "lines"     // one group per line; stored with semicolons
@@ -207,8 +223,21 @@ func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, b
 	if err := e.Setting.Check(); err != nil {
 		return err
 	}
+	if err := s.checkOnNode(name, e.Setting); err != nil {
+		return err
+	}
 	e.By = by
 	return s.systems(s.site).At(name).Put(ctx, e, version)
+}
+
+// checkOnNode calls Named.CheckOnNode, if the kind has one, for the named system with the given settings.
+func (s *namedConnection[S]) checkOnNode(name string, settings S) error {
+	if s.CheckOnNode == nil {
+		return nil
+	}
+	all := s.activeSettings()
+	all[name] = settings
+	return s.CheckOnNode(s.site, name, all)
 }
 
 // removeSystem deletes the named system and its saved progress. Errors: NotFound.
@@ -240,7 +269,10 @@ func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial
 	if err != nil {
 		return Trial{}, err
 	}
-	if err := e.Setting.Test(ctx); err != nil {
+	if err = s.checkOnNode(name, e.Setting); err == nil {
+		err = e.Setting.Test(ctx)
+	}
+	if err != nil {
 		return Trial{Trouble: err.Error()}, nil
 	}
 	return Trial{}, nil

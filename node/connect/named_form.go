@@ -94,6 +94,10 @@ func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionF
 		if at, err := time.Parse("15:04", value); err == nil { // browsers discard 8:00
 			view.Value = at.Format("15:04")
 		}
+	case Choice:
+		for _, choice := range f.Choices {
+			view.Options = append(view.Options, ui.Option{Value: choice, Selected: choice == value})
+		}
 	case GroupLines:
 		view.Value, view.Example = strings.Join(splitTrimmed(value, ";"), "\n"), ""
 	case MailboxChoices:
@@ -163,12 +167,17 @@ func (s *namedConnection[S]) renderPage(r *api.Request, view ui.SectionPage, val
 	if err != nil {
 		return err
 	}
+	var systems []SystemState[S]
 	for _, x := range list {
 		address := ""
 		if e, _, err := s.loadEntry(x.Name); err == nil {
 			address = e.Setting.DisplayAddress()
+			systems = append(systems, SystemState[S]{x.Name, e.Setting, s.site.loadCheckpoint(s.Name, x.Name, e.Made, e.From).Note})
 		}
 		view.List = append(view.List, s.site.StatusRow(s.Name, x.Name, address, x.Paused))
+	}
+	if s.ExtendPage != nil {
+		s.ExtendPage(s.site, systems, &view)
 	}
 	return r.Render(ui.PageNamed, view)
 }

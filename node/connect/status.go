@@ -27,6 +27,8 @@ func Sources(all []doc.Connection) (out []string) {
 	for _, c := range all {
 		if slices.Contains([]string{doc.KindFolder, doc.KindBucket, "mailbox"}, c.Kind) {
 			out = append(out, c.Kind+":"+c.Name)
+		} else if c.Kind == "folders" && c.At != "" { // identified by path, like a folder of the configuration
+			out = append(out, doc.KindFolder+":"+c.At)
 		}
 	}
 	slices.Sort(out)

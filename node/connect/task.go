@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -38,6 +39,9 @@ type checkpoint struct {
 // Task is the handle through which a running System reads the document log, saves its progress and uses the node's
 // services.
 type Task struct {
+	// CheckOnNode repeats Named.CheckOnNode for the running system. It is safe for concurrent use.
+	CheckOnNode func() error
+
 	site          Site
 	kind          string
 	name          string
@@ -83,6 +87,7 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 		return // Now reports this
 	}
 	t := &Task{site: s.site, kind: s.Name, name: name, settingsSaved: e.lastSaved(), progress: s.site.loadCheckpoint(s.Name, name, e.Made, e.From)}
+	t.CheckOnNode = func() error { return s.checkOnNode(name, e.Setting) }
 	t.first = !s.site.checkpointOf(s.Name, name).Exists()
 	defer func() { t.saveCheckpoint(ctx, true) }()
 	for backoff := time.Second; ctx.Err() == nil; backoff = min(2*backoff, maxRetryDelay) {
@@ -121,7 +126,8 @@ func (t *Task) recordFailure(ctx context.Context, err error) {
 var errLogReset = errors.New("the document log was recreated: restarting")
 
 // Next returns the next revision from the document log for the external system. If none is available, it waits up
-// to timeout and returns with ok false. After an error, Run should return so that it is restarted.
+// to timeout and returns with ok false. After an error, Run should return so that it is restarted. Next skips
+// sample documents.
 func (t *Task) Next(ctx context.Context, timeout time.Duration) (rev record.Revision, ok bool, err error) {
 	t.Heartbeat(ctx)
 	for {
@@ -140,7 +146,7 @@ func (t *Task) Next(ctx context.Context, timeout time.Duration) (rev record.Revi
 		}
 		rev, t.ahead = t.ahead[0], t.ahead[1:]
 		t.read.Seq = rev.Seq
-		if at := rev.Record.UpdatedAt; !at.Before(t.progress.Since) {
+		if at := rev.Record.UpdatedAt; !at.Before(t.progress.Since) && rev.Record.Channel != sample.Channel {
 			if at.After(t.progress.Seen) {
 				t.progress.Seen = at
 			}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 )
 
 // Index is the document index.
@@ -25,7 +26,7 @@ type IndexSource struct {
 	}
 }
 
-// Reviewed calls fn for every reviewed document, newest first.
+// Reviewed calls fn for every reviewed document except samples, newest first.
 func (x IndexSource) Reviewed(ctx context.Context, fn func(doc.Record) error) error {
 	q := doc.Query{Reviewed: true, Limit: 500}
 	for {
@@ -38,8 +39,8 @@ func (x IndexSource) Reviewed(ctx context.Context, fn func(doc.Record) error) er
 				return context.Cause(ctx)
 			}
 			r, ok := x.Index.Get(s.ID)
-			if !ok {
-				continue // erased meanwhile
+			if !ok || r.Channel == sample.Channel { // !ok: erased meanwhile
+				continue
 			}
 			if err := fn(r); err != nil {
 				return err

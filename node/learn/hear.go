@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -16,6 +17,9 @@ import (
 // before is the record as it was. Learning is asked for when there is enough new. It says what
 // later documents are read with that those before were not.
 func (l *Learner) Reviewed(_ context.Context, before, now doc.Record, t doc.Type, reading doc.Reading) lesson.Learned {
+	if now.Channel == sample.Channel {
+		return lesson.Learned{}
+	}
 	learned := l.remember(now, t, reading)
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -57,7 +61,7 @@ func (l *Learner) Reviewing(id doc.ID) (done func()) {
 // Changed hears of every revision of a document that reaches this member, and takes in
 // what was said of it on another one.
 func (l *Learner) Changed(before, now doc.Record) {
-	if _, here := l.reviewing.Load(now.ID); here {
+	if _, here := l.reviewing.Load(now.ID); here || now.Channel == sample.Channel {
 		return
 	}
 	if now.State == doc.StateErased {
@@ -104,7 +108,7 @@ func (l *Learner) TakenBack(before doc.Record) {
 // Forget takes back what an erased document taught: in the background memory is
 // made anew without it, and the type is trained again.
 func (l *Learner) Forget(before doc.Record) {
-	if before.Review == nil {
+	if before.Review == nil || before.Channel == sample.Channel {
 		return
 	}
 	l.mu.Lock()

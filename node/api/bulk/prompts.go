@@ -92,7 +92,7 @@ func (h handlers) promptAssignee(r *api.Request) error {
 	var options []ui.Option
 	for _, u := range users {
 		if slices.Contains(u.Role.Permissions(), auth.Review) {
-			options = append(options, ui.Option{Value: u.Name, Text: u.Name})
+			options = append(options, ui.Option{Value: u.Name, Text: cmp.Or(u.DisplayName, u.Name)})
 		}
 	}
 	return h.renderPrompt(r, "person", options)

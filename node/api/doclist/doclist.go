@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -127,6 +128,7 @@ func (b Builder) Rows(entries []listing.Entry) []ui.Row {
 			ID: string(e.ID), Name: e.Name, State: cmp.Or(string(e.Status), string(e.State)), Type: docType.Title, Headline: e.Headline,
 			Payable: e.Payable != "", ReceivedAt: e.ReceivedAt, Revision: e.Revision, Tags: e.Tags, Find: b.Request.Query("q"),
 		}
+		row.Sample = e.Channel == sample.Channel
 		if f := e.Facts; f != nil {
 			row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit
 			row.Known.Amount = listing.SignedGross(*f)
@@ -135,7 +137,7 @@ func (b Builder) Rows(entries []listing.Entry) []ui.Row {
 			row.Type = ""
 		}
 		if e.State == doc.StateReview {
-			row.Reasons, row.Assigned, row.Urgent = b.waitReasons(e.Summary, docType), e.Assigned, e.Priority == doc.High
+			row.Reasons, row.Assigned, row.Urgent = b.waitReasons(e.Summary, docType), b.Request.UserDisplayName(e.Assigned), e.Priority == doc.High
 			row.Overdue = row.Payable && !row.Credit && row.Due != "" && row.Due < today
 		} else if e.State != doc.StateErased {
 			row.Reason, row.DuplicateOf = b.explain(e)

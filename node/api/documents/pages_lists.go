@@ -48,7 +48,7 @@ func (s *server) overviewPage(c *api.Request) error {
 			view.Counts[string(state)] = n
 		}
 	}
-	if view.Total == 0 {
+	if view.Total == view.SampleDocuments {
 		view.Checklist = c.Checklist()
 	}
 	if s.ports.Costs != nil && c.Principal().May(auth.Maintain) {

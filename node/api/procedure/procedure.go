@@ -144,7 +144,7 @@ type (
 
 // Connection kinds by purpose.
 var (
-	inboundKinds = []string{doc.KindFolder, doc.KindBucket, "mailbox", "scanner", "station"}
+	inboundKinds = []string{doc.KindFolder, "folders", doc.KindBucket, "mailbox", "scanner", "station"}
 	signOnKinds  = []string{"ldap", "oidc"}
 )
 

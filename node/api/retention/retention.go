@@ -31,6 +31,8 @@ type Pages struct {
 	// Documents lists the documents that match a query and that the caller may see.
 	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
 	Named     func(by string) string // returns a principal's display name
+	// AccountName returns the name that identifies a principal in the proof of erasure.
+	AccountName func(by string) string
 }
 
 // Outlook is the JSON response with the retention rules, the documents that are due, the legal holds and the
@@ -289,7 +291,7 @@ func (h Pages) exportErasures(r *api.Request) error {
 		return err
 	}
 	err := h.Keeper.ForEachErased(r.Context(), from, to, func(e doc.Tombstone) error {
-		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(h.Named(e.By))})
+		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(h.AccountName(e.By))})
 	})
 	if err != nil {
 		return err

@@ -138,6 +138,7 @@ func (h Handlers) reviewPage(r *api.Request) error {
 	}
 	use := h.templateUse(r, rec)
 	view.TemplateID, view.TemplateNumber = string(use.Document), use.Number
+	useDisplayNames(r, &view)
 	return r.Render(ui.PageReview, view)
 }
 

@@ -84,6 +84,8 @@ type (
 		Name     string    `json:"name"`
 		Password string    `json:"password,omitempty"`
 		Role     auth.Role `json:"role"`
+
+		DisplayName string `json:"display_name,omitempty"`
 	}
 	// UserLink is a one-time link to the page on which a user chooses a password.
 	UserLink struct {
@@ -94,6 +96,8 @@ type (
 	UserChange struct {
 		Password *string    `json:"password,omitempty"`
 		Role     *auth.Role `json:"role,omitempty"`
+
+		DisplayName *string `json:"display_name,omitempty"`
 	}
 	// KeyRequest is the request body that creates an API key. If ExpiresAt is nil, the key never expires.
 	KeyRequest struct {
@@ -204,7 +208,14 @@ func (s *server) createUser(c *api.Request) error {
 	if in.Password == "" {
 		add = func() (auth.User, error) { return s.auth.AddUser(c.Context(), in.Name, in.Role) }
 	}
+	if err := s.auth.CheckDisplayName(in.Name, in.DisplayName); err != nil {
+		return err
+	}
 	u, err := add()
+	if err == nil && in.DisplayName != "" {
+		err = s.auth.SetDisplayName(c.Context(), u.Name, in.DisplayName)
+		u.DisplayName = s.auth.UserDisplayName(u.Name)
+	}
 	if err != nil {
 		return err
 	}
@@ -225,15 +236,20 @@ func (s *server) linkUser(c *api.Request) error {
 	return c.JSON(UserLink{URL: c.Origin() + link.Path(), Expires: link.Expires})
 }
 
-// changeUser sets the role, the password or both of the user named in the URL path.
+// changeUser sets the display name, role or password of the user named in the URL path.
 func (s *server) changeUser(c *api.Request) error {
 	in := c.Input().(*UserChange)
 	name, err := c.Param("user")
 	if err != nil {
 		return err
 	}
-	if in.Password == nil && in.Role == nil {
+	if in.Password == nil && in.Role == nil && in.DisplayName == nil {
 		return doc.Errorf(doc.Invalid, "specify a password, a role, or both")
+	}
+	if in.DisplayName != nil {
+		if err := s.auth.SetDisplayName(c.Context(), name, *in.DisplayName); err != nil {
+			return err
+		}
 	}
 	if in.Role != nil {
 		if err := s.auth.SetRole(c.Context(), name, *in.Role); err != nil {

@@ -34,13 +34,22 @@ func (s *server) setupForm(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Setup{Token: v.Get("token"), Name: v.Get("name")}
+	view := ui.Setup{Token: v.Get("token"), Name: v.Get("name"), NewDisplayName: v.Get("display_name")}
 	if v.Get("password") != v.Get("again") {
 		view.Mismatch = true
 		c.SetStatus(fiber.StatusBadRequest)
 		return c.Render(ui.PageSetup, view)
 	}
-	sess, err := s.auth.Setup(c.Context(), view.Token, view.Name, v.Get("password"))
+	var sess auth.Session
+	if s.auth.NeedsSetup() { // later, the check would reveal users' names to anyone
+		err = s.auth.CheckDisplayName(view.Name, view.NewDisplayName)
+	}
+	if err == nil {
+		sess, err = s.auth.Setup(c.Context(), view.Token, view.Name, v.Get("password"))
+	}
+	if err == nil {
+		err = s.auth.SetDisplayName(c.Context(), view.Name, view.NewDisplayName)
+	}
 	if err != nil {
 		if view.Error, err = s.formError(c, err); err != nil {
 			return err

@@ -6,9 +6,11 @@
 package users
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
@@ -45,6 +47,7 @@ func Routes(deps Site) []api.Route {
 		{Method: "GET", Path: "/people", Perm: auth.Users, Page: true, Summary: "List users", Handle: h.usersPage},
 		forms.Form{Path: "/people", Perm: auth.Users, Action: "user.create", Summary: "Create a user", Do: h.addUser, Again: h.renderUsersWithError}.Route(),
 		forms.Form{Path: "/people/:user/role", Perm: auth.Users, Action: "user.change", Summary: "Change a role", Do: h.setRole, Again: h.renderUsersWithError}.Route(),
+		forms.Form{Path: "/people/:user/name", Perm: auth.Users, Action: "user.change", Summary: "Change a display name", Do: h.setDisplayName, Again: h.renderUsersWithError}.Route(),
 		forms.Form{Path: "/people/:user/link", Perm: auth.Users, Action: "user.link", Summary: "Create a one-time password link", Do: h.createPasswordLink, Again: h.renderUsersWithError}.Route(),
 		forms.Form{Path: "/people/:user/remove", Perm: auth.Users, Action: "user.delete", Summary: "Delete a user", Do: h.deleteUser, Again: h.renderUsersWithError}.Route(),
 		{Method: "GET", Path: "/keys", Perm: auth.Keys, Page: true, Summary: "List API keys", Handle: h.keysPage},
@@ -80,7 +83,7 @@ func (h handlers) renderUsers(r *api.Request, view ui.UserList) error {
 	}
 	for _, u := range users {
 		view.List = append(view.List, ui.UserRow{
-			Name: u.Name, Role: string(u.Role), Roles: roleOptions(u.Role), Invited: u.Invited, AddedAt: u.CreatedAt, SeenAt: timeOrZero(u.SeenAt),
+			Name: u.Name, DisplayName: u.DisplayName, Role: string(u.Role), Roles: roleOptions(u.Role), Invited: u.Invited, AddedAt: u.CreatedAt, SeenAt: timeOrZero(u.SeenAt),
 			From: u.From, Second: h.auth.HasTOTP(u.Name) || h.auth.HasPasskey(u.Name), Sees: h.scopeSize(u.Sees), Self: r.Principal().Kind == auth.ByPassword && r.Principal().ID == u.Name,
 		})
 	}
@@ -91,7 +94,7 @@ func (h handlers) renderUsers(r *api.Request, view ui.UserList) error {
 func (h handlers) renderUsersWithError(r *api.Request, form url.Values, errorMessage string) error {
 	view := ui.UserList{Error: errorMessage}
 	if form.Has("name") { // the form for a new user
-		view.Name, view.Roles = form.Get("name"), roleOptions(auth.Role(form.Get("role")))
+		view.Name, view.NewDisplayName, view.Roles = form.Get("name"), form.Get("display_name"), roleOptions(auth.Role(form.Get("role")))
 	}
 	return h.renderUsers(r, view)
 }
@@ -116,7 +119,16 @@ func timeOrZero(t *time.Time) time.Time {
 // addUser creates a user from the form, and renders a one-time link with which the new user chooses a password.
 // The returned redirect URL is always empty.
 func (h handlers) addUser(r *api.Request, form url.Values) (string, error) {
-	u, err := h.auth.AddUser(r.Context(), form.Get("name"), auth.Role(form.Get("role")))
+	displayName := form.Get("display_name")
+	name := cmp.Or(strings.TrimSpace(form.Get("name")), auth.SuggestUserName(displayName))
+	if err := h.auth.CheckDisplayName(name, displayName); err != nil {
+		return "", err
+	}
+	u, err := h.auth.AddUser(r.Context(), name, auth.Role(form.Get("role")))
+	if err == nil {
+		r.SetAuditSubject(u.Name)
+		err = h.auth.SetDisplayName(r.Context(), u.Name, displayName)
+	}
 	if err != nil {
 		return "", err
 	}
@@ -130,7 +142,7 @@ func (h handlers) renderNewLink(r *api.Request, name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return "", h.renderUsers(r, ui.UserList{Link: &ui.PasswordLink{User: link.User, URL: r.Origin() + link.Path(), Expires: link.Expires}})
+	return "", h.renderUsers(r, ui.UserList{Link: &ui.PasswordLink{User: h.auth.UserDisplayName(link.User), URL: r.Origin() + link.Path(), Expires: link.Expires}})
 }
 
 // createPasswordLink creates and shows a one-time password link for the user named in the URL path. The returned
@@ -150,6 +162,16 @@ func (h handlers) setRole(r *api.Request, form url.Values) (string, error) {
 		return "", err
 	}
 	return "/people", h.auth.SetRole(r.Context(), name, auth.Role(form.Get("role")))
+}
+
+// setDisplayName changes the display name of the user named in the path and returns the URL to redirect to.
+func (h handlers) setDisplayName(r *api.Request, form url.Values) (string, error) {
+	name, err := r.Param("user")
+	if err != nil {
+		return "", err
+	}
+	r.SetAuditDetail("display_name=" + form.Get("display_name"))
+	return "/people", h.auth.SetDisplayName(r.Context(), name, form.Get("display_name"))
 }
 
 // resetSecondFactor removes the second factors of the user named in the URL path, for example after a lost phone.

@@ -18,6 +18,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -204,9 +205,9 @@ func (k *Manager) CheckHold(id doc.ID) error {
 }
 
 // checkProtection returns a Conflict if a document is under legal hold or within a retention period. It also reports
-// whether erasing the document needs two people.
+// whether erasing the document needs two people. Only a legal hold protects a sample document.
 func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
-	if err := k.CheckHold(r.ID); err != nil {
+	if err := k.CheckHold(r.ID); err != nil || r.Channel == sample.Channel {
 		return false, err
 	}
 	s, _, err := k.rules().Get()

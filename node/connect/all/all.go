@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/backups"
 	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/connect/directory"
+	"github.com/recto-edge/recto/node/connect/folders"
 	"github.com/recto-edge/recto/node/connect/mailbox"
 	"github.com/recto-edge/recto/node/connect/oidc"
 	"github.com/recto-edge/recto/node/connect/postgres"
@@ -23,6 +24,7 @@ import (
 // Kinds returns all kinds of connection. To add a kind, add it to this list.
 func Kinds() []connect.Kind {
 	return []connect.Kind{
+		folders.Kind,
 		bucket.Kind,
 		postgres.Kind,
 		station.Kind,

@@ -44,7 +44,8 @@ var Kind = connect.Named[Schedule]{
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
-	Figures: map[string]string{"age_seconds": "Age of the last backup that can be restored, or -1 if there is none."},
+	ExtendPage: addBackupLists,
+	Figures:    map[string]string{"age_seconds": "Age of the last backup that can be restored, or -1 if there is none."},
 	Measure: func(state json.RawMessage) map[string]float64 {
 		var m scheduleState
 		if json.Unmarshal(state, &m) != nil || m.Good.IsZero() {
@@ -164,6 +165,8 @@ type scheduleState struct {
 	Good  time.Time `json:"good,omitzero"`  // start of the last successful backup
 	Tried time.Time `json:"tried,omitzero"` // start of the last failed backup
 	Away  bool      `json:"away,omitempty"` // the destination was unusable at that failure
+
+	History *history `json:"history,omitempty"` // nil until the destination has been listed
 }
 
 // resetIfReachable lets a failed backup be retried at once when its destination is back. If the last backup failed
@@ -208,10 +211,15 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 	var state scheduleState
 	t.LoadState(&state)
 	state = state.forSettings(s)
+	var listed time.Time
 	for ; ctx.Err() == nil; background.Sleep(ctx, pollInterval) {
 		state = state.resetIfReachable(ctx, s)
 		now := time.Now()
 		if !state.due(s.timeOfDay(), now) {
+			if now.Sub(listed) >= listInterval {
+				state.History, listed = state.History.withListing(ctx, s), now
+				t.SaveState(ctx, state)
+			}
 			if state.Tried.IsZero() {
 				t.Heartbeat(ctx)
 			}
@@ -223,10 +231,12 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 		}
 		if err != nil {
 			state.Tried, state.Away = now, s.Test(ctx) != nil
+			state.History = state.History.withFailure(now, err)
 			t.SaveState(ctx, state)
 			return state.describeFailure(err)
 		}
 		state.Good, state.Tried = now, time.Time{}
+		state.History, listed = state.History.withListing(ctx, s), now
 		t.SaveState(ctx, state)
 	}
 	return ctx.Err()

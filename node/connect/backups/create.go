@@ -26,7 +26,7 @@ func (s Schedule) createBackup(ctx context.Context, write backupWriter, lastSucc
 	if err != nil {
 		return err
 	}
-	existing, err := dest.list(ctx)
+	existing, err := backupNames(ctx, dest)
 	if err != nil {
 		return err
 	}

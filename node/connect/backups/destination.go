@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -25,7 +26,7 @@ type destination interface {
 	// put stores the contents of r under name. It stores nothing if reading r fails.
 	put(ctx context.Context, name string, r io.Reader) error
 	open(ctx context.Context, name string) (io.ReadCloser, error)
-	list(ctx context.Context) ([]string, error) // backup names, oldest first
+	list(ctx context.Context) (map[string]int64, error) // sizes of the backups in bytes, by name
 	remove(ctx context.Context, name string) error
 	// explain converts an error of the folder or bucket to a message with advice for the administrator.
 	explain(err error) error
@@ -57,13 +58,15 @@ func (s Schedule) openDestination() (destination, error) {
 	return bucketDestination{server, name, keyPrefix}, nil
 }
 
-// sortedBackupNames removes the names that are not backups and sorts the rest, oldest first.
-func sortedBackupNames(names []string) []string {
-	names = slices.DeleteFunc(names, func(n string) bool {
-		return !strings.HasPrefix(n, namePrefix) || !strings.Contains(n, fullSuffix) && !strings.Contains(n, incrementalSuffix)
-	})
-	slices.Sort(names)
-	return names
+// isBackupName reports whether name is the file name of a backup.
+func isBackupName(name string) bool {
+	return strings.HasPrefix(name, namePrefix) && (strings.Contains(name, fullSuffix) || strings.Contains(name, incrementalSuffix))
+}
+
+// backupNames returns the names of the backups in dest, oldest first.
+func backupNames(ctx context.Context, dest destination) ([]string, error) {
+	sizes, err := dest.list(ctx)
+	return slices.Sorted(maps.Keys(sizes)), err
 }
 
 // folderDestination stores backups in a directory. It never creates the directory, so that backups for an
@@ -102,17 +105,24 @@ func (f folderDestination) open(_ context.Context, name string) (io.ReadCloser, 
 	return file, nil
 }
 
-// list returns the names of the backups in the folder, oldest first.
-func (f folderDestination) list(context.Context) ([]string, error) {
+// list returns the sizes of the backups in the folder, by name.
+func (f folderDestination) list(context.Context) (map[string]int64, error) {
 	all, err := os.ReadDir(string(f))
 	if err != nil {
 		return nil, f.explain(err)
 	}
-	var names []string
+	sizes := map[string]int64{}
 	for _, e := range all {
-		names = append(names, e.Name())
+		if !isBackupName(e.Name()) {
+			continue
+		}
+		info, err := e.Info()
+		if err != nil {
+			return nil, f.explain(err)
+		}
+		sizes[e.Name()] = info.Size()
 	}
-	return sortedBackupNames(names), nil
+	return sizes, nil
 }
 
 // remove deletes the named backup file. A missing file is not an error.
@@ -160,16 +170,18 @@ func (b bucketDestination) open(ctx context.Context, name string) (io.ReadCloser
 	return o, nil
 }
 
-// list returns the names of the backups in the bucket, oldest first.
-func (b bucketDestination) list(ctx context.Context) ([]string, error) {
-	var names []string
+// list returns the sizes of the backups in the bucket, by name.
+func (b bucketDestination) list(ctx context.Context) (map[string]int64, error) {
+	sizes := map[string]int64{}
 	for o := range b.c.ListObjects(ctx, b.name, minio.ListObjectsOptions{Prefix: b.keyPrefix + namePrefix}) {
 		if o.Err != nil {
 			return nil, b.explain(o.Err)
 		}
-		names = append(names, strings.TrimPrefix(o.Key, b.keyPrefix))
+		if name := strings.TrimPrefix(o.Key, b.keyPrefix); isBackupName(name) {
+			sizes[name] = o.Size
+		}
 	}
-	return sortedBackupNames(names), nil
+	return sizes, nil
 }
 
 // remove deletes the named backup from the bucket.

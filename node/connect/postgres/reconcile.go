@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -152,6 +153,7 @@ func (c *comparison) compareAll(ctx context.Context) error {
 		if end = len(docs) < reconcileBatchSize; !end {
 			upto = docs[len(docs)-1].ID
 		}
+		docs = slices.DeleteFunc(docs, func(r doc.Record) bool { return r.Channel == sample.Channel }) // never copied
 		if err := c.compareRange(ctx, docs, after, upto); err != nil {
 			return err
 		}

@@ -46,6 +46,10 @@ type pageView struct {
 	Choices []ui.Option
 	Types   []ui.Option
 	Today   string // URL of the page with today's scans
+	// Protocols and LocalOnly are the values of the form that enables protocols.
+	Protocols []protocolField
+	LocalOnly bool
+	HostKeys  []hostKeyFingerprint // while SFTP is enabled
 }
 
 // todayView is the template data of the page that shows the status of today's scans, meant for a tablet next to
@@ -92,6 +96,12 @@ func (s *Stations) pageRoutes() []api.Route {
 		{Method: "GET", Path: setupPath, Perm: auth.Maintain, Page: true, Summary: "scanners and copiers that deliver by themselves", Handle: func(r *api.Request) error { return s.render(r, pageView{}) }},
 		{Method: "GET", Path: setupPath + "/test", Perm: auth.Maintain, Page: true, Summary: "the same page, when it is loaded again", Handle: func(r *api.Request) error { return s.render(r, pageView{}) }},
 		add, test,
+		forms.Form{Path: setupPath + "/protocols", Action: "station.protocols", Summary: "Enable or disable delivery protocols", Perm: auth.Maintain, Again: s.renderProtocolError, Do: s.saveProtocols}.Route(),
+		{Method: "GET", Path: todayPath + "/separator.pdf", Perm: auth.Submit, Page: true, Summary: "Download a separator sheet", Handle: s.sendSeparatorSheet},
+		act("edit", "station.edit", "Change a device's name or addresses", func(r *api.Request, key string, v url.Values) (string, error) {
+			r.SetAuditDetail(strings.TrimSpace(v.Get("device") + " " + v.Get("from")))
+			return setupPath, s.site.Deliver.Auth.UpdateStation(r.Context(), key, v.Get("device"), connect.SplitList(v.Get("from")))
+		}),
 		{Method: "GET", Path: todayPath, Perm: auth.Submit, Page: true, Summary: "what became of today's scans of a device", Handle: func(r *api.Request) error {
 			return s.renderToday(r, r.Query("key"), "")
 		}},
@@ -188,18 +198,22 @@ func (s *Stations) buildSetup(r *api.Request, setup deviceSetup) *deviceSetup {
 	if u, err := url.Parse(r.Origin()); host == "" && err == nil {
 		host = u.Hostname()
 	}
-	if bound, _, err := net.SplitHostPort(w.addr); err == nil && s.site.Deliver.Listen.Host == "" {
+	if bound, _, err := net.SplitHostPort(w.address()); err == nil && s.site.Deliver.Listen.Host == "" {
 		if ip := net.ParseIP(bound); ip != nil && !ip.IsUnspecified() {
 			host = bound
 		} else if isLoopbackHost(host) { // the browser is on this node, but the device is not
 			host = cmp.Or(firstPrivateIPv4(), host)
 		}
 	}
+	port := strconv.Itoa(w.port())
+	if port == "0" { // not listening yet
+		_, port, _ = net.SplitHostPort(w.address())
+	}
 	add := func(label, text string) { setup.Values = append(setup.Values, setupField{label, text}) }
 	add("server", host)
 	switch setup.Way {
 	case "smtp":
-		add("port", strconv.Itoa(w.port()))
+		add("port", port)
 		add("security", "STARTTLS")
 		add("user", setup.Login)
 		add("password", setup.Password)
@@ -210,7 +224,7 @@ func (s *Stations) buildSetup(r *api.Request, setup deviceSetup) *deviceSetup {
 		add("recipient", to+"@recto")
 		add("sender", setup.Login+"@recto")
 	case "sftp", "ftp":
-		add("port", strconv.Itoa(w.port()))
+		add("port", port)
 		if setup.Way == "ftp" {
 			add("security", "TLS (FTPS, explicit)")
 			add("mode", "PASV")
@@ -267,6 +281,7 @@ func (s *Stations) render(r *api.Request, v pageView) error {
 		return err
 	}
 	v.Frame, v.Today = r.Frame(connect.Menu), r.Origin()+todayPath
+	s.addProtocolForm(&v)
 	listen := s.site.Deliver.Listen
 	v.Weak = len(current.Ways) > 0 && (listen.Plain || listen.OldCiphers)
 	v.Ways, v.List, v.Latest, v.Off = current.Ways, current.Stations, current.Latest[:min(len(current.Latest), maxArrivalsShown)], len(current.Ways) == 0
@@ -280,4 +295,77 @@ func (s *Stations) render(r *api.Request, v pageView) error {
 	}
 	slices.SortStableFunc(v.Types, func(a, b ui.Option) int { return strings.Compare(a.Text, b.Text) })
 	return r.Render(setupTemplate, v)
+}
+
+// protocolField is one protocol in the form that enables protocols.
+type protocolField struct {
+	Name, Port string
+	Enabled    bool
+	Configured bool            // set in this node's configuration, and so read-only
+	Problems   []ui.Connection // of the nodes that cannot listen
+}
+
+// addProtocolForm adds the state of each protocol to v, unless v holds a submitted form.
+func (s *Stations) addProtocolForm(v *pageView) {
+	if s.serverFor("sftp").address() != "" {
+		v.HostKeys = s.hostKeyFingerprints()
+	}
+	if v.Protocols == nil {
+		stored, _ := s.storedProtocols().Lookup()
+		v.LocalOnly = stored.LocalOnly
+		for _, w := range s.servers {
+			port, enabled := stored.Ports[w.name]
+			v.Protocols = append(v.Protocols, protocolField{Name: w.name, Enabled: enabled, Port: strconv.Itoa(cmp.Or(port, defaultPorts[w.name]))})
+		}
+	}
+	statuses := s.site.How()
+	for i, w := range s.servers {
+		field := &v.Protocols[i]
+		if field.Configured = w.configured != ""; field.Configured {
+			_, field.Port, _ = net.SplitHostPort(w.configured)
+			field.Enabled = true
+		}
+		for _, c := range statuses {
+			if c.Kind == kindName && c.Name == w.name && c.IsFailing() {
+				field.Problems = append(field.Problems, api.ConnectionView(c))
+			}
+		}
+	}
+}
+
+// saveProtocols stores the submitted protocols and returns the URL to redirect to.
+func (s *Stations) saveProtocols(r *api.Request, form url.Values) (string, error) {
+	stored, _ := s.storedProtocols().Lookup()
+	next := protocols{Ports: map[string]int{}, LocalOnly: form.Get("reach") == "local"}
+	for _, w := range s.servers {
+		if port, enabled := stored.Ports[w.name]; w.configured != "" && enabled { // other nodes use the stored port
+			next.Ports[w.name] = port
+		} else if w.configured == "" && form.Has(w.name) {
+			next.Ports[w.name], _ = strconv.Atoi(form.Get(w.name + "_port")) // 0 is refused below
+		}
+	}
+	return setupPath, s.setProtocols(r.Context(), next)
+}
+
+// renderProtocolError renders the setup page with the submitted protocols and an error message.
+func (s *Stations) renderProtocolError(r *api.Request, form url.Values, message string) error {
+	v := pageView{Error: message, LocalOnly: form.Get("reach") == "local"}
+	for _, w := range s.servers {
+		v.Protocols = append(v.Protocols, protocolField{Name: w.name, Enabled: form.Has(w.name), Port: form.Get(w.name + "_port")})
+	}
+	return s.render(r, v)
+}
+
+// sendSeparatorSheet responds with a separator sheet, for the document type in the query if there is one.
+func (s *Stations) sendSeparatorSheet(r *api.Request) error {
+	typeName := r.Query("type")
+	if typeName != "" && !s.site.KnownType(typeName) {
+		return doc.Errorf(doc.Invalid, "there is no document type %q", typeName)
+	}
+	sheet, err := s.site.Deliver.SeparatorSheet(typeName)
+	if err != nil {
+		return err
+	}
+	r.SetDownloadName("separator.pdf")
+	return r.Send("application/pdf", sheet)
 }

@@ -24,6 +24,9 @@ func TestPage(t *testing.T) {
 		Choices: []ui.Option{{Value: "smtp"}, {Value: "sftp"}, {Value: "ftp"}, {Value: "https"}},
 		List:    []auth.StationView{{Key: "k", Name: "copier", Login: "copier", From: []string{"10.0.0.7"}, UsedAt: &now}, {Key: "old", Name: "old"}},
 		Latest:  []UploadAttempt{arrival, refused},
+
+		Protocols: []protocolField{{Name: "smtp", Configured: true}, {Name: "sftp", Problems: []ui.Connection{{Why: "no"}}}, {Name: "ftp"}},
+		HostKeys:  []hostKeyFingerprint{{"RSA", "SHA256:x", "aa:bb"}},
 	}
 	var values []setupField
 	for _, label := range []string{"server", "port", "security", "user", "password", "recipient", "sender", "folder", "mode", "address"} {

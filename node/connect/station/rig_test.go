@@ -120,7 +120,7 @@ func newRig(t *testing.T, change func(*connect.Intake, *intake.Config)) *rig {
 			t.Log(log.String())
 		}
 	})
-	for _, w := range r.servers {
+	for _, w := range r.enabledServers() {
 		r.until(w.name+" listens", func() bool { return w.port() != 0 })
 	}
 	return r

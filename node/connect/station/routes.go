@@ -54,7 +54,7 @@ func (s *Stations) Routes() []api.Route {
 // view returns the enabled protocols, the stations and the most recent deliveries.
 func (s *Stations) view() (v StationsView, err error) {
 	v.Ways = []ProtocolPort{}
-	for _, w := range s.servers {
+	for _, w := range s.enabledServers() {
 		v.Ways = append(v.Ways, ProtocolPort{w.name, w.port()})
 	}
 	v.Latest = s.latest.all()

@@ -9,6 +9,7 @@ import (
 	"embed"
 	"errors"
 	"net"
+	"slices"
 	"strconv"
 	"sync"
 	"syscall"
@@ -39,8 +40,11 @@ var texts embed.FS
 type Stations struct {
 	site    connect.Site
 	servers []*protocolServer
-	// readers runs the servers' goroutines.
-	readers *background.Group
+	// watcher applies the stored protocols.
+	watcher *background.Group
+	// applying is held while servers are started or stopped, and guards stopped.
+	applying sync.Mutex
+	stopped  bool
 	// latest holds the most recent upload attempts.
 	latest recentArrivals
 	// today records which device uploaded each of today's documents.
@@ -50,67 +54,102 @@ type Stations struct {
 
 // protocolServer is the server for one protocol, with its listen address, state and counters.
 type protocolServer struct {
-	name, addr string
+	name       string
+	configured string                                           // address from the node's configuration, which takes precedence over the stored protocols
+	running    *background.Group                                // nil while the protocol is disabled; guarded by Stations.applying
 	serve      func(ctx context.Context, l *connListener) error // runs until the listener is closed
 
 	mu                sync.Mutex
+	addr              string        // empty while the protocol is disabled
 	listener          *connListener // nil while not listening
 	listenErr         *doc.Cause
 	received, refused int
 }
 
-// New returns the servers for the configured listen addresses. They do not listen until Start is called.
+// New returns the servers of all protocols. They do not listen until Start is called.
 func New(site connect.Site) *Stations {
-	s := &Stations{site: site, readers: background.New()}
+	s := &Stations{site: site, watcher: background.New()}
 	listen := site.Deliver.Listen
-	for _, w := range []*protocolServer{
-		{name: "smtp", addr: listen.SMTP, serve: s.serveSMTP}, {name: "sftp", addr: listen.SFTP, serve: s.serveSFTP}, {name: "ftp", addr: listen.FTPS, serve: s.serveFTP},
-	} {
-		if w.addr != "" {
-			s.servers = append(s.servers, w)
-		}
+	s.servers = []*protocolServer{
+		{name: "smtp", configured: listen.SMTP, serve: s.serveSMTP}, {name: "sftp", configured: listen.SFTP, serve: s.serveSFTP}, {name: "ftp", configured: listen.FTPS, serve: s.serveFTP},
 	}
 	return s
 }
 
-// Start starts the SMTP, SFTP and FTP servers in the background. A server that cannot listen is retried every
-// second.
+// Start starts the servers of the enabled protocols in the background, and follows changes to the stored protocols.
+// A server that cannot listen is retried every second.
 func (s *Stations) Start() {
-	for _, w := range s.servers {
-		lastErr := ""
-		s.readers.Retry(func(ctx context.Context) error { return s.listenAndServe(ctx, w) }, func(err error) {
-			if err.Error() != lastErr {
-				lastErr = err.Error()
-				s.site.Logger.Warn("device server cannot listen; retrying every second", "way", w.name, "address", w.addr, "error", err)
-			}
-		})
-	}
+	s.applyProtocols()
+	s.watcher.Every(applyInterval, func(context.Context) { s.applyProtocols() })
 }
 
 // Stop stops the SMTP, SFTP and FTP servers. It waits up to shutdownGrace for uploads in progress and may be
 // called more than once.
 func (s *Stations) Stop() {
+	s.watcher.Stop()
+	s.applying.Lock()
+	defer s.applying.Unlock()
+	s.stopped = true
 	var ends sync.WaitGroup
 	for _, w := range s.servers {
-		w.mu.Lock()
-		l := w.listener
-		w.mu.Unlock()
-		if l != nil {
-			ends.Go(func() { l.shutdown(shutdownGrace) })
-		}
+		ends.Go(w.stop)
 	}
 	ends.Wait()
-	s.readers.Stop()
+}
+
+// startServer runs the server w on addr in the background. The caller must hold s.applying.
+func (s *Stations) startServer(w *protocolServer, addr string) {
+	w.mu.Lock()
+	w.addr = addr
+	w.mu.Unlock()
+	w.running = background.New()
+	lastErr := ""
+	w.running.Retry(func(ctx context.Context) error { return s.listenAndServe(ctx, w, addr) }, func(err error) {
+		if err.Error() != lastErr {
+			lastErr = err.Error()
+			s.site.Logger.Warn("device server cannot listen; retrying every second", "way", w.name, "address", addr, "error", err)
+		}
+	})
+}
+
+// stop stops the server, after waiting up to shutdownGrace for uploads in progress. The caller must hold
+// Stations.applying.
+func (w *protocolServer) stop() {
+	if w.running == nil {
+		return
+	}
+	w.mu.Lock()
+	l := w.listener
+	w.mu.Unlock()
+	if l != nil {
+		l.shutdown(shutdownGrace)
+	}
+	w.running.Stop()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.running, w.addr, w.listener, w.listenErr = nil, "", nil, nil
+}
+
+// address returns the address on which the server should listen, or "" if its protocol is disabled.
+func (w *protocolServer) address() string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.addr
+}
+
+// enabledServers returns the servers of the enabled protocols.
+func (s *Stations) enabledServers() []*protocolServer {
+	return slices.DeleteFunc(slices.Clone(s.servers), func(w *protocolServer) bool { return w.address() == "" })
 }
 
 // shutdownGrace is how long Stop waits for transfers in progress.
 const shutdownGrace = 10 * time.Second
 
 // listenAndServe runs the server w until ctx is cancelled or the server fails.
-func (s *Stations) listenAndServe(ctx context.Context, w *protocolServer) error {
-	l, err := net.Listen("tcp", w.addr)
+func (s *Stations) listenAndServe(ctx context.Context, w *protocolServer, addr string) error {
+	l, err := net.Listen("tcp", addr)
 	if err != nil {
-		w.setState(nil, explainListenError(err, w.addr))
+		w.setState(nil, explainListenError(err, addr))
 		return err
 	}
 	listener := newConnListener(l)
@@ -122,7 +161,7 @@ func (s *Stations) listenAndServe(ctx context.Context, w *protocolServer) error 
 	if ctx.Err() != nil || errors.Is(err, net.ErrClosed) {
 		return nil
 	}
-	w.setState(nil, explainListenError(err, w.addr))
+	w.setState(nil, explainListenError(err, addr))
 	return err
 }
 
@@ -165,7 +204,7 @@ func (w *protocolServer) port() int {
 // Statuses returns the status of each enabled upload server (SMTP, SFTP, FTP) on this node. It implements
 // connect.Connection.
 func (s *Stations) Statuses(context.Context) (out []doc.Connection) {
-	for _, w := range s.servers {
+	for _, w := range s.enabledServers() {
 		w.mu.Lock()
 		c := doc.Connection{Kind: kindName, Name: w.name, Member: s.site.Deliver.Member, At: w.addr, State: doc.ConnectionOK, Cause: w.listenErr}
 		if w.listener == nil {
@@ -184,7 +223,7 @@ func (s *Stations) Statuses(context.Context) (out []doc.Connection) {
 // It implements connect.Connection.
 func (s *Stations) Metrics() map[string]map[string]float64 {
 	out := map[string]map[string]float64{"open": {}, "received": {}, "refused": {}}
-	for _, w := range s.servers {
+	for _, w := range s.enabledServers() {
 		w.mu.Lock()
 		if w.listener != nil {
 			out["open"][w.name] = float64(w.listener.count())

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -298,12 +299,13 @@ func (r *dispatcher) switchLog(from record.Position) {
 }
 
 // matchesFilter reports whether a revision passes the webhook's filters for time, state and document type.
+// Sample documents never pass.
 func (r *dispatcher) matchesFilter(rec doc.Record) bool {
 	states := r.set.States
 	if len(states) == 0 {
 		states = defaultStates
 	}
-	if rec.UpdatedAt.Before(r.state.Since) || !slices.Contains(states, rec.State) {
+	if rec.Channel == sample.Channel || rec.UpdatedAt.Before(r.state.Since) || !slices.Contains(states, rec.State) {
 		return false
 	}
 	typ := rec.Type

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
 )
@@ -110,7 +111,7 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 			planner.AddExported(r, true)
 			return nil
 		}
-		if r.Listed() == doc.StateErased {
+		if r.Listed() == doc.StateErased || r.Channel == sample.Channel {
 			return nil
 		}
 		candidates, invoices = append(candidates, member{r.ID, r.Revision, fingerprint(r.Result)}), append(invoices, describe(r))

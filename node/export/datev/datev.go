@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 )
 
 // Documents is the interface through which the DATEV export reads stored documents.
@@ -106,6 +107,9 @@ func (b *batch) selectEntries(ctx context.Context, docs Documents, q doc.Query) 
 			return nil, err
 		}
 		for _, r := range found {
+			if r.Channel == sample.Channel {
+				continue
+			}
 			e := b.newEntry(r)
 			if rows += len(e.rows); rows > maxBookings {
 				return nil, errTooManyBookings

@@ -14,7 +14,7 @@ import (
 // OpenAnomalies returns the anomalies of r that no reviewer has resolved. r must have a result.
 // Errors: Unavailable.
 func (d *Decider) OpenAnomalies(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
-	if d.Ledger == nil || isContainer(r) {
+	if !d.usesLedger(r) || isContainer(r) {
 		return nil, nil
 	}
 	anomalies := d.Ledger.Anomalies(r)

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -73,7 +74,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
-	if d.Ledger != nil {
+	if d.usesLedger(*next) {
 		rejection, err := d.Ledger.Refresh(ctx, next)
 		if err != nil {
 			return err
@@ -91,7 +92,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if len(reasons) == 0 && req.Reopen {
 		reasons = []doc.ReviewReason{{Code: doc.ReasonApprovalRequired}}
 	}
-	if len(reasons) == 0 && d.Ledger != nil {
+	if len(reasons) == 0 && d.usesLedger(*next) {
 		if err := d.Ledger.Reserve(ctx, next); err != nil {
 			return err
 		}
@@ -101,6 +102,11 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		next.State, next.Assigned, next.ReviewReasons = doc.StateDone, nil, nil
 	}
 	return nil
+}
+
+// usesLedger reports whether r is checked against suppliers and other invoices. Sample documents are not.
+func (d *Decider) usesLedger(r doc.Record) bool {
+	return d.Ledger != nil && r.Channel != sample.Channel
 }
 
 // reasons returns every reason that holds r for review, the most serious first, and updates the approvals of r.

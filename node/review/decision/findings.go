@@ -27,7 +27,7 @@ func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
 		return nil
 	}
 	var parties []doc.ReviewReason
-	if d.Ledger != nil {
+	if d.usesLedger(r) {
 		parties = d.Ledger.Findings(r)
 	}
 	return slices.Concat(parties, duplicateReasons(r), r.Result.Flags)

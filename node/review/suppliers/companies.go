@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -55,7 +56,7 @@ func (b *Service) Proposed(ctx context.Context) (*site.Company, int, error) {
 	var best *buyer
 	for _, s := range latest.Documents {
 		r, err := b.cfg.Records.Get(ctx, s.ID)
-		if err != nil || r.Result == nil || s.Facts == nil {
+		if err != nil || r.Result == nil || s.Facts == nil || r.Channel == sample.Channel {
 			continue
 		}
 		c := buyerOf(*r.Result)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -236,7 +237,7 @@ func (h *history) set(r doc.Record) {
 		old.habits.count(old.invoices[r.ID].traits, -1)
 	}
 	var p *profile
-	if r.State == doc.StateDone && r.Result != nil && r.Result.Type == doc.TypeBooked {
+	if r.State == doc.StateDone && r.Result != nil && r.Result.Type == doc.TypeBooked && r.Channel != sample.Channel {
 		o := observe(r)
 		if o.answered && r.Paid.Answer == doc.AccountOnce {
 			o.iban, o.others = "", "" // right for this invoice only

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -33,7 +34,7 @@ func (b *Service) linkNotice(next *doc.Record) error {
 			return fmt.Errorf("find the invoice of a notice: %w", err)
 		}
 		for _, s := range similar {
-			if s.State == doc.StateFailed || s.State == doc.StateErased || s.Facts == nil || seller.compareSupplier(invoiceFacts{Facts: *s.Facts}) == supplierDifferent {
+			if s.State == doc.StateFailed || s.State == doc.StateErased || s.Channel == sample.Channel || s.Facts == nil || seller.compareSupplier(invoiceFacts{Facts: *s.Facts}) == supplierDifferent {
 				continue
 			}
 			if len(next.Twins) < maxSuspectedDuplicates {

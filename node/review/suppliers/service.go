@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -165,7 +166,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 	own := invoiceFactsOf(r)
 	var out []duplicateMatch
 	for _, s := range similar {
-		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil {
+		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil || s.Channel == sample.Channel {
 			continue
 		}
 		// A finished document's number counts as accepted. The indexed facts rule out most candidates.

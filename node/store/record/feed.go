@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -98,8 +99,16 @@ func (f *feed) deliver(ctx context.Context, b Batch) error {
 	return f.writeAndPurge(ctx, Batch{From: b.From, To: b.To})
 }
 
+// excludes reports whether the sink must not receive r. Only the archive stores sample documents.
+func (f *feed) excludes(r Revision) bool {
+	return r.Record.Channel == sample.Channel && f != f.l.archiveFeed
+}
+
 // writeAndPurge writes b to the sink and then purges the remaining data of the erased documents in b.
 func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
+	if slices.ContainsFunc(b.Revisions, f.excludes) {
+		b.Revisions = slices.DeleteFunc(slices.Clone(b.Revisions), f.excludes)
+	}
 	if err := f.sink.Write(ctx, b); err != nil {
 		return err
 	}
@@ -209,5 +218,5 @@ func (f *feed) missingRevisions(ctx context.Context, q *queue.Queue, id doc.ID) 
 			out = append(out, found[number])
 		}
 	}
-	return out, nil
+	return slices.DeleteFunc(out, f.excludes), nil
 }

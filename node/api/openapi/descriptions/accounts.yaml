@@ -15,7 +15,7 @@ operations:
   POST /api/v1/login/passkey: Sets a session cookie.
   PUT /api/v1/me/password: Ends all of the user's sessions and opens a new one.
   POST /api/v1/users: A user who is created without a password chooses one through a one-time link.
-  PUT /api/v1/users/{user}: Ends the user's sessions.
+  PUT /api/v1/users/{user}: A change of role or password ends the user's sessions.
   PUT /api/v1/second-factor: Affected users must set up a second factor at their next sign-in.
   POST /api/v1/api-keys: The secret is returned only in this response.
 
@@ -44,11 +44,13 @@ schemas:
     description: A new user.
     properties:
       name: User name.
+      display_name: Full name, shown in the web interface.
       password: Initial password. If omitted, the user chooses one through a one-time link.
       role: Role, which determines the permissions.
   users.UserChange:
     description: Changes to a user. Omitted properties are unchanged.
     properties:
+      display_name: Full name, shown in the web interface. An empty string removes it.
       password: New password.
       role: New role.
   users.UserLink:
@@ -107,6 +109,7 @@ schemas:
       role: Role, which determines the permissions.
       created_at: Time of creation.
       changed_at: Time of the last change of role or password.
+      display_name: Full name, shown in the web interface. The audit log uses the user name.
       invited: True if the user has not chosen a password yet.
       seen_at: Time of the last activity, accurate to a few minutes. Absent if there was none.
       from: Single sign-on connection through which the user signs in, such as ldap:office. Empty for a local account.

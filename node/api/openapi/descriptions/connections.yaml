@@ -16,6 +16,7 @@ tags:
   alarm: Deprecated paths of alerts.
   syslog: Forwarding of document events and the audit log to syslog servers.
   traces: Export of traces through OpenTelemetry.
+  folders: Watched folders.
   backups: Scheduled backups to a folder or bucket.
 
 operations:
@@ -338,6 +339,12 @@ schemas:
       header: "HTTP header to send, as NAME: VALUE. It is never returned; omit it to keep the stored value."
       private: Private IP addresses or CIDR ranges that the host name may resolve to. By default only public addresses are allowed.
       trust: PEM certificate of the authority that signed the server's certificate.
+  folders.Folder:
+    description: The settings of a watched folder.
+    properties:
+      address: Absolute path. In a cluster, the same share must be mounted there on every node.
+      type: Document type of the files. By default it is detected.
+      after: "What happens to an imported file: move (to the subfolder done) or delete. Default: move."
   backups.Schedule:
     description: The settings of a daily backup.
     properties:

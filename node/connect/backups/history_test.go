@@ -1,0 +1,43 @@
+package backups
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestBackupList(t *testing.T) {
+	t.Parallel()
+	s := Schedule{Address: filepath.Join(t.TempDir(), "Anna's disk")}
+	if err := os.Mkdir(s.Address, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	names := []string{"recto-20260101-020000-full.tar", "recto-20260102-020000-full.tar.age", "recto-20260103-020000-next.tar.age", "notes.txt"}
+	for i, name := range names {
+		if err := os.WriteFile(filepath.Join(s.Address, name), make([]byte, i+1), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var h *history
+	for range maxFailures + 2 {
+		h = h.withFailure(time.Now(), errors.New("disk full"))
+	}
+	list := s.backupList(h.withListing(t.Context(), s))
+	if len(list.Rows) != maxFailures+3 || list.Rows[0].Error != "disk full" {
+		t.Fatalf("rows: %+v", list.Rows)
+	}
+	if newest := list.Rows[maxFailures]; newest.File != names[2] || newest.Size != 3 || newest.Full || newest.At.Day() != 3 {
+		t.Errorf("newest backup: %+v", newest)
+	}
+	for _, want := range []string{"--identity", `Anna'\''s disk/` + names[1] + "'", names[2]} {
+		if !strings.Contains(list.Restore, want) || strings.Contains(list.Restore, names[0]) {
+			t.Errorf("the restore command must have %q and omit the older full backup: %s", want, list.Restore)
+		}
+	}
+	if command := s.restoreCommand(names[2:3]); command != "" {
+		t.Errorf("an incremental backup without its base has the command %q", command)
+	}
+}

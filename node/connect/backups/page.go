@@ -1,0 +1,76 @@
+package backups
+
+import (
+	"encoding/json"
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/ui"
+)
+
+// addBackupLists adds the list of backups of each schedule to the page.
+func addBackupLists(_ connect.Site, schedules []connect.SystemState[Schedule], view *ui.SectionPage) {
+	for _, s := range schedules {
+		var state scheduleState
+		_ = json.Unmarshal(s.State, &state) // a new schedule has no state, and so no backups
+		list := s.Setting.backupList(state.forSettings(s.Setting).History.clone())
+		list.Schedule = s.Name
+		view.Backups = append(view.Backups, list)
+	}
+}
+
+// backupList returns the stored backups and the failed attempts in h, newest first.
+func (s Schedule) backupList(h *history) ui.BackupList {
+	list := ui.BackupList{InBucket: !filepath.IsAbs(s.Address)}
+	var names []string
+	for _, name := range slices.Sorted(maps.Keys(h.Sizes)) {
+		stamp := strings.TrimPrefix(name, namePrefix)
+		if at, err := time.Parse(timestampLayout, stamp[:min(len(stamp), len(timestampLayout))]); err == nil {
+			names = append(names, name)
+			list.Rows = append(list.Rows, ui.BackupRow{At: at, File: name, Size: h.Sizes[name], Full: isFullBackup(name)})
+		}
+	}
+	for _, f := range h.Failures {
+		list.Rows = append(list.Rows, ui.BackupRow{At: f.At, Error: f.Error})
+	}
+	slices.SortStableFunc(list.Rows, func(a, b ui.BackupRow) int { return b.At.Compare(a.At) })
+	list.Restore = s.restoreCommand(names)
+	return list
+}
+
+// restoreCommand returns the shell command that restores the last full backup and the incremental backups after
+// it, or "" if there is no full backup. names lists the backups, oldest first.
+func (s Schedule) restoreCommand(names []string) string {
+	for i, name := range slices.Backward(names) {
+		if !isFullBackup(name) {
+			continue
+		}
+		lines := []string{"recto restore"}
+		if slices.ContainsFunc(names[i:], func(n string) bool { return strings.HasSuffix(n, encryptedSuffix) }) {
+			lines[0] += " --identity PRIVATE_KEY_FILE"
+		}
+		for _, file := range names[i:] {
+			if filepath.IsAbs(s.Address) {
+				file = filepath.Join(s.Address, file)
+			}
+			lines = append(lines, quoteForShell(file))
+		}
+		return strings.Join(lines, " \\\n  ")
+	}
+	return ""
+}
+
+var plainShellWord = regexp.MustCompile(`^[\w./-]+$`)
+
+// quoteForShell returns word as one argument of a POSIX shell.
+func quoteForShell(word string) string {
+	if plainShellWord.MatchString(word) {
+		return word
+	}
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
