@@ -20,6 +20,9 @@ type Frame struct {
 	Types   []Option // document types to choose from when adding files
 	Version string   // of the program
 	Health  Health   // results of the health checks
+
+	DisplayName     string // of User; may be empty
+	SampleDocuments int    // number of sample documents
 }
 
 // May says what the person may do. Cluster is for looking, Members for changing.
@@ -48,6 +51,8 @@ type Setup struct {
 	Done  bool   // there is a user already
 
 	Mismatch bool // the two passwords were not the same
+
+	NewDisplayName string // as previously entered
 }
 
 // Login is the sign-in page.

@@ -40,7 +40,7 @@ var Kind = connect.Named[Recipients]{
 		{Name: "daily", Example: "08:00", Form: connect.Text, Control: connect.TimeOfDay, Fold: "more", About: "time of day at which to send a daily summary, such as 08:00"},
 		{Name: "answer", Example: "invoices, smtp", Form: connect.List, Control: connect.MailboxChoices, Fold: "more", About: "comma-separated mailboxes whose senders get an automatic reply if a file cannot be read; smtp means email delivered directly to Recto"},
 		{Name: "language", Example: "en", Form: connect.Text, Control: connect.LanguageChoice, Fold: "more", About: "language of the messages: en, de or fr"},
-		{Name: "format", Form: connect.Text, Control: connect.Choice, Choices: chatFormats, Fold: "more", About: "format of chat messages: text or teams (default: detected from the address)"},
+		{Name: "format", Form: connect.Text, Control: connect.Choice, Choices: append([]string{""}, chatFormats...), Fold: "more", About: "format of chat messages: text or teams (default: detected from the address)"},
 		{Name: "helo", Example: "recto.site.example", Form: connect.Text, Fold: "network", About: "host name that Recto sends to the mail server with EHLO (default: the node's fully qualified name, or else the sender's domain)"},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, Fold: "network", About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},

@@ -28,7 +28,7 @@ var namedKind = connect.Named[Scanner]{
 	Listing: connect.Listing{Group: connect.Inputs, Icon: "scan", Manual: "inputs.md#scan-from-the-browser"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address or URL"},
-		{Name: "sensor", Form: connect.Text, Control: connect.Choice, Choices: []string{ignoreSensor}, Fold: "more", About: "set to ignore if the scanner reports an empty feeder although it holds paper"},
+		{Name: "sensor", Form: connect.Text, Control: connect.Choice, Choices: []string{"", ignoreSensor}, Fold: "more", About: "set to ignore if the scanner reports an empty feeder although it holds paper"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the scanner or its certificate authority, for HTTPS"},
 	},
 }

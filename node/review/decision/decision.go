@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -75,7 +76,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
-	if d.Ledger != nil {
+	if d.usesLedger(*next) {
 		rejection, err := d.Ledger.Refresh(ctx, next)
 		if err != nil {
 			return err
@@ -97,7 +98,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		next.State, next.Reason, next.ReviewReasons = doc.StateHeld, req.Hold, nil
 		return nil
 	}
-	if len(reasons) == 0 && d.Ledger != nil {
+	if len(reasons) == 0 && d.usesLedger(*next) {
 		if err := d.Ledger.Reserve(ctx, next); err != nil {
 			return err
 		}
@@ -110,6 +111,11 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		}
 	}
 	return nil
+}
+
+// usesLedger reports whether r is checked against suppliers and other invoices. Sample documents are not.
+func (d *Decider) usesLedger(r doc.Record) bool {
+	return d.Ledger != nil && r.Channel != sample.Channel
 }
 
 // reasons returns every reason that holds r for review, the most serious first, and updates the approvals of r.
