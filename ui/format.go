@@ -27,7 +27,6 @@ func functions(m messages) template.FuncMap {
 		"number":  func(n any) string { return grouped(fmt.Sprint(n)) },
 		"percent": func(f float64) string { return m.decimal(percent(f)) },
 		"bar":     func(f float64) int { return int(math.Round(clamp(f) * 100)) },
-		"level":   level,
 		"moment":  moment,
 		"short":   short,
 		"tail":    tail,
@@ -50,6 +49,9 @@ func functions(m messages) template.FuncMap {
 			return strings.TrimSpace(m.amount(sum) + " " + currency)
 		},
 		"day":     m.day,
+		"display": m.display,
+		"label":   m.fieldLabel,
+		"codes":   m.codes,
 		"meaning": m.meaning,
 		"pagelist": func(pages []int) string {
 			words := make([]string, len(pages))
@@ -103,17 +105,6 @@ func percent(f float64) string {
 		return "100\u202f%"
 	}
 	return fmt.Sprintf("%.1f\u202f%%", math.Floor(f*1000+1e-9)/10)
-}
-
-// level sorts confidences into three kinds that look different.
-func level(f float64) string {
-	switch {
-	case f >= 0.95:
-		return "high"
-	case f >= 0.8:
-		return "mid"
-	}
-	return "low"
 }
 
 // moment writes a time in UTC; scripts turn it into the reader's own zone.

@@ -24,7 +24,7 @@ var helpTopics = map[string]string{
 	PageOverview: "concepts.md#the-web-interface", PageSettings: "concepts.md#the-web-interface", PageDestinations: "concepts.md#the-web-interface",
 	PageQueue: "review.md#why-a-document-waits", PageReview: "review.md#check-and-correct-values", PageStack: "review.md#split-reject-assign-or-tag",
 	PageDocuments: "review.md#find-and-approve-documents-in-the-list", PageMany: "review.md#find-and-approve-documents-in-the-list",
-	PageDocument: "concepts.md#accepted-and-unverified-values", PageReports: "learning.md#measure-your-own-documents",
+	PageReports:   "learning.md#measure-your-own-documents",
 	PageSuppliers: "suppliers.md#enter-your-company-and-suppliers", PageCompany: "suppliers.md#enter-your-company-and-suppliers", PageSupplier: "suppliers.md#new-bank-accounts",
 	PageExports: "outputs.md#export-batches", PageExportBatch: "outputs.md#export-batches", PageDatev: "outputs.md#datev",
 	PageApproval: "review.md#two-person-approval",

@@ -46,12 +46,15 @@ func (w Way) Query() template.URL {
 	return query("type", w.Only, "mine", yes[w.Mine], "sample", yes[w.Sample])
 }
 
-// Review is the data of the review screen for one document.
+// Review is the data of the document page, which shows a document in any state and lets a reviewer correct it.
 type Review struct {
 	Frame
 	Way
+	DocumentInfo
+	Editable  bool // the values are form fields
+	InQueue   bool // opened from the review queue: the next document follows a decision
+	CanEdit   bool // the user may switch to editing
 	ID, Name  string
-	Title     Headline
 	Type      string
 	TypeTitle string
 	TypeDoubt bool     // the document may be of another type
@@ -80,10 +83,9 @@ type Review struct {
 
 	Pages  []Page
 	Sums   []ArithmeticCheck
-	Check  []Value // values to review, in page order
-	Doubt  []Value // unverified values that need no review
-	Sure   []Value // accepted values, in the type's field order
-	Absent []Value // optional fields that were not found
+	Check  []Value      // values to review, in page order
+	Groups []FieldGroup // the other values
+	Absent []Value      // optional fields that were not found
 	Tables []EditableTable
 	People []string // possible assignees
 
@@ -149,6 +151,10 @@ type Value struct {
 	Why    []ReviewReason
 	Crop   *Crop
 	Others []string // alternative readings
+	// Suggestion is a language model's differing value; empty: none.
+	Suggestion string
+	// Unverified reports that neither validation nor a reviewer has confirmed the value.
+	Unverified bool
 }
 
 // ReviewReason is a reason to review a value. Key is the message key of its text, in the group "why". About is the subject

@@ -29,7 +29,6 @@ const (
 	PageLogin     = "login"
 	PageOverview  = "overview"
 	PageDocuments = "documents"
-	PageDocument  = "document"
 	PageTypes     = "types"
 	PageType      = "type"
 	PageStatus    = "status"
@@ -40,7 +39,7 @@ const (
 )
 
 var pages = []string{
-	PageSetup, PageLogin, PageOverview, PageDocuments, PageDocument,
+	PageSetup, PageLogin, PageOverview, PageDocuments,
 	PageTypes, PageType, PageStatus, PageCluster, PageInvite, PageConfirm, PageError,
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
 	PageTypeEdit, PageTypeChanges, PageTargets, PageModels, PageMany, PageReports,

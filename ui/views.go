@@ -155,69 +155,11 @@ func (q Query) Filters() url.Values {
 		"issued_from", q.IssuedFrom, "issued_to", q.IssuedTo, "least", q.Least, "most", q.Most)
 }
 
-// Document is one document: its pages, what was read, and its history.
-type Document struct {
-	Frame
-	ID, Name, State string
-	Revision        uint64
-	Settled         bool
-	SHA256          string
-	Size            int64
-	Channel, Sender string
-	Priority        string
-	ReceivedAt      time.Time
-	UpdatedAt       time.Time
-	Attempts        int
-	Exports         []ExportMark
-	ExportsUnknown  bool // the export batches could not be read
-	Reason          *Reason
-	Parent          *Link
-	Children        []Link
-	HiddenParts     bool // the file has attachments outside the user's access scope
-	Tags            []string
-	Twins           []Twin // what a person or Recto said of other documents
-
-	Type           string // name
-	TypeTitle      string
-	TypeDoubt      bool   // it may be of another type
-	Unknown        bool   // no type fits it
-	Guess          string // what a model takes it for then
-	Again          int    // other documents that are read again, since a type was made of this one
-	TypeConfidence float64
-	Route          string
-	Cached         bool
-	Timings        []Timing
-	Models         []string
-	Warnings       []string // that ask something of who checks it
-	Notes          []string // that ask nothing
-
-	Pages    []Page
-	Fields   []Field
-	Tables   []Table
-	ToCheck  int       // values that are not sure enough
-	Findings []Finding // the controls that hold the document for review
-	Doubtful []string  // titles of the fields that a person has to look at
-	Missing  []string
-	Choices  []Option // types it can be read again as
-	History  []Revision
-
-	Attachments []Attachment
-}
-
 // Attachment is a file that is embedded in an e-invoice.
 type Attachment struct {
 	Number int // 1 for the first
 	Name   string
 	Size   int64
-}
-
-// Reason says why a document is held or failed.
-type Reason struct{ Code, Detail, Message string }
-
-// Twin is a document that may be the same paper; Answer is a key below "before" of the messages.
-type Twin struct {
-	Link
-	Answer string
 }
 
 // Link leads to another document.
@@ -237,25 +179,23 @@ type Page struct {
 	Blank                 bool
 	Boxes                 []Box
 	Found                 []Box // words that were looked for
-	Warnings              []string
 }
 
-// Box is a rectangle that belongs to a field.
+// Box is the rectangle around a field's value.
 type Box struct {
-	Key        string // of the field
-	Title      string
-	Value      string // both are for screen readers
-	Level      string // high, mid, low
-	X, Y, W, H int
-	Cell       bool // of a table
+	Key          string // of the field
+	Title, Value string
+	X, Y, W, H   int
+	Cell         bool // of a table
+	Check        bool // the value awaits review
 }
 
 // NewBox makes the box x0, y0, x1, y1 of a field, a little larger than the
 // print, so that its line does not cross the letters.
-func NewBox(key, title, value string, at [4]int, confidence float64, cell bool) Box {
+func NewBox(key, title, value string, at [4]int, cell bool) Box {
 	const room = 3
 	return Box{
-		Key: key, Title: title, Value: value, Level: level(confidence), Cell: cell,
+		Key: key, Title: title, Value: value, Cell: cell,
 		X: at[0] - room, Y: at[1] - room, W: at[2] - at[0] + 2*room, H: at[3] - at[1] + 2*room,
 	}
 }
@@ -269,9 +209,8 @@ type Field struct {
 	Currency     string
 	Confidence   float64
 	Accepted     bool
-	Doubt        string // a key below "doubt" of the messages: nobody vouches for it, and nobody has to look
 	Page         int    // 0 when it stands on no page
-	Boxed        bool
+	Step         string // that answered the field: a key below "step" in the messages
 	Source       string
 	Method       string
 	Model        string
@@ -300,16 +239,6 @@ type Table struct {
 type Column struct {
 	Name, Title string
 	Numeric     bool
-}
-
-// Revision is one step of a document's history.
-type Revision struct {
-	Number  uint64
-	State   string
-	By      string
-	At      time.Time
-	Reason  string
-	Changed string // values that differ from the step before
 }
 
 // Types is the list of document types.

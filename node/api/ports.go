@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/ui"
@@ -218,9 +217,6 @@ type Ports struct {
 
 	// Checklist returns the state of the first-run checklist. It may be nil.
 	Checklist func() ui.Checklist
-
-	// ExportMarks returns the export batches that contain a document. It may be nil.
-	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }
 
 // Maintenance is the way to copies of everything the node keeps.

@@ -58,7 +58,7 @@ var layers = map[string][]string{
 	"node/connect":              {"node/doc", "node/store/setting", "node/compliance/audit", "node/store/record", "node/sys/background", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui"},
 	"node/connect/backups":      {"node/doc", "node/store/backup", "node/sys/background", "node/connect", "embedded/durable"},
 	"node/connect/dial":         {"node/doc"},
-	"node/api/reviewui":         {"node/doc", "node/auth", "node/api", "node/review", "ui"},
+	"node/api/reviewui":         {"node/doc", "node/auth", "node/api", "node/review", "node/store/search", "ui"},
 	"node/api/content":          {"node/doc", "node/api", "node/store/blob", "node/worker"},
 	"node/worker/remote":        {"node/doc", "node/worker", "node/reader", "node/extract", "node/store/blob", "node/auth", "node/members", "node/sys/memlimit", "node/sys/background", "cluster"},
 	"node/intake":               {"node/doc", "embedded/durable"},

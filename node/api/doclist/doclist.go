@@ -148,6 +148,25 @@ func (b Builder) Rows(entries []listing.Entry) []ui.Row {
 	return rows
 }
 
+// Row returns the row that a list shows for one revision of a document.
+func (b Builder) Row(rec doc.Record) ui.Row {
+	facts := rec.Result.Facts()
+	summary := doc.Summary{
+		ID: rec.ID, Name: rec.Name, State: rec.State, Type: rec.Kind(), ReceivedAt: rec.ReceivedAt, Revision: rec.Revision,
+		Facts: &facts, Priority: rec.Priority, Tags: rec.Tags, ReviewReasons: rec.ReviewReasons,
+	}
+	if rec.Reason != nil {
+		summary.Reason = rec.Reason.Message
+	}
+	if rec.Assigned != nil {
+		summary.Assigned = rec.Assigned.To
+	}
+	for _, approval := range rec.Looks {
+		summary.Looks = append(summary.Looks, approval.By)
+	}
+	return b.Rows([]listing.Entry{{Summary: summary, Details: listing.DetailsOf(rec)}})[0]
+}
+
 // typeNamed returns the document type with the given name. A type that is unknown or has no title gets a title
 // made from the name.
 func (b Builder) typeNamed(name string) doc.Type {

@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// codeAwaitsSecondApproval replaces doc.ReasonSecondApproval once the first approval has been given.
-const codeAwaitsSecondApproval = "awaits_second_approval"
+// AwaitsSecondApproval is the code of the wait reason that replaces doc.ReasonSecondApproval once the first approval has been given.
+const AwaitsSecondApproval = "awaits_second_approval"
 
 // waitReasons returns why a document of type t awaits review, with one entry for all fields that share a reason.
 // It returns at least one reason.
@@ -25,7 +25,7 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 		case r.Code == doc.ReasonWarning:
 			reason.Text = b.Request.Translate(r.Value)
 		case r.Code == doc.ReasonSecondApproval && len(s.Looks) > 0:
-			reason.Code = codeAwaitsSecondApproval
+			reason.Code = AwaitsSecondApproval
 		}
 		at := slices.IndexFunc(out, func(o ui.WaitReason) bool { return o.Code == reason.Code && o.Text == reason.Text })
 		if at < 0 {
@@ -47,20 +47,29 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 // referencePattern matches the end of a rejection reason that refers to another document.
 var referencePattern = regexp.MustCompile(`: document ([0-9a-z]{26})$`)
 
+// ReferencedDocument returns the document that a rejection reason refers to, such as the original of a duplicate,
+// or "" if the reason refers to none.
+func ReferencedDocument(reason string) doc.ID {
+	if match := referencePattern.FindStringSubmatch(reason); match != nil {
+		return doc.ID(match[1])
+	}
+	return ""
+}
+
 // explain returns the translated reason why a document is on hold, failed or was rejected, with the name of any
 // document that the reason refers to in place of its ID. For a duplicate of a known document, it returns the name of
 // the original instead.
 func (b Builder) explain(e listing.Entry) (reason, duplicateOf string) {
-	reference := referencePattern.FindStringSubmatch(e.Reason)
-	if reference == nil {
+	reference := ReferencedDocument(e.Reason)
+	if reference == "" {
 		return b.Request.Translate(e.Reason), ""
 	}
 	name := ""
-	if other, err := b.Documents.Get(b.Request.Context(), doc.ID(reference[1])); err == nil {
+	if other, err := b.Documents.Get(b.Request.Context(), reference); err == nil {
 		name = other.Name
 	}
 	if e.Status == listing.Duplicate { // without a name, the status says all that the user may know
 		return "", name
 	}
-	return strings.Replace(b.Request.Translate(e.Reason), reference[1], cmp.Or(name, "…"), 1), ""
+	return strings.Replace(b.Request.Translate(e.Reason), string(reference), cmp.Or(name, "…"), 1), ""
 }

@@ -19,14 +19,13 @@ const latestRows = 8
 // channels are the ways in that the list offers to filter by.
 var channels = []string{"http", "folder", "cli", "archive", "batch"}
 
-// documentPages returns the routes of the HTML pages for documents: overview, upload, list, detail and
-// reprocessing.
+// documentPages returns the routes of the HTML pages for documents: overview, upload, list and
+// reprocessing. Package reviewui serves the page of a single document.
 func (s *server) documentPages() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: "/", Perm: auth.Known, Handle: s.overviewPage, Page: true, Summary: "Show the overview"},
 		{Method: "POST", Path: "/upload", Perm: auth.Submit, Action: "document.submit", Handle: s.uploadForm, Page: true, Long: true, Upload: fiber.MIMEMultipartForm, Summary: "Upload files"},
 		{Method: "GET", Path: "/documents", Perm: auth.Read, Sees: api.ActionSearch, Handle: s.documentsPage, Page: true, Summary: "List documents"},
-		{Method: "GET", Path: "/documents/:id", Perm: auth.Read, Sees: "document.view", Handle: s.documentPage, Page: true, Summary: "Show a document"},
 		{Method: "POST", Path: "/documents/:id/retry", Perm: auth.Retry, Action: "document.retry", Handle: s.retryForm, Page: true, Summary: "Reprocess a document"},
 	}
 }

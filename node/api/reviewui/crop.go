@@ -25,6 +25,7 @@ func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec)
 	for _, a := range field.Alternatives {
 		value.Others = append(value.Others, a.Value)
 	}
+	value.Unverified = !field.Accepted || field.Passed
 	b.addBox(key, value.Title, field, false)
 	return value
 }
@@ -34,13 +35,7 @@ func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec)
 // cell.
 func (b *viewBuilder) addBox(key, title string, field doc.Field, isCell bool) {
 	if field.Page > 0 && field.Box != nil && !field.Box.Empty() {
-		box := ui.NewBox(key, title, field.Value, *field.Box, field.Confidence, isCell)
-		if !isCell { // the colour matches the list that the value is in
-			if box.Level = "mid"; field.Accepted && !field.Passed {
-				box.Level = "high"
-			}
-		}
-		b.boxes[field.Page] = append(b.boxes[field.Page], box)
+		b.boxes[field.Page] = append(b.boxes[field.Page], ui.NewBox(key, title, field.Value, *field.Box, isCell))
 	}
 }
 
@@ -113,11 +108,20 @@ func labelBox(page doc.Page, valueBox doc.Box, lineHeight, minX int) doc.Box {
 	return label
 }
 
-// pageViews returns the view models of the pages with the collected highlight boxes.
-func (b *viewBuilder) pageViews() []ui.Page {
+// pageViews returns the view models of the pages with the collected highlight boxes. Only the boxes of the values
+// in toCheck are marked for attention.
+func (b *viewBuilder) pageViews(toCheck []ui.Value) []ui.Page {
+	marked := map[string]bool{}
+	for _, value := range toCheck {
+		marked[value.Key] = true
+	}
 	var out []ui.Page
 	for _, page := range b.pages {
-		out = append(out, ui.Page{Number: page.Number, Width: page.Width, Height: page.Height, Turned: page.Rotation, Blank: page.Blank, Boxes: b.boxes[page.Number]})
+		boxes := b.boxes[page.Number]
+		for i := range boxes {
+			boxes[i].Check = marked[boxes[i].Key]
+		}
+		out = append(out, ui.Page{Number: page.Number, Width: page.Width, Height: page.Height, Turned: page.Rotation, Blank: page.Blank, Boxes: boxes})
 	}
 	return out
 }

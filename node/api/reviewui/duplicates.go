@@ -2,6 +2,7 @@ package reviewui
 
 import (
 	"context"
+	"net/url"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
@@ -73,7 +74,7 @@ func (h Handlers) resolveDuplicateForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.continueReview(r, rec, review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != ""})
+	return h.continueReview(r, rec, form)
 }
 
 // resolveAccountForm records the decision on an unexpected bank account from the review screen and continues the
@@ -87,18 +88,21 @@ func (h Handlers) resolveAccountForm(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.continueReview(r, rec, review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != ""})
+	return h.continueReview(r, rec, form)
 }
 
 // continueReview redirects the reviewer after a decision on the document rec. If rec still needs review, it
-// redirects to rec's review screen. Otherwise it releases the reviewer's claim on rec and redirects to the next
-// document that matches filter.
-func (h Handlers) continueReview(r *api.Request, rec doc.Record, filter review.QueueFilter) error {
+// redirects back to rec. Otherwise it releases the reviewer's claim on rec and, within the review queue, redirects
+// to the next document that matches the form's filter.
+func (h Handlers) continueReview(r *api.Request, rec doc.Record, form url.Values) error {
 	if rec.State == doc.StateReview {
-		return r.Redirect("/review/" + string(rec.ID) + filterQueryString(filter, ""))
+		return redirectBack(r, form)
 	}
 	h.Desk.Release(r.Context(), rec.ID, reviewerOf(r))
-	return h.redirectToNext(r, filter)
+	if staysOnDocument(form) {
+		return redirectBack(r, form)
+	}
+	return h.redirectToNext(r, review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != ""})
 }
 
 // addSupplierChecks adds suspected duplicates and an unexpected bank account to the view of a document that awaits

@@ -1,6 +1,7 @@
 package reviewui
 
 import (
+	"context"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -12,22 +13,22 @@ import (
 // acknowledge, such as an invoice addressed to another company. The findings are computed again, because the
 // companies and the supplier list may have changed since the document was processed. A finished document gets
 // none.
-func (h Handlers) showFindings(view *ui.Review, rec doc.Record) {
+func (h Handlers) showFindings(ctx context.Context, view *ui.Review, rec doc.Record) {
 	if rec.State == doc.StateDone {
 		return
 	}
 	for _, f := range h.Desk.Decider.OpenFindings(rec) {
+		if f.Code == doc.ReasonDuplicate {
+			f.Value = h.referenceTo(ctx, doc.ID(f.Value)).Label()
+		}
 		view.Findings = append(view.Findings, ui.Finding{Code: string(f.Code), Field: f.Field, Value: f.Value})
 	}
 	if rec.Safeguards != nil {
 		for _, a := range rec.Safeguards.Acknowledged {
-			view.Findings = append(view.Findings, ui.Finding{Code: string(a.Code), By: principalName(a.By)})
+			view.Findings = append(view.Findings, ui.Finding{Code: string(a.Code), By: h.displayName(a.By)})
 		}
 	}
 	for _, reason := range rec.ReviewReasons {
-		if reason.Code == doc.ReasonSecondApproval {
-			view.Threshold = reason.Value
-		}
 		if code := string(reason.Code); decision.IsAnomaly(reason.Code) && !slices.Contains(view.Anomalies, code) {
 			view.Anomalies = append(view.Anomalies, code)
 		}

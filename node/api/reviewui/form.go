@@ -27,7 +27,7 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 		if _, err := h.Desk.Reopen(r.Context(), id, action); err != nil {
 			return err
 		}
-		return r.Redirect("/review/" + string(id))
+		return redirectBack(r, form)
 	case "reject":
 		_, err = h.Desk.Reject(r.Context(), id, action, form.Get("reason"), form.Get("note"))
 	case "assign":
@@ -36,12 +36,12 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 		if _, err := h.Desk.Review(r.Context(), id, doc.Correction{Type: form.Get("type"), Seen: []string{}, Revision: action.Revision, Once: action.Once}, by); err != nil {
 			return err
 		}
-		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
+		return redirectBack(r, form)
 	case "tag":
 		if _, err := h.Desk.Tag(r.Context(), id, action, strings.Split(form.Get("tag"), ","), nil); err != nil {
 			return err
 		}
-		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
+		return redirectBack(r, form)
 	case "skip":
 	default:
 		var rec doc.Record
@@ -49,13 +49,16 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 			rec, err = h.Desk.Review(r.Context(), id, correctionFromForm(*rec.Result, form, action), by)
 		}
 		if err == nil && rec.State == doc.StateReview && len(h.Desk.Decider.OpenFindings(rec)) > 0 {
-			return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(form), ""))
+			return redirectBack(r, form)
 		}
 	}
 	if err != nil {
 		return err
 	}
 	h.Desk.Release(r.Context(), id, reviewerOf(r))
+	if staysOnDocument(form) {
+		return redirectBack(r, form)
+	}
 	return h.redirectToNext(r, filterFromForm(form, id))
 }
 

@@ -83,64 +83,6 @@ func filterQueryString(filter review.QueueFilter, splitID doc.ID) string {
 	return "?" + v.Encode()
 }
 
-// reviewPage renders the review screen for the document in the path, or redirects to the document's page if it
-// cannot be reviewed.
-func (h Handlers) reviewPage(r *api.Request) error {
-	id := r.DocumentID()
-	if !id.Valid() {
-		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
-	}
-	rec, err := h.Desk.Records.Get(r.Context(), id)
-	if err != nil {
-		return err
-	}
-	if rec.Result == nil || rec.State != doc.StateReview && rec.State != doc.StateDone && !rec.Reason.Answering() {
-		return r.Redirect("/documents/" + string(id))
-	}
-	docType, err := h.Desk.Types.Get(r.Context(), rec.Result.Type)
-	if err != nil {
-		docType = doc.Type{Name: rec.Result.Type, OpenKeys: true} // the type was deleted; still show the extracted values
-	}
-	remaining, err := h.Desk.Left(r.Context(), reviewerOf(r), filterFromQuery(r))
-	if err != nil {
-		return err
-	}
-	pages := h.loadPages(r.Context(), rec)
-	view := reviewView(rec, docType, pages)
-	view.Frame, view.Left, view.Way, view.Cut, view.Stack = r.Frame("review"), remaining, filterView(filterFromQuery(r)), h.visibleID(r, justSplitID(r)), h.visibleID(r, splittableFileID(rec))
-	if view.Sample = view.Sample && rec.State == doc.StateDone; view.Sample {
-		prepareSampleReview(&view, *rec.Result, pages)
-	}
-	for _, n := range rec.Result.Notices() {
-		if n.Question {
-			continue // shown as a question instead
-		}
-		if message := r.Translate(n.Text); n.Asks && rec.State == doc.StateReview {
-			view.Warnings = append(view.Warnings, message)
-		} else {
-			view.Notes = append(view.Notes, message)
-		}
-	}
-	if rec.State == doc.StateReview {
-		for _, approval := range rec.Looks {
-			view.Looks, view.LookedAt = append(view.Looks, principalName(approval.By)), view.LookedAt || approval.By == r.Principal().String()
-		}
-	}
-	h.showFindings(&view, rec)
-	if claim := h.Desk.Holder(id); claim.By != "" && claim.By != r.Principal().String() {
-		view.Holder, view.Until = principalName(claim.By), claim.Until
-	}
-	if err := h.addTypeAndAssigneeOptions(r, &view); err != nil {
-		return err
-	}
-	if err := h.addSupplierChecks(r.Context(), &view, rec); err != nil {
-		return err
-	}
-	use := h.templateUse(r, rec)
-	view.TemplateID, view.TemplateNumber = string(use.Document), use.Number
-	return r.Render(ui.PageReview, view)
-}
-
 // addTypeAndAssigneeOptions adds to view the selectable document types and the users to whom the document can be
 // assigned.
 func (h Handlers) addTypeAndAssigneeOptions(r *api.Request, view *ui.Review) error {
@@ -153,10 +95,10 @@ func (h Handlers) addTypeAndAssigneeOptions(r *api.Request, view *ui.Review) err
 		known = known || t.Name == view.Type
 		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, titleFromName(t.Name)), Selected: t.Name == view.Type})
 	}
-	if !known { // the type was deleted
+	if !known && view.Editable { // the type was deleted
 		view.Types = append(view.Types, ui.Option{Value: view.Type, Text: view.TypeTitle, Selected: true})
 	}
-	if h.People == nil {
+	if h.People == nil || !view.Editable {
 		return nil
 	}
 	users, err := h.People.ListUsers()
@@ -176,16 +118,15 @@ func justSplitID(r *api.Request) string {
 	return ""
 }
 
-// maxPages limits the pages whose words are loaded before the review screen is rendered.
+// maxPages limits the pages whose words are loaded before the document page is rendered.
 const maxPages = 20
 
-// loadPages returns a document's pages. Pages beyond maxPages, and pages that fail to load, have only their
-// number.
-func (h Handlers) loadPages(ctx context.Context, rec doc.Record) []doc.Page {
+// loadPages returns a document's pages. Pages beyond limit, and pages that fail to load, have only their number.
+func (h Handlers) loadPages(ctx context.Context, rec doc.Record, limit int) []doc.Page {
 	out := make([]doc.Page, rec.Result.Pages)
 	for i := range out {
 		out[i].Number = i + 1
-		if i >= maxPages {
+		if i >= limit {
 			continue
 		}
 		if p, err := h.Content.Page(ctx, rec.ID, i+1); err == nil { // otherwise shown without boxes
@@ -194,6 +135,18 @@ func (h Handlers) loadPages(ctx context.Context, rec doc.Record) []doc.Page {
 		}
 	}
 	return out
+}
+
+// staysOnDocument reports whether a form was submitted from a document that was opened outside the review queue.
+// The user then returns to that document instead of continuing with the next one.
+func staysOnDocument(form url.Values) bool { return form.Get("stay") != "" }
+
+// redirectBack redirects to the page from which form was submitted for the document in the path.
+func redirectBack(r *api.Request, form url.Values) error {
+	if staysOnDocument(form) {
+		return r.Redirect("/documents/" + string(r.DocumentID()))
+	}
+	return r.Redirect("/review/" + string(r.DocumentID()) + filterQueryString(filterFromForm(form), ""))
 }
 
 // formRevision returns the form's revision number, or 0 if it is missing or invalid.

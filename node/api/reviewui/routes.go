@@ -1,4 +1,5 @@
-// Package reviewui serves the review screen and the routes that claim, reject, assign and reopen documents.
+// Package reviewui serves the document page, on which documents are viewed and reviewed, and the routes that
+// claim, reject, assign and reopen documents.
 //
 // It determines what a reviewer sees: which values to check, in which order, why, and beside which part of the
 // page. Every page also works as a plain HTML form. Decisions about documents belong to package review.
@@ -16,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -24,22 +26,31 @@ type Content interface {
 	Page(ctx context.Context, id doc.ID, n int) (doc.Page, error)
 }
 
-// UserLister lists the users to whom a document can be assigned.
+// Documents lists documents and reads their revisions.
+type Documents interface {
+	doclist.Documents
+	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
+}
+
+// UserLister lists the users to whom a document can be assigned, and names the principals in its history.
 type UserLister interface {
 	ListUsers() ([]auth.User, error)
+	DisplayName(principal string) string
 }
 
 // Handlers holds the dependencies of the review screen's HTTP handlers.
 type Handlers struct {
 	// Desk hands out the documents in the review queue to reviewers.
 	Desk *review.Dispatcher
-	// Documents lists the documents of the inbox.
-	Documents doclist.Documents
+	// Documents supplies the inbox, and a document's history and related documents.
+	Documents Documents
 	Content   Content
 	People    UserLister     // may be nil
 	Books     SupplierChecks // may be nil
 
 	Templates Templates // may be nil
+	// ExportMarks returns the export batches that contain a document. It may be nil.
+	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }
 
 // Request and response bodies.
@@ -92,6 +103,7 @@ func Routes(h Handlers) []api.Route {
 		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "Split a file into documents, or undo the split", Body: Cutting{}, Answer: doc.Record{}, Handle: h.splitFile},
 		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: h.getLearned},
 		{Method: "GET", Path: base + "/template", Perm: auth.Read, Sees: "document.view", Summary: "Get the fields that a layout template read, and the document it was learned from", Answer: TemplateUse{}, Handle: h.getTemplateUse},
+		{Method: "GET", Path: "/documents/:id", Perm: auth.Read, Sees: "document.view", Page: true, Summary: "Show a document", Handle: h.documentPage},
 		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "Show the review queue", Query: filterParams, Handle: h.queuePage},
 		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "Claim the next document to review", Handle: h.startReview},
 		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "Show the review screen", Query: filterParams, Handle: h.reviewPage},
@@ -186,6 +198,14 @@ func principalName(by string) string {
 		return name
 	}
 	return by
+}
+
+// displayName returns the name under which users know a principal.
+func (h Handlers) displayName(principal string) string {
+	if h.People == nil {
+		return principalName(principal)
+	}
+	return h.People.DisplayName(principal)
 }
 
 var errNoSuchDocument = errors.New("there is no document at this address")

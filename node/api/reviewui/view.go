@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -29,10 +28,16 @@ func fieldTitle(spec doc.FieldSpec) string {
 	return titleFromName(spec.Name)
 }
 
-// reviewView builds the view model of the review screen. Values that need review come first, in page order.
+// awaitsReview reports whether a document has been extracted and waits for a reviewer's decision.
+func awaitsReview(rec doc.Record) bool {
+	return rec.Result != nil && (rec.State == doc.StateReview || rec.Reason.Answering())
+}
+
+// reviewView builds the part of the document page that shows the extracted values. If the document awaits review,
+// the values to check come first, in page order.
 func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
-	result := *rec.Result
-	view := ui.Review{ID: string(rec.ID), Name: rec.Name, Title: documentHeadline(result), Type: result.Type, TypeTitle: docType.Title, Revision: rec.Revision, State: string(rec.State), Tags: rec.Tags}
+	result, waiting := *rec.Result, awaitsReview(rec)
+	view := ui.Review{Type: result.Type, TypeTitle: docType.Title}
 	if view.TypeTitle == "" {
 		view.TypeTitle = titleFromName(result.Type)
 	}
@@ -40,16 +45,14 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	if view.Unknown = view.TypeDoubt && result.NoTypeFits(docType); view.Unknown && result.Guess != nil {
 		view.Guess = result.Guess.About
 	}
-	if a := rec.Assigned; a != nil {
-		view.Note, view.NoteBy = a.Note, principalName(a.By)
-	}
-	if result.Split != nil {
+	if result.Split != nil && waiting {
 		for _, value := range result.Split.Proposed {
 			view.Proposed = append(view.Proposed, value.Page)
 		}
 	}
 	b := viewBuilder{pages: pages, boxes: map[int][]ui.Box{}}
 	order, sums := map[string]reviewOrder{}, review.Sums(docType, result)
+	var others []ui.Value
 	for i, f := range result.Fields {
 		f.FailedChecks = relevantFailedChecks(f, sums)
 		spec, known := docType.Field(f.Name)
@@ -58,26 +61,27 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
-			view.Tables = append(view.Tables, b.tableView(key, f, spec, result, !f.Accepted && docType.RequiresVerified(f.Name)))
+			view.Tables = append(view.Tables, b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name)))
 			continue
 		}
 		value := b.valueView(key, f, spec)
-		switch {
-		case view.Unknown && result.Guess == nil: // unknown type: the values are guesses, so ask for the type first
-			view.Doubt = append(view.Doubt, value)
-		case !f.Accepted && docType.RequiresVerified(f.Name), isAnomalous(rec, f.Name):
-			order[key] = reviewOrderOf(f)
-			value.Why, value.Crop = reviewReasons(f), b.cropAround(f)
-			if isAnomalous(rec, f.Name) {
-				value.Why = append(value.Why, historyReason)
-			}
-			view.Check = append(view.Check, value)
-		case !f.Accepted || f.Passed:
-			view.Doubt = append(view.Doubt, value)
-		default:
-			view.Sure = append(view.Sure, value)
+		guessed := view.Unknown && result.Guess == nil // the values of an unknown type are guesses, so ask for the type first
+		if waiting {
+			suggest(&value, result)
 		}
+		if !waiting || guessed || (f.Accepted || !docType.RequiresVerified(f.Name)) && !isAnomalous(rec, f.Name) {
+			value.Unverified = value.Unverified || guessed
+			others = append(others, value)
+			continue
+		}
+		order[key] = reviewOrderOf(f)
+		value.Why, value.Crop = reviewReasons(f, value.Suggestion), b.cropAround(f)
+		if isAnomalous(rec, f.Name) {
+			value.Why = append(value.Why, historyReason)
+		}
+		view.Check = append(view.Check, value)
 	}
+	view.Groups = groupValues(docType, others)
 	addMissingFields(&view, docType, rec, &b)
 	if view.Unknown { // the type's other fields do not apply to this document
 		view.Absent = nil
@@ -89,24 +93,45 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 	}
 	view.Sums = sumViews(docType, result, view.Check)
-	view.Pages = b.pageViews()
+	view.Pages = b.pageViews(view.Check)
 	return view
+}
+
+// suggest sets the suggestion of value to what a language model last returned for its field, if that differs from
+// the value and no reviewer has entered the value.
+func suggest(value *ui.Value, result doc.Result) {
+	field := result.Field(value.Name)
+	if field != nil && (field.Source == doc.FromPerson || field.Value != value.Value) {
+		return
+	}
+	for _, asked := range result.Asked {
+		if asked.Field == value.Name {
+			value.Suggestion = asked.Value
+		}
+	}
+	if slices.Contains(result.Values(value.Name), value.Suggestion) {
+		value.Suggestion = ""
+	}
+	value.Others = slices.DeleteFunc(value.Others, func(other string) bool { return other == value.Suggestion })
 }
 
 // addMissingFields adds to view the fields of type docType that were not found in the document.
 func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *viewBuilder) {
-	result := *rec.Result
+	result, waiting := *rec.Result, awaitsReview(rec)
 	for i, spec := range docType.Fields {
 		if result.Field(spec.Name) != nil {
 			continue
 		}
 		key := fmt.Sprintf("m%d", i)
 		if spec.Type == doc.Table {
-			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, docType.RequiresPresent(spec)))
+			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, waiting && docType.RequiresPresent(spec)))
 			continue
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
-		if !docType.RequiresPresent(spec) && !isAnomalous(rec, spec.Name) {
+		if waiting {
+			suggest(&value, result)
+		}
+		if !waiting || !docType.RequiresPresent(spec) && !isAnomalous(rec, spec.Name) {
 			view.Absent = append(view.Absent, value)
 			continue
 		}
@@ -177,41 +202,17 @@ func sumViews(docType doc.Type, result doc.Result, toCheck []ui.Value) []ui.Arit
 // checked, and confidence is hidden so that it does not bias the reviewer.
 func prepareSampleReview(view *ui.Review, result doc.Result, pages []doc.Page) {
 	b := viewBuilder{pages: pages}
-	view.Check, view.Doubt, view.Sure, view.Sums = slices.Concat(view.Check, view.Doubt, view.Sure), nil, nil, nil
+	for _, group := range view.Groups {
+		view.Check = append(view.Check, group.Values...)
+	}
+	view.Groups, view.Sums, view.Sources = nil, nil, nil
 	for i := range view.Check {
 		value := &view.Check[i]
-		value.Why = nil
 		var n int
 		if _, err := fmt.Sscanf(value.Key, "f%d", &n); err == nil && n < len(result.Fields) {
 			value.Crop = b.cropAround(result.Fields[n])
 		}
 	}
-	for _, p := range view.Pages {
-		for i := range p.Boxes {
-			p.Boxes[i].Level = "high"
-		}
-	}
-}
-
-// documentHeadline returns the headline that identifies a document: its issuer and total, and its number and date
-// if they are accepted.
-func documentHeadline(result doc.Result) ui.Headline {
-	h := api.HeadlineOf(result.Facts())
-	for _, f := range result.Fields {
-		if f.Type == doc.Name && h.Who == "" {
-			h.Who = f.Value
-		}
-	}
-	accepted := func(value string) bool {
-		return slices.ContainsFunc(result.Fields, func(field doc.Field) bool { return field.Accepted && field.Value == value })
-	}
-	if !accepted(h.Number) {
-		h.Number = ""
-	}
-	if !accepted(h.Day) {
-		h.Day = ""
-	}
-	return h
 }
 
 // sameFormCheck names the check that a value was extracted in the way that was correct on the last confirmed
@@ -221,13 +222,13 @@ const sameFormCheck = "same-form"
 // reviewReasons returns the reasons to show a reviewer for why a value needs review. These are the value's failed
 // validation checks, if any. Otherwise the reason is an alternative value with more than half the confidence, if
 // there is one. Failing that, the reason is that the value was extracted in the same way as on earlier documents
-// with this layout. It returns nil if none applies.
-func reviewReasons(field doc.Field) []ui.ReviewReason {
+// with this layout. It returns nil if none applies. An alternative that equals suggestion is shown separately.
+func reviewReasons(field doc.Field, suggestion string) []ui.ReviewReason {
 	var out []ui.ReviewReason
 	for _, c := range field.FailedChecks {
 		out = append(out, ui.ReviewReason{Key: "failed", About: c})
 	}
-	if len(out) == 0 && len(field.Alternatives) > 0 && 2*field.Alternatives[0].Confidence > field.Confidence {
+	if len(out) == 0 && len(field.Alternatives) > 0 && field.Alternatives[0].Value != suggestion && 2*field.Alternatives[0].Confidence > field.Confidence {
 		out = append(out, ui.ReviewReason{Key: "other", About: field.Alternatives[0].Value})
 	}
 	if len(out) == 0 && slices.Contains(field.Checks, sameFormCheck) {

@@ -1,6 +1,6 @@
 // Single keys for those who work with the keyboard. They can be switched off,
 // and never act while one types.
-const selectors = '.rows .cell-name a, .field[tabindex], .items td[tabindex]';
+const selectors = '.rows .cell-name a, .value-row .copy, .items td[tabindex]';
 
 const on = () => { try { return localStorage.getItem('keys') !== 'off'; } catch { return true; } };
 

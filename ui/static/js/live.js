@@ -51,6 +51,7 @@ export function swap(page) {
     const html = fresh.outerHTML;
     const old = document.querySelector(`[data-live="${name}"]`);
     if (!old || regions.get(name) === html || busy(old)) continue;
+    if (fresh.matches('[data-still]')) { location.reload(); return; } // the document can now be reviewed, which needs other scripts
     regions.set(name, html);
     replace(old, document.adoptNode(fresh));
   }
@@ -86,9 +87,9 @@ function replace(old, fresh) {
   const folds = [...old.querySelectorAll('details')];
   [...fresh.querySelectorAll('details')].forEach((fold, i) => { if (folds[i]?.open) fold.open = true; });
   showTimes(fresh);
-  const scrolled = [...old.querySelectorAll('[data-sheets], .scroll-x')].map((element) => [element.scrollLeft, element.scrollTop]);
+  const scrolled = [...old.querySelectorAll('[data-sheets], [data-panel], .scroll-x')].map((element) => [element.scrollLeft, element.scrollTop]);
   old.replaceWith(fresh);
-  [...fresh.querySelectorAll('[data-sheets], .scroll-x')].forEach((element, i) => { if (scrolled[i]) element.scrollTo({ left: scrolled[i][0], top: scrolled[i][1], behavior: 'instant' }); });
+  [...fresh.querySelectorAll('[data-sheets], [data-panel], .scroll-x')].forEach((element, i) => { if (scrolled[i]) element.scrollTo({ left: scrolled[i][0], top: scrolled[i][1], behavior: 'instant' }); });
   for (const row of revisions.size ? fresh.querySelectorAll('[data-key]') : []) {
     if (revisions.get(row.dataset.key) !== row.dataset.revision) row.classList.add('fresh');
   }

@@ -55,15 +55,6 @@ function meet(target) {
   else showPlace(key);
 }
 
-// cross moves the focus from a value to its box, and back.
-function cross(target) {
-  const box = target.closest('.box');
-  const key = target.closest('[data-field]').dataset.field;
-  const other = box ? document.getElementById(`field-${key}`) : document.querySelector(`.box[data-field="${key}"]`);
-  other?.focus({ preventScroll: true });
-  return Boolean(other);
-}
-
 function natural(sheet) {
   const img = sheet.querySelector('img');
   return { width: Number(sheet.dataset.width) || img.naturalWidth, height: Number(sheet.dataset.height) || img.naturalHeight };
@@ -92,9 +83,6 @@ function layout() {
     sheet.classList.toggle('loading', !picture.complete);
     if (width) sheet.style.width = `${Math.max(40, Math.round(width * factor(sheet)))}px`;
   }
-  const level = document.querySelector('[data-zoom-level]');
-  const first = sheets()[0];
-  if (level && first) level.textContent = `${Math.round(100 * factor(first))} %`;
 }
 
 // setZoom changes the size and keeps the middle of the view where it is.
@@ -158,12 +146,6 @@ function watchPages() {
   all.forEach((sheet) => watcher.observe(sheet));
 }
 
-function nextToCheck() {
-  const all = [...document.querySelectorAll('[data-unsure]')];
-  if (!all.length) return;
-  all[(all.indexOf(document.activeElement) + 1) % all.length].focus();
-}
-
 // moved says whether the pointer came to where it is, and not the page to it:
 // what scrolls past under a resting pointer must not put out the light.
 const moved = (() => {
@@ -194,25 +176,20 @@ function listen() {
     const how = e.target.closest('[data-zoom]')?.dataset.zoom;
     if (how) setZoom(how);
     if (e.target.closest('[data-words]')) { words = !words; showWords(); }
-    if (e.target.closest('[data-next-check]')) nextToCheck();
     const thumb = e.target.closest('[data-thumb]');
     if (thumb) {
       e.preventDefault();
       document.getElementById(`page-${thumb.dataset.thumb}`).scrollIntoView({ block: 'start', behavior: 'smooth' });
     }
-    if (e.target.closest('.field, .items td') && !e.target.closest('button, summary, a')) meet(e.target);
-  });
-  document.addEventListener('keydown', (e) => {
-    if ((e.key === 'Enter' || e.key === ' ') && e.target.matches?.('[data-field]') && cross(e.target)) e.preventDefault();
-    if (e.key === 'Escape' && e.target.matches?.('.box')) cross(e.target);
+    if (e.target.closest('.value-row, .items td, .box') && !e.target.closest('button, summary, a')) meet(e.target);
   });
   document.addEventListener('recto:swapped', watch);
   document.addEventListener('load', (e) => { if (e.target.closest?.('.sheet')) layout(); }, true);
   document.addEventListener('recto:key', (e) => {
     const action = { '+': 'in', '=': 'in', '-': 'out', 0: 'width', 1: 'full', 2: 'page' }[e.detail];
     if (action) setZoom(action);
+    if (e.detail === 'e') document.querySelector('[data-edit]')?.click();
     if (e.detail === 'w') { words = !words; showWords(); }
-    if (e.detail === 'n') nextToCheck();
   });
 }
 
@@ -221,6 +198,5 @@ export function startViewer() {
   listen();
   watch();
   const found = document.querySelector('.found'); // what was looked for
-  if (found) viewer().scrollIntoView({ block: 'nearest' });
   bring(found, found);
 }

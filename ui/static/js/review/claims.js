@@ -7,6 +7,7 @@ const minute = 60000;
 let desk;
 let ends = Infinity; // when the claim ends, by this browser's clock, which goes on while a laptop sleeps
 let asked = 0;
+let claiming = false;
 
 function tell(key) {
   const line = desk.querySelector('[data-claim]');
@@ -35,16 +36,27 @@ async function hold() {
   look();
 }
 
-// begin takes a document that is shown now.
+// begin takes a document that is shown now. Only a waiting document in the review queue is claimed at once.
 export function begin(next) {
   desk = next;
   ends = Infinity;
-  if (!('decided' in desk.dataset)) hold(); // one that is decided waits for nobody
+  claiming = false;
+  if (!('stay' in desk.dataset)) edited();
 }
+
+// edited claims a waiting document, unless that has happened already.
+export function edited() {
+  if (!desk || claiming || 'decided' in desk.dataset) return;
+  claiming = true;
+  hold();
+}
+
+// wanted reports whether this page has requested a claim on its document.
+export const wanted = () => claiming;
 
 // busy is called whenever something is typed or moved.
 export function busy() {
-  if (!desk || 'decided' in desk.dataset) return;
+  if (!claiming) return;
   const now = Date.now();
   if (now - asked > minute || (ends - now < minute && now - asked > 2000)) hold();
 }

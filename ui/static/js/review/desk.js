@@ -21,7 +21,7 @@ import { another, changed, correction, entryOf, mark, prepare, reach, revert, ro
 import * as several from './several.js';
 import * as steps from './steps.js';
 import { showSums } from './sums.js';
-import { addTags } from './tags.js';
+import { addTags, removeTag } from './tags.js';
 import { retype, startType } from './type.js';
 import { later, wishOf } from './way.js';
 
@@ -34,6 +34,7 @@ const calm = 300; // ms in which a key still belongs to the document before
 const checks = () => [...desk.querySelectorAll('[data-check]')];
 const approve = () => desk.querySelector('[data-approve]');
 const rowAt = (element) => element?.closest?.('[data-item], [data-cell]');
+const stays = () => 'stay' in desk.dataset; // opened outside the review queue
 const waits = () => desk.classList.contains('waits');
 
 // note keeps what was done in the browser, at once: the next key may be a reload.
@@ -50,9 +51,10 @@ function showSaved() {
   const rest = outbox.pending().length > n;
   clearTimeout(look);
   if (rest) look = setTimeout(showSaved, patience);
-  say(n ? text(n === 1 ? 'js.unsent_one' : 'js.unsent_other', n) : text(rest ? 'js.saving' : 'js.saved'));
+  const idle = stays() ? '' : text('js.saved');
+  say(n ? text(n === 1 ? 'js.unsent_one' : 'js.unsent_other', n) : rest ? text('js.saving') : idle);
   desk.querySelector('[data-saved]').classList.toggle('unsent', n > 0);
-  desk.querySelector('[data-undo]').hidden = !lastOne();
+  desk.querySelector('[data-undo]').hidden = stays() || !lastOne();
 }
 
 function focus(row) {
@@ -61,10 +63,10 @@ function focus(row) {
   row.scrollIntoView({ block: 'nearest' });
 }
 
-// goOn focuses the next value that nobody looked at, or Approve. First comes a question about the document as a whole:
-// its answer may spare the values.
+// goOn focuses the next value that nobody looked at, or Approve. First come the questions about the document as a whole,
+// starting with whether to split it: their answers may spare the values.
 function goOn(from) {
-  const question = from === null && desk.querySelector('.before');
+  const question = (from === null && several.unanswered(desk)) || ((from === null || from?.matches('[data-several]')) && desk.querySelector('.before'));
   if (question) { question.focus(); return; }
   const all = checks();
   const at = all.indexOf(from);
@@ -86,12 +88,24 @@ async function decide(path, body) {
   if (waits() || 'decidedNow' in desk.dataset) return; // on its way already
   desk.dataset.decidedNow = '';
   const { user, doc: id, revision } = desk.dataset;
-  const entry = { id, user, path, name: desk.querySelector('h1').textContent, draft: drafts.snapshot(desk), ...answers(desk, valueOf), body: { revision: Number(revision), once: outbox.name(), ...body } };
-  remember({ id, path, wish: wishOf(desk) });
+  const entry = { id, user, path, name: desk.dataset.title, draft: drafts.snapshot(desk), ...answers(desk, valueOf), body: { revision: Number(revision), once: outbox.name(), ...body } };
+  if (!stays()) remember({ id, path, wish: wishOf(desk) });
   const was = desk;
   const kept = outbox.add(entry).then(() => drafts.forget(was));
-  await goNext();
+  await (stays() ? showOutcome(kept) : goNext());
   await kept;
+}
+
+// showOutcome waits until a decision has reached the node, and then shows the document's new state. If the decision
+// was not applied, the page stays as it is, with the reason.
+async function showOutcome(stored) {
+  ask('');
+  desk.classList.add('waits');
+  await stored;
+  do { await outbox.empty(); await heard; } while (outbox.pending().length);
+  if (desk.querySelector('[data-ask]').hidden) { location.replace(`/documents/${desk.dataset.doc}`); return; }
+  desk.classList.remove('waits');
+  delete desk.dataset.decidedNow;
 }
 
 function approveAll() {
@@ -144,7 +158,7 @@ function show(found, left) {
   if (found.id !== doc) forget(doc);
   history.replaceState(null, '', found.address);
   begin();
-  document.title = `${desk.querySelector('h1').textContent} · Recto`;
+  document.title = `${desk.dataset.title} · Recto`;
   document.dispatchEvent(new CustomEvent('recto:swapped', { detail: { region: 'desk' } }));
   painted();
 }
@@ -163,12 +177,20 @@ async function begin() {
   startPointing(desk);
   startPictures(desk);
   claims.begin(desk);
-  goOn(null);
+  const start = () => { if (!stays() || (!desk.querySelector('.found') && desk.querySelector('[data-check], .before'))) goOn(null); };
+  start(); // outside the queue, neither Approve nor a value takes the focus from a search result
   // The page goes to the place of the value as soon as it has its size.
   requestAnimationFrame(() => document.activeElement.dispatchEvent(new FocusEvent('focusin', { bubbles: true })));
-  queue.fill(desk.dataset.doc, wishOf(desk));
+  if (!stays()) queue.fill(desk.dataset.doc, wishOf(desk));
   const draft = await drafts.before(now);
-  if (draft && now === desk) { drafts.restore(desk, draft); note(); goOn(null); }
+  if (draft && now === desk) { drafts.restore(desk, draft); note(); start(); }
+}
+
+// takeReading turns a value to one of its alternatives, from which the arrow keys then continue.
+function takeReading(row, chip) {
+  for (let n = row.querySelectorAll('[data-reading]').length; n >= 0 && entryOf(row).value !== chip.textContent; n--) turn(row, 1);
+  focus(row);
+  return note();
 }
 
 const keys = {
@@ -176,7 +198,10 @@ const keys = {
     if (e.shiftKey) { const all = checks(); focus(all[Math.max(0, all.indexOf(at) - 1)] ?? at); } else confirm(at);
   },
   Escape(e, at) { if (revert(at)) note(); else entryOf(at).blur(); },
-  ArrowDown(e, at) { return turn(at, 1) && note(); },
+  ArrowDown(e, at) {
+    const suggestion = !changed(at) && at.querySelector('[data-suggestion]');
+    return suggestion ? takeReading(at, suggestion) : turn(at, 1) && note();
+  },
   ArrowUp(e, at) { return turn(at, -1) && note(); },
 };
 
@@ -203,7 +228,7 @@ function undo() {
   if (at && changed(at)) return false; // the browser takes back what is typed
   if (grid.undo(desk)) return note();
   if (rowsOf(desk).some(changed) || desk.querySelector('[data-dock]:not([hidden])')) return false; // nobody leaves by one key too many
-  takeBack(say);
+  if (!stays()) takeBack(say);
   return true;
 }
 
@@ -212,7 +237,6 @@ function onCommand(e) {
   const command = e.ctrlKey || e.metaKey;
   if (e.key === 'Enter' && command) { approveAll(); return true; }
   if (e.key === 'F2') { choose(e.target.closest('[data-item], [data-cell]') ?? checks().find(entryOf) ?? rowsOf(desk)[0]); return true; }
-  if (e.key === 'F8') { desk.querySelector('[data-more]').open = true; desk.querySelector('[data-more] select').focus(); return true; }
   if (e.key === 'F4') { toggleTable(e.target.closest('[data-table]')); return true; }
   return command && e.key.toLowerCase() === 'z' && undo();
 }
@@ -277,12 +301,9 @@ function onClick(e) {
   if (e.detail) acted = e.timeStamp; // a pointer's: a key that pressed something has its own time
   if (fresh === e.target && fresh.selectionStart === fresh.selectionEnd) fresh.select(); // typing replaces it
   const chip = e.target.closest('[data-reading]');
-  if (chip) {
-    const at = rowAt(chip);
-    while (valueOf(at) !== chip.dataset.reading && turn(at, 1)) { /* until it is the one */ }
-    focus(at);
-    note();
-  }
+  if (chip) takeReading(rowAt(chip), chip);
+  const tag = e.target.closest('[data-remove-tag]');
+  if (tag) { e.preventDefault(); removeTag(desk, tag.value, ask); }
   const to = e.target.closest('[data-to]')?.dataset.to;
   const row = to && rowsOf(desk).find((one) => one.dataset.item === to);
   if (row) focus(row);
@@ -306,8 +327,8 @@ async function hear(news) {
   } else if (news.ok === false) {
     await drafts.putBack(news.entry);
     ask(text('js.refused', news.entry.name, news.body?.error?.message ?? ''));
-    queue.again(news.entry.id, wishOf(desk));
-  } else if (news.entry.path === 'review') tellLearned(news.entry.id, () => desk);
+    if (!stays()) queue.again(news.entry.id, wishOf(desk));
+  } else if (news.entry.path === 'review' && !stays()) tellLearned(news.entry.id, () => desk);
 }
 
 export function startDesk() {
@@ -324,12 +345,13 @@ export function startDesk() {
   document.addEventListener('paste', (e) => { const cell = e.target.closest?.('[data-cell]'); if (cell) grid.paste(e, cell); });
   document.addEventListener('focusin', (e) => { const cell = e.target.closest?.('[data-cell]'); if (cell) steps.come(cell.closest('[data-dock]')); });
   document.addEventListener('mousedown', (e) => {
-    fresh = e.target.matches('[data-entry]') && document.activeElement !== e.target ? e.target : null;
+    fresh = e.target.matches('input[data-entry]') && document.activeElement !== e.target ? e.target : null;
     if (e.target.closest('[data-like]')) e.preventDefault(); // the row keeps the focus
   });
   document.addEventListener('click', onClick);
   addEventListener('beforeunload', (e) => { if (outbox.pending().length) { e.preventDefault(); e.returnValue = text('js.unsent_leave'); } });
-  addEventListener('pagehide', () => queue.leave(desk.dataset.doc));
+  addEventListener('pagehide', () => { if (!stays() || claims.wanted()) queue.leave(desk.dataset.doc); });
+  for (const kind of ['input', 'recto:taken']) document.addEventListener(kind, claims.edited);
   for (const kind of ['keydown', 'pointerdown', 'pointermove', 'wheel']) document.addEventListener(kind, claims.busy, { passive: true });
   outbox.onSent((news) => { heard = heard.catch(() => {}).then(() => hear(news)); });
   // The line is back: what waits is sent, and pictures that did not come are asked for again.

@@ -52,6 +52,7 @@ export function light(number, box) {
 
 // fill puts words of a page into a value.
 export function fill(row, number, words, taken) {
+  if (entryOf(row).matches('select')) return null; // a choice cannot take words
   const box = around(words, taken.words);
   const value = read(row.dataset.kind, taken.text, how);
   put(row, value === null ? taken.text : show(row.dataset.kind, value, how), { page: number, box });

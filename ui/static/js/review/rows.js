@@ -14,7 +14,7 @@ export function reach(row) {
   const fold = row.closest('details');
   if (fold) fold.open = true;
   entryOf(row).focus({ preventScroll: true });
-  entryOf(row).select();
+  entryOf(row).select?.();
   row.scrollIntoView({ block: 'nearest' });
 }
 

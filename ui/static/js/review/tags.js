@@ -1,22 +1,40 @@
-// Tags that a person gives a document while it is on the desk, where it stays.
+// Adding and removing tags while a document is being edited, without leaving the page.
 import { text } from '../texts.js';
 import { name } from './outbox.js';
 
-// addTags says whether the document has them.
+// chipFor returns the element that shows a tag.
+function chipFor(desk, tag) {
+  const template = desk.querySelector('[data-tag-template]');
+  const chip = template.content.firstElementChild.cloneNode(true);
+  Object.assign(chip.querySelector('a'), { textContent: tag, href: `/documents?${new URLSearchParams({ tag })}` });
+  Object.assign(chip.querySelector('button'), { value: tag, ariaLabel: template.dataset.label.replace('%s', () => tag) });
+  return chip;
+}
+
+// updateTags sends a change of tags and shows the result. It reports whether the change was saved.
+async function updateTags(desk, change, ask) {
+  const answer = await fetch(`/api/v1/documents/${desk.dataset.doc}/tags`, {
+    method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ ...change, revision: Number(desk.dataset.revision), once: name() }),
+  }).catch(() => null);
+  const said = await answer?.json().catch(() => null);
+  if (!answer?.ok) { ask(said?.error?.message ?? text('js.network_away')); return false; }
+  desk.dataset.revision = desk.elements.revision.value = said.revision;
+  const shown = desk.querySelector('[data-tags]');
+  shown.replaceChildren(...(said.tags ?? []).map((tag) => chipFor(desk, tag)));
+  shown.hidden = !said.tags?.length;
+  return true;
+}
+
+// addTags adds the tags that were typed under More, and reports whether they were saved.
 export async function addTags(desk, ask) {
   const entry = desk.querySelector('[name=tag]');
   const add = entry.value.split(',').filter((tag) => tag.trim());
   if (!add.length) { entry.focus(); return false; }
-  const answer = await fetch(`/api/v1/documents/${desk.dataset.doc}/tags`, {
-    method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ add, revision: Number(desk.dataset.revision), once: name() }),
-  }).catch(() => null);
-  const said = await answer?.json().catch(() => null);
-  if (!answer?.ok) { ask(said?.error?.message ?? text('js.network_away')); return false; }
-  desk.dataset.revision = said.revision;
-  const shown = desk.querySelector('[data-tags]');
-  shown.replaceChildren(...said.tags.map((tag) => Object.assign(document.createElement('span'), { className: 'chip', textContent: tag })));
-  shown.hidden = false;
+  if (!await updateTags(desk, { add }, ask)) return false;
   entry.value = '';
   desk.querySelector('[data-more]').open = false;
   return true;
 }
+
+// removeTag removes one tag.
+export const removeTag = (desk, tag, ask) => updateTags(desk, { remove: [tag] }, ask);

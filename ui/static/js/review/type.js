@@ -36,6 +36,7 @@ export async function retype(desk, { ask, show }) {
     method: 'POST', headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ type: choice(desk).value, seen: [], revision: Number(revision), once: name() }),
   }).catch(() => null);
+  if (answer?.ok && 'stay' in desk.dataset) { location.reload(); return; }
   const found = answer?.ok ? await load(id, wishOf(desk)).catch(() => null) : null;
   desk.classList.remove('waits');
   if (found) { show(found); return; }

@@ -1,0 +1,150 @@
+package reviewui
+
+import (
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/search"
+	"github.com/recto-edge/recto/ui"
+)
+
+// documentPage renders the document in the path on its own. A document that awaits review is editable for reviewers,
+// and a finished one if the query has "edit". Rendering claims nothing.
+func (h Handlers) documentPage(r *api.Request) error {
+	rec, err := h.requestedDocument(r)
+	if err != nil {
+		return err
+	}
+	frame := r.Frame("documents")
+	canEdit := frame.May.Review && isReviewable(rec) && !sight.IsContainer(rec)
+	view, err := h.documentView(r, rec, canEdit && (awaitsReview(rec) || r.Query("edit") != ""))
+	if err != nil {
+		return err
+	}
+	view.Frame, view.CanEdit = frame, canEdit
+	view.CanReopen = frame.May.Review && hasReversibleDecision(rec)
+	return r.Render(ui.PageReview, view)
+}
+
+// reviewPage renders the document in the path as part of the review queue. It redirects to the document's own
+// address if the document cannot be reviewed.
+func (h Handlers) reviewPage(r *api.Request) error {
+	rec, err := h.requestedDocument(r)
+	if err != nil {
+		return err
+	}
+	if !isReviewable(rec) {
+		return r.Redirect("/documents/" + string(rec.ID))
+	}
+	view, err := h.documentView(r, rec, true)
+	if err != nil {
+		return err
+	}
+	filter := filterFromQuery(r)
+	if view.Left, err = h.Desk.Left(r.Context(), reviewerOf(r), filter); err != nil {
+		return err
+	}
+	filter.Sample = view.Sample // only a finished document can be spot-checked
+	view.Frame, view.InQueue, view.Way, view.Cut = r.Frame("review"), true, filterView(filter), h.visibleID(r, justSplitID(r))
+	return r.Render(ui.PageReview, view)
+}
+
+// requestedDocument returns the latest revision of the document in the path.
+func (h Handlers) requestedDocument(r *api.Request) (doc.Record, error) {
+	if !r.DocumentID().Valid() {
+		return doc.Record{}, &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
+	}
+	return h.Desk.Records.Get(r.Context(), r.DocumentID())
+}
+
+// isReviewable reports whether a document's values can be corrected.
+func isReviewable(rec doc.Record) bool {
+	return awaitsReview(rec) || rec.Result != nil && rec.State == doc.StateDone
+}
+
+// hasReversibleDecision reports whether a reviewer has approved or rejected the document.
+func hasReversibleDecision(rec doc.Record) bool {
+	rejected := rec.Reason != nil && rec.Reason.Detail == doc.DetailRejected && !rec.Replaced
+	return rec.Result != nil && (rejected || rec.State == doc.StateDone && rec.Review != nil)
+}
+
+// documentView builds the document page, except for its frame and the state of the review queue.
+func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (ui.Review, error) {
+	docType, err := h.Desk.Types.Get(r.Context(), rec.Kind())
+	if err != nil {
+		docType = doc.Type{Name: rec.Kind(), OpenKeys: true} // deleted or not yet known; still show any extracted values
+	}
+	var view ui.Review
+	if rec.Result != nil {
+		view = h.resultView(r, rec, docType, editable)
+	}
+	view.ID, view.Name, view.Revision, view.State, view.Tags, view.Editable = string(rec.ID), rec.Name, rec.Revision, string(rec.State), rec.Tags, editable
+	h.addDocumentInfo(r, &view, rec, docType)
+	h.addApprovals(r, &view, rec)
+	if err := h.addTypeAndAssigneeOptions(r, &view); err != nil {
+		return view, err
+	}
+	if r.Principal().May(auth.Review) && isReviewable(rec) {
+		view.Stack = h.visibleID(r, splittableFileID(rec))
+	}
+	if !editable {
+		return view, nil
+	}
+	h.showFindings(r.Context(), &view, rec)
+	return view, h.addSupplierChecks(r.Context(), &view, rec)
+}
+
+// resultView builds the part of the document page that shows the extraction result. Words that match the query
+// parameter "find" are highlighted on the pages.
+func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, editable bool) ui.Review {
+	find, limit := search.Parse(r.Query("find")), maxPages
+	if len(find) > 0 {
+		limit = rec.Result.Pages
+	}
+	pages := h.loadPages(r.Context(), rec, limit)
+	view := reviewView(rec, docType, pages)
+	for i, page := range pages {
+		for _, at := range find.Boxes(page.Words) {
+			view.Pages[i].Found = append(view.Pages[i].Found, ui.NewBox("", "", "", at, false))
+		}
+	}
+	for _, n := range rec.Result.Notices() {
+		switch asks := n.Asks && rec.State == doc.StateReview; {
+		case asks && n.Question: // shown as a question instead
+		case asks:
+			view.Warnings = append(view.Warnings, r.Translate(n.Text))
+		default:
+			view.Notes = append(view.Notes, r.Translate(n.Text))
+		}
+	}
+	view.Sources = fieldSources(*rec.Result, docType)
+	if view.Sample = editable && filterFromQuery(r).Sample && rec.State == doc.StateDone; view.Sample {
+		prepareSampleReview(&view, *rec.Result, pages)
+	}
+	use := h.templateUse(r, rec)
+	view.TemplateID, view.TemplateNumber = string(use.Document), use.Number
+	return view
+}
+
+// addApprovals adds who works on a waiting document, who has approved it, and whether it needs two approvals.
+func (h Handlers) addApprovals(r *api.Request, view *ui.Review, rec doc.Record) {
+	if !awaitsReview(rec) {
+		return
+	}
+	user := r.Principal().String()
+	for _, approval := range rec.Looks {
+		view.Looks, view.LookedAt = append(view.Looks, h.displayName(approval.By)), view.LookedAt || approval.By == user
+	}
+	for _, reason := range rec.ReviewReasons {
+		if reason.Code == doc.ReasonSecondApproval {
+			view.Threshold = reason.Value
+		}
+	}
+	if a := rec.Assigned; a != nil {
+		view.Note, view.NoteBy = a.Note, h.displayName(a.By)
+	}
+	if claim := h.Desk.Holder(rec.ID); claim.By != "" && claim.By != user {
+		view.Holder, view.Until = h.displayName(claim.By), claim.Until
+	}
+}

@@ -1,0 +1,214 @@
+package reviewui
+
+import (
+	"context"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/doclist"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/ui"
+)
+
+// historyTimeout limits how long a slow archive of revisions can delay the document page.
+const historyTimeout = 3 * time.Second
+
+// systemActors are the authors of the revisions that no user made.
+var systemActors = []string{"", "intake", "worker", "models"}
+
+// history returns the events of the document in the path, newest first, or nil if its revisions cannot be read.
+func (h Handlers) history(r *api.Request, rows doclist.Builder, docType doc.Type, exports []ui.ExportMark) []ui.Event {
+	ctx, cancel := context.WithTimeout(r.Context(), historyTimeout)
+	defer cancel()
+	revisions, err := h.Documents.Revisions(ctx, r.DocumentID())
+	if err != nil || len(revisions) == 0 {
+		return nil
+	}
+	b := historyBuilder{docType: docType, name: h.displayName, reason: func(rec doc.Record) string { return rows.Row(rec).Reason }}
+	return b.events(revisions, exports)
+}
+
+// historyBuilder turns the revisions of a document into events.
+type historyBuilder struct {
+	docType doc.Type
+	name    func(principal string) string
+	reason  func(doc.Record) string // explains why a revision is on hold or has failed
+}
+
+// events returns the events of a document, newest first. revisions is oldest first and not empty.
+func (b historyBuilder) events(revisions []doc.Record, exports []ui.ExportMark) []ui.Event {
+	out := []ui.Event{{Key: "received", At: revisions[0].ReceivedAt}}
+	if sender := revisions[0].Sender; sender != "" {
+		out[0].Key, out[0].By = "received_from", b.name(sender)
+	}
+	previous := doc.Record{State: doc.StateQueued}
+	for _, rec := range revisions {
+		events, by := b.systemEvents(previous, rec), ""
+		if !slices.Contains(systemActors, rec.By) {
+			events, by = b.userEvents(previous, rec), b.name(rec.By)
+		}
+		for _, e := range events {
+			e.At, e.By = rec.UpdatedAt, by
+			out = append(out, e)
+		}
+		previous = rec
+	}
+	for _, mark := range exports { // revisions keep their order even if the clocks of two nodes differ
+		at := len(out)
+		for at > 1 && out[at-1].At.After(mark.At) {
+			at--
+		}
+		out = slices.Insert(out, at, ui.Event{Key: "exported", Subject: strconv.Itoa(mark.Batch), At: mark.At})
+	}
+	slices.Reverse(out)
+	return out
+}
+
+// systemEvents describes a revision that processing or a background check made.
+func (b historyBuilder) systemEvents(previous, rec doc.Record) []ui.Event {
+	status := listing.StatusOf(rec)
+	if !rec.State.Settled() || status == listing.StatusOf(previous) {
+		return nil
+	}
+	key := "auto_" + string(status)
+	if previous.State.Settled() && rec.State == doc.StateReview {
+		key = "auto_returned"
+	}
+	return []ui.Event{{Key: key, Note: b.reason(rec)}}
+}
+
+// userEvents describes a revision that a user or an API key made.
+func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
+	switch {
+	case rec.State == doc.StateErased:
+		return []ui.Event{{Key: "erased"}}
+	case rec.Replaced:
+		return []ui.Event{{Key: "split"}}
+	case listing.StatusOf(rec) == listing.Duplicate:
+		return []ui.Event{{Key: "duplicate", Note: b.reason(rec)}}
+	case rec.State == doc.StateFailed:
+		return []ui.Event{{Key: "rejected", Note: b.reason(rec)}}
+	case !rec.State.Settled() && !reflect.DeepEqual(rec.Cut, previous.Cut):
+		return []ui.Event{{Key: "split"}}
+	case !rec.State.Settled():
+		return []ui.Event{{Key: "reprocessed"}}
+	case previous.State == doc.StateFailed, previous.Review != nil && rec.Kind() == previous.Kind() && reviewTime(rec).Before(reviewTime(previous)):
+		return []ui.Event{{Key: "reopened"}}
+	}
+	out := slices.Concat(b.correctionEvents(previous, rec), answerEvents(previous, rec), routingEvents(previous, rec))
+	switch {
+	case rec.State == doc.StateDone && previous.State != doc.StateDone:
+		out = append(out, ui.Event{Key: "approved"})
+	case rec.State == doc.StateReview && slices.ContainsFunc(rec.Looks, func(a doc.Approval) bool {
+		return !slices.ContainsFunc(previous.Looks, func(old doc.Approval) bool { return old.By == a.By && old.At.Equal(a.At) })
+	}):
+		out = append(out, ui.Event{Key: "first_approval"})
+	case len(out) > 0:
+	case reviewTime(rec).After(reviewTime(previous)):
+		out = append(out, ui.Event{Key: "checked"})
+	case rec.State != previous.State:
+		out = append(out, ui.Event{Key: "reopened"})
+	}
+	return out
+}
+
+// reviewTime returns when a document was last reviewed, or the zero time if it never was.
+func reviewTime(rec doc.Record) time.Time {
+	if rec.Review == nil {
+		return time.Time{}
+	}
+	return rec.Review.At
+}
+
+// correctionEvents describes a change of the document type or of values.
+func (b historyBuilder) correctionEvents(previous, rec doc.Record) []ui.Event {
+	if previous.Result == nil || rec.Result == nil {
+		return nil
+	}
+	if rec.Kind() != previous.Kind() {
+		return []ui.Event{{Key: "retyped"}}
+	}
+	before, after := fieldValues(*previous.Result), fieldValues(*rec.Result)
+	var changes []ui.FieldChange
+	for _, f := range slices.Concat(rec.Result.Fields, previous.Result.Fields) {
+		from, to := before[f.Name], after[f.Name]
+		if slices.Equal(from, to) {
+			continue
+		}
+		before[f.Name] = to // a field is listed once
+		spec, _ := b.docType.Field(f.Name)
+		spec.Name = f.Name
+		change := ui.FieldChange{Name: f.Name, Title: fieldTitle(spec), Kind: string(f.Type)}
+		if f.Type != doc.Table {
+			change.From, change.To = strings.Join(from, ", "), strings.Join(to, ", ")
+		}
+		changes = append(changes, change)
+	}
+	if len(changes) == 0 {
+		return nil
+	}
+	return []ui.Event{{Key: "corrected", Changes: changes}}
+}
+
+// fieldValues returns the values of a result by field name. The values of a table are those of its cells.
+func fieldValues(result doc.Result) map[string][]string {
+	out := map[string][]string{}
+	for _, f := range result.Fields {
+		if f.Type != doc.Table {
+			out[f.Name] = append(out[f.Name], f.Value)
+		}
+		for _, cell := range slices.Concat(f.Rows...) {
+			out[f.Name] = append(out[f.Name], cell.Value)
+		}
+	}
+	return out
+}
+
+// answerEvents describes a reviewer's decisions on duplicates, bank accounts and findings.
+func answerEvents(previous, rec doc.Record) []ui.Event {
+	var out []ui.Event
+	for _, twin := range rec.Twins {
+		decided := slices.ContainsFunc(previous.Twins, func(old doc.Duplicate) bool { return old.ID == twin.ID && old.Answer == twin.Answer })
+		if !decided && slices.Contains([]doc.DuplicateDecision{doc.TwinAnother, doc.TwinCorrection, doc.TwinFile}, twin.Answer) {
+			out = append(out, ui.Event{Key: "answer_" + string(twin.Answer)})
+		}
+	}
+	if paid := rec.Paid; paid != nil && (previous.Paid == nil || !previous.Paid.At.Equal(paid.At)) {
+		out = append(out, ui.Event{Key: "account", Subject: paid.Account, Note: paid.Asked})
+	}
+	if countAcknowledged(rec) > countAcknowledged(previous) {
+		out = append(out, ui.Event{Key: "acknowledged"})
+	}
+	return out
+}
+
+func countAcknowledged(rec doc.Record) int {
+	if rec.Safeguards == nil {
+		return 0
+	}
+	return len(rec.Safeguards.Acknowledged)
+}
+
+// routingEvents describes an assignment and changes to the tags.
+func routingEvents(previous, rec doc.Record) []ui.Event {
+	var out []ui.Event
+	if a := rec.Assigned; a != nil && (previous.Assigned == nil || !previous.Assigned.At.Equal(a.At)) {
+		out = append(out, ui.Event{Key: "assigned", Subject: a.To, Note: a.Note})
+	}
+	for _, tag := range rec.Tags {
+		if !slices.Contains(previous.Tags, tag) {
+			out = append(out, ui.Event{Key: "tagged", Subject: tag})
+		}
+	}
+	for _, tag := range previous.Tags {
+		if !slices.Contains(rec.Tags, tag) {
+			out = append(out, ui.Event{Key: "untagged", Subject: tag})
+		}
+	}
+	return out
+}
