@@ -17,25 +17,24 @@ func several(r *doc.Result, _ []doc.Page) {
 
 const onQuestion = `document.activeElement.matches('[data-several]')`
 
-// checked presses Enter for each value until the question has the focus.
+// checked presses Enter for each value until Approve has the focus.
 func (c *clerk) checked() {
 	c.t.Helper()
 	for range eval[int](c.tab, `document.querySelectorAll('[data-check][data-item]').length`) {
 		c.key("right", "\r")
 	}
-	c.until("the question comes after the values", onQuestion)
+	c.until("nothing is left to check", `document.activeElement.matches('[data-approve]')`)
 }
 
-// Whether a file is one document is asked after its values. However often somebody presses Enter, nothing is cut.
+// Whether a file is one document is asked before its values. However often somebody presses Enter, nothing is cut.
 func TestReview_EnterCutsNothing(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t, several)
 	first := c.current()
-	c.until("a value is first", `document.activeElement.matches('[data-entry]')`)
-	c.checked()
+	c.until("the question is first", onQuestion)
 	c.shot("several")
 	c.key("go on", "\r")
-	c.until("to the button", `document.activeElement.matches('[data-approve]')`)
+	c.checked()
 	c.key("approve", "\r")
 	c.nextAfter(first)
 	c.until("it is saved", saved)
@@ -49,10 +48,9 @@ func TestReview_OneDocumentIsKept(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t, several)
 	first := c.current()
-	c.key("not before it was asked", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.checked()
+	c.until("the question is first", onQuestion)
 	c.key("one document", "2")
-	c.until("that was the last question", `document.activeElement.matches('[data-approve]') && document.querySelector('[data-answer=one]').getAttribute('aria-pressed') === 'true'`)
+	c.until("the values follow", typed("134.60")+` && document.querySelector('[data-answer=one]').getAttribute('aria-pressed') === 'true'`)
 	c.open("/review/" + string(first))
 	c.until("the answer is there after a reload", `document.querySelector('[data-several]').dataset.answered === 'one'`)
 	c.settle()
@@ -74,8 +72,7 @@ func TestReview_CutAsProposed(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t, several)
 	first := c.current()
-	c.checked()
-	c.keys = 0
+	c.until("the question is first", onQuestion)
 	c.key("look", "3")
 	c.until("the pages are there, cut as proposed", `document.documentElement.dataset.started !== undefined && document.querySelector('[name=begin][value="2"]')?.checked`)
 	c.shot("cut-pages")
@@ -88,7 +85,7 @@ func TestReview_CutAsProposed(t *testing.T) {
 	c.do("to the question", chromedp.Focus(chromedp.CSS(`[data-several]`)))
 	c.key("cut", "1")
 	c.nextAfter(first)
-	c.until("nothing of the key is in the next document", typed("134.60"))
+	c.until("nothing of the key is in the next document", onQuestion+` && `+entry("due_total")+`.value === '134.60'`)
 	if c.keys != 1 {
 		t.Errorf("it took %d keys, want 1", c.keys)
 	}

@@ -38,17 +38,13 @@ func TestReview_SaysTheSum(t *testing.T) {
 	c.until("nothing is wrong any more", shown+`.length === 0 && !document.querySelector('[data-item=gross_total] [data-failed]')?.checkVisibility()`)
 }
 
-// What Recto is not sure of is not under "Sure": it is folded away with its number, and a click on the page finds it.
-func TestReview_InDoubtIsNotSure(t *testing.T) {
+// A value that is neither verified nor required is marked in its group, also after the document's approval.
+func TestReview_UnverifiedValueIsMarked(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t)
-	folded := `document.querySelector('.doubt')`
-	c.until("a value in doubt that nobody needs is folded away", folded+`.querySelector('[data-item=buyer_vat_id]') && !`+folded+`.open && `+folded+`.querySelector('summary .figure').textContent === '1'`)
-	if eval[bool](c.tab, `[...document.querySelectorAll('section .sures [data-item]')].some((row) => row.dataset.item === 'buyer_vat_id')`) {
-		t.Error("it is among the sure ones, too")
-	}
-	c.do("open the list", chromedp.Click(chromedp.CSS(`.doubt summary`)))
-	c.shot("in-doubt")
+	const marked = `[...document.querySelectorAll('.sures [data-unverified]')].map((row) => row.dataset.item)`
+	c.until("only that value is marked", marked+`.join() === 'buyer_vat_id'`)
+	c.shot("unverified")
 	first := c.current()
 	c.approve(first)
 	c.until("it is saved", saved)
@@ -57,7 +53,7 @@ func TestReview_InDoubtIsNotSure(t *testing.T) {
 		t.Errorf("%v: approved with the document, it is %+v", err, f)
 	}
 	c.open("/review/" + string(first))
-	c.until("and still in doubt", folded+`.querySelector('[data-item=buyer_vat_id]') !== null`)
+	c.until("it is still marked", marked+`.includes('buyer_vat_id')`)
 }
 
 // A click into a value selects it, so that typing replaces it. A date is taken without the time beside it.
@@ -85,7 +81,7 @@ func TestReview_ChooseTheType(t *testing.T) {
 		r.Warnings = []string{"the document type is not certain: it is invoice with a probability of 60 %", "page 1: 280 words of the text layer cannot be seen on the page and were left out"}
 	})
 	first := c.current()
-	c.until("it says so, and no more", `document.querySelector('#type-doubt') && document.querySelectorAll('[data-panel] > .notice.warn:not([hidden])').length === 0 && document.querySelector('.about').textContent.includes('280')`)
+	c.until("it says so, and no more", `document.querySelector('#type-doubt') && document.querySelectorAll('[data-panel] > .notice.warn:not([hidden])').length === 1 && document.querySelector('.about').textContent.includes('280')`)
 	c.shot("type-in-doubt")
 	c.do("choose", chromedp.Focus(chromedp.CSS(`#desk-type`)), chromedp.SetValue(chromedp.CSS(`#desk-type`), "receipt"))
 	c.key("that is it", "\r")

@@ -3,9 +3,11 @@ package ui_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
@@ -49,11 +51,9 @@ func TestValueAndBoxLightEachOther(t *testing.T) {
 	b.until("the box of the hovered value lights up", lit(`.box[data-field=f1]`))
 	b.hover(`.box[data-field=f3]`)
 	b.until("the value of the hovered box lights up", lit(`#field-f3`)+` && !`+lit(`#field-f1`))
-	b.do("focus a value", chromedp.Focus(chromedp.CSS(`#field-f15`)))
+	b.do("focus a value", chromedp.Focus(chromedp.CSS(`#field-f15 .copy`)))
 	b.until("the box of the focused value lights up", lit(`.box[data-field=f15]`)+` && `+inView(`.box[data-field=f15]`))
 	b.shot("lit-value")
-	b.do("focus a box", chromedp.Focus(chromedp.CSS(`.box[data-field=f2]`)))
-	b.until("the value of the focused box lights up", lit(`#field-f2`))
 
 	// A cell of a table lies on the second page: the pages move there.
 	if eval[bool](b, inView(`.box[data-field=f18r1c2]`)) {
@@ -77,7 +77,7 @@ func TestZoomAndWords(t *testing.T) {
 	_, b := openDocument(t, invoiceName)
 	width := `document.querySelector('#page-1 img').getBoundingClientRect().width`
 	fit := eval[float64](b, width)
-	b.do("actual pixels", chromedp.Click(chromedp.CSS(`[data-zoom=full]`)))
+	b.do("actual pixels", chromedp.KeyEvent("1"))
 	b.until("one pixel for one of the picture", width+` === 1191`)
 	b.do("larger", chromedp.KeyEvent("+"))
 	b.until("larger", width+` > 1300`)
@@ -107,22 +107,24 @@ func TestReadingIsLive(t *testing.T) {
 	s.mu.Lock()
 	s.pages[id], s.images[id] = load(t, "receipt").Pages, []string{"receipt-1.jpg"}
 	s.mu.Unlock()
-	s.move(id, doc.StateReview, &res)
-	b.until("the answer appears by itself", `window.same && document.querySelectorAll('.field').length > 8 && document.querySelector('.doc-title .badge').dataset.state === 'review'`)
+	s.move(id, doc.StateDone, &res)
+	b.until("the answer appears by itself", `window.same && document.querySelectorAll('.value-row').length > 8 && document.querySelector('[data-status]').dataset.state === 'done'`)
 	b.until("the page appears by itself", `document.querySelector('.sheet img')?.complete && `+`document.querySelectorAll('.box').length > 6`)
 	b.hover(`#field-f3`)
 	b.until("what appeared lights up, too", lit(`.box[data-field=f3]`))
+	s.move(id, doc.StateReview, &res)
+	b.until("a document that now awaits review becomes editable", `document.querySelector('[data-desk]') && 'started' in document.documentElement.dataset`)
 }
 
 func TestPasswordAndReadAgain(t *testing.T) {
 	t.Parallel()
 	s, b := openDocument(t, "contract-locked.pdf")
 	b.do("unlock", chromedp.SendKeys(chromedp.CSS(`.inline-form input`), "hunter2\r"))
-	b.until("in line again", `document.querySelector('.doc-title .badge')?.dataset.state === 'queued'`)
+	b.until("in line again", `document.querySelector('[data-status]')?.dataset.state === 'queued'`)
 	b.open("/documents/" + string(s.ids[receiptName]))
-	b.do("read again", chromedp.Click(chromedp.CSS(`.menu summary`)), chromedp.SetValue(chromedp.CSS(`.menu select`), "invoice"),
-		chromedp.Click(chromedp.CSS(`.menu-body button`)))
-	b.until("in line again", `document.querySelector('.doc-title .badge')?.dataset.state === 'queued'`)
+	b.do("read again", chromedp.Click(chromedp.CSS(`.menu summary`)), chromedp.SetValue(chromedp.CSS(`[data-reprocess] select`), "invoice"),
+		chromedp.Click(chromedp.CSS(`[data-reprocess] button`)))
+	b.until("in line again", `document.querySelector('[data-status]')?.dataset.state === 'queued'`)
 	want := []api.RetryOptions{{Password: "hunter2", By: "user:anna"}, {Type: "invoice", By: "user:anna"}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,8 +137,8 @@ func TestPasswordAndReadAgain(t *testing.T) {
 // is sent to nobody: the page must find it by itself.
 func TestReadFasterThanThePageListens(t *testing.T) {
 	t.Parallel()
-	s, b := openDocument(t, receiptName)
-	id, res := s.ids[receiptName], load(t, "receipt").Result
+	s, b := openDocument(t, invoiceName)
+	id, res := s.ids[invoiceName], load(t, "invoice").Result
 	b.until("the feed is open", `!document.querySelector('[data-link]').hidden`)
 	s.mu.Lock()
 	s.before = func() {
@@ -144,23 +146,47 @@ func TestReadFasterThanThePageListens(t *testing.T) {
 		s.move(id, doc.StateDone, &res)
 	}
 	s.mu.Unlock()
-	b.do("read again", chromedp.Click(chromedp.CSS(`.menu summary`)), chromedp.Click(chromedp.CSS(`.menu-body button`)))
-	b.until("the page shows that it was read", `document.querySelector('.doc-title .badge')?.dataset.state === 'done' && !document.querySelector('[data-doc-progress]')`)
+	b.do("mark this page", chromedp.Evaluate[chromedp.Void](`void (window.old = true)`))
+	b.do("read again", chromedp.Click(chromedp.CSS(`.menu summary`)), chromedp.Click(chromedp.CSS(`[data-reprocess] button`)))
+	b.until("the page shows that it was read", `!window.old && document.querySelector('[data-status]')?.dataset.state === 'done' && !document.querySelector('[data-doc-progress]')`)
 }
 
-func TestNextToCheckAndBack(t *testing.T) {
+// Outside the review queue, opening a document claims nothing, the first edit claims only that document, and the
+// page shows the outcome of a decision.
+func TestDocument_ReviewOutsideTheQueue(t *testing.T) {
 	t.Parallel()
-	_, b := openDocument(t, invoiceName)
-	b.do("next", chromedp.KeyEvent("n"))
-	b.until("the first doubtful value that an invoice needs", `document.activeElement.id === 'field-f9'`)
-	b.do("to its box", chromedp.KeyEvent("\r"))
-	b.until("its box has the focus", `document.activeElement.matches('.box[data-field=f9]')`)
-	b.do("and back", chromedp.KeyEvent("\r"))
-	b.until("the value has the focus", `document.activeElement.id === 'field-f9'`)
-	b.do("next", chromedp.KeyEvent("n"))
-	b.until("the second doubtful value", `document.activeElement.id === 'field-f16'`)
-	b.do("row down", chromedp.KeyEvent("j"))
-	b.until("the value below", `document.activeElement.id === 'field-f17'`)
+	s, b := openDocument(t, "scan-004.pdf")
+	c, id := &clerk{tab: b}, s.ids["scan-004.pdf"]
+	c.until("the first value to check has the focus", typed("134.60"))
+	c.settle()
+	if n := eval[int](b, `performance.getEntriesByType('resource').filter((r) => r.name.includes('claim')).length`); n > 0 || s.desk().Holder(id).By != "" {
+		t.Errorf("opening the document sent %d claim requests", n)
+	}
+	c.key("correct the amount due", "144.59")
+	c.until("the document is claimed", `performance.getEntriesByType('resource').some((r) => r.name.endsWith('/claim'))`)
+	c.key("approve", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
+	c.until("the same document is shown as done", `document.querySelector('[data-status]')?.dataset.state === 'done' && !document.querySelector('[data-desk]')`)
+	history := eval[string](b, `document.querySelector('.history')?.textContent ?? ''`)
+	if path := eval[string](b, `location.pathname`); path != "/documents/"+string(id) || !strings.Contains(history, "anna approved the document.") || !strings.Contains(history, "134.60 144.59") {
+		t.Errorf("%s has the history %q", path, history)
+	}
+}
+
+// One key takes a language model's suggestion, also after the value was restored.
+func TestDocument_ModelSuggestion(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
+		r.Field("due_total").Alternatives = []doc.Alternative{{Value: "144.59", Confidence: 0.6}, {Value: "10.00", Confidence: 0.1}}
+		r.Asked = []doc.LLMValue{{Field: "due_total", Value: "144.59"}}
+	})
+	c.until("the suggestion is beside the value", `document.querySelector('[data-item=due_total] .suggestion').innerText.replace(/\s+/g, ' ').startsWith('Model suggests 144.59')`)
+	c.shot("suggestion")
+	for range 2 {
+		c.key("take the suggestion", kb.ArrowDown)
+		c.until("it is the value", typed("144.59"))
+		c.key("restore the value", kb.Escape)
+		c.until("the value is restored", typed("134.60"))
+	}
 }
 
 // A page that says that something is not there does not ask for it again and again.

@@ -89,8 +89,8 @@ func (b *tab) look(name, path string) {
 }
 
 // cutOff lists what sticks out of its card where nobody can scroll to it.
-const cutOff = `[...document.querySelectorAll('.card :is(td, th, p, dd, h2, code, .chip, .badge), .fields-card .field *')].filter((e) => {
-	const card = e.closest('.card, .fields-card');
+const cutOff = `[...document.querySelectorAll(':is(.card, .summary, .sures) :is(td, th, p, dd, h2, code, .chip, .badge)')].filter((e) => {
+	const card = e.closest('.card, .summary, .sures');
 	return e.checkVisibility() && !e.closest('.scroll-x, pre, .hidden, .menu') && e.getBoundingClientRect().right > card.getBoundingClientRect().right + 1;
 }).map((e) => e.outerHTML.slice(0, 100))`
 

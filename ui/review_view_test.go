@@ -19,13 +19,13 @@ func exampleReview(frame Frame, cell Field) Review {
 	}
 	several := Value{Key: "f1", Name: "party", Title: "Party", Kind: "name", Value: "Ada", Repeated: true}
 	table := Table{Name: "items", Title: "Items", Columns: []Column{{"amount", "Amount", true}, {"text", "Text", false}}, Rows: [][]Field{{cell, {}}}}
-	return Review{Looks: []string{"anna"}, LookedAt: true,
-		Frame: frame, Way: Way{Only: "receipt", Mine: true}, ID: "x", Name: "a.pdf", Title: Headline{"Ada", "1234.50", "EUR", "R-1", "2026-11-03"}, Type: "receipt", TypeTitle: "Receipt", TypeDoubt: true,
+	return Review{Looks: []string{"anna"}, LookedAt: true, Editable: true, InQueue: true, DocumentInfo: exampleDocumentInfo(),
+		Frame: frame, Way: Way{Only: "receipt", Mine: true}, ID: "x", Name: "a.pdf", Type: "receipt", TypeTitle: "Receipt", TypeDoubt: true,
 		Types: []Option{{"receipt", "Receipt", true}, {"invoice", "Invoice", false}}, Revision: 3, State: "review", Left: 2, Holder: "ben", Until: time.Now(),
 		Note: "who is this?", NoteBy: "ben", Proposed: []int{2}, Warnings: []string{"two amounts differ"}, Notes: []string{"it was askew"},
 		Sums:  []ArithmeticCheck{{Terms: []Term{{"net", "Net", "1.00", false, false}, {"paid", "Paid", "2.00", true, true}}, Total: Term{"total", "Total", "1.00", false, false}, Comes: "-1.00", Wrong: true, Cash: true}, {Total: Term{Name: "total", Title: "Total"}, Quiet: true}},
-		Doubt: []Value{{Key: "f2", Name: "unit", Title: "Unit", Kind: "text", Value: "C62"}}, Pages: []Page{{Number: 1, Width: 10, Height: 20, Boxes: []Box{NewBox("f0", "Total", "1", [4]int{5, 5, 8, 8}, 0.9, false)}}, {Number: 2}},
-		Check: []Value{value}, Sure: []Value{several}, Absent: []Value{{Key: "m2", Name: "tip", Title: "Tip", Kind: "money", Missing: true}},
+		Pages: []Page{{Number: 1, Width: 10, Height: 20, Boxes: []Box{NewBox("f0", "Total", "1", [4]int{5, 5, 8, 8}, false)}}, {Number: 2}},
+		Check: []Value{value}, Groups: []FieldGroup{{"details", []Value{several, {Key: "f2", Name: "type_code", Kind: "identifier", Value: "380", Unverified: true}}}}, Absent: []Value{{Key: "m2", Name: "tip", Title: "Tip", Kind: "money", Missing: true}},
 		Tables: []EditableTable{{Table: table, Check: true, Why: []ReviewReason{{"rows", ""}}, Sums: []string{"1.00", ""}, Total: "1.00", Kinds: []string{"money", "text"}}, {Table: table, Doubt: true, Kinds: []string{"money", "text"}}}, People: []string{"ben"}, Before: exampleBefore(), Account: exampleAccount(),
 	}
 }
@@ -39,7 +39,7 @@ func TestReviewSaysWhyItWaits(t *testing.T) {
 	}
 	for _, warnings := range [][]string{nil, {"its type is in doubt"}} {
 		var out strings.Builder
-		if err := u.Render(&out, PageReview, Review{ID: "x", State: "review", Warnings: warnings}); err != nil {
+		if err := u.Render(&out, PageReview, Review{ID: "x", State: "review", Editable: true, Warnings: warnings}); err != nil {
 			t.Fatal(err)
 		}
 		if said, calm := strings.Contains(out.String(), "its type is in doubt"), strings.Contains(out.String(), "Nothing to check"); said != (len(warnings) > 0) || calm == said {

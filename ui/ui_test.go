@@ -17,16 +17,7 @@ func example() map[string]any {
 		PageSetup: Setup{Token: "t", Error: "no", Mismatch: true}, PageLogin: Login{Next: "/", Error: "no", NeedsSetup: true},
 		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, PerHour: make([]int, 24), Latest: []Row{row}, Ours: &CompanyPrompt{Name: "Brise", Place: "Hamburg", Senders: 4}, Costs: &Costs{Today: "0.01 EUR", Month: "1.00 EUR", Cap: "1.00 EUR", Reached: true}},
 		PageDocuments: Documents{Frame: frame, Query: Query{Text: "a"}, Table: exampleTable(row), Export: "/api/v1/export"},
-		PageDocument: Document{
-			Twins: []Twin{{Link{ID: "t", Name: "b.pdf"}, "same"}, {Link{ID: "u"}, "correction"}, {Link{ID: "v"}, "another"}, {Link{ID: "w"}, "beside"}, {Link{ID: "x"}, "open"}},
-			Frame: frame, ID: "x", Name: "a.pdf", State: "held", Settled: true, Reason: &Reason{Detail: "password", Message: "locked"},
-			Parent: &Link{ID: "p", Name: "p.zip"}, Children: []Link{{ID: "c", Name: "c.pdf", State: "done"}}, Warnings: []string{"odd"}, Notes: []string{"askew"},
-			Pages:   []Page{{Number: 1, Width: 10, Height: 20, Turned: 90, Blank: true, Boxes: []Box{NewBox("f0", "Total", "1", [4]int{5, 5, 8, 8}, 0.9, false)}}, {Number: 2}},
-			Fields:  []Field{{Key: "f0", Title: "Total", Kind: "money", Value: "1.00", Raw: "one", Currency: "EUR", Doubt: "passed", Checks: []string{"sum"}, Failed: []string{"net+tax=total"}, Alternatives: []Alternative{{"2.00", 0.1}}}},
-			Tables:  []Table{{Name: "items", Title: "Items", Columns: []Column{{"amount", "Amount", true}, {"text", "Text", false}}, Rows: [][]Field{{cell, {}}}}},
-			ToCheck: 1, Missing: []string{"Date"}, History: []Revision{{Number: 1, State: "queued", Reason: "x", Changed: "Total"}}, Timings: []Timing{{"ocr", 1200}}, Models: []string{"m"}, Route: "local",
-		},
-		PageTypes: Types{Frame: frame, List: []Type{{Name: "receipt", Caption: "Receipt", Fields: make([]Spec, 12)}}},
+		PageTypes:     Types{Frame: frame, List: []Type{{Name: "receipt", Caption: "Receipt", Fields: make([]Spec, 12)}}},
 		PageType: Type{
 			Frame: frame, Name: "receipt", Caption: "Receipt", Revision: "sha256:abc", Checks: []string{"a=b"}, Keywords: []string{"cash"},
 			Fields: []Spec{{Name: "total", Title: "Total", Kind: "money", Required: true, Repeated: true, Labels: []string{"total"}, Avoid: []string{"subtotal"}, Pattern: "x", Columns: []Spec{{Name: "c", Kind: "text"}}}},
@@ -81,14 +72,6 @@ func TestPagesKeepThePolicy(t *testing.T) {
 			t.Errorf("page %s holds %q", page, found)
 		}
 	}
-	for _, state := range []string{"received", "queued", "reading", "held", "review", "done", "failed", "erased"} {
-		doc := views[PageDocument].(Document)
-		doc.State, doc.Settled, doc.Reason = state, state != "received" && state != "queued" && state != "reading", nil
-		var out strings.Builder
-		if err := u.Render(&out, PageDocument, doc); err != nil {
-			t.Errorf("document %s: %v", state, err)
-		}
-	}
 	if err := u.Render(&strings.Builder{}, "nowhere", nil); err == nil {
 		t.Error("a page that does not exist renders")
 	}
@@ -102,14 +85,17 @@ func TestContentIsEscaped(t *testing.T) {
 		t.Fatal(err)
 	}
 	const bad = `"><img src=x onerror=alert(1)>`
-	doc := example()[PageDocument].(Document)
-	doc.Name, doc.Fields[0].Value, doc.Fields[0].Key, doc.Warnings = bad, bad, bad, []string{bad}
-	var out strings.Builder
-	if err := u.Render(&out, PageDocument, doc); err != nil {
-		t.Fatal(err)
-	}
-	if strings.Contains(out.String(), "<img src=x") {
-		t.Error("a value gets out of its place")
+	for _, editable := range []bool{true, false} {
+		doc := example()[PageReview].(Review)
+		doc.Editable, doc.Name, doc.Warnings, doc.Tags, doc.Summary.Known.Who = editable, bad, []string{bad}, []string{bad}, bad
+		doc.Check[0].Value, doc.Check[0].Key, doc.Check[0].Suggestion, doc.History[0].Note = bad, bad, bad, bad
+		var out strings.Builder
+		if err := u.Render(&out, PageReview, doc); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(out.String(), "<img src=x") {
+			t.Error("a value gets out of its place")
+		}
 	}
 }
 

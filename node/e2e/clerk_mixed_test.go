@@ -25,10 +25,10 @@ const shown = `(() => {
 	});
 	const all = (list) => [...document.querySelectorAll(list)].map(of);
 	return JSON.stringify({
-		id: document.querySelector('[data-desk]').dataset.doc, title: document.querySelector('.desk-bar h1').innerText, file: document.querySelector('.about li').innerText,
+		id: document.querySelector('[data-desk]').dataset.doc, title: document.querySelector('[data-desk]').dataset.title, file: document.querySelector('.desk-name').innerText,
 		type: document.querySelector('#desk-type')?.selectedOptions[0]?.text ?? '',
-		notices: [...document.querySelectorAll('.notice, .sum, .type-choice .why, .before, .account')].filter((e) => e.checkVisibility()).map((e) => e.innerText.replace(/\s+/g, ' ').trim()),
-		check: all('[data-check]'), doubt: all('.doubt .sure-row'), sure: all('section .sure-row'),
+		notices: [...document.querySelectorAll('.notice, .sum, .before, .account')].filter((e) => e.checkVisibility()).map((e) => e.innerText.replace(/\s+/g, ' ').trim()),
+		check: all('[data-check]'), doubt: all('.sure-row[data-unverified]'), sure: all('section .sure-row:not([data-unverified])'),
 	});
 })()`
 

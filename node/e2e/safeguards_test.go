@@ -69,7 +69,7 @@ func TestSafeguards_FindingInTheBrowser(t *testing.T) {
 	r := s.upload("stranger.pdf", testInvoice{number: "T-1", buyer: "Tischlerei Beispiel GmbH", net: 10000}.pdf())
 	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
 		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("open the document", chromedp.Navigate(s.url+"/documents/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-reason=other_company]`)))
+	b.do("open the document", chromedp.Navigate(s.url+"/documents/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
 	b.shot("finding-document")
 	b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
 	b.until(s, "the finding has the focus", `'finding' in document.activeElement.dataset`)

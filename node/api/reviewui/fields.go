@@ -24,7 +24,7 @@ var fieldGroups = []struct {
 }{
 	{key: groupDetails},
 	{"amounts", []doc.FieldType{doc.Money, doc.Currency}, nil},
-	{"payment", []doc.FieldType{doc.IBAN}, []string{"payment_", "due_", "bic"}},
+	{"payment", []doc.FieldType{doc.IBAN}, []string{"payment_", "due_", "account_", "bic"}},
 	{"supplier", nil, []string{"seller_", "vendor_", "supplier_"}},
 	{"buyer", nil, []string{"buyer_", "customer_"}},
 }

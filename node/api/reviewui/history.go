@@ -72,14 +72,18 @@ func (b historyBuilder) events(revisions []doc.Record, exports []ui.ExportMark) 
 // systemEvents describes a revision that processing or a background check made.
 func (b historyBuilder) systemEvents(previous, rec doc.Record) []ui.Event {
 	status := listing.StatusOf(rec)
+	var out []ui.Event
+	if previous.State.Settled() && previous.Result != nil && rec.Result != nil && len(rec.Result.Asked) > len(previous.Result.Asked) {
+		out = append(out, ui.Event{Key: "auto_model"})
+	}
 	if !rec.State.Settled() || status == listing.StatusOf(previous) {
-		return nil
+		return out
 	}
 	key := "auto_" + string(status)
 	if previous.State.Settled() && rec.State == doc.StateReview {
 		key = "auto_returned"
 	}
-	return []ui.Event{{Key: key, Note: b.reason(rec)}}
+	return append(out, ui.Event{Key: key, Note: b.reason(rec)})
 }
 
 // userEvents describes a revision that a user or an API key made.

@@ -67,7 +67,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		value := b.valueView(key, f, spec)
 		guessed := view.Unknown && result.Guess == nil // the values of an unknown type are guesses, so ask for the type first
 		if waiting {
-			suggest(&value, result)
+			suggest(&value, f, result.Asked)
 		}
 		if !waiting || guessed || (f.Accepted || !docType.RequiresVerified(f.Name)) && !isAnomalous(rec, f.Name) {
 			value.Unverified = value.Unverified || guessed
@@ -97,22 +97,16 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	return view
 }
 
-// suggest sets the suggestion of value to what a language model last returned for its field, if that differs from
-// the value and no reviewer has entered the value.
-func suggest(value *ui.Value, result doc.Result) {
-	field := result.Field(value.Name)
-	if field != nil && (field.Source == doc.FromPerson || field.Value != value.Value) {
-		return
+// suggest sets the suggestion of value to the first of its alternatives that a language model returned, unless a
+// reviewer has entered the value.
+func suggest(value *ui.Value, field doc.Field, asked []doc.LLMValue) {
+	i := slices.IndexFunc(value.Others, func(other string) bool {
+		return slices.ContainsFunc(asked, func(a doc.LLMValue) bool { return a.Field == field.Name && a.Value == other })
+	})
+	if i >= 0 && field.Source != doc.FromPerson {
+		value.Suggestion = value.Others[i]
+		value.Others = slices.Delete(value.Others, i, i+1)
 	}
-	for _, asked := range result.Asked {
-		if asked.Field == value.Name {
-			value.Suggestion = asked.Value
-		}
-	}
-	if slices.Contains(result.Values(value.Name), value.Suggestion) {
-		value.Suggestion = ""
-	}
-	value.Others = slices.DeleteFunc(value.Others, func(other string) bool { return other == value.Suggestion })
 }
 
 // addMissingFields adds to view the fields of type docType that were not found in the document.
@@ -128,9 +122,6 @@ func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *view
 			continue
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
-		if waiting {
-			suggest(&value, result)
-		}
 		if !waiting || !docType.RequiresPresent(spec) && !isAnomalous(rec, spec.Name) {
 			view.Absent = append(view.Absent, value)
 			continue

@@ -18,6 +18,14 @@ func names(vs []ui.Value) (out []string) {
 	return out
 }
 
+// grouped returns the names of the unverified or the verified values outside the list to check.
+func grouped(v ui.Review, unverified bool) (out []string) {
+	for _, group := range v.Groups {
+		out = append(out, names(slices.DeleteFunc(slices.Clone(group.Values), func(x ui.Value) bool { return x.Unverified != unverified }))...)
+	}
+	return out
+}
+
 // TestView_ThreeLists: what Recto did not accept is never among the sure values, and what is to be checked comes in
 // the order of the page, failed checks first and what is on no page last.
 func TestView_ThreeLists(t *testing.T) {
@@ -41,14 +49,14 @@ func TestView_ThreeLists(t *testing.T) {
 	}}}
 	v := reviewView(rec, typ, []doc.Page{{Number: 1}, {Number: 2}})
 	for _, box := range v.Pages[0].Boxes {
-		if sure := box.Title == "City"; sure != (box.Level == "high") {
-			t.Errorf("on the page %s looks %s", box.Title, box.Level)
+		if toCheck := slices.Contains([]string{"Total", "Number", "Tax"}, box.Title); toCheck != box.Check {
+			t.Errorf("the box of %s is marked for review: %v", box.Title, box.Check)
 		}
 	}
 	for what, got := range map[string][2][]string{
 		"to check": {names(v.Check), {"total", "number", "tax", "day", "place"}},
-		"in doubt": {names(v.Doubt), {"phone", "note"}},
-		"sure":     {names(v.Sure), {"city"}},
+		"in doubt": {grouped(v, true), {"phone", "note"}},
+		"sure":     {grouped(v, false), {"city"}},
 	} {
 		if !slices.Equal(got[0], got[1]) {
 			t.Errorf("%s: %q, want %q", what, got[0], got[1])
@@ -64,8 +72,8 @@ func TestView_UnknownKind(t *testing.T) {
 		Fields: []doc.Field{{Name: "nace_rev", Value: "2)", Type: doc.Text}},
 	}}
 	typ := doc.Type{Name: "generic", OpenKeys: true}
-	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); !v.Unknown || len(v.Check) != 0 || len(v.Doubt) != 1 {
-		t.Errorf("unknown %v, to check %q, in doubt %q", v.Unknown, names(v.Check), names(v.Doubt))
+	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); !v.Unknown || len(v.Check) != 0 || len(grouped(v, true)) != 1 {
+		t.Errorf("unknown %v, to check %q, in doubt %q", v.Unknown, names(v.Check), grouped(v, true))
 	}
 	rec.Result.Guess = &doc.TypeSuggestion{About: "a waste note"}
 	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); len(v.Check) != 1 {
