@@ -100,14 +100,18 @@ func (t Table) HasColumn(i int) bool {
 // display formats the canonical value of the named field for reading: a code by its name, and a price with at least
 // two decimals.
 func (m messages) display(field, kind, value string) string {
-	if name := m.meaning(field, value); name != "" && kind == "identifier" {
-		return capitalise(name)
-	} else if name != "" {
+	if name := m.meaning(field, value); name != "" {
+		if kind == "identifier" {
+			return capitalise(name)
+		}
 		return name
 	}
 	if kind == "number" && strings.HasSuffix(field, "price") && value != "" && strings.Trim(value, "-.0123456789") == "" {
 		whole, decimals, _ := strings.Cut(value, ".")
 		value = whole + "." + decimals + strings.Repeat("0", max(0, 2-len(decimals)))
+	}
+	if kind == "percent" && value != "" {
+		return m.amount(value) + "\u202f%"
 	}
 	return m.shown(kind, value)
 }

@@ -155,11 +155,15 @@ func TestReadFasterThanThePageListens(t *testing.T) {
 // page shows the outcome of a decision.
 func TestDocument_ReviewOutsideTheQueue(t *testing.T) {
 	t.Parallel()
-	s, b := openDocument(t, "scan-004.pdf")
+	s, b := openDocument(t, invoiceName)
 	c, id := &clerk{tab: b}, s.ids["scan-004.pdf"]
+	s.mu.Lock()
+	s.pages[id] = load(t, "invoice").Pages
+	s.mu.Unlock()
+	b.open("/documents/" + string(id))
 	c.until("the first value to check has the focus", typed("134.60"))
 	c.settle()
-	if n := eval[int](b, `performance.getEntriesByType('resource').filter((r) => r.name.includes('claim')).length`); n > 0 || s.desk().Holder(id).By != "" {
+	if n := eval[int](b, `performance.getEntriesByType('resource').filter((r) => /\/claims?$/.test(r.name)).length`); n > 0 || s.desk().Holder(id).By != "" {
 		t.Errorf("opening the document sent %d claim requests", n)
 	}
 	c.key("correct the amount due", "144.59")

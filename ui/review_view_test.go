@@ -39,7 +39,7 @@ func TestReviewSaysWhyItWaits(t *testing.T) {
 	}
 	for _, warnings := range [][]string{nil, {"its type is in doubt"}} {
 		var out strings.Builder
-		if err := u.Render(&out, PageReview, Review{ID: "x", State: "review", Editable: true, Warnings: warnings}); err != nil {
+		if err := u.Render(&out, PageReview, Review{ID: "x", State: "review", Editable: true, DocumentInfo: exampleDocumentInfo(), Warnings: warnings}); err != nil {
 			t.Fatal(err)
 		}
 		if said, calm := strings.Contains(out.String(), "its type is in doubt"), strings.Contains(out.String(), "Nothing to check"); said != (len(warnings) > 0) || calm == said {
