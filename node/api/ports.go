@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/health"
@@ -220,12 +219,8 @@ type Ports struct {
 
 	// Checklist returns the state of the first-run checklist. It may be nil.
 	Checklist func() ui.Checklist
-
 	// CountSamples returns the number of sample documents. It may be nil.
 	CountSamples func() (int, error)
-
-	// ExportMarks returns the export batches that contain a document. It may be nil.
-	ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
 }
 
 // Maintenance is the way to copies of everything the node keeps.
