@@ -9,6 +9,12 @@ const (
 	Recogniser = "rec" // reads a line: strip 1×3×32×W → classes 1×(W/8)×C, blank first
 )
 
+// Names of the input and output tensor of both models. Asking ONNX Runtime for them would load each model twice.
+const (
+	inputName  = "x"
+	outputName = "fetch_name_0"
+)
+
 //go:embed models/det.onnx
 var detector []byte
 

@@ -187,12 +187,5 @@ func newSession(model []byte) (*ort.DynamicAdvancedSession, error) {
 	); err != nil {
 		return nil, fmt.Errorf("set options: %w", err)
 	}
-	ins, outs, err := ort.GetInputOutputInfoWithONNXData(model)
-	if err != nil {
-		return nil, fmt.Errorf("inspect model: %w", err)
-	}
-	if len(ins) != 1 || len(outs) != 1 {
-		return nil, fmt.Errorf("model has %d inputs and %d outputs, want one each", len(ins), len(outs))
-	}
-	return ort.NewDynamicAdvancedSessionWithONNXData(model, []string{ins[0].Name}, []string{outs[0].Name}, opts)
+	return ort.NewDynamicAdvancedSessionWithONNXData(model, []string{inputName}, []string{outputName}, opts)
 }
