@@ -34,7 +34,7 @@ func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
 			best = run
 		}
 	}
-	x := page.IndexLabels(page.LabelsOf(spec.Columns))
+	x := page.IndexFields(spec.Columns)
 	for _, row := range best {
 		columns, _ := r.matchColumns(spec, row)
 		var cells []doc.Field

@@ -67,7 +67,7 @@ var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0
 // Table finds the header rows that best match those columns and reads the rows below each. If there is no header,
 // it looks for a table without one. The bool is false if no rows are found.
 func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
-	labels := page.IndexLabels(page.LabelsOf(spec.Columns))
+	labels := page.IndexFields(spec.Columns)
 	var all [][]doc.Field
 	best := min(2, len(spec.Columns)) // columns that a header must match
 	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < maxTableRows; i++ {

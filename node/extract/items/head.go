@@ -48,7 +48,7 @@ func (r *Reader) headerAt(spec doc.FieldSpec, labels *page.LabelIndex, i int) (*
 	if len(rw.Tokens) > maxHeaderWords || r.page.AmountsOn(rw) > 0 {
 		return nil, false
 	}
-	ms := reliableLabels(labels, rw)
+	ms := r.reliableLabels(labels, rw)
 	if !matchesSeveralColumns(ms) {
 		return nil, false
 	}
@@ -65,9 +65,21 @@ func (r *Reader) headerAt(spec doc.FieldSpec, labels *page.LabelIndex, i int) (*
 	return h, h.matchesSpec()
 }
 
-// reliableLabels returns the label matches in rw, except inexact matches of short labels.
-func reliableLabels(labels *page.LabelIndex, rw *layout.Row) []page.LabelMatch {
-	return slices.DeleteFunc(labels.InCells(rw), func(m page.LabelMatch) bool { return m.Sim < 1 && len(m.Form) < 7 })
+// indexedRow is a row together with the labels that are searched in it.
+type indexedRow struct {
+	labels *page.LabelIndex
+	row    *layout.Row
+}
+
+// reliableLabels returns the label matches in rw, except inexact matches of short labels. The result is cached and must
+// not be modified.
+func (r *Reader) reliableLabels(labels *page.LabelIndex, rw *layout.Row) []page.LabelMatch {
+	matches, ok := r.headings[indexedRow{labels, rw}]
+	if !ok {
+		matches = slices.DeleteFunc(labels.InCells(rw), func(m page.LabelMatch) bool { return m.Sim < 1 && len(m.Form) < 7 })
+		r.headings[indexedRow{labels, rw}] = matches
+	}
+	return matches
 }
 
 // matchesSeveralColumns reports whether the label matches in a header row refer to more than one table column.
@@ -132,7 +144,7 @@ func (r *Reader) extendUp(h *tableHeader, labels *page.LabelIndex) {
 		}
 		var ms []page.LabelMatch
 		if layout.Overlap(rw.Box, under.Box) > sameRow {
-			ms = reliableLabels(labels, rw)
+			ms = r.reliableLabels(labels, rw)
 		}
 		h.mergeRow(rw, ms, false)
 	}
@@ -148,7 +160,7 @@ func (r *Reader) extendDown(h *tableHeader, labels *page.LabelIndex) {
 		if gap > height*6/5 || r.page.AmountsOn(b) > 0 || d > 3 || len(b.Tokens) > maxHeaderWords {
 			return
 		}
-		ms := reliableLabels(labels, b)
+		ms := r.reliableLabels(labels, b)
 		fullMatches := count(ms, func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == b.CellOf(m.At.From) })
 		if gap > height*4/5 && fullMatches < len(b.Cells) { // at this distance, only labels continue the header
 			return

@@ -23,14 +23,15 @@ type Reader struct {
 	page *page.Page
 
 	taxes          *taxes.Reader
-	entries        *[][]doc.Field        // cached result of Entries
-	ends           map[*layout.Row]bool  // cached results of tableEnds, by row
-	labelledTotals func() map[int64]bool // cached set of the amounts labelled as totals
+	entries        *[][]doc.Field                   // cached result of Entries
+	ends           map[*layout.Row]bool             // cached results of tableEnds, by row
+	headings       map[indexedRow][]page.LabelMatch // cached results of reliableLabels
+	labelledTotals func() map[int64]bool            // cached set of the amounts labelled as totals
 }
 
 // New returns a Reader for page p.
 func New(p *page.Page, t *taxes.Reader) *Reader {
-	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}, labelledTotals: sync.OnceValue(p.LabelledAmounts)}
+	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}, headings: map[indexedRow][]page.LabelMatch{}, labelledTotals: sync.OnceValue(p.LabelledAmounts)}
 }
 
 // Entries returns the line item rows, including discounts and charges that look like items.
@@ -54,7 +55,7 @@ func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Fie
 	if spec.Hint == "taxes" {
 		return r.taxes.Table(spec)
 	}
-	labels := page.IndexLabels(page.LabelsOf(spec.Columns))
+	labels := page.IndexFields(spec.Columns)
 	var tables [][][]doc.Field
 	for i := 0; i < len(r.page.Layout.Rows); i++ {
 		if h, ok := r.headerAt(spec, labels, i); ok {

@@ -78,6 +78,10 @@ type headingCell struct {
 	relHeight float64 // height relative to the body text; 1 if below minHeadingRatio
 }
 
+func arrangeFirstPage(pages []doc.Page) *layout.Text {
+	return layout.Arrange(doc.Reading{Pages: pages[:min(1, len(pages))]})
+}
+
 // firstPageCells returns the text cells of the first page as candidates for its heading. If upperOnly is true, it
 // omits the bottom quarter of the page.
 func firstPageCells(l *layout.Text, upperOnly bool) (out []headingCell) {
@@ -102,7 +106,7 @@ func firstPageCells(l *layout.Text, upperOnly bool) (out []headingCell) {
 // FindCopyMark reports whether an invoice is marked as a copy of an earlier one. If so, it also returns the heading that
 // says so, such as "Rechnungskopie" or "COPY".
 func FindCopyMark(pages []doc.Page) (string, bool) {
-	for _, c := range firstPageCells(layout.Arrange(doc.Reading{Pages: pages}), true) {
+	for _, c := range firstPageCells(arrangeFirstPage(pages), true) {
 		text := strings.Trim(c.text, " .:-–*()")
 		at := copyMarker.FindStringIndex(text)
 		if at == nil || len(strings.Fields(text)) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) { // "Original / copy" is printed on forms that serve as both
@@ -125,7 +129,7 @@ const (
 
 // DeniesBeingInvoice reports whether the first page states that the document is not an invoice, whatever its heading.
 func DeniesBeingInvoice(pages []doc.Page) bool {
-	return slices.ContainsFunc(layout.Arrange(doc.Reading{Pages: pages}).Rows, func(r *layout.Row) bool { return r.Page == 0 && locale.Has("disclaimers", r.Text) })
+	return slices.ContainsFunc(arrangeFirstPage(pages).Rows, func(r *layout.Row) bool { return locale.Has("disclaimers", r.Text) })
 }
 
 // FindNonInvoiceSubject looks for a subject line which suggests that a document is not an invoice. The line may announce a
@@ -188,7 +192,7 @@ func parseHeading(text string) (name string, alone bool) {
 // sentence or in a row of references are ignored, because invoices cite their delivery note and order.
 func DetectNonInvoice(pages []doc.Page) (best NonInvoiceHeading, found bool) {
 	var tallest float64 // height of the tallest heading so far
-	for _, c := range firstPageCells(layout.Arrange(doc.Reading{Pages: pages}), true) {
+	for _, c := range firstPageCells(arrangeFirstPage(pages), true) {
 		if len(strings.Fields(c.text)) > headingWords {
 			continue
 		}

@@ -42,8 +42,11 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 	t := Transform{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
-		skew, mirrored := estimateSkew(p.Words), isRightToLeft(p.Words)
-		if SourceOf(p) == doc.FromText || math.Abs(skew) < minSkew || math.Abs(skew) > maxSkew {
+		skew, mirrored := 0.0, isRightToLeft(p.Words)
+		if SourceOf(p) != doc.FromText {
+			skew = estimateSkew(p.Words)
+		}
+		if math.Abs(skew) < minSkew || math.Abs(skew) > maxSkew {
 			skew = 0
 		}
 		if skew == 0 && !mirrored {

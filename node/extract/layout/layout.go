@@ -112,6 +112,9 @@ func (r *Row) TextOf(s Span) string {
 	if s.From >= s.To {
 		return ""
 	}
+	if s.To-s.From == 1 {
+		return r.Tokens[s.From].Text
+	}
 	parts := make([]string, 0, s.To-s.From)
 	for _, t := range r.Tokens[s.From:s.To] {
 		parts = append(parts, t.Text)

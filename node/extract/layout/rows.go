@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -97,7 +98,11 @@ func leftToRight(a, b doc.Word) int { return a.Box[0] - b.Box[0] }
 // starts at a vertical jump, or after a gap wider than twice wordHeight.
 func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 	var out []segment
-	for _, line := range groupBySourceLine(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" })) {
+	blank := func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" }
+	if slices.ContainsFunc(words, blank) {
+		words = slices.DeleteFunc(slices.Clone(words), blank)
+	}
+	for _, line := range groupBySourceLine(words) {
 		slices.SortStableFunc(line, leftToRight)
 		from := 0
 		for i, w := range line {
@@ -117,9 +122,11 @@ func newRow(page int, words []doc.Word, wordHeight int) *Row {
 	slices.SortStableFunc(words, leftToRight)
 	r := &Row{Page: page, Tokens: make([]Token, 0, len(words)), Starts: make([]int, 0, len(words))}
 	var b strings.Builder
+	var parts []Token
 	for i, w := range words {
 		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(wordHeight, w.Box.H())*maxGapAfter(words[i-1].Text)/10
-		for j, t := range splitWord(w) {
+		parts = splitWord(parts[:0], w)
+		for j, t := range parts {
 			switch {
 			case len(r.Tokens) == 0:
 				r.Cells = []Span{{}}
@@ -155,10 +162,12 @@ var wordWithAmount = locale.NewPattern(`^(\p{L}{3,}?)(?:{money signs}|\p{Sc})\d[
 
 // splitWord splits a word into tokens after a colon, equals sign or hash, so that "DATE:11/01/2019" becomes a
 // label and a value. It also splits before an amount with a currency symbol ("TotalRM21.85") or a bracketed rate.
-// Times and ratios are not split.
-func splitWord(w doc.Word) []Token {
+// Times and ratios are not split. The tokens are appended to out.
+func splitWord(out []Token, w doc.Word) []Token {
+	if w.Text != "" && !strings.ContainsAny(w.Text, ":=#") && !strings.Contains(w.Text, "：") && utf8.ValidString(w.Text) && !wordWithAmount.Pattern.MatchString(w.Text) {
+		return append(out, Token{Text: w.Text, Squash: value.Squash(w.Text), Box: w.Box, Conf: w.Confidence})
+	}
 	rs := []rune(w.Text)
-	var out []Token
 	from := 0
 	put := func(to int) {
 		if to <= from {

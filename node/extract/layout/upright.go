@@ -18,6 +18,9 @@ func uprights(words []doc.Word) (level []doc.Word, lines [][]doc.Word) {
 			columns[w.Line] = columns[w.Line].Union(w.Box)
 		}
 	}
+	if len(columns) == 0 {
+		return words, nil
+	}
 	var upright []doc.Word
 	for _, w := range words {
 		b := columns[w.Line]

@@ -72,16 +72,17 @@ func rankGroup(label string) int {
 type LabelIndex struct {
 	// Exact holds the labels, keyed by their normalised text.
 	Exact  map[string][]Label
-	length map[int][]fuzzyLabel // labels that allow fuzzy matches, by length
+	length map[int]fuzzyLabels // labels that allow fuzzy matches, by length
 	// maxFormLen is the length of the longest normalised label.
 	maxFormLen int
 }
 
-// fuzzyLabel is a field label that may be matched despite a few OCR errors.
-type fuzzyLabel struct {
-	Label
-	// letters is a bit set of the label's characters, for ruling out matches quickly; see letterMask.
-	letters uint64
+// fuzzyLabels holds field labels that may be matched despite a few OCR errors. letters and ends have an element for each
+// label, and rule out most labels without touching them.
+type fuzzyLabels struct {
+	labels  []Label
+	letters []uint64  // see letterMask
+	ends    [][2]byte // see endShapes
 }
 
 // letterMask returns a bit set of the characters in form, a normalised label. Characters that OCR confuses because
@@ -95,11 +96,12 @@ func letterMask(form string) (set uint64) {
 
 // IndexLabels returns an index for finding labels on a page, exactly or despite a few OCR errors.
 func IndexLabels(labels []Label) *LabelIndex {
-	x := &LabelIndex{Exact: make(map[string][]Label, len(labels)), length: map[int][]fuzzyLabel{}}
+	x := &LabelIndex{Exact: make(map[string][]Label, len(labels)), length: map[int]fuzzyLabels{}}
 	for _, l := range labels {
 		x.Exact[l.Form] = append(x.Exact[l.Form], l)
 		if len(l.Form) >= minFuzzyLen {
-			x.length[len(l.Form)] = append(x.length[len(l.Form)], fuzzyLabel{l, letterMask(l.Form)})
+			same := x.length[len(l.Form)]
+			x.length[len(l.Form)] = fuzzyLabels{append(same.labels, l), append(same.letters, letterMask(l.Form)), append(same.ends, endShapes(l.Form))}
 		}
 		x.maxFormLen = max(x.maxFormLen, len(l.Form))
 	}
@@ -115,21 +117,21 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 	if d, _ := value.Counts(s); len(s) < minFuzzyLen || d > len(s)/4 { // "vat 19" is not a misread "vat id"
 		return nil, 0
 	}
-	limit, letters := 1+len(s)/9, letterMask(s)
+	limit, letters, ends := 1+len(s)/9, letterMask(s), endShapes(s)
 	best := limit + 1
 	for n := len(s) - limit; n <= min(len(s)+limit, x.maxFormLen); n++ {
 		sameLength := x.length[n]
-		for i := range sameLength {
-			l := &sameLength[i]
-			if bits.OnesCount64(l.letters^letters) > 2*limit || !sameShape(l.Form[0], s[0]) && !sameShape(l.Form[n-1], s[len(s)-1]) {
+		for i, e := range sameLength.ends {
+			if e[0] != ends[0] && e[1] != ends[1] || bits.OnesCount64(sameLength.letters[i]^letters) > 2*limit {
 				continue
 			}
+			l := sameLength.labels[i]
 			switch d := value.Distance(s, l.Form, limit); {
 			case d > limit:
 			case d < best:
-				best, found = d, []Label{l.Label}
+				best, found = d, []Label{l}
 			case d == best:
-				found = append(found, l.Label)
+				found = append(found, l)
 			}
 		}
 	}
@@ -137,16 +139,18 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 		return found, 1 - float64(best)/float64(len(s))
 	}
 	sameLength := x.length[len(s)]
-	for i := range sameLength {
-		if l := &sameLength[i]; fadedForms[l.Form[0]] == fadedForms[s[0]] && equalIfFaded(l.Form, s) {
-			found = append(found, l.Label)
+	for i, e := range sameLength.ends {
+		if fadedForms[e[0]] == fadedForms[ends[0]] && equalIfFaded(sameLength.labels[i].Form, s) {
+			found = append(found, sameLength.labels[i])
 		}
 	}
 	return found, weight.FaintCaption
 }
 
-// sameShape reports whether OCR may confuse the characters a and b.
-func sameShape(a, b byte) bool { return value.FoldLookalike(rune(a)) == value.FoldLookalike(rune(b)) }
+// endShapes returns the first and last byte of form, in such a way that characters that OCR confuses are equal.
+func endShapes(form string) [2]byte {
+	return [2]byte{byte(value.FoldLookalike(rune(form[0]))), byte(value.FoldLookalike(rune(form[len(form)-1])))}
+}
 
 // minFuzzyLen is the minimum length of a label that allows fuzzy matches.
 const minFuzzyLen = 5

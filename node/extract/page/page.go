@@ -68,7 +68,7 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 		reading = ticks.MergeIntoWords(reading)
 	}
 	l := layout.Arrange(joinCents(reading))
-	r := &Page{Layout: l, Type: t, Fields: t.Fields, Wide: wide, origin: findOriginEvidence(l), strength: strength, patterns: compileFieldPatterns(t), labels: IndexLabels(LabelsOf(t.Fields))}
+	r := &Page{Layout: l, Type: t, Fields: t.Fields, Wide: wide, origin: findOriginEvidence(l), strength: strength, patterns: compileFieldPatterns(t), labels: IndexFields(t.Fields)}
 	r.findLabels()
 	r.totalCurrencies = r.findTotalCurrencies()
 	return r.WithHints(r.withTotalCurrency(r.origin.inferHints()))

@@ -26,6 +26,8 @@ var roleLabels = sync.OnceValue(func() (out []page.Label) {
 	return out
 })
 
+var roleLabelIndex = sync.OnceValue(func() *page.LabelIndex { return page.IndexLabels(roleLabels()) })
+
 // roleOfLabel returns the role that the address label s denotes, or "" if s is not an address label.
 func roleOfLabel(s string) string {
 	form := value.Squash(s)
@@ -78,7 +80,7 @@ const slipRows = 4
 // of a cell count. On a payment slip, which the buyer sends back, "to" denotes the seller.
 func (r *Reader) findRoleLabels() []page.LabelMatch {
 	var labels []page.LabelMatch
-	for _, m := range page.IndexLabels(roleLabels()).Matches(r.page.Layout.Rows) {
+	for _, m := range roleLabelIndex().Matches(r.page.Layout.Rows) {
 		if m.Sim < 1 || !m.Edge || m.At.From != pieceAt(m.Row, m.At).cell().At.From {
 			continue
 		}

@@ -8,13 +8,15 @@ import (
 	"unicode/utf8"
 )
 
-// lazyDFA is a lazily built deterministic automaton that decides whether an expression matches a text, but not
-// where. Package regexp recomputes the set of active instructions for every character; lazyDFA caches these sets
-// as states.
+// lazyDFA is a lazily built deterministic automaton that decides whether an expression matches a text, or, if it is a
+// locating DFA, where a match ends that begins at a given offset. Package regexp recomputes the set of active
+// instructions for every character; lazyDFA caches these sets as states.
 type lazyDFA struct {
 	mu       sync.Mutex
 	prog     *syntax.Prog
 	anchored bool // the expression matches only at the start of the text
+	locating bool // states list their instructions by priority, and matching continues after the first match
+	groups   int  // capturing groups in the expression
 	states   []dfaState
 	// the ID of each entry in states
 	ids   map[dfaState]stateID
@@ -31,14 +33,14 @@ type lazyDFA struct {
 // dfaState is one state of the automaton (lazyDFA) that tests a text against a regular expression. It records how
 // far matching has got after some characters.
 type dfaState struct {
-	open   string // indexes of the regexp instructions waiting for the next character, four bytes each
-	before rune   // stands for the previous character's class, for word and line boundaries
+	open    string // indexes of the regexp instructions waiting for the next character, four bytes each
+	before  rune   // stands for the previous character's class, for word and line boundaries
+	matched bool   // a match ended before the previous character; only in a locating DFA
 }
 
 // transition is the cache key of a transition on a non-ASCII character.
 type transition struct {
-	from stateID
-	by   rune
+	from, by int32 // without padding, which makes the map faster
 }
 
 // stateID identifies a DFA state.
@@ -64,19 +66,33 @@ func newLazyDFA(expr string) *lazyDFA {
 	if err != nil {
 		panic("pattern: " + err.Error())
 	}
+	groups := re.MaxCap()
 	prog, err := syntax.Compile(re.Simplify())
 	if err != nil {
 		panic("pattern: " + err.Error())
 	}
-	s := &lazyDFA{prog: prog, anchored: prog.StartCond()&syntax.EmptyBeginText != 0, seen: make([]bool, len(prog.Inst))}
+	s := &lazyDFA{prog: prog, groups: groups, anchored: prog.StartCond()&syntax.EmptyBeginText != 0, seen: make([]bool, len(prog.Inst))}
 	s.resetCache()
 	return s
 }
 
-// resetCache discards all cached states and transitions and recreates the start state.
+// newLocator returns a locating DFA for the expression of s.
+func (s *lazyDFA) newLocator() *lazyDFA {
+	l := &lazyDFA{prog: s.prog, anchored: true, locating: true, seen: make([]bool, len(s.prog.Inst))}
+	l.resetCache()
+	return l
+}
+
+// resetCache discards all cached states and transitions and recreates the start states.
 func (s *lazyDFA) resetCache() {
 	s.states, s.ascii, s.ids, s.others, s.size = make([]dfaState, start), make([][endOfText + 1]stateID, start), map[dfaState]stateID{}, map[transition]stateID{}, 0
-	s.internState(dfaState{before: -1})
+	if !s.locating {
+		s.internState(dfaState{before: -1})
+		return
+	}
+	for _, before := range startContexts {
+		s.internState(dfaState{open: string(binary.LittleEndian.AppendUint32(nil, uint32(s.prog.Start))), before: before})
+	}
 }
 
 // tryMatch reports whether the expression matches text. It never blocks: ok is false, and found is meaningless, if
@@ -88,44 +104,59 @@ func (s *lazyDFA) tryMatch(text string) (found, ok bool) {
 	defer s.mu.Unlock()
 	state := start
 	for _, r := range text {
-		var next stateID
-		if r < endOfText {
-			next = s.ascii[state][r]
-		} else {
-			next = s.others[transition{state, r}]
-		}
-		if next == unknown {
-			if s.size > maxCacheBytes {
-				s.resetCache()
-				return false, false
-			}
-			if next = s.nextState(state, r); r < endOfText {
-				s.ascii[state][r] = next
-			} else {
-				s.others[transition{state, r}], s.size = next, s.size+transitionSize
-			}
-		}
-		if state = next; state < start {
-			return state == present, true
+		if r < endOfText && s.ascii[state][r] >= start { // the usual case, without a call
+			state = s.ascii[state][r]
+		} else if state = s.step(state, r); state < start {
+			return state == present, state != unknown
 		}
 	}
+	return s.matchesAtEnd(state), true
+}
+
+// step returns the state reached from state from on character r, from the cache if possible. If the cache is full, step
+// resets it and returns unknown.
+func (s *lazyDFA) step(from stateID, r rune) (next stateID) {
+	if r < endOfText {
+		next = s.ascii[from][r]
+	} else {
+		next = s.others[transition{int32(from), r}]
+	}
+	if next != unknown {
+		return next
+	}
+	if s.size > maxCacheBytes {
+		s.resetCache()
+		return unknown
+	}
+	if next = s.nextState(from, r); r < endOfText {
+		s.ascii[from][r] = next
+	} else {
+		s.others[transition{int32(from), r}], s.size = next, s.size+transitionSize
+	}
+	return next
+}
+
+// matchesAtEnd reports whether there is a match if the text ends in the given state.
+func (s *lazyDFA) matchesAtEnd(state stateID) bool {
 	if s.ascii[state][endOfText] == unknown {
 		s.ascii[state][endOfText] = s.nextState(state, -1)
 	}
-	return s.ascii[state][endOfText] == present, true
+	return s.ascii[state][endOfText] == present
 }
 
-// nextState computes the state reached from state from on character r. An r of -1 means the end of the text.
-func (s *lazyDFA) nextState(from stateID, r rune) stateID {
-	was := s.states[from]
+// advance returns the instructions that wait for the next character after r was read in state was, by priority.
+// matched reports whether a match ends before r; instructions with a lower priority than that match are omitted.
+func (s *lazyDFA) advance(was dfaState, r rune) (open []uint32, matched bool) {
 	here := syntax.EmptyOpContext(was.before, r)
-	todo, seen := append(s.todo[:0], uint32(s.prog.Start)), s.seen
+	todo, seen := s.todo[:0], s.seen // a stack
 	defer func() { s.todo = todo }()
 	clear(seen)
-	for b := range slices.Chunk([]byte(was.open), 4) {
-		todo = append(todo, binary.LittleEndian.Uint32(b))
+	if !s.locating {
+		todo = append(todo, uint32(s.prog.Start))
 	}
-	var open []uint32
+	for i := len(was.open) - 4; i >= 0; i -= 4 {
+		todo = append(todo, binary.LittleEndian.Uint32([]byte(was.open[i:i+4])))
+	}
 	for len(todo) > 0 {
 		pc := todo[len(todo)-1]
 		if todo = todo[:len(todo)-1]; seen[pc] {
@@ -134,9 +165,9 @@ func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 		seen[pc] = true
 		switch in := &s.prog.Inst[pc]; in.Op {
 		case syntax.InstMatch:
-			return present
+			return open, true
 		case syntax.InstAlt, syntax.InstAltMatch:
-			todo = append(todo, in.Out, in.Arg)
+			todo = append(todo, in.Arg, in.Out)
 		case syntax.InstCapture, syntax.InstNop:
 			todo = append(todo, in.Out)
 		case syntax.InstEmptyWidth:
@@ -149,10 +180,20 @@ func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 			}
 		}
 	}
-	if r < 0 || s.anchored && len(open) == 0 {
+	return open, false
+}
+
+// nextState computes the state reached from state from on character r. An r of -1 means the end of the text.
+func (s *lazyDFA) nextState(from stateID, r rune) stateID {
+	open, matched := s.advance(s.states[from], r)
+	switch {
+	case matched && (!s.locating || r < 0 || len(open) == 0):
+		return present
+	case r < 0 || s.anchored && len(open) == 0:
 		return absent
+	case !s.locating: // priorities do not matter, and there are fewer states without them
+		slices.Sort(open)
 	}
-	slices.Sort(open)
 	var key []byte
 	for _, pc := range slices.Compact(open) {
 		key = binary.LittleEndian.AppendUint32(key, pc)
@@ -163,7 +204,7 @@ func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 	case r != '\n':
 		r = ' '
 	}
-	return s.internState(dfaState{string(key), r})
+	return s.internState(dfaState{string(key), r, matched})
 }
 
 // internState returns the ID of x, adding x to the cache if it is new.

@@ -1,11 +1,12 @@
 // Package pattern wraps the regular expressions of the extraction rules. Each expression is run on every line of a
-// page and matches few lines, so a lazily built DFA checks a line first, in one step per character, and package
-// regexp runs only if there is a match to locate. Results are identical to those of package regexp, and each DFA
-// uses a bounded amount of memory.
+// page and matches few lines, so a lazily built DFA checks a line first, in one step per character. A second DFA
+// locates the matches, and package regexp runs mainly to locate groups. Results are identical to those of package
+// regexp, and each DFA uses a bounded amount of memory.
 package pattern
 
 import (
 	"regexp"
+	"strings"
 	"sync"
 )
 
@@ -13,6 +14,12 @@ import (
 type Pattern struct {
 	regexp    func() *regexp.Regexp
 	prefilter func() *lazyDFA
+	locator   func() *lazyDFA
+}
+
+func newPattern(expr func() string, re func() *regexp.Regexp) *Pattern {
+	prefilter := sync.OnceValue(func() *lazyDFA { return newLazyDFA(expr()) })
+	return &Pattern{re, prefilter, sync.OnceValue(func() *lazyDFA { return prefilter().newLocator() })}
 }
 
 // Compile parses a regular expression, like regexp.Compile.
@@ -21,7 +28,7 @@ func Compile(expr string) (*Pattern, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Pattern{func() *regexp.Regexp { return re }, sync.OnceValue(func() *lazyDFA { return newLazyDFA(expr) })}, nil
+	return newPattern(func() string { return expr }, func() *regexp.Regexp { return re }), nil
 }
 
 // New compiles expr and panics if it is invalid.
@@ -35,10 +42,7 @@ func New(expr string) *Pattern {
 // do not slow down start-up.
 func Lazy(build func() string) *Pattern {
 	expr := sync.OnceValue(build)
-	return &Pattern{
-		regexp:    sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr()) }),
-		prefilter: sync.OnceValue(func() *lazyDFA { return newLazyDFA(expr()) }),
-	}
+	return newPattern(expr, sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr()) }))
 }
 
 // MatchString reports whether s contains a match of p.
@@ -62,16 +66,29 @@ func (p *Pattern) regexpFor(s string) *regexp.Regexp {
 }
 
 // FindString is like regexp.Regexp.FindString.
-func (p *Pattern) FindString(s string) string { return p.regexpFor(s).FindString(s) }
+func (p *Pattern) FindString(s string) string {
+	if at := p.FindStringIndex(s); at != nil {
+		return s[at[0]:at[1]]
+	}
+	return ""
+}
 
 // FindStringIndex is like regexp.Regexp.FindStringIndex.
-func (p *Pattern) FindStringIndex(s string) []int { return p.regexpFor(s).FindStringIndex(s) }
+func (p *Pattern) FindStringIndex(s string) []int {
+	if all := p.FindAllStringIndex(s, 1); all != nil {
+		return all[0]
+	}
+	return nil
+}
 
 // FindStringSubmatch is like regexp.Regexp.FindStringSubmatch.
 func (p *Pattern) FindStringSubmatch(s string) []string { return p.regexpFor(s).FindStringSubmatch(s) }
 
 // FindStringSubmatchIndex is like regexp.Regexp.FindStringSubmatchIndex.
 func (p *Pattern) FindStringSubmatchIndex(s string) []int {
+	if p.prefilter().groups == 0 {
+		return p.FindStringIndex(s)
+	}
 	return p.regexpFor(s).FindStringSubmatchIndex(s)
 }
 
@@ -80,7 +97,21 @@ func (p *Pattern) FindAllString(s string, n int) []string { return p.regexpFor(s
 
 // ReplaceAllString is like regexp.Regexp.ReplaceAllString.
 func (p *Pattern) ReplaceAllString(s, repl string) string {
-	return p.regexpFor(s).ReplaceAllString(s, repl)
+	if strings.Contains(repl, "$") {
+		return p.regexpFor(s).ReplaceAllString(s, repl)
+	}
+	var b strings.Builder
+	done := 0
+	for _, at := range p.FindAllStringIndex(s, -1) {
+		b.WriteString(s[done:at[0]])
+		b.WriteString(repl)
+		done = at[1]
+	}
+	if b.Len() == 0 {
+		return s[done:]
+	}
+	b.WriteString(s[done:])
+	return b.String()
 }
 
 // Split is like regexp.Regexp.Split.
@@ -91,7 +122,13 @@ func (p *Pattern) SubexpIndex(name string) int { return p.regexp().SubexpIndex(n
 
 // FindAllStringIndex is like regexp.Regexp.FindAllStringIndex.
 func (p *Pattern) FindAllStringIndex(s string, n int) [][]int {
-	return p.regexpFor(s).FindAllStringIndex(s, n)
+	if found, ok := p.prefilter().tryMatch(s); ok && !found {
+		return nil
+	}
+	if matches, ok := p.locator().locate(s, n); ok {
+		return matches
+	}
+	return p.regexp().FindAllStringIndex(s, n)
 }
 
 // FindAllStringSubmatch is like regexp.Regexp.FindAllStringSubmatch.

@@ -16,6 +16,20 @@ func alike(t *testing.T, p *Pattern, re *regexp.Regexp, s string) {
 		!slices.Equal(p.FindStringSubmatchIndex(s), re.FindStringSubmatchIndex(s)) || !slices.Equal(p.Split(s, -1), re.Split(s, -1)) {
 		t.Errorf("%q in %q: found %v, and by regexp %v", re, s, p.MatchString(s), re.MatchString(s))
 	}
+	if got, want := p.FindAllStringIndex(s, -1), re.FindAllStringIndex(s, -1); !slices.EqualFunc(got, want, slices.Equal) ||
+		p.ReplaceAllString(s, "") != re.ReplaceAllString(s, "") || p.ReplaceAllString(s, "_") != re.ReplaceAllString(s, "_") || p.FindString(s) != re.FindString(s) {
+		t.Errorf("%q in %q: located %v, want %v", re, s, got, want)
+	}
+}
+
+func TestLocateGivesUpBeforeQuadraticTime(t *testing.T) {
+	t.Parallel()
+	const expr = `a+b|c`
+	p, text := New(expr), strings.Repeat("a", 1000)+"c"
+	if _, ok := p.locator().locate(text, -1); ok {
+		t.Error("the text was read again from each of its characters")
+	}
+	alike(t, p, regexp.MustCompile(expr), text)
 }
 
 func madeOf(r *rand.Rand, parts []string, most int) string {
@@ -59,7 +73,7 @@ func TestSieveStaysSmallAndIsShared(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	if n := len(p.prefilter().states); n*stateSize > 2*maxCacheBytes {
+	if n := max(len(p.prefilter().states), len(p.locator().states)); n*stateSize > 2*maxCacheBytes {
 		t.Errorf("%d states are kept", n)
 	}
 }

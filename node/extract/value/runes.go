@@ -1,7 +1,6 @@
 package value
 
 import (
-	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -131,13 +130,22 @@ func Distance(a, b string, limit int) int {
 	for j := range row {
 		row[j] = j
 	}
+	var folded [len(buf)]byte
+	for j := range len(b) {
+		folded[j] = byte(FoldLookalike(rune(b[j])))
+	}
 	for i := range len(a) {
-		diagonal := row[0]
+		diagonal, c := row[0], byte(FoldLookalike(rune(a[i])))
 		row[0]++
-		for j := range len(b) {
-			diagonal, row[j+1] = row[j+1], min(row[j+1]+1, row[j]+1, diagonal+substitutionCost(rune(a[i]), rune(b[j])))
+		left, lowest := row[0], row[0]
+		for j, above := range row[1:] {
+			if folded[j] != c {
+				diagonal++
+			}
+			left = min(above+1, left+1, diagonal)
+			diagonal, row[j+1], lowest = above, left, min(lowest, left)
 		}
-		if slices.Min(row) > limit {
+		if lowest > limit {
 			return limit + 1
 		}
 	}

@@ -61,6 +61,9 @@ func find(pages []doc.Page) []zone {
 				if i+l.lines > len(lines) || !together(lines[i:i+l.lines]) {
 					continue
 				}
+				if p.Source == doc.FromText && l.lines > 1 && !slices.ContainsFunc(lines[i:i+l.lines], mayHaveFillers) {
+					continue
+				}
 				if z, ok := readZone(lines[i:i+l.lines], l, p.Number); ok {
 					out = append(out, z)
 				}
@@ -70,6 +73,10 @@ func find(pages []doc.Page) []zone {
 	slices.SortStableFunc(out, func(a, b zone) int { return cmp.Compare(b.score, a.score) })
 	return out
 }
+
+// mayHaveFillers reports whether a line of a page with a text layer has a filler, as the name in a zone of several
+// lines does, or was read by OCR, which may lose fillers.
+func mayHaveFillers(l textLine) bool { return l.confidence < 1-1e-9 || strings.Contains(l.text, "<") }
 
 // Band says where on a page a zone seems to be, so that the reader can look
 // there again with more pixels: all neighbouring lines that have a zone's
