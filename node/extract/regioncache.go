@@ -1,6 +1,7 @@
 package extract
 
 import (
+	"bytes"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/sha256"
@@ -73,8 +74,16 @@ func digestPixels(operation string, img image.Image) (digest []byte, ok bool) {
 	}
 	size, h := img.Bounds().Size(), sha256.New()
 	h.Write(fmt.Appendln(nil, operation, size, depth))
+	var above []byte
 	for y := range size.Y {
-		h.Write(pixels[y*stride:][:size.X*depth])
+		row := pixels[y*stride:][:size.X*depth]
+		if bytes.Equal(row, above) { // comparing is much faster than hashing, and many rows are blank
+			h.Write([]byte{0})
+			continue
+		}
+		h.Write([]byte{1})
+		h.Write(row)
+		above = row
 	}
 	return h.Sum(nil), true
 }

@@ -6,14 +6,21 @@ import (
 	"image"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/stamp"
 )
 
+// certainWord is the confidence from which a word needs no second reading as part of a stamp.
+const certainWord = 0.9
+
 // readStamps runs OCR on stamp-like regions of a page and appends each line of their text to out.Overlays.
 func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Page) error {
 	for _, m := range marks {
+		if !m.HasStrokes() {
+			continue
+		}
 		words, err := r.readRegion(ctx, m.Image(), false)
 		if err != nil {
 			return fmt.Errorf("read a stamp on page %d: %w", out.Number, err)
@@ -34,37 +41,59 @@ func addOverlays(out *doc.Page, words []doc.Word) {
 }
 
 // unreadStamps returns the possible stamps on a page with a text layer that still need OCR. uncovered holds the words
-// that OCR has read outside the text layer. A level mark that consists of such words is not read twice: the words
-// are appended to out.Overlays.
-func unreadStamps(src pageSource, uncovered []doc.Word, out *doc.Page) []stamp.Mark {
+// that OCR has read outside the text layer, from a finer image than a mark has. They are not read twice: those within
+// a mark are appended to out.Overlays, and only the part of the mark that they do not explain is returned.
+func unreadStamps(src pageSource, uncovered []doc.Word, out *doc.Page) (unread []stamp.Mark) {
 	const minConfidence, minCover = 0.8, 0.5
 	marks := src.Stamps()
 	if len(uncovered) == 0 || src.Rotation != 0 { // marks are located on the page before it is turned
 		return marks
 	}
-	return slices.DeleteFunc(marks, func(m stamp.Mark) bool {
-		bounds := around(src.fromPreview(doc.Box{m.Bounds.Min.X, m.Bounds.Min.Y, m.Bounds.Max.X, m.Bounds.Max.Y}, src.Preview()), 0, 0)
+	preview := src.Preview()
+	for _, m := range marks {
+		place := src.fromPreview(doc.Box{m.Bounds.Min.X, m.Bounds.Min.Y, m.Bounds.Max.X, m.Bounds.Max.Y}, preview)
+		crossesText := slices.ContainsFunc(src.Words, func(w doc.Word) bool { return w.Box.Overlaps(place) })
 		var inside []doc.Word
+		var explained []image.Rectangle
 		covered := 0
 		for _, w := range uncovered {
-			if common := around(w.Box, 0, 0).Intersect(bounds); !common.Empty() {
-				if inside = append(inside, w); w.Confidence >= minConfidence {
-					covered += common.Dx() * common.Dy()
-				}
+			common := around(w.Box, 0, 0).Intersect(around(place, 0, 0))
+			if common.Empty() {
+				continue
+			}
+			if inside = append(inside, w); w.Confidence >= minConfidence {
+				covered += common.Dx() * common.Dy()
+			}
+			if isSmallPrint(w, place, src.DPI) || !crossesText && isClearLevelWord(w) { // across text, OCR may have seen only a part
+				explained = append(explained, src.toPreview(w.Box, preview))
 			}
 		}
-		if m.Slanted() || float64(covered) < minCover*float64(bounds.Dx()*bounds.Dy()) {
-			return false
-		}
 		addOverlays(out, inside)
-		return true
-	})
+		if m.Slanted() || float64(covered) < minCover*float64(place.W()*place.H()) {
+			unread = append(unread, m.Without(explained)...)
+		}
+	}
+	return unread
+}
+
+// isSmallPrint reports whether w is one of several small lines in the mark at place, as in a company's address stamp.
+// Such lines are barely legible in the mark's image.
+func isSmallPrint(w doc.Word, place doc.Box, dpi float64) bool {
+	const maxPoints = 14
+	return float64(w.Box.H()) <= maxPoints*dpi/72 && 2*w.Box.H() <= place.H()
+}
+
+// isClearLevelWord reports whether OCR is certain of w, and its box has the proportions of nearly level text. Turning
+// such a word level would not change how it is read.
+func isClearLevelWord(w doc.Word) bool {
+	const minLetters, minLetterWidth = 3, 0.4 // the width is relative to the box's height
+	letters := utf8.RuneCountInString(w.Text)
+	return w.Confidence >= certainWord && letters >= minLetters && float64(w.Box.W()) >= minLetterWidth*float64(letters*w.Box.H())
 }
 
 // scannedStamps returns the regions of a scanned page that look like stamps and that OCR did not read as ordinary
 // text.
 func scannedStamps(upright image.Image, words []doc.Word) []stamp.Mark {
-	const certain = 0.9
 	if len(words) == 0 {
 		return nil
 	}
@@ -76,7 +105,7 @@ func scannedStamps(upright image.Image, words []doc.Word) []stamp.Mark {
 	usual := heights[len(heights)/2]
 	var known []image.Rectangle
 	for _, w := range words {
-		if 2*w.Box.H() <= 3*usual || w.Confidence >= certain && w.Box.H() <= 3*usual {
+		if 2*w.Box.H() <= 3*usual || w.Confidence >= certainWord && w.Box.H() <= 3*usual {
 			known = append(known, around(w.Box, 0, 0))
 		}
 	}

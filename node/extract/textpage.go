@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/grey"
 	"github.com/recto-edge/recto/node/extract/split"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
@@ -45,6 +46,14 @@ func (s pageSource) fromPreview(b doc.Box, preview image.Image) doc.Box {
 	return b
 }
 
+// toPreview is the inverse of fromPreview.
+func (s pageSource) toPreview(b doc.Box, preview image.Image) image.Rectangle {
+	for i := range b {
+		b[i] = b[i] * preview.Bounds().Dx() / s.Width
+	}
+	return around(b, 0, 0)
+}
+
 // readTextPage adds to out what a page with a text layer shows besides that layer: text in images, stamps and codes.
 // It renders only the regions that may hold them. trusted is false if the text layer contradicts the page, which the
 // caller must then read from its image.
@@ -76,7 +85,11 @@ func (r *Reader) findCodes(ctx context.Context, in Input, src pageSource, out *d
 		if err != nil {
 			return err
 		}
-		if img == nil || isPicture && !twoToned(img) {
+		if img == nil {
+			continue
+		}
+		origin := img.Bounds().Min
+		if img = grey.Of(img); isPicture && !twoToned(img) {
 			continue
 		}
 		stop := src.sw.stage("symbols")
@@ -86,7 +99,7 @@ func (r *Reader) findCodes(ctx context.Context, in Input, src pageSource, out *d
 			break
 		}
 		for _, s := range found {
-			s.Box = placed(s.Box, 1, img.Bounds().Min)
+			s.Box = placed(s.Box, 1, origin)
 			if !slices.ContainsFunc(out.Symbols, func(o doc.Symbol) bool { return o.Text == s.Text && o.Box.Overlaps(s.Box) }) {
 				out.Symbols = append(out.Symbols, s)
 			}

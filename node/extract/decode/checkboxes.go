@@ -3,6 +3,7 @@ package decode
 import (
 	"image"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/ticks"
 )
 
@@ -31,12 +32,16 @@ func (v *view) findCheckboxes(words []PDFWord, fields []PDFField) (out []checkbo
 		img, scale = v.fine, 2*v.scale
 	}
 	heights := make([]int, 0, len(words))
+	var level []doc.Word
 	for _, w := range words {
+		if !w.Slanted { // the box of a slanted word is mostly empty
+			level = append(level, doc.Word{Text: w.Text, Box: doc.Box{int(w.Box.X0 * scale), int(w.Box.Y0 * scale), int(w.Box.X1 * scale), int(w.Box.Y1 * scale)}})
+		}
 		if len(w.Text) > 1 {
 			heights = append(heights, int((w.Box.Y1-w.Box.Y0)*scale))
 		}
 	}
-	for _, t := range ticks.Find(img, ticks.Median(heights)) {
+	for _, t := range ticks.FindOutside(img, ticks.Median(heights), level) {
 		b := t.Box
 		at := PDFRect{float64(b[0]) / scale, float64(b[1]) / scale, float64(b[2]) / scale, float64(b[3]) / scale}
 		if place := v.box(at, 0); !overlapsAny(place, form) {

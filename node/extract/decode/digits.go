@@ -19,6 +19,9 @@ const (
 	maxMatchDistance   = 0.15 // maximum distance at which a shape matches a digit
 	maxDistanceRatio   = 0.72 // maximum ratio of another digit's distance to the expected digit's
 	widthWeight        = 0.35 // weight of a digit's width relative to its shape
+
+	// clearlyDifferent is a distance beyond which the exact figure changes no decision.
+	clearlyDifferent = maxMatchDistance/maxDistanceRatio + 0.01
 )
 
 // digitShape is the bitmap of a digit, scaled to a fixed grid, and its width-to-height ratio.
@@ -109,18 +112,22 @@ func (p samplePoint) interpolate(row []uint8) float64 {
 	return float64(row[p.before])*(1-p.fraction) + float64(row[p.after])*p.fraction
 }
 
-// distanceTo returns how much the bitmap s differs from the given digit, from 0 (identical) to 1. It compares s
+// distanceTo returns how much the bitmap s differs from the given digit, from 0 (identical) to clearlyDifferent. It compares s
 // with that digit in each reference typeface and uses the closest match, or the first one within goodEnough.
 func (s *digitShape) distanceTo(digit int, goodEnough float64) float64 {
-	best, references := 1.0, referenceDigits()[digit]
+	best, references := clearlyDifferent, referenceDigits()[digit]
 	for k := 0; k < len(references) && best > goodEnough; k++ {
 		t, sum := &references[k], 0
 		if widthWeight*math.Abs(s.aspect-t.aspect) >= best {
 			continue
 		}
-		for i, v := range &s.ink {
-			d := int32(v) - int32(t.ink[i])
-			sum += int((d ^ d>>31) - d>>31) // the absolute value, without a branch
+		limit := int((best-widthWeight*math.Abs(s.aspect-t.aspect))*255*float64(len(s.ink))) + 1
+		for row := 0; row < len(s.ink) && sum <= limit; row += gridWide {
+			theirs := (*[gridWide]uint8)(t.ink[row:])
+			for i, v := range (*[gridWide]uint8)(s.ink[row:]) {
+				d := int32(v) - int32(theirs[i])
+				sum += int((d ^ d>>31) - d>>31) // the absolute value, without a branch
+			}
 		}
 		best = min(best, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
 	}

@@ -52,6 +52,7 @@ type Page struct {
 	markRegions   func() []image.Rectangle
 	renderRegion  func(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) // nil if unsupported
 	regionRenders int
+	keptRegions   []image.Image // see Region
 }
 
 // Image gives the upright picture, Width x Height pixels, as *image.Gray,

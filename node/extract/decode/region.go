@@ -18,24 +18,52 @@ type RegionRenderer interface {
 // the page, so further regions are cut from one image of the whole page.
 const maxRegionRenders = 8
 
-// Region returns the part of the page image within bounds, in the coordinates of the page. Where possible, it renders
-// only that part. If gray is true, the result may lack colour. bounds must overlap the page, and the File must be open.
+// A colour region is rendered with a margin and kept, because an image that was read by OCR is then searched for
+// barcodes, with slightly different bounds. Scaling the image is most of the cost of both.
+const (
+	regionMargin  = 8    // pixels
+	maxKeptRegion = 0.25 // of the page's area
+)
+
+// Region returns the part of the page image within bounds, in the coordinates of the page. The caller may modify it.
+// Where possible, Region renders only that part, or copies it from an earlier region. If gray is true, the result may
+// lack colour. bounds must overlap the page, and the File must be open.
 func (p *Page) Region(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) {
-	bounds = bounds.Intersect(image.Rect(0, 0, p.Width, p.Height))
-	if p.regionRenders++; p.image == nil && p.renderRegion != nil && p.regionRenders <= maxRegionRenders {
-		img, err := p.renderRegion(ctx, bounds, gray)
-		if err != nil {
-			return nil, explain(ctx, err)
+	page := image.Rect(0, 0, p.Width, p.Height)
+	bounds = bounds.Intersect(page)
+	for _, kept := range p.keptRegions {
+		if bounds.In(kept.Bounds()) {
+			return copyRegion(kept, bounds.Min, bounds), nil
 		}
+	}
+	if p.regionRenders++; p.image != nil || p.renderRegion == nil || p.regionRenders > maxRegionRenders {
+		whole, err := p.Image(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return copyRegion(whole, whole.Bounds().Min.Add(bounds.Min), bounds), nil
+	}
+	rendered := bounds
+	keep := !gray && float64(bounds.Dx()*bounds.Dy()) <= maxKeptRegion*float64(p.Width*p.Height)
+	if keep {
+		rendered = bounds.Inset(-regionMargin).Intersect(page)
+	}
+	img, err := p.renderRegion(ctx, rendered, gray)
+	if err != nil {
+		return nil, explain(ctx, err)
+	}
+	if !keep {
 		return img, nil
 	}
-	whole, err := p.Image(ctx)
-	if err != nil {
-		return nil, err
-	}
+	p.keptRegions = append(p.keptRegions, img)
+	return copyRegion(img, bounds.Min, bounds), nil
+}
+
+// copyRegion returns an image with the given bounds, whose pixels are those of img from the point from on.
+func copyRegion(img image.Image, from image.Point, bounds image.Rectangle) *image.RGBA {
 	part := image.NewRGBA(bounds)
-	draw.Draw(part, bounds, whole, whole.Bounds().Min.Add(bounds.Min), draw.Src)
-	return part, nil
+	draw.Draw(part, bounds, img, from, draw.Src)
+	return part
 }
 
 // Preview returns the upright greyscale image, of about 72 dpi, with which the text layer was compared. It renders

@@ -55,13 +55,15 @@ func Patches(img image.Image) []doc.Symbol {
 	dark := threshold(gray)
 	var out []doc.Symbol
 	for _, sideways := range []bool{false, true} {
-		at := func(across, along int) bool { return gray.Pix[along*gray.Stride+across] < dark }
-		across, along := w, h
+		var runs []run
+		across, along, lineStride, pixelStride := w, h, 1, gray.Stride
 		if sideways {
-			at = func(across, along int) bool { return gray.Pix[across*gray.Stride+along] < dark }
-			across, along = h, w
+			across, along, lineStride, pixelStride = h, w, gray.Stride, 1
 		}
-		for _, p := range patchesAlong(across, along, at) {
+		for _, p := range patchesAlong(across, along, func(line int) []run {
+			runs = runsOf(runs[:0], gray.Pix[line*lineStride:], along, pixelStride, dark)
+			return runs
+		}) {
 			box := p.box
 			if sideways {
 				box = doc.Box{box[1], box[0], box[3], box[2]}
@@ -165,12 +167,12 @@ type chain struct {
 }
 
 // patchesAlong looks at every second of lines, each long pixels long.
-func patchesAlong(lines, long int, dark func(line, at int) bool) []patch {
+func patchesAlong(lines, long int, runsOn func(line int) []run) []patch {
 	const step = 2
 	var open []*chain
 	var out []patch
 	for line := 0; line < lines; line += step {
-		for _, h := range hitsOn(runsOf(long, func(at int) bool { return dark(line, at) }), max(lines, long)) {
+		for _, h := range hitsOn(runsOn(line), max(lines, long)) {
 			center, size := float64(h.from+h.to)/2, float64(h.to-h.from)
 			var own *chain
 			for _, c := range open {
@@ -224,20 +226,19 @@ func (c *chain) patch(step, long int) (patch, bool) {
 	return patch{patchNames[bars], doc.Box{c.first, c.top, c.last + step, c.bottom}}, true
 }
 
-// runsOf gives the stretches of a line; a single pixel of another colour is noise.
-func runsOf(long int, dark func(at int) bool) []run {
-	var out []run
-	for at := range long {
-		d := dark(at)
-		n := len(out)
-		switch {
-		case n > 0 && out[n-1].dark == d:
-			out[n-1].to = at + 1
-		case n > 1 && out[n-1].to-out[n-1].from == 1 && out[n-2].dark == d:
-			out[n-2].to = at + 1
+// runsOf appends to out, which is empty, the runs of a line of long pixels that lie stride bytes apart in pix. A pixel
+// below threshold is dark. A single pixel of another colour is noise.
+func runsOf(out []run, pix []uint8, long, stride int, threshold uint8) []run {
+	for at := 0; at < long; {
+		from, dark := at, pix[at*stride] < threshold
+		for at < long && (pix[at*stride] < threshold) == dark {
+			at++
+		}
+		if n := len(out); n > 1 && out[n-1].to-out[n-1].from == 1 {
+			out[n-2].to = at
 			out = out[:n-1]
-		default:
-			out = append(out, run{d, at, at + 1})
+		} else {
+			out = append(out, run{dark, from, at})
 		}
 	}
 	return out

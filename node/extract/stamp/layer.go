@@ -39,14 +39,7 @@ func inkLayers(img image.Image, words []image.Rectangle) []*layer {
 		return nil
 	}
 	known := make([]bool, w*h)
-	for _, r := range words {
-		r = image.Rectangle{Min: r.Min.Div(step), Max: r.Max.Div(step)}.Inset(-2).Intersect(image.Rect(0, 0, w, h))
-		for y := r.Min.Y; y < r.Max.Y; y++ {
-			for x := r.Min.X; x < r.Max.X; x++ {
-				known[y*w+x] = true
-			}
-		}
-	}
+	markWords(known, w, h, step, words)
 	newLayer := func(thin bool) *layer {
 		return &layer{w: w, h: h, step: step, ink: make([]uint8, w*h), inked: make([]bool, h), known: known, thin: thin}
 	}
@@ -63,6 +56,20 @@ func inkLayers(img image.Image, words []image.Rectangle) []*layer {
 		l.dropLongRuns()
 	}
 	return layers
+}
+
+// markWords sets the elements of known, a w×h layer, that lie in or next to words. words are in pixels of the page
+// image, which is step times as large.
+func markWords(known []bool, w, h, step int, words []image.Rectangle) {
+	for _, r := range words {
+		r = image.Rectangle{Min: r.Min.Div(step), Max: r.Max.Div(step)}.Inset(-2).Intersect(image.Rect(0, 0, w, h))
+		for y := r.Min.Y; y < r.Max.Y; y++ {
+			row := known[y*w+r.Min.X:][:r.Dx()]
+			for x := range row {
+				row[x] = true
+			}
+		}
+	}
 }
 
 // fillGray sets the layer's ink strength from a greyscale page image: how much darker each pixel is than the

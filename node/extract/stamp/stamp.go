@@ -21,6 +21,8 @@ const (
 	minFill   = 0.04
 	maxFill   = 0.7
 
+	minStrokes = 3 // crossed by a line along the lettering; a shaded band or a rule has fewer
+
 	maxMarks   = 3 // per page
 	cropHeight = 48
 	cropMargin = 32
@@ -32,8 +34,9 @@ type Mark struct {
 	Bounds image.Rectangle // in pixels of the page image
 
 	layer          *layer
-	x, y           float64 // centre
-	sin, cos       float64 // direction of the long side
+	points         []image.Point // the ink, in pixels of the layer
+	x, y           float64       // centre
+	sin, cos       float64       // direction of the long side
 	length, height float64
 	level          uint8 // typical strength of the ink
 }
@@ -44,7 +47,7 @@ func Find(img image.Image, known []image.Rectangle, skip func(Mark) bool) []Mark
 	var marks []Mark
 	for _, l := range inkLayers(img, known) {
 		earlier := marks
-		for _, points := range l.clusters() {
+		for _, points := range l.clusters(image.Rectangle{Max: img.Bounds().Size()}) {
 			m, ok := l.measure(points)
 			found := slices.ContainsFunc(earlier, func(o Mark) bool { return area(o.Bounds.Intersect(m.Bounds)) > area(m.Bounds)/2 })
 			if ok && !found && (skip == nil || !skip(m)) {
@@ -99,12 +102,15 @@ func (m Mark) Image() *image.Gray {
 }
 
 // clusters groups the layer's ink pixels into clusters of nearby pixels, each of which may be a stamp. Pixels
-// inside words that were already read are left out.
-func (l *layer) clusters() [][]image.Point {
+// inside words that were already read are left out. It searches the cells that overlap area, a part of the page image.
+func (l *layer) clusters(area image.Rectangle) [][]image.Point {
 	cols, rows := l.w/cellSide, l.h/cellSide
 	cells := make([][]image.Point, cols*rows)
-	for i := range cells {
-		cells[i] = l.strokes(i%cols*cellSide, i/cols*cellSide)
+	side := cellSide * l.step
+	for row := area.Min.Y / side; row < rows && row*side < area.Max.Y; row++ {
+		for col := area.Min.X / side; col < cols && col*side < area.Max.X; col++ {
+			cells[row*cols+col] = l.strokes(col*cellSide, row*cellSide)
+		}
 	}
 	var out [][]image.Point
 	for first := range cells {
@@ -134,7 +140,7 @@ func (l *layer) clusters() [][]image.Point {
 func (l *layer) strokes(x0, y0 int) []image.Point {
 	const minLines = 4 // rows and columns with ink
 	var perRow, perColumn [cellSide]int
-	var points []image.Point
+	points := make([]image.Point, 0, cellSide*cellSide) // on the stack: most squares yield nothing
 	for y := y0; y < y0+cellSide; y++ {
 		row := l.ink[y*l.w+x0:][:cellSide]
 		if !l.inked[y] || [cellSide]uint8(row) == [cellSide]uint8{} {
@@ -151,7 +157,7 @@ func (l *layer) strokes(x0, y0 int) []image.Point {
 	if len(points) == 0 || partlyInked(perRow) < minLines || partlyInked(perColumn) < minLines {
 		return nil
 	}
-	return points
+	return append([]image.Point(nil), points...)
 }
 
 // partlyInked helps to distinguish lettering from a ruled line in a small square of the image. counts holds the
@@ -193,7 +199,49 @@ func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
 	m.layer, m.length, m.height, m.level = l, length, height, nthLevel(levels, len(levels)*2/3)
 	m.x, m.y = x+u*m.cos-v*m.sin, y+u*m.sin+v*m.cos
 	fill := n / (length * height)
+	m.points = points
 	return m, length >= minLength && height >= minHeight && length >= minAspect*height && fill >= minFill && fill <= maxFill
+}
+
+// HasStrokes reports whether ink and paper alternate along the mark, as they do in lettering. OCR finds nothing in a
+// mark without strokes.
+func (m Mark) HasStrokes() bool {
+	const lines, paper = 7, 0.6 // paper is the strongest ink, relative to the mark's, that separates strokes
+	for line := range lines {
+		across := m.height * ((float64(line)+0.5)/lines - 0.5)
+		strokes, inStroke := 0, false
+		for along := -m.length / 2; along <= m.length/2; along += 0.5 {
+			ink := m.layer.sample(m.x+along*m.cos-across*m.sin, m.y+along*m.sin+across*m.cos) > paper*float64(m.level)
+			if ink && !inStroke {
+				strokes++
+			}
+			inStroke = ink
+		}
+		if strokes >= minStrokes {
+			return true
+		}
+	}
+	return false
+}
+
+// Without returns the marks that remain of m without the ink in words, the boxes of text that was read in
+// another way. If that ink is only a small part of m, it returns m.
+func (m Mark) Without(words []image.Rectangle) []Mark {
+	const minShare = 0.2
+	l := *m.layer
+	l.known = slices.Clone(l.known)
+	markWords(l.known, l.w, l.h, l.step, words)
+	rest := slices.DeleteFunc(slices.Clone(m.points), func(p image.Point) bool { return l.known[p.Y*l.w+p.X] })
+	if float64(len(m.points)-len(rest)) < minShare*float64(len(m.points)) {
+		return []Mark{m}
+	}
+	var marks []Mark
+	for _, points := range l.clusters(m.Bounds) {
+		if part, ok := l.measure(points); ok && len(marks) < maxMarks {
+			marks = append(marks, part)
+		}
+	}
+	return marks
 }
 
 // extent returns the midpoint and the width of the range of values. It ignores outliers: the lowest and the

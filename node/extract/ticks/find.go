@@ -9,12 +9,10 @@ import (
 	"bytes"
 	"encoding/binary"
 	"image"
-	"math"
 	"math/bits"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/grey"
 )
 
 const (
@@ -28,21 +26,36 @@ const (
 
 // Find returns the check boxes drawn in an upright page image, with whether each is ticked. wordHeight is the
 // typical height of the page's words in pixels.
-func Find(img image.Image, wordHeight int) []doc.Tick {
+func Find(img image.Image, wordHeight int) []doc.Tick { return FindOutside(img, wordHeight, nil) }
+
+// FindOutside is like Find for a page with a text layer, whose words are given in pixels of img. It does not search
+// within the words that DropLetters would take for letters.
+func FindOutside(img image.Image, wordHeight int, words []doc.Word) []doc.Tick {
 	if wordHeight <= 0 {
 		return nil
 	}
 	p := binarise(img)
+	defer inkMaps.Put(p)
+	letters := letterRows(words, p.w, p.h)
 	minSide, maxSide := max(leastSide, wordHeight*72/100), max(2*leastSide, wordHeight*5/2)
 	var out []doc.Tick
 	level := make([]uint8, p.w)
 	for y := 0; y+minSide < p.h; y++ {
+		if bytes.IndexByte(p.ink[y*p.w:][:2*p.w], 1) < 0 {
+			continue
+		}
 		p.markHorizontalInk(y, level)
+		for _, span := range letters[y] {
+			clear(level[span[0]:span[1]])
+		}
 		for x := 0; ; {
 			if x = nextInk(level, x); x == p.w {
 				break
 			}
 			from := x
+			for x+8 <= p.w && binary.LittleEndian.Uint64(level[x:]) == 0x0101010101010101 { // along a rule
+				x += 8
+			}
 			for x < p.w && (level[x] == 1 || x+1 < p.w && level[x+1] == 1) { // a one-pixel gap does not break a line
 				x++
 			}
@@ -59,6 +72,25 @@ func Find(img image.Image, wordHeight int) []doc.Tick {
 		}
 	}
 	return out
+}
+
+// letterRows returns, for each pixel row of a w×h image, the column ranges of the words that are not check boxes.
+func letterRows(words []doc.Word, w, h int) [][][2]int {
+	rows := make([][][2]int, h)
+	for _, word := range words {
+		if b := image.Rect(word.Box[0], word.Box[1], word.Box[2], word.Box[3]).Intersect(image.Rect(0, 0, w, h)); isLettering(word.Text) {
+			for y := b.Min.Y; y < b.Max.Y; y++ {
+				rows[y] = append(rows[y], [2]int{b.Min.X, b.Max.X})
+			}
+		}
+	}
+	return rows
+}
+
+// isLettering reports whether a word of a text layer is neither a box character nor a tick.
+func isLettering(word string) bool {
+	_, size := leadingBox(word, true)
+	return size == 0 && !isTickCharacter(word)
 }
 
 // nextInk returns the index of the first 1 in row from x on, or len(row).
@@ -85,8 +117,7 @@ func DropLetters(found []doc.Tick, words []doc.Word, exact bool) []doc.Tick {
 				return false
 			}
 			if exact {
-				_, size := leadingBox(w.Text, true)
-				return size == 0 && !isTickCharacter(w.Text)
+				return isLettering(w.Text)
 			}
 			half := t.Box.W() / 2
 			return w.Box[0] < t.Box[0]-half && w.Box[2] > t.Box[2]+half
@@ -117,106 +148,6 @@ func Median(numbers []int) int {
 // innerHalf returns the central half of b. Adjacent boxes may share a side, so overlap is tested on this part.
 func innerHalf(b doc.Box) doc.Box {
 	return doc.Box{b[0] + b.W()/4, b[1] + b.H()/4, b[2] - b.W()/4, b[3] - b.H()/4}
-}
-
-// inkMap is a binarised image: each pixel is ink or background.
-type inkMap struct {
-	w, h int
-	ink  []uint8 // 1 for ink, row by row
-}
-
-// binarise converts img to an inkMap, comparing each pixel with the brightness of its surroundings.
-func binarise(img image.Image) *inkMap {
-	b, g := img.Bounds(), toGrey(img)
-	p := &inkMap{w: b.Dx(), h: b.Dy(), ink: make([]uint8, b.Dx()*b.Dy())}
-	const cell = 32
-	columns := (p.w + cell - 1) / cell
-	below := make([]uint8, columns) // ink threshold of each tile
-	for y0 := 0; y0 < p.h; y0 += cell {
-		y1 := min(y0+cell, p.h)
-		for c := range below {
-			if below[c] = 0; isBlankRegion(g, c*cell, min((c+1)*cell, p.w), y0, y1) {
-				continue // blank, like most of a page
-			}
-			below[c] = uint8(math.Ceil(darker * float64(backgroundBrightness(g, c*cell, min((c+1)*cell, p.w), y0, y1))))
-		}
-		for y := y0; y < y1; y++ {
-			for c, threshold := range below {
-				if threshold == 0 {
-					continue
-				}
-				from, to := c*cell, min((c+1)*cell, p.w)
-				markBelow(p.ink[y*p.w+from:y*p.w+to], g.Pix[y*g.Stride+from:y*g.Stride+to], threshold)
-			}
-		}
-	}
-	return p
-}
-
-// markBelow sets each element of ink to 1 if the corresponding pixel is below threshold, and to 0 otherwise.
-func markBelow(ink, pixels []uint8, threshold uint8) {
-	const low, ones = 0x00ff00ff00ff00ff, 0x0001000100010001
-	x, limit := 0, (0xff+uint64(threshold))*ones // subtracting a pixel leaves bit 8 set if it is below threshold
-	for ; x+8 <= len(pixels); x += 8 {
-		v := binary.LittleEndian.Uint64(pixels[x:])
-		binary.LittleEndian.PutUint64(ink[x:], (limit-v&low)>>8&ones|(limit-v>>8&low)&(ones<<8))
-	}
-	for ; x < len(pixels); x++ {
-		ink[x] = uint8((int(pixels[x]) - int(threshold)) >> 8 & 1)
-	}
-}
-
-// toGrey returns img in greyscale. For an RGBA image it uses the green channel, in which pale red boxes show best.
-func toGrey(img image.Image) *image.Gray {
-	colours, ok := img.(*image.RGBA)
-	if !ok {
-		return grey.Of(img)
-	}
-	b := img.Bounds()
-	out := image.NewGray(image.Rect(0, 0, b.Dx(), b.Dy()))
-	for y := range b.Dy() {
-		row := colours.Pix[colours.PixOffset(b.Min.X, b.Min.Y+y):]
-		for x := range b.Dx() {
-			out.Pix[y*out.Stride+x] = row[4*x+1]
-		}
-	}
-	return out
-}
-
-var whiteRow = bytes.Repeat([]byte{0xff}, 64)
-
-// isBlankRegion reports whether a region of g is pure white. The region must be no wider than whiteRow.
-func isBlankRegion(g *image.Gray, x0, x1, y0, y1 int) bool {
-	for y := y0; y < y1; y++ {
-		if !bytes.Equal(g.Pix[y*g.Stride+x0:y*g.Stride+x1], whiteRow[:x1-x0]) {
-			return false
-		}
-	}
-	return true
-}
-
-// backgroundBrightness returns the upper quartile of the brightness in a region of g.
-func backgroundBrightness(g *image.Gray, x0, x1, y0, y1 int) int {
-	white := 0
-	for y := y0; y < y1; y += 2 {
-		white += bytes.Count(g.Pix[y*g.Stride+x0:y*g.Stride+x1], whiteRow[:1])
-	}
-	if white > (y1-y0+1)/2*(x1-x0)/4 {
-		return 0xff
-	}
-	var count [256]int
-	n := 0
-	for y := y0; y < y1; y += 2 {
-		for _, v := range g.Pix[y*g.Stride+x0 : y*g.Stride+x1] {
-			count[v]++
-			n++
-		}
-	}
-	left, v := n/4, 255
-	for ; v > 0 && left >= count[v]; v-- {
-		left -= count[v]
-	}
-	return v
 }
 
 // inkAt reports whether the pixel (x, y) is ink. Pixels outside the image are not.

@@ -72,6 +72,14 @@ func TestFind(t *testing.T) {
 	}
 }
 
+func TestFindOutside(t *testing.T) {
+	img := sheet(frame(40, 40, 24, 24), frame(140, 40, 24, 24), frame(240, 40, 24, 24), cross(244, 44, 14))
+	words := []doc.Word{{Text: "DO", Box: doc.Box{38, 38, 90, 66}}, {Text: "Yes", Box: doc.Box{170, 38, 210, 66}}, {Text: "X", Box: doc.Box{238, 38, 266, 66}}}
+	if got := FindOutside(img, 22, words); len(got) != 2 || got[0].Box[0] < 130 || got[0].On || !got[1].On {
+		t.Errorf("found %v, want the box before a word and the box around a typed cross", got)
+	}
+}
+
 // line gives words of a page with room between them.
 func line(text string) (out []doc.Word) {
 	x := 10
