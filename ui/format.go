@@ -51,6 +51,7 @@ func functions(m messages) template.FuncMap {
 		},
 		"day":     m.day,
 		"meaning": m.meaning,
+		"units":   m.unitNames,
 		"pagelist": func(pages []int) string {
 			words := make([]string, len(pages))
 			for i, n := range pages {

@@ -58,6 +58,9 @@ var icons = map[string]string{
 	"down":     `<path d="M6 4h12M6 8h12"/><path d="M12 11v9M8 16.5l4 4 4-4"/>`,
 	"folder":   `<path d="M3.5 6h6l2 2.5h9V19h-17z"/>`,
 	"history":  `<path d="M5 12a7.5 7.5 0 1 0 2.4-5.5"/><path d="M4.5 3.5v4.2h4.2M12 8v4.3l3 1.8"/>`,
+
+	"undo-edit":  `<path d="M8.5 5 4 9.5 8.5 14"/><path d="M4 9.5h10.5a5 5 0 0 1 0 10H10"/>`,
+	"delete-row": `<path d="M4.5 7h15M9.5 7V4.5h5V7M6.5 7l.8 13h9.4l.8-13M10.3 11v5.5M13.7 11v5.5"/>`,
 }
 
 // icon gives an icon that is hidden from screen readers: the text beside it, or

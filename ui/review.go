@@ -166,29 +166,6 @@ type Crop struct {
 // Rect is a rectangle on a page.
 type Rect struct{ X, Y, W, H int }
 
-// EditableTable is an editable table on the review screen.
-type EditableTable struct {
-	Table
-	Key   string // links the table to its box
-	Check bool   // needs review
-	Doubt bool   // the rows are unverified but need no review
-	Why   []ReviewReason
-	Sums  []string // total of each column; empty if it has no amounts
-	Total string   // the document amount that a column should add up to
-	Kinds []string // field type of each column
-}
-
-// gridCell is one editable cell of a Sheet.
-type gridCell struct {
-	Name, Title, Kind, Value, Key string
-	Numeric                       bool
-}
-
-func newGridCell(s EditableTable, column int, value, key string) gridCell {
-	c := s.Columns[column]
-	return gridCell{Name: c.Name, Title: c.Title, Kind: s.Kinds[column], Value: value, Key: key, Numeric: c.Numeric}
-}
-
 // SplitForm is the data of the page on which a file is split into documents.
 type SplitForm struct {
 	Frame

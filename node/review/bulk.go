@@ -2,6 +2,7 @@ package review
 
 import (
 	"context"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -37,6 +38,8 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the document is a spot check: check its values one by one")
 	case t.Open(rec.Result.Fields, labels):
 		return doc.Record{}, doc.Errorf(doc.Conflict, "some values are unverified: open the document to check them")
+	case slices.ContainsFunc(rec.Result.Fields, HasInconsistentRows):
+		return doc.Record{}, doc.Errorf(doc.Conflict, "the corrected rows do not add up: open the document to check them")
 	case len(anomalies) > 0:
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the invoice is the supplier's first or differs from its earlier invoices: open it to check its values")
 	}

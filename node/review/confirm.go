@@ -39,6 +39,7 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 		out.Fields = put(out.Fields, t, name, confirm(out.Fields, t, spec, labels[name], finder)...)
 	}
 	out.Fields = check.Fields(t, out.Fields)
+	recordTableSums(t, out.Fields)
 	for i := range out.Fields {
 		f := &out.Fields[i]
 		if _, ok := labels[f.Name]; ok {

@@ -32,7 +32,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	if err != nil {
 		return doc.Record{}, err
 	}
-	tables, err := tablesOf(t, c, finder)
+	result, err := applyRows(*rec.Result, t, c, finder)
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -41,16 +41,8 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 		return doc.Record{}, err
 	}
 	review.By, review.At = by, at
-	result := Confirm(*rec.Result, t, review.Labels, finder)
+	result = Confirm(result, t, review.Labels, finder)
 	applyLocations(result.Fields, reading, c.Places)
-	for _, table := range tables {
-		result.Fields = put(result.Fields, t, table.Name, table)
-	}
-	for name, v := range c.Fields {
-		if spec, ok := t.Field(name); ok && spec.Type == doc.Table && v == nil {
-			result.Fields = without(result.Fields, name)
-		}
-	}
 	approve(&result, t, c)
 	result.Warnings = warnings(result)
 	describeConfirmed(&review, result, t, reading)
@@ -173,12 +165,14 @@ func warnings(r doc.Result) []string {
 // keep puts what a person said of a document, and the tables a person made, over
 // what was read again since.
 func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
-	result := approved{r.Review.Approved, before}.confirm(*r.Result, t, r.Review.Labels, fields.NewFinder(reading, t))
+	result := *r.Result
+	result.Fields = slices.Clone(result.Fields)
 	for _, f := range before {
 		if f.Type == doc.Table && f.Source == doc.FromPerson {
 			result.Fields = put(result.Fields, t, f.Name, f)
 		}
 	}
+	result = approved{r.Review.Approved, before}.confirm(result, t, r.Review.Labels, fields.NewFinder(reading, t))
 	applyLocations(result.Fields, reading, r.Review.Places)
 	result.Warnings = warnings(result)
 	r.Result = &result

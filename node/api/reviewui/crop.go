@@ -10,8 +10,9 @@ import (
 
 // viewBuilder builds the view models of a document's values and collects their highlight boxes by page number.
 type viewBuilder struct {
-	pages []doc.Page
-	boxes map[int][]ui.Box
+	docType doc.Type
+	pages   []doc.Page
+	boxes   map[int][]ui.Box
 }
 
 // valueView returns the view model of one extracted value for the review screen. It also records the box that

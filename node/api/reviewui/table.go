@@ -2,31 +2,27 @@ package reviewui
 
 import (
 	"fmt"
-	"math/big"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
 
 // tableView returns the view model of an extracted table, such as an invoice's line items. The view has every
 // column that spec defines, so that the reviewer can fill in missing cells. key is the table's identifier on the
-// review screen. result supplies the document's total. needsReview marks the table as one that must be reviewed.
+// review screen. result supplies the document's totals. needsReview marks the table as one that must be reviewed.
 func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec, result doc.Result, needsReview bool) ui.EditableTable {
 	sheet := ui.EditableTable{Table: ui.Table{Name: field.Name, Title: fieldTitle(spec), Confidence: field.Confidence, Source: string(field.Source), Page: field.Page}, Key: key, Check: needsReview}
 	sheet.Doubt = !needsReview && len(field.Rows) > 0 && (!field.Accepted || field.Passed)
-	columns := spec.Columns
-	for _, row := range field.Rows {
-		for _, cell := range row {
-			if !slices.ContainsFunc(columns, func(c doc.FieldSpec) bool { return c.Name == cell.Name }) {
-				columns = append(slices.Clone(columns), doc.FieldSpec{Name: cell.Name, Type: cell.Type})
-			}
-		}
+	if stored := result.Field(field.Name); stored != nil { // field lacks the failed checks that the screen does not list
+		sheet.Inconsistent = review.HasInconsistentRows(*stored)
 	}
+	columns := review.TableColumns(spec, field.Rows)
 	for _, c := range columns {
 		sheet.Columns = append(sheet.Columns, ui.Column{Name: c.Name, Title: fieldTitle(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type)})
 		sheet.Kinds = append(sheet.Kinds, string(c.Type))
-		sheet.Sums = append(sheet.Sums, sumColumn(field.Rows, c))
 	}
 	for n, row := range field.Rows {
 		cells := make([]ui.Field, len(columns))
@@ -39,38 +35,54 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
 			b.addBox(k, fieldTitle(columns[column]), cell, true)
 		}
-		sheet.Rows = append(sheet.Rows, cells)
+		sheet.Rows, sheet.Factors = append(sheet.Rows, cells), append(sheet.Factors, review.PriceFactor(row))
 	}
 	for _, name := range field.FailedChecks {
-		sheet.Why = append(sheet.Why, ui.ReviewReason{Key: "failed", About: name})
+		if name != "sum" { // the editor shows the sum with its figures, and keeps it up to date
+			sheet.Why = append(sheet.Why, ui.ReviewReason{Key: "failed", About: name})
+		}
 	}
 	if needsReview && len(sheet.Why) == 0 {
 		sheet.Why = []ui.ReviewReason{{Key: "rows"}}
 	}
-	for _, name := range []string{"net_total", "subtotal", "gross_total", "total"} {
-		if t := result.Field(name); t != nil && sheet.Total == "" {
-			sheet.Total = t.Value
-		}
-	}
+	sheet.Sum = tableSumView(b.docType, spec, field.Rows, result)
 	return sheet
 }
 
-// sumColumn returns the total of a column of amounts, or "" if the column has none.
-func sumColumn(rows [][]doc.Field, column doc.FieldSpec) string {
-	if column.Type != doc.Money {
-		return ""
+// tableSumView returns the totals with which the editor compares the table spec, whose extracted rows are rows.
+func tableSumView(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) ui.TableSum {
+	sum, ok := review.TableSumOf(docType, spec, result)
+	if !ok {
+		sum = inferTableSum(docType, spec, rows, result)
 	}
-	total, n := new(big.Rat), 0
-	for _, row := range rows {
-		for _, cell := range row {
-			if v, ok := new(big.Rat).SetString(cell.Value); ok && cell.Name == column.Name {
-				total.Add(total, v)
-				n++
+	view := ui.TableSum{Column: sum.Column, Exact: sum.Exact}
+	for _, target := range sum.Targets {
+		var terms []ui.Term
+		for _, x := range target {
+			terms = append(terms, ui.Term{Name: x.Field.Name, Title: fieldTitle(x.Field), Value: x.Value, Minus: x.Minus, Optional: x.Optional})
+		}
+		view.Targets = append(view.Targets, terms)
+	}
+	return view
+}
+
+// inferTableSum chooses a sum for a table whose type defines none: the last column of amounts that adds up to one of
+// the document's amounts, or else the last column of amounts without a target.
+func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) review.TableSum {
+	var sum review.TableSum
+	for _, column := range slices.Backward(spec.Columns) {
+		if column.Type != doc.Money {
+			continue
+		}
+		if sum.Column == "" {
+			sum.Column = column.Name
+		}
+		cents, _ := review.ColumnTotal(rows, column.Name)
+		for _, amount := range docType.Fields {
+			if f := result.Field(amount.Name); amount.Type == doc.Money && f != nil && cents != 0 && f.Value == value.FromMinor(cents) {
+				return review.TableSum{Column: column.Name, Targets: [][]review.Term{{{Field: amount, Value: f.Value}}}}
 			}
 		}
 	}
-	if n == 0 {
-		return ""
-	}
-	return total.FloatString(2)
+	return sum
 }

@@ -48,7 +48,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 			view.Proposed = append(view.Proposed, value.Page)
 		}
 	}
-	b := viewBuilder{pages: pages, boxes: map[int][]ui.Box{}}
+	b := viewBuilder{docType: docType, pages: pages, boxes: map[int][]ui.Box{}}
 	order, sums := map[string]reviewOrder{}, review.Sums(docType, result)
 	for i, f := range result.Fields {
 		f.FailedChecks = relevantFailedChecks(f, sums)

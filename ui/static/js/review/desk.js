@@ -19,7 +19,6 @@ import { letGo, startPointing } from './point.js';
 import * as queue from './queue.js';
 import { another, changed, correction, entryOf, mark, prepare, reach, revert, rowsOf, turn, typedIn, valueOf } from './rows.js';
 import * as several from './several.js';
-import * as steps from './steps.js';
 import { showSums } from './sums.js';
 import { addTags } from './tags.js';
 import { retype, startType } from './type.js';
@@ -265,9 +264,7 @@ function onInput(e) {
   const at = e.target.matches('[data-entry]') && rowAt(e.target);
   if (!at) return;
   ask('');
-  if (e.type === 'input') { if ('cell' in at.dataset) steps.typed(); typedIn(at); }
-  const dock = at.closest('[data-dock]');
-  if (dock) { grid.addUp(dock); grid.tell(desk, dock.dataset.dock); }
+  if (e.type === 'input') typedIn(at);
   note();
 }
 
@@ -291,8 +288,6 @@ function onClick(e) {
   if (e.target.closest('[data-undo]')) takeBack(say);
   if (e.target.closest('[data-open-table]')) toggleTable(e.target.closest('[data-table]'));
   if (e.target.closest('[data-close-table]')) toggleTable();
-  if (e.target.closest('[data-add-row]')) { grid.newRow(e.target.closest('[data-dock]')); note(); }
-  if (e.target.closest('[data-like]')) grid.findLike(e.target.closest('[data-dock]'));
 }
 
 // hear takes what became of a decision.
@@ -321,11 +316,9 @@ export function startDesk() {
   document.addEventListener('keypress', (e) => { if (taken) e.preventDefault(); });
   document.addEventListener('submit', onSubmit);
   for (const kind of ['input', 'recto:taken']) document.addEventListener(kind, onInput);
-  document.addEventListener('paste', (e) => { const cell = e.target.closest?.('[data-cell]'); if (cell) grid.paste(e, cell); });
-  document.addEventListener('focusin', (e) => { const cell = e.target.closest?.('[data-cell]'); if (cell) steps.come(cell.closest('[data-dock]')); });
+  document.addEventListener('recto:rows', () => { ask(''); note(); });
   document.addEventListener('mousedown', (e) => {
     fresh = e.target.matches('[data-entry]') && document.activeElement !== e.target ? e.target : null;
-    if (e.target.closest('[data-like]')) e.preventDefault(); // the row keeps the focus
   });
   document.addEventListener('click', onClick);
   addEventListener('beforeunload', (e) => { if (outbox.pending().length) { e.preventDefault(); e.returnValue = text('js.unsent_leave'); } });

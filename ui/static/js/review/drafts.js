@@ -2,7 +2,7 @@
 // where one was.
 import { keep, kept } from './outbox.js';
 import { another, changed, entryOf, mark, placeOf, put, rowsOf } from './rows.js';
-import { addRow, addUp, tell } from './grid.js';
+import { restoreTables, snapshotTables } from './grid.js';
 import { isWhole, setWhole } from './several.js';
 
 // snapshot gives all that a person has done on a desk.
@@ -11,10 +11,7 @@ export function snapshot(desk) {
     revision: Number(desk.dataset.revision),
     whole: isWhole(desk),
     rows: rowsOf(desk).map((row) => ({ id: row.id, name: row.dataset.item, typed: entryOf(row).value, seen: 'seen' in row.dataset, changed: changed(row), place: placeOf(row) })),
-    tables: [...desk.querySelectorAll('[data-dock]')].map((dock) => ({
-      name: dock.dataset.dock, cut: 'cut' in dock.dataset,
-      rows: [...dock.querySelectorAll('tbody tr')].map((line) => [...line.querySelectorAll('[data-cell]')].map((cell) => entryOf(cell).value)),
-    })),
+    tables: snapshotTables(desk),
   };
 }
 
@@ -35,18 +32,7 @@ export function restore(desk, draft) {
     mark(row);
   }
   if (draft.whole) setWhole(desk, true);
-  for (const old of same ? draft.tables : []) {
-    const dock = desk.querySelector(`[data-dock="${CSS.escape(old.name)}"]`);
-    if (!dock) continue;
-    if (old.cut) dock.dataset.cut = '';
-    old.rows.forEach((cells, i) => {
-      const line = dock.querySelectorAll('tbody tr')[i] ?? addRow(dock);
-      line.querySelectorAll('[data-cell]').forEach((cell, k) => { if (entryOf(cell).value !== cells[k]) { entryOf(cell).value = cells[k]; mark(cell); } });
-    });
-    for (const line of [...dock.querySelectorAll('tbody tr')].slice(old.rows.length)) line.remove();
-    addUp(dock);
-    tell(desk, old.name);
-  }
+  if (same) restoreTables(desk, draft.tables);
 }
 
 const key = (desk) => `${desk.dataset.user}/${desk.dataset.doc}`;

@@ -1,232 +1,302 @@
-// A table that is corrected in place, in a dock under the page: arrows move, typing
-// replaces, the sum of each column of amounts stands below it.
+// The table editor below the page image: opening it, moving between cells, and adding, deleting and pasting rows.
 import { text } from '../texts.js';
-import { read, show } from './values.js';
-import { entryOf, how, placeOf, prepare, put, valueOf } from './rows.js';
 import { rowsLike } from './like.js';
-import * as steps from './steps.js';
 import { wordsOf } from './point.js';
+import { clearRowMark, extractedPlace, followRow, locateRow, onSameLine } from './rowplace.js';
+import { cellsOf, entryOf, formatTyped, how, placeOf, prepare, put, readRow, tableRows, valueOf } from './rows.js';
+import * as steps from './steps.js';
+import { isEdited, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
 
-const rowsIn = (dock) => [...dock.querySelectorAll('tbody tr')];
-const cellsIn = (line) => [...line.querySelectorAll('[data-cell]')];
-const dockOf = (desk, name) => desk.querySelector(`[data-dock="${CSS.escape(name)}"]`);
+const docksOf = (desk) => [...desk.querySelectorAll('[data-dock]')];
+const dockNamed = (desk, name) => docksOf(desk).find((dock) => dock.dataset.dock === name);
+const currentRow = (dock) => dock.querySelector('tbody > .current');
+const focusedColumn = () => document.activeElement.closest?.('[data-cell]')?.cellIndex ?? 0;
 
-// prepareTables writes all cells as the person does.
+// A row takes two lines if the editor is narrower than this many pixels for each column, plus the row's buttons.
+const columnWidth = 76;
+const buttonsWidth = 110;
+const layOut = (dock) => dock.classList.toggle('compact', dock.clientWidth < columnWidth * (dock.querySelector('thead tr').cells.length - 1) + buttonsWidth);
+const widths = new ResizeObserver((entries) => { for (const { target } of entries) if (!target.hidden) requestAnimationFrame(() => layOut(target)); });
+
+// prepareTables formats the cells of a document's tables and makes their editors respond.
 export function prepareTables(desk) {
-  for (const dock of desk.querySelectorAll('[data-dock]')) {
+  widths.disconnect();
+  for (const dock of docksOf(desk)) {
     for (const cell of dock.querySelectorAll('[data-cell]')) prepare(cell);
-    addUp(dock);
+    rememberOriginal(dock);
+    widths.observe(dock);
+    dock.addEventListener('focusin', (e) => onFocus(dock, e.target.closest('[data-cell]')));
+    dock.addEventListener('focusout', (e) => tidy(e.target.closest('[data-cell]')));
+    for (const kind of ['input', 'recto:taken']) dock.addEventListener(kind, steps.recordEdit);
+    dock.addEventListener('paste', (e) => paste(e, dock));
+    dock.addEventListener('mousedown', (e) => { if (e.target.closest('button')) e.preventDefault(); }); // the cell keeps the focus
+    dock.addEventListener('click', (e) => onClick(dock, e.target.closest('button')));
   }
+  // On a phone the editor takes the place of the panel, so it closes when a value there needs attention.
+  desk.querySelector('[data-panel]')?.addEventListener('focusin', (e) => { if (e.currentTarget.clientHeight === 0) close(desk); });
 }
 
-// addUp writes under each column of amounts what it comes to, and which amount of the
-// document that is.
-export function addUp(dock) {
-  const desk = dock.closest('[data-desk]');
-  const amounts = [...desk.querySelectorAll('[data-item][data-kind=money]')];
-  dock.querySelectorAll('tfoot [data-sum]').forEach((foot) => {
-    let cents = 0;
-    let some = false;
-    for (const line of rowsIn(dock)) {
-      const value = valueOf(cellsIn(line)[Number(foot.dataset.sum)]);
-      if (value) { cents += Math.round(Number(value) * 100); some = true; }
-    }
-    const total = (cents / 100).toFixed(2);
-    const same = amounts.find((row) => valueOf(row) === total);
-    foot.textContent = some ? show('money', total, how) + (same ? ` = ${same.querySelector('label').textContent}` : '') : '';
-    foot.classList.toggle('good-text', Boolean(same) && some);
+// refreshTables checks all tables again, after a change to a cell or to one of the document's totals.
+export function refreshTables(desk) {
+  const problems = docksOf(desk).map((dock) => {
+    dock.querySelector('[data-undo-row]').disabled = !steps.canUndo(dock);
+    return showTableChecks(dock);
   });
+  desk.classList.toggle('rows-mismatch', problems.includes(true));
 }
 
-// rowsOfTable gives the rows as they stand, or null when nobody changed them.
+// announceChange makes the review screen check and save a table whose rows were changed other than by typing.
+function announceChange(dock) {
+  steps.enterCell(dock);
+  dock.dispatchEvent(new CustomEvent('recto:rows', { bubbles: true }));
+}
+
+function onFocus(dock, cell) {
+  if (!cell) return;
+  const row = cell.parentElement;
+  if (row !== currentRow(dock)) {
+    currentRow(dock)?.classList.remove('current');
+    row.classList.add('current');
+  }
+  if (cell.dataset.cell === 'unit') entryOf(cell).setAttribute('list', dock.querySelector('datalist').id);
+  steps.enterCell(dock);
+  followRow(row);
+  showRowProblem(dock);
+}
+
+// tidy rewrites a cell that was edited in the column's format: 5.8 becomes 5.80.
+function tidy(cell) {
+  if (!cell || !document.hasFocus()) return; // the reviewer will come back to the cell from another window
+  const entry = entryOf(cell);
+  entry.removeAttribute('list');
+  const formatted = formatTyped(cell, entry.value);
+  if (formatted !== entry.value) put(cell, formatted, placeOf(cell));
+}
+
+function onClick(dock, button) {
+  if (!button) return;
+  const row = button.closest('tr');
+  if ('addRow' in button.dataset) insertRow(dock, null, 0);
+  if ('insertRow' in button.dataset) insertRow(dock, row, 0);
+  if ('deleteRow' in button.dataset) deleteRow(dock, row);
+  if ('undoRow' in button.dataset) undo(dock.closest('[data-desk]'));
+  if ('like' in button.dataset) addSimilarRows(dock);
+  if ('fixRow' in button.dataset) applyFix(dock);
+}
+
+function applyFix(dock) {
+  const { cell, value } = suggestFix(dock);
+  focusCell(cell.parentElement, cell.cellIndex);
+  if (!value) return;
+  steps.record(dock);
+  put(cell, value);
+  announceChange(dock);
+}
+
+// rowsOfTable returns a table's rows as the API takes them, or null if the reviewer has not changed them.
 export function rowsOfTable(dock) {
-  const lines = rowsIn(dock);
-  const touched = 'cut' in dock.dataset || [...dock.querySelectorAll('[data-cell]')].some((cell) => valueOf(cell) !== cell.dataset.was);
-  if (!touched) return null;
-  return lines.map((line) => Object.fromEntries(cellsIn(line).map((cell) => [cell.dataset.cell, valueOf(cell)]).filter(([, value]) => value))).filter((row) => Object.keys(row).length);
+  if (!isEdited(dock)) return null;
+  // The server reads numbers in the document's notation, in which 1.125 may have a thousands separator. 1.1250 cannot.
+  const unambiguous = (cell, value) => (cell.dataset.kind === 'number' && /\.\d{3}$/.test(value) ? `${value}0` : value);
+  return tableRows(dock).filter((row) => !readRow(row).empty)
+    .map((row) => Object.fromEntries(cellsOf(row).filter(valueOf).map((cell) => [cell.dataset.cell, unambiguous(cell, valueOf(cell))])));
 }
 
-export const refusedCell = (desk) => [...desk.querySelectorAll('[data-cell]')].find((cell) => valueOf(cell) === null);
+// showInvalidCell goes to the first cell whose text is not a value of its column, and reports whether there is one.
+export function showInvalidCell(desk) {
+  const cell = docksOf(desk).flatMap(tableRows).map((row) => readRow(row).invalid).find(Boolean);
+  if (cell) open(desk, cell.closest('[data-dock]').dataset.dock, cell);
+  return Boolean(cell);
+}
 
-export function open(desk, name) {
-  close(desk);
-  const dock = dockOf(desk, name);
+// showUnconfirmedRows opens a table that does not add up and returns the reason, once for each reason. Otherwise it
+// returns an empty string.
+export function showUnconfirmedRows(desk) {
+  for (const dock of docksOf(desk)) {
+    const problem = unconfirmedProblem(dock);
+    if (problem) { open(desk, dock.dataset.dock, problem.cell); return problem.message; }
+  }
+  return '';
+}
+
+// open shows the editor of the named table, at cell or else at the row that was edited last.
+export function open(desk, name, cell = null) {
+  const dock = dockNamed(desk, name);
   if (!dock) return;
+  if (dock.hidden) close(desk);
   dock.hidden = false;
-  if (!rowsIn(dock).length) addRow(dock);
-  const first = dock.querySelector('[data-cell].refused [data-entry], [data-cell] [data-entry]');
-  first?.focus();
-  first?.select();
+  desk.classList.add('editing-table');
+  layOut(dock);
+  const row = cell?.parentElement ?? currentRow(dock) ?? tableRows(dock)[0] ?? createRow(dock);
+  focusCell(row, cell?.cellIndex ?? 0);
+  followRow(row); // also if the cell had the focus already
 }
 
-// close puts the dock away and says which table it held.
+// close hides the open editor and returns the name of its table, or null if none was open.
 export function close(desk) {
-  const dock = desk.querySelector('[data-dock]:not([hidden])');
+  const dock = docksOf(desk).find((one) => !one.hidden);
   if (!dock) return null;
   dock.hidden = true;
+  desk.classList.remove('editing-table');
+  clearRowMark(desk);
   return dock.dataset.dock;
 }
 
-// addRow adds an empty row below the last one, or below another.
-export function addRow(dock, after = null) {
-  const line = dock.querySelector('template').content.firstElementChild.cloneNode(true);
-  if (after) after.after(line); else dock.querySelector('tbody').append(line);
-  for (const cell of cellsIn(line)) prepare(cell);
-  return line;
+// createRow adds an empty row above the row before, or at the end.
+function createRow(dock, before = null) {
+  const row = dock.querySelector('template').content.firstElementChild.cloneNode(true);
+  dock.querySelector('tbody').insertBefore(row, before);
+  for (const cell of cellsOf(row)) prepare(cell);
+  return row;
 }
 
-// newRow adds an empty row at the end, and goes to it.
-export function newRow(dock) {
-  steps.before(dock);
-  move(addRow(dock), 0);
-  follow(dock);
+function insertRow(dock, before, column) {
+  steps.record(dock);
+  focusCell(createRow(dock, before), column);
+  announceChange(dock);
 }
 
-// follow brings up to date what is said of a table after a change.
-function follow(dock) {
-  addUp(dock);
-  tell(dock.closest('[data-desk]'), dock.dataset.dock);
+// deleteRow removes a row. An empty row replaces the last one, so that the focus has somewhere to go.
+function deleteRow(dock, row) {
+  steps.record(dock);
+  const next = row.nextElementSibling ?? row.previousElementSibling ?? createRow(dock);
+  if (row === currentRow(dock)) focusCell(next, focusedColumn());
+  row.classList.remove('current');
+  row.remove();
+  announceChange(dock);
 }
 
-// undo takes the last step in a table back: in the open one, or in the one that has any. It says whether
-// there was one.
+// undo reverts the last step in the open table, or else in a closed one. It reports whether there was a step.
 export function undo(desk) {
-  const docks = [...desk.querySelectorAll('[data-dock]')];
-  const dock = docks.find((one) => !one.hidden) ?? docks.find(steps.any);
-  const at = document.activeElement.closest?.('[data-cell]');
-  const column = at ? cellsIn(at.closest('tr')).indexOf(at) : 0;
-  if (!dock || !steps.back(dock)) return false;
-  const line = at?.isConnected ? at.closest('tr') : rowsIn(dock)[0];
-  if (at && line) move(line, column); // its rows were put in anew, and what has the focus with them
-  follow(dock);
+  const dock = docksOf(desk).find((one) => !one.hidden) ?? docksOf(desk).find(steps.canUndo);
+  if (!dock || !steps.canUndo(dock)) return false;
+  const column = focusedColumn();
+  const index = currentRow(dock)?.sectionRowIndex ?? 0;
+  currentRow(dock)?.classList.remove('current');
+  const row = steps.undo(dock) ?? tableRows(dock)[index] ?? tableRows(dock).at(-1) ?? createRow(dock);
+  dock.querySelector('[data-found]').textContent = '';
+  row.classList.add('current');
+  if (!dock.hidden) focusCell(row, column);
+  announceChange(dock);
   return true;
 }
 
-function cut(dock, line) {
-  steps.before(dock);
-  const next = line.nextElementSibling ?? line.previousElementSibling;
-  const column = cellsIn(line).findIndex((cell) => cell.contains(document.activeElement));
-  line.remove();
-  dock.dataset.cut = '';
-  if (next) move(next, Math.max(0, column));
-  follow(dock);
-}
-
-function move(line, column) {
-  const entry = entryOf(cellsIn(line)[column]);
+function focusCell(row, column) {
+  const entry = entryOf(cellsOf(row)[column]);
   entry.focus({ preventScroll: true });
   entry.select();
-  line.scrollIntoView({ block: 'nearest' });
+  row.scrollIntoView({ block: 'nearest' });
 }
 
-// atEdge says whether a step sideways leaves the cell: not while one edits inside it.
+// atEdge reports whether an arrow key leaves the cell, rather than moving the caret within its text.
 const atEdge = (entry, by) => (entry.selectionStart === 0 && entry.selectionEnd === entry.value.length) || entry.selectionStart === (by < 0 ? 0 : entry.value.length);
 
-// onGridKey acts on a key in a cell, and says whether it did.
+// onGridKey handles a key in a cell, and reports whether it did.
 export function onGridKey(e, cell) {
   const dock = cell.closest('[data-dock]');
-  const line = cell.closest('tr');
-  const column = cellsIn(line).indexOf(cell);
-  const entry = entryOf(cell);
-  const command = e.ctrlKey || e.metaKey;
-  if (command && e.key.toLowerCase() === 'd') { findLike(dock); return true; }
-  switch (e.key) {
-    case 'ArrowUp': if (line.previousElementSibling) move(line.previousElementSibling, column); return true;
-    case 'Enter':
-    case 'ArrowDown':
-      if (!line.nextElementSibling) { steps.before(dock); addRow(dock, line); }
-      move(line.nextElementSibling, column);
-      return true;
-    case 'ArrowLeft': if (!atEdge(entry, -1) || column === 0) return false; move(line, column - 1); return true;
-    case 'ArrowRight': if (!atEdge(entry, 1) || column === cellsIn(line).length - 1) return false; move(line, column + 1); return true;
-    case 'Delete': if (!command) return false; cut(dock, line); return true;
-    default: return false;
+  const row = cell.parentElement;
+  const column = cell.cellIndex;
+  if (e.ctrlKey || e.metaKey) {
+    const command = { d: () => addSimilarRows(dock), i: () => insertRow(dock, row, column), delete: () => deleteRow(dock, row) }[e.key.toLowerCase()];
+    if (command) { command(); return true; }
   }
+  const by = { ArrowLeft: -1, ArrowRight: 1 }[e.key];
+  if (by) {
+    if (e.shiftKey || !atEdge(entryOf(cell), by) || !cellsOf(row)[column + by]) return false;
+    focusCell(row, column + by);
+  } else if (e.key === 'ArrowUp' || (e.key === 'Enter' && e.shiftKey)) {
+    if (row.previousElementSibling) focusCell(row.previousElementSibling, column);
+  } else if (e.key === 'ArrowDown' || e.key === 'Enter') {
+    if (row.nextElementSibling) focusCell(row.nextElementSibling, column);
+    else if (!readRow(row).empty) insertRow(dock, null, column);
+  } else return false;
+  return true;
 }
 
-// paste takes rows from a spreadsheet, from this cell on.
-export function paste(e, cell) {
+// paste enters cells that were copied from a spreadsheet, starting at the cell that has the focus.
+function paste(e, dock) {
+  const cell = e.target.closest('[data-cell]');
   const copied = e.clipboardData.getData('text/plain').replace(/\r?\n$/, '');
-  if (!/[\t\n]/.test(copied)) return;
+  if (!cell || !/[\t\n]/.test(copied)) return;
   e.preventDefault();
-  const dock = cell.closest('[data-dock]');
-  steps.before(dock);
-  let line = cell.closest('tr');
-  const column = cellsIn(line).indexOf(cell);
-  copied.split(/\r?\n/).forEach((row, i) => {
-    if (i) line = line.nextElementSibling ?? addRow(dock);
-    row.split('\t').forEach((typed, k) => {
-      const to = cellsIn(line)[column + k];
-      if (!to) return;
-      entryOf(to).value = typedOf(to.dataset.kind, typed);
-      entryOf(to).dispatchEvent(new Event('input', { bubbles: true }));
-    });
-  });
-  addUp(dock);
+  steps.record(dock);
+  let row = null;
+  for (const line of copied.split(/\r?\n/)) {
+    row = row ? row.nextElementSibling ?? createRow(dock) : cell.parentElement;
+    const values = line.split('\t');
+    cellsOf(row).slice(cell.cellIndex, cell.cellIndex + values.length).forEach((to, i) => put(to, formatTyped(to, values[i])));
+  }
+  announceChange(dock);
 }
 
-// exampleOf gives kind and place of each cell of a row, as far as its place is known.
-function exampleOf(line) {
-  return cellsIn(line).map((cell) => {
-    const place = placeOf(cell);
-    const box = valueOf(cell) && !place && valueOf(cell) === cell.dataset.was && document.querySelector(`.box[data-field="${CSS.escape(cell.dataset.field ?? '')}"]`);
-    if (!box) return { kind: cell.dataset.kind, page: place?.page, box: place?.box };
-    const [x, y, width, height] = ['x', 'y', 'width', 'height'].map((name) => Number(box.getAttribute(name)));
-    return { kind: cell.dataset.kind, page: Number(box.closest('.sheet').dataset.page), box: [x, y, x + width, y + height] };
-  });
+// exampleOf returns the kind of each cell of a row, with the page and box of its value if they are known.
+function exampleOf(row) {
+  locateRow(row);
+  return cellsOf(row).map((cell) => ({ kind: cell.dataset.kind, ...(placeOf(cell) ?? (valueOf(cell) && valueOf(cell) === cell.dataset.was ? extractedPlace(cell) : null)) }));
 }
 
-// spotOf says where a row stands, from cells with their places; null: that is not known.
-function spotOf(cells, page) {
-  const at = cells.find((cell) => cell?.box);
-  return at && { page: at.page ?? page, top: at.box[1], bottom: at.box[3] };
+// firstPlace returns {page, box} of the first cell that has a box.
+function firstPlace(cells, page) {
+  const cell = cells.find((one) => one?.box);
+  return cell && { page: cell.page ?? page, box: cell.box };
 }
 
-const same = (a, b) => a && b && a.page === b.page && a.top < b.bottom && b.top < a.bottom;
-const above = (a, b) => a.page < b.page || (a.page === b.page && a.top < b.top);
+const isAbove = (a, b) => a.page < b.page || (a.page === b.page && a.box[1] < b.box[1]);
 
-// findLike adds the rows that stand on the pages as the current one does. Rows that are there stay as they are.
-export async function findLike(dock) {
-  const line = document.activeElement.closest?.('tbody tr') ?? rowsIn(dock).find((row) => row.querySelector('.changed')) ?? rowsIn(dock)[0];
-  const example = line ? exampleOf(line) : [];
-  const page = example.find((cell) => cell.box)?.page;
-  const status = dock.querySelector('[data-found]');
-  if (!page) { status.textContent = text('js.like_how'); return; }
+// findSimilarRows returns the printed rows with the same columns as example, from its page onwards.
+async function findSimilarRows(example, page) {
   const found = [];
-  const sheets = document.querySelectorAll('.sheet').length;
-  for (let number = page; number <= sheets; number++) { // a long table goes on at the top of the next page
+  const pages = document.querySelectorAll('.sheet').length;
+  for (let number = page; number <= pages; number++) { // a long table continues at the top of the next page
     const rows = rowsLike(await wordsOf(number), example.map((cell) => (cell.page === page ? cell : { kind: cell.kind })), how, number !== page);
     if (!rows.length) break;
-    found.push(...rows.map((cells) => ({ at: spotOf(cells, number), cells, page: number })));
+    found.push(...rows.map((cells) => ({ at: firstPlace(cells, number), cells })));
   }
-  const there = rowsIn(dock).map((row) => ({ row, at: spotOf(exampleOf(row)) }));
-  const fresh = found.filter(({ at }) => !there.some((old) => same(old.at, at)));
-  status.textContent = text(fresh.length === 0 ? 'js.like_none' : fresh.length === 1 ? 'js.like_one' : 'js.like_other', fresh.length);
-  if (!fresh.length) return;
-  steps.before(dock);
-  for (const { at, cells, page: number } of fresh) {
-    const next = there.find((old) => old.at && above(at, old.at));
-    const row = addRow(dock);
-    if (next) next.row.before(row);
-    there.splice(next ? there.indexOf(next) : there.length, 0, { row, at });
-    cellsIn(row).forEach((cell, k) => { if (cells[k]) put(cell, typedOf(cell.dataset.kind, cells[k].text), { page: number, box: cells[k].box }); });
-  }
-  for (const { row, at } of there) if (!at && cellsIn(row).every((cell) => entryOf(cell).value === '')) row.remove();
-  entryOf(cellsIn(line)[0]).focus();
-  line.scrollIntoView({ block: 'nearest' });
-  entryOf(cellsIn(line)[0]).dispatchEvent(new CustomEvent('recto:taken', { bubbles: true })); // adds up, and keeps it
+  return found;
 }
 
-function typedOf(kind, words) {
-  const value = read(kind, words, how);
-  return value === null ? words : show(kind, value, how);
+// addSimilarRows adds the printed rows that have the same columns as the current row. Existing rows stay as they are.
+async function addSimilarRows(dock) {
+  const row = currentRow(dock) ?? tableRows(dock)[0];
+  const example = exampleOf(row);
+  const page = firstPlace(example)?.page;
+  const status = dock.querySelector('[data-found]');
+  if (!page) { status.textContent = text('js.like_how'); return; }
+  const found = await findSimilarRows(example, page);
+  if (!dock.isConnected) return; // the next document is shown already
+  const existing = tableRows(dock).map((one) => ({ row: one, at: firstPlace(exampleOf(one)) }));
+  const missing = found.filter(({ at }) => !existing.some((old) => onSameLine(old.at, at)));
+  status.textContent = text(missing.length === 0 ? 'js.like_none' : missing.length === 1 ? 'js.like_one' : 'js.like_other', missing.length);
+  if (!missing.length) return;
+  steps.record(dock);
+  for (const { at, cells } of missing) {
+    const added = createRow(dock, existing.find((old) => old.at && isAbove(at, old.at))?.row);
+    cellsOf(added).forEach((cell, i) => { if (cells[i]) put(cell, formatTyped(cell, cells[i].text), { page: at.page, box: cells[i].box }); });
+  }
+  for (const old of existing) if (!old.at && readRow(old.row).empty) old.row.remove();
+  focusCell(row, 0);
+  announceChange(dock);
 }
 
-// tell says what a table's line on the panel shows after a change.
-export function tell(desk, name) {
-  const dock = dockOf(desk, name);
-  const line = desk.querySelector(`[data-table="${CSS.escape(name)}"]`);
-  const n = rowsIn(dock).length;
-  line.querySelector('[data-row-count]').textContent = text(n === 1 ? 'js.rows_one' : 'js.rows_other', n);
-  line.classList.toggle('changed', rowsOfTable(dock) !== null);
+// snapshotTables returns the edited tables for a draft. origins holds each row's index before the edits, if it had one.
+export function snapshotTables(desk) {
+  return docksOf(desk).filter(isEdited).map((dock) => {
+    const rows = tableRows(dock);
+    return { name: dock.dataset.dock, rows: rows.map((row) => readRow(row).typed), origins: rows.map((row) => row.dataset.origin) };
+  });
+}
+
+// restoreTables restores the result of snapshotTables, except in tables that have been edited since the page loaded.
+export function restoreTables(desk, tables) {
+  for (const { name, rows, origins } of tables) {
+    const dock = dockNamed(desk, name);
+    if (!dock || isEdited(dock)) continue;
+    const originals = tableRows(dock);
+    dock.querySelector('tbody').replaceChildren();
+    rows.forEach((typed, n) => {
+      const original = originals[origins ? origins[n] : n]; // drafts of earlier releases have no origins
+      const row = original ? dock.querySelector('tbody').appendChild(original) : createRow(dock);
+      cellsOf(row).forEach((cell, i) => { if (entryOf(cell).value !== typed[i]) put(cell, typed[i] ?? ''); });
+    });
+  }
 }

@@ -27,8 +27,7 @@ function once(desk, what) {
 export function objection(desk, { checks, focus }) {
   const refused = rowsOf(desk).find((row) => valueOf(row) === null);
   if (refused) { mark(refused); focus(refused); return true; }
-  const cell = grid.refusedCell(desk);
-  if (cell) { grid.open(desk, cell.closest('[data-dock]').dataset.dock); return true; }
+  if (grid.showInvalidCell(desk)) return true;
   const unseen = 'sample' in desk.dataset && checks.find((row) => 'item' in row.dataset && !('seen' in row.dataset));
   if (unseen) { focus(unseen); sayAt(desk, text('js.sample_all', titleOf(unseen))); return true; }
   const box = openBox(desk);
@@ -37,6 +36,8 @@ export function objection(desk, { checks, focus }) {
   if (question && once(desk, 'before')) { question.focus(); sayAt(desk, text('js.before_open')); return true; }
   const open = checks.find((row) => !('seen' in row.dataset) && 'item' in row.dataset && !changed(row) && (('required' in row.dataset && valueOf(row) === '') || row.querySelector('[data-failed]:not([hidden])')));
   if (open && once(desk, 'value')) { focus(open); sayAt(desk, text('js.open_still', titleOf(open))); return true; }
+  const mismatch = grid.showUnconfirmedRows(desk);
+  if (mismatch) { sayAt(desk, text('js.lines_confirm', mismatch)); return true; }
   const asked = several.unanswered(desk);
   if (asked && once(desk, 'several')) { focus(asked); sayAt(desk, text('js.several_open')); return true; }
   return false;

@@ -21,19 +21,75 @@ export function reach(row) {
 const states = new WeakMap(); // row to {shown, place, reading}
 const stateOf = (row) => states.get(row) ?? states.set(row, { shown: '', place: null, reading: 0 }).get(row);
 
+const unitLists = new WeakMap(); // table editor to the units of its datalist
+
+// unitsFor returns the [code, name] pairs that a cell offers. Only a table's column "unit" has any.
+function unitsFor(cell) {
+  const dock = cell.dataset.cell === 'unit' && cell.closest('[data-dock]');
+  if (!dock) return [];
+  if (!unitLists.has(dock)) unitLists.set(dock, [...dock.querySelectorAll('datalist option')].map((option) => [option.dataset.code, option.value]));
+  return unitLists.get(dock);
+}
+
+// format returns the text for a canonical value. In a table, a unit has its name and a price at least two decimals.
+function format(row, value) {
+  const { kind, cell } = row.dataset;
+  if (kind === 'number' && cell?.endsWith('unit_price') && /^-?\d+(\.\d)?$/.test(value)) return show(kind, value + (value.includes('.') ? '0' : '.00'), how);
+  return unitsFor(row).find(([code]) => code === value)?.[1] ?? show(kind, value, how);
+}
+
+// parse returns the canonical value of a text, or null. It is the inverse of format.
+function parse(row, typed) {
+  if (typed === stateOf(row).shown) return row.dataset.was;
+  const { kind, cell } = row.dataset;
+  const value = read(kind, typed, how);
+  if (!cell || !value) return value;
+  if (kind === 'number' || kind === 'percent') return value.includes('.') ? value.replace(/\.?0*$/, '') : value;
+  return unitsFor(row).find(([, name]) => name.toLowerCase() === value.toLowerCase())?.[0] ?? value;
+}
+
+// formatTyped returns a text in the format of a cell's column, or unchanged if it is not a value of that column.
+export function formatTyped(cell, typed) {
+  const value = parse(cell, typed);
+  return value === null ? typed : format(cell, value);
+}
+
+export const tableRows = (dock) => [...dock.querySelector('tbody').rows];
+export const cellsOf = (tableRow) => [...tableRow.cells].filter((cell) => 'cell' in cell.dataset);
+
+const contents = new WeakMap(); // table row to the result of readRow, until mark is called for one of its cells
+
+// readRow returns the contents of a table row. It is cached, so that a keystroke reads only the row that changed.
+export function readRow(tableRow) {
+  if (!contents.has(tableRow)) {
+    const cells = cellsOf(tableRow);
+    const values = cells.map(valueOf);
+    const edited = cells.filter((cell, i) => values[i] !== cell.dataset.was);
+    const total = cells.find((cell) => cell.dataset.cell === 'line_total');
+    contents.set(tableRow, {
+      typed: cells.map((cell) => entryOf(cell).value),
+      places: cells.map(placeOf),
+      values: Object.fromEntries(cells.map((cell, i) => [cell.dataset.cell, values[i]])),
+      empty: values.every((value) => value === ''),
+      changed: edited.length > 0,
+      figuresChanged: edited.some((cell) => ['money', 'number', 'percent'].includes(cell.dataset.kind)),
+      invalid: cells[values.indexOf(null)],
+      totalEntry: total && entryOf(total),
+    });
+  }
+  return contents.get(tableRow);
+}
+
 // prepare writes a row's value as the person does.
 export function prepare(row) {
   const { kind, was } = row.dataset;
   const entry = entryOf(row);
-  entry.value = stateOf(row).shown = show(kind, was, how);
+  entry.value = stateOf(row).shown = format(row, was);
   for (const chip of row.querySelectorAll('[data-reading]')) chip.textContent = show(kind, chip.dataset.reading, how);
 }
 
 // valueOf gives the canonical value of a row, or null when what is typed is none.
-export function valueOf(row) {
-  const typed = entryOf(row).value;
-  return typed === stateOf(row).shown ? row.dataset.was : read(row.dataset.kind, typed, how);
-}
+export const valueOf = (row) => parse(row, entryOf(row).value);
 
 export const placeOf = (row) => stateOf(row).place;
 export const changed = (row) => valueOf(row) !== row.dataset.was;
@@ -47,7 +103,7 @@ export function mark(row) {
   row.classList.toggle('refused', refused);
   if (refused) entry.setAttribute('aria-invalid', 'true');
   else entry.removeAttribute('aria-invalid');
-  row.removeAttribute('data-means'); // of a code that it was
+  contents.delete(row.parentElement);
   const why = row.querySelector('.why');
   if (why) why.hidden = !refused && value !== row.dataset.was; // it was said of another value
   const line = row.querySelector('[data-understood]');

@@ -1,40 +1,43 @@
-// What was done in a table, step by step, so that each can be taken back: rows that were removed, added,
-// pasted or found, and cells that were typed in.
-import { entryOf, placeOf, put } from './rows.js';
+// The undo history of each table. A step lists the rows and their cached contents, so it costs no copy of the cells.
+import { cellsOf, put, readRow, tableRows } from './rows.js';
 
-const steps = new WeakMap(); // dock to its steps, the last one last
-const most = 100;
-let held = null; // the table as it was when somebody came to a cell
+const maxSteps = 100;
+const histories = new WeakMap(); // editor to its steps, oldest first
+let pending = null; // the table when the reviewer entered the current cell
 
-const linesOf = (dock) => [...dock.querySelectorAll('tbody tr')];
-const cellsOf = (line) => [...line.querySelectorAll('[data-cell]')];
-
-const stand = (dock) => ({
-  dock, cut: 'cut' in dock.dataset,
-  lines: linesOf(dock).map((line) => ({ line, cells: cellsOf(line).map((cell) => ({ typed: entryOf(cell).value, place: placeOf(cell) })) })),
-});
+const capture = (dock) => ({ dock, rows: tableRows(dock).map((row) => [row, readRow(row)]) });
 
 function push(step) {
-  const all = steps.get(step.dock) ?? steps.set(step.dock, []).get(step.dock);
-  all.push(step);
-  if (all.length > most) all.shift();
+  if (!histories.has(step.dock)) histories.set(step.dock, []);
+  const steps = histories.get(step.dock);
+  steps.push(step);
+  if (steps.length > maxSteps) steps.shift();
 }
 
-// before is called ahead of each change of a table's rows.
-export function before(dock) { push(stand(dock)); held = null; }
+// record adds an undo step. Call it before changing a table's rows.
+export function record(dock) { push(capture(dock)); pending = null; }
 
-// come is called when somebody comes to a cell, and typed when a key changes it.
-export function come(dock) { held = stand(dock); }
-export function typed() { if (held) push(held); held = null; }
+// enterCell starts the editing of a cell. The first call of recordEdit after it adds one step for all that is typed.
+export function enterCell(dock) { pending = capture(dock); }
+export function recordEdit() { if (pending) push(pending); pending = null; }
 
-export const any = (dock) => Boolean(steps.get(dock)?.length);
+export const canUndo = (dock) => Boolean(histories.get(dock)?.length);
 
-// back takes the last step back, and says whether there was one.
-export function back(dock) {
-  const step = steps.get(dock)?.pop();
-  if (!step) return false;
-  dock.querySelector('tbody').replaceChildren(...step.lines.map(({ line }) => line));
-  for (const { line, cells } of step.lines) cellsOf(line).forEach((cell, k) => put(cell, cells[k].typed, cells[k].place));
-  dock.toggleAttribute('data-cut', step.cut);
-  return true;
+// undo reverts the last step, and returns the first row that it brought back or changed, if any.
+export function undo(dock) {
+  const step = histories.get(dock).pop();
+  const kept = new Set(step.rows.map(([row]) => row));
+  for (const row of tableRows(dock)) if (!kept.has(row)) row.remove();
+  const body = dock.querySelector('tbody');
+  let next = null;
+  let first = null;
+  for (const [row, before] of step.rows.toReversed()) {
+    if (!row.isConnected) first = body.insertBefore(row, next);
+    if (readRow(row).typed.some((typed, i) => typed !== before.typed[i])) {
+      cellsOf(row).forEach((cell, i) => put(cell, before.typed[i], before.places[i]));
+      first = row;
+    }
+    next = row;
+  }
+  return first;
 }

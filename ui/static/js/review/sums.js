@@ -1,10 +1,11 @@
 // The sums that a document's type checks. One that does not add up says with which figures, follows
 // each change, and is gone as soon as it holds.
+import { refreshTables } from './grid.js';
 import { how, rowsOf, show, valueOf } from './rows.js';
 
 // centsOf gives an amount of the document; null: it has none.
-function centsOf(desk, name) {
-  const row = rowsOf(desk).find((one) => one.dataset.item === name);
+function centsOf(rows, name) {
+  const row = rows.find((one) => one.dataset.item === name);
   const value = row && valueOf(row);
   return value ? Math.round(Number(value) * 100) : null;
 }
@@ -13,10 +14,10 @@ const written = (cents) => show('money', (cents / 100).toFixed(2), how);
 const rounded = (a, b) => Math.abs(a - b) <= 2 && (a % 5 === 0 || b % 5 === 0); // to the coins of a till
 
 // follow brings a sum up to date, and says whether it holds or cannot be added up.
-function follow(desk, sum) {
+function follow(rows, sum) {
   const terms = [...sum.querySelectorAll('[data-term]')];
   const cash = 'cash' in sum.dataset;
-  const amounts = terms.map((term) => { const cents = centsOf(desk, term.dataset.term); return cash && cents !== null ? Math.abs(cents) : cents; });
+  const amounts = terms.map((term) => { const cents = centsOf(rows, term.dataset.term); return cash && cents !== null ? Math.abs(cents) : cents; });
   terms.forEach((term, i) => {
     term.hidden = amounts[i] === null;
     if (amounts[i] === null) return;
@@ -34,10 +35,12 @@ function follow(desk, sum) {
 
 // showSums shows the sums that do not add up, and takes back what was said of values because of others.
 export function showSums(desk) {
+  refreshTables(desk);
+  const rows = rowsOf(desk);
   const wrong = new Set();
   const all = desk.querySelectorAll('[data-sum-check]');
   for (const sum of all) {
-    const holds = follow(desk, sum);
+    const holds = follow(rows, sum);
     if (holds) sum.removeAttribute('data-quiet'); // what nobody had to look at is said when it holds no more
     sum.hidden = holds || 'quiet' in sum.dataset;
     if (!sum.hidden) for (const term of sum.querySelectorAll('[data-term]')) wrong.add(term.dataset.term);

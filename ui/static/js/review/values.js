@@ -59,7 +59,7 @@ function readNumber(s, how, money) {
   const after = text.length - last - 1;
   const several = text.replace(/\d/g, '').length > 1;
   let cut = last;
-  if (kinds.size === 1 && (several || (after === 3 && (money || text[last] !== how.decimal)))) cut = -1;
+  if (kinds.size === 1 && (several || (after === 3 && !/^0?[.,]/.test(text) && (money || text[last] !== how.decimal)))) cut = -1;
   const whole = (cut < 0 ? text : text.slice(0, cut)).replace(/\D/g, '').replace(/^0+(?=\d)/, '') || '0';
   let part = cut < 0 ? '' : text.slice(cut + 1);
   if (money) {

@@ -1,0 +1,154 @@
+package review
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// TableSum states what a column of a table must add up to.
+type TableSum struct {
+	Column string
+	// Targets lists the acceptable totals, the most usual first. Each is the sum of its terms.
+	Targets [][]Term
+	Exact   bool // no rounding difference is allowed
+}
+
+// invoiceSums lists the acceptable totals of an invoice's tables, by the table's hint. Line items may be net or
+// gross, and may come before the document's allowances and charges.
+var invoiceSums = map[string]struct {
+	column        string
+	targets       []string
+	einvoiceCheck string // recorded on the total by the e-invoice reader
+}{
+	"items": {"line_total", []string{"net_total", "line_total", "net_total+allowance_total?-charge_total?", "gross_total", "gross_total+allowance_total?-charge_total?"}, "lines=line_total"},
+	"taxes": {"amount", []string{"tax_total"}, "taxes=tax_total"},
+}
+
+// TableSumOf returns what the table spec of type t must add up to, with the amounts in the result r. An equation in
+// the type's checks, such as "opening+rows.amount=closing", takes precedence over the totals of an invoice. It
+// returns false if the table has neither.
+func TableSumOf(t doc.Type, spec doc.FieldSpec, r doc.Result) (TableSum, bool) {
+	for _, equation := range t.Checks {
+		left, right, _ := strings.Cut(strings.ReplaceAll(equation, " ", ""), "=")
+		terms := parseTerms(left + "-" + right) // these add up to zero
+		i := slices.IndexFunc(terms, func(x Term) bool { return strings.HasPrefix(x.Field.Name, spec.Name+".") })
+		if i < 0 {
+			continue
+		}
+		column := terms[i]
+		terms = slices.Delete(terms, i, i+1)
+		for k := range terms {
+			terms[k].Minus = terms[k].Minus == column.Minus
+		}
+		if len(terms) > 0 && terms[0].Minus {
+			slices.Reverse(terms)
+		}
+		if resolveTerms(terms, t, r) {
+			return TableSum{Column: strings.TrimPrefix(column.Field.Name, spec.Name+"."), Targets: [][]Term{terms}, Exact: true}, true
+		}
+	}
+	rule := invoiceSums[spec.Hint]
+	sum := TableSum{Column: rule.column}
+	for _, target := range rule.targets {
+		if terms := parseTerms(target); resolveTerms(terms, t, r) {
+			sum.Targets = append(sum.Targets, terms)
+		}
+	}
+	return sum, len(sum.Targets) > 0 && check.Column(spec, sum.Column) >= 0
+}
+
+// parseTerms splits an expression such as "a+b?-c" into terms whose fields have only a name.
+func parseTerms(expression string) []Term {
+	var terms []Term
+	for name := range strings.SplitSeq(strings.ReplaceAll(expression, "-", "+-"), "+") {
+		var x Term
+		name, x.Minus = strings.CutPrefix(name, "-")
+		x.Field.Name, x.Optional = strings.CutSuffix(name, "?")
+		terms = append(terms, x)
+	}
+	return terms
+}
+
+// resolveTerms fills in the fields and values of terms. It reports whether all of them are amount fields of t.
+func resolveTerms(terms []Term, t doc.Type, r doc.Result) bool {
+	for i := range terms {
+		spec, ok := t.Field(terms[i].Field.Name)
+		if !ok || spec.Type != doc.Money {
+			return false
+		}
+		terms[i].Field = spec
+		if f := r.Field(spec.Name); f != nil {
+			terms[i].Value = f.Value
+		}
+	}
+	return len(terms) > 0
+}
+
+// ColumnTotal returns the sum of a column of amounts in hundredths, and how many rows have an amount. It skips the
+// rows of an e-invoice that only group or describe other rows.
+func ColumnTotal(rows [][]doc.Field, column string) (cents int64, count int) {
+	for _, row := range rows {
+		if kind := findCell(row, "kind"); kind != nil && (kind.Value == "group" || kind.Value == "information") {
+			continue
+		}
+		if cell := findCell(row, column); cell != nil {
+			if n, ok := value.Minor(cell.Value); ok {
+				cents, count = cents+n, count+1
+			}
+		}
+	}
+	return cents, count
+}
+
+// maxRoundingCents limits the rounding difference between rows and their total, which is half a cent per row.
+const maxRoundingCents = 5
+
+// evaluate reports whether rows add up to one of the targets. known is false if the rows have no amounts or the
+// document has none of the totals.
+func (s TableSum) evaluate(rows [][]doc.Field) (holds, known bool) {
+	cents, count := ColumnTotal(rows, s.Column)
+	allowed := int64(min(count/2, maxRoundingCents))
+	if s.Exact {
+		allowed = 0
+	}
+	for _, terms := range s.Targets {
+		difference, complete := cents, count > 0
+		for _, x := range terms {
+			n, ok := value.Minor(x.Value)
+			if complete = complete && (ok || x.Optional); ok && x.Minus {
+				difference += n
+			} else if ok {
+				difference -= n
+			}
+		}
+		known, holds = known || complete, holds || complete && value.Abs(difference) <= allowed
+	}
+	return holds, known
+}
+
+// recordTableSums records on each corrected table among fs whether it adds up to the document's total. It removes
+// the e-invoice's own check of that sum, which concerned the rows before the correction.
+func recordTableSums(t doc.Type, fs []doc.Field) {
+	for i := range fs {
+		spec, ok := t.Field(fs[i].Name)
+		if !ok || fs[i].Type != doc.Table || fs[i].Source != doc.FromPerson {
+			continue
+		}
+		sum, ok := TableSumOf(t, spec, doc.Result{Fields: fs})
+		if !ok {
+			continue
+		}
+		if holds, known := sum.evaluate(fs[i].Rows); known {
+			check.RecordSum(fs[i:i+1], holds)
+		}
+		outdated := func(name string) bool { return name == invoiceSums[spec.Hint].einvoiceCheck }
+		for k := range fs {
+			fs[k].Checks = slices.DeleteFunc(slices.Clone(fs[k].Checks), outdated)
+			fs[k].FailedChecks = slices.DeleteFunc(slices.Clone(fs[k].FailedChecks), outdated)
+		}
+	}
+}
