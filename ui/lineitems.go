@@ -67,16 +67,22 @@ func (c gridCell) Width() string {
 }
 
 // unitName is the name of a unit of measure and its UN/ECE code.
-type unitName struct{ Code, Name string }
+type unitName struct {
+	Code, Name string
+	Synonym    bool // an earlier code has the same name
+}
 
 // unitNames returns the units that have a name in this language, sorted by name and then by code.
 func (m messages) unitNames() []unitName {
 	var units []unitName
 	for key, name := range m {
 		if code, ok := strings.CutPrefix(key, "code.unit_"); ok {
-			units = append(units, unitName{code, name})
+			units = append(units, unitName{Code: code, Name: name})
 		}
 	}
 	slices.SortFunc(units, func(a, b unitName) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code)) })
+	for i := 1; i < len(units); i++ {
+		units[i].Synonym = units[i].Name == units[i-1].Name
+	}
 	return units
 }

@@ -69,9 +69,7 @@ func TestReview_TableByKeys(t *testing.T) {
 	c.key("its number", "7")
 	c.key("close the table", kb.F4)
 	c.until("the panel says what was done", `document.querySelector('[data-table=line_items]').matches('.changed') && document.activeElement.matches('[data-table]')`)
-	c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.key("approve all the same", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.nextAfter(first)
+	c.approve(first)
 	c.until("it is saved", saved)
 	rec, err := records{documents{s}}.Get(t.Context(), first)
 	if err != nil || rec.State != doc.StateDone {

@@ -81,7 +81,7 @@ func TestReview_RowsLikeThis(t *testing.T) {
 		c.until(word+" is taken", fmt.Sprintf(`document.querySelectorAll('[data-dock=line_items] tbody tr:first-child [data-entry]')[%d].value !== ''`, i))
 	}
 	c.key("rows like this", "d", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.until("all rows are there, with their sum", `document.querySelectorAll('[data-dock=line_items] tbody tr').length === 12 && document.querySelector('[data-dock=line_items] tfoot').textContent.replace(',', '.').includes('240.00')`)
+	c.until("all rows are there, with their sum", `document.querySelectorAll('[data-dock=line_items] tbody tr').length === 12 && document.querySelector('[data-dock=line_items] [data-sum]').textContent.replace(',', '.').includes('240.00')`)
 	c.shot("rows-like-this")
 	c.key("put it back", "z", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 	c.until("one row again", `document.querySelectorAll('[data-dock=line_items] tbody tr').length === 1`)
@@ -122,7 +122,7 @@ func table(rows int) []doc.Word {
 // approve saves the document as it stands; what is open is asked about once.
 func (c *clerk) approve(id doc.ID) {
 	c.t.Helper()
-	for range 2 {
+	for range 3 { // the screen may ask about a value, and about rows
 		c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 		if !eval[bool](c.tab, fmt.Sprintf(`document.querySelector('[data-desk]:not(.waits)')?.dataset.doc === %q`, id)) {
 			break

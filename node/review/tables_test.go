@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -182,5 +183,16 @@ func TestCorrect_KeepsUnchangedCells(t *testing.T) {
 	}
 	if got := rows[3][0].Value; got != "2.375" {
 		t.Errorf("a new price with three decimals became %s", got)
+	}
+}
+
+func TestBulkApproval_RefusesInconsistentRows(t *testing.T) {
+	t.Parallel()
+	d, m, ids := openDesk(1)
+	acceptAll(m, ids[0])
+	result := m.revisions[ids[0]][0].Result
+	result.Fields = put(result.Fields, slipType, "items", doc.Field{Name: "items", Type: doc.Table, Source: doc.FromPerson, Accepted: true, FailedChecks: []string{check.Sum}})
+	if _, err := d.ApproveUnopened(t.Context(), ids[0], "user:anna"); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "do not add up") {
+		t.Errorf("got %v, want a conflict about the rows", err)
 	}
 }

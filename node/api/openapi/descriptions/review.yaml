@@ -19,7 +19,7 @@ schemas:
     properties:
       fields: Correct values by field name, in any notation. null means that the document has no such value.
       values: All correct values of repeated fields, by field name. An empty list means that the document has none.
-      rows: Correct rows of tables by field name. Each row maps column names to values.
+      rows: Correct rows of tables by field name. Each row maps column names to values. Rows that do not add up are stored, with the failed check "product" on the line total or "sum" on the table.
       type: "Correct document type. Default: unchanged."
       approve: If true, all values that are not corrected are approved.
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.

@@ -316,7 +316,6 @@ export function startDesk() {
   document.addEventListener('keypress', (e) => { if (taken) e.preventDefault(); });
   document.addEventListener('submit', onSubmit);
   for (const kind of ['input', 'recto:taken']) document.addEventListener(kind, onInput);
-  document.addEventListener('recto:rows', () => { ask(''); note(); });
   document.addEventListener('mousedown', (e) => {
     fresh = e.target.matches('[data-entry]') && document.activeElement !== e.target ? e.target : null;
   });

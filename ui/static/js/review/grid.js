@@ -27,7 +27,8 @@ export function prepareTables(desk) {
     widths.observe(dock);
     dock.addEventListener('focusin', (e) => onFocus(dock, e.target.closest('[data-cell]')));
     dock.addEventListener('focusout', (e) => tidy(e.target.closest('[data-cell]')));
-    for (const kind of ['input', 'recto:taken']) dock.addEventListener(kind, steps.recordEdit);
+    for (const kind of ['input', 'recto:taken']) dock.addEventListener(kind, (e) => { if (e.detail !== 'rows') steps.recordEdit(); });
+    dock.addEventListener('input', (e) => suggestUnits(dock, e.target));
     dock.addEventListener('paste', (e) => paste(e, dock));
     dock.addEventListener('mousedown', (e) => { if (e.target.closest('button')) e.preventDefault(); }); // the cell keeps the focus
     dock.addEventListener('click', (e) => onClick(dock, e.target.closest('button')));
@@ -48,7 +49,7 @@ export function refreshTables(desk) {
 // announceChange makes the review screen check and save a table whose rows were changed other than by typing.
 function announceChange(dock) {
   steps.enterCell(dock);
-  dock.dispatchEvent(new CustomEvent('recto:rows', { bubbles: true }));
+  entryOf(dock.querySelector('tbody')).dispatchEvent(new CustomEvent('recto:taken', { bubbles: true, detail: 'rows' }));
 }
 
 function onFocus(dock, cell) {
@@ -58,17 +59,21 @@ function onFocus(dock, cell) {
     currentRow(dock)?.classList.remove('current');
     row.classList.add('current');
   }
-  if (cell.dataset.cell === 'unit') entryOf(cell).setAttribute('list', dock.querySelector('datalist').id);
   steps.enterCell(dock);
   followRow(row);
   showRowProblem(dock);
+}
+
+// suggestUnits links a unit's cell to the list of units once the reviewer types there.
+// Linking on focus would swallow the click that selects the text.
+function suggestUnits(dock, entry) {
+  if (entry.matches('[data-cell=unit] > :not([list])')) entry.setAttribute('list', dock.querySelector(':scope > datalist').id);
 }
 
 // tidy rewrites a cell that was edited in the column's format: 5.8 becomes 5.80.
 function tidy(cell) {
   if (!cell || !document.hasFocus()) return; // the reviewer will come back to the cell from another window
   const entry = entryOf(cell);
-  entry.removeAttribute('list');
   const formatted = formatTyped(cell, entry.value);
   if (formatted !== entry.value) put(cell, formatted, placeOf(cell));
 }
