@@ -3,13 +3,12 @@ import { text } from '../texts.js';
 import { rowsLike } from './like.js';
 import { wordsOf } from './point.js';
 import { clearRowMark, extractedPlace, followRow, locateRow, onSameLine } from './rowplace.js';
-import { cellsOf, entryOf, formatTyped, how, placeOf, prepare, put, readRow, tableRows, valueOf } from './rows.js';
+import { cellsOf, currentRow, entryOf, formatTyped, how, placeOf, prepare, put, readRow, tableRows, valueOf } from './rows.js';
 import * as steps from './steps.js';
 import { isEdited, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
 
-const docksOf = (desk) => [...desk.querySelectorAll('[data-dock]')];
+const docksOf = (desk) => [...desk.children].filter((child) => 'dock' in child.dataset);
 const dockNamed = (desk, name) => docksOf(desk).find((dock) => dock.dataset.dock === name);
-const currentRow = (dock) => dock.querySelector('tbody > .current');
 const focusedColumn = () => document.activeElement.closest?.('[data-cell]')?.cellIndex ?? 0;
 
 // A row takes two lines if the editor is narrower than this many pixels for each column, plus the row's buttons.

@@ -55,6 +55,7 @@ export function formatTyped(cell, typed) {
 }
 
 export const tableRows = (dock) => [...dock.querySelector('tbody').rows];
+export const currentRow = (dock) => tableRows(dock).find((row) => row.classList.contains('current'));
 export const cellsOf = (tableRow) => [...tableRow.cells].filter((cell) => 'cell' in cell.dataset);
 
 const contents = new WeakMap(); // table row to the result of readRow, until mark is called for one of its cells

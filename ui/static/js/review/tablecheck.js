@@ -1,15 +1,17 @@
 // Shows whether the rows of a table add up: in the rows, in the editor's footer and on the table's entry in the panel.
 import { text } from '../texts.js';
 import { addsUp, checkRows, sumColumn, toCents } from './rowcheck.js';
-import { cellsOf, entryOf, how, readRow, show, tableRows, valueOf } from './rows.js';
+import { cellsOf, currentRow, entryOf, how, readRow, show, tableRows, valueOf } from './rows.js';
 
 const originals = new WeakMap(); // editor to {rows, sum} as the server sent them
 const results = new WeakMap(); // editor to the last result of evaluate
 
 const formatCents = (cents) => show('money', (cents / 100).toFixed(2), how);
 const cellNamed = (row, name) => cellsOf(row).find((cell) => cell.dataset.cell === name);
-const panelEntry = (dock) => dock.closest('[data-desk]').querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"]`);
-const footerOf = (dock) => dock.querySelector(':scope > footer');
+// These two avoid searching the rows, of which there may be hundreds.
+const panelOf = (dock) => [...dock.parentElement.children].find((child) => child.matches('.desk-panel'));
+const footerOf = (dock) => [...dock.children].find((child) => child.matches('footer'));
+const panelEntry = (dock) => panelOf(dock).querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"]`);
 const filledRows = (dock) => tableRows(dock).filter((row) => !readRow(row).empty);
 
 function setText(element, content) {
@@ -31,8 +33,7 @@ export function isEdited(dock) {
 
 // readTargets returns the totals that the table may add up to, as {title, cents}, from the values now on the screen.
 function readTargets(dock) {
-  const desk = dock.closest('[data-desk]');
-  const fields = [...desk.querySelectorAll('[data-item][data-kind=money]')];
+  const fields = [...panelOf(dock).querySelectorAll('[data-item][data-kind=money]')];
   return [...footerOf(dock).querySelectorAll('[data-sum-target]')].flatMap((target) => {
     let cents = 0;
     let title = '';
@@ -135,7 +136,7 @@ function showTotals(dock, { sum, hasAmounts, target, sumWrong }) {
 // The button goes to cell, and enters value if there is one. It returns null if all rows are in order.
 export function suggestFix(dock) {
   const { expected, wrongRows } = results.get(dock);
-  const current = dock.querySelector('tbody > .current');
+  const current = currentRow(dock);
   const invalid = current && readRow(current).invalid;
   if (invalid) return { message: text(`js.form_${invalid.dataset.kind}`) };
   if (wrongRows.includes(current)) {
