@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -79,7 +78,11 @@ func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, res
 		}
 		cents, _ := review.ColumnTotal(rows, column.Name)
 		for _, amount := range docType.Fields {
-			if f := result.Field(amount.Name); amount.Type == doc.Money && f != nil && cents != 0 && f.Value == value.FromMinor(cents) {
+			f := result.Field(amount.Name)
+			if f == nil || amount.Type != doc.Money {
+				continue
+			}
+			if stated, ok := doc.Cents(f.Value); ok && cents != 0 && stated == cents {
 				return review.TableSum{Column: column.Name, Targets: [][]review.Term{{{Field: amount, Value: f.Value}}}}
 			}
 		}
