@@ -53,6 +53,7 @@ func functions(m messages) template.FuncMap {
 		"label":   m.fieldLabel,
 		"codes":   m.codes,
 		"meaning": m.meaning,
+		"units":   m.unitNames,
 		"pagelist": func(pages []int) string {
 			words := make([]string, len(pages))
 			for i, n := range pages {
