@@ -23,6 +23,7 @@ include node/connect/bucket/azurite.mk
 include node/export/ubl/rules.mk
 include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
+include node/e2e/axe.mk
 include lab/papers/papers.mk
 
 # debian PACKAGE... : install the Debian packages that are missing.
@@ -122,7 +123,7 @@ demo-stop: ## Stop the demo node (its data stays in .cache/demo)
 	@if [ -f .cache/demo/pid ]; then kill "$$(cat .cache/demo/pid)" 2>/dev/null || true; rm -f .cache/demo/pid; echo stopped; fi
 
 .PHONY: test test-unit test-system test-race test-chaos vet
-test: test-deps lint-deps minio azurite signon build ## Run the linters and all tests, in stages (installs what they need)
+test: test-deps lint-deps minio azurite signon axe build ## Run the linters and all tests, in stages (installs what they need)
 	@packaging/stages.sh $(CACHE)/test vet test-unit,lint,apidiff test-race,test-chaos test-system
 
 vet: ## go vet; the test targets do not repeat it
@@ -142,7 +143,7 @@ test-race: ## Stage of make test: the short tests under the race detector
 test-chaos: test-deps minio azurite signon build ## Stage of make test: clusters under injected faults
 	@$(GO_TEST) -parallel 4 ./lab/chaos
 
-test-system: test-deps minio azurite signon build ## Stage of make test: whole nodes, clusters and the browser
+test-system: test-deps minio azurite signon axe build ## Stage of make test: whole nodes, clusters and the browser
 	@$(GO_TEST) -p 3 -parallel 4 ./node/e2e ./ui ./node/store/queue $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1 | grep -vx ./lab/chaos)
 
 # The packages whose tests need no root, download, browser or server, and take a few seconds at most.
@@ -163,7 +164,7 @@ safeguards: build ## SEEDS=30 random request sequences against approvals, access
 	RECTO_SEEDS=$(SEEDS) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run HoldUnderRandomActions -v ./node/e2e
 
 .PHONY: race
-race: test-deps minio azurite signon build ## The tests under the race detector
+race: test-deps minio azurite signon axe build ## The tests under the race detector
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -race -p 1 -timeout 60m ./...
 
 FUZZTIME ?= 30s

@@ -92,7 +92,7 @@ func TestTargetsAndModels(t *testing.T) {
 	b.signIn()
 	b.open("/types/receipt/targets")
 	b.do("slide to stricter", chromedp.Focus(chromedp.CSS(`[type=range]`)), chromedp.SendKeys(chromedp.CSS(`[type=range]`), kb.ArrowRight))
-	if said := eval[string](b, `document.querySelector('[type=range]').getAttribute('aria-valuetext')`); !strings.Contains(said, "at most 10 errors per 1,000") || !strings.Contains(said, "200 of 500") {
+	if said := eval[string](b, `document.querySelector('[type=range]').getAttribute('aria-valuetext')`); !strings.Contains(said, "at most 10 per 1,000") || !strings.Contains(said, "200 of 500") {
 		t.Errorf("the slider says %q", said)
 	}
 	b.do("set it", chromedp.Click(chromedp.CSS(`[data-target] .primary`)), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))

@@ -1,6 +1,11 @@
 package ui
 
-import "time"
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+)
 
 // PageAudit is the name of the audit log page.
 const PageAudit = "audit"
@@ -40,4 +45,52 @@ type AuditEvent struct {
 	Unfinished bool // started, and no outcome is recorded
 	// network address of the client
 	From string
+}
+
+// auditDetail returns an audit event's detail in words, such as "Reviewer" for the role "reviewer". Details of an
+// unknown form are returned unchanged.
+func (m messages) auditDetail(event AuditEvent) string {
+	group, _, _ := strings.Cut(event.Action, ".")
+	switch group {
+	case "user", "key":
+		return cmp.Or(m.first("people.is_"+event.Detail, "people.demand_"+event.Detail), event.Detail)
+	case "export":
+		fileName, _, _ := strings.Cut(event.Detail, " sha256:")
+		return fileName
+	case "keeping":
+		rules := strings.Fields(event.Detail)
+		for i, rule := range rules {
+			rules[i] = m.retentionRuleText(rule)
+		}
+		return strings.Join(rules, " · ")
+	}
+	if threshold, ok := strings.CutPrefix(event.Detail, "two_people_from="); ok {
+		return fmt.Sprintf(m["audit.detail_approval"], cmp.Or(m.amount(threshold), m["approval.one"]))
+	}
+	if enabled, ok := strings.CutPrefix(event.Detail, "review_first_invoice="); ok {
+		return m["suppliers.review_first"] + m["waiting.colon"] + m["audit.detail_"+enabled]
+	}
+	return event.Detail
+}
+
+// retentionRuleText returns one item of an audited retention policy in words. The item is "none", "two", or a rule
+// such as "invoice=8" or "invoice=8,erase".
+func (m messages) retentionRuleText(rule string) string {
+	name, period, ok := strings.Cut(rule, "=")
+	if !ok {
+		return cmp.Or(m["audit.detail_"+rule], rule)
+	}
+	years, erase := strings.CutSuffix(period, ",erase")
+	title := m.title(m.known("", name))
+	if name == "*" {
+		title = m["retention.others"]
+	}
+	text, err := m.count("audit.detail_years", years)
+	if err != nil {
+		return rule
+	}
+	if erase {
+		text += ", " + m["audit.detail_erase"]
+	}
+	return title + m["waiting.colon"] + text
 }

@@ -77,7 +77,7 @@ func TestClusterWithoutScripts(t *testing.T) {
 	p := openPlain(t, s)
 	p.post("/login", url.Values{"name": {"anna"}, "password": {password}})
 	_, text := p.get("/cluster")
-	for _, want := range []string{"Needs attention", "attic has not answered", "Bringing missing copies", "42 %", "no other machine may fail", "9.0 GB free of 100 GB", "41 messages behind", "-4.2", "Removed nodes", "barn", "Finalise the upgrade", "1 of 4 busy", "this node"} {
+	for _, want := range []string{"Needs attention", "attic has not answered", "Bringing missing copies", "42 %", "no other machine may fail", "9.0 GB free of 100 GB", "41 messages behind", "-4.2", "Removed nodes", "barn", "Finalise upgrade", "1 of 4 busy", "this node"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the page does not say %q", want)
 		}
@@ -105,7 +105,7 @@ func TestClusterWithoutScripts(t *testing.T) {
 	if _, text := p.get("/cluster/finalise"); !strings.Contains(text, "level 2") || !strings.Contains(text, "go back") {
 		t.Error("finalising does not say what it means")
 	}
-	if _, text := p.post("/cluster/finalise", url.Values{}); strings.Contains(text, "Finalise the upgrade") {
+	if _, text := p.post("/cluster/finalise", url.Values{}); strings.Contains(text, "Finalise upgrade") {
 		t.Error("finalised, and still offered")
 	}
 	if _, text := p.post("/cluster/add", url.Values{"ttl": {"24h"}}); !strings.Contains(text, "recto up --join") || !strings.Contains(text, "Only from next door.") {

@@ -30,8 +30,6 @@ func functions(m messages) template.FuncMap {
 		"level":   level,
 		"moment":  moment,
 		"short":   short,
-		"tail":    tail,
-		"few":     few,
 		"tells":   tells,
 		"check":   m.check,
 		"why":     m.why,
@@ -61,6 +59,7 @@ func functions(m messages) template.FuncMap {
 		"plainTable":  plainTable,
 		"reasonName":  m.reasonName,
 		"dayAndMonth": m.dayAndMonth,
+		"auditDetail": m.auditDetail,
 	}
 }
 
@@ -156,24 +155,6 @@ func tells(kind, raw, value string) bool {
 		}, s)
 	}
 	return raw != "" && bare(raw) != bare(value)
-}
-
-// tail is the beginning of the digest in name@sha256:digest.
-func tail(s string) string {
-	_, digest, ok := strings.Cut(s, "@")
-	if !ok {
-		return s
-	}
-	return short(digest)
-}
-
-// few names the first of many words and how many more there are.
-func few(words []string) string {
-	const shown = 4
-	if len(words) <= shown {
-		return strings.Join(words, ", ")
-	}
-	return fmt.Sprintf("%s +%d", strings.Join(words[:shown], ", "), len(words)-shown)
 }
 
 // query makes the query of a link from pairs of name and value; empty values

@@ -160,7 +160,7 @@ func TestReview_WithoutScripts(t *testing.T) {
 	if res, _ := p.post("/review/"+id, url.Values{"do": {"reject"}, "reason": {"duplicate"}, "note": {"see May"}}); res.StatusCode != 200 {
 		t.Errorf("reject: %d", res.StatusCode)
 	}
-	if _, page := p.get("/documents/" + id); !strings.Contains(page, "delivered before: see May") {
+	if _, page := p.get("/documents/" + id); !strings.Contains(page, "uplicate: see May") {
 		t.Error("the reason is not on the document's page")
 	}
 	if res, page := p.post("/review/"+id, url.Values{"do": {"reopen"}}); res.Request.URL.Path != "/review/"+id || !strings.Contains(page, "Deichmann") {

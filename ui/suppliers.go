@@ -125,7 +125,7 @@ type Supplier struct {
 	Party
 	// the supplier's bank accounts
 	Known  []KnownAccount
-	Papers []string // IDs of the documents from which supplier data was learned
+	Papers []Link // the documents from which supplier data was learned
 
 	Layouts []SupplierLayout
 }

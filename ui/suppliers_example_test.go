@@ -20,7 +20,7 @@ func exampleSuppliers(frame Frame) Suppliers {
 }
 
 func exampleSupplier(frame Frame) Supplier {
-	return Supplier{Frame: frame, ID: "a", Edit: true, Error: "no", Party: Party{Name: "Van der Heul", DaysToPay: 30, Blocked: true}, Known: exampleSuppliers(frame).List[0].Accounts, Papers: []string{"x"},
+	return Supplier{Frame: frame, ID: "a", Edit: true, Error: "no", Party: Party{Name: "Van der Heul", DaysToPay: 30, Blocked: true}, Known: exampleSuppliers(frame).List[0].Accounts, Papers: []Link{{ID: "x", Name: "a.pdf"}},
 		Layouts: []SupplierLayout{{ID: "x", Number: "A-1", Documents: 2}, {ID: "y", Documents: 1}}}
 }
 

@@ -56,8 +56,10 @@ func (f FieldEdit) Money() bool {
 	return slices.ContainsFunc(f.Kinds, func(o Option) bool { return o.Selected && o.Value == "money" })
 }
 
-// FewLabels returns the first few of the field's labels.
-func (f FieldEdit) FewLabels() string { return few(strings.Split(f.Labels, ", ")) }
+// LabelCount returns the number of the field's labels.
+func (f FieldEdit) LabelCount() int {
+	return len(strings.FieldsFunc(f.Labels, func(r rune) bool { return r == ',' }))
+}
 
 // Trial is the result of a dry run of a changed document type on existing documents.
 type Trial struct {

@@ -139,7 +139,7 @@ func TestAStationSeesHowItsFilesStand(t *testing.T) {
 	b.shot("station")
 
 	b.open("/")
-	b.until("the next page knows", item(long)+`?.querySelector('.badge').textContent === 'Review' && !`+item(long)+`.querySelector('progress').checkVisibility()`)
+	b.until("the next page knows", item(long)+`?.querySelector('.badge').textContent === 'To review' && !`+item(long)+`.querySelector('progress').checkVisibility()`)
 }
 
 func TestSearchFilterAndPaging(t *testing.T) {

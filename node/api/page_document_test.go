@@ -23,7 +23,7 @@ func TestDocumentSaysWhyItWaits(t *testing.T) {
 	w.node.settle(id, doc.StateReview)
 	_, line, _ := strings.Cut(w.as(auth.Reader, "GET", "/documents/"+string(id), "").text, `class="doc-waits">`)
 	line, _, _ = strings.Cut(line, "</p>")
-	if want := "Uncertain: <strong>Seller</strong> · Not found: <strong>Number</strong>"; line != want {
+	if want := "Uncertain: <strong>Supplier</strong> · Not found: <strong>Number</strong>"; line != want {
 		t.Errorf("got %q, want %q", line, want)
 	}
 }

@@ -265,7 +265,9 @@ func (h handlers) renderSupplier(r *api.Request, form values, errorMessage strin
 		view.Known = append(view.Known, ui.KnownAccount{Groups: accountGroups(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today()), ValidUntil: a.ValidUntil})
 	}
 	for _, d := range sourceDocuments[:min(len(sourceDocuments), maxSourceDocuments)] {
-		view.Papers = append(view.Papers, string(d))
+		if record, err := h.layouts.Record(r.Context(), d); err == nil && record.Name != "" { // otherwise erased, or outside the access scope
+			view.Papers = append(view.Papers, ui.Link{ID: string(d), Name: record.Name})
+		}
 	}
 	if err := h.addLayouts(r, &view); err != nil {
 		return err

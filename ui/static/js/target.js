@@ -11,11 +11,12 @@ export function startTarget() {
   const rows = [...form.querySelectorAll('[name=precision]')];
   if (!rows.length || rows[0].disabled) return;
   slide.parentElement.hidden = false;
+  form.classList.add('sliding');
   const show = () => {
     const at = Math.max(0, rows.findIndex((row) => row.checked));
     slide.value = at;
-    slide.setAttribute('aria-valuetext', said(rows[at].closest('tr')));
     rows.forEach((row, i) => row.closest('tr').classList.toggle('chosen', i === at));
+    slide.setAttribute('aria-valuetext', said(rows[at].closest('tr')));
   };
   slide.addEventListener('input', () => { rows[slide.value].checked = true; show(); });
   form.addEventListener('change', show);

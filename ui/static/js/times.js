@@ -13,7 +13,7 @@ function show(element) {
   const now = new Date();
   if (Number.isNaN(at.getTime())) return;
   if ('day' in element.dataset) { element.textContent = printed.format(at); return; }
-  const age = now - at;
+  const age = Math.abs(now - at);
   const format = at.toDateString() === now.toDateString() ? clock : age < 300 * 86400e3 ? day : date;
   element.textContent = format.format(at);
   element.title = full.format(at);

@@ -1,0 +1,15 @@
+# axe-core (MPL-2.0), only for the accessibility test, which loads it into the browser. It is never linked or shipped.
+AXE_VERSION := 4.14.1
+AXE_SHA256  := e6b0ce02b84d892e2e33e403485e7f3d6c29e2be6df65daf44d89ba564139745
+AXE_DIR     := $(CURDIR)/.cache/axe/$(AXE_VERSION)
+
+.PHONY: axe
+axe: $(AXE_DIR)/axe.min.js
+	@ln -sfn $(AXE_VERSION)/axe.min.js $(dir $(AXE_DIR))axe.min.js
+
+$(AXE_DIR)/axe.min.js:
+	@command -v npm >/dev/null || { $(SUDO) apt-get update -qq && $(SUDO) apt-get install -y -qq --no-install-recommends nodejs npm >/dev/null; }
+	@mkdir -p $(@D)
+	@cd $(@D) && npm pack --loglevel=error axe-core@$(AXE_VERSION) >/dev/null
+	@cd $(@D) && echo '$(AXE_SHA256)  axe-core-$(AXE_VERSION).tgz' | sha256sum --check --quiet
+	@tar -xzf $(@D)/axe-core-$(AXE_VERSION).tgz -C $(@D) --strip-components=1 package/axe.min.js package/LICENSE
