@@ -27,16 +27,20 @@ var unlinkedRoutes = []string{
 }
 
 // axeRun is a JavaScript expression that lists the page's serious and critical violations. It expands collapsed
-// sections first, and repeats the rules that depend on colours in the dark scheme.
+// sections first, and repeats the rules that depend on colours in the dark scheme. To save time, it skips rules of
+// lower impact, and checks the menus that all pages share only on the overview and the settings page.
 const axeRun = `(async () => {
 	for (const section of document.querySelectorAll('details:not(.menu)')) section.open = true;
 	const found = [];
+	const rules = { 'label-content-name-mismatch': { enabled: true } };
+	for (const rule of axe._audit.rules) if (['minor', 'moderate'].includes(rule.impact)) rules[rule.id] = { enabled: false };
+	const context = ['/', '/settings'].includes(location.pathname) ? document : { exclude: ['.top', '[data-live=settings-menu]'] };
 	for (const [scheme, options] of [
-		['light', { rules: { 'label-content-name-mismatch': { enabled: true } } }],
+		['light', { rules }],
 		['dark', { runOnly: ['color-contrast', 'link-in-text-block'] }],
 	]) {
 		document.documentElement.dataset.theme = scheme;
-		const { violations } = await axe.run(document, { ...options, resultTypes: ['violations'], preload: false });
+		const { violations } = await axe.run(context, { ...options, resultTypes: ['violations'], preload: false });
 		for (const rule of violations.filter((v) => ['serious', 'critical'].includes(v.impact))) {
 			found.push(scheme + ', ' + rule.id + ': ' + rule.help + '. Elements: ' + rule.nodes.length + ', the first: ' + rule.nodes[0].html.slice(0, 200));
 		}
