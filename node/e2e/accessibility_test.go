@@ -178,7 +178,7 @@ func (a *pageAudit) audit(path string) {
 		return
 	}
 	a.audited[path] = true
-	a.do("open "+path, chromedp.Navigate(a.origin+path), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	a.do("open "+path, chromedp.Navigate(a.origin+path))
 	a.auditCurrent(path)
 }
 
