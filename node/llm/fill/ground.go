@@ -90,7 +90,7 @@ func withoutLabel(s doc.FieldSpec, text string, extracted *doc.Field) string {
 }
 
 // leadingLabel matches words that end like a label.
-var leadingLabel = regexp.MustCompile(`^[\pL .]+[.:#°] *`)
+var leadingLabel = regexp.MustCompile(`^\D+[.:#°] *`)
 
 // imageLine returns the line that was sent as an image and has the given row index, or else the first such line.
 func (x locator) imageLine(row int) (line excerptLine, found bool) {

@@ -5,8 +5,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
@@ -113,61 +111,13 @@ func (m merger) mergeValue(s doc.FieldSpec) (mergedValue, bool) {
 	return mergedValue{s, score, confirmed}, true
 }
 
-// crossCheck compares the model's value for the accepted field s with the extracted one. If they differ, the field
-// becomes unverified and the model's value a suggestion.
-func (m merger) crossCheck(s doc.FieldSpec) {
-	extracted := m.out.Field(s.Name)
-	g, ok := m.locate(s)
-	if !ok || g.notOnPage {
-		return
-	}
-	score, _ := scoreValue(s, g, extracted)
-	m.out.Asked = append(m.out.Asked, doc.LLMValue{Field: s.Name, Model: m.model, Value: g.value, Score: score})
-	switch {
-	case sameValue(s, g.value, extracted.Value):
-		markAgreement(extracted)
-	case m.disputes(s, g, *extracted):
-		confidence, _ := m.calibrator.calibrate(s.Name, score)
-		extracted.Accepted = false
-		m.suggest(extracted, g.value, confidence)
-	}
-}
-
-// disputes reports whether g, which differs from the accepted value of field s, is a reason for review. It is not
-// if g is the accepted value of another field, such as the due date or the net total: small models often confuse
-// neighbouring fields. Nor is it if the model merely shortened a name, or gave a date from another season,
-// such as that of a contract or of the supplier's registration.
-func (m merger) disputes(s doc.FieldSpec, g groundedValue, extracted doc.Field) bool {
-	if s.Type == doc.Name && strings.HasPrefix(value.Squash(extracted.Value), value.Squash(g.value)) {
-		return false
-	}
-	if s.Type == doc.Date && !isNear(g.value, extracted.Value) {
-		return false
-	}
-	return !m.belongsToOtherField(s, g.value)
-}
-
-// isNear reports whether two dates in canonical form are at most maxDisputedDays apart.
-func isNear(a, b string) bool {
-	x, errA := time.Parse(time.DateOnly, a)
-	y, errB := time.Parse(time.DateOnly, b)
-	return errA == nil && errB == nil && x.Sub(y).Abs() <= maxDisputedDays*24*time.Hour
-}
-
-const maxDisputedDays = 92
-
-// locate returns the model's value for field s. The organisation's own name is never a supplier's.
+// locate returns the model's value for field s. The organisation's own name is never a supplier's, and a
+// document's number has a digit.
 func (m merger) locate(s doc.FieldSpec) (groundedValue, bool) {
 	g, ok := m.locator.locate(s, m.response.Values[s.Name], m.out.Field(s.Name))
 	isOwnName := m.out.Company != "" && slices.Contains(doc.FactFields("vendor"), s.Name) && sameValue(s, g.value, m.out.Company)
-	return g, ok && !isOwnName
-}
-
-// belongsToOtherField reports whether v is the accepted value of a field other than s.
-func (c *fillSession) belongsToOtherField(s doc.FieldSpec, v string) bool {
-	return slices.ContainsFunc(c.out.Fields, func(f doc.Field) bool {
-		return f.Name != s.Name && f.Accepted && f.Type == s.Type && sameValue(s, v, f.Value)
-	})
+	isHeading := slices.Contains(doc.FactFields("number"), s.Name) && !value.HasDigit(g.value)
+	return g, ok && !isOwnName && !isHeading
 }
 
 // markAgreement records on f that a model gave the same value.

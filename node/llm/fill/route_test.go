@@ -36,6 +36,7 @@ func TestCrossCheck(t *testing.T) {
 		{"agreement", `{"gross_total":"238.00","seller_name":"NORDLICHT SOFTWARE GMBH"}`, 0, 0, doc.RouteLocal},
 		{"a name without its legal form", `{"seller_name":"Nordlicht Software"}`, 0, 0, doc.RouteLocal},
 		{"the value of another field", `{"gross_total":"200,00"}`, 0, 0, doc.RouteLocal},
+		{"a heading", `{"invoice_number":"Wartung"}`, 0, 0, doc.RouteLocal},
 		{"a label", `{"seller_name":"Rechnungsdatum:"}`, 0, 0, doc.RouteLocal},
 		{"a value with its label", `{"invoice_number":"Rechnung Nr. 2026-117"}`, 0, 0, doc.RouteLocal},
 		{"the own company", `{"seller_name":"Tischlerei Beispiel GmbH"}`, 0, 0, doc.RouteLocal},
