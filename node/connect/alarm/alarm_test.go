@@ -76,7 +76,7 @@ func TestSummary(t *testing.T) {
 		{"en", connect.ReviewBacklog{Review: 14, Failed: 1, Oldest: monday}, nil, "14 documents to review|14 documents to review. The oldest has been waiting since Mon 21 Dec 2026.|1 document could not be processed."},
 		{"de", connect.ReviewBacklog{Review: 1, Oldest: monday}, nil, "1 Dokument zu prüfen|1 Dokument zu prüfen. Das älteste wartet seit Mo 21.12.2026."},
 		{"fr", connect.ReviewBacklog{Failed: 2}, nil, "2 documents n’ont pas pu être traités|2 documents n’ont pas pu être traités."},
-		{"de", connect.ReviewBacklog{}, trouble, "2 Störungen|Postgres: connection refused|Rechner box-2: clock 2 min late"},
+		{"de", connect.ReviewBacklog{}, trouble, "2 Störungen|Postgres: connection refused|Knoten box-2: clock 2 min late"},
 		{"en", connect.ReviewBacklog{}, nil, ""},
 	} {
 		in := translator{all.In(c.language)}

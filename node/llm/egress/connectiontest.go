@@ -16,9 +16,9 @@ const (
 	trialSource = "trial"
 	trialAnswer = "1.487,50"
 	trialForm   = "\nAnswer with one JSON object of this schema and nothing else:\n" // for models without schema support, as in package provider
-	// longTestLines is the number of filler lines in the long test, which then has about 6,000 tokens. Few documents
+	// longTestLines is the number of filler lines in the long test, which then has up to 7,600 tokens. Few documents
 	// need more.
-	longTestLines = 420
+	longTestLines = 360
 )
 
 // testRequest returns a request of the connection test, in which the amount is followed by filler lines.
