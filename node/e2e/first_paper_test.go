@@ -219,10 +219,17 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)))
 	there("the document is there again", "/documents/", "[data-doc]")
 	b.shot(kind.name + "-6-saved")
-	p.until("the first one is read as one", func() bool { r := p.record(first); return r.State.Settled() && !r.AwaitsLocalModel() && r.Result.Type == kind.name })
+	p.until("the first one is read as one", func() bool {
+		r := p.record(first)
+		return r.State.Settled() && !r.AwaitsLocalModel() && r.Result.Type == kind.name
+	})
 	b.do("check it", chromedp.Navigate(site+"/review/"+string(first)), started)
 	b.shot(kind.name + "-7-read")
-	right(t, kind, p.record(first), said[kind.sheetName(0)])
+	shown := said
+	if kind.cell != "" { // the model is not validated, so it cannot change a cell that the rules have read
+		shown = all
+	}
+	right(t, kind, p.record(first), shown[kind.sheetName(0)])
 	field := kind.slip[0]
 	entry := fmt.Sprintf(`[name="v.%s"]`, field)
 	if kind.cell != "" {

@@ -47,7 +47,7 @@ func TestLists(t *testing.T) {
 		{row(list, original), "A-1001 4 Nov 2026 18 Nov 2026 1,190.00 EUR Done"},
 		{row(list, credit), "−238.00 EUR"},
 		{row(list, duplicate), "Duplicate Original: A-1001.pdf"},
-		{row(list, rejected), "Rejected It is not meant for us."},
+		{row(list, rejected), "Rejected Wrong recipient."},
 		{row(list, waiting), "New bank account"},
 		{row(inbox, waiting), "New bank account"},
 		{textBetween(list, `class="totals">`, "</p>"), "Total 1,428.00 EUR"},

@@ -36,6 +36,7 @@ func TestLocalModelReadsInTheBackground(t *testing.T) {
 	p.start()
 	p.ready()
 	p.ask(http.MethodPut, "/api/v1/cloud", fmt.Sprintf(`{"providers":[{"name":"cpu","kind":"compatible","url":%q,"model":"small","lan":true,"on":true,"abilities":{"schema":true}}]}`, url), http.StatusOK, nil)
+	p.knowing(fmt.Sprintf("Nummer;Name;USt-IdNr.;IBAN\n70001;Anker Bau GmbH;DE136695976;%s\n70002;Birke Druck KG;DE811907980;%s\n", germanIBAN(1), germanIBAN(2)))
 	submit := func(n int, stamp string) doc.Record {
 		invoice := testInvoice{number: fmt.Sprint("R-10", n), seller: []string{"Anker Bau GmbH", "Birke Druck KG", "Zeder Licht AG"}[n%3], iban: germanIBAN(n%3 + 1),
 			vatID: []string{"DE136695976", "DE811907980", "DE129273398"}[n%3], net: 100 * (n + 1), stamp: stamp}
@@ -60,8 +61,8 @@ func TestLocalModelReadsInTheBackground(t *testing.T) {
 	}
 
 	// A different total sends an invoice to review. A reviewer who opened it earlier gets no conflict.
-	opened := submit(1, "")
-	totals <- "19"
+	opened := submit(1, "150,00")
+	totals <- "150,00"
 	disputed := answered(opened.ID)
 	if f := disputed.Result.Field("gross_total"); disputed.State != doc.StateReview || f.Value != "238.00" || f.Alternatives[0].Source != doc.FromLLMLocal {
 		t.Fatalf("after disagreement the invoice is %s with the total %+v", disputed.State, f)

@@ -79,7 +79,7 @@ func TestPostgres_RoutesAndPage(t *testing.T) {
 		p, err := s.Members[0].Postgres(ctx)
 		return err == nil && p.Reconciled != nil && p.Reconciled.IsInSync()
 	})
-	send("GET", page, "", "", 200, "all alike")
+	send("GET", page, "", "", 200, "no differences")
 	call("GET", "/reconcile", "", 200, `"different":0`)
 	call("POST", "/test", "", 200, srv.Dir)
 	form("/off", nil, "Connect a database")

@@ -1,8 +1,6 @@
 package fill
 
 import (
-	"regexp"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -48,7 +46,7 @@ func (x locator) restore(text string) (string, bool) {
 // the text confirms an inferred currency or country, or if the model saw an image or whole pages.
 func (x locator) locate(s doc.FieldSpec, text string, extracted *doc.Field) (groundedValue, bool) {
 	text, ok := x.restore(text)
-	if text = withoutLabel(s, text, extracted); !ok || text == "" || s.Type == doc.Currency && isAmbiguousCurrencySign(text) {
+	if !ok || text == "" || s.Type == doc.Currency && isAmbiguousCurrencySign(text) {
 		return groundedValue{}, false
 	}
 	cited := pages.Citation{Text: text}
@@ -76,21 +74,6 @@ func (x locator) locate(s doc.FieldSpec, text string, extracted *doc.Field) (gro
 	}
 	return groundedValue{value: v, raw: text, notOnPage: true}, ok && x.wholePages
 }
-
-// withoutLabel removes a label that a small model copied with the value of field s, as in "No.4711", or instead of
-// it, as in "Supplier:". extracted is the field that was found earlier, or nil.
-func withoutLabel(s doc.FieldSpec, text string, extracted *doc.Field) string {
-	if strings.HasSuffix(text, ":") || slices.ContainsFunc(s.Labels, func(l string) bool { return value.Squash(l) == value.Squash(text) }) && s.Type == doc.Name {
-		return ""
-	}
-	if label := leadingLabel.FindString(text); label != "" && extracted != nil && value.Squash(text[len(label):]) == value.Squash(extracted.Raw) {
-		return text[len(label):]
-	}
-	return text
-}
-
-// leadingLabel matches words that end like a label.
-var leadingLabel = regexp.MustCompile(`^\D+[.:#°] *`)
 
 // imageLine returns the line that was sent as an image and has the given row index, or else the first such line.
 func (x locator) imageLine(row int) (line excerptLine, found bool) {

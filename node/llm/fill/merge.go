@@ -4,7 +4,9 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
@@ -111,14 +113,22 @@ func (m merger) mergeValue(s doc.FieldSpec) (mergedValue, bool) {
 	return mergedValue{s, score, confirmed}, true
 }
 
-// locate returns the model's value for field s. The organisation's own name is never a supplier's, and a
-// document's number has a digit.
+// locate returns the model's value for field s, without the usual mistakes of a small model: a label instead of the
+// value or attached to it, a heading as the document's number, or the organisation's own name as the supplier's.
 func (m merger) locate(s doc.FieldSpec) (groundedValue, bool) {
-	g, ok := m.locator.locate(s, m.response.Values[s.Name], m.out.Field(s.Name))
-	isOwnName := m.out.Company != "" && slices.Contains(doc.FactFields("vendor"), s.Name) && sameValue(s, g.value, m.out.Company)
+	extracted := m.out.Field(s.Name)
+	g, ok := m.locator.locate(s, m.response.Values[s.Name], extracted)
+	if extracted != nil && s.Type == doc.Identifier && sameValue(s, leadingLabel.ReplaceAllString(g.raw, ""), extracted.Value) {
+		g.value = extracted.Value
+	}
+	isLabel := strings.HasSuffix(g.raw, ":") && s.Type == doc.Name
 	isHeading := slices.Contains(doc.FactFields("number"), s.Name) && !value.HasDigit(g.value)
-	return g, ok && !isOwnName && !isHeading
+	isOwnName := m.out.Company != "" && slices.Contains(doc.FactFields("vendor"), s.Name) && sameValue(s, g.value, m.out.Company)
+	return g, ok && !isLabel && !isHeading && !isOwnName
 }
+
+// leadingLabel matches the label in a value such as "No.4711".
+var leadingLabel = regexp.MustCompile(`^\D+[.:#°] *`)
 
 // markAgreement records on f that a model gave the same value.
 func markAgreement(f *doc.Field) {

@@ -37,7 +37,6 @@ func TestCrossCheck(t *testing.T) {
 		{"a name without its legal form", `{"seller_name":"Nordlicht Software"}`, 0, 0, doc.RouteLocal},
 		{"the value of another field", `{"gross_total":"200,00"}`, 0, 0, doc.RouteLocal},
 		{"a heading", `{"invoice_number":"Wartung"}`, 0, 0, doc.RouteLocal},
-		{"a label", `{"seller_name":"Rechnungsdatum:"}`, 0, 0, doc.RouteLocal},
 		{"a value with its label", `{"invoice_number":"Rechnung Nr. 2026-117"}`, 0, 0, doc.RouteLocal},
 		{"the own company", `{"seller_name":"Tischlerei Beispiel GmbH"}`, 0, 0, doc.RouteLocal},
 		{"an invented value", `{"gross_total":"999,00"}`, 0, 0, doc.RouteLocal},

@@ -62,7 +62,7 @@ func UnreachableCause(p doc.Provider) *doc.Cause {
 
 // TimeoutCause returns the outage cause for a model that does not respond in time.
 func TimeoutCause(p doc.Provider) *doc.Cause {
-	return doc.NewCause("model_slow", "%[1]s does not respond in time", "check its load, or raise the limit with recto llm add %[1]s --timeout 20m", p.Name)
+	return doc.NewCause("model_slow", "%[1]s does not respond in time", "check its load, or raise its limit with recto llm add --timeout", p.Name)
 }
 
 // contextOverflowFault returns the fault for a prompt that exceeds the context window of a LAN server.

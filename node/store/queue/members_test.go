@@ -317,7 +317,13 @@ func TestLeaderVanishes(t *testing.T) {
 		t.Logf("%s vanished: writes again after %s, %d appended, longest wait %s", old, back.Round(time.Millisecond), n, stall.Round(time.Millisecond))
 		from += n
 		c.writes(old)
-		c.present(old, 0, from)
+		// Until the former leader notices that it was replaced, it answers reads from its outdated copy.
+		for i := range from {
+			until(t, "the former leader finds every document", func() bool {
+				_, _, err := c.queues[old].Latest(long(t), record(i).ID)
+				return err == nil
+			})
+		}
 		until(t, "all is archived", func() bool { return archived() >= from })
 		until(t, "all is worked on", func() bool {
 			depth, err := c.queues[old].Depth(long(t))
