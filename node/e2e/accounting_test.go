@@ -212,12 +212,12 @@ func TestChoosingColumnsOfASupplierList(t *testing.T) {
 	}
 	page := n.uploadForm("/suppliers/import", "list.csv", list)
 	chooser := regexp.MustCompile(`/suppliers/import\?digest=\w+`).FindString(page)
-	if chooser == "" || strings.Contains(page, `<button class="button primary">`) {
+	if chooser == "" || strings.Contains(page, `<button class="button primary">Import 1 supplier`) {
 		t.Fatal("the preview does not ask for the column before the list can be used")
 	}
 	page = n.send(n.admin, "POST", chooser, "name=list.csv&number_column=1", http.StatusOK)
 	digest := regexp.MustCompile(`name="digest" value="(\w+)"`).FindStringSubmatch(page)
-	if digest == nil || !strings.Contains(page, `<button class="button primary">`) {
+	if digest == nil || !strings.Contains(page, `<button class="button primary">Import 1 supplier`) {
 		t.Fatal("the list cannot be used after the choice")
 	}
 	if err := n.member.ActivateSupplierList(t.Context(), digest[1], "list.csv"); err != nil {
