@@ -198,8 +198,9 @@ func TestSilentMemberIsLeft(t *testing.T) {
 	live := newMember(t, good)
 	c := toMembers(t, silent, live)
 	c.patience.read, c.patience.write = 10*time.Millisecond, 10*time.Millisecond
-	if _, err := c.Overview(t.Context()); err != nil || silent.count() != 1 || live.count() != 1 {
-		t.Errorf("a read: %v", err)
+	// The client may leave the silent node before its handler has counted the request.
+	if _, err := c.Overview(t.Context()); err != nil || c.at.Load() != 1 || live.count() == 0 {
+		t.Errorf("a read ended at node %d after %d requests to the live one: %v", c.at.Load(), live.count(), err)
 	}
 	c.at.Store(0)
 	if _, err := c.Submit(t.Context(), "scan.pdf", file(t, 9), 9, SubmitOptions{}); err != nil {
