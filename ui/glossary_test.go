@@ -34,7 +34,7 @@ func TestMessagesFollowTheGlossary(t *testing.T) {
 		for pattern, term := range terms {
 			avoided := regexp.MustCompile(pattern)
 			for key, text := range texts {
-				if word := avoided.FindString(text); word != "" && !strings.HasPrefix(key, serverGroup) && !strings.HasPrefix(key, formerGroup) {
+				if word := avoided.FindString(text); word != "" && !strings.HasPrefix(key, serverGroup) && !strings.HasPrefix(key, formerGroup) && !strings.HasPrefix(key, "excel") {
 					t.Errorf("%s, %s: write %q instead of %q", language, key, term, word)
 				}
 			}

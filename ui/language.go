@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,6 +38,9 @@ func MatchLanguage(accept string) string {
 // Word translates a term into the UI's language, for use in exported files. group selects what kind of term word
 // is. With group "title", word is the title of a document type or field. With "field", it is the name of a field
 // that has no title. With any other group, it is a message key within that group.
+//
+// The readable Excel export uses the groups "excel_title", "excel_field" and "excel_state". Queries and macros refer
+// to its headings, so these groups keep the released wording of a text that the pages have reworded since.
 func (u *UI) Word(group, word string) string {
 	p, err := u.parsed()
 	if err != nil {
@@ -47,6 +51,12 @@ func (u *UI) Word(group, word string) string {
 		return p.words.title(word)
 	case "field":
 		return p.words.title(p.words.known("", word))
+	case "excel_title":
+		return cmp.Or(p.words["excel_title."+word], p.words.title(word))
+	case "excel_field":
+		return u.Word("excel_title", p.words.known("", word))
+	case "excel_state":
+		return cmp.Or(p.words["excel_state."+word], p.words.known("state", word))
 	}
 	return p.words.known(group, word)
 }

@@ -124,3 +124,25 @@ func TestShippedTypesHaveTitles(t *testing.T) {
 		look(file, s)
 	}
 }
+
+func TestExcelExportKeepsItsReleasedHeadings(t *testing.T) {
+	t.Parallel()
+	u, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ language, group, word, want string }{
+		{"en", "title", "Seller", "Supplier"},
+		{"en", "excel_title", "Seller", "Seller"},
+		{"de", "excel_title", "Seller", "Verkäufer"},
+		{"de", "excel_title", "Invoice", "Rechnung"},
+		{"en", "excel_field", "article_no", "Article no"},
+		{"en", "excel_state", "review", "Review"},
+		{"en", "excel_state", "done", "Done"},
+		{"en", "excel", "reviewed_by", "Checked by"},
+	} {
+		if got := u.In(c.language).Word(c.group, c.word); got != c.want {
+			t.Errorf("%s, %s %q: got %q, want %q", c.language, c.group, c.word, got, c.want)
+		}
+	}
+}

@@ -50,7 +50,7 @@ func Open(ctx context.Context, docs interface {
 	}
 	return NewReadable(docs, req, typ, func(group, word string) string {
 		if title := titles[word]; group == "type" && title != "" {
-			return translate("title", title)
+			return translate("excel_title", title)
 		}
 		return translate(group, word)
 	})

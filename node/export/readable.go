@@ -19,8 +19,9 @@ type Lists interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
-// Translator translates a word into the language of the export. group is "title" for titles of types and fields,
-// "type" for type names, "state" for states and "excel" for everything else.
+// Translator translates a word into the language of the export. group is "excel_title" for titles of types and
+// fields, "excel_field" for names of fields without a title, "type" for type names, "excel_state" for states and
+// "excel" for everything else.
 type Translator func(group, word string) string
 
 // NewReadable prepares an Excel export meant for people, with translated headings. Supplier, number, dates and
@@ -38,7 +39,7 @@ func NewReadable(docs Lists, req doc.Export, typ doc.Type, translate Translator)
 	}
 	name := translate("excel", "documents")
 	if typ.Name != "" {
-		name = translate("title", typ.Title)
+		name = translate("excel_title", typ.Title)
 	}
 	f := &File{request: req, tables: readableTables(name, typ, translate), next: pagerForQuery(docs, req.Query)}
 	if len(req.IDs) > 0 {
@@ -200,7 +201,7 @@ func metadataColumns(translate Translator) []readableColumn {
 		return readableColumn{column{translate("excel", name), k}, func(r doc.Record, _ map[string]bool) (string, bool) { return value(r), false }}
 	}
 	return []readableColumn{
-		newColumn("state", kindText, func(r doc.Record) string { return translate("state", string(listing.StatusOf(r))) }),
+		newColumn("state", kindText, func(r doc.Record) string { return translate("excel_state", string(listing.StatusOf(r))) }),
 		newColumn("reviewed_by", kindText, func(r doc.Record) string {
 			if r.Review == nil {
 				return ""
@@ -229,9 +230,9 @@ func documentTypeOf(r doc.Record) string {
 // fieldTitle returns the translated heading of a field.
 func fieldTitle(f doc.FieldSpec, translate Translator) string {
 	if f.Title != "" {
-		return translate("title", f.Title)
+		return translate("excel_title", f.Title)
 	}
-	return translate("field", f.Name)
+	return translate("excel_field", f.Name)
 }
 
 // readableTable returns the main table of an Excel export for human readers, with one row per document and a last

@@ -39,8 +39,8 @@ func (s shelf) List(_ context.Context, q doc.Query) (doc.List, error) {
 // german says some words; what it does not know stays.
 func german(group, word string) string {
 	words := map[string]string{
-		"title Bill": "Rechnung / Beleg", "field number": "Rechnungsnummer", "field seller_name": "Verkäufer", "field line_items": "Positionen", "excel vendor": "Lieferant",
-		"excel number": "Nummer", "excel row": "Zeile", "excel in_doubt": "Unsicher", "excel note": "Unsicher: bitte vergleichen.", "state done": "Fertig", "excel state": "Status",
+		"excel_title Bill": "Rechnung / Beleg", "excel_field number": "Rechnungsnummer", "excel_field seller_name": "Verkäufer", "excel_field line_items": "Positionen", "excel vendor": "Lieferant",
+		"excel number": "Nummer", "excel row": "Zeile", "excel in_doubt": "Unsicher", "excel note": "Unsicher: bitte vergleichen.", "excel_state done": "Fertig", "excel state": "Status",
 	}
 	if w, ok := words[group+" "+word]; ok {
 		return w
