@@ -107,7 +107,11 @@ func TestHealth_TenFailures(t *testing.T) {
 	h.configure(h.c, "node-c", "")
 	h.c.start()
 	h.awaitNodeC()
-	h.a.until("no alert about nodes fires", func() bool { return !h.fires(health.Nodes, health.Warning) && !h.fires(health.Quorum, health.Critical) })
+	restarted := time.Now()
+	h.a.until("the restart is no longer reported", func() bool {
+		report := h.report()
+		return report.CheckedAt.After(restarted) && len(report.ProblemsOf(health.Nodes)) == 0 && h.countSeries(`ALERTS{check=~"nodes|quorum"}`) == 0
+	})
 
 	h.expect(inducedFailure{"dead node", health.Nodes, health.Warning, "node-c has been unreachable", h.c.kill})
 	// RectoQuorum already fires, because the dead node left no node to spare.

@@ -205,7 +205,7 @@ func (l *problemList) checkCopies(v doc.ClusterView) {
 		l.add(Copies, Warning, "bucket", nil, "The bucket cannot be used (%s): %d objects are held on the nodes' disks until it is available.", v.Copies.Away, v.Copies.Waiting)
 	}
 	if v.Copies.Damaged > 0 {
-		l.add(Integrity, Critical, "damaged", nil, "%d originals or records are damaged and no good copy was found: restore them from a backup, or upload the files again.", v.Copies.Damaged)
+		l.add(Integrity, Critical, "damaged", nil, "Originals or records are damaged and no good copy was found (damaged copies: %d): restore them from a backup, or upload the files again.", v.Copies.Damaged)
 	}
 }
 
