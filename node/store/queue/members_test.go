@@ -317,10 +317,13 @@ func TestLeaderVanishes(t *testing.T) {
 		t.Logf("%s vanished: writes again after %s, %d appended, longest wait %s", old, back.Round(time.Millisecond), n, stall.Round(time.Millisecond))
 		from += n
 		c.writes(old)
-		// Until the former leader notices that it was replaced, it answers reads from its outdated copy.
+		// Until the former leader notices that it was replaced, reads may be unavailable, but never wrong.
 		for i := range from {
 			until(t, "the former leader finds every document", func() bool {
 				_, _, err := c.queues[old].Latest(long(t), record(i).ID)
+				if err != nil {
+					wantCode(t, err, doc.Unavailable)
+				}
 				return err == nil
 			})
 		}

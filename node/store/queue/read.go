@@ -121,6 +121,11 @@ func (q *Queue) Latest(ctx context.Context, id doc.ID) (doc.Record, uint64, erro
 		return doc.Record{}, 0, fmt.Errorf("latest of %s: %w", id, err)
 	}
 	s, stateErr := q.stateOf(ctx, id)
+	if err != nil && stateErr == nil && s.messages() == 0 && len(s.Cluster.Replicas) > 0 {
+		// When a partition ends, a former leader counts the other replicas as alive a moment before it steps down,
+		// and answers from its outdated copy. It has stepped down by the time of a second request.
+		s, stateErr = q.stateOf(ctx, id)
+	}
 	switch {
 	case stateErr != nil:
 		return doc.Record{}, 0, fmt.Errorf("latest of %s: %w", id, stateErr)
