@@ -17,17 +17,23 @@ type schemaGenerator struct {
 	gen *openapi3gen.Generator
 	// named holds the generated schemas by struct name.
 	named openapi3.Schemas
+	// byType caches the results of SchemaFor, because gen walks all its earlier results on each call.
+	byType map[reflect.Type]*openapi3.SchemaRef
 }
 
 // newSchemaGenerator returns a generator of OpenAPI schemas for Go types. The generator stores each struct's
 // schema in the map registry, under the struct's name. descriptions supplies the schemas' documentation.
 func newSchemaGenerator(registry openapi3.Schemas, descriptions *Descriptions) schemaGenerator {
-	return schemaGenerator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(descriptions.customize)), registry}
+	gen := openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(descriptions.customize))
+	return schemaGenerator{gen, registry, map[reflect.Type]*openapi3.SchemaRef{}}
 }
 
 // SchemaFor returns the schema of v's type. A struct is returned as a reference to its named schema.
 func (g schemaGenerator) SchemaFor(v any) (*openapi3.SchemaRef, error) {
 	t := reflect.TypeOf(v)
+	if ref := g.byType[t]; ref != nil {
+		return ref, nil
+	}
 	if t.Kind() == reflect.Slice {
 		item, err := g.SchemaFor(reflect.Zero(t.Elem()).Interface())
 		if err != nil {
@@ -47,7 +53,8 @@ func (g schemaGenerator) SchemaFor(v any) (*openapi3.SchemaRef, error) {
 	if g.named[t.Name()] == nil {
 		g.named[t.Name()] = openapi3.NewSchemaRef("", ref.Value)
 	}
-	return openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value), nil
+	g.byType[t] = openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value)
+	return g.byType[t], nil
 }
 
 // customize completes the OpenAPI schema that was generated for the Go type t. For an enumeration, it lists the
