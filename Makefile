@@ -6,9 +6,10 @@ SHELL      := /bin/bash
 CACHE   := $(CURDIR)/.cache
 BIN     := bin/recto
 GO      ?= go
-VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
+VERSION := $(file <cmd/recto/VERSION)
+COMMIT  := $(shell git describe --always --dirty --abbrev=8 --exclude '*' 2>/dev/null)
 BUNDLE_KEY ?=
-LDFLAGS := -s -w -X main.version=$(VERSION) -X main.built=$(shell git log -1 --format=%cI 2>/dev/null) $(if $(BUNDLE_KEY),-X main.maker=$(shell tail -n 1 $(BUNDLE_KEY).pub))
+LDFLAGS := -s -w -X main.version=$(VERSION) -X main.commit=$(COMMIT) -X main.built=$(shell git log -1 --format=%cI 2>/dev/null) $(if $(BUNDLE_KEY),-X main.maker=$(shell tail -n 1 $(BUNDLE_KEY).pub))
 GOFLAGS_BUILD := -ldflags '$(LDFLAGS)'
 # apt-get needs root; other users run it with sudo.
 SUDO    := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -62,13 +63,19 @@ cross: build-deps
 	$(call debian,gcc-$(subst _,-,$(TRIPLE)) libc6-dev-$(ARCH)-cross)
 	GOARCH=$(ARCH) CC=$(TRIPLE)-gcc $(GO) build $(GOFLAGS_BUILD) -o $(SHIPPED) ./cmd/recto
 
-# Package versions that sort correctly: 1.2.0~rc1, 1.2.0, and five commits later 1.2.0+5.4f2a91c. Without a tag, the date and the commit.
 NFPM_VERSION    := v2.48.0
-PACKAGE_VERSION ?= $(shell (git describe --tags --match 'v*' 2>/dev/null || git log -1 --format='0.0.0~%cd.%h' --date=format:%Y%m%d%H%M) | \
-	sed -E 's/^v//; s/-([0-9]+)-g/+\1./; s/-/~/')
+PACKAGE_VERSION ?= $(VERSION)
+
+# The files of the packages that are generated. packaging/package/nfpm.yaml names this folder too.
+STAGED := dist/staged
+.PHONY: staged
+staged: build
+	$(call debian,python3)
+	rm -rf $(STAGED)
+	packaging/package/manual.py $(STAGED)/manual
+
 .PHONY: packages
-packages: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.deb and dist/recto-*.rpm, which install and start a hardened service (ARCH=arm64)
-	@mkdir -p dist
+packages: staged $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.deb and dist/recto-*.rpm, which install and start a hardened service (ARCH=arm64)
 	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' \
 		$(GO) run github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION) package -f packaging/package/nfpm.yaml -p $$p -t dist/ || exit 1; done
 
@@ -83,19 +90,20 @@ image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto-image-*
 .PHONY: bundle
 bundle: build packages image ## Build dist/recto-*.bundle: packages, image, chart, manual and SBOM in one signed file (BUNDLE_KEY=FILE, ARCH=arm64)
 	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
-	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle/manual
-	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml README.md LICENSE CHANGELOG.md $(CACHE)/bundle/
-	cp -r packaging/chart packaging/compose $(CACHE)/bundle/
-	cp -r docs/* packaging/monitoring $(CACHE)/bundle/manual/
+	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle
+	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml LICENSE $(CACHE)/bundle/
+	cp -r packaging/chart packaging/compose packaging/monitoring $(STAGED)/manual $(CACHE)/bundle/
 	$(BIN) version --sbom > $(CACHE)/bundle/parts.cdx.json
 	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(BUNDLE_KEY) --version '$(PACKAGE_VERSION)'
 
-# The fresh Debian runs systemd in a container of its own. OLDER is a package to upgrade from.
+# The fresh Debian runs systemd in a container of its own. OLDER is a package to upgrade from, and
+# DEBIAN the folder that keeps the fresh system between runs.
 OLDER ?= $(firstword $(sort $(wildcard dist/recto_*_$(HOST_ARCH).deb)))
+DEBIAN ?= $(CACHE)/debian
 .PHONY: bare
 bare: ## Install dist/recto-*.bundle in a fresh offline Debian, process documents, upgrade from OLDER=FILE under load, remove and purge (root)
 	$(call debian,debootstrap systemd-container)
-	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(BUNDLE_KEY).pub $(OLDER) $(CACHE)/debian
+	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(BUNDLE_KEY).pub $(OLDER) $(DEBIAN)
 
 HELM_VERSION    := v3.22.1
 HELM            := $(CACHE)/tools/$(HELM_VERSION)/helm

@@ -56,6 +56,15 @@ type Build struct {
 	Commit  string
 }
 
+// String returns the version with the commit as build metadata, such as "1.2.0+4f2a91c0", so that lists of nodes
+// distinguish two builds of one version.
+func (b Build) String() string {
+	if b.Commit == "" {
+		return b.Version
+	}
+	return b.Version + "+" + b.Commit
+}
+
 // Node is one running member.
 type Node struct {
 	cfg   config.Config

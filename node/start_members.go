@@ -20,7 +20,7 @@ import (
 func (n *Node) membersConfig() members.Config {
 	c := n.cfg.Cluster
 	return members.Config{
-		Dir: n.cfg.Data, Node: n.id.Node, Cluster: n.id.Cluster, Version: n.build.Version, Address: n.cfg.Address(),
+		Dir: n.cfg.Data, Node: n.id.Node, Cluster: n.id.Cluster, Version: n.build.String(), Address: n.cfg.Address(),
 		Join: c.Join, Token: c.Token, Workers: n.cfg.WorkersOrCores(), HolderPatience: cmp.Or(c.HolderPatience, holderPatience),
 		End: n.requestExit, Removed: n.onRemoved, Changed: n.syncWorkerState, Logger: n.log,
 	}

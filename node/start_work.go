@@ -35,7 +35,7 @@ func (n *Node) startReading(context.Context) error {
 	}
 	n.onStop(partModels, func(context.Context) error { return r.Close() })
 	n.reader = r
-	n.farm = remote.New(remote.Config{Control: n.members.Control(), Auth: n.auth, Open: n.store.Open, Takes: n.takesDocuments, Version: n.build.Version, Reader: r, Reading: reading})
+	n.farm = remote.New(remote.Config{Control: n.members.Control(), Auth: n.auth, Open: n.store.Open, Takes: n.takesDocuments, Version: n.build.String(), Reader: r, Reading: reading})
 	n.worker = worker.New(worker.Config{
 		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: llmCompleter{n},
 		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Before: delayReading,

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"runtime/debug"
 	"slices"
 
 	"github.com/recto-edge/recto/cmd/recto/admin"
@@ -25,15 +24,6 @@ import (
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
-
-// version is set by the linker; a program made by go install has that of its module.
-var version = "dev"
-
-func init() {
-	if b, ok := debug.ReadBuildInfo(); ok && version == "dev" && b.Main.Version != "" && b.Main.Version != "(devel)" {
-		version = b.Main.Version
-	}
-}
 
 // commands returns all commands, grouped as "recto help" lists them.
 func commands() []cli.Group {
@@ -119,7 +109,7 @@ func main() {
 }
 
 func run(s cli.Session, args []string) int {
-	s.Version = version
+	s.Version, s.Commit = version, commit
 	return cli.Run(commands(), s, args)
 }
 
@@ -143,6 +133,6 @@ func runVersion(_ context.Context, s cli.Session, args []string) error {
 	if *parts {
 		return licences.WriteSBOM(s.Out, version)
 	}
-	fmt.Fprintln(s.Out, "recto", version)
+	fmt.Fprintln(s.Out, versionLine())
 	return nil
 }

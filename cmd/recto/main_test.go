@@ -16,7 +16,7 @@ import (
 )
 
 func TestVersionAndLicences(t *testing.T) {
-	for args, want := range map[string]string{"version": "recto dev\n", "--version": "recto dev\n", "version --licences": "Apache License"} {
+	for args, want := range map[string]string{"version": "recto " + version, "--version": "recto " + version, "version --licences": "Apache License"} {
 		var out bytes.Buffer
 		if code := run(cli.Session{Out: &out, Err: &out}, strings.Fields(args)); code != cli.ExitOK || !strings.Contains(out.String(), want) {
 			t.Errorf("recto %s: exit %d, %.200q", args, code, out.String())

@@ -36,6 +36,12 @@ sha256sum --quiet -c SHA256SUMS
 say "the bundle is whole"
 apt install -y --no-install-recommends ./recto_*.deb 2>&1 | grep -o 'Recto runs.*token='
 say "installed: $(recto version)"
+find /usr/share/doc/recto -name '*.md' | while read -r page; do
+	for link in $(grep -oP '\]\(\K[^)#:]+(?=[)#])' "$page"); do
+		[ -e "${page%/*}/$link" ] || { echo "$page links to $link, which is not installed"; exit 1; }
+	done
+done
+say "the manual has no dead links"
 recto submit --wait e-invoice.pdf >fields
 say "first document: $(head -n 1 fields)"
 recto submit --wait invoice-scanned.pdf >fields
@@ -43,6 +49,13 @@ say "first scan: $(head -n 1 fields)"
 recto bundle verify recto-*.bundle --key maker.key.pub
 sed 's/Recto/Resto/' recto-new.bundle >changed
 if recto bundle verify changed --key maker.key.pub; then exit 1; fi
+systemctl stop recto
+recto rebuild --config /etc/recto/recto.toml
+systemctl start recto
+for _ in $(seq 60); do recto status 2>/dev/null | grep -q ', ready$' && break; sleep 1; done
+recto submit --wait e-invoice-zugferd.pdf >fields
+[ -z "$(find /var/lib/recto/ -user root)" ]
+say "the service runs after a rebuild by root: $(head -n 1 fields)"
 systemd-analyze security recto --no-pager | tail -n 1
 fresh
 

@@ -23,11 +23,9 @@ contents:
   - {src: systemd/recto.service, dst: /usr/lib/systemd/system/recto.service, file_info: {mode: 0644}}
   - {src: packaging/package/default, dst: /etc/default/recto, type: config|noreplace, file_info: {mode: 0644}}
   - {src: packaging/package/recto.toml, dst: /etc/recto/recto.toml, type: config|noreplace, file_info: {mode: 0644}}
-  - {src: docs/*.md, dst: /usr/share/doc/recto/, file_info: {mode: 0644}}
-  - {src: docs/reference/*.md, dst: /usr/share/doc/recto/reference/, file_info: {mode: 0644}}
+  - {src: dist/staged/manual, dst: /usr/share/doc/recto, type: tree}
   - {src: packaging/monitoring/alerts.yml, dst: /usr/share/recto/monitoring/alerts.yml, file_info: {mode: 0644}}
   - {src: packaging/monitoring/dashboard.json, dst: /usr/share/recto/monitoring/dashboard.json, file_info: {mode: 0644}}
-  - {src: CHANGELOG.md, dst: /usr/share/doc/recto/CHANGELOG.md, file_info: {mode: 0644}}
   - {src: LICENSE, dst: /usr/share/doc/recto/copyright, file_info: {mode: 0644}}
 scripts:
   postinstall: packaging/package/installed.sh

@@ -49,6 +49,7 @@ type Session struct {
 	In       io.Reader
 	Out, Err io.Writer
 	Version  string  // of this program
+	Commit   string  // source revision of this program; empty if unknown
 	command  Command // set by Run
 }
 

@@ -96,12 +96,12 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	return node.Run(ctx, cfg, node.Build{Version: s.Version}, s.Out, s.Err)
+	return node.Run(ctx, cfg, node.Build{Version: s.Version, Commit: s.Commit}, s.Out, s.Err)
 }
 
 // runWorker implements "recto worker": it runs a remote worker, which processes documents for a cluster.
 func runWorker(ctx context.Context, s cli.Session, args []string) error {
-	w := node.Worker{Version: s.Version}
+	w := node.Worker{Version: node.Build{Version: s.Version, Commit: s.Commit}.String()}
 	var level, format string
 	fs := s.Flags()
 	fs.StringVar(&w.Join, "join", os.Getenv("RECTO_JOIN"), "comma-separated cluster addresses (host:port) of nodes (default: $RECTO_JOIN)")
