@@ -233,5 +233,5 @@ func (c *Copies) tooFew(v *view, failed []string, why []error) error {
 		return cause
 	}
 	return &doc.Error{Code: doc.Unavailable, Err: cause,
-		Message: fmt.Sprintf("originals and records must be stored on %d nodes: bring %s back online, or remove it from the cluster", v.synced(), v.names(failed))}
+		Message: fmt.Sprintf("originals and records must be stored on %d nodes: bring %s back online; if that is impossible, recto health shows what to do", v.synced(), v.names(failed))}
 }

@@ -27,6 +27,9 @@ func (c *Copies) Open(ctx context.Context, key string) (blob.File, error) {
 		hurt = blob.Damaged(key)
 	}
 	tmp, o, far := c.fetch(ctx, v, key, hurt)
+	if far != nil && errors.Is(err, blob.ErrDamaged) {
+		c.suspect(key) // so that the health check reports the damage before the next scrub
+	}
 	switch {
 	case far == nil:
 		if hurt != nil || v.owns(key) {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -107,7 +109,11 @@ func (c *Copies) heal(ctx context.Context, key string) {
 		return
 	}
 	aside, err := c.local.PutAside(ctx, key)
-	c.log.Error("object is damaged and no node has a good copy: upload the file again, or restore it from a backup", "key", key, "kept_aside", aside, "error", err)
+	log := c.log
+	if id, err := doc.IDFromHex(path.Base(key)); err == nil && strings.HasPrefix(key, blob.Originals) {
+		log = log.With("document", id)
+	}
+	log.Error("object is damaged and no node has a good copy: upload the file again, or restore it from a backup", "key", key, "kept_aside", aside, "error", err)
 }
 
 // suspect heals an object in the background that was found damaged in passing.
