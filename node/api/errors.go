@@ -63,6 +63,8 @@ func fail(err error, id string) failure {
 func coding(e *doc.Error, id string) failure {
 	f := failure{status: e.Code.HTTPStatus(), body: FailureBody{Code: e.Code, Detail: e.Detail, Message: e.Message, RequestID: id}}
 	switch {
+	case e.Code == doc.Internal && e.Detail == doc.DetailDamaged:
+		f.body.Message = "the stored file is damaged: upload the file again, or restore it from a backup"
 	case f.status == http.StatusInternalServerError: // also a code that is none
 		f.body.Code = doc.Internal
 		f.body.Message = "something went wrong inside Recto; the log has the details under this request id"
