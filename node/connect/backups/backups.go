@@ -162,6 +162,7 @@ func (s Schedule) Test(ctx context.Context) error {
 type scheduleState struct {
 	Of    string    `json:"of,omitempty"`   // digest of the settings; a change retries a failed backup at once
 	At    string    `json:"at,omitempty"`   // destination; a new one has no backups yet
+	To    string    `json:"to,omitempty"`   // public keys; earlier backups cannot be decrypted with a new one
 	Good  time.Time `json:"good,omitzero"`  // start of the last successful backup
 	Tried time.Time `json:"tried,omitzero"` // start of the last failed backup
 	Away  bool      `json:"away,omitempty"` // the destination was unusable at that failure
@@ -180,15 +181,19 @@ func (m scheduleState) resetIfReachable(ctx context.Context, s Schedule) schedul
 }
 
 // forSettings returns the backup state m, updated for any change in the backup settings s. If the destination has
-// changed, the record of earlier backups is dropped. If another setting has changed, a failed backup may be
-// retried at once.
+// changed, the record of earlier backups is dropped. If the encryption keys have changed, a full backup is due at
+// once, because the earlier keys may be lost. If another setting has changed, a failed backup may be retried at once.
 func (m scheduleState) forSettings(s Schedule) scheduleState {
 	if m.At != s.Address {
-		return scheduleState{Of: s.digest(), At: s.Address}
+		return scheduleState{Of: s.digest(), At: s.Address, To: s.To}
 	}
 	if m.Of != s.digest() {
 		m.Of, m.Tried = s.digest(), time.Time{}
+		if m.To != s.To {
+			m.Good = time.Time{}
+		}
 	}
+	m.To = s.To
 	return m
 }
 

@@ -16,3 +16,19 @@ func TestNamed_FullWhenTheBaseIsGone(t *testing.T) {
 		t.Errorf("without its base: %s", name)
 	}
 }
+
+func TestNewKeyStartsWithFullBackup(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
+	before, after := Schedule{Address: "/b", To: "age1old"}, Schedule{Address: "/b", To: "age1new"}
+	first, _ := before.nextBackupName(nil, time.Time{}, now)
+	// Earlier releases did not store the key in the state.
+	state := scheduleState{Of: before.digest(), At: before.Address, Good: now}.forSettings(before)
+	if state.due("02:00", now) || state.forSettings(Schedule{Address: "/b", To: before.To, Keep: "9"}).due("02:00", now) {
+		t.Error("a backup is due although the key is unchanged")
+	}
+	state = state.forSettings(after)
+	if _, full := after.nextBackupName([]string{first}, state.Good, now.Add(time.Minute)); !full || !state.due("02:00", now) {
+		t.Errorf("no full backup is due after the key changed: %+v", state)
+	}
+}
