@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/datadir"
 )
 
 // Rebuild recreates the document log and the index of a stopped node from its blob store, whether or not they
@@ -21,7 +22,7 @@ func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string,
 	}
 	defer func() { err = errors.Join(err, n.Stop(context.WithoutCancel(ctx))) }()
 	for _, step := range []func(context.Context) error{
-		n.openData, n.startControl, n.requireSingleNode, n.startBlobs, n.startRecord, n.startReading, n.prepareLearning, n.startBroker,
+		n.openStoppedData, n.startControl, n.requireSingleNode, n.startBlobs, n.startRecord, n.startReading, n.prepareLearning, n.startBroker,
 	} {
 		if err := step(ctx); err != nil {
 			return rep, err
@@ -33,6 +34,19 @@ func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string,
 	}
 	n.onStop(partLog, func(context.Context) error { return n.record.Stop() })
 	return n.record.Rebuild(ctx, q, progress)
+}
+
+// openStoppedData opens the data folder for a maintenance command. When the node stops, files that root has created
+// are given to the folder's owner.
+func (n *Node) openStoppedData(ctx context.Context) error {
+	err := n.openData(ctx)
+	if doc.CodeOf(err) == doc.Conflict {
+		return doc.Errorf(doc.Conflict, "the node in %s is running: stop it first", n.cfg.Data)
+	}
+	if err == nil {
+		n.onStop("file owners", func(context.Context) error { return datadir.RestoreOwner(n.cfg.Data) })
+	}
+	return err
 }
 
 // requireSingleNode returns a Conflict error if the node belongs to a cluster.

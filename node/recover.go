@@ -46,7 +46,7 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 		return err
 	}
 	defer func() { err = errors.Join(err, n.Stop(context.WithoutCancel(ctx))) }()
-	if err := n.openData(ctx); err != nil {
+	if err := n.openStoppedData(ctx); err != nil {
 		return err
 	}
 	control, err := members.ControlConfig(n.membersConfig())

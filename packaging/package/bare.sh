@@ -37,7 +37,7 @@ say "the bundle is whole"
 apt install -y --no-install-recommends ./recto_*.deb 2>&1 | grep -o 'Recto runs.*token='
 say "installed: $(recto version)"
 find /usr/share/doc/recto -name '*.md' | while read -r page; do
-	for link in $(grep -oP '\]\(\K[^)#:]+(?=[)#])' "$page"); do
+	for link in $(grep -oP '\]\(\K[^)#:]+(?=[)#])' "$page" || true); do
 		[ -e "${page%/*}/$link" ] || { echo "$page links to $link, which is not installed"; exit 1; }
 	done
 done
