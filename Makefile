@@ -66,13 +66,15 @@ cross: build-deps
 NFPM_VERSION    := v2.48.0
 PACKAGE_VERSION ?= $(VERSION)
 
-# The files of the packages that are generated. packaging/package/nfpm.yaml names this folder too.
+# The files of the packages that are generated, by the host's binary for every ARCH. packaging/package/nfpm.yaml names this folder too.
 STAGED := dist/staged
 .PHONY: staged
 staged: build
 	$(call debian,python3)
 	rm -rf $(STAGED)
 	packaging/package/manual.py $(STAGED)/manual
+	$(BIN) man > $(STAGED)/recto.1 && gzip -9n $(STAGED)/recto.1
+	for shell in bash zsh fish; do $(BIN) completion $$shell > $(STAGED)/recto.$$shell || exit 1; done
 
 .PHONY: packages
 packages: staged $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.deb and dist/recto-*.rpm, which install and start a hardened service (ARCH=arm64)
@@ -101,7 +103,7 @@ bundle: build packages image ## Build dist/recto-*.bundle: packages, image, char
 OLDER ?= $(firstword $(sort $(wildcard dist/recto_*_$(HOST_ARCH).deb)))
 DEBIAN ?= $(CACHE)/debian
 .PHONY: bare
-bare: ## Install dist/recto-*.bundle in a fresh offline Debian, process documents, upgrade from OLDER=FILE under load, remove and purge (root)
+bare: ## Install dist/recto-*.bundle in a fresh offline Debian, process documents, recover a cluster, upgrade from OLDER=FILE under load, roll back and purge (root)
 	$(call debian,debootstrap systemd-container)
 	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(BUNDLE_KEY).pub $(OLDER) $(DEBIAN)
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Does what docs/install.md says on a fresh Debian without a network: installs a bundle, reads the first document,
-# upgrades from an older package while documents come, removes and purges.
+# Follows the manual on a fresh Debian without a network: installs a bundle, processes documents, joins and recovers
+# a cluster, upgrades from an older package during uploads, rolls back, removes and purges.
 # usage: bare.sh BUNDLE MAKER.pub OLDER.deb FOLDER   (root; FOLDER keeps the fresh Debian for the next time)
 set -euo pipefail
 bundle=$(realpath "$1") key=$(realpath "$2") older=$(realpath "$3") base=$4
@@ -29,6 +29,13 @@ fresh() { # a fresh machine again
 	rm -rf /var/lib/recto /var/lib/private/recto
 }
 all() { recto ls --json -n 500; }
+await_ready() { # [FLAGS that select the node]
+	for _ in $(seq 120); do
+		if recto status "$@" 2>/dev/null | grep -q ', ready$'; then return; fi
+		sleep 1
+	done
+	return 1
+}
 
 say "a fresh Debian $(cat /etc/debian_version); network: $(ls /sys/class/net | xargs); systemd: $(systemctl is-system-running || true)"
 tar xf recto-*.bundle
@@ -41,7 +48,8 @@ find /usr/share/doc/recto -name '*.md' | while read -r page; do
 		[ -e "${page%/*}/$link" ] || { echo "$page links to $link, which is not installed"; exit 1; }
 	done
 done
-say "the manual has no dead links"
+ls /usr/share/man/man1/recto.1.gz /usr/share/{bash-completion/completions/recto,zsh/vendor-completions/_recto,fish/vendor_completions.d/recto.fish} >/dev/null
+say "the manual has no dead links; the man page and the completions are installed"
 recto submit --wait e-invoice.pdf >fields
 say "first document: $(head -n 1 fields)"
 recto submit --wait invoice-scanned.pdf >fields
@@ -52,11 +60,31 @@ if recto bundle verify changed --key maker.key.pub; then exit 1; fi
 systemctl stop recto
 recto rebuild --config /etc/recto/recto.toml
 systemctl start recto
-for _ in $(seq 60); do recto status 2>/dev/null | grep -q ', ready$' && break; sleep 1; done
+await_ready
 recto submit --wait e-invoice-zugferd.pdf >fields
 [ -z "$(find /var/lib/recto/ -user root)" ]
 say "the service runs after a rebuild by root: $(head -n 1 fields)"
 systemd-analyze security recto --no-pager | tail -n 1
+
+recto up --data first --name first --listen 127.0.0.1:8520 --peer-listen 127.0.0.1:8521 >first.log 2>&1 & first=$!
+await_ready --data first
+recto submit --data first --wait e-invoice.pdf >/dev/null
+systemctl stop recto
+rm -r /var/lib/recto /var/lib/private/recto
+token=$(recto token create --data first 2>&1 | grep -o 'rct1[^ ]*')
+printf '[cluster]\njoin = "127.0.0.1:8521"\ntoken = "%s"\nadvertise = "127.0.0.1"\n' "$token" >>/etc/recto/recto.toml
+systemctl start recto
+await_ready
+timeout 180 recto nodes --wait --min-nodes 2 >/dev/null 2>&1
+say "the service joined a cluster"
+kill -9 $first
+systemctl stop recto
+echo yes | recto recover --config /etc/recto/recto.toml >/dev/null 2>&1
+systemctl start recto
+await_ready
+recto submit --wait e-invoice-zugferd.pdf >/dev/null
+all | grep '"e-invoice.pdf"' >/dev/null
+say "recovered after the loss of the other node"
 fresh
 
 began=$SECONDS
@@ -87,6 +115,11 @@ missing=0
 while read -r f; do [ "$(grep -c "\"$f\"" all)" = 1 ] || { missing=$((missing + 1)); echo "$f: $(grep -c "\"$f\"" all) times"; }; done <arrived
 say "missing or twice: $missing; states: $(grep -oE '"state": ?"[a-z]+"' all | sort | uniq -c | xargs)"
 [ "$missing" = 0 ]
+apt install -y --allow-downgrades ./older.deb >/dev/null 2>&1
+await_ready
+[ "$(all | grep -c '"flow-')" -ge "$(wc -l <arrived)" ]
+say "rolled back to $(recto version) with all documents"
+apt install -y --no-install-recommends ./recto_*.deb >/dev/null 2>&1
 
 echo '# mine' >>/etc/recto/recto.toml
 apt remove -y recto 2>&1 | grep -i stay || true

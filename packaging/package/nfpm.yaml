@@ -24,6 +24,11 @@ contents:
   - {src: packaging/package/default, dst: /etc/default/recto, type: config|noreplace, file_info: {mode: 0644}}
   - {src: packaging/package/recto.toml, dst: /etc/recto/recto.toml, type: config|noreplace, file_info: {mode: 0644}}
   - {src: dist/staged/manual, dst: /usr/share/doc/recto, type: tree}
+  - {src: dist/staged/recto.1.gz, dst: /usr/share/man/man1/recto.1.gz, file_info: {mode: 0644}}
+  - {src: dist/staged/recto.bash, dst: /usr/share/bash-completion/completions/recto, file_info: {mode: 0644}}
+  - {src: dist/staged/recto.zsh, dst: /usr/share/zsh/vendor-completions/_recto, packager: deb, file_info: {mode: 0644}}
+  - {src: dist/staged/recto.zsh, dst: /usr/share/zsh/site-functions/_recto, packager: rpm, file_info: {mode: 0644}}
+  - {src: dist/staged/recto.fish, dst: /usr/share/fish/vendor_completions.d/recto.fish, file_info: {mode: 0644}}
   - {src: packaging/monitoring/alerts.yml, dst: /usr/share/recto/monitoring/alerts.yml, file_info: {mode: 0644}}
   - {src: packaging/monitoring/dashboard.json, dst: /usr/share/recto/monitoring/dashboard.json, file_info: {mode: 0644}}
   - {src: LICENSE, dst: /usr/share/doc/recto/copyright, file_info: {mode: 0644}}
