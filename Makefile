@@ -190,7 +190,7 @@ WORKERS ?= 10m
 .PHONY: workers
 workers: test-deps build ## Test three nodes under load for WORKERS=10m while ten remote workers join, leave and are killed
 	$(GO) build -tags chaos $(GOFLAGS_BUILD) -o $(CACHE)/recto-slow ./cmd/recto
-	RECTO_CHAOS_DELAY=5s RECTO_WORKERS=$(WORKERS) RECTO_BIN=$(CACHE)/recto-slow $(GO) test -tags chaos $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestWorkers_ -v ./node/e2e
+	RECTO_CHAOS_DELAY=5s RECTO_TEST_WORKERS=$(WORKERS) RECTO_BIN=$(CACHE)/recto-slow $(GO) test -tags chaos $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestWorkers_ -v ./node/e2e
 
 TRACES ?= 1000
 .PHONY: traces

@@ -5,11 +5,12 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/admin"
 	"github.com/recto-edge/recto/cmd/recto/backups"
@@ -86,6 +87,8 @@ func commands() []cli.Group {
 			cluster.Recover,
 			bundleCommand,
 			versionCommand,
+			cli.Completion,
+			cli.Man(built),
 		}},
 	}
 }
@@ -107,7 +110,7 @@ func connectionCommand(name string, c connect.Command) cli.Command {
 		Name: name, Args: c.Args, Summary: c.Summary, Subcommands: c.Subcommands, FlagAliases: c.FlagAliases,
 		Run: func(ctx context.Context, s cli.Session, args []string) error {
 			return c.Run(ctx, connect.Shell{
-				In: s.In, Out: s.Out, Err: s.Err, Talk: s.Connect, UnknownSubcommand: s.UnknownSubcommand,
+				In: s.In, Out: s.Out, Err: s.Err, Talk: s.Connect, UnknownSubcommand: s.UnknownSubcommand, WantsJSON: s.JSON, ReadFile: s.ReadFile,
 				JSON: func(v any) error { return cli.PrintJSON(s.Out, v) },
 			}, args)
 		},
@@ -137,12 +140,18 @@ func runVersion(_ context.Context, s cli.Session, args []string) error {
 	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
+	if *texts && s.JSON() {
+		var text strings.Builder
+		if err := licences.Write(&text); err != nil {
+			return err
+		}
+		return cli.PrintJSON(s.Out, cli.Result{"licences": text.String()})
+	}
 	if *texts {
 		return licences.Write(terminal.Raw(s.Out))
 	}
 	if *parts {
 		return licences.WriteSBOM(s.Out, version)
 	}
-	fmt.Fprintln(s.Out, "recto", version)
-	return nil
+	return s.Report(cli.Result{"version": version, "go": runtime.Version(), "platform": runtime.GOOS + "/" + runtime.GOARCH}, "recto %s\n", version)
 }

@@ -162,18 +162,27 @@ func Load(path string) (Config, error) { return LoadWithDefaults(path, Default()
 
 // LoadWithDefaults is like Load, but the keys that the file omits keep their values from c.
 func LoadWithDefaults(path string, c Config) (Config, error) {
-	raw, err := os.ReadFile(path)
-	if err != nil {
-		return Config{}, fmt.Errorf("read configuration: %w", err)
-	}
-	md, err := toml.Decode(string(doc.UTF8(raw)), &c)
-	if err != nil {
-		return Config{}, fmt.Errorf("read configuration %s: %w", path, err)
-	}
-	if bad := md.Undecoded(); len(bad) > 0 {
-		return Config{}, fmt.Errorf("configuration %s: unknown key %q", path, bad[0].String())
+	if err := c.ApplyFile(path); err != nil {
+		return Config{}, err
 	}
 	return c, c.Validate()
+}
+
+// ApplyFile sets the keys that a TOML file contains. It does not validate the result, which environment variables
+// or flags may still complete.
+func (c *Config) ApplyFile(path string) error {
+	raw, err := os.ReadFile(path)
+	if err != nil {
+		return fmt.Errorf("read configuration: %w", err)
+	}
+	md, err := toml.Decode(string(doc.UTF8(raw)), c)
+	if err != nil {
+		return fmt.Errorf("read configuration %s: %w", path, err)
+	}
+	if bad := md.Undecoded(); len(bad) > 0 {
+		return fmt.Errorf("configuration %s: unknown key %q", path, bad[0].String())
+	}
+	return nil
 }
 
 // Validate says what is wrong; the message starts with the key as the operator

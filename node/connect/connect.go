@@ -3,16 +3,12 @@ package connect
 import (
 	"context"
 	"encoding/json"
-	"errors"
-	"flag"
-	"fmt"
 	"io"
 	"io/fs"
 	"log/slog"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
@@ -162,43 +158,3 @@ type Log interface {
 	Wait(ctx context.Context, seq uint64) error
 	Lag(ctx context.Context, at record.Position) (record.Lag, error)
 }
-
-// Command is the command of a Kind, such as "recto webhook".
-type Command struct {
-	Args        string // arguments in the usage line
-	Summary     string // purpose, as a lower-case sentence without a full stop
-	Subcommands []Subcommand
-	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
-	Run         func(ctx context.Context, s Shell, args []string) error
-}
-
-// Subcommand describes one subcommand in the help of a command.
-type Subcommand struct {
-	Usage   string // name and arguments, such as "add NAME URL"
-	Summary string
-	Alias   string // former name, which still works but which help does not show
-}
-
-// Shell is the environment of a Command: its standard streams and helper functions.
-type Shell struct {
-	In       io.Reader
-	Out, Err io.Writer
-	// Talk parses the command's flags in args, and returns an API client and the remaining arguments. least and
-	// most are the minimum and maximum number of those arguments. more defines additional flags.
-	Talk func(args []string, least, most int, more func(*flag.FlagSet)) (*client.Client, []string, error)
-	// JSON prints v as JSON.
-	JSON func(v any) error
-	// UnknownSubcommand prints that the arguments match no subcommand, lists the subcommands and returns ErrUsage.
-	UnknownSubcommand func() error
-}
-
-// PrintIfOK prints text to w if err is nil, and otherwise returns err.
-func PrintIfOK(w io.Writer, err error, text string) error {
-	if err == nil {
-		_, err = fmt.Fprintln(w, text)
-	}
-	return err
-}
-
-// ErrUsage is returned by a command that has already printed a usage message for invalid arguments.
-var ErrUsage = errors.New("usage")

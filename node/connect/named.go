@@ -28,7 +28,9 @@ type Named[S System] struct {
 	Listing Listing // its place in the gallery
 	// Fields describes the settings in S, for the form and the CLI command.
 	Fields []Field
-	Apart  bool // true if the external systems do not receive the document log
+	// Actions are further subcommands of the CLI command.
+	Actions []Action
+	Apart   bool // true if the external systems do not receive the document log
 	// Besides, if set, is called once when a node starts and returns additional routes for the kind. Its argument
 	// get returns the configured, unpaused systems by name.
 	Besides func(site Site, get func() map[string]S) []api.Route

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -16,9 +15,15 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+// Action is a subcommand without arguments that only one kind of integration has, such as "recto scanner find".
+type Action struct {
+	Name, Summary string
+	Run           func(ctx context.Context, s Shell, c *client.Client) error
+}
+
 // command returns the CLI command that manages this kind of integration, such as "recto syslog".
 func (n Named[S]) command() Command {
-	return Command{
+	c := Command{
 		Args: "[SUBCOMMAND]", Summary: n.Summary, Run: n.runCommand,
 		Subcommands: []Subcommand{
 			{Usage: "ls", Summary: "list the connections and their status (default)"},
@@ -29,21 +34,24 @@ func (n Named[S]) command() Command {
 			{Usage: "rm NAME", Summary: "remove a connection"},
 		},
 	}
+	for _, action := range n.Actions {
+		c.Subcommands = append(c.Subcommands, Subcommand{Usage: action.Name, Summary: action.Summary})
+	}
+	return c
 }
 
 // runCommand implements the kind's CLI command with its add, ls, test, pause, resume and rm subcommands.
 func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error {
-	values, files, asJSON := map[string]*string{}, map[string]*string{}, false
+	values, files := map[string]*string{}, map[string]*string{}
 	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
 		for _, f := range n.Fields[1:] {
 			flagName := strings.ReplaceAll(f.Name, "_", "-")
 			if f.Form == File || f.Form == Secret {
-				files[f.Name] = fs.String(flagName, "", "add: file that contains the "+f.About)
+				files[f.Name] = fs.String(flagName, "", "add: `file` that contains the "+f.About)
 				continue
 			}
 			values[f.Name] = fs.String(flagName, "", "add: "+f.About)
 		}
-		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
@@ -52,17 +60,15 @@ func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error 
 	if len(rest) == 0 {
 		rest = []string{"ls"}
 	}
-	path := "/api/v1/" + n.Name
-	act := func(method, suffix, text string) error {
-		if err := c.Call(ctx, method, path+"/"+url.PathEscape(rest[1])+suffix, nil, nil); err != nil {
-			return err
+	for _, action := range n.Actions {
+		if rest[0] == action.Name {
+			return action.Run(ctx, s, c)
 		}
-		_, err := fmt.Fprintln(s.Out, text)
-		return err
 	}
+	call := func(method, suffix string) error { return c.Call(ctx, method, n.apiPath(rest[1])+suffix, nil, nil) }
 	switch subcommand := rest[0]; {
 	case subcommand == "ls" && len(rest) == 1:
-		return n.printSystems(ctx, s, c, asJSON)
+		return n.printSystems(ctx, s, c, s.WantsJSON())
 	case subcommand == "add" && len(rest) == 3:
 		in := url.Values{n.Fields[0].Name: {rest[2]}}
 		for name, v := range values {
@@ -72,49 +78,61 @@ func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error 
 			if *file == "" {
 				continue
 			}
-			text, err := os.ReadFile(*file)
+			text, err := s.ReadFile(*file)
 			if err != nil {
 				return err
 			}
 			in.Set(name, strings.TrimRight(string(text), "\r\n")) // strip the trailing newline that editors and echo add
 		}
-		setting, err := n.parseSettings(in)
-		if err != nil {
-			return err
-		}
-		if err := c.Call(ctx, http.MethodPut, path+"/"+url.PathEscape(rest[1]), setting, nil); err != nil {
-			return err
-		}
-		fmt.Fprintln(s.Out, rest[1], "is set")
-		if err := n.runTestCommand(ctx, s, c, rest[1]); err != nil {
-			fmt.Fprintln(s.Err, "the settings were saved, but the connection test failed:", err)
-		}
-		return nil
+		return n.addSystem(ctx, s, c, rest[1], in)
 	case len(rest) != 2:
 	case subcommand == "test":
-		return n.runTestCommand(ctx, s, c, rest[1])
+		return s.PrintIfOK(n.requestTest(ctx, c, rest[1]), Result{"name": rest[1], "works": true}, "it works")
 	case subcommand == "pause":
-		return act(http.MethodPost, "/pause", rest[1]+" is paused; to resume, run: recto "+n.Name+" resume "+rest[1])
+		return s.PrintIfOK(call(http.MethodPost, "/pause"), Result{"name": rest[1], "paused": true}, rest[1]+" is paused; to resume, run: recto "+n.Name+" resume "+rest[1])
 	case subcommand == "resume":
-		return act(http.MethodPost, "/resume", rest[1]+" was resumed")
+		return s.PrintIfOK(call(http.MethodPost, "/resume"), Result{"name": rest[1], "paused": false}, rest[1]+" was resumed")
 	case subcommand == "rm":
-		return act(http.MethodDelete, "", rest[1]+" was removed")
+		return s.PrintIfOK(call(http.MethodDelete, ""), Result{"name": rest[1], "removed": true}, rest[1]+" was removed")
 	}
 	return s.UnknownSubcommand()
 }
 
-// runTestCommand runs the connection test of the named system through the API. It prints a confirmation, or
-// returns the failure as an error.
-func (n Named[S]) runTestCommand(ctx context.Context, s Shell, c *client.Client, name string) error {
+// apiPath returns the path of the named system in the API.
+func (n Named[S]) apiPath(name string) string {
+	return "/api/v1/" + n.Name + "/" + url.PathEscape(name)
+}
+
+// addSystem saves the named system with the settings in form, and tests it. A failed test is reported but is not an
+// error, because the settings were saved.
+func (n Named[S]) addSystem(ctx context.Context, s Shell, c *client.Client, name string, form url.Values) error {
+	setting, err := n.parseSettings(form)
+	if err == nil {
+		err = c.Call(ctx, http.MethodPut, n.apiPath(name), setting, nil)
+	}
+	if err != nil {
+		return NameFlag(err, "trust")
+	}
+	if !s.WantsJSON() {
+		_, _ = fmt.Fprintln(s.Out, name, "is set")
+	}
+	if err = n.requestTest(ctx, c, name); err == nil {
+		return s.PrintIfOK(nil, Result{"name": name, "works": true}, "it works")
+	}
+	_, _ = fmt.Fprintln(s.Err, "the settings were saved, but the connection test failed:", err)
+	if s.WantsJSON() {
+		return s.JSON(Result{"name": name, "works": false, "error": err.Error()})
+	}
+	return nil
+}
+
+// requestTest runs the connection test of the named system through the API, and returns its failure as an error.
+func (n Named[S]) requestTest(ctx context.Context, c *client.Client, name string) error {
 	var t Trial
-	if err := c.Call(ctx, http.MethodPost, "/api/v1/"+n.Name+"/"+url.PathEscape(name)+"/test", nil, &t); err != nil {
+	if err := c.Call(ctx, http.MethodPost, n.apiPath(name)+"/test", nil, &t); err != nil || t.Trouble == "" {
 		return err
 	}
-	if t.Trouble != "" {
-		return errors.New(t.Trouble)
-	}
-	_, err := fmt.Fprintln(s.Out, "it works")
-	return err
+	return NameFlag(errors.New(t.Trouble), "trust")
 }
 
 // printSystems lists the configured external systems of this kind on the command line. It prints their status as a

@@ -66,7 +66,7 @@ func (f *farmhands) read() (n int) {
 }
 
 // TestWorkers_ComeAndGo: workers join, leave and are killed at random while documents come. Each document is there and
-// was read once. RECTO_WORKERS=10m tries that with ten workers at three nodes, and compares how much they read.
+// was read once. RECTO_TEST_WORKERS=10m tries that with ten workers at three nodes, and compares how much they read.
 func TestWorkers_ComeAndGo(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -77,7 +77,7 @@ func TestWorkers_ComeAndGo(t *testing.T) {
 		t.Fatal(err)
 	}
 	nodes, most, lasts := 1, 3, 12*time.Second
-	if long := os.Getenv("RECTO_WORKERS"); long != "" {
+	if long := os.Getenv("RECTO_TEST_WORKERS"); long != "" {
 		nodes, most = 3, 10
 		if lasts, err = time.ParseDuration(long); err != nil {
 			t.Fatal(err)

@@ -43,7 +43,7 @@ var Audit = cli.Command{
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "list audit events, newest first (default)"},
 		{Usage: "check", Summary: "verify that no event is missing or altered"},
-		{Usage: "procedure", Summary: "print the procedural documentation for auditors, as HTML"},
+		{Usage: "procedure", Summary: "print the procedural documentation for auditors, as HTML", NoJSON: true},
 	},
 	Run: runAudit,
 }
@@ -57,7 +57,7 @@ var Retention = cli.Command{
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "show the retention periods, legal holds and pending erasures (default)"},
 		{Usage: "set TYPE YEARS", Summary: "keep documents of a type for YEARS after the year of their arrival; 0 removes the period"},
-		{Usage: "hold ID REASON", Summary: "place a legal hold on a document"},
+		{Usage: "hold ID REASON…", Summary: "place a legal hold on a document"},
 		{Usage: "release ID", Summary: "release a legal hold"},
 	},
 	Run: runRetention,

@@ -27,7 +27,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&role, "role", "operator", "create: role of the key, one of station (upload only), reader, auditor, reviewer, operator or admin")
 		fs.DurationVar(&ttl, "ttl", 0, "create: lifetime of the key, such as 720h (default: no expiry)")
 		fs.StringVar(&from, "from", "", "create, with --role station: comma-separated IP addresses from which the device may send email without a password")
-		see.register(fs)
+		see.register(fs, "create, scope")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -43,14 +43,12 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		if err := c.SetKeyScope(ctx, rest[1], see.scope()); err != nil {
 			return err
 		}
-		_, err := terminal.Fprintf(s.Out, "%s sees %s\n", rest[1], describeScope(see.scope()))
-		return err
+		return s.Report(cli.Result{"id": rest[1], "scope": see.scope()}, "%s sees %s\n", rest[1], describeScope(see.scope()))
 	case len(rest) == 2 && rest[0] == "delete":
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
 			return err
 		}
-		_, err := terminal.Fprintf(s.Out, "%s removed\n", rest[1])
-		return err
+		return s.Report(cli.Result{"id": rest[1], "removed": true}, "%s removed\n", rest[1])
 	}
 	return s.UnknownSubcommand()
 }

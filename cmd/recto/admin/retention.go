@@ -47,7 +47,10 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		if years != 0 {
 			status.Rules = append(status.Rules, doc.RetentionRule{Type: words[1], Years: years, Erase: erase})
 		}
-		if err := c.SetRetention(ctx, status.Keeping); err != nil || years == 0 || words[1] == "*" {
+		if err := c.SetRetention(ctx, status.Keeping); err != nil {
+			return err
+		}
+		if err := s.Report(doc.RetentionRule{Type: words[1], Years: years, Erase: erase && years != 0}, ""); err != nil || years == 0 || words[1] == "*" {
 			return err
 		}
 		types, err := c.Types(ctx)
@@ -56,9 +59,15 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		}
 		return err
 	case len(rest) >= 3 && words[0] == "hold":
-		return c.Hold(ctx, doc.ID(words[1]), strings.Join(rest[2:], " "))
+		if err := c.Hold(ctx, doc.ID(words[1]), strings.Join(rest[2:], " ")); err != nil {
+			return err
+		}
+		return s.Report(cli.Result{"id": words[1], "held": true}, "")
 	case len(rest) == 2 && words[0] == "release":
-		return c.Release(ctx, doc.ID(words[1]))
+		if err := c.Release(ctx, doc.ID(words[1])); err != nil {
+			return err
+		}
+		return s.Report(cli.Result{"id": words[1], "held": false}, "")
 	}
 	return s.UnknownSubcommand()
 }

@@ -10,10 +10,10 @@ import (
 // scopeFlags holds the flags that set the access scope of a user or an API key.
 type scopeFlags struct{ types, sources string }
 
-// register defines the flags on fs.
-func (f *scopeFlags) register(fs *flag.FlagSet) {
-	fs.StringVar(&f.types, "types", "", "limit access to these comma-separated document types (default: all documents)")
-	fs.StringVar(&f.sources, "sources", "", "allow access to all documents from these comma-separated sources: key:ID, user:NAME, folder:PATH, bucket:NAME or mailbox:NAME")
+// register defines the flags on fs, for the given comma-separated subcommands.
+func (f *scopeFlags) register(fs *flag.FlagSet, subcommands string) {
+	fs.StringVar(&f.types, "types", "", subcommands+": limit access to these comma-separated document types (default: all documents)")
+	fs.StringVar(&f.sources, "sources", "", subcommands+": allow access to all documents from these comma-separated sources: key:ID, user:NAME, folder:PATH, bucket:NAME or mailbox:NAME")
 }
 
 // scope returns the access scope that the flags describe.

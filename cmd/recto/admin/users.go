@@ -24,19 +24,18 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	var access scopeFlags
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
 		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station (upload only), reader, auditor, reviewer, operator or admin")
-		access.register(fs)
+		access.register(fs, "add, scope")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	report := func(text string, err error) error {
+	report := func(result cli.Result, text string, err error) error {
 		if err != nil {
 			return err
 		}
-		_, err = fmt.Fprintln(s.Out, text)
-		return err
+		return s.Report(result, "%s\n", text)
 	}
 	switch {
 	case len(rest) == 0, len(rest) == 1 && rest[0] == "list":
@@ -55,19 +54,19 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 2 && rest[0] == "link":
 		return printPasswordLink(ctx, s, c, rest[1], asJSON)
 	case len(rest) == 3 && rest[0] == "role":
-		return report(rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
+		return report(cli.Result{"name": rest[1], "role": rest[2]}, rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
 	case len(rest) == 2 && rest[0] == "scope":
-		return report(rest[1]+" sees "+describeScope(access.scope()), c.SetUserScope(ctx, rest[1], access.scope()))
+		return report(cli.Result{"name": rest[1], "scope": access.scope()}, rest[1]+" sees "+describeScope(access.scope()), c.SetUserScope(ctx, rest[1], access.scope()))
 	case len(rest) == 2 && rest[0] == "mfa":
 		group := rest[1]
 		if group == "nobody" {
 			group = ""
 		}
-		return report("two-step sign-in is required for "+rest[1], c.RequireMFA(ctx, group))
+		return report(cli.Result{"mfa_required_for": rest[1]}, "two-step sign-in is required for "+rest[1], c.RequireMFA(ctx, group))
 	case len(rest) == 2 && rest[0] == "reset-mfa":
-		return report(rest[1]+" has no second factor now", c.ResetMFA(ctx, rest[1]))
+		return report(cli.Result{"name": rest[1], "mfa_reset": true}, rest[1]+" has no second factor now", c.ResetMFA(ctx, rest[1]))
 	case len(rest) == 2 && rest[0] == "delete":
-		return report(rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
+		return report(cli.Result{"name": rest[1], "removed": true}, rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
 	}
 	return s.UnknownSubcommand()
 }

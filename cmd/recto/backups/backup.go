@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -19,20 +20,25 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	var basePath, recipients, keyFile string
 	var newKey bool
 	c, files, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
-		fs.StringVar(&recipients, "to", "", "encrypt the backup to these comma-separated public keys (age1…), or to the keys in this file")
-		fs.StringVar(&keyFile, "identity", "", "with --after: file with the private key that decrypts the earlier backup")
+		fs.StringVar(&recipients, "to", "", "encrypt the backup to these comma-separated public keys (age1…), or to the keys in this `file`")
+		fs.StringVar(&keyFile, "identity", "", "with --after: `file` with the private key that decrypts the earlier backup")
 		fs.BoolVar(&newKey, "new-key", false, "instead of a backup, write a new private key to FILE and print its public key for --to")
-		fs.StringVar(&basePath, "after", "", "make an incremental backup, based on this earlier backup file; restoring needs both files")
+		fs.StringVar(&basePath, "after", "", "make an incremental backup, based on this earlier backup `file`; restoring needs both files")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
 	if newKey {
-		key, err := newBackupKey(files[0])
-		if err == nil {
-			_, err = fmt.Fprintln(s.Out, key)
+		return runNewKey(s, files[0])
+	}
+	var stdout io.Writer
+	if files[0] == cli.Stdio {
+		if stdout, err = s.Stdout(cli.Binary); err != nil {
+			return err
 		}
+	}
+	if err := cmp.Or(s.InputPath(&keyFile, &recipients), s.LargeInputPath(&basePath)); err != nil {
 		return err
 	}
 	var base backup.Manifest
@@ -49,42 +55,78 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer body.Close()
-	// Write to a temporary file and rename it, so that a truncated backup never has the final name.
-	f, err := os.CreateTemp(filepath.Dir(files[0]), filepath.Base(files[0])+".part-*")
+	var size int64
+	var gaps []string
+	write := func(w io.Writer) (err error) {
+		size, gaps, err = writeBackup(w, body, recipients, cli.NewProgressBar(s.Err))
+		return err
+	}
+	if stdout != nil {
+		if err := write(stdout); err != nil {
+			return fmt.Errorf("the backup failed, so discard the output: %w", err)
+		}
+	} else if err := saveAtomically(files[0], write); err != nil {
+		return fmt.Errorf("the backup failed and was not saved: %w", err)
+	}
+	result := cli.Result{"file": files[0], "bytes": size, "incremental": basePath != "", "encrypted": recipients != "", "incomplete": append([]string{}, gaps...)}
+	if len(gaps) > 0 {
+		return errors.Join(incompleteBackup(files[0], gaps), s.Report(result, ""))
+	}
+	return s.Report(result, "%s: %.1f MB\n", files[0], float64(size)/1e6)
+}
+
+// runNewKey implements "recto backup --new-key": it writes a private key to path and prints the public key.
+func runNewKey(s cli.Session, path string) error {
+	if path == cli.Stdio {
+		out, err := s.Stdout(cli.Text)
+		if err != nil {
+			return err
+		}
+		key, err := writeBackupKey(out)
+		if err != nil {
+			return err
+		}
+		return s.Report(nil, "%s\n", key)
+	}
+	key, err := newBackupKey(path)
 	if err != nil {
 		return err
 	}
-	defer os.Remove(f.Name())
-	out := io.WriteCloser(nopWriteCloser{f})
+	return s.Report(cli.Result{"file": path, "public_key": key}, "%s\n", key)
+}
+
+// writeBackup copies a backup from body to w, encrypted if there are recipients. It returns the size before
+// encryption, and the reasons, if any, why the node marked the backup as incomplete.
+func writeBackup(w io.Writer, body io.Reader, recipients string, bar *cli.Bar) (size int64, gaps []string, err error) {
+	defer bar.Done()
+	out := io.WriteCloser(nopWriteCloser{w})
 	if recipients != "" {
-		if out, err = encryptTo(f, recipients); err != nil {
-			return errors.Join(err, f.Close())
+		if out, err = encryptTo(w, recipients); err != nil {
+			return 0, nil, err
 		}
 	}
-	p := cli.NewProgressBar(s.Err)
-	var n int64
-	gaps, err := copyBackup(out, &counted{body, func(read int64) { n = read; p.Show(fmt.Sprintf("%.1f MB", float64(n)/1e6), 0, 0) }, 0})
-	p.Done()
-	if err == nil {
-		err = out.Close()
+	in := &counted{Reader: body, tell: func(n int64) { bar.Show(fmt.Sprintf("%.1f MB", float64(n)/1e6), 0, 0) }}
+	if gaps, err = copyBackup(out, in); err != nil {
+		return 0, nil, err
 	}
-	if err == nil {
+	return in.n, gaps, out.Close()
+}
+
+// saveAtomically calls write with a temporary file and renames that file to path, so that a truncated backup never
+// has the final name.
+func saveAtomically(path string, write func(io.Writer) error) error {
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".part-*")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.Remove(f.Name()) }()
+	if err = write(f); err == nil {
 		err = f.Sync()
 	}
-	if cerr := f.Close(); err == nil {
-		err = cerr
+	if err = errors.Join(err, f.Close()); err != nil {
+		return err
 	}
-	if err == nil {
-		err = os.Rename(f.Name(), files[0])
-	}
-	if err != nil {
-		return fmt.Errorf("the backup failed and was not saved: %w", err)
-	}
-	if len(gaps) > 0 {
-		return incompleteBackup(files[0], gaps)
-	}
-	_, err = fmt.Fprintf(s.Out, "%s: %.1f MB\n", files[0], float64(n)/1e6)
-	return err
+	return os.Rename(f.Name(), path)
 }
 
 // nopWriteCloser adds a Close method that leaves the underlying writer open.

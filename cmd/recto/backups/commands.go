@@ -7,7 +7,7 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 var Backup = cli.Command{
 	Name:    "backup",
 	Args:    "FILE",
-	Summary: "save a backup of a running node to a file",
+	Summary: "save a backup of a running node to a file, or to standard output (-)",
 	Run:     runBackup,
 }
 
@@ -15,6 +15,6 @@ var Backup = cli.Command{
 var Restore = cli.Command{
 	Name:    "restore",
 	Args:    "FILE…",
-	Summary: "restore backups to a running node",
+	Summary: "restore backups from files or standard input (-) to a running node",
 	Run:     runRestore,
 }

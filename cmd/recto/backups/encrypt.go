@@ -15,19 +15,22 @@ import (
 // newBackupKey writes a new private key for backups to the new file path and returns its public key. Encrypted
 // backups use the age format, so they can be decrypted without Recto.
 func newBackupKey(path string) (string, error) {
-	key, err := age.GenerateX25519Identity()
-	if err != nil {
-		return "", err
-	}
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return "", err
 	}
-	_, err = terminal.Fprintf(f, "# opens backups that were made with --to %s\n%s\n", key.Recipient(), key)
-	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+	public, err := writeBackupKey(f)
+	return public, errors.Join(err, f.Sync(), f.Close())
+}
+
+// writeBackupKey writes a new private key to w and returns its public key.
+func writeBackupKey(w io.Writer) (string, error) {
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
 		return "", err
 	}
-	return key.Recipient().String(), nil
+	_, err = terminal.Fprintf(w, "# opens backups that were made with --to %s\n%s\n", key.Recipient(), key)
+	return key.Recipient().String(), err
 }
 
 // encryptTo returns a writer that encrypts to w for the age recipients: one or more comma-separated public

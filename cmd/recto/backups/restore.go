@@ -2,6 +2,7 @@ package backups
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -21,15 +22,21 @@ func runRestore(ctx context.Context, s cli.Session, args []string) error {
 	var keyFile string
 	var opts recovery.RestoreOptions
 	c, paths, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
-		fs.StringVar(&keyFile, "identity", "", "file with the private key that decrypts the backups")
+		fs.StringVar(&keyFile, "identity", "", "`file` with the private key that decrypts the backups")
 		fs.BoolVar(&opts.WithoutBase, "without-base", false, "restore incremental backups even if earlier backups are lost; the documents of those will be missing")
 	})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
+	if err := s.InputPath(&keyFile); err != nil {
+		return err
+	}
 	files := make([]backupFile, len(paths))
 	for i, path := range paths {
+		if err := s.LargeInputPath(&path); err != nil {
+			return err
+		}
 		files[i].path = path
 		if files[i].Manifest, err = readManifest(path, keyFile); err != nil {
 			return fmt.Errorf("%s: %w", path, err)
@@ -41,13 +48,22 @@ func runRestore(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 	}
+	results := []restoreResult{}
 	for i, file := range files {
 		opts.More = i < len(files)-1
-		if err := restoreFile(ctx, s, c, file.path, keyFile, opts); err != nil {
-			return fmt.Errorf("%s: %w", file.path, err)
+		r, err := restoreFile(ctx, s, c, file.path, keyFile, opts)
+		if err != nil {
+			return errors.Join(fmt.Errorf("%s: %w", file.path, err), s.Report(results, ""))
 		}
+		results = append(results, restoreResult{s.RestoreStdinName(file.path), r})
 	}
-	return nil
+	return s.Report(results, "")
+}
+
+// restoreResult is the JSON result of restoring one backup file.
+type restoreResult struct {
+	File string `json:"file"`
+	client.Restored
 }
 
 // backupFile is the path and manifest of a backup to restore.
@@ -80,18 +96,19 @@ func checkChain(warnings io.Writer, files []backupFile) ([]backupFile, error) {
 	return chain, nil
 }
 
-// restoreFile uploads one backup, decrypted with the key in keyFile if necessary, and prints the result.
-func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, keyFile string, opts recovery.RestoreOptions) error {
+// restoreFile uploads one backup, decrypted with the key in keyFile if necessary, and prints the result as
+// text.
+func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, keyFile string, opts recovery.RestoreOptions) (r client.Restored, err error) {
 	f, err := openBackup(path, keyFile)
 	if err != nil {
-		return err
+		return r, err
 	}
 	defer f.Close()
 	p := cli.NewProgressBar(s.Err)
-	r, err := c.RestoreWith(ctx, &counted{f, func(n int64) { p.Show(filepath.Base(path), int(n>>20), int(f.size>>20)) }, 0}, f.size, opts)
+	r, err = c.RestoreWith(ctx, &counted{f, func(n int64) { p.Show(filepath.Base(s.RestoreStdinName(path)), int(n>>20), int(f.size>>20)) }, 0}, f.size, opts)
 	p.Done()
 	if err != nil {
-		return err
+		return r, err
 	}
 	text := fmt.Sprintf("%d objects read\n", r.Objects)
 	if !opts.More {
@@ -100,8 +117,8 @@ func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, key
 	if r.Report != nil {
 		text += formatRestoreReport(*r.Report)
 	}
-	_, err = io.WriteString(s.Out, text)
-	return err
+	_, err = io.WriteString(s.ForText().Out, text)
+	return r, err
 }
 
 // keptReasons maps the reasons why a restore kept the node's version of an item to their messages.

@@ -1,5 +1,5 @@
-// Package cli holds what the commands of recto share: dispatch, flags and help, the connection to a node, and
-// printing.
+// Package cli holds what the commands of recto share: dispatch, flags, help, shell completion and the man page,
+// the connection to a node, standard input and output, and printing.
 package cli
 
 import (
@@ -32,6 +32,7 @@ type Command struct {
 	Summary     string // purpose, as a lower-case sentence without a full stop
 	Subcommands []Subcommand
 	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
+	NoJSON      bool              // the command has no result, and therefore no flag --json
 	Run         func(ctx context.Context, s Session, args []string) error
 }
 
@@ -48,8 +49,23 @@ type Group struct {
 type Session struct {
 	In       io.Reader
 	Out, Err io.Writer
-	Version  string  // of this program
-	command  Command // set by Run
+	Version  string // of this program
+
+	// Run sets the other fields.
+	groups  []Group
+	command Command
+	run     *runState
+}
+
+// runState is the state that all copies of a Session share.
+type runState struct {
+	flags      *flag.FlagSet
+	describing bool        // Parse only records the flags
+	subcommand *Subcommand // nil if the arguments name none
+	stdinUsed  bool
+	stdinCopy  *os.File // see InputPath
+	stdoutUsed bool     // standard output carries a file
+	tempDir    string   // see OutputPath
 }
 
 // ErrUsage is returned by a command that has already printed a message about its invalid arguments.
@@ -64,15 +80,24 @@ func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 // Run runs the command that args names and returns the exit code.
 func Run(groups []Group, s Session, args []string) int {
 	s.Out, s.Err = terminal.NewWriter(s.Out), terminal.NewWriter(s.Err)
-	if len(args) == 2 && args[0] == "help" {
-		args = []string{args[1], "--help"}
-	}
-	if len(args) == 0 || args[0] == "help" || args[0] == "-h" || args[0] == "--help" {
-		printOverview(s.Out, groups)
+	s.groups, s.run = groups, &runState{}
+	defer s.removeTemporaryFiles()
+	switch {
+	case len(args) == 0:
+		return s.runHelp(nil)
+	case isHelp(args[0]):
+		return s.runHelp(args[1:])
+	case args[0] == completeCommand:
+		complete(groups, args[1:]).print(s.Out)
 		return ExitOK
 	}
-	if args[0] == "--version" {
-		args[0] = "version"
+	name := args[0]
+	if name == "--version" || name == "-version" {
+		name = "version"
+	}
+	var found bool
+	if s.command, found = findCommand(groups, name); !found {
+		return s.reportUnknownCommand(name)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -80,27 +105,39 @@ func Run(groups []Group, s Session, args []string) int {
 		fmt.Fprintln(s.Err, "recto: stopping; interrupt again to exit immediately") // training stops between two steps only
 		stop()
 	})()
-	for _, c := range Commands(groups) {
-		if c.Name != args[0] && (c.Alias == "" || c.Alias != args[0]) {
-			continue
-		}
-		s.command = c
-		err := c.Run(ctx, s, args[1:])
-		var code ExitCode
-		switch {
-		case errors.As(err, &code):
-			return int(code)
-		case err == nil, errors.Is(err, flag.ErrHelp):
-			return ExitOK
-		case errors.Is(err, ErrUsage):
-			return ExitUsage
-		case ctx.Err() != nil && errors.Is(err, context.Canceled):
-			return ExitSignal
-		}
-		fmt.Fprintln(s.Err, "recto "+c.Name+":", err)
-		return ExitFailed
+	err := s.command.Run(ctx, s, args[1:])
+	var code ExitCode
+	switch {
+	case errors.As(err, &code):
+		return int(code)
+	case err == nil, errors.Is(err, flag.ErrHelp):
+		return ExitOK
+	case errors.Is(err, ErrUsage):
+		return ExitUsage
+	case ctx.Err() != nil && errors.Is(err, context.Canceled):
+		return ExitSignal
 	}
-	fmt.Fprintf(s.Err, "recto: unknown command %q; run recto help for the list of commands\n", args[0])
+	fmt.Fprintln(s.Err, "recto "+s.command.Name+":", s.RestoreStdinName(err.Error()))
+	return ExitFailed
+}
+
+// findCommand returns the command with the given current or former name.
+func findCommand(groups []Group, name string) (Command, bool) {
+	for _, c := range Commands(groups) {
+		if c.Name == name || c.Alias != "" && c.Alias == name {
+			return c, true
+		}
+	}
+	return Command{}, false
+}
+
+// reportUnknownCommand prints that no command has the given name, suggests similar names and returns ExitUsage.
+func (s Session) reportUnknownCommand(name string) int {
+	names := []string{"help"}
+	for _, c := range Commands(s.groups) {
+		names = append(names, c.Name)
+	}
+	_, _ = fmt.Fprintf(s.Err, "recto: unknown command %q%s\nRun recto help for the list of commands.\n", name, suggest(name, names, ""))
 	return ExitUsage
 }
 

@@ -1,55 +1,89 @@
 package cli
 
 import (
-	"errors"
 	"flag"
 	"fmt"
+	"io"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// Flags returns a new flag set for the running command. On --help it prints the command's help.
+const jsonFlag = "json"
+
+// Flags returns a new flag set for the running command.
+//
+// The description of a flag that applies to only some subcommands starts with their names, as in "add, set: …"; a
+// description may have several such parts, separated by semicolons. The word `file` or `folder` in back quotes
+// marks a flag whose value is a path, for help and for shell completion.
 func (s Session) Flags() *flag.FlagSet {
 	fs := flag.NewFlagSet(s.command.Name, flag.ContinueOnError)
-	fs.SetOutput(s.Err)
-	fs.Usage = func() {
-		s.command.printUsage(s.Err)
-		s.command.printFlags(s.Err, fs)
-	}
+	fs.SetOutput(io.Discard) // Parse prints errors and help
+	fs.Usage = func() {}
 	return fs
 }
 
 // Parse parses the flags, which may stand anywhere in args, and returns the other arguments. Their number must be
-// between minArgs and maxArgs; a negative maxArgs means no limit. Parse accepts the former names of flags and
-// subcommands, and replaces them by the current names.
+// between minArgs and maxArgs, and must suit the subcommand; a negative maxArgs means no limit. Parse accepts the
+// former names of flags and subcommands, and replaces them by the current names. It defines --json, unless fs has
+// that flag or the command has no result. On --help it prints the help and returns flag.ErrHelp.
+//
+// A command must call Parse before it has any effect, because help and completion run it to find its flags.
 func (s Session) Parse(fs *flag.FlagSet, args []string, minArgs, maxArgs int) ([]string, error) {
+	if fs.Lookup(jsonFlag) == nil && !s.command.NoJSON {
+		fs.Bool(jsonFlag, false, "print the result as JSON")
+	}
+	if s.run.flags = fs; s.run.describing {
+		return nil, flag.ErrHelp
+	}
 	for alias, name := range s.command.FlagAliases {
 		defineAlias(fs, alias, name)
 	}
-	var rest []string
-	for {
-		if err := fs.Parse(args); err != nil {
-			if errors.Is(err, flag.ErrHelp) {
-				return nil, err
-			}
-			return nil, ErrUsage
-		}
-		if fs.NArg() == 0 {
-			break
-		}
-		rest = append(rest, fs.Arg(0))
-		args = fs.Args()[1:]
-	}
+	var wantsHelp bool
+	fs.BoolVar(&wantsHelp, "help", false, "")
+	fs.BoolVar(&wantsHelp, "h", false, "")
+	rest, err := parseInterspersed(fs, args)
+	s.run.subcommand = s.command.subcommandIn(rest)
 	switch {
-	case len(rest) < minArgs:
-		return nil, s.UsageError("an argument is missing")
-	case maxArgs >= 0 && len(rest) > maxArgs:
-		return nil, s.UsageError("too many arguments")
-	case len(rest) > 0:
-		rest[0] = s.command.resolveSubcommand(rest[0])
+	case wantsHelp:
+		s.command.printHelp(s.Out, s.run.subcommand)
+		return nil, flag.ErrHelp
+	case err != nil:
+		return nil, s.UsageError(s.explainFlagError(err))
+	}
+	if err := s.checkSubcommand(rest); err != nil {
+		return nil, err
+	}
+	return rest, s.checkCount(len(rest), minArgs, maxArgs)
+}
+
+// parseInterspersed parses the flags in args and returns the other arguments, or those before the first error.
+// After "--", an argument is a flag only if fs defines it.
+func parseInterspersed(fs *flag.FlagSet, args []string) (rest []string, err error) {
+	afterDashes := false
+	for len(args) > 0 {
+		if !afterDashes || args[0] == "--" || fs.Lookup(flagName(args[0])) != nil {
+			if err := fs.Parse(args); err != nil {
+				return rest, err
+			}
+			afterDashes = afterDashes || slices.Contains(args[:len(args)-fs.NArg()], "--")
+			args = fs.Args()
+		}
+		if len(args) > 0 {
+			rest, args = append(rest, args[0]), args[1:]
+		}
 	}
 	return rest, nil
+}
+
+// flagName returns the name in an argument such as "--role=admin", or "" if the argument is not a flag.
+func flagName(arg string) string {
+	if !strings.HasPrefix(arg, "-") {
+		return ""
+	}
+	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+	return name
 }
 
 // defineAlias defines a flag called alias that sets the flag called name.
@@ -62,23 +96,64 @@ func defineAlias(fs *flag.FlagSet, alias, name string) {
 	fs.Func(alias, "", set)
 }
 
-// resolveSubcommand translates a subcommand's former name to its current name. If arg is not a former name, it is
-// returned unchanged.
-func (c Command) resolveSubcommand(arg string) string {
-	for _, sub := range c.Subcommands {
-		if arg != "" && sub.Alias == arg {
-			name, _, _ := strings.Cut(sub.Usage, " ")
-			return name
+// explainFlagError rewords an error of package flag, which has no error types and writes flags with one dash.
+func (s Session) explainFlagError(err error) string {
+	if name, ok := strings.CutPrefix(err.Error(), "flag provided but not defined: -"); ok {
+		names := []string{"help"}
+		for _, f := range s.command.Flags(s.run.subcommand) {
+			names = append(names, f.Name)
 		}
+		return "unknown flag --" + name + suggest(name, names, "--")
 	}
-	return arg
+	if name, ok := strings.CutPrefix(err.Error(), "flag needs an argument: -"); ok {
+		return "--" + name + " needs a value"
+	}
+	return strings.NewReplacer(`" for flag -`, `" for --`, `" for -`, `" for --`).Replace(err.Error())
 }
 
-// UsageError prints what is wrong with the command line, followed by the command's usage, and returns ErrUsage.
+// checkSubcommand returns a usage error if args name an unknown subcommand, or give a subcommand too few or too
+// many arguments. It replaces a subcommand's former name in args by the current name.
+func (s Session) checkSubcommand(args []string) error {
+	at, sub := s.command.subcommandIndex(), s.run.subcommand
+	switch {
+	case len(s.command.Subcommands) == 0, len(args) <= at, args[at] == "":
+		return nil
+	case len(args) == at+1 && slices.ContainsFunc(s.command.Subcommands, func(sub Subcommand) bool { return sub.Name() == "" }):
+		return nil // not a subcommand, as in "recto types NAME"
+	case sub == nil:
+		return s.reportUnknownSubcommand(args[at])
+	}
+	args[at] = sub.Name()
+	minArgs, maxArgs := countArguments(placeholders(sub))
+	return s.checkCount(len(args)-at-1, minArgs, maxArgs)
+}
+
+// checkCount returns a usage error unless n is between minArgs and maxArgs; a negative maxArgs means no limit.
+func (s Session) checkCount(n, minArgs, maxArgs int) error {
+	switch {
+	case n < minArgs:
+		return s.UsageError("an argument is missing")
+	case maxArgs >= 0 && n > maxArgs:
+		return s.UsageError("too many arguments")
+	}
+	return nil
+}
+
+// reportUnknownSubcommand is UsageError for a name that no subcommand has. It suggests similar names.
+func (s Session) reportUnknownSubcommand(name string) error {
+	return s.UsageError(fmt.Sprintf("unknown subcommand %q%s", name, suggest(name, s.command.subcommandNames(), "")))
+}
+
+// UsageError prints what is wrong with the command line, followed by the usage of the command or subcommand, and
+// returns ErrUsage.
 func (s Session) UsageError(problem string) error {
-	terminal.Fprintf(s.Err, "recto %s: %s\n\n", s.command.Name, problem)
-	s.command.printUsage(s.Err)
-	fmt.Fprintf(s.Err, "\nRun recto help %s for the flags.\n", s.command.Name)
+	topic := s.command.Name
+	if s.run.subcommand != nil {
+		topic += " " + s.run.subcommand.Name()
+	}
+	_, _ = terminal.Fprintf(s.Err, "recto %s: %s\n\n", topic, problem)
+	s.command.printUsage(s.Err, s.run.subcommand)
+	_, _ = fmt.Fprintf(s.Err, "\nRun recto help %s for the flags.\n", topic)
 	return ErrUsage
 }
 

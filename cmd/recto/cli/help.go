@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"flag"
 	"fmt"
 	"io"
 	"slices"
@@ -9,11 +8,35 @@ import (
 	"unicode/utf8"
 )
 
-// Headings of the flag lists in a command's help.
-const (
-	FlagsHeading       = "Flags:"
-	RemoteFlagsHeading = "Flags that select the node:"
-)
+// helpWidth is the number of columns at which help wraps its descriptions.
+const helpWidth = 80
+
+// isHelp reports whether arg, in the place of a command, requests help.
+func isHelp(arg string) bool { return slices.Contains([]string{"help", "-h", "-help", "--help"}, arg) }
+
+// runHelp implements "recto help [COMMAND [SUBCOMMAND]]" and returns the exit code.
+func (s Session) runHelp(args []string) int {
+	if len(args) == 0 || isHelp(args[0]) {
+		printOverview(s.Out, s.groups)
+		return ExitOK
+	}
+	var found bool
+	if s.command, found = findCommand(s.groups, args[0]); !found {
+		return s.reportUnknownCommand(args[0])
+	}
+	var sub *Subcommand
+	if len(args) > 1 && len(s.command.Subcommands) > 0 && !isHelp(args[1]) {
+		if sub = s.command.subcommandIn(args[1:]); sub == nil {
+			sub = s.command.findSubcommand(args[1])
+		}
+		if sub == nil {
+			_ = s.reportUnknownSubcommand(args[1])
+			return ExitUsage
+		}
+	}
+	s.command.printHelp(s.Out, sub)
+	return ExitOK
+}
 
 // printOverview prints the output of "recto help": all commands by group.
 func printOverview(w io.Writer, groups []Group) {
@@ -24,64 +47,71 @@ func printOverview(w io.Writer, groups []Group) {
 			fmt.Fprintf(w, "  %-10s %s\n", c.Name, c.Summary)
 		}
 	}
-	fmt.Fprint(w, "\nRun recto help COMMAND for details. To start a node, run: recto up\n")
+	_, _ = fmt.Fprint(w, "\nRun recto help COMMAND [SUBCOMMAND] for details. To start a node, run: recto up\n")
 }
 
-// UsageLine returns the command's syntax, such as "recto show ID [flags]".
-func (c Command) UsageLine() string {
-	return strings.TrimSpace("recto "+c.Name+" "+c.Args) + " [flags]"
-}
-
-// Purpose returns the command's summary as a sentence.
-func (c Command) Purpose() string {
-	return strings.ToUpper(c.Summary[:1]) + c.Summary[1:] + "."
-}
-
-// printUsage prints the command's usage line, purpose and subcommands.
-func (c Command) printUsage(w io.Writer) {
-	fmt.Fprintf(w, "Usage: %s\n\n%s\n", c.UsageLine(), c.Purpose())
-	if len(c.Subcommands) == 0 {
-		return
-	}
-	width := 0
-	for _, sub := range c.Subcommands {
-		width = max(width, utf8.RuneCountInString(sub.Usage))
-	}
-	fmt.Fprint(w, "\nSubcommands:\n")
-	for _, sub := range c.Subcommands {
-		fmt.Fprintf(w, "  %-*s  %s\n", width, sub.Usage, sub.Summary)
-	}
-}
-
-// printFlags prints the flags of fs without their aliases: first the command's own, then those that select the
-// node.
-func (c Command) printFlags(w io.Writer, fs *flag.FlagSet) {
-	sections := map[string]*flag.FlagSet{}
-	fs.VisitAll(func(f *flag.Flag) {
-		if _, isAlias := c.FlagAliases[f.Name]; isAlias {
-			return
+// printHelp prints the usage and flags of a subcommand, or of the command if sub is nil.
+func (c Command) printHelp(w io.Writer, sub *Subcommand) {
+	c.printUsage(w, sub)
+	var own, remote, text strings.Builder
+	for _, f := range c.Flags(sub) {
+		section := &own
+		if f.Remote {
+			section = &remote
 		}
-		heading := FlagsHeading
-		if isRemoteFlag(fs, f.Name) {
-			heading = RemoteFlagsHeading
+		fmt.Fprintf(section, "  %s\n        %s\n", f.Syntax(), wrap(f.Description, 8))
+	}
+	if own.Len() > 0 {
+		text.WriteString("\nFlags:\n" + own.String())
+	}
+	if remote.Len() > 0 {
+		text.WriteString("\nFlags that select the node:\n" + remote.String())
+	}
+	if sub == nil && len(c.Subcommands) > 1 {
+		fmt.Fprintf(&text, "\nRun recto help %s SUBCOMMAND for the help of one subcommand.\n", c.Name)
+	}
+	_, _ = io.WriteString(w, text.String())
+}
+
+// printUsage prints the usage line and purpose of a subcommand. If sub is nil, it prints those of the command, and
+// lists the subcommands.
+func (c Command) printUsage(w io.Writer, sub *Subcommand) {
+	summary := c.Summary
+	if sub != nil {
+		summary = sub.Summary
+	}
+	var text strings.Builder
+	fmt.Fprintf(&text, "Usage: %s\n\n%s\n", c.UsageLine(sub), wrap(Sentence(summary), 0))
+	if sub == nil && len(c.Subcommands) > 0 {
+		width := 0
+		for _, sub := range c.Subcommands {
+			width = max(width, utf8.RuneCountInString(sub.Usage))
 		}
-		if sections[heading] == nil {
-			sections[heading] = flag.NewFlagSet(c.Name, flag.ContinueOnError)
-		}
-		sections[heading].Var(f.Value, f.Name, f.Usage)
-		sections[heading].Lookup(f.Name).DefValue = f.DefValue // Var records the value, which may be parsed already
-	})
-	for _, heading := range []string{FlagsHeading, RemoteFlagsHeading} {
-		if section := sections[heading]; section != nil {
-			fmt.Fprintf(w, "\n%s\n", heading)
-			section.SetOutput(w)
-			section.PrintDefaults()
+		text.WriteString("\nSubcommands:\n")
+		for _, sub := range c.Subcommands {
+			fmt.Fprintf(&text, "  %-*s  %s\n", width, sub.Usage, wrap(sub.Summary, width+4))
 		}
 	}
+	_, _ = io.WriteString(w, text.String())
 }
 
-// isRemoteFlag reports whether the named flag selects the node to connect to: --url, --key, --ca or --data. It
-// returns false if fs has no --url flag, because an offline command may use --data or --key for its own purpose.
-func isRemoteFlag(fs *flag.FlagSet, name string) bool {
-	return fs.Lookup("url") != nil && slices.Contains([]string{"url", "key", "ca", "data"}, name)
+// wrap breaks text that starts in column indent into lines of at most helpWidth columns, with that indentation.
+func wrap(text string, indent int) string {
+	var out strings.Builder
+	column := indent
+	for i, word := range strings.Fields(text) {
+		length := utf8.RuneCountInString(word)
+		switch {
+		case i == 0:
+		case column+1+length > helpWidth:
+			out.WriteString("\n" + strings.Repeat(" ", indent))
+			column = indent
+		default:
+			out.WriteString(" ")
+			column++
+		}
+		out.WriteString(word)
+		column += length
+	}
+	return out.String()
 }

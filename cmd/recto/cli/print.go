@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -14,6 +15,37 @@ func PrintJSON(w io.Writer, v any) error {
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
 	return enc.Encode(v)
+}
+
+// Result is the JSON result of a command that has no type of its own, such as {"name": "erp", "removed": true}.
+type Result = connect.Result
+
+// JSON reports whether the command line has the flag --json.
+func (s Session) JSON() bool {
+	if s.run == nil || s.run.flags == nil {
+		return false
+	}
+	f := s.run.flags.Lookup(jsonFlag)
+	return f != nil && f.Value.String() == "true"
+}
+
+// Report prints the outcome of a command: result with --json, and otherwise the text, which is formatted as by
+// terminal.Fprintf and may be empty. If standard output carries a file, the text goes to standard error.
+func (s Session) Report(result any, format string, args ...any) error {
+	if s.JSON() {
+		return PrintJSON(s.Out, result)
+	}
+	_, err := terminal.Fprintf(s.ForText().Out, format, args...)
+	return err
+}
+
+// ForText returns a session for printing text. Its Out is standard error if standard output is reserved for JSON
+// or for a file.
+func (s Session) ForText() Session {
+	if s.JSON() || s.run != nil && s.run.stdoutUsed {
+		s.Out = s.Err
+	}
+	return s
 }
 
 // Clip returns s on one line, shortened to at most n characters.

@@ -20,8 +20,8 @@ type remote struct{ url, key, ca, data string }
 func (r *remote) flags(fs *flag.FlagSet) {
 	fs.StringVar(&r.url, "url", os.Getenv("RECTO_URL"), "address of the node, or comma-separated addresses of several nodes to try in turn (default: $RECTO_URL, or else the node of the data folder)")
 	fs.StringVar(&r.key, "key", "", "API key (default: $RECTO_KEY)")
-	fs.StringVar(&r.ca, "ca", os.Getenv("RECTO_CA"), "PEM file with the nodes' certificates or their certificate authority (default: $RECTO_CA)")
-	fs.StringVar(&r.data, "data", os.Getenv("RECTO_HOME"), "data folder of a node on this machine (default: $RECTO_HOME, ./recto-data or /var/lib/recto)")
+	fs.StringVar(&r.ca, "ca", os.Getenv("RECTO_CA"), "PEM `file` with the nodes' certificates or their certificate authority (default: $RECTO_CA)")
+	fs.StringVar(&r.data, "data", os.Getenv("RECTO_HOME"), "data `folder` of a node on this machine (default: $RECTO_HOME, ./recto-data or /var/lib/recto)")
 }
 
 // client returns an API client for the node at --url. Without a URL, it connects to the node on this machine,

@@ -189,11 +189,9 @@ func runDrain(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if undo {
-		_, err = terminal.Fprintf(s.Out, "%s accepts work again\n", names[0])
-		return err
+		return s.Report(cli.Result{"node": names[0], "draining": false}, "%s accepts work again\n", names[0])
 	}
-	_, err = terminal.Fprintf(s.Out, "%s finishes its current work and accepts no more; it keeps its replicas and its vote. To undo: recto drain --undo %s\n", names[0], names[0])
-	return err
+	return s.Report(cli.Result{"node": names[0], "draining": true}, "%s finishes its current work and accepts no more; it keeps its replicas and its vote. To undo: recto drain --undo %s\n", names[0], names[0])
 }
 
 // runRemove implements "recto remove": it removes a node from the cluster. With --wait, it shows progress until
@@ -216,8 +214,7 @@ func runRemove(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if !wait {
-		_, err = terminal.Fprintf(s.Out, "%s is leaving. If it is running, keep it running until recto nodes no longer lists it\n", names[0])
-		return err
+		return s.Report(cli.Result{"node": names[0], "id": id, "removed": false}, "%s is leaving. If it is running, keep it running until recto nodes no longer lists it\n", names[0])
 	}
 	_, err = waitForCluster(ctx, s, c, func(v doc.ClusterView) bool {
 		for _, m := range v.Members {
@@ -230,8 +227,7 @@ func runRemove(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	_, err = terminal.Fprintf(s.Out, "%s has left. To use the machine again, empty its data folder and join it as a new node\n", names[0])
-	return err
+	return s.Report(cli.Result{"node": names[0], "id": id, "removed": true}, "%s has left. To use the machine again, empty its data folder and join it as a new node\n", names[0])
 }
 
 // memberID returns the ID of the cluster node with the given name or ID. Using the ID avoids confusion with a node
@@ -273,8 +269,7 @@ func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if before.LevelUp <= before.Level {
-		_, err = fmt.Fprintf(s.Out, "Nothing waits: all features that every node supports (level %d) are enabled.\n", before.Level)
-		return err
+		return s.Report(cli.Result{"level": before.Level, "changed": false}, "Nothing waits: all features that every node supports (level %d) are enabled.\n", before.Level)
 	}
 	if err := c.Finalise(ctx); err != nil {
 		return err
@@ -283,6 +278,5 @@ func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return errors.Join(errors.New("the upgrade was finalised, but the cluster's new state could not be read"), err)
 	}
-	_, err = fmt.Fprintf(s.Out, "The features of level %d are in use. Nodes can no longer be downgraded.\n", v.Level)
-	return err
+	return s.Report(cli.Result{"level": v.Level, "changed": true}, "The features of level %d are in use. Nodes can no longer be downgraded.\n", v.Level)
 }

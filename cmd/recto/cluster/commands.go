@@ -7,6 +7,7 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 var Up = cli.Command{
 	Name:    "up",
 	Summary: "start a node with its API and web interface",
+	NoJSON:  true,
 	Run:     runUp,
 }
 
@@ -14,6 +15,7 @@ var Up = cli.Command{
 var Worker = cli.Command{
 	Name:    "worker",
 	Summary: "start a remote worker, which processes documents for a cluster and stores none",
+	NoJSON:  true,
 	Run:     runWorker,
 }
 

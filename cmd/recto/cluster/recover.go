@@ -17,8 +17,8 @@ import (
 func runRecover(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
-	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
-	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	fs.StringVar(&f.file, "config", "", configFileUsage)
+	fs.StringVar(&f.data, "data", "", "data `folder` (default: $RECTO_HOME, or else recto-data)")
 	yes := fs.Bool("yes", false, "do not ask for confirmation")
 	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
@@ -28,20 +28,24 @@ func runRecover(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	agreed := false
+	var plan node.RecoverPlan
 	err = node.Recover(ctx, cfg, func(p node.RecoverPlan) bool {
-		printPlan(s, p)
+		plan = p
+		printPlan(s.ForText(), p)
 		agreed = *yes || askConfirmation(s)
 		return agreed
 	})
 	if err != nil {
 		return err
 	}
-	if !agreed {
-		_, err = fmt.Fprintln(s.Out, "Nothing was changed.")
-		return err
+	result := cli.Result{
+		"recovered": agreed, "cluster": plan.Cluster, "node": plan.Name, "id": plan.Node, "lost_nodes": append([]string{}, plan.Lost...),
+		"documents": plan.Documents, "missing_originals": plan.Missing, "warnings": append([]string{}, plan.Warnings...),
 	}
-	_, err = fmt.Fprintln(s.Out, "This node is now a single-node cluster. Start it with recto up, then add nodes with recto token create.")
-	return err
+	if !agreed {
+		return s.Report(result, "Nothing was changed.\n")
+	}
+	return s.Report(result, "This node is now a single-node cluster. Start it with recto up, then add nodes with recto token create.\n")
 }
 
 // printPlan prints what "recto recover" is about to do: which nodes it will remove from the cluster and which data

@@ -21,7 +21,7 @@ type configFlags struct {
 	// file is the configuration file, data is the data folder, and listen is the API address.
 	file, data, listen string
 	// plain enables HTTP without TLS on non-loopback addresses.
-	plain bool
+	plain *bool
 	// folder is a watched folder to import files from, and logLevel is the log level.
 	folder, logLevel string
 	cluster          config.Cluster
@@ -29,20 +29,22 @@ type configFlags struct {
 	station doc.Listen
 }
 
-// load returns the node's validated configuration. It reads the configuration file, or uses the defaults if there
-// is none, and then applies the flags that were set.
+// load returns the node's validated configuration. Flags override environment variables, which override the
+// configuration file, which overrides the defaults.
 func (f *configFlags) load() (config.Config, error) {
-	cfg := config.Default()
+	cfg, file := config.Default(), f.configFile()
 	// Earlier releases ignored RECTO_HOME beside a configuration file. A folder that they created stays in use.
 	_, noDefaultFolder := os.Stat(cfg.Data)
-	if home := os.Getenv("RECTO_HOME"); home != "" && (f.file == "" || noDefaultFolder != nil) {
+	if home := os.Getenv("RECTO_HOME"); home != "" && (file == "" || noDefaultFolder != nil) {
 		cfg.Data = home
 	}
-	if f.file != "" {
-		var err error
-		if cfg, err = config.LoadWithDefaults(f.file, cfg); err != nil {
+	if file != "" {
+		if err := cfg.ApplyFile(file); err != nil {
 			return cfg, err
 		}
+	}
+	if err := cfg.ApplyEnvironment(f.getenv); err != nil {
+		return cfg, err
 	}
 	if f.data != "" {
 		cfg.Data = f.data
@@ -50,11 +52,8 @@ func (f *configFlags) load() (config.Config, error) {
 	if f.listen != "" {
 		cfg.Listen = f.listen
 	}
-	if f.plain {
-		cfg.PlainHTTP = true
-	}
-	if f.folder != "" {
-		cfg.Folder = append(cfg.Folder, config.Folder{Path: f.folder})
+	if f.plain != nil {
+		cfg.PlainHTTP = *f.plain
 	}
 	if f.logLevel != "" {
 		cfg.Log.Level = f.logLevel
@@ -68,18 +67,18 @@ func (f *configFlags) load() (config.Config, error) {
 			*o.to = *o.from
 		}
 	}
-	return cfg, cfg.Validate()
+	return cfg, config.NameVariables(cfg.Validate(), os.Getenv)
 }
 
 // runUp implements "recto up": it runs a node in the foreground until ctx is cancelled.
 func runUp(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
-	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
-	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	fs.StringVar(&f.file, "config", "", configFileUsage)
+	fs.StringVar(&f.data, "data", "", "data `folder` (default: $RECTO_HOME, or else recto-data)")
 	fs.StringVar(&f.listen, "listen", "", "address of the API and web interface; non-loopback addresses use TLS (default: 127.0.0.1:8420)")
-	fs.BoolVar(&f.plain, "plain-http", false, "serve HTTP without TLS on non-loopback addresses too")
-	fs.StringVar(&f.folder, "folder", "", "import files from this watched folder (absolute path)")
+	fs.BoolFunc("plain-http", "serve HTTP without TLS on non-loopback addresses too", f.setPlain)
+	fs.StringVar(&f.folder, "folder", "", "import files from this watched `folder` (absolute path)")
 	fs.StringVar(&f.station.SMTP, "smtp", "", "accept documents by email (SMTP) at this address, such as 0.0.0.0:2525")
 	fs.StringVar(&f.station.SFTP, "sftp", "", "accept documents by SFTP at this address, such as 0.0.0.0:2222")
 	fs.StringVar(&f.station.FTPS, "ftps", "", "accept documents by FTPS at this address, such as 0.0.0.0:2121")
@@ -106,13 +105,16 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
 	fs.StringVar(&w.Join, "join", os.Getenv("RECTO_JOIN"), "comma-separated cluster addresses (host:port) of nodes (default: $RECTO_JOIN)")
 	fs.StringVar(&w.Token, "token", "", "the token from recto token create --worker (default: $RECTO_TOKEN)")
-	fs.StringVar(&w.Name, "name", "", "display name of this machine (default: its host name)")
-	fs.IntVar(&w.Slots, "workers", 0, "number of documents to process concurrently (default: one per core, fewer if memory is short)")
-	fs.DurationVar(&w.Drain, "drain", time.Minute, "how long shutdown waits for documents in progress; unfinished documents return to the queue")
-	fs.StringVar(&w.Dir, "cache", "", "folder for compiled engines and temporary files (default: the user's cache folder)")
-	fs.StringVar(&level, "log", "info", "log level: debug, info, warn or error")
-	fs.StringVar(&format, "log-format", "text", "log format: text or json")
+	fs.StringVar(&w.Name, "name", "", "display name of this machine (default: $RECTO_CLUSTER_NAME, or else its host name)")
+	fs.IntVar(&w.Slots, "workers", 0, "number of documents to process concurrently (default: $RECTO_WORKERS, or else one per core, fewer if memory is short)")
+	fs.DurationVar(&w.Drain, "drain", time.Minute, "how long shutdown waits for documents in progress; unfinished documents return to the queue (default: $RECTO_DRAIN_TIMEOUT, or else 1m)")
+	fs.StringVar(&w.Dir, "cache", "", "`folder` for compiled engines and temporary files (default: $RECTO_CACHE_DIR, or else the user's cache folder)")
+	fs.StringVar(&level, "log", "info", "log level: debug, info, warn or error (default: $RECTO_LOG_LEVEL, or else info)")
+	fs.StringVar(&format, "log-format", "text", "log format: text or json (default: $RECTO_LOG_FORMAT, or else text)")
 	if _, err := s.Parse(fs, args, 0, 0); err != nil {
+		return err
+	}
+	if err := applyWorkerEnvironment(fs, os.Getenv); err != nil {
 		return err
 	}
 	if w.Token == "" {
@@ -138,13 +140,13 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
-	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
-	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	fs.StringVar(&f.file, "config", "", configFileUsage)
+	fs.StringVar(&f.data, "data", "", "data `folder` (default: $RECTO_HOME, or else recto-data)")
 	asJSON := fs.Bool("json", false, "print the result as JSON")
 	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
-	if f.file == "" && f.data == "" && os.Getenv("RECTO_HOME") == "" {
+	if f.configFile() == "" && f.data == "" && os.Getenv("RECTO_HOME") == "" {
 		f.data = cli.LocalDataDir()
 	}
 	cfg, err := f.load()
@@ -180,8 +182,8 @@ func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 func runRebuild(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
-	fs.StringVar(&f.file, "config", "", "configuration file (TOML)")
-	fs.StringVar(&f.data, "data", "", "data folder (default: $RECTO_HOME, or else recto-data)")
+	fs.StringVar(&f.file, "config", "", configFileUsage)
+	fs.StringVar(&f.data, "data", "", "data `folder` (default: $RECTO_HOME, or else recto-data)")
 	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
@@ -196,6 +198,5 @@ func runRebuild(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	p.Done()
-	fmt.Fprintf(s.Out, "%d documents in the blob store: %d were missing in the log and are back, index and results rebuilt\n", report.Documents, report.Restored)
-	return nil
+	return s.Report(report, "%d documents in the blob store: %d were missing in the log and are back, index and results rebuilt\n", report.Documents, report.Restored)
 }

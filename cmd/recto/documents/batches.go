@@ -33,7 +33,7 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 	var format, datevFile string
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
 		fs.StringVar(&format, "format", "", "preview, create: datev, csv, xlsx, jsonl or parquet (default: datev with --datev, or else the extension of FILE)")
-		fs.StringVar(&datevFile, "datev", "", "preview, create: use the DATEV settings in this JSON file instead of those stored on the node")
+		fs.StringVar(&datevFile, "datev", "", "preview, create: use the DATEV settings in this JSON `file` instead of those stored on the node")
 		fs.BoolVar(&b.request.All, "all", false, "preview, create: also include invoices that an earlier batch of this format contains")
 		fs.StringVar(&b.query.IssuedFrom, "issued-from", "", "preview, create: only invoices dated on or after this date (YYYY-MM-DD)")
 		fs.StringVar(&b.query.IssuedTo, "issued-to", "", "preview, create: only invoices dated on or before this date")
@@ -47,7 +47,7 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 	defer c.Close()
 	b.client, b.request.Format = c, doc.ExportFormat(format)
 	if datevFile != "" {
-		settings, err := readDatevSettings(datevFile)
+		settings, err := readDatevSettings(s, datevFile)
 		if err != nil {
 			return err
 		}
@@ -68,7 +68,11 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 		if rest[0] == "show" {
 			return b.show(ctx, number)
 		}
-		return b.download(ctx, number, rest[2])
+		size, err := b.download(ctx, number, rest[2])
+		if err != nil || rest[2] == cli.Stdio {
+			return err
+		}
+		return s.Report(cli.Result{"number": number, "file": rest[2], "bytes": size}, "")
 	}
 	return s.UnknownSubcommand()
 }
@@ -119,7 +123,7 @@ func (b batchCommand) create(ctx context.Context, path string) error {
 	if err := b.print(report, created, func(w io.Writer) { printBatch(w, created) }); err != nil || path == "" {
 		return err
 	}
-	if err := b.download(ctx, created.Number, path); err != nil {
+	if _, err := b.download(ctx, created.Number, path); err != nil {
 		return fmt.Errorf("batch %d was created, but its file was not saved (run recto batches download %[1]d FILE): %w", created.Number, err)
 	}
 	return nil
@@ -136,12 +140,14 @@ func (b batchCommand) show(ctx context.Context, number int) error {
 	})
 }
 
-func (b batchCommand) download(ctx context.Context, number int, path string) error {
+// download saves the file of a batch at path and returns its size.
+func (b batchCommand) download(ctx context.Context, number int, path string) (int64, error) {
 	file, err := b.client.BatchFile(ctx, number)
 	if err != nil {
-		return err
+		return 0, err
 	}
-	return errors.Join(saveExport(b.Session, path, file), file.Close())
+	size, err := saveExport(b.Session, path, file)
+	return size, errors.Join(err, file.Close())
 }
 
 // print writes v to w as JSON if --json is set, and calls asText otherwise.

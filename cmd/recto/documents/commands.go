@@ -6,16 +6,16 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 // Extract is the command "recto extract".
 var Extract = cli.Command{
 	Name:    "extract",
-	Args:    "FILE…",
-	Summary: "extract fields from local files, without a node",
+	Args:    "PATH…",
+	Summary: "extract fields from files, folders or standard input (-), without a node",
 	Run:     runExtract,
 }
 
 // Submit is the command "recto submit".
 var Submit = cli.Command{
 	Name:    "submit",
-	Args:    "FILE…",
-	Summary: "upload files to a node",
+	Args:    "PATH…",
+	Summary: "upload files, folders or standard input (-) to a node",
 	Run:     runSubmit,
 }
 

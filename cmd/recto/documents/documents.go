@@ -1,6 +1,7 @@
 package documents
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -22,14 +23,23 @@ import (
 func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	var o client.SubmitOptions
 	var wait, asJSON bool
-	var priority, split string
-	c, files, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
+	var priority, split, stdinName string
+	connect, paths, err := s.ParseRemote(args, 1, -1, func(fs *flag.FlagSet) {
 		fs.StringVar(&o.Type, "type", "", "document type (default: detected)")
 		fs.StringVar(&priority, "priority", "", "processing priority: hi, norm or batch")
 		fs.StringVar(&split, "split", "", "set to never to keep a file that contains several documents in one piece")
+		fs.StringVar(&stdinName, "name", "stdin", "file name of the document that is read from standard input (-)")
 		fs.BoolVar(&wait, "wait", false, "wait until the documents are processed, print their fields, and exit with code 1 if a document fails; without this flag, code 0 only means that the files were stored")
 		fs.BoolVar(&asJSON, "json", false, "print one JSON object per line")
 	})
+	if err != nil {
+		return err
+	}
+	files, failed := findUploads(paths, s.Err)
+	if len(files) == 0 {
+		return errors.New("there is no file to upload")
+	}
+	c, err := connect()
 	if err != nil {
 		return err
 	}
@@ -38,10 +48,12 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	receipts := make([]doc.Receipt, 0, len(files))
-	failed := 0
 	for i, f := range files {
 		p.Show("sending "+filepath.Base(f), i+1, len(files))
-		r, err := submitFile(ctx, c, f, o)
+		r, err := submitFile(ctx, s, c, f, stdinName, o)
+		if errors.Is(err, cli.ErrUsage) || err != nil && ctx.Err() != nil {
+			return cmp.Or(ctx.Err(), err)
+		}
 		if err != nil {
 			p.Done()
 			failed++
@@ -82,18 +94,24 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
-// submitFile uploads the file at path to the node and returns the upload receipt.
-func submitFile(ctx context.Context, c *client.Client, path string, o client.SubmitOptions) (doc.Receipt, error) {
-	f, err := os.Open(path)
+// submitFile uploads the file at path, or standard input under the name stdinName, and returns the upload receipt.
+func submitFile(ctx context.Context, s cli.Session, c *client.Client, path, stdinName string, o client.SubmitOptions) (doc.Receipt, error) {
+	in, err := s.Open(path)
 	if err != nil {
 		return doc.Receipt{}, err
 	}
-	defer f.Close()
-	info, err := f.Stat()
-	if err != nil {
-		return doc.Receipt{}, err
+	defer func() { _ = in.Close() }()
+	name, size := stdinName, int64(-1) // a pipe has no size, and is sent as it arrives
+	if f, ok := in.(*os.File); ok {
+		info, err := f.Stat()
+		if err != nil {
+			return doc.Receipt{}, err
+		}
+		if name = filepath.Base(path); info.Mode().IsRegular() {
+			size = info.Size()
+		}
 	}
-	return c.Submit(ctx, filepath.Base(path), f, info.Size(), o)
+	return c.Submit(ctx, name, in, size, o)
 }
 
 // printReceipt prints the document ID, state and name of an uploaded file, as one line of text or as JSON.

@@ -1,7 +1,9 @@
 package documents
 
 import (
+	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -39,7 +41,7 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&request.Query.Least, "min-amount", "", "only documents with at least this gross total, such as 1234.50")
 		fs.StringVar(&request.Query.Most, "max-amount", "", "only documents with at most this gross total")
 		fs.StringVar(&invoiceID, "ubl", "", "export the invoice with this ID as an e-invoice (UBL 2.1, EN 16931)")
-		fs.StringVar(&datevFile, "datev", "", "export invoices as a DATEV booking batch, using the accounts in this JSON file")
+		fs.StringVar(&datevFile, "datev", "", "export invoices as a DATEV booking batch, using the accounts in this JSON `file`")
 		fs.BoolVar(&request.Sure, "accepted-only", false, "omit unverified values; the column in_doubt still lists their fields")
 		fs.BoolVar(&request.Readable, "readable", false, "format an Excel file for people: descriptive headings, with supplier, number, dates and amounts first")
 		fs.StringVar(&request.Language, "language", "", "with --readable: language of the headings, en, de or fr (default: en)")
@@ -50,6 +52,10 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer c.Close()
+	path := cmp.Or(strings.Join(rest, ""), cli.Stdio)
+	if path == cli.Stdio && s.JSON() {
+		return s.UsageError("--json describes the saved file, so it needs FILE; for the documents as JSON, use --format jsonl")
+	}
 	request.Query.State, request.After, request.Query.Order = doc.State(state), doc.ID(after), doc.Order(order)
 	if request.Query.Since, err = parseDateOffset(from, 0); err != nil {
 		return err
@@ -58,12 +64,12 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	request.Format = doc.ExportFormat(format)
-	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(strings.Join(rest, "")), ".")); format == "" && slices.Contains(doc.ExportFormats, extension) {
+	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(path), ".")); format == "" && slices.Contains(doc.ExportFormats, extension) {
 		request.Format = extension
 	}
 	var settings *doc.Datev
 	if datevFile != "" && invoiceID == "" {
-		read, err := readDatevSettings(datevFile)
+		read, err := readDatevSettings(s, datevFile)
 		if err != nil {
 			return err
 		}
@@ -74,7 +80,11 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer in.Close()
-	if err := saveExport(s, strings.Join(rest, ""), in); err != nil || settings == nil {
+	size, err := saveExport(s, path, in)
+	if err != nil {
+		return err
+	}
+	if err := s.Report(cli.Result{"file": path, "bytes": size}, ""); err != nil || settings == nil {
 		return err
 	}
 	omitted, err := c.DatevOmissions(ctx, request.Query, *settings)
@@ -85,17 +95,28 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
-// saveExport copies an export to the file at path, or to standard output if path is empty or "-".
-func saveExport(s cli.Session, path string, in io.Reader) (err error) {
-	if path == "" || path == "-" {
-		_, err = io.Copy(terminal.ForFile(s.Out), in)
-	} else {
-		err = writeFileAtomically(path, in)
+// saveExport copies an export to the file at path, or to standard output if path is empty or "-". It returns the
+// number of bytes.
+func saveExport(s cli.Session, path string, export io.Reader) (size int64, err error) {
+	in := bufio.NewReader(export)
+	switch {
+	case path != "" && path != cli.Stdio:
+		size, err = writeFileAtomically(path, in)
+	case terminal.IsTerminal(s.Out) && isBinaryExport(in):
+		return 0, cli.ErrBinaryOutput
+	default:
+		size, err = io.Copy(terminal.ForFile(s.Out), in)
 	}
 	if err != nil {
-		return fmt.Errorf("the export is incomplete: %w", err)
+		return 0, fmt.Errorf("the export is incomplete: %w", err)
 	}
-	return nil
+	return size, nil
+}
+
+// isBinaryExport reports whether in starts like a ZIP archive, such as an Excel file, or like a Parquet file.
+func isBinaryExport(in *bufio.Reader) bool {
+	magic, _ := in.Peek(4) // a shorter export is text
+	return string(magic) == "PK\x03\x04" || string(magic) == "PAR1"
 }
 
 // openExport starts downloading an export from the node and returns the stream. If invoiceID is set, the export is
@@ -114,9 +135,9 @@ func openExport(ctx context.Context, c *client.Client, request doc.Export, invoi
 }
 
 // readDatevSettings reads DATEV settings from a JSON file.
-func readDatevSettings(path string) (doc.Datev, error) {
+func readDatevSettings(s cli.Session, path string) (doc.Datev, error) {
 	var settings doc.Datev
-	raw, err := os.ReadFile(path)
+	raw, err := s.ReadFile(path)
 	if err != nil {
 		return settings, err
 	}
@@ -142,18 +163,18 @@ func parseDateOffset(s string, days int) (time.Time, error) {
 }
 
 // writeFileAtomically copies in to a temporary file and renames it to path once it is complete.
-func writeFileAtomically(path string, in io.Reader) error {
+func writeFileAtomically(path string, in io.Reader) (size int64, err error) {
 	f, err := os.CreateTemp(filepath.Dir(path), ".recto-export-")
 	if err != nil {
-		return err
+		return 0, err
 	}
-	_, err = io.Copy(f, in)
+	size, err = io.Copy(f, in)
 	err = errors.Join(err, f.Chmod(0o640), f.Close())
 	if err == nil {
 		err = os.Rename(f.Name(), path)
 	}
 	if err != nil {
-		return errors.Join(err, os.Remove(f.Name()))
+		return 0, errors.Join(err, os.Remove(f.Name()))
 	}
-	return nil
+	return size, nil
 }

@@ -16,25 +16,35 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	var o reader.FileOptions
 	fs := s.Flags()
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
-	fs.StringVar(&o.TypesDir, "types", "", "folder with additional document type definitions (*.json)")
+	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
 	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
 	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
-	fs.StringVar(&o.Site, "site", "", "JSON file with your own companies, which are never taken for the seller and whose country is the default")
-	fs.StringVar(&o.Suppliers, "suppliers", "", "supplier list exported from your ERP system (CSV, Excel or .ods)")
+	fs.StringVar(&o.Site, "site", "", "JSON `file` with your own companies, which are never taken for the seller and whose country is the default")
+	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
 	asJSON := fs.Bool("json", false, "print one JSON object per line")
-	files, err := s.Parse(fs, args, 1, -1)
+	paths, err := s.Parse(fs, args, 1, -1)
 	if err != nil {
+		return err
+	}
+	files, failed := expandFolders(paths, s.Err)
+	if len(files) == 0 {
+		return errors.New("there is no file to read")
+	}
+	inputs := []*string{&o.Site, &o.Suppliers}
+	for i := range files {
+		inputs = append(inputs, &files[i])
+	}
+	if err := s.InputPath(inputs...); err != nil {
 		return err
 	}
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
-	o.Progress = func(file, stage string, n, of int) { p.Show(filepath.Base(file)+" "+stage, n, of) }
-	o.Note = func(said string) { fmt.Fprintln(s.Err, said) }
-	failed := 0
+	o.Progress = func(file, stage string, n, of int) { p.Show(filepath.Base(s.RestoreStdinName(file))+" "+stage, n, of) }
+	o.Note = func(said string) { _, _ = fmt.Fprintln(s.Err, s.RestoreStdinName(said)) }
 	err = reader.Extract(ctx, o, files, func(r reader.FileResult) error {
 		p.Done()
-		if r.Error != nil {
+		if r.File = s.RestoreStdinName(r.File); r.Error != nil {
 			failed++
 		}
 		if *asJSON {

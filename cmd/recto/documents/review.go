@@ -2,6 +2,7 @@ package documents
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"strings"
@@ -70,11 +71,14 @@ func runErase(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer c.Close()
+	erased := []string{}
 	for _, id := range ids {
-		if _, err := c.Erase(ctx, doc.ID(id)); err != nil {
-			return fmt.Errorf("%s: %w", id, err)
+		if _, err = c.Erase(ctx, doc.ID(id)); err != nil {
+			err = fmt.Errorf("%s: %w", id, err)
+			break
 		}
-		terminal.Fprintf(s.Out, "%s is erased\n", id)
+		erased = append(erased, id)
+		_, _ = terminal.Fprintf(s.ForText().Out, "%s is erased\n", id)
 	}
-	return nil
+	return errors.Join(err, s.Report(cli.Result{"erased": erased}, ""))
 }

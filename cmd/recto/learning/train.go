@@ -19,12 +19,12 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	o := training.TrainOptions{MadeAt: time.Now()}
 	fs := s.Flags()
 	fs.StringVar(&o.Type, "type", "", "document type to train (required)")
-	fs.StringVar(&o.TypesDir, "types", "", "folder with additional document type definitions (*.json)")
+	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.BoolVar(&o.Rasterise, "rasterise", false, "use only OCR on the page images, ignoring text layers and attachments")
 	fs.StringVar(&o.Group, "group", "", "key in the label records that names the supplier (default: vendor)")
-	fs.StringVar(&o.Readings, "readings", "", "folder in which to cache the recognised words for later runs")
+	fs.StringVar(&o.Readings, "readings", "", "`folder` in which to cache the recognised words for later runs")
 	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
-	fs.StringVar(&o.Out, "out", "", "path of the model file to write (required)")
+	fs.StringVar(&o.Out, "out", "", "path of the model `file` to write (required)")
 	licences := fs.String("licence", "", "comma-separated licences of the training documents, for the model card")
 	asJSON := fs.Bool("json", false, "print the result as JSON")
 	dirs, err := s.Parse(fs, args, 1, -1)
@@ -32,7 +32,11 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if o.Type == "" || o.Out == "" {
-		return fmt.Errorf("--type and --out are required")
+		return s.UsageError("--type and --out are required")
+	}
+	flush, err := s.OutputPath(cli.Binary, &o.Out)
+	if err != nil {
+		return err
 	}
 	if *licences != "" {
 		o.Licences = strings.Split(*licences, ",")
@@ -41,6 +45,9 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	defer p.Done()
 	o.Progress = func(file string, n, of int) { p.Show(filepath.Base(file), n, of) }
 	t, err := training.Train(ctx, dirs, o)
+	if err == nil {
+		err = flush()
+	}
 	if err != nil {
 		return err
 	}
@@ -48,6 +55,7 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	if *asJSON {
 		return cli.PrintJSON(s.Out, t)
 	}
+	s = s.ForText()
 	terminal.Fprintf(s.Out, "%s  %d bytes, from %d documents of %d vendors\n", t.Digest, t.Bytes, t.Card.Documents, t.Card.Vendors)
 	names := make([]string, 0, len(t.Card.Labels))
 	for name := range t.Card.Labels {

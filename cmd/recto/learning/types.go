@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
-	"os"
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
@@ -43,8 +42,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
 		}
-		_, err := terminal.Fprintf(s.Out, "%s removed\n", rest[1])
-		return err
+		return s.Report(cli.Result{"name": rest[1], "removed": true}, "%s removed\n", rest[1])
 	}
 	return s.UnknownSubcommand()
 }
@@ -67,7 +65,7 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 
 // putType reads a document type definition from the JSON file at path and saves it on the node.
 func putType(ctx context.Context, s cli.Session, c *client.Client, path string) error {
-	raw, err := os.ReadFile(path)
+	raw, err := s.ReadFile(path)
 	if err != nil {
 		return err
 	}
@@ -79,6 +77,5 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string) 
 	if err := c.PutType(ctx, t); err != nil {
 		return err
 	}
-	_, err = terminal.Fprintf(s.Out, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
-	return err
+	return s.Report(t, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
 }

@@ -12,7 +12,7 @@ var LLM = cli.Command{
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "show the models, policy, spending limits and warnings (default)"},
 		{Usage: "install", Summary: "download a local model, run it with llama-server as a service, then test and enable it"},
-		{Usage: "serve", Summary: "run the installed local model in the foreground, instead of as a service"},
+		{Usage: "serve", Summary: "run the installed local model in the foreground, instead of as a service", NoJSON: true},
 		{Usage: "uninstall", Summary: "remove the local model's service, files and settings"},
 		{Usage: "add NAME", Summary: "add or change a model; gpt-4o, gpt-6-luna and ollama are presets"},
 		{Usage: "key NAME", Summary: "read the model's API key from standard input and store it for all nodes"},

@@ -25,7 +25,7 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.IntVar(&limit, "limit", 50, "ls: maximum number of entries")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
-		fs.StringVar(&imageDir, "images", "", "show, preview: save the request's images to this folder")
+		fs.StringVar(&imageDir, "images", "", "show, preview: save the request's images to this `folder`")
 	})
 	if err != nil {
 		return err

@@ -24,19 +24,17 @@ func evaluateProvider(ctx context.Context, s cli.Session, c *client.Client, name
 		return err
 	}
 	if plan.Documents == 0 {
-		_, err := terminal.Fprintf(s.Out, "%s\n", plan.Why)
-		return err
+		return s.Report(cli.Result{"plan": plan, "evaluation": nil}, "%s\n", plan.Why)
 	}
-	terminal.Fprintf(s.Out, "%s would be evaluated on %d of %d reviewed documents, costing at most %s\n", name, plan.Documents, plan.Of, formatMicros(plan.Most, plan.Currency))
+	_, _ = terminal.Fprintf(s.ForText().Out, "%s would be evaluated on %d of %d reviewed documents, costing at most %s\n", name, plan.Documents, plan.Of, formatMicros(plan.Most, plan.Currency))
 	if !confirmed {
-		fmt.Fprint(s.Out, "Start the evaluation? [y/N] ")
+		_, _ = fmt.Fprint(s.ForText().Out, "Start the evaluation? [y/N] ")
 		answer, err := bufio.NewReader(s.In).ReadString('\n')
 		if err != nil && !errors.Is(err, io.EOF) {
 			return err
 		}
 		if !strings.HasPrefix(strings.ToLower(strings.TrimSpace(answer)), "y") {
-			_, err := fmt.Fprintln(s.Out, "the evaluation was cancelled; no request was sent")
-			return err
+			return s.Report(cli.Result{"plan": plan, "evaluation": nil}, "the evaluation was cancelled; no request was sent\n")
 		}
 	}
 	evaluation, err := c.StartEvaluation(ctx, name, options)
@@ -58,6 +56,9 @@ func evaluateProvider(ctx context.Context, s cli.Session, c *client.Client, name
 			return fmt.Errorf("the evaluation of %s was discarded before it finished", name)
 		}
 		evaluation = status.Trials[i]
+	}
+	if s.JSON() {
+		return cli.PrintJSON(s.Out, cli.Result{"plan": plan, "evaluation": evaluation})
 	}
 	return printEvaluation(s.Out, evaluation, plan.Currency)
 }

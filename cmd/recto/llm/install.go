@@ -33,14 +33,14 @@ type localFlags struct {
 
 // register defines the flags on flags.
 func (f *localFlags) register(flags *flag.FlagSet) {
-	flags.StringVar(&f.from, "from", "", "install: take the model from this GGUF file or folder, not from the hub at $HF_ENDPOINT or huggingface.co")
+	flags.StringVar(&f.from, "from", "", "install: take the model from this GGUF `file` or folder, not from the hub at $HF_ENDPOINT or huggingface.co")
 	flags.StringVar(&f.digest, "sha256", "", "install, serve: SHA-256 digest of your own GGUF file, to use it instead of a built-in model")
-	flags.StringVar(&f.dir, "dir", "", "install, serve, uninstall: folder for model files (default: "+local.SystemDir+" for root, otherwise ~/.cache/recto-llm)")
-	flags.StringVar(&f.program, "server", "", "install, serve: path of llama-server (default: from $PATH)")
+	flags.StringVar(&f.dir, "dir", "", "install, serve, uninstall: `folder` for model files (default: "+local.SystemDir+" for root, otherwise ~/.cache/recto-llm)")
+	flags.StringVar(&f.program, "server", "", "install, serve: `path` of llama-server (default: from $PATH)")
 	flags.IntVar(&f.port, "port", local.DefaultPort, "install, serve: port of llama-server on 127.0.0.1")
 	flags.BoolVar(&f.downloadOnly, "download-only", false, "install: only prepare the model file, for example to carry it to another machine")
 	flags.BoolVar(&f.noService, "no-service", false, "install, uninstall: do not use systemd; install waits for recto llm serve")
-	flags.StringVar(&f.root, "root", "", "install, uninstall: change the model file and service of the system image in this folder; start nothing and contact no node")
+	flags.StringVar(&f.root, "root", "", "install, uninstall: change the model file and service of the system image in this `folder`; start nothing and contact no node")
 }
 
 // localSetup is one run of a subcommand that manages the local model.
@@ -64,7 +64,7 @@ var localCommands = map[string]func(localSetup, context.Context) error{
 
 // runLocalCommand validates the flags and runs one of localCommands.
 func (f *llmFlags) runLocalCommand(ctx context.Context, s cli.Session, connect cli.Connector, subcommand string) error {
-	l := localSetup{localFlags: f.local, session: s, connect: connect, endpoint: f.provider.URL, service: local.Service{Root: f.local.root}}
+	l := localSetup{localFlags: f.local, session: s.ForText(), connect: connect, endpoint: f.provider.URL, service: local.Service{Root: f.local.root}}
 	if problem := l.flagProblem(f.provider.Model); problem != "" {
 		return s.UsageError(problem)
 	}
@@ -81,7 +81,17 @@ func (f *llmFlags) runLocalCommand(ctx context.Context, s cli.Session, connect c
 		return err
 	}
 	l.store = local.NewStore(filepath.Join(l.root, l.dir), newProgressPrinter(s.Err))
-	return localCommands[subcommand](l, ctx)
+	if err := localCommands[subcommand](l, ctx); err != nil {
+		return err
+	}
+	if subcommand != "install" {
+		return s.Report(cli.Result{"dir": filepath.Join(l.root, l.dir), "removed": subcommand == "uninstall"}, "")
+	}
+	result := cli.Result{"model": l.model.Name, "enabled": !l.downloadOnly && l.root == ""}
+	if l.endpoint == "" {
+		result["file"] = l.store.Path(l.model)
+	}
+	return s.Report(result, "")
 }
 
 // flagProblem describes an invalid flag or combination of flags, or returns "" if there is none.

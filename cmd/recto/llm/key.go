@@ -25,9 +25,7 @@ func setProviderKey(ctx context.Context, s cli.Session, c *client.Client, name s
 		return err
 	}
 	if key == "" {
-		_, err = terminal.Fprintf(s.Out, "the API key of %s was removed\n", name)
-	} else {
-		_, err = terminal.Fprintf(s.Out, "all nodes have the API key of %s; next: recto llm test %s\n", name, name)
+		return s.Report(cli.Result{"name": name, "has_key": false}, "the API key of %s was removed\n", name)
 	}
-	return err
+	return s.Report(cli.Result{"name": name, "has_key": true}, "all nodes have the API key of %s; next: recto llm test %s\n", name, name)
 }

@@ -81,7 +81,6 @@ func runLLM(ctx context.Context, s cli.Session, args []string) error {
 		rest = []string{"ls"}
 	}
 	subcommand, rest := rest[0], rest[1:]
-	printLine := func(format string, a ...any) error { _, err := terminal.Fprintf(s.Out, format+"\n", a...); return err }
 	switch {
 	case subcommand == "ls" && len(rest) == 0:
 		return printLLMSettings(ctx, s, c, f.asJSON)
@@ -89,12 +88,12 @@ func runLLM(ctx context.Context, s cli.Session, args []string) error {
 		if err := c.StopLLM(ctx); err != nil {
 			return err
 		}
-		return printLine("LLM requests are stopped on all nodes; to allow them again, run: recto llm resume")
+		return s.Report(cli.Result{"stopped": true}, "LLM requests are stopped on all nodes; to allow them again, run: recto llm resume\n")
 	case subcommand == "resume" && len(rest) == 0:
 		if err := c.ResumeLLM(ctx); err != nil {
 			return err
 		}
-		return printLine("LLM requests are allowed again, within the policy")
+		return s.Report(cli.Result{"stopped": false}, "LLM requests are allowed again, within the policy\n")
 	case subcommand == "validation" && len(rest) == 0:
 		return printModelValidation(ctx, s, c, f.asJSON)
 	case subcommand == "usage" && len(rest) == 0:
@@ -104,7 +103,7 @@ func runLLM(ctx context.Context, s cli.Session, args []string) error {
 		if err != nil {
 			return err
 		}
-		return printLine("documents whose requests are retried: %d", retried.Documents)
+		return s.Report(retried, "documents whose requests are retried: %d\n", retried.Documents)
 	case subcommand == "rollback" && len(rest) == 0:
 		if err := c.RollBackLLM(ctx); err != nil {
 			return err
@@ -149,7 +148,7 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 		if err := updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return f.addOrUpdateProvider(ctx, c, settings, name) }); err != nil {
 			return err
 		}
-		return printProviderNextSteps(ctx, s, c, name)
+		return printProviderNextSteps(ctx, s.ForText(), c, name)
 	case "on", "off", "remove":
 		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error {
 			i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
@@ -172,7 +171,7 @@ func updateLLMSettings(ctx context.Context, s cli.Session, c *client.Client, cha
 	if err := changeLLMSettings(ctx, c, change); err != nil {
 		return err
 	}
-	return printLLMSettings(ctx, s, c, false)
+	return printLLMSettings(ctx, s, c, s.JSON())
 }
 
 // changeLLMSettings applies change to the LLM settings, retrying after a concurrent update.

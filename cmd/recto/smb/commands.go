@@ -12,5 +12,6 @@ var Setup = cli.Command{
 		{Usage: "setup", Summary: "print a shell script that installs and configures Samba; run it with: recto smb setup | sudo sh"},
 	},
 	FlagAliases: map[string]string{"old": "legacy"},
+	NoJSON:      true,
 	Run:         runSetup,
 }

@@ -40,9 +40,9 @@ var (
 func runSetup(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
 	share := sambaShare{Password: strings.ToLower(rand.Text()[:12])}
-	fs.StringVar(&share.Folder, "folder", "/srv/scans", "shared folder that devices write to and that Recto imports from")
+	fs.StringVar(&share.Folder, "folder", "/srv/scans", "shared `folder` that devices write to and that Recto imports from")
 	fs.StringVar(&share.User, "user", "scans", "user name for the devices; the account is created if it does not exist")
-	fs.StringVar(&share.Home, "home", "/etc/recto-smb", "folder for Samba's configuration and state")
+	fs.StringVar(&share.Home, "home", "/etc/recto-smb", "`folder` for Samba's configuration and state")
 	fs.BoolVar(&share.Old, "legacy", false, "also accept devices that support only the insecure SMB 1 or NTLMv1")
 	listen := fs.String("listen", ":445", "address on which Samba listens; most devices support only port 445")
 	rest, err := s.Parse(fs, args, 1, 1)

@@ -15,7 +15,6 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
-	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -52,7 +51,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 	case subcommand == "import":
 		return importSuppliers(ctx, s, c, rest[1], columns, yes, asJSON)
 	case subcommand == "use":
-		return connect.PrintIfOK(s.Out, restoreSupplierList(ctx, c, rest[1]), "this list is in use now")
+		return restoreSupplierList(ctx, s, c, rest[1])
 	case subcommand == "add":
 		return changeSupplier(ctx, s, c, doc.SupplierDetail{Name: rest[1]}, flags, asJSON)
 	case subcommand == "show" || subcommand == "set" || subcommand == "delete":
@@ -66,7 +65,10 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		case "set":
 			return changeSupplier(ctx, s, c, x, flags, asJSON)
 		}
-		return connect.PrintIfOK(s.Out, c.DeleteSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
+		if err := c.DeleteSupplier(ctx, x.ID); err != nil {
+			return err
+		}
+		return s.Report(cli.Result{"id": x.ID, "name": x.Name, "removed": true}, "%s was deleted; its documents are kept\n", x.Name)
 	}
 	return s.UnknownSubcommand()
 }
@@ -166,14 +168,17 @@ func listImports(ctx context.Context, s cli.Session, c *client.Client, asJSON bo
 }
 
 // restoreSupplierList applies the previously imported supplier list whose digest starts with digestPrefix.
-func restoreSupplierList(ctx context.Context, c *client.Client, digestPrefix string) error {
+func restoreSupplierList(ctx context.Context, s cli.Session, c *client.Client, digestPrefix string) error {
 	page, err := c.Suppliers(ctx, "", "")
 	if err != nil {
 		return err
 	}
 	for _, l := range page.Lists {
 		if strings.HasPrefix(l.Digest, digestPrefix) {
-			return c.ActivateSupplierList(ctx, l.Digest, l.Name)
+			if err := c.ActivateSupplierList(ctx, l.Digest, l.Name); err != nil {
+				return err
+			}
+			return s.Report(cli.Result{"digest": l.Digest, "name": l.Name, "used": true}, "this list is in use now\n")
 		}
 	}
 	return doc.Errorf(doc.NotFound, "there is no list %s: see recto suppliers lists", digestPrefix)
@@ -182,6 +187,13 @@ func restoreSupplierList(ctx context.Context, c *client.Client, digestPrefix str
 // importSuppliers uploads the supplier list in the file at path and prints a preview of the changes. It then asks
 // for confirmation and applies the list. If yes is true, it does not ask.
 func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path string, columns doc.ColumnSelection, yes, asJSON bool) error {
+	name, fromStdin := filepath.Base(path), path == cli.Stdio
+	if fromStdin {
+		name = "stdin"
+	}
+	if err := s.InputPath(&path); err != nil {
+		return err
+	}
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -191,7 +203,7 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 	if err != nil {
 		return err
 	}
-	preview, err := c.ImportSuppliersWithColumns(ctx, filepath.Base(path), f, info.Size(), columns)
+	preview, err := c.ImportSuppliersWithColumns(ctx, name, f, info.Size(), columns)
 	if err != nil {
 		return err
 	}
@@ -202,6 +214,9 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 	}
 	if err != nil {
 		return err
+	}
+	if !yes && fromStdin {
+		return errors.New("nothing was changed, because standard input holds the list and cannot confirm it: add --yes")
 	}
 	if !yes {
 		fmt.Fprint(s.Err, "Use this list? [y/N] ")

@@ -42,10 +42,10 @@ type bucketFlags struct {
 // register defines the flags on fs.
 func (f *bucketFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.Key, "access-key", "", "add: access key ID; you are prompted for its secret unless --secret is set. Azure needs only --secret")
-	fs.StringVar(&f.secret, "secret", "", "add: read the secret key from this file, or from standard input with -")
+	fs.StringVar(&f.secret, "secret", "", "add: read the secret key from this `file`, or from standard input with -")
 	fs.StringVar(&f.Kind, "kind", "", "add: s3 or azure (default: detected from the URL)")
 	fs.StringVar(&f.Region, "region", "", "add: region of the bucket (default: requested from the server)")
-	fs.StringVar(&f.trust, "trust", "", "add: PEM file with the certificate of the server or of its certificate authority")
+	fs.StringVar(&f.trust, "trust", "", "add: PEM `file` with the certificate of the server or of its certificate authority")
 	fs.StringVar(&f.Only, "only", "", "add: import only objects whose names match these patterns, such as '*.pdf, *.tif' (default: all)")
 	fs.StringVar(&f.Type, "type", "", "add: document type of the imported files (default: detected)")
 	fs.BoolVar(&f.Batch, "batch", false, "add: process these documents after all others")
@@ -92,22 +92,21 @@ func runBucket(ctx context.Context, s connect.Shell, args []string) error {
 		_, err = fmt.Fprint(s.Out, out.Text)
 		return err
 	case subcommand == "pause" && n == 2:
-		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], true), "importing is paused; to resume, run: recto bucket resume "+rest[1])
+		return s.PrintIfOK(c.PauseBucket(ctx, rest[1], true), connect.Result{"name": rest[1], "paused": true}, "importing is paused; to resume, run: recto bucket resume "+rest[1])
 	case subcommand == "resume" && n == 2:
-		return connect.PrintIfOK(s.Out, c.PauseBucket(ctx, rest[1], false), "importing was resumed")
+		return s.PrintIfOK(c.PauseBucket(ctx, rest[1], false), connect.Result{"name": rest[1], "paused": false}, "importing was resumed")
 	case subcommand == "events" && n == 2:
 		text, err := c.BucketEvents(ctx, rest[1])
 		if err != nil {
 			return err
 		}
+		if f.asJSON {
+			return s.JSON(connect.Result{"text": text})
+		}
 		_, err = fmt.Fprint(s.Out, text)
 		return err
 	case subcommand == "rm" && n == 2:
-		if err := c.RemoveBucket(ctx, rest[1]); err != nil {
-			return err
-		}
-		_, err := fmt.Fprintln(s.Out, "importing is stopped; no objects or documents were deleted")
-		return err
+		return s.PrintIfOK(c.RemoveBucket(ctx, rest[1]), connect.Result{"name": rest[1], "removed": true}, "importing is stopped; no objects or documents were deleted")
 	}
 	return s.UnknownSubcommand()
 }
@@ -122,7 +121,7 @@ func addBucket(ctx context.Context, s connect.Shell, c *client.Client, name stri
 		}
 	}
 	if f.trust != "" {
-		pem, err := os.ReadFile(f.trust)
+		pem, err := s.ReadFile(f.trust)
 		if err != nil {
 			return err
 		}

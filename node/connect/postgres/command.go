@@ -21,7 +21,7 @@ var postgresCommand = connect.Command{
 	Summary: "replicate all results to a PostgreSQL database",
 	Subcommands: []connect.Subcommand{
 		{Usage: "status", Summary: "show the state of the replication (default)"},
-		{Usage: "set DSN", Summary: "start replicating to this database; --file can replace DSN"},
+		{Usage: "set [DSN]", Summary: "start replicating to this database; --file can replace DSN"},
 		{Usage: "test [DSN]", Summary: "test the connection, without changing the database"},
 		{Usage: "sql", Summary: "print the SQL that creates the roles and tables"},
 		{Usage: "off", Summary: "stop replicating; the data in the database remains"},
@@ -41,7 +41,7 @@ func runPostgres(ctx context.Context, s connect.Shell, args []string) error {
 	var anyway, asJSON bool
 	var file string
 	c, rest, err := s.Talk(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&file, "file", "", "set, test: read the DSN from this file, or from standard input with -; this keeps the password out of the process list")
+		fs.StringVar(&file, "file", "", "set, test: read the DSN from this `file`, or from standard input with -; this keeps the password out of the process list")
 		fs.BoolVar(&anyway, "anyway", false, "set: save the DSN even if the connection test fails")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
@@ -89,6 +89,9 @@ func runPostgres(ctx context.Context, s connect.Shell, args []string) error {
 		if err != nil {
 			return err
 		}
+		if asJSON {
+			return s.JSON(connect.Result{"sql": sql})
+		}
 		_, err = fmt.Fprint(s.Out, sql)
 		return err
 	}
@@ -132,17 +135,13 @@ func readDSN(s connect.Shell, rest []string, file string) (string, error) {
 func stopPostgresReplication(ctx context.Context, s connect.Shell, c *client.Client) error {
 	p, err := c.Postgres(ctx)
 	if err == nil && !p.On {
-		_, err = fmt.Fprintln(s.Out, "no database was set")
-		return err
+		return s.PrintIfOK(nil, connect.Result{"on": false}, "no database was set")
 	}
 	if err == nil {
 		err = c.DisablePostgres(ctx)
 	}
-	if err != nil {
-		return err
-	}
-	_, err = terminal.Fprintf(s.Out, "replication is stopped. The copied data remains, even for documents that are erased later; to delete it, run DROP SCHEMA recto, recto_types CASCADE in %s\n", p.Place)
-	return err
+	return s.PrintIfOK(err, connect.Result{"on": false, "place": p.Place},
+		"replication is stopped. The copied data remains, even for documents that are erased later; to delete it, run DROP SCHEMA recto, recto_types CASCADE in "+p.Place)
 }
 
 // runReconcile implements "recto reconcile": it compares the Postgres replica with the documents, repairs it

@@ -26,6 +26,7 @@ var texts embed.FS
 var namedKind = connect.Named[Scanner]{
 	Name: kindName, Summary: "add network scanners (eSCL) for scanning from the browser", Texts: texts, Apart: true,
 	Listing: connect.Listing{Group: connect.Inputs, Icon: "scan", Manual: "inputs.md#scan-from-the-browser"},
+	Actions: []connect.Action{{Name: "find", Summary: "search the local network for scanners", Run: runFind}},
 	Fields: []connect.Field{
 		{Name: "address", Example: "10.0.0.20", Form: connect.Text, About: "scanner's IP address or URL"},
 		{Name: "sensor", Form: connect.Text, Control: connect.Choice, Choices: []string{"", ignoreSensor}, Fold: "more", About: "set to ignore if the scanner reports an empty feeder although it holds paper"},
@@ -36,13 +37,11 @@ var namedKind = connect.Named[Scanner]{
 // Kind is the connection kind for scanners.
 var Kind = newKind()
 
-// newKind extends the standard connection kind with the scan page and the find subcommand.
+// newKind extends the standard connection kind with the scan page.
 func newKind() connect.Kind {
 	k := namedKind.Kind()
 	open := k.Open
 	k.Adds = scanPath
-	k.Command.Subcommands = append(k.Command.Subcommands, connect.Subcommand{Usage: "find", Summary: "search the local network for scanners"})
-	k.Command.Run = withFind(k.Command.Run)
 	k.Open = func(s connect.Site) connect.Connection { return newScanService(s, open(s)) }
 	return k
 }

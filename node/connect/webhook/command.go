@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"text/tabwriter"
 	"time"
 
@@ -44,7 +43,7 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 		fs.StringVar(&f.states, "state", "", "add: only documents in these comma-separated states (default: review,done,failed,held,erased)")
 		fs.StringVar(&f.types, "type", "", "add: only documents of these comma-separated types")
 		fs.StringVar(&f.private, "private", "", "add: comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16")
-		fs.StringVar(&f.ca, "receiver-ca", "", "add: PEM file with the certificate authority of the receiver")
+		fs.StringVar(&f.ca, "receiver-ca", "", "add: PEM `file` with the certificate authority of the receiver")
 		fs.StringVar(&f.since, "since", "", "replay: resend the events since this date, time or duration ago: 2026-11-23, 2026-11-23T15:04:05Z or 48h")
 		fs.BoolVar(&f.acceptedOnly, "accepted-only", false, "add: omit values that were neither accepted by Recto nor confirmed by a reviewer")
 		fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
@@ -66,25 +65,25 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 		if err == nil && d.Trouble != "" {
 			err = errors.New("the receiver did not accept the message: " + d.Trouble)
 		}
-		return connect.PrintIfOK(s.Out, err, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
+		return s.PrintIfOK(err, d, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
 	case len(rest) != 2:
 	case subcommand == "test":
 		return runTest(ctx, s, c, rest[1])
 	case subcommand == "pause":
-		return connect.PrintIfOK(s.Out, c.PauseWebhook(ctx, rest[1], true), "delivery is paused; to resume, run: recto webhook resume "+rest[1])
+		return s.PrintIfOK(c.PauseWebhook(ctx, rest[1], true), connect.Result{"name": rest[1], "paused": true}, "delivery is paused; to resume, run: recto webhook resume "+rest[1])
 	case subcommand == "resume":
-		return connect.PrintIfOK(s.Out, c.PauseWebhook(ctx, rest[1], false), "delivery was resumed, starting with the queued events")
+		return s.PrintIfOK(c.PauseWebhook(ctx, rest[1], false), connect.Result{"name": rest[1], "paused": false}, "delivery was resumed, starting with the queued events")
 	case subcommand == "replay":
 		since, err := parseSince(f.since, time.Now())
 		if err == nil {
 			err = c.ReplayWebhook(ctx, rest[1], doc.WebhookReplay{Since: since})
 		}
-		return connect.PrintIfOK(s.Out, err, "the events are being sent; see recto webhook ls")
+		return s.PrintIfOK(err, connect.Result{"name": rest[1], "replaying": true}, "the events are being sent; see recto webhook ls")
 	case subcommand == "secret":
 		w, err := c.RotateWebhook(ctx, rest[1])
-		return connect.PrintIfOK(s.Out, err, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")
+		return s.PrintIfOK(err, w, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")
 	case subcommand == "rm":
-		return connect.PrintIfOK(s.Out, c.RemoveWebhook(ctx, rest[1]), rest[1]+" was removed")
+		return s.PrintIfOK(c.RemoveWebhook(ctx, rest[1]), connect.Result{"name": rest[1], "removed": true}, rest[1]+" was removed")
 	}
 	return s.UnknownSubcommand()
 }
@@ -96,7 +95,7 @@ func runAdd(ctx context.Context, s connect.Shell, c *client.Client, name, url st
 		in.States = append(in.States, doc.State(state))
 	}
 	if f.ca != "" {
-		pem, err := os.ReadFile(f.ca)
+		pem, err := s.ReadFile(f.ca)
 		if err != nil {
 			return err
 		}
@@ -123,10 +122,9 @@ func runTest(ctx context.Context, s connect.Shell, c *client.Client, name string
 		return err
 	}
 	if t.Trouble != "" {
-		return errors.New("the receiver did not accept the test message: " + t.Trouble)
+		return connect.NameFlag(errors.New("the receiver did not accept the test message: "+t.Trouble), "receiver-ca")
 	}
-	_, err = fmt.Fprintf(s.Out, "the receiver accepted the test message: %d after %d ms\n", t.Status, t.TookMS)
-	return err
+	return s.PrintIfOK(nil, t, fmt.Sprintf("the receiver accepted the test message: %d after %d ms", t.Status, t.TookMS))
 }
 
 // parseSince parses a date, an RFC 3339 time or a duration before now. It returns nil for an empty string.

@@ -215,7 +215,7 @@ func (m *maker) join() bool {
 	x := m.f.Members[i]
 	switch {
 	case !x.Up:
-		m.say(nil, unknown, "waiting for it to respond: start it if it is not running, or remove it", "%s is joining", x.Name)
+		m.say(nil, unknown, "waiting for it to respond; if this takes minutes, start it or remove it", "%s is joining", x.Name)
 		return false // others must not wait for it
 	case x.Vote == NoVote:
 		return m.say(&Action{Kind: AddStandby, Member: x.ID}, 0.1, "", "%s is joining: receiving the settings", x.Name)

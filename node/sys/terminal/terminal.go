@@ -7,6 +7,8 @@ import (
 	"os"
 	"strings"
 	"unicode"
+
+	"golang.org/x/sys/unix"
 )
 
 // NewWriter returns a writer that replaces control characters, except tabs and line breaks, with escapes such as
@@ -36,8 +38,13 @@ func IsTerminal(w io.Writer) bool {
 	if !ok {
 		return false
 	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
+	conn, err := f.SyscallConn()
+	if err != nil {
+		return false
+	}
+	var ioctlErr error // other character devices, such as /dev/null, have no window size
+	err = conn.Control(func(fd uintptr) { _, ioctlErr = unix.IoctlGetWinsize(int(fd), unix.TIOCGWINSZ) })
+	return err == nil && ioctlErr == nil
 }
 
 // ForFile returns the writer to use for printing a file's content. w is a writer from NewWriter, which escapes

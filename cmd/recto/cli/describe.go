@@ -1,0 +1,130 @@
+package cli
+
+import (
+	"context"
+	"flag"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Flag describes a flag for help, completion, the man page and the reference.
+type Flag struct {
+	Name        string // without dashes
+	Value       string // placeholder of the value, such as FILE; empty for a boolean flag
+	Description string // includes the default value
+	Remote      bool   // selects the node to connect to: --url, --key, --ca or --data
+}
+
+// Syntax returns the flag as it is typed, such as "--config FILE".
+func (f Flag) Syntax() string { return strings.TrimSpace("--" + f.Name + " " + f.Value) }
+
+// Flags returns the flags that apply to a subcommand, or all flags of the command if sub is nil. They are sorted
+// by name, and include no former names.
+func (c Command) Flags(sub *Subcommand) []Flag {
+	s := Session{Out: io.Discard, Err: io.Discard, command: c, run: &runState{describing: true}}
+	_ = c.Run(context.Background(), s, nil) // returns flag.ErrHelp from Parse
+	var flags []Flag
+	s.run.flags.VisitAll(func(f *flag.Flag) {
+		value, description := flag.UnquoteUsage(f)
+		if sub != nil {
+			if description = c.descriptionFor(sub, description); description == "" || sub.NoJSON && f.Name == jsonFlag {
+				return
+			}
+		}
+		// A description that states its default may refer to the environment, whose values must not be shown.
+		if !slices.Contains([]string{"", "0", "0s", "false"}, f.DefValue) && !strings.Contains(f.Usage, "(default") {
+			description += " (default: " + f.DefValue + ")"
+		}
+		// An offline command may use --data or --key for its own purpose.
+		remote := s.run.flags.Lookup("url") != nil && slices.Contains([]string{"url", "key", "ca", "data"}, f.Name)
+		flags = append(flags, Flag{Name: f.Name, Value: strings.ToUpper(value), Description: description, Remote: remote})
+	})
+	return flags
+}
+
+// scopePattern matches the start of a part of a flag's description that names subcommands, with an optional
+// condition: "add, set: " or "create, with --role station: ".
+var scopePattern = regexp.MustCompile(`^([a-z-]+(?:, [a-z-]+)*?)(?:, (with [^:]+))?: `)
+
+// descriptionFor returns the parts of a flag's description that apply to sub, or "" if none does.
+func (c Command) descriptionFor(sub *Subcommand, description string) string {
+	var parts []string
+	applies := true
+	for part := range strings.SplitSeq(description, "; ") {
+		if m := scopePattern.FindStringSubmatch(part); m != nil {
+			if names := strings.Split(m[1], ", "); c.findSubcommand(names[0]) != nil {
+				applies, part = slices.Contains(names, sub.Name()), part[len(m[0]):]
+				if m[2] != "" {
+					part = m[2] + ": " + part
+				}
+			}
+		}
+		if applies {
+			parts = append(parts, part)
+		}
+	}
+	return strings.Join(parts, "; ")
+}
+
+// subcommandIndex returns the number of arguments before the subcommand: 1 for "TYPE [SUBCOMMAND]".
+func (c Command) subcommandIndex() int {
+	return max(0, slices.IndexFunc(strings.Fields(c.Args), func(arg string) bool { return strings.Contains(arg, "SUBCOMMAND") }))
+}
+
+// findSubcommand returns the subcommand with the given current or former name, or nil.
+func (c Command) findSubcommand(name string) *Subcommand {
+	for i, sub := range c.Subcommands {
+		if name != "" && (sub.Name() == name || sub.Alias == name) {
+			return &c.Subcommands[i]
+		}
+	}
+	return nil
+}
+
+// subcommandIn returns the subcommand that the positional arguments name, or nil.
+func (c Command) subcommandIn(args []string) *Subcommand {
+	if at := c.subcommandIndex(); at < len(args) {
+		return c.findSubcommand(args[at])
+	}
+	return nil
+}
+
+// subcommandNames returns the current names of all subcommands.
+func (c Command) subcommandNames() (names []string) {
+	for _, sub := range c.Subcommands {
+		if sub.Name() != "" {
+			names = append(names, sub.Name())
+		}
+	}
+	return names
+}
+
+// placeholders returns the arguments in the usage of a subcommand, such as NAME and [FILE].
+func placeholders(sub *Subcommand) []string { return strings.Fields(sub.Usage)[1:] }
+
+// countArguments returns how many arguments the placeholders stand for. maxArgs is negative if there is no limit.
+func countArguments(placeholders []string) (minArgs, maxArgs int) {
+	for _, placeholder := range placeholders {
+		if !strings.HasPrefix(placeholder, "[") {
+			minArgs++
+		}
+		if strings.HasSuffix(placeholder, "…") {
+			return minArgs, -1
+		}
+	}
+	return minArgs, len(placeholders)
+}
+
+// UsageLine returns the syntax of a subcommand, or of the command if sub is nil: "recto show ID [flags]".
+func (c Command) UsageLine(sub *Subcommand) string {
+	args := strings.Fields(c.Args)
+	if sub != nil {
+		args = append(args[:c.subcommandIndex()], sub.Usage)
+	}
+	return strings.Join(slices.Concat([]string{"recto", c.Name}, args, []string{"[flags]"}), " ")
+}
+
+// Sentence returns a summary with a capital letter and a full stop.
+func Sentence(summary string) string { return strings.ToUpper(summary[:1]) + summary[1:] + "." }
