@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net/http"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/blob"
@@ -73,7 +75,19 @@ func (n *Node) startMembers(context.Context) error {
 	keys.Go(n.renewLocalKey)
 	stop := n.members.Start()
 	n.onStop("members", func(context.Context) error { stop(); keys.Stop(); return nil })
+	n.members.AcceptJoinSecret(n.auditMembership)
 	return nil
+}
+
+// auditMembership records a membership change that no user requested. A failure is only logged, because the audit
+// log may be unavailable until the lost node has been replaced.
+func (n *Node) auditMembership(ctx context.Context, actor, action, node string) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), checkPeriod)
+	defer cancel()
+	event := doc.AuditEvent{At: time.Now().UTC(), By: actor, Name: actor, Action: action, About: node, Status: http.StatusOK}
+	if err := n.journal.Write(ctx, event); err != nil {
+		n.log.Error("writing to the audit log failed", "action", action, "node", node, "error", err)
+	}
 }
 
 // renewLocalKey watches the API keys until ctx ends, and creates a new key for local programs when theirs is no

@@ -62,6 +62,8 @@ func (m *Members) joinCluster(ctx context.Context, cfg cluster.Config) (joined b
 		return true, nil
 	case first && errors.Is(err, cluster.ErrNotEmpty):
 		return false, nil // the founder starts again
+	case errors.Is(err, cluster.ErrToken) && cluster.IsJoinSecret(token):
+		return m.joinWithSecret(ctx, cfg)
 	case first && errors.Is(err, cluster.ErrToken) && m.lacksToken(token, readErr):
 		return false, m.checkNoCluster(ctx, cfg, peers)
 	case readErr != nil && errors.Is(err, cluster.ErrToken):
