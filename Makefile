@@ -110,10 +110,20 @@ $(SCHEMAS):
 charts: $(HELM) $(SCHEMAS) ## Check the Helm chart and the Compose file against their schemas
 	packaging/charts.sh $(HELM) $(SCHEMAS)
 
-PODS ?= 180
-.PHONY: pods
-pods: charts image ## Run the chart's pods as processes under load for PODS=180 seconds while workers join, leave and are killed (root)
-	unshare --net --mount $(SCHEMAS)/python packaging/pods.py $(CACHE)/chart.yaml $(IMAGE) $(PODS)
+# Debian has no Kubernetes servers, so they come from conda-forge.
+KUBERNETES_PACKAGES := kubernetes-server=1.34.3 kubernetes-client=1.34.3 kubernetes-helm=4.2.0 etcd=3.4.16
+KUBERNETES_TOOLS    := $(CACHE)/tools/kubernetes-$(shell echo $(KUBERNETES_PACKAGES) | cksum | cut -d' ' -f1)
+$(KUBERNETES_TOOLS)/ready:
+	@command -v micromamba >/dev/null || { echo "make kubernetes needs micromamba to install the Kubernetes servers. Install it: https://mamba.readthedocs.io"; exit 1; }
+	rm -rf $(@D) && micromamba create -q -y -p $(@D) --override-channels -c conda-forge $(KUBERNETES_PACKAGES)
+	@touch $@
+
+.PHONY: kubernetes
+kubernetes: $(KUBERNETES_TOOLS)/ready image ## Test the chart against a real Kubernetes control plane (root, micromamba; CASES="install volumes" selects cases; PREVIOUS=FILE is a binary to upgrade from)
+	$(call debian,python3 iproute2 openssl)
+	rm -rf $(CACHE)/kubernetes
+	PATH="$(KUBERNETES_TOOLS)/bin:$$PATH" unshare --net --mount --pid --mount-proc --kill-child \
+		python3 -B packaging/kubetest/main.py --image $(IMAGE) --logs $(CACHE)/kubernetes $(if $(PREVIOUS),--previous $(PREVIOUS)) $(CASES)
 
 .PHONY: demo
 demo: build ## Start a node, process the sample documents, print their fields and leave the web interface running

@@ -4,7 +4,8 @@
 set -euo pipefail
 helm=$1 bin=$2 out=.cache/chart.yaml
 "$helm" lint --strict packaging/chart
-for set in nodes=1 service.type=LoadBalancer,disk.class=fast,llm.enabled=true llm.enabled=true,llm.claim=models nodes=3,workers.most=4,workers.waiting=10; do
+for set in nodes=1 service.type=LoadBalancer,disk.class=fast,llm.enabled=true llm.enabled=true,llm.claim=models nodes=3,workers.most=4,workers.waiting=10 \
+	service.smtp=25,service.sftp=22,ingress.enabled=true,ingress.host=recto.example,networkPolicy.enabled=true; do
 	"$helm" template recto packaging/chart --kube-version 1.30 --set "$set" >$out
 	# Schemas of Kubernetes 1.27 to 1.37 are there; those of KEDA's own two kinds are not.
 	"$bin/python" - $out <<-'IN' >.cache/known.yaml
@@ -25,5 +26,10 @@ compose=$(go mod download -json github.com/compose-spec/compose-go/v2@v2.16.2 | 
 	    if service.get("read_only") and any("file" not in compose["configs"][c["source"]] for c in service.get("configs", [])):
 	        sys.exit(f"{name} is read-only, so its configs must be files")
 IN
-if "$helm" template recto packaging/chart --kube-version 1.30 --set nodes=2 >/dev/null 2>&1; then echo "two nodes are taken" && exit 1; fi
+for set in nodes=2 node=3 disk.size=big service.ftps=21 ingress.enabled=true; do
+	if "$helm" template recto packaging/chart --kube-version 1.30 --set $set >/dev/null 2>&1; then echo "the chart accepts $set" && exit 1; fi
+done
+if [ "$(sed -n 's/^appVersion: //p' packaging/chart/Chart.yaml)" != "$(sed -n 's/^version: //p' packaging/chart/Chart.yaml)" ]; then
+	echo "Chart.yaml: appVersion, the tag of the default image, differs from version" && exit 1
+fi
 echo "chart and Compose file are valid"

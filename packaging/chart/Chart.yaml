@@ -2,5 +2,6 @@ apiVersion: v2
 name: recto
 description: Extracts and checks data from business documents
 type: application
-version: 0.1.0
+version: 0.9.0
+appVersion: 0.9.0
 kubeVersion: ">=1.27.0-0"

@@ -1,26 +1,69 @@
-# Where your registry has the image: docs/install.md#on-kubernetes
-image: recto:latest
+# The manual describes installing, growing, shrinking and upgrading: docs/kubernetes.md
 
-# Nodes of Recto: 1, 3 or 5. To go beyond one, first create tokens for the new ones (docs/install.md#on-kubernetes).
-nodes: 1
+image: ""                   # such as registry.example/recto:0.9.0; empty: recto, tagged with the chart's appVersion
+imagePullSecrets: []        # such as [{name: registry}]
+
+nodes: 1                    # 1, 3 or 5, each on a machine of its own
+minReadySeconds: 60         # how long an upgraded node catches up before the next one restarts
 disk:
   size: 100Gi
   class: ""                 # empty: the cluster's default
+# The name of your own Secret, whose key "secret" holds the join secret. Empty: the chart generates one.
+existingSecret: ""
 # Settings of all nodes, as in docs/reference/configuration.md
 config: |
   [log]
   format = "json"
+
+# These are passed to the nodes' pods as written.
+env: []                     # such as [{name: RECTO_S3_SECRET_KEY, valueFrom: {secretKeyRef: {name: s3, key: key}}}]
+envFrom: []
+extraVolumes: []            # such as your TLS certificate or a backup folder
+extraVolumeMounts: []
+podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+affinity: {}                # a podAntiAffinity here replaces the rule of one node for each machine
+
 service:
-  type: ClusterIP           # or LoadBalancer
+  type: ClusterIP           # or NodePort or LoadBalancer
   annotations: {}
+  # Ports at which scanners and copiers deliver documents; 0: disabled.
+  smtp: 0
+  sftp: 0
+  ftps: 0                   # needs host and passive_ports under [station] in config
+
+ingress:
+  enabled: false
+  className: ""
+  host: ""
+  tlsSecret: ""
+  annotations: {}           # the nodes serve HTTPS, which most controllers must be told here
+
+# Needs the Prometheus operator.
+monitoring:
+  enabled: false
+  secret: recto-prometheus  # with key (recto keys create prometheus --role reader)
+  labels: {}                # by which your Prometheus selects monitors and rules
+  tlsConfig: {}             # empty: do not verify the certificates, which the nodes generate themselves
+  rules: ""                 # --set-file monitoring.rules=alerts.yml
+
+networkPolicy:
+  enabled: false            # only nodes and workers may reach the cluster ports
+  from: []                  # the peers that may reach the Service's ports; empty: all
 
 # Workers process documents and store none. KEDA starts and stops them as documents wait.
+# They also take env, envFrom, extraVolumes, extraVolumeMounts, podAnnotations, podLabels, priorityClassName,
+# nodeSelector, tolerations and affinity, and do not inherit those of the nodes.
 workers:
-  most: 0                   # 0: none
-  waiting: 20               # documents that wait for each
+  most: 0                   # the maximum number of workers; 0: none
+  waiting: 20               # queued documents for each worker
   secret: recto-workers     # with token (recto token create --worker k8s) and key (recto keys create keda --role station)
 
 # A local language model for all nodes: docs/llm.md#set-up-a-local-model
+# It also takes podAnnotations, podLabels, priorityClassName, nodeSelector, tolerations and affinity.
 llm:
   enabled: false
   image: ghcr.io/ggml-org/llama.cpp:server-b9282

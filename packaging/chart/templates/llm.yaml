@@ -1,7 +1,7 @@
 {{- if (.Values.llm).enabled }}
 {{- $name := printf "%s-llm" .Release.Name }}
-{{- $labels := dict "app.kubernetes.io/name" "recto" "app.kubernetes.io/instance" .Release.Name "app.kubernetes.io/component" "llm" }}
-{{- $nodeLabels := merge (dict "app.kubernetes.io/component" "node") $labels }}
+{{- $labels := include "recto.selector" (list . "llm") | fromJson }}
+{{- $nodeLabels := include "recto.selector" (list . "node") | fromJson }}
 {{- $restricted := dict "readOnlyRootFilesystem" true "allowPrivilegeEscalation" false "capabilities" (dict "drop" (list "ALL")) }}
 # One llama-server for all nodes.
 apiVersion: apps/v1
@@ -14,13 +14,15 @@ spec:
   selector: {matchLabels: {{ toJson $labels }}}
   template:
     metadata:
-      labels: {{ toJson $labels }}
+      labels: {{ merge dict $labels (.Values.llm.podLabels | default dict) | toJson }}
+      {{- with .Values.llm.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
     spec:
-      automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
+      {{- include "recto.podSpec" (list . .Values.llm) | nindent 6 }}
       initContainers:
         - name: model # downloads the model unless the volume has an intact copy
-          image: {{ .Values.image }}
+          image: {{ include "recto.image" . }}
           args: [llm, install, --download-only, --dir=/models]
           env:
             - {name: HF_ENDPOINT, value: {{ .Values.llm.hub | quote }}}

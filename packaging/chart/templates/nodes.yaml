@@ -1,42 +1,41 @@
-{{- if not (has (int .Values.nodes) (list 1 3 5)) }}{{ fail "nodes: use 1, 3 or 5" }}{{ end }}
 {{- $name := .Release.Name }}
-{{- $labels := dict "app.kubernetes.io/name" "recto" "app.kubernetes.io/instance" $name "app.kubernetes.io/component" "node" }}
+{{- $labels := include "recto.selector" (list . "node") | fromJson }}
+{{- $stations := include "recto.stations" . | fromJson }}
+{{- $config := .Values.config | default "" }}
+{{- $secret := .Values.existingSecret | default (printf "%s-join" $name) }}
+{{- /* Two nodes on one machine would fail together. */}}
+{{- $spread := dict "requiredDuringSchedulingIgnoredDuringExecution" (list (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $labels))) }}
+{{- $affinity := deepCopy (.Values.affinity | default dict) }}
+{{- if not (hasKey $affinity "podAntiAffinity") }}{{ $_ := set $affinity "podAntiAffinity" $spread }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}
+  labels: {{ toJson $labels }}
 data:
+  # Here and not in the pod template, so that changing the number of nodes restarts no pod.
+  join: {{ include "recto.addresses" . | quote }}
   recto.toml: |
     data = "/data"
     listen = ":8420"
-    {{- .Values.config | nindent 4 }}
+    {{- $config | nindent 4 }}
+{{- if not .Values.existingSecret }}
 ---
-# For people and programs: only nodes that are ready.
+# Nodes read this secret each time they use it, so a new value restarts nothing and locks no node out.
 apiVersion: v1
-kind: Service
+kind: Secret
 metadata:
-  name: {{ $name }}
-  annotations: {{ toJson .Values.service.annotations }}
-spec:
-  type: {{ .Values.service.type }}
-  selector: {{ toJson $labels }}
-  ports: [{name: https, port: 8420}]
----
-# For nodes and workers: each node by its name, also before it is ready.
-apiVersion: v1
-kind: Service
-metadata:
-  name: {{ $name }}-nodes
-spec:
-  clusterIP: None
-  publishNotReadyAddresses: true
-  selector: {{ toJson $labels }}
-  ports: [{name: members, port: 8421}, {name: log, port: 8422}]
+  name: {{ $secret }}
+  labels: {{ toJson $labels }}
+data:
+  secret: {{ dig "data" "secret" (printf "rcs1.%s" (randAlphaNum 43) | b64enc) (lookup "v1" "Secret" .Release.Namespace $secret) }}
+{{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ $name }}
+  labels: {{ toJson $labels }}
 spec:
   maxUnavailable: 1
   selector: {matchLabels: {{ toJson $labels }}}
@@ -45,39 +44,50 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
+  labels: {{ toJson $labels }}
 spec:
-  replicas: {{ .Values.nodes }}
+  replicas: {{ int .Values.nodes }}
   serviceName: {{ $name }}-nodes
   podManagementPolicy: Parallel # after a power cut no node is ready without others
-  minReadySeconds: 60           # an upgraded node first catches up
+  minReadySeconds: {{ .Values.minReadySeconds | default 60 | int }}
   selector: {matchLabels: {{ toJson $labels }}}
   template:
     metadata:
-      labels: {{ toJson $labels }}
-      annotations: {config: {{ sha256sum .Values.config | quote }}}
+      labels: {{ merge dict $labels (.Values.podLabels | default dict) | toJson }}
+      annotations: {{ merge (dict "config" (sha256sum $config)) (.Values.podAnnotations | default dict) | toJson }}
     spec:
       terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
-      affinity: # two nodes on one machine would fail together
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {{ toJson $labels }}}}
+      {{- include "recto.podSpec" (list . (set (pick .Values "priorityClassName" "nodeSelector" "tolerations") "affinity" $affinity)) | nindent 6 }}
       containers:
         - name: recto
-          image: {{ .Values.image }}
-          args: # the first node founds the cluster unless one exists; every other start with an empty volume needs a token
+          image: {{ include "recto.image" . }}
+          args:
             - up
             - --config=/etc/recto/recto.toml
             - --name=$(POD)
             - --peer-listen=:8421
             - --peer-advertise=$(POD).{{ $name }}-nodes:8421
-            # All five possible nodes, so that changing their number restarts no pod.
-            - --join={{ range $i := until 5 }}{{ if $i }},{{ end }}{{ $name }}-{{ $i }}.{{ $name }}-nodes:8421{{ end }}
-            - --token=/run/tokens/$(POD)
+            - --join=$(JOIN)
+            - --token=/run/join/secret
+            {{- range $protocol, $port := $stations }}
+            - --{{ $protocol }}=0.0.0.0:{{ $port }}
+            {{- end }}
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-          ports: [{name: https, containerPort: 8420}, {name: members, containerPort: 8421}, {name: log, containerPort: 8422}]
+            - {name: JOIN, valueFrom: {configMapKeyRef: {name: {{ $name }}, key: join}}}
+            {{- range .Values.env }}
+            - {{ toJson . }}
+            {{- end }}
+          {{- with .Values.envFrom }}
+          envFrom: {{ toJson . }}
+          {{- end }}
+          ports:
+            - {name: https, containerPort: 8420}
+            - {name: members, containerPort: 8421}
+            - {name: log, containerPort: 8422}
+            {{- range $protocol, $port := $stations }}
+            - {name: {{ $protocol }}, containerPort: {{ $port }}}
+            {{- end }}
           startupProbe: {httpGet: {path: /healthz, port: https, scheme: HTTPS}, periodSeconds: 5, failureThreshold: 360}
           livenessProbe: {httpGet: {path: /healthz, port: https, scheme: HTTPS}, periodSeconds: 20, timeoutSeconds: 10, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: https, scheme: HTTPS}, periodSeconds: 5, timeoutSeconds: 5}
@@ -86,13 +96,19 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /etc/recto}
-            - {name: tokens, mountPath: /run/tokens}
+            - {name: join, mountPath: /run/join, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            {{- range .Values.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
-        - {name: tokens, secret: {secretName: {{ $name }}-tokens, optional: true}}
+        - {name: join, secret: {secretName: {{ $secret }}, items: [{key: secret, path: secret}]}}
         - {name: tmp, emptyDir: {}}
-  volumeClaimTemplates:
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
+  volumeClaimTemplates: # immutable, like the selector
     - metadata: {name: data}
       spec:
         accessModes: [ReadWriteOnce]

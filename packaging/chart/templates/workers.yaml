@@ -1,6 +1,6 @@
-{{- if .Values.workers.most }}
+{{- if int .Values.workers.most }}
 {{- $name := .Release.Name }}
-{{- $labels := dict "app.kubernetes.io/name" "recto" "app.kubernetes.io/instance" $name "app.kubernetes.io/component" "worker" }}
+{{- $labels := include "recto.selector" (list . "worker") | fromJson }}
 # KEDA sets how many there are.
 apiVersion: apps/v1
 kind: Deployment
@@ -10,25 +10,43 @@ spec:
   selector: {matchLabels: {{ toJson $labels }}}
   template:
     metadata:
-      labels: {{ toJson $labels }}
+      labels: {{ merge dict $labels (.Values.workers.podLabels | default dict) | toJson }}
+      {{- with .Values.workers.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
     spec:
       terminationGracePeriodSeconds: 75 # a worker finishes for up to a minute, and gives back the rest
-      automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
+      {{- include "recto.podSpec" (list . .Values.workers) | nindent 6 }}
       containers:
         - name: recto
-          image: {{ .Values.image }}
+          image: {{ include "recto.image" . }}
           args:
             - worker
-            - --join={{ range $i := until (int .Values.nodes) }}{{ if $i }},{{ end }}{{ $name }}-{{ $i }}.{{ $name }}-nodes:8421{{ end }}
+            - --join={{ include "recto.addresses" . }}
             - --cache=/data
             - --log-format=json
           env:
             - {name: RECTO_TOKEN, valueFrom: {secretKeyRef: {name: {{ .Values.workers.secret }}, key: token}}}
+            {{- range .Values.workers.env }}
+            - {{ toJson . }}
+            {{- end }}
+          {{- with .Values.workers.envFrom }}
+          envFrom: {{ toJson . }}
+          {{- end }}
           resources: {{ toJson .Values.resources.workers }}
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-          volumeMounts: [{name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}]
-      volumes: [{name: data, emptyDir: {}}, {name: tmp, emptyDir: {}}]
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            {{- range .Values.workers.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
+      volumes:
+        - {name: data, emptyDir: {}}
+        - {name: tmp, emptyDir: {}}
+        {{- range .Values.workers.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
 ---
 apiVersion: keda.sh/v1alpha1
 kind: TriggerAuthentication
