@@ -3,4 +3,5 @@ name: recto
 description: Extracts and checks data from business documents
 type: application
 version: 0.9.0
+appVersion: 0.9.0
 kubeVersion: ">=1.27.0-0"
