@@ -245,6 +245,18 @@ func (s *Files) Delete(_ context.Context, key string) error {
 	if err := CheckKey(key); err != nil {
 		return err
 	}
+	if err := s.deleteInPlace(key); err != nil {
+		return err
+	}
+	// A damaged copy that was set aside still holds the content. It goes last, because PutAside may run meanwhile.
+	if !s.IsAside(key) {
+		return nil
+	}
+	return FileError(s.write.Remove(s.hashed(damagedDir, key)))
+}
+
+// deleteInPlace deletes the file at the path of key, if there is one.
+func (s *Files) deleteInPlace(key string) error {
 	if info, err := os.Lstat(s.path(key)); err != nil || info.IsDir() {
 		if err == nil || errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 			return FileError(s.shared.Forget(key)) // of a deletion that was not ended

@@ -219,7 +219,6 @@ func (s *Files) Erase(key string, at int64) (younger int64, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("erase %s: %w", key, FileError(err))
 	}
-	_ = os.Remove(s.hashed(damagedDir, key))
 	return 0, nil
 }
 
