@@ -9,11 +9,18 @@ import (
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/restore"
 )
 
 // Backup writes everything the node keeps to w, or what came since a backup of then.
 func (n *Node) Backup(ctx context.Context, w io.Writer, after time.Time) error {
+	// Damaged files are set aside and no longer listed, so the backup would not notice that it lacks them.
+	if gaps := blob.GapsOf(ctx); gaps != nil {
+		if view, err := n.members.View(ctx); err == nil && view.Copies.Damaged > 0 {
+			gaps.Add("files that are damaged on every node were left out (see recto health)")
+		}
+	}
 	return backup.Write(ctx, w, n.store, backup.Source{Version: n.build.Version, Node: n.id.Node, Control: n.members.Control().Backup, Referenced: batches.Prefix}, after)
 }
 
