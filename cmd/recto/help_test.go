@@ -2,6 +2,7 @@ package main
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,35 +16,18 @@ func runCommandLine(args ...string) (code int, output string) {
 	return code, out.String()
 }
 
-// flagHelp is one flag as a command's help shows it.
-type flagHelp struct{ name, valueType, description string }
-
-var flagPattern = regexp.MustCompile(`(?m)^  -(\S+) ?(\w*)\n? *\t(.*)$`)
-
-// flagsInHelp returns the command's own flags and the flags that select the node.
-func flagsInHelp(t *testing.T, command string) (own, remote []flagHelp) {
-	t.Helper()
-	code, help := runCommandLine("help", command)
-	if code != cli.ExitOK {
-		t.Fatalf("recto help %s: exit code %d: %s", command, code, help)
-	}
-	parse := func(section string) (flags []flagHelp) {
-		for _, m := range flagPattern.FindAllStringSubmatch(section, -1) {
-			flags = append(flags, flagHelp{m[1], m[2], m[3]})
-		}
-		if want := strings.Count(section, "\n  -"); len(flags) != want {
-			t.Fatalf("recto help %s: parsed %d of %d flags", command, len(flags), want)
-		}
-		return flags
-	}
-	ownSection, remoteSection, _ := strings.Cut(help, cli.RemoteFlagsHeading)
-	return parse(ownSection), parse(remoteSection)
+// runWithInput runs recto and returns its exit code, standard output and standard error.
+func runWithInput(input string, args ...string) (code int, stdout, stderr string) {
+	var out, errs strings.Builder
+	code = run(cli.Session{In: strings.NewReader(input), Out: &out, Err: &errs}, args)
+	return code, out.String(), errs.String()
 }
 
 func TestHelpDescribesEverything(t *testing.T) {
 	t.Parallel()
-	// Connection commands add a prefix to a description that may be empty, and package flag adds the default.
+	// Connection commands add a prefix to a description that may be empty, and help adds the default.
 	blank := regexp.MustCompile(`^(\w+:)? ?(file that contains the)? ?(\(default.*\))?$`)
+	scope := regexp.MustCompile(`^([a-z-]+(?:, [a-z-]+)*)(?:, with [^:]+)?: `)
 	for _, c := range cli.Commands(commands()) {
 		if c.Summary == "" {
 			t.Fatalf("recto %s has no summary", c.Name)
@@ -56,11 +40,135 @@ func TestHelpDescribesEverything(t *testing.T) {
 				t.Errorf("recto %s %s: incomplete description %q", c.Name, sub.Usage, sub.Summary)
 			}
 		}
-		own, remote := flagsInHelp(t, c.Name)
-		for _, f := range append(own, remote...) {
-			if blank.MatchString(f.description) {
-				t.Errorf("recto %s --%s: incomplete description %q", c.Name, f.name, f.description)
+		for _, f := range c.Flags(nil) {
+			if blank.MatchString(f.Description) {
+				t.Errorf("recto %s --%s: incomplete description %q", c.Name, f.Name, f.Description)
 			}
+			m := scope.FindStringSubmatch(f.Description)
+			if m == nil || len(c.Subcommands) == 0 {
+				continue
+			}
+			for name := range strings.SplitSeq(m[1], ", ") {
+				if !slices.ContainsFunc(c.Subcommands, func(sub cli.Subcommand) bool { return sub.Name() == name }) {
+					t.Errorf("recto %s --%s: the description starts with %s, which is not a subcommand", c.Name, f.Name, name)
+				}
+			}
+		}
+	}
+}
+
+func TestRequestedHelpGoesToStandardOutput(t *testing.T) {
+	t.Parallel()
+	check := func(usage string, args ...string) {
+		t.Helper()
+		if code, stdout, stderr := runWithInput("", args...); code != cli.ExitOK || stderr != "" || !strings.HasPrefix(stdout, "Usage: "+usage+"\n") {
+			t.Errorf("recto %q: exit code %d, stdout %.80q, stderr %.80q", args, code, stdout, stderr)
+		}
+	}
+	for _, c := range cli.Commands(commands()) {
+		check(c.UsageLine(nil), c.Name, "--help")
+		check(c.UsageLine(nil), c.Name, "-h")
+		check(c.UsageLine(nil), "help", c.Name)
+		for _, sub := range c.Subcommands {
+			if sub.Name() != "" {
+				check(c.UsageLine(&sub), "help", c.Name, sub.Name())
+				check(c.UsageLine(&sub), append(strings.Fields(strings.TrimSuffix(c.UsageLine(&sub), "[flags]"))[1:], "--help")...)
+			}
+		}
+	}
+	check("recto users scope NAME [flags]", "users", "-help", "sees")
+}
+
+func TestSubcommandHelpListsOnlyItsFlags(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct{ topic, want, unwanted string }{
+		{"users add", "  --role STRING\n        role of the user", "add:"},
+		{"users delete", "  --json\n", "--types"},
+		{"keys create", "with --role station: comma-separated", "create, with"},
+		{"llm install", "use the llama-server that already runs", "base URL"},
+		{"llm add", "for Azure", "built-in model"},
+		{"audit procedure", "--language", "--json"},
+		{"mailbox add", "--password FILE", "add:"},
+		{"mailbox rm", "--url", "--password"},
+	} {
+		_, help := runCommandLine(strings.Fields("help " + test.topic)...)
+		if !strings.Contains(help, test.want) || strings.Contains(help, test.unwanted) {
+			t.Errorf("recto help %s: want %q and not %q:\n%s", test.topic, test.want, test.unwanted, help)
+		}
+	}
+}
+
+// None of these commands selects a node, so each error must be found before connecting.
+func TestUsageErrors(t *testing.T) {
+	t.Parallel()
+	for commandLine, want := range map[string]string{
+		"stauts":                 `recto: unknown command "stauts"; did you mean status?`,
+		"help sumbit":            `recto: unknown command "sumbit"; did you mean submit?`,
+		"frobnicate":             `recto: unknown command "frobnicate"`,
+		"users ad anna":          `recto users: unknown subcommand "ad"; did you mean add?`,
+		"help webhook delete":    `recto webhook: unknown subcommand "delete"; did you mean rm?`,
+		"models invoice trian":   `recto models: unknown subcommand "trian"; did you mean train?`,
+		"users add anna -rol x":  "recto users add: unknown flag --rol; did you mean --role?",
+		"users add":              "recto users add: an argument is missing",
+		"syslog rm a b":          "recto syslog rm: too many arguments",
+		"ls --state":             "recto ls: --state needs a value",
+		"ls -n many":             `recto ls: invalid value "many" for --n: parse error`,
+		"completion powershell":  `recto completion: unknown subcommand "powershell"`,
+		"separator -out - -json": "recto separator: --json and the file would both go to standard output: name a file, or omit --json",
+		"extract - --site -":     "recto extract: only one file can be read from standard input (-)",
+	} {
+		code, stdout, stderr := runWithInput("input", strings.Fields(commandLine)...)
+		if got, _, _ := strings.Cut(stderr, "\n"); code != cli.ExitUsage || stdout != "" || got != want {
+			t.Errorf("recto %s: exit code %d, stdout %q, stderr %q, want %q", commandLine, code, stdout, got, want)
+		}
+	}
+}
+
+func TestCompletion(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{
+		"sta":                          "words station status",
+		"help us":                      "words users",
+		"help users r":                 "words role reset-mfa",
+		"cloud re":                     "words remove retry resume",
+		"users --url add l":            "words list link",
+		"users add --r":                "words --role",
+		"users delete --r":             "words",
+		"users mfa a":                  "words admins all",
+		"models invoice ":              "words train activate",
+		"submit --wait a.pdf ":         "files",
+		"submit --type ":               "words",
+		"up --config ":                 "files",
+		"up -data=":                    "folders",
+		"suppliers import ":            "files",
+		"suppliers import list.csv ":   "words",
+		"batches download --json 1 b.": "files",
+		"unknown ":                     "words",
+	} {
+		_, stdout, _ := runWithInput("", strings.Split("__complete "+line, " ")...)
+		if got := strings.Fields(regexp.MustCompile(`\t.*`).ReplaceAllString(stdout, "")); strings.Join(got, " ") != want {
+			t.Errorf("recto %s<Tab>: got %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestManPage(t *testing.T) {
+	t.Parallel()
+	code, page, _ := runWithInput("", "man")
+	if code != cli.ExitOK || !strings.HasPrefix(page, ".TH RECTO 1 ") {
+		t.Fatalf("exit code %d: %.80q", code, page)
+	}
+	if line := regexp.MustCompile(`(?m)^('.*|\.[^A-Zna].*|.*[^\n -~].*)$`).FindString(page); line != "" {
+		t.Errorf("unescaped text: %q", line)
+	}
+	for _, c := range cli.Commands(commands()) {
+		_, section, found := strings.Cut(strings.ReplaceAll(page, `\-`, "-"), `.SS "recto `+c.Name+" ")
+		section, _, _ = strings.Cut(section, "\n.S")
+		for _, f := range c.Flags(nil) {
+			found = found && (f.Remote || strings.Contains(section, f.Syntax()))
+		}
+		if !found {
+			t.Errorf("the page lacks recto %s or one of its flags", c.Name)
 		}
 	}
 }
@@ -75,7 +183,7 @@ func TestHelpHidesAliases(t *testing.T) {
 			hidden = append(hidden, sub.Alias)
 		}
 		for alias := range c.FlagAliases {
-			hidden = append(hidden, "-"+alias)
+			hidden = append(hidden, "--"+alias)
 		}
 		for _, alias := range hidden {
 			entry := regexp.MustCompile(`(?m)^  ` + alias + `\s`)

@@ -13,6 +13,7 @@ import (
 var unlogged = map[string]string{
 	"up": "starts a node", "extract": "reads files without a node", "eval": "measures on files", "train": "learns on files", "separator": "prints a sheet",
 	"smb": "prints a script", "recover": "on a stopped node", "doctor": "looks from outside", "rebuild": "on a stopped node", "version": "says its version",
+	"completion": "prints a script", "man": "prints the man page",
 	"bundle": "checks or signs a file", "worker": "reads for a node, with a key whose making left a line",
 }
 
@@ -30,7 +31,7 @@ func TestCommandsAreLogged(t *testing.T) {
 		switch {
 		case silent && !strings.Contains(string(manual), "`"+c.Name+"`"):
 			t.Errorf("recto %s leaves no line in the audit log (%s), and docs/security.md does not say so", c.Name, why)
-		case !silent && !strings.Contains(help.String(), "\n  -url "): // only Session.Connect defines this flag
+		case !silent && !strings.Contains(help.String(), "\n  --url "): // only Session.Connect defines this flag
 			t.Errorf("recto %s does not call a node, so it leaves no line in the audit log: add it to unlogged", c.Name)
 		}
 	}

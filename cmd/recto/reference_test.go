@@ -16,6 +16,8 @@ import (
 	"github.com/BurntSushi/toml"
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/cmd/recto/cluster"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
@@ -72,20 +74,18 @@ func codeSpan(text string) string {
 }
 
 func TestReferenceCommands(t *testing.T) {
-	for _, variable := range []string{"RECTO_URL", "RECTO_CA", "RECTO_HOME", "RECTO_JOIN"} {
-		t.Setenv(variable, "") // help shows their values as defaults
-	}
-	page := newReferencePage("Command reference", "`recto help COMMAND` prints the same text. Flags may stand before or after the arguments, with one dash or two.\n"+
-		"The exit code is 0 on success, 1 on failure, 2 for an invalid command line and 130 after an interrupt.\n"+
-		"Only [health](#recto-health) has other exit codes.")
-	flagTable := func(flags []flagHelp) {
+	t.Parallel()
+	page := newReferencePage("Command reference", "`recto help COMMAND [SUBCOMMAND]` and `man recto` print the same text.\n"+
+		"[Using the command line](../command-line.md) explains flags, exit codes, JSON, pipes and shell completion.")
+	flagTable := func(flags []cli.Flag, remote bool) {
+		flags = slices.DeleteFunc(flags, func(f cli.Flag) bool { return f.Remote != remote })
 		if len(flags) > 0 {
 			page.table("flag", "description")
 		}
 		for _, f := range flags {
 			// The default of bundle --version depends on how the program was built.
-			description := strings.TrimSuffix(f.description, fmt.Sprintf(" (default %q)", version))
-			page.row(codeSpan(strings.TrimSpace("--"+f.name+" "+strings.ToUpper(f.valueType))), strings.NewReplacer("*", `\*`, "$", `\$`).Replace(description))
+			description := strings.TrimSuffix(f.Description, " (default: "+version+")")
+			page.row(codeSpan(f.Syntax()), strings.NewReplacer("*", `\*`, "$", `\$`).Replace(description))
 		}
 	}
 	page.table("group", "commands")
@@ -97,14 +97,12 @@ func TestReferenceCommands(t *testing.T) {
 		page.row(group.Title, strings.Join(links, ", "))
 	}
 	page.WriteString("\n## Selecting the node\n\nOn the node's own machine, commands find the node through its data folder and need none of these flags.\n")
-	_, remoteFlags := flagsInHelp(t, "status")
-	flagTable(remoteFlags)
+	flagTable(cluster.Status.Flags(nil), true)
 	for _, group := range commands() {
 		fmt.Fprintf(page, "\n## %s\n", group.Title)
 		for _, c := range group.Commands {
-			own, remote := flagsInHelp(t, c.Name)
-			fmt.Fprintf(page, "\n### recto %s\n\n    %s\n\n%s", c.Name, c.UsageLine(), c.Purpose())
-			if len(remote) > 0 {
+			fmt.Fprintf(page, "\n### recto %s\n\n    %s\n\n%s", c.Name, c.UsageLine(nil), cli.Sentence(c.Summary))
+			if slices.ContainsFunc(c.Flags(nil), func(f cli.Flag) bool { return f.Remote }) {
 				page.WriteString(" Needs a [running node](#selecting-the-node).")
 			}
 			page.WriteString("\n")
@@ -114,7 +112,7 @@ func TestReferenceCommands(t *testing.T) {
 			for _, sub := range c.Subcommands {
 				page.row(codeSpan(sub.Usage), sub.Summary)
 			}
-			flagTable(own)
+			flagTable(c.Flags(nil), false)
 		}
 	}
 	page.check(t, "commands.md")
@@ -169,6 +167,18 @@ func TestReferenceMetrics(t *testing.T) {
 	page.check(t, "metrics.md")
 }
 
+// environmentIntroduction explains the environment variables in the configuration reference.
+const environmentIntroduction = "## Environment variables\n\n" +
+	"Every key has an environment variable: `RECTO_`, the table and the key, in upper case and joined by `_`. `RECTO_CONFIG` names the file.\n" +
+	"A [flag](commands.md#recto-up) overrides a variable, a variable overrides the file, and the file overrides the default.\n\n" +
+	"    RECTO_LISTEN=:8420 RECTO_LOG_FORMAT=json RECTO_READING_LANGUAGES=de,en recto up\n\n" +
+	"- A list is separated by commas, and a table has the form `NAME=VALUE,NAME=VALUE`. A boolean is `true` or `false`.\n" +
+	"- An invalid value stops the start, and the error names the variable. Empty and unknown variables are ignored.\n" +
+	"- The `RECTO_FOLDER_` variables describe one watched folder, in addition to those in the file. `--folder` replaces its path.\n" +
+	"- `RECTO_HOME`, `RECTO_S3_SECRET_KEY`, `RECTO_AZURE_KEY` and `RECTO_CLOUD_KEY_NAME` do not override the file.\n" +
+	"- `doctor`, `rebuild` and `recover` read the same variables, so run them with the node's environment.\n" +
+	"  The [flags of `worker`](commands.md#recto-worker) name their variables."
+
 // keyDescription is an entry of node/config/keys.toml.
 type keyDescription struct{ Description, Default, Environment string }
 
@@ -179,7 +189,7 @@ func TestReferenceConfiguration(t *testing.T) {
 		t.Fatal(err)
 	}
 	page := newReferencePage("Configuration reference", "The configuration file is optional and in TOML format: `recto up --config recto.toml`. Changes require a restart.\n"+
-		"Unknown keys are errors, and [flags](commands.md#recto-up) override the file. A duration is a string such as `\"30s\"` or `\"10m\"`.")
+		"Unknown keys are errors. A duration is a string such as `\"30s\"` or `\"10m\"`.\n\n"+environmentIntroduction)
 	writeConfigTable(t, page, "Top-level keys", "", reflect.ValueOf(config.Default()), descriptions)
 	for key := range descriptions {
 		t.Errorf("node/config/keys.toml describes %s, which is not a configuration key", key)
@@ -214,7 +224,7 @@ func writeConfigTable(t *testing.T, page *referencePage, heading, prefix string,
 				t.Errorf("node/config/keys.toml does not describe %s", key)
 			}
 			typeName, literal := describeConfigValue(t, value.Interface())
-			page.row(codeSpan(name), typeName, cmp.Or(entry.Default, codeSpan(literal)), codeSpan(entry.Environment), entry.Description)
+			page.row(codeSpan(name), typeName, cmp.Or(entry.Default, codeSpan(literal)), codeSpan(cmp.Or(config.Variable(key), entry.Environment)), entry.Description)
 		}
 	}
 	for _, sub := range subtables {

@@ -116,7 +116,10 @@ func shape(s *openapi3.SchemaRef) string {
 	return strings.Join(s.Value.Type.Slice(), "|")
 }
 
-var flagLine = regexp.MustCompile(`(?m)^  (-[a-z][a-z-]*(?: [a-z]+)?)`)
+var flagLine = regexp.MustCompile(`(?m)^  -(-[a-z][a-z0-9-]*(?: [A-Z]+)?)$`)
+
+// pathTypes replaces the placeholders of paths by their type.
+var pathTypes = strings.NewReplacer(" FILE", " string", " FOLDER", " string", " PATH", " string")
 
 func TestPromise_Commands(t *testing.T) {
 	t.Parallel()
@@ -132,12 +135,12 @@ func TestPromise_Commands(t *testing.T) {
 	for _, m := range regexp.MustCompile(`(?m)^  ([a-z]+) +\S`).FindAllSubmatch(out, -1) {
 		name := string(m[1])
 		have = append(have, "recto "+name)
-		help, err := exec.Command(bin, name, "--help").CombinedOutput()
+		help, err := exec.Command(bin, name, "--help").Output()
 		if err != nil {
 			t.Errorf("recto %s --help: %v", name, err)
 		}
 		for _, f := range flagLine.FindAllSubmatch(help, -1) {
-			have = append(have, "recto "+name+" "+string(f[1]))
+			have = append(have, "recto "+name+" "+strings.ToLower(pathTypes.Replace(string(f[1]))))
 		}
 	}
 	promised(t, "commands", append(have, acceptedAliases(t, bin, have)...))

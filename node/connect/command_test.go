@@ -1,0 +1,23 @@
+package connect
+
+import (
+	"crypto/x509"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/connect/dial"
+)
+
+// NameFlag recognises messages by their text, so this test uses the real ones.
+func TestNameFlag(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewServer(nil)
+	defer server.Close()
+	_, notAllowed := dial.Target{}.Dial(t.Context(), "tcp", server.Listener.Addr().String())
+	for flag, err := range map[string]error{"--private ADDRESS": notAllowed, "--trust FILE": dial.Explain(x509.UnknownAuthorityError{})} {
+		if got := NameFlag(err, "trust"); got == nil || !strings.Contains(got.Error(), flag) {
+			t.Errorf("got %v, want the flag %s", got, flag)
+		}
+	}
+}
