@@ -43,6 +43,9 @@ type Named[S System] struct {
 	// system saved with Task.SaveState.
 	Figures map[string]string
 	Measure func(state json.RawMessage) map[string]float64
+	// LastRuns, if set, returns the latest successful and the latest failed run of a system that works on a
+	// schedule, from the state that it saved with Task.SaveState. Either may be nil.
+	LastRuns func(system SystemState[S]) (success, failure *ScheduledRun)
 	// Preset, if set, returns the settings of a system that the process's environment configures, if there is one.
 	Preset func() (S, bool)
 }
@@ -110,6 +113,17 @@ type Setup struct {
 	Name    string         `json:"name"`
 	Setting map[string]any `json:"setting"`
 	Paused  bool           `json:"paused,omitempty"`
+
+	LastSuccess *ScheduledRun `json:"last_success,omitempty"`
+	LastFailure *ScheduledRun `json:"last_failure,omitempty"`
+}
+
+// ScheduledRun is the outcome of one run of a system that works on a schedule, such as a backup.
+type ScheduledRun struct {
+	At    time.Time `json:"at"`
+	File  string    `json:"file,omitempty"`
+	Bytes int64     `json:"bytes,omitempty"`
+	Error string    `json:"error,omitempty"`
 }
 
 // Trial is the result of a connection test.
@@ -317,7 +331,12 @@ func (s *namedConnection[S]) listSystems() ([]Setup, error) {
 				delete(setting, f.Name)
 			}
 		}
-		out = append(out, Setup{Name: name, Setting: setting, Paused: e.Paused})
+		setup := Setup{Name: name, Setting: setting, Paused: e.Paused}
+		if s.LastRuns != nil {
+			state := s.site.loadCheckpoint(s.Name, name, e.Made, e.From).Note
+			setup.LastSuccess, setup.LastFailure = s.LastRuns(SystemState[S]{Name: name, Setting: e.Setting, State: state})
+		}
+		out = append(out, setup)
 	}
 	return out, nil
 }

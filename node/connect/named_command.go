@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -151,15 +152,37 @@ func (n Named[S]) printSystems(ctx context.Context, s Shell, c *client.Client, a
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "NAME\tADDRESS\tSTATE\t")
+	heading := "NAME\tADDRESS\tSTATE\t"
+	if n.LastRuns != nil {
+		heading += "LAST RUN\t"
+	}
+	_, _ = fmt.Fprintln(w, heading)
 	for _, x := range all {
-		if x.Kind == n.Name {
-			terminal.Fprintf(w, "%s\t%s\t%s\t\n", x.Name, x.At, x.Text)
-			list = slices.DeleteFunc(list, func(set Setup) bool { return set.Name == x.Name })
+		if x.Kind != n.Name {
+			continue
 		}
+		_, _ = terminal.Fprintf(w, "%s\t%s\t%s\t", x.Name, x.At, x.Text)
+		if i := slices.IndexFunc(list, func(set Setup) bool { return set.Name == x.Name }); i >= 0 {
+			if n.LastRuns != nil {
+				_, _ = fmt.Fprint(w, describeLastRun(list[i]), "\t")
+			}
+			list = slices.Delete(list, i, i+1)
+		}
+		_, _ = fmt.Fprintln(w)
 	}
 	for _, set := range list { // just added; no status yet
 		terminal.Fprintf(w, "%s\t\tstarting\t\n", set.Name)
 	}
 	return w.Flush()
+}
+
+// describeLastRun returns the time and outcome of a system's latest scheduled run.
+func describeLastRun(system Setup) string {
+	switch success, failure := system.LastSuccess, system.LastFailure; {
+	case failure != nil && (success == nil || failure.At.After(success.At)):
+		return failure.At.Local().Format(time.DateTime) + ", failed"
+	case success != nil:
+		return fmt.Sprintf("%s, %.1f MB", success.At.Local().Format(time.DateTime), float64(success.Bytes)/1e6)
+	}
+	return "none"
 }

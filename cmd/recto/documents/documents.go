@@ -96,22 +96,28 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 
 // submitFile uploads the file at path, or standard input under the name stdinName, and returns the upload receipt.
 func submitFile(ctx context.Context, s cli.Session, c *client.Client, path, stdinName string, o client.SubmitOptions) (doc.Receipt, error) {
-	in, err := s.Open(path)
+	name := filepath.Base(path)
+	if path == cli.Stdio {
+		name = stdinName
+	}
+	// Standard input is read before the upload starts, because a node does not wait for a slow source such as a scanner.
+	if err := s.InputPath(&path); err != nil {
+		return doc.Receipt{}, err
+	}
+	f, err := os.Open(path)
 	if err != nil {
 		return doc.Receipt{}, err
 	}
-	defer func() { _ = in.Close() }()
-	name, size := stdinName, int64(-1) // a pipe has no size, and is sent as it arrives
-	if f, ok := in.(*os.File); ok {
-		info, err := f.Stat()
-		if err != nil {
-			return doc.Receipt{}, err
-		}
-		if name = filepath.Base(path); info.Mode().IsRegular() {
-			size = info.Size()
-		}
+	defer f.Close()
+	info, err := f.Stat()
+	if err != nil {
+		return doc.Receipt{}, err
 	}
-	return c.Submit(ctx, name, in, size, o)
+	size := info.Size()
+	if !info.Mode().IsRegular() {
+		size = -1 // a named pipe has no size
+	}
+	return c.Submit(ctx, name, f, size, o)
 }
 
 // printReceipt prints the document ID, state and name of an uploaded file, as one line of text or as JSON.

@@ -45,6 +45,7 @@ var Kind = connect.Named[Schedule]{
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
 	ExtendPage: addBackupLists,
+	LastRuns:   lastRuns,
 	Figures:    map[string]string{"age_seconds": "Age of the last backup that can be restored, or -1 if there is none."},
 	Measure: func(state json.RawMessage) map[string]float64 {
 		var m scheduleState

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/recto-edge/recto/node/connect"
 )
 
 func TestBackupList(t *testing.T) {
@@ -39,5 +41,18 @@ func TestBackupList(t *testing.T) {
 	}
 	if command := s.restoreCommand(names[2:3]); command != "" {
 		t.Errorf("an incremental backup without its base has the command %q", command)
+	}
+}
+
+func TestLastRuns(t *testing.T) {
+	t.Parallel()
+	schedule := connect.SystemState[Schedule]{Setting: Schedule{Address: "/backups"}}
+	if success, failure := lastRuns(schedule); success != nil || failure != nil {
+		t.Errorf("a new schedule: %+v, %+v", success, failure)
+	}
+	schedule.State = []byte(`{"at":"/backups","history":{"sizes":{"recto-20260101-020000-full.tar":9,"recto-20260102-020000-next.tar":2},
+		"failures":[{"at":"2026-01-03T02:00:00Z","error":"older"},{"at":"2026-01-04T02:00:00Z","error":"newer"}]}}`)
+	if success, failure := lastRuns(schedule); success == nil || success.Bytes != 2 || success.At.Day() != 2 || failure == nil || failure.Error != "newer" {
+		t.Errorf("got %+v, %+v", success, failure)
 	}
 }

@@ -16,12 +16,30 @@ import (
 // addBackupLists adds the list of backups of each schedule to the page.
 func addBackupLists(_ connect.Site, schedules []connect.SystemState[Schedule], view *ui.SectionPage) {
 	for _, s := range schedules {
-		var state scheduleState
-		_ = json.Unmarshal(s.State, &state) // a new schedule has no state, and so no backups
-		list := s.Setting.backupList(state.forSettings(s.Setting).History.clone())
+		list := savedBackupList(s)
 		list.Schedule = s.Name
 		view.Backups = append(view.Backups, list)
 	}
+}
+
+// savedBackupList returns the list of backups in a schedule's saved state.
+func savedBackupList(s connect.SystemState[Schedule]) ui.BackupList {
+	var state scheduleState
+	_ = json.Unmarshal(s.State, &state) // a new schedule has no state, and so no backups
+	return s.Setting.backupList(state.forSettings(s.Setting).History.clone())
+}
+
+// lastRuns returns a schedule's newest stored backup and its newest failure. Either may be nil.
+func lastRuns(s connect.SystemState[Schedule]) (success, failure *connect.ScheduledRun) {
+	for _, row := range slices.Backward(savedBackupList(s).Rows) {
+		run := &connect.ScheduledRun{At: row.At, File: row.File, Bytes: row.Size, Error: row.Error}
+		if row.File != "" {
+			success = run
+		} else {
+			failure = run
+		}
+	}
+	return success, failure
 }
 
 // backupList returns the stored backups and the failed attempts in h, newest first.

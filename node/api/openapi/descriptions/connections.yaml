@@ -72,12 +72,21 @@ schemas:
       count: Number of queued items; -1 if unknown.
       of: "What is counted: messages, changes, files or documents."
       oldest: Time at which the oldest item was queued.
+  connect.ScheduledRun:
+    description: One run of a backup schedule.
+    properties:
+      at: When the run started.
+      file: Name of the backup file.
+      bytes: Size of the backup file.
+      error: Why the run failed.
   connect.Setup:
     description: A configured connection.
     properties:
       name: Name of the connection.
       setting: The settings as in the PUT request, without secrets.
       paused: True if the connection is paused.
+      last_success: For a backup schedule, the newest backup at its destination.
+      last_failure: For a backup schedule, the latest failed attempt, if there was one recently.
   connect.Trial:
     description: The result of a connection test.
     properties:
