@@ -135,7 +135,7 @@ class ControlPlane:
             f"--service-account-key-file={folder}/accounts.key", f"--service-account-signing-key-file={folder}/accounts.key",
             "--service-account-issuer=https://kubernetes.default.svc", "--disable-admission-plugins=TaintNodesByCondition",
         )
-        wait_until("the API server is ready", lambda: self.get("/api/v1/namespaces/default"))
+        wait_until("the API server is ready", lambda: run("kubectl", "get", "--raw", "/readyz"))
         client = (f"--kubeconfig={config}", "--leader-elect=false", "--secure-port=0")
         self._spawn("kube-controller-manager", *client, f"--controllers={CONTROLLERS}", "--pvclaimbinder-sync-period=2s")
         self._spawn("kube-scheduler", *client)

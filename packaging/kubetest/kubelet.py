@@ -17,7 +17,7 @@ import time
 import urllib.request
 from pathlib import Path
 
-from control_plane import BRIDGE_ADDRESS, UNVERIFIED, ControlPlane, Object, run
+from control_plane import BRIDGE_ADDRESS, UNVERIFIED, ControlPlane, Object, run, wait_until
 
 PREVIOUS_IMAGE = "recto:previous"  # the image with the binary of an earlier release
 RESTART_DELAY = 10  # seconds, as the first back-off of a real kubelet
@@ -62,6 +62,12 @@ class Kubelet:
     def pod(self, namespace: str, name: str) -> "Pod":
         """Return the latest pod with this name."""
         return [p for p in list(self.pods.values()) if (p.namespace, p.name) == (namespace, name)][-1]
+
+    def power_off(self) -> None:
+        """Kill all containers, and wait until they have ended."""
+        pods = list(self.pods.values())
+        self.powered_off |= {p.name for p in pods}
+        wait_until("all containers have ended", lambda: all(not p.process or p.process.poll() is not None for p in pods), timeout=90)
 
     def hosts_file(self, namespace: str) -> Path:
         path = self.folder / f"{namespace}.hosts"

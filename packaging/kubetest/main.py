@@ -28,6 +28,7 @@ def main() -> int:
     args.logs.mkdir(parents=True, exist_ok=True)
     for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
         del os.environ[name]  # nothing outside the namespace is reachable
+    kubelet = None
     try:
         create_bridge()
         kubelet = Kubelet(ControlPlane(folder), folder, args.image, args.previous and args.previous.resolve())
@@ -40,6 +41,8 @@ def main() -> int:
         report(f"FAILED: {error}\nThe logs are in {args.logs}.")
         return 1
     finally:
+        if kubelet:
+            kubelet.power_off()
         for log in folder.glob("*.log"):
             shutil.copy(log, args.logs)
         shutil.rmtree(folder, ignore_errors=True)  # servers may still be writing
