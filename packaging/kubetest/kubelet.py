@@ -17,7 +17,14 @@ import time
 import urllib.request
 from pathlib import Path
 
-from control_plane import BRIDGE_ADDRESS, UNVERIFIED, ControlPlane, Object, run, wait_until
+from control_plane import (
+    BRIDGE_ADDRESS,
+    UNVERIFIED,
+    ControlPlane,
+    Object,
+    run,
+    wait_until,
+)
 
 PREVIOUS_IMAGE = "recto:previous"  # the image with the binary of an earlier release
 RESTART_DELAY = 10  # seconds, as the first back-off of a real kubelet
