@@ -53,6 +53,9 @@ func (m messages) auditDetail(event AuditEvent) string {
 	group, _, _ := strings.Cut(event.Action, ".")
 	switch group {
 	case "user", "key":
+		if name, ok := strings.CutPrefix(event.Detail, "display_name="); ok {
+			return m["names.full"] + m["waiting.colon"] + name
+		}
 		return cmp.Or(m.first("people.is_"+event.Detail, "people.demand_"+event.Detail), event.Detail)
 	case "export":
 		fileName, _, _ := strings.Cut(event.Detail, " sha256:")

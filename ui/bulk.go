@@ -1,5 +1,7 @@
 package ui
 
+import "strings"
+
 // PageMany is the name of the page that confirms a bulk action or shows its result.
 const PageMany = "many"
 
@@ -17,3 +19,12 @@ type BulkAction struct {
 
 // BulkFailure is a document for which a bulk action failed, with the reason.
 type BulkFailure struct{ ID, Name, Why string }
+
+// AfterName returns the text that follows the document's name in a list of failures. A reason that starts with the
+// name does not repeat it.
+func (f BulkFailure) AfterName() string {
+	if rest, ok := strings.CutPrefix(f.Why, f.Name+" "); ok {
+		return " " + rest
+	}
+	return ": " + f.Why
+}

@@ -19,6 +19,7 @@ func functions(m messages) template.FuncMap {
 		"count":   m.count,
 		"known":   m.known,
 		"title":   m.title,
+		"byTitle": m.byTitle,
 		"part":    m.part,
 		"scripts": m.forScripts,
 		"icon":    icon,

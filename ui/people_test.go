@@ -83,7 +83,7 @@ func TestAKeyIsReadyToUse(t *testing.T) {
 		t.Errorf("%s answers %d, %s", line, status, text)
 	}
 	b.open("/keys")
-	if text := eval[string](b, `document.querySelector('.folk').textContent`); !strings.Contains(text, "bookkeeping") || strings.Contains(text, secret) || strings.Count(text, "never") > 1 {
+	if text := eval[string](b, `document.querySelector('.folk').textContent`); !strings.Contains(text, "bookkeeping") || strings.Contains(text, secret) || strings.Count(text, "Never") > 1 {
 		t.Errorf("the list says %q", text)
 	}
 	if _, _, err := s.auth.CreateKey(t.Context(), "user:anna", "copier", auth.Station, time.Now().Add(time.Hour)); err != nil {

@@ -87,7 +87,7 @@ type Review struct {
 	Groups []FieldGroup // the other values
 	Absent []Value      // optional fields that were not found
 	Tables []EditableTable
-	People []string // possible assignees
+	People []Option // possible assignees
 
 	Before  *DuplicateCheck    // possible duplicate; nil: none
 	Account *UnexpectedAccount // a bank account that is not the supplier's

@@ -26,7 +26,7 @@ func exampleReview(frame Frame, cell Field) Review {
 		Sums:  []ArithmeticCheck{{Terms: []Term{{"net", "Net", "1.00", false, false}, {"paid", "Paid", "2.00", true, true}}, Total: Term{"total", "Total", "1.00", false, false}, Comes: "-1.00", Wrong: true, Cash: true}, {Total: Term{Name: "total", Title: "Total"}, Quiet: true}},
 		Pages: []Page{{Number: 1, Width: 10, Height: 20, Boxes: []Box{NewBox("f0", "Total", "1", [4]int{5, 5, 8, 8}, false)}}, {Number: 2}},
 		Check: []Value{value}, Groups: []FieldGroup{{"details", []Value{several, {Key: "f2", Name: "type_code", Kind: "identifier", Value: "380", Unverified: true}}}}, Absent: []Value{{Key: "m2", Name: "tip", Title: "Tip", Kind: "money", Missing: true}},
-		Tables: []EditableTable{{Table: table, Check: true, Why: []ReviewReason{{"rows", ""}}, Factors: []float64{0.9}, Sum: TableSum{Column: "amount", Targets: [][]Term{{{Name: "total", Title: "Total", Value: "1.00"}}}}, Kinds: []string{"money", "text"}}, {Table: table, Doubt: true, Kinds: []string{"money", "text"}}}, People: []string{"ben"}, Before: exampleBefore(), Account: exampleAccount(),
+		Tables: []EditableTable{{Table: table, Check: true, Why: []ReviewReason{{"rows", ""}}, Factors: []float64{0.9}, Sum: TableSum{Column: "amount", Targets: [][]Term{{{Name: "total", Title: "Total", Value: "1.00"}}}}, Kinds: []string{"money", "text"}}, {Table: table, Doubt: true, Kinds: []string{"money", "text"}}}, People: []Option{{Value: "ben", Text: "ben"}}, Before: exampleBefore(), Account: exampleAccount(),
 	}
 }
 

@@ -28,11 +28,11 @@ func TestReview_EnterUnderMore(t *testing.T) {
 		t.Fatal("the document left the desk")
 	}
 	c.shot("tagged")
-	say("to", "ben")
+	say("to", "Operator")
 	c.nextAfter(first)
 	c.until("it is saved", `document.querySelector('[data-saved]').textContent === 'All saved'`)
 	rec, err := records{documents{s}}.Get(t.Context(), first)
-	if err != nil || rec.State != doc.StateReview || rec.Assigned == nil || rec.Assigned.To != "ben" || !slices.Equal(rec.Tags, []string{"ask Anna"}) {
+	if err != nil || rec.State != doc.StateReview || rec.Assigned == nil || rec.Assigned.To != "operator" || !slices.Equal(rec.Tags, []string{"ask Anna"}) {
 		t.Errorf("%v: %s, assigned %+v, tags %q", err, rec.State, rec.Assigned, rec.Tags)
 	}
 }

@@ -3,7 +3,6 @@ package ui
 import (
 	"html/template"
 	"net/url"
-	"slices"
 	"time"
 )
 
@@ -289,11 +288,6 @@ type Status struct {
 	MaxBytes     int64
 	MaxPages     int
 	MaxPixels    int64
-}
-
-// Versions says whether any engine tells its version.
-func (s Status) Versions() bool {
-	return slices.ContainsFunc(s.Engines, func(e Engine) bool { return e.Version != "" })
 }
 
 // Engine is a part of the node.

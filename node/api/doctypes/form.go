@@ -64,7 +64,7 @@ func fieldFormViews(fields []doc.FieldSpec, keyPrefix string, isNeeded func(stri
 // edit are preserved exactly.
 func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 	t := base
-	t.Title = strings.TrimSpace(form.Get("title"))
+	t.Title = submittedTitle(form, "title")
 	if t.Name == "" {
 		t.Name = slug(t.Title, nil)
 	}
@@ -86,6 +86,16 @@ func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 	return t
 }
 
+// submittedTitle returns the title in the form input with the given name. The form shows built-in titles in the user's
+// language. If the user did not edit the translation, submittedTitle returns the stored title.
+func submittedTitle(form url.Values, name string) string {
+	title := strings.TrimSpace(form.Get(name))
+	if form.Has(name+"_stored") && title == form.Get(name+"_shown") {
+		return form.Get(name + "_stored")
+	}
+	return title
+}
+
 // maxFields bounds the fields that are read from a form. It exceeds the limit of a type, so that a form with too many
 // fields is refused by validation and not cut short.
 const maxFields = 1000
@@ -98,7 +108,7 @@ func parseFieldRows(form url.Values, keyPrefix string, base []doc.FieldSpec) (ou
 	taken := map[string]bool{}
 	for i := range maxFields {
 		position := "f." + keyPrefix + strconv.Itoa(i) + "."
-		title := strings.TrimSpace(form.Get(position + "title"))
+		title := submittedTitle(form, position+"title")
 		if !form.Has(position + "title") {
 			break
 		}

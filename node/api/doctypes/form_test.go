@@ -59,6 +59,19 @@ func TestFormKeepsWhatNobodyTouched(t *testing.T) {
 	}
 }
 
+func TestFormStoresOnlyEditedTranslations(t *testing.T) {
+	t.Parallel()
+	base := doc.Type{Name: "invoice", Title: "Invoice", Fields: []doc.FieldSpec{{Name: "seller", Title: "Seller"}, {Name: "buyer", Title: "Buyer"}}}
+	got := parseTypeForm(url.Values{
+		"title": {"Rechnung"}, "title_shown": {"Rechnung"}, "title_stored": {"Invoice"},
+		"f.0.was": {"seller"}, "f.0.title": {"Lieferant"}, "f.0.title_shown": {"Lieferant"}, "f.0.title_stored": {"Seller"},
+		"f.1.was": {"buyer"}, "f.1.title": {"Mandant"}, "f.1.title_shown": {"Käufer"}, "f.1.title_stored": {"Buyer"},
+	}, base)
+	if got.Title != "Invoice" || got.Fields[0].Title != "Seller" || got.Fields[1].Title != "Mandant" {
+		t.Errorf("got %+v, want the titles Invoice, Seller and Mandant", got)
+	}
+}
+
 func TestFormMakesANewType(t *testing.T) {
 	t.Parallel()
 	got := parseTypeForm(url.Values{

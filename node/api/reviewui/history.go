@@ -104,7 +104,7 @@ func (b historyBuilder) userEvents(previous, rec doc.Record) []ui.Event {
 	case previous.State == doc.StateFailed, previous.Review != nil && rec.Kind() == previous.Kind() && reviewTime(rec).Before(reviewTime(previous)):
 		return []ui.Event{{Key: "reopened"}}
 	}
-	out := slices.Concat(b.correctionEvents(previous, rec), answerEvents(previous, rec), routingEvents(previous, rec))
+	out := slices.Concat(b.correctionEvents(previous, rec), answerEvents(previous, rec), b.routingEvents(previous, rec))
 	switch {
 	case rec.State == doc.StateDone && previous.State != doc.StateDone:
 		out = append(out, ui.Event{Key: "approved"})
@@ -199,10 +199,10 @@ func countAcknowledged(rec doc.Record) int {
 }
 
 // routingEvents describes an assignment and changes to the tags.
-func routingEvents(previous, rec doc.Record) []ui.Event {
+func (b historyBuilder) routingEvents(previous, rec doc.Record) []ui.Event {
 	var out []ui.Event
 	if a := rec.Assigned; a != nil && (previous.Assigned == nil || !previous.Assigned.At.Equal(a.At)) {
-		out = append(out, ui.Event{Key: "assigned", Subject: a.To, Note: a.Note})
+		out = append(out, ui.Event{Key: "assigned", Subject: b.name("user:" + a.To), Note: a.Note})
 	}
 	for _, tag := range rec.Tags {
 		if !slices.Contains(previous.Tags, tag) {

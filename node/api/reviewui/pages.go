@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -103,8 +105,8 @@ func (h Handlers) addTypeAndAssigneeOptions(r *api.Request, view *ui.Review) err
 	}
 	users, err := h.People.ListUsers()
 	for _, u := range users {
-		if u.Name != r.Principal().Name {
-			view.People = append(view.People, u.Name)
+		if u.Name != r.Principal().Name && slices.Contains(u.Role.Permissions(), auth.Review) {
+			view.People = append(view.People, ui.Option{Value: u.Name, Text: cmp.Or(u.DisplayName, u.Name)})
 		}
 	}
 	return err

@@ -71,7 +71,7 @@ func (h handlers) lookUpScope(param, id string) (name string, scope sight.Sight,
 		err = otherErr
 		for _, u := range users {
 			if u.Name == id {
-				name, stored = u.Name, u.Sees
+				name, stored = cmp.Or(u.DisplayName, u.Name), u.Sees
 			}
 		}
 	} else {
@@ -157,7 +157,7 @@ func (s Site) SourceOptions() ([]ui.Option, error) {
 	users, err := s.Auth.ListUsers()
 	for _, u := range users {
 		if slices.Contains(u.Role.Permissions(), auth.Submit) {
-			out = append(out, ui.Option{Value: string(auth.ByPassword) + ":" + u.Name, Text: u.Name})
+			out = append(out, ui.Option{Value: string(auth.ByPassword) + ":" + u.Name, Text: cmp.Or(u.DisplayName, u.Name)})
 		}
 	}
 	return out, err

@@ -81,6 +81,8 @@ type deliveryRow struct {
 	// To is the webhook's name. Document and State are the ID and state of the document that the message was
 	// about. Why is the error message, or "" on success.
 	To, Document, State, Why string
+	// Name is the document's file name, or "" if the user may not see the document.
+	Name string
 	// Status is the HTTP status of the response, and TookMS the duration in milliseconds.
 	Status, TookMS int
 	At             time.Time
@@ -224,5 +226,10 @@ func (h *Hooks) render(r *api.Request, v pageView) error {
 	}
 	slices.SortStableFunc(v.Latest, func(a, b deliveryRow) int { return b.At.Compare(a.At) })
 	v.Latest = v.Latest[:min(len(v.Latest), maxDeliveriesShown)]
+	for i, row := range v.Latest {
+		if link := r.DocumentLink(doc.ID(row.Document)); link != nil {
+			v.Latest[i].Name = link.Name
+		}
+	}
 	return r.Render(templateName, v)
 }

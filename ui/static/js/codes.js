@@ -1,4 +1,6 @@
 // Replaces inputs for a country or currency code with a list of names in the page's language.
+import { text } from './texts.js';
+
 const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
 const notCountries = new Set(['EU', 'EZ', 'QO', 'UN', 'XA', 'XB', 'ZZ']);
 
@@ -18,7 +20,7 @@ export function startCodes() {
     if (input.value && !options.some((o) => o.value === input.value)) options.unshift(new Option(input.value, input.value));
     const select = document.createElement('select');
     select.name = input.name;
-    select.append(new Option('', ''), ...options);
+    select.append(new Option(text('js.not_set'), ''), ...options);
     select.value = input.value;
     input.replaceWith(select);
   }
