@@ -16,7 +16,6 @@ const joined = (key) => document.querySelectorAll(`[data-field="${key}"]`);
 // light marks everything of one field, or of none, as lit.
 function light(key) {
   for (const element of document.querySelectorAll('.lit')) element.classList.remove('lit');
-  viewer()?.classList.toggle('has-lit', Boolean(key) && Boolean(document.querySelector(`.box[data-field="${key}"]`)));
   if (key) for (const element of joined(key)) element.classList.add('lit');
 }
 

@@ -1,6 +1,7 @@
 // A document that somebody has open is kept from others for some minutes, and for
 // longer while something is done with it. Before that ends, the page says so.
 import { text } from '../texts.js';
+import { afterPaint } from './paint.js';
 import { mine } from './queue.js';
 
 const minute = 60000;
@@ -27,6 +28,8 @@ function look() {
 async function hold() {
   asked = Date.now();
   const was = desk;
+  await afterPaint();
+  if (was !== desk) return;
   const [answer] = await Promise.all([was.dataset.doc, ...mine()].map((id) => fetch(`/api/v1/documents/${id}/claim`, { method: 'PUT' }).catch(() => null)));
   if (was !== desk || !answer) return; // a courtesy: without it the revision decides
   if (answer.status === 409) { ends = Infinity; tell('js.claim_taken'); return; }

@@ -2,7 +2,6 @@
 // to the next one. The server renders every document; without scripts the same form works.
 import { text } from '../texts.js';
 import { onEvent } from '../live.js';
-import { showTimes } from '../times.js';
 import { answerOf, ends } from './before.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
@@ -14,10 +13,12 @@ import * as outbox from './outbox.js';
 import { lastOne, remember, takeBack } from './last.js';
 import { showLearned, tellLearned } from './learned.js';
 import { objection, sayAt } from './objection.js';
+import { onPainted } from './paint.js';
 import { forget, startPictures } from './pictures.js';
 import { letGo, startPointing } from './point.js';
+import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
-import { another, changed, correction, entryOf, mark, prepare, reach, revert, rowsOf, turn, typedIn, valueOf } from './rows.js';
+import { another, changed, correction, entryOf, mark, reach, revert, rowsOf, turn, typedIn, valueOf } from './rows.js';
 import * as several from './several.js';
 import { showSums } from './sums.js';
 import { addTags, removeTag } from './tags.js';
@@ -139,11 +140,7 @@ async function goNext() {
 // painted measures the time from the key that decided to the next document on the screen.
 function painted() {
   const start = acted;
-  requestAnimationFrame(() => {
-    const { port1, port2 } = new MessageChannel(); // its message comes behind the paint
-    port1.onmessage = () => performance.measure('recto:next', { start });
-    port2.postMessage(0);
-  });
+  onPainted(() => performance.measure('recto:next', { start }));
 }
 
 function show(found, left) {
@@ -166,10 +163,8 @@ function show(found, left) {
 async function begin() {
   const now = desk = document.querySelector('[data-desk]');
   since = performance.now();
-  for (const each of rowsOf(desk)) prepare(each);
-  grid.prepareTables(desk);
-  showTimes(desk);
-  showSums(desk);
+  prepareDocument(desk);
+  grid.watchWidths(desk);
   showSaved();
   showLearned(desk);
   startType(desk);

@@ -17,13 +17,17 @@ const buttonsWidth = 110;
 const layOut = (dock) => dock.classList.toggle('compact', dock.clientWidth < columnWidth * (dock.querySelector('thead tr').cells.length - 1) + buttonsWidth);
 const widths = new ResizeObserver((entries) => { for (const { target } of entries) if (!target.hidden) requestAnimationFrame(() => layOut(target)); });
 
+// watchWidths adapts the layout of the displayed document's editors to their width.
+export function watchWidths(desk) {
+  widths.disconnect();
+  for (const dock of docksOf(desk)) widths.observe(dock);
+}
+
 // prepareTables formats the cells of a document's tables and makes their editors respond.
 export function prepareTables(desk) {
-  widths.disconnect();
   for (const dock of docksOf(desk)) {
     for (const cell of dock.querySelectorAll('[data-cell]')) prepare(cell);
     rememberOriginal(dock);
-    widths.observe(dock);
     dock.addEventListener('focusin', (e) => onFocus(dock, e.target.closest('[data-cell]')));
     dock.addEventListener('focusout', (e) => tidy(e.target.closest('[data-cell]')));
     for (const kind of ['input', 'recto:taken']) dock.addEventListener(kind, (e) => { if (e.detail !== 'rows') steps.recordEdit(); });
@@ -148,7 +152,7 @@ export function close(desk) {
 
 // createRow adds an empty row above the row before, or at the end.
 function createRow(dock, before = null) {
-  const row = dock.querySelector('template').content.firstElementChild.cloneNode(true);
+  const row = [...dock.children].find((child) => child.matches('template')).content.firstElementChild.cloneNode(true);
   dock.querySelector('tbody').insertBefore(row, before);
   for (const cell of cellsOf(row)) prepare(cell);
   return row;
@@ -269,12 +273,16 @@ async function addSimilarRows(dock) {
   const found = await findSimilarRows(example, page);
   if (!dock.isConnected) return; // the next document is shown already
   const existing = tableRows(dock).map((one) => ({ row: one, at: firstPlace(exampleOf(one)) }));
-  const missing = found.filter(({ at }) => !existing.some((old) => onSameLine(old.at, at)));
+  const onPage = new Map(); // rows are compared within a page only
+  for (const old of existing) if (old.at) (onPage.get(old.at.page) ?? onPage.set(old.at.page, []).get(old.at.page)).push(old);
+  const missing = found.filter(({ at }) => !onPage.get(at.page)?.some((old) => onSameLine(old.at, at)));
   status.textContent = text(missing.length === 0 ? 'js.like_none' : missing.length === 1 ? 'js.like_one' : 'js.like_other', missing.length);
   if (!missing.length) return;
   steps.record(dock);
+  let below = 0; // the first existing row that is printed below the added one; missing is in reading order
   for (const { at, cells } of missing) {
-    const added = createRow(dock, existing.find((old) => old.at && isAbove(at, old.at))?.row);
+    while (below < existing.length && !(existing[below].at && isAbove(at, existing[below].at))) below++;
+    const added = createRow(dock, existing[below]?.row);
     cellsOf(added).forEach((cell, i) => { if (cells[i]) put(cell, formatTyped(cell, cells[i].text), { page: at.page, box: cells[i].box }); });
   }
   for (const old of existing) if (!old.at && readRow(old.row).empty) old.row.remove();

@@ -1,6 +1,7 @@
 // What a person decided is sent until the node has it. It is kept in the browser
 // (IndexedDB) from the moment it was decided, so that neither a reload nor a broken
 // line loses it, and each request has a name, so that sending it twice changes nothing.
+import { afterPaint } from './paint.js';
 
 const listeners = new Set();
 const waiting = new Map(); // name to entry
@@ -56,7 +57,7 @@ export async function add(entry) {
   decisions.set(entry.id, { made: performance.now(), heard: Infinity });
   tell();
   const done = change('sent', 'readwrite', (s) => s.put(entry, entry.body.once));
-  soon(0);
+  afterPaint().then(() => soon(0));
   await done;
 }
 

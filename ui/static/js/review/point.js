@@ -2,6 +2,7 @@
 // large a piece as the value's kind allows; again: the word alone; with Shift: up to
 // there. Dragging takes all words that are touched.
 import { around, between, takeAt, touched, wordAt } from './words.js';
+import { afterPaint } from './paint.js';
 import { read, show } from './values.js';
 import { another, entryOf, how, put, reach, valueOf } from './rows.js';
 
@@ -148,7 +149,7 @@ export function startPointing(next) {
   desk = next;
   current = before = drag = null;
   known = new Map();
-  wordsOf(1);
+  afterPaint().then(() => wordsOf(1));
   desk.addEventListener('focusin', (e) => {
     const row = e.target.closest('[data-item], [data-cell]');
     if (row !== current) light(0);

@@ -2,7 +2,9 @@
 // their pictures, while a person works on the one before.
 import { onEvent } from '../live.js';
 import { decided, signedOut, unheard } from './outbox.js';
+import { afterPaint } from './paint.js';
 import { addresses, forget, place, prefetchHeader, shown } from './pictures.js';
+import { prepareDocument } from './prepare.js';
 import { addressOf, asked, later } from './way.js';
 
 const ahead = []; // {id, desk, picture, address, since, given}
@@ -20,6 +22,7 @@ export async function load(id, wish, prefetch = false) {
   if (!desk) return null;
   if (prefetch) desk.dataset.prefetched = '';
   for (const spare of desk.querySelectorAll('noscript')) spare.remove(); // read as elements where nothing runs scripts
+  prepareDocument(desk);
   const first = desk.querySelector('.sheet img')?.getAttribute('src');
   const loaded = { id, desk, address: addressOf(id, wish), since, given };
   if (!first || !await place(desk, first)) return loaded; // the page requests the picture itself once it is displayed
@@ -35,6 +38,7 @@ export async function load(id, wish, prefetch = false) {
 export async function reportShown(desk) {
   if (!('prefetched' in desk.dataset)) return;
   delete desk.dataset.prefetched;
+  await afterPaint();
   for (;;) {
     const answer = await fetch(`/api/v1/documents/${desk.dataset.doc}`, { method: 'HEAD', keepalive: true }).catch(() => null);
     if (answer && answer.status < 500 && answer.status !== 401) return;
@@ -68,6 +72,7 @@ export function fill(current, wish) {
   at = { current, wish };
   filling ??= (async () => {
     try {
+      await afterPaint();
       while (ahead.length < 2) {
         const claims = await claim(at.current, at.wish, 2 - ahead.length);
         let more = false;

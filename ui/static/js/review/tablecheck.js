@@ -144,7 +144,9 @@ export function suggestFix(dock) {
     return { message: describeRow(current, expected.get(current)), label: text('js.lines_use', value), cell: cellNamed(current, 'line_total'), value };
   }
   if (!wrongRows.length) return null;
-  const next = wrongRows.find((row) => row.sectionRowIndex > (current?.sectionRowIndex ?? -1)) ?? wrongRows[0];
+  const wrong = new Set(wrongRows);
+  const following = tableRows(dock).slice((current?.sectionRowIndex ?? -1) + 1);
+  const next = following.find((row) => wrong.has(row)) ?? wrongRows[0];
   return { message: text(wrongRows.length === 1 ? 'js.lines_wrong_one' : 'js.lines_wrong_other', wrongRows.length), label: text('js.lines_show'), cell: cellNamed(next, 'line_total') };
 }
 

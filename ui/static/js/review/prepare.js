@@ -1,0 +1,17 @@
+// The work on a document that needs no layout. A prefetched document has it done before it is displayed.
+import { showTimes } from '../times.js';
+import { prepareTables } from './grid.js';
+import { prepare, rowsOf } from './rows.js';
+import { showSums } from './sums.js';
+
+const prepared = new WeakSet();
+
+// prepareDocument formats a document's values and checks its sums. Further calls do nothing.
+export function prepareDocument(desk) {
+  if (prepared.has(desk)) return;
+  prepared.add(desk);
+  for (const row of rowsOf(desk)) prepare(row);
+  prepareTables(desk);
+  showTimes(desk);
+  showSums(desk);
+}
