@@ -50,7 +50,7 @@ func (n *Node) checklist() ui.Checklist {
 		return nil
 	}
 	return settings.Installation{
-		Companies: len(n.books.Companies()), Suppliers: suppliers.Total, Users: len(accounts), Keys: keys, Connections: n.connections.All(), Sections: all.Sections(),
+		Companies: len(n.books.Companies()), Suppliers: suppliers, Users: len(accounts), Keys: keys, Connections: n.connections.All(), Sections: all.Sections(),
 	}.Checklist()
 }
 

@@ -31,9 +31,13 @@ type LLMSettings struct {
 	Share AskedShare
 
 	Models  []LLMModel
-	Presets []Option
+	Adding  *LLMModel // the form for a new local model is open, with these values
+	Editing *LLMModel // the form for this model is open
+	Presets []Option  // external models that can still be added: name and host
 	Rules   []EgressRule
 	Types   []Option // document types that rules can apply to
+	// Currency is that of all limits. MonthlyLimit is the overall monthly limit as a decimal, or empty.
+	Currency, MonthlyLimit string
 	// spending limits
 	Caps []SpendingLimit
 	Left []Departure // the latest outbound requests
@@ -47,6 +51,9 @@ type LLMModel struct {
 	On, LAN bool
 	Changed bool   // a change awaits approval
 	In, Out string // prices per million tokens; empty: unknown
+	// Timeout is the request timeout in seconds. If it is empty, DefaultTimeout applies.
+	Timeout        string
+	DefaultTimeout int
 
 	Trouble bool // enabled but not responding
 	// explanation of the provider's current state
@@ -57,7 +64,7 @@ type LLMModel struct {
 
 // AskedShare shows, by type and week, what share of the processed documents needed an LLM request.
 type AskedShare struct {
-	Weeks []string // month and day of each week's Monday
+	Weeks []string // the date of each week's Monday, newest first
 	Types []LLMTypeUsage
 }
 
@@ -73,10 +80,6 @@ type LLMWeekUsage struct{ Read, Asked int }
 
 // Share returns the fraction of documents that needed an LLM request, from 0 to 1.
 func (w LLMWeekUsage) Share() float64 { return float64(w.Asked) / float64(max(1, w.Read)) }
-
-// Level returns the share of documents that needed an LLM request as a shading level from 0 to 4. Each level is a
-// quarter, rounded up.
-func (w LLMWeekUsage) Level() int { return (4*w.Asked + w.Read - 1) / max(1, w.Read) }
 
 // ModelProof shows how far reviews confirm the accuracy of an LLM's responses for a document type.
 type ModelProof struct {
@@ -130,13 +133,22 @@ type EvaluationField struct {
 	Right, Wrong, None, Accepted, Missed int
 }
 
-// EgressRule is a rule for what data may be sent to an LLM. What describes the document types, fields or sources
-// that the rule covers. Form is how their data may be sent: "text", "masked", "page" or "never".
-type EgressRule struct{ What, Form string }
+// LLMSelector describes what a rule or limit applies to: the titles of a document type and a field, and an intake
+// channel. An empty part matches everything.
+type LLMSelector struct{ Type, Field, Source string }
 
-// SpendingLimit is a limit on LLM spending. What describes what the limit applies to, and Amount is the limit. Spent is
-// an upper bound on the spending so far.
-type SpendingLimit struct{ What, Amount, Spent string }
+// EgressRule is a rule for what data may be sent to an LLM.
+type EgressRule struct {
+	LLMSelector
+	Form string // disclosure level, such as "text" or "never"
+}
+
+// SpendingLimit is a limit on LLM spending.
+type SpendingLimit struct {
+	LLMSelector
+	// Per is "day" or "month", and Amount is the limit. Spent is an upper bound on the spending so far.
+	Per, Amount, Spent string
+}
 
 // Costs summarises the spending on external LLMs, for the overview page.
 type Costs struct {
@@ -161,9 +173,10 @@ type CloudTrial struct {
 // Departure is a logged outbound LLM request.
 type Departure struct {
 	At time.Time
-	// Document is the document's ID, and Fields lists the requested fields. Why is the reason for the request.
-	Document, Fields, Model, Why string
-	Bytes                        int64
-	Cost, Error                  string
-	Open                         bool // no outcome is recorded
+	// Document is the document's ID. DocumentName is empty if the document is erased or outside the access scope.
+	Document, DocumentName, Model string
+	Fields                        []string // titles of the requested fields
+	Bytes                         int64
+	Cost, Error                   string
+	Open                          bool // no outcome is recorded
 }

@@ -12,6 +12,7 @@ import (
 
 	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 )
 
 // asked is a site with one model that is off, and reviewed documents to try it on.
@@ -27,10 +28,11 @@ type asked struct {
 
 	models     []doc.Connection
 	unanswered int
+	entries    []doc.EgressEntry
 }
 
 func newAsked() *asked {
-	return &asked{settings: doc.LLMSettings{Currency: "EUR", Providers: []doc.Provider{{Name: "far", Model: "large", URL: "https://api.example/v1", Prices: &doc.Prices{In: 1_000_000, Out: 2_000_000}}}}}
+	return &asked{settings: doc.LLMSettings{Currency: "EUR", Providers: []doc.Provider{{Name: "far", Kind: doc.ProviderOpenAI, Model: "large", URL: "https://api.example/v1", Prices: &doc.Prices{In: 1_000_000, Out: 2_000_000}}}}}
 }
 
 func (a *asked) Status() (doc.LLMStatus, error) {
@@ -63,7 +65,21 @@ func (a *asked) Resume(context.Context) error {
 	return nil
 }
 
-func (*asked) Entries(context.Context, doc.ID, int) ([]doc.EgressEntry, error) { return nil, nil }
+func (a *asked) Set(_ context.Context, s doc.LLMSettings) (doc.LLMSettings, error) {
+	if err := egress.Validate(s); err != nil {
+		return s, err
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.settings = s
+	return s, nil
+}
+
+func (a *asked) Entries(context.Context, doc.ID, int) ([]doc.EgressEntry, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.entries, nil
+}
 
 func (a *asked) Proofs(context.Context) ([]doc.ModelValidation, error) {
 	return []doc.ModelValidation{{Provider: "far", Type: "receipt", Answers: 12, Right: 11, Vendors: 7, Missing: 13}}, nil
@@ -126,14 +142,14 @@ func TestCloud_TrialOfAModel(t *testing.T) {
 	b := openTab(t, browser, s)
 	b.signIn()
 	b.open("/cloud")
-	on := `document.querySelector('th[scope=row] .chip').textContent.trim() === 'on'`
+	on := `document.querySelector('.model-list .badge')?.textContent === 'Enabled'`
 	b.do("ask what a trial takes", chromedp.Click(chromedp.CSS(`.row-acts summary`)), chromedp.Click(chromedp.CSS(`form[action="/cloud/models/far/plan"] button`)), chromedp.WaitReady(chromedp.CSS(`#plan`)))
 	if text := eval[string](b, `document.querySelector('#plan').textContent`); !containsAll(text, "50 of 90", "0.02 EUR") {
 		t.Errorf("the plan says %q", text)
 	}
 	b.shot("cloud-plan")
 	b.do("begin", chromedp.Click(chromedp.CSS(`form[action="/cloud/models/far/try"] button`)), chromedp.WaitReady(chromedp.CSS(`[data-trial=far] tbody tr`)))
-	if text := eval[string](b, `document.querySelector('[data-trial=far]').textContent`); !containsAll(text, "total", "47", "44, of which 1 wrong") {
+	if text := eval[string](b, `document.querySelector('[data-trial=far]').textContent`); !containsAll(text, "Total Receipt", "47", "44, of which 1 incorrect") {
 		t.Errorf("the trial says %q", text)
 	}
 	b.shot("cloud-trial")
@@ -159,13 +175,54 @@ func TestCloud_Forecast(t *testing.T) {
 	b.signIn()
 	b.open("/cloud")
 	b.do("ask what 2,000 documents cost", chromedp.SendKeys(chromedp.CSS(`#ahead input`), "2000"), chromedp.Click(chromedp.CSS(`#ahead button`)), chromedp.WaitReady(chromedp.CSS(`#ahead dl`)))
-	if text := eval[string](b, `document.querySelector('#ahead').textContent`); !containsAll(text, "1\u202f000", "0.60 EUR", "12 min", "480", "One limit has 0.30 EUR left") {
+	if text := eval[string](b, `document.querySelector('#ahead').textContent`); !containsAll(text, "1\u202f000", "0.60 EUR", "12 min", "480", "A spending limit has 0.30 EUR left") {
 		t.Errorf("the forecast says %q", text)
 	}
 	b.shot("cloud-forecast")
 	b.open("/cloud?documents=many")
 	if text := eval[string](b, `document.querySelector('[role=alert]').textContent`); !containsAll(text, `"many" is not a valid number of documents`) {
 		t.Errorf("bad input gives %q", text)
+	}
+}
+
+// A refused form keeps its values, a timeout can be set and changed, and requests show titles instead of IDs.
+func TestCloud_AddModelWithTimeout(t *testing.T) {
+	t.Parallel()
+	browser := openBrowser(t)
+	s := openSite(t, true)
+	const missing = "6r33r9ab5tzkjsgzmrfk0wzr67"
+	var entry doc.EgressEntry
+	entry.Document, entry.Type, entry.Fields = missing, "invoice", []string{"seller_name"}
+	s.cloud.mu.Lock()
+	s.cloud.entries = []doc.EgressEntry{entry}
+	s.cloud.mu.Unlock()
+	b := openTab(t, browser, s)
+	b.signIn()
+	b.open("/cloud?add=local")
+	if text := eval[string](b, `document.querySelector('#requests tbody').textContent`); !containsAll(text, "Document not available", "Supplier") || strings.Contains(text, missing) {
+		t.Errorf("the request is shown as %q", text)
+	}
+	submit := func(script string) {
+		t.Helper()
+		eval[bool](b, `(() => { const f = document.querySelector('#add form'); `+script+`; f.requestSubmit(); return true; })()`)
+	}
+	timeout := func() int {
+		status, _ := s.cloud.Status()
+		p, _ := status.Settings.Provider("office")
+		return p.TimeoutSeconds
+	}
+	submit(`f.elements.name.value = 'Office!'; f.at.value = 'localhost:11434/v1'; f.model.value = 'small'; f.timeout.value = '900'`)
+	b.until("the name is refused and the values are kept", `document.querySelector('[role=alert]') && document.querySelector('#add [name=timeout]')?.value === '900'`)
+	submit(`f.elements.name.value = 'office'`)
+	b.until("the model is listed", `document.querySelector('[href="/cloud?edit=office#add"]')`)
+	if got := timeout(); got != 900 {
+		t.Errorf("the timeout is %d seconds, want 900", got)
+	}
+	b.open("/cloud?edit=office")
+	submit(`f.timeout.value = ''`)
+	b.until("the form is closed", `location.search === ''`)
+	if got := timeout(); got != 0 {
+		t.Errorf("the timeout is %d seconds, want 0 for the default", got)
 	}
 }
 
@@ -189,15 +246,15 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 	b := openTab(t, browser, s)
 	b.signIn()
 	b.open("/cloud")
-	if text := eval[string](b, `document.querySelector('[data-state=trouble]').textContent`); !containsAll(text, "rejected the API key", "since") {
+	if text := eval[string](b, `document.querySelector('[data-why]').textContent`); !containsAll(text, "rejected the API key", "since") {
 		t.Errorf("the model says %q", text)
 	}
-	if text := eval[string](b, `document.querySelector('#proof').textContent`); !containsAll(text, "11 of 12 right, from 7 suppliers", "13 more suppliers") {
+	if text := eval[string](b, `document.querySelector('#proof').textContent`); !containsAll(text, "11 of 12 correct, from 7 suppliers", "13 more suppliers") {
 		t.Errorf("the proof says %q", text)
 	}
 	b.shot("cloud-outage")
 	b.do("ask again", chromedp.Click(chromedp.CSS(`form[action="/cloud/again"] button`)), chromedp.WaitReady(chromedp.CSS(`[role=status]`)))
-	if text := eval[string](b, `document.querySelector('[role=status]').textContent`); !containsAll(text, "asked about again: 1\u202f204") {
+	if text := eval[string](b, `document.querySelector('[role=status]').textContent`); !containsAll(text, "being retried: 1\u202f204") {
 		t.Errorf("it says %q", text)
 	}
 }

@@ -174,6 +174,10 @@ func TestDocument_ReviewOutsideTheQueue(t *testing.T) {
 	if path := eval[string](b, `location.pathname`); path != "/documents/"+string(id) || !strings.Contains(history, "anna approved the document.") || !strings.Contains(history, "134.60 144.59") {
 		t.Errorf("%s has the history %q", path, history)
 	}
+	c.until("the save is confirmed", `document.querySelector('[data-outcome]').textContent === 'Saved'`)
+	if got := eval[string](b, `document.querySelector('[data-export-menu] [action="/many/excel"] [name=id]').value`); got != string(id) {
+		t.Errorf("the export menu names document %q, want %s", got, id)
+	}
 }
 
 // One key takes a language model's suggestion, also after the value was restored.

@@ -5,7 +5,9 @@ package e2e_test
 import (
 	"fmt"
 	"net/http"
+	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -20,12 +22,18 @@ import (
 // TestP7 measures how long a clerk waits for the next document: from the key that approves one to the next
 // on the screen, as the page itself marks it, and beside it the processor time that the page took meanwhile,
 // which other programs do not lengthen. Each is an invoice of its own, approved after a short look.
-// With -short they are 20 for 200.
+// There are 200 documents, 20 with -short, or as many as RECTO_REVIEW_DOCUMENTS specifies.
 func TestP7(t *testing.T) {
 	const look = 500 * time.Millisecond
 	documents := 200
 	if testing.Short() {
 		documents = 20
+	}
+	if value := os.Getenv("RECTO_REVIEW_DOCUMENTS"); value != "" {
+		var err error
+		if documents, err = strconv.Atoi(value); err != nil || documents < 10 {
+			t.Fatalf("RECTO_REVIEW_DOCUMENTS is %q, want a number of at least 10", value)
+		}
 	}
 	b := openTab(t, 30*time.Minute)
 	p := newProcess(t)

@@ -30,6 +30,9 @@ func (s *server) documentPages() []api.Route {
 	}
 }
 
+// checklistDocuments is the number of documents up to which the home page links to an unfinished set-up checklist.
+const checklistDocuments = 50
+
 // overviewPage renders the home page, with document counts, LLM costs and the latest documents. Parts that the
 // caller may not see are left out.
 func (s *server) overviewPage(c *api.Request) error {
@@ -47,7 +50,7 @@ func (s *server) overviewPage(c *api.Request) error {
 			view.Counts[string(state)] = n
 		}
 	}
-	if view.Total == view.SampleDocuments {
+	if view.Total-view.SampleDocuments <= checklistDocuments {
 		view.Checklist = c.Checklist()
 	}
 	if s.ports.Costs != nil && c.Principal().May(auth.Maintain) {

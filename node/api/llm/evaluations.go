@@ -109,7 +109,7 @@ func (h handlers) providerActionForm(do func(ctx context.Context, provider strin
 }
 
 // evaluationViews converts the model evaluations in status to their view models.
-func evaluationViews(status doc.LLMStatus) []ui.ModelTrial {
+func evaluationViews(status doc.LLMStatus, names titles) []ui.ModelTrial {
 	var out []ui.ModelTrial
 	for _, t := range status.Trials {
 		view := ui.ModelTrial{
@@ -117,7 +117,7 @@ func evaluationViews(status doc.LLMStatus) []ui.ModelTrial {
 			Cost: formatMicros(t.Cost.Micros, status.Settings.Currency), Error: t.Error,
 		}
 		for _, f := range t.Fields {
-			view.Fields = append(view.Fields, ui.EvaluationField{Type: f.Type, Field: f.Field, Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})
+			view.Fields = append(view.Fields, ui.EvaluationField{Type: names.ofType(f.Type), Field: names.ofField(f.Type, f.Field), Right: f.Right, Wrong: f.Wrong, None: f.None, Accepted: f.Accepted, Missed: f.Missed})
 		}
 		out = append(out, view)
 	}

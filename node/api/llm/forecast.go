@@ -29,6 +29,9 @@ func (h handlers) getForecast(r *api.Request) error {
 
 // settingsPage renders the LLM settings page, with a cost forecast if the query requests one.
 func (h handlers) settingsPage(r *api.Request) error {
+	if r.Query("add") != "" {
+		return h.renderPage(r, ui.LLMSettings{Adding: localModelForm(nil)})
+	}
 	if r.Query("documents") == "" {
 		return h.renderPage(r, ui.LLMSettings{})
 	}

@@ -1,6 +1,7 @@
 package llm
 
 import (
+	"cmp"
 	"errors"
 	"math"
 	"net/url"
@@ -34,7 +35,11 @@ func (h handlers) pageRoutes() []api.Route {
 			case errors.Is(err, errRendered):
 				return nil
 			case errors.As(err, &known):
-				return h.renderPage(r, ui.LLMSettings{Error: r.ErrorMessage(err)})
+				view := ui.LLMSettings{Error: r.ErrorMessage(err)}
+				if v.Has("at") {
+					view.Adding = localModelForm(v)
+				}
+				return h.renderPage(r, view)
 			case err != nil:
 				return err
 			}
@@ -60,6 +65,7 @@ func (h handlers) pageRoutes() []api.Route {
 		form("/again", "cloud.again", "Retry unanswered LLM requests", h.retryUnansweredForm),
 		form("/back", "cloud.back", "Roll back the last LLM approval", func(r *api.Request, _ url.Values) error { _, err := h.RollBack(r.Context()); return err }),
 		form("/models/:name/key", "cloud.key", "Set an LLM provider's API key", h.setProviderKeyForm),
+		form("/models/:name/timeout", "cloud.set", "Set an LLM provider's timeout", h.setProviderTimeout),
 		form("/models/:name/on", "cloud.set", "Enable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, true) }),
 		form("/models/:name/off", "cloud.set", "Disable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
 		form("/models/:name/remove", "cloud.set", "Remove an LLM provider", h.removeModel),
@@ -85,8 +91,23 @@ func (h handlers) updateSettings(r *api.Request, fn func(*doc.LLMSettings) error
 	return err
 }
 
+// localModelForm returns the form for a new local model, filled in with the submitted values.
+func localModelForm(form url.Values) *ui.LLMModel {
+	return &ui.LLMModel{Name: form.Get("name"), At: form.Get("at"), Model: form.Get("model"), Timeout: form.Get("timeout"), LAN: true, DefaultTimeout: defaultTimeoutSeconds(true)}
+}
+
+// parseTimeout returns the form's timeout in seconds, or 0 for the default. Saving the settings checks the range.
+func parseTimeout(form url.Values) (int, error) {
+	seconds, err := strconv.Atoi(cmp.Or(strings.TrimSpace(form.Get("timeout")), "0"))
+	if err != nil {
+		return 0, doc.Errorf(doc.Invalid, "%q is not a valid timeout: enter a whole number of seconds", form.Get("timeout"))
+	}
+	return seconds, nil
+}
+
 // addModel adds an LLM provider to the settings from the submitted form. If the form's name matches a built-in
 // preset, the provider starts from that preset. Otherwise it is set up as an OpenAI-compatible server on the LAN.
+// For an external provider, the form for its API key follows.
 func (h handlers) addModel(r *api.Request, form url.Values) error {
 	status, err := h.Gate.Status()
 	if err != nil {
@@ -106,9 +127,33 @@ func (h handlers) addModel(r *api.Request, form url.Values) error {
 	if model := strings.TrimSpace(form.Get("model")); model != "" {
 		p.Model = model
 	}
-	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
+	if p.TimeoutSeconds, err = parseTimeout(form); err != nil {
+		return err
+	}
+	err = h.updateSettings(r, func(settings *doc.LLMSettings) error {
 		settings.Providers = append(settings.Providers, p)
 		return nil
+	})
+	if err != nil || p.LAN {
+		return err
+	}
+	return cmp.Or(r.Redirect("/cloud?edit="+url.QueryEscape(p.Name)+"#add"), errRendered)
+}
+
+// setProviderTimeout sets the request timeout of the provider named in the path, and of its change that awaits
+// approval.
+func (h handlers) setProviderTimeout(r *api.Request, form url.Values) error {
+	seconds, err := parseTimeout(form)
+	if err != nil {
+		return err
+	}
+	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) {
+		settings.Providers[i].TimeoutSeconds = seconds
+		for n := range settings.Trying {
+			if settings.Trying[n].Name == settings.Providers[i].Name {
+				settings.Trying[n].TimeoutSeconds = seconds
+			}
+		}
 	})
 }
 

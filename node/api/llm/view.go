@@ -2,7 +2,9 @@ package llm
 
 import (
 	"fmt"
+	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
@@ -20,19 +22,52 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 	if err != nil {
 		return err
 	}
-	s := st.Settings
+	types, err := h.types(r.Context())
+	if err != nil {
+		return err
+	}
+	names := titles(types)
 	view.Frame = r.Frame(menuSection)
 	for _, w := range st.Warnings {
 		view.Warnings = append(view.Warnings, r.Translate(w))
 	}
 	if st.Stopped != nil {
-		view.Stopped, view.StoppedBy, view.StoppedAt = true, st.Stopped.By, st.Stopped.At
+		view.Stopped, view.StoppedBy, view.StoppedAt = true, r.UserDisplayName(st.Stopped.By), st.Stopped.At
 	}
-	view.Trials, view.Back = evaluationViews(st), s.Before != nil
-	for _, p := range slices.Concat(s.Providers, s.Trying) {
-		m := ui.LLMModel{Name: p.Name, Model: p.Model, At: p.URL, On: p.On, LAN: p.LAN}
-		if len(view.Models) >= len(s.Providers) {
-			m.Changed, m.On = true, false
+	view.Trials, view.Back, view.Unanswered = evaluationViews(st, names), st.Settings.Before != nil, st.Unanswered
+	addModels(r, &view, st)
+	addRulesAndLimits(&view, st, names)
+	for _, t := range types {
+		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: t.Title})
+	}
+	proofs, err := h.Proofs(r.Context())
+	if err != nil {
+		return err
+	}
+	for _, p := range proofs {
+		const hundred = 100
+		view.Proofs = append(view.Proofs, ui.ModelProof{
+			Model: p.Provider, Type: names.ofType(p.Type), Answers: p.Answers, Right: p.Right, Vendors: p.Vendors, Missing: p.Missing, Holds: p.Holds, Accepted: int(hundred * p.Accepted),
+		})
+	}
+	if view.Share, err = h.usageTable(r, names); err != nil {
+		return err
+	}
+	for _, d := range entries {
+		view.Left = append(view.Left, ledgerEntryView(r, d, st.Settings.Currency, names))
+	}
+	return r.Render(ui.PageCloud, view)
+}
+
+// addModels adds the configured models and the external presets that are not configured yet to view. It opens the
+// form of the model that the query parameter edit names.
+func addModels(r *api.Request, view *ui.LLMSettings, st doc.LLMStatus) {
+	s := st.Settings
+	for n, p := range slices.Concat(s.Providers, s.Trying) {
+		m := ui.LLMModel{Name: p.Name, Model: p.Model, At: p.URL, Changed: n >= len(s.Providers), LAN: p.LAN, DefaultTimeout: defaultTimeoutSeconds(p.LAN)}
+		m.On = p.On && !m.Changed
+		if p.TimeoutSeconds > 0 {
+			m.Timeout = strconv.Itoa(p.TimeoutSeconds)
 		}
 		if i := slices.IndexFunc(st.Models, func(c doc.Connection) bool { return m.On && c.Name == p.Name }); i >= 0 && st.Models[i].Cause != nil {
 			c := st.Models[i]
@@ -45,63 +80,51 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 			m.In, m.Out = formatMicros(p.Prices.In, s.Currency), formatMicros(p.Prices.Out, s.Currency)
 		}
 		view.Models = append(view.Models, m)
+		if !m.Changed && p.Name == r.Query("edit") {
+			view.Editing = &m
+		}
 	}
 	for _, p := range st.Presets {
-		view.Presets = append(view.Presets, ui.Option{Value: p.Name})
+		_, added := s.Provider(p.Name)
+		if address, err := url.Parse(p.URL); err == nil && !added && !p.LAN {
+			view.Presets = append(view.Presets, ui.Option{Value: p.Name, Text: address.Host})
+		}
 	}
-	for _, rule := range s.Policy.Rules {
-		view.Rules = append(view.Rules, ui.EgressRule{What: formatSelector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
+}
+
+// defaultTimeoutSeconds returns the request timeout of a local or external provider that sets none.
+func defaultTimeoutSeconds(local bool) int {
+	return int(doc.Provider{LAN: local}.RequestTimeout().Seconds())
+}
+
+// addRulesAndLimits adds the disclosure rules and the spending limits to view.
+func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
+	view.Currency = st.Settings.Currency
+	for _, rule := range st.Settings.Policy.Rules {
+		view.Rules = append(view.Rules, ui.EgressRule{LLMSelector: names.selector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
 	}
 	for _, c := range st.Caps {
-		what := c.Per
-		if c.Type != "" || c.Source != "" {
-			what += ", " + formatSelector(c.Type, "", c.Source)
-		}
-		view.Caps = append(view.Caps, ui.SpendingLimit{What: what, Amount: formatMicros(c.Micros, s.Currency), Spent: formatMicros(c.Spent, s.Currency)})
-	}
-	types, err := h.types(r.Context())
-	if err != nil {
-		return err
-	}
-	for _, t := range types {
-		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: t.Title})
-	}
-	view.Unanswered = st.Unanswered
-	proofs, err := h.Proofs(r.Context())
-	if err != nil {
-		return err
-	}
-	for _, p := range proofs {
-		const hundred = 100
-		view.Proofs = append(view.Proofs, ui.ModelProof{
-			Model: p.Provider, Type: p.Type, Answers: p.Answers, Right: p.Right, Vendors: p.Vendors, Missing: p.Missing, Holds: p.Holds, Accepted: int(hundred * p.Accepted),
+		view.Caps = append(view.Caps, ui.SpendingLimit{
+			LLMSelector: names.selector(c.Type, "", c.Source), Per: c.Per, Amount: formatMicros(c.Micros, view.Currency), Spent: formatMicros(c.Spent, view.Currency),
 		})
+		if c.Per == doc.CapMonth && c.Type == "" && c.Source == "" {
+			view.MonthlyLimit = strings.TrimSpace(formatMicros(c.Micros, ""))
+		}
 	}
-	if view.Share, err = h.usageTable(r, types); err != nil {
-		return err
-	}
-	for _, d := range entries {
-		view.Left = append(view.Left, ledgerEntryView(d, s.Currency))
-	}
-	return r.Render(ui.PageCloud, view)
 }
 
 // usageTable returns the view of how many documents needed an LLM request, with a row per type and a cell per
-// week.
-func (h handlers) usageTable(r *api.Request, types []doc.Type) (out ui.AskedShare, err error) {
+// week, newest first.
+func (h handlers) usageTable(r *api.Request, names titles) (out ui.AskedShare, err error) {
 	share, err := h.Share(r.Context(), defaultUsageWeeks)
 	if err != nil {
 		return out, err
 	}
-	for _, week := range share.Weeks {
-		out.Weeks = append(out.Weeks, week[len("2006-"):])
-	}
+	out.Weeks = slices.Clone(share.Weeks)
+	slices.Reverse(out.Weeks)
 	for _, t := range share.Types {
-		row := ui.LLMTypeUsage{Type: t.Type, Title: t.Type}
-		if i := slices.IndexFunc(types, func(x doc.Type) bool { return x.Name == t.Type && x.Title != "" }); i >= 0 {
-			row.Title = types[i].Title
-		}
-		for n, read := range t.Read {
+		row := ui.LLMTypeUsage{Type: t.Type, Title: names.ofType(t.Type)}
+		for n, read := range slices.Backward(t.Read) {
 			row.Weeks = append(row.Weeks, ui.LLMWeekUsage{Read: read, Asked: t.Asked[n]})
 		}
 		out.Types = append(out.Types, row)
@@ -110,27 +133,18 @@ func (h handlers) usageTable(r *api.Request, types []doc.Type) (out ui.AskedShar
 }
 
 // ledgerEntryView converts an egress ledger entry to its view model.
-func ledgerEntryView(entry doc.EgressEntry, currency string) ui.Departure {
-	out := ui.Departure{At: entry.At, Document: string(entry.Document), Fields: strings.Join(entry.Fields, ", "), Model: entry.Model, Why: entry.Why, Bytes: int64(entry.Bytes), Open: entry.Outcome == nil}
+func ledgerEntryView(r *api.Request, entry doc.EgressEntry, currency string, names titles) ui.Departure {
+	out := ui.Departure{At: entry.At, Document: string(entry.Document), Model: entry.Model, Bytes: int64(entry.Bytes), Open: entry.Outcome == nil}
+	if link := r.DocumentLink(entry.Document); link != nil && link.Name != link.ID { // the link to a missing document has its ID as name
+		out.DocumentName = link.Name
+	}
+	for _, field := range entry.Fields {
+		out.Fields = append(out.Fields, names.ofField(entry.Type, field))
+	}
 	if entry.Outcome != nil {
 		out.Cost, out.Error = formatMicros(entry.Outcome.Cost.Micros, currency), entry.Outcome.Error
 	}
 	return out
-}
-
-// formatSelector returns a label for what an LLM rule or spending limit applies to, such as "invoice · total".
-// Empty arguments are left out. If all are empty, it returns "*".
-func formatSelector(docType, field, source string) string {
-	var parts []string
-	for _, p := range []string{docType, field, source} {
-		if p != "" {
-			parts = append(parts, p)
-		}
-	}
-	if len(parts) == 0 {
-		return "*"
-	}
-	return strings.Join(parts, " · ")
 }
 
 // formatMicros formats an amount in millionths of a currency unit, with two decimal places or as many as are

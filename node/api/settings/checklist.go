@@ -10,10 +10,11 @@ import (
 
 // Installation describes what has been set up so far.
 type Installation struct {
-	Companies, Suppliers, Users int
-	Keys                        []auth.Key
-	Connections                 []doc.Connection
-	Sections                    []ui.Section // all kinds of connection
+	Companies, Users int
+	Suppliers        doc.SupplierPage // the first page
+	Keys             []auth.Key
+	Connections      []doc.Connection
+	Sections         []ui.Section // all kinds of connection
 }
 
 // Checklist returns the first-run checklist for the installation.
@@ -25,9 +26,11 @@ func (in Installation) Checklist() ui.Checklist {
 		return slices.ContainsFunc(in.Sections, func(s ui.Section) bool { return s.Group == group && hasKind(s.Name) })
 	}
 	hasDevice := slices.ContainsFunc(in.Keys, func(k auth.Key) bool { return k.Role == auth.Station })
+	// Recto learns a supplier from the first invoice, which does not complete the step. More than a page of them does.
+	hasSuppliers := in.Suppliers.Next != "" || slices.ContainsFunc(in.Suppliers.Suppliers, func(s doc.SupplierSummary) bool { return !s.Learned })
 	return ui.Checklist{
 		{Name: "company", Path: "/settings/company", Done: in.Companies > 0},
-		{Name: "suppliers", Path: "/suppliers", Done: in.Suppliers > 0},
+		{Name: "suppliers", Path: "/suppliers", Done: hasSuppliers},
 		{Name: "inputs", Path: "/destinations#inputs", Done: hasGroup("inputs") || hasKind(doc.KindFolder) || hasDevice},
 		{Name: "colleagues", Path: "/people", Done: in.Users > 1 || hasGroup("sign_in")},
 		{Name: "backup", Path: "/destinations/backups", Done: hasKind("backups")},

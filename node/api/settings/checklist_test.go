@@ -14,7 +14,8 @@ func TestChecklist(t *testing.T) {
 	t.Parallel()
 	for want, in := range map[string]settings.Installation{
 		"":                  {Users: 1, Keys: []auth.Key{{Role: auth.Reader}}, Connections: []doc.Connection{{Kind: "webhook"}}},
-		"company suppliers": {Companies: 1, Suppliers: 3},
+		"company suppliers": {Companies: 1, Suppliers: doc.SupplierPage{Suppliers: []doc.SupplierSummary{{Learned: true}, {}}}},
+		"company":           {Companies: 1, Suppliers: doc.SupplierPage{Suppliers: []doc.SupplierSummary{{Learned: true}}}},
 		"inputs":            {Keys: []auth.Key{{Role: auth.Station}}},
 		"inputs colleagues": {Connections: []doc.Connection{{Kind: "mailbox"}, {Kind: "ldap"}}},
 		"colleagues backup": {Users: 2, Connections: []doc.Connection{{Kind: "backups"}}},

@@ -192,8 +192,27 @@ function listen() {
   });
 }
 
+const savedKey = 'recto-saved';
+
+// openDocument replaces this page with a document's page, which confirms once that the changes were saved, if they were.
+export function openDocument(id, saved) {
+  try { if (saved) sessionStorage.setItem(savedKey, id); } catch { /* storage is disabled: the history shows the change */ }
+  location.replace(`/documents/${id}`);
+}
+
+function confirmSave() {
+  try {
+    const status = document.querySelector(`[data-doc="${sessionStorage.getItem(savedKey)}"] [data-outcome]`);
+    sessionStorage.removeItem(savedKey);
+    if (!status) return;
+    status.textContent = text('js.outcome_saved');
+    document.addEventListener('input', () => { status.textContent = ''; }, { once: true });
+  } catch { /* as in openDocument */ }
+}
+
 export function startViewer() {
   if (!document.querySelector('[data-doc]')) return;
+  confirmSave();
   listen();
   watch();
   const found = document.querySelector('.found'); // what was looked for

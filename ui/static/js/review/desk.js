@@ -2,6 +2,7 @@
 // to the next one. The server renders every document; without scripts the same form works.
 import { text } from '../texts.js';
 import { onEvent } from '../live.js';
+import { openDocument } from '../viewer.js';
 import { answerOf, ends } from './before.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
@@ -29,6 +30,7 @@ let desk;
 let since = 0; // when this document came
 let acted = 0; // when the key or click came that decided
 let heard = Promise.resolve(); // what came back from the node is dealt with, one after the other
+let applied = false; // the node has stored the last decision on this document
 const calm = 300; // ms in which a key still belongs to the document before
 
 const checks = () => [...desk.querySelectorAll('[data-check]')];
@@ -103,7 +105,7 @@ async function showOutcome(stored) {
   desk.classList.add('waits');
   await stored;
   do { await outbox.empty(); await heard; } while (outbox.pending().length);
-  if (desk.querySelector('[data-ask]').hidden) { location.replace(`/documents/${desk.dataset.doc}`); return; }
+  if (desk.querySelector('[data-ask]').hidden) { openDocument(desk.dataset.doc, applied); return; }
   desk.classList.remove('waits');
   delete desk.dataset.decidedNow;
 }
@@ -253,7 +255,7 @@ function onKey(e) {
     if (revert(cell)) onInput({ target: entryOf(cell) }); else toggleTable();
     return true;
   }
-  if (cell) return grid.onGridKey(e, cell) && note();
+  if (cell) return grid.onGridKey(e, cell); // a key that changes rows raises recto:taken
   if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several]')) { confirm(e.target); return true; }
   if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge]')) { goOn(); return true; }
   const at = e.target.matches?.('[data-entry]') && rowAt(e.target);
@@ -310,6 +312,7 @@ function onClick(e) {
 async function hear(news) {
   showSaved();
   if (!news) return;
+  if (news.entry?.id === desk.dataset.doc) applied = news.ok === true;
   if (news.status === 401) signIn(desk.dataset.user);
   else if (news.status === 409) {
     const said = await settle(news.entry);

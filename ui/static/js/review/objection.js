@@ -2,6 +2,7 @@
 import { text } from '../texts.js';
 import { openBox } from './findings.js';
 import * as grid from './grid.js';
+import { panelOf } from './panel.js';
 import { changed, mark, rowsOf, valueOf } from './rows.js';
 import * as several from './several.js';
 
@@ -9,7 +10,7 @@ const titleOf = (row) => row.querySelector('label, h2').firstChild.textContent.t
 
 // sayAt says something beside the buttons, or takes back what was said.
 export function sayAt(desk, what) {
-  const line = desk.querySelector('[data-ask]');
+  const line = panelOf(desk).querySelector('[data-ask]');
   if (line.textContent !== what) line.textContent = what;
   line.hidden = !what;
 }

@@ -42,7 +42,7 @@ function spot(e, over = e.target) {
 
 // light marks what was taken on the page, and gives the mark.
 export function light(number, box) {
-  for (const group of desk.querySelectorAll('[data-taken]')) group.replaceChildren();
+  for (const group of desk.querySelector('[data-viewer]').querySelectorAll('[data-taken]')) group.replaceChildren();
   const group = desk.querySelector(`#page-${number} [data-taken]`);
   if (!group || !box) return null;
   const rect = document.createElementNS(svg, 'rect');

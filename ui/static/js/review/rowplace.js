@@ -27,7 +27,7 @@ export function locateRow(row) {
   return { page: line[0].page, box: [Math.min, Math.min, Math.max, Math.max].map((pick, side) => pick(...line.map(({ box }) => box[side]))) };
 }
 
-export function clearRowMark(desk) { desk.querySelector('.row-mark')?.remove(); }
+export function clearRowMark(desk) { desk.querySelector('[data-viewer]').querySelector('.row-mark')?.remove(); }
 
 // followRow marks a row on its page and scrolls the page until the mark is in view.
 export function followRow(row) {

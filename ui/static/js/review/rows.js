@@ -1,12 +1,13 @@
 // One value on the panel: what is typed, what it means, and whether somebody looked.
 import { text } from '../texts.js';
 import { how as language } from '../times.js';
+import { panelOf } from './panel.js';
 import { notation, read, show, spell } from './values.js';
 import { isWhole } from './several.js';
 export { show };
 
 export const how = notation(language);
-export const rowsOf = (desk) => [...desk.querySelectorAll('[data-item]')];
+export const rowsOf = (desk) => [...panelOf(desk).querySelectorAll('[data-item]')];
 export const entryOf = (row) => row.querySelector('[data-entry]');
 
 // reach puts the focus on a value, wherever it is folded away.

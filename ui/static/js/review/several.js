@@ -1,6 +1,8 @@
 // A file in which another document may begin: a question with three answers. None of them is under
 // Enter, which goes on and leaves the pages together.
-const question = (desk) => desk.querySelector('[data-several]');
+import { panelOf } from './panel.js';
+
+const question = (desk) => panelOf(desk).querySelector('[data-several]');
 
 // isWhole says whether somebody answered that the file is one document.
 export const isWhole = (desk) => question(desk)?.dataset.answered === 'one';

@@ -1,6 +1,7 @@
 // The sums that a document's type checks. One that does not add up says with which figures, follows
 // each change, and is gone as soon as it holds.
 import { refreshTables } from './grid.js';
+import { panelOf } from './panel.js';
 import { how, rowsOf, show, valueOf } from './rows.js';
 
 // centsOf gives an amount of the document; null: it has none.
@@ -38,7 +39,7 @@ export function showSums(desk) {
   refreshTables(desk);
   const rows = rowsOf(desk);
   const wrong = new Set();
-  const all = desk.querySelectorAll('[data-sum-check]');
+  const all = panelOf(desk).querySelectorAll('[data-sum-check]');
   for (const sum of all) {
     const holds = follow(rows, sum);
     if (holds) sum.removeAttribute('data-quiet'); // what nobody had to look at is said when it holds no more
@@ -46,5 +47,5 @@ export function showSums(desk) {
     if (!sum.hidden) for (const term of sum.querySelectorAll('[data-term]')) wrong.add(term.dataset.term);
   }
   if (!all.length) return;
-  for (const said of desk.querySelectorAll('[data-item] [data-failed=sum]')) said.hidden = !wrong.has(said.closest('[data-item]').dataset.item);
+  for (const said of panelOf(desk).querySelectorAll('[data-item] [data-failed=sum]')) said.hidden = !wrong.has(said.closest('[data-item]').dataset.item);
 }

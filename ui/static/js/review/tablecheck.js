@@ -1,5 +1,6 @@
 // Shows whether the rows of a table add up: in the rows, in the editor's footer and on the table's entry in the panel.
 import { text } from '../texts.js';
+import { panelOf } from './panel.js';
 import { addsUp, checkRows, sumColumn, toCents } from './rowcheck.js';
 import { cellsOf, currentRow, entryOf, how, readRow, show, tableRows, valueOf } from './rows.js';
 
@@ -8,10 +9,9 @@ const results = new WeakMap(); // editor to the last result of evaluate
 
 const formatCents = (cents) => show('money', (cents / 100).toFixed(2), how);
 const cellNamed = (row, name) => cellsOf(row).find((cell) => cell.dataset.cell === name);
-// These two avoid searching the rows, of which there may be hundreds.
-const panelOf = (dock) => [...dock.parentElement.children].find((child) => child.matches('.desk-panel'));
+// footerOf avoids searching the rows, of which there may be hundreds.
 const footerOf = (dock) => [...dock.children].find((child) => child.matches('footer'));
-const panelEntry = (dock) => panelOf(dock).querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"]`);
+const panelEntry = (dock) => panelOf(dock.parentElement).querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"]`);
 const filledRows = (dock) => tableRows(dock).filter((row) => !readRow(row).empty);
 
 function setText(element, content) {
@@ -33,7 +33,7 @@ export function isEdited(dock) {
 
 // readTargets returns the totals that the table may add up to, as {title, cents}, from the values now on the screen.
 function readTargets(dock) {
-  const fields = [...panelOf(dock).querySelectorAll('[data-item][data-kind=money]')];
+  const fields = [...panelOf(dock.parentElement).querySelectorAll('[data-item][data-kind=money]')];
   return [...footerOf(dock).querySelectorAll('[data-sum-target]')].flatMap((target) => {
     let cents = 0;
     let title = '';
