@@ -26,7 +26,7 @@ function look() {
 
 // hold asks for some more minutes, for this document and for those that are ready behind it.
 async function hold() {
-  asked = Date.now();
+  const start = asked = Date.now(); // the claim's time counts from here, however late the response is
   const was = desk;
   await afterPaint();
   if (was !== desk) return;
@@ -35,7 +35,7 @@ async function hold() {
   if (answer.status === 409) { ends = Infinity; tell('js.claim_taken'); return; }
   if (!answer.ok) return;
   const { until } = await answer.json();
-  ends = Date.now() + Date.parse(until) - (Date.parse(answer.headers.get('Date')) || Date.now());
+  ends = start + Date.parse(until) - (Date.parse(answer.headers.get('Date')) || Date.now());
   look();
 }
 
