@@ -1,6 +1,7 @@
 // A document that somebody has open is kept from others for some minutes, and for
 // longer while something is done with it. Before that ends, the page says so.
 import { text } from '../texts.js';
+import { afterPaint } from './paint.js';
 import { mine } from './queue.js';
 
 const minute = 60000;
@@ -25,14 +26,16 @@ function look() {
 
 // hold asks for some more minutes, for this document and for those that are ready behind it.
 async function hold() {
-  asked = Date.now();
+  const start = asked = Date.now(); // the claim's time counts from here, however late the response is
   const was = desk;
+  await afterPaint();
+  if (was !== desk) return;
   const [answer] = await Promise.all([was.dataset.doc, ...mine()].map((id) => fetch(`/api/v1/documents/${id}/claim`, { method: 'PUT' }).catch(() => null)));
   if (was !== desk || !answer) return; // a courtesy: without it the revision decides
   if (answer.status === 409) { ends = Infinity; tell('js.claim_taken'); return; }
   if (!answer.ok) return;
   const { until } = await answer.json();
-  ends = Date.now() + Date.parse(until) - (Date.parse(answer.headers.get('Date')) || Date.now());
+  ends = start + Date.parse(until) - (Date.parse(answer.headers.get('Date')) || Date.now());
   look();
 }
 

@@ -2,7 +2,7 @@
 // to the next one. The server renders every document; without scripts the same form works.
 import { text } from '../texts.js';
 import { onEvent } from '../live.js';
-import { showTimes } from '../times.js';
+import { openDocument } from '../viewer.js';
 import { answerOf, ends } from './before.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
@@ -14,10 +14,12 @@ import * as outbox from './outbox.js';
 import { lastOne, remember, takeBack } from './last.js';
 import { showLearned, tellLearned } from './learned.js';
 import { objection, sayAt } from './objection.js';
+import { onPainted } from './paint.js';
 import { forget, startPictures } from './pictures.js';
 import { letGo, startPointing } from './point.js';
+import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
-import { another, changed, correction, entryOf, mark, prepare, reach, revert, rowsOf, turn, typedIn, valueOf } from './rows.js';
+import { another, changed, correction, entryOf, mark, reach, revert, rowsOf, turn, typedIn, valueOf } from './rows.js';
 import * as several from './several.js';
 import { showSums } from './sums.js';
 import { addTags, removeTag } from './tags.js';
@@ -28,6 +30,7 @@ let desk;
 let since = 0; // when this document came
 let acted = 0; // when the key or click came that decided
 let heard = Promise.resolve(); // what came back from the node is dealt with, one after the other
+let applied = false; // the node has stored the last decision on this document
 const calm = 300; // ms in which a key still belongs to the document before
 
 const checks = () => [...desk.querySelectorAll('[data-check]')];
@@ -102,7 +105,7 @@ async function showOutcome(stored) {
   desk.classList.add('waits');
   await stored;
   do { await outbox.empty(); await heard; } while (outbox.pending().length);
-  if (desk.querySelector('[data-ask]').hidden) { location.replace(`/documents/${desk.dataset.doc}`); return; }
+  if (desk.querySelector('[data-ask]').hidden) { openDocument(desk.dataset.doc, applied); return; }
   desk.classList.remove('waits');
   delete desk.dataset.decidedNow;
 }
@@ -139,11 +142,7 @@ async function goNext() {
 // painted measures the time from the key that decided to the next document on the screen.
 function painted() {
   const start = acted;
-  requestAnimationFrame(() => {
-    const { port1, port2 } = new MessageChannel(); // its message comes behind the paint
-    port1.onmessage = () => performance.measure('recto:next', { start });
-    port2.postMessage(0);
-  });
+  onPainted(() => performance.measure('recto:next', { start }));
 }
 
 function show(found, left) {
@@ -166,10 +165,8 @@ function show(found, left) {
 async function begin() {
   const now = desk = document.querySelector('[data-desk]');
   since = performance.now();
-  for (const each of rowsOf(desk)) prepare(each);
-  grid.prepareTables(desk);
-  showTimes(desk);
-  showSums(desk);
+  prepareDocument(desk);
+  grid.watchWidths(desk);
   showSaved();
   showLearned(desk);
   startType(desk);
@@ -258,7 +255,7 @@ function onKey(e) {
     if (revert(cell)) onInput({ target: entryOf(cell) }); else toggleTable();
     return true;
   }
-  if (cell) return grid.onGridKey(e, cell) && note();
+  if (cell) return grid.onGridKey(e, cell); // a key that changes rows raises recto:taken
   if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several]')) { confirm(e.target); return true; }
   if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge]')) { goOn(); return true; }
   const at = e.target.matches?.('[data-entry]') && rowAt(e.target);
@@ -315,6 +312,7 @@ function onClick(e) {
 async function hear(news) {
   showSaved();
   if (!news) return;
+  if (news.entry?.id === desk.dataset.doc) applied = news.ok === true;
   if (news.status === 401) signIn(desk.dataset.user);
   else if (news.status === 409) {
     const said = await settle(news.entry);

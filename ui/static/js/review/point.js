@@ -2,6 +2,7 @@
 // large a piece as the value's kind allows; again: the word alone; with Shift: up to
 // there. Dragging takes all words that are touched.
 import { around, between, takeAt, touched, wordAt } from './words.js';
+import { afterPaint } from './paint.js';
 import { read, show } from './values.js';
 import { another, entryOf, how, put, reach, valueOf } from './rows.js';
 
@@ -41,7 +42,7 @@ function spot(e, over = e.target) {
 
 // light marks what was taken on the page, and gives the mark.
 export function light(number, box) {
-  for (const group of desk.querySelectorAll('[data-taken]')) group.replaceChildren();
+  for (const group of desk.querySelector('[data-viewer]').querySelectorAll('[data-taken]')) group.replaceChildren();
   const group = desk.querySelector(`#page-${number} [data-taken]`);
   if (!group || !box) return null;
   const rect = document.createElementNS(svg, 'rect');
@@ -148,7 +149,7 @@ export function startPointing(next) {
   desk = next;
   current = before = drag = null;
   known = new Map();
-  wordsOf(1);
+  afterPaint().then(() => wordsOf(1));
   desk.addEventListener('focusin', (e) => {
     const row = e.target.closest('[data-item], [data-cell]');
     if (row !== current) light(0);
