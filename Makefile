@@ -225,7 +225,8 @@ clerk: test-deps build ## Review CLERK=50 documents in a browser while the node 
 # The most common tasks of reviewers and admins, in each language, colour scheme and screen width. make test runs three of the combinations.
 TASKS := Review_(Tasks|TwoClicks|TheLineBreaks|NothingTyped|ReloadInMid|SignedOut|TwoPeople|RowsLikeThis|DeleteAddPaste|UndoKeeps|CutAsProposed)|Admin_(NewType|PutAType|StopThe|WhoChanged)
 .PHONY: tasks
-tasks: test-deps ## Test common reviewer and admin tasks in a browser: every language, light and dark, 1440 and 390 pixels (half an hour)
+tasks: test-deps build ## Test common reviewer and admin tasks in a browser: every language, light and dark, 1440 and 390 pixels (half an hour)
+	RECTO_KINDS=all $(GO_TEST) -count=1 -run TestFirstPaper ./node/e2e
 	$(GO) test -c -o $(CACHE)/ui.test ./ui
 	@cd ui && failed=0; for language in en de fr; do for scheme in light dark; do for width in 1440 390; do \
 		RECTO_WAY="$$language $$scheme $$width" $(CACHE)/ui.test -test.run '$(TASKS)' -test.v > $(CACHE)/tasks.log 2>&1 || failed=1; \

@@ -147,7 +147,11 @@ func TestFirstPaper(t *testing.T) {
 	t.Parallel()
 	b := openTab(t, 3*patience)
 	all, said := llmtest.Labels{}, llmtest.Labels{} // what is right, and what the model says
-	for _, kind := range firstKinds() {
+	kinds := firstKinds()
+	if os.Getenv("RECTO_KINDS") != "all" { // make tasks runs all of them
+		kinds = kinds[2:] // an English kind without a table, and a German kind with one
+	}
+	for _, kind := range kinds {
 		for n := range sheetsOfKind {
 			name := kind.sheetName(n)
 			_, labels := kind.sheet(n)
@@ -164,7 +168,7 @@ func TestFirstPaper(t *testing.T) {
 	p.ready()
 	p.ask(http.MethodPut, "/api/v1/cloud", fmt.Sprintf(`{"providers":[{"name":"lab","kind":"compatible","url":%q,"model":"small-local","lan":true,"on":true,"abilities":{"schema":true}}]}`, server.URL+"/v1"), http.StatusOK, nil)
 	b.signUp(p, "http://"+p.addr)
-	for _, kind := range firstKinds() {
+	for _, kind := range kinds {
 		firstPaper(t, b, p, model, kind, all, said)
 	}
 	b.do("see how often models are asked", chromedp.Navigate("http://"+p.addr+"/cloud"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)), chromedp.ScrollIntoView(chromedp.CSS(`#asked`)))
