@@ -57,6 +57,13 @@ func newProvider(t *testing.T) *provider {
 	return p
 }
 
+// setAnswer replaces the handler of later requests. nil restores the default response.
+func (p *provider) setAnswer(answer http.HandlerFunc) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.answer = answer
+}
+
 func (p *provider) got() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -209,12 +216,12 @@ func TestGate_IntentIsDurableBeforeTheFirstByte(t *testing.T) {
 	s := newSite(t)
 	s.open(1_000_000)
 	var before atomic.Int64
-	s.out.answer = func(w http.ResponseWriter, r *http.Request) {
+	s.out.setAnswer(func(w http.ResponseWriter, r *http.Request) {
 		err := s.store.List(r.Context(), "egress/", "", func(blob.Info) error { before.Add(1); return nil })
 		if err == nil {
 			_, _ = io.WriteString(w, `{}`)
 		}
-	}
+	})
 	for i := range 3 {
 		if err := s.ask(question(), body(i)); err != nil {
 			t.Fatal(err)
@@ -262,9 +269,9 @@ func TestGate_FollowsNothingElsewhere(t *testing.T) {
 	s := newSite(t)
 	s.open(1_000_000)
 	elsewhere := newProvider(t)
-	s.out.answer = func(w http.ResponseWriter, r *http.Request) {
+	s.out.setAnswer(func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, elsewhere.URL+"/v1/chat/completions", http.StatusTemporaryRedirect)
-	}
+	})
 	if err := s.ask(question(), body(1)); doc.DetailOf(err) != doc.DetailCloudPolicy {
 		t.Errorf("a redirect gives %v", err)
 	}
@@ -285,13 +292,13 @@ func TestGate_StopEndsWhatIsUnderWay(t *testing.T) {
 	s := newSite(t)
 	s.open(1_000_000)
 	arrived, end := make(chan struct{}), make(chan struct{})
-	s.out.answer = func(_ http.ResponseWriter, r *http.Request) {
+	s.out.setAnswer(func(_ http.ResponseWriter, r *http.Request) {
 		close(arrived)
 		select {
 		case <-r.Context().Done():
 		case <-end:
 		}
-	}
+	})
 	defer close(end)
 	answer := make(chan error, 1)
 	go func() { answer <- s.ask(question(), body(1)) }()
@@ -308,7 +315,7 @@ func TestGate_StopEndsWhatIsUnderWay(t *testing.T) {
 	if err := s.gate.Settings().Resume(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	s.out.answer = nil
+	s.out.setAnswer(nil)
 	if err := s.ask(question(), body(3)); err != nil {
 		t.Errorf("after the stop ended: %v", err)
 	}

@@ -105,13 +105,13 @@ func TestGate_KilledAtAnyMoment(t *testing.T) {
 		kills = n
 	}
 	dir, out, asked := t.TempDir(), newProvider(t), make(chan struct{}, 1)
-	out.answer = func(w http.ResponseWriter, _ *http.Request) {
+	out.setAnswer(func(w http.ResponseWriter, _ *http.Request) {
 		select {
 		case asked <- struct{}{}:
 		default:
 		}
 		_, _ = io.WriteString(w, `{"choices":[]}`) // whoever asked may be dead
-	}
+	})
 	for n := range kills {
 		c := exec.CommandContext(t.Context(), os.Args[0])
 		c.Env = append(os.Environ(), childEnv+"="+dir+" "+out.URL+"/v1")
