@@ -129,11 +129,11 @@ $(KUBERNETES_TOOLS)/ready:
 	@touch $@
 
 .PHONY: kubernetes
-kubernetes: $(KUBERNETES_TOOLS)/ready image ## Test the chart against a real Kubernetes control plane (root, micromamba; CASES="install volumes" selects cases; PREVIOUS=FILE is a binary to upgrade from)
+kubernetes: $(KUBERNETES_TOOLS)/ready image ## Test the chart against a real Kubernetes control plane (root, micromamba; KUBERNETES_CASES="install volumes" selects cases; PREVIOUS=FILE is a binary to upgrade from)
 	$(call debian,python3 iproute2 openssl)
 	rm -rf $(CACHE)/kubernetes
 	PATH="$(KUBERNETES_TOOLS)/bin:$$PATH" unshare --net --mount --pid --mount-proc --kill-child \
-		python3 -B packaging/kubetest/main.py --image $(IMAGE) --logs $(CACHE)/kubernetes $(if $(PREVIOUS),--previous $(PREVIOUS)) $(CASES)
+		python3 -B packaging/kubetest/main.py --image $(IMAGE) --logs $(CACHE)/kubernetes $(if $(PREVIOUS),--previous $(PREVIOUS)) $(KUBERNETES_CASES)
 
 .PHONY: demo
 demo: build ## Start a node, process the sample documents, print their fields and leave the web interface running
