@@ -153,7 +153,7 @@ func (m *Members) AcceptJoinSecret(audit func(ctx context.Context, actor, action
 }
 
 // removeReplaced starts removing the node old if the candidate has taken its place. The removal is not forced, so
-// it gives up no data.
+// no data is abandoned.
 func (m *Members) removeReplaced(ctx context.Context, old cluster.Member, candidate cluster.Candidate) error {
 	if err := m.control.CheckReplaced(ctx, old, candidate); err != nil {
 		return err
