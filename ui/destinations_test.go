@@ -75,8 +75,9 @@ func TestAReceiverIsTold(t *testing.T) {
 		t.Errorf("after editing, the webhooks are %+v (%v)", list, err)
 	}
 	b.open("/destinations/webhooks")
-	b.do("send again what changed today", chromedp.Evaluate[chromedp.Void](`void (window.before = true)`), chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/webhooks/erp/replay"] button`)))
-	b.until("the page is another one", `!window.before`) // going on at once would take the form back
+	yesterday := time.Now().UTC().AddDate(0, 0, -1).Format(time.DateOnly) // just after midnight, nothing has changed today
+	b.do("send again what changed since yesterday", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.SetValue(chromedp.CSS(`[name=since]`), yesterday),
+		chromedp.Click(chromedp.CSS(`[action="/destinations/webhooks/erp/replay"] button`)))
 	for end := time.Now().Add(patience); !eval[bool](b, `!!document.querySelector('[action*="/documents/"]')`); b.open("/destinations/webhooks") {
 		if time.Now().After(end) {
 			t.Fatal("what was sent is not listed")

@@ -151,7 +151,7 @@ func TestATypeFromWords(t *testing.T) {
 	b.shot("type-unknown")
 	b.do("make a type of it", chromedp.Click(chromedp.CSS(`.new-type a`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [name=describe]`)))
 	b.do("describe it", chromedp.SetValue(chromedp.CSS(`[name=describe]`), "Weighing tickets: ticket number, freight"), chromedp.Click(chromedp.CSS(`form[action="/new-type"] button`)),
-		chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-examples][data-ready]`)), chromedp.Click(chromedp.CSS(`[data-show="Freight"]`)))
+		chromedp.WaitReady(chromedp.CSS(`html[data-started]:has([data-show]) [data-examples][data-ready]`)), chromedp.Click(chromedp.CSS(`[data-show="Freight"]`)))
 	b.shot("type-show")
 	clickWord(b, page, "13,440")
 	b.until("the value is found", `document.documentElement.dataset.started !== undefined && document.querySelector('.trial-read')?.textContent.includes('13440 kg')`)

@@ -45,26 +45,44 @@ func New(path string) (ctx context.Context, stop func()) {
 	return ctx, func() { closeBrowser(); stopAllocator() }
 }
 
-// Do runs steps in order and stops at the first error. It repeats a step that found its element under a stale node
-// ID. Chromium renumbers all nodes when it has finished parsing a page, which can happen between a step's query
-// and its action. Such a step has had no effect yet.
+// Do runs steps in order and stops at the first error. If a step follows a link or submits a form, Do waits until
+// the old page is gone, so that the next step cannot find its element there.
 func Do(ctx context.Context, steps ...chromedp.Action[chromedp.Void]) error {
-	const attempts = 5
+	if err := chromedp.Do(ctx); err != nil { // opens a new tab, which must outlive the context below
+		return err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	navigation, err := watchNavigation(ctx)
+	if err != nil {
+		return err
+	}
 	for _, step := range steps {
-		err := chromedp.Do(ctx, step)
-		for try := 1; try < attempts && isStaleNode(err); try++ {
-			select {
-			case <-time.After(100 * time.Millisecond): // chromedp fetches the renumbered document meanwhile
-			case <-ctx.Done():
-				return err
-			}
-			err = chromedp.Do(ctx, step)
+		if err := doStep(ctx, step); err != nil {
+			return err
 		}
-		if err != nil {
+		if err := navigation.wait(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// doStep runs step, and repeats it if it found its element under a stale node ID. Chromium renumbers all nodes when
+// it has finished parsing a page, which can happen between a step's query and its action. Such a step has had no
+// effect yet.
+func doStep(ctx context.Context, step chromedp.Action[chromedp.Void]) error {
+	const attempts = 5
+	err := chromedp.Do(ctx, step)
+	for try := 1; try < attempts && isStaleNode(err); try++ {
+		select {
+		case <-time.After(100 * time.Millisecond): // chromedp fetches the renumbered document meanwhile
+		case <-ctx.Done():
+			return err
+		}
+		err = chromedp.Do(ctx, step)
+	}
+	return err
 }
 
 // isStaleNode reports whether err is Chromium's response to a node ID that is no longer valid.
