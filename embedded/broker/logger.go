@@ -46,7 +46,7 @@ func (l *logger) quiet(text string) bool {
 	return false
 }
 
-// normal are warnings of every start and stop of a group of one.
+// normal are the warnings of a healthy start, stop or change in the number of replicas.
 var normal = []string{
 	"Plaintext passwords detected",
 	"Waiting for routing to be established",
@@ -54,6 +54,9 @@ var normal = []string{
 	"Stream state outdated", // after a kill: rebuilt from the blocks
 	"Recovering stream state from index errored",
 	"Metalayer blocking snapshot", // of a stop
+	"JetStream cluster detected stream remapping",
+	"JetStream cluster detected consumer remapping",
+	"resetting first sequence", // a new replica catches up
 }
 
 func (l *logger) Noticef(format string, v ...any) {

@@ -289,7 +289,7 @@ func (g generator) addResponses(op *openapi3.Operation, r *Operation) error {
 			return err
 		}
 		op.Responses.Set(strconv.Itoa(http.StatusOK), &openapi3.ResponseRef{
-			Value: openapi3.NewResponse().WithDescription("With wait: processing ended in time.").WithJSONSchemaRef(records),
+			Value: openapi3.NewResponse().WithDescription("With wait: processing ended in time. POST returns an array of records; PUT returns its one record without the array.").WithJSONSchemaRef(records),
 		})
 	}
 	return nil
