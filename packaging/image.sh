@@ -54,7 +54,7 @@ jq -n --arg arch "$arch" --arg diff "$diff" --arg version "$2" --arg user "$user
 	architecture: $arch, os: "linux", rootfs: {type: "layers", diff_ids: [$diff]},
 	config: {
 		User: $user, WorkingDir: "/data", Volumes: {"/data": {}}, Env: ["PATH=/usr/bin", "HOME=/data", "RECTO_HOME=/data"],
-		Entrypoint: ["/usr/bin/recto"], Cmd: ["up", "--listen", ":8420"], ExposedPorts: {"8420/tcp": {}, "8421/tcp": {}, "8422/tcp": {}},
+		Entrypoint: ["/usr/bin/recto"], Cmd: ["up", "--default-listen", ":8420"], ExposedPorts: {"8420/tcp": {}, "8421/tcp": {}, "8422/tcp": {}},
 		Labels: {"org.opencontainers.image.title": "Recto", "org.opencontainers.image.version": $version, "org.opencontainers.image.licenses": "Apache-2.0"}
 	}}' >config
 config=$(part config)

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"errors"
 	"flag"
 	"os"
 	"strings"
@@ -30,6 +31,26 @@ func TestFlagsOverrideVariablesOverrideTheFile(t *testing.T) {
 	}
 	if _, err := (&configFlags{listen: "no port"}).load(); err == nil || strings.Contains(err.Error(), "RECTO_") {
 		t.Errorf("an invalid flag was reported as: %v", err)
+	}
+}
+
+func TestEverySettingOverridesTheDefaultAddress(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("RECTO_CONFIG", "")
+	if err := errors.Join(os.WriteFile("listen.toml", []byte("listen = ':2'"), 0o600), os.WriteFile("empty.toml", nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	for _, test := range []struct{ file, variable, flag, want string }{
+		{want: ":1"},
+		{file: "empty.toml", want: ":1"},
+		{file: "listen.toml", want: ":2"},
+		{variable: ":3", want: ":3"},
+		{flag: ":4", want: ":4"},
+	} {
+		t.Setenv("RECTO_LISTEN", test.variable)
+		if cfg, err := (&configFlags{defaultListen: ":1", file: test.file, listen: test.flag}).load(); err != nil || cfg.Listen != test.want {
+			t.Errorf("%+v: address %q, error %v", test, cfg.Listen, err)
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -20,6 +21,8 @@ import (
 type configFlags struct {
 	// file is the configuration file, data is the data folder, and listen is the API address.
 	file, data, listen string
+	// defaultListen is the API address if no other setting names one.
+	defaultListen string
 	// plain enables HTTP without TLS on non-loopback addresses.
 	plain *bool
 	// folder is a watched folder to import files from, and logLevel is the log level.
@@ -33,6 +36,7 @@ type configFlags struct {
 // configuration file, which overrides the defaults.
 func (f *configFlags) load() (config.Config, error) {
 	cfg, file := config.Default(), f.configFile()
+	cfg.Listen = cmp.Or(f.defaultListen, cfg.Listen)
 	// Earlier releases ignored RECTO_HOME beside a configuration file. A folder that they created stays in use.
 	_, noDefaultFolder := os.Stat(cfg.Data)
 	if home := os.Getenv("RECTO_HOME"); home != "" && (file == "" || noDefaultFolder != nil) {
@@ -77,6 +81,7 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 	fs.StringVar(&f.file, "config", "", configFileUsage)
 	fs.StringVar(&f.data, "data", "", "data `folder` (default: $RECTO_HOME, or else recto-data)")
 	fs.StringVar(&f.listen, "listen", "", "address of the API and web interface; non-loopback addresses use TLS (default: 127.0.0.1:8420)")
+	fs.StringVar(&f.defaultListen, "default-listen", "", "like --listen, but $RECTO_LISTEN and the configuration file override it; for container images and service units")
 	fs.BoolFunc("plain-http", "serve HTTP without TLS on non-loopback addresses too", f.setPlain)
 	fs.StringVar(&f.folder, "folder", "", "import files from this watched `folder` (absolute path)")
 	fs.StringVar(&f.station.SMTP, "smtp", "", "accept documents by email (SMTP) at this address, such as 0.0.0.0:2525")
