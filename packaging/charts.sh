@@ -26,7 +26,7 @@ compose=$(go mod download -json github.com/compose-spec/compose-go/v2@v2.16.2 | 
 	    if service.get("read_only") and any("file" not in compose["configs"][c["source"]] for c in service.get("configs", [])):
 	        sys.exit(f"{name} is read-only, so its configs must be files")
 IN
-for set in nodes=2 node=3 disk.size=big service.ftps=21 ingress.enabled=true; do
+for set in nodes=2 node=3 disk.size=big service.ftps=21 ingress.enabled=true config=listen=1 config=plain_http=true; do
 	if "$helm" template recto packaging/chart --kube-version 1.30 --set $set >/dev/null 2>&1; then echo "the chart accepts $set" && exit 1; fi
 done
 if [ "$(sed -n 's/^appVersion: //p' packaging/chart/Chart.yaml)" != "$(sed -n 's/^version: //p' packaging/chart/Chart.yaml)" ]; then

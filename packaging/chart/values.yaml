@@ -10,7 +10,7 @@ disk:
   class: ""                 # empty: the cluster's default
 # The name of your own Secret, whose key "secret" holds the join secret. Empty: the chart generates one.
 existingSecret: ""
-# Settings of all nodes, as in docs/reference/configuration.md
+# Settings of all nodes, as in docs/reference/configuration.md, except data, listen and plain_http
 config: |
   [log]
   format = "json"

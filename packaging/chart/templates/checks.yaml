@@ -1,7 +1,13 @@
-{{- /* Refuses dangerous changes to an existing installation. helm template cannot look one up, and so refuses none. */}}
+{{- /* Refuses settings that cannot work, and dangerous changes to an existing installation, which helm template cannot look up. */}}
 {{- $name := .Release.Name }}
 {{- $namespace := .Release.Namespace }}
 {{- $nodes := int .Values.nodes }}
+
+{{- /* Only the lines before the first table count: [cluster] and [blob.s3] have keys of the same names. */}}
+{{- $topLevel := first (regexSplit "(?m)^[ \t]*\\[" (.Values.config | default "") 2) | default "" }}
+{{- with regexFind "(?m)^[ \t]*((data|listen)[ \t]*=|plain_http[ \t]*=[ \t]*true)" $topLevel }}
+{{- fail (printf "config sets %s, with which no pod would become ready: the chart sets data and listen, and its probes use HTTPS. Remove that line" (regexFind "[a-z_]+" .)) }}
+{{- end }}
 
 {{- /* A node that is left out must have been removed: its pod is no longer ready, and its claim is being deleted. */}}
 {{- range $i := untilStep $nodes 5 1 }}
