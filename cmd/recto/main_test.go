@@ -50,3 +50,10 @@ func TestSubmitOfWhatCouldNotBeRead(t *testing.T) {
 		t.Errorf("exit %d, %q, %q", code, out.String(), told.String())
 	}
 }
+
+func TestTrainWithoutRequiredFlagsKeepsItsExitCode(t *testing.T) {
+	t.Parallel()
+	if code, _, stderr := runWithInput("", "train", "folder"); code != cli.ExitFailed || !strings.Contains(stderr, "--type and --out are required") {
+		t.Errorf("exit code %d: %s", code, stderr)
+	}
+}

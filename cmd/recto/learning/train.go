@@ -2,6 +2,7 @@ package learning
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -32,7 +33,8 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if o.Type == "" || o.Out == "" {
-		return s.UsageError("--type and --out are required")
+		// Not a usage error, because earlier releases exit with code 1 here.
+		return errors.New("--type and --out are required, as in: recto train DIR --type invoice --out invoice.model")
 	}
 	flush, err := s.OutputPath(cli.Binary, &o.Out)
 	if err != nil {
