@@ -87,6 +87,35 @@ func TestBackupAndRestoreThroughPipes(t *testing.T) {
 	}
 }
 
+func TestUnsuitablePathsAreRefusedWithARemedy(t *testing.T) {
+	t.Chdir(t.TempDir())
+	selectNode := startFakeNode(t)
+	if err := errors.Join(os.Mkdir("folder", 0o700), syscall.Mkfifo("pipe", 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	for commandLine, want := range map[string]string{
+		"backup folder": "is a folder: name a file", "backup pipe": "use - to write", "backup missing/file": "cannot create missing/file (no such file",
+		"export folder": "is a folder: name a file", "export pipe": "use - to write",
+		"restore folder": "is a folder: name a file", "restore pipe": "use - to read",
+		"suppliers import folder": "is a folder: name a file", "suppliers import pipe": "use - to read",
+		"submit folder": "name a file, a folder that contains files",
+	} {
+		if code, _, stderr := runWithInput("", append(strings.Fields(commandLine), selectNode...)...); code != cli.ExitFailed || !strings.Contains(stderr, want) {
+			t.Errorf("recto %s: exit code %d: %s", commandLine, code, stderr)
+		}
+	}
+	if entries, err := os.ReadDir("."); err != nil || len(entries) != 2 || entries[1].Type() != os.ModeNamedPipe {
+		t.Errorf("the pipe was replaced, or a temporary file was left: %v, %v", entries, err)
+	}
+}
+
+func TestNewBackupKeyNeedsNoNode(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if code, public, stderr := runWithInput("", "backup", "--new-key", "key", "--url", "", "--data", "missing"); code != cli.ExitOK || !strings.HasPrefix(public, "age1") {
+		t.Errorf("exit code %d, output %q: %s", code, public, stderr)
+	}
+}
+
 func TestSeparatorToStandardOutput(t *testing.T) {
 	t.Chdir(t.TempDir())
 	runCommandLine("separator")

@@ -7,8 +7,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/store/backup"
@@ -19,7 +17,7 @@ import (
 func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	var basePath, recipients, keyFile string
 	var newKey bool
-	c, files, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
+	connect, files, err := s.ParseRemote(args, 1, 1, func(fs *flag.FlagSet) {
 		fs.StringVar(&recipients, "to", "", "encrypt the backup to these comma-separated public keys (age1…), or to the keys in this `file`")
 		fs.StringVar(&keyFile, "identity", "", "with --after: `file` with the private key that decrypts the earlier backup")
 		fs.BoolVar(&newKey, "new-key", false, "instead of a backup, write a new private key to FILE and print its public key for --to")
@@ -28,10 +26,14 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
-	defer c.Close()
 	if newKey {
 		return runNewKey(s, files[0])
 	}
+	c, err := connect()
+	if err != nil {
+		return err
+	}
+	defer c.Close()
 	var stdout io.Writer
 	if files[0] == cli.Stdio {
 		if stdout, err = s.Stdout(cli.Binary); err != nil {
@@ -65,7 +67,7 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 		if err := write(stdout); err != nil {
 			return fmt.Errorf("the backup failed, so discard the output: %w", err)
 		}
-	} else if err := saveAtomically(files[0], write); err != nil {
+	} else if err := cli.SaveFile(files[0], 0o600, write); err != nil {
 		return fmt.Errorf("the backup failed and was not saved: %w", err)
 	}
 	result := cli.Result{"file": files[0], "bytes": size, "incremental": basePath != "", "encrypted": recipients != "", "incomplete": append([]string{}, gaps...)}
@@ -110,23 +112,6 @@ func writeBackup(w io.Writer, body io.Reader, recipients string, bar *cli.Bar) (
 		return 0, nil, err
 	}
 	return in.n, gaps, out.Close()
-}
-
-// saveAtomically calls write with a temporary file and renames that file to path, so that a truncated backup never
-// has the final name.
-func saveAtomically(path string, write func(io.Writer) error) error {
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".part-*")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.Remove(f.Name()) }()
-	if err = write(f); err == nil {
-		err = f.Sync()
-	}
-	if err = errors.Join(err, f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
 }
 
 // nopWriteCloser adds a Close method that leaves the underlying writer open.

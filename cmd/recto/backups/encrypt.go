@@ -9,6 +9,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -62,7 +63,7 @@ const ageHeaderPrefix = "age-encryption.org/"
 
 // openBackup opens a backup file. If the backup is encrypted, it is decrypted with the key in keyFile.
 func openBackup(path, keyFile string) (plaintextBackup, error) {
-	f, err := os.Open(path)
+	f, err := cli.OpenRegularFile(path)
 	if err != nil {
 		return plaintextBackup{}, err
 	}

@@ -37,7 +37,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	}
 	files, failed := findUploads(paths, s.Err)
 	if len(files) == 0 {
-		return errors.New("there is no file to upload")
+		return errors.New("there is no file to upload: name a file, a folder that contains files, or - for standard input")
 	}
 	c, err := connect()
 	if err != nil {

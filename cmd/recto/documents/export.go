@@ -6,11 +6,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -101,7 +99,10 @@ func saveExport(s cli.Session, path string, export io.Reader) (size int64, err e
 	in := bufio.NewReader(export)
 	switch {
 	case path != "" && path != cli.Stdio:
-		size, err = writeFileAtomically(path, in)
+		err = cli.SaveFile(path, 0o640, func(w io.Writer) (err error) {
+			size, err = io.Copy(w, in)
+			return err
+		})
 	case terminal.IsTerminal(s.Out) && isBinaryExport(in):
 		return 0, cli.ErrBinaryOutput
 	default:
@@ -160,21 +161,4 @@ func parseDateOffset(s string, days int) (time.Time, error) {
 		return t, fmt.Errorf("invalid date %q: use the form 2026-11-23", s)
 	}
 	return t.AddDate(0, 0, days), nil
-}
-
-// writeFileAtomically copies in to a temporary file and renames it to path once it is complete.
-func writeFileAtomically(path string, in io.Reader) (size int64, err error) {
-	f, err := os.CreateTemp(filepath.Dir(path), ".recto-export-")
-	if err != nil {
-		return 0, err
-	}
-	size, err = io.Copy(f, in)
-	err = errors.Join(err, f.Chmod(0o640), f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return 0, errors.Join(err, os.Remove(f.Name()))
-	}
-	return size, nil
 }

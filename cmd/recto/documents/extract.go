@@ -29,7 +29,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	}
 	files, failed := expandFolders(paths, s.Err)
 	if len(files) == 0 {
-		return errors.New("there is no file to read")
+		return errors.New("there is no file to read: name a file, a folder that contains files, or - for standard input")
 	}
 	inputs := []*string{&o.Site, &o.Suppliers}
 	for i := range files {

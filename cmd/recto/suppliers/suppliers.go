@@ -7,7 +7,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"text/tabwriter"
@@ -194,9 +193,9 @@ func importSuppliers(ctx context.Context, s cli.Session, c *client.Client, path 
 	if err := s.InputPath(&path); err != nil {
 		return err
 	}
-	f, err := os.Open(path)
+	f, err := cli.OpenRegularFile(path)
 	if err != nil {
-		return err
+		return fmt.Errorf("%s: %w", path, err)
 	}
 	defer f.Close()
 	info, err := f.Stat()
