@@ -48,13 +48,8 @@ func (c *Cluster) startRaft() error {
 		// other for ever, while heartbeats keep the follower content (hashicorp/raft#612).
 		MaxRPCsInFlight: 1,
 	})
-	known, err := raft.HasExistingState(c.store, c.store, snapshots)
-	if err != nil {
-		return fmt.Errorf("check for existing raft state: %w", err)
-	}
-	if !known && !c.joined {
-		servers := raft.Configuration{Servers: []raft.Server{{ID: rc.LocalID, Address: raft.ServerAddress(c.id)}}}
-		if err := raft.BootstrapCluster(rc, c.store, c.store, snapshots, c.transport, servers); err != nil {
+	if !c.joined {
+		if err := c.bootstrap(rc, snapshots); err != nil {
 			return fmt.Errorf("bootstrap: %w", err)
 		}
 	}
