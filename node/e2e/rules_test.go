@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -164,8 +165,20 @@ type source struct {
 	test      bool
 }
 
+// sources returns the parsed Go files of the repository. All tests share them, so none may change them.
 func sources(t *testing.T) []source {
 	t.Helper()
+	all, err := parseSources()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(all) < 20 {
+		t.Fatalf("found %d files only: is the test run from its own folder?", len(all))
+	}
+	return all
+}
+
+var parseSources = sync.OnceValues(func() ([]source, error) {
 	root := "../.."
 	var out []source
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -197,14 +210,8 @@ func sources(t *testing.T) []source {
 		out = append(out, source{rel, filepath.ToSlash(filepath.Dir(rel)), f, fset, strings.Count(string(body), "\n"), strings.HasSuffix(rel, "_test.go")})
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(out) < 20 {
-		t.Fatalf("found %d files only: is the test run from its own folder?", len(out))
-	}
-	return out
-}
+	return out, err
+})
 
 func within(pkg, folder string) bool { return pkg == folder || strings.HasPrefix(pkg, folder+"/") }
 
