@@ -43,7 +43,7 @@ func TestUsers(t *testing.T) {
 	}
 
 	code, out, errOut := recto("users", "add", "carla", "--role", "reviewer")
-	if code != cli.ExitOK || out != "http://127.0.0.1:8420/welcome?token=t&user=carla\n" || !strings.Contains(errOut, "works once") || !strings.Contains(errOut, "this machine only") {
+	if code != cli.ExitOK || out != "http://127.0.0.1:8420/welcome?token=t&user=carla\n" || !strings.Contains(errOut, "works once") || !strings.Contains(errOut, "replace http://127.0.0.1:8420 in the link") {
 		t.Errorf("add: %d, %q, %q", code, out, errOut)
 	}
 	if _, typed := sent["password"]; typed || sent["role"] != "reviewer" {

@@ -6,8 +6,8 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"net"
 	"net/url"
-	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -85,8 +85,8 @@ func printPasswordLink(ctx context.Context, s cli.Session, c *client.Client, nam
 	if _, err = fmt.Fprintln(s.Out, link.URL); err != nil {
 		return err
 	}
-	if u, err := url.Parse(link.URL); err == nil && (u.Hostname() == "localhost" || strings.HasPrefix(u.Hostname(), "127.")) {
-		fmt.Fprintln(s.Err, "\nThe link works on this machine only. For other users, pass the address at which they reach the node: --url https://…")
+	if u, err := url.Parse(link.URL); err == nil && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()) {
+		terminal.Fprintf(s.Err, "\nThe link works on this machine only. For another computer, replace %s://%s in the link with the address at which users open Recto.\n", u.Scheme, u.Host)
 	}
 	return nil
 }
