@@ -17,7 +17,7 @@ func TestOnlyNewInvoices(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, invoice("a", "100.10"), invoice("b", "30.00", "type_code=381"), invoice("c", "1.005", "currency=KWD"),
 		inState(invoice("d", "5.00"), doc.StateReview), inState(invoice("e", "6.00"), doc.StateFailed), invoice("f", "100.10", "invoice_number=No-a"))
-	f.expectPreview("a b c d:waiting e:rejected f:duplicate")
+	f.expectPreview("a b c d:waiting e:failed f:duplicate")
 	first := f.create(newCSV)
 	if want := []accounting.Total{{Currency: "EUR", Amount: "70.10", Documents: 2}, {Currency: "KWD", Amount: "1.005", Documents: 1}}; !slices.Equal(first.Totals, want) {
 		t.Errorf("the totals are %v, want %v", first.Totals, want)
@@ -27,7 +27,7 @@ func TestOnlyNewInvoices(t *testing.T) {
 	}
 	f = f.otherNode()
 	f.docs.put(invoice("d", "5.00"))
-	f.expectPreview("d e:rejected f:duplicate")
+	f.expectPreview("d e:failed f:duplicate")
 	second, all, other := f.create(newCSV), f.create(accounting.BatchRequest{Format: doc.ExportCSV, All: true}), f.create(accounting.BatchRequest{Format: doc.ExportLines})
 	if second.Number != 2 || second.Documents != 1 || all.Documents != 4 || other.Number != 4 || other.Documents != 4 {
 		t.Errorf("the later batches are %+v, %+v and %+v", second.Batch, all.Batch, other.Batch)

@@ -37,7 +37,7 @@ func buyerOf(r doc.Record) buyer {
 // empty, the invoices must all be addressed to one company. Otherwise checkCompanies leaves out all of them and
 // returns the companies' names.
 func checkCompanies(entries []*entry, chosen string) (ambiguous []string) {
-	entries = slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return e.why == Rejected })
+	entries = slices.DeleteFunc(slices.Clone(entries), (*entry).isVoid)
 	byVATID, names := addressedCompanies(entries)
 	company := chosen
 	if company == "" && len(names) > 1 {

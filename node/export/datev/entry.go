@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
@@ -52,6 +53,9 @@ type entry struct {
 	replacedEarlier bool
 }
 
+// isVoid reports whether the invoice was rejected or has failed, and so must not affect other invoices.
+func (e *entry) isVoid() bool { return e.why == Rejected || e.why == Failed }
+
 // leaveOut records why the invoice is not booked, unless it already has a reason or has been exported.
 func (e *entry) leaveOut(why Reason) {
 	if !e.exported {
@@ -76,6 +80,8 @@ func (b *batch) newEntry(r doc.Record) *entry {
 	deducted := deductedCents(r.Result, gross)
 	e.prepaid = deducted != 0 && e.cents > 0
 	switch {
+	case listing.StatusOf(r) == listing.Status(doc.StateFailed):
+		e.why = Failed
 	case r.State == doc.StateFailed:
 		e.why = Rejected
 	case r.HasUnresolvedDuplicate():

@@ -205,8 +205,10 @@ func TestRejectedAndDuplicates(t *testing.T) {
 	t.Parallel()
 	first, second := eInvoice("A", "380", at19(100)), eInvoice("B", "380", at19(100), "invoice_number=A")
 	expect(t, "the same invoice twice", outcomes(t, monthSettings(), first, second), "119,00 H 9;", "duplicate")
-	first.State = doc.StateFailed
+	first.State, first.Reason = doc.StateFailed, &doc.Error{Detail: doc.DetailRejected}
 	expect(t, "rejected", outcomes(t, monthSettings(), first), "rejected")
+	first.Reason = &doc.Error{Detail: doc.DetailDamaged}
+	expect(t, "unreadable", outcomes(t, monthSettings(), first), "failed")
 }
 
 func TestAutomaticAccounts(t *testing.T) {

@@ -37,7 +37,7 @@ func NewPlanner(period doc.ByFacts, settings *doc.Datev) (*Planner, error) {
 func (p *Planner) Add(r doc.Record, replaced bool) error {
 	e := p.batch.newEntry(r)
 	switch {
-	case e.why == Rejected:
+	case e.isVoid():
 	case replaced:
 		e.why, e.replacedEarlier = Replaced, true
 	case r.State != doc.StateDone && e.why != SuspectedDuplicate:
@@ -63,7 +63,7 @@ func (p *Planner) AddExported(r doc.Record, selected bool) {
 		duplicate := *e
 		p.alongside = append(p.alongside, &duplicate)
 	}
-	e.exported, e.rejected = true, e.why == Rejected
+	e.exported, e.rejected = true, e.isVoid()
 	e.why, e.rows = "", nil
 	p.exported = append(p.exported, e)
 }

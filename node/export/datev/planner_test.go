@@ -111,7 +111,10 @@ func TestInvoicesRelatedToEarlierBatches(t *testing.T) {
 	invoice := func(id string, euros int, fields ...string) doc.Record {
 		return eInvoice(id, "380", at19(euros), fields...)
 	}
-	rejected := func(r doc.Record) doc.Record { r.State = doc.StateFailed; return r }
+	rejected := func(r doc.Record) doc.Record {
+		r.State, r.Reason = doc.StateFailed, &doc.Error{Detail: doc.DetailRejected}
+		return r
+	}
 	linked := func(r doc.Record, other doc.ID, answer doc.DuplicateDecision) doc.Record {
 		r.Twins = []doc.Twin{{ID: other, Answer: answer}}
 		return r

@@ -19,7 +19,7 @@ func (e *entry) keyFor(number string) invoiceKey {
 // after a deposit, and either a correction or the invoice that it replaces. Exported entries must come first.
 func checkRelatedInvoices(entries []*entry) {
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool {
-		return e.why == Rejected || e.why == OtherCompany || e.why == SisterCompany
+		return e.isVoid() || e.why == OtherCompany || e.why == SisterCompany
 	})
 	checkDuplicates(entries)
 	checkDeposits(entries)

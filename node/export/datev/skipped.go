@@ -14,6 +14,7 @@ const (
 	NoRate             Reason = "currency" // not in euros
 
 	Rejected        Reason = "rejected"         // rejected, or confirmed as a duplicate
+	Failed          Reason = "failed"           // could not be processed
 	Duplicate       Reason = "duplicate"        // the batch already books the same invoice
 	NotPayable      Reason = "not_payable"      // a pro forma invoice, or a type code that requests no payment
 	Correction      Reason = "correction"       // a correction that cannot be matched with the invoice that it replaces
@@ -39,6 +40,7 @@ const (
 // explanations holds the English text of each reason.
 var explanations = map[Reason]string{
 	Rejected:        "was rejected or is a duplicate",
+	Failed:          "could not be processed: open the document to see why",
 	Duplicate:       "repeats another invoice: reject one of them",
 	NotPayable:      "is a pro forma invoice or another document that is not payable",
 	Correction:      "corrects or cancels another invoice: set its type code to 381 if it is a refund, or book it manually",
