@@ -117,16 +117,16 @@ func isTextFile(f mailFile, kind Kind) bool {
 	}
 	head := decodeText(f.data[:min(len(f.data), 4096)], f.charset)
 	declared := textFileName.MatchString(f.name) || f.mediaType == "text/html" || f.mediaType == "text/plain" && !harmless.MatchString(f.name)
-	if kind == KindXML { // an HTML fragment looks like XML
+	if kind == KindXML { // HTML with an XML declaration or in UTF-16 looks like XML
 		return declared && htmlPattern.Match(head)
 	}
-	return isText(bytes.ReplaceAll(head, []byte("\x1a"), nil)) && (declared || htmlPattern.Match(head))
+	return isText(bytes.ReplaceAll(head, []byte("\x1a"), nil)) && (declared || htmlPattern.Match(head) || isHTML(head))
 }
 
 // addTextFile makes a document of a text or HTML file that contains an amount.
 func (u *unpacker) addTextFile(f mailFile) {
 	var body letter
-	if text := decodeText(f.data, f.charset); htmlPattern.Match(text) {
+	if text := decodeText(f.data, f.charset); htmlPattern.Match(text) || htmlStart.Match(text) {
 		body.html = text
 	} else {
 		body.plain = text

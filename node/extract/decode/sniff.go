@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -76,7 +77,7 @@ func describe(head []byte) string {
 			return f.says
 		}
 	}
-	if bytes.Contains(bytes.ToLower(head[:min(len(head), 512)]), []byte("<html")) {
+	if isHTML(head) {
 		return "this is a web page: print it to a PDF"
 	}
 	if isText(head) {
@@ -136,10 +137,34 @@ func isXML(head []byte) bool {
 		return true
 	}
 	s = strings.ToLower(strings.TrimLeft(strings.TrimPrefix(s, "\xef\xbb\xbf"), " \t\r\n"))
-	if strings.Contains(s[:min(len(s), 512)], "<html") || strings.HasPrefix(s, "<!doctype html") {
+	if isHTML(head) {
 		return false
 	}
 	return strings.HasPrefix(s, "<?xml") || len(s) > 2 && s[0] == '<' && (s[1] >= 'a' && s[1] <= 'z' || s[1] == '!')
+}
+
+// htmlTag is a regular expression for a start tag that identifies HTML.
+const htmlTag = `<(!doctype html|html|head|title|meta|link|style|script|body|main|header|footer|nav|section|article|div|center|` +
+	`h[1-6]|p|pre|blockquote|[uod]l|li|table|thead|tbody|tr|td|span|font|a|b|i|u|em|strong|small|img|br|hr)[\s/>]`
+
+var (
+	// htmlStart matches text whose first element, after any comments, is an HTML element.
+	htmlStart = regexp.MustCompile(`(?i)^\x{feff}?\s*(<!--([^-]|-[^-])*-->\s*)*` + htmlTag)
+	// namespaceDeclaration captures the URI of an XML namespace declaration.
+	namespaceDeclaration = regexp.MustCompile(`xmlns(?::[\w.-]+)?\s*=\s*["']([^"']*)`)
+)
+
+// isHTML reports whether head begins an HTML page or fragment. Text that declares a namespace other than the W3C's is
+// not a fragment, because the envelope of an e-invoice may have a name such as Body.
+func isHTML(head []byte) bool {
+	start := bytes.TrimLeft(head, "\ufeff \t\r\n")
+	start = bytes.ToLower(start[:min(len(start), 512)])
+	if bytes.Contains(start, []byte("<html")) || bytes.HasPrefix(start, []byte("<!doctype html")) {
+		return true
+	}
+	return htmlStart.Match(head) && !slices.ContainsFunc(namespaceDeclaration.FindAllSubmatch(head, -1), func(m [][]byte) bool {
+		return !bytes.HasPrefix(m[1], []byte("http://www.w3.org/"))
+	})
 }
 
 // isMail reports whether head begins with two typical e-mail headers. One such header, or an extension header, is
