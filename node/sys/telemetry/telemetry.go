@@ -77,7 +77,7 @@ func NewMetrics() *Metrics {
 			Name: "recto_pages_total", Help: "Pages processed.",
 		}),
 		questions: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "recto_questions_total", Help: "LLM requests, by model and outcome. Refused requests were never sent.",
+			Name: "recto_questions_total", Help: "LLM requests, by model and outcome: answered, failed, or refused_REASON for requests that were never sent.",
 		}, []string{"model", "outcome"}),
 		tokens: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "recto_question_tokens_total", Help: "Tokens of LLM requests, by model and kind: asked (input) or answered (output).",
@@ -129,7 +129,7 @@ func (m *Metrics) RegisterGauges(g Gauges) {
 	}, &labelled{
 		desc: prometheus.NewDesc("recto_refused_documents", "Documents that could not be copied and are being retried, by destination.", []string{"to"}, nil), read: g.Refused,
 	}, &labelled{
-		desc: prometheus.NewDesc("recto_documents_unanswered", "Documents waiting for an LLM response, by reason.", []string{"for"}, nil), read: g.Unanswered,
+		desc: prometheus.NewDesc("recto_documents_unanswered", `Documents whose LLM requests are postponed, by what they wait for: "an answer" (the model's response) or "money" (budget). Only the leader reports it.`, []string{"for"}, nil), read: g.Unanswered,
 	}, prometheus.NewCounterFunc(prometheus.CounterOpts{
 		Name: "recto_cache_hits_total", Help: "Lookups that found their result in the cache.",
 	}, g.CacheHits), prometheus.NewCounterFunc(prometheus.CounterOpts{
