@@ -130,7 +130,7 @@ func (c crawler) read(path, text string) {
 
 // forPrograms are sentences that no page shows, since programs and commands get them, and parts of longer ones.
 var forPrograms = []string{
-	"the account is not one that ", ": what the reviewer gave does not",
+	"the account is not one that ", ": what the reviewer gave does not", ": the entered value was not found",
 	"no decoder for", "declared size is", "fallback decoder", "no usable png", "the png is too large", "CPU time limit", "CMYK samples of more", "this PDF engine", "no PDF engine is",
 	"%q is not a valid list digest", "%s is a table", "%s is repeated", "%s: \"values\"", "type %s has no table", "%s is named under", "%d pages were requested", "no worker is free",
 }

@@ -144,13 +144,18 @@ func unfound(fs []doc.Field, labels map[string]string) []string {
 	return out
 }
 
-const unfoundNote = ": what the reviewer gave does not stand on the pages; it is used, and nothing is learned from it"
+const (
+	// unfoundNote follows a field's name in the warning about an entered value that is not in the document.
+	unfoundNote = ": the entered value was not found on the pages; it is used, but nothing is learned from it"
+	// formerUnfoundNote is the wording of unfoundNote that earlier releases stored.
+	formerUnfoundNote = ": what the reviewer gave does not stand on the pages; it is used, and nothing is learned from it"
+)
 
 // warnings says which values a person gave that stand nowhere.
 func warnings(r doc.Result) []string {
 	out := []string{}
 	for _, w := range r.Warnings {
-		if !strings.HasSuffix(w, unfoundNote) {
+		if !strings.HasSuffix(w, unfoundNote) && !strings.HasSuffix(w, formerUnfoundNote) {
 			out = append(out, w)
 		}
 	}

@@ -210,3 +210,14 @@ func TestCorrect_PartOfADocumentLeavesTheRestOpen(t *testing.T) {
 		t.Errorf("%s: %+v", next.State, next.Review)
 	}
 }
+
+func TestWarningsReplaceTheFormerWording(t *testing.T) {
+	t.Parallel()
+	got := warnings(doc.Result{
+		Fields:   []doc.Field{{Name: "total", Checks: []string{checkUnfound}}},
+		Warnings: []string{"date" + formerUnfoundNote, "total" + formerUnfoundNote, "another warning"},
+	})
+	if len(got) != 2 || got[0] != "another warning" || got[1] != "total"+unfoundNote {
+		t.Errorf("warnings = %q, want the other warning and one about total in the current wording", got)
+	}
+}
