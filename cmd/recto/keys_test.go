@@ -43,7 +43,7 @@ func TestKeys(t *testing.T) {
 	if err != nil || made["name"] != "ward 3" || made["role"] != "station" || time.Until(until) > time.Hour || time.Until(until) < time.Minute {
 		t.Errorf("asked for %v", made)
 	}
-	if code, out, _ := recto("keys"); code != cli.ExitOK || !strings.Contains(out, "ward 3") || !strings.Contains(out, "no end") || strings.Contains(out, "removed") {
+	if code, out, _ := recto("keys"); code != cli.ExitOK || !strings.Contains(out, "ward 3") || !strings.Contains(out, "EXPIRES") || strings.Contains(out, "removed") {
 		t.Errorf("list: %d, %q", code, out)
 	}
 	if code, out, _ := recto("keys", "delete", "k7"); code != cli.ExitOK || out != "k7 removed\n" {

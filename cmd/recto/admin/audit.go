@@ -82,13 +82,13 @@ func runAudit(ctx context.Context, s cli.Session, args []string) error {
 
 // printAuditCheck prints the result of an audit log verification, and returns an error that lists any problems.
 func printAuditCheck(s cli.Session, result doc.AuditLogCheck) error {
-	fmt.Fprintf(s.Out, "%d entries of %d members checked\n", result.Deeds, result.Members)
+	fmt.Fprintf(s.Out, "%s of %s checked\n", cli.Plural(result.Deeds, "entry"), cli.Plural(result.Members, "node"))
 	if result.Unchained > 0 {
 		fmt.Fprintf(s.Out, "%d older entries were written by an earlier version and cannot be verified\n", result.Unchained)
 	}
 	if len(result.Problems) > 0 {
 		return fmt.Errorf("the audit log has missing or altered entries:\n  %s", strings.Join(result.Problems, "\n  "))
 	}
-	fmt.Fprintln(s.Out, "the audit log is whole")
+	fmt.Fprintln(s.Out, "the audit log is whole: no entry is missing or altered") // scripts match the first words
 	return nil
 }

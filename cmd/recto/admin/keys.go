@@ -43,7 +43,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		if err := c.SetKeyScope(ctx, rest[1], see.scope()); err != nil {
 			return err
 		}
-		return s.Report(cli.Result{"id": rest[1], "scope": see.scope()}, "%s sees %s\n", rest[1], describeScope(see.scope()))
+		return s.Report(cli.Result{"id": rest[1], "scope": see.scope()}, "%s has access to %s\n", rest[1], describeScope(see.scope()))
 	case len(rest) == 2 && rest[0] == "delete":
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
 			return err
@@ -84,9 +84,9 @@ func listKeys(ctx context.Context, out io.Writer, c *client.Client, asJSON bool)
 		return cli.PrintJSON(out, keys)
 	}
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "ID\tNAME\tROLE\tSEES\tMADE\tBY\tUNTIL\tLAST USED\t")
+	fmt.Fprintln(w, "ID\tNAME\tROLE\tSCOPE\tCREATED\tBY\tEXPIRES\tLAST USED\t")
 	for _, k := range keys {
-		until := "no end"
+		until := "never"
 		if k.ExpiresAt != nil {
 			until = k.ExpiresAt.Local().Format(time.DateTime)
 		}

@@ -83,7 +83,7 @@ func printRetention(out io.Writer, status client.RetentionStatus) {
 		if outlook.Erase {
 			erased = "  next erased on " + outlook.ErasedAt.Format(time.DateOnly)
 		}
-		terminal.Fprintf(out, "%-16s %3d years  %6d over  %6d more at the end of this year%s\n", outlook.Type, outlook.Years, outlook.Over, outlook.Next, erased)
+		terminal.Fprintf(out, "%-16s %3d years  %6d expired  %6d more at the end of this year%s\n", outlook.Type, outlook.Years, outlook.Over, outlook.Next, erased)
 	}
 	if status.Two {
 		fmt.Fprintln(out, "erasing a document requires two-person approval")
@@ -92,6 +92,6 @@ func printRetention(out io.Writer, status client.RetentionStatus) {
 		terminal.Fprintf(out, "on hold: %s  %s\n", h.Document, h.Reason)
 	}
 	for _, w := range status.Waiting {
-		terminal.Fprintf(out, "waits for a second person to erase it: %s  %s\n", w.Document, cli.Clip(w.Name, 60))
+		terminal.Fprintf(out, "erasure awaits a second approval: %s  %s\n", w.Document, cli.Clip(w.Name, 60))
 	}
 }

@@ -56,7 +56,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 3 && rest[0] == "role":
 		return report(cli.Result{"name": rest[1], "role": rest[2]}, rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
 	case len(rest) == 2 && rest[0] == "scope":
-		return report(cli.Result{"name": rest[1], "scope": access.scope()}, rest[1]+" sees "+describeScope(access.scope()), c.SetUserScope(ctx, rest[1], access.scope()))
+		return report(cli.Result{"name": rest[1], "scope": access.scope()}, rest[1]+" has access to "+describeScope(access.scope()), c.SetUserScope(ctx, rest[1], access.scope()))
 	case len(rest) == 2 && rest[0] == "mfa":
 		group := rest[1]
 		if group == "nobody" {
@@ -101,7 +101,7 @@ func listUsers(ctx context.Context, out io.Writer, c *client.Client, asJSON bool
 		return cli.PrintJSON(out, users)
 	}
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "NAME\tROLE\tSEES\tADDED\tLAST SEEN\t")
+	fmt.Fprintln(w, "NAME\tROLE\tSCOPE\tADDED\tLAST SEEN\t")
 	for _, u := range users {
 		seen := formatTimeOrNever(u.SeenAt)
 		if u.Invited {

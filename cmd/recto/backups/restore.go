@@ -112,7 +112,7 @@ func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, key
 	}
 	text := fmt.Sprintf("%d objects read\n", r.Objects)
 	if !opts.More {
-		text = fmt.Sprintf("%d objects read, %d documents there now, %d of them were new to this node\n", r.Objects, r.Documents, r.Returned)
+		text = fmt.Sprintf("%d objects read, %d documents now stored, %d of them new to this node\n", r.Objects, r.Documents, r.Returned)
 	}
 	if r.Report != nil {
 		text += formatRestoreReport(*r.Report)

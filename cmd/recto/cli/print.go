@@ -92,10 +92,13 @@ func (b *Bar) Done() {
 	}
 }
 
-// Plural returns n and the noun, with an s unless n is 1.
+// Plural returns n and the noun, in its regular plural form unless n is 1.
 func Plural(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
+	}
+	if stem, ok := strings.CutSuffix(noun, "y"); ok && strings.TrimRight(stem, "aeiou") == stem {
+		noun = stem + "ie"
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
 }

@@ -269,7 +269,7 @@ func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if before.LevelUp <= before.Level {
-		return s.Report(cli.Result{"level": before.Level, "changed": false}, "Nothing waits: all features that every node supports (level %d) are enabled.\n", before.Level)
+		return s.Report(cli.Result{"level": before.Level, "changed": false}, "No upgrade is pending: all features that every node supports (level %d) are enabled.\n", before.Level)
 	}
 	if err := c.Finalise(ctx); err != nil {
 		return err

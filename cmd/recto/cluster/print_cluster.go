@@ -52,15 +52,15 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		}
 		terminal.Fprintf(out, "%s%s: %s\n", a.Severity, who, a.Text)
 	}
-	terminal.Fprintf(out, "log: %d of %d copies, %s\n", v.Log.Replicas, v.Log.Want, map[bool]string{true: "written a moment ago", false: "CANNOT BE WRITTEN"}[v.Log.Works])
+	terminal.Fprintf(out, "log: %d of %d copies, %s\n", v.Log.Replicas, v.Log.Want, map[bool]string{true: "writable", false: "CANNOT BE WRITTEN"}[v.Log.Works])
 	if v.Copies.Kind == "files" {
-		fmt.Fprintf(out, "files: copies wanted of each %d, due %d, damaged and healed %d\n", v.Copies.Want, v.Copies.Due, v.Copies.Healed)
+		fmt.Fprintf(out, "files: %s of each required, %d waiting to be copied or compared, %d repaired\n", cli.Plural(v.Copies.Want, "copy"), v.Copies.Due, v.Copies.Healed)
 		if !v.Copies.Whole && len(v.Steps) == 0 {
 			fmt.Fprintln(out, v.Copies.Progress())
 		}
 	}
 	if gone > 0 {
-		terminal.Fprintf(out, "%s removed earlier and kept out\n", cli.Plural(gone, "member"))
+		terminal.Fprintf(out, "%s removed and barred from rejoining\n", cli.Plural(gone, "node"))
 	}
 	if v.LevelUp > v.Level {
 		fmt.Fprintln(out, "an upgrade is pending: recto upgrade finalise enables its features permanently")

@@ -60,9 +60,9 @@ func printPlan(s cli.Session, p node.RecoverPlan) {
 		terminal.Fprintf(s.Out, ", written %s", p.LogAt.Local().Format(time.DateTime))
 	}
 	fmt.Fprintln(s.Out, ". Documents that other nodes accepted later may be lost.")
-	terminal.Fprintf(s.Out, "%s known here", cli.Plural(p.Documents, "document"))
+	terminal.Fprintf(s.Out, "This node has records of %s", cli.Plural(p.Documents, "document"))
 	if p.Missing > 0 {
-		fmt.Fprintf(s.Out, "; the originals of %d of them are NOT here", p.Missing)
+		fmt.Fprintf(s.Out, "; the originals of %d of them are NOT on this node", p.Missing)
 	}
 	fmt.Fprintln(s.Out, ".")
 	for _, w := range p.Warnings {

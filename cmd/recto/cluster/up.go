@@ -203,5 +203,5 @@ func runRebuild(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	p.Done()
-	return s.Report(report, "%d documents in the blob store: %d were missing in the log and are back, index and results rebuilt\n", report.Documents, report.Restored)
+	return s.Report(report, "%d documents in the blob store: %d were missing in the log and have been restored; the index and results were rebuilt\n", report.Documents, report.Restored)
 }

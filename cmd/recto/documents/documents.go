@@ -149,7 +149,7 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 		}
 		return nil
 	}
-	terminal.Fprintf(s.Out, "  %s (%.0f %% sure), %d page(s), read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, r.Result.Pages, r.Result.TimingsMS["total"])
+	terminal.Fprintf(s.Out, "  %s (%.0f %% confidence), %s, read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, cli.Plural(r.Result.Pages, "page"), r.Result.TimingsMS["total"])
 	printFields(s.Out, r.Result.Fields)
 	printFindings(s.Out, r.Result)
 	for _, reason := range r.ReviewReasons {
@@ -171,7 +171,7 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 	var state string
 	var asJSON bool
 	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
-		fs.StringVar(&q.Text, "q", "", "only documents with these words in their name, ID or field values")
+		fs.StringVar(&q.Text, "q", "", "only documents with these words in their name, ID, field values or page text")
 		fs.StringVar(&state, "state", "", "only documents in this state")
 		fs.StringVar(&q.Type, "type", "", "only documents of this type")
 		fs.IntVar(&q.Limit, "n", 50, "maximum number of documents to list")
@@ -209,7 +209,7 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if l.Matched > len(l.Documents) {
-		fmt.Fprintf(s.Out, "%d of %d; more with -n\n", len(l.Documents), l.Matched)
+		fmt.Fprintf(s.Out, "%d of %d documents shown; to list more, use -n\n", len(l.Documents), l.Matched)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&request.Query.Type, "type", "", "only documents of this type, with a column for each of its fields")
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
-		fs.StringVar(&request.Query.Text, "q", "", "only documents with these words in their name, ID or field values")
+		fs.StringVar(&request.Query.Text, "q", "", "only documents with these words in their name, ID, field values or page text")
 		fs.StringVar(&request.Query.Bucket, "bucket", "", "only documents imported from this bucket")
 		fs.StringVar(&from, "from", "", "only documents received on or after this date (YYYY-MM-DD)")
 		fs.StringVar(&to, "to", "", "only documents received on or before this date")

@@ -54,7 +54,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 			_, err := terminal.Fprintf(s.Out, "%s\n  cannot be read: %s\n\n", r.File, r.Error.Message)
 			return err
 		}
-		terminal.Fprintf(s.Out, "%s  %s, %d page(s), read in %d ms\n", r.File, r.Type, r.Pages, r.TimingsMS["total"])
+		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
 		printFindings(s.Out, r.Result)
 		_, err := fmt.Fprintln(s.Out)

@@ -39,7 +39,7 @@ func printFields(w io.Writer, fields []doc.Field) {
 			where += fmt.Sprintf(", page %d", f.Page)
 		}
 		if slices.Contains(f.Checks, doc.CheckModelAgrees) {
-			where += ", a model agrees"
+			where += ", confirmed by an LLM"
 		}
 		mark := " "
 		if f.Accepted {

@@ -50,7 +50,7 @@ func runModels(ctx context.Context, s cli.Session, args []string) error {
 // training.
 func printModels(out io.Writer, l doc.ModelList) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "MODEL\tSTATE\tDOCUMENTS\tVENDORS\tMADE\tWHY\t")
+	fmt.Fprintln(w, "MODEL\tSTATE\tDOCUMENTS\tVENDORS\tCREATED\tREASON\t")
 	for _, m := range l.Models {
 		made := ""
 		if !m.MadeAt.IsZero() {
@@ -62,7 +62,7 @@ func printModels(out io.Writer, l doc.ModelList) error {
 		return err
 	}
 	if len(l.Labels) > 0 {
-		fmt.Fprintln(w, "\nFIELD\tLABEL\tLED TO THE VALUE\t\t")
+		fmt.Fprintln(w, "\nFIELD\tLABEL\tCORRECT\t\t")
 		for _, x := range l.Labels {
 			learned := ""
 			if x.Learned {
@@ -130,7 +130,7 @@ func runTargets(ctx context.Context, s cli.Session, args []string) error {
 			}
 		}
 		terminal.Fprintf(s.Out, "%s: at most %.4g wrong in 100 accepted\n", name, 100*(1-p.Target.Precision))
-		printPromise(s.Out, "vendors never confirmed", p.New.Promise)
+		printPromise(s.Out, "new vendors", p.New.Promise)
 		printPromise(s.Out, "known vendors", p.Known.Promise)
 	}
 	return nil
@@ -141,7 +141,7 @@ func runTargets(ctx context.Context, s cli.Session, args []string) error {
 func printPromise(w io.Writer, vendorGroup string, p doc.PrecisionBound) {
 	from := ""
 	if p.Threshold <= 1 {
-		from = fmt.Sprintf("Accepted from %.1f %% on. ", 100*p.Threshold)
+		from = fmt.Sprintf("Values are accepted at a confidence of %.1f %% or more. ", 100*p.Threshold)
 	}
 	terminal.Fprintf(w, "  %s: %s%s\n", vendorGroup, from, p.Why)
 }

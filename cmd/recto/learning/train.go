@@ -67,8 +67,8 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	for _, name := range names {
 		terminal.Fprintf(s.Out, "  %-20s %d values\n", name, t.Card.Labels[name])
 	}
-	fmt.Fprintln(s.Out, "vendors never seen:", t.Promises.Strangers.Why)
-	fmt.Fprintln(s.Out, "vendors confirmed: ", t.Promises.Known.Why)
+	fmt.Fprintln(s.Out, "new vendors:  ", t.Promises.Strangers.Why)
+	fmt.Fprintln(s.Out, "known vendors:", t.Promises.Known.Why)
 	if len(t.Doubts) > 0 {
 		_, err = terminal.Fprintf(s.Out, "%d labelled values were not found in the text of their documents; the first is: %s\n", len(t.Doubts), t.Doubts[0])
 	}

@@ -58,11 +58,12 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 		if asJSON {
 			return cli.PrintJSON(s.Out, r)
 		}
-		fmt.Fprintf(s.Out, "%d entries of %d members: %d sent, %d of them without an outcome; %d bodies kept\n", r.Entries, r.Members, r.Sent, r.Open, r.Bodies)
+		fmt.Fprintf(s.Out, "%s of %s: %s sent, %d with no recorded outcome; %s retained\n",
+			cli.Plural(r.Entries, "entry"), cli.Plural(r.Members, "node"), cli.Plural(r.Sent, "request"), r.Open, cli.Plural(r.Bodies, "request body"))
 		if len(r.Problems) > 0 {
 			return fmt.Errorf("the request log has missing or altered entries:\n  %s", strings.Join(r.Problems, "\n  "))
 		}
-		fmt.Fprintln(s.Out, "the ledger is whole")
+		fmt.Fprintln(s.Out, "the ledger is whole: no entry of the request log is missing or altered") // scripts match the first words
 		return nil
 	case subcommand == "preview" && id != "":
 		p, err := c.PreviewEgress(ctx, doc.ID(id))

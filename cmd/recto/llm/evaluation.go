@@ -71,7 +71,7 @@ func printEvaluation(w io.Writer, evaluation doc.Evaluation, currency string) er
 	}
 	terminal.Fprintf(w, "  %-28s %6s %6s %9s  %s\n", "field", "right", "wrong", "no answer", "would have been accepted")
 	for _, f := range evaluation.Fields {
-		terminal.Fprintf(w, "  %-28s %6d %6d %9d  %d, of them wrong %d\n", f.Type+"."+f.Field, f.Right, f.Wrong, f.None, f.Accepted, f.Missed)
+		terminal.Fprintf(w, "  %-28s %6d %6d %9d  %d (%d wrong)\n", f.Type+"."+f.Field, f.Right, f.Wrong, f.None, f.Accepted, f.Missed)
 	}
 	_, err := terminal.Fprintf(w, "next: recto llm approve %s, or recto llm discard %s\n", evaluation.Provider, evaluation.Provider)
 	return err

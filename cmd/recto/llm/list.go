@@ -165,7 +165,7 @@ func printLLMUsage(ctx context.Context, s cli.Session, c *client.Client, asJSON 
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(w, "asked of read, week from\t%s\t\n", strings.Join(usage.Weeks, "\t"))
+	fmt.Fprintf(w, "with LLM request / processed, week of\t%s\t\n", strings.Join(usage.Weeks, "\t"))
 	for _, t := range usage.Types {
 		cells := make([]string, len(t.Read))
 		for n, read := range t.Read {

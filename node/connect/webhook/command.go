@@ -154,7 +154,7 @@ func runList(ctx context.Context, s connect.Shell, c *client.Client, asJSON bool
 		return s.JSON(list)
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "NAME\tADDRESS\tSTATE\tBEHIND\tWAITING\tLAST TAKEN\t")
+	fmt.Fprintln(w, "NAME\tADDRESS\tSTATE\tBEHIND\tWAITING\tLAST DELIVERED\t")
 	for _, hook := range list {
 		state, delivered := "ok", "never"
 		switch {
