@@ -61,6 +61,19 @@ func (u *UI) Word(group, word string) string {
 	return p.words.known(group, word)
 }
 
+// NameCode returns the name that the document page shows for a code, and any other value unchanged. table is the
+// name of the table that contains the field, or empty. kind is the field's type.
+func (u *UI) NameCode(table, field, kind, value string) string {
+	p, err := u.parsed()
+	if table == "taxes" {
+		field = "tax_" + field
+	}
+	if err != nil || p.words.meaning(field, value) == "" {
+		return value // Render reports the error
+	}
+	return p.words.display(field, kind, value)
+}
+
 // Day formats a date with its weekday in this language, such as "Mon 21 Dec 2026".
 func (u *UI) Day(at time.Time) string {
 	p, err := u.parsed()

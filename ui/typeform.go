@@ -77,6 +77,7 @@ type Trial struct {
 
 // DryRunField holds the values that a dry run extracted for one field, by document.
 type DryRunField struct {
+	Name   string
 	Title  string
 	Table  bool
 	Values []DryRunValue
@@ -96,6 +97,7 @@ type DryRunChange struct {
 
 // DryRunFieldChange is a field's value before and after a type change.
 type DryRunFieldChange struct {
+	Name string
 	// Verdict rates the change, such as "better" or "worse".
 	Title, Before, Now, Verdict string
 	Said                        bool   // a reviewer has given the correct value

@@ -49,6 +49,12 @@ func (r *Request) Redirect(target string) error { return r.c.Redirect(target, fi
 // Translate translates one of the node's English messages into the user's language.
 func (r *Request) Translate(text string) string { return r.c.sentence(text) }
 
+// NameCode returns the name of the code in f in the user's language, such as "Invoice" for the type code 380. It
+// returns any other value unchanged. table is the name of the table that contains f, or empty.
+func (r *Request) NameCode(table string, f doc.Field) string {
+	return r.c.s.ui.In(r.c.language()).NameCode(table, f.Name, string(f.Type), f.Value)
+}
+
 // LabelTranslator returns a function that translates the labels of exported files into language. If language is
 // empty or unsupported, the user's language is used.
 func (r *Request) LabelTranslator(language string) func(group, word string) string {

@@ -37,8 +37,9 @@ type Types interface {
 // DryRunner tests draft document types on existing documents, and reprocesses documents once a type is saved.
 type DryRunner interface {
 	// DryRun compares the current extraction with the extraction under draft, on documents of the type or, for a new
-	// type, of the type like. When ctx ends, it returns the results so far.
-	DryRun(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeDryRun, error)
+	// type, of the type like. When ctx ends, it returns the results so far. name, which may be nil, replaces the
+	// codes among the values of the sample documents.
+	DryRun(ctx context.Context, draft doc.Type, like string, name func(table string, f doc.Field) string, examples ...doc.ID) (doc.TypeDryRun, error)
 	// Draft completes a described type with the labels and field types that its values have in an example
 	// document.
 	Draft(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
@@ -113,7 +114,7 @@ func (h handlers) dryRunJSON(r *api.Request) error {
 	if len(in.Examples) > maxExamplesPerType || slices.ContainsFunc(in.Examples, func(id doc.ID) bool { return !id.Valid() }) {
 		return doc.Errorf(doc.Invalid, "give at most %d examples, each the ID of a document", maxExamplesPerType)
 	}
-	out, err := h.dryRun(r, in.Type, in.Like, in.Examples)
+	out, err := h.dryRun(r, in.Type, in.Like, nil, in.Examples)
 	if err != nil {
 		return err
 	}
@@ -123,10 +124,10 @@ func (h handlers) dryRunJSON(r *api.Request) error {
 // dryRun tests an unsaved document type, draft, on existing documents and stores nothing. For a new type,
 // sampleType names the existing type whose documents are used. For the documents in examples, all extracted values
 // are returned. The test stops after dryRunTimeout.
-func (h handlers) dryRun(r *api.Request, draft doc.Type, sampleType string, examples []doc.ID) (doc.TypeDryRun, error) {
+func (h handlers) dryRun(r *api.Request, draft doc.Type, sampleType string, name func(table string, f doc.Field) string, examples []doc.ID) (doc.TypeDryRun, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
 	defer cancel()
-	return h.dryRunner.DryRun(ctx, draft, sampleType, examples...)
+	return h.dryRunner.DryRun(ctx, draft, sampleType, name, examples...)
 }
 
 // historyPage renders a type's history, with the option to revert to each version.

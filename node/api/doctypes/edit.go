@@ -90,11 +90,11 @@ func (h handlers) submitForm(r *api.Request) error {
 		return h.reprocessAfterSave(r, draft, isNew)
 	}
 	r.AuditViews(exampleIDs(r)...)
-	trial, err := h.dryRun(r, draft, form.Get("like"), exampleIDs(r))
+	trial, err := h.dryRun(r, draft, form.Get("like"), r.NameCode, exampleIDs(r))
 	if err != nil {
 		return h.renderDraftError(r, draft, isNew, err)
 	}
-	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()})
+	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Trial: dryRunView(trial, draft, r.NameCode), Tried: draft.Revision()})
 }
 
 // renderDraftError shows the type edit form again, filled in from draft, with err as its error message. isNew is
@@ -137,8 +137,9 @@ func moveOrDropField(fields []doc.FieldSpec, action, position string) []doc.Fiel
 	return fields
 }
 
-// dryRunView converts the result of a dry run of draft to its view model.
-func dryRunView(trial doc.TypeDryRun, draft doc.Type) *ui.Trial {
+// dryRunView converts the result of a dry run of draft to its view model. name replaces the codes among the changed
+// values.
+func dryRunView(trial doc.TypeDryRun, draft doc.Type, name func(table string, f doc.Field) string) *ui.Trial {
 	out := &ui.Trial{Documents: trial.Documents, Of: trial.Of, Same: trial.Same, Better: trial.Better, Worse: trial.Worse, Different: trial.Different}
 	if x := trial.Through; x != nil && x.Documents > 0 {
 		out.Latest, out.Through, out.ThroughBefore = x.Documents, x.Now, x.Before
@@ -147,7 +148,7 @@ func dryRunView(trial doc.TypeDryRun, draft doc.Type) *ui.Trial {
 		out.Readers = append(out.Readers, ui.Link{ID: string(d.ID), Name: d.Name})
 	}
 	for i, spec := range draft.Fields {
-		row := ui.DryRunField{Title: fieldTitle(spec), Table: spec.Type == doc.Table}
+		row := ui.DryRunField{Name: spec.Name, Title: fieldTitle(spec), Table: spec.Type == doc.Table}
 		for _, d := range trial.Read {
 			f := d.Fields[i]
 			row.Values = append(row.Values, ui.DryRunValue{Text: f.Now, Missing: f.Verdict == doc.Worse, Sure: f.Verdict == doc.Better})
@@ -158,12 +159,14 @@ func dryRunView(trial doc.TypeDryRun, draft doc.Type) *ui.Trial {
 		view := ui.DryRunChange{ID: string(d.ID), Name: d.Name, Verdict: string(d.Verdict)}
 		for _, f := range d.Fields {
 			title := titleFromName(f.Name)
-			if spec, ok := draft.Field(f.Name); ok {
+			spec, ok := draft.Field(f.Name)
+			if ok {
 				title = fieldTitle(spec)
 			}
-			x := ui.DryRunFieldChange{Title: title, Before: f.Before, Now: f.Now, Verdict: string(f.Verdict)}
+			shown := func(value string) string { return name("", doc.Field{Name: f.Name, Type: spec.Type, Value: value}) }
+			x := ui.DryRunFieldChange{Name: f.Name, Title: title, Before: shown(f.Before), Now: shown(f.Now), Verdict: string(f.Verdict)}
 			if f.Label != nil {
-				x.Said, x.Label = true, *f.Label
+				x.Said, x.Label = true, shown(*f.Label)
 			}
 			view.Fields = append(view.Fields, x)
 		}

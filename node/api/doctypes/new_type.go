@@ -79,11 +79,11 @@ func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []
 		return draft, ui.TypeEdit{}, nil
 	}
 	draft.Fields = normaliseLikeForm(draft.Fields)
-	trial, err := h.dryRun(r, draft, "", examples)
+	trial, err := h.dryRun(r, draft, "", r.NameCode, examples)
 	if err != nil {
 		return fail(err)
 	}
-	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()}, nil
+	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft, r.NameCode), Tried: draft.Revision()}, nil
 }
 
 // normaliseLikeForm returns a copy of fields as they would come back from the edit form without any edits. It
