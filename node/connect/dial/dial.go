@@ -11,6 +11,7 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"net/netip"
@@ -210,6 +211,8 @@ func Explain(err error) error {
 		return doc.NewCause("certificate_name", "the server's certificate is for another name", "correct the address")
 	case errors.As(err, &plain):
 		return doc.NewCause("no_tls", "the server does not support TLS at this address", "correct the address")
+	case errors.Is(err, io.EOF):
+		return doc.NewCause("connection_closed", "the server closed the connection", "check the port, and look for the reason in the server's log")
 	case errors.As(err, &u):
 		return u.Err
 	}

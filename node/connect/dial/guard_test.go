@@ -1,7 +1,10 @@
 package dial
 
 import (
+	"io"
 	"net/netip"
+	"net/url"
+	"strings"
 	"testing"
 )
 
@@ -24,5 +27,13 @@ func TestAllowed(t *testing.T) {
 	}
 	if checkAddress(netip.MustParseAddr("9.9.9.9"), named, true) == nil || checkAddress(netip.MustParseAddr("10.1.2.3"), named, true) != nil {
 		t.Error("plain http is for named addresses")
+	}
+}
+
+func TestExplain_ClosedConnection(t *testing.T) {
+	t.Parallel()
+	err := Explain(&url.Error{Op: "Post", URL: "https://chat.example/secret", Err: io.EOF})
+	if text := err.Error(); !strings.Contains(text, "closed the connection") || strings.Contains(text, "secret") {
+		t.Errorf("got %q, want an explanation without the URL", text)
 	}
 }
