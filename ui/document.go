@@ -35,6 +35,12 @@ type DocumentInfo struct {
 	File    FileInfo
 }
 
+// ReasonHasAdvice reports whether the reason for a failure already says what to do, so that the page omits its general
+// hint. Error messages give their advice after a semicolon, a colon or a full stop.
+func (d DocumentInfo) ReasonHasAdvice() bool {
+	return slices.ContainsFunc([]string{"; ", ": ", ". "}, func(mark string) bool { return strings.Contains(d.Summary.Reason, mark) })
+}
+
 // Heading returns the name under which the page presents the document; empty if it was erased.
 func (d DocumentInfo) Heading() string { return cmp.Or(d.Summary.Known.Who, d.Summary.Name) }
 

@@ -50,6 +50,7 @@ func TestDocumentPage_Statuses(t *testing.T) {
 		view.Editable, view.InQueue, view.Check, view.TypeDoubt, view.Holder = false, false, nil, false, ""
 		view.State, view.Status, view.Summary.Reason, view.Settled = tc.state, tc.status, tc.reason, tc.state != "queued" && tc.state != "reading"
 		view.Reference = Reference{ID: "o", Type: "invoice", Number: "R-2041"}
+		view.History = []Event{{Key: "failed", Note: tc.reason}}
 		if tc.state == "held" {
 			view.ReasonDetail = "password"
 		}
@@ -63,9 +64,27 @@ func TestDocumentPage_Statuses(t *testing.T) {
 			if text := markup.ReplaceAllString(page, ""); strings.Contains(text, "%!") || language == "en" && !strings.Contains(text, tc.want) {
 				t.Errorf("%s in %s: the page has a formatting error or lacks %q", tc.status, language, tc.want)
 			}
+			if n := strings.Count(page, tc.reason); tc.status == "failed" && n != 1 {
+				t.Errorf("in %s, the reason for the failure is shown %d times, want once", language, n)
+			}
 			if found := warning.FindString(page); (found != "") != tc.act {
 				t.Errorf("%s: warning colour is %q, want one: %v", tc.status, found, tc.act)
 			}
+		}
+	}
+}
+
+func TestDocumentInfo_ReasonHasAdvice(t *testing.T) {
+	t.Parallel()
+	for reason, want := range map[string]bool{
+		"The file is empty.":                                   false,
+		"This XML file is damaged or cut off.":                 false,
+		"The file is damaged; send it again.":                  true,
+		"The Office document is damaged: save it as PDF.":      true,
+		"This file holds 900 invoices. Ask for smaller files.": true,
+	} {
+		if got := (DocumentInfo{Summary: Row{Reason: reason}}).ReasonHasAdvice(); got != want {
+			t.Errorf("%q: got %v, want %v", reason, got, want)
 		}
 	}
 }
@@ -83,6 +102,18 @@ func TestDisplay(t *testing.T) {
 	} {
 		if got := words.display(tc[0], tc[1], tc[2]); got != tc[3] {
 			t.Errorf("%s %q is shown as %q, want %q", tc[0], tc[2], got, tc[3])
+		}
+	}
+	u, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tc := range [][5]string{
+		{"", "type_code", "identifier", "380", "Rechnung"}, {"line_items", "unit", "text", "C62", "Stück"},
+		{"line_items", "description", "text", "C62", "C62"}, {"", "issue_date", "date", "2026-05-14", "2026-05-14"},
+	} {
+		if got := u.In("de").NameCode(tc[0], tc[1], tc[2], tc[3]); got != tc[4] {
+			t.Errorf("%s %q is named %q, want %q", tc[1], tc[3], got, tc[4])
 		}
 	}
 	if choices := words.codes("type_code", "999"); choices != nil {
