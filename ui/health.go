@@ -28,7 +28,7 @@ func (c HealthCheck) Colour() string {
 	case "ok":
 		return "done"
 	case "warning":
-		return "review"
+		return "held"
 	case "critical":
 		return "failed"
 	}
