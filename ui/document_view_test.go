@@ -50,7 +50,7 @@ func TestDocumentPage_Statuses(t *testing.T) {
 		view.Editable, view.InQueue, view.Check, view.TypeDoubt, view.Holder = false, false, nil, false, ""
 		view.State, view.Status, view.Summary.Reason, view.Settled = tc.state, tc.status, tc.reason, tc.state != "queued" && tc.state != "reading"
 		view.Reference = Reference{ID: "o", Type: "invoice", Number: "R-2041"}
-		view.History = []Event{{Key: "failed", Note: tc.reason}}
+		view.History = []Event{{Key: "auto_failed", Note: tc.reason}}
 		if tc.state == "held" {
 			view.ReasonDetail = "password"
 		}
