@@ -36,7 +36,7 @@ func TestVerdictsKeepTheirFirstWords(t *testing.T) {
 		_, _ = w.Write([]byte(`{"deeds":2,"entries":2,"members":1}`))
 	}))
 	defer srv.Close()
-	for command, verdict := range map[string]string{"audit": "\nthe audit log is whole", "egress": "\nthe ledger is whole"} {
+	for command, verdict := range map[string]string{"audit": "\nthe audit log is whole\n", "egress": "\nthe ledger is whole\n"} {
 		var out bytes.Buffer
 		code := run(cli.Session{Out: &out, Err: &out}, []string{command, "check", "--url", srv.URL, "--key", "rk_x"})
 		if got := out.String(); code != cli.ExitOK || !strings.HasPrefix(got, "2 entries of 1 node") || strings.Contains(got, "1 nodes") || !strings.Contains(got, verdict) {

@@ -89,6 +89,6 @@ func printAuditCheck(s cli.Session, result doc.AuditLogCheck) error {
 	if len(result.Problems) > 0 {
 		return fmt.Errorf("the audit log has missing or altered entries:\n  %s", strings.Join(result.Problems, "\n  "))
 	}
-	fmt.Fprintln(s.Out, "the audit log is whole: no entry is missing or altered") // scripts match the first words
+	fmt.Fprintln(s.Out, "the audit log is whole") // scripts compare this line
 	return nil
 }

@@ -63,7 +63,7 @@ func runEgress(ctx context.Context, s cli.Session, args []string) error {
 		if len(r.Problems) > 0 {
 			return fmt.Errorf("the request log has missing or altered entries:\n  %s", strings.Join(r.Problems, "\n  "))
 		}
-		fmt.Fprintln(s.Out, "the ledger is whole: no entry of the request log is missing or altered") // scripts match the first words
+		fmt.Fprintln(s.Out, "the ledger is whole") // scripts compare this line
 		return nil
 	case subcommand == "preview" && id != "":
 		p, err := c.PreviewEgress(ctx, doc.ID(id))
