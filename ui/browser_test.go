@@ -194,9 +194,10 @@ func eval[T any](b *tab, expression string) T {
 	return v
 }
 
-// until waits for an expression to become true.
+// until waits for an expression to become true. An expression that uses a missing element is not true yet.
 func (b *tab) until(what, expression string) {
 	b.t.Helper()
+	expression = `(() => { try { return (` + expression + `); } catch (e) { if (e instanceof TypeError) return false; throw e; } })()`
 	ctx, cancel := context.WithTimeout(b.ctx, patience/2)
 	defer cancel()
 	for {
