@@ -30,7 +30,7 @@ func TestCommandsPrintUntrustedTextSafely(t *testing.T) {
 	}
 }
 
-func TestVerdictsKeepTheirFirstWords(t *testing.T) {
+func TestVerdictLinesAreUnchanged(t *testing.T) {
 	t.Parallel()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = w.Write([]byte(`{"deeds":2,"entries":2,"members":1}`))
