@@ -270,7 +270,7 @@ postgres-faults: test-deps build ## Replicate to Postgres during network failure
 
 # Fault injection builds a separate binary, in which the clock can jump and extraction can be delayed.
 CHAOS_SEEDS ?= 1000
-CHAOS_LANES ?= 6
+CHAOS_LANES ?= 3
 CHAOS_ARGS  ?=
 CHAOS_OUT   ?= $(CACHE)/chaos
 .PHONY: chaos
