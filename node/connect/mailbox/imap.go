@@ -99,6 +99,9 @@ func (f *imapFolder) listNew(ctx context.Context, handle func(message) error) er
 	for n, uid := range uids {
 		if _, done := slices.BinarySearch(handled, uid); !done {
 			if err := handle(message{ID: strconv.FormatUint(uint64(uid), 10)}); err != nil {
+				if n > 0 { // so that the next run does not download the handled messages again
+					f.task.SaveState(ctx, *progress)
+				}
 				return err
 			}
 		}

@@ -207,6 +207,7 @@ type door struct {
 	mu    sync.Mutex
 	names map[[32]byte]string
 	full  bool
+	limit int // number of messages after which the disk is full; 0: no limit
 	came  int
 }
 
@@ -218,7 +219,7 @@ func (d *door) submit(_ context.Context, r io.Reader, x doc.Delivery) (doc.Recei
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	switch d.came++; {
-	case d.full:
+	case d.full, d.limit > 0 && len(d.names) >= d.limit:
 		return doc.Receipt{}, doc.Errorf(doc.Full, "the disk is full")
 	case len(raw) > 2_000_000:
 		return doc.Receipt{}, doc.Errorf(doc.TooLarge, "too large")
@@ -300,6 +301,7 @@ func TestMailbox_TakesEachMessageOnce(t *testing.T) {
 		_, flagged := s.count(c, "INBOX", imap.FlagFlagged)
 		return seen == 4 && flagged == 1
 	})
+	s.until("the position is saved", func() bool { return (&fixture{t: t, state: kept}).stored().Last == 5 })
 	one.Stop()
 	d.mu.Lock()
 	before := d.came
