@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"context"
 	"html"
 	"regexp"
 	"strings"
@@ -41,6 +42,10 @@ func TestLists(t *testing.T) {
 	archive := s.upload("post.zip", zipOf(t, "account.pdf", testInvoice{number: "A-1002", iban: germanIBAN(9), net: 400}.pdf()))
 	waiting := s.processed(archive.Children[0])
 
+	s.site.Until("a search shows the matching passage of the page", func(context.Context) bool {
+		excerpt := visibleText(textBetween(s.must(anna, "GET", "/documents?q=A-1002", ""), `class="excerpt">`, "</a>"))
+		return strings.Contains(excerpt, "Rechnungsnummer: A-1002")
+	})
 	list, inbox := s.must(anna, "GET", "/documents", ""), s.must(anna, "GET", "/review?order=-due", "")
 	row := func(page string, r doc.Record) string { return textBetween(page, `data-key="`+string(r.ID), "</tr>") }
 	for _, c := range [][2]string{
@@ -53,7 +58,6 @@ func TestLists(t *testing.T) {
 		{textBetween(list, `class="totals">`, "</p>"), "Total 1,428.00 EUR"},
 		{textBetween(inbox, `class="totals">`, "</p>"), "Total 476.00 EUR"},
 		{row(s.must(anna, "GET", "/documents?state=container", ""), archive), "post.zip"},
-		{textBetween(s.must(anna, "GET", "/documents?q=A-1002", ""), `class="excerpt">`, "</a>"), "Rechnungsnummer: A-1002"},
 	} {
 		if got := visibleText(c[0]); !strings.Contains(got, c[1]) {
 			t.Errorf("got %q, want it to contain %q", got, c[1])
