@@ -96,10 +96,11 @@ func dropThroughKills(t *testing.T, server buckettest.Store, variable string) {
 		}
 		return results == objects
 	})
-	var buckets []doc.Bucket
-	if _, body, err := p.call(http.MethodGet, "/api/v1/buckets", nil); err != nil || json.Unmarshal(body, &buckets) != nil || len(buckets) != 1 || buckets[0].Away != "" {
-		t.Errorf("buckets: %s %v", body, err)
-	}
+	p.until("the bucket reports no error", func() bool { // only the next full listing clears the error of a failed one
+		var buckets []doc.Bucket
+		_, body, err := p.call(http.MethodGet, "/api/v1/buckets", nil)
+		return err == nil && json.Unmarshal(body, &buckets) == nil && len(buckets) == 1 && buckets[0].Away == ""
+	})
 }
 
 // dropAll puts objects there one after the other, and again what a killed server refused.
