@@ -277,9 +277,9 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		approve(r.ID)
 	}
 	var share doc.LLMUsage
-	p.ask(http.MethodGet, "/api/v1/cloud/asked?weeks=1", "", http.StatusOK, &share)
+	p.ask(http.MethodGet, "/api/v1/cloud/asked?weeks=2", "", http.StatusOK, &share) // a new week may have begun during the test
 	i := slices.IndexFunc(share.Types, func(x doc.LLMTypeUsage) bool { return x.Type == kind.name })
-	if i < 0 || share.Types[i].Read[0] != sheetsOfKind || share.Types[i].Asked[0] != 2 {
+	if i < 0 || share.Types[i].Read[0]+share.Types[i].Read[1] != sheetsOfKind || share.Types[i].Asked[0]+share.Types[i].Asked[1] != 2 {
 		t.Errorf("asked about %+v", share)
 	}
 	t.Logf("%s: %.1f s", kind.name, time.Since(began).Seconds())
