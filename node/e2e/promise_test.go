@@ -209,7 +209,7 @@ func TestPromise_Metrics(t *testing.T) {
 			have = append(have, "part "+e.Name)
 		}
 		all := strings.Join(have, "\n")
-		return !slices.ContainsFunc([]string{"recto_webhook_waiting{", "recto_postgres_behind{", "recto_documents_total{", "recto_documents_unanswered{", "part webhook erp", "part bucket scans", "part postgres"}, func(name string) bool { return !strings.Contains(all, name) })
+		return !slices.ContainsFunc([]string{"recto_webhook_waiting{", "recto_postgres_behind{", "recto_documents_total{", "recto_documents_unanswered{", "recto_queue_depth{", "part webhook erp", "part bucket scans", "part postgres"}, func(name string) bool { return !strings.Contains(all, name) })
 	})
 	for name := range bucket.Kind.Figures { // of buckets that could be listed
 		have = append(have, "recto_bucket_"+name+"{bucket}")
