@@ -180,10 +180,21 @@ func TestSite_RecoversAlone(t *testing.T) {
 		ids = append(ids, submit(t, s.Members[i%3], fmt.Sprintf("V-%d", i)).ID)
 	}
 	readEverywhere(t, s, ids...)
+	left := s.Members[1]
+	for _, id := range ids { // an upload is acknowledged with two replicas, and the third follows in the background
+		s.Until(left.Name+" stores the original and the intake record of "+string(id), func(ctx context.Context) bool {
+			r, err := left.Get(ctx, id)
+			if err != nil {
+				return false
+			}
+			_, err = os.Stat(filepath.Join(left.Data, "blobs", "originals", r.SHA256[:2], r.SHA256))
+			records, _ := filepath.Glob(filepath.Join(left.Data, "blobs", "intake", "*", string(id)+"-*.json"))
+			return err == nil && len(records) > 0
+		})
+	}
 	for _, m := range s.Members {
 		m.Stop()
 	}
-	left := s.Members[1]
 	plan := left.Recover()
 	if len(plan.Lost) != 2 || plan.Documents != len(ids) || plan.Missing != 0 || len(plan.Warnings) == 0 {
 		t.Errorf("the plan says %+v", plan)
