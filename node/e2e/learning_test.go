@@ -284,6 +284,7 @@ func TestLearning_TrainsPromotesRestoresAndForgets(t *testing.T) {
 	if l.Live != digest {
 		t.Errorf("live %s, want %s", l.Live, digest)
 	}
+	p.http.Timeout = patience // backup, erasure and restore each wait for many disk writes
 	code, backup, err := p.call(http.MethodPost, "/api/v1/backup", nil)
 	if err != nil || code != http.StatusOK {
 		t.Fatalf("backup: %d %v", code, err)
