@@ -29,9 +29,36 @@ type process struct {
 	addr string
 	peer string // address for other nodes; empty: as configured
 	conf string // configuration file; empty: none
-	log  *bytes.Buffer
+	log  *processLog
 	cmd  *exec.Cmd
 	http *http.Client
+}
+
+// processLog collects the output of a process. It can be read while the process runs.
+type processLog struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+// Write implements io.Writer.
+func (l *processLog) Write(b []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(b)
+}
+
+// String returns the output so far.
+func (l *processLog) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.String()
+}
+
+// Reset discards the output so far.
+func (l *processLog) Reset() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.text.Reset()
 }
 
 var buildOnce = sync.OnceValues(func() (string, error) {
@@ -75,7 +102,7 @@ func (p *process) start() {
 		p.t.Fatal(err)
 	}
 	if p.log == nil {
-		p.log = &bytes.Buffer{}
+		p.log = &processLog{}
 	}
 	args := []string{"up", "--data", p.data, "--listen", p.addr}
 	if p.peer != "" {
