@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"io"
 	"net"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -57,14 +58,18 @@ func TestTold_WhatWaits(t *testing.T) {
 	b.do("save what cannot work", chromedp.Click(chromedp.CSS(`#add form button`)), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
 	b.shot("told-wrong")
 	b.do("mend it", chromedp.SendKeys(chromedp.CSS(`#add [name=private]`), "127.0.0.1"), chromedp.Click(chromedp.CSS(`#add form button`)), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
-	for _, want := range []string{"Dies ist ein Test.", "1 Dokument zu pr=C3=BCfen. Das =C3=A4lteste wartet seit"} {
+	// The request sends the test message and a background task sends the summary, so either can arrive first.
+	missing := []string{"Dies ist ein Test.", "1 Dokument zu pr=C3=BCfen. Das =C3=A4lteste wartet seit"}
+	for len(missing) > 0 {
 		select {
 		case mail := <-got:
-			if !strings.Contains(mail, want) {
-				t.Errorf("the mail lacks %q:\n%s", want, mail)
+			i := slices.IndexFunc(missing, func(want string) bool { return strings.Contains(mail, want) })
+			if i < 0 {
+				t.Fatalf("the mail contains none of %q:\n%s", missing, mail)
 			}
+			missing = slices.Delete(missing, i, i+1)
 		case <-time.After(patience):
-			t.Fatalf("no mail says %q", want)
+			t.Fatalf("no mail says %q", missing)
 		}
 	}
 }
