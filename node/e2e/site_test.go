@@ -105,10 +105,14 @@ func sameBytes(t *testing.T, s *nodetest.Site) {
 			t.Errorf("%s: %+v, want a duplicate of %s", m.Name, again, first.ID)
 		}
 	}
-	revs, err := s.Running()[0].Revisions(t.Context(), first.ID)
-	if err != nil {
-		t.Fatal(err)
-	}
+	var revs []doc.Record
+	s.Until("all revisions are archived", func(context.Context) bool {
+		var err error
+		if revs, err = s.Running()[0].Revisions(t.Context(), first.ID); err != nil {
+			t.Fatal(err)
+		}
+		return uint64(len(revs)) >= revs[len(revs)-1].Revision
+	})
 	for i, r := range revs {
 		if r.Revision != revs[0].Revision+uint64(i) {
 			t.Errorf("revision %d follows %d", r.Revision, revs[max(0, i-1)].Revision)
@@ -206,6 +210,7 @@ func eventsEverywhere(t *testing.T, s *nodetest.Site) {
 			return nil
 		})
 	}()
+	s.Until("the event stream is open", func(context.Context) bool { return len(seen) > 0 })
 	var last doc.ID
 	i := 0
 	s.Until("an event of another member's document comes", func(ctx context.Context) bool {
