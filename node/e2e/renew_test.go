@@ -43,22 +43,17 @@ func TestSite_LosesTheOnlyMemberWithTheLog(t *testing.T) {
 			}
 		})
 	}
-	var advice string
-	s.Until("the log is to be copied to three members", func(ctx context.Context) bool {
+	s.Until("the log is to be copied to three members, and the advice is that box1 must not fail yet", func(ctx context.Context) bool {
 		v, err := first.Cluster(ctx)
-		advice = v.Advice
 		copies := 0
 		for _, m := range v.Members {
 			if m.LogCopy && m.LogBehind == 0 {
 				copies++
 			}
 		}
-		return err == nil && v.Log.Want == 3 && copies < 2
+		return err == nil && v.Log.Want == 3 && copies < 2 && strings.Contains(v.Advice, "box1 must not fail yet")
 	})
 	first.Stop()
-	if !strings.Contains(advice, "box1 must not fail yet") {
-		t.Errorf("while it alone has the log the members are told: %s", advice)
-	}
 	joining.Wait()
 	var away []doc.ID
 	for i, m := range s.Running() {
