@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"context"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // TestHostileInput gives a node malformed files and truncations of good ones.
@@ -71,7 +73,11 @@ func TestHostileInput(t *testing.T) {
 	if p.cmd.Process.Pid != pid || p.cmd.ProcessState != nil {
 		t.Error("the process did not survive")
 	}
-	after := p.memory(t)
+	// The node returns unused memory to the system after it has been idle for 30 seconds.
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	var after int
+	nodetest.Poll(ctx, func() bool { after = p.memory(t); return after <= before+64 })
 	t.Logf("%d documents, slowest %v, memory %d MB before and %d MB after", len(names), slowest.Round(time.Millisecond), before, after)
 	if after > before+64 {
 		t.Errorf("memory grew from %d to %d MB", before, after)
