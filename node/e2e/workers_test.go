@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -20,19 +21,37 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
 
+// workerLog collects a worker's output. It can be read while the worker runs.
+type workerLog struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+func (l *workerLog) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(p)
+}
+
+func (l *workerLog) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.String()
+}
+
 // farmhands are workers: processes that only read.
 type farmhands struct {
 	t     *testing.T
 	bin   string
 	args  []string
-	logs  []*bytes.Buffer
+	logs  []*workerLog
 	up    []*exec.Cmd
 	ended int
 }
 
 func (f *farmhands) add() {
 	f.t.Helper()
-	cmd, log := exec.Command(f.bin, f.args...), &bytes.Buffer{}
+	cmd, log := exec.Command(f.bin, f.args...), &workerLog{}
 	cmd.Stderr = log
 	if err := child.Start(cmd); err != nil {
 		f.t.Fatal(err)
@@ -50,7 +69,7 @@ func (f *farmhands) end(i int, with os.Signal) {
 	}
 	err := cmd.Wait()
 	// A process that has logged nothing may still be loading, and handles no signal yet.
-	started := cmd.Stderr.(*bytes.Buffer).Len() > 0
+	started := cmd.Stderr.(*workerLog).String() != ""
 	if killed := new(exec.ExitError); with == syscall.SIGTERM && started && errors.As(err, &killed) {
 		f.t.Errorf("a worker that was told to leave ended with %v", err)
 	}
@@ -119,6 +138,7 @@ func TestWorkers_ComeAndGo(t *testing.T) {
 	for len(f.up) < most {
 		f.add()
 	}
+	s.Until("a worker has read a document", func(context.Context) bool { return f.read() > 0 })
 	ids := l.end()
 	readEverywhere(t, s, ids...)
 	for len(f.up) > 0 {
