@@ -49,6 +49,7 @@ func TestReview_OneDocumentIsKept(t *testing.T) {
 	s, c := openDesk(t, several)
 	first := c.current()
 	c.until("the question is first", onQuestion)
+	c.untilPrefetched(1)
 	c.key("one document", "2")
 	c.until("the values follow", typed("134.60")+` && document.querySelector('[data-answer=one]').getAttribute('aria-pressed') === 'true'`)
 	c.open("/review/" + string(first))

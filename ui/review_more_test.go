@@ -86,7 +86,7 @@ func TestReview_SignedOutMeanwhile(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
-	c.until("the next is ready", `performance.getEntriesByType('resource').filter((r) => r.name.includes('/review/')).length >= 3`)
+	c.untilPrefetched(2)
 	if err := s.auth.SignOutEverywhere(t.Context(), "anna"); err != nil {
 		t.Fatal(err)
 	}

@@ -110,6 +110,12 @@ func (c *clerk) nextAfter(id doc.ID) {
 	c.until("the next document is there", fmt.Sprintf(`document.querySelector('[data-desk]').dataset.doc !== %q`, id))
 }
 
+// untilPrefetched waits until the page has prefetched n documents. Its draft store is open by then.
+func (c *clerk) untilPrefetched(n int) {
+	c.t.Helper()
+	c.until("the next documents are prefetched", fmt.Sprintf(`performance.getEntriesByType('resource').filter((r) => /\/review\/\w{26}/.test(r.name)).length >= %d`, n))
+}
+
 // Two values corrected by clicking them on the page, and on to the next document.
 func TestReview_TwoClicksThreeKeys(t *testing.T) {
 	t.Parallel()
@@ -154,8 +160,8 @@ func TestReview_NothingTypedIsLost(t *testing.T) {
 	c.until("it is there again", `document.querySelector('[data-item=due_total] [data-entry]').value === '9'`)
 	c.settle()
 
+	c.untilPrefetched(1)
 	c.do("the line is cut", chromedp.Evaluate[chromedp.Void](`void (() => { const ask = window.fetch; window.cut = true; window.fetch = (to, how) => (window.cut && how?.method === 'POST' ? Promise.reject(new TypeError('cut')) : ask(to, how)); })()`))
-	c.until("the next is ready", `performance.getEntriesByType('resource').filter((r) => r.name.includes('/review/')).length >= 2`)
 	c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 	c.key("approve all the same", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 	c.nextAfter(first)
@@ -180,6 +186,7 @@ func TestReview_NothingTypedIsLost(t *testing.T) {
 func TestReview_ReloadInMidTyping(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
+	c.untilPrefetched(1)
 	c.do("type and reload", chromedp.Evaluate[chromedp.Void](`void (() => {
 		const entry = document.querySelector('[data-item=invoice_number] [data-entry]');
 		for (const typed of ['K', 'K-', 'K-2', 'K-20']) { entry.value = typed; entry.dispatchEvent(new Event('input', { bubbles: true })); }
