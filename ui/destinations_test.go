@@ -78,7 +78,7 @@ func TestAReceiverIsTold(t *testing.T) {
 	yesterday := time.Now().UTC().AddDate(0, 0, -1).Format(time.DateOnly) // just after midnight, nothing has changed today
 	b.do("send again what changed since yesterday", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.SetValue(chromedp.CSS(`[name=since]`), yesterday),
 		chromedp.Click(chromedp.CSS(`[action="/destinations/webhooks/erp/replay"] button`)))
-	for end := time.Now().Add(patience); !eval[bool](b, `!!document.querySelector('[action*="/documents/"]')`); b.open("/destinations/webhooks") {
+	for end := time.Now().Add(patience); !eval[bool](b, `!!document.querySelector('html[data-started] [action*="/documents/"]')`); b.open("/destinations/webhooks") {
 		if time.Now().After(end) {
 			t.Fatal("what was sent is not listed")
 		}

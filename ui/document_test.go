@@ -169,7 +169,7 @@ func TestDocument_ReviewOutsideTheQueue(t *testing.T) {
 	c.key("correct the amount due", "144.59")
 	c.until("the document is claimed", `performance.getEntriesByType('resource').some((r) => r.name.endsWith('/claim'))`)
 	c.key("approve", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.until("the same document is shown as done", `document.querySelector('[data-status]')?.dataset.state === 'done' && !document.querySelector('[data-desk]')`)
+	c.until("the same document is shown as done", `document.querySelector('[data-status]')?.dataset.state === 'done' && !document.querySelector('[data-desk]') && 'started' in document.documentElement.dataset`)
 	history := eval[string](b, `document.querySelector('.history')?.textContent ?? ''`)
 	if path := eval[string](b, `location.pathname`); path != "/documents/"+string(id) || !strings.Contains(history, "anna approved the document.") || !strings.Contains(history, "134.60 144.59") {
 		t.Errorf("%s has the history %q", path, history)

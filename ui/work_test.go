@@ -114,7 +114,7 @@ func TestAStationSeesHowItsFilesStand(t *testing.T) {
 	b.size(1440, 900)
 	b.open("/login")
 	b.do("sign in", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "stan"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password+"\r"),
-		chromedp.WaitReady(chromedp.CSS(`body[data-submit]`)))
+		chromedp.WaitReady(chromedp.CSS(`html[data-started] body[data-submit]`)))
 	long := strings.Repeat("a very long name of a scan ", 8) + ".pdf"
 	b.do("choose files", chromedp.SetUploadFiles(chromedp.CSS(`[data-drop-files]`), []string{write(t, long, "%PDF-1.7 two"), write(t, "broken.pdf", "broken-scan.pdf")}))
 	known := s.ids["broken-scan.pdf"]
@@ -155,7 +155,7 @@ func TestSearchFilterAndPaging(t *testing.T) {
 	b.until("one row is left", rows+` === 1 && document.querySelector('.rows tbody').textContent.includes('Deichmann SE')`)
 	b.until("the address says what is shown", `location.search === '?q=deichmann' && document.activeElement.name === 'q'`)
 	b.do("clear", chromedp.Click(chromedp.CSS(`[data-live=clear] a`)))
-	b.until("all again", rows+` === 50`)
+	b.until("all again", rows+` === 50 && 'started' in document.documentElement.dataset`)
 	b.do("filter by state", chromedp.SetValue(chromedp.CSS(`[name=state]`), "failed"), chromedp.Evaluate[chromedp.Void](`void document.querySelector('[name=state]').dispatchEvent(new Event('input', {bubbles: true}))`))
 	b.until("the failed one", rows+` === 1 && document.querySelector('.rows tbody').textContent.includes('broken-scan.pdf')`)
 	b.open("/documents?channel=folder")
