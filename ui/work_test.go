@@ -115,9 +115,9 @@ func TestAStationSeesHowItsFilesStand(t *testing.T) {
 	b.open("/login")
 	b.do("sign in", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "stan"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password+"\r"),
 		chromedp.WaitReady(chromedp.CSS(`html[data-started] body[data-submit]`)))
+	known := s.ids["broken-scan.pdf"]
 	long := strings.Repeat("a very long name of a scan ", 8) + ".pdf"
 	b.do("choose files", chromedp.SetUploadFiles(chromedp.CSS(`[data-drop-files]`), []string{write(t, long, "%PDF-1.7 two"), write(t, "broken.pdf", "broken-scan.pdf")}))
-	known := s.ids["broken-scan.pdf"]
 	id := s.arrival(b)
 	if other := s.arrival(b); id == known {
 		id = other
@@ -284,7 +284,9 @@ func TestHiddenTabsKeepNoConnection(t *testing.T) {
 	listening(1)
 	look(true)
 	listening(0)
+	s.mu.Lock()
 	id := s.put("fresh.pdf", doc.StateQueued, nil, nil, time.Now().UTC())
+	s.mu.Unlock()
 	look(false)
 	listening(1)
 	b.until("what came meanwhile", fmt.Sprintf(`document.querySelector('[data-key="%s"]') !== null`, id))
