@@ -58,8 +58,11 @@ func TestUploadShowsProgressAndAnswer(t *testing.T) {
 	b.expect("400")
 	s.move(id, doc.StateReading, nil)
 	b.until("it is being read", item+`.dataset.state === 'reading'`)
+	// A late response to a state request clears the note, so polling could miss it.
+	progress := item + `.querySelector('.tray-note').textContent.includes('page 3 of 4') && ` + item + `.querySelector('progress').value === 50`
+	b.do("observe the tray", chromedp.Evaluate[chromedp.Void](`new MutationObserver(() => { window.progressShown ||= `+progress+`; }).observe(`+item+`, { subtree: true, childList: true })`))
 	s.progress(id, "ocr", 2, 4)
-	b.until("progress is shown", item+`.querySelector('.tray-note').textContent.includes('page 3 of 4') && `+item+`.querySelector('progress').value === 50`)
+	b.until("progress is shown", `window.progressShown`)
 	b.shot("upload-progress")
 	b.open("/documents")
 	b.until("the tray is there on the next page", item+`?.dataset.state === 'reading'`)
