@@ -30,11 +30,12 @@ func TestReview_TheLineBreaksAgainAndAgain(t *testing.T) {
 		id := c.current()
 		worked[id] = true
 		c.key("approve", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-		time.AfterFunc(time.Duration(i*i)*2*time.Millisecond, l.Cut)
+		cut := make(chan struct{})
+		time.AfterFunc(time.Duration(i*i)*2*time.Millisecond, func() { l.Cut(); close(cut) })
 		if eval[bool](c.tab, fmt.Sprintf(`document.querySelector('[data-desk]')?.dataset.doc === %q && !document.querySelector('.waits')`, id)) {
 			c.key("all the same", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 		}
-		time.AfterFunc(500*time.Millisecond, l.Restore)
+		time.AfterFunc(500*time.Millisecond, func() { <-cut; l.Restore() })
 		c.nextAfter(id)
 	}
 	c.until("all is saved", saved)
