@@ -19,6 +19,7 @@ func TestReview_DragTakesWords(t *testing.T) {
 	_, c := openDesk(t)
 	c.do("to the buyer", chromedp.Focus(chromedp.CSS(`[data-item=buyer_name] [data-entry]`)))
 	c.until("the page went there", `document.activeElement.closest('[data-item]').dataset.item === 'buyer_name'`)
+	c.until("the words are loaded", `performance.getEntriesByType('resource').some((r) => r.name.endsWith('/pages/1/words'))`)
 	x0, y0 := c.spot("Sarah")
 	x1, y1 := c.spot("Innovation")
 	drag := func(end ...step) {

@@ -91,7 +91,7 @@ func TestATypeFromAnExample(t *testing.T) {
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/new-type?from=" + string(s.ids["apex-invoice-00789.pdf"]))
-	b.until("the page and its words are there", `document.querySelector('.example svg').hasAttribute('viewBox') && document.querySelector('.example img').naturalWidth > 0`)
+	b.until("the page and its words are there", `document.querySelector('.example[data-ready] svg').hasAttribute('viewBox') && document.querySelector('.example img').naturalWidth > 0`)
 	page := s.pages[s.ids["apex-invoice-00789.pdf"]][0]
 	var word doc.Word
 	for _, w := range page.Words {
