@@ -28,7 +28,7 @@ func TestReview_EnterUnderMore(t *testing.T) {
 		t.Fatal("the document left the desk")
 	}
 	c.shot("tagged")
-	say("to", "Operator")
+	say("to", "O") // selects Operator; a pause between several letters would restart the search
 	c.nextAfter(first)
 	c.until("it is saved", `document.querySelector('[data-saved]').textContent === 'All saved'`)
 	rec, err := records{documents{s}}.Get(t.Context(), first)
