@@ -94,7 +94,7 @@ func TestBulkActionsWorkInPlace(t *testing.T) {
 	tick()
 	b.bulkAction("/many/mark")
 	b.do("type a tag", chromedp.SendKeys(chromedp.CSS(`dialog[open] [name=tag]`), "rent\r"))
-	b.until("the rows show the tag", `document.querySelectorAll('.rows .tags').length === 2`)
+	b.until("the rows show the tag", `document.querySelectorAll('.rows .tags').length === 2 && !document.querySelector('dialog[open]')`)
 
 	tick()
 	b.bulkAction("/many/approve")
