@@ -47,6 +47,7 @@ func TestAColleagueJoins(t *testing.T) {
 
 	carla.open("/account")
 	carla.do("choose German", chromedp.SetValue(chromedp.CSS(`[name=language]`), "de"), chromedp.Submit(chromedp.CSS(`[name=language]`)), chromedp.WaitReady(chromedp.CSS(`html[lang=de][data-started]`)))
+	carla.until("the event stream is open", `!document.querySelector('[data-link]').hidden`)
 	carla.do("sign out everywhere", chromedp.Click(chromedp.CSS(`[action="/account/leave"] button`)), chromedp.WaitReady(chromedp.CSS(`[action="/login"]`)))
 
 	anna.open("/people")
