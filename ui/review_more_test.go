@@ -184,6 +184,7 @@ func TestReview_NextIsThereAtOnce(t *testing.T) {
 		}
 		c.nextAfter(id)
 		c.settle()
+		c.until("the next document is painted", `window.took !== undefined`)
 		slowest = max(slowest, time.Duration(eval[float64](c.tab, `window.took`)*float64(time.Millisecond)))
 	}
 	t.Logf("from the key to the next document painted: %v at most", slowest)
