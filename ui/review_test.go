@@ -162,9 +162,7 @@ func TestReview_NothingTypedIsLost(t *testing.T) {
 
 	c.untilPrefetched(1)
 	c.do("the line is cut", chromedp.Evaluate[chromedp.Void](`void (() => { const ask = window.fetch; window.cut = true; window.fetch = (to, how) => (window.cut && how?.method === 'POST' ? Promise.reject(new TypeError('cut')) : ask(to, how)); })()`))
-	c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.key("approve all the same", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.nextAfter(first)
+	c.approve(first)
 	c.until("it says so", `document.querySelector('[data-saved].unsent')?.textContent.startsWith('1 ')`)
 	c.do("the line is back", chromedp.Evaluate[chromedp.Void](`void (window.cut = false)`))
 	c.until("it was sent", saved)
