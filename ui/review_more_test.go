@@ -86,7 +86,7 @@ func TestReview_SignedOutMeanwhile(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
-	c.until("the next is ready", `performance.getEntriesByType('resource').filter((r) => r.name.includes('/review/')).length >= 3`)
+	c.untilPrefetched(2)
 	if err := s.auth.SignOutEverywhere(t.Context(), "anna"); err != nil {
 		t.Fatal(err)
 	}
@@ -184,6 +184,7 @@ func TestReview_NextIsThereAtOnce(t *testing.T) {
 		}
 		c.nextAfter(id)
 		c.settle()
+		c.until("the next document is painted", `window.took !== undefined`)
 		slowest = max(slowest, time.Duration(eval[float64](c.tab, `window.took`)*float64(time.Millisecond)))
 	}
 	t.Logf("from the key to the next document painted: %v at most", slowest)

@@ -58,8 +58,11 @@ func TestUploadShowsProgressAndAnswer(t *testing.T) {
 	b.expect("400")
 	s.move(id, doc.StateReading, nil)
 	b.until("it is being read", item+`.dataset.state === 'reading'`)
+	// A late response to a state request clears the note, so polling could miss it.
+	progress := item + `.querySelector('.tray-note').textContent.includes('page 3 of 4') && ` + item + `.querySelector('progress').value === 50`
+	b.do("observe the tray", chromedp.Evaluate[chromedp.Void](`new MutationObserver(() => { window.progressShown ||= `+progress+`; }).observe(`+item+`, { subtree: true, childList: true })`))
 	s.progress(id, "ocr", 2, 4)
-	b.until("progress is shown", item+`.querySelector('.tray-note').textContent.includes('page 3 of 4') && `+item+`.querySelector('progress').value === 50`)
+	b.until("progress is shown", `window.progressShown`)
 	b.shot("upload-progress")
 	b.open("/documents")
 	b.until("the tray is there on the next page", item+`?.dataset.state === 'reading'`)
@@ -114,10 +117,10 @@ func TestAStationSeesHowItsFilesStand(t *testing.T) {
 	b.size(1440, 900)
 	b.open("/login")
 	b.do("sign in", chromedp.SendKeys(chromedp.CSS(`[name=name]`), "stan"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), password+"\r"),
-		chromedp.WaitReady(chromedp.CSS(`body[data-submit]`)))
+		chromedp.WaitReady(chromedp.CSS(`html[data-started] body[data-submit]`)))
+	known := s.ids["broken-scan.pdf"]
 	long := strings.Repeat("a very long name of a scan ", 8) + ".pdf"
 	b.do("choose files", chromedp.SetUploadFiles(chromedp.CSS(`[data-drop-files]`), []string{write(t, long, "%PDF-1.7 two"), write(t, "broken.pdf", "broken-scan.pdf")}))
-	known := s.ids["broken-scan.pdf"]
 	id := s.arrival(b)
 	if other := s.arrival(b); id == known {
 		id = other
@@ -155,7 +158,7 @@ func TestSearchFilterAndPaging(t *testing.T) {
 	b.until("one row is left", rows+` === 1 && document.querySelector('.rows tbody').textContent.includes('Deichmann SE')`)
 	b.until("the address says what is shown", `location.search === '?q=deichmann' && document.activeElement.name === 'q'`)
 	b.do("clear", chromedp.Click(chromedp.CSS(`[data-live=clear] a`)))
-	b.until("all again", rows+` === 50`)
+	b.until("all again", rows+` === 50 && 'started' in document.documentElement.dataset`)
 	b.do("filter by state", chromedp.SetValue(chromedp.CSS(`[name=state]`), "failed"), chromedp.Evaluate[chromedp.Void](`void document.querySelector('[name=state]').dispatchEvent(new Event('input', {bubbles: true}))`))
 	b.until("the failed one", rows+` === 1 && document.querySelector('.rows tbody').textContent.includes('broken-scan.pdf')`)
 	b.open("/documents?channel=folder")
@@ -284,7 +287,9 @@ func TestHiddenTabsKeepNoConnection(t *testing.T) {
 	listening(1)
 	look(true)
 	listening(0)
+	s.mu.Lock()
 	id := s.put("fresh.pdf", doc.StateQueued, nil, nil, time.Now().UTC())
+	s.mu.Unlock()
 	look(false)
 	listening(1)
 	b.until("what came meanwhile", fmt.Sprintf(`document.querySelector('[data-key="%s"]') !== null`, id))
