@@ -307,6 +307,7 @@ func TestGraph_TakesEachMessageOnce(t *testing.T) {
 	m.Folder = "Eingang 2026"
 	one := run(t, d, kept, m)
 	wait.until("all are taken and marked", func() bool { _, taken, _ := s.count("AAMkAF/x="); return taken == 5 && len(d.all()) == 4 })
+	wait.until("the importer has saved that all are marked", func() bool { return len((&fixture{t: t, state: kept}).stored().Taken) == 0 })
 	one.Stop()
 	s.mu.Lock()
 	if x := s.messages["AAkALg/0+x="]; !slices.Equal(x.categories, []string{"Blue", importedCategory}) {
