@@ -7,6 +7,7 @@ import (
 	"io"
 	"mime"
 	"mime/quotedprintable"
+	"net"
 	"net/http"
 	"net/mail"
 	"os"
@@ -120,6 +121,10 @@ func TestAnswer_SendersHearWhatCouldNotBeRead(t *testing.T) {
 	port := mailServer(t, dir)
 	s := nodetest.New(t, func(c *config.Config) { c.Station.SMTP = "127.0.0.1:0" })
 	m := s.Add()
+	s.Until("the mail server listens", func(context.Context) bool {
+		c, err := net.Dial("tcp", "127.0.0.1:"+port)
+		return err == nil && c.Close() == nil
+	})
 	set := func(kind, name string, v any) {
 		t.Helper()
 		if err := m.Call(t.Context(), http.MethodPut, "/api/v1/"+kind+"/"+name, v, nil); err != nil {
