@@ -211,6 +211,8 @@ func TestFiles_RefusesWithAReason(t *testing.T) {
 			if said, ok := program(t, "curl", "-sS", "-v", "--insecure", "--user", r.user+":"+r.pass, "-T", file, way+"://127.0.0.1:"+r.port(way)+"/"); ok || way == "ftp" && !strings.Contains(said, c.says) {
 				t.Errorf("%s by %s: %.3000s", c.what, way, said)
 			}
+			// curl waits only one second for the SFTP server to close a failed upload.
+			r.until("the refusal is recorded", func() bool { l := r.latest.all(); return len(l) > 0 && l[0].Way == way })
 			if l := r.latest.all(); len(l) == 0 || l[0].Way != way || !strings.Contains(l[0].Refused, c.says) {
 				t.Errorf("%s by %s: %+v", c.what, way, l)
 			}
