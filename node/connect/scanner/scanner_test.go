@@ -345,10 +345,31 @@ func TestFind_ReadsAnswers(t *testing.T) {
 	if err := s.sendQueries(own, serviceTypes...); err != nil {
 		t.Fatal(err)
 	}
-	s.readResponses(t.Context(), own)
+	s.readResponses(t.Context(), &lateDeadlineConn{PacketConn: own, search: s})
 	if got, want := s.results(), []Found{{Name: "hp-laserjet-b-ro", Model: "HP LaserJet Büro", Address: "http://127.0.0.1:8080/eSCL"}}; !slices.Equal(got, want) {
 		t.Errorf("%+v, want %+v", got, want)
 	}
+}
+
+// lateDeadlineConn postpones its read deadline until search has a result, by up to a minute.
+type lateDeadlineConn struct {
+	net.PacketConn
+	search   *mdnsSearch
+	deadline time.Time
+}
+
+func (c *lateDeadlineConn) SetReadDeadline(at time.Time) error {
+	c.deadline = at
+	return c.PacketConn.SetReadDeadline(at.Add(time.Minute))
+}
+
+func (c *lateDeadlineConn) ReadFrom(p []byte) (int, net.Addr, error) {
+	if len(c.search.results()) > 0 {
+		if err := c.PacketConn.SetReadDeadline(c.deadline); err != nil {
+			return 0, nil, err
+		}
+	}
+	return c.PacketConn.ReadFrom(p)
 }
 
 func TestScanner_Addresses(t *testing.T) {
