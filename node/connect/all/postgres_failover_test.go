@@ -66,12 +66,12 @@ func TestPostgres_GoesOnWithAnotherMember(t *testing.T) {
 func TestPostgres_FollowsAPromotedStandby(t *testing.T) {
 	s := nodetest.Start(t, 1)
 	first := newPostgres(t)
+	m, name := s.Members[0], first.CreateDatabase(t) // before the base backup, because replication is asynchronous
 	second, err := first.Standby()
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { removePostgres(t, second) })
-	m, name := s.Members[0], first.CreateDatabase(t)
 	dsn := fmt.Sprintf("host=%s,%s user=postgres dbname=%s target_session_attrs=read-write", first.Dir, second.Dir, name)
 	if _, err := m.SetPostgres(t.Context(), doc.PostgresSetting{DSN: dsn}); err != nil {
 		t.Fatal(err)
@@ -120,9 +120,19 @@ func TestPostgres_FollowsAPromotedStandby(t *testing.T) {
 	third.Exec(t, "postgres", "SELECT pg_promote()")
 	submit(10)
 	s.Until("the third has all, after the second died", all(third))
-	if r, err := m.Reconcile(t.Context(), doc.ReconcileSetting{Check: true}, func(doc.ReconcileResult) {}); err != nil || r.Different != 0 || r.Documents != sent {
+	if r, err := checkReplica(s, m); err != nil || r.Different != 0 || r.Documents != sent {
 		t.Errorf("afterwards %+v, %v", r, err)
 	}
+}
+
+// checkReplica compares the PostgreSQL replica with the documents. It first waits for the automatic reconciliation,
+// if that is running.
+func checkReplica(s *nodetest.Site, m *nodetest.Member) (result doc.ReconcileResult, err error) {
+	s.Until("no other reconciliation is running", func(ctx context.Context) bool {
+		result, err = m.Reconcile(ctx, doc.ReconcileSetting{Check: true}, func(doc.ReconcileResult) {})
+		return doc.CodeOf(err) != doc.Conflict
+	})
+	return result, err
 }
 
 func newPostgres(t *testing.T, settings ...string) *postgrestest.Server {

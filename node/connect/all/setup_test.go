@@ -52,6 +52,17 @@ func mustGet[T any](value T, err error) func(*testing.T) T {
 	}
 }
 
+// addSamples adds the sample documents and waits until they are listed. An upload waits only briefly for the index.
+func addSamples(t *testing.T, site *nodetest.Site, m *nodetest.Member) {
+	t.Helper()
+	requestPage(t, m, "POST", "/samples", nil, "")
+	site.Until("the samples are listed", func(ctx context.Context) bool {
+		list, err := m.List(ctx, doc.Query{Channel: sample.Channel})
+		return err == nil && len(list.Documents) == 3
+	})
+	requestPage(t, m, "GET", "/", nil, `action="/samples/remove"`)
+}
+
 // correctSampleInvoice enters the number of the sample invoice that waits for review, and approves the invoice.
 func correctSampleInvoice(t *testing.T, m *nodetest.Member) {
 	t.Helper()
@@ -79,7 +90,7 @@ func TestSamplesStayApartAndLeaveNoTrace(t *testing.T) {
 	if err := m.SetRetention(ctx, doc.Retention{Two: true, Rules: []doc.RetentionRule{{Type: "*", Years: 10}}}); err != nil {
 		t.Fatal(err)
 	}
-	requestPage(t, m, "POST", "/samples", nil, `action="/samples/remove"`)
+	addSamples(t, site, m)
 	requestPage(t, m, "POST", "/samples", nil, `action="/samples/remove"`) // adds none
 	correctSampleInvoice(t, m)
 	requestPage(t, m, "GET", "/api/v1/export", nil, "C-7731")
@@ -87,6 +98,7 @@ func TestSamplesStayApartAndLeaveNoTrace(t *testing.T) {
 	invoice := nodetest.Invoice("R-1")
 	id := mustGet(m.Submit(ctx, "real.xml", bytes.NewReader(invoice), int64(len(invoice)), client.SubmitOptions{}))(t).ID
 	site.Until("the webhook receives the real invoice", func(context.Context) bool { return receiver.vendor(id) != "" })
+	mustGet(m.Wait(ctx, id, nil))(t) // webhooks read the log, which is ahead of the index
 	for _, path := range []string{"/api/v1/export", "/api/v1/suppliers"} {
 		if body := requestPage(t, m, "GET", path, nil, ""); strings.Contains(body, "Sample") {
 			t.Errorf("%s contains a sample: %s", path, body)
@@ -98,7 +110,7 @@ func TestSamplesStayApartAndLeaveNoTrace(t *testing.T) {
 	}
 
 	requestPage(t, m, "POST", "/samples/remove", nil, "real.xml")
-	if result := mustGet(m.Reconcile(ctx, doc.ReconcileSetting{Check: true}, func(doc.ReconcileResult) {}))(t); !result.IsInSync() {
+	if result := mustGet(checkReplica(site, m))(t); !result.IsInSync() {
 		t.Errorf("PostgreSQL differs: %+v", result)
 	}
 	if rows := strings.TrimSpace(srv.Query(t, database, "SELECT document FROM recto.headers")); rows != string(id) {
@@ -108,7 +120,7 @@ func TestSamplesStayApartAndLeaveNoTrace(t *testing.T) {
 	if len(list.Documents) != 1 || list.Matched != 1 || overview.Total != 1 {
 		t.Errorf("after the removal: %+v, %+v", list, overview)
 	}
-	requestPage(t, m, "POST", "/samples", nil, `action="/samples/remove"`)
+	addSamples(t, site, m)
 	receiver.mu.Lock()
 	defer receiver.mu.Unlock()
 	if len(receiver.heard) != 1 {
@@ -141,8 +153,7 @@ func TestInputsAreSetUpWithoutRestart(t *testing.T) {
 	requestPage(t, m, "POST", protocols, url.Values{"reach": {"local"}, "smtp": {"true"}, "smtp_port": {port}}, `<option value="smtp">`)
 	site.Until("the SMTP server listens", accepts)
 	requestPage(t, m, "POST", protocols, url.Values{"reach": {"local"}}, `id="protocols"`)
-	if accepts(t.Context()) {
-		t.Error("the SMTP server still listens after it was disabled")
-	}
+	// A process that a parallel test has forked keeps the listener open until it calls exec.
+	site.Until("the disabled SMTP server stops listening", func(ctx context.Context) bool { return !accepts(ctx) })
 	requestPage(t, m, "GET", "/station/separator.pdf?type=invoice", nil, "type=invoice")
 }

@@ -20,6 +20,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // mostGrowth is how much more memory Recto may need while fifty devices deliver large files, in MB: docs/reference/limits.md says so.
@@ -110,6 +111,9 @@ func TestStation_ManyAtOnce(t *testing.T) {
 	if middle-before > mostGrowth {
 		t.Errorf("%d MB more than before, over %d", middle-before, mostGrowth)
 	}
+	ctx, cancel := context.WithTimeout(t.Context(), nodetest.Patience)
+	defer cancel()
+	nodetest.Poll(ctx, func() bool { return arrived() >= stations }) // an upload waits only briefly for the index
 	if got := arrived(); got < stations {
 		t.Errorf("%d documents of %d", got, stations)
 	}
