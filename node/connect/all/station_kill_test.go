@@ -56,6 +56,12 @@ func (b *box) start() *client.Client {
 	if err := child.Start(b.cmd); err != nil {
 		b.t.Fatal(err)
 	}
+	return b.waitReady()
+}
+
+// waitReady waits until the node is ready and returns a client for it.
+func (b *box) waitReady() *client.Client {
+	b.t.Helper()
 	late := time.After(2 * time.Minute)
 	for {
 		if c := b.open(); c != nil {
@@ -119,7 +125,7 @@ func three(t *testing.T) []*box {
 	for n := 1; n <= 3; n++ {
 		b := &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", n)), peer: fmt.Sprintf("127.0.9.%d:%d", n, porttest.Port(t))}
 		if n > 1 {
-			first := all[0].open()
+			first := all[0].waitReady()
 			token, err := first.JoinToken(t.Context(), time.Hour)
 			if err != nil {
 				t.Fatal(err)
@@ -194,7 +200,7 @@ func TestStation_KillsAndCutsLoseNothing(t *testing.T) {
 		files = n / 4
 	}
 	members := three(t)
-	c := members[0].open()
+	c := members[0].waitReady()
 	key, err := c.NewKey(t.Context(), client.KeyRequest{Name: "copier", Role: "station"})
 	if err != nil {
 		t.Fatal(err)

@@ -183,8 +183,15 @@ func TestTraces_ThroughKills(t *testing.T) {
 		documents, kills = n, n/25
 	}
 	r, members := newTracer(t), three(t)
-	c := members[0].open()
-	if err := c.Call(t.Context(), http.MethodPut, "/api/v1/traces/house", r.setting(), nil); err != nil {
+	c := members[0].waitReady()
+	setupCtx, cancelSetup := context.WithTimeout(t.Context(), nodetest.Patience)
+	defer cancelSetup()
+	var err error
+	nodetest.Poll(setupCtx, func() bool { // the log can be unavailable shortly after a join
+		err = c.Call(setupCtx, http.MethodPut, "/api/v1/traces/house", r.setting(), nil)
+		return doc.CodeOf(err) != doc.Unavailable
+	})
+	if err != nil {
 		t.Fatal(err)
 	}
 	c.Close()
