@@ -328,10 +328,12 @@ func TestWhatIsRefusedComesAgainInTheOrderOfItsDocument(t *testing.T) {
 	var mu sync.Mutex
 	refused := map[string]int{}
 	first := fmt.Sprintf("%s-%d", idOf(1), 1)
-	b := receive(t, func(id string) int {
+	var b *box
+	b = receive(t, func(id string) int {
 		mu.Lock()
 		defer mu.Unlock()
-		if refused[id]++; id == first && refused[id] < 4 {
+		// The first message is refused at least three times, and until the other document has arrived.
+		if refused[id]++; id == first && (refused[id] < 4 || len(b.taken()) == 0) {
 			return 500
 		}
 		return 200
