@@ -399,11 +399,13 @@ func TestAReceiverThatIsAwayMissesNothing(t *testing.T) {
 	next := New(s.Hooks.site, s.backoff)
 	next.Start()
 	defer next.Stop()
-	until(t, "it has all", func() bool { return len(b.taken()) >= 50 })
-	got := map[string]bool{}
-	for _, id := range b.taken() {
-		got[id] = true
-	}
+	got := map[string]bool{} // a request that Stop cancelled may arrive twice
+	until(t, "it has all", func() bool {
+		for _, id := range b.taken() {
+			got[id] = true
+		}
+		return len(got) >= len(want)
+	})
 	if !maps.Equal(got, want) {
 		t.Errorf("%d of %d messages", len(got), len(want))
 	}
