@@ -458,6 +458,14 @@ func TestTwoSecretsHoldWhileOneRotates(t *testing.T) {
 	b.mu.Lock()
 	b.secrets = append(b.secrets, w.Secret) // from now on both have to have signed
 	b.mu.Unlock()
+	// The dispatcher restarts in the background. The paused status shows that the one with only the old secret has stopped.
+	if err := s.Pause(t.Context(), "erp", true); err != nil {
+		t.Fatal(err)
+	}
+	until(t, "it is paused", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return s.statuses["erp"].Paused })
+	if err := s.Pause(t.Context(), "erp", false); err != nil {
+		t.Fatal(err)
+	}
 	s.log.done(1, 1)
 	until(t, "the message came", func() bool { return len(b.taken()) == 1 })
 	old := signingSecret{Key: []byte("old"), Until: time.Now().Add(-time.Second)}
