@@ -29,6 +29,10 @@ func TestAzure_OneDocumentABlob(t *testing.T) {
 	buckettest.WaitUntil(t, "all are taken", func() bool { return maps.Equal(s.taken(), want) })
 	buckettest.WaitUntil(t, "all results are written", func() bool { return len(srv.Keys("inbox")) == 2*len(want) })
 	b := srv.NewContainerClient("inbox").NewBlobClient("in/" + odd[0])
+	buckettest.WaitUntil(t, "the blob is tagged", func() bool {
+		tags, err := b.GetTags(t.Context(), nil)
+		return err == nil && len(tags.BlobTagSet) > 0
+	})
 	tags, err := b.GetTags(t.Context(), nil)
 	if err != nil || len(tags.BlobTagSet) != 3 {
 		t.Errorf("tags: %+v, %v", tags.BlobTagSet, err)

@@ -41,6 +41,10 @@ func TestBucket_OneDocumentAnObject(t *testing.T) {
 		if err := json.Unmarshal([]byte(srv.Read("inbox", k+resultSuffix)), &r); err != nil || r.State != doc.StateDone || !r.ID.Valid() {
 			t.Errorf("result of %q: %v, %+v", k, err, r)
 		}
+		buckettest.WaitUntil(t, k+" is tagged", func() bool {
+			tags, err := srv.GetObjectTagging(t.Context(), "inbox", k, minio.GetObjectTaggingOptions{})
+			return err == nil && tags.Count() > 0
+		})
 		tags, err := srv.GetObjectTagging(t.Context(), "inbox", k, minio.GetObjectTaggingOptions{})
 		if err != nil || tags.ToMap()[tagDocument] != string(r.ID) || tags.ToMap()[tagState] != "done" {
 			t.Errorf("tags of %q: %v, %v", k, tags, err)
