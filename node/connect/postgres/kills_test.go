@@ -126,9 +126,16 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 	f := startFeeder(t, line.DSN(name), documents)
 	defer func() { _ = f.cmd.Process.Kill() }()
 	last, moved, longest, killed := 0, time.Now(), time.Duration(0), 0
+	serverRestarted := false // since the current feeder started
 	for last < documents || killed < len(marks) {
 		if n := there(); n > last {
 			longest, last, moved = max(longest, time.Since(moved)), n, time.Now()
+		}
+		if serverRestarted && last < documents && len(f.end) > 0 { // the shutdown may have lost the feeder's last commits
+			if err := <-f.end; err != nil {
+				t.Fatalf("%v: %s", err, f.out.String())
+			}
+			f, serverRestarted = startFeeder(t, line.DSN(name), documents), false
 		}
 		if time.Since(moved) > 3*time.Minute {
 			_ = f.cmd.Process.Signal(syscall.SIGQUIT)
@@ -138,10 +145,13 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 		if killed < len(marks) && last >= marks[killed] {
 			if killed++; killed%2 == 0 {
 				err = errors.Join(srv.Shutdown(), srv.Start())
+				serverRestarted = true
 			} else {
-				err = f.cmd.Process.Kill()
+				if err = f.cmd.Process.Kill(); errors.Is(err, os.ErrProcessDone) {
+					err = nil // the feeder finished after the last position query
+				}
 				<-f.end
-				f = startFeeder(t, line.DSN(name), documents)
+				f, serverRestarted = startFeeder(t, line.DSN(name), documents), false
 			}
 			if err != nil {
 				t.Fatal(err)
@@ -149,7 +159,7 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 			if killed%2 == 0 && last >= documents { // what the server lost is brought again
 				_ = f.cmd.Process.Kill()
 				<-f.end
-				f = startFeeder(t, line.DSN(name), documents)
+				f, serverRestarted = startFeeder(t, line.DSN(name), documents), false
 				last = there()
 			}
 			moved = time.Now()
