@@ -138,7 +138,7 @@ func TestNow_AModelThatHangs(t *testing.T) {
 	s.standin.QueueFaults(llmtest.Hang)
 	done := make(chan struct{})
 	go func() { defer close(done); s.read(r.ID) }()
-	for s.model().State == doc.ConnectionOK {
+	for len(s.standin.Requests()) == 0 || s.model().State == doc.ConnectionOK {
 		background.Sleep(t.Context(), 5*time.Millisecond)
 	}
 	if m := s.model(); m.Cause.Code != "model_slow" || m.Since == nil || m.Since.Before(began.Add(-time.Second)) {
