@@ -170,6 +170,7 @@ func TestStaticFiles(t *testing.T) {
 	t.Parallel()
 	w := start(t)
 	files := fstest.MapFS{"a/style.css": {Data: []byte("body{}")}, "x.bin": {Data: []byte{1}}}
+	wantStatus(t, "healthz", w.do("GET", "/healthz", nil), 200) // Serve must have finished building the route tree
 	w.srv.register(route{method: "GET", path: "/assets/*", perm: auth.Public, handler: w.srv.static(files)})
 	w.srv.app.Handler() // rebuilds the route tree, which Serve may have built already
 	a := w.do("GET", "/assets/a/style.css", nil)
