@@ -328,10 +328,12 @@ func TestWhatIsRefusedComesAgainInTheOrderOfItsDocument(t *testing.T) {
 	var mu sync.Mutex
 	refused := map[string]int{}
 	first := fmt.Sprintf("%s-%d", idOf(1), 1)
-	b := receive(t, func(id string) int {
+	var b *box
+	b = receive(t, func(id string) int {
 		mu.Lock()
 		defer mu.Unlock()
-		if refused[id]++; id == first && refused[id] < 4 {
+		// The first message is refused at least three times, and until the other document has arrived.
+		if refused[id]++; id == first && (refused[id] < 4 || len(b.taken()) == 0) {
 			return 500
 		}
 		return 200
@@ -397,11 +399,13 @@ func TestAReceiverThatIsAwayMissesNothing(t *testing.T) {
 	next := New(s.Hooks.site, s.backoff)
 	next.Start()
 	defer next.Stop()
-	until(t, "it has all", func() bool { return len(b.taken()) >= 50 })
-	got := map[string]bool{}
-	for _, id := range b.taken() {
-		got[id] = true
-	}
+	got := map[string]bool{} // a request that Stop cancelled may arrive twice
+	until(t, "it has all", func() bool {
+		for _, id := range b.taken() {
+			got[id] = true
+		}
+		return len(got) >= len(want)
+	})
 	if !maps.Equal(got, want) {
 		t.Errorf("%d of %d messages", len(got), len(want))
 	}
@@ -454,6 +458,14 @@ func TestTwoSecretsHoldWhileOneRotates(t *testing.T) {
 	b.mu.Lock()
 	b.secrets = append(b.secrets, w.Secret) // from now on both have to have signed
 	b.mu.Unlock()
+	// The dispatcher restarts in the background. The paused status shows that the one with only the old secret has stopped.
+	if err := s.Pause(t.Context(), "erp", true); err != nil {
+		t.Fatal(err)
+	}
+	until(t, "it is paused", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return s.statuses["erp"].Paused })
+	if err := s.Pause(t.Context(), "erp", false); err != nil {
+		t.Fatal(err)
+	}
 	s.log.done(1, 1)
 	until(t, "the message came", func() bool { return len(b.taken()) == 1 })
 	old := signingSecret{Key: []byte("old"), Until: time.Now().Add(-time.Second)}
