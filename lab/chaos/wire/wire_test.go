@@ -104,6 +104,17 @@ func (p *pair) set(t *testing.T, from, to *Host, l Link) {
 	}
 }
 
+// awaitPacket waits until the link between two hosts has lost or held a packet, or until patience runs out.
+func (p *pair) awaitPacket(from, to *Host) {
+	tick := time.NewTicker(10 * time.Millisecond)
+	defer tick.Stop()
+	for limit := time.Now().Add(patience); time.Now().Before(limit); <-tick.C {
+		if n := p.net.Traffic(from.Addr(), to.Addr()); n.Lost+n.Held > 0 {
+			return
+		}
+	}
+}
+
 func TestWhole_Echoes(t *testing.T) {
 	p := newPair(t)
 	if got, err := p.echo(t, patience); got != "ping" || err != nil {
@@ -127,6 +138,7 @@ func TestBroken_LosesOrHoldsOneWay(t *testing.T) {
 				if got, err := p.echo(t, 300*time.Millisecond); !errors.Is(err, os.ErrDeadlineExceeded) {
 					t.Fatalf("an answer came over a broken link: %q, %v", got, err)
 				}
+				p.awaitPacket(from, to)
 				broken, whole := p.net.Traffic(from.Addr(), to.Addr()), p.net.Traffic(to.Addr(), from.Addr())
 				if link.Cut && broken.Lost == 0 || link.Stall && broken.Held == 0 || whole.Lost+whole.Held > 0 {
 					t.Errorf("broken way %+v, whole way %+v", broken, whole)
@@ -156,7 +168,8 @@ func TestLoss_IsOvercomeByTCP(t *testing.T) {
 	p := newPair(t)
 	p.set(t, p.a, p.b, Link{Loss: 0.3})
 	for range 20 {
-		if got, err := p.echo(t, patience); got != "ping" || err != nil {
+		// TCP doubles its retransmission timeout with each loss, so seven losses in a row exceed patience.
+		if got, err := p.echo(t, 6*patience); got != "ping" || err != nil {
 			t.Fatalf("echo: %q, %v", got, err)
 		}
 	}
