@@ -54,6 +54,7 @@ func untouched(t *testing.T, lead, b *box, fn func() error) error {
 func TestJoinRefusals(t *testing.T) {
 	t.Parallel()
 	l := newLab(t)
+	l.timing.pulse = time.Hour // a join ignores nodes that have not responded for three heartbeat intervals
 	boxes := l.cluster(2)
 	a, b := boxes[0], boxes[1]
 	other := newLab(t).box("other").start()
@@ -67,6 +68,11 @@ func TestJoinRefusals(t *testing.T) {
 	other.lab.advance(2 * time.Hour)
 	used := a.token()
 	l.box("c").joinWith(a, used)
+	for _, node := range l.up() {
+		for _, m := range node.Members() {
+			eventually(t, m.Name+" has responded to a heartbeat", func() bool { node.feel(m); return node.up(m.ID) })
+		}
+	}
 	good := a.token()
 	pin, _ := cut(other.token())
 	_, secret := cut(good)
@@ -95,9 +101,9 @@ func TestJoinRefusals(t *testing.T) {
 		{name: "only one cannot reach it", want: ErrUnreachable, set: func(d *box) {
 			d.cfg.Listen = porttest.Addr(t)
 			l.wires.plug("d", d.cfg.Listen)
-			l.wires.cut[[2]string{"b", "d"}] = true
+			l.wires.refuse("b", "d")
 		}},
-		{name: "cannot reach one", want: ErrUnreachable, set: func(d *box) { l.wires.cut[[2]string{"d", "b"}] = true }},
+		{name: "cannot reach one", want: ErrUnreachable, set: func(d *box) { l.wires.refuse("d", "b") }},
 		{name: "nobody there", want: ErrUnreachable, addr: porttest.Addr(t)},
 		{name: "clock in tolerance, through b", want: nil, addr: b.Peer(), set: func(b *box) { b.off.Store(int64(25 * time.Second)) }},
 	} {

@@ -52,9 +52,10 @@ var quick = timing{
 
 // lab is some machines, the wires between them and the time they have.
 type lab struct {
-	t     *testing.T
-	wires *wires
-	boxes []*box
+	t      *testing.T
+	wires  *wires
+	boxes  []*box
+	timing timing // of the nodes that are created from now on
 
 	mu  sync.Mutex
 	now time.Duration // ahead of the real time
@@ -69,7 +70,7 @@ type box struct {
 }
 
 func newLab(t *testing.T) *lab {
-	l := &lab{t: t, wires: newWires()}
+	l := &lab{t: t, wires: newWires(), timing: quick}
 	t.Cleanup(func() {
 		for _, b := range l.boxes {
 			b.stop()
@@ -96,7 +97,7 @@ func (l *lab) box(name string) *box {
 	b := &box{lab: l}
 	b.cfg = Config{
 		Dir: filepath.Join(l.t.TempDir(), "control"), Name: name, NodeID: "n" + name, Listen: "127.0.0.1:0", Route: porttest.Addr(l.t),
-		API: "http://0.0.0.0:8420", Version: "2.0", Levels: [2]int{1, 2}, Skills: []string{"ocr"}, Workers: 2, timing: quick,
+		API: "http://0.0.0.0:8420", Version: "2.0", Levels: [2]int{1, 2}, Skills: []string{"ocr"}, Workers: 2, timing: l.timing,
 		Dial: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			return l.wires.dial(ctx, name, addr)
 		},
@@ -343,6 +344,13 @@ func (w *wires) part(hang bool, side ...*box) {
 	for _, c := range broken {
 		c.Close()
 	}
+}
+
+// refuse makes new connections from one node to another fail until mend is called.
+func (w *wires) refuse(from, to string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.cut[[2]string{from, to}] = true
 }
 
 func (w *wires) mend() {
