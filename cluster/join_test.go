@@ -229,6 +229,7 @@ func TestJoinOneByOne(t *testing.T) {
 	err := untouched(t, a, c, func() error { _, err := Join(within(t), c.cfg, a.Peer(), token); return err })
 	refused(t, "another joins", err, ErrJoinBusy)
 	// Two at once: the second waits for the first.
+	a.Cluster.cfg.timing.busy = patience // read only during a join, and none is in progress
 	b.start()
 	done := make(chan error, 1)
 	waits := c.cfg
