@@ -499,9 +499,7 @@ func TestSilence(t *testing.T) {
 	}
 	l.wires.part(true, cut)
 	eventually(t, "the silence is noticed", func() bool { return cut.TimeSinceLeaderContact() > time.Second })
-	if lead.TimeSinceLeaderContact() != 0 {
-		t.Error("the leader says that it does not hear itself")
-	}
+	eventually(t, "the leader reports no delay", func() bool { return l.leaderBut(cut).TimeSinceLeaderContact() == 0 })
 	l.wires.mend()
 	eventually(t, "it hears the leader again", func() bool { return cut.TimeSinceLeaderContact() < time.Second })
 }

@@ -142,23 +142,25 @@ func TestOnlyTheLeaderReshapes(t *testing.T) {
 	t.Parallel()
 	l := newLab(t)
 	boxes := l.cluster(2)
-	if err := boxes[1].AddVoter(within(t), "nx"); !errors.Is(err, ErrNotLeader) {
+	lead := l.leader()
+	follower := boxes[1-slices.Index(boxes, lead)]
+	if err := follower.AddVoter(within(t), "nx"); !errors.Is(err, ErrNotLeader) {
 		t.Fatalf("got %v", err)
 	}
-	if err := boxes[0].AddVoter(within(t), "nb"); err != nil { // again
+	if err := lead.AddVoter(within(t), follower.NodeID()); err != nil { // again
 		t.Fatal(err)
 	}
-	if err := boxes[0].AddNonvoter(within(t), "nb"); err != nil || len(boxes[0].Voters()) != 2 {
-		t.Fatalf("a voter was made less: %v, %v", err, boxes[0].Voters())
+	if err := lead.AddNonvoter(within(t), follower.NodeID()); err != nil || len(lead.Voters()) != 2 {
+		t.Fatalf("a voter was made less: %v, %v", err, lead.Voters())
 	}
-	if err := boxes[1].HandOver(within(t)); err != nil || !boxes[0].Leads() {
+	if err := follower.HandOver(within(t)); err != nil || !lead.Leads() {
 		t.Fatalf("one that does not lead handed over: %v", err)
 	}
-	if err := boxes[0].HandOver(within(t)); err != nil {
+	if err := lead.HandOver(within(t)); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, "the other leads", boxes[1].Leads)
-	eventually(t, "the first does not", func() bool { return !boxes[0].Leads() })
+	eventually(t, "the other leads", follower.Leads)
+	eventually(t, "the first does not", func() bool { return !lead.Leads() })
 }
 
 // A pipeline of raft may stop a follower's entries for good (hashicorp/raft#612): there

@@ -195,13 +195,15 @@ func (l *lab) setState(b *box, s MemberState) {
 func (l *lab) leave(b *box) {
 	l.t.Helper()
 	l.setState(b, Leaving)
-	if b.Cluster != nil && b.Leads() {
-		if err := b.HandOver(within(l.t)); err != nil {
-			l.t.Fatal(err)
-		}
-	}
 	eventually(l.t, b.cfg.Name+" is out", func() bool {
-		return l.leaderBut(b).RemoveServer(within(l.t), b.cfg.NodeID) == nil
+		lead := l.leader()
+		if lead != b {
+			return lead.RemoveServer(within(l.t), b.cfg.NodeID) == nil
+		}
+		if err := b.HandOver(within(l.t)); err != nil { // Raft gives up after one election timeout
+			l.t.Log(err)
+		}
+		return false
 	})
 	eventually(l.t, b.cfg.Name+" is removed", func() bool {
 		return l.leaderBut(b).Update(within(l.t), b.cfg.NodeID, func(m *Member) error { m.State = Removed; return nil }) == nil
