@@ -70,14 +70,15 @@ func TestHandingOverIsSeen(t *testing.T) {
 		defer lead.handing.mu.Unlock()
 		return !lead.handing.last.IsZero()
 	}
-	over := lead.raft.LeadershipTransferToServer(raft.ServerID(heir.id), raft.ServerAddress(heir.advertise))
 	eventually(t, "a command is refused", func() bool {
+		// The transfer times out after a second, so each command needs its own.
+		over := lead.raft.LeadershipTransferToServer(raft.ServerID(heir.id), raft.ServerAddress(heir.advertise))
 		_, _, _ = lead.apply(within(t), Command{Op: OpPut, Kind: "k", Key: "try", Expect: AnyVersion})
+		if err := over.Error(); err == nil {
+			t.Error("the leadership went to one who does not answer")
+		}
 		return refused()
 	})
-	if err := over.Error(); err == nil {
-		t.Error("the leadership went to one who does not answer")
-	}
 	l.wires.mend()
 	lead.mustPut("after", "v")
 	if refused() {
