@@ -151,13 +151,16 @@ func within(t *testing.T, what string, ok func() bool) {
 // appendAll appends the three revisions of documents from to to.
 func appendAll(t *testing.T, l *Log, from, to byte) {
 	t.Helper()
+	var last uint64
 	for i := from; i < to; i++ {
 		for _, r := range history(t, i) {
-			if _, err := l.Append(t.Context(), r); err != nil {
+			var err error
+			if last, err = l.Append(t.Context(), r); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
+	within(t, "the index has all revisions", func() bool { return l.Applied() >= last })
 }
 
 // archivedAll says whether the archive has everything of documents 0 to n.
