@@ -289,6 +289,10 @@ func TestSink_KeepsItsPosition(t *testing.T) {
 	l, _ = s.start(sink)
 	appendAll(t, l, 12, 13)
 	within(t, "it goes on where it was", func() bool { return sink.at(3) == 13 })
+	within(t, "the position is stored", func() bool {
+		at, err := sink.Position(t.Context())
+		return err == nil && at.Seq >= 39
+	})
 	if sink.written != before+3 {
 		t.Errorf("%d revisions were written after a restart, want the three new ones", sink.written-before)
 	}
@@ -354,6 +358,10 @@ func TestArchive_RefusesOneDocument(t *testing.T) {
 	if _, err := l.Erase(t.Context(), bad, "somebody"); err != nil {
 		t.Fatal(err)
 	}
+	within(t, "the tombstone is rejected", func() bool {
+		got := l.Rejections()
+		return len(got) == 1 && got[0].Revision == 4
+	})
 	store.mu.Lock()
 	store.bad = ""
 	store.mu.Unlock()
