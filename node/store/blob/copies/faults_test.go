@@ -409,6 +409,7 @@ func TestCopiesHealDamageWhenRead(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, 3, func(c *copies.Config) { c.Soon = time.Hour }) // reading heals, not a round of repair
 	key, body := blobtest.Ingest(t, f.of("n0"), 1, 50_000)
+	f.awaitReplicas(t, key)
 	f.repair()
 	f.of("n0").damage(t, key)
 	blobtest.WantRead(t, f.of("n0"), key, body)
@@ -452,6 +453,7 @@ func TestCopiesScrub(t *testing.T) {
 	var keys []string
 	for i := range 5 {
 		key, _ := blobtest.Ingest(t, f.of("n0"), uint64(i), 20_000)
+		f.awaitReplicas(t, key)
 		keys = append(keys, key)
 	}
 	f.repair()
@@ -498,6 +500,7 @@ func TestCopiesScrubByThemselves(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, 3, func(c *copies.Config) { c.ScrubRate, c.ScrubEvery = 1<<30, time.Millisecond })
 	key, _ := blobtest.Ingest(t, f.of("n0"), 1, 20_000)
+	f.awaitReplicas(t, key)
 	f.repair()
 	f.of("n0").damage(t, key)
 	until(t, "the damaged copy is healed", func() bool { return f.of("n0").Status().Healed == 1 })

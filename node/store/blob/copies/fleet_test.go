@@ -186,6 +186,13 @@ func (f *fleet) holders(key string) []string {
 	return out
 }
 
+// awaitReplicas waits until three nodes have key. An upload returns after two replicas, and a late third write
+// would replace a replica that the test has damaged.
+func (f *fleet) awaitReplicas(t *testing.T, key string) {
+	t.Helper()
+	until(t, "three nodes have "+key, func() bool { return len(f.holders(key)) == 3 })
+}
+
 func (m *machine) path(key string) string { return filepath.Join(m.root, filepath.FromSlash(key)) }
 
 // damage flips a bit of the copy of key on m.
