@@ -174,7 +174,7 @@ func TestStandbyOfASlowBucket(t *testing.T) {
 	const size, rate = 3 << 20, 300 << 10
 	cfg := blobtest.StartFakeS3(t, func(_ http.ResponseWriter, r *http.Request) bool {
 		if r.Method == http.MethodPut && r.ContentLength > size {
-			r.Body = io.NopCloser(&slowly{r: r.Body, rate: rate, wait: t.Context().Done()})
+			r.Body = io.NopCloser(&slowly{r: r.Body, rate: rate, due: time.Now(), wait: t.Context().Done()})
 		}
 		return false
 	})
@@ -192,13 +192,15 @@ func TestStandbyOfASlowBucket(t *testing.T) {
 type slowly struct {
 	r    io.Reader
 	rate int
+	due  time.Time // when the bytes read so far have arrived at the given rate
 	wait <-chan struct{}
 }
 
 func (s *slowly) Read(b []byte) (int, error) {
 	n, err := s.r.Read(b[:min(len(b), s.rate/10)])
+	s.due = s.due.Add(time.Duration(n) * time.Second / time.Duration(s.rate))
 	select {
-	case <-time.After(time.Duration(n) * time.Second / time.Duration(s.rate)):
+	case <-time.After(time.Until(s.due)):
 	case <-s.wait:
 	}
 	return n, err
