@@ -33,7 +33,7 @@ func child(dir, role string) {
 	q, err := queue.Open(ctx, queue.Config{Broker: b})
 	must(err)
 	if role == "work" {
-		must(q.Work(ctx, quick(1), func(ctx context.Context, job queue.Job) error {
+		must(q.Work(ctx, quickRedelivery(1), func(ctx context.Context, job queue.Job) error {
 			rec, err := job.Record.Next(doc.StateReading, "worker", epoch)
 			must(err)
 			_, err = q.Append(ctx, rec)
@@ -159,7 +159,7 @@ func TestKilledWhileWorking(t *testing.T) {
 	q, _ = open(t, dir, nil)
 	jobs := make(chan queue.Job, 1)
 	start := time.Now()
-	stop := work(t, q, quick(1), func(_ context.Context, job queue.Job) error {
+	stop := work(t, q, quickRedelivery(1), func(_ context.Context, job queue.Job) error {
 		jobs <- job
 		return nil
 	})

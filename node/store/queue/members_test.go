@@ -168,7 +168,7 @@ func (c *cluster) present(name string, from, n int) {
 func TestCopiesFollowMembers(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
-	work(t, c.queues["b"], quick(2), func(context.Context, queue.Job) error { return nil })
+	work(t, c.queues["b"], quickRedelivery(2), func(context.Context, queue.Job) error { return nil })
 	stop := c.steady("a", 0)
 	start := time.Now()
 	for i := range 5 { // members that die while they do it
@@ -299,7 +299,7 @@ func TestLeaderVanishes(t *testing.T) {
 	old := c.leader()
 	stay := c.other(old)
 	archived := c.archive(stay)
-	work(t, c.queues[stay], quick(2), func(context.Context, queue.Job) error { return nil })
+	work(t, c.queues[stay], quickRedelivery(2), func(context.Context, queue.Job) error { return nil })
 	from := 0
 	for range rounds() {
 		stop := c.steady(stay, from)

@@ -14,9 +14,16 @@ import (
 
 func quick(slots int) queue.WorkConfig {
 	return queue.WorkConfig{
-		Slots: slots, AckWait: time.Second, MaxAttempts: 3, Drain: 50 * time.Millisecond,
+		Slots: slots, AckWait: 10 * time.Second, MaxAttempts: 3, Drain: 50 * time.Millisecond,
 		Backoff: func(int) time.Duration { return 10 * time.Millisecond },
 	}
+}
+
+// quickRedelivery is quick for tests that wait for an unacknowledged job to be redelivered.
+func quickRedelivery(slots int) queue.WorkConfig {
+	cfg := quick(slots)
+	cfg.AckWait = time.Second
+	return cfg
 }
 
 // work runs Work until stop is called, which waits for it.
@@ -339,7 +346,7 @@ func TestReoffer(t *testing.T) {
 	const passed, done, held, documents = 0, 1, 2, 3
 	jobs := make(chan queue.Job, 8)
 	let := make(chan struct{})
-	stop := work(t, q, quick(documents), func(ctx context.Context, job queue.Job) error {
+	stop := work(t, q, quickRedelivery(documents), func(ctx context.Context, job queue.Job) error {
 		jobs <- job
 		switch job.Record.ID {
 		case record(done).ID:
