@@ -178,12 +178,12 @@ func TestALaneAtItsLimitStopsNoOther(t *testing.T) {
 	cfg := quick(1)
 	cfg.Take = willing.Load
 	work(t, q, cfg, func(_ context.Context, j queue.Job) error {
+		willing.Store(false) // before the only slot is free, so the worker starts no further fetch
 		jobs <- j.Record.ID
 		return nil
 	})
 	appendOK(t, q, record(1))
 	receive(t, jobs) // the consumers are made
-	willing.Store(false)
 	lane, err := js.Consumer(timeout(t), "DOCS", "worker-hi")
 	if err != nil {
 		t.Fatal(err)
