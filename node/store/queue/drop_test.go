@@ -16,10 +16,10 @@ func TestDrop_ThenTheLogIsCopied(t *testing.T) {
 	const documents = 200
 	for i := range documents {
 		r := record(i)
-		appendOK(t, c.queues["a"], r)
+		c.append("a", r)
 		reading := next(t, r, doc.StateReading, "worker")
-		appendOK(t, c.queues["a"], reading)
-		seq := appendOK(t, c.queues["a"], next(t, reading, doc.StateDone, "worker"))
+		c.append("a", reading)
+		seq := c.append("a", next(t, reading, doc.StateDone, "worker"))
 		if n, err := c.queues["a"].Compact(timeout(t), r.ID, seq); err != nil || n != 2 {
 			t.Fatalf("dropped %d, %v; want 2", n, err)
 		}

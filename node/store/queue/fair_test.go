@@ -161,7 +161,7 @@ func TestOldLogGoesOn(t *testing.T) {
 	if n := len(info.CachedInfo().Cluster.Replicas); n != 2 {
 		t.Fatalf("the consumer has %d other copies, want 2", n)
 	}
-	appendOK(t, c.queues["c"], record(2))
+	c.append("c", record(2))
 	if got := order(t, c.queues["b"]); len(got) != 1 {
 		t.Fatalf("%d jobs, want 1", len(got))
 	}

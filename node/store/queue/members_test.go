@@ -109,6 +109,21 @@ func (c *cluster) leave(name string) {
 	c.Stop(c.t, name)
 }
 
+// append appends rec through a node and returns its sequence number. Unavailable leaves the outcome open, so append
+// repeats the request, as the callers of Append do.
+func (c *cluster) append(name string, rec doc.Record) (seq uint64) {
+	c.t.Helper()
+	var err error
+	until(c.t, "the log responds to an append", func() bool {
+		seq, err = c.queues[name].Append(long(c.t), rec)
+		return doc.CodeOf(err) != doc.Unavailable
+	})
+	if err != nil {
+		c.t.Fatalf("append %s revision %d: %v", rec.ID, rec.Revision, err)
+	}
+	return seq
+}
+
 // spread gives the log n copies.
 func (c *cluster) spread(name string, n int) {
 	c.t.Helper()
@@ -382,12 +397,12 @@ func TestSilentWorkerLosesItsJob(t *testing.T) {
 	c.spread("a", 3)
 	silent := c.other(c.leader())
 	other := c.other(silent)
-	appendOK(t, c.queues[other], record(1))
+	c.append(other, record(1))
 	began, late := make(chan queue.Job, 1), make(chan error, 1)
 	release := make(chan struct{})
 	work(t, c.queues[silent], queue.WorkConfig{Drain: time.Millisecond}, func(_ context.Context, job queue.Job) error {
 		reading := next(t, job.Record, doc.StateReading, "silent")
-		appendOK(t, c.queues[silent], reading)
+		c.append(silent, reading)
 		began <- job
 		<-release
 		var err error
@@ -403,8 +418,8 @@ func TestSilentWorkerLosesItsJob(t *testing.T) {
 	again := make(chan queue.Job, 1)
 	work(t, c.queues[other], queue.WorkConfig{}, func(_ context.Context, job queue.Job) error {
 		rec := next(t, job.Record, doc.StateReading, "other")
-		appendOK(t, c.queues[other], rec)
-		appendOK(t, c.queues[other], next(t, rec, doc.StateDone, "other"))
+		c.append(other, rec)
+		c.append(other, next(t, rec, doc.StateDone, "other"))
 		again <- job
 		return nil
 	})

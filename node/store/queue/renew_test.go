@@ -20,7 +20,7 @@ import (
 func TestRenew(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
-	last := appendOK(t, c.queues["a"], record(1))
+	last := c.append("a", record(1))
 	old, err := c.queues["b"].Identity(long(t))
 	if err != nil || old.Renewed {
 		t.Fatalf("%+v %v", old, err)
@@ -69,7 +69,7 @@ func TestRenew(t *testing.T) {
 	}
 
 	// What the first one alone has can be read when it is back.
-	old2 := appendOK(t, c.queues["a"], record(2)) // a lone copy needs nobody
+	old2 := c.append("a", record(2)) // a lone copy needs nobody
 	aside, err := c.Broker("a").Reset(long(t), c.Names())
 	if err != nil {
 		t.Fatal(err)
@@ -91,7 +91,7 @@ func TestRenew(t *testing.T) {
 func TestRenew_NotesOnly(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
-	appendOK(t, c.queues["a"], record(1))
+	c.append("a", record(1))
 	js := streams(t, c.Broker("a"))
 	s, err := js.Stream(long(t), "DOCS")
 	if err != nil {
@@ -138,7 +138,7 @@ func TestRenew_NotesOnly(t *testing.T) {
 func TestRenew_WaitsForAnElection(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
-	appendOK(t, c.queues["a"], record(1))
+	c.append("a", record(1))
 	before, err := c.queues["a"].Identity(long(t))
 	if err != nil {
 		t.Fatal(err)
@@ -197,7 +197,7 @@ func TestRenew_PositionsOfReaders(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
-	appendOK(t, c.queues["a"], record(1))
+	c.append("a", record(1))
 	dead := c.aloneWith(t, "worker-norm")
 	others := slices.DeleteFunc(c.Names(), func(name string) bool { return name == dead })
 	c.Isolate(t, dead)
