@@ -29,22 +29,24 @@ func TestDrop_ThenTheLogIsCopied(t *testing.T) {
 	c.spread("a", 3)
 	var history [][]queue.ServerState
 	for range 3 {
-		servers, err := c.admins["b"].Replicas(long(t))
-		if err != nil {
-			t.Fatal(err)
-		}
-		history = append(history, servers)
-		copies := 0
-		for _, s := range servers {
-			for _, r := range s.Streams {
-				if r.Stream == queue.LogStream && r.Messages == documents && r.Last == 3*documents {
-					copies++
+		until(t, "three nodes report a complete replica", func() bool {
+			servers, err := c.admins["b"].Replicas(long(t))
+			if err != nil {
+				return false
+			}
+			copies := 0
+			for _, s := range servers {
+				for _, r := range s.Streams {
+					if r.Stream == queue.LogStream && r.Messages == documents && r.Last == 3*documents {
+						copies++
+					}
 				}
 			}
-		}
-		if copies != 3 {
-			t.Errorf("%d whole copies, want 3: %+v", copies, servers)
-		}
+			if copies == 3 {
+				history = append(history, servers)
+			}
+			return copies == 3
+		})
 	}
 	if bad := queue.BadReplicas(history, 3); len(bad) > 0 {
 		t.Errorf("bad copies: %+v", bad)

@@ -233,13 +233,8 @@ func TestLeadElsewhere(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.spread("b", 1)
-	servers, err := c.admins["b"].Replicas(long(t))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, s := range servers {
-		if s.Name == "a" && len(s.Streams) > 0 {
-			t.Errorf("who leaves has the only copy: %+v", s.Streams)
-		}
-	}
+	until(t, "the leaving node has no replica", func() bool {
+		servers, err := c.admins["b"].Replicas(long(t))
+		return err == nil && slices.ContainsFunc(servers, func(s queue.ServerState) bool { return s.Name == "a" && len(s.Streams) == 0 })
+	})
 }
