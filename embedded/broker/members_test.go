@@ -59,7 +59,7 @@ func metaOf(t *testing.T, b *broker.Broker) meta {
 		t.Fatal(err)
 	}
 	defer nc.Close()
-	m, err := nc.Request("$SYS.REQ.SERVER."+nc.ConnectedServerId()+".JSZ", nil, 5*time.Second)
+	m, err := nc.Request("$SYS.REQ.SERVER."+nc.ConnectedServerId()+".JSZ", nil, patience)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,16 +107,19 @@ func TestGrow(t *testing.T) {
 	until(t, "two are one group", oneGroup(t, m, 2))
 	m.Start(t, "c")
 	until(t, "three are one group", oneGroup(t, m, 3))
-	if got := a.Routes(); !slices.Equal(got, []string{"b", "c"}) {
-		t.Fatalf("a has routes to %v", got)
-	}
+	until(t, "a has routes to b and c", func() bool { return slices.Equal(a.Routes(), []string{"b", "c"}) })
 	m.Stop(t, "b")
 	m.Start(t, "b")
 	until(t, "three are one group again", oneGroup(t, m, 3))
-	s, err := connect(t, m.Broker("b")).Stream(ctx, "S")
-	if err != nil {
-		t.Fatal(err)
-	}
+	js = connect(t, m.Broker("b"))
+	var s jetstream.Stream
+	until(t, "b finds the stream", func() bool {
+		try, cancel := context.WithTimeout(ctx, time.Second) // a request is lost while b has no route to a
+		defer cancel()
+		var err error
+		s, err = js.Stream(try, "S")
+		return err == nil
+	})
 	if n := s.CachedInfo().State.Msgs; n != 1 {
 		t.Fatalf("%d messages, want 1", n)
 	}
