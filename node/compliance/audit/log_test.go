@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 func open(t *testing.T, store blob.Store, member string) *Log {
@@ -21,6 +22,9 @@ func open(t *testing.T, store blob.Store, member string) *Log {
 func openIn(t *testing.T, store blob.Store, s setting.Store, member string) *Log {
 	t.Helper()
 	j := Open(Config{Store: store, Member: member, File: filepath.Join(t.TempDir(), "last.json"), State: s, Logger: slog.New(slog.DiscardHandler)})
+	// Open starts a compaction, which must not overlap with a test that writes, compacts or alters past days.
+	j.group.Stop()
+	j.group = background.New()
 	t.Cleanup(j.Close)
 	return j
 }
