@@ -52,9 +52,10 @@ var quick = timing{
 
 // lab is some machines, the wires between them and the time they have.
 type lab struct {
-	t     *testing.T
-	wires *wires
-	boxes []*box
+	t      *testing.T
+	wires  *wires
+	boxes  []*box
+	timing timing // of the nodes that are created from now on
 
 	mu  sync.Mutex
 	now time.Duration // ahead of the real time
@@ -69,7 +70,7 @@ type box struct {
 }
 
 func newLab(t *testing.T) *lab {
-	l := &lab{t: t, wires: newWires()}
+	l := &lab{t: t, wires: newWires(), timing: quick}
 	t.Cleanup(func() {
 		for _, b := range l.boxes {
 			b.stop()
@@ -96,7 +97,7 @@ func (l *lab) box(name string) *box {
 	b := &box{lab: l}
 	b.cfg = Config{
 		Dir: filepath.Join(l.t.TempDir(), "control"), Name: name, NodeID: "n" + name, Listen: "127.0.0.1:0", Route: porttest.Addr(l.t),
-		API: "http://0.0.0.0:8420", Version: "2.0", Levels: [2]int{1, 2}, Skills: []string{"ocr"}, Workers: 2, timing: quick,
+		API: "http://0.0.0.0:8420", Version: "2.0", Levels: [2]int{1, 2}, Skills: []string{"ocr"}, Workers: 2, timing: l.timing,
 		Dial: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			return l.wires.dial(ctx, name, addr)
 		},
@@ -194,13 +195,15 @@ func (l *lab) setState(b *box, s MemberState) {
 func (l *lab) leave(b *box) {
 	l.t.Helper()
 	l.setState(b, Leaving)
-	if b.Cluster != nil && b.Leads() {
-		if err := b.HandOver(within(l.t)); err != nil {
-			l.t.Fatal(err)
-		}
-	}
 	eventually(l.t, b.cfg.Name+" is out", func() bool {
-		return l.leaderBut(b).RemoveServer(within(l.t), b.cfg.NodeID) == nil
+		lead := l.leader()
+		if lead != b {
+			return lead.RemoveServer(within(l.t), b.cfg.NodeID) == nil
+		}
+		if err := b.HandOver(within(l.t)); err != nil { // Raft gives up after one election timeout
+			l.t.Log(err)
+		}
+		return false
 	})
 	eventually(l.t, b.cfg.Name+" is removed", func() bool {
 		return l.leaderBut(b).Update(within(l.t), b.cfg.NodeID, func(m *Member) error { m.State = Removed; return nil }) == nil
@@ -343,6 +346,13 @@ func (w *wires) part(hang bool, side ...*box) {
 	for _, c := range broken {
 		c.Close()
 	}
+}
+
+// refuse makes new connections from one node to another fail until mend is called.
+func (w *wires) refuse(from, to string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.cut[[2]string{from, to}] = true
 }
 
 func (w *wires) mend() {

@@ -161,7 +161,7 @@ func TestOldLogGoesOn(t *testing.T) {
 	if n := len(info.CachedInfo().Cluster.Replicas); n != 2 {
 		t.Fatalf("the consumer has %d other copies, want 2", n)
 	}
-	appendOK(t, c.queues["c"], record(2))
+	c.append("c", record(2))
 	if got := order(t, c.queues["b"]); len(got) != 1 {
 		t.Fatalf("%d jobs, want 1", len(got))
 	}
@@ -178,12 +178,12 @@ func TestALaneAtItsLimitStopsNoOther(t *testing.T) {
 	cfg := quick(1)
 	cfg.Take = willing.Load
 	work(t, q, cfg, func(_ context.Context, j queue.Job) error {
+		willing.Store(false) // before the only slot is free, so the worker starts no further fetch
 		jobs <- j.Record.ID
 		return nil
 	})
 	appendOK(t, q, record(1))
 	receive(t, jobs) // the consumers are made
-	willing.Store(false)
 	lane, err := js.Consumer(timeout(t), "DOCS", "worker-hi")
 	if err != nil {
 		t.Fatal(err)
