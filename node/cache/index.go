@@ -214,6 +214,7 @@ func (x *Index) SetSwept(day string) error {
 // Reset forgets all documents, so that the log can be replayed from its start.
 // Cached values stay, unless the file is damaged.
 func (x *Index) Reset() error {
+	applied := x.applied.Swap(0) // first, so that no reader takes the emptied index for a complete one
 	err := x.db.update(func(tx *bbolt.Tx) error {
 		for _, name := range indexBuckets {
 			if err := tx.DeleteBucket(name); err != nil {
@@ -228,9 +229,9 @@ func (x *Index) Reset() error {
 		err = x.db.begin()
 	}
 	if err != nil {
+		x.applied.Store(applied)
 		return fmt.Errorf("reset index: %w", err)
 	}
-	x.applied.Store(0)
 	return nil
 }
 

@@ -105,14 +105,10 @@ func sameBytes(t *testing.T, s *nodetest.Site) {
 			t.Errorf("%s: %+v, want a duplicate of %s", m.Name, again, first.ID)
 		}
 	}
-	var revs []doc.Record
-	s.Until("all revisions are archived", func(context.Context) bool {
-		var err error
-		if revs, err = s.Running()[0].Revisions(t.Context(), first.ID); err != nil {
-			t.Fatal(err)
-		}
-		return uint64(len(revs)) >= revs[len(revs)-1].Revision
-	})
+	revs, err := s.Running()[0].Revisions(t.Context(), first.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for i, r := range revs {
 		if r.Revision != revs[0].Revision+uint64(i) {
 			t.Errorf("revision %d follows %d", r.Revision, revs[max(0, i-1)].Revision)

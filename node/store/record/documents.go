@@ -1,15 +1,15 @@
 package record
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"time"
+	"slices"
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // errRebuilding is returned while the index is being rebuilt and is still incomplete.
@@ -51,6 +51,7 @@ func documentNotFound(id doc.ID) error {
 func (l *Log) getUnscoped(id doc.ID) (doc.Record, error) {
 	// Check accepted first: a document is removed from it as soon as it is indexed.
 	received, accepted := l.accepted.Load(id)
+	wasComplete := l.indexComplete() // a rebuild may end between the lookup and the check below
 	r, ok, err := l.index().Find(id)
 	if ok && err == nil {
 		l.accepted.Delete(id)
@@ -59,7 +60,7 @@ func (l *Log) getUnscoped(id doc.ID) (doc.Record, error) {
 	if accepted {
 		return received.(doc.Record), nil
 	}
-	if err != nil || !l.indexComplete() {
+	if err != nil || !wasComplete || !l.indexComplete() {
 		return doc.Record{}, errRebuilding
 	}
 	return doc.Record{}, documentNotFound(id)
@@ -116,32 +117,49 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	for limit := time.Now().Add(archiveLagTimeout); ; {
-		revs, err := l.archive.revisions(ctx, id)
+	revs, err := l.archive.revisions(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if revs, err = l.addUnarchived(ctx, revs, latest); err != nil {
+		return nil, err
+	}
+	if sight.FromContext(ctx).IsRestricted() {
+		for i := range revs {
+			revs[i].Name = latest.Name // which may be masked
+		}
+	}
+	return revs, nil
+}
+
+// addUnarchived completes revs, the archived revisions of a document, up to the revision latest. The archive lags
+// behind the log, so the missing revisions are read from the log. Retention rules depend on the complete history,
+// so it is an error if the log is needed and unavailable.
+func (l *Log) addUnarchived(ctx context.Context, revs []doc.Record, latest doc.Record) ([]doc.Record, error) {
+	have := map[uint64]bool{}
+	for _, r := range revs {
+		if r.Revision <= latest.Revision {
+			have[r.Revision] = true
+		}
+	}
+	add := func(r doc.Record) {
+		if r.Revision <= latest.Revision && !have[r.Revision] {
+			have[r.Revision], revs = true, append(revs, r)
+		}
+	}
+	add(latest)
+	if uint64(len(have)) < latest.Revision && latest.State != doc.StateErased {
+		q, err := l.currentQueue()
 		if err != nil {
 			return nil, err
 		}
-		if sight.FromContext(ctx).IsRestricted() {
-			for i := range revs {
-				revs[i].Name = latest.Name // which may be masked
-			}
-		}
-		last := uint64(0)
-		if len(revs) > 0 {
-			last = revs[len(revs)-1].Revision
-		}
-		switch {
-		case last >= latest.Revision:
-			return revs, nil
-		case last == latest.Revision-1, time.Now().After(limit), !background.Sleep(ctx, 50*time.Millisecond):
-			return append(revs, latest), nil
+		if err := q.Revisions(ctx, latest.ID, func(_ uint64, r doc.Record) error { add(r); return nil }); err != nil {
+			return nil, err
 		}
 	}
+	slices.SortStableFunc(revs, func(a, b doc.Record) int { return cmp.Compare(a.Revision, b.Revision) })
+	return revs, nil
 }
-
-// archiveLagTimeout is how long Revisions waits for the archive, which lags slightly behind the log and may lack
-// several revisions of a document that was just processed.
-const archiveLagTimeout = 3 * time.Second
 
 // forEachInState calls fn with the ID of every indexed document in the given state.
 func (l *Log) forEachInState(state doc.State, fn func(doc.ID) error) error {
