@@ -72,7 +72,7 @@ func (f *activeRequest) roundTrip(ctx context.Context, r *http.Request) (*http.R
 	}
 	if len(f.p.body) > 0 {
 		// Without GetBody the transport cannot silently resend the request.
-		out.Body, out.ContentLength = io.NopCloser(&stoppableBody{g: f.g, r: bytes.NewReader(f.p.body)}), int64(len(f.p.body))
+		out.Body, out.ContentLength = io.NopCloser(&stoppableBody{check: func() error { return f.g.checkNotStopped(ctx) }, r: bytes.NewReader(f.p.body)}), int64(len(f.p.body))
 	}
 	for _, h := range allowedHeaders {
 		if v := r.Header.Get(h); v != "" {
@@ -150,17 +150,14 @@ const cleanupTimeout = 10 * time.Second
 
 // stoppableBody is a request body that fails on an emergency stop or when contact with the leader is lost.
 type stoppableBody struct {
-	g *Gate
-	r *bytes.Reader
+	check func() error
+	r     *bytes.Reader
 }
 
 // Read implements io.Reader.
 func (b *stoppableBody) Read(p []byte) (int, error) {
-	if s := b.g.settings.Stopped(); s != nil {
-		return 0, stoppedError(s)
-	}
-	if b.g.cfg.Silence() > maxLeaderSilence {
-		return 0, refusalError(doc.DetailCloudStopped, "this node has lost contact with the leader")
+	if err := b.check(); err != nil {
+		return 0, err
 	}
 	return b.r.Read(p)
 }
