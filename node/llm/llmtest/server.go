@@ -58,7 +58,7 @@ type Model struct {
 func DefaultModels() []Model {
 	return []Model{
 		{ID: "gpt-6-luna"},
-		{ID: "gpt-4o", Plain: true, Ends: time.Date(2027, 1, 14, 0, 0, 0, 0, time.UTC)},
+		{ID: "gpt-4o", Plain: true, Ends: time.Now().AddDate(1, 0, 0)},
 		{ID: "gpt-6-astra", Thinks: 700, Efforts: []string{"low", "medium", "high", "xhigh"}},
 		{ID: "small-local", Plain: true, Blind: true},
 		{ID: "short-local", Plain: true, Blind: true, Context: 4096},
