@@ -150,6 +150,8 @@ func (l *Learner) Load(ctx context.Context) {
 
 // load takes up one type.
 func (l *Learner) load(ctx context.Context, name string) {
+	l.writing.Lock() // or a model that is activated meanwhile would be replaced by the one chosen before
+	defer l.writing.Unlock()
 	live, warning, retry := l.cfg.Shipped[name], "", false
 	c := l.chosen(name)
 	if c.Live != "" {
