@@ -37,10 +37,10 @@ func TestRefusedPasswordWaitsForASuccessfulTest(t *testing.T) {
 	}
 
 	s := newSink("c1")
+	s.setRunning(true)
 	if _, err := s.Set(ctx, dsn, true, "anna"); err != nil {
 		t.Fatal(err)
 	}
-	s.applySetting()
 	p := s.db.Load()
 	defer p.close()
 	for _, password := range []string{"old", "new"} { // the second would succeed if it reached the server

@@ -44,6 +44,7 @@ func (s *Sink) stored() setting.Setting[storedSetting] {
 // Stop is called. log is the document log from which the documents come.
 func (s *Sink) Start(log Log) {
 	s.log.Store(&log)
+	s.setRunning(true)
 	changed, cancel := s.cfg.State.Watch(settingKind)
 	s.tasks.Go(func(ctx context.Context) {
 		defer cancel()
@@ -52,6 +53,7 @@ func (s *Sink) Start(log Log) {
 			select {
 			case <-changed:
 			case <-ctx.Done():
+				s.setRunning(false)
 				if p := s.db.Swap(nil); p != nil {
 					p.close()
 				}
@@ -93,16 +95,33 @@ func (s *Sink) Gauges() map[string]float64 {
 // sink.
 func (s *Sink) Stop() { s.tasks.Stop() }
 
-// applySetting switches to the currently configured database, or to none.
+// setRunning records whether the sink may open connections.
+func (s *Sink) setRunning(running bool) {
+	s.applying.Lock()
+	defer s.applying.Unlock()
+	s.running = running
+}
+
+// applySetting switches a running sink to the currently configured database, or to none. Set and Disable call it
+// as well as the watcher, so that the status shows a change as soon as it is confirmed.
 func (s *Sink) applySetting() {
+	s.applying.Lock()
+	defer s.applying.Unlock()
 	current, version, err := s.stored().Get()
 	if err != nil {
 		s.cfg.Logger.Error("cannot decode the database setting", "error", err)
 		return
 	}
+	if !s.running {
+		return
+	}
+	rewritten := version != s.applied
+	s.applied = version
 	on, old := version != 0, s.db.Load()
 	if on && old != nil && old.dsn == current.DSN {
-		old.guard.reset() // the setting was saved again, or passed a test
+		if rewritten { // the setting was saved again, or passed a test
+			old.guard.reset()
+		}
 		return
 	}
 	var next *targetDB
@@ -138,6 +157,7 @@ func (s *Sink) Set(ctx context.Context, dsn string, force bool, by string) (doc.
 	if testErr == nil {
 		s.createTables(ctx, dsn)
 	}
+	s.applySetting()
 	return out, nil
 }
 
@@ -156,7 +176,11 @@ func (s *Sink) createTables(ctx context.Context, dsn string) {
 
 // Disable stops copying on all nodes. It deletes nothing from the database.
 func (s *Sink) Disable(ctx context.Context) error {
-	return s.stored().Delete(ctx)
+	if err := s.stored().Delete(ctx); err != nil {
+		return err
+	}
+	s.applySetting()
+	return nil
 }
 
 var errRollback = errors.New("connection test rolled back")

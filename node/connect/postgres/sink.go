@@ -59,6 +59,10 @@ type Sink struct {
 	log        atomic.Pointer[Log]          // nil before Start
 	lastStatus atomic.Pointer[doc.Postgres] // most recent status of the copy
 
+	applying sync.Mutex // held while db is replaced; guards the next two fields
+	applied  uint64     // version of the setting that db belongs to
+	running  bool       // true from Start until Stop
+
 	comparing sync.Mutex                          // held while a comparison runs
 	compared  atomic.Pointer[doc.ReconcileResult] // running or most recent comparison
 }

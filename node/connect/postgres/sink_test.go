@@ -448,12 +448,17 @@ func TestSink_FollowsItsSetting(t *testing.T) {
 	if err := set(db.DSN(second), false); err != nil {
 		t.Fatal(err)
 	}
+	if p := s.db.Load(); p == nil || p.dsn != db.DSN(second) {
+		t.Error("Set returned before the sink switched to the second database")
+	}
 	until("the first is left", func() bool { return on.Err() != nil })
 	until("the second is new", func() bool { at, err := s.Position(t.Context()); return err == nil && at == record.Position{} })
 	if err := s.Disable(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	until("it is off", func() bool { _, _, on := s.Enabled(t.Context()); return !on })
+	if _, _, on := s.Enabled(t.Context()); on {
+		t.Error("Disable returned before the sink was switched off")
+	}
 	s.Stop()
 	if text := logged.String(); strings.Contains(text, "geheim") || !strings.Contains(text, "postgres@"+db.Dir+"/"+second) {
 		t.Errorf("logged: %s", text)
