@@ -39,8 +39,9 @@ async function renew() {
     answer = await fetch(address, { headers: { Accept: 'text/html' } });
   } catch { return; } // the node is away: the stream tells when it is back
   if (answer.redirected && new URL(answer.url).pathname === '/login') { location.assign(answer.url); return; }
-  if (!answer.ok || address !== location.href) return;
-  swap(new DOMParser().parseFromString(await answer.text(), 'text/html'));
+  const html = answer.ok ? await answer.text().catch(() => '') : '';
+  if (!html || address !== location.href) return; // the user may have changed the filter while the body arrived
+  swap(new DOMParser().parseFromString(html, 'text/html'));
 }
 
 // swap takes the live regions from another rendering of this page.

@@ -17,7 +17,7 @@ export function signIn(user) {
     form.elements.password.value = '';
     wrong.hidden = Boolean(answer?.ok);
     wrong.textContent = said?.error?.message ?? text('js.network_away');
-    if (answer?.ok) { dialog.close(); outbox.soon(0); }
+    if (answer?.ok) { dialog.close(); outbox.signedIn(); }
   };
   dialog.showModal();
   form.elements.password.focus();

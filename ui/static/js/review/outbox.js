@@ -108,16 +108,21 @@ export const empty = () => new Promise((done) => {
   look();
 });
 
-export const signedOut = () => tell({ status: 401 });
+// A 401 response to a request that began before the last sign-in is outdated.
+let signedInAt = -1;
+export function signedIn() { signedInAt = performance.now(); soon(0); }
+export function signedOut(requestedAt) { if (requestedAt > signedInAt) tell({ status: 401 }); }
 
 async function send() {
   if (busy) return;
   busy = true;
   try {
     for (const entry of toSend()) {
+      const requestedAt = performance.now();
       const answer = await post(entry);
       if (!answer || answer.status >= 500 || answer.status === 429) { tries++; soon(); tell(); return; }
       tries = 0;
+      if (answer.status === 401 && requestedAt <= signedInAt) { soon(0); return; }
       if (answer.status === 401) { tell({ entry, status: 401 }); return; } // soon is called after signing in
       const body = await answer.json().catch(() => null);
       if (!answer.ok && body === null) { tries++; soon(); return; } // not the node's own words: a proxy's

@@ -26,8 +26,9 @@ async function ask(address, prefetch) {
 // place shows a picture wherever a desk has room for it, and says whether there is one.
 export async function place(desk, address) {
   if (!kept.has(address)) kept.set(address, ask(address, 'prefetched' in desk.dataset).catch(() => { kept.delete(address); return null; }));
-  const picture = await kept.get(address);
-  if (!picture) return false;
+  const loading = kept.get(address);
+  const picture = await loading;
+  if (!picture || kept.get(address) !== loading) return false; // forget revokes an image that was still loading
   for (const img of desk.querySelectorAll('img')) {
     if (address !== (img.dataset.src ?? img.getAttribute('src'))) continue;
     img.src = picture;

@@ -57,11 +57,12 @@ export function left({ desk, since, given }, before) {
 // claim asks for the next documents, and says whether the node answered.
 async function claim(current, wish, n) {
   const skip = [...await decided(), current, at.current, ...ahead.map((a) => a.id), ...later.all(), ...broken];
+  const requestedAt = performance.now();
   const answer = await fetch('/api/v1/review/claims', {
     method: 'POST', headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ n, skip: [...new Set(skip)].filter(Boolean), ...asked({ type: wish.type, mine: Boolean(wish.mine), sample: Boolean(wish.sample) }) }),
   });
-  if (answer.status === 401) signedOut();
+  if (answer.status === 401) signedOut(requestedAt);
   if (!answer.ok) throw new Error(`claims: ${answer.status}`);
   return answer.json();
 }
