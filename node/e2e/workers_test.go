@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -21,37 +20,19 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
 
-// workerLog collects a worker's output. It can be read while the worker runs.
-type workerLog struct {
-	mu   sync.Mutex
-	text strings.Builder
-}
-
-func (l *workerLog) Write(p []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.text.Write(p)
-}
-
-func (l *workerLog) String() string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.text.String()
-}
-
 // farmhands are workers: processes that only read.
 type farmhands struct {
 	t     *testing.T
 	bin   string
 	args  []string
-	logs  []*workerLog
+	logs  []*processLog
 	up    []*exec.Cmd
 	ended int
 }
 
 func (f *farmhands) add() {
 	f.t.Helper()
-	cmd, log := exec.Command(f.bin, f.args...), &workerLog{}
+	cmd, log := exec.Command(f.bin, f.args...), &processLog{}
 	cmd.Stderr = log
 	if err := child.Start(cmd); err != nil {
 		f.t.Fatal(err)
@@ -69,7 +50,7 @@ func (f *farmhands) end(i int, with os.Signal) {
 	}
 	err := cmd.Wait()
 	// A process that has logged nothing may still be loading, and handles no signal yet.
-	started := cmd.Stderr.(*workerLog).String() != ""
+	started := cmd.Stderr.(*processLog).String() != ""
 	if killed := new(exec.ExitError); with == syscall.SIGTERM && started && errors.As(err, &killed) {
 		f.t.Errorf("a worker that was told to leave ended with %v", err)
 	}
