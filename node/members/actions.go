@@ -27,7 +27,7 @@ func (a actions) Leads(ctx context.Context) bool {
 func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 	m := a.m
 	votes, log := m.votes(), m.replicationStatus(ctx)
-	f := plan.Facts{Self: m.cfg.Node, Replicas: log.replicas, Settled: log.settled, Unled: log.leaderless, Unnoted: log.stateLeaderless, Unread: log.consumerLeaderless, HolderPatience: m.logHolderTimeout()}
+	f := plan.Facts{Self: m.cfg.Node, Replicas: log.replicas, Settled: log.settled, Unled: log.leaderless, Unnoted: log.stateLeaderless, Unread: log.consumerLeaderless, Superseded: log.superseded, HolderPatience: m.logHolderTimeout()}
 	for _, o := range m.control.Members() {
 		x := plan.Fact{ID: o.ID, Name: o.Name, State: doc.NodeState(o.State), Up: m.isUp(o.ID), Vote: votes[o.ID], Safe: 1}
 		if current, in := log.peers[o.ID]; in && current {

@@ -16,6 +16,7 @@ type logReplication struct {
 	holds              map[string]bool               // IDs of the nodes that hold a replica of any stream
 	copies             map[string]queue.ReplicaState // log replicas by node ID
 	bad                map[string]string             // corrupt replicas by node ID, with the reason
+	current            []string                      // IDs of the nodes whose log replica is up to date, according to the leader
 	leader             string                        // ID of the node that leads the log
 	keeper             string                        // the node that will hold the only replica after a replica change
 	last               uint64                        // sequence number of the log's last message
@@ -26,6 +27,7 @@ type logReplication struct {
 	stateLeader        string                        // leader of the consumers' state stream
 	stateLeaderless    time.Duration                 // how long the state stream has had no leader
 	consumerLeaderless time.Duration                 // how long a consumer of the log has had no leader
+	superseded         time.Duration                 // how long the replicas of leaving nodes have been redundant, see plan.Facts
 	// at is when the snapshot was taken.
 	at time.Time
 }
@@ -42,6 +44,7 @@ type replicaMonitor struct {
 	leaderless         absence // since when the log has had no leader
 	stateLeaderless    absence // since when the consumers' state stream has had no leader
 	consumerLeaderless absence // since when a consumer of the log has had no leader
+	superseded         absence // since when the replicas of leaving nodes have been redundant
 }
 
 const (
@@ -88,6 +91,7 @@ func (m *Members) replicationStatus(ctx context.Context) logReplication {
 		s.leaderless = w.leaderless.observe(s.leader == "" && meta.Decides(), s.at)
 		s.stateLeaderless = w.stateLeaderless.observe(s.stateLeader == "" && meta.Decides(), s.at)
 		s.consumerLeaderless = w.consumerLeaderless.observe(s.leader != "" && hasLeaderlessConsumer(servers) && meta.Decides(), s.at)
+		s.superseded = w.superseded.observe(s.isReplicatedWithout(m.leavingNodeIDs()), s.at)
 	}
 	w.last = s
 	return s
@@ -121,15 +125,27 @@ func (s *logReplication) addServer(server queue.ServerState) {
 			continue
 		}
 		s.leader, s.replicas, s.keeper = server.Name, r.Replicas, r.Keeper
-		current := 1
+		s.current = []string{server.Name}
 		for _, f := range r.Followers {
 			if f.Current && !f.Offline {
-				current++
+				s.current = append(s.current, f.Name)
 			}
 		}
-		s.settled = current == r.Replicas && r.Moving == ""
-		s.spare = current-1 > (len(r.Followers)+1)/2
+		s.settled = len(s.current) == r.Replicas && r.Moving == ""
+		s.spare = len(s.current)-1 > (len(r.Followers)+1)/2
 	}
+}
+
+// isReplicatedWithout reports whether one of the leaving nodes still holds a replica of the log, although the other
+// nodes have as many intact, up-to-date replicas as are configured. It is false for a log with a single replica.
+func (s logReplication) isReplicatedWithout(leaving []string) bool {
+	staying := 0
+	for _, id := range s.current {
+		if c, holds := s.copies[id]; holds && c.Last+replicaLagTolerance >= s.last && s.bad[id] == "" && !slices.Contains(leaving, id) {
+			staying++
+		}
+	}
+	return s.replicas > 1 && staying >= s.replicas && slices.ContainsFunc(leaving, func(id string) bool { _, holds := s.copies[id]; return holds })
 }
 
 // hasLeaderlessConsumer reports whether a required consumer of the log has no leader. That happens when the nodes

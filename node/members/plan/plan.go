@@ -67,6 +67,9 @@ type Facts struct {
 	Unnoted time.Duration
 	// Unread is the same for the position of a reader: what waits is not read without it.
 	Unread time.Duration
+	// Superseded is how long a leaving node has kept its replica of the log although the
+	// other nodes have all the replicas that are needed.
+	Superseded time.Duration
 	// HolderPatience is how long the members that have the log may be away before the
 	// others make a new one; 0: three minutes.
 	HolderPatience time.Duration
@@ -279,6 +282,10 @@ func (m *maker) leave() bool {
 	return false
 }
 
+// evacuationTimeout is how long the brokers may take to release a leaving node's replica once it is redundant. They
+// first move every consumer, and wait for ever if one is stuck. The node's broker is then removed as if it had failed.
+const evacuationTimeout = 45 * time.Second
+
 func (m *maker) leaves(x Fact) bool {
 	voters, up := m.voters, m.upVoters
 	if x.Vote == Voter {
@@ -292,7 +299,7 @@ func (m *maker) leaves(x Fact) bool {
 		return m.say(nil, unknown, "too few of the other nodes are reachable", "%s is leaving: the other nodes must form a majority without it", x.Name)
 	case x.Safe < 1:
 		return m.say(nil, x.Safe*0.7, x.Why, "%s is leaving: its data is being copied to other nodes", x.Name)
-	case x.Up && x.HoldsLog, x.Keeper && m.f.Replicas > 0: // taken out, the one would leave nothing behind
+	case x.Up && x.HoldsLog && x.Broker != NoBroker && m.f.Superseded < evacuationTimeout, x.Keeper && m.f.Replicas > 0: // taken out, the one would leave nothing behind
 		return m.say(&Action{Kind: Evacuate, Member: x.ID}, 0.7, "", "%s is leaving: its replica of the document log is being moved", x.Name)
 	}
 	return m.drop(x)

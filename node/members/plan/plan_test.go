@@ -88,6 +88,16 @@ func TestPlan(t *testing.T) {
 		{name: "it is away and leaves, and the log was to stay with it alone", change: func(f *plan.Facts) {
 			f.Replicas, f.Members[2].Up, f.Members[2].State, f.Members[2].Keeper = 1, false, doc.MemberLeaving, true
 		}, want: &plan.Action{Kind: plan.Evacuate, Member: "c"}},
+		{name: "a leaving node's replica has just become redundant", change: func(f *plan.Facts) {
+			f.Members, f.Superseded = append(f.Members, member("d", doc.MemberLeaving)), time.Second
+		}, want: &plan.Action{Kind: plan.Evacuate, Member: "d"}},
+		{name: "the brokers do not release a redundant replica", change: func(f *plan.Facts) {
+			f.Members, f.Superseded = append(f.Members, member("d", doc.MemberLeaving)), time.Minute
+		}, want: &plan.Action{Kind: plan.DropBroker, Member: "d"}},
+		{name: "a removed broker still reports its replica", change: func(f *plan.Facts) {
+			f.Members = append(f.Members, member("d", doc.MemberLeaving))
+			f.Members[3].Broker = plan.NoBroker
+		}, want: &plan.Action{Kind: plan.DropVoter, Member: "d"}},
 		{name: "it was removed, and the brokers have not noticed yet", change: func(f *plan.Facts) {
 			f.Replicas = 0
 			f.Members[2].Up, f.Members[2].State = false, doc.MemberLeaving
