@@ -200,7 +200,7 @@ func (l *lab) leave(b *box) {
 		if lead != b {
 			return lead.RemoveServer(within(l.t), b.cfg.NodeID) == nil
 		}
-		if err := b.HandOver(within(l.t)); err != nil { // Raft gives up after one election timeout
+		if err := b.HandOver(within(l.t)); err != nil { // Raft aborts a leadership transfer after one election timeout
 			l.t.Log(err)
 		}
 		return false
@@ -348,7 +348,7 @@ func (w *wires) part(hang bool, side ...*box) {
 	}
 }
 
-// refuse makes new connections from one node to another fail until mend is called.
+// refuse makes new connections from one node to another fail until the network is restored.
 func (w *wires) refuse(from, to string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -69,7 +69,7 @@ func TestRenew(t *testing.T) {
 	}
 
 	// What the first one alone has can be read when it is back.
-	old2 := c.append("a", record(2)) // a lone copy needs nobody
+	old2 := c.append("a", record(2)) // a single replica needs no quorum
 	aside, err := c.Broker("a").Reset(long(t), c.Names())
 	if err != nil {
 		t.Fatal(err)
