@@ -12,7 +12,7 @@ operations:
   GET /api/v1/documents/{id}: Returns the latest revision. The extracted values are in result.fields.
   DELETE /api/v1/documents/{id}: Permanently removes the file, its values and what was learned from it. A tombstone without content remains. A legal hold or a running retention period prevents erasure, and the retention policy may require a second person.
   GET /api/v1/documents/{id}/state: Returns no extracted values, so it is available to callers who may upload but not read.
-  GET /api/v1/documents/{id}/revisions: Oldest first.
+  GET /api/v1/documents/{id}/revisions: Oldest first. Responds with 503 if some revisions are not archived yet and the document log is unavailable.
   GET /api/v1/documents/{id}/original: Returns the bytes as they were uploaded. Supports If-None-Match.
   GET /api/v1/documents/{id}/pages/{n}.jpg: The page is rotated upright. Supports If-None-Match.
   POST /api/v1/documents/{id}/retry: Queues a document whose processing has ended, optionally with another type or model, or with the password of an encrypted file.
