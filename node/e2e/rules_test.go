@@ -242,7 +242,7 @@ func TestImportsPointDownward(t *testing.T) {
 				t.Fatal(err)
 			}
 			own, ours := strings.CutPrefix(path, module)
-			if own == "embedded/porttest" && strings.HasSuffix(s.pkg, "test") {
+			if (own == "embedded/porttest" || own == "embedded/testenv") && (strings.HasSuffix(s.pkg, "test") || strings.Contains(s.pkg, "test/")) {
 				continue // available to every test helper
 			}
 			if ours && !within(own, s.pkg) && !slices.ContainsFunc(rule, func(r string) bool {

@@ -1,0 +1,96 @@
+// Package testenv decides whether a test runs, skips or fails when it needs more than Go: an outside program,
+// root, labelled data or a long time.
+//
+// The environment variable RECTO_SUITE selects the policy:
+//
+//	value   set by          outside dependency        slow test
+//	core    make test       skips, even if installed  skips
+//	(none)  go test         skips if it is missing    skips, unless -run selects it
+//	all     make test-all   fails if it is missing    runs
+package testenv
+
+import (
+	"errors"
+	"flag"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// SuiteVariable is the environment variable that selects the policy. Core and All are its values.
+const (
+	SuiteVariable = "RECTO_SUITE"
+	Core          = "core"
+	All           = "all"
+)
+
+// Require declares that the test needs an outside dependency, such as "PostgreSQL". The error is the result of
+// looking for the dependency, and nil if it is available.
+func Require(t testing.TB, dependency string, err error) {
+	t.Helper()
+	switch suite := os.Getenv(SuiteVariable); {
+	case suite == Core:
+		t.Skipf("needs %s", dependency)
+	case err == nil:
+	case suite == All:
+		t.Fatalf("needs %s: %v", dependency, err)
+	default:
+		t.Skipf("needs %s: %v; make test-all installs what is missing", dependency, err)
+	}
+}
+
+// Program requires an outside program and returns its path. It takes the first of the names that is a path to an
+// executable file, or is found in PATH or in /usr/sbin, which is not in an ordinary user's PATH.
+func Program(t testing.TB, names ...string) string {
+	t.Helper()
+	path, err := findProgram(names)
+	Require(t, filepath.Base(names[0]), err)
+	return path
+}
+
+func findProgram(names []string) (string, error) {
+	for _, name := range names {
+		for _, candidate := range []string{name, filepath.Join("/usr/sbin", name)} {
+			if path, err := exec.LookPath(candidate); err == nil {
+				return path, nil
+			}
+		}
+	}
+	return "", errors.New("not found as " + strings.Join(names, " or "))
+}
+
+// Root requires that the test runs as root.
+func Root(t testing.TB) {
+	t.Helper()
+	var err error
+	if os.Geteuid() != 0 {
+		err = errors.New("this is an ordinary user")
+	}
+	Require(t, "root", err)
+}
+
+// Slow declares that the test takes too long for make test and for a plain go test.
+func Slow(t testing.TB) {
+	t.Helper()
+	suite := os.Getenv(SuiteVariable)
+	selected := suite == "" && flag.Lookup("test.run").Value.String() != ""
+	if testing.Short() || suite != All && !selected {
+		t.Skip("slow")
+	}
+}
+
+// Data returns a path below the folder of labelled data sets that RECTO_DATA names. The data sets are not in the
+// repository and cannot be installed, so every suite skips the test if the variable is not set.
+func Data(t testing.TB, elem ...string) string {
+	t.Helper()
+	root := os.Getenv("RECTO_DATA")
+	if root == "" {
+		t.Skip("needs labelled data: set RECTO_DATA")
+	}
+	path := filepath.Join(append([]string{root}, elem...)...)
+	_, err := os.Stat(path)
+	Require(t, "labelled data", err)
+	return path
+}
