@@ -1,0 +1,84 @@
+# Packages, the container image and the offline bundle, and their tests.
+
+# Release artefacts are built for ARCH, amd64 or arm64. A cross-compiled binary compiles its WebAssembly engines
+# when it processes its first document.
+HOST_ARCH := $(shell $(GO) env GOHOSTARCH)
+ARCH      ?= $(HOST_ARCH)
+TRIPLE    := $(if $(filter arm64,$(ARCH)),aarch64,x86_64)-linux-gnu
+SHIPPED   := $(if $(filter $(HOST_ARCH),$(ARCH)),$(BIN),bin/recto-$(ARCH))
+.PHONY: cross
+cross: compiler
+	$(call debian,gcc-$(subst _,-,$(TRIPLE)) libc6-dev-$(ARCH)-cross)
+	GOARCH=$(ARCH) CC=$(TRIPLE)-gcc $(GO) build $(GOFLAGS_BUILD) -o $(SHIPPED) ./cmd/recto
+
+NFPM_VERSION    := v2.48.0
+PACKAGE_VERSION ?= $(VERSION)
+
+# The files of the packages that are generated, by the host's binary for every ARCH. packaging/package/nfpm.yaml names this folder too.
+STAGED := dist/staged
+.PHONY: staged
+staged: build
+	$(call debian,python3)
+	rm -rf $(STAGED)
+	packaging/package/manual.py $(STAGED)/manual
+	$(BIN) man > $(STAGED)/recto.1 && gzip -9n $(STAGED)/recto.1
+	for shell in bash zsh fish; do $(BIN) completion $$shell > $(STAGED)/recto.$$shell || exit 1; done
+
+.PHONY: packages
+packages: staged $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.deb and dist/recto-*.rpm, which install and start a hardened service (ARCH=arm64)
+	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' \
+		$(GO) run github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION) package -f packaging/package/nfpm.yaml -p $$p -t dist/ || exit 1; done
+
+IMAGE  = dist/recto-image-$(ARCH).tar
+BUNDLE = dist/recto-$(PACKAGE_VERSION)-$(ARCH).bundle
+.PHONY: image
+image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto-image-*.tar for Docker, Podman and Kubernetes; needs no container engine (ARCH=arm64)
+	$(call debian,jq)
+	packaging/image.sh $(SHIPPED) '$(PACKAGE_VERSION)' $(ARCH) $(IMAGE)
+
+# BUNDLE_KEY is the private signing key; the public key is BUNDLE_KEY.pub (recto bundle new-key FILE creates both).
+.PHONY: bundle
+bundle: build packages image ## Build dist/recto-*.bundle: packages, image, chart, manual and SBOM in one signed file (BUNDLE_KEY=FILE, ARCH=arm64)
+	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
+	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle
+	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml LICENSE $(CACHE)/bundle/
+	cp -r packaging/chart packaging/compose packaging/monitoring $(STAGED)/manual $(CACHE)/bundle/
+	$(BIN) version --sbom > $(CACHE)/bundle/parts.cdx.json
+	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(BUNDLE_KEY) --version '$(PACKAGE_VERSION)'
+
+# The fresh Debian runs systemd in a container of its own. OLDER is a package to upgrade from, and
+# DEBIAN the folder that keeps the fresh system between runs.
+OLDER ?= $(firstword $(sort $(wildcard dist/recto_*_$(HOST_ARCH).deb)))
+DEBIAN ?= $(CACHE)/debian
+.PHONY: soak-bare
+soak-bare: ## Install dist/recto-*.bundle in a fresh offline Debian, process documents, recover a cluster, upgrade from OLDER=FILE under load, roll back and purge (root)
+	$(call debian,debootstrap systemd-container)
+	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(BUNDLE_KEY).pub $(OLDER) $(DEBIAN)
+
+HELM_VERSION    := v3.22.1
+HELM            := $(CACHE)/tools/$(HELM_VERSION)/helm
+SCHEMAS         := $(CACHE)/schemas/bin
+$(HELM):
+	GOBIN=$(@D) nice -n 10 $(GO) install helm.sh/helm/v3/cmd/helm@$(HELM_VERSION)
+$(SCHEMAS):
+	$(call debian,python3-venv)
+	python3 -m venv $(@D) && $@/pip install -q kubernetes-validate==1.37.0
+
+.PHONY: charts
+charts: $(HELM) $(SCHEMAS) ## Check the Helm chart and the Compose file against their schemas
+	packaging/charts.sh $(HELM) $(SCHEMAS)
+
+# Debian has no Kubernetes servers, so they come from conda-forge.
+KUBERNETES_PACKAGES := kubernetes-server=1.34.3 kubernetes-client=1.34.3 kubernetes-helm=4.2.0 etcd=3.4.16
+KUBERNETES_TOOLS    := $(CACHE)/tools/kubernetes-$(shell echo $(KUBERNETES_PACKAGES) | cksum | cut -d' ' -f1)
+$(KUBERNETES_TOOLS)/ready:
+	@command -v micromamba >/dev/null || { echo "This test needs micromamba to install the Kubernetes servers. Install it: https://mamba.readthedocs.io"; exit 1; }
+	rm -rf $(@D) && micromamba create -q -y -p $(@D) --override-channels -c conda-forge $(KUBERNETES_PACKAGES)
+	@touch $@
+
+.PHONY: soak-kubernetes
+soak-kubernetes: $(KUBERNETES_TOOLS)/ready image ## Test the chart against a real Kubernetes control plane (root, micromamba; KUBERNETES_CASES="install volumes" selects cases; PREVIOUS=FILE is a binary to upgrade from)
+	$(call debian,python3 iproute2 openssl)
+	rm -rf $(CACHE)/kubernetes
+	PATH="$(KUBERNETES_TOOLS)/bin:$$PATH" unshare --net --mount --pid --mount-proc --kill-child \
+		python3 -B packaging/kubetest/main.py --image $(IMAGE) --logs $(CACHE)/kubernetes $(if $(PREVIOUS),--previous $(PREVIOUS)) $(KUBERNETES_CASES)
