@@ -4,8 +4,8 @@
 #   make answers OUT=before; (change something); make answers OUT=after; diff -r before after
 set -euo pipefail
 bin=$1 out=$2
-data=${RECTO_DATA:-../shared/data}
-[ -d "$data" ] || { echo "no development data in $data: set RECTO_DATA"; exit 1; }
+data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
+[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 readings=${READINGS:-.cache/readings}
 mkdir -p "$out" "$readings"
 run() { # name, then as recto eval

@@ -2,8 +2,8 @@
 # Accuracy on the development data: the figures of docs/benchmarks.md.
 set -euo pipefail
 bin=$1
-data=${RECTO_DATA:-../shared/data}
-[ -d "$data" ] || { echo "no development data in $data: set RECTO_DATA"; exit 1; }
+data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
+[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 readings=${READINGS:-$(mktemp -d)}
 run() { echo; echo "\$ recto eval $*"; "$bin" eval --misses "${MISSES:-0}" --readings "$readings" "$@"; }
 # vendors never seen, vendors confirmed, and what another confirmed document of its vendor brings

@@ -2,9 +2,9 @@
 # Trains the field models that are shipped, from the labelled folders whose licence allows it.
 set -euo pipefail
 bin=$1
-data=${RECTO_DATA:-../shared/data}
+data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
 out=node/extract/types/models
-[ -d "$data" ] || { echo "no labelled data in $data: set RECTO_DATA"; exit 1; }
+[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 train() { echo; echo "\$ recto train $*"; "$bin" train --rasterise ${READINGS:+--readings "$READINGS"} "$@"; }
 train --type receipt --licence "CC BY 4.0 (SROIE, ICDAR 2019),CC0" --out $out/receipt.model "$data/sroie" "$data/my_receipts"
 train --type invoice --licence "Apache-2.0,MIT,BSD" --out $out/invoice.model "$data/einvoice" "$data/parsee_invoices" "$data/invoice2data"

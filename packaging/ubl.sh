@@ -5,8 +5,8 @@
 set -euo pipefail
 bin=$1 judge=$2
 rules=$(echo "$judge"/lib/python3*/site-packages/facturx/xsd_and_schematron/ubl-2.1)
-data=${RECTO_DATA:-../shared/data}
-[ -d "$data" ] || { echo "no development data in $data: set RECTO_DATA"; exit 1; }
+data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
+[ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 mkdir "$out/plain"

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Trains the weights that tell where a blank stands between two characters.
 
-    RECTO_DATA=../shared/data lab/models/.venv/bin/python lab/models/blanks.py [--kept]
+    RECTO_DATA=FOLDER lab/models/.venv/bin/python lab/models/blanks.py [--kept]
 
 Reads SROIE receipts (CC BY 4.0) and VRDU ad-buy forms of the training vendors
 with the product's own reader, takes the places where two neighbouring

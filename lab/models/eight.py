@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Teaches the backbone of the recogniser to compute in 8 bits, on two cores in a quarter of an hour.
 
-    RECTO_DATA=../shared/data lab/models/.venv/bin/python lab/models/eight.py [net.onnx] [--kept]
+    RECTO_DATA=FOLDER lab/models/.venv/bin/python lab/models/eight.py [net.onnx] [--kept]
 
 Starts from .work/tuned.onnx, or the net that is named, and writes .work/eight.onnx and, in .work/eight.json, the ranges
 of its tensors, from which make.py makes the shipped model. The net falls into units, each a depthwise convolution and

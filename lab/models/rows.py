@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Teaches the recogniser in 8 bits to see 32 rows of a line as it sees 48, on two cores in half an hour.
 
-    RECTO_DATA=../shared/data lab/models/.venv/bin/python lab/models/rows.py [--kept]
+    RECTO_DATA=FOLDER lab/models/.venv/bin/python lab/models/rows.py [--kept]
 
 Starts from .work/eight.onnx and .work/eight.json, which eight.py writes, and writes .work/rows.onnx and .work/rows.json for
 make.py. A third of a strip is paper above and below the print. The product leaves it out (node/extract/ocr/band.go), and the

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Counts which letters follow which on business papers: what the reader goes by where the recogniser is not sure.
 
-    RECTO_DATA=../shared/data lab/models/.venv/bin/python lab/models/spelling.py
+    RECTO_DATA=FOLDER lab/models/.venv/bin/python lab/models/spelling.py
 
 Writes embedded/onnx/models/rec.spelling.txt: a line for each five letters that follow each other, with how often they do, as
 node/extract/ocr/spelling.go reads it. Texts are the transcripts of SROIE receipts (CC BY 4.0), without the vendors of the

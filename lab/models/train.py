@@ -3,7 +3,7 @@
 
     mkdir -p lab/models/.work/packages && cd lab/models/.work/packages
     apt-get download $(cat ../../packages.txt) && for f in *.deb; do dpkg -x $f .; done && cd -
-    RECTO_DATA=../shared/data lab/models/.venv/bin/python lab/models/train.py [minutes] [--kept]
+    RECTO_DATA=FOLDER lab/models/.venv/bin/python lab/models/train.py [minutes] [--kept]
 
 Real lines are those of SROIE receipts (CC BY 4.0) and VRDU ad-buy forms, found and
 cut by the product's own reader. Vendors of the folds truth.HELD are never trained

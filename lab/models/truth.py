@@ -12,7 +12,9 @@ import numpy as np
 from rapidfuzz.distance import Levenshtein
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-DATA = pathlib.Path(os.environ.get("RECTO_DATA", ROOT.parent / "shared" / "data")).resolve()
+if not os.environ.get("RECTO_DATA"):
+    sys.exit("RECTO_DATA is not set. Set it to the folder of the data sets (docs/benchmarks.md).")
+DATA = pathlib.Path(os.environ["RECTO_DATA"]).resolve()
 WORK = pathlib.Path(os.environ.get("RECTO_TRAIN", ROOT / "lab" / "models" / ".work")).resolve()
 DPI = 200
 HELD = (0, 3)  # of five folds by vendor: never trained on, so that the figures are honest

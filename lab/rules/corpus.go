@@ -86,7 +86,7 @@ type labelledDoc struct {
 // baselineOf returns p's result with all rules enabled.
 func baselineOf(p *labelledDoc) extraction { return p.baseline }
 
-// variantOf returns p's result under the disabled rules or fitted weights being tested.
+// variantOf returns p's result under the disabled rules being tested.
 func variantOf(p *labelledDoc) extraction { return p.variant }
 
 // extraction is the result of extracting one document.

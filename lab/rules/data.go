@@ -1,21 +1,14 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"go/ast"
-	"go/format"
 	"go/parser"
 	"go/token"
 	"maps"
-	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 
-	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
@@ -37,14 +30,8 @@ func dataRules(root string) ([]Rule, error) {
 	var out []Rule
 	for n := range ast.Preorder(f) {
 		if v, ok := n.(*ast.ValueSpec); ok {
-			r := Rule{Kind: kindWeight, File: weightFile, Line: set.Position(v.Pos()).Line, Lines: 1, Text: v.Names[0].Name, First: len(out), Last: len(out)}
-			if number, ok := v.Values[0].(*ast.BasicLit); ok {
-				r.Value, _ = strconv.ParseFloat(number.Value, 64)
-			}
-			if r.Value == 0 {
-				return nil, fmt.Errorf("%s: %s is not a positive number", weightFile, r.Text)
-			}
-			out = append(out, r)
+			line := set.Position(v.Pos()).Line
+			out = append(out, Rule{Kind: kindWeight, File: weightFile, Line: line, Lines: 1, Text: v.Names[0].Name, First: len(out), Last: len(out)})
 		}
 	}
 	for _, k := range slices.Sorted(maps.Keys(locale.Kinds)) {
@@ -83,23 +70,4 @@ func (c *instrumenter) instrumentData(f *ast.File) {
 			}
 		}
 	}
-}
-
-// writeWeights rewrites the changed weights in their source file and leaves the rest unchanged.
-func writeWeights(file string, weights []Rule, values []float64) error {
-	b, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	lines := strings.Split(string(b), "\n")
-	number := regexp.MustCompile(`^([^=]*= )[\d.]+`)
-	for i, w := range weights {
-		if values[i] != w.Value {
-			lines[w.Line-1] = number.ReplaceAllString(lines[w.Line-1], "${1}"+strconv.FormatFloat(values[i], 'f', -1, 64))
-		}
-	}
-	if b, err = format.Source([]byte(strings.Join(lines, "\n"))); err != nil {
-		return err
-	}
-	return durable.WriteFile(file, bytes.NewReader(b))
 }

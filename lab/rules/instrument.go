@@ -33,10 +33,9 @@ type Rule struct {
 	Kind        string
 	File        string
 	Line        int
-	Lines       int     // for a word list, the number of words
-	Text        string  // function name, plus the source of a branch or condition
-	Value       float64 // of a weight
-	First, Last int     // range of its switch numbers
+	Lines       int    // for a word list, the number of words
+	Text        string // function name, plus the source of a branch or condition
+	First, Last int    // range of its switch numbers
 }
 
 // excludedPackages are not instrumented: they read files and images, or weigh what the rules found.

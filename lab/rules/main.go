@@ -4,7 +4,6 @@
 //	go run ./lab/rules                              all rules
 //	go run ./lab/rules -kind function -only ^party/ the functions of one package; takes minutes
 //	go run ./lab/rules -worth -kind file            each file's impact on correct and wrong values
-//	go run ./lab/rules -fit                         fits the weights and cross-validates them
 //	go run ./lab/rules -answers FILE                accuracy of all sets and every result, to compare builds
 //
 // Of two redundant rules, one is kept. A reported rule may still serve documents that no data set contains, so
@@ -14,7 +13,6 @@ package main
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -36,8 +34,6 @@ type options struct {
 	only        string
 	worth       bool
 	time        bool
-	fit         bool
-	write       bool
 	limit       int
 	most        int
 	words       string
@@ -58,12 +54,10 @@ func main() {
 	flag.StringVar(&o.only, "only", "", "only rules whose file and text match this pattern; file names are relative to node/extract")
 	flag.BoolVar(&o.worth, "worth", false, "measure the impact of each rule separately, which is slow; by default, find the rules that can be removed together")
 	flag.BoolVar(&o.time, "time", false, "with -worth, also time each rule, which takes three times as long")
-	flag.BoolVar(&o.fit, "fit", false, "fit the weights, cross-validated by country and supplier, and measure the impact of each")
-	flag.BoolVar(&o.write, "write", false, "with -fit, write the fitted weights into "+weightFile)
 	flag.IntVar(&o.limit, "limit", 0, "read only the first N documents of each set")
 	flag.IntVar(&o.most, "most", 0, "with -worth, test a rule on at most N of the documents that reach it, spread over all sets")
 	flag.StringVar(&o.words, "readings", ".cache/readings", "folder that caches recognised words")
-	flag.StringVar(&o.data, "data", cmp.Or(os.Getenv("RECTO_DATA"), "../shared/data"), "folder of the development data")
+	flag.StringVar(&o.data, "data", os.Getenv("RECTO_DATA"), "folder of the development data; empty for none")
 	flag.StringVar(&o.printed, "papers", ".cache/papers", "folder of the sets that \"make papers\" generates")
 	flag.Var(&o.sets, "set", "another folder of labelled documents, as type=FOLDER or FOLDER")
 	flag.StringVar(&o.among, "sets", "", "only sets whose name matches this pattern")
@@ -72,8 +66,11 @@ func main() {
 	flag.StringVar(&o.worker, "worker", "", "used by the command itself")
 	flag.IntVar(&o.from, "from", 0, "used by the command itself")
 	flag.Parse()
-	if o.fit {
-		o.kind, o.worth = kindWeight, false
+	dataNamed := o.data != ""
+	flag.Visit(func(f *flag.Flag) { dataNamed = dataNamed || f.Name == "data" })
+	if !dataNamed {
+		fmt.Fprintln(os.Stderr, `rules: RECTO_DATA is not set. Set it to the folder of the data sets (docs/benchmarks.md), or pass -data ""`)
+		os.Exit(1)
 	}
 	run := runInstrumented
 	switch {
@@ -111,7 +108,7 @@ func runInstrumented(ctx context.Context, o options) error {
 	}
 	rules = slices.DeleteFunc(rules, func(r Rule) bool {
 		r.File = strings.TrimPrefix(r.File, "node/extract/")
-		return o.kind != r.Kind && (o.kind != "" || r.Kind == kindFile) || !o.fit && !only.MatchString(r.File+" "+r.Text)
+		return o.kind != r.Kind && (o.kind != "" || r.Kind == kindFile) || !only.MatchString(r.File+" "+r.Text)
 	})
 	program, list := filepath.Join(tmpDir, "rules"), filepath.Join(tmpDir, "rules.json")
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-overlay", overlay, "-o", program, "./lab/rules")

@@ -35,8 +35,7 @@ type Impact struct {
 }
 
 // runWorker is the instrumented child process. It extracts all documents with every rule enabled and then,
-// depending on o, fits the weights, looks for redundant rules, or prints the impact of disabling each rule in
-// turn.
+// depending on o, looks for redundant rules or prints the impact of disabling each rule in turn.
 func runWorker(ctx context.Context, o options) error {
 	b, err := os.ReadFile(o.worker)
 	if err != nil {
@@ -53,9 +52,6 @@ func runWorker(ctx context.Context, o options) error {
 	}
 	defer l.Close()
 	l.splitSetsByType()
-	if o.fit {
-		return l.fitWeights(o, rules)
-	}
 	if !o.worth {
 		return l.printRedundantRules(rules)
 	}

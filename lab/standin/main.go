@@ -1,7 +1,7 @@
 // Command standin runs a fake LLM provider locally, so that you can connect Recto to it and see the requests and
 // responses without an account or a model:
 //
-//	go run ./lab/standin -labels ../shared/data/sroie
+//	go run ./lab/standin -labels "$RECTO_DATA/sroie"
 //
 // It responds from the ground truth in the given folders, or by simple rules for other documents, and prints each
 // request.

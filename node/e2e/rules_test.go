@@ -112,9 +112,7 @@ var layers = map[string][]string{
 	"lab/chaos":                 {"node/doc", "node/client", "lab/chaos"},                                                                                                      // breaks clusters from outside
 	"lab/growth":                {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/queue", "embedded"}, // makes data folders
 	"lab/standin":               {"node/learn/eval", "node/extract", "node/llm/llmtest"},
-	"lab/papers":                {"node/doc", "node/learn/eval", "node/extract", "node/reader"},                                                         // reads transcripts
 	"lab/rules":                 {"node/doc", "node/learn/eval", "node/extract", "node/reader", "node/learn/training", "lab/rules", "embedded/durable"}, // switches reading rules off
-	"lab/schemas":               {"node/doc", "node/llm/fill", "node/extract", "node/llm/provider", "node/llm/llmtest", "embedded/durable"},
 	"lab/models":                {"node/doc", "node/learn/eval", "node/extract", "node/learn/training", "embedded/durable"},
 }
 
@@ -402,7 +400,7 @@ var forbidden = []struct {
 	why       string
 }{
 	{"os", "WriteFile", []string{"embedded/durable", "embedded/onnx/pack", "embedded/precompile"}, false, "data files are written by embedded/durable alone"},
-	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/growth", "lab/models", "lab/papers", "lab/rules", "lab/schemas", "lab/standin", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
+	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/growth", "lab/models", "lab/rules", "lab/standin", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
 	{"log", "Fatal", nil, false, "only main ends the process"},
 	{"time", "Sleep", []string{"embedded", "cluster", "node/client"}, false, "wait for events or a timer with a context"},
 	{"http", "DefaultClient", nil, false, "it has no timeout"},

@@ -146,22 +146,6 @@ func (n *Node) Memory(name string) (float64, error) {
 	return 0, fmt.Errorf("the process status has no field %s", name)
 }
 
-// Settled returns the number of documents whose automatic processing has ended.
-func (n *Node) Settled(ctx context.Context) (int, error) {
-	done := 0
-	for _, state := range doc.States {
-		if !state.Settled() {
-			continue
-		}
-		l, err := n.List(ctx, doc.Query{State: state, Limit: 1})
-		if err != nil {
-			return 0, err
-		}
-		done += l.Matched
-	}
-	return done, nil
-}
-
 // Send submits invoice p to the node as XML.
 func (n *Node) Send(ctx context.Context, p Invoice) (doc.Receipt, error) {
 	body := p.XML()

@@ -2,7 +2,7 @@
 // and says how good it is. It owns nothing of the product: it knows the
 // development sets, what their licences allow, and what they are for.
 //
-//	go run ./lab/models/classes -data ../shared/data -readings /var/tmp/readings -out node/extract/kind/classes.json
+//	go run ./lab/models/classes -data "$RECTO_DATA" -readings /var/tmp/readings -out node/extract/kind/classes.json
 package main
 
 import (
@@ -34,10 +34,14 @@ var learned = []string{"identity", "invoice", "order", "receipt"}
 var worded = []string{"contract"}
 
 func main() {
-	data := flag.String("data", "../shared/data", "folder of labelled sets")
+	data := flag.String("data", os.Getenv("RECTO_DATA"), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
 	out := flag.String("out", "node/extract/kind/classes.json", "the model's file")
 	flag.Parse()
+	if *data == "" {
+		fmt.Fprintln(os.Stderr, "classes: RECTO_DATA is not set. Set it, or -data, to the folder of the data sets (docs/benchmarks.md).")
+		os.Exit(1)
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	if err := run(ctx, os.Stdout, *data, *readings, *out); err != nil {

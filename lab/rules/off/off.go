@@ -10,7 +10,6 @@ var (
 	reached   [Most]bool
 	steps     int
 	building  int       // number of Once values being built
-	weights   []float64 // see SetWeights
 	stepLimit = 1 << 62 // most steps that one document may take
 )
 
@@ -48,17 +47,10 @@ func Goes(n int) bool {
 // instrumented code calls it only when the condition is false for the document.
 func Without(n int) bool { return !Goes(n) }
 
-// SetWeights overrides the rules' weights with values, indexed by rule number. nil restores the product's weights.
-func SetWeights(values []float64) { weights = values }
-
-// Weight returns the current value of the weight with rule number n: 0 if it is disabled, its override from
-// SetWeights if there is one, and otherwise original.
+// Weight returns original, the value of the weight with rule number n, or 0 if the weight is disabled.
 func Weight(n int, original float64) float64 {
-	switch {
-	case !Goes(n):
+	if !Goes(n) {
 		return 0
-	case weights != nil:
-		return weights[n]
 	}
 	return original
 }

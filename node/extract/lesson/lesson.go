@@ -2,7 +2,7 @@
 //
 // A Lesson is one document and what a person says stands on it. Three things are learned:
 //   - Wording: which captions lead to a field (wording.go);
-//   - Model: which candidate of a field is right, and how sure an answer is (model.go, sure.go).
+//   - Model: which candidate of a field is right, and how sure an answer is (model.go, confidence.go).
 //     Learn fits it, and says how sure it is from documents that it held back (heldback.go);
 //   - Memory: what the documents of one vendor repeat (memory.go). It is used at once.
 //
