@@ -61,7 +61,7 @@ type site struct {
 	reviews  *review.Dispatcher
 	taught   []doc.Record // what was reviewed
 	forgot   []doc.ID     // what was taken back
-	deeds    []doc.Deed
+	deeds    []doc.AuditEvent
 	before   func() // called once, before the next subscription begins
 	buckets  *buckets
 	hooks    *webhook.Hooks

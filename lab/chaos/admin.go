@@ -73,7 +73,7 @@ func (r *Recto) ChangeSetting(ctx context.Context, m *Member) error {
 // findAuditEvent returns an error unless the audit log, read on m, has a successful event of
 // the given action that satisfies match.
 func (r *Recto) findAuditEvent(ctx context.Context, m *Member, action string, match func(doc.AuditEvent) bool) error {
-	events, _, err := r.client(m).Deeds(ctx, url.Values{"action": {action}, "limit": {"500"}})
+	events, _, err := r.client(m).AuditEvents(ctx, url.Values{"action": {action}, "limit": {"500"}})
 	if err != nil {
 		return fmt.Errorf("read the audit log: %w", err)
 	}

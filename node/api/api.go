@@ -69,7 +69,7 @@ type Config struct {
 	// there is none), for metrics. May be nil.
 	Observe func(method, route string, status int, took time.Duration)
 	// Deed makes an audit event durable. A change is logged before it is made and again with its outcome. May be nil.
-	Deed func(context.Context, doc.Deed) error
+	Deed func(context.Context, doc.AuditEvent) error
 	// CanTell says why deeds cannot be written now, so that nothing is changed meanwhile; nil: they always can.
 	CanTell func(context.Context) error
 	// StrictReads has it written down who sees a document before they do; while that cannot be done, none is shown.

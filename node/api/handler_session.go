@@ -24,7 +24,7 @@ func (r *Request) SignIn(session auth.Session, err error) error {
 }
 
 // ValidateScope returns an error if the access scope names a document type that does not exist.
-func (r *Request) ValidateScope(scope sight.Sight) error { return r.c.known(scope) }
+func (r *Request) ValidateScope(scope sight.Scope) error { return r.c.known(scope) }
 
 // SignOut makes the browser discard its session.
 func (r *Request) SignOut() { r.c.signOut() }

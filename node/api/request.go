@@ -261,7 +261,7 @@ func (c *call) alone(r doc.Record) doc.Record {
 		r.Parent = ""
 	}
 	r.Children = slices.DeleteFunc(slices.Clone(r.Children), hidden)
-	r.Twins = slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Twin) bool { return hidden(t.ID) })
+	r.Twins = slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return hidden(t.ID) })
 	return r
 }
 

@@ -85,7 +85,7 @@ func (c *call) limited() bool { return sight.FromContext(c.ctx).IsRestricted() }
 
 // known returns an Invalid error if the access scope s lists a document type that does not exist. A user
 // restricted to such a type would see no documents.
-func (c *call) known(s sight.Sight) error {
+func (c *call) known(s sight.Scope) error {
 	for _, name := range s.Types {
 		if _, err := c.s.ports.Types.Get(c.ctx, name); err != nil {
 			return &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}

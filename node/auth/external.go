@@ -19,7 +19,7 @@ type ExternalUser struct {
 	Role Role
 	From string // the identity provider as kind:name, such as ldap:house
 	// Sees is the user's access scope: the documents that the user may see.
-	Sees sight.Sight
+	Sees sight.Scope
 
 	// Issuer and Subject are the provider's permanent identifiers for the user, which survive a change of name. If
 	// Subject is empty, the user is identified by Name.

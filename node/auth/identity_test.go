@@ -140,7 +140,7 @@ func TestAddingATakenNameKeepsTheScope(t *testing.T) {
 	t.Parallel()
 	a := newIdentityAuth()
 	mustUser(t, a, "carla", Reviewer)
-	if err := a.SetUserScope(t.Context(), "carla", sight.Sight{Types: []string{"contract"}}); err != nil {
+	if err := a.SetUserScope(t.Context(), "carla", sight.Scope{Types: []string{"contract"}}); err != nil {
 		t.Fatal(err)
 	}
 	_, err := a.AddUser(t.Context(), "carla", Reader)

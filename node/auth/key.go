@@ -27,7 +27,7 @@ type Key struct {
 	ExpiresAt *time.Time `json:"expires_at,omitempty"` // nil: never
 	UsedAt    *time.Time `json:"used_at,omitempty"`    // last, to some minutes; nil: not yet
 	// Sees is which documents its holder sees; nil: all.
-	Sees *sight.Sight `json:"sees,omitempty"`
+	Sees *sight.Scope `json:"sees,omitempty"`
 }
 
 // storedKey is a key as stored. The secret is 256 random bits, so a plain hash

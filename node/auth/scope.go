@@ -18,12 +18,12 @@ const KindSight = "sight"
 
 // AccessScope returns the set of documents that p may see. Admins see all documents, since they could grant
 // themselves access. A restricted principal sees its own uploads in addition to its configured scope.
-func (a *Auth) AccessScope(p Principal) sight.Sight {
+func (a *Auth) AccessScope(p Principal) sight.Scope {
 	if p.Kind == Anonymous {
 		return sight.Nobody
 	}
 	if p.Role == Admin {
-		return sight.Sight{}
+		return sight.Scope{}
 	}
 	own := string(p.Kind) + ":" + p.ID
 	s, err := a.loadScope(own)
@@ -38,14 +38,14 @@ func (a *Auth) AccessScope(p Principal) sight.Sight {
 
 // loadScope returns the stored access scope of a principal such as user:anna, or the unrestricted zero value if
 // there is none.
-func (a *Auth) loadScope(principal string) (s sight.Sight, err error) {
+func (a *Auth) loadScope(principal string) (s sight.Scope, err error) {
 	_, _, err = a.load(KindSight, principal, &s)
 	return s, err
 }
 
 // scopeForListing returns a principal's access scope for display in lists of users and keys, or nil if it is
 // unrestricted.
-func (a *Auth) scopeForListing(kind Kind, id string) *sight.Sight {
+func (a *Auth) scopeForListing(kind Kind, id string) *sight.Scope {
 	if s, err := a.loadScope(string(kind) + ":" + id); err == nil && s.IsRestricted() {
 		return &s
 	}
@@ -54,7 +54,7 @@ func (a *Auth) scopeForListing(kind Kind, id string) *sight.Sight {
 
 // SetUserScope sets which documents a user may see; the zero value allows all. Errors: NotFound, Invalid, Conflict
 // for an external user, whose groups determine the scope.
-func (a *Auth) SetUserScope(ctx context.Context, name string, s sight.Sight) error {
+func (a *Auth) SetUserScope(ctx context.Context, name string, s sight.Scope) error {
 	acc, _, err := a.account(name)
 	if err != nil {
 		return err
@@ -66,7 +66,7 @@ func (a *Auth) SetUserScope(ctx context.Context, name string, s sight.Sight) err
 }
 
 // SetKeyScope sets which documents an API key may access; the zero value allows all. Errors: NotFound, Invalid.
-func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Sight) error {
+func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Scope) error {
 	var key Key
 	if _, ok, err := a.load(KindKey, id, &key); err != nil || !ok {
 		return doc.Errorf(doc.NotFound, "there is no API key %q", id)
@@ -77,7 +77,7 @@ func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Sight) error 
 // setScope validates and stores the access scope s, which limits the documents that a user or API key may see.
 // principal identifies the user or key, such as "user:anna", and role is its role. Restricting an admin is an
 // error.
-func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sight.Sight) error {
+func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sight.Scope) error {
 	if s = s.Clean(); s.IsRestricted() && role == Admin {
 		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
 	}
@@ -88,8 +88,8 @@ func (a *Auth) setScope(ctx context.Context, principal string, role Role, s sigh
 }
 
 // saveScope stores the access scope of a principal if it has changed, and deletes the entry if s is unrestricted.
-func (a *Auth) saveScope(ctx context.Context, principal string, s sight.Sight) error {
-	var old sight.Sight
+func (a *Auth) saveScope(ctx context.Context, principal string, s sight.Scope) error {
+	var old sight.Scope
 	version, found, err := a.load(KindSight, principal, &old)
 	switch {
 	case !s.IsRestricted() && !found:
@@ -106,7 +106,7 @@ func (a *Auth) saveScope(ctx context.Context, principal string, s sight.Sight) e
 }
 
 // checkScopeSupported returns Conflict if s is restricted and some node runs a version that would not enforce it.
-func (a *Auth) checkScopeSupported(s sight.Sight) error {
+func (a *Auth) checkScopeSupported(s sight.Scope) error {
 	if !s.IsRestricted() || a.cfg.Unlimiting == nil {
 		return nil
 	}
@@ -122,7 +122,7 @@ var (
 )
 
 // validateScope returns Invalid if s contains a malformed document type name or source.
-func validateScope(s sight.Sight) error {
+func validateScope(s sight.Scope) error {
 	for _, t := range s.Types {
 		if !typeNamePattern.MatchString(t) {
 			return doc.Errorf(doc.Invalid, "%q is not a document type: recto types lists them", t)
@@ -140,15 +140,15 @@ func validateScope(s sight.Sight) error {
 // the access scopes, keyed by group name. An example of the text is "Personnel = contract, identity; Mail room =
 // key:4k2m". An item with a colon names a source of documents, such as an API key; any other item names a document
 // type.
-func (g Groups) parseScopes() (map[string]sight.Sight, error) {
-	out := map[string]sight.Sight{}
+func (g Groups) parseScopes() (map[string]sight.Scope, error) {
+	out := map[string]sight.Scope{}
 	for part := range strings.SplitSeq(g.Sees, ";") {
 		if part = strings.TrimSpace(part); part == "" {
 			continue
 		}
 		at := strings.LastIndex(part, "=") // a distinguished name contains "=" too
 		group := strings.TrimSpace(part[:max(at, 0)])
-		var s sight.Sight
+		var s sight.Scope
 		for x := range strings.SplitSeq(part[at+1:], ",") {
 			if strings.Contains(x, ":") {
 				s.Sources = append(s.Sources, x)
@@ -170,12 +170,12 @@ func (g Groups) parseScopes() (map[string]sight.Sight, error) {
 // AccessScope returns which documents a user may see, given the groups that the user belongs to. The result is the
 // union of the scopes configured for those groups. If none of them has a scope, the scope configured for the
 // wildcard group "*" applies. If that is missing too, the user may see all documents.
-func (g Groups) AccessScope(groups []string) sight.Sight {
+func (g Groups) AccessScope(groups []string) sight.Scope {
 	all, err := g.parseScopes()
 	if err != nil {
 		return sight.Nobody // cannot happen: validated when it was set
 	}
-	var out sight.Sight
+	var out sight.Scope
 	for name, s := range all {
 		if slices.ContainsFunc(groups, func(group string) bool { return sameGroup(group, name) }) {
 			out.Types, out.Sources = append(out.Types, s.Types...), append(out.Sources, s.Sources...)
@@ -190,7 +190,7 @@ func (g Groups) AccessScope(groups []string) sight.Sight {
 // HasSameAccess reports whether the external user ext still has the role and access scope that were stored for u at
 // sign-in.
 func (u User) HasSameAccess(ext ExternalUser) bool {
-	var s sight.Sight
+	var s sight.Scope
 	if u.Sees != nil {
 		s = *u.Sees
 	}

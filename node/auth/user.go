@@ -29,7 +29,7 @@ type User struct {
 	// DisplayName is shown in place of Name, except in the audit log. It may be empty.
 	DisplayName string `json:"display_name,omitempty"`
 	// Sees is which documents the user sees; nil: all.
-	Sees *sight.Sight `json:"sees,omitempty"`
+	Sees *sight.Scope `json:"sees,omitempty"`
 }
 
 // account is a user as stored.

@@ -70,7 +70,7 @@ func BenchmarkIndex(b *testing.B) {
 			}
 		}
 	})
-	some := x.WithScope(sight.Sight{Types: []string{"contract"}, Sources: []string{"key:k7"}}) // there is none: the longest way
+	some := x.WithScope(sight.Scope{Types: []string{"contract"}, Sources: []string{"key:k7"}}) // there is none: the longest way
 	b.Run("Some see: list", func(b *testing.B) {
 		for b.Loop() {
 			if _, err := some.List(doc.Query{}); err != nil {

@@ -7,11 +7,9 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// Notes is a key-value namespace in the cache file for one component of the node. It must hold only small values
+// Namespace is a key-value namespace in the cache file for one component of the node. It must hold only small values
 // that can be recomputed if the file is recreated.
-//
-// The preferred name of this type is [Namespace].
-type Notes struct {
+type Namespace struct {
 	db     *DB
 	bucket []byte
 }
@@ -22,7 +20,7 @@ func (d *DB) Namespace(component string) *Namespace {
 }
 
 // Get returns the values of keys, with nil for each missing key.
-func (n *Notes) Get(keys ...string) ([][]byte, error) {
+func (n *Namespace) Get(keys ...string) ([][]byte, error) {
 	out := make([][]byte, len(keys))
 	err := n.db.view(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(n.bucket)
@@ -38,7 +36,7 @@ func (n *Notes) Get(keys ...string) ([][]byte, error) {
 }
 
 // Put writes all entries atomically. A nil value deletes its key.
-func (n *Notes) Put(notes map[string][]byte) error {
+func (n *Namespace) Put(notes map[string][]byte) error {
 	err := n.db.update(func(tx *bbolt.Tx) error {
 		b, err := tx.CreateBucketIfNotExists(n.bucket)
 		for key, value := range notes {
@@ -61,7 +59,7 @@ func (n *Notes) Put(notes map[string][]byte) error {
 
 // KeysAfter lists up to limit keys that begin with prefix, in ascending order. key is a paging cursor: the list starts
 // with the first key greater than it.
-func (n *Notes) KeysAfter(prefix, key string, limit int) ([]string, error) {
+func (n *Namespace) KeysAfter(prefix, key string, limit int) ([]string, error) {
 	var out []string
 	err := n.db.view(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(n.bucket)

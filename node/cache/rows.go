@@ -109,7 +109,7 @@ type filter struct {
 	since, until  string // beginnings of row keys; "": no bound
 	facts         doc.ByFacts
 	bucket        string
-	sight         sight.Sight // of who asks
+	sight         sight.Scope // of who asks
 	tag           []byte      // lower case
 }
 

@@ -90,13 +90,13 @@ func TestView_ShowsWhatSomebodySees(t *testing.T) {
 	unread.Sender = "key:k7"
 	apply(unread)
 	for _, c := range []struct {
-		s    sight.Sight
+		s    sight.Scope
 		want []int
 	}{
-		{sight.Sight{}, []int{4, 3, 2, 1}},
-		{sight.Sight{Types: []string{"contract"}}, []int{1}},
-		{sight.Sight{Sources: []string{"key:k7"}}, []int{4, 2}},
-		{sight.Sight{Types: []string{"contract"}, Sources: []string{`folder:/srv/"in"`}}, []int{3, 1}},
+		{sight.Scope{}, []int{4, 3, 2, 1}},
+		{sight.Scope{Types: []string{"contract"}}, []int{1}},
+		{sight.Scope{Sources: []string{"key:k7"}}, []int{4, 2}},
+		{sight.Scope{Types: []string{"contract"}, Sources: []string{`folder:/srv/"in"`}}, []int{3, 1}},
 		{sight.Nobody, nil},
 	} {
 		v := x.WithScope(c.s)
@@ -128,7 +128,7 @@ func TestView_ShowsWhatSomebodySees(t *testing.T) {
 	contract.Revision++
 	contract.Result = &doc.Result{Type: "invoice", Pages: 1}
 	apply(contract)
-	if l, err := x.WithScope(sight.Sight{Types: []string{"contract"}}).List(doc.Query{}); err != nil || l.Matched != 0 {
+	if l, err := x.WithScope(sight.Scope{Types: []string{"contract"}}).List(doc.Query{}); err != nil || l.Matched != 0 {
 		t.Errorf("a document that is no contract any more is still seen as one: %d, %v", l.Matched, err)
 	}
 }

@@ -16,20 +16,20 @@ import (
 // View is the index restricted to an access scope. Documents outside the scope appear not to exist.
 type View struct {
 	x     *Index
-	sight sight.Sight
+	sight sight.Scope
 }
 
 // WithScope returns a View of the index that is restricted to access scope s.
-func (x *Index) WithScope(s sight.Sight) View { return View{x, s} }
+func (x *Index) WithScope(s sight.Scope) View { return View{x, s} }
 
 // List returns a page of the documents that match q, regardless of access scope. It is for the node's own use.
-func (x *Index) List(q doc.Query) (doc.List, error) { return x.WithScope(sight.Sight{}).List(q) }
+func (x *Index) List(q doc.Query) (doc.List, error) { return x.WithScope(sight.Scope{}).List(q) }
 
 // Select returns one batch of up to limit documents that match q, in ID order, starting after the document id. It
 // also returns the ID to pass as id for the next batch, or "" when no documents are left. Unlike View.Select, it
 // is not limited to the documents that a user may see; it is for the node's own use.
 func (x *Index) Select(q doc.Query, id doc.ID, limit int) ([]doc.Record, doc.ID, error) {
-	return x.WithScope(sight.Sight{}).Select(q, id, limit)
+	return x.WithScope(sight.Scope{}).Select(q, id, limit)
 }
 
 // senderMark precedes the sender in a JSON summary. It cannot occur inside a string, where quotes are escaped.

@@ -136,7 +136,7 @@ type Key struct {
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
 	UsedAt    *time.Time `json:"used_at,omitempty"`
 	// Sees is which documents its holder sees; nil: all.
-	Sees *sight.Sight `json:"sees,omitempty"`
+	Sees *sight.Scope `json:"sees,omitempty"`
 }
 
 // Keys gives all API keys.
@@ -158,7 +158,7 @@ type KeyRequest struct {
 	Name, Role string
 	Expires    time.Time   // zero: never
 	From       []string    // of a station: its addresses, from which mail needs no password
-	Sees       sight.Sight // which documents its holder sees; the zero value: all
+	Sees       sight.Scope // which documents its holder sees; the zero value: all
 }
 
 // NewKey is an API key with the only copy of its secrets.
@@ -177,7 +177,7 @@ func (c *Client) NewKey(ctx context.Context, r KeyRequest) (out NewKey, err erro
 		Role      string       `json:"role"`
 		ExpiresAt *time.Time   `json:"expires_at,omitempty"`
 		From      []string     `json:"from,omitempty"`
-		Sees      *sight.Sight `json:"sees,omitempty"`
+		Sees      *sight.Scope `json:"sees,omitempty"`
 	}{Name: r.Name, Role: r.Role, From: r.From}
 	if r.Sees.IsRestricted() {
 		in.Sees = &r.Sees

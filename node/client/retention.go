@@ -9,13 +9,9 @@ import (
 
 const keepingPath = prefix + "/keeping"
 
-// RetentionStatus is the preferred name of Keeping.
-type RetentionStatus = Keeping
-
-// Keeping is the retention status: the retention periods, the documents that are about to expire and the legal
-// holds.
-type Keeping struct {
-	doc.Keeping
+// RetentionStatus holds the retention periods, the documents that are about to expire and the legal holds.
+type RetentionStatus struct {
+	doc.Keeping //nolint:staticcheck // the name of the embedded field is public
 	// Outlook holds, for each retention rule, how many documents have expired or are about to.
 	Outlook []doc.RetentionForecast `json:"outlook"`
 	Holds   []doc.LegalHold         `json:"holds"`

@@ -18,7 +18,7 @@ type User struct {
 	// SeenAt is when the user was last active, or nil if that is unknown.
 	SeenAt *time.Time `json:"seen_at,omitempty"`
 	// Sees is the user's access scope. If it is nil, the user sees all documents.
-	Sees *sight.Sight `json:"sees,omitempty"`
+	Sees *sight.Scope `json:"sees,omitempty"`
 }
 
 // UserLink is a single-use link to the page on which a user chooses a password.

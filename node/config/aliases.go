@@ -1,9 +1,13 @@
 package config
 
-// This file keeps misleading public names working beside the preferred ones.
+// This file keeps former public names working.
 
-// LLM is the preferred name of [Cloud].
-type LLM = Cloud
+// Cloud is the former name of [LLM].
+//
+// Deprecated: Use [LLM].
+type Cloud = LLM
 
-// Organisation is the preferred name of [Site].
-type Organisation = Site
+// Site is the former name of [Organisation].
+//
+// Deprecated: Use [Organisation].
+type Site = Organisation

@@ -6,14 +6,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Cloud holds LLM API keys for this node only, by provider name. Keys for all nodes are set with "recto llm key".
-type Cloud struct {
+// LLM holds LLM API keys for this node only, by provider name. Keys for all nodes are set with "recto llm key".
+type LLM struct {
 	// Keys can also be set in the environment instead, for example as RECTO_CLOUD_KEY_GPT_4O.
 	Keys map[string]string `toml:"keys"`
 }
 
 // Key returns the API key of a provider from the configuration or the environment, or "" if there is none.
-func (c Cloud) Key(provider string) string {
+func (c LLM) Key(provider string) string {
 	if key := c.Keys[provider]; key != "" {
 		return key
 	}

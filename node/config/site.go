@@ -2,11 +2,9 @@ package config
 
 import "github.com/recto-edge/recto/node/doc"
 
-// Site describes the organisation's own company. It applies until the companies are set in the UI or with "recto
+// Organisation describes the organisation's own company. It applies until the companies are set in the UI or with "recto
 // site".
-//
-// The preferred name of this type is [Organisation].
-type Site struct {
+type Organisation struct {
 	Name string `toml:"name"`
 	// VAT lists the company's VAT identification numbers.
 	VAT      []string `toml:"vat_ids"`
@@ -18,7 +16,7 @@ type Site struct {
 }
 
 // Companies returns the configured company as a list, or nil if none is configured.
-func (s Site) Companies() []doc.Company {
+func (s Organisation) Companies() []doc.Company {
 	if s.Name == "" {
 		return nil
 	}

@@ -1,25 +1,14 @@
 package doc
 
-// This file declares the preferred names of types whose original names are misleading. Both names denote the same
-// type. The original names stay the declared ones, because the OpenAPI document derives its schema names from them.
+// This file keeps former public names working. It begins with the types that stay declared under their former names,
+// because the OpenAPI document names schemas after them or another package's API refers to them. Both names of a
+// pair denote the same type.
 
 // AuditEvent is an action that a user or API key performed or attempted.
 type AuditEvent = Deed
 
-// AuditQuery is a filter for audit events.
-type AuditQuery = DeedQuery
-
 // AuditLogCheck is the result of verifying the integrity of the audit log.
 type AuditLogCheck = JournalCheck
-
-// Approval is one person's approval of a document under two-person approval.
-type Approval = Look
-
-// Duplicate is a suspected duplicate of a document, with the reviewer's decision.
-type Duplicate = Twin
-
-// DuplicateDecision is a reviewer's decision on a suspected duplicate.
-type DuplicateDecision = TwinAnswer
 
 // DuplicateResolution is the request body that resolves a suspected duplicate.
 type DuplicateResolution = TwinSaid
@@ -29,9 +18,6 @@ type PrecisionBound = Promise
 
 // Retention is the retention policy: the minimum time that documents are kept, by type.
 type Retention = Keeping
-
-// RetentionRule is the retention period of one document type.
-type RetentionRule = KeepRule
 
 // RetentionForecast counts the documents whose retention period has ended or ends next.
 type RetentionForecast = KeepOutlook
@@ -54,15 +40,6 @@ type LLMUsage = AskedShare
 // LLMRetryResult is the number of documents whose LLM requests are being retried.
 type LLMRetryResult = AskedAgain
 
-// SpendingLimit is a cluster-wide spending limit for LLM requests.
-type SpendingLimit = CloudCap
-
-// SpendingLimits is a list of spending limits.
-type SpendingLimits = CloudCaps
-
-// DeferralRule defers the LLM requests of matching documents to a daily time window.
-type DeferralRule = CloudWait
-
 // ModelValidation summarises how well reviews confirm a model's values for one document type.
 type ModelValidation = ModelProof
 
@@ -74,21 +51,6 @@ type EvaluationOptions = TrialWish
 
 // EvaluationPlan is the estimated size and cost of an LLM evaluation.
 type EvaluationPlan = TrialPlan
-
-// EvaluationField holds a model's results for one field in an evaluation.
-type EvaluationField = TrialField
-
-// EgressRule sets how much of the matching fields may be sent to an external LLM provider.
-type EgressRule = CloudRule
-
-// EgressPolicy is the set of egress rules.
-type EgressPolicy = CloudPolicy
-
-// EgressRequest describes an outbound LLM request before it is authorised and sent.
-type EgressRequest = Sending
-
-// EgressOutcome is the result of an outbound LLM request.
-type EgressOutcome = SendingOutcome
 
 // EgressEntry is an outbound LLM request from the egress log, with its outcome.
 type EgressEntry = Departure
@@ -114,151 +76,306 @@ type WebhookTestResult = WebhookTrial
 // TypeDryRun is the result of a dry run of a new or changed document type on existing documents.
 type TypeDryRun = TypeTrial
 
-// BucketCapability is the preferred name of [Ability].
-type BucketCapability = Ability
-
-// FailedImport is the preferred name of [Unread].
-type FailedImport = Unread
-
-// DisclosureLevel is the preferred name of [CloudForm].
-type DisclosureLevel = CloudForm
-
-// ModelCapabilities is the preferred name of [Abilities].
-type ModelCapabilities = Abilities
-
-// ImageTokenRule is the preferred name of [PictureRule].
-type ImageTokenRule = PictureRule
-
-// SpendingLimitUsage is the preferred name of [CapUse].
-type SpendingLimitUsage = CapUse
-
-// LLMSpending is the preferred name of [CloudSpent].
-type LLMSpending = CloudSpent
-
 // LLMKey is the preferred name of [CloudKey].
 type LLMKey = CloudKey
-
-// EmergencyStop is the preferred name of [CloudStop].
-type EmergencyStop = CloudStop
-
-// LongContextResult is the preferred name of [LongTrial].
-type LongContextResult = LongTrial
 
 // AccountResolution is the preferred name of [AccountReply].
 type AccountResolution = AccountReply
 
-// AccountDecision is the preferred name of [AccountAnswer].
-type AccountDecision = AccountAnswer
-
-// AccountDecisionRecord is the preferred name of [AccountSaid].
-type AccountDecisionRecord = AccountSaid
-
-// AccountVerification is the preferred name of [AccountQuestion].
-type AccountVerification = AccountQuestion
-
-// EgressLogRecord is the preferred name of [LedgerEntry].
-type EgressLogRecord = LedgerEntry
-
-// SentRequest is the preferred name of [Sent].
-type SentRequest = Sent
-
-// LLMRequest is the preferred name of [ModelQuestion].
-type LLMRequest = ModelQuestion
-
-// LLMResponse is the preferred name of [ModelAnswer].
-type LLMResponse = ModelAnswer
-
-// LLMValue is the preferred name of [Asked].
-type LLMValue = Asked
-
-// LLMTypeUsage is the preferred name of [AskedType].
-type LLMTypeUsage = AskedType
-
-// TypeSuggestion is the preferred name of [Guess].
-type TypeSuggestion = Guess
-
-// FieldFeedback is the preferred name of [Said].
-type FieldFeedback = Said
-
 // ReconcileResult is the preferred name of [Reconciled].
 type ReconcileResult = Reconciled
-
-// DifferenceKind is the preferred name of [DifferenceWhy].
-type DifferenceKind = DifferenceWhy
 
 // LegalHold is the preferred name of [Hold].
 type LegalHold = Hold
 
-// Tombstone is the preferred name of [Erased].
-type Tombstone = Erased
+// DeedQuery is the former name of [AuditQuery].
+//
+// Deprecated: Use [AuditQuery].
+type DeedQuery = AuditQuery
 
-// SupplierSummary is the preferred name of [SupplierLine].
-type SupplierSummary = SupplierLine
+// Look is the former name of [Approval].
+//
+// Deprecated: Use [Approval].
+type Look = Approval
 
-// AutomationImpact is the preferred name of [TypeThrough].
-type AutomationImpact = TypeThrough
+// Twin is the former name of [Duplicate].
+//
+// Deprecated: Use [Duplicate].
+type Twin = Duplicate
 
-// DryRunDocument is the preferred name of [TriedDocument].
-type DryRunDocument = TriedDocument
+// TwinAnswer is the former name of [DuplicateDecision].
+//
+// Deprecated: Use [DuplicateDecision].
+type TwinAnswer = DuplicateDecision
 
-// DryRunField is the preferred name of [TriedField].
-type DryRunField = TriedField
+// KeepRule is the former name of [RetentionRule].
+//
+// Deprecated: Use [RetentionRule].
+type KeepRule = RetentionRule
+
+// CloudCap is the former name of [SpendingLimit].
+//
+// Deprecated: Use [SpendingLimit].
+type CloudCap = SpendingLimit
+
+// CloudCaps is the former name of [SpendingLimits].
+//
+// Deprecated: Use [SpendingLimits].
+type CloudCaps = SpendingLimits
+
+// CloudWait is the former name of [DeferralRule].
+//
+// Deprecated: Use [DeferralRule].
+type CloudWait = DeferralRule
+
+// TrialField is the former name of [EvaluationField].
+//
+// Deprecated: Use [EvaluationField].
+type TrialField = EvaluationField
+
+// CloudRule is the former name of [EgressRule].
+//
+// Deprecated: Use [EgressRule].
+type CloudRule = EgressRule
+
+// CloudPolicy is the former name of [EgressPolicy].
+//
+// Deprecated: Use [EgressPolicy].
+type CloudPolicy = EgressPolicy
+
+// Sending is the former name of [EgressRequest].
+//
+// Deprecated: Use [EgressRequest].
+type Sending = EgressRequest
+
+// SendingOutcome is the former name of [EgressOutcome].
+//
+// Deprecated: Use [EgressOutcome].
+type SendingOutcome = EgressOutcome
+
+// Ability is the former name of [BucketCapability].
+//
+// Deprecated: Use [BucketCapability].
+type Ability = BucketCapability
+
+// Unread is the former name of [FailedImport].
+//
+// Deprecated: Use [FailedImport].
+type Unread = FailedImport
+
+// CloudForm is the former name of [DisclosureLevel].
+//
+// Deprecated: Use [DisclosureLevel].
+type CloudForm = DisclosureLevel
+
+// Abilities is the former name of [ModelCapabilities].
+//
+// Deprecated: Use [ModelCapabilities].
+type Abilities = ModelCapabilities
+
+// PictureRule is the former name of [ImageTokenRule].
+//
+// Deprecated: Use [ImageTokenRule].
+type PictureRule = ImageTokenRule
+
+// CapUse is the former name of [SpendingLimitUsage].
+//
+// Deprecated: Use [SpendingLimitUsage].
+type CapUse = SpendingLimitUsage
+
+// CloudSpent is the former name of [LLMSpending].
+//
+// Deprecated: Use [LLMSpending].
+type CloudSpent = LLMSpending
+
+// CloudStop is the former name of [EmergencyStop].
+//
+// Deprecated: Use [EmergencyStop].
+type CloudStop = EmergencyStop
+
+// LongTrial is the former name of [LongContextResult].
+//
+// Deprecated: Use [LongContextResult].
+type LongTrial = LongContextResult
+
+// AccountAnswer is the former name of [AccountDecision].
+//
+// Deprecated: Use [AccountDecision].
+type AccountAnswer = AccountDecision
+
+// AccountSaid is the former name of [AccountDecisionRecord].
+//
+// Deprecated: Use [AccountDecisionRecord].
+type AccountSaid = AccountDecisionRecord
+
+// AccountQuestion is the former name of [AccountVerification].
+//
+// Deprecated: Use [AccountVerification].
+type AccountQuestion = AccountVerification
+
+// LedgerEntry is the former name of [EgressLogRecord].
+//
+// Deprecated: Use [EgressLogRecord].
+type LedgerEntry = EgressLogRecord
+
+// Sent is the former name of [SentRequest].
+//
+// Deprecated: Use [SentRequest].
+type Sent = SentRequest
+
+// ModelQuestion is the former name of [LLMRequest].
+//
+// Deprecated: Use [LLMRequest].
+type ModelQuestion = LLMRequest
+
+// ModelAnswer is the former name of [LLMResponse].
+//
+// Deprecated: Use [LLMResponse].
+type ModelAnswer = LLMResponse
+
+// Asked is the former name of [LLMValue].
+//
+// Deprecated: Use [LLMValue].
+type Asked = LLMValue
+
+// AskedType is the former name of [LLMTypeUsage].
+//
+// Deprecated: Use [LLMTypeUsage].
+type AskedType = LLMTypeUsage
+
+// Guess is the former name of [TypeSuggestion].
+//
+// Deprecated: Use [TypeSuggestion].
+type Guess = TypeSuggestion
+
+// Said is the former name of [FieldFeedback].
+//
+// Deprecated: Use [FieldFeedback].
+type Said = FieldFeedback
+
+// DifferenceWhy is the former name of [DifferenceKind].
+//
+// Deprecated: Use [DifferenceKind].
+type DifferenceWhy = DifferenceKind
+
+// Erased is the former name of [Tombstone].
+//
+// Deprecated: Use [Tombstone].
+type Erased = Tombstone
+
+// SupplierLine is the former name of [SupplierSummary].
+//
+// Deprecated: Use [SupplierSummary].
+type SupplierLine = SupplierSummary
+
+// TypeThrough is the former name of [AutomationImpact].
+//
+// Deprecated: Use [AutomationImpact].
+type TypeThrough = AutomationImpact
+
+// TriedDocument is the former name of [DryRunDocument].
+//
+// Deprecated: Use [DryRunDocument].
+type TriedDocument = DryRunDocument
+
+// TriedField is the former name of [DryRunField].
+//
+// Deprecated: Use [DryRunField].
+type TriedField = DryRunField
 
 // Needs is the former name of [Type.RequiresVerified].
+//
+// Deprecated: Use [Type.RequiresVerified].
 func (t Type) Needs(field string) bool { return t.RequiresVerified(field) }
 
 // Wants is the former name of [Type.RequiresPresent].
+//
+// Deprecated: Use [Type.RequiresPresent].
 func (t Type) Wants(s FieldSpec) bool { return t.RequiresPresent(s) }
 
 // ByTwo is the former name of [Type.NeedsTwoApprovals].
+//
+// Deprecated: Use [Type.NeedsTwoApprovals].
 func (t Type) ByTwo(r Result) bool { return t.NeedsTwoApprovals(r) }
 
 // Looked is the former name of [Record.RecordApproval].
+//
+// Deprecated: Use [Record.RecordApproval].
 func (r *Record) Looked() int { return r.RecordApproval() }
 
 // FoundDetail is the former name of [SearchAuditDetail].
+//
+// Deprecated: Use [SearchAuditDetail].
 func FoundDetail(list List) string { return SearchAuditDetail(list) }
 
 // Allows is the former name of [CloudPolicy.MaxDisclosure].
-func (p CloudPolicy) Allows(docType string, field string, source string) CloudForm {
+//
+// Deprecated: Use [CloudPolicy.MaxDisclosure].
+func (p EgressPolicy) Allows(docType string, field string, source string) DisclosureLevel {
 	return p.MaxDisclosure(docType, field, source)
 }
 
 // CloudKeyVariable is the former name of [LLMKeyVariable].
+//
+// Deprecated: Use [LLMKeyVariable].
 func CloudKeyVariable(provider string) string { return LLMKeyVariable(provider) }
 
 // Broken is the former name of [Connection.IsFailing].
+//
+// Deprecated: Use [Connection.IsFailing].
 func (c Connection) Broken() bool { return c.IsFailing() }
 
 // Part is the former name of [Connection.DisplayName].
+//
+// Deprecated: Use [Connection.DisplayName].
 func (c Connection) Part() string { return c.DisplayName() }
 
 // Passive is the former name of [Listen.PassivePortRange].
+//
+// Deprecated: Use [Listen.PassivePortRange].
 func (l Listen) Passive() (int, int) { return l.PassivePortRange() }
 
 // Doubled is the former name of [Record.HasUnresolvedDuplicate].
+//
+// Deprecated: Use [Record.HasUnresolvedDuplicate].
 func (r Record) Doubled() bool { return r.HasUnresolvedDuplicate() }
 
 // SumKey is the former name of [Facts.DateTotalKey].
+//
+// Deprecated: Use [Facts.DateTotalKey].
 func (f Facts) SumKey() string { return f.DateTotalKey() }
 
 // DepartureID is the former name of [EgressEntryID].
+//
+// Deprecated: Use [EgressEntryID].
 func DepartureID(node string, number uint64) string { return EgressEntryID(node, number) }
 
 // ParseDeparture is the former name of [ParseEgressEntryID].
+//
+// Deprecated: Use [ParseEgressEntryID].
 func ParseDeparture(id string) (string, uint64, bool) { return ParseEgressEntryID(id) }
 
 // Asking is the former name of [ActionRequiredPhrases].
+//
+// Deprecated: Use [ActionRequiredPhrases].
 func Asking() []string { return ActionRequiredPhrases() }
 
 // TypeInDoubt is the former name of [Result.IsTypeUncertain].
+//
+// Deprecated: Use [Result.IsTypeUncertain].
 func (r Result) TypeInDoubt() bool { return r.IsTypeUncertain() }
 
 // Alike is the former name of [Reconciled.IsInSync].
-func (r Reconciled) Alike() bool { return r.IsInSync() }
+//
+// Deprecated: Use [Reconciled.IsInSync].
+func (r ReconcileResult) Alike() bool { return r.IsInSync() }
 
 // InDoubt is the former name of [Result.UnverifiedFields].
+//
+// Deprecated: Use [Result.UnverifiedFields].
 func (r Result) InDoubt() []string { return r.UnverifiedFields() }
 
 // Sure is the former name of [Result.WithoutUnverified].
+//
+// Deprecated: Use [Result.WithoutUnverified].
 func (r Result) Sure() Result { return r.WithoutUnverified() }

@@ -116,10 +116,8 @@ func columnSum(rows [][]Field, column string) (string, bool) {
 	return sum.FloatString(2), sum.Sign() != 0
 }
 
-// Look is one person's approval of a document under two-person approval.
-//
-// The preferred name of this type is [Approval].
-type Look struct {
+// Approval is one person's approval of a document under two-person approval.
+type Approval struct {
 	By     string    `json:"by"`
 	At     time.Time `json:"at"`
 	Values string    `json:"values"` // digest of the approved values; a change voids the approval

@@ -8,7 +8,7 @@ import (
 
 // Deed is an audit event: an action that a user or API key performed or attempted.
 //
-// The preferred name of this type is [AuditEvent].
+// Deprecated: Use [AuditEvent].
 type Deed struct {
 	At       time.Time `json:"at"`
 	By       string    `json:"by"`     // the actor, in the format of Record.By
@@ -37,10 +37,8 @@ func SearchAuditDetail(list List) string {
 	return out
 }
 
-// DeedQuery is a filter for audit events, which are returned newest first.
-//
-// The preferred name of this type is [AuditQuery].
-type DeedQuery struct {
+// AuditQuery is a filter for audit events, which are returned newest first.
+type AuditQuery struct {
 	Name     string // the actor's name; empty for any
 	Document ID
 	About    string    // matches Deed.About
@@ -50,7 +48,7 @@ type DeedQuery struct {
 }
 
 // Matches reports whether an audit event passes the filter q.
-func (q DeedQuery) Matches(event AuditEvent) bool {
+func (q AuditQuery) Matches(event AuditEvent) bool {
 	hasActionPrefix := len(event.Action) > len(q.Action) && event.Action[:len(q.Action)] == q.Action && event.Action[len(q.Action)] == '.'
 	return (q.Name == "" || q.Name == event.Name) && (q.Document == "" || q.Document == event.Document || strings.Contains(event.Detail, string(q.Document))) && (q.About == "" || q.About == event.About) && (q.Action == "" || q.Action == event.Action || hasActionPrefix) &&
 		!event.At.Before(q.From) && (q.To.IsZero() || event.At.Before(q.To))
@@ -58,7 +56,7 @@ func (q DeedQuery) Matches(event AuditEvent) bool {
 
 // JournalCheck is the result of verifying the integrity of the audit log.
 //
-// The preferred name of this type is [AuditLogCheck].
+// Deprecated: Use [AuditLogCheck].
 type JournalCheck struct {
 	// Members is the number of nodes whose entries were verified.
 	Members int `json:"members"`

@@ -51,11 +51,9 @@ type BucketSetting struct {
 	Anyway bool `json:"anyway,omitempty"` // save even if the bucket is unusable now
 }
 
-// Ability is the result of testing whether an object storage server supports one operation, such as writing
+// BucketCapability is the result of testing whether an object storage server supports one operation, such as writing
 // results to a bucket.
-//
-// The preferred name of this type is [BucketCapability].
-type Ability struct {
+type BucketCapability struct {
 	Name string `json:"name"`
 	OK   bool   `json:"ok"`
 	Text string `json:"text"` // explanation for the user
@@ -64,7 +62,7 @@ type Ability struct {
 
 // BucketTrial is the result of a connection test of a bucket.
 //
-// The preferred name of this type is [BucketTestResult].
+// Deprecated: Use [BucketTestResult].
 type BucketTrial struct {
 	Name      string             `json:"name"`
 	Setting   BucketSetting      `json:"setting"` // without its secret
@@ -92,10 +90,8 @@ func (a Arrival) Bucket() string {
 	return ""
 }
 
-// Unread is a bucket object that could not be imported.
-//
-// The preferred name of this type is [FailedImport].
-type Unread struct {
+// FailedImport is a bucket object that could not be imported.
+type FailedImport struct {
 	Key string    `json:"key"`
 	Why string    `json:"why"`
 	At  time.Time `json:"at"`

@@ -6,10 +6,8 @@ import (
 	"time"
 )
 
-// CloudForm is a disclosure level: how much of a document may be sent to an external LLM provider.
-//
-// The preferred name of this type is [DisclosureLevel].
-type CloudForm string
+// DisclosureLevel defines how much of a document may be sent to an external LLM provider.
+type DisclosureLevel string
 
 // The disclosure levels.
 const (
@@ -27,7 +25,7 @@ var CloudForms = []DisclosureLevel{CloudNever, CloudText, CloudMasked, CloudCrop
 // Within reports whether the disclosure level f is allowed when limit is the highest level permitted. A disclosure
 // level states how much of a document may be sent to an LLM provider, such as a few lines or whole pages. Within
 // returns false if either level is unknown.
-func (f CloudForm) Within(limit DisclosureLevel) bool {
+func (f DisclosureLevel) Within(limit DisclosureLevel) bool {
 	if !slices.Contains(CloudForms, f) || !slices.Contains(CloudForms, limit) {
 		return false
 	}
@@ -75,10 +73,8 @@ func (p Provider) RequestTimeout() time.Duration {
 	return 30 * time.Second
 }
 
-// Abilities lists the features that a model supports, so that building a request does not depend on model names.
-//
-// The preferred name of this type is [ModelCapabilities].
-type Abilities struct {
+// ModelCapabilities lists the features that a model supports, so that building a request does not depend on model names.
+type ModelCapabilities struct {
 	// Pictures is true if the model accepts images as input.
 	Pictures  bool `json:"pictures,omitempty"`
 	Schema    bool `json:"schema,omitempty"`    // supports strict JSON schemas
@@ -97,11 +93,9 @@ type Prices struct {
 	Batch  int   `json:"batch,omitempty"`  // percentage of these prices charged in a batch; 0 means full price
 }
 
-// PictureRule describes how many tokens an LLM provider charges for an image. The image is first scaled down to
+// ImageTokenRule describes how many tokens an LLM provider charges for an image. The image is first scaled down to
 // the limits Fit and Short, and then divided into square tiles. A partial tile counts as a full one.
-//
-// The preferred name of this type is [ImageTokenRule].
-type PictureRule struct {
+type ImageTokenRule struct {
 	// Base is the fixed number of tokens per image.
 	Base int `json:"base"`
 	// Tile is the number of tokens per tile.
@@ -112,30 +106,26 @@ type PictureRule struct {
 	Short int `json:"short,omitempty"` // maximum length of the short side, applied after Fit
 }
 
-// CloudRule limits how much of a document may be sent to an external LLM provider to extract a field. Type, Field
+// EgressRule limits how much of a document may be sent to an external LLM provider to extract a field. Type, Field
 // and Source select where the rule applies; an empty value matches everything. Allow is the highest disclosure
 // level permitted, such as a few lines of text or whole pages.
-//
-// The preferred name of this type is [EgressRule].
-type CloudRule struct {
+type EgressRule struct {
 	Type   string          `json:"type,omitempty"`   // document type
 	Field  string          `json:"field,omitempty"`  // field name
 	Source string          `json:"source,omitempty"` // channel that the document came through: http, folder, cli …
 	Allow  DisclosureLevel `json:"allow"`
 }
 
-// CloudPolicy defines which data may be sent to external LLM providers. Without a rule, nothing may be sent. The
+// EgressPolicy defines which data may be sent to external LLM providers. Without a rule, nothing may be sent. The
 // policy does not apply to providers on the LAN.
-//
-// The preferred name of this type is [EgressPolicy].
-type CloudPolicy struct {
+type EgressPolicy struct {
 	Rules []EgressRule `json:"rules,omitempty"`
 }
 
 // MaxDisclosure returns how much of a document may be sent to an external LLM provider to extract the named field. source
 // is the channel that the document came through, such as http or folder. The strictest matching rule wins, so
 // "never" overrides all others. An unknown level counts as "never".
-func (p CloudPolicy) MaxDisclosure(docType, field, source string) DisclosureLevel {
+func (p EgressPolicy) MaxDisclosure(docType, field, source string) DisclosureLevel {
 	allowed := DisclosureLevel("")
 	for _, r := range p.Rules {
 		hit := (r.Type == "" || r.Type == docType) && (r.Field == "" || r.Field == field) && (r.Source == "" || r.Source == source)
@@ -152,10 +142,8 @@ func (p CloudPolicy) MaxDisclosure(docType, field, source string) DisclosureLeve
 	return cmp.Or(allowed, CloudNever)
 }
 
-// CloudCap is a cluster-wide spending limit for LLM requests. Every limit that matches a request applies.
-//
-// The preferred name of this type is [SpendingLimit].
-type CloudCap struct {
+// SpendingLimit is a cluster-wide spending limit for LLM requests. Every limit that matches a request applies.
+type SpendingLimit struct {
 	Per    string `json:"per"`              // CapDay or CapMonth, in UTC
 	Type   string `json:"type,omitempty"`   // document type; empty: any
 	Source string `json:"source,omitempty"` // channel; empty: any
@@ -168,16 +156,12 @@ const (
 	CapMonth = "month"
 )
 
-// CloudCaps is the list of spending limits. External providers are not used unless one limit covers all requests.
-//
-// The preferred name of this type is [SpendingLimits].
-type CloudCaps []SpendingLimit
+// SpendingLimits is the list of spending limits. External providers are not used unless one limit covers all requests.
+type SpendingLimits []SpendingLimit
 
-// CloudWait defers the LLM requests of matching documents to a daily time window. An empty Type, Source or
+// DeferralRule defers the LLM requests of matching documents to a daily time window. An empty Type, Source or
 // Priority matches everything. Times are local, such as 20:00.
-//
-// The preferred name of this type is [DeferralRule].
-type CloudWait struct {
+type DeferralRule struct {
 	Type     string   `json:"type,omitempty"`     // document type
 	Source   string   `json:"source,omitempty"`   // channel that the document came through
 	Priority Priority `json:"priority,omitempty"` // priority that the document was submitted with
@@ -187,7 +171,7 @@ type CloudWait struct {
 
 // CloudSettings holds all LLM settings that an administrator can change.
 //
-// The preferred name of this type is [LLMSettings].
+// Deprecated: Use [LLMSettings].
 type CloudSettings struct {
 	Providers      []Provider     `json:"providers,omitempty"` // tried in this order, LAN providers first
 	Trying         []Provider     `json:"trying,omitempty"`    // changes awaiting approval; the same name in Providers is used until then
@@ -203,7 +187,7 @@ type CloudSettings struct {
 }
 
 // Provider returns the provider with the given name and reports whether it exists.
-func (s CloudSettings) Provider(name string) (Provider, bool) {
+func (s LLMSettings) Provider(name string) (Provider, bool) {
 	i := slices.IndexFunc(s.Providers, func(p Provider) bool { return p.Name == name })
 	if i < 0 {
 		return Provider{}, false
@@ -214,7 +198,7 @@ func (s CloudSettings) Provider(name string) (Provider, bool) {
 // Candidate returns the LLM provider settings to use when evaluating the named provider. These are the changed
 // settings that await approval, if there are any, and otherwise the current settings. The bool reports whether the
 // provider exists.
-func (s CloudSettings) Candidate(name string) (Provider, bool) {
+func (s LLMSettings) Candidate(name string) (Provider, bool) {
 	i := slices.IndexFunc(s.Trying, func(p Provider) bool { return p.Name == name })
 	if i < 0 {
 		return s.Provider(name)
@@ -230,20 +214,18 @@ type Cost struct {
 	Cached    int   `json:"tokens_cached,omitempty"` // part of TokensIn, as reported by the provider
 }
 
-// Sending describes an LLM request that is about to be sent. The egress gate (package egress) uses the description
+// EgressRequest describes an LLM request that is about to be sent. The egress gate (package egress) uses the description
 // to authorise the request and to record it in the egress log.
 //
 // Every LLM request passes through the gate's method
 //
-//	Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error)
+//	Send(ctx context.Context, s doc.EgressRequest, r *http.Request) (*http.Response, func(doc.EgressOutcome) (doc.Cost, error), error)
 //
 // Before the first byte is sent, Send checks the emergency stop, the policy and the spending limits. It also
 // reserves budget, logs the request durably and adds the API key. If Send fails, there is nothing to clean up.
 // Otherwise the caller must read and close the body, and call the returned function once with the outcome. That
 // function returns the cost.
-//
-// The preferred name of this type is [EgressRequest].
-type Sending struct {
+type EgressRequest struct {
 	Document ID       `json:"document,omitempty"`
 	Type     string   `json:"type,omitempty"`   // document type
 	Source   string   `json:"source,omitempty"` // channel that the document came through
@@ -261,10 +243,8 @@ type Sending struct {
 	Batch    bool            `json:"batch,omitempty"`    // sent in a batch file and processed asynchronously
 }
 
-// SendingOutcome is the result of an outbound LLM request.
-//
-// The preferred name of this type is [EgressOutcome].
-type SendingOutcome struct {
+// EgressOutcome is the result of an outbound LLM request.
+type EgressOutcome struct {
 	Status       int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	Finish       string `json:"finish,omitempty"` // the model's finish reason
 	Cost         Cost   `json:"cost"`             // set the tokens from "usage" for the gate to price; if empty, the maximum is charged

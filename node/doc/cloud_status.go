@@ -10,11 +10,9 @@ func LLMKeyVariable(provider string) string {
 	return "RECTO_CLOUD_KEY_" + strings.ToUpper(strings.NewReplacer("-", "_", ".", "_").Replace(provider))
 }
 
-// CapUse shows how much of an LLM spending limit has been used. Drawn is the amount that the cluster's nodes have
+// SpendingLimitUsage shows how much of an LLM spending limit has been used. Drawn is the amount that the cluster's nodes have
 // reserved. It includes everything spent, plus a small allowance that is not yet spent.
-//
-// The preferred name of this type is [SpendingLimitUsage].
-type CapUse struct {
+type SpendingLimitUsage struct {
 	CloudCap
 	Drawn int64 `json:"drawn"`
 	Spent int64 `json:"spent"` // upper bound: exact for this node, worst case for the others
@@ -22,7 +20,7 @@ type CapUse struct {
 
 // CloudStatus is the status of LLM use: settings, spending, evaluations and the health of each model.
 //
-// The preferred name of this type is [LLMStatus].
+// Deprecated: Use [LLMStatus].
 type CloudStatus struct {
 	Settings LLMSettings          `json:"settings"`
 	Stopped  *EmergencyStop       `json:"stopped,omitempty"`
@@ -40,7 +38,7 @@ type CloudStatus struct {
 // ModelProof summarises how accurate an LLM has been on one document type, as measured by human reviews. It also
 // states whether the LLM's values can be accepted without review.
 //
-// The preferred name of this type is [ModelValidation].
+// Deprecated: Use [ModelValidation].
 type ModelProof struct {
 	Provider string  `json:"provider"`
 	Type     string  `json:"type"`
@@ -56,37 +54,33 @@ type ModelProof struct {
 
 // AskedAgain is the number of documents whose LLM requests are being retried.
 //
-// The preferred name of this type is [LLMRetryResult].
+// Deprecated: Use [LLMRetryResult].
 type AskedAgain struct {
 	Documents int `json:"documents"`
 }
 
-// CloudSpent is an upper bound on LLM spending today and this month, in millionths of the configured currency.
-//
-// The preferred name of this type is [LLMSpending].
-type CloudSpent struct {
+// LLMSpending is an upper bound on LLM spending today and this month, in millionths of the configured currency.
+type LLMSpending struct {
 	Today int64 `json:"today"`
 	Month int64 `json:"month"`
 }
 
 // CloudKey is the request body that sets a provider's API key.
 //
-// The preferred name of this type is [LLMKey].
+// Deprecated: Use [LLMKey].
 type CloudKey struct {
 	Key string `json:"key"` // empty removes the key
 }
 
-// CloudStop records who triggered the emergency stop of all outbound LLM requests, and when.
-//
-// The preferred name of this type is [EmergencyStop].
-type CloudStop struct {
+// EmergencyStop records who triggered the emergency stop of all outbound LLM requests, and when.
+type EmergencyStop struct {
 	By string    `json:"by"`
 	At time.Time `json:"at"`
 }
 
 // CloudTrial is the result of a provider connection test, which uses a request unrelated to any document.
 //
-// The preferred name of this type is [LLMTestResult].
+// Deprecated: Use [LLMTestResult].
 type CloudTrial struct {
 	Provider string `json:"provider"`
 	Answer   string `json:"answer"` // the model's raw response, truncated
@@ -100,11 +94,9 @@ type CloudTrial struct {
 	Pages LongContextResult `json:"pages,omitempty"`
 }
 
-// LongTrial is the outcome of testing an LLM with a prompt of several pages. The values include "right" (correct
+// LongContextResult is the outcome of testing an LLM with a prompt of several pages. The values include "right" (correct
 // response), "cut" (the context window is too small) and "slow" (the response took too long).
-//
-// The preferred name of this type is [LongContextResult].
-type LongTrial string
+type LongContextResult string
 
 // The results of a long-prompt test.
 const (

@@ -6,10 +6,8 @@ import (
 	"unicode"
 )
 
-// TwinAnswer is a reviewer's decision on a suspected duplicate.
-//
-// The preferred name of this type is [DuplicateDecision].
-type TwinAnswer string
+// DuplicateDecision is a reviewer's decision on a suspected duplicate.
+type DuplicateDecision string
 
 // The decisions on a suspected duplicate.
 const (
@@ -35,10 +33,8 @@ const (
 	TwinMissing DuplicateDecision = "missing"
 )
 
-// Twin is a suspected duplicate of a document, with the reviewer's decision.
-//
-// The preferred name of this type is [Duplicate].
-type Twin struct {
+// Duplicate is a suspected duplicate of a document, with the reviewer's decision.
+type Duplicate struct {
 	ID     ID                `json:"id,omitempty"`     // empty for a reminder whose invoice was never received
 	Signs  []string          `json:"signs"`            // attributes that the two documents share: number, seller, day (date) or sum (total)
 	Answer DuplicateDecision `json:"answer,omitempty"` // empty until decided
@@ -48,7 +44,7 @@ type Twin struct {
 
 // TwinSaid is the request body with a reviewer's decision on a suspected duplicate.
 //
-// The preferred name of this type is [DuplicateResolution].
+// Deprecated: Use [DuplicateResolution].
 type TwinSaid struct {
 	Revision uint64            `json:"revision,omitempty"` // revision that was reviewed; 0 for the latest
 	Once     string            `json:"once,omitempty"`     // idempotency key
@@ -59,7 +55,7 @@ type TwinSaid struct {
 // AccountReply is the request body with a reviewer's decision on a bank account that is not on file for the
 // supplier.
 //
-// The preferred name of this type is [AccountResolution].
+// Deprecated: Use [AccountResolution].
 type AccountReply struct {
 	Revision uint64          `json:"revision,omitempty"`
 	Once     string          `json:"once,omitempty"`
@@ -67,10 +63,8 @@ type AccountReply struct {
 	Asked    string          `json:"asked,omitempty"` // who at the supplier confirmed it
 }
 
-// AccountAnswer is a reviewer's decision on a bank account that is not on file for the supplier.
-//
-// The preferred name of this type is [AccountDecision].
-type AccountAnswer string
+// AccountDecision is a reviewer's decision on a bank account that is not on file for the supplier.
+type AccountDecision string
 
 // The decisions on an unknown bank account.
 const (
@@ -79,11 +73,9 @@ const (
 	AccountFraud AccountDecision = "fraud" // the document is rejected
 )
 
-// AccountSaid records a reviewer's decision about an unknown bank account. The account is printed on a document
+// AccountDecisionRecord records a reviewer's decision about an unknown bank account. The account is printed on a document
 // but is not on file for the supplier.
-//
-// The preferred name of this type is [AccountDecisionRecord].
-type AccountSaid struct {
+type AccountDecisionRecord struct {
 	Account string          `json:"account"`
 	Answer  AccountDecision `json:"answer"`
 	Asked   string          `json:"asked,omitempty"` // who at the supplier confirmed it
@@ -138,11 +130,9 @@ func (f Facts) DateTotalKey() string {
 	return f.Issued + " " + strings.TrimPrefix(f.Gross, "-")
 }
 
-// AccountQuestion holds the details shown to a reviewer who must verify a bank account. The account is printed on
+// AccountVerification holds the details shown to a reviewer who must verify a bank account. The account is printed on
 // an invoice, but is not on file as a valid account of the supplier.
-//
-// The preferred name of this type is [AccountVerification].
-type AccountQuestion struct {
+type AccountVerification struct {
 	Supplier string `json:"supplier"`
 	Account  string `json:"account"`           // as printed on the document
 	Country  string `json:"country,omitempty"` // the account's country; set only if the supplier has no known account in that country

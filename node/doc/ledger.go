@@ -7,12 +7,10 @@ import (
 	"time"
 )
 
-// LedgerEntry is an entry in the egress log, the hash-chained record of outbound LLM requests. Each node numbers
+// EgressLogRecord is an entry in the egress log, the hash-chained record of outbound LLM requests. Each node numbers
 // its entries without gaps. An entry records either a request, before its first byte is sent, or the outcome of an
 // earlier request.
-//
-// The preferred name of this type is [EgressLogRecord].
-type LedgerEntry struct {
+type EgressLogRecord struct {
 	// Member is the node that wrote the entry.
 	Member string    `json:"member"`
 	Number uint64    `json:"number"` // 1 for the first
@@ -26,12 +24,10 @@ type LedgerEntry struct {
 	Outcome *EgressOutcome `json:"outcome,omitempty"`
 }
 
-// Sent is the log record of a request that was sent to an LLM provider. It holds the request's purpose and
+// SentRequest is the log record of a request that was sent to an LLM provider. It holds the request's purpose and
 // destination, and the hash and size of its body. Only requests that passed the policy check (the egress gate) are
 // sent.
-//
-// The preferred name of this type is [SentRequest].
-type Sent struct {
+type SentRequest struct {
 	Sending
 	To         string `json:"to"`          // host and port
 	Settings   uint64 `json:"settings"`    // revision of the settings that allowed it
@@ -41,7 +37,7 @@ type Sent struct {
 
 // Departure is an outbound LLM request from the egress log, combined with its outcome.
 //
-// The preferred name of this type is [EgressEntry].
+// Deprecated: Use [EgressEntry].
 type Departure struct {
 	ID string    `json:"id"` // MEMBER-NUMBER
 	At time.Time `json:"at"`
@@ -66,7 +62,7 @@ func ParseEgressEntryID(id string) (node string, number uint64, ok bool) {
 // LedgerCheck is the result of verifying the integrity of the egress log, the hash-chained record of outbound LLM
 // requests.
 //
-// The preferred name of this type is [EgressLogCheck].
+// Deprecated: Use [EgressLogCheck].
 type LedgerCheck struct {
 	Entries int `json:"entries"`
 	// Members is the number of nodes whose logs were checked.
@@ -95,7 +91,7 @@ type PreviewBody struct {
 
 // DepartureBody is a logged LLM request together with its body.
 //
-// The preferred name of this type is [EgressEntryBody].
+// Deprecated: Use [EgressEntryBody].
 type DepartureBody struct {
 	Departure
 	Body []byte `json:"body,omitempty"` // empty if expired or if the document was erased

@@ -1,9 +1,7 @@
 package doc
 
-// ModelQuestion is an LLM request about one document.
-//
-// The preferred name of this type is [LLMRequest].
-type ModelQuestion struct {
+// LLMRequest is an LLM request about one document.
+type LLMRequest struct {
 	// Sending describes the request for the policy check and the log of outbound requests.
 	Sending  EgressRequest
 	System   string   // system prompt: instructions independent of the document
@@ -13,19 +11,15 @@ type ModelQuestion struct {
 	Longest  int      // maximum tokens in the response
 }
 
-// ModelAnswer is an LLM response and its cost.
-//
-// The preferred name of this type is [LLMResponse].
-type ModelAnswer struct {
+// LLMResponse is an LLM response and its cost.
+type LLMResponse struct {
 	Text string `json:"text"`
 	Cost Cost   `json:"cost"`
 	None string `json:"none,omitempty"` // why there is no text, if a retry would not help
 }
 
-// Asked is a value that an LLM returned for a field. It is not necessarily the field's current value.
-//
-// The preferred name of this type is [LLMValue].
-type Asked struct {
+// LLMValue is a value that an LLM returned for a field. It is not necessarily the field's current value.
+type LLMValue struct {
 	Field string  `json:"field"`
 	Model string  `json:"model"` // model name and prompt revision: gpt-6-luna/prompt@1
 	Value string  `json:"value"`
@@ -36,36 +30,30 @@ type Asked struct {
 
 // AskedShare counts the documents that were sent to an LLM, by document type and week.
 //
-// The preferred name of this type is [LLMUsage].
+// Deprecated: Use [LLMUsage].
 type AskedShare struct {
 	Weeks []string       `json:"weeks"`         // the Monday of each week, oldest first
 	Types []LLMTypeUsage `json:"types"`         // only types with LLM requests
 	Cut   bool           `json:"cut,omitempty"` // truncated: too many documents to count
 }
 
-// AskedType holds the weekly counts for one document type: documents processed (Read), and how many of them were
+// LLMTypeUsage holds the weekly counts for one document type: documents processed (Read), and how many of them were
 // sent to an LLM (Asked).
-//
-// The preferred name of this type is [LLMTypeUsage].
-type AskedType struct {
+type LLMTypeUsage struct {
 	Type  string `json:"type"`
 	Read  []int  `json:"read"`
 	Asked []int  `json:"asked"`
 }
 
-// Guess is an LLM's classification of a document whose type is uncertain.
-//
-// The preferred name of this type is [TypeSuggestion].
-type Guess struct {
+// TypeSuggestion is an LLM's classification of a document whose type is uncertain.
+type TypeSuggestion struct {
 	Type  string `json:"type,omitempty"`  // a configured type; empty if none fits
 	About string `json:"about,omitempty"` // description for a new type: "Payslip: Employee, Month, Net pay"
 	Model string `json:"model"`
 }
 
-// Said is a reviewer's feedback on a field: the extracted value and the correct one.
-//
-// The preferred name of this type is [FieldFeedback].
-type Said struct {
+// FieldFeedback is a reviewer's feedback on a field: the extracted value and the correct one.
+type FieldFeedback struct {
 	Vendor string
 	Read   string // empty if nothing was extracted
 	Right  string // empty if the document has no such value

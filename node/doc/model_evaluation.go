@@ -4,7 +4,7 @@ import "time"
 
 // ModelTrial is an evaluation of an LLM on already reviewed documents, run before the model is enabled.
 //
-// The preferred name of this type is [Evaluation].
+// Deprecated: Use [Evaluation].
 type ModelTrial struct {
 	Provider  string            `json:"provider"`
 	Model     string            `json:"model"`  // model name and prompt revision, as in Asked.Model
@@ -23,10 +23,8 @@ type ModelTrial struct {
 	Approved  bool              `json:"approved,omitempty"`
 }
 
-// TrialField holds a model's results for one field across all documents of an evaluation.
-//
-// The preferred name of this type is [EvaluationField].
-type TrialField struct {
+// EvaluationField holds a model's results for one field across all documents of an evaluation.
+type EvaluationField struct {
 	Type     string `json:"type"`
 	Field    string `json:"field"`
 	Right    int    `json:"right"`
@@ -38,7 +36,7 @@ type TrialField struct {
 
 // TrialPlan is the estimated size and cost of an LLM evaluation.
 //
-// The preferred name of this type is [EvaluationPlan].
+// Deprecated: Use [EvaluationPlan].
 type TrialPlan struct {
 	Provider  string `json:"provider"`
 	Model     string `json:"model"`
@@ -51,7 +49,7 @@ type TrialPlan struct {
 
 // TrialWish holds the options of an LLM evaluation.
 //
-// The preferred name of this type is [EvaluationOptions].
+// Deprecated: Use [EvaluationOptions].
 type TrialWish struct {
 	Documents int `json:"documents,omitempty"` // maximum; 0 means 50
 }

@@ -37,7 +37,7 @@ type ReconcileSetting struct {
 
 // Reconciled is the result of comparing the Postgres copy with Recto's documents, value by value.
 //
-// The preferred name of this type is [ReconcileResult].
+// Deprecated: Use [ReconcileResult].
 type Reconciled struct {
 	ReconcileSetting
 	At        time.Time    `json:"at"` // start time
@@ -62,10 +62,8 @@ type Difference struct {
 	Error    string         `json:"error,omitempty"` // why it could not be repaired
 }
 
-// DifferenceWhy is the way in which a document's Postgres copy differed.
-//
-// The preferred name of this type is [DifferenceKind].
-type DifferenceWhy string
+// DifferenceKind is the way in which a document's Postgres copy differed.
+type DifferenceKind string
 
 // The kinds of difference.
 const (
@@ -77,7 +75,7 @@ const (
 )
 
 // IsInSync reports whether the reconciliation finished without error and repaired all differences, if there were any.
-func (r Reconciled) IsInSync() bool {
+func (r ReconcileResult) IsInSync() bool {
 	return r.Error == "" && !r.Running && r.Different == r.Repaired
 }
 

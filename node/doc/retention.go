@@ -4,18 +4,16 @@ import "time"
 
 // Keeping is the retention policy: the minimum time that documents are kept, by type.
 //
-// The preferred name of this type is [Retention].
+// Deprecated: Use [Retention].
 type Keeping struct {
 	Rules []RetentionRule `json:"rules"`
 	// Two requires two-person approval for erasing a document.
 	Two bool `json:"two,omitempty"`
 }
 
-// KeepRule is the retention period of one document type. Years are counted from the end of the year in which a
+// RetentionRule is the retention period of one document type. Years are counted from the end of the year in which a
 // document arrived.
-//
-// The preferred name of this type is [RetentionRule].
-type KeepRule struct {
+type RetentionRule struct {
 	Type  string `json:"type"` // "*" for all types without their own rule
 	Years int    `json:"years"`
 	Erase bool   `json:"erase,omitempty"` // erase automatically one month after the period ends
@@ -23,7 +21,7 @@ type KeepRule struct {
 
 // Hold is a legal hold, which prevents a document from being erased regardless of its retention period.
 //
-// The preferred name of this type is [LegalHold].
+// Deprecated: Use [LegalHold].
 type Hold struct {
 	Document ID        `json:"document"`
 	Reason   string    `json:"reason"`
@@ -33,7 +31,7 @@ type Hold struct {
 
 // Erasing is an erasure request that awaits a second person's approval.
 //
-// The preferred name of this type is [ErasureRequest].
+// Deprecated: Use [ErasureRequest].
 type Erasing struct {
 	Document ID        `json:"document"`
 	Name     string    `json:"name"` // of the document
@@ -43,7 +41,7 @@ type Erasing struct {
 
 // KeepOutlook is the forecast for a retention rule: how many documents have expired and how many will expire next.
 //
-// The preferred name of this type is [RetentionForecast].
+// Deprecated: Use [RetentionForecast].
 type KeepOutlook struct {
 	KeepRule
 	Over     int       `json:"over"`               // documents whose retention period has ended
@@ -52,10 +50,8 @@ type KeepOutlook struct {
 	ErasedAt time.Time `json:"erased_at,omitzero"` // time of the next automatic erasure
 }
 
-// Erased is the tombstone of an erased document, kept as proof of the erasure.
-//
-// The preferred name of this type is [Tombstone].
-type Erased struct {
+// Tombstone is the record that remains of an erased document, as proof of the erasure.
+type Tombstone struct {
 	Document   ID        `json:"document"`
 	SHA256     string    `json:"sha256"`
 	Size       int64     `json:"size"`

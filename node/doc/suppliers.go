@@ -2,10 +2,8 @@ package doc
 
 import "time"
 
-// SupplierLine is the summary of a supplier shown in lists.
-//
-// The preferred name of this type is [SupplierSummary].
-type SupplierLine struct {
+// SupplierSummary is the summary of a supplier shown in lists.
+type SupplierSummary struct {
 	ID       string         `json:"id"`
 	Number   string         `json:"number,omitempty"` // in the ERP system; empty if learned from documents
 	Name     string         `json:"name"`

@@ -26,7 +26,7 @@ const (
 // TypeTrial is the result of a dry run of a new or changed document type on existing documents. Nothing is stored.
 // Same, Better, Worse and Different count the documents by how their extraction changed.
 //
-// The preferred name of this type is [TypeDryRun].
+// Deprecated: Use [TypeDryRun].
 type TypeTrial struct {
 	Documents int              `json:"documents"` // documents tested
 	Of        int              `json:"of"`        // documents available
@@ -41,30 +41,24 @@ type TypeTrial struct {
 	Through *AutomationImpact `json:"through,omitempty"` // effect on the number of documents processed without review; nil for a new type
 }
 
-// TypeThrough shows how a change to a document type affects automation. It counts the recent documents that would
+// AutomationImpact shows how a change to a document type affects automation. It counts the recent documents that would
 // be processed without review, before and after the change.
-//
-// The preferred name of this type is [AutomationImpact].
-type TypeThrough struct {
+type AutomationImpact struct {
 	Documents int `json:"documents"` // recent documents, at most 500
 	Before    int `json:"before"`    // with the current type
 	Now       int `json:"now"`       // with the changed type
 }
 
-// TriedDocument is one document's result in a dry run of a document type.
-//
-// The preferred name of this type is [DryRunDocument].
-type TriedDocument struct {
+// DryRunDocument is one document's result in a dry run of a document type.
+type DryRunDocument struct {
 	ID      ID            `json:"id"`
 	Name    string        `json:"name"`
 	Verdict Verdict       `json:"verdict"`
 	Fields  []DryRunField `json:"fields"` // fields that differ
 }
 
-// TriedField is a field's value before and after a change to the document type.
-//
-// The preferred name of this type is [DryRunField].
-type TriedField struct {
+// DryRunField is a field's value before and after a change to the document type.
+type DryRunField struct {
 	Name    string  `json:"name"`
 	Before  string  `json:"before"` // empty if there was no value
 	Now     string  `json:"now"`

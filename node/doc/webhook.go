@@ -77,7 +77,7 @@ type WebhookReplay struct {
 
 // WebhookTrial is the result of sending a test message to a webhook.
 //
-// The preferred name of this type is [WebhookTestResult].
+// Deprecated: Use [WebhookTestResult].
 type WebhookTrial struct {
 	Status  int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	TookMS  int64  `json:"took_ms"`

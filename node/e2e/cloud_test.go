@@ -80,17 +80,17 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	b := newBill(t, doc.Prices{In: 50_000_000, Out: 50_000_000})
 	set := func(change func(*doc.LLMSettings)) {
 		t.Helper()
-		now, err := s.Members[0].Cloud(t.Context())
+		now, err := s.Members[0].LLMStatus(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
 		change(&now.Settings)
-		if _, err := s.Members[0].SetCloud(t.Context(), now.Settings); err != nil {
+		if _, err := s.Members[0].SetLLMSettings(t.Context(), now.Settings); err != nil {
 			t.Fatal(err)
 		}
 		s.Until("all members know the settings", func(ctx context.Context) bool {
 			for _, m := range s.Members {
-				got, err := m.Cloud(ctx)
+				got, err := m.LLMStatus(ctx)
 				if err != nil || len(got.Settings.Providers) != 1 || got.Settings.Revision <= now.Settings.Revision && now.Settings.Revision > 0 {
 					return false
 				}
@@ -104,7 +104,7 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	})
 
 	ask := func(m *nodetest.Member) error {
-		_, err := m.TestCloud(t.Context(), "cloud")
+		_, err := m.TestLLM(t.Context(), "cloud")
 		return err
 	}
 	for range 5 { // so that it has money when it ends
@@ -142,7 +142,7 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	if owed > limit || owed < 0.8*limit {
 		t.Errorf("%.4f of 1.00 was spent", owed/1e6)
 	}
-	if c, err := s.Members[1].CheckLedger(t.Context()); err != nil || c.Sent != n || len(c.Problems) > 0 {
+	if c, err := s.Members[1].CheckEgressLog(t.Context()); err != nil || c.Sent != n || len(c.Problems) > 0 {
 		t.Errorf("%d questions arrived, and the ledger says %+v, %v", n, c, err)
 	}
 
@@ -158,7 +158,7 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	for range s.Members {
 		<-b.held
 	}
-	if err := s.Members[1].StopCloud(t.Context()); err != nil {
+	if err := s.Members[1].StopLLM(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	for range s.Members {

@@ -61,10 +61,10 @@ func TestSite_DeadFounderCanBeRemoved(t *testing.T) {
 
 	s.Until("the removal is accepted", func(ctx context.Context) bool { return m.Remove(ctx, founder.Name, true) == nil })
 	s.Until("the removal is in the audit log", func(ctx context.Context) bool {
-		events, _, err := m.Deeds(ctx, url.Values{"action": {"member.remove"}})
+		events, _, err := m.AuditEvents(ctx, url.Values{"action": {"member.remove"}})
 		return err == nil && slices.ContainsFunc(events, func(d doc.AuditEvent) bool { return d.Status/100 == 2 })
 	})
-	if check, err := m.CheckJournal(t.Context()); err != nil || len(check.Problems) > 0 {
+	if check, err := m.CheckAuditLog(t.Context()); err != nil || len(check.Problems) > 0 {
 		t.Errorf("audit check: %+v, %v", check, err)
 	}
 	if marked, err := backUp(); marked || err != nil {

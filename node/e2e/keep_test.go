@@ -91,7 +91,7 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 	w := &rights{t: t, url: access.URL, http: &http.Client{Timeout: patience}}
 	key := func(name, role string, types ...string) string {
 		t.Helper()
-		k, err := m.NewKey(t.Context(), client.KeyRequest{Name: name, Role: role, Sees: sight.Sight{Types: types}})
+		k, err := m.NewKey(t.Context(), client.KeyRequest{Name: name, Role: role, Sees: sight.Scope{Types: types}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -201,7 +201,7 @@ func TestSite_RecoversAlone(t *testing.T) {
 	}
 	left.Start()
 	readEverywhere(t, s, ids...)
-	if events, _, err := left.Deeds(t.Context(), url.Values{"action": {"member.remove"}}); err != nil || len(events) != 2 {
+	if events, _, err := left.AuditEvents(t.Context(), url.Values{"action": {"member.remove"}}); err != nil || len(events) != 2 {
 		t.Errorf("the audit log has the removals %+v, want two: %v", events, err)
 	}
 	ids = append(ids, submit(t, left, "V-after").ID)

@@ -262,13 +262,22 @@ func refusing(t *testing.T) string {
 
 var ofDomain = regexp.MustCompile(`\bdoc\.([A-Z]\w*)`)
 
-// typeAliases maps each type alias in the files of node/doc to the declared name of its type.
+// typeAliases maps the current name of each renamed type in the files of node/doc to its former name, which the
+// recorded interface uses. Either of the two names may be the declared one.
 func typeAliases(files []source) map[string]string {
 	aliases := map[string]string{}
 	for _, s := range files {
 		for n := range ast.Preorder(s.file) {
-			if spec, ok := n.(*ast.TypeSpec); ok && spec.Assign.IsValid() {
-				aliases["doc."+spec.Name.Name] = "doc." + typeName(spec.Type)
+			decl, ok := n.(*ast.GenDecl)
+			if !ok || decl.Tok != token.TYPE {
+				continue
+			}
+			if spec := decl.Specs[0].(*ast.TypeSpec); spec.Assign.IsValid() {
+				current, former := spec.Name.Name, typeName(spec.Type)
+				if strings.Contains(decl.Doc.Text(), "Deprecated:") {
+					current, former = former, current
+				}
+				aliases["doc."+current] = "doc." + former
 			}
 		}
 	}
@@ -292,7 +301,8 @@ func exported(files []source, only map[string]bool, aliases map[string]string) (
 			text = regexp.MustCompile(`(^|[^.\w])([A-Z]\w*)`).ReplaceAllString(text, "${1}doc.$2")
 			what = "doc." + what
 		}
-		text = ofDomain.ReplaceAllStringFunc(text, func(name string) string { return cmp.Or(aliases[name], name) })
+		formerName := func(name string) string { return cmp.Or(aliases[name], name) }
+		what, text = ofDomain.ReplaceAllStringFunc(what, formerName), ofDomain.ReplaceAllStringFunc(text, formerName)
 		for _, m := range ofDomain.FindAllStringSubmatch(text, -1) {
 			names[m[1]] = true
 		}
@@ -306,7 +316,7 @@ func exported(files []source, only map[string]bool, aliases map[string]string) (
 				if d.Recv != nil {
 					of = typeName(d.Recv.List[0].Type)
 				}
-				if d.Name.IsExported() && (only == nil && (of == "" || ast.IsExported(of)) || only[of]) {
+				if d.Name.IsExported() && (only == nil && (of == "" || ast.IsExported(of)) || isSelected(of)) {
 					say(s.fset, strings.TrimPrefix(of+"."+d.Name.Name, "."), &ast.FuncType{Params: unnamed(d.Type.Params), Results: unnamed(d.Type.Results)})
 				}
 			case *ast.GenDecl:
@@ -317,7 +327,7 @@ func exported(files []source, only map[string]bool, aliases map[string]string) (
 							say(s.fset, spec.Names[0].Name+" =", spec.Values[0])
 						}
 					case *ast.TypeSpec:
-						if !spec.Name.IsExported() || only != nil && !only[spec.Name.Name] {
+						if !spec.Name.IsExported() || only != nil && (spec.Assign.IsValid() || !isSelected(spec.Name.Name)) {
 							continue
 						}
 						fields, ok := spec.Type.(*ast.StructType)

@@ -106,15 +106,15 @@ func TestRestore_IntoTheNodeInUse(t *testing.T) {
 	invoice, err1 := n.Type(ctx, "invoice")
 	invoice.TwoFrom = "5000"
 	_, err2 = n.Erase(ctx, erased)
-	n.must(err1, err2, n.PutType(ctx, invoice), n.Hold(ctx, held, "lawsuit"), n.RequireSecond(ctx, "all"),
-		n.SetKeeping(ctx, doc.Retention{Rules: []doc.RetentionRule{{Type: "invoice", Years: 8}}, Two: true}),
-		n.DeleteKey(ctx, deleted.ID), n.LimitKey(ctx, limited.ID, sight.Sight{Types: []string{"contract"}}),
+	n.must(err1, err2, n.PutType(ctx, invoice), n.Hold(ctx, held, "lawsuit"), n.RequireMFA(ctx, "all"),
+		n.SetRetention(ctx, doc.Retention{Rules: []doc.RetentionRule{{Type: "invoice", Years: 8}}, Two: true}),
+		n.DeleteKey(ctx, deleted.ID), n.SetKeyScope(ctx, limited.ID, sight.Scope{Types: []string{"contract"}}),
 		n.SetRole(ctx, "bert", "reader"), n.DeleteUser(ctx, "carla"))
 	result, err := n.restore(saved, recovery.RestoreOptions{})
 	n.must(err)
 
 	n.wantUsers("bert=reader")
-	keeping, err1 := n.Keeping(ctx)
+	keeping, err1 := n.Retention(ctx)
 	keys, err2 := n.Keys(ctx)
 	invoice, err3 = n.Type(ctx, "invoice")
 	record, err4 := n.Get(ctx, erased)
@@ -128,7 +128,7 @@ func TestRestore_IntoTheNodeInUse(t *testing.T) {
 	summary := result.Report.Summary()
 	wantInSummary(t, summary, "legal holds: 1", "erasures: 1", `"old" (deleted)`, `"erp" (changed)`, "user bert (changed)", "user carla (deleted)",
 		"retention (added)", "mfa_policy (added)", "document_type invoice (added)")
-	events, _, err := n.Deeds(ctx, url.Values{"action": {"restore"}})
+	events, _, err := n.AuditEvents(ctx, url.Values{"action": {"restore"}})
 	if err != nil || !slices.ContainsFunc(events, func(d doc.AuditEvent) bool { return d.Detail == summary }) {
 		t.Errorf("the audit log has %+v, want the detail %q: %v", events, summary, err)
 	}

@@ -128,7 +128,7 @@ func TestRoutes(t *testing.T) {
 		if role == auth.Admin {
 			continue // sees everything
 		}
-		some, err := m.NewKey(t.Context(), client.KeyRequest{Name: "some " + string(role), Role: string(role), Sees: sight.Sight{Types: []string{"contract"}, Sources: []string{"key:" + copier.Key.ID}}})
+		some, err := m.NewKey(t.Context(), client.KeyRequest{Name: "some " + string(role), Role: string(role), Sees: sight.Scope{Types: []string{"contract"}, Sources: []string{"key:" + copier.Key.ID}}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -121,7 +121,7 @@ func newControlledSite(t *testing.T) *controlledSite {
 	access, err := node.LocalAccess(s.admin.Data)
 	s.check(err)
 	s.url = access.URL
-	_, err = s.admin.SetSite(t.Context(), []doc.Company{{Name: "Brise Kontor GmbH", Country: "DE", Currency: "EUR"}})
+	_, err = s.admin.SetCompanies(t.Context(), []doc.Company{{Name: "Brise Kontor GmbH", Country: "DE", Currency: "EUR"}})
 	s.check(err)
 	list := "Lieferantennr;Name;USt-IdNr.;IBAN;Zahlsperre\n" +
 		"70001;" + secretWord + " Werkzeuge KG;DE136695976;" + germanIBAN(1) + ";\n" +
@@ -143,8 +143,8 @@ func (s *controlledSite) check(err error) {
 	}
 }
 
-func scopeOf(typeName string) sight.Sight {
-	return sight.Sight{Types: []string{typeName}}.Clean()
+func scopeOf(typeName string) sight.Scope {
+	return sight.Scope{Types: []string{typeName}}.Clean()
 }
 
 func newActor(name, role, scope string) *actor {
@@ -169,7 +169,7 @@ func (s *controlledSite) person(admin *actor, name, role, scope string) *actor {
 	a := newActor(name, role, scope)
 	s.must(admin, "POST", "/api/v1/users", fmt.Sprintf(`{"name":%q,"role":%q,"password":%q}`, name, role, testPassword))
 	if scope != "" {
-		s.check(s.admin.LimitUser(s.t.Context(), name, scopeOf(scope)))
+		s.check(s.admin.SetUserScope(s.t.Context(), name, scopeOf(scope)))
 	}
 	s.must(a, "POST", "/api/v1/login", fmt.Sprintf(`{"name":%q,"password":%q}`, name, testPassword))
 	return a

@@ -44,7 +44,7 @@ type scopedSite struct {
 
 func (s scopedSite) key(role string, types ...string) string {
 	s.t.Helper()
-	k, err := s.member.NewKey(s.t.Context(), client.KeyRequest{Name: role + " " + strings.Join(types, " "), Role: role, Sees: sight.Sight{Types: types}})
+	k, err := s.member.NewKey(s.t.Context(), client.KeyRequest{Name: role + " " + strings.Join(types, " "), Role: role, Sees: sight.Scope{Types: types}})
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -182,7 +182,7 @@ func TestBackupAndRestore_IntoAnotherNode(t *testing.T) {
 	if code, body, err := b.call(http.MethodPost, "/api/v1/restore", bytes.NewReader(backup)); err != nil || code/100 != 2 {
 		t.Fatalf("restore: %d %s %v", code, body, err)
 	}
-	var cloud doc.CloudStatus
+	var cloud doc.LLMStatus
 	b.ask(http.MethodGet, "/api/v1/cloud", "", http.StatusOK, &cloud)
 	if cloud.Stopped == nil {
 		t.Error("a backup from before a stop ended it")

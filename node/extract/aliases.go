@@ -6,18 +6,26 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
-// This file keeps misleading public names working beside the preferred ones.
+// This file keeps former public names working.
 
 // AtSite is the former name of [ApplyMasterData].
-func AtSite(t doc.Type, out *doc.Result, masterData *site.Site, sender party.Sender) {
+//
+// Deprecated: Use [ApplyMasterData].
+func AtSite(t doc.Type, out *doc.Result, masterData *site.MasterData, sender party.Sender) {
 	ApplyMasterData(t, out, masterData, sender)
 }
 
 // Completed is the former name of [RecheckAccounts].
-func Completed(out *doc.Result, masterData *site.Site) { RecheckAccounts(out, masterData) }
+//
+// Deprecated: Use [RecheckAccounts].
+func Completed(out *doc.Result, masterData *site.MasterData) { RecheckAccounts(out, masterData) }
 
 // Alone is the former name of [Words.IsTextOnly].
+//
+// Deprecated: Use [Words.IsTextOnly].
 func (w Words) Alone() bool { return w.IsTextOnly() }
 
 // PagesAlone is the former name of [WordsFromPages].
+//
+// Deprecated: Use [WordsFromPages].
 func PagesAlone(pages doc.Reading) Words { return WordsFromPages(pages) }

@@ -164,7 +164,7 @@ func typeInDoubt(v kind.Classification) []string {
 
 // pick gives the fields of a document as type t: exact sources first, then what
 // the words say about fields no exact source knows.
-func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Site) (out fields.Extraction, warnings []string) {
+func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.MasterData) (out fields.Extraction, warnings []string) {
 	var fs []doc.Field
 	switch {
 	case f.answer(t) && t.Name == typeInvoice:

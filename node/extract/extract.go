@@ -59,7 +59,7 @@ type Question struct {
 	// Knowledge is what was learned; nil: documents are read by rules.
 	Knowledge Knowledge
 	// Site is what the site knows of itself and its suppliers; nil: nothing.
-	Site *site.Site
+	Site *site.MasterData
 }
 
 // Knowledge is what was learned about document types. It is asked for the type of a

@@ -105,7 +105,7 @@ type Appliance struct {
 }
 
 // Members manages this node's membership of the cluster. Its methods are safe for concurrent use. Methods that
-// need an Appliance may be called only after Meet.
+// need an Appliance may be called only after StartStatusExchange.
 type Members struct {
 	cfg       Config
 	log       *slog.Logger

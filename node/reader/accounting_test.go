@@ -88,7 +88,7 @@ func TestAccountingFiles(t *testing.T) {
 		}
 		in := extract.Input{Question: extract.Question{Types: all, Knowledge: known}}
 		if c.list != "" {
-			if in.Site, err = (SiteFiles{Suppliers: listFiles + c.list}).Open(nil); err != nil {
+			if in.Site, err = (MasterDataFiles{Suppliers: listFiles + c.list}).Open(nil); err != nil {
 				t.Fatal(err)
 			}
 		}

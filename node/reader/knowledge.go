@@ -23,7 +23,7 @@ const RulesOnly = "none"
 
 // LoadKnowledge returns the extraction models for running outside a server node. By default these are the built-in
 // models. file is the optional path of a model file, which replaces the built-in model for the same document type.
-// If file is the constant RulesOnly, Knowledge returns no models.
+// If file is the constant RulesOnly, LoadKnowledge returns no models.
 func LoadKnowledge(file string) (extract.Knowledge, error) {
 	out := modelSet{}
 	if file == RulesOnly {

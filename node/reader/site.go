@@ -11,17 +11,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/site/list"
 )
 
-// SiteFiles names the files with the organisation's own companies and its suppliers, for use without a node.
-//
-// The preferred name of this type is [MasterDataFiles].
-type SiteFiles struct {
+// MasterDataFiles names the files with the organisation's own companies and its suppliers, for use without a node.
+type MasterDataFiles struct {
 	Site      string // JSON file with the organisation's companies: {"companies": [{"name": …}]}; empty: none
 	Suppliers string // supplier list as exported by other software; empty: none
 }
 
 // Open loads the files. It returns nil if they list no company or supplier. If note is not nil, it receives a
 // summary of the supplier import, including the number of skipped rows.
-func (f SiteFiles) Open(note func(string)) (*site.MasterData, error) {
+func (f MasterDataFiles) Open(note func(string)) (*site.MasterData, error) {
 	var about struct {
 		Companies []site.Company `json:"companies"`
 	}

@@ -299,7 +299,7 @@ func (f *llmFlags) applyFlag(p *doc.Provider, name string) error {
 
 // setImageTokenRule sets the rule for counting the tokens that an image costs with provider p. text holds one to
 // five comma-separated integers, such as "85,170,512,2048,768". They fill the fields Base, Tile, Side, Fit and
-// Short of doc.PictureRule, in that order.
+// Short of doc.ImageTokenRule, in that order.
 func setImageTokenRule(p *doc.Provider, text string) error {
 	var r doc.ImageTokenRule
 	parts := strings.Split(text, ",")

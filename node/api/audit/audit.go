@@ -153,7 +153,7 @@ func (h handlers) hidden(ctx context.Context, caller string) func(doc.AuditEvent
 // kindInScope reports whether a user with a restricted access scope may see an audit event that is not about a
 // document. Events about sessions, users and API keys are always visible. Events about settings are visible if
 // scope covers the document type that they affect.
-func kindInScope(scope sight.Sight, event doc.AuditEvent) bool {
+func kindInScope(scope sight.Scope, event doc.AuditEvent) bool {
 	switch kind, _, _ := strings.Cut(event.Action, "."); kind {
 	case "session", "user", "key":
 		return true

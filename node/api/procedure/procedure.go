@@ -232,7 +232,7 @@ func (s Site) addAccessControl(data *templateData, translate func(group, word st
 	for _, r := range auth.Roles {
 		data.Roles = append(data.Roles, roleEntry{translate("people", "is_"+string(r)), translate("people", "may_"+string(r))})
 	}
-	scopeNames := func(scope *sight.Sight) (out []string) {
+	scopeNames := func(scope *sight.Scope) (out []string) {
 		if scope == nil {
 			return nil
 		}

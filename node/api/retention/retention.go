@@ -38,7 +38,7 @@ type Pages struct {
 // Outlook is the JSON response with the retention rules, the documents that are due, the legal holds and the
 // pending erasures.
 type Outlook struct {
-	doc.Keeping
+	doc.Retention
 	Outlook []doc.RetentionForecast `json:"outlook"`
 	Holds   []doc.LegalHold         `json:"holds"`
 	Waiting []doc.ErasureRequest    `json:"waiting,omitempty"` // awaiting a second person's approval
@@ -95,7 +95,7 @@ func (h Pages) Routes() []api.Route {
 func (h Pages) getRetention(r *api.Request) error {
 	out := Outlook{Holds: h.Keeper.Holds(r.Context()), Waiting: h.Keeper.PendingErasures(r.Context())}
 	var err error
-	if out.Keeping, err = h.Keeper.Rules(); err != nil {
+	if out.Retention, err = h.Keeper.Rules(); err != nil {
 		return err
 	}
 	out.Rules = slices.DeleteFunc(out.Rules, func(rule doc.RetentionRule) bool { return !inScope(r, rule.Type) })

@@ -105,7 +105,7 @@ type (
 		Role      auth.Role    `json:"role"`
 		ExpiresAt *time.Time   `json:"expires_at,omitempty"`
 		From      []string     `json:"from,omitempty"` // for a scanning device: the network addresses from which it may send mail without a password
-		Sees      *sight.Sight `json:"sees,omitempty"` // access scope: which documents the key may see; nil means all
+		Sees      *sight.Scope `json:"sees,omitempty"` // access scope: which documents the key may see; nil means all
 	}
 	// NewKey is the response that contains a newly created API key and its secret. Login and Password are set only
 	// for a scanning device, and are meant to be typed into that device.

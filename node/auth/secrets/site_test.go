@@ -62,13 +62,13 @@ func TestSite_KeepsSecretsOutOfBackups(t *testing.T) {
 		t.Fatalf("%+v, %v", hook, err)
 	}
 	secrets["a webhook"] = strings.TrimPrefix(hook.Secret, "whsec_")
-	cloud, err := m.Cloud(t.Context())
+	cloud, err := m.LLMStatus(t.Context())
 	if err == nil {
 		cloud.Settings.Providers = []doc.Provider{{Name: "cloud", Kind: doc.ProviderOpenAI, URL: other.URL + "/v1", Model: "m", Prices: &doc.Prices{}}}
-		_, err = m.SetCloud(t.Context(), cloud.Settings)
+		_, err = m.SetLLMSettings(t.Context(), cloud.Settings)
 	}
 	secrets["a model"] = "opensesame-of-the-model"
-	if err := errors.Join(err, m.SetCloudKey(t.Context(), "cloud", secrets["a model"])); err != nil {
+	if err := errors.Join(err, m.SetLLMKey(t.Context(), "cloud", secrets["a model"])); err != nil {
 		t.Fatal(err)
 	}
 

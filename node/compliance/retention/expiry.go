@@ -40,10 +40,10 @@ func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.Retention
 	for _, r := range s.Rules {
 		o := doc.RetentionForecast{KeepRule: r, OverTo: expiryCutoff(r, now)}
 		if r.Years > 0 {
-			if o.Over, err = k.countDocuments(ctx, s.Keeping, r.Type, time.Time{}, o.OverTo); err != nil {
+			if o.Over, err = k.countDocuments(ctx, s.Retention, r.Type, time.Time{}, o.OverTo); err != nil {
 				return nil, err
 			}
-			if o.Next, err = k.countDocuments(ctx, s.Keeping, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
+			if o.Next, err = k.countDocuments(ctx, s.Retention, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
 				return nil, err
 			}
 		}
@@ -102,7 +102,7 @@ func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
 	s, _, err := k.rules().Get()
 	for _, r := range s.Rules {
 		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(noticePeriod)) {
-			err = k.eraseExpiredByRule(leaderCtx, s.Keeping, r, now)
+			err = k.eraseExpiredByRule(leaderCtx, s.Retention, r, now)
 		}
 	}
 	if err != nil && ctx.Err() == nil {

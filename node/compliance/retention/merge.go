@@ -28,8 +28,8 @@ func MergeRules(present, backup []byte) ([]byte, error) {
 	merged := current
 	merged.Rules, merged.Two, merged.Since = []doc.RetentionRule{}, current.Two || restored.Two, map[string]time.Time{}
 	for _, typ := range slices.Sorted(maps.Keys(types)) {
-		currentRule, _ := ruleForType(current.Keeping, typ)
-		restoredRule, _ := ruleForType(restored.Keeping, typ)
+		currentRule, _ := ruleForType(current.Retention, typ)
+		restoredRule, _ := ruleForType(restored.Retention, typ)
 		merged.Rules = append(merged.Rules, doc.RetentionRule{Type: typ, Years: max(currentRule.Years, restoredRule.Years), Erase: currentRule.Erase})
 		if currentRule.Erase {
 			merged.Since[typ] = current.Since[currentRule.Type]

@@ -76,12 +76,12 @@ const defaultRuleType = "*"
 // Rules returns the retention settings.
 func (k *Manager) Rules() (doc.Retention, error) {
 	s, _, err := k.rules().Get()
-	return s.Keeping, err
+	return s.Retention, err
 }
 
 // storedRules is the stored form of the retention settings.
 type storedRules struct {
-	doc.Keeping
+	doc.Retention
 	// Since holds, by document type, when the rule last began to erase more documents automatically than before.
 	// The 30-day notice period before those documents are erased starts then.
 	Since map[string]time.Time `json:"since,omitempty"`
@@ -134,13 +134,13 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Retention, now time.Time
 	if err != nil {
 		return err
 	}
-	next := storedRules{Keeping: s, Since: map[string]time.Time{}}
+	next := storedRules{Retention: s, Since: map[string]time.Time{}}
 	dropped := slices.ContainsFunc(old.Rules, func(r doc.RetentionRule) bool { return !seen[r.Type] }) // its documents now fall under the default rule
 	for _, r := range s.Rules {
 		if !r.Erase {
 			continue
 		}
-		oldRule, _ := ruleForType(old.Keeping, r.Type)
+		oldRule, _ := ruleForType(old.Retention, r.Type)
 		if next.Since[r.Type] = old.Since[oldRule.Type]; !oldRule.Erase || r.Years < oldRule.Years || r.Type == defaultRuleType && dropped {
 			next.Since[r.Type] = now.UTC()
 		}
@@ -215,10 +215,10 @@ func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Ti
 	if err != nil {
 		return false, err
 	}
-	if last, retained := retainedUntil(s.Keeping, r, now); retained {
+	if last, retained := retainedUntil(s.Retention, r, now); retained {
 		return false, doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
 	}
-	typeUncertain, err := k.checkEarlierTypes(ctx, s.Keeping, r, now)
+	typeUncertain, err := k.checkEarlierTypes(ctx, s.Retention, r, now)
 	return s.Two || typeUncertain, err
 }
 

@@ -176,7 +176,7 @@ func (w *watcher) recordReadFailure(ctx context.Context, o Object, err error) er
 	defer w.mu.Unlock()
 	t := w.readFailures[o.Key]
 	t.wait = min(max(2*t.wait, initialBackoff), maxObjectBackoff) // start short, as the server may have been down briefly
-	t.Unread = doc.FailedImport{Key: o.Key, Why: messageOf(err), At: time.Now().UTC()}
+	t.FailedImport = doc.FailedImport{Key: o.Key, Why: messageOf(err), At: time.Now().UTC()}
 	t.until = t.At.Add(t.wait)
 	w.readFailures[o.Key] = t
 	return err

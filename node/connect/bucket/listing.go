@@ -115,7 +115,7 @@ func (l *listing) selectForImport(o Object) {
 	if t, ok := l.backedOff[o.Key]; ok {
 		l.status.Stuck++
 		if len(l.status.Unread) < maxListedFailures {
-			l.status.Unread = append(l.status.Unread, t.Unread)
+			l.status.Unread = append(l.status.Unread, t.FailedImport)
 		}
 	} else if assignedNode(l.nodes, l.w.addr.bucketURL(), o.Key) == l.w.b.cfg.Self {
 		l.chosen = append(l.chosen, o)

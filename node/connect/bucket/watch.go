@@ -53,7 +53,7 @@ type watcher struct {
 
 // readFailure is the backoff state of an object that recently failed to download.
 type readFailure struct {
-	doc.Unread
+	doc.FailedImport
 	// wait is the current delay between attempts.
 	wait time.Duration
 	// until is the earliest time of the next attempt.

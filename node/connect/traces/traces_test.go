@@ -38,7 +38,7 @@ func variables(entries ...string) environment {
 func history() (revs []record.Revision) {
 	result := &doc.Result{
 		TimingsMS: map[string]int{"total": 1000, "asking": 4000}, Usage: doc.Usage{TokensIn: 901, TokensOut: 41, Questions: 1},
-		Asked: []doc.Asked{{Model: "qwen/3.5/prompt@2"}},
+		Asked: []doc.LLMValue{{Model: "qwen/3.5/prompt@2"}},
 	}
 	for i, r := range []doc.Record{
 		{State: doc.StateQueued, UpdatedAt: arrivedAt},

@@ -16,11 +16,11 @@ const BatchChannel = "batch"
 const maxDepth = 16
 
 // CoversType reports whether the access scope includes every document of the given type, regardless of its sender.
-func (s Sight) CoversType(docType string) bool { return s.Allows(docType, "") }
+func (s Scope) CoversType(docType string) bool { return s.Allows(docType, "") }
 
 // AllowsRecord reports whether the access scope s allows access to the document r. If r is a container (an archive,
 // e-mail or batch), s must also allow every document inside it. lookup fetches the records of those documents.
-func (s Sight) AllowsRecord(r doc.Record, lookup Lookup) bool {
+func (s Scope) AllowsRecord(r doc.Record, lookup Lookup) bool {
 	return s.Allows(r.Kind(), r.Sender) && (!IsContainer(r) || s.AllowsParts(r, lookup))
 }
 
@@ -32,11 +32,11 @@ func IsContainer(r doc.Record) bool {
 // AllowsParts reports whether the access scope s allows access to every document nested in r, such as the
 // attachments of an e-mail. lookup fetches the records of the nested documents. A nested document that is erased
 // or not yet classified has no type. Such a document is allowed only if s allows the sender of r.
-func (s Sight) AllowsParts(r doc.Record, lookup Lookup) bool { return s.seesParts(r, lookup, maxDepth) }
+func (s Scope) AllowsParts(r doc.Record, lookup Lookup) bool { return s.seesParts(r, lookup, maxDepth) }
 
 // seesParts reports whether the access scope includes every document nested in r. It reports false if a part
 // cannot be looked up or is nested more than depth levels deep.
-func (s Sight) seesParts(r doc.Record, lookup Lookup, depth int) bool {
+func (s Scope) seesParts(r doc.Record, lookup Lookup, depth int) bool {
 	if s.Allows("", r.Sender) {
 		return true
 	}
@@ -52,7 +52,7 @@ func (s Sight) seesParts(r doc.Record, lookup Lookup, depth int) bool {
 // DisplayName returns the file name of r as shown to a user with the access scope s. A document that was split from a
 // scanned batch is named after the batch file. If the user may not see the batch, that part of the name is hidden,
 // as in "batch, pages 3-4.pdf". lookup fetches the batch's record.
-func (s Sight) DisplayName(r doc.Record, lookup Lookup) string {
+func (s Scope) DisplayName(r doc.Record, lookup Lookup) string {
 	if r.Channel != BatchChannel || r.Parent == "" || r.Name == "" || s.Allows("", r.Sender) {
 		return r.Name
 	}

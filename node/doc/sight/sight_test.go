@@ -7,15 +7,15 @@ import (
 
 func TestSees(t *testing.T) {
 	t.Parallel()
-	contracts, mailroom := Sight{Types: []string{"contract"}}, Sight{Sources: []string{"key:k7", "folder:/srv/in"}}
-	both := Sight{Types: contracts.Types, Sources: mailroom.Sources}
+	contracts, mailroom := Scope{Types: []string{"contract"}}, Scope{Sources: []string{"key:k7", "folder:/srv/in"}}
+	both := Scope{Types: contracts.Types, Sources: mailroom.Sources}
 	for _, c := range []struct {
-		s            Sight
+		s            Scope
 		kind, sender string
 		want         bool
 	}{
-		{Sight{}, "", "", true},
-		{Sight{}, "invoice", "user:ada", true},
+		{Scope{}, "", "", true},
+		{Scope{}, "invoice", "user:ada", true},
 		{contracts, "contract", "user:ada", true},
 		{contracts, "invoice", "user:ada", false},
 		{contracts, "", "user:ada", false}, // it has no type yet
@@ -46,7 +46,7 @@ func TestContextsCarryIt(t *testing.T) {
 	if inner := context.WithoutCancel(ctx); FromContext(inner).Allows("invoice", "user:ada") || !FromContext(Unrestricted(inner)).Allows("invoice", "user:ada") {
 		t.Error("a context lost its sight, or never gets it back")
 	}
-	if s := (Sight{Types: []string{" b", "a", "", "b"}}).Clean(); !s.Equal(Sight{Types: []string{"a", "b"}}) {
+	if s := (Scope{Types: []string{" b", "a", "", "b"}}).Clean(); !s.Equal(Scope{Types: []string{"a", "b"}}) {
 		t.Errorf("clean: %+v", s)
 	}
 }

@@ -189,7 +189,7 @@ func TestDocumentLeavesScope(t *testing.T) {
 	contract := invoice("a", "1.00")
 	contract.Result.Type = "contract"
 	f.docs.put(contract)
-	ctx := sight.NewContext(t.Context(), sight.Sight{Types: []string{doc.TypeBooked}})
+	ctx := sight.NewContext(t.Context(), sight.Scope{Types: []string{doc.TypeBooked}})
 	if _, err := f.file(ctx, 1); doc.CodeOf(err) != doc.Forbidden {
 		t.Errorf("download: %v", err)
 	}

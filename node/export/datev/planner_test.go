@@ -116,7 +116,7 @@ func TestInvoicesRelatedToEarlierBatches(t *testing.T) {
 		return r
 	}
 	linked := func(r doc.Record, other doc.ID, answer doc.DuplicateDecision) doc.Record {
-		r.Twins = []doc.Twin{{ID: other, Answer: answer}}
+		r.Twins = []doc.Duplicate{{ID: other, Answer: answer}}
 		return r
 	}
 	type docs = []doc.Record

@@ -4,7 +4,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 )
 
-// This file keeps misleading public names working beside the preferred ones.
+// This file keeps former public names working.
 
 // Of is the former name of [Reader.Candidates].
+//
+// Deprecated: Use [Reader.Candidates].
 func (r *Reader) Of(field int) []page.Scored { return r.Candidates(field) }

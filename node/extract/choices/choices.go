@@ -26,7 +26,7 @@ type Reader struct {
 	prose *prose.Reader
 	Sums  *sums.Reader
 
-	memo     map[int][]page.Scored     // ranked candidates, keyed by field index; see Of
+	memo     map[int][]page.Scored     // ranked candidates, keyed by field index; see Candidates
 	supports map[int]map[int64]float64 // cached results of Support, keyed by field index
 }
 

@@ -4,7 +4,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file keeps misleading public names working beside the preferred ones.
+// This file keeps former public names working.
 
 // Cover is the former name of [IsPortfolioCover].
+//
+// Deprecated: Use [IsPortfolioCover].
 func Cover(pages []doc.Page) bool { return IsPortfolioCover(pages) }

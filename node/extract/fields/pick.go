@@ -168,7 +168,7 @@ func inOrder(t doc.Type, fs []doc.Field) []doc.Field {
 // those that trained. Errors are of code Invalid: fewer than two vendors, no label that names a
 // field of t, no readable page.
 func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.Model, error) {
-	return lesson.Learn(t, lessons, o, func(r *lesson.Reader, t doc.Type, k lesson.Knowledge) []lesson.Answer {
+	return lesson.Learn(t, lessons, o, func(r *lesson.Reader, t doc.Type, k lesson.Knowledge) []lesson.Prediction {
 		rules := newReader(r)
 		rules.match.Issuer = k.Memory.Match(r.Page.Layout).Issuer // a model is trained on the rules with vendor memory, without templates
 		out, _ := rules.answers(t, k)
@@ -178,7 +178,7 @@ func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.
 
 // answers gives the fields of t that are no tables, with what the judge of confidence sees of them,
 // and the rows that a sum has proven to be discounts or charges: these are no line items.
-func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, changes map[int]bool) {
+func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Prediction, changes map[int]bool) {
 	vendor := r.recalledVendor(k)
 	ranked := make([][]page.Scored, len(t.Fields))
 	for i := range t.Fields {
@@ -207,7 +207,7 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 			continue
 		}
 		for _, one := range page.SelectValues(spec, ranked[i]) {
-			out = append(out, lesson.Answer{Field: r.field(spec, one, proof.Proven[i]), View: r.lesson.ConfidenceFeatures(i, one, proof.Proven[i])})
+			out = append(out, lesson.Prediction{Field: r.field(spec, one, proof.Proven[i]), View: r.lesson.ConfidenceFeatures(i, one, proof.Proven[i])})
 		}
 	}
 	return r.withCurrency(t, out), proof.Changes
@@ -316,9 +316,9 @@ func (r *reader) currencyOfTotal(t doc.Type, ranked [][]page.Scored) {
 const currencyScore = 1
 
 // withCurrency answers a currency field from the amounts and signs of the document.
-func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
+func (r *reader) withCurrency(t doc.Type, fs []lesson.Prediction) []lesson.Prediction {
 	for _, spec := range t.Fields {
-		if spec.Type != doc.Currency || r.page.Hints.Currency == "" || slices.ContainsFunc(fs, func(a lesson.Answer) bool { return a.Field.Name == spec.Name }) {
+		if spec.Type != doc.Currency || r.page.Hints.Currency == "" || slices.ContainsFunc(fs, func(a lesson.Prediction) bool { return a.Field.Name == spec.Name }) {
 			continue
 		}
 		f := doc.Field{Name: spec.Name, Value: r.page.Hints.Currency, Type: doc.Currency, Confidence: signConfidence, Source: doc.FromOCR, Method: "sign"}
@@ -330,7 +330,7 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
 				f.Checks = []string{page.Derived} // the sign is that of several currencies
 			}
 		}
-		fs = append(fs, lesson.Answer{Field: f, View: slices.Repeat([]float32{trees.Missing}, len(lesson.SureColumns))})
+		fs = append(fs, lesson.Prediction{Field: f, View: slices.Repeat([]float32{trees.Missing}, len(lesson.SureColumns))})
 	}
 	return fs
 }

@@ -23,11 +23,9 @@ const (
 	skewOver   = 2     // minimum length of a measured line, in word heights
 )
 
-// Turn records how the function Straight transformed a document's pages, so that positions can be mapped back to
-// the original pages. Straight rotates skewed pages and mirrors right-to-left pages.
-//
-// The preferred name of this type is [Transform].
-type Turn struct{ pages map[int]pageTransform } // by page number
+// Transform records how Deskew transformed a document's pages, so that positions can be mapped back to
+// the original pages. Deskew rotates skewed pages and mirrors right-to-left pages.
+type Transform struct{ pages map[int]pageTransform } // by page number
 
 // pageTransform is the rotation and mirroring applied to one page.
 type pageTransform struct {
@@ -37,7 +35,7 @@ type pageTransform struct {
 }
 
 // Deskew returns a copy of the document r in which all text is level and runs from left to right. It rotates
-// skewed pages and mirrors right-to-left pages. The returned Turn maps positions back to the original pages.
+// skewed pages and mirrors right-to-left pages. The returned Transform maps positions back to the original pages.
 func Deskew(r doc.Reading) (doc.Reading, Transform) {
 	t := Transform{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
@@ -68,7 +66,7 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 }
 
 // MapToOriginal maps the boxes of fs from the straightened pages to the original pages. It modifies and returns fs.
-func (t Turn) MapToOriginal(fs []doc.Field) []doc.Field {
+func (t Transform) MapToOriginal(fs []doc.Field) []doc.Field {
 	for i := range fs {
 		if transform, ok := t.pages[fs[i].Page]; ok && fs[i].Box != nil {
 			box := transform.toOriginal(*fs[i].Box)

@@ -26,10 +26,8 @@ const (
 	readColumn = 1
 )
 
-// Answer is the value extracted for a field, together with the input that the confidence model needs to rate it.
-//
-// The preferred name of this type is [Prediction].
-type Answer struct {
+// Prediction is the value extracted for a field, together with the input that the confidence model needs to rate it.
+type Prediction struct {
 	Field doc.Field
 	// View is the feature vector for the confidence model.
 	View []float32

@@ -31,7 +31,7 @@ type Memory struct {
 	// Deprecated: Forms is always empty. Layouts are stored in Templates.
 	Forms []*Form `json:"-"`
 
-	key atomic.Pointer[string] // cached result of Key, or nil
+	key atomic.Pointer[string] // cached result of Fingerprint, or nil
 	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
 }
 

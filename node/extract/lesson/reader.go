@@ -68,8 +68,6 @@ func (r *Reader) withHints(h value.Hints) *Reader {
 	return newPageReader(r.Page.WithHints(h))
 }
 
-// Answers is a function that extracts the fields of type t from the document in r, as they would be shown to a
+// PredictFunc is a function that extracts the fields of type t from the document in r, as they would be shown to a
 // reviewer. k holds what was learned from earlier reviews.
-//
-// The preferred name of this type is [PredictFunc].
-type Answers func(r *Reader, t doc.Type, k Knowledge) []Prediction
+type PredictFunc func(r *Reader, t doc.Type, k Knowledge) []Prediction

@@ -49,7 +49,7 @@
 // stands for the rest of a longer word: "-straße" is a suffix and "Steuer-" a prefix. Anything else can be written
 // as an RE2 expression between slashes: "/\\bco\\./".
 //
-// Rules refer to words by kind: through Has, Begins, Is and Exactly for simple tests, and through NewPattern
+// Rules refer to words by kind: through Has, HasPrefix, Is and IsExactly for simple tests, and through NewPattern
 // within a larger expression.
 //
 // # Places
@@ -149,10 +149,8 @@ type VAT struct {
 	Printed string `json:"printed"`
 }
 
-// Place describes the format of the last line of an address in a country.
-//
-// The preferred name of this type is [AddressFormat].
-type Place struct {
+// AddressFormat describes the format of the last line of an address in a country.
+type AddressFormat struct {
 	// Postcode is a regular expression for the postcode.
 	Postcode string `json:"postcode"`
 	// Lines lists the possible orders of the parts, such as "postcode town".

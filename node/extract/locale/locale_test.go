@@ -265,7 +265,7 @@ func TestReached(t *testing.T) {
 }
 
 func TestWaysToAsk(t *testing.T) {
-	for text, want := range map[string][4]bool{ // Has, Begins, Is, Exactly
+	for text, want := range map[string][4]bool{ // Has, HasPrefix, Is, IsExactly
 		"Ltd":      {true, true, true, true},
 		"(LTD.)":   {true, true, true, false},
 		"Ltd, Ash": {true, true, false, false},

@@ -27,12 +27,10 @@ type Scored struct {
 	Method string
 }
 
-// Nearness describes how much of a candidate was corrected to a previously confirmed value.
-//
-// The preferred name of this type is [CorrectionLevel].
-type Nearness int
+// CorrectionLevel describes how much of a candidate was corrected to a previously confirmed value.
+type CorrectionLevel int
 
-// The values of Nearness.
+// The values of CorrectionLevel.
 const (
 	NotNear    CorrectionLevel = iota // resembles no confirmed value
 	NearInPart                        // some lines are misread lines of a confirmed value

@@ -6,43 +6,65 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 )
 
-// This file keeps misleading public names working beside the preferred ones.
+// This file keeps former public names working.
 
 // HeadAddress is the former name of [Reader.LetterheadAddresses].
+//
+// Deprecated: Use [Reader.LetterheadAddresses].
 func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored { return r.LetterheadAddresses(spec) }
 
 // HeadNames is the former name of [Reader.LetterheadNames].
+//
+// Deprecated: Use [Reader.LetterheadNames].
 func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored { return r.LetterheadNames(spec) }
 
 // Proven is the former name of [Reader.ConfirmsSenderName].
+//
+// Deprecated: Use [Reader.ConfirmsSenderName].
 func (r *Reader) Proven(name string, confidence float64) bool {
 	return r.ConfirmsSenderName(name, confidence)
 }
 
 // Vouched is the former name of [Reader.RerankByEvidence].
+//
+// Deprecated: Use [Reader.RerankByEvidence].
 func (r *Reader) Vouched(ranked []page.Scored) []page.Scored { return r.RerankByEvidence(ranked) }
 
 // HeadLines is the former name of [Reader.LetterheadLines].
+//
+// Deprecated: Use [Reader.LetterheadLines].
 func (r *Reader) HeadLines() []Line { return r.LetterheadLines() }
 
 // Part is the former name of [Reader.DetailCandidates].
+//
+// Deprecated: Use [Reader.DetailCandidates].
 func (r *Reader) Part(field int, spec doc.FieldSpec, role string, part string) []page.Scored {
 	return r.DetailCandidates(field, spec, role, part)
 }
 
 // KeepApart is the former name of [Reader.SeparateParties].
+//
+// Deprecated: Use [Reader.SeparateParties].
 func (r *Reader) KeepApart(ranked [][]page.Scored) { r.SeparateParties(ranked) }
 
 // HeadRuns is the former name of [Reader.LetterheadCandidates].
+//
+// Deprecated: Use [Reader.LetterheadCandidates].
 func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored { return r.LetterheadCandidates(spec) }
 
 // HeadRun is the former name of [Reader.JoinLetterheadLines].
+//
+// Deprecated: Use [Reader.JoinLetterheadLines].
 func (r *Reader) HeadRun(spec doc.FieldSpec, lines []Line) (page.Scored, bool) {
 	return r.JoinLetterheadLines(spec, lines)
 }
 
 // SpanView is the former name of [Reader.SpanFeatures].
+//
+// Deprecated: Use [Reader.SpanFeatures].
 func (r *Reader) SpanView(c *page.Scored) []float32 { return r.SpanFeatures(c) }
 
 // IsBuyers is the former name of [Reader.IsInBuyerAddress].
+//
+// Deprecated: Use [Reader.IsInBuyerAddress].
 func (r *Reader) IsBuyers(rw *layout.Row, span layout.Span) bool { return r.IsInBuyerAddress(rw, span) }

@@ -34,7 +34,7 @@ type Reader struct {
 	all     []piece  // cached result of cells
 	found   *parties // cached result of parties
 	rows    []Line   // header rows, each classified in isolation
-	lines   []Line   // cached result of HeadLines
+	lines   []Line   // cached result of LetterheadLines
 	forms   []string // row texts, normalised for comparison
 	domains []string // cached result of domainNames
 	sender  *Sender  // cached result of Sender

@@ -16,7 +16,7 @@ const BlockedWarning = " is blocked in the supplier list: check whether this inv
 // Standing is the result of comparing a bank account on an invoice with the supplier's accounts on file: trusted,
 // seen before, expired or unknown.
 //
-// The preferred name of this type is [AccountStatus].
+// Deprecated: Use [AccountStatus].
 type Standing int
 
 // The results of Supplier.Check.
@@ -74,7 +74,7 @@ func (s *Supplier) CheckAccountToday(account string) (trusted, changed bool) {
 }
 
 // OwnsAccount reports whether an account, in any notation, belongs to one of the organisation's own companies.
-func (s *Site) OwnsAccount(account string) bool {
+func (s *MasterData) OwnsAccount(account string) bool {
 	return slices.ContainsFunc(s.Companies(), func(c Company) bool {
 		return slices.ContainsFunc(c.Accounts, func(own string) bool { return SameAccount(own, account) })
 	})

@@ -6,10 +6,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// Writer holds a company's default currency and date order, which apply if a document leaves them ambiguous.
-//
-// The preferred name of this type is [Conventions].
-type Writer struct {
+// Conventions holds a company's default currency and date order, which apply if a document leaves them ambiguous.
+type Conventions struct {
 	Currency string    // ISO 4217; empty if unknown
 	Dates    DateOrder // empty if unknown
 }
@@ -38,7 +36,7 @@ func (id Identity) conventions() Conventions {
 // defaults of sender, the supplier, come first; sender may be nil. The organisation's own defaults follow, unless
 // the supplier is foreign. A foreign supplier may invoice in either country's currency, so the currency of its
 // country is not assumed.
-func (s *Site) DefaultConventions(sender *Supplier) []Conventions {
+func (s *MasterData) DefaultConventions(sender *Supplier) []Conventions {
 	var out []Conventions
 	home := Conventions{}
 	if len(s.Companies()) > 0 {

@@ -23,11 +23,9 @@ const (
 	ByPostcode Kind = "postcode"
 )
 
-// Mark is an identifier found in a document, such as a VAT number or a domain, by which a company may be
+// Identifier is an identifier found in a document, such as a VAT number or a domain, by which a company may be
 // recognised.
-//
-// The preferred name of this type is [Identifier].
-type Mark struct {
+type Identifier struct {
 	Kind  Kind
 	Value string
 	// Buyer is set if the identifier is in the buyer's address block.
@@ -43,7 +41,7 @@ const (
 )
 
 // key returns the normalised index key of m, or "" if m cannot identify a company.
-func (m Mark) key() string {
+func (m Identifier) key() string {
 	v := ""
 	switch m.Kind {
 	case ByVAT:

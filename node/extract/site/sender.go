@@ -19,7 +19,7 @@ type Sender struct {
 type evidence struct {
 	// the supplier's position in the supplier list
 	at              int32
-	by              int           // index of the strongest matching Mark
+	by              int           // index of the strongest matching Identifier
 	kinds           map[Kind]bool // the kinds of identifier that match
 	hasUniqueNumber bool          // a VAT number or labelled company number matches
 }
@@ -53,7 +53,7 @@ var kindsByStrength = []Kind{ByVAT, ByNumber, ByAccount, ByDomain, ByPhone, ByNa
 
 // Sender returns the supplier that best matches the identifiers found in a document. It ignores the organisation's
 // own identifiers and those in the buyer's address. If two suppliers match equally well, it returns no supplier.
-func (s *Site) Sender(identifiers []Identifier) Sender {
+func (s *MasterData) Sender(identifiers []Identifier) Sender {
 	if s == nil || len(s.suppliers) == 0 && s.base == nil {
 		return Sender{}
 	}
@@ -93,7 +93,7 @@ func (s *Site) Sender(identifiers []Identifier) Sender {
 // possible supplier. It returns a zero Sender if there are no candidates or the best two are tied. vats holds the
 // VAT numbers in the document. The best supplier is also rejected if the document shows a different VAT number
 // from the supplier's country instead of its own.
-func (s *Site) bestMatch(candidates []*evidence, vats []string) Sender {
+func (s *MasterData) bestMatch(candidates []*evidence, vats []string) Sender {
 	if len(candidates) == 0 {
 		return Sender{}
 	}
@@ -144,7 +144,7 @@ func (s Supplier) hasConflictingVAT(vats []string) bool {
 }
 
 // CompanyByIdentifier returns the organisation's own company that has the identifier m, or nil.
-func (s *Site) CompanyByIdentifier(m Identifier) *Company {
+func (s *MasterData) CompanyByIdentifier(m Identifier) *Company {
 	if s == nil {
 		return nil
 	}
@@ -156,7 +156,7 @@ func (s *Site) CompanyByIdentifier(m Identifier) *Company {
 
 // IsOwnCompany reports whether the supplier x is one of the organisation's own companies, matched by number, bank
 // account, or name and postcode.
-func (s *Site) IsOwnCompany(x Supplier) bool {
+func (s *MasterData) IsOwnCompany(x Supplier) bool {
 	return len(s.Companies()) > 0 && slices.ContainsFunc(x.identifiers(), func(m Identifier) bool {
 		c := s.CompanyByIdentifier(m)
 		return c != nil && (m.Kind == ByVAT || m.Kind == ByNumber || m.Kind == ByAccount || m.Kind == ByName && (x.Postcode == "" || c.Postcode == "" || x.Postcode == c.Postcode))
@@ -164,7 +164,7 @@ func (s *Site) IsOwnCompany(x Supplier) bool {
 }
 
 // CompanyByName returns the organisation's own company whose name matches name, or nil.
-func (s *Site) CompanyByName(name string) *Company {
+func (s *MasterData) CompanyByName(name string) *Company {
 	for i := range s.Companies() {
 		if s.companies[i].MatchesName(name) {
 			return &s.companies[i]

@@ -95,7 +95,7 @@ const (
 // Site is an immutable, indexed snapshot of an organisation's own companies and suppliers. It is safe for
 // concurrent use. A nil Site is empty.
 //
-// The preferred name of this type is [MasterData].
+// Deprecated: Use [MasterData].
 type Site struct {
 	companies []Company
 	suppliers []Supplier
@@ -135,7 +135,7 @@ func digestOf(parts ...any) string {
 // WithSuppliers returns a copy of s with a modified supplier list. added holds new suppliers, which come first in the copy.
 // hidden holds the positions of existing suppliers to leave out. The cost depends on the arguments, not on the
 // size of s. The copy retains both arguments.
-func (s *Site) WithSuppliers(added []Supplier, hidden map[int]bool) *MasterData {
+func (s *MasterData) WithSuppliers(added []Supplier, hidden map[int]bool) *MasterData {
 	if len(added)+len(hidden) == 0 {
 		return s
 	}
@@ -148,7 +148,7 @@ func (s *Site) WithSuppliers(added []Supplier, hidden map[int]bool) *MasterData 
 }
 
 // supplierAt returns the supplier at a position that findSuppliers returned.
-func (s *Site) supplierAt(i int32) Supplier {
+func (s *MasterData) supplierAt(i int32) Supplier {
 	if n := int32(len(s.suppliers)); i >= n {
 		return s.base.suppliers[i-n]
 	}
@@ -156,7 +156,7 @@ func (s *Site) supplierAt(i int32) Supplier {
 }
 
 // findSuppliers returns the positions of the suppliers that have the identifier m.
-func (s *Site) findSuppliers(m Identifier) []int32 {
+func (s *MasterData) findSuppliers(m Identifier) []int32 {
 	var out []int32
 	for _, e := range s.keys.find(m) {
 		out = append(out, e.at)
@@ -172,7 +172,7 @@ func (s *Site) findSuppliers(m Identifier) []int32 {
 }
 
 // allSuppliers iterates over the suppliers without copying them.
-func (s *Site) allSuppliers(yield func(*Supplier) bool) {
+func (s *MasterData) allSuppliers(yield func(*Supplier) bool) {
 	if s == nil {
 		return
 	}
@@ -193,7 +193,7 @@ func (s *Site) allSuppliers(yield func(*Supplier) bool) {
 
 // Digest returns a hash of the companies and suppliers, or "" if there are none. It is part of the cache key of
 // every result extracted with s.
-func (s *Site) Digest() string {
+func (s *MasterData) Digest() string {
 	if s == nil || len(s.companies)+len(s.suppliers) == 0 && s.base.Digest() == "" {
 		return ""
 	}
@@ -201,7 +201,7 @@ func (s *Site) Digest() string {
 }
 
 // Companies returns the organisation's own companies. The caller must not modify them.
-func (s *Site) Companies() []Company {
+func (s *MasterData) Companies() []Company {
 	if s == nil {
 		return nil
 	}
@@ -209,7 +209,7 @@ func (s *Site) Companies() []Company {
 }
 
 // Suppliers returns all suppliers. The caller must not modify them.
-func (s *Site) Suppliers() []Supplier {
+func (s *MasterData) Suppliers() []Supplier {
 	if s == nil {
 		return nil
 	}
@@ -226,7 +226,7 @@ func (s *Site) Suppliers() []Supplier {
 // Supplier looks up a supplier by its ERP number or, if number is empty, by name. These are the two ways in which
 // an extraction result refers to a supplier. Duplicate list entries are merged. It returns nil if there is no such
 // supplier.
-func (s *Site) Supplier(number, name string) *Supplier {
+func (s *MasterData) Supplier(number, name string) *Supplier {
 	for x := range s.allSuppliers {
 		if number != "" && x.Number == number || number == "" && x.Number == "" && x.MatchesName(name) {
 			return s.mergeDuplicates(*x)
@@ -236,11 +236,11 @@ func (s *Site) Supplier(number, name string) *Supplier {
 }
 
 // MergedSupplier returns the supplier at index i of Suppliers, merged with any duplicate entries for the same company.
-func (s *Site) MergedSupplier(i int) *Supplier { return s.mergeDuplicates(s.Suppliers()[i]) }
+func (s *MasterData) MergedSupplier(i int) *Supplier { return s.mergeDuplicates(s.Suppliers()[i]) }
 
 // mergeDuplicates returns a copy of the supplier x with the bank accounts and blocked flag of all other list
 // entries for the same company.
-func (s *Site) mergeDuplicates(x Supplier) *Supplier {
+func (s *MasterData) mergeDuplicates(x Supplier) *Supplier {
 	for _, at := range s.findSuppliers(Identifier{Kind: ByName, Value: x.Name}) {
 		if o := s.supplierAt(at); isSameSupplier(x, o) {
 			x.mergeEntry(o)

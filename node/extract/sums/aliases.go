@@ -5,13 +5,21 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 )
 
-// This file keeps misleading public names working beside the preferred ones.
+// This file keeps former public names working.
 
-// Reconciliation is the preferred name of [Proof].
-type Reconciliation = Proof
+// Proof is the former name of [Reconciliation].
+//
+// Deprecated: Use [Reconciliation].
+type Proof = Reconciliation
 
 // Withheld is the former name of [MentionsWithholding].
+//
+// Deprecated: Use [MentionsWithholding].
 func Withheld(text string) bool { return MentionsWithholding(text) }
 
 // Settle is the former name of [Reader.Reconcile].
-func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof { return r.Reconcile(t, ranked) }
+//
+// Deprecated: Use [Reader.Reconcile].
+func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Reconciliation {
+	return r.Reconcile(t, ranked)
+}

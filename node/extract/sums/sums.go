@@ -27,7 +27,7 @@ type Reader struct {
 	items *items.Reader
 	facts *Facts // see Facts
 
-	// Working state of Settle; see check.Sums. A field that the document type lacks has no candidates.
+	// Working state of Reconcile; see check.Sums. A field that the document type lacks has no candidates.
 	checks check.Sums
 	fields []amountField
 	// net, tax and gross are the fields of the equation net + tax = gross.
@@ -41,7 +41,7 @@ type Reader struct {
 	// discounted holds the amounts that are payable only on early payment.
 	discounted map[string]bool
 
-	Payment Payment // set by Settle
+	Payment Payment // set by Reconcile
 }
 
 // New returns a Reader for p that uses the given tax and line item readers.
@@ -49,11 +49,9 @@ func New(p *page.Page, t *taxes.Reader, i *items.Reader) *Reader {
 	return &Reader{page: p, taxes: t, items: i}
 }
 
-// Proof is the result of reconciling a document's amounts: the fields that sums confirm, and the rows that hold
+// Reconciliation is the result of reconciling a document's amounts: the fields that sums confirm, and the rows that hold
 // discounts and charges.
-//
-// The preferred name of this type is [Reconciliation].
-type Proof struct {
+type Reconciliation struct {
 	Proven  map[int]bool // fields confirmed by a sum, by index
 	Changes map[int]bool // rows of discounts and charges, which are not line items
 }

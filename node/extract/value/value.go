@@ -35,11 +35,9 @@ type Hints struct {
 	YearUncertain bool // the document leaves open whether such a date begins or ends with the year
 }
 
-// Proof grades how certain a document's detected date order or currency is. It ranges from a mere guess to an
+// Certainty grades how certain a document's detected date order or currency is. It ranges from a mere guess to an
 // unambiguous example in the document. Hints holds one grade for each of the two.
-//
-// The preferred name of this type is [Certainty].
-type Proof uint8
+type Certainty uint8
 
 // The kinds of evidence, weakest first.
 const (

@@ -52,8 +52,8 @@ type EvalOptions struct {
 	// Answers is an output file for each document's result, one JSON object per line in label order, for comparing
 	// two builds. If empty, none is written.
 	Answers string
-	// SiteFiles describes the organisation that received the documents.
-	reader.SiteFiles
+	// MasterDataFiles describes the organisation that received the documents.
+	reader.MasterDataFiles
 	Progress func(file string, n, of int)
 }
 
@@ -90,7 +90,7 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	if err := o.checkOutputs(); err != nil {
 		return report, err
 	}
-	tenant, err := o.SiteFiles.Open(nil)
+	tenant, err := o.MasterDataFiles.Open(nil)
 	if err != nil {
 		return report, err
 	}

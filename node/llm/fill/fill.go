@@ -106,7 +106,7 @@ type Document struct {
 // Request is an LLM request that is ready to be sent to a provider.
 type Request struct {
 	Provider doc.Provider
-	doc.ModelQuestion
+	doc.LLMRequest
 	Key string // key of the response in the ResponseCache
 }
 

@@ -59,7 +59,7 @@ func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, s
 	now := time.Now()
 	b := batchJob{Provider: requests[0].Provider.Name, At: now.UTC()}
 	for _, q := range requests {
-		body, err := provider.RequestBody(q.Provider, q.ModelQuestion)
+		body, err := provider.RequestBody(q.Provider, q.LLMRequest)
 		if err != nil {
 			return err
 		}

@@ -210,7 +210,7 @@ func (s *Service) readyForRelease(ctx context.Context, round *deferralRound, r d
 
 // maxRequestCost returns an upper bound on the cost of the LLM request q, in millionths of the currency unit.
 func (s *Service) maxRequestCost(q fill.Request) (int64, error) {
-	body, err := provider.RequestBody(q.Provider, q.ModelQuestion)
+	body, err := provider.RequestBody(q.Provider, q.LLMRequest)
 	if err != nil {
 		return 0, err
 	}

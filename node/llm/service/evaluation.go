@@ -33,7 +33,7 @@ const (
 
 // evaluation is the shared state record of a model evaluation on reviewed documents.
 type evaluation struct {
-	doc.ModelTrial
+	doc.Evaluation
 	Answers []evaluationSample `json:"answers,omitempty"`
 }
 
@@ -77,7 +77,7 @@ func (s *Service) Evaluations() ([]doc.Evaluation, error) {
 		if !t.Ended && time.Since(t.Seen) > heartbeatTimeout {
 			t.Ended, t.Error = true, "the node running the evaluation has stopped: start it again; responses already received are not charged again"
 		}
-		out = append(out, t.ModelTrial)
+		out = append(out, t.Evaluation)
 	}
 	slices.SortFunc(out, func(a, b doc.Evaluation) int { return cmp.Compare(a.Provider, b.Provider) })
 	return out, nil
@@ -223,7 +223,7 @@ func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Re
 // evaluation is already running or no document can be used.
 func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc.EvaluationOptions) (doc.Evaluation, error) {
 	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
-		return old.ModelTrial, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
+		return old.Evaluation, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
 	}
 	plan, documents, err := s.planEvaluation(ctx, name, opts)
 	if err != nil {
@@ -237,11 +237,11 @@ func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc
 		return doc.Evaluation{}, err
 	}
 	now := time.Now().UTC()
-	t := evaluation{ModelTrial: doc.Evaluation{
+	t := evaluation{Evaluation: doc.Evaluation{
 		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(documents), Most: plan.Most,
 	}}
 	if err := s.saveEvaluation(ctx, t, true); err != nil {
-		return t.ModelTrial, err
+		return t.Evaluation, err
 	}
 	s.work.Go(func(ctx context.Context) {
 		ctx, cancel := context.WithCancel(ctx)
@@ -251,7 +251,7 @@ func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc
 		s.mu.Unlock()
 		s.runEvaluation(ctx, &evaluationRun{trial: t, provider: p}, documents)
 	})
-	return t.ModelTrial, nil
+	return t.Evaluation, nil
 }
 
 // saveEvaluation stores t, the state of a test of an LLM on reviewed documents, in the cluster's shared state.

@@ -14,7 +14,7 @@ func (s *site) ended(name string) doc.Evaluation {
 	s.t.Helper()
 	for limit := time.Now().Add(5 * time.Minute); time.Now().Before(limit); time.Sleep(10 * time.Millisecond) {
 		if t, ok := s.loadEvaluation(name); ok && t.Ended {
-			return t.ModelTrial
+			return t.Evaluation
 		}
 	}
 	s.t.Fatal("the trial does not end")

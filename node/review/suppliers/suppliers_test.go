@@ -139,7 +139,7 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	if _, err := b.ResolveAccount(t.Context(), r.ID, doc.AccountResolution{Answer: doc.AccountRight}, "user:anna"); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("without who was asked: %v", err)
 	}
-	bySource := sight.NewContext(t.Context(), sight.Sight{Sources: []string{"key:scanner"}})
+	bySource := sight.NewContext(t.Context(), sight.Scope{Sources: []string{"key:scanner"}})
 	if _, err := b.ResolveAccount(bySource, r.ID, doc.AccountResolution{Answer: doc.AccountRight, Asked: "Ms Lund"}, "user:ben"); doc.CodeOf(err) != doc.Forbidden {
 		t.Errorf("confirming with a scope that lacks other invoices: got %v, want Forbidden", err)
 	}

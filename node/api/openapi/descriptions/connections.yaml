@@ -165,7 +165,7 @@ schemas:
       refused: Number of objects that were permanently rejected.
       unread: The first few objects that were not imported.
       listed_at: Time of the last listing.
-  doc.Unread:
+  doc.FailedImport:
     description: A bucket object that could not be imported.
     properties:
       key: Name of the object.
@@ -177,7 +177,7 @@ schemas:
       name: Name of the bucket connection.
       setting: The tested settings, without the secret.
       abilities: Result for each capability.
-  doc.Ability:
+  doc.BucketCapability:
     description: The result of testing one capability of a bucket's server.
     properties:
       name: Name of the capability.

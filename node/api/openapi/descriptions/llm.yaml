@@ -54,7 +54,7 @@ schemas:
       ends: Date on which the provider retires the model (YYYY-MM-DD).
       successor: Replacement model named by the provider.
       timeout_seconds: "Time limit for one request, at most 3600. Default: 600 for a local model, 30 for an external one."
-  doc.Abilities:
+  doc.ModelCapabilities:
     description: The features that an LLM supports.
     properties:
       pictures: True if the model accepts images.
@@ -70,7 +70,7 @@ schemas:
       cached: "Price of a million cached input tokens, in millionths of the currency. Default: the input price."
       write: "Price of a million input tokens written to the cache, in millionths of the currency. Default: the input price."
       batch: "Percentage of the prices that is charged in a batch. Default: the full price."
-  doc.PictureRule:
+  doc.ImageTokenRule:
     description: "The token cost of an image: base, plus tile for each full or partial square after scaling."
     properties:
       base: Tokens per image.
@@ -78,25 +78,25 @@ schemas:
       side: Side of a square in pixels.
       fit: Maximum length of the image's long side in pixels.
       short: Maximum length of the short side in pixels, applied after fit.
-  doc.CloudPolicy:
+  doc.EgressPolicy:
     description: Which data may be sent to external LLM providers.
     properties:
       rules: The rules. Without a matching rule nothing is sent; of several, the most restrictive applies.
-  doc.CloudRule:
+  doc.EgressRule:
     description: The disclosure level of matching fields.
     properties:
       type: Document type. Empty matches all.
       field: Field name. Empty matches all.
       source: Channel, such as http or folder. Empty matches all.
       allow: "Disclosure level: never, text (lines around unverified values), masked (all lines, with names and identifying numbers redacted), crop (text and an image of those lines) or page (whole pages)."
-  doc.CloudCap:
+  doc.SpendingLimit:
     description: A spending limit for the whole cluster. Every limit that matches a request applies.
     properties:
       per: "Period: day or month, in UTC."
       type: Document type. Empty matches all.
       source: Channel. Empty matches all.
       micros: Limit in millionths of the configured currency.
-  doc.CloudWait:
+  doc.DeferralRule:
     description: A daily time window to which the LLM requests of matching documents are deferred.
     properties:
       type: Document type. Empty matches all.
@@ -124,17 +124,17 @@ schemas:
       trials: The latest evaluation of each model.
       models: Health of each enabled model.
       unanswered: Number of unreviewed documents that got no response during an outage.
-  doc.CapUse:
+  doc.SpendingLimitUsage:
     description: A spending limit and its usage.
     properties:
       drawn: "Amount that the nodes have reserved, in millionths of the currency: the spending plus a small allowance."
       spent: Upper bound of the spending, in millionths of the currency.
-  doc.CloudSpent:
+  doc.LLMSpending:
     description: Upper bounds of LLM spending.
     properties:
       today: Spending today, in millionths of the configured currency.
       month: Spending this month, in millionths of the configured currency.
-  doc.CloudStop:
+  doc.EmergencyStop:
     description: An emergency stop of all LLM requests.
     properties:
       by: Who triggered the stop.
@@ -175,13 +175,13 @@ schemas:
       weeks: The Monday of each week, oldest first.
       types: Counts for each document type with LLM requests.
       cut: True if there were too many documents to count them all.
-  doc.AskedType:
+  doc.LLMTypeUsage:
     description: Weekly counts for one document type.
     properties:
       type: Name of the document type.
       read: Number of documents processed in each week.
       asked: Number of documents sent to an LLM in each week.
-  doc.Asked:
+  doc.LLMValue:
     description: A value that an LLM returned and that was found on the page. It need not be the field's current value.
     properties:
       field: Field name.
@@ -189,7 +189,7 @@ schemas:
       value: The value.
       score: Uncalibrated agreement with local extraction, from 0 to 1.
       read: The locally extracted value, if the LLM's value replaced it.
-  doc.Guess:
+  doc.TypeSuggestion:
     description: An LLM's classification of a document.
     properties:
       type: Name of a document type. Empty if none fits.
@@ -227,7 +227,7 @@ schemas:
       fields: Results by field.
       error: Why the evaluation failed.
       approved: True if the model was approved after this evaluation.
-  doc.TrialField:
+  doc.EvaluationField:
     description: An LLM's results for one field in an evaluation.
     properties:
       type: Name of the document type.
@@ -249,7 +249,7 @@ schemas:
       minutes: Expected response time in total, in minutes.
       left: Remainder of the tightest spending limit, in millionths of the currency. Absent if there is no limit.
       enough: Number of documents after which that limit is reached; 0 if it is not reached.
-  doc.Sending:
+  doc.EgressRequest:
     description: An outbound LLM request.
     properties:
       document: Document ID.
@@ -266,7 +266,7 @@ schemas:
       attempt: Number of the attempt, counted from 1.
       trial: True if the request is part of an evaluation.
       batch: True if the request was sent through the batch API.
-  doc.Sent:
+  doc.SentRequest:
     description: An authorised LLM request.
     properties:
       to: Host and port of the provider.
@@ -283,7 +283,7 @@ schemas:
     description: An entry of the egress log with its request body.
     properties:
       body: The request body in Base64. Empty once it has expired or the document has been erased.
-  doc.SendingOutcome:
+  doc.EgressOutcome:
     description: The outcome of an LLM request.
     properties:
       status: HTTP status of the response; 0 if there was none.

@@ -61,7 +61,7 @@ schemas:
       note: Note for the reviewer.
       by: Who assigned the document.
       at: Time of the assignment.
-  doc.Look:
+  doc.Approval:
     description: One person's approval under two-person approval.
     properties:
       by: Who approved.
@@ -91,7 +91,7 @@ schemas:
       value: Value of the finding. A finding with another value is open again.
       by: Who acknowledged the finding.
       at: Time of the acknowledgement.
-  doc.Twin:
+  doc.Duplicate:
     description: A suspected duplicate and the decision on it.
     properties:
       id: ID of the other document. Empty for a reminder whose invoice was never received.
@@ -113,7 +113,7 @@ schemas:
       once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
       answer: "The decision: right (confirmed with the supplier and trusted from now on), once (accepted for this document only) or fraud (the document is rejected)."
       asked: Who at the supplier confirmed the account.
-  doc.AccountSaid:
+  doc.AccountDecisionRecord:
     description: A recorded decision on a bank account that was not on file for the supplier.
     properties:
       account: The bank account.

@@ -100,7 +100,7 @@ schemas:
       unproven: Number of suppliers with an untrusted bank account.
       lists: Imported lists, newest first.
       conflicts: Finished invoices that contradict the supplier data. Only on the first page.
-  doc.SupplierLine:
+  doc.SupplierSummary:
     description: A supplier as a row of the list.
     properties:
       id: Supplier ID.

@@ -63,20 +63,20 @@ schemas:
       changed: Documents whose result changed, the worst first.
       read: Full extraction of a few documents, examples first. Here the verdict is same for a value that was found, better for an accepted one and worse for a missing required one.
       through: Effect on straight-through processing. Absent for a new type.
-  doc.TypeThrough:
+  doc.AutomationImpact:
     description: How many recent documents would be processed without review, before and after a change to their type.
     properties:
       documents: Number of recent documents, at most 500.
       before: Number processed without review under the current definition.
       now: Number processed without review under the draft.
-  doc.TriedDocument:
+  doc.DryRunDocument:
     description: One document's result in a dry run.
     properties:
       id: Document ID.
       name: File name.
       verdict: One of same, better, worse and different.
       fields: The fields that differ.
-  doc.TriedField:
+  doc.DryRunField:
     description: A field's value before and after a change to the document type.
     properties:
       name: Field name.
