@@ -7,7 +7,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/members/nodeaddr"
 )
 
 // Cluster configures how this node and the other nodes of its cluster reach each other, and which cluster it joins
@@ -33,14 +33,14 @@ type Cluster struct {
 
 func (c Cluster) validate() error {
 	if c.Listen != "" {
-		if _, port, err := members.SplitPort(c.Listen); err != nil || port > 65534 {
+		if _, port, err := nodeaddr.SplitPort(c.Listen); err != nil || port > 65534 {
 			return fmt.Errorf("cluster.listen: %q is not host:port with a port of at most 65534 (the next one is used, too)", c.Listen)
 		}
 	}
 	if c.Advertise != "" {
 		host, err := c.Advertise, error(nil)
 		if strings.Contains(host, ":") && net.ParseIP(host) == nil {
-			host, _, err = members.SplitPort(c.Advertise)
+			host, _, err = nodeaddr.SplitPort(c.Advertise)
 		}
 		if ip := net.ParseIP(host); err != nil || host == "" || strings.ContainsFunc(host, unicode.IsSpace) || (ip != nil && ip.IsUnspecified()) {
 			return fmt.Errorf("cluster.advertise: %q is not a host or host:port at which other nodes can reach this node", c.Advertise)
@@ -55,8 +55,8 @@ func (c Cluster) validate() error {
 	if c.Join == "" {
 		return nil
 	}
-	for _, addr := range members.SplitJoin(c.Join) {
-		if host, port, err := members.SplitPort(addr); err != nil || host == "" || port == 0 {
+	for _, addr := range nodeaddr.SplitJoin(c.Join) {
+		if host, port, err := nodeaddr.SplitPort(addr); err != nil || host == "" || port == 0 {
 			return fmt.Errorf("cluster.join: %q is not the host:port of a node (port 8421 unless you chose another)", addr)
 		}
 	}
@@ -64,6 +64,6 @@ func (c Cluster) validate() error {
 }
 
 // Address returns this node's name and its API and cluster addresses.
-func (c Config) Address() members.Address {
-	return members.Address{Name: c.Cluster.Name, API: c.Listen, PlainHTTP: c.PlainHTTP, Peer: c.Cluster.Listen, Advertise: c.Cluster.Advertise}
+func (c Config) Address() nodeaddr.Address {
+	return nodeaddr.Address{Name: c.Cluster.Name, API: c.Listen, PlainHTTP: c.PlainHTTP, Peer: c.Cluster.Listen, Advertise: c.Cluster.Advertise}
 }

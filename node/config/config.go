@@ -13,14 +13,13 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/BurntSushi/toml"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/ocr"
-	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
+	"github.com/recto-edge/recto/node/reader/limits"
 )
 
 // Config is the node's file: what needs a restart to change. Everything that
@@ -140,7 +139,7 @@ type Folder struct {
 
 // Default is the configuration of a node that was told nothing.
 func Default() Config {
-	reading := reader.DefaultLimits()
+	reading := limits.Default()
 	return Config{
 		Data:         "recto-data",
 		Listen:       "127.0.0.1:8420",
@@ -208,8 +207,8 @@ func (c Config) Validate() error {
 		return fmt.Errorf("limits: page_timeout and file_timeout must be positive")
 	case c.Learn.After <= 0 || c.Learn.Quiet <= 0:
 		return fmt.Errorf("learn: after and quiet must be positive")
-	case ocr.CheckLanguages(c.Reading.Languages) != nil:
-		return fmt.Errorf("reading.languages: %w", ocr.CheckLanguages(c.Reading.Languages))
+	case alphabet.CheckLanguages(c.Reading.Languages) != nil:
+		return fmt.Errorf("reading.languages: %w", alphabet.CheckLanguages(c.Reading.Languages))
 	case !slices.Contains([]string{"files", "s3", "azure"}, c.Blob.Kind):
 		return fmt.Errorf("blob.kind: %q is not files, s3 or azure", c.Blob.Kind)
 	case c.Blob.Kind == "azure" && c.Blob.Azure.URL == "":
@@ -244,8 +243,8 @@ func (c Config) TLS() bool {
 }
 
 // Reading gives the limits of reading a document.
-func (l Limits) Reading() reader.Limits {
-	return reader.Limits{MaxBytes: l.MaxBytes, MaxPages: l.MaxPages, MaxPixels: l.MaxPixels, PageTimeout: l.PageTimeout, FileTimeout: l.FileTimeout}
+func (l Limits) Reading() limits.Limits {
+	return limits.Limits{MaxBytes: l.MaxBytes, MaxPages: l.MaxPages, MaxPixels: l.MaxPixels, PageTimeout: l.PageTimeout, FileTimeout: l.FileTimeout}
 }
 
 func loopback(host string) bool {
@@ -265,14 +264,8 @@ func (c Config) WorkersOrCores() int {
 // worst, in bytes: a large scan with the models loaded.
 const perWorker = 512 << 20
 
-// totalMemory gives the machine's memory in bytes.
-func totalMemory() uint64 {
-	var info syscall.Sysinfo_t
-	if syscall.Sysinfo(&info) != nil {
-		return 1 << 40 // not known: the cores decide
-	}
-	return info.Totalram * uint64(info.Unit)
-}
+// unknownMemory stands in for a memory size that cannot be read. It is so large that the number of cores decides.
+const unknownMemory = 1 << 40
 
 // Secret gives the S3 secret from the file or the environment.
 func (c S3) Secret() string { return cmp.Or(c.SecretKey, os.Getenv("RECTO_S3_SECRET_KEY")) }

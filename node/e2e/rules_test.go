@@ -30,7 +30,7 @@ var layers = map[string][]string{
 	"embedded/precompile":       {"embedded/pdfium", "embedded/zxing"},
 	"embedded/brokertest":       {"embedded/broker"},
 	"ui":                        {},
-	"node/config":               {"node/doc", "node/extract/ocr", "node/reader", "node/members"},
+	"node/config":               {"node/doc", "node/extract/ocr/alphabet", "node/reader/limits", "node/members/nodeaddr"},
 	"node/auth/local":           {"node/auth", "embedded/durable"},
 	"node/sys/datadir":          {"node/doc", "embedded/durable"},
 	"node/sys/jpegdnl":          {},

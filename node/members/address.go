@@ -13,44 +13,20 @@ import (
 	"syscall"
 
 	"github.com/recto-edge/recto/embedded/broker"
+	"github.com/recto-edge/recto/node/members/nodeaddr"
 )
 
 // Address holds the name and listen addresses of this node.
-type Address struct {
-	Name      string // display name; empty: the host name
-	API       string // host:port of the API
-	PlainHTTP bool   // the API is served without TLS
-	Peer      string // host:port for other nodes; empty: derived from API. The broker uses the next port
-	Advertise string // host or host:port at which other nodes reach Peer; empty: detected
-}
+type Address = nodeaddr.Address
 
 // peerPort is the default port for traffic between nodes. Broker routes use the next port.
 const peerPort = 8421
 
-// DisplayName returns the configured name of the node, or else the host name, or else "recto".
-func (a Address) DisplayName() string {
-	if a.Name != "" {
-		return a.Name
-	}
-	name, err := os.Hostname()
-	if err != nil || name == "" {
-		return "recto"
-	}
-	return name
-}
-
 // SplitPort splits host:port and checks the port.
-func SplitPort(addr string) (host string, port int, err error) {
-	host, p, err := net.SplitHostPort(addr)
-	if err != nil {
-		return "", 0, err
-	}
-	port, err = strconv.Atoi(p)
-	if err == nil && (port < 0 || port > 65535) {
-		err = fmt.Errorf("port %d", port)
-	}
-	return host, port, err
-}
+func SplitPort(addr string) (host string, port int, err error) { return nodeaddr.SplitPort(addr) }
+
+// SplitJoin returns the addresses in a comma-separated value of --join.
+func SplitJoin(join string) []string { return nodeaddr.SplitJoin(join) }
 
 func isLoopback(host string) bool {
 	ip := net.ParseIP(host)
@@ -60,7 +36,7 @@ func isLoopback(host string) bool {
 // peerAddr returns the host:port on which this node listens for other nodes. That is a.Peer, if set. Otherwise it
 // is the API's host with the default port peerPort. If the API already uses that port or the broker's default
 // port, the port after the API's is used. If the API's port is 0, so is the result's.
-func (a Address) peerAddr() string {
+func peerAddr(a Address) string {
 	if a.Peer != "" {
 		return a.Peer
 	}
@@ -81,8 +57,8 @@ func (a Address) peerAddr() string {
 // availablePeerAddr returns the host:port on which this node should listen for other nodes. If no address is
 // configured and the default peer or broker port is in use, it returns port 0, so that a free port is chosen. That
 // is safe because a single node needs no fixed port, and joining nodes are given the actual port.
-func (a Address) availablePeerAddr() string {
-	peer := a.peerAddr()
+func availablePeerAddr(a Address) string {
+	peer := peerAddr(a)
 	host, port, err := SplitPort(peer)
 	if a.Peer != "" || err != nil || port == 0 {
 		return peer
@@ -157,7 +133,7 @@ func freeAddrExcept(host, other string) (string, error) {
 // joinCommand returns the "recto up" command line that makes a new node join this node's cluster. peer is the
 // address at which this node is reached, and token is the join token. Unless peer is a loopback address, the
 // command also exposes the new node's API on the same port as this node's.
-func (a Address) joinCommand(peer, token string) string {
+func joinCommand(a Address, peer, token string) string {
 	args := []string{"recto up"}
 	host, _, err := SplitPort(peer)
 	_, port, err2 := SplitPort(a.API)

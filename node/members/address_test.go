@@ -15,7 +15,7 @@ func TestPeerAddresses(t *testing.T) {
 		{"127.0.0.1:0", "", "127.0.0.1:0", "127.0.0.1:0"},
 		{"127.0.0.1:8420", "10.0.0.7:9000", "10.0.0.7:9000", "10.0.0.7:9001"},
 	} {
-		peer := Address{API: tt.listen, Peer: tt.cluster}.peerAddr()
+		peer := peerAddr(Address{API: tt.listen, Peer: tt.cluster})
 		route, err := nextPortAddr(peer)
 		if err != nil || peer != tt.peer || route != tt.route {
 			t.Errorf("listen %s, cluster.listen %q: members on %s, routes on %s, %v; want %s and %s", tt.listen, tt.cluster, peer, route, err, tt.peer, tt.route)
@@ -36,15 +36,15 @@ func TestPeerAddresses(t *testing.T) {
 func TestJoinCommand(t *testing.T) {
 	t.Parallel()
 	a := Address{API: ":8420"}
-	if got, want := a.joinCommand("10.0.0.5:8421", "rct1.a"), "recto up --listen :8420 --join 10.0.0.5:8421 --token rct1.a"; got != want {
+	if got, want := joinCommand(a, "10.0.0.5:8421", "rct1.a"), "recto up --listen :8420 --join 10.0.0.5:8421 --token rct1.a"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 	a.PlainHTTP = true
-	if got, want := a.joinCommand("[fd00::7]:8421", "t"), "recto up --listen :8420 --plain-http --join [fd00::7]:8421 --token t"; got != want {
+	if got, want := joinCommand(a, "[fd00::7]:8421", "t"), "recto up --listen :8420 --plain-http --join [fd00::7]:8421 --token t"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 	a = Address{API: "127.0.0.1:8420"}
-	if got, want := a.joinCommand("127.0.0.1:8421", "t"), "recto up --join 127.0.0.1:8421 --token t"; got != want {
+	if got, want := joinCommand(a, "127.0.0.1:8421", "t"), "recto up --join 127.0.0.1:8421 --token t"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 }

@@ -22,7 +22,7 @@ func (m *Members) Token(ctx context.Context, ttl time.Duration, by string) (doc.
 		return doc.JoinToken{}, WrapControlError("create join token", err)
 	}
 	m.log.Info("join token created", "by", by, "until", until)
-	t := doc.JoinToken{Token: token, Expires: until, Command: m.cfg.Address.joinCommand(self.Peer, token)}
+	t := doc.JoinToken{Token: token, Expires: until, Command: joinCommand(m.cfg.Address, self.Peer, token)}
 	if isLoopback(host) {
 		t.Note = "Only a node on the same machine can join, because this node listens for other nodes on " + host + ". To let other machines join, start it with --listen :8420 and --peer-listen :8421."
 	}

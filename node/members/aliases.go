@@ -11,11 +11,6 @@ import (
 
 // This file keeps former public names working.
 
-// Called is the former name of [Address.DisplayName].
-//
-// Deprecated: Use [Address.DisplayName].
-func (a Address) Called() string { return a.DisplayName() }
-
 // Unlimiting is the former name of [Members.NodesWithoutAccessScopes].
 //
 // Deprecated: Use [Members.NodesWithoutAccessScopes].

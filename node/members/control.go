@@ -69,7 +69,7 @@ func (m *Members) openControl(ctx context.Context) error {
 
 // ControlConfig returns the configuration of this node's control plane.
 func ControlConfig(cfg Config) (cluster.Config, error) {
-	peer := cfg.Address.availablePeerAddr()
+	peer := availablePeerAddr(cfg.Address)
 	route, err := routeAddress(cfg.Dir, peer, cfg.Address.API)
 	if err != nil {
 		return cluster.Config{}, err

@@ -15,15 +15,6 @@ import (
 	"github.com/recto-edge/recto/cluster"
 )
 
-// SplitJoin returns the addresses in a comma-separated value of --join.
-func SplitJoin(join string) []string {
-	addrs := strings.Split(join, ",")
-	for i := range addrs {
-		addrs[i] = strings.TrimSpace(addrs[i])
-	}
-	return addrs
-}
-
 // firstPod matches the address of the first pod of a StatefulSet, such as recto-0.recto-nodes:8421.
 var firstPod = regexp.MustCompile(`^([a-z][a-z0-9-]*)-0(\.[a-z0-9-]+-nodes[.:].*)$`)
 

@@ -22,27 +22,20 @@ import (
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/ocr"
+	"github.com/recto-edge/recto/node/reader/limits"
 )
 
 // Limits bounds the resources that one file may use.
-type Limits struct {
-	MaxBytes    int64         // per file
-	MaxPages    int           // per document
-	MaxPixels   int           // per page
-	PageTimeout time.Duration // working time to decode one page
-	FileTimeout time.Duration // time to process one document
-}
+type Limits = limits.Limits
 
 // DefaultLimits returns the limits that apply unless others are configured.
-func DefaultLimits() Limits {
-	return Limits{MaxBytes: 512 << 20, MaxPages: 2000, MaxPixels: 50_000_000, PageTimeout: 30 * time.Second, FileTimeout: 10 * time.Minute}
-}
+func DefaultLimits() Limits { return limits.Default() }
 
 // scanDPI is the resolution to which finer scans in PDFs are downsampled. At full resolution they took twice the
 // time and memory and gave no better results.
 const scanDPI = 200
 
-func (l Limits) decodeLimits() decode.Limits {
+func decodeLimits(l Limits) decode.Limits {
 	return decode.Limits{MaxPages: l.MaxPages, MaxPixels: l.MaxPixels, PageTimeout: l.PageTimeout, FileTimeout: l.FileTimeout, MaxDPI: scanDPI}
 }
 
@@ -116,7 +109,7 @@ func Open(c Config) (*Reader, error) {
 		PDF:    pdfEngine{pdf, photos},
 		OCR:    ocr.New(ocr.Config{Detector: detector, Recogniser: recogniser, Charset: onnx.Charset(), Spelling: onnx.Spelling(), Languages: c.Languages}),
 		Codes:  codes,
-		Limits: c.Limits.decodeLimits(),
+		Limits: decodeLimits(c.Limits),
 	})
 	return r, nil
 }

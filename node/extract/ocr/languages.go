@@ -1,10 +1,10 @@
 package ocr
 
 import (
-	"fmt"
 	"math"
-	"sort"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
 )
 
 // The recogniser reads all Latin scripts of Europe at once. On faint or broken
@@ -13,13 +13,7 @@ import (
 // in Config count, or else those for which the page itself speaks.
 
 // packs are the marked letters of each language, as small letters.
-var packs = map[string]string{
-	"cs": "áčďéěíňóřšťúůýž", "da": "æøåé", "de": "äöüß", "en": "", "es": "áéíñóúü", "et": "äõöüšž",
-	"fi": "äöå", "fr": "àâæçèéêëîïôœùûüÿ", "hr": "čćđšž", "hu": "áéíóöőúüű", "is": "áðéíóúýþæö",
-	"it": "àèéìòù", "lt": "ąčęėįšųūž", "lv": "āčēģīķļņšūž", "mt": "ċġħż", "nl": "éëïóöü", "no": "æøåéòô",
-	"pl": "ąćęłńóśźż", "pt": "áâãàçéêíóôõú", "ro": "ăâîșțşţ", "sk": "áäčďéíĺľňóôŕšťúýž", "sl": "čšž",
-	"sv": "åäöé", "tr": "çğıöşüâî",
-}
+var packs = alphabet.Diacritics
 
 // plains gives each marked letter the plain one that it is taken for. The
 // typographic apostrophe counts as one: on tills it is a worn plain one.
@@ -40,25 +34,8 @@ func plainLetters(rows ...string) map[rune]rune {
 	return out
 }
 
-// Languages are the codes (ISO 639-1) that Config.Languages may hold.
-func Languages() []string {
-	out := make([]string, 0, len(packs))
-	for code := range packs {
-		out = append(out, code)
-	}
-	sort.Strings(out)
-	return out
-}
-
-// CheckLanguages says which of the codes is not among Languages.
-func CheckLanguages(codes []string) error {
-	for _, c := range codes {
-		if _, ok := packs[c]; !ok {
-			return fmt.Errorf("unknown language %q; the supported languages are %s", c, strings.Join(Languages(), ", "))
-		}
-	}
-	return nil
-}
+// CheckLanguages returns an error that names the first of the codes that is not a supported language.
+func CheckLanguages(codes []string) error { return alphabet.CheckLanguages(codes) }
 
 const (
 	// foreign is how likely a marked letter is that the language does not use,
