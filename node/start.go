@@ -81,8 +81,10 @@ func (n *Node) openData(context.Context) error {
 		return err
 	}
 	n.onStop("data folder", func(context.Context) error { return unlock() })
-	n.id, err = datadir.LoadIdentity(n.cfg.Data)
-	return err
+	if n.id, err = datadir.LoadIdentity(n.cfg.Data); err != nil {
+		return err
+	}
+	return n.restoreName()
 }
 
 func (n *Node) startControl(ctx context.Context) error {
@@ -100,6 +102,7 @@ func (n *Node) startControl(ctx context.Context) error {
 		}
 	}
 	n.members = m
+	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 	n.types = doctypes.New(m.State())
 	n.auth = auth.New(auth.Config{Unlimiting: m.NodesWithoutAccessScopes}, m.State())
 	n.parts.set(partControl, partOK, "")

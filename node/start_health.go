@@ -22,7 +22,6 @@ func (n *Node) openHealth() {
 	n.health = health.NewMonitor(func() []doc.Connection { return n.connections.All() }, n.log.With("component", "health"))
 	n.localFacts.Store(&health.NodeFacts{})
 	n.metrics.RegisterSet(health.Gauges, n.health.Measure)
-	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 }
 
 // startHealth starts the health checks. It runs before the document log is opened, which needs a quorum.

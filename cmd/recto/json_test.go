@@ -22,6 +22,7 @@ import (
 var withoutJSON = map[string]string{
 	"up": "runs until it is stopped", "worker": "runs until it is stopped", "llm serve": "runs until it is stopped",
 	"smb": "prints a script", "completion": "prints a script", "man": "prints roff", "audit procedure": "prints an HTML file",
+	"ready": "its result is the exit code",
 }
 
 // notRun lists the commands whose --json TestJSONEverywhere does not run, with the reason.

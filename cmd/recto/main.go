@@ -63,6 +63,7 @@ func commands() []cli.Group {
 			cluster.Worker,
 			cluster.Status,
 			cluster.Health,
+			cluster.Ready,
 			cluster.Nodes,
 			cluster.Token,
 			cluster.Drain,

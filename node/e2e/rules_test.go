@@ -22,7 +22,7 @@ const module = "github.com/recto-edge/recto/"
 // layers says which of our own packages a package may import. The longest
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
-	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/store/backup", "node/sys/terminal", "node/health"},
+	"cmd":                       {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/sys/container", "node/store/backup", "node/sys/terminal", "node/health"},
 	"cmd/recto/learning":        {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
 	"cmd/recto/llm":             {"node/client", "cmd/recto/cli", "node/doc", "node/llm/local", "node/sys/terminal"},
 	"cluster":                   {},
@@ -32,6 +32,7 @@ var layers = map[string][]string{
 	"ui":                        {},
 	"node/config":               {"node/doc", "node/extract/ocr/alphabet", "node/reader/limits", "node/members/nodeaddr"},
 	"node/auth/local":           {"node/auth", "embedded/durable"},
+	"node/sys/container":        {},
 	"node/sys/datadir":          {"node/doc", "embedded/durable"},
 	"node/sys/jpegdnl":          {},
 	"node/extract/decode":       {"node/doc", "node/extract", "node/sys/jpegdnl"},
@@ -54,7 +55,7 @@ var layers = map[string][]string{
 	"node/api/manual":           {"node/doc", "node/auth", "node/api", "docs", "ui"},
 	"node/api/samples":          {"node/doc", "node/auth", "node/api", "packaging/samples"},
 	"packaging/samples":         {},
-	"node/api/certs":            {"embedded/durable"},
+	"node/api/certs":            {"embedded/durable", "node/sys/container"},
 	"node/api/exports":          {"node/doc", "node/auth", "node/api", "node/export/datev", "node/export/batches", "ui"},
 	"node/export/batches":       {"node/doc", "node/store/setting", "node/store/blob", "node/export"},
 	"node/doc/accounting":       {"node/doc"},

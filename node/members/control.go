@@ -20,6 +20,9 @@ var Levels = [2]int{1, 2}
 
 const levelFence = 2
 
+// controlDir is the control plane's folder inside the data folder.
+const controlDir = "control"
+
 // Capabilities that a node advertises to other nodes.
 const (
 	skillOCR         = "ocr"       // runs OCR on page images
@@ -75,10 +78,15 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 		return cluster.Config{}, err
 	}
 	return cluster.Config{
-		Dir: filepath.Join(cfg.Dir, "control"), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
+		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
 		Skills: []string{skillOCR, skillRenew, skillAccessScope}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 	}, nil
+}
+
+// StoredName returns the name that the stopped node with the given ID last had, or "" if it has not run in dataDir.
+func StoredName(dataDir, nodeID string) (string, error) {
+	return cluster.StoredName(filepath.Join(dataDir, controlDir), nodeID)
 }
 
 // writeJSON writes v to the file at path as JSON.

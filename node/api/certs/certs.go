@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/node/sys/container"
 )
 
 const (
@@ -54,6 +55,7 @@ type Certificates struct {
 	host              string
 	log               *slog.Logger
 	now               func() time.Time
+	hostName          func() (string, error)
 
 	mu      sync.Mutex
 	cert    *tls.Certificate
@@ -64,7 +66,7 @@ type Certificates struct {
 // Open loads the site's certificate, or the node's own for host, which it
 // makes when there is none.
 func Open(f Files, host string) (*Certificates, error) {
-	c := &Certificates{certFile: f.Cert, keyFile: f.Key, host: host, log: f.Logger, now: time.Now}
+	c := &Certificates{certFile: f.Cert, keyFile: f.Key, host: host, log: f.Logger, now: time.Now, hostName: os.Hostname}
 	if c.certFile == "" {
 		if f.Dir == "" {
 			return nil, fmt.Errorf("listen on %s: configure a certificate, a folder for a self-signed certificate, or plain HTTP", f.Addr)
@@ -148,7 +150,8 @@ func (c *Certificates) stale(cert *tls.Certificate) bool {
 		return true
 	}
 	for _, name := range c.names() {
-		if leaf.VerifyHostname(name) != nil {
+		// A recreated container has a new ID as its host name. Clients that trust the certificate must keep working.
+		if leaf.VerifyHostname(name) != nil && (name == c.host || !container.IsID(name)) {
 			return true
 		}
 	}
@@ -159,7 +162,7 @@ func (c *Certificates) stale(cert *tls.Certificate) bool {
 // listen on, and the machine's name.
 func (c *Certificates) names() []string {
 	names := []string{"localhost"}
-	if h, err := os.Hostname(); err == nil && h != "" {
+	if h, err := c.hostName(); err == nil && h != "" {
 		names = append(names, h)
 	}
 	if ip := net.ParseIP(c.host); c.host != "" && (ip == nil || !ip.IsUnspecified()) {
