@@ -12,18 +12,21 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
 )
 
-// The duplicate index has two keys per invoice, by which the same invoice is found in another file:
+// The duplicate index has two kinds of keys, by which the same invoice is found in another file:
 //
-//	'n', hash of the number, complement of the row key → nothing
+//	'n', hash of a spelling of the number, complement of the row key → nothing
 //	's', hash of date and total, complement of the row key → nothing
 //
 // The supplier is not part of the keys: OCR may spell its name differently, so names are compared rather than
 // looked up. As for the state index, the log position up to which the index is valid is stored.
 var (
 	bucketDuplicates = []byte("history")
-	keyDuplicates    = []byte("history")
+	keyDuplicates    = []byte("duplicates")
+	// keyLegacyDuplicates is the position of an index without unpadded numbers, which 0.9.0 and earlier write.
+	keyLegacyDuplicates = []byte("history")
 )
 
 const (
@@ -35,8 +38,8 @@ const (
 // documents may share a date and total, but few share a number.
 var maxDuplicateCandidates = map[byte]int{byNumber: 500, bySum: 100}
 
-// duplicateKeys returns the keys under which a document is entered in the index that finds duplicate invoices. One
-// key is derived from the invoice number, and another from the date and total. facts holds those values, and
+// duplicateKeys returns the keys under which a document is entered in the index that finds duplicate invoices. They
+// are derived from the invoice number, and from the date and total. facts holds those values, and
 // rowKey is the document's key in the main index. It returns nil if docType is not the invoice type or facts is
 // nil.
 func duplicateKeys(rowKey []byte, docType string, facts *doc.Facts) [][]byte {
@@ -50,8 +53,8 @@ func duplicateKeys(rowKey []byte, docType string, facts *doc.Facts) [][]byte {
 	return out
 }
 
-// duplicateKeyPrefixes returns up to two key prefixes under which the index of duplicates lists the invoices that
-// resemble f. One is a hash of the invoice number, and the other a hash of the date and total. A prefix is left
+// duplicateKeyPrefixes returns the key prefixes under which the index of duplicates lists the invoices that
+// resemble f: a hash of each spelling of the invoice number, and a hash of the date and total. A prefix is left
 // out if f lacks its values.
 func duplicateKeyPrefixes(f doc.Facts) [][]byte {
 	var out [][]byte
@@ -61,7 +64,9 @@ func duplicateKeyPrefixes(f doc.Facts) [][]byte {
 			out = append(out, append([]byte{mark}, sum[:duplicateHashSize]...))
 		}
 	}
-	add(byNumber, doc.NumberKey(f.Number))
+	for _, key := range (invoiceno.Number{Text: f.Number}).Keys().Full {
+		add(byNumber, key)
+	}
 	add(bySum, f.DateTotalKey())
 	return out
 }
@@ -139,8 +144,9 @@ func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 	var applied uint64
 	current := false
 	err := b.View(func(tx *bbolt.Tx) error {
-		applied = getUint(tx.Bucket(bucketMeta), keyApplied)
-		current = tx.Bucket(bucketDuplicates) != nil && getUint(tx.Bucket(bucketMeta), keyDuplicates) == applied
+		meta := tx.Bucket(bucketMeta)
+		applied = getUint(meta, keyApplied)
+		current = tx.Bucket(bucketDuplicates) != nil && getUint(meta, keyDuplicates) == applied && meta.Get(keyLegacyDuplicates) == nil
 		return nil
 	})
 	if err != nil || current {
@@ -151,7 +157,7 @@ func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 			return err
 		}
 		_, err := tx.CreateBucket(bucketDuplicates)
-		return err
+		return errors.Join(err, tx.Bucket(bucketMeta).Delete(keyDuplicates), tx.Bucket(bucketMeta).Delete(keyLegacyDuplicates))
 	})
 	for from := []byte{}; from != nil && err == nil; {
 		var keys [][]byte

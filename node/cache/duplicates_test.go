@@ -3,6 +3,7 @@ package cache
 import (
 	"encoding/binary"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"path/filepath"
@@ -96,6 +97,20 @@ func TestAlike(t *testing.T) {
 		}
 	}()
 	check("made anew", "78", "2026-03-11", "5.00", id(1, 3))
+	check("with other padding", "RE-1", "", "", id(1))
+
+	// An earlier release has rebuilt the index with its own keys, and has applied nothing since.
+	err := db.update(func(tx *bbolt.Tx) error {
+		r := bill(1, "RE-001", "2026-03-11", "5.00")
+		unpadded := recordDuplicateKeys(r)[1]
+		return errors.Join(tx.Bucket(bucketDuplicates).Delete(unpadded), putUint(tx.Bucket(bucketMeta), keyLegacyDuplicates, 4))
+	})
+	check("with the keys of an earlier release", "RE-1", "", "", id())
+	if err := errors.Join(err, db.Close()); err != nil {
+		t.Fatal(err)
+	}
+	db = open()
+	check("after the upgrade", "RE-1", "", "", id(1))
 }
 
 // withoutFacts gives a row as the first versions wrote it.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -52,15 +53,30 @@ type claim struct {
 	Tax    string `json:"t,omitempty"` // supplier tax ID
 	// the document is a credit note
 	Credit bool `json:"c,omitempty"`
+	// Series is the hash of the invoice series. Full and Partial are the hashes of the number's variants.
+	Series  string   `json:"r,omitempty"`
+	Full    []string `json:"f,omitempty"`
+	Partial []string `json:"p,omitempty"`
 }
 
 // newClaim returns the claim for r, with its number, total and supplier hashed.
 func newClaim(r doc.Record) claim {
-	f := r.Result.Facts()
+	f, number := r.Result.Facts(), invoiceno.Of(r.Result)
+	variants := number.Variants()
 	return claim{
 		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.DateTotalKey()),
 		Seller: shortHash(nameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
+		Series: shortHash(invoiceno.Unpadded(number.Series)), Full: shortHashes(variants.Full), Partial: shortHashes(variants.Partial),
 	}
+}
+
+// shortHashes returns the shortHash of each key.
+func shortHashes(keys []string) []string {
+	hashes := make([]string, len(keys))
+	for i, key := range keys {
+		hashes[i] = shortHash(key)
+	}
+	return hashes
 }
 
 // shortHash returns a truncated, base64-encoded SHA-256 hash of s, or "" if s is empty.
@@ -84,6 +100,8 @@ func slotIndex(hash string) int {
 func (c claim) duplicateSigns(other claim) []string {
 	number, total := c.Number != "" && c.Number == other.Number, c.Sum != "" && c.Sum == other.Sum
 	seller, differentTaxID := c.Seller != "" && c.Seller == other.Seller, c.Tax != "" && other.Tax != "" && c.Tax != other.Tax
+	number = number && (c.Series == other.Series || c.Series == "" || other.Series == "")
+	variant := invoiceno.Keys{Full: c.Full, Partial: c.Partial}.Match(invoiceno.Keys{Full: other.Full, Partial: other.Partial})
 	var signs []string
 	switch {
 	case c.Credit != other.Credit || differentTaxID:
@@ -91,7 +109,7 @@ func (c claim) duplicateSigns(other claim) []string {
 		signs = []string{signNumber, signDate, signTotal}
 	case number && seller:
 		signs = []string{signNumber}
-	case total && seller && (c.Number == "" || other.Number == ""):
+	case total && seller && (c.Number == "" || other.Number == ""), total && variant && (seller || c.Tax != "" && c.Tax == other.Tax):
 		signs = []string{signDate, signTotal}
 	}
 	if signs != nil && seller {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -24,6 +25,7 @@ const numberReusePeriod = 300 * 24 * time.Hour
 // invoiceFacts holds the values of a document that duplicate detection compares.
 type invoiceFacts struct {
 	doc.Facts
+	series string
 	// the invoice number is accepted, not unverified
 	numberAccepted bool
 	numberFromOCR  bool // characters of the number may be misread
@@ -31,28 +33,28 @@ type invoiceFacts struct {
 
 // invoiceFactsOf returns the values of r that duplicate detection compares.
 func invoiceFactsOf(r doc.Record) invoiceFacts {
-	p := invoiceFacts{Facts: r.Result.Facts()}
+	p := invoiceFacts{Facts: r.Result.Facts(), series: invoiceno.Of(r.Result).Series}
 	if f := r.Result.Field("invoice_number"); f != nil && f.Value != "" {
 		p.numberAccepted, p.numberFromOCR = f.Accepted, f.Source == doc.FromOCR
 	}
 	return p
 }
 
-// mayBeDuplicate is a cheap pre-filter. It reports whether both documents are credit notes or neither is, and they
-// share a normalised number or a total.
-func (p invoiceFacts) mayBeDuplicate(o invoiceFacts) bool {
-	return p.Credit == o.Credit && (doc.NumberKey(p.Number) != "" && doc.NumberKey(p.Number) == doc.NumberKey(o.Number) || p.sameTotal(o))
+// number returns the invoice number with its series.
+func (p invoiceFacts) number() invoiceno.Number {
+	return invoiceno.Number{Series: p.series, Text: p.Number}
 }
 
 // duplicateSigns checks whether p and o appear to be the same invoice. If so, it returns the names of the
 // attributes that match: number, seller, date or total. It returns nil if the evidence is too weak to ask a
 // reviewer.
 func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
-	if !p.mayBeDuplicate(o) {
+	if p.Credit != o.Credit {
 		return nil
 	}
 	total, number := p.sameTotal(o), p.sameNumber(o)
-	totalOnly := total && (!p.numberAccepted || !o.numberAccepted || p.numberMayBeMisread(o))
+	totalOnly := total && (!p.numberAccepted || !o.numberAccepted || p.numberMayBeMisread(o) ||
+		p.number().Variants().Match(o.number().Variants()))
 	if !number && !totalOnly {
 		return nil // skip the slow name comparison: hundreds of invoices a day may share an amount
 	}
@@ -75,14 +77,23 @@ func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
 	return signs
 }
 
-// sameNumber reports whether p and o have the same invoice number. If either number comes from OCR, letters that
-// resemble digits count as equal.
+// mayMatchWithSeries reports whether indexed, whose series is unknown, would be a suspected duplicate of p in the
+// series with which the number of p begins.
+func (p invoiceFacts) mayMatchWithSeries(indexed invoiceFacts) bool {
+	indexed.series = p.number().SplitSeries().Series
+	return indexed.series != "" && p.duplicateSigns(indexed) != nil
+}
+
+// sameNumber reports whether p and o have the same invoice number, apart from separators, zero padding and a series
+// that only one of them states. If either number comes from OCR, letters that resemble digits count as equal.
 func (p invoiceFacts) sameNumber(o invoiceFacts) bool {
-	a, b := doc.NumberKey(p.Number), doc.NumberKey(o.Number)
-	if a == "" || a != b {
+	if !p.number().Keys().Match(o.number().Keys()) {
 		return false
 	}
-	return p.numberFromOCR || o.numberFromOCR || stripNumber(p.Number) == stripNumber(o.Number)
+	equal := func(a, b string) bool {
+		return stripNumber(a) == stripNumber(b) || invoiceno.Unpadded(a) == invoiceno.Unpadded(b)
+	}
+	return p.numberFromOCR || o.numberFromOCR || equal(p.Number, o.Number) || equal(p.number().String(), o.number().String())
 }
 
 // stripNumber returns an invoice number in upper case, without separators and leading zeros.
@@ -102,7 +113,7 @@ var ocrConfusions = []string{"17", "38", "08", "5S", "8B", "2Z", "6G", "06", "4A
 // numberMayBeMisread reports whether the invoice numbers of p and o could be the same number, truncated or with up
 // to two OCR errors.
 func (p invoiceFacts) numberMayBeMisread(o invoiceFacts) bool {
-	a, b := doc.NumberKey(p.Number), doc.NumberKey(o.Number)
+	a, b := doc.NumberKey(p.number().String()), doc.NumberKey(o.number().String())
 	if a == b {
 		return true
 	}

@@ -183,7 +183,10 @@ func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor s
 	if err != nil {
 		return err
 	}
-	next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Duplicate) bool { return t.ID == cause })
+	// The answer about an erased invoice stays, because an export batch may contain that invoice.
+	if other, err := b.cfg.Records.Get(ctx, cause); err != nil || other.State != doc.StateErased {
+		next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Duplicate) bool { return t.ID == cause })
+	}
 	_, err = b.decideAndAppend(ctx, next, req)
 	return err
 }

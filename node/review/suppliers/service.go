@@ -158,19 +158,19 @@ func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
 
 // findDuplicates returns the finished documents that appear to be the same invoice as r.
 func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
-	facts := r.Result.Facts()
-	similar, err := b.cfg.Records.FindDuplicates(facts)
+	own := invoiceFactsOf(r)
+	similar, err := b.findSimilar(own)
 	if err != nil {
 		return nil, fmt.Errorf("look for duplicates: %w", err)
 	}
-	own := invoiceFactsOf(r)
 	var out []duplicateMatch
 	for _, s := range similar {
 		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil || s.Channel == sample.Channel {
 			continue
 		}
 		// A finished document's number counts as accepted. The indexed facts rule out most candidates.
-		if own.duplicateSigns(invoiceFacts{Facts: *s.Facts, numberAccepted: s.Facts.Number != "", numberFromOCR: true}) == nil {
+		indexed := invoiceFacts{Facts: *s.Facts, numberAccepted: s.Facts.Number != "", numberFromOCR: true}
+		if own.duplicateSigns(indexed) == nil && !own.mayMatchWithSeries(indexed) {
 			continue
 		}
 		other, err := b.cfg.Records.Get(ctx, s.ID)
@@ -190,6 +190,26 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		}
 	}
 	return dropReusedNumbers(own, out), nil
+}
+
+// findSimilar returns the indexed invoices that share a number, or a date and total, with own. The index has no
+// series, so findSimilar looks up the number both with and without its series.
+func (b *Service) findSimilar(own invoiceFacts) ([]doc.Summary, error) {
+	similar, err := b.cfg.Records.FindDuplicates(own.Facts)
+	other := own.number().String()
+	if own.series == "" {
+		other = own.number().SplitSeries().Text
+	}
+	if err != nil || other == own.Number {
+		return similar, err
+	}
+	more, err := b.cfg.Records.FindDuplicates(doc.Facts{Number: other})
+	for _, s := range more {
+		if !slices.ContainsFunc(similar, func(found doc.Summary) bool { return found.ID == s.ID }) {
+			similar = append(similar, s)
+		}
+	}
+	return similar, err
 }
 
 // duplicateMatch is a suspected duplicate together with the attributes that match.

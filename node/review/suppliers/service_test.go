@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -79,7 +80,7 @@ func (m *member) FindDuplicates(f doc.Facts) (out []doc.Summary, err error) {
 	for _, r := range m.log[:m.at] {
 		if last, _ := m.latest(r.ID, int(m.at)); !seen[r.ID] && last.Result != nil && last.Result.Type == doc.TypeBooked {
 			facts := last.Result.Facts()
-			if doc.NumberKey(f.Number) == doc.NumberKey(facts.Number) || f.DateTotalKey() == facts.DateTotalKey() {
+			if (invoiceno.Number{Text: f.Number}).Keys().Match(invoiceno.Number{Text: facts.Number}.Keys()) || f.DateTotalKey() == facts.DateTotalKey() {
 				out = append(out, doc.Summary{ID: r.ID, State: last.State, Type: last.Result.Type, Facts: &facts})
 			}
 		}
