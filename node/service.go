@@ -107,6 +107,9 @@ func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, e
 }
 
 func (r reviews) erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
+	if err := r.n.batches.BeforeErase(ctx, id); err != nil {
+		return doc.Record{}, err
+	}
 	defer r.n.learner.Reviewing(id)()
 	return r.n.record.Erase(ctx, id, by)
 }

@@ -33,7 +33,7 @@ func (n *Node) openBatches() {
 			return
 		}
 		if err := n.batches.Sweep(ctx); err != nil && ctx.Err() == nil {
-			n.log.Warn("cannot check export files for erased documents; will retry", "error", err)
+			n.log.Warn("cannot check export batches for erased documents and missing identities; will retry", "error", err)
 		}
 	})
 	n.onStop("export batches", func(context.Context) error { sweeper.Stop(); return nil })

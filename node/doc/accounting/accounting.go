@@ -43,6 +43,9 @@ type Omission struct {
 	// Reason is a stable code, such as "waiting", and Message its explanation in English.
 	Reason  string `json:"reason"`
 	Message string `json:"message"`
+	// Original is the exported document that the invoice repeats. Only previews and new batches have it. If the two are
+	// different invoices, answer the duplicate question about Original to release this one.
+	Original doc.ID `json:"original,omitempty"`
 }
 
 // ChangeKind describes what happened to a document after it was exported.

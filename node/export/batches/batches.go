@@ -5,6 +5,10 @@
 // the next free number and only if that number is still free. That write commits the batch: of two nodes that plan
 // at the same time, one fails and plans again with the other's batch in view.
 //
+// The manifest also holds the identity of each invoice, as keyed hashes. Later batches recognise the invoice by them
+// in any other document, whatever has happened to the exported one. Identities that a manifest lacks, because an
+// earlier release wrote it or the document was corrected since, are stored as supplements before an erasure.
+//
 // Documents are not modified. Their marks and warnings are derived from the manifests and the current records.
 package batches
 
@@ -13,6 +17,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
@@ -28,6 +33,8 @@ type Documents interface {
 	export.Documents
 	// Get returns the latest revision of a document. Errors: NotFound.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	// Revisions returns all revisions of a document, oldest first.
+	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 }
 
 // Config holds the dependencies of a Service.
@@ -49,6 +56,9 @@ type Service struct {
 	ledger ledger
 	// creating admits one Create at a time, so that requests to this node do not invalidate each other's plans.
 	creating chan struct{}
+	// supplementing keeps concurrent erasures from storing the same missing identities.
+	supplementing sync.Mutex
+	revisions     sync.Map // revisionsIdentity by document ID
 }
 
 // New returns a Service. It reads the stored batches when they are first needed.

@@ -27,7 +27,7 @@ func TestOnlyNewInvoices(t *testing.T) {
 	}
 	f = f.otherNode()
 	f.docs.put(invoice("d", "5.00"))
-	f.expectPreview("d e:failed f:duplicate")
+	f.expectPreview("d e:failed f:original_exported")
 	second, all, other := f.create(newCSV), f.create(accounting.BatchRequest{Format: doc.ExportCSV, All: true}), f.create(accounting.BatchRequest{Format: doc.ExportLines})
 	if second.Number != 2 || second.Documents != 1 || all.Documents != 4 || other.Number != 4 || other.Documents != 4 {
 		t.Errorf("the later batches are %+v, %+v and %+v", second.Batch, all.Batch, other.Batch)
@@ -92,14 +92,14 @@ func TestOutdatedPreview(t *testing.T) {
 	f.create(req)
 }
 
-// interruptedState runs a function just before the first write.
+// interruptedState runs a function just before the first write of a batch.
 type interruptedState struct {
 	setting.Store
 	before func()
 }
 
 func (s *interruptedState) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
-	if before := s.before; before != nil {
+	if before := s.before; before != nil && kind == stateKind {
 		s.before = nil
 		before()
 	}
@@ -157,6 +157,9 @@ func TestErasure(t *testing.T) {
 func TestFailedCommit(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, invoice("a", "1.00"))
+	if _, err := f.newIdentifier(t.Context(), true); err != nil {
+		t.Fatal(err)
+	}
 	f.state.FailWrites(doc.Errorf(doc.Unavailable, "no quorum"))
 	if _, err := f.Create(t.Context(), doc.Query{}, newCSV, ""); doc.CodeOf(err) != doc.Unavailable {
 		t.Fatalf("a batch without a quorum: %v", err)

@@ -53,7 +53,7 @@ func (s *Service) tryCreate(ctx context.Context, q doc.Query, req accounting.Bat
 	if err := s.catchUp(ctx); err != nil {
 		return out, err
 	}
-	p, err := s.newPlan(ctx, q, req)
+	p, err := s.newPlan(ctx, q, req, true)
 	switch {
 	case err != nil:
 		return out, err

@@ -20,6 +20,7 @@ import (
 type fakeDocuments struct {
 	mu      sync.Mutex
 	records []doc.Record // sorted by ID
+	earlier map[doc.ID][]doc.Record
 }
 
 func (d *fakeDocuments) find(id doc.ID) (int, bool) {
@@ -31,7 +32,11 @@ func (d *fakeDocuments) put(records ...doc.Record) {
 	defer d.mu.Unlock()
 	for _, r := range records {
 		if i, ok := d.find(r.ID); ok {
-			d.records[i] = r
+			r.Revision = max(r.Revision, d.records[i].Revision+1)
+			d.earlier[r.ID] = append(d.earlier[r.ID], d.records[i])
+			if d.records[i] = r; r.State == doc.StateErased {
+				delete(d.earlier, r.ID)
+			}
 		} else {
 			d.records = slices.Insert(d.records, i, r)
 		}
@@ -45,6 +50,13 @@ func (d *fakeDocuments) Get(ctx context.Context, id doc.ID) (doc.Record, error) 
 		return d.records[i], nil
 	}
 	return doc.Record{}, doc.Errorf(doc.NotFound, "no document")
+}
+
+func (d *fakeDocuments) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
+	latest, err := d.Get(ctx, id)
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return append(slices.Clone(d.earlier[id]), latest), err
 }
 
 func (d *fakeDocuments) Select(_ context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error) {
@@ -100,7 +112,7 @@ func newFixture(t testing.TB, records ...doc.Record) fixture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := fixture{t: t, docs: &fakeDocuments{}, state: settingtest.New()}
+	f := fixture{t: t, docs: &fakeDocuments{earlier: map[doc.ID][]doc.Record{}}, state: settingtest.New()}
 	f.docs.put(records...)
 	f.Service = New(Config{State: f.state, Store: store, Documents: f.docs, Types: fakeTypes{}, CatchUp: func(context.Context) error { return nil }})
 	return f

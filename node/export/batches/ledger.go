@@ -35,9 +35,11 @@ type header struct {
 
 // manifest lists the documents of a batch. It outlives their erasure, so it must hold none of their values.
 type manifest struct {
-	Members  []member         `json:"members"` // sorted by ID
-	Omitted  []omitted        `json:"omitted,omitempty"`
+	Members  []member         `json:"members"`           // sorted by ID
+	Omitted  []omitted        `json:"omitted,omitempty"` // sorted by ID
 	Reported []reportedChange `json:"reported,omitempty"`
+	// Identities covers the members and the invoices that they replace. It is nil in the batches of 0.9.0.
+	Identities *identitySet `json:"identities,omitempty"`
 }
 
 // member is a document in a batch.
@@ -68,6 +70,23 @@ func (m manifest) member(id doc.ID) (member, bool) {
 		return member{}, false
 	}
 	return m.Members[i], true
+}
+
+// replaces reports whether the batch left out a document because a correction was booked in its place.
+func (m manifest) replaces(id doc.ID) bool {
+	i, ok := slices.BinarySearchFunc(m.Omitted, id, func(o omitted, id doc.ID) int { return cmp.Compare(o.ID, id) })
+	return ok && m.Omitted[i].Reason == datev.Replaced
+}
+
+// replacedIDs returns the documents for which replaces is true.
+func (m manifest) replacedIDs() []doc.ID {
+	var ids []doc.ID
+	for _, o := range m.Omitted {
+		if o.Reason == datev.Replaced {
+			ids = append(ids, o.ID)
+		}
+	}
+	return ids
 }
 
 // storedBatch is a committed batch.

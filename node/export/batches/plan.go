@@ -49,10 +49,8 @@ func historyFor(req accounting.BatchRequest, all []storedBatch) (history, error)
 		for _, m := range b.Members {
 			h.exported[m.ID] = lastExport{m, b.Number}
 		}
-		for _, o := range b.Omitted {
-			if o.Reason == datev.Replaced {
-				h.replaced[o.ID] = true
-			}
+		for _, id := range b.replacedIDs() {
+			h.replaced[id] = true
 		}
 		for _, c := range b.Reported {
 			h.reported[c.ID] = c
@@ -67,19 +65,23 @@ type plan struct {
 	manifest manifest
 	number   int
 	planner  *datev.Planner
+	// candidates holds the invoices that were offered to the planner, and described their descriptions.
+	candidates []candidate
+	described  []accounting.Invoice
 }
 
 // Preview returns what Create would export for the same arguments, and stores nothing. Errors: Invalid, TooLarge.
 func (s *Service) Preview(ctx context.Context, q doc.Query, req accounting.BatchRequest) (accounting.BatchPreview, error) {
-	p, err := s.newPlan(ctx, q, req)
+	p, err := s.newPlan(ctx, q, req, false)
 	if err != nil {
 		return accounting.BatchPreview{}, err
 	}
 	return p.BatchPreview, nil
 }
 
-// newPlan plans the next batch from the invoices that match q, in any state.
-func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.BatchRequest) (*plan, error) {
+// newPlan plans the next batch from the invoices that match q, in any state. persistent is set if the plan is to be
+// stored.
+func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.BatchRequest, persistent bool) (*plan, error) {
 	planner, err := s.newPlanner(q, req)
 	if err != nil {
 		return nil, err
@@ -92,45 +94,114 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 	if err != nil {
 		return nil, err
 	}
+	booked, err := s.newBookings(ctx, req, all, past, persistent)
+	if err != nil {
+		return nil, err
+	}
 	p := &plan{number: 1, planner: planner}
+	p.manifest.Identities = &identitySet{KeyID: booked.keyID, Documents: map[doc.ID]storedIdentity{}}
 	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
 	if len(all) > 0 {
 		p.number = all[len(all)-1].Number + 1
 	}
-	var candidates []member
-	var invoices []accounting.Invoice
+	if err := s.offerInvoices(ctx, p, q, req.All, past, booked); err != nil {
+		return nil, err
+	}
+	if !req.All {
+		if err := s.markRepeated(ctx, p, past, booked); err != nil {
+			return nil, err
+		}
+	}
+	p.decide(req.Format)
+	return p, nil
+}
+
+// newBookings returns empty bookings with the stored identities of the batches all.
+func (s *Service) newBookings(ctx context.Context, req accounting.BatchRequest, all []storedBatch, past history, persistent bool) (*bookings, error) {
+	sets, lost, err := s.ledger.identitySets(ctx, all)
+	if err != nil {
+		return nil, err
+	}
+	if lost != nil && !req.All && len(past.exported) > 0 {
+		return nil, lost
+	}
+	x, err := s.newIdentifier(ctx, persistent) // after the sets, so that it has all their keys
+	return &bookings{identifier: x, stored: mergeSets(sets), exported: past.exported}, err
+}
+
+// offerInvoices passes the invoices that match q, and all exported ones, to the planner. Unless repeat is set, it
+// enters the exported ones in booked.
+func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repeat bool, past history, booked *bookings) error {
+	unselected := maps.Clone(past.exported)
 	q.Type, q.State = doc.TypeBooked, ""
-	err = forEach(ctx, s.cfg.Documents, q, func(r doc.Record) error {
+	err := forEach(ctx, s.cfg.Documents, q, func(r doc.Record) error {
 		last, exported := past.exported[r.ID]
 		if exported {
-			delete(past.exported, r.ID)
+			delete(unselected, r.ID)
 			p.AlreadyExported++
 			p.noteChange(past, last, r, describe(r))
 		}
-		if exported && !req.All {
-			planner.AddExported(r, true)
-			return nil
+		if exported && !repeat {
+			p.planner.AddExported(r, true)
+			return booked.add(ctx, last.member, r)
 		}
 		if r.Listed() == doc.StateErased || r.Channel == sample.Channel {
 			return nil
 		}
-		candidates, invoices = append(candidates, member{r.ID, r.Revision, fingerprint(r.Result)}), append(invoices, describe(r))
-		return planner.Add(r, past.replaced[r.ID] && !req.All)
+		c, err := booked.newCandidate(ctx, r)
+		if err != nil {
+			return err
+		}
+		p.candidates, p.described = append(p.candidates, c), append(p.described, describe(r))
+		return p.planner.Add(r, c.identity.Hashes, past.replaced[r.ID] && !repeat)
 	})
 	if err != nil {
-		return nil, err
+		return err
 	}
-	for _, id := range slices.Sorted(maps.Keys(past.exported)) { // those that q does not select
+	for _, id := range slices.Sorted(maps.Keys(unselected)) {
 		r, invoice, err := s.lookUp(ctx, id)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		p.noteChange(past, past.exported[id], r, invoice)
+		p.noteChange(past, unselected[id], r, invoice)
 		r.ID = id // the record may be missing
-		planner.AddExported(r, false)
+		p.planner.AddExported(r, false)
+		if !repeat {
+			if err := booked.add(ctx, unselected[id].member, r); err != nil {
+				return err
+			}
+		}
 	}
-	p.decide(req.Format, candidates, invoices)
-	return p, nil
+	return nil
+}
+
+// markRepeated leaves out the candidates that an earlier batch has booked or replaced as another document.
+func (s *Service) markRepeated(ctx context.Context, p *plan, past history, booked *bookings) error {
+	for _, id := range slices.Sorted(maps.Keys(past.replaced)) {
+		r, err := booked.get(ctx, id)
+		if err == nil {
+			err = booked.add(ctx, member{ID: id}, r)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for i, c := range p.candidates {
+		id, err := booked.findOriginal(ctx, c)
+		if err != nil {
+			return err
+		}
+		if id == "" {
+			continue
+		}
+		_, original, err := s.lookUp(ctx, id)
+		if err != nil {
+			return err
+		}
+		p.candidates[i].original = original.ID // empty outside the caller's access scope
+		p.planner.MarkRepeated(i)
+	}
+	return nil
 }
 
 // newPlanner validates a request and returns the planner for its format.
@@ -176,13 +247,21 @@ func (p *plan) noteChange(past history, last lastExport, r doc.Record, invoice a
 	}
 }
 
-// decide divides the candidates, which invoices describes in the same order, into members and omissions.
-func (p *plan) decide(format doc.ExportFormat, candidates []member, invoices []accounting.Invoice) {
+// decide divides the candidates into members and omissions.
+func (p *plan) decide(format doc.ExportFormat) {
 	digest := sha256.New()
 	for i, reason := range p.planner.Decide() {
-		m, invoice := candidates[i], invoices[i]
+		c, invoice := p.candidates[i], p.described[i]
+		m := c.member
+		if reason == "" || reason == datev.Replaced {
+			p.manifest.Identities.Documents[m.ID] = c.identity
+		}
 		if reason != "" {
-			p.manifest.Omitted, p.Omitted = append(p.manifest.Omitted, omitted{m.ID, reason}), append(p.Omitted, newOmission(invoice, reason))
+			omission := newOmission(invoice, reason)
+			if reason == datev.OriginalExported {
+				omission.Original = c.original
+			}
+			p.manifest.Omitted, p.Omitted = append(p.manifest.Omitted, omitted{m.ID, reason}), append(p.Omitted, omission)
 			continue
 		}
 		if format == accounting.FormatDatev {

@@ -2,6 +2,7 @@ package batches
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -31,14 +32,19 @@ func (s *Service) Purge(ctx context.Context, id doc.ID) error {
 }
 
 // Sweep deletes every stored file that contains an erased document. It finds the files that Purge misses: those
-// of batches that were committed during the erasure or never committed, and those that a restore brought back.
+// of batches that were committed during the erasure or never committed, and those that a restore brought back. It
+// also stores the identities that the batches of earlier releases lack.
 func (s *Service) Sweep(ctx context.Context) error {
+	return errors.Join(s.deleteErasedFiles(ctx), s.addMissingIdentities(ctx))
+}
+
+func (s *Service) deleteErasedFiles(ctx context.Context) error {
 	var files []string
 	manifests := map[string]string{} // key by folder
 	err := s.cfg.Store.List(ctx, Prefix, "", func(i blob.Info) error {
 		if strings.HasPrefix(path.Base(i.Key), manifestName) {
 			manifests[path.Dir(i.Key)] = i.Key
-		} else {
+		} else if !strings.HasPrefix(i.Key, supplementPrefix) {
 			files = append(files, i.Key)
 		}
 		return nil

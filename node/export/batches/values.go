@@ -52,6 +52,11 @@ func (m member) changeIn(r doc.Record) accounting.ChangeKind {
 	return ""
 }
 
+// hasValuesOf reports whether the current record r has the values that were exported.
+func (m member) hasValuesOf(r doc.Record) bool {
+	return r.Result != nil && fingerprint(r.Result) == m.Fingerprint
+}
+
 // describe returns the values by which a user recognises a document.
 func describe(r doc.Record) accounting.Invoice {
 	f := r.Result.Facts()

@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/export/identity"
 )
 
 // Documents is the interface through which the DATEV export reads stored documents.
@@ -97,7 +98,7 @@ func buildBatch(ctx context.Context, docs Documents, q doc.Query, settings doc.D
 // selectEntries returns an entry for each invoice that matches q, in ID order.
 func (b *batch) selectEntries(ctx context.Context, docs Documents, q doc.Query) ([]*entry, error) {
 	var entries []*entry
-	rows := 0
+	rows, hasher := 0, identity.NewHasher(nil)
 	for after, more := doc.ID(""), true; more; more = after != "" {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
@@ -111,6 +112,7 @@ func (b *batch) selectEntries(ctx context.Context, docs Documents, q doc.Query) 
 				continue
 			}
 			e := b.newEntry(r)
+			e.identity = hasher.Of(r)
 			if rows += len(e.rows); rows > maxBookings {
 				return nil, errTooManyBookings
 			}

@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/export/identity"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
@@ -38,17 +40,23 @@ type entry struct {
 	supplier string
 	// cents is the gross amount. It is negative for a credit note.
 	cents int64
-	// preceding is the number of the earlier invoice that an e-invoice refers to.
+	// number and fiscalID are what a correction may refer to.
+	number   invoiceno.Number
+	fiscalID string
+	// preceding is the number or fiscal ID of the earlier invoice that an e-invoice refers to.
 	preceding string
-	// prepaid is set if the invoice deducts a payment, and compared if the review has looked at possible duplicates.
-	prepaid, compared bool
-	rows              []booking
+	// prepaid is set if the invoice deducts a payment.
+	prepaid bool
+	rows    []booking
 	// why is the reason why the invoice is left out, or "" if rows are booked.
 	why Reason
-	// versions are the documents that a reviewer found to be the same invoice.
-	versions []doc.ID
-	// exported is set if an earlier batch contains the invoice, and rejected if it has been rejected since.
-	exported, rejected bool
+	// identity finds the invoice's copies in the batch, and distinct lists those that a reviewer found to differ.
+	identity identity.Identity
+	distinct []doc.ID
+	// replacedInReview is set if a reviewer answered that the invoice corrects another one, which was then rejected.
+	replacedInReview bool
+	// exported is set if an earlier batch contains the invoice.
+	exported bool
 	// replacedEarlier is set if an earlier batch contains a correction in place of the invoice.
 	replacedEarlier bool
 }
@@ -71,7 +79,9 @@ func (b *batch) newEntry(r doc.Record) *entry {
 	gross, hasGross := doc.Cents(f.Gross)
 	e := &entry{
 		id: r.ID, facts: f, kind: invoicekind.Of(r.Result), buyer: buyerOf(r), supplier: cmp.Or(v.Account, f.Vendor), cents: gross,
-		preceding: fieldOf(r.Result, "preceding_invoice").Value, compared: len(r.Twins) > 0, versions: otherVersions(r),
+		preceding: fieldOf(r.Result, "preceding_invoice").Value,
+		number:    invoiceno.Of(r.Result), fiscalID: identity.FiscalKey(fieldOf(r.Result, "fiscal_id").Value),
+		distinct: identity.Answered(r, doc.TwinAnother), replacedInReview: len(identity.Answered(r, doc.TwinCorrection)) > 0,
 	}
 	sign := int64(1)
 	if f.Credit && gross > 0 {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/identity"
 )
 
 // Planner decides which invoices a numbered batch contains, taking into account those of earlier batches. It keeps
@@ -32,10 +33,11 @@ func NewPlanner(period doc.ByFacts, settings *doc.Datev) (*Planner, error) {
 	return p, err
 }
 
-// Add offers an invoice for the batch. replaced reports whether an earlier batch contains a correction in its place.
-// Errors: TooLarge.
-func (p *Planner) Add(r doc.Record, replaced bool) error {
+// Add offers an invoice for the batch. id is its identity, under the same key for all invoices. replaced reports
+// whether an earlier batch contains a correction in its place. Errors: TooLarge.
+func (p *Planner) Add(r doc.Record, id identity.Identity, replaced bool) error {
 	e := p.batch.newEntry(r)
+	e.identity = id
 	switch {
 	case e.isVoid():
 	case replaced:
@@ -63,15 +65,17 @@ func (p *Planner) AddExported(r doc.Record, selected bool) {
 		duplicate := *e
 		p.alongside = append(p.alongside, &duplicate)
 	}
-	e.exported, e.rejected = true, e.isVoid()
-	e.why, e.rows = "", nil
+	e.exported, e.why, e.rows = true, "", nil
 	p.exported = append(p.exported, e)
 }
+
+// MarkRepeated leaves out an invoice because an earlier batch contains it as another document. i counts the calls of
+// Add from 0.
+func (p *Planner) MarkRepeated(i int) { p.candidates[i].leaveOut(OriginalExported) }
 
 // Decide returns the reason why each invoice passed to Add is left out, in the same order. The reason is empty for
 // the invoices that the batch contains.
 func (p *Planner) Decide() []Reason {
-	checkSuperseded(p.candidates, p.exported)
 	ready := slices.DeleteFunc(slices.Clone(p.candidates), func(e *entry) bool { return e.why == Waiting || e.why == OutsideYear })
 	// The company and the accounts' tax rates are inferred from the whole selection, however it is split into batches.
 	selection := slices.Concat(ready, p.alongside)

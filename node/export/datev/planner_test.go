@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/identity"
 )
 
 // books records a series of batches that each contain only new invoices.
@@ -35,7 +36,7 @@ func (b *books) exportNew(t *testing.T, docs ...doc.Record) map[doc.ID]Reason {
 			p.AddExported(r, true)
 			continue
 		}
-		if err := p.Add(r, b.replaced[r.ID]); err != nil {
+		if err := p.Add(r, identity.NewHasher(nil).Of(r), b.replaced[r.ID]); err != nil {
 			t.Fatal(err)
 		}
 		candidates = append(candidates, r.ID)
@@ -111,14 +112,6 @@ func TestInvoicesRelatedToEarlierBatches(t *testing.T) {
 	invoice := func(id string, euros int, fields ...string) doc.Record {
 		return eInvoice(id, "380", at19(euros), fields...)
 	}
-	rejected := func(r doc.Record) doc.Record {
-		r.State, r.Reason = doc.StateFailed, &doc.Error{Detail: doc.DetailRejected}
-		return r
-	}
-	linked := func(r doc.Record, other doc.ID, answer doc.DuplicateDecision) doc.Record {
-		r.Twins = []doc.Duplicate{{ID: other, Answer: answer}}
-		return r
-	}
 	type docs = []doc.Record
 	type reasons = map[doc.ID]Reason
 	a, correction := invoice("A", 100), eInvoice("C", "384", at19(200), "preceding_invoice=A")
@@ -127,18 +120,8 @@ func TestInvoicesRelatedToEarlierBatches(t *testing.T) {
 		first, second docs
 		want          reasons
 	}{
-		"duplicate":                {docs{a}, docs{invoice("B", 100, "invoice_number=A"), a}, reasons{"B": Duplicate}},
-		"distinct by review":       {docs{a}, docs{a, linked(invoice("B", 100, "invoice_number=A"), "A", doc.TwinAnother)}, reasons{}},
-		"credit note":              {docs{a}, docs{a, refund}, reasons{}},
-		"correction":               {docs{a}, docs{a, correction}, reasons{"C": OriginalExported}},
-		"replaced in review":       {docs{a}, docs{rejected(a), linked(invoice("B", 200), "A", doc.TwinCorrection)}, reasons{"B": OriginalExported}},
-		"exported copy rejected":   {docs{a}, docs{linked(rejected(a), "B", doc.TwinSame), invoice("B", 100)}, reasons{"B": OriginalExported}},
-		"reissued after rejection": {docs{a}, docs{rejected(a), invoice("B", 200, "invoice_number=A")}, reasons{"B": OriginalExported}},
-		"replaced twice": {
-			docs{a},
-			docs{rejected(a), linked(rejected(invoice("B", 200)), "A", doc.TwinCorrection), linked(invoice("D", 300), "B", doc.TwinCorrection)},
-			reasons{"B": Rejected, "D": OriginalExported},
-		},
+		"credit note":            {docs{a}, docs{a, refund}, reasons{}},
+		"correction":             {docs{a}, docs{a, correction}, reasons{"C": OriginalExported}},
 		"correction erased":      {docs{a, correction}, docs{a}, reasons{"A": Replaced}},
 		"second correction":      {docs{a, correction}, docs{a, eInvoice("D", "384", at19(300), "preceding_invoice=A")}, reasons{"A": Replaced, "D": Correction}},
 		"refund of the replaced": {docs{a, correction}, docs{a, correction, refund}, reasons{"A": Replaced, "G": Correction}},

@@ -3,20 +3,12 @@ package datev
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/identity"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
-// invoiceKey identifies an invoice by its supplier and its normalised number.
-type invoiceKey struct{ supplier, number string }
-
-// keyFor returns the key of the invoice with the given number from e's supplier.
-func (e *entry) keyFor(number string) invoiceKey {
-	return invoiceKey{e.supplier, doc.NumberKey(number)}
-}
-
 // checkRelatedInvoices leaves out the invoices that would book an amount a second time: duplicates, final invoices
-// after a deposit, and either a correction or the invoice that it replaces. Exported entries must come first.
+// after a deposit, and either a correction or the invoice that it replaces.
 func checkRelatedInvoices(entries []*entry) {
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool {
 		return e.isVoid() || e.why == OtherCompany || e.why == SisterCompany
@@ -24,28 +16,26 @@ func checkRelatedInvoices(entries []*entry) {
 	checkDuplicates(entries)
 	checkDeposits(entries)
 	checkLateDeposits(entries)
-	checkExportedCorrections(entries)
+	checkRefundsOfReplaced(entries)
 	checkCorrections(slices.DeleteFunc(entries, func(e *entry) bool { return e.why == Duplicate }))
 }
 
-// checkDuplicates leaves out each invoice that repeats the supplier, number, date, kind and total of another one,
-// unless a reviewer has decided that the two differ.
+// checkDuplicates leaves out each invoice that has the kind and the identity of an earlier one in the batch, unless a
+// reviewer has decided that the two differ.
 func checkDuplicates(entries []*entry) {
-	type identity struct {
-		supplier, number, issued string
-		kind                     invoicekind.Kind
-		cents                    int64
+	entries = slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return e.why != "" || e.exported })
+	var index identity.Index
+	for i, e := range entries {
+		index.Add(i, e.identity)
 	}
-	first := map[identity]*entry{}
-	for _, e := range entries {
-		if e.why != "" || e.facts.Number == "" {
-			continue
-		}
-		id := identity{e.supplier, e.facts.Number, e.facts.Issued, e.kind, e.cents}
-		if other := first[id]; other == nil {
-			first[id] = e
-		} else if !e.compared && !other.compared {
-			e.leaveOut(Duplicate)
+	for i, e := range entries {
+		for j := range index.Strong(e.identity) {
+			other := entries[j]
+			differs := other.kind != e.kind || slices.Contains(e.distinct, other.id) || slices.Contains(other.distinct, e.id)
+			if j < i && other.why == "" && !differs {
+				e.leaveOut(Duplicate)
+				break
+			}
 		}
 	}
 }
@@ -66,39 +56,18 @@ func checkDeposits(entries []*entry) {
 	}
 }
 
-// checkCorrections books a correction with a positive total in place of the invoice that it names, if that invoice
-// is in the batch and nothing else corrects or refunds it. Any other such correction is left out: it may be a
-// refund, or its original may have been booked already. A correction with a negative total is a refund.
-func checkCorrections(entries []*entry) {
-	type refund struct {
-		supplier string
-		cents    int64
-	}
-	originals, references, refunds := map[invoiceKey][]*entry{}, map[invoiceKey]int{}, map[refund]bool{}
+// checkLateDeposits leaves out the deposits that an exported invoice may already include, because that invoice is
+// marked as paid and is not older than the deposit.
+func checkLateDeposits(entries []*entry) {
+	latestPaid := map[string]string{}
 	for _, e := range entries {
-		if e.kind == invoicekind.Invoice || e.kind == invoicekind.Advance {
-			key := e.keyFor(e.facts.Number)
-			originals[key] = append(originals[key], e)
-		}
-		if e.kind == invoicekind.Correction || e.cents < 0 {
-			references[e.keyFor(e.preceding)]++
-		}
-		if e.cents < 0 {
-			refunds[refund{e.supplier, -e.cents}] = true
+		if e.exported && e.prepaid && e.kind != invoicekind.Advance {
+			latestPaid[e.supplier] = max(latestPaid[e.supplier], e.facts.Issued)
 		}
 	}
 	for _, e := range entries {
-		if e.kind != invoicekind.Correction || e.cents < 0 || e.why != "" || e.exported {
-			continue
-		}
-		key := e.keyFor(e.preceding)
-		switch found := originals[key]; {
-		case key.number != "" && len(found) > 0 && found[0].exported:
-			e.why = OriginalExported
-		case key.number != "" && len(found) == 1 && references[key] == 1 && !found[0].replacedEarlier && found[0].why != OriginalExported && !refunds[refund{e.supplier, found[0].cents}]:
-			found[0].why = Replaced
-		default:
-			e.why = Correction
+		if paid, ok := latestPaid[e.supplier]; ok && e.kind == invoicekind.Advance && e.facts.Issued <= paid {
+			e.leaveOut(FinalExported)
 		}
 	}
 }

@@ -33,7 +33,7 @@ const (
 
 	Waiting          Reason = "waiting"           // not done yet
 	OutsideYear      Reason = "outside_year"      // no invoice date in the financial year
-	OriginalExported Reason = "original_exported" // corrects or replaces an invoice of an earlier batch
+	OriginalExported Reason = "original_exported" // repeats, corrects or replaces an invoice of an earlier batch
 	FinalExported    Reason = "final_exported"    // a deposit that an invoice of an earlier batch may include
 )
 
@@ -57,7 +57,7 @@ var explanations = map[Reason]string{
 
 	Waiting:          "is waiting for review or still being processed",
 	OutsideYear:      "has no invoice date in the financial year of this batch",
-	OriginalExported: "corrects or replaces an invoice that was already exported: book the difference manually",
+	OriginalExported: "repeats, corrects or replaces an invoice that was already exported: book any difference manually",
 	FinalExported:    "is a deposit that a paid invoice in an earlier batch may include: book it manually",
 
 	SuspectedDuplicate: "is a suspected duplicate: review it",

@@ -67,7 +67,9 @@ var rules = map[string]rule{
 	"datev":        {policy: preferBackup},
 	"target":       {label: "accuracy_target"},
 
-	"export_batch": {policy: union, label: "export_batch"},
+	"export_batch":        {policy: union, label: "export_batch"},
+	"export_identity_key": {policy: union},
+	"export_identities":   {policy: union},
 
 	"forgotten_layout": {policy: union},
 

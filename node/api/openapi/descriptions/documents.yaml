@@ -315,6 +315,7 @@ schemas:
     properties:
       reason: Stable code of the reason, such as waiting, rejected, duplicate, account or original_exported.
       message: The reason in English.
+      original: In a preview or a new batch, the exported document that the invoice repeats. If they are different invoices, answer the duplicate question with "another" and this ID as "of".
   accounting.Change:
     description: A warning that an exported document has changed.
     properties:

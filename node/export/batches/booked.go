@@ -1,0 +1,135 @@
+package batches
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/identity"
+)
+
+// bookings finds the invoices of earlier batches that a document would book again.
+type bookings struct {
+	*identifier
+	stored   map[doc.ID]storedIdentity
+	exported map[doc.ID]lastExport
+	invoices []bookedInvoice
+	index    identity.Index // of invoices
+}
+
+// bookedInvoice is a document that an earlier batch contains, or in whose place it contains a correction.
+type bookedInvoice struct {
+	id       doc.ID
+	distinct []doc.ID
+	// replaced is set if a correction was booked instead.
+	replaced bool
+	// visible is set if the document is done and has the values that were booked. Duplicate detection has then
+	// compared it with every other finished invoice.
+	visible bool
+}
+
+// add enters the exported document m with its current record r. If m has only an ID, a correction replaced it.
+func (b *bookings) add(ctx context.Context, m member, r doc.Record) error {
+	current, err := b.update(ctx, m, r, b.stored[m.ID])
+	if err != nil {
+		return err
+	}
+	b.index.Add(len(b.invoices), current.Hashes)
+	b.invoices = append(b.invoices, bookedInvoice{
+		id: m.ID, distinct: current.Distinct, replaced: m.Fingerprint == "",
+		visible: r.State == doc.StateDone && (m.Fingerprint == "" || m.hasValuesOf(r)),
+	})
+	return nil
+}
+
+// candidate is an invoice that may go into a batch.
+type candidate struct {
+	member
+	identity storedIdentity
+	// probe is the identity under all keys.
+	probe identity.Identity
+	// original is the booked document that the invoice repeats, if any.
+	original doc.ID
+}
+
+// newCandidate returns the candidate for r.
+func (x *identifier) newCandidate(ctx context.Context, r doc.Record) (candidate, error) {
+	c := candidate{member: member{r.ID, r.Revision, fingerprint(r.Result)}}
+	c.identity.Distinct = identity.Answered(r, doc.TwinAnother)
+	for i, h := range x.hashers {
+		hashes, err := x.identify(ctx, h, r)
+		if err != nil {
+			return c, err
+		}
+		if i == 0 {
+			c.identity.Hashes, c.probe = hashes, hashes
+		} else {
+			c.probe = identity.Union(c.probe, hashes)
+		}
+	}
+	return c, nil
+}
+
+// findOriginal returns the booked document that c repeats, corrects or replaces, or "" if there is none. A reviewer's
+// answer that the two are different invoices overrules a match.
+func (b *bookings) findOriginal(ctx context.Context, c candidate) (doc.ID, error) {
+	distinct, err := b.distinctFrom(ctx, c)
+	if err != nil {
+		return "", err
+	}
+	repeats := func(other bookedInvoice) bool {
+		return other.id != c.ID && !distinct[other.id] && !slices.Contains(other.distinct, c.ID)
+	}
+	for i := range b.index.Strong(c.probe) {
+		if repeats(b.invoices[i]) {
+			return b.invoices[i].id, nil
+		}
+	}
+	// The number alone matters only if no reviewer could be asked, and if the supplier does not reuse it.
+	var booked, original doc.ID
+	for i := range b.index.Weak(c.probe) {
+		other := b.invoices[i]
+		if !other.replaced {
+			if booked != "" && booked != other.id {
+				return "", nil
+			}
+			booked = other.id
+		}
+		if !other.visible && repeats(other) {
+			original = other.id
+		}
+	}
+	return original, nil
+}
+
+// distinctFrom returns the documents that a reviewer found to differ from c. If the reviewer was shown a copy or a
+// part of a booked invoice, the answer also applies to that invoice.
+func (b *bookings) distinctFrom(ctx context.Context, c candidate) (map[doc.ID]bool, error) {
+	if len(c.identity.Distinct) == 0 {
+		return nil, nil
+	}
+	distinct := map[doc.ID]bool{}
+	for _, id := range c.identity.Distinct {
+		distinct[id] = true
+		if _, exported := b.exported[id]; exported {
+			continue
+		}
+		r, err := b.get(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		shown, err := b.newCandidate(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		if len(shown.identity.Distinct) > 0 {
+			continue // it may itself differ from the invoices that it matches
+		}
+		for i := range b.index.Strong(shown.probe) {
+			if other := b.invoices[i]; !slices.Contains(other.distinct, id) {
+				distinct[other.id] = true
+			}
+		}
+	}
+	return distinct, nil
+}

@@ -1,0 +1,191 @@
+// Package identity recognises an invoice in another document, such as a copy or a part of a split file.
+//
+// An identity is a set of keyed hashes, one for each combination of values that identifies the invoice. No hash covers
+// a single value, so the hashes do not show that two invoices share a supplier, a date or a total. Export batches
+// store identities: the input of each hash is part of the data format.
+package identity
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/binary"
+	"fmt"
+	"hash"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Hash is a truncated HMAC-SHA-256 whose lowest three bits are flags.
+type Hash uint64
+
+// The flags of a Hash. Two hashes do not match if both have partialNumber, or both have partialSupplier.
+const (
+	partialNumber   Hash = 1 << iota // omits a part of the invoice number
+	partialSupplier                  // covers the supplier's name, although the invoice has a VAT ID
+	weak                             // covers supplier, number and year, but neither date nor total
+
+	partialFlags = partialNumber | partialSupplier
+	allFlags     = partialFlags | weak
+)
+
+const hashSize = 8 // bytes
+
+// Identity is a sorted set of hashes.
+type Identity []Hash
+
+// Union returns the hashes that are in any of the identities.
+func Union(identities ...Identity) Identity {
+	all := slices.Concat(identities...)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// Includes reports whether id has all hashes of other.
+func (id Identity) Includes(other Identity) bool {
+	return !slices.ContainsFunc(other, func(h Hash) bool { return !slices.Contains(id, h) })
+}
+
+// Strong returns id without the hashes that also match an invoice with another date or total.
+func (id Identity) Strong() Identity {
+	return slices.DeleteFunc(slices.Clone(id), func(h Hash) bool { return h&weak != 0 })
+}
+
+// MarshalText implements encoding.TextMarshaler.
+func (id Identity) MarshalText() ([]byte, error) {
+	raw := make([]byte, 0, len(id)*hashSize)
+	for _, h := range id {
+		raw = binary.BigEndian.AppendUint64(raw, uint64(h))
+	}
+	return base64.RawStdEncoding.AppendEncode(nil, raw), nil
+}
+
+// UnmarshalText implements encoding.TextUnmarshaler.
+func (id *Identity) UnmarshalText(text []byte) error {
+	raw, err := base64.RawStdEncoding.AppendDecode(nil, text)
+	if err != nil || len(raw)%hashSize != 0 {
+		return fmt.Errorf("invalid invoice identity %q", text)
+	}
+	*id = make(Identity, 0, len(raw)/hashSize)
+	for chunk := range slices.Chunk(raw, hashSize) {
+		*id = append(*id, Hash(binary.BigEndian.Uint64(chunk)))
+	}
+	return nil
+}
+
+// Hasher computes identities under one key. It is not safe for concurrent use.
+type Hasher struct {
+	mac    hash.Hash
+	buffer []byte
+	names  map[string]string // normalised supplier names
+}
+
+// NewHasher returns a Hasher. The key may be nil if the identities are never stored.
+func NewHasher(key []byte) *Hasher {
+	return &Hasher{mac: hmac.New(sha256.New, key), names: map[string]string{}}
+}
+
+func (h *Hasher) sum(flags Hash, values ...string) Hash {
+	h.buffer = h.buffer[:0]
+	for _, v := range values {
+		h.buffer = append(append(h.buffer, v...), 0)
+	}
+	h.mac.Reset()
+	h.mac.Write(h.buffer)
+	return Hash(binary.BigEndian.Uint64(h.mac.Sum(h.buffer[:0])))&^allFlags | flags
+}
+
+// Of returns the identity of a document. It covers the document's ID and, if the document is an invoice:
+//
+//   - its fiscal ID;
+//   - its supplier, date, total and any variant of its number, or no number;
+//   - its supplier, number and year, which is a weak match.
+//
+// A credit note never matches an invoice by its values.
+func (h *Hasher) Of(r doc.Record) Identity {
+	id := Identity{h.sum(0, "document", string(r.ID))}
+	if r.Result == nil || r.Result.Type != doc.TypeBooked {
+		return id
+	}
+	f, number := r.Result.Facts(), invoiceno.Of(r.Result)
+	side, total := "invoice", strings.TrimPrefix(f.Gross, "-")
+	if f.Credit || total != f.Gross {
+		side = "credit"
+	}
+	if cents, ok := doc.Cents(total); ok {
+		total = strconv.FormatInt(cents, 10)
+	}
+	if field := r.Result.Field("fiscal_id"); field != nil && FiscalKey(field.Value) != "" {
+		id = append(id, h.sum(0, "fiscal", side, FiscalKey(field.Value)))
+	}
+	keys, variants, year := number.Keys(), number.Variants(), numberingYear(number, f.Issued)
+	switch {
+	case f.DateTotalKey() == "":
+	case len(variants.Full) == 0:
+		variants.Full = []string{""}
+	default:
+		variants.Partial = append(variants.Partial, "")
+	}
+	add := func(k invoiceno.Keys, flags Hash, values ...string) {
+		prefix := strings.Join(values, "\x00")
+		for _, key := range k.Full {
+			id = append(id, h.sum(flags, prefix, key))
+		}
+		for _, key := range k.Partial {
+			id = append(id, h.sum(flags|partialNumber, prefix, key))
+		}
+	}
+	taxID, nameFlags := value.Compact(f.TaxID), Hash(0)
+	if taxID != "" {
+		add(variants, 0, "tax", side, taxID, f.Issued, total)
+		add(keys, weak, "tax year", side, taxID, year)
+	}
+	if value.HasVATFormat(f.TaxID) {
+		nameFlags = partialSupplier // companies with different VAT IDs may share a name
+	}
+	if name := h.nameKey(f.Vendor); name != "" || taxID == "" {
+		add(variants, nameFlags, "name", side, name, f.Issued, total)
+		add(keys, nameFlags|weak, "name year", side, name, year)
+	}
+	return Union(id)
+}
+
+// nameKey returns a supplier's name without legal form, case and punctuation.
+func (h *Hasher) nameKey(name string) string {
+	key, ok := h.names[name]
+	if !ok {
+		if key = value.Squash(value.LegalForm.ReplaceAllString(name, "")); key == "" {
+			key = value.Squash(name)
+		}
+		h.names[name] = key
+	}
+	return key
+}
+
+// numberingYear returns the year within which a number is unique: the year of issue, or the year before if the
+// number contains that year, as when an invoice is reissued in January.
+func numberingYear(number invoiceno.Number, issued string) string {
+	text, _, _ := strings.Cut(issued, "-")
+	if year, err := strconv.Atoi(text); err == nil && !number.Contains(text) && number.Contains(strconv.Itoa(year-1)) {
+		return strconv.Itoa(year - 1)
+	}
+	return text
+}
+
+// minFiscalIDLength is the length of a UUID without hyphens. A shorter value may be a placeholder.
+const minFiscalIDLength = 32
+
+// FiscalKey normalises the ID that a tax authority gave an e-invoice: the UUID of a CFDI or the access key of an
+// NF-e. It returns "" for a value that cannot be such an ID.
+func FiscalKey(id string) string {
+	key := strings.TrimPrefix(value.Compact(id), "NFE")
+	if len(key) < minFiscalIDLength || strings.Trim(key, "0") == "" {
+		return ""
+	}
+	return key
+}
