@@ -80,7 +80,7 @@ func TestParseFixtures(t *testing.T) {
 	}
 	for _, tc := range tests {
 		t.Run(tc.file, func(t *testing.T) {
-			fields, profile, _, err := Parse(fixture(t, tc.file))
+			fields, profile, warnings, err := Parse(fixture(t, tc.file))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -94,7 +94,8 @@ func TestParseFixtures(t *testing.T) {
 				}
 			}
 			for _, f := range fields {
-				if f.Source != doc.FromXML || f.Confidence != 1 || f.Method != "xml" {
+				heldAsTest := f.Name == "invoice_number" && slices.Contains(warnings, testIf("").warning)
+				if f.Source != doc.FromXML || (f.Confidence != 1) != heldAsTest || f.Method != "xml" {
 					t.Errorf("%s: source %q, confidence %v, method %q", f.Name, f.Source, f.Confidence, f.Method)
 				}
 			}

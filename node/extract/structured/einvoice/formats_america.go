@@ -1,5 +1,12 @@
 package einvoice
 
+import (
+	"math/big"
+	"slices"
+
+	"github.com/recto-edge/recto/node/extract/markup"
+)
+
 // cfdi maps the Mexican format, versions 3.3 and 4.0.
 var cfdi = format{
 	name:       "CFDI",
@@ -12,6 +19,10 @@ var cfdi = format{
 		{"[@TipoDeComprobante=I]/CfdiRelacionados[@TipoRelacion=02]", "383"},
 		{"[@TipoDeComprobante=I]", "380"},
 	},
+	reviewIf: []reviewRule{
+		testIf("Complemento/TimbreFiscalDigital[@RfcProvCertif=SPR190613I52]"), // the provider in the stamps of test systems
+		unauthorisedIf("[Complemento/TimbreFiscalDigital@UUID!]", "TimbreFiscalDigital: sin timbrar"),
+	},
 	seller: "Emisor",
 	buyer:  "Receptor",
 	party:  queries{"name": "@Nombre", "tax_no": "@Rfc", "postcode": "@DomicilioFiscalReceptor"},
@@ -21,6 +32,7 @@ var cfdi = format{
 		"fiscal_id":         "Complemento/TimbreFiscalDigital@UUID",
 		"invoice_date":      "@Fecha",
 		"currency":          "@Moneda",
+		"exchange_rate":     "[@Moneda!=MXN|XXX]@TipoCambio",
 		"preceding_invoice": "CfdiRelacionados/CfdiRelacionado@UUID",
 		"payment_terms":     "@CondicionesDePago",
 		"net_total":         "+@SubTotal-@Descuento",
@@ -28,9 +40,8 @@ var cfdi = format{
 		"withholding_total": "+Impuestos@TotalImpuestosRetenidos+Complemento/ImpuestosLocales@TotaldeRetenciones",
 		"gross_total":       "@Total",
 	},
-	grossAdjustments: []query{
-		"-Impuestos@TotalImpuestosRetenidos", "-Complemento/ImpuestosLocales@TotaldeRetenciones", "+Complemento/ImpuestosLocales@TotaldeTraslados",
-	},
+	withheld:         []query{"Impuestos@TotalImpuestosRetenidos", "+Complemento/ImpuestosLocales@TotaldeRetenciones"},
+	grossAdjustments: []query{"+Complemento/ImpuestosLocales@TotaldeTraslados"},
 	taxes: []rowMapping{{"Impuestos/Traslados/Traslado", queries{
 		"rate": "[@TipoFactor=Tasa]@TasaOCuota", "basis": "@Base", "amount": "@Importe =0", "tax_type": "@Impuesto",
 	}}},
@@ -45,9 +56,10 @@ var cfdi = format{
 
 // Path fragments of NF-e.
 const (
-	brInvoice = "infNFe/"
-	brTotals  = brInvoice + "total/ICMSTot"
-	brAddress = "enderEmit|enderDest/"
+	brInvoice     = "infNFe/"
+	brTotals      = brInvoice + "total/ICMSTot"
+	brReformTotal = brInvoice + "total/vNFTot" // includes IBS, CBS and IS
+	brAddress     = "enderEmit|enderDest/"
 )
 
 // nfe maps the Brazilian format, version 4.0. Prices include ICMS, so tax_total holds only the taxes that
@@ -65,13 +77,16 @@ var nfe = format{
 		{brInvoice + "ide", "380"},
 	},
 	reviewIf: []reviewRule{
-		{brInvoice + "ide[finNFe=3|4|5]", "finNFe: ajuste, devolução, crédito"},
-		{brInvoice + "ide[tpNF=0]", "tpNF: entrada"},
-		{"protNFe/infProt[cStat!=100|150]", "cStat: não autorizada"},
+		specialIf(brInvoice+"ide[finNFe=3|4|5]", "finNFe: ajuste, devolução, crédito"),
+		specialIf(brInvoice+"ide[tpNF=0]", "tpNF: entrada"),
+		testIf("infNFe|protNFe/ide|infProt[tpAmb=2]"),
+		unauthorisedIf("[protNFe/infProt/cStat!]", "protNFe: sem protocolo de autorização"),
+		// 120 is authorised with an alert, and 150 after the deadline.
+		specialIf("protNFe/infProt[cStat][cStat!=100|120|150]", "cStat: não autorizada"),
 	},
-	testIf: brInvoice + "ide[tpAmb=2]",
-	seller: brInvoice + "emit",
-	buyer:  brInvoice + "dest",
+	variant: withReformTaxes,
+	seller:  brInvoice + "emit",
+	buyer:   brInvoice + "dest",
 	party: queries{
 		"name": "xNome", "tax_no": "CNPJ|CPF|idEstrangeiro", "street": brAddress + "xLgr&" + brAddress + "nro", "postcode": brAddress + "CEP",
 		"city": brAddress + "xMun", "country": "enderEmit|enderDest[cPais=1058]/cPais", "phone": brAddress + "fone", "email": "email",
@@ -84,7 +99,6 @@ var nfe = format{
 		"currency":           "=BRL",
 		"order_reference":    brInvoice + "compra/xPed",
 		"preceding_invoice":  brInvoice + "ide/NFref/refNFe",
-		"due_date":           brInvoice + "cobr/dup/dVenc",
 		"allowance_total":    brTotals + "/vDesc",
 		"charge_total":       "+" + brTotals + "/vFrete|vSeg|vOutro",
 		"net_total":          "+" + brTotals + "/vProd|vFrete|vSeg|vOutro-" + brTotals + "/vDesc+" + brInvoice + "total/ISSQNtot/vServ",
@@ -94,6 +108,7 @@ var nfe = format{
 		"gross_total":        brTotals + "/vNF",
 		"notes":              brInvoice + "infAdic/infCpl",
 	},
+	dueDates: []string{brInvoice + "cobr/dup/dVenc"},
 	// Exempted ICMS may be deducted. On imports, the taxes that prices otherwise include are added, and the
 	// import duty may already be in the prices.
 	grossAdjustments: []query{
@@ -105,6 +120,54 @@ var nfe = format{
 		"unit_price": "prod/vUnCom", "allowances": "prod/vDesc", "line_total": "+prod/vProd-prod/vDesc",
 	}}},
 	codes: map[string]map[string]string{"country": {"1058": "BR"}},
+}
+
+// reformTaxes are the taxes of Brazil's consumption tax reform, with their totals relative to the element total.
+var reformTaxes = []struct {
+	name   string
+	amount query
+}{
+	{"IBS", "+IBSCBSTot/gIBS/vIBS+IBSCBSTot/gMono/vIBSMono|vIBSMonoReten"},
+	{"CBS", "+IBSCBSTot/gCBS/vCBS+IBSCBSTot/gMono/vCBSMono|vCBSMonoReten"},
+	{"IS", "+ISTot/vIS"},
+}
+
+// reformStart is the first date on which IBS, CBS and IS are charged. Before, they are stated only for information.
+const reformStart = "2027-01-01"
+
+// maxTrialShare bounds the share of the total that IBS and CBS reach at the trial rates of 2026, which add up to 1 %.
+var maxTrialShare = big.NewRat(2, 100)
+
+// withReformTaxes returns the NF-e mapping f with IBS, CBS and IS in the taxes and the total if the invoice n charges
+// them, and otherwise f. If the stated total then lacks these taxes, the sum check fails.
+func withReformTaxes(f *format, n *markup.Node) *format {
+	if !chargesReformTaxes(f, n) {
+		return f
+	}
+	out, tax := *f, new(big.Rat)
+	out.taxes = slices.Clone(f.taxes)
+	for _, t := range reformTaxes {
+		if amount, ok := decimal(t.amount.evaluate(n.First(brInvoice + "total"))); ok && amount.Sign() != 0 {
+			tax.Add(tax, amount)
+			out.taxes = append(out.taxes, rowMapping{brInvoice + "total", queries{"amount": t.amount, "tax_type": query("=" + t.name)}})
+		}
+	}
+	out.fields = withQueries(f.fields, queries{"gross_total": brReformTotal + " " + f.fields["gross_total"]})
+	if other, ok := decimal(f.fields["tax_total"].evaluate(n)); ok {
+		out.fields["tax_total"] = query("=" + formatDecimal(tax.Add(tax, other)))
+	}
+	return &out
+}
+
+// chargesReformTaxes reports whether the buyer of the NF-e n pays IBS, CBS and IS. Some issuers add the trial amounts
+// of 2026 to vNFTot although nobody pays them, so before 2027 only a larger difference from vNF counts.
+func chargesReformTaxes(f *format, n *markup.Node) bool {
+	if issued, ok := isoDate(f.fields["invoice_date"].evaluate(n)); ok && issued >= reformStart {
+		return true
+	}
+	with, okWith := decimal(n.Str(brReformTotal))
+	without, okWithout := decimal(n.Str(brTotals + "/vNF"))
+	return okWith && okWithout && add(with, neg(without)).Cmp(add(mul(without, maxTrialShare), twoCents)) > 0
 }
 
 // nfeTax maps the total in element, such as vIPI, to a tax row unless the total is zero.

@@ -2,6 +2,9 @@ package einvoice
 
 import "maps"
 
+// plOverpaid is the path of the buyer's credit balance, which KSeF states instead of an amount due.
+const plOverpaid = "Fa/Rozliczenie/DoRozliczenia"
+
 // ksef maps the Polish formats FA(2) and FA(3).
 var ksef = format{
 	name:       "KSeF",
@@ -11,6 +14,7 @@ var ksef = format{
 	typeCodes: []typeRule{
 		{"Fa[RodzajFaktury=KOR|KOR_ZAL|KOR_ROZ]", byDifference},
 		{"Fa[RodzajFaktury=ZAL]", "386"},
+		{"Fa[RodzajFaktury=VAT|ROZ|UPR][Adnotacje/P_17=1]", "389"},
 		{"Fa[RodzajFaktury=VAT|ROZ|UPR]", "380"}, // the total of a final invoice (ROZ) excludes the deposits
 	},
 	seller: "Podmiot1",
@@ -35,16 +39,24 @@ var ksef = format{
 		"delivery_date":          "Fa/P_6",
 		"period_start":           "Fa/OkresFa/P_6_Od",
 		"period_end":             "Fa/OkresFa/P_6_Do",
-		"due_date":               "Fa/Platnosc/TerminPlatnosci/Termin",
+		"payment_terms":          "Fa/Adnotacje[P_18A=1]/P_18A",
 		"iban":                   "Fa/Platnosc/RachunekBankowyFaktora/NrRB Fa/Platnosc/RachunekBankowy/NrRB",
 		"bic":                    "Fa/Platnosc/RachunekBankowyFaktora/SWIFT Fa/Platnosc[RachunekBankowyFaktora/NrRB!]/RachunekBankowy/SWIFT",
 		"gross_total":            "Fa/P_15",
 		"paid_total":             "Fa[Platnosc/Zaplacono=1]/P_15 +Fa/Platnosc/ZaplataCzesciowa/KwotaZaplatyCzesciowej",
-		"due_total":              "Fa/Rozliczenie/DoZaplaty",
+		"due_total":              "Fa/Rozliczenie/DoZaplaty +" + plOverpaid + "-" + plOverpaid, // zero if overpaid
+		"overpaid_total":         plOverpaid,
 		"notes":                  "Fa/PrzyczynaKorekty Stopka/Informacje/StopkaFaktury",
+
+		"tax_total_in_tax_currency": "+Fa/P_14_1W|P_14_2W|P_14_3W|P_14_4W",
 	},
-	roundsTotals:   true,
-	dueAdjustments: []query{"+Fa/Rozliczenie/Obciazenia/Kwota", "-Fa/Rozliczenie/Odliczenia/Kwota", "-Fa/Platnosc/ZaplataCzesciowa/KwotaZaplatyCzesciowej"},
+	dueDates:     []string{"Fa/Platnosc/TerminPlatnosci/Termin"},
+	taxCurrency:  "PLN",
+	roundsTotals: true,
+	dueAdjustments: []query{
+		"+Fa/Rozliczenie/Obciazenia/Kwota", "-Fa/Rozliczenie/Odliczenia/Kwota", "-Fa/Platnosc/ZaplataCzesciowa/KwotaZaplatyCzesciowej",
+		"+" + plOverpaid, "-" + plOverpaid,
+	},
 	taxes: []rowMapping{
 		ksefTax("1", "=23", "=S"), ksefTax("2", "=8", "=S"), ksefTax("3", "=5", "=S"),
 		ksefTax("4", "", "=S"), // flat rate for taxis
@@ -60,6 +72,8 @@ var ksef = format{
 	},
 	codes: map[string]map[string]string{
 		"tax_rate": {"0 KR": "0", "0 WDT": "0", "0 EX": "0", "zw": "0", "oo": "0", "np": "0", "np I": "0", "np II": "0"},
+		// Polish split payment changes no amount: the buyer's bank pays the VAT into the seller's VAT account.
+		"payment_terms": {"1": "Mechanizm podzielonej płatności"},
 	},
 }
 
@@ -110,9 +124,11 @@ var fatturaPA = format{
 		{itDocument + "[TipoDocumento=TD01|TD06|TD24|TD25|TD26]", "380"},
 		{itDocument + "[TipoDocumento]", "389"}, // issued by the buyer, mostly to declare VAT on another invoice
 	},
-	reviewIf: []reviewRule{{itDocument + "[TipoDocumento!=TD01|TD02|TD03|TD04|TD05|TD06|TD24|TD25|TD26]", "TipoDocumento: autofattura, integrazione"}},
-	seller:   "FatturaElettronicaHeader/CedentePrestatore",
-	buyer:    "FatturaElettronicaHeader/CessionarioCommittente",
+	reviewIf: []reviewRule{
+		specialIf(itDocument+"[TipoDocumento!=TD01|TD02|TD03|TD04|TD05|TD06|TD24|TD25|TD26]", "TipoDocumento: autofattura, integrazione"),
+	},
+	seller: "FatturaElettronicaHeader/CedentePrestatore",
+	buyer:  "FatturaElettronicaHeader/CessionarioCommittente",
 	party: queries{
 		"name":     "DatiAnagrafici/Anagrafica/Denominazione DatiAnagrafici/Anagrafica/Nome&DatiAnagrafici/Anagrafica/Cognome",
 		"vat_id":   "DatiAnagrafici/IdFiscaleIVA/IdPaese&DatiAnagrafici/IdFiscaleIVA/IdCodice",
@@ -131,24 +147,26 @@ var fatturaPA = format{
 		"order_reference":        itGeneral + "DatiOrdineAcquisto/IdDocumento",
 		"preceding_invoice":      itGeneral + "DatiFattureCollegate/IdDocumento",
 		"preceding_invoice_date": itGeneral + "DatiFattureCollegate/Data",
-		"due_date":               itPayment + "DataScadenzaPagamento",
 		"payment_reference":      itPayment + "CodicePagamento",
 		"iban":                   itPayment + "IBAN",
 		"bic":                    itPayment + "BIC",
 		"withholding_total":      "+" + itWithheld,
+		"split_payment_total":    "+" + itSplitVAT,
 		"stamp_duty":             itStamp,
 		"gross_total":            itDocument + "/ImportoTotaleDocumento +" + itSummary + "/ImponibileImporto|Imposta",
 		"due_total":              "+" + itPayment + "ImportoPagamento",
 		"notes":                  itDocument + "/Causale",
 	},
+	dueDates: []string{itPayment + "DataScadenzaPagamento"},
+	withheld: []query{"+" + itWithheld, "+" + itSplitVAT},
 	grossAdjustments: []query{
-		"-" + itWithheld, "-" + itSplitVAT, itStamp, itDocument + "/Arrotondamento", "+" + itSummary + "/Arrotondamento",
+		itStamp, itDocument + "/Arrotondamento", "+" + itSummary + "/Arrotondamento",
 		"-" + itDocument + "/ScontoMaggiorazione[Tipo=SC]/Importo+" + itDocument + "/ScontoMaggiorazione[Tipo=MG]/Importo",
 		"-" + itAgentFund, "-" + itOtherFund,
 	},
 	grossPercent:   "-" + itDocument + "/ScontoMaggiorazione[Tipo=SC]/Percentuale+" + itDocument + "/ScontoMaggiorazione[Tipo=MG]/Percentuale",
 	roundsTotals:   true,
-	dueAdjustments: []query{"-" + itWithheld, "-" + itSplitVAT, itStamp, itDocument + "/Arrotondamento", "-" + itAgentFund},
+	dueAdjustments: []query{itStamp, itDocument + "/Arrotondamento", "-" + itAgentFund},
 	taxes: []rowMapping{{itSummary, queries{
 		"rate": "AliquotaIVA", "basis": "ImponibileImporto", "amount": "Imposta", "category": "Natura =S", "exemption_reason": "RiferimentoNormativo",
 	}}},
@@ -173,7 +191,11 @@ const (
 	esIssue   = esInvoice + "InvoiceIssueData/"
 	esTotals  = esInvoice + "InvoiceTotals/"
 	esPayment = esInvoice + "PaymentDetails/Installment/"
-	esAddress = "LegalEntity|Individual/AddressInSpain|OverseasAddress/"
+	// An invoice that is assigned to a factor is paid into the factor's account.
+	esFactoring     = "FileHeader/FactoringAssignmentData"
+	esFactorPayment = esFactoring + "/PaymentDetails/Installment/"
+	esNotAssigned   = "[" + esFactorPayment + "AccountToBeCredited/IBAN|AccountNumber!]/"
+	esAddress       = "LegalEntity|Individual/AddressInSpain|OverseasAddress/"
 )
 
 // facturae maps the Spanish format, versions 3.0 to 3.2.2.
@@ -190,9 +212,12 @@ var facturae = format{
 		{esHeader + "[InvoiceDocumentType=AF]", "389"},
 		{esHeader, "380"},
 	},
-	reviewIf: []reviewRule{{esHeader + "[InvoiceClass=CO|CR|CC]", "InvoiceClass: copia"}},
-	seller:   "Parties/SellerParty",
-	buyer:    "Parties/BuyerParty",
+	reviewIf: []reviewRule{
+		specialIf(esHeader+"[InvoiceClass=CO|CR|CC]", "InvoiceClass: copia"),
+		specialIf(esFactoring+"[PaymentDetails/Installment/AccountToBeCredited/IBAN!]", "FactoringAssignmentData: cesión sin IBAN"),
+	},
+	seller: "Parties/SellerParty",
+	buyer:  "Parties/BuyerParty",
 	party: queries{
 		"name":     "LegalEntity/CorporateName Individual/Name&Individual/FirstSurname&Individual/SecondSurname",
 		"vat_id":   "=ES&TaxIdentification[ResidenceTypeCode=R]/TaxIdentificationNumber TaxIdentification[ResidenceTypeCode=U]/TaxIdentificationNumber",
@@ -215,10 +240,10 @@ var facturae = format{
 		"delivery_date":          esIssue + "OperationDate",
 		"period_start":           esIssue + "InvoicingPeriod/StartDate",
 		"period_end":             esIssue + "InvoicingPeriod/EndDate",
-		"due_date":               esPayment + "InstallmentDueDate",
-		"payment_reference":      esPayment + "PaymentReconciliationReference",
-		"iban":                   esPayment + "AccountToBeCredited/IBAN|AccountNumber",
-		"bic":                    esPayment + "AccountToBeCredited/BIC",
+		"payee_name":             esFactoring + "/Assignee/LegalEntity/CorporateName",
+		"payment_reference":      esFactorPayment + "PaymentReconciliationReference " + esPayment + "PaymentReconciliationReference",
+		"iban":                   esFactorPayment + "AccountToBeCredited/IBAN|AccountNumber " + esPayment + "AccountToBeCredited/IBAN|AccountNumber",
+		"bic":                    esFactorPayment + "AccountToBeCredited/BIC " + esNotAssigned + esPayment + "AccountToBeCredited/BIC",
 		"line_total":             esTotals + "TotalGrossAmount",
 		"allowance_total":        esTotals + "TotalGeneralDiscounts",
 		"charge_total":           esTotals + "TotalGeneralSurcharges",
@@ -230,12 +255,12 @@ var facturae = format{
 		"due_total":              esTotals + "TotalExecutableAmount",
 		"notes":                  esInvoice + "AdditionalData/InvoiceAdditionalInformation",
 	},
-	roundsTotals:     true,
-	grossAdjustments: []query{"-" + esTotals + "TotalTaxesWithheld"},
+	roundsTotals: true,
+	dueDates:     []string{esPayment + "InstallmentDueDate", esFactorPayment + "InstallmentDueDate"},
+	withheld:     []query{esTotals + "TotalTaxesWithheld"},
 	dueAdjustments: []query{
 		"-" + esTotals + "Subsidies/Subsidy/SubsidyAmount", "-" + esTotals + "AmountsWithheld/WithholdingAmount",
 		"-" + esTotals + "PaymentInKind/PaymentInKindAmount", esTotals + "TotalReimbursableExpenses", esTotals + "TotalFinancialExpenses",
-		"-" + esTotals + "TotalTaxesWithheld",
 	},
 	taxes: []rowMapping{
 		{esInvoice + "TaxesOutputs/Tax", queries{"rate": "TaxRate", "basis": "TaxableBase/TotalAmount", "amount": "TaxAmount/TotalAmount", "tax_type": "TaxTypeCode"}},
@@ -258,6 +283,7 @@ var facturae = format{
 // Path fragments of ebInterface.
 const (
 	atAccount     = "PaymentMethod/UniversalBankTransaction/BeneficiaryAccount/"
+	atDiscount    = "PaymentConditions/Discount[1]/"
 	atAdjustments = "ReductionAndSurchargeListLineItemDetails/"
 )
 
@@ -275,7 +301,7 @@ var ebInterface = format{
 		{"[@DocumentType=SelfBilling]", "389"},
 		{"[@DocumentType=Invoice|FinalSettlement]", "380"},
 	},
-	reviewIf: []reviewRule{{"[@IsDuplicate=true|1]", "IsDuplicate"}},
+	reviewIf: []reviewRule{specialIf("[@IsDuplicate=true|1]", "IsDuplicate")},
 	seller:   "Biller",
 	buyer:    "InvoiceRecipient",
 	party: queries{
@@ -292,7 +318,9 @@ var ebInterface = format{
 		"delivery_date":          "Delivery/Date",
 		"period_start":           "Delivery/Period/FromDate",
 		"period_end":             "Delivery/Period/ToDate",
-		"due_date":               "PaymentConditions/DueDate",
+		"cash_discount_date":     atDiscount + "PaymentDate",
+		"cash_discount_percent":  atDiscount + "Percentage",
+		"cash_discount_amount":   atDiscount + "Amount",
 		"payment_reference":      "PaymentMethod/UniversalBankTransaction/PaymentReference PaymentMethod/PaymentReference",
 		"payment_terms":          "PaymentConditions/Comment",
 		"iban":                   atAccount + "IBAN PaymentMethod/BeneficiaryAccount/IBAN",
@@ -303,6 +331,7 @@ var ebInterface = format{
 		"due_total":              "PayableAmount",
 		"notes":                  "Comment",
 	},
+	dueDates:         []string{"PaymentConditions/DueDate"},
 	grossAdjustments: []query{"+Tax/OtherTax/TaxAmount|Amount"},
 	dueAdjustments:   []query{"+Details/BelowTheLineItem/LineItemAmount"},
 	taxes: []rowMapping{

@@ -9,15 +9,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/markup"
 )
 
-const testWarning = "The e-invoice is marked as a test."
-
 // parseInvoice adds the fields of a CrossIndustryInvoice (CrossIndustryDocument in ZUGFeRD 1), or of a UBL 2
 // Invoice or CreditNote.
 func (b *builder) parseInvoice(root *markup.Node) {
 	b.currency = noBlanks(b.fieldText(root, currency))
-	if isTrue(root.Str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/TestIndicator/Indicator")) {
-		b.warnings = append(b.warnings, testWarning)
-	}
 	b.addFields("", root, headerFields)
 	if b.find("type_code") == nil && root.Name == "CreditNote" {
 		b.add("type_code", doc.Identifier, "381")
@@ -35,6 +30,8 @@ func (b *builder) parseInvoice(root *markup.Node) {
 	for _, g := range tableMappings {
 		b.table(g.name, b.tableRows(root, g))
 	}
+	b.addWithheldTaxes(root)
+	b.applyReviewRules(standardReviewRules, root)
 	b.addAttachments(root, embeddedFiles)
 }
 

@@ -1,9 +1,7 @@
 package einvoice
 
 import (
-	"cmp"
 	"fmt"
-	"math/big"
 	"slices"
 	"strings"
 
@@ -30,7 +28,8 @@ type format struct {
 
 	typeCodes []typeRule // the first matching rule applies; a file that matches none is not an invoice
 	reviewIf  []reviewRule
-	testIf    string // path that matches in a test document
+	// variant returns the mapping that applies to the file whose root is n. It is nil if the format has only one.
+	variant func(f *format, n *markup.Node) *format
 
 	seller, buyer string // paths of the parties
 	party         queries
@@ -38,8 +37,15 @@ type format struct {
 	taxes, lines  []rowMapping
 	attachments   []attachmentMapping
 
-	// grossAdjustments are signed amounts that the total may include besides net and tax. dueAdjustments are signed
-	// amounts by which the amount due may differ from the total, besides prepayments and rounding.
+	// dueDates are the paths of the due dates, one for each instalment. The first path with a value is used.
+	dueDates []string
+	// taxCurrency is the currency of the field tax_total_in_tax_currency.
+	taxCurrency string
+
+	// withheld are the taxes that the buyer pays to the state instead of the seller. The total or the amount due may deduct them.
+	withheld []query
+	// grossAdjustments are other signed amounts that the total may include besides net and tax. dueAdjustments are other
+	// signed amounts by which the amount due may differ from the total, besides prepayments and rounding.
 	grossAdjustments, dueAdjustments []query
 	// grossPercent is a signed percentage of net plus tax that the total may include, such as a discount.
 	grossPercent query
@@ -59,9 +65,6 @@ type typeRule struct{ path, code string }
 // byDifference is the code of a typeRule for corrections that state only the difference from the corrected invoice.
 // Such a correction replaces nothing: it is a credit note if its total is negative, and otherwise a debit note.
 const byDifference = "difference"
-
-// reviewRule sends files in which path matches to review. marker names the matching code in the warning.
-type reviewRule struct{ path, marker string }
 
 // rowMapping maps each element at path to a table row.
 type rowMapping struct {
@@ -87,12 +90,13 @@ var (
 	}
 	nationalBody = []fieldType{
 		{"order_reference", doc.Text}, {"preceding_invoice", doc.Identifier}, {"preceding_invoice_date", doc.Date},
-		{"delivery_date", doc.Date}, {"period_start", doc.Date}, {"period_end", doc.Date}, {"due_date", doc.Date},
-		{"payment_reference", doc.Text}, {"payment_terms", doc.Text}, {"bic", doc.Identifier},
+		{"delivery_date", doc.Date}, {"period_start", doc.Date}, {"period_end", doc.Date}, {"payee_name", doc.Name},
+		{"payment_reference", doc.Text}, {"payment_terms", doc.Text}, {"bic", doc.Identifier}, {"exchange_rate", doc.Number},
+		{"cash_discount_date", doc.Date}, {"cash_discount_percent", doc.Percent}, {"cash_discount_amount", doc.Money},
 		{"line_total", doc.Money}, {"allowance_total", doc.Money}, {"charge_total", doc.Money}, {"net_total", doc.Money},
-		{"tax_total", doc.Money}, {"included_tax_total", doc.Money}, {"withholding_total", doc.Money}, {"stamp_duty", doc.Money},
-		{"gross_total", doc.Money}, {"prepaid_total", doc.Money}, {"paid_total", doc.Money}, {"rounding", doc.Money},
-		{"due_total", doc.Money}, {"notes", doc.Text},
+		{"tax_total", doc.Money}, {"included_tax_total", doc.Money}, {"withholding_total", doc.Money}, {"split_payment_total", doc.Money},
+		{"stamp_duty", doc.Money}, {"gross_total", doc.Money}, {"prepaid_total", doc.Money}, {"paid_total", doc.Money},
+		{"rounding", doc.Money}, {"due_total", doc.Money}, {"overpaid_total", doc.Money}, {"notes", doc.Text},
 	}
 	nationalTax = []fieldType{
 		{"rate", doc.Percent}, {"basis", doc.Money}, {"amount", doc.Money}, {"category", doc.Identifier},
@@ -141,6 +145,9 @@ func (b *builder) parseNational(f *format, n *markup.Node) error {
 	if err != nil {
 		return err
 	}
+	if f.variant != nil {
+		f = f.variant(f, n)
+	}
 	b.profile, b.currency = n.Space, noBlanks(f.fields["currency"].evaluate(n))
 	if code == byDifference {
 		code = "383"
@@ -157,9 +164,11 @@ func (b *builder) parseNational(f *format, n *markup.Node) error {
 	b.addNationalAccounts(n, f.fields["iban"])
 	b.fields = append(b.fields, b.mapFields(f, n, "", nationalBody, f.fields)...)
 	b.addNationalTaxes(b.mapRows(f, n, nationalTax, f.taxes))
-	b.addAdjustments(f, n)
+	b.addTaxInLocalCurrency(f, n)
+	b.addAdjustments(b.nationalAdjustments(f, n))
+	b.addNationalDueDate(f, n)
 	b.table("line_items", b.mapRows(f, n, nationalLine, f.lines))
-	b.applyReviewRules(f, n)
+	b.applyReviewRules(f.reviewIf, n)
 	b.addAttachments(n, f.attachments)
 	return nil
 }
@@ -250,61 +259,12 @@ func (b *builder) addNationalTaxes(rows [][]doc.Field) {
 	b.table("taxes", rows)
 }
 
-// addAdjustments adds the fields that explain why the total differs from net plus tax, and the amount due from the
-// total.
-func (b *builder) addAdjustments(f *format, n *markup.Node) {
-	evaluate := func(queries ...query) (out []*big.Rat) {
-		for _, q := range queries {
-			if amount, ok := decimal(q.evaluate(n)); ok {
-				out = append(out, amount)
-			}
-		}
-		return out
-	}
-	netAndTax, stated := add(b.amount("net_total"), b.amount("tax_total")), evaluate(f.grossAdjustments...)
-	if percent := evaluate(f.grossPercent); len(percent) > 0 && netAndTax != nil {
-		stated = append(stated, div(mul(netAndTax, percent[0]), hundred))
-	}
-	b.addAdjustment(f, "gross_adjustment", stated, add(b.amount("gross_total"), neg(netAndTax)))
-	b.addAdjustment(f, "due_adjustment", evaluate(f.dueAdjustments...),
-		add(b.amount("due_total"), neg(b.amount("gross_total")), cmp.Or(b.amount("prepaid_total"), zero), neg(cmp.Or(b.amount("rounding"), zero))))
-}
-
-// addAdjustment adds the field name with the value difference, if some of the stated amounts add up to that
-// difference. Every combination is tried, because issuers disagree on whether a total includes amounts such as
-// stamp duty. An unexplained difference adds no field, so the sum check fails.
-func (b *builder) addAdjustment(f *format, name string, stated []*big.Rat, difference *big.Rat) {
-	if difference == nil || difference.Sign() == 0 {
-		return
-	}
-	sums := []*big.Rat{zero}
-	if cent := big.NewRat(1, 100); f.roundsTotals {
-		sums = append(sums, cent, neg(cent))
-	}
-	for _, amount := range stated {
-		for _, sum := range slices.Clone(sums) {
-			sums = append(sums, add(sum, amount))
-		}
-	}
-	want := difference.FloatString(b.places())
-	if slices.ContainsFunc(sums, func(sum *big.Rat) bool { return sum.FloatString(b.places()) == want }) {
-		b.add(name, doc.Money, want)
-	}
-}
-
-// applyReviewRules warns of test documents, and of documents that may not be payable. The latter are sent to
-// review by lowering the confidence of the invoice number, which automatic approval requires.
-func (b *builder) applyReviewRules(f *format, n *markup.Node) {
-	if f.testIf != "" && len(selectNodes(n, f.testIf)) > 0 {
-		b.warnings = append(b.warnings, testWarning)
-	}
-	for _, rule := range f.reviewIf {
-		if len(selectNodes(n, rule.path)) == 0 {
-			continue
-		}
-		b.warnings = append(b.warnings, fmt.Sprintf("The e-invoice is marked as a copy or a special document (%s). Check whether it is to be booked.", rule.marker))
-		if number := b.find("invoice_number"); number != nil {
-			number.Confidence = ambiguousConfidence
-		}
+// addTaxInLocalCurrency adds the tax total that an invoice in a foreign currency also states in the format's currency.
+func (b *builder) addTaxInLocalCurrency(f *format, n *markup.Node) {
+	field, ok := b.field("tax_total_in_tax_currency", doc.Money, f.fields["tax_total_in_tax_currency"].evaluate(n))
+	if ok && b.currency != f.taxCurrency {
+		b.add(taxCurrency.name, taxCurrency.kind, f.taxCurrency)
+		field.Currency = f.taxCurrency
+		b.fields = append(b.fields, field)
 	}
 }

@@ -64,7 +64,7 @@ func TestNationalFormats(t *testing.T) {
 			"type_code=381;seller_tax_no=AAA010101AAA;taxes.0.rate=16;line_items.0.tax_rate=16;gross_adjustment=-120.00", ""},
 		{"added tax", "nfe", []string{"<vNF>1200.00", "<vST>0.00</vST><vIPI>60.00</vIPI><vNF>1260.00"},
 			"invoice_number=9041;currency=BRL;net_total=1200.00;tax_total=60.00;included_tax_total=216.00;taxes.0.tax_type=IPI", ""},
-		{"denied", "nfe", []string{"</NFe>", "</NFe><protNFe><infProt><cStat>302</cStat></infProt></protNFe>"}, "gross_total=1200.00", "special document"},
+		{"denied", "nfe", []string{"<cStat>100", "<cStat>302"}, "gross_total=1200.00", "special document"},
 	}
 	for _, test := range tests {
 		t.Run(test.format+" "+test.name, func(t *testing.T) {

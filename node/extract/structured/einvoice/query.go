@@ -105,7 +105,7 @@ func selectValues(n *markup.Node, path string) []string {
 
 // selectNodes returns the elements at path below n, or n itself if path is empty. Namespace prefixes are ignored.
 // Any step may end in a filter on a child or attribute: [A] requires a value, [A!] no value, [A=x|y] one of
-// the listed values, and [A!=x|y] none of them.
+// the listed values, and [A!=x|y] none of them. [1] selects only the first element.
 func selectNodes(n *markup.Node, path string) []*markup.Node {
 	steps, rest, filtered := strings.Cut(path, "[")
 	nodes := []*markup.Node{n}
@@ -116,6 +116,9 @@ func selectNodes(n *markup.Node, path string) []*markup.Node {
 		return nodes
 	}
 	filter, rest, _ := strings.Cut(rest, "]")
+	if filter == "1" && len(nodes) > 0 {
+		return selectNodes(nodes[0], strings.TrimPrefix(rest, "/"))
+	}
 	subject, list, compared := strings.Cut(filter, "=")
 	subject, negated := strings.CutSuffix(subject, "!")
 	listed := strings.Split(list, "|")

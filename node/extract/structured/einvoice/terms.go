@@ -2,6 +2,8 @@ package einvoice
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -17,6 +19,7 @@ type paymentTerm struct {
 	due      string // as written in the file
 	discount bool   // paying by the due date earns a discount
 	days     int    // discount period from the invoice date; 0 if not stated
+	partial  bool   // the term states its own amount or share, as an instalment does
 }
 
 // cashDiscount matches the German convention for encoding a cash discount in the payment terms text.
@@ -25,6 +28,15 @@ var cashDiscount = pattern.New(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
 // addDueDate adds the date by which the full amount is due: the first due date without a discount, or else the
 // latest. A date that only ends a discount period gets a low confidence, so that it is reviewed.
 func (b *builder) addDueDate(terms []paymentTerm) {
+	var instalments []string
+	for _, t := range terms {
+		if t.partial && !t.discount {
+			instalments = append(instalments, t.due)
+		}
+	}
+	if b.addInstalments(instalments) {
+		return
+	}
 	var last paymentTerm
 	for _, t := range terms {
 		date, _ := isoDate(t.due)
@@ -45,6 +57,47 @@ func (b *builder) addDueDate(terms []paymentTerm) {
 	b.fields = append(b.fields, f)
 }
 
+// addInstalments adds the due date of an invoice that is payable on several dates, and reports whether dates holds
+// several. The due date is the earliest. It gets a low confidence because it applies to only a part of the total.
+func (b *builder) addInstalments(dates []string) bool {
+	var valid []string
+	for _, raw := range dates {
+		if date, ok := isoDate(raw); ok {
+			valid = append(valid, date)
+		}
+	}
+	slices.Sort(valid)
+	if valid = slices.Compact(valid); len(valid) < 2 {
+		return false
+	}
+	f, _ := b.field("due_date", doc.Date, valid[0])
+	f.Confidence = ambiguousConfidence
+	b.fields = append(b.fields, f)
+	b.warnings = append(b.warnings, fmt.Sprintf(instalmentsWarning, len(valid), valid[len(valid)-1]))
+	return true
+}
+
+const (
+	instalmentsWarning = "The e-invoice is payable in %d instalments, the last on %s. The due date is that of the first instalment."
+	overpaidWarning    = "The e-invoice states a credit balance of %s. Nothing is to be paid."
+)
+
+// addNationalDueDate adds the due date of an invoice in the national format f. An overpaid invoice has none.
+func (b *builder) addNationalDueDate(f *format, n *markup.Node) {
+	if overpaid := b.amount("overpaid_total"); overpaid != nil && overpaid.Sign() != 0 {
+		b.warnings = append(b.warnings, fmt.Sprintf(overpaidWarning, b.find("overpaid_total").Value))
+		return
+	}
+	for _, path := range f.dueDates {
+		if dates := selectValues(n, path); len(dates) > 0 {
+			if !b.addInstalments(dates) {
+				b.add("due_date", doc.Date, dates[0])
+			}
+			return
+		}
+	}
+}
+
 // ambiguousConfidence is the confidence of a value that the file states but that may mean something else.
 const ambiguousConfidence = 0.5
 
@@ -56,7 +109,8 @@ func (b *builder) paymentTerms(root *markup.Node) []paymentTerm {
 	}
 	var out []paymentTerm
 	for _, n := range root.All(strings.TrimSuffix(terms, "/"), "PaymentTerms") {
-		t := paymentTerm{due: cmp.Or(n.Str("DueDateDateTime"+day), n.Str("PaymentDueDate"))}
+		t := paymentTerm{due: cmp.Or(n.Str("DueDateDateTime"+day), n.Str("PaymentDueDate|InstallmentDueDate"))}
+		t.partial = n.Str("PartialPaymentAmount|PartialPaymentPercent|Amount|PaymentPercent|InstallmentDueDate") != ""
 		d := n.First("ApplicableTradePaymentDiscountTerms")
 		t.discount = d != nil || n.Str("SettlementDiscountPercent|SettlementDiscountAmount") != ""
 		if period := d.First("BasisPeriodMeasure"); period.Attr("unitCode") == "DAY" {
