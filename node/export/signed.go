@@ -28,13 +28,13 @@ func kindCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	return string(invoicekind.Of(r.Result)), unverified[invoicekind.CodeField]
 }
 
-// signedGrossCell is the cellFunc for invoicekind.SignedTotal.
+// signedGrossCell is the cellFunc for invoicekind.SignedBookedTotal.
 func signedGrossCell(r doc.Record, unverified map[string]bool) (string, bool) {
-	total := invoicekind.SignedTotal(r.Result)
+	total := invoicekind.SignedBookedTotal(r.Result)
 	if total == "" {
 		return "", false
 	}
-	negated := total != r.Result.Facts().Gross
+	negated := total != invoicekind.BookedTotal(r.Result)
 	return total, unverified[r.Result.FactField("gross")] || negated && unverified[invoicekind.CodeField]
 }
 

@@ -34,11 +34,11 @@ type table struct {
 	name    string
 	title   string                                               // display name; defaults to name
 	nested  bool                                                 // a table field, not the table of documents
-	columns []column                                             // the last one lists unverified values
+	columns []column                                             // one of kind kindNameList lists unverified values
 	rows    func(r doc.Record, unverified map[string]bool) []row // the rows for one document
 }
 
-// row holds the values of a table row, "" for a missing one. The last column is added by finishRow.
+// row holds the values of a table row, "" for a missing one. finishRow fills the column that lists unverified values.
 type row struct {
 	values           []string
 	unverified       []int    // indexes of the unverified values
@@ -55,8 +55,8 @@ func (r *row) add(value string, isUnverified bool) {
 
 const nameSeparator = ", "
 
-// finishRow appends the row's last column, which lists the unverified values by name. If omitUnverified is set, it
-// also blanks those values.
+// finishRow fills the column that lists the unverified values by name; the row may end before that column. If
+// omitUnverified is set, finishRow also blanks those values.
 func (r *row) finishRow(columns []column, omitUnverified bool) {
 	var all []string
 	for _, i := range r.unverified {
@@ -68,10 +68,14 @@ func (r *row) finishRow(columns []column, omitUnverified bool) {
 	if omitUnverified {
 		r.unverified = nil
 	}
-	r.values = append(r.values, strings.Join(append(all, r.unverifiedTables...), nameSeparator))
+	at := slices.IndexFunc(columns, func(c column) bool { return c.kind == kindNameList })
+	if at == len(r.values) {
+		r.values = append(r.values, "")
+	}
+	r.values[at] = strings.Join(append(all, r.unverifiedTables...), nameSeparator)
 }
 
-// unverifiedColumn returns the last column of a table, which lists a row's unverified values. It is named
+// unverifiedColumn returns the column of a table that lists a row's unverified values. It is named
 // "in_doubt", or "values_in_doubt" if an existing column has that name.
 func unverifiedColumn(existing []column) column {
 	name := "in_doubt"
@@ -180,6 +184,8 @@ func tablesOf(t doc.Type) []table {
 		docs.columns = append(docs.columns, kindColumns(docs.columns)...)
 	}
 	docs.columns = append(docs.columns, unverifiedColumn(docs.columns))
+	trailing := trailingColumns(t, docs.columns)
+	docs.columns = append(docs.columns, trailing...)
 	docs.rows = func(r doc.Record, unverified map[string]bool) []row {
 		out := row{values: commonValues(r)}
 		for _, name := range single {
@@ -195,6 +201,10 @@ func tablesOf(t doc.Type) []table {
 		if withKind {
 			out.add(kindCell(r, unverified))
 			out.add(signedGrossCell(r, unverified))
+		}
+		out.add("", false) // filled by finishRow
+		for _, c := range trailing {
+			out.add(fieldValue(r.Result, c.name), unverified[c.name])
 		}
 		for _, in := range inner {
 			if unverified[in.name] || unverified[in.name+"["] {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
 // fingerprint returns a digest of a document's type and values. It ignores the order of fields, empty fields, and
@@ -60,7 +61,7 @@ func (m member) hasValuesOf(r doc.Record) bool {
 // describe returns the values by which a user recognises a document.
 func describe(r doc.Record) accounting.Invoice {
 	f := r.Result.Facts()
-	amount := f.Gross
+	amount := invoicekind.BookedTotal(r.Result)
 	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
 		amount = "-" + amount
 	}

@@ -76,7 +76,7 @@ func (e *entry) leaveOut(why Reason) {
 func (b *batch) newEntry(r doc.Record) *entry {
 	f := r.Result.Facts()
 	v := b.accountsFor(f)
-	gross, hasGross := doc.Cents(f.Gross)
+	gross, hasGross := doc.Cents(invoicekind.BookedTotal(r.Result))
 	e := &entry{
 		id: r.ID, facts: f, kind: invoicekind.Of(r.Result), buyer: buyerOf(r), supplier: cmp.Or(v.Account, f.Vendor), cents: gross,
 		preceding: fieldOf(r.Result, "preceding_invoice").Value,
@@ -87,8 +87,8 @@ func (b *batch) newEntry(r doc.Record) *entry {
 	if f.Credit && gross > 0 {
 		sign, e.cents = -1, -gross
 	}
-	deducted := deductedCents(r.Result, gross)
-	e.prepaid = deducted != 0 && e.cents > 0
+	deducted := deductionOf(r.Result, gross)
+	e.prepaid = deducted != noDeduction && e.cents > 0
 	switch {
 	case listing.StatusOf(r) == listing.Status(doc.StateFailed):
 		e.why = Failed
@@ -111,7 +111,7 @@ func (b *batch) newEntry(r doc.Record) *entry {
 	case v.Expense == "":
 		e.why = NoExpense
 	}
-	if e.prepaid && (deducted != gross || e.preceding != "") { // an invoice that was simply paid in full is booked
+	if e.prepaid && (deducted == partPaid || deducted == fullyPaid && e.preceding != "") { // an invoice that was simply paid in full is booked
 		e.leaveOut(DepositDeducted)
 	}
 	if e.why != "" || b.withoutBookings {
@@ -151,21 +151,6 @@ func (b *batch) accountsFor(f doc.Facts) doc.DatevVendor {
 // more than a general ledger account.
 func isCreditorAccount(number string, ledgerDigits int) bool {
 	return number != "" && len(number) == ledgerDigits+1 && number[0] >= '7' && strings.Trim(number, "0123456789") == ""
-}
-
-// maxRoundingCents is the largest difference between the total and the amount due that counts as rounding.
-const maxRoundingCents = 100
-
-// deductedCents returns the amount that an invoice deducts from its total gross as already paid.
-func deductedCents(r *doc.Result, gross int64) int64 {
-	if prepaid, _ := doc.Cents(fieldOf(r, "prepaid_total").Value); prepaid != 0 {
-		return max(prepaid, -prepaid)
-	}
-	field := fieldOf(r, "due_total")
-	if due, ok := doc.Cents(field.Value); ok && field.Accepted && gross-due > maxRoundingCents {
-		return gross - due
-	}
-	return 0
 }
 
 // fieldOf returns the named field of r, or the zero value if there is none.

@@ -1,0 +1,23 @@
+package export
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// eInvoiceColumns hold values that only e-invoices state, and that are therefore not fields of the invoice type. The
+// amounts explain why the total differs from net plus tax, and the amount due from the total.
+var eInvoiceColumns = []column{
+	{"withholding_total", kindMoney}, {"split_payment_total", kindMoney}, {"gross_adjustment", kindMoney}, {"due_adjustment", kindMoney},
+	{"invoice_series", kindText},
+}
+
+// trailingColumns returns the eInvoiceColumns for an export of type t, without those that existing has. They come last,
+// so that the other columns have the same positions as in version 0.9.0. Only the invoice type with its amount due has them.
+func trailingColumns(t doc.Type, existing []column) []column {
+	if _, hasDue := t.Field("due_total"); t.Name != doc.TypeBooked || !hasDue {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(eInvoiceColumns), func(c column) bool { return uniqueColumnName(c.name, existing) != c.name })
+}
