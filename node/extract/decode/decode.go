@@ -50,7 +50,7 @@ const (
 	KindAVIF    Kind = "avif"
 	KindXML     Kind = "xml"     // no pages: an e-invoice, read by who knows it
 	KindArchive Kind = "archive" // a ZIP: parts and no pages
-	KindMail    Kind = "mail"    // e-mail, Outlook message or mbox: parts; or pages, if its body or a PDF with its XML is the only document
+	KindMail    Kind = "mail"    // e-mail, Outlook message, winmail.dat or mbox: parts; or pages, if its body or a PDF with its XML is the only document
 	KindOffice  Kind = "office"  // a text or sheet of Word, Excel or LibreOffice
 )
 

@@ -131,7 +131,10 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, body io.Reader, fol
 			return u.unpackSMIME(b, name, folder, depth, level)
 		}
 	case "application/ms-tnef", "application/vnd.ms-tnef":
-		return u.unpackTNEF(b, folder, depth)
+		if !isTNEF(b) && kindOf(b[:min(len(b), 4096)]) == "" {
+			u.omit("winmail.dat was left out: it is damaged")
+			return nil
+		}
 	}
 	id := strings.Trim(h.Get("Content-Id"), "<> ")
 	return u.addMailFile(mailFile{name: name, mediaType: kind, charset: charset, contentID: id, data: b}, depth)

@@ -2,7 +2,6 @@ package decode
 
 import (
 	"bytes"
-	"encoding/binary"
 	"net/mail"
 	"net/textproto"
 	"strconv"
@@ -15,7 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// embeddedFile is a file extracted from uuencoded message text or from winmail.dat.
+// embeddedFile is a file extracted from uuencoded message text.
 type embeddedFile struct {
 	name string
 	body []byte
@@ -185,57 +184,6 @@ func parseASNAtDepth(b []byte, depth int) (e asnElement, rest []byte) {
 	}
 	e.body = b[at : at+n]
 	return e, b[at+n:]
-}
-
-// Signature and attribute IDs of TNEF, Outlook's winmail.dat format.
-const (
-	tnefSignature = 0x223e9f78
-	tnefRender    = 0x00069002 // a new attachment begins
-	tnefTitle     = 0x00018010
-	tnefData      = 0x0006800f
-)
-
-// unpackTNEF extracts the attachments from a winmail.dat file, which Outlook sends to external recipients. folder
-// prefixes their names, and depth is the current nesting of containers.
-func (u *unpacker) unpackTNEF(b []byte, folder string, depth int) error {
-	if len(b) < 6 || binary.LittleEndian.Uint32(b) != tnefSignature {
-		u.omit("winmail.dat was left out: it is damaged")
-		return nil
-	}
-	var files []embeddedFile
-	for b = b[6:]; len(b) >= 11; {
-		id, n := binary.LittleEndian.Uint32(b[1:]), int64(binary.LittleEndian.Uint32(b[5:]))
-		b = b[9:]
-		if n > int64(len(b)) {
-			break
-		}
-		body := b[:n]
-		b = b[min(int64(len(b)), n+2):]
-		if id == tnefRender {
-			files = append(files, embeddedFile{name: "unnamed"})
-		}
-		if len(files) == 0 {
-			continue
-		}
-		switch file := &files[len(files)-1]; id {
-		case tnefTitle:
-			file.name = string(toUTF8(bytes.TrimRight(body, "\x00"), ""))
-		case tnefData:
-			file.body = body
-		}
-	}
-	if len(files) == 0 {
-		u.warn("%s was left out", folder+"winmail.dat")
-	}
-	for _, f := range files {
-		if err := u.take(int64(len(f.body))); err != nil {
-			return err
-		}
-		if err := u.addMailFile(mailFile{name: folder + clean(f.name), data: f.body}, depth); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // toUTF8 converts b from the named character set to UTF-8. If charset is empty or wrong, valid UTF-8 is returned

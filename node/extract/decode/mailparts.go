@@ -79,12 +79,12 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 		u.skip(f.name, reasonEmpty)
 	case len(f.data) == 0:
 		u.omit("%s was left out: %s", f.name, reasonEmpty)
+	case isTNEF(head) && u.letter != nil: // it holds the body and the attachments of the same message
+		return u.addTNEFContent(f.data, strings.TrimSuffix(f.name, path.Base(f.name)), depth)
 	case kind == KindArchive || kind == KindMail:
 		return u.nested(f.data, kind, f.name, depth)
 	case kind == "" && isOutlookMessage(bytes.NewReader(f.data), int64(len(f.data))):
 		return u.nested(f.data, KindMail, f.name, depth)
-	case bytes.HasPrefix(head, []byte(tnefMark)):
-		return u.unpackTNEF(f.data, strings.TrimSuffix(f.name, path.Base(f.name)), depth)
 	case kind == "" && (strings.EqualFold(path.Ext(f.name), ".csv") || f.mediaType == "text/csv") && u.letter != nil:
 		u.skip(f.name, reasonTable)
 	case isTextFile(f, kind):
@@ -102,12 +102,9 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	return nil
 }
 
-// tnefMark begins a winmail.dat file.
-const tnefMark = "\x78\x9f\x3e\x22"
-
 // mayNeedContent reports whether addMailFile may need more than the head of a file that kindOf does not recognise.
 func mayNeedContent(name string, head []byte) bool {
-	return bytes.HasPrefix(head, []byte(compoundSignature)) || bytes.HasPrefix(head, []byte(tnefMark)) || isTextFile(mailFile{name: name, data: head}, "")
+	return bytes.HasPrefix(head, []byte(compoundSignature)) || isTextFile(mailFile{name: name, data: head}, "")
 }
 
 // isTextFile reports whether f, whose content was recognised as kind, is plain text or HTML.

@@ -13,11 +13,16 @@ import (
 // mboxSeparator matches the line that precedes each message of an mbox file, and the first header after that line.
 var mboxSeparator = regexp.MustCompile(`^From \S+ [^\n]*\d:\d\d[^\n]*\n[!-9;-~]+:`)
 
-// unpackMail collects the documents of an e-mail, an Outlook message or an mbox file. folder prefixes their names,
+// unpackMail collects the documents of an e-mail, an Outlook message, a winmail.dat or an mbox file. folder prefixes their names,
 // and depth counts the enclosing containers, including this one.
 func (u *unpacker) unpackMail(r io.ReaderAt, size int64, folder string, depth int) error {
 	if isOutlookMessage(r, size) {
 		return u.unpackOutlook(r, size, folder, depth)
+	}
+	if head := make([]byte, len(tnefMark)); size >= int64(len(head)) {
+		if _, err := r.ReadAt(head, 0); err == nil && isTNEF(head) {
+			return u.unpackTNEF(r, size, folder, depth)
+		}
 	}
 	messages, err := u.splitMbox(r, size)
 	if err != nil {

@@ -173,15 +173,20 @@ func (u *unpacker) unpackOutlookAttachment(a *msgEntry, folder string, depth int
 		}
 		return u.skipUnreadable(name, u.unpackOutlookMessage(embedded, name+"/", depth+1))
 	}
-	switch mediaType {
+	return u.addOutlookFile(mailFile{name: name, mediaType: mediaType, contentID: a.text(msgContentID), data: data}, folder, depth)
+}
+
+// addOutlookFile is addMailFile for an attachment that Outlook has stored, which may be the message's signed content.
+func (u *unpacker) addOutlookFile(f mailFile, folder string, depth int) error {
+	switch f.mediaType {
 	case "multipart/signed": // Outlook stores a signed message as one MIME attachment
-		if m, err := mail.ReadMessage(bytes.NewReader(data)); err == nil {
+		if m, err := mail.ReadMessage(bytes.NewReader(f.data)); err == nil {
 			return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, 1)
 		}
 	case "application/pkcs7-mime", "application/x-pkcs7-mime":
-		if strings.EqualFold(name, folder+"smime.p7m") {
-			return u.unpackSMIME(data, name, folder, depth, 1)
+		if strings.EqualFold(f.name, folder+"smime.p7m") {
+			return u.unpackSMIME(f.data, f.name, folder, depth, 1)
 		}
 	}
-	return u.addMailFile(mailFile{name: name, mediaType: mediaType, contentID: a.text(msgContentID), data: data}, depth)
+	return u.addMailFile(f, depth)
 }

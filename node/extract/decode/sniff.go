@@ -58,6 +58,8 @@ func kindOf(head []byte) Kind {
 		return KindAVIF
 	case starts("PK\x03\x04"), starts("PK\x05\x06"):
 		return KindArchive
+	case isTNEF(head):
+		return KindMail
 	case starts("%PDF-"):
 		return KindPDF
 	case isXML(head), einvoice.IsSignedXML(head):

@@ -152,6 +152,9 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 			u.omit("%s is damaged and was left out", name)
 			return nil
 		}
+		if isTNEF(head) { // not the content of a message that encloses the archive
+			return u.nested(append(head, body...), KindMail, name, depth)
+		}
 		return u.addMailFile(mailFile{name: name, data: append(head, body...)}, depth)
 	}
 	u.parts = append(u.parts, Part{Name: name, Size: int64(f.UncompressedSize64), Kind: kind, open: open})

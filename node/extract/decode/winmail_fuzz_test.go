@@ -15,8 +15,11 @@ func FuzzWinmail(f *testing.F) {
 	f.Add(winmail("a.xml", invoice))
 	f.Add(slices.Concat(winmail(`..\..\M`+"\xfc"+`ller.pdf`, []byte("%PDF-1.7\n")), winmail("notes.txt", []byte("text"))[6:]))
 	f.Add(winmail("a.zip", zipOf(map[string][]byte{"../a.xml": invoice})))
-	f.Fuzz(func(t *testing.T, b []byte) {
-		file, err := tryOpen(mixed(attachment("Content-Type: application/ms-tnef; name=winmail.dat", b)), tight)
+	f.Add(tnefInProperty)
+	f.Add(tnefHTMLBody)
+	f.Add(tnefEmbedding(tnefInProperty))
+	check := func(t *testing.T, b []byte) {
+		file, err := tryOpen(b, tight)
 		if err != nil {
 			if cause := errors.Unwrap(err); doc.CodeOf(err) == doc.Internal || cause != nil && strings.Contains(cause.Error(), ": panic: ") {
 				t.Fatalf("error %v, cause %v", err, cause)
@@ -33,5 +36,9 @@ func FuzzWinmail(f *testing.F) {
 		if len(file.Parts) > tight.MaxParts || size > tight.MaxUnpacked {
 			t.Fatalf("%d parts with %d bytes exceed the limits", len(file.Parts), size)
 		}
+	}
+	f.Fuzz(func(t *testing.T, b []byte) {
+		check(t, withWinmail(b))
+		check(t, append(tnefFile(), b[min(len(b), 6):]...))
 	})
 }
