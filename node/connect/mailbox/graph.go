@@ -224,7 +224,9 @@ func (g *graphClient) explainGraphError(err error) error {
 	case !errors.As(err, &f):
 		return err
 	case f.status == http.StatusUnauthorized || f.status == http.StatusForbidden:
-		return doc.NewCause("no_permission", "Microsoft does not allow this application to use the mailbox %[1]s", "give it the permission Mail.ReadWrite, with an admin's consent", g.m.User)
+		return doc.NewCause("no_permission", "Microsoft does not allow this application to use the mailbox %[1]s",
+			"in Exchange, assign it the role Application Mail.ReadWrite with a scope that includes this mailbox, and allow up to two hours; "+
+				"grant no mail permission in Entra, which would open every mailbox", g.m.User)
 	case f.status == http.StatusNotFound:
 		return doc.NewCause("no_mailbox", "there is no mailbox %[1]s at Microsoft 365", "correct the user name", g.m.User)
 	}

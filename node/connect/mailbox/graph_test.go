@@ -373,7 +373,7 @@ func TestGraph_SaysWhatIsWrong(t *testing.T) {
 	s.mu.Lock()
 	s.denied = true
 	s.mu.Unlock()
-	if err := s.setting().Test(t.Context()); err == nil || !strings.Contains(err.Error(), "Mail.ReadWrite") {
+	if err := s.setting().Test(t.Context()); err == nil || !strings.Contains(err.Error(), "role Application Mail.ReadWrite with a scope") {
 		t.Errorf("no permission: %v", err)
 	}
 	if err := change(func(m *Mailbox) { m.TokenURL, m.Password = "", "secret" }).Check(); doc.CodeOf(err) != doc.Invalid {
