@@ -48,7 +48,7 @@ func (u *unpacker) unpackTNEF(r io.ReaderAt, size int64, folder string, depth in
 	if _, err := io.ReadFull(io.NewSectionReader(r, 0, size), b); err != nil {
 		return damaged(err)
 	}
-	header := mail.Header{}
+	header, first := mail.Header{}, len(u.parts)
 	return u.collectMessage(header, folder, depth, func() error {
 		m, err := u.walkTNEF(b, folder, depth)
 		if err != nil {
@@ -56,8 +56,12 @@ func (u *unpacker) unpackTNEF(r io.ReaderAt, size int64, folder string, depth in
 		}
 		header["From"] = []string{strings.TrimSpace(m.text(mapiSenderName) + " " + m.text(mapiSenderEmail))}
 		header["Subject"] = []string{cmp.Or(m.text(mapiSubject), m.decode(m.title))}
-		if len(u.letter.plain)+len(u.letter.html) == 0 && len(m.properties[mapiRTFBody].data) > 0 {
-			u.omit("%s was left out: %s", folder+bodyName, describe([]byte(`{\rtf`)))
+		switch rtf := describe([]byte(`{\rtf`)); {
+		case len(u.letter.plain)+len(u.letter.html) > 0 || len(m.properties[mapiRTFBody].data) == 0:
+		case len(u.parts) > first: // most winmail.dat files have a covering note in RTF
+			u.skip(folder+bodyName, rtf)
+		default:
+			u.omit("%s was left out: %s", folder+bodyName, rtf)
 		}
 		return nil
 	})
