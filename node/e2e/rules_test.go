@@ -115,6 +115,7 @@ var layers = map[string][]string{
 	"node/worker":               {"node/doc", "node/review/decision", "node/extract", "node/reader", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background"},
 	"lab/chaos":                 {"node/doc", "node/client", "lab/chaos"},                                                                                                      // breaks clusters from outside
 	"lab/growth":                {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/queue", "embedded"}, // makes data folders
+	"lab/testrun":               {},
 	"lab/standin":               {"node/learn/eval", "node/extract", "node/llm/llmtest"},
 	"lab/rules":                 {"node/doc", "node/learn/eval", "node/extract", "node/reader", "node/learn/training", "lab/rules", "embedded/durable"}, // switches reading rules off
 	"lab/models":                {"node/doc", "node/learn/eval", "node/extract", "node/learn/training", "embedded/durable"},
@@ -403,8 +404,8 @@ var forbidden = []struct {
 	tests     bool // also in tests
 	why       string
 }{
-	{"os", "WriteFile", []string{"embedded/durable", "embedded/onnx/pack", "embedded/precompile"}, false, "data files are written by embedded/durable alone"},
-	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/growth", "lab/models", "lab/rules", "lab/standin", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
+	{"os", "WriteFile", []string{"embedded/durable", "embedded/onnx/pack", "embedded/precompile", "lab/testrun"}, false, "data files are written by embedded/durable alone"},
+	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/growth", "lab/models", "lab/rules", "lab/standin", "lab/testrun", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
 	{"log", "Fatal", nil, false, "only main ends the process"},
 	{"time", "Sleep", []string{"embedded", "cluster", "node/client"}, false, "wait for events or a timer with a context"},
 	{"http", "DefaultClient", nil, false, "it has no timeout"},
