@@ -16,7 +16,7 @@ type way struct {
 	width            int64
 }
 
-// wayOf gives the way in which tasks are tried: RECTO_WAY, such as "de dark 390" (make tasks tries all of them).
+// wayOf gives the way in which tasks are tried: RECTO_WAY, such as "de dark 390" (make soak NAME=tasks tries all of them).
 func wayOf(t *testing.T) way {
 	t.Helper()
 	w := way{"en", "light", 1440}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -22,18 +23,15 @@ import (
 
 // Samba is set up as the script says, a client that others wrote puts a scan into the share, and it is a document.
 func TestShare_ScansBecomeDocuments(t *testing.T) {
-	for _, program := range []string{"smbd", "smbclient"} {
-		if _, err := exec.LookPath(program); err != nil {
-			if os.Getenv("CI") == "true" {
-				t.Fatalf("no %s: make test-deps", program)
-			}
-			t.Skip("apt-get install samba smbclient")
-		}
+	smbdPath := testenv.Program(t, "smbd")
+	testenv.Program(t, "smbclient")
+	testenv.Root(t)
+	if _, err := os.Stat("/run/systemd/system"); err == nil {
+		t.Skip("needs a machine without systemd, because the set-up script would restart its Samba service")
 	}
-	_, err := os.Stat("/run/systemd/system")
-	me, wrong := user.Current()
-	if err == nil || wrong != nil || me.Uid != "0" {
-		t.Skip("runs where root may start a server of its own, and no service is touched: in a container")
+	me, err := user.Current()
+	if err != nil {
+		t.Fatal(err)
 	}
 	at := porttest.Addr(t)
 	_, port, _ := net.SplitHostPort(at)
@@ -57,7 +55,7 @@ func TestShare_ScansBecomeDocuments(t *testing.T) {
 	if password = strings.TrimSpace(password); !ok || len(password) < 10 {
 		t.Fatalf("no password:\n%s", out)
 	}
-	smbd := exec.Command("smbd", "--foreground", "--no-process-group", "--configfile="+home+"/samba/smb.conf")
+	smbd := exec.Command(smbdPath, "--foreground", "--no-process-group", "--configfile="+home+"/samba/smb.conf")
 	if err := child.Start(smbd); err != nil {
 		t.Fatal(err)
 	}

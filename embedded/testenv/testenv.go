@@ -3,10 +3,10 @@
 //
 // The environment variable RECTO_SUITE selects the policy:
 //
-//	value   set by          outside dependency        slow test
-//	core    make test       skips, even if installed  skips
-//	(none)  go test         skips if it is missing    skips, unless -run selects it
-//	all     make test-all   fails if it is missing    runs
+//	value   set by         server, browser, root    tool              slow test
+//	core    make test      skips, even if present   skips if missing  skips
+//	(none)  go test        skips if missing         skips if missing  skips, unless -run selects it
+//	all     make test-all  fails if missing         fails if missing  runs
 package testenv
 
 import (
@@ -41,12 +41,22 @@ func Require(t testing.TB, dependency string, err error) {
 	}
 }
 
-// Program requires an outside program and returns its path. It takes the first of the names that is a path to an
-// executable file, or is found in PATH or in /usr/sbin, which is not in an ordinary user's PATH.
+// Program requires an outside server, or another maker's client for one of Recto's servers, and returns its path.
+// It takes the first of the names that is a path to an executable file, or is found in PATH or in /usr/sbin.
 func Program(t testing.TB, names ...string) string {
 	t.Helper()
 	path, err := findProgram(names)
 	Require(t, filepath.Base(names[0]), err)
+	return path
+}
+
+// Tool requires a common command-line program, such as openssl, and returns its path.
+func Tool(t testing.TB, name string) string {
+	t.Helper()
+	path, err := findProgram([]string{name})
+	if err != nil {
+		Require(t, name, err)
+	}
 	return path
 }
 

@@ -20,6 +20,8 @@ import (
 	"time"
 
 	_ "golang.org/x/image/webp"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 func open(t testing.TB) *Engine {
@@ -148,14 +150,11 @@ func FuzzDecode(f *testing.F) {
 
 // TestSamples counts what is found of the labelled codes.
 func TestSamples(t *testing.T) {
-	dir := os.Getenv("RECTO_DATA")
-	if dir == "" {
-		dir = "../../../shared/data"
-	}
+	dir := testenv.Data(t)
 	dir = filepath.Join(dir, "barcodes")
 	raw, err := os.ReadFile(filepath.Join(dir, "labels.jsonl"))
 	if err != nil {
-		t.Skipf("no labelled codes: set RECTO_DATA (%v)", err)
+		t.Fatal(err)
 	}
 	e := open(t)
 	found, all := map[string]int{}, map[string]int{}

@@ -14,6 +14,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/lab/chaos"
 	"github.com/recto-edge/recto/lab/chaos/history"
 	"github.com/recto-edge/recto/lab/chaos/volume"
@@ -48,16 +49,15 @@ func binary(t *testing.T) string {
 // cannot be made.
 func needsMachines(t *testing.T) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts and kills real processes")
-	}
+	testenv.Root(t)
+	testenv.Slow(t)
 	n, err := wire.New()
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer n.Close()
-	if !n.Links() || os.Geteuid() != 0 {
-		t.Skip(wire.ErrNoLinks)
+	if !n.Links() {
+		testenv.Require(t, "network namespaces", wire.ErrNoLinks)
 	}
 }
 

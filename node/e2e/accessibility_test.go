@@ -14,6 +14,8 @@ import (
 	"github.com/chromedp/cdproto/network"
 	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // axeScript is where "make axe" puts axe-core.
@@ -61,11 +63,7 @@ type pageAudit struct {
 func TestAccessibility(t *testing.T) {
 	t.Parallel()
 	source, err := os.ReadFile(axeScript)
-	if err != nil && os.Getenv("CI") != "true" {
-		t.Skipf("axe-core is not installed (%v): run make axe", err)
-	} else if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Require(t, "axe-core", err)
 	p := newProcess(t)
 	p.start()
 	p.ready()

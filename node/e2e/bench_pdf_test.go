@@ -4,7 +4,6 @@ package e2e_test
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"io/fs"
@@ -20,7 +19,7 @@ import (
 // and returns the sample PDFs.
 func bornDigitalInvoices(t *testing.T) (files []string) {
 	t.Helper()
-	dir := filepath.Join(cmp.Or(os.Getenv("RECTO_DATA"), "../../../shared/data"), "real_invoices")
+	dir := filepath.Join(os.Getenv("RECTO_DATA"), "real_invoices")
 	labels, err := os.ReadFile(filepath.Join(dir, "labels.jsonl"))
 	if errors.Is(err, fs.ErrNotExist) {
 		t.Logf("%s does not exist, so the sample PDFs are measured, and the figures are not comparable with docs/benchmarks.md. "+

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -37,13 +38,10 @@ func spread(ds []time.Duration) string {
 
 func benchFiles(t *testing.T, set, pattern string, most int) []string {
 	t.Helper()
-	root := os.Getenv("RECTO_DATA")
-	if root == "" {
-		root = "../../../shared/data"
-	}
+	root := testenv.Data(t)
 	files, err := filepath.Glob(filepath.Join(root, set, "docs", pattern))
 	if err != nil || len(files) == 0 {
-		t.Skipf("no files %s below %s: set RECTO_DATA", pattern, root)
+		t.Fatalf("no files %s below %s", pattern, root)
 	}
 	return files[:min(most, len(files))]
 }

@@ -137,7 +137,7 @@ func (s *brokenSite) places(c doc.Connection, doctor bool) map[string]bool {
 }
 
 // TestBrokenConnectionsSaySo breaks connections to real servers, a few ways at once in the ordinary run, all of
-// them with make connections: each is named everywhere within ten seconds, and nowhere when it is mended.
+// them with make soak NAME=connections: each is named everywhere within ten seconds, and nowhere when it is mended.
 func TestBrokenConnectionsSaySo(t *testing.T) {
 	t.Parallel()
 	all := os.Getenv("RECTO_CONNECTIONS") == "all"
@@ -270,7 +270,7 @@ func (s *brokenSite) folder(path string) breakage {
 }
 
 func (s *brokenSite) postgres() []breakage {
-	srv, err := postgrestest.New()
+	srv, err := postgrestest.New(t)
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -17,7 +17,7 @@ import (
 )
 
 // drops is how many objects are dropped, and how often Recto and the server are killed
-// meanwhile; make buckets asks for more.
+// meanwhile; make soak NAME=buckets asks for more.
 func drops(variable string) (objects, nodeKills, serverKills int) {
 	n, err := strconv.Atoi(os.Getenv(variable))
 	if err != nil {

@@ -63,7 +63,7 @@ var anything = map[string]string{"date": "3.11.2026", "money": "100", "number": 
 func TestClerk_MixedPapers(t *testing.T) {
 	from := os.Getenv("RECTO_PAPERS")
 	if from == "" {
-		t.Skip("minutes: make mixed PAPERS=FOLDER")
+		t.Skip("soak test: make soak NAME=mixed PAPERS=FOLDER")
 	}
 	b := openTab(t, time.Hour)
 	p := newProcess(t)

@@ -119,11 +119,11 @@ func (x *trouble) cut() {
 
 // TestClerk_LosesNothing has somebody type into documents and approve them while the node is killed
 // and the line is cut. What was typed stands on each document, and each was decided once.
-// RECTO_CLERK says how many documents; to five of them come one kill and two cuts (make clerk: 50, 10, 20).
+// RECTO_CLERK says how many documents; to five of them come one kill and two cuts (make soak NAME=clerk: 50, 10, 20).
 func TestClerk_LosesNothing(t *testing.T) {
 	documents, _ := strconv.Atoi(os.Getenv("RECTO_CLERK"))
 	if documents == 0 {
-		t.Skip("minutes: make clerk")
+		t.Skip("soak test: make soak NAME=clerk")
 	}
 	kills, cuts := documents/5, documents*2/5
 	b := openTab(t, 5*patience)

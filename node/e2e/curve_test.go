@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -39,10 +40,7 @@ type curveCase struct {
 // alone, then after 3, 10 and 30 documents were corrected: on the others of the
 // set that have a text layer, which nobody corrects. RECTO_DATA is the folder of development data.
 func TestLearningCurve(t *testing.T) {
-	root := os.Getenv("RECTO_DATA")
-	if root == "" {
-		root = "../../../shared/data"
-	}
+	root := testenv.Data(t)
 	all := curveCases(t, filepath.Join(root, "vrdu_adbuy"))
 	const taught = 30
 	p := newProcess(t)
@@ -101,7 +99,7 @@ func curveCases(t *testing.T, dir string) []curveCase {
 	t.Helper()
 	f, err := os.Open(filepath.Join(dir, "labels.jsonl"))
 	if err != nil {
-		t.Skipf("no development data: %v", err)
+		t.Fatal(err)
 	}
 	defer f.Close()
 	var out []curveCase

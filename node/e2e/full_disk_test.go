@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -22,9 +23,8 @@ func TestFullDisk_CostsNoDocument(t *testing.T) {
 	if err := os.MkdirAll(p.data, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := syscall.Mount("recto-test", p.data, "tmpfs", 0, "size=300m,mode=700"); err != nil {
-		t.Skipf("a small disk of its own needs the right to mount: %v", err)
-	}
+	testenv.Root(t)
+	testenv.Require(t, "the right to mount", syscall.Mount("recto-test", p.data, "tmpfs", 0, "size=300m,mode=700"))
 	t.Cleanup(func() {
 		p.kill()
 		if err := syscall.Unmount(p.data, 0); err != nil {

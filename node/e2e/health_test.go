@@ -53,10 +53,10 @@ type inducedFailure struct {
 }
 
 // TestHealth_TenFailures induces ten failures on real processes. The home page, the commands and a firing Prometheus
-// alert must report each with the same check and severity within a minute. "make health" runs it.
+// alert must report each with the same check and severity within a minute. "make soak NAME=health" runs it.
 func TestHealth_TenFailures(t *testing.T) {
 	if os.Getenv("RECTO_PROMETHEUS") == "" {
-		t.Skip("takes minutes and needs Prometheus: make health")
+		t.Skip("soak test: make soak NAME=health")
 	}
 	var rejectSpans, spansNameNode atomic.Bool
 	collector := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

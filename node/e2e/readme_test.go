@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // readmeRoot is the repository root, relative to this package.
@@ -18,6 +20,7 @@ func TestManualCommands(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts nodes and runs OCR")
 	}
+	testenv.Tool(t, "curl")
 	pages := []struct {
 		file string
 		want []string // in the output, in this order

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
@@ -19,13 +20,10 @@ import (
 // does not keep more than 64 MiB. RECTO_ROBUST=full takes every file, else a
 // sample. RECTO_DATA is the folder of development data.
 func TestHostileInput(t *testing.T) {
-	root := os.Getenv("RECTO_DATA")
-	if root == "" {
-		root = "../../../shared/data"
-	}
+	root := testenv.Data(t)
 	all := hostile(t, filepath.Join(root, "robust"))
 	if len(all) == 0 {
-		t.Skipf("no malformed files below %s: set RECTO_DATA", root)
+		t.Fatalf("no malformed files below %s", root)
 	}
 	step := 12
 	if os.Getenv("RECTO_ROBUST") == "full" {

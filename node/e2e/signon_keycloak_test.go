@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // realm is a site as its admins would describe it to Keycloak: carla works in accounting, and groups are sent as Keycloak does it
@@ -34,7 +35,7 @@ func startKeycloak(p *process) keycloak {
 	p.t.Helper()
 	dir := os.Getenv("RECTO_KEYCLOAK")
 	if dir == "" {
-		p.t.Skip("it takes a minute to start, and Java: make keycloak")
+		p.t.Skip("soak test: make soak NAME=keycloak")
 	}
 	k := keycloak{p, fmt.Sprintf("http://127.0.0.1:%d", porttest.Port(p.t))}
 	at, err := url.Parse(k.at)
@@ -43,7 +44,7 @@ func startKeycloak(p *process) keycloak {
 	}
 	p.t.Setenv("KC_BOOTSTRAP_ADMIN_USERNAME", "admin")
 	p.t.Setenv("KC_BOOTSTRAP_ADMIN_PASSWORD", "admin")
-	run(p.t, dir, "", needs(p.t, "java"), "-Xmx400m", "-Dkc.home.dir="+dir, "-Djava.util.logging.manager=org.jboss.logmanager.LogManager", "-Dpicocli.disable.closures=true",
+	run(p.t, dir, "", testenv.Program(p.t, "java"), "-Xmx400m", "-Dkc.home.dir="+dir, "-Djava.util.logging.manager=org.jboss.logmanager.LogManager", "-Dpicocli.disable.closures=true",
 		"-cp", dir+"/lib/quarkus-run.jar", "io.quarkus.bootstrap.runner.QuarkusEntryPoint", "start", "--optimized", "--cache=local", "--log-level=error",
 		"--http-enabled=true", "--http-host=127.0.0.1", "--http-port="+at.Port(), "--hostname-strict=false")
 	for late := time.Now().Add(5 * time.Minute); ; <-time.After(time.Second) {

@@ -18,6 +18,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
@@ -32,22 +33,6 @@ func run(t *testing.T, dir, stdin string, name string, args ...string) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Process.Kill(); _ = cmd.Wait() })
-}
-
-// needs gives a program that tests talk to, or skips the test where it is not installed.
-func needs(t *testing.T, path string) string {
-	t.Helper()
-	found, err := exec.LookPath(path)
-	if _, folder := os.Stat(path); err != nil && folder == nil {
-		found, err = path, nil
-	}
-	if err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatalf("no %s: make test-deps signon", path)
-		}
-		t.Skipf("no %s: make test-deps signon", path)
-	}
-	return found
 }
 
 // askAgain has a directory or a provider asked at once about those who are signed in, by a change of its setting that lasts.
@@ -75,7 +60,7 @@ directory %[1]s/db
 func house(p *process) (address, cert string, change func(dn string, attributes map[string][]string)) {
 	t := p.t
 	t.Helper()
-	bin := needs(t, "/usr/sbin/slapd")
+	bin := testenv.Program(t, "/usr/sbin/slapd")
 	dir := t.TempDir()
 	out, err := exec.Command("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
 		"-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout", dir+"/key.pem", "-out", dir+"/cert.pem").CombinedOutput()
@@ -204,7 +189,8 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	needs(t, lib)
+	_, err = os.Stat(lib)
+	testenv.Require(t, "an OpenID provider", err)
 	script, err := os.ReadFile("testdata/provider.mjs")
 	if err != nil {
 		t.Fatal(err)
@@ -222,7 +208,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 	}
 	known(`{"carla": ["accounting", "staff"]}`)
 	at := porttest.Port(t)
-	run(t, lib, string(script), needs(t, "node"), "--input-type=module", "-", fmt.Sprint(at), people, "http://"+p.addr+"/login/back")
+	run(t, lib, string(script), testenv.Program(t, "node"), "--input-type=module", "-", fmt.Sprint(at), people, "http://"+p.addr+"/login/back")
 	issuer := fmt.Sprintf("http://127.0.0.1:%d", at)
 	setting := `{"address":"` + issuer + `","client":"recto","client_secret":"a secret of the tests","operators":"accounting","private":["127.0.0.1"]}`
 	p.ask(http.MethodPut, "/api/v1/oidc/house", setting, http.StatusNoContent, nil)

@@ -14,8 +14,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/store/blob/blobtest"
 )
 
 // failure is the body of an answer that is an error.
@@ -119,12 +121,7 @@ func TestBadInput_IsSeenWithItsReasonAndRetried(t *testing.T) {
 
 func TestEncryptedPDF_AsksForThePassword(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("qpdf"); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no qpdf: make test-deps")
-		}
-		t.Skip("qpdf makes the encrypted file: apt-get install qpdf")
-	}
+	testenv.Tool(t, "qpdf")
 	locked := filepath.Join(t.TempDir(), "locked.pdf")
 	if out, err := exec.Command("qpdf", "--encrypt", "sesame", "owner", "256", "--", "../../packaging/samples/e-invoice.pdf", locked).CombinedOutput(); err != nil {
 		t.Fatalf("qpdf: %v %s", err, out)
@@ -285,16 +282,7 @@ type minIO struct {
 
 func newMinIO(t *testing.T) *minIO {
 	t.Helper()
-	bin := os.Getenv("RECTO_MINIO")
-	if bin == "" {
-		bin = "../../.cache/bin/minio"
-	}
-	if _, err := os.Stat(bin); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatalf("no MinIO server: make minio: %v", err)
-		}
-		t.Skip("no MinIO server: make minio")
-	}
+	bin := blobtest.MinioBinary(t)
 	m := &minIO{t: t, bin: bin, dir: t.TempDir(), addr: porttest.Addr(t)}
 	m.start()
 	t.Cleanup(m.stop)

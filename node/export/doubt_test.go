@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -118,9 +119,7 @@ func TestDoubts_AreSeenInTheCell(t *testing.T) {
 	if python == "" {
 		python = "/usr/bin/python3"
 	}
-	if exec.CommandContext(t.Context(), python, "-c", "import openpyxl").Run() != nil {
-		t.Skip("no openpyxl here")
-	}
+	testenv.Require(t, "openpyxl", exec.CommandContext(t.Context(), python, "-c", "import openpyxl").Run())
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "doubt.xlsx"), raw, 0o600); err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -76,9 +77,7 @@ func TestReadable_IsForPeople(t *testing.T) {
 		docs[i].Result.Field("total").Accepted = false
 	}
 	python := "/usr/bin/python3"
-	if exec.CommandContext(t.Context(), python, "-c", "import openpyxl").Run() != nil {
-		t.Skip("no openpyxl here")
-	}
+	testenv.Require(t, "openpyxl", exec.CommandContext(t.Context(), python, "-c", "import openpyxl").Run())
 	ticked := []doc.ID{docs[3].ID, docs[0].ID, docs[4].ID, docs[1].ID, docs[2].ID}
 	for name, c := range map[string]struct {
 		ids   []doc.ID

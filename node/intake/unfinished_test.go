@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"golang.org/x/image/tiff"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 func picture() image.Image {
@@ -104,13 +106,7 @@ func TestOtherFormatsHaveNoEnd(t *testing.T) {
 // TestRealFilesAreWhole looks at files of many makers.
 func TestRealFilesAreWhole(t *testing.T) {
 	t.Parallel()
-	data := os.Getenv("RECTO_DATA")
-	if data == "" {
-		data = filepath.Join("..", "..", "..", "shared", "data")
-	}
-	if _, err := os.Stat(data); err != nil {
-		t.Skipf("no development data at %s (RECTO_DATA)", data)
-	}
+	data := testenv.Data(t)
 	seen := map[string]int{}
 	for _, set := range []string{"sroie", "my_receipts", "einvoice", "mrz", "barcodes", "invoice2data", "parsee_invoices", "tables_icdar2013"} {
 		err := filepath.WalkDir(filepath.Join(data, set), func(path string, e os.DirEntry, err error) error {

@@ -1,13 +1,12 @@
 package reader_test
 
 import (
-	"cmp"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -16,9 +15,9 @@ import (
 
 // TestRealEInvoicesAreComparedWithTheirPages wants no false alarm, and an alarm once the pages show other figures.
 func TestRealEInvoicesAreComparedWithTheirPages(t *testing.T) {
-	files, _ := filepath.Glob(filepath.Join(cmp.Or(os.Getenv("RECTO_DATA"), "../../../shared/data"), "einvoice/docs/*.pdf"))
+	files, _ := filepath.Glob(filepath.Join(testenv.Data(t, "einvoice", "docs"), "*.pdf"))
 	if len(files) == 0 {
-		t.Skip("no labelled e-invoices: set RECTO_DATA")
+		t.Fatal("the data set has no PDF")
 	}
 	r, err := reader.Open(reader.Config{Parallel: 1})
 	if err != nil {

@@ -13,11 +13,15 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/lab/chaos/volume"
 )
 
 func newVolume(t *testing.T, kind volume.Kind, size int64) *volume.Volume {
 	t.Helper()
+	if kind != volume.Folder {
+		testenv.Root(t)
+	}
 	base, remove, err := volume.Base(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -29,7 +33,7 @@ func newVolume(t *testing.T, kind volume.Kind, size int64) *volume.Volume {
 	})
 	v, err := volume.New(base, "disk", kind, size)
 	if errors.Is(err, volume.ErrUnavailable) || errors.Is(err, unix.EPERM) {
-		t.Skip(err)
+		testenv.Require(t, "the right to mount", err)
 	}
 	if err != nil {
 		t.Fatal(err)

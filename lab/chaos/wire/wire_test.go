@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -30,16 +32,14 @@ type pair struct {
 
 func newPair(t *testing.T) *pair {
 	t.Helper()
+	testenv.Root(t)
 	n, err := New()
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(n.Close)
 	if !n.Links() {
-		if os.Geteuid() == 0 && os.Getenv("RECTO_CHAOS_NEEDS_LINKS") != "" {
-			t.Fatal(ErrNoLinks)
-		}
-		t.Skip(ErrNoLinks)
+		testenv.Require(t, "network namespaces", ErrNoLinks)
 	}
 	p := &pair{net: n}
 	for _, h := range []**Host{&p.a, &p.b} {

@@ -137,9 +137,9 @@ func checkReplica(s *nodetest.Site, m *nodetest.Member) (result doc.ReconcileRes
 
 func newPostgres(t *testing.T, settings ...string) *postgrestest.Server {
 	t.Helper()
-	s, err := postgrestest.New(settings...)
+	s, err := postgrestest.New(t, settings...)
 	if err != nil {
-		t.Fatalf("PostgreSQL 15 for tests (make test-deps installs it): %v", err)
+		t.Fatal(err)
 	}
 	t.Cleanup(func() { removePostgres(t, s) })
 	return s

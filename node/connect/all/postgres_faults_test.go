@@ -36,7 +36,7 @@ type faults struct{ documents, rounds, cuts int }
 func TestFaults_LeaveNoDifference(t *testing.T) {
 	n, err := strconv.Atoi(os.Getenv("RECTO_POSTGRES_FAULTS"))
 	if err != nil {
-		t.Skip("minutes: make postgres-faults")
+		t.Skip("soak test: make soak NAME=postgres-faults")
 	}
 	f := faults{documents: n / 10, rounds: n / 5000, cuts: n / 1000} // the log takes some hundred a second
 	srv := newPostgres(t, "shared_buffers=64MB")

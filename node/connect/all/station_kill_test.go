@@ -25,6 +25,7 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/station"
@@ -192,6 +193,7 @@ func (a *address) serve(dice *rand.Rand) {
 // were told is true: each file is there, whole, once.
 func TestStation_KillsAndCutsLoseNothing(t *testing.T) {
 	t.Parallel()
+	testenv.Program(t, "curl")
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("kills real processes: RECTO_BIN names them")
 	}

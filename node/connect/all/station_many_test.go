@@ -18,6 +18,7 @@ import (
 	"github.com/pkg/sftp"
 	"golang.org/x/crypto/ssh"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -48,6 +49,7 @@ func memory(t *testing.T, pid int, figure string) int {
 // the files, and the slow one gets its turn.
 func TestStation_ManyAtOnce(t *testing.T) {
 	t.Parallel()
+	testenv.Program(t, "curl")
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("measures a real process: RECTO_BIN names it")
 	}

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
@@ -24,9 +25,7 @@ import (
 // A copier sends a scan by mail, and the invoice in it is read.
 func TestStation_MailIsRead(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("curl"); err != nil {
-		t.Skip("a real client delivers: apt-get install curl")
-	}
+	testenv.Program(t, "curl")
 	s := nodetest.New(t, func(c *config.Config) { c.Station.SMTP = "127.0.0.1:0" })
 	m := s.Add()
 	key, err := m.NewKey(t.Context(), client.KeyRequest{Name: "Copier", Role: "station"})

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/syslog"
 	"github.com/recto-edge/recto/node/doc"
@@ -37,12 +38,7 @@ action(type="omfile" file="%[1]s/lines" template="line")
 
 func newServer(t *testing.T, scheme string) *server {
 	t.Helper()
-	if _, err := exec.LookPath("rsyslogd"); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no rsyslog: make test-deps")
-		}
-		t.Skip("a real log server takes the lines: apt-get install rsyslog rsyslog-gnutls")
-	}
+	testenv.Program(t, "rsyslogd")
 	s := &server{t: t, dir: t.TempDir(), scheme: scheme}
 	out, err := exec.Command("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
 		"-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout", s.dir+"/key.pem", "-out", s.dir+"/cert.pem").CombinedOutput()

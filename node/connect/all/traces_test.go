@@ -141,7 +141,7 @@ func TestTraces_AreWhole(t *testing.T) {
 // TestTraces_ReachPostgres: the write to a database is a part of the trace.
 func TestTraces_ReachPostgres(t *testing.T) {
 	t.Parallel()
-	db, err := postgrestest.New()
+	db, err := postgrestest.New(t)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -250,7 +250,7 @@ func (b *box) worked() time.Duration {
 // the two. It goes on until the figure is good to 2 %. The documents are those that are read most quickly.
 func TestTraces_CostLittle(t *testing.T) {
 	if os.Getenv("RECTO_BIN") == "" || os.Getenv("RECTO_TRACES") == "" {
-		t.Skip("measures real processes for minutes: make traces")
+		t.Skip("soak test: make soak NAME=traces")
 	}
 	dir, r := t.TempDir(), newTracer(t)
 	if err := os.WriteFile(filepath.Join(dir, "recto.toml"), []byte("[station]\npassive_ports = \"\"\n"), 0o600); err != nil {

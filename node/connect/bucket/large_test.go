@@ -22,7 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A bucket with many objects is listed, and no object is read twice. make buckets asks for
+// A bucket with many objects is listed, and no object is read twice. make soak NAME=buckets asks for
 // more of them.
 func TestBucket_ManyObjectsAreReadOnce(t *testing.T) {
 	t.Parallel()

@@ -12,6 +12,7 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
@@ -85,9 +86,7 @@ func entries() string {
 // startOpenLDAP runs a real server whose users and groups are in separate branches.
 func startOpenLDAP(t *testing.T) Directory {
 	t.Helper()
-	if _, err := os.Stat("/usr/sbin/slapd"); err != nil && os.Getenv("CI") != "true" {
-		t.Skip("no slapd: make test-deps")
-	}
+	testenv.Program(t, "/usr/sbin/slapd")
 	dir := t.TempDir()
 	for name, text := range map[string]string{"slapd.conf": fmt.Sprintf(slapdConfig, dir), "entries.ldif": entries()} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {

@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/connect/alarm"
@@ -61,12 +62,9 @@ folder:
 // mailServer starts one that delivers into a folder.
 func mailServer(t *testing.T, dir string) (port string) {
 	t.Helper()
-	if _, err := exec.LookPath("exim4"); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no exim4: make test-deps")
-		}
-		t.Skip("a real mail server: apt-get install exim4-daemon-light")
-	}
+	testenv.Program(t, "exim4")
+	testenv.Program(t, "swaks")
+	testenv.Root(t)
 	number := porttest.Port(t)
 	people := ""
 	for _, name := range []string{"anna", "bert", "carla", "fine", "lists", "robot"} {

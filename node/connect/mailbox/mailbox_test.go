@@ -24,6 +24,7 @@ import (
 	"github.com/emersion/go-imap/v2/imapclient"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/child"
@@ -75,12 +76,8 @@ service imap-login {
 
 func newServer(t *testing.T) *server {
 	t.Helper()
-	if _, err := exec.LookPath("dovecot"); err != nil || os.Getuid() != 0 {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("no dovecot, or not root: make test-deps")
-		}
-		t.Skip("a real mail server, started as root: apt-get install dovecot-imapd")
-	}
+	testenv.Program(t, "dovecot")
+	testenv.Root(t)
 	dir, err := os.MkdirTemp("", "recto-mailbox-")
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
@@ -17,8 +18,8 @@ import (
 // A pooler gives each transaction another connection of the server. It needs no setting.
 func TestSink_BehindAPooler(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, postgrestest.NewPooler(t, db, "transaction").DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, postgrestest.NewPooler(t, db(t), "transaction").DSN(name))
 	for n := range 20 {
 		write(t, s, revs(numbered(t, n, 1), numbered(t, n, 2))...)
 		if held, err := s.Held(t.Context(), numbered(t, n, 1).ID); err != nil || held.Last != 2 {
@@ -34,7 +35,7 @@ func TestSink_BehindAPooler(t *testing.T) {
 // A pooler that gives each statement another connection has no transactions.
 func TestSet_RefusesAPoolerWithoutTransactions(t *testing.T) {
 	t.Parallel()
-	dsn := postgrestest.NewPooler(t, db, "statement").DSN(db.CreateDatabase(t))
+	dsn := postgrestest.NewPooler(t, db(t), "statement").DSN(db(t).CreateDatabase(t))
 	if _, err := newSink("c1").Set(t.Context(), dsn, false, "anna"); err == nil || !strings.Contains(err.Error(), "pool_mode = transaction") {
 		t.Errorf("it says %v", err)
 	}
@@ -43,12 +44,11 @@ func TestSet_RefusesAPoolerWithoutTransactions(t *testing.T) {
 // A full disk is no fault of a document, and copying goes on once there is room.
 func TestSink_WaitsForRoom(t *testing.T) {
 	name, small := "small", t.TempDir()
-	if err := syscall.Mount("recto-test", small, "tmpfs", 0, "size=24m,mode=777"); err != nil {
-		t.Skipf("a small disk of its own needs the right to mount: %v", err)
-	}
+	testenv.Root(t)
+	testenv.Require(t, "the right to mount", syscall.Mount("recto-test", small, "tmpfs", 0, "size=24m,mode=777"))
 	t.Cleanup(func() {
-		db.Exec(t, "postgres", "DROP DATABASE IF EXISTS small WITH (FORCE)")
-		db.Exec(t, "postgres", "DROP TABLESPACE IF EXISTS small")
+		db(t).Exec(t, "postgres", "DROP DATABASE IF EXISTS small WITH (FORCE)")
+		db(t).Exec(t, "postgres", "DROP TABLESPACE IF EXISTS small")
 		if err := syscall.Unmount(small, 0); err != nil {
 			t.Error(err)
 		}
@@ -58,12 +58,12 @@ func TestSink_WaitsForRoom(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := db.Chown(small); err != nil {
+	if err := db(t).Chown(small); err != nil {
 		t.Fatal(err)
 	}
-	db.Exec(t, "postgres", "CREATE TABLESPACE small LOCATION '"+small+"'")
-	db.Exec(t, "postgres", "CREATE DATABASE small TABLESPACE small")
-	s := at(t, db.DSN(name))
+	db(t).Exec(t, "postgres", "CREATE TABLESPACE small LOCATION '"+small+"'")
+	db(t).Exec(t, "postgres", "CREATE DATABASE small TABLESPACE small")
+	s := at(t, db(t).DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
 	filler := filepath.Join(small, "filler")
 	fill(t, filler)

@@ -61,8 +61,8 @@ func whole(t *testing.T, name string, documents int) {
 func TestSink_LosesNothingToBrokenConnections(t *testing.T) {
 	t.Parallel()
 	const documents = 150
-	name := db.CreateDatabase(t)
-	c := postgrestest.NewCutter(t, db, 2000, 42000)
+	name := db(t).CreateDatabase(t)
+	c := postgrestest.NewCutter(t, db(t), 2000, 42000)
 	s := at(t, c.DSN(name))
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
@@ -79,8 +79,8 @@ func TestSink_LosesNothingToBrokenConnections(t *testing.T) {
 // with everything.
 func TestSink_LosesNothingToAServerThatDies(t *testing.T) {
 	const documents = 600
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
 	start(t, s)
@@ -93,7 +93,7 @@ func TestSink_LosesNothingToAServerThatDies(t *testing.T) {
 		if len(copied) == 0 {
 			kills++
 		}
-		if err := errors.Join(db.Kill(), db.Start()); err != nil {
+		if err := errors.Join(db(t).Kill(), db(t).Start()); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -91,14 +91,14 @@ func startFeeder(t *testing.T, dsn string, documents int) *feeder {
 
 // A line that breaks all the time, a feeding process that is killed and a server that is
 // shut down at once, again and again, leave a copy without a difference. How much is broken
-// is said by make postgres-faults.
+// is said by make soak NAME=postgres-faults.
 func TestKills_LeaveNoDifference(t *testing.T) {
 	documents := 3000
 	if n, err := strconv.Atoi(os.Getenv("RECTO_POSTGRES_FAULTS")); err == nil {
 		documents = n
 	}
 	cuts, kills := documents/100, max(2, documents/5000)
-	srv, err := postgrestest.New("shared_buffers=128MB")
+	srv, err := postgrestest.New(t, "shared_buffers=128MB")
 	if err != nil {
 		t.Fatal(err)
 	}

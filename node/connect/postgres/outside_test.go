@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
 )
@@ -16,7 +17,7 @@ import (
 func encoded(t *testing.T, encoding string) string {
 	t.Helper()
 	name := "t_" + strings.ToLower(encoding)
-	db.Exec(t, "postgres", "CREATE DATABASE "+name+" ENCODING '"+encoding+"' TEMPLATE template0 LOCALE 'C'")
+	db(t).Exec(t, "postgres", "CREATE DATABASE "+name+" ENCODING '"+encoding+"' TEMPLATE template0 LOCALE 'C'")
 	return name
 }
 
@@ -26,15 +27,15 @@ func TestSet_RefusesOtherEncodings(t *testing.T) {
 	t.Parallel()
 	for _, encoding := range []string{"LATIN1", "WIN1252", "SQL_ASCII"} {
 		name := encoded(t, encoding)
-		_, err := newSink("c1").Set(t.Context(), db.DSN(name), false, "anna")
+		_, err := newSink("c1").Set(t.Context(), db(t).DSN(name), false, "anna")
 		if err == nil || !strings.Contains(err.Error(), encoding) {
 			t.Errorf("%s: %v", encoding, err)
 			continue
 		}
 		_, statement, _ := strings.Cut(err.Error(), "one with ")
 		statement, _, _ = strings.Cut(statement, ", and use")
-		db.Exec(t, "postgres", statement)
-		s := at(t, db.DSN(name+"_utf8"))
+		db(t).Exec(t, "postgres", statement)
+		s := at(t, db(t).DSN(name+"_utf8"))
 		r := numbered(t, 1, 1)
 		r.Name = "Müller Łódź 日本.pdf"
 		write(t, s, revs(r)...)
@@ -46,11 +47,11 @@ func TestSet_RefusesOtherEncodings(t *testing.T) {
 func TestSink_GoesOnInOtherEncodings(t *testing.T) {
 	t.Parallel()
 	name := encoded(t, "LATIN2")
-	db.Exec(t, name, createSchemaSQL+schemaFile("1")+"INSERT INTO recto.versions (version) VALUES (1);"+schemaFile("2")+"INSERT INTO recto.versions (version) VALUES (2);")
+	db(t).Exec(t, name, createSchemaSQL+schemaFile("1")+"INSERT INTO recto.versions (version) VALUES (1);"+schemaFile("2")+"INSERT INTO recto.versions (version) VALUES (2);")
 	r := numbered(t, 1, 1)
 	r.Name = "Müller.pdf"
-	write(t, at(t, db.DSN(name)), revs(r)...)
-	if got := db.Query(t, name+" client_encoding=UTF8", "SELECT encode(convert_to(name, 'UTF8'), 'hex') FROM recto.headers"); !strings.HasPrefix(got, "4dc3bc6c") {
+	write(t, at(t, db(t).DSN(name)), revs(r)...)
+	if got := db(t).Query(t, name+" client_encoding=UTF8", "SELECT encode(convert_to(name, 'UTF8'), 'hex') FROM recto.headers"); !strings.HasPrefix(got, "4dc3bc6c") {
 		t.Errorf("the name has become %s", got)
 	}
 }
@@ -58,23 +59,23 @@ func TestSink_GoesOnInOtherEncodings(t *testing.T) {
 // Options of libpq that concern the client alone change nothing, or are refused by name.
 func TestOptions_OfLibpq(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
+	name := db(t).CreateDatabase(t)
 	for _, o := range []string{
 		"keepalives=1", "keepalives_idle=30", "keepalives_interval=5", "keepalives_count=3", "gssencmode=prefer", "gssencmode=disable", "load_balance_hosts=random", "sslcompression=0",
 		"tcp_user_timeout=1000", "fallback_application_name=mine", "client_encoding=auto", "channel_binding=prefer", "connect_timeout=5", "options='-c geqo=off'", "target_session_attrs=read-write",
 	} {
-		if _, err := newSink("c1").Test(t.Context(), db.DSN(name)+" "+o); err != nil {
+		if _, err := newSink("c1").Test(t.Context(), db(t).DSN(name)+" "+o); err != nil {
 			t.Errorf("%s: %v", o, err)
 		}
 	}
 	for _, o := range []string{"hostaddr=127.0.0.1", "requirepeer=postgres", "sslcrl=/x.pem", "gssencmode=require", "ssl_min_protocol_version=TLSv1.3"} {
 		option, _, _ := strings.Cut(o, "=")
-		if _, err := newSink("c1").Test(t.Context(), db.DSN(name)+" "+o); doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), option) {
+		if _, err := newSink("c1").Test(t.Context(), db(t).DSN(name)+" "+o); doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), option) {
 			t.Errorf("%s: %v", o, err)
 		}
 	}
 	for _, o := range []string{"nonsense=1", "work_mem=much"} {
-		if _, err := newSink("c1").Test(t.Context(), db.DSN(name)+" "+o); err == nil || !strings.Contains(err.Error(), "option of the address") {
+		if _, err := newSink("c1").Test(t.Context(), db(t).DSN(name)+" "+o); err == nil || !strings.Contains(err.Error(), "option of the address") {
 			t.Errorf("%s: %v", o, err)
 		}
 	}
@@ -92,10 +93,10 @@ func (r refusing) Rejections() []record.Rejection                         { retu
 // A document that the database does not take is missing there, whatever the position says.
 func TestStatus_CountsWhatIsRefused(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
-	db.Exec(t, name, "ALTER TABLE recto.headers ADD CONSTRAINT small CHECK (bytes < 5) NOT VALID")
+	db(t).Exec(t, name, "ALTER TABLE recto.headers ADD CONSTRAINT small CHECK (bytes < 5) NOT VALID")
 	r := numbered(t, 2, 1)
 	err := s.Write(t.Context(), record.Batch{Revisions: revs(r)})
 	if err == nil || !strings.Contains(err.Error(), `constraint "small" of recto.headers`) {
@@ -117,8 +118,8 @@ func TestStatus_CountsWhatIsRefused(t *testing.T) {
 // without a frightening word.
 func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	s.cfg.Types = func(context.Context) ([]doc.Type, error) {
 		return []doc.Type{{Name: "receipt", Fields: []doc.FieldSpec{{Name: "f0", Type: doc.Number}}}}, nil
 	}
@@ -127,7 +128,7 @@ func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 	same(t, name, "SELECT f0 FROM recto_types.receipt", "1")
 	for _, drop := range []string{"DROP SCHEMA recto CASCADE", "DROP SCHEMA recto_types CASCADE", "DROP VIEW recto_types.receipt"} {
 		on, done, _ := s.Enabled(t.Context())
-		db.Exec(t, name, drop)
+		db(t).Exec(t, name, drop)
 		p := s.Status(t.Context())
 		if p.State != doc.CopyWorks || p.Detail != "" {
 			t.Errorf("%s: %s", drop, p)
@@ -146,10 +147,10 @@ func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 func TestPosition_MakesTablesOnce(t *testing.T) {
 	t.Parallel()
 	for range 5 {
-		name := db.CreateDatabase(t)
+		name := db(t).CreateDatabase(t)
 		errs := make(chan error)
 		for range 6 {
-			s := at(t, db.DSN(name))
+			s := at(t, db(t).DSN(name))
 			go func() {
 				_, err := s.Position(t.Context())
 				errs <- err
@@ -171,18 +172,18 @@ func TestMigration_OfTablesWithData(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer dump.Close()
-	name := db.CreateDatabase(t)
-	psql := exec.CommandContext(t.Context(), "psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	psql := exec.CommandContext(t.Context(), postgrestest.BinDir(t)+"/psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", db(t).DSN(name))
 	psql.Stdin = dump
 	if out, err := psql.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	db.Exec(t, name, "CREATE VIEW public.mine AS SELECT sum(gross) AS gross, max(documents) AS most FROM recto.spend_by_vendor_month; CREATE VIEW public.bills AS SELECT * FROM recto_types.invoice")
+	db(t).Exec(t, name, "CREATE VIEW public.mine AS SELECT sum(gross) AS gross, max(documents) AS most FROM recto.spend_by_vendor_month; CREATE VIEW public.bills AS SELECT * FROM recto_types.invoice")
 	before := map[string]string{}
 	for _, sql := range []string{"SELECT * FROM recto.headers ORDER BY 1", "SELECT * FROM recto.fields ORDER BY 1, 2", "SELECT * FROM public.mine", "SELECT * FROM public.bills ORDER BY 1", "SELECT log, sequence FROM recto.position"} {
-		before[sql] = db.Query(t, name, sql)
+		before[sql] = db(t).Query(t, name, sql)
 	}
-	s := at(t, db.DSN(name))
+	s := at(t, db(t).DSN(name))
 	if p := start(t, s); p != (record.Position{Log: "l1", Seq: 9}) {
 		t.Errorf("it goes on from %+v", p)
 	}
@@ -204,8 +205,8 @@ func TestMigration_OfTablesWithData(t *testing.T) {
 // Whoever opens the schema in a reporting tool reads what each column means.
 func TestViews_SayWhatTheyMean(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	s.cfg.Types = func(context.Context) ([]doc.Type, error) {
 		return []doc.Type{{Name: "invoice", Fields: []doc.FieldSpec{{Name: "seller_name", Title: "Seller's $make$; {{digest}}\x00 'name'", Type: doc.Name}, {Name: "notes", Type: doc.Text, Repeated: true}}}}, nil
 	}
@@ -220,13 +221,13 @@ func TestViews_SayWhatTheyMean(t *testing.T) {
 // An invoice that arrived twice is counted once.
 func TestViews_CountAnInvoiceOnce(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	all := samples(t)
 	write(t, s, all...)
 	sum := "SELECT sum(gross), sum(documents) FROM recto.spend_by_vendor_month"
 	tax := "SELECT sum(tax), sum(documents) FROM recto.vat_by_rate"
-	once, taxOnce := db.Query(t, name, sum), db.Query(t, name, tax)
+	once, taxOnce := db(t).Query(t, name, sum), db(t).Query(t, name, tax)
 	for _, r := range all {
 		if f := r.Record.Result.Facts(); f.Vendor != "" && f.Number != "" {
 			twice := again(t, r.Record, r.Record.Result.Fields[0].Name, r.Record.Result.Fields[0].Value)
@@ -242,8 +243,8 @@ func TestViews_CountAnInvoiceOnce(t *testing.T) {
 // Two invoices that are alike but for what a person said of them both count, and nobody is pointed to them again.
 func TestViews_CountWhatAPersonKeptApart(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	first := samples(t)[2].Record
 	second := again(t, first, "seller_name", first.Result.Field("seller_name").Value)
 	second.ReceivedAt = first.ReceivedAt.Add(time.Hour)
@@ -265,8 +266,8 @@ func TestViews_CountWhatAPersonKeptApart(t *testing.T) {
 
 func TestViews_ShowWhatPeopleCorrected(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	r := numbered(t, 1, 2)
 	r.Result.Fields = append(r.Result.Fields, doc.Field{Name: "company", Value: "Apex", Type: doc.Name, Source: doc.FromPerson})
 	r.Review = &doc.Review{By: "anna", At: noon, Type: "receipt", Labels: map[string]string{"company": "Apex", "f0": "2", "f1": ""},
@@ -278,14 +279,14 @@ func TestViews_ShowWhatPeopleCorrected(t *testing.T) {
 
 // A role of readers that is made at any time gets its rights by itself.
 func TestReaders_GetTheirRights(t *testing.T) {
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	write(t, s, samples(t)...)
 	s.syncTypeViews(t.Context())
-	db.Exec(t, name, "CREATE ROLE recto_reader; CREATE ROLE reporter LOGIN IN ROLE recto_reader")
-	t.Cleanup(func() { db.Exec(t, name, "DROP OWNED BY recto_reader, reporter; DROP ROLE recto_reader, reporter") })
+	db(t).Exec(t, name, "CREATE ROLE recto_reader; CREATE ROLE reporter LOGIN IN ROLE recto_reader")
+	t.Cleanup(func() { db(t).Exec(t, name, "DROP OWNED BY recto_reader, reporter; DROP ROLE recto_reader, reporter") })
 	s.syncTypeViews(t.Context())
-	p, err := newTargetDB(strings.Replace(db.DSN(name), "user=postgres", "user=reporter", 1), "c1")
+	p, err := newTargetDB(strings.Replace(db(t).DSN(name), "user=postgres", "user=reporter", 1), "c1")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,16 +17,16 @@ func TestRefusedPasswordWaitsForASuccessfulTest(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	database := db.CreateDatabase(t)
-	db.Exec(t, "postgres", "CREATE ROLE guarded SUPERUSER LOGIN PASSWORD 'old'")
-	if err := os.WriteFile(filepath.Join(db.Dir, "hba"), []byte("local all guarded scram-sha-256\nlocal all all trust\nlocal replication all trust\n"), 0o644); err != nil {
+	database := db(t).CreateDatabase(t)
+	db(t).Exec(t, "postgres", "CREATE ROLE guarded SUPERUSER LOGIN PASSWORD 'old'")
+	if err := os.WriteFile(filepath.Join(db(t).Dir, "hba"), []byte("local all guarded scram-sha-256\nlocal all all trust\nlocal replication all trust\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Rename(filepath.Join(db.Dir, "hba"), filepath.Join(db.Dir, "data", "pg_hba.conf")); err != nil {
+	if err := os.Rename(filepath.Join(db(t).Dir, "hba"), filepath.Join(db(t).Dir, "data", "pg_hba.conf")); err != nil {
 		t.Fatal(err)
 	}
-	db.Exec(t, "postgres", "SELECT pg_reload_conf()")
-	dsn := db.DSN(database) + " user=guarded password=new"
+	db(t).Exec(t, "postgres", "SELECT pg_reload_conf()")
+	dsn := db(t).DSN(database) + " user=guarded password=new"
 	for { // until the server has loaded the file
 		c, err := pgx.Connect(ctx, dsn)
 		if err != nil {
@@ -44,7 +44,7 @@ func TestRefusedPasswordWaitsForASuccessfulTest(t *testing.T) {
 	p := s.db.Load()
 	defer p.close()
 	for _, password := range []string{"old", "new"} { // the second would succeed if it reached the server
-		db.Exec(t, "postgres", "ALTER ROLE guarded PASSWORD '"+password+"'")
+		db(t).Exec(t, "postgres", "ALTER ROLE guarded PASSWORD '"+password+"'")
 		if err := p.classifyError(p.pool.Ping(ctx)); err == nil || !strings.Contains(err.Error(), "28P01") {
 			t.Fatalf("while the server has the password %q: %v", password, err)
 		}

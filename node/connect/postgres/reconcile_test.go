@@ -99,8 +99,8 @@ func reconcile(t *testing.T, s *Sink, how doc.ReconcileSetting) (doc.ReconcileRe
 // Whatever was changed by hand is found, in every table, and only repaired when asked for.
 func TestReconcile_FindsEveryKindOfDifference(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s, k := knows(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s, k := knows(t, db(t).DSN(name))
 	all := samples(t)
 	for _, r := range all {
 		k.add(t, s, r.Record)
@@ -116,7 +116,7 @@ func TestReconcile_FindsEveryKindOfDifference(t *testing.T) {
 	}
 	id := func(n int) string { return "'" + string(numbered(t, n, 1).ID) + "'" }
 	invoice := "'" + string(all[2].Record.ID) + "'"
-	db.Exec(t, name, "UPDATE recto.headers SET gross = gross + 0.01 WHERE document = "+invoice+
+	db(t).Exec(t, name, "UPDATE recto.headers SET gross = gross + 0.01 WHERE document = "+invoice+
 		"; DELETE FROM recto.headers WHERE document = "+id(1)+
 		"; UPDATE recto.fields SET value = value || ' ' WHERE document = "+id(2)+
 		"; DELETE FROM recto.fields WHERE no = 1 AND document = "+id(3)+
@@ -151,10 +151,10 @@ func TestReconcile_FindsEveryKindOfDifference(t *testing.T) {
 // meanwhile is not overwritten.
 func TestReconcile_HarmsNoOther(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s, k := knows(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s, k := knows(t, db(t).DSN(name))
 	k.add(t, s, numbered(t, 1, 1), numbered(t, 2, 1), numbered(t, 3, 1))
-	db.Exec(t, name, "DELETE FROM recto.headers; ALTER TABLE recto.headers ADD CONSTRAINT no CHECK (document <> '"+string(numbered(t, 2, 1).ID)+"')")
+	db(t).Exec(t, name, "DELETE FROM recto.headers; ALTER TABLE recto.headers ADD CONSTRAINT no CHECK (document <> '"+string(numbered(t, 2, 1).ID)+"')")
 	out, _ := reconcile(t, s, doc.ReconcileSetting{})
 	if out.Different != 3 || out.Repaired != 2 {
 		t.Errorf("%+v", out)
@@ -189,14 +189,14 @@ func TestReconcile_HarmsNoOther(t *testing.T) {
 // until its document changes.
 func TestReconcile_ByItself(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s, k := knows(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s, k := knows(t, db(t).DSN(name))
 	k.add(t, s, numbered(t, 1, 1), numbered(t, 2, 1))
 	s.Status(t.Context())
 	s.lastStatus.Store(&doc.Postgres{On: true, State: doc.CopyWorks})
 	s.autoReconcile(t.Context()) // the first time
 	same(t, name, "SELECT compared_at > now() - interval '1 minute' FROM recto.position", "t")
-	db.Exec(t, name, "UPDATE recto.headers SET revision = 7") // what a log that was lost had
+	db(t).Exec(t, name, "UPDATE recto.headers SET revision = 7") // what a log that was lost had
 	s.autoReconcile(t.Context())
 	same(t, name, "SELECT DISTINCT revision FROM recto.headers", "7") // not before tomorrow, without a reason
 	other := record.Position{Log: "l2", Seq: 3}
@@ -206,7 +206,7 @@ func TestReconcile_ByItself(t *testing.T) {
 	k.end = other
 	s.autoReconcile(t.Context())
 	same(t, name, "SELECT DISTINCT revision FROM recto.headers", "1")
-	db.Exec(t, name, "UPDATE recto.position SET compared_at = now() - interval '25 hours'; UPDATE recto.headers SET vendor = 'x'")
+	db(t).Exec(t, name, "UPDATE recto.position SET compared_at = now() - interval '25 hours'; UPDATE recto.headers SET vendor = 'x'")
 	s.autoReconcile(t.Context())
 	same(t, name, "SELECT count(vendor) FROM recto.headers", "0")
 	if r, err := s.ReconcileStatus(); err != nil || r.Repaired != 2 || time.Since(r.At) > time.Hour {

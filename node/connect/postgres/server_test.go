@@ -5,17 +5,34 @@ import (
 	"fmt"
 	"os"
 	"strconv"
+	"sync"
 	"testing"
 
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 )
 
-// db is the server that all tests share; each has a database of its own.
-var db *postgrestest.Server
+// shared is the server that all tests share; each has a database of its own.
+var shared struct {
+	sync.Mutex
+	server *postgrestest.Server
+}
+
+// db returns the shared server, which the first caller starts.
+func db(t testing.TB) *postgrestest.Server {
+	t.Helper()
+	shared.Lock()
+	defer shared.Unlock()
+	if shared.server == nil {
+		server, err := postgrestest.New(t)
+		if err != nil {
+			t.Fatal(err)
+		}
+		shared.server = server
+	}
+	return shared.server
+}
 
 func TestMain(m *testing.M) {
-	code := 1
-	var err error
 	if dsn := os.Getenv(feedEnv); dsn != "" {
 		documents, err := strconv.Atoi(os.Getenv(feedEnv + "_DOCUMENTS"))
 		if err == nil {
@@ -27,13 +44,12 @@ func TestMain(m *testing.M) {
 		}
 		os.Exit(0)
 	}
-	if db, err = postgrestest.New(); err == nil {
-		code = m.Run()
-		err = db.Remove()
-	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "PostgreSQL 15 for tests (make test-deps installs it):", err)
-		code = 1
+	code := m.Run()
+	if shared.server != nil {
+		if err := shared.server.Remove(); err != nil {
+			fmt.Fprintln(os.Stderr, "remove the PostgreSQL server:", err)
+			code = 1
+		}
 	}
 	os.Exit(code)
 }

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
@@ -140,7 +141,7 @@ func revs(records ...doc.Record) []record.Revision {
 // same compares what a query answers with lines.
 func same(t *testing.T, database, sql, want string) {
 	t.Helper()
-	if got := db.Query(t, database, sql); got != want {
+	if got := db(t).Query(t, database, sql); got != want {
 		t.Errorf("%s\n got %s\nwant %s", sql, got, want)
 	}
 }
@@ -160,8 +161,8 @@ func again(t *testing.T, r doc.Record, field, value string) doc.Record {
 // What Recto reads in its samples is found by what a person would ask first.
 func TestSink_AnswersWhatPeopleAsk(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	all := samples(t)
 	write(t, s, all...)
 	copied, credit := again(t, all[2].Record, "seller_name", "BEI SPIEL GMBH"), again(t, all[3].Record, "type_code", "381")
@@ -190,8 +191,8 @@ func TestSink_AnswersWhatPeopleAsk(t *testing.T) {
 // An earlier revision that comes later changes nothing, nor does one that comes again.
 func TestSink_LastRevisionWins(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	write(t, s, revs(numbered(t, 1, 2), numbered(t, 1, 4), numbered(t, 1, 3))...)
 	write(t, s, revs(numbered(t, 1, 3), numbered(t, 1, 1))...)
 	write(t, s, revs(numbered(t, 1, 4))...)
@@ -208,8 +209,8 @@ func TestSink_LastRevisionWins(t *testing.T) {
 
 func TestSink_ForgetsWhatIsErased(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	r := samples(t)[2].Record
 	write(t, s, revs(r)...)
 	erased := doc.Record{Arrival: doc.Arrival{ID: r.ID, SHA256: r.SHA256, Size: r.Size, Channel: r.Channel, ReceivedAt: r.ReceivedAt}, Revision: 4, State: doc.StateErased, UpdatedAt: noon.Add(time.Hour), By: "anna"}
@@ -225,8 +226,8 @@ func TestSink_ForgetsWhatIsErased(t *testing.T) {
 // What a database cannot hold is changed or left as text, and stops no other.
 func TestSink_TakesPoison(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	r := numbered(t, 1, 1)
 	r.Name = "a\x00b\xed\xa0\x80.pdf"
 	r.Result = &doc.Result{Type: "invoice", Fields: []doc.Field{
@@ -250,10 +251,10 @@ func TestSink_TakesPoison(t *testing.T) {
 // put aside. Its text is told to nobody.
 func TestSink_SaysWhoseFaultItIs(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	from := start(t, s)
-	db.Exec(t, name, "ALTER TABLE recto.fields ADD CONSTRAINT no_secrets CHECK (value <> 'secret')")
+	db(t).Exec(t, name, "ALTER TABLE recto.fields ADD CONSTRAINT no_secrets CHECK (value <> 'secret')")
 	r := numbered(t, 1, 1)
 	r.Result.Fields[0].Value = "secret"
 	b := record.Batch{Revisions: revs(numbered(t, 2, 1), r), From: from, To: record.Position{Log: "l1", Seq: 2}}
@@ -266,7 +267,7 @@ func TestSink_SaysWhoseFaultItIs(t *testing.T) {
 	}
 	same(t, name, "SELECT count(*), max(sequence) FROM recto.headers, recto.position", "0 -")
 
-	db.Exec(t, name, "ALTER TABLE recto.fields DROP COLUMN page")
+	db(t).Exec(t, name, "ALTER TABLE recto.fields DROP COLUMN page")
 	err = s.Write(t.Context(), b)
 	if away := s.Check(t.Context()); err == nil || away == nil || !strings.Contains(away.Error(), "differ from those that Recto created") {
 		t.Errorf("a column is gone: %v, %v; want no document blamed", err, away)
@@ -276,12 +277,12 @@ func TestSink_SaysWhoseFaultItIs(t *testing.T) {
 // A database that is read-only, or out of rights, keeps everything waiting and says what to do.
 func TestSink_WaitsForRights(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
 	next := record.Batch{Revisions: revs(numbered(t, 2, 1)), From: record.Position{Log: "l1", Seq: 1}, To: record.Position{Log: "l1", Seq: 2}}
 
-	db.Exec(t, name, "ALTER DATABASE "+name+" SET default_transaction_read_only = on")
+	db(t).Exec(t, name, "ALTER DATABASE "+name+" SET default_transaction_read_only = on")
 	s.db.Load().pool.Reset()
 	if err := s.Write(t.Context(), next); err == nil || s.Check(t.Context()) == nil || !strings.Contains(err.Error(), "read-only") {
 		t.Errorf("read-only: %v, %v", err, s.Check(t.Context()))
@@ -289,7 +290,7 @@ func TestSink_WaitsForRights(t *testing.T) {
 	if p := s.Status(t.Context()); p.State != doc.CopyAway || p.Behind != 99 || !strings.Contains(p.Detail, "read-only") {
 		t.Errorf("status while it is read-only: %+v", p)
 	}
-	db.Exec(t, "postgres", "ALTER DATABASE "+name+" RESET default_transaction_read_only")
+	db(t).Exec(t, "postgres", "ALTER DATABASE "+name+" RESET default_transaction_read_only")
 	if err := s.Write(t.Context(), next); err != nil { // by a connection of before, the last one
 		if err := s.Write(t.Context(), next); err != nil {
 			t.Errorf("it takes writes again: %v", err)
@@ -302,26 +303,26 @@ func TestSink_WaitsForRights(t *testing.T) {
 
 // Where Recto may make neither tables nor roles, a DBA does it with what recto postgres sql prints.
 func TestSQL_IsAllADBANeeds(t *testing.T) {
-	name := db.CreateDatabase(t)
-	db.Exec(t, name, "CREATE ROLE plain LOGIN; CREATE ROLE asker LOGIN")
+	name := db(t).CreateDatabase(t)
+	db(t).Exec(t, name, "CREATE ROLE plain LOGIN; CREATE ROLE asker LOGIN")
 	t.Cleanup(func() {
-		db.Exec(t, name, "DROP OWNED BY plain, asker, recto_writer, recto_reader, recto_auditor; DROP ROLE plain, asker, recto_writer, recto_reader, recto_auditor")
+		db(t).Exec(t, name, "DROP OWNED BY plain, asker, recto_writer, recto_reader, recto_auditor; DROP ROLE plain, asker, recto_writer, recto_reader, recto_auditor")
 	})
-	s := at(t, strings.Replace(db.DSN(name), "user=postgres", "user=plain", 1))
+	s := at(t, strings.Replace(db(t).DSN(name), "user=postgres", "user=plain", 1))
 	_, err := s.Position(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "recto postgres sql | psql") || !strings.Contains(err.Error(), `GRANT recto_writer TO "plain"`) {
 		t.Fatalf("without rights: %v", err)
 	}
 	for range 2 { // again after each upgrade
-		psql := exec.CommandContext(t.Context(), "psql", "-X", "-q", db.DSN(name))
+		psql := exec.CommandContext(t.Context(), postgrestest.BinDir(t)+"/psql", "-X", "-q", db(t).DSN(name))
 		psql.Stdin = strings.NewReader(s.SQL())
 		if out, err := psql.CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}
-	db.Exec(t, name, `GRANT recto_writer TO "plain"; GRANT recto_reader TO asker`)
+	db(t).Exec(t, name, `GRANT recto_writer TO "plain"; GRANT recto_reader TO asker`)
 	write(t, s, samples(t)...)
-	asker := at(t, strings.Replace(db.DSN(name), "user=postgres", "user=asker", 1)).db.Load().pool
+	asker := at(t, strings.Replace(db(t).DSN(name), "user=postgres", "user=asker", 1)).db.Load().pool
 	for sql, may := range map[string]bool{
 		"SELECT sum(gross)::text FROM recto.invoices": true, "SELECT count(*)::text FROM recto.vat_by_rate": true,
 		"SELECT count(*)::text FROM recto.records": false, "SELECT count(*)::text FROM recto.fields": false, "DELETE FROM recto.headers RETURNING name": false,
@@ -339,9 +340,9 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 // Two clusters never mix their documents, and an older program leaves newer tables alone.
 func TestSink_RefusesTablesOfOthers(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	write(t, at(t, db.DSN(name)), revs(numbered(t, 1, 1))...)
-	other, err := newTargetDB(db.DSN(name), "c2")
+	name := db(t).CreateDatabase(t)
+	write(t, at(t, db(t).DSN(name)), revs(numbered(t, 1, 1))...)
+	other, err := newTargetDB(db(t).DSN(name), "c2")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -355,8 +356,8 @@ func TestSink_RefusesTablesOfOthers(t *testing.T) {
 		t.Errorf("the other cluster writes: %v", err)
 	}
 	same(t, name, "SELECT count(*) FROM recto.headers", "1")
-	db.Exec(t, name, "INSERT INTO recto.versions (version) VALUES (99)")
-	if _, err := at(t, db.DSN(name)).Position(t.Context()); err == nil || !strings.Contains(err.Error(), "newer Recto (schema version 99; this node supports 2): upgrade this node") {
+	db(t).Exec(t, name, "INSERT INTO recto.versions (version) VALUES (99)")
+	if _, err := at(t, db(t).DSN(name)).Position(t.Context()); err == nil || !strings.Contains(err.Error(), "newer Recto (schema version 99; this node supports 2): upgrade this node") {
 		t.Errorf("newer tables: %v", err)
 	}
 }
@@ -364,10 +365,10 @@ func TestSink_RefusesTablesOfOthers(t *testing.T) {
 // A database that comes back from an old backup is noticed, and copying goes on from there.
 func TestSink_RestoredFromABackup(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	write(t, s, revs(numbered(t, 1, 1))...)
-	dump := exec.CommandContext(t.Context(), "pg_dump", "--clean", "--if-exists", db.DSN(name))
+	dump := exec.CommandContext(t.Context(), postgrestest.BinDir(t)+"/pg_dump", "--clean", "--if-exists", db(t).DSN(name))
 	backup, err := dump.Output()
 	if err != nil {
 		t.Fatal(err)
@@ -378,7 +379,7 @@ func TestSink_RestoredFromABackup(t *testing.T) {
 	if s.Status(t.Context()); !yes || on.Err() != nil {
 		t.Fatal("it is to be asked again without a reason")
 	}
-	psql := exec.CommandContext(t.Context(), "psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", db.DSN(name))
+	psql := exec.CommandContext(t.Context(), postgrestest.BinDir(t)+"/psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", db(t).DSN(name))
 	psql.Stdin = strings.NewReader(string(backup))
 	if out, err := psql.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
@@ -401,7 +402,7 @@ func TestSink_RestoredFromABackup(t *testing.T) {
 // The setting is used, changed and dropped while everything runs, and its password is shown nowhere.
 func TestSink_FollowsItsSetting(t *testing.T) {
 	t.Parallel()
-	first, second := db.CreateDatabase(t), db.CreateDatabase(t)
+	first, second := db(t).CreateDatabase(t), db(t).CreateDatabase(t)
 	s := newSink("c1")
 	var logged strings.Builder
 	s.cfg.Logger = slog.New(slog.NewTextHandler(&logged, nil))
@@ -427,17 +428,17 @@ func TestSink_FollowsItsSetting(t *testing.T) {
 		return err
 	}
 	for _, bad := range []string{
-		"postgres://u:geheim@host:x/db", "host=h password = 'geheim' port=y", "geheim", "postgres://u:ge%heim@h/db", "host=" + db.Dir + "/none password=geheim user=u dbname=d",
+		"postgres://u:geheim@host:x/db", "host=h password = 'geheim' port=y", "geheim", "postgres://u:ge%heim@h/db", "host=" + db(t).Dir + "/none password=geheim user=u dbname=d",
 	} {
 		if err := set(bad, false); err == nil {
 			t.Errorf("%q is taken", bad)
 		}
 	}
-	if _, err := s.Test(t.Context(), db.DSN(first)); err != nil {
+	if _, err := s.Test(t.Context(), db(t).DSN(first)); err != nil {
 		t.Fatal(err)
 	}
 	same(t, first, "SELECT count(*) FROM pg_namespace WHERE nspname = 'recto'", "0") // a trial leaves nothing
-	if err := set(db.DSN(first)+" password=geheim", false); err != nil {
+	if err := set(db(t).DSN(first)+" password=geheim", false); err != nil {
 		t.Fatal(err)
 	}
 	same(t, first, "SELECT cluster FROM recto.position", "c1") // who looks now finds the tables
@@ -445,10 +446,10 @@ func TestSink_FollowsItsSetting(t *testing.T) {
 	start(t, s)
 	on, done, _ := s.Enabled(t.Context())
 	defer done()
-	if err := set(db.DSN(second), false); err != nil {
+	if err := set(db(t).DSN(second), false); err != nil {
 		t.Fatal(err)
 	}
-	if p := s.db.Load(); p == nil || p.dsn != db.DSN(second) {
+	if p := s.db.Load(); p == nil || p.dsn != db(t).DSN(second) {
 		t.Error("Set returned before the sink switched to the second database")
 	}
 	until("the first is left", func() bool { return on.Err() != nil })
@@ -460,7 +461,7 @@ func TestSink_FollowsItsSetting(t *testing.T) {
 		t.Error("Disable returned before the sink was switched off")
 	}
 	s.Stop()
-	if text := logged.String(); strings.Contains(text, "geheim") || !strings.Contains(text, "postgres@"+db.Dir+"/"+second) {
+	if text := logged.String(); strings.Contains(text, "geheim") || !strings.Contains(text, "postgres@"+db(t).Dir+"/"+second) {
 		t.Errorf("logged: %s", text)
 	}
 }

@@ -12,8 +12,8 @@ import (
 // type changes, and what people built on it.
 func TestTypes_HaveViews(t *testing.T) {
 	t.Parallel()
-	name := db.CreateDatabase(t)
-	s := at(t, db.DSN(name))
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
 	types := []doc.Type{
 		{Name: "invoice", Fields: []doc.FieldSpec{{Name: "seller_name", Type: doc.Name}, {Name: "gross_total", Type: doc.Money}, {Name: "invoice_date", Type: doc.Date}, {Name: "line_items", Type: doc.Table}}},
 		{Name: "headers", Fields: []doc.FieldSpec{{Name: "select", Type: doc.Text}, {Name: strings.Repeat("x", 63), Type: doc.Text}}},
@@ -31,7 +31,7 @@ func TestTypes_HaveViews(t *testing.T) {
 	same(t, name, "SELECT f0, f1 + 1 FROM recto_types.receipt WHERE _document = '"+string(numbered(t, 1, 1).ID)+"'", "2 3")
 	same(t, name, `SELECT count("select") FROM recto_types.headers`, "0")
 
-	db.Exec(t, name, "CREATE VIEW public.mine AS SELECT sum(gross_total) AS total FROM recto_types.invoice")
+	db(t).Exec(t, name, "CREATE VIEW public.mine AS SELECT sum(gross_total) AS total FROM recto_types.invoice")
 	types[0].Fields = []doc.FieldSpec{{Name: "number", Type: doc.Text}, {Name: "gross_total", Type: doc.Text}, {Name: "seller_name", Type: doc.Name}}
 	s.syncTypeViews(t.Context())
 	if err := s.db.Load().views.err; err != nil {

@@ -19,6 +19,7 @@ import (
 
 	"github.com/miekg/dns"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
@@ -253,14 +254,11 @@ func TestScan_PagesAreSentAsTheyLie(t *testing.T) {
 	}
 	file := filepath.Join(t.TempDir(), "a.pdf")
 	do(os.WriteFile(file, r.sent, 0o600))
-	out, err := exec.CommandContext(t.Context(), "qpdf", "--check", file).CombinedOutput()
-	if errors.Is(err, exec.ErrNotFound) {
-		t.Skip("apt-get install qpdf")
-	}
+	out, err := exec.CommandContext(t.Context(), testenv.Tool(t, "qpdf"), "--check", file).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "No syntax or stream encoding errors") {
 		t.Errorf("%v %s", err, out)
 	}
-	out, err = exec.CommandContext(t.Context(), "pdfinfo", "-l", "9", file).CombinedOutput()
+	out, err = exec.CommandContext(t.Context(), testenv.Tool(t, "pdfinfo"), "-l", "9", file).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "Pages:           4") {
 		t.Errorf("%v %s", err, out)
 	}
@@ -269,9 +267,7 @@ func TestScan_PagesAreSentAsTheyLie(t *testing.T) {
 // A client that others wrote understands our copier as it understands real ones.
 func TestCopier_IsUnderstoodByOthers(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("scanimage"); err != nil {
-		t.Skip("apt-get install sane-utils sane-airscan")
-	}
+	testenv.Program(t, "scanimage")
 	device := newCopier(t, &copier{paper: 3, model: "Recto test"})
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "airscan.conf"), fmt.Appendf(nil, "[devices]\ncopier = %s/eSCL\n[options]\ndiscovery = disable\n", device.URL), 0o600); err != nil {

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
@@ -163,12 +164,7 @@ func (r *rig) nothing() {
 // program runs a client that others wrote, and gives what it says and whether it is content.
 func program(t *testing.T, name string, args ...string) (said string, ok bool) {
 	t.Helper()
-	if _, err := exec.LookPath(name); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatalf("no %s: make test-deps", name)
-		}
-		t.Skipf("a real client delivers: apt-get install %s", name)
-	}
+	testenv.Program(t, name)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, name, args...)
@@ -189,7 +185,7 @@ func write(t *testing.T, name string, body []byte) string {
 func certificate(t *testing.T) func() (*tls.Config, error) {
 	t.Helper()
 	dir := t.TempDir()
-	out, err := exec.Command("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
+	out, err := exec.Command(testenv.Tool(t, "openssl"), "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
 		"-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout", dir+"/key.pem", "-out", dir+"/cert.pem").CombinedOutput()
 	if err != nil {
 		t.Fatalf("make a certificate: %v %s", err, out)

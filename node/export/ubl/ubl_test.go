@@ -133,7 +133,7 @@ func TestWrite_IsValidByTheOfficialRules(t *testing.T) {
 	}
 	rules, python := os.Getenv("RECTO_EN16931"), os.Getenv("RECTO_PYTHON")
 	if rules == "" || python == "" {
-		t.Skip("the rules are not here")
+		t.Skip("soak test: make soak NAME=ubl")
 	}
 	cmd := exec.CommandContext(t.Context(), python, "-c", judge, rules, dir)
 	out, err := cmd.CombinedOutput()

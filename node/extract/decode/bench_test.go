@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/extract/decode"
 )
 
@@ -26,7 +27,7 @@ type sample struct {
 // digital gives the e-invoices: born-digital pages.
 func digital(b *testing.B) (files []sample, pages int) {
 	b.Helper()
-	paths, err := filepath.Glob(filepath.Join(dataDir(b, "einvoice"), "docs", "*.pdf"))
+	paths, err := filepath.Glob(filepath.Join(testenv.Data(b, "einvoice"), "docs", "*.pdf"))
 	if err != nil || len(paths) == 0 {
 		b.Fatalf("no e-invoices: %v", err)
 	}

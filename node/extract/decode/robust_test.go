@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 )
@@ -28,19 +29,6 @@ const (
 	longest  = 60 * time.Second
 	retained = 64 << 20
 )
-
-func dataDir(t testing.TB, sub string) string {
-	t.Helper()
-	root := os.Getenv("RECTO_DATA")
-	if root == "" {
-		root = filepath.Join("..", "..", "..", "..", "shared", "data")
-	}
-	dir := filepath.Join(root, sub)
-	if _, err := os.Stat(dir); err != nil {
-		t.Skipf("no development data at %s; set RECTO_DATA", dir)
-	}
-	return dir
-}
 
 func full() bool { return os.Getenv("RECTO_ROBUST") == "full" }
 
@@ -120,7 +108,7 @@ func mustBeClear(t *testing.T, name string, err error) {
 }
 
 func TestHostileFiles(t *testing.T) {
-	dir := dataDir(t, "robust")
+	dir := testenv.Data(t, "robust")
 	var files []string
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err == nil && d.Type().IsRegular() && !strings.HasSuffix(path, ".tsv") {

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/onnx"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/ocr"
 )
@@ -179,24 +180,10 @@ func warm(tb testing.TB, e *ocr.Engine) {
 	}
 }
 
-// data gives the folder of development data, or skips.
-func data(tb testing.TB, set string) string {
-	tb.Helper()
-	root := os.Getenv("RECTO_DATA")
-	if root == "" {
-		root = filepath.Join("..", "..", "..", "..", "shared", "data")
-	}
-	dir := filepath.Join(root, set)
-	if _, err := os.Stat(dir); err != nil {
-		tb.Skipf("no development data (set RECTO_DATA): %v", err)
-	}
-	return dir
-}
-
 // receipts gives n scanned receipts with their transcripts, all of vendors that
 // had no part in making the models (lab/models/truth.py: fold, HELD).
 func receipts(tb testing.TB, n int) []sheet {
-	dir := data(tb, "sroie")
+	dir := testenv.Data(tb, "sroie")
 	raw, err := os.ReadFile(filepath.Join(dir, "labels.jsonl"))
 	if err != nil {
 		tb.Fatal(err)
@@ -235,7 +222,7 @@ func heldBack(vendor string) bool {
 // invoices renders the first page of n e-invoices at 200 dpi; their words are
 // those of the text layer.
 func invoices(tb testing.TB, n int) []sheet {
-	dir := data(tb, "einvoice")
+	dir := testenv.Data(tb, "einvoice")
 	files, err := filepath.Glob(filepath.Join(dir, "docs", "*.pdf"))
 	if err != nil || len(files) == 0 {
 		tb.Fatalf("no invoices in %s", dir)

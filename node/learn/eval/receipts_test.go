@@ -1,11 +1,11 @@
 package eval_test
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -16,14 +16,11 @@ import (
 // TestReceiptFloor keeps the rules for receipts above a floor on real receipts
 // with perfect words: what is lost here no OCR can bring back.
 func TestReceiptFloor(t *testing.T) {
-	dir := os.Getenv("RECTO_DATA")
-	if dir == "" {
-		dir = filepath.Join("..", "..", "..", "..", "shared", "data")
-	}
+	dir := testenv.Data(t)
 	dir = filepath.Join(dir, "sroie")
 	cases, err := eval.Load(dir)
 	if err != nil {
-		t.Skipf("labelled receipts are absent (set RECTO_DATA to the folder of development data): %v", err)
+		t.Fatal(err)
 	}
 	ts := types.Shipped()
 	var receipt doc.Type

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/brokertest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/queue"
 )
@@ -23,9 +24,7 @@ func rounds() int {
 
 func onlyLong(t *testing.T) {
 	t.Helper()
-	if os.Getenv("RECTO_LONG") == "" {
-		t.Skip("takes a minute: set RECTO_LONG=1")
-	}
+	testenv.Slow(t)
 	t.Parallel()
 }
 

@@ -5,12 +5,12 @@ import (
 	"os"
 	"syscall"
 	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 func TestRestoreOwner(t *testing.T) {
-	if os.Geteuid() != 0 {
-		t.Skip("needs root")
-	}
+	testenv.Root(t)
 	const service = 61234
 	t.Chdir(t.TempDir())
 	err := errors.Join(

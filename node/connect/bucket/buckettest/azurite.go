@@ -27,7 +27,7 @@ type Azurite struct {
 // NewAzurite starts an Azurite process for the test.
 func NewAzurite(t *testing.T) *Azurite {
 	t.Helper()
-	p, bin := newServerProcess(t, "azurite", "RECTO_AZURITE", "azurite")
+	p, bin := newServerProcess(t, "azurite", "RECTO_AZURITE")
 	z := &Azurite{serverProcess: p, secret: base64.StdEncoding.EncodeToString([]byte(Secret))}
 	host, port, err := net.SplitHostPort(p.Addr)
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -54,19 +55,14 @@ type serverProcess struct {
 
 // newServerProcess prepares a test server, such as MinIO, to run on a free port, and also returns the path of its
 // binary. The path comes from the environment variable envVar, or else is where make installs the program called
-// name. If the binary is missing, the test is skipped, or fails in CI, with the advice to run "make <makeTarget>".
-func newServerProcess(t *testing.T, name, envVar, makeTarget string) (*serverProcess, string) {
+// name.
+func newServerProcess(t *testing.T, name, envVar string) (*serverProcess, string) {
 	t.Helper()
 	bin := os.Getenv(envVar)
 	if bin == "" {
 		bin = installedBinaryPath(name)
 	}
-	if _, err := os.Stat(bin); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatalf("no server at %s: run make %s", bin, makeTarget)
-		}
-		t.Skipf("no server at %s: run make %s", bin, makeTarget)
-	}
+	testenv.Program(t, bin)
 	p := &serverProcess{t: t, Addr: porttest.Addr(t), dir: t.TempDir(), stopSignal: syscall.SIGKILL}
 	t.Cleanup(p.Kill)
 	return p, bin
@@ -111,7 +107,7 @@ type Server struct {
 // NewServer starts a MinIO server.
 func NewServer(t *testing.T) *Server {
 	t.Helper()
-	p, bin := newServerProcess(t, "minio", "RECTO_MINIO", "minio")
+	p, bin := newServerProcess(t, "minio", "RECTO_MINIO")
 	p.healthPath = "/minio/health/cluster"
 	s := &Server{serverProcess: p}
 	p.run = func() *exec.Cmd {

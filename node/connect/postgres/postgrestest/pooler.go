@@ -12,6 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -43,10 +44,10 @@ server_round_robin = 1
 	if err != nil || ferr != nil || file.Chmod(0o644) != nil || file.Close() != nil {
 		t.Fatal(err, ferr)
 	}
-	cmd := exec.Command("pgbouncer", "-q", file.Name())
+	cmd := exec.Command(testenv.Program(t, "pgbouncer"), "-q", file.Name())
 	cmd.SysProcAttr = s.procAttr
 	if err := cmd.Start(); err != nil {
-		t.Fatalf("PgBouncer for tests (make test-deps installs it): %v", err)
+		t.Fatal(err)
 	}
 	t.Cleanup(func() {
 		_ = cmd.Process.Signal(syscall.SIGTERM)

@@ -1,4 +1,4 @@
-// Package postgrestest starts PostgreSQL 15 servers for tests. Each server lives in a temporary directory and
+// Package postgrestest starts PostgreSQL servers for tests. Each server lives in a temporary directory and
 // listens only on a Unix socket there.
 package postgrestest
 
@@ -23,11 +23,10 @@ import (
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-const binDir = "/usr/lib/postgresql/15/bin/"
-
 // Server is a PostgreSQL server for tests. Dir contains its socket.
 type Server struct {
 	Dir      string
+	binDir   string
 	settings []string
 	procAttr *syscall.SysProcAttr // Postgres refuses to run as root
 	cmd      *exec.Cmd
@@ -36,8 +35,9 @@ type Server struct {
 }
 
 // New initialises and starts a server. Each setting has the form name=value, as in postgresql.conf.
-func New(settings ...string) (*Server, error) {
-	s, err := newServerDir(settings)
+func New(t testing.TB, settings ...string) (*Server, error) {
+	t.Helper()
+	s, err := newServerDir(BinDir(t), settings)
 	if err != nil {
 		return nil, err
 	}
@@ -49,12 +49,12 @@ func New(settings ...string) (*Server, error) {
 }
 
 // newServerDir returns an uninitialised Server with a temporary directory that the server's user can write to.
-func newServerDir(settings []string) (*Server, error) {
+func newServerDir(binDir string, settings []string) (*Server, error) {
 	dir, err := os.MkdirTemp("", "recto-pg-")
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Dir: dir, settings: settings, procAttr: &syscall.SysProcAttr{}}
+	s := &Server{Dir: dir, binDir: binDir, settings: settings, procAttr: &syscall.SysProcAttr{}}
 	if os.Getuid() != 0 {
 		return s, nil
 	}
@@ -73,7 +73,7 @@ func newServerDir(settings []string) (*Server, error) {
 
 // Standby creates and starts a streaming replica of s.
 func (s *Server) Standby() (*Server, error) {
-	out, err := newServerDir(s.settings)
+	out, err := newServerDir(s.binDir, s.settings)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ func (s *Server) dataDir() string { return filepath.Join(s.Dir, "data") }
 
 // command returns a command that runs the named PostgreSQL program as the server's user.
 func (s *Server) command(name string, args ...string) *exec.Cmd {
-	cmd := exec.Command(binDir+name, args...)
+	cmd := exec.Command(filepath.Join(s.binDir, name), args...)
 	cmd.Dir, cmd.SysProcAttr = s.Dir, s.procAttr
 	return cmd
 }

@@ -4,15 +4,16 @@ package browser
 import (
 	"context"
 	"os"
-	"os/exec"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
-// Find returns the path of the browser. If none is installed, the test is skipped, or fails in CI.
+// Find returns the path of the browser. Package testenv decides what happens if none is installed.
 //
 // It prefers the headless shell, which renders pages with the same engine as Chromium but creates no window, toolbar
 // or address bar for each test. RECTO_BROWSER names another program, such as chromium.
@@ -22,16 +23,8 @@ func Find(t testing.TB) string {
 	if name := os.Getenv("RECTO_BROWSER"); name != "" {
 		names = []string{name}
 	}
-	for _, name := range names {
-		if path, err := exec.LookPath(name); err == nil {
-			return path
-		}
-	}
-	if os.Getenv("CI") == "true" {
-		t.Fatalf("none of %q is in PATH: run make test-deps", names)
-	}
-	t.Skipf("none of %q is in PATH: run make test-deps", names)
-	return ""
+	testenv.Require(t, "a browser", nil)
+	return testenv.Program(t, names...)
 }
 
 // New returns the context of the first tab of the browser at path. The browser starts with the first action and

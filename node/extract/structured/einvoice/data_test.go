@@ -12,22 +12,9 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
-
-// dataDir is the folder of labelled documents, or the test is skipped.
-func dataDir(t *testing.T, set string) string {
-	t.Helper()
-	dir := os.Getenv("RECTO_DATA")
-	if dir == "" {
-		dir = "../../../../../shared/data"
-	}
-	dir = filepath.Join(dir, set)
-	if _, err := os.Stat(dir); err != nil {
-		t.Skipf("no labelled documents at %s: set RECTO_DATA", dir)
-	}
-	return dir
-}
 
 type label struct {
 	ID      string         `json:"id"`
@@ -85,7 +72,7 @@ var doubtful = map[string]string{
 // TestLabelledInvoices holds every label of every real e-invoice, line items
 // and taxes included, against what Parse says.
 func TestLabelledInvoices(t *testing.T) {
-	dir := dataDir(t, "einvoice")
+	dir := testenv.Data(t, "einvoice")
 	invoices, right, all := 0, 0, 0
 	for _, l := range readLabels(t, dir) {
 		xml, err := os.ReadFile(filepath.Join(dir, l.XML))

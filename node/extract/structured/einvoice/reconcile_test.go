@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -78,10 +79,8 @@ func TestPrintedNumbers(t *testing.T) {
 
 // TestReconcileRealInvoices looks the values of all labelled invoices up in the text of their own pages.
 func TestReconcileRealInvoices(t *testing.T) {
-	dir := dataDir(t, "einvoice")
-	if _, err := exec.LookPath("pdftotext"); err != nil {
-		t.Skip("pdftotext (poppler-utils) is not installed")
-	}
+	dir := testenv.Data(t, "einvoice")
+	testenv.Tool(t, "pdftotext")
 	values, onPage := 0, 0
 	labels := readLabels(t, dir)
 	for _, l := range labels {

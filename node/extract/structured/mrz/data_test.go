@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -23,13 +24,10 @@ type label struct {
 // labelled reads the labelled specimens, or skips the test.
 func labelled(t *testing.T) []label {
 	t.Helper()
-	dir := os.Getenv("RECTO_DATA")
-	if dir == "" {
-		dir = "../../../../../shared/data"
-	}
+	dir := testenv.Data(t)
 	raw, err := os.ReadFile(filepath.Join(dir, "mrz", "labels.jsonl"))
 	if err != nil {
-		t.Skipf("no labelled documents: set RECTO_DATA (%v)", err)
+		t.Fatal(err)
 	}
 	var labels []label
 	for lines := bufio.NewScanner(bytes.NewReader(raw)); lines.Scan(); {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
@@ -32,21 +33,14 @@ type Minio struct {
 	cmd      *exec.Cmd
 }
 
-// MinioBinary returns the path of the server that "make minio" installs, or of the one in RECTO_MINIO. If it is
-// missing, the test is skipped, or fails in CI.
+// MinioBinary returns the path of the server that "make minio" installs, or of the one in RECTO_MINIO.
 func MinioBinary(t *testing.T) string {
 	t.Helper()
 	path := os.Getenv("RECTO_MINIO")
 	if path == "" {
 		path = filepath.Join(moduleRoot(t), ".cache", "bin", "minio")
 	}
-	if _, err := os.Stat(path); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatalf("no MinIO server at %s: run \"make minio\", or name one in RECTO_MINIO", path)
-		}
-		t.Skipf("no MinIO server at %s: run \"make minio\", or name one in RECTO_MINIO", path)
-	}
-	return path
+	return testenv.Program(t, path)
 }
 
 // moduleRoot returns the nearest directory, from the working directory upwards, that contains go.mod.

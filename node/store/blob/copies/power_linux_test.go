@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/lab/chaos/volume"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
@@ -22,6 +23,7 @@ import (
 // loses all that the file system had not handed to it.
 func TestNothingKeptIsLostWithThePower(t *testing.T) {
 	t.Parallel()
+	testenv.Root(t)
 	base, remove, err := volume.Base(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -33,7 +35,7 @@ func TestNothingKeptIsLostWithThePower(t *testing.T) {
 	})
 	disk, err := volume.New(base, "disk", volume.Image, 96<<20)
 	if errors.Is(err, volume.ErrUnavailable) || errors.Is(err, unix.EPERM) {
-		t.Skip(err)
+		testenv.Require(t, "the right to mount", err)
 	}
 	if err != nil {
 		t.Fatal(err)

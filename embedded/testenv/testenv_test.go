@@ -1,0 +1,40 @@
+package testenv
+
+import (
+	"errors"
+	"testing"
+)
+
+// recorder notes whether a test would have been skipped or failed.
+type recorder struct {
+	testing.TB
+	outcome string
+}
+
+func (r *recorder) Skipf(string, ...any)  { r.outcome = "skip" }
+func (r *recorder) Fatalf(string, ...any) { r.outcome = "fail" }
+
+func TestPolicyOfEachSuite(t *testing.T) {
+	needs := []func(testing.TB){
+		func(t testing.TB) { Require(t, "an installed server", nil) },
+		func(t testing.TB) { Require(t, "a missing server", errors.New("not found")) },
+		func(t testing.TB) { Tool(t, "go") },
+		func(t testing.TB) { Tool(t, "no-such-tool") },
+	}
+	for suite, want := range map[string][4]string{
+		Core: {"skip", "skip", "run", "skip"},
+		"":   {"run", "skip", "run", "skip"},
+		All:  {"run", "fail", "run", "fail"},
+	} {
+		t.Setenv(SuiteVariable, suite)
+		var got [4]string
+		for i, need := range needs {
+			r := &recorder{t, "run"}
+			need(r)
+			got[i] = r.outcome
+		}
+		if got != want {
+			t.Errorf("suite %q: got %v, want %v", suite, got, want)
+		}
+	}
+}
