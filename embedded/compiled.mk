@@ -6,7 +6,8 @@ WAZERO_VERSION := $(shell awk '$$1 == "github.com/tetratelabs/wazero" { print $$
 # A test binary has no record of its wazero version, and would otherwise
 # ignore the precompiled code.
 # Go's own linker takes a third less CPU than gcc for the test binaries that use cgo.
-TEST_LDFLAGS   := -ldflags '-linkmode=internal -X github.com/tetratelabs/wazero/internal/version.version=$(WAZERO_VERSION)'
+TEST_LINKER    := -linkmode=internal -X github.com/tetratelabs/wazero/internal/version.version=$(WAZERO_VERSION)
+TEST_LDFLAGS   := -ldflags '$(TEST_LINKER)'
 WASM_PLATFORM  := $(shell $(GO) env GOOS)-$(shell $(GO) env GOARCH)
 WASM_COMPILED  :=
 ifeq ($(WASM_PLATFORM),$(shell $(GO) env GOHOSTOS)-$(shell $(GO) env GOHOSTARCH))
@@ -14,7 +15,7 @@ WASM_COMPILED  := $(foreach e,pdfium zxing,embedded/$(e)/compiled/$(e)-$(WASM_PL
 
 $(filter embedded/pdfium/%,$(WASM_COMPILED)): embedded/pdfium/pdfium.wasm embedded/pdfium/runtime.go
 $(filter embedded/zxing/%,$(WASM_COMPILED)): embedded/zxing/zxing.wasm embedded/zxing/compiled.go
-$(WASM_COMPILED): embedded/wasmcode/wasmcode.go embedded/wasmcode/pack.go
+$(WASM_COMPILED): embedded/wasmcode/wasmcode.go embedded/wasmcode/pack.go | compiler
 	@rm -f $(@D)/*.pack
 	$(GO) run ./embedded/precompile -engine $(word 2,$(subst /, ,$@)) -out $@
 endif

@@ -25,20 +25,20 @@ staged: build
 	for shell in bash zsh fish; do $(BIN) completion $$shell > $(STAGED)/recto.$$shell || exit 1; done
 
 .PHONY: packages
-packages: staged $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto_*.deb and dist/recto-*.rpm, which install and start a hardened service (ARCH=arm64)
+packages: staged $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build the .deb and .rpm in dist (ARCH=arm64)
 	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' \
 		$(GO) run github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION) package -f packaging/package/nfpm.yaml -p $$p -t dist/ || exit 1; done
 
 IMAGE  = dist/recto-image-$(ARCH).tar
 BUNDLE = dist/recto-$(PACKAGE_VERSION)-$(ARCH).bundle
 .PHONY: image
-image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build dist/recto-image-*.tar for Docker, Podman and Kubernetes; needs no container engine (ARCH=arm64)
+image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build the container image in dist (ARCH=arm64)
 	$(call debian,jq)
 	packaging/image.sh $(SHIPPED) '$(PACKAGE_VERSION)' $(ARCH) $(IMAGE)
 
 # BUNDLE_KEY is the private signing key; the public key is BUNDLE_KEY.pub (recto bundle new-key FILE creates both).
 .PHONY: bundle
-bundle: build packages image ## Build dist/recto-*.bundle: packages, image, chart, manual and SBOM in one signed file (BUNDLE_KEY=FILE, ARCH=arm64)
+bundle: build packages image ## Build the signed offline bundle (BUNDLE_KEY=FILE)
 	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
 	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle
 	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml LICENSE $(CACHE)/bundle/

@@ -16,7 +16,7 @@ ONNX_SO_arm64       := 49852228a93995158b2a813d4df487d47a1b76b0eaa894507ef49e91b
 ONNX_MEMBER := onnxruntime/capi/libonnxruntime.so.$(ONNX_VERSION)
 
 .PHONY: onnxruntime $(ONNX_ARCHES:%=onnxruntime-%)
-onnxruntime: $(ONNX_ARCHES:%=onnxruntime-%) ## Rebuild the committed ONNX Runtime libraries from their pinned wheels
+onnxruntime: $(ONNX_ARCHES:%=onnxruntime-%)
 
 $(ONNX_ARCHES:%=onnxruntime-%): onnxruntime-%:
 	$(call debian,python3-pip)

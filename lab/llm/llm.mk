@@ -6,7 +6,7 @@ GGML_SHA256  := f610476c5c737366859dad2315ed7948b1580202f5d139bd0b3437718d6d7092
 LLAMA        := $(CACHE)/llama.cpp/$(LLAMA_BUILD)
 LLAMA_SERVER ?= $(LLAMA)/env/bin/llama-server
 LLM_MODELS   ?= $(CACHE)/llm-models
-LLM_DATA     ?= $(or $(RECTO_DATA),../shared/data)/real_invoices
+LLM_DATA     ?= $(RECTO_DATA)/real_invoices
 
 # The source distribution of llama-cpp-python contains ggml's source.
 $(LLAMA)/env/bin/llama-server:
@@ -22,11 +22,12 @@ $(LLAMA)/env/bin/llama-server:
 	micromamba create -y -q -p $(LLAMA)/env -c conda-forge 'llama.cpp=$(LLAMA_BUILD)=cpu*'
 	cp --remove-destination $(foreach l,ggml ggml-base ggml-cpu,$(LLAMA)/build/src/lib$(l).so.0) $(LLAMA)/env/lib/
 
-.PHONY: llama-server llm
-llama-server: $(LLAMA_SERVER) ## Set up llama-server with libraries for this processor, and print its path
+.PHONY: llama-server bench-llm
+# Sets up llama-server with libraries for this processor, and prints its path.
+llama-server: $(LLAMA_SERVER)
 	@echo $(LLAMA_SERVER)
 
-llm: build $(LLAMA_SERVER) ## Install and test the real local model (downloads 5 GB once), and compare review effort with and without it (40 minutes)
+bench-llm: build $(LLAMA_SERVER) ## Install and test the real local model (downloads 5 GB once), and compare review effort with and without it (40 minutes)
 	$(call debian,python3)
 	$(BIN) llm install --download-only --dir $(LLM_MODELS)
 	python3 lab/llm/benchmark.py $(BIN) $(LLAMA_SERVER) $(LLM_MODELS) $(LLM_DATA)

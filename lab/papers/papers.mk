@@ -2,14 +2,14 @@
 # Of the six halves, b, d and f are processed without company details and suppliers.
 PRINTED := $(CACHE)/papers
 HALVES  := a b c d e f
-CASES   ?= $(or $(RECTO_DATA),../shared/data)/../cases
+CASES   ?= $(RECTO_DATA)/../cases
 PRINT   := /usr/bin/python3 -B lab/papers
 FONTS   := liberation crosextra-carlito crosextra-caladea lato open-sans roboto-unhinted inter ebgaramond lmodern cantarell courier-prime \
 	karla ocr-b texgyre vollkorn 3270 comic-neue cabin dancingscript dosis inconsolata oxygen jura klee linuxlibertine play quattrocento \
 	sil-gentiumplus urw-base35
 
 .PHONY: papers print-deps
-papers: $(addprefix $(PRINTED)/,$(HALVES) aged traps $(if $(wildcard $(CASES)/cases.jsonl),cases)) ## Generate labelled documents of 25 countries in .cache/papers (once)
+papers: $(addprefix $(PRINTED)/,$(HALVES) aged traps $(if $(wildcard $(CASES)/cases.jsonl),cases)) ## Generate labelled documents in .cache/papers
 
 print-deps:
 	$(call debian,chromium poppler-utils python3-jinja2 python3-numpy python3-pil python3-segno $(addprefix fonts-,$(FONTS)))

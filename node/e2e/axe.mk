@@ -7,8 +7,8 @@ AXE_DIR     := $(CURDIR)/.cache/axe/$(AXE_VERSION)
 axe: $(AXE_DIR)/axe.min.js
 	@ln -sfn $(AXE_VERSION)/axe.min.js $(dir $(AXE_DIR))axe.min.js
 
-$(AXE_DIR)/axe.min.js:
-	@command -v npm >/dev/null || { $(SUDO) apt-get update -qq && $(SUDO) apt-get install -y -qq --no-install-recommends nodejs npm >/dev/null; }
+$(AXE_DIR)/axe.min.js: | npm
+	@echo "installing axe-core $(AXE_VERSION) in .cache for the tests"
 	@mkdir -p $(@D)
 	@cd $(@D) && npm pack --loglevel=error axe-core@$(AXE_VERSION) >/dev/null
 	@cd $(@D) && echo '$(AXE_SHA256)  axe-core-$(AXE_VERSION).tgz' | sha256sum --check --quiet

@@ -1,4 +1,4 @@
-"""Tests the Helm chart and the image against a real Kubernetes control plane. Run it with make kubernetes."""
+"""Tests the Helm chart and the image against a real Kubernetes control plane. Run it with make soak NAME=kubernetes."""
 
 import argparse
 import os
@@ -22,7 +22,7 @@ def main() -> int:
     if unknown := set(args.cases) - set(CASES):
         parser.error(f"unknown cases {sorted(unknown)}: choose from {', '.join(CASES)}")
     if os.getpid() != 1:
-        parser.error("this test changes networks and mounts, so it needs its own namespaces: run make kubernetes")
+        parser.error("this test changes networks and mounts, so it needs its own namespaces: run make soak NAME=kubernetes")
 
     folder = Path(tempfile.mkdtemp(prefix="recto-kubernetes-"))
     args.logs.mkdir(parents=True, exist_ok=True)

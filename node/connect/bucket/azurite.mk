@@ -5,17 +5,16 @@ AZURITE_DIR     := $(CURDIR)/.cache/azurite/$(AZURITE_VERSION)
 AZURITE_BIN     := $(AZURITE_DIR)/node_modules/.bin/azurite-blob
 
 .PHONY: azurite
-azurite: $(AZURITE_BIN) ## Install the Azurite emulator for the Azure tests
+azurite: $(AZURITE_BIN)
 	@mkdir -p .cache/bin && ln -sfn $(AZURITE_BIN) .cache/bin/azurite
 
-$(AZURITE_BIN):
-	@command -v npm >/dev/null || { $(SUDO) apt-get update -qq && $(SUDO) apt-get install -y -qq --no-install-recommends nodejs npm >/dev/null; }
+$(AZURITE_BIN): | npm
 	@echo "installing Azurite $(AZURITE_VERSION) for the tests (once; a minute)"
 	@mkdir -p $(AZURITE_DIR)
 	@nice -n 10 npm install --prefix $(AZURITE_DIR) --no-audit --no-fund --omit=optional --loglevel=error azurite@$(AZURITE_VERSION)
 
 # Uploads many objects while the node and the object store are killed repeatedly.
-.PHONY: buckets
-buckets: minio azurite build ## Import 2,000 objects from MinIO and 200 from Azurite while Recto and the servers are killed
+.PHONY: soak-buckets
+soak-buckets: minio azurite build ## Import 2,000 objects from MinIO and 200 from Azurite while Recto and the servers are killed
 	RECTO_BUCKET_LISTED=100000 $(GO) test -count=1 -timeout 60m -run ManyObjects -v ./node/connect/bucket
-	RECTO_BUCKET_OBJECTS=2000 RECTO_AZURE_OBJECTS=200 RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 90m -run 'OneDocumentAnObjectThroughKills' -v ./node/e2e
+	RECTO_BUCKET_OBJECTS=2000 RECTO_AZURE_OBJECTS=200 $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 90m -run 'OneDocumentAnObjectThroughKills' -v ./node/e2e

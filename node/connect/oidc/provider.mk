@@ -4,9 +4,9 @@ PROVIDER_DIR     := $(CURDIR)/.cache/oidc
 PROVIDER_LIB     := $(PROVIDER_DIR)/$(PROVIDER_VERSION)
 
 .PHONY: signon
-signon: $(PROVIDER_LIB) ## Install the OpenID provider for the single sign-on tests
+signon: $(PROVIDER_LIB)
 
-$(PROVIDER_LIB):
-	@command -v npm >/dev/null || { $(SUDO) apt-get update -qq && $(SUDO) apt-get install -y -qq --no-install-recommends nodejs npm >/dev/null; }
+$(PROVIDER_LIB): | npm
+	@echo "installing oidc-provider $(PROVIDER_VERSION) in .cache for the tests"
 	@npm install --prefix $(PROVIDER_DIR) --no-audit --no-fund --loglevel=error oidc-provider@$(PROVIDER_VERSION)
 	@touch $@

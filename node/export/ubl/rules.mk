@@ -2,8 +2,8 @@
 # package factur-x; saxonche applies them. Neither is linked or shipped.
 UBL_JUDGE := $(CURDIR)/.cache/ubl/factur-x-7.8
 
-.PHONY: ubl
-ubl: build $(UBL_JUDGE)/bin/python ## Export the development data's invoices as UBL and validate them against the official rules
+.PHONY: soak-ubl
+soak-ubl: build $(UBL_JUDGE)/bin/python ## Export the development data's invoices as UBL and validate them against the official rules
 	$(call debian,python3-venv qpdf)
 	@packaging/ubl.sh $(BIN) $(UBL_JUDGE)
 

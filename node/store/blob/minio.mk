@@ -4,7 +4,7 @@ MINIO_VERSION := v0.0.0-20260212201848-7aac2a2c5b7c
 MINIO_BIN     := $(CURDIR)/.cache/minio/$(MINIO_VERSION)/minio
 
 .PHONY: minio
-minio: $(MINIO_BIN) ## Install the MinIO server for the blob store tests
+minio: $(MINIO_BIN)
 	@mkdir -p .cache/bin && ln -sfn $(MINIO_BIN) .cache/bin/minio
 
 $(MINIO_BIN):

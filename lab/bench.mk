@@ -1,0 +1,26 @@
+# The benchmarks. `make bench` lists them, and `make bench NAME=x` runs the target bench-x.
+
+RAPIDOCR_VERSION := 3.10.0
+RAPIDOCR         := $(CACHE)/rapidocr/$(RAPIDOCR_VERSION)
+$(RAPIDOCR)/ready:
+	$(call debian,python3-venv)
+	python3 -m venv $(@D) && $(@D)/bin/pip install -q rapidocr==$(RAPIDOCR_VERSION) onnxruntime==1.32.0
+	@touch $@
+
+.PHONY: bench-peers bench-pdf bench-review
+bench-peers: test-deps build $(RAPIDOCR)/ready ## Compare speed with other tools, as in docs/benchmarks.md
+	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
+	RECTO_RAPIDOCR=$(RAPIDOCR)/bin/python RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e
+	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./node/extract/ocr
+
+bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdftotext's
+	$(call debian,poppler-utils)
+	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -run 'TestP0' -v ./node/e2e
+
+bench-review: test-deps build ## Measure only the time to display the next document in review, over 200 documents (needs an idle machine)
+	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e
+
+GROWTH ?= 1000000
+.PHONY: bench-growth
+bench-growth: build ## Compare a three-year-old installation with a new one (GROWTH=1000000 documents, of which the last FILES have files; 30 GB below /var/tmp/growth)
+	$(GO) run ./lab/growth -documents $(GROWTH) $(if $(FILES),-files $(FILES))

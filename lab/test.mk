@@ -1,0 +1,104 @@
+# make test, and make test-all with its stages. Package embedded/testenv decides which tests belong to which.
+
+TEST_LOGS := $(CACHE)/test
+TESTRUN   := $(CACHE)/bin/testrun
+# Engines and fixtures that tests keep between runs stay in the checkout. Go's build cache would move with them.
+TEST_ENV   = GOCACHE='$(shell $(GO) env GOCACHE)' XDG_CACHE_HOME='$(CACHE)/user' RECTO_BIN='$(CURDIR)/$(BIN)'
+TEST_FLAGS = -ldflags='$(TEST_LINKER)' -vet=off -count=1 -timeout=30m
+
+.PHONY: $(TESTRUN)
+$(TESTRUN):
+	@$(GO) build -o $@ ./lab/testrun
+
+# The packages that take longest start first.
+.PHONY: test
+test: build $(TESTRUN) ## Run the tests that need no server, browser or root; installs nothing
+	@$(TEST_ENV) RECTO_SUITE=core $(TESTRUN) -log $(TEST_LOGS)/core.json -- $(TEST_FLAGS) -p=4 -parallel=4 ./node/e2e ./cluster ./node/store/queue ./...
+
+.PHONY: test-all
+test-all: test-root test-deps lint-deps build $(TESTRUN) ## Run all tests and linters; installs servers and a browser (root)
+	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-fuzz
+
+.PHONY: test-root test-deps npm
+test-root:
+	@[ "$$(id -u)" = 0 ] || { echo "make test-all needs root for mounts, network namespaces and mail servers. Run it as root in a container or virtual machine."; exit 1; }
+
+SERVERS := pgbouncer rsyslog rsyslog-gnutls dovecot-imapd exim4-daemon-light samba slapd \
+	$(if $(RECTO_POSTGRES)$(wildcard $(foreach v,1[4-9] [2-9][0-9],/usr/lib/postgresql/$(v)/bin/postgres)),,postgresql)
+CLIENTS := chromium chromium-headless-shell curl swaks libnet-ssleay-perl lftp openssh-client rclone smbclient sane-utils sane-airscan
+TOOLS   := poppler-utils qpdf python3-openpyxl openssl iproute2 e2fsprogs
+test-deps: compiler
+	$(call debian,$(SERVERS) $(CLIENTS) $(TOOLS))
+	@$(MAKE) --no-print-directory minio azurite signon axe
+
+npm:
+	$(if $(shell command -v npm),@:,$(call debian,nodejs npm))
+
+# Each stage is a target, and can be run alone after make test-deps. SKIP_PASSED=1 leaves out what the last make test passed.
+.PHONY: vet test-unit test-race test-chaos test-system test-fuzz
+RUN_STAGE    = $(TEST_ENV) RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) -- $(TEST_FLAGS)
+LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | sed 's|^[^/]*/[^/]*/[^/]*|.|'
+# System tests start nodes, clusters or a browser.
+IS_SYSTEM   := /nodetest(/browser)?[] ]|/brokertest[] ]|^\./(cluster|lab/chaos)[ ]
+
+vet:
+	$(GO) vet ./... && $(GO) vet -tags chaos ./node/e2e
+
+test-unit: build $(TESTRUN)
+	@$(RUN_STAGE) -p=4 -parallel=4 ./node/store/blob/copies $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
+
+# These tests add network devices, which makes Chromium drop requests. They must not run beside a browser.
+test-chaos: build $(TESTRUN)
+	@$(RUN_STAGE) -parallel=4 ./lab/chaos
+
+test-system: build $(TESTRUN)
+	@$(RUN_STAGE) -p=3 -parallel=4 ./node/e2e ./ui ./node/store/queue $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1 | grep -vx ./lab/chaos)
+
+# The packages that link neither the engines nor most libraries, which would double what is compiled for the race detector.
+RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
+	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/health ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
+	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... setting wipe) \
+	$(addprefix ./node/extract/,check fields finding flow forms items kind layout lesson locale page party site/... sums taxes ticks types value)
+test-race: $(TESTRUN)
+	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE)
+
+# fuzz DURATION,REGEXP: run each matching fuzz target.
+define fuzz
+	failed=""; for found in $$(git grep --untracked -oE '^func Fuzz\w*' -- '*_test.go' | sed 's/:func /:/' | grep -E ':.*($(2))'); do \
+		package=./$$(dirname $${found%:*}); target=$${found#*:}; echo "== $$package $$target"; \
+		$(TEST_ENV) $(GO) test $(TEST_LDFLAGS) -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(1) -fuzzminimizetime 2s $$package || failed="$$failed $$package:$$target"; \
+	done; [ -z "$$failed" ] || { echo "failed:$$failed"; exit 1; }
+endef
+
+# A number of inputs instead of a duration does the same work on every machine.
+test-fuzz:
+	@$(call fuzz,500x,Fuzz)
+
+# Only code added since these commits is linted; see packaging/lint.sh.
+LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
+LINT_SCRIPTS_SINCE := 8239bf1f
+LINT_VERSION := v2.15.0
+LINT_BIN     := $(CACHE)/golangci-lint/$(LINT_VERSION)/golangci-lint
+.PHONY: lint
+lint: lint-deps $(LINT_BIN) ## Run the linters on new code
+	@packaging/lint.sh $(LINT_BIN) $(LINT_SINCE)
+	@packaging/lint-scripts.sh $(CACHE)/lint $(LINT_SCRIPTS_SINCE)
+
+.PHONY: lint-deps
+lint-deps: npm
+	$(call debian,shellcheck python3-venv)
+
+LAST_RELEASE    := b00e3714
+APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
+APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
+# Checks that the supported Go packages are compatible with the last release.
+.PHONY: apidiff
+apidiff: $(APIDIFF_BIN)
+	@packaging/apidiff.sh $(APIDIFF_BIN) $(CACHE)/apidiff $(LAST_RELEASE)
+
+$(APIDIFF_BIN):
+	GOBIN=$(@D) nice -n 10 $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
+
+$(LINT_BIN):
+	@echo "building golangci-lint $(LINT_VERSION) (once; some minutes)"
+	GOBIN=$(@D) nice -n 10 $(GO) install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(LINT_VERSION)

@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# Installs what a make target needs, and first says what that is. It never removes a package.
+#
+#   packaging/install.sh compiler CC         the C compiler, with any common package manager
+#   packaging/install.sh debian PACKAGE...   Debian packages
+set -euo pipefail
+
+# as_root runs a command as root, through sudo if necessary.
+as_root() {
+	if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# can_be_root reports whether as_root works without asking for a password.
+can_be_root() {
+	[ "$(id -u)" = 0 ] || sudo -n true 2>/dev/null
+}
+
+# compiler_command prints the command that installs a C compiler on this distribution.
+compiler_command() {
+	if command -v apt-get >/dev/null; then
+		echo "apt-get update -qq && apt-get install -y --no-remove --no-install-recommends gcc libc6-dev"
+	elif command -v dnf >/dev/null; then
+		echo "dnf install -y gcc glibc-devel"
+	elif command -v zypper >/dev/null; then
+		echo "zypper --non-interactive install gcc glibc-devel"
+	elif command -v pacman >/dev/null; then
+		echo "pacman -S --needed --noconfirm gcc"
+	fi
+}
+
+install_compiler() {
+	local cc command
+	read -ra cc <<<"$1"
+	if echo '#include <stdlib.h>' | "${cc[@]}" -E - >/dev/null 2>&1; then return; fi
+	command=$(compiler_command)
+	echo "Recto needs a C compiler and the C library's headers, but \"$1\" is missing or does not find them." >&2
+	if [ -z "$command" ]; then
+		echo "Install gcc with your package manager, or name another compiler: CC=clang make" >&2
+		exit 1
+	fi
+	if ! can_be_root; then
+		echo "Install them with: sudo sh -c '$command'" >&2
+		exit 1
+	fi
+	echo "Installing them with: $command" >&2
+	as_root env DEBIAN_FRONTEND=noninteractive sh -c "$command"
+}
+
+install_debian() {
+	local package missing=()
+	if ! command -v dpkg-query >/dev/null; then
+		echo "This target needs Debian, because it installs these packages: $*" >&2
+		echo "make build, make demo and make test work on any Linux." >&2
+		exit 1
+	fi
+	for package in "$@"; do
+		[[ $(dpkg-query -W -f='${Status}' "$package" 2>/dev/null) == *"ok installed"* ]] || missing+=("$package")
+	done
+	if ((${#missing[@]} == 0)); then return; fi
+	echo "Installing with apt-get, which also starts the servers among them: ${missing[*]}"
+	as_root apt-get update -qq
+	if ! as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-remove --no-install-recommends "${missing[@]}" >/dev/null; then
+		echo "The installation failed. If it would replace a package of yours, such as Postfix, use a container or virtual machine." >&2
+		exit 1
+	fi
+}
+
+case ${1:-} in
+compiler) install_compiler "$2" ;;
+debian) install_debian "${@:2}" ;;
+*)
+	echo "usage: $0 compiler CC | debian PACKAGE..." >&2
+	exit 2
+	;;
+esac
