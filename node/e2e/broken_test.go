@@ -270,7 +270,7 @@ func (s *brokenSite) folder(path string) breakage {
 }
 
 func (s *brokenSite) postgres() []breakage {
-	srv, err := postgrestest.New(t)
+	srv, err := postgrestest.New(s.t)
 	if err != nil {
 		s.t.Fatal(err)
 	}
