@@ -6,6 +6,10 @@ data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/bench
 [ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 readings=${READINGS:-$(mktemp -d)}
 run() { echo; echo "\$ recto eval $*"; "$bin" eval --misses "${MISSES:-0}" --readings "$readings" "$@"; }
+replay() { echo; echo "\$ recto eval --replay $*"; "$bin" eval --replay "$@"; }
+# Real invoices, one office at a time. The first run gives the headline figures.
+replay --only office=pirati "$data/real_invoices"
+for office in "$data"/real_invoices_abroad/*/; do replay "$office"; done
 # vendors never seen, vendors confirmed, and what another confirmed document of its vendor brings
 run --type receipt --folds 5 "$data/sroie"
 run --type receipt --folds 5 --random "$data/sroie"
@@ -24,6 +28,8 @@ run --type order --model none --rasterise "$data/vrdu_adbuy"
 run --type contract --model none "$data/kleister_nda"
 run --type contract --model none --rasterise "$data/kleister_nda"
 run --type contract --folds 5 "$data/kleister_nda"
+run --type receipt --model none "$data/wildreceipt"
+run --type generic "$data/funsd"
 # exact sources
 run "$data/einvoice"
 run "$data/mrz"
