@@ -15,6 +15,10 @@ import (
 
 var errBusy = errors.New("device is in use")
 
+// Go never ends the main thread, so a host that ran on it would leave its processes and its namespace behind.
+// Locking that thread during initialisation reserves it for the main goroutine.
+func init() { runtime.LockOSThread() }
+
 // dieWithThread has the kernel kill a process when the thread that started it
 // ends, however it ends.
 func dieWithThread() *syscall.SysProcAttr {
