@@ -12,7 +12,7 @@ func TestChangelogAndChartNameTheVersion(t *testing.T) {
 		t.Fatalf("VERSION is %q, want MAJOR.MINOR.PATCH", version)
 	}
 	for file, pattern := range map[string]string{
-		"CHANGELOG.md":               `(?m)^## (\S+)`,
+		"CHANGELOG.md":               `(?m)^## (\d\S*)`,
 		"packaging/chart/Chart.yaml": `(?m)^version: "?([^\s"]+)`,
 	} {
 		text, err := os.ReadFile("../../" + file)
