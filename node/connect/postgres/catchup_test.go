@@ -128,7 +128,7 @@ func spent(b *testing.B, srv *postgrestest.Server) time.Duration {
 // one by one, in turns on the same server, which writes to its disk as it does by default.
 func BenchmarkCatchUp(b *testing.B) {
 	const atOnce, batches, single = 500, 4, 200
-	srv, err := postgrestest.New(t, "fsync=on")
+	srv, err := postgrestest.New(b, "fsync=on")
 	if err != nil {
 		b.Fatal(err)
 	}
