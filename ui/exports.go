@@ -65,6 +65,8 @@ type ExportRow struct {
 	Note string
 	// Batch is the number of the batch that a change concerns.
 	Batch int
+	// Original is the exported document that an omitted invoice repeats, if the user may answer that they differ.
+	Original string
 }
 
 // ExportMark is an export batch that contains a document.

@@ -51,7 +51,7 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 		return r.Render(ui.PageExports, view)
 	}
 	view.Digest, view.AlreadyExported, view.Totals = p.Digest, p.AlreadyExported, totalsView(p.Totals)
-	view.Invoices, view.Omitted, view.Changes = invoicesView(p.Invoices), omissionsView(p.Omitted), changesView(p.Changes)
+	view.Invoices, view.Omitted, view.Changes = invoicesView(p.Invoices), omissionsView(p.Omitted, view.May.Review), changesView(p.Changes)
 	return r.Render(ui.PageExports, view)
 }
 
@@ -77,7 +77,7 @@ func (h Batches) batchPage(r *api.Request) error {
 	}
 	return r.Render(ui.PageExportBatch, ui.ExportBatchPage{
 		Frame: r.Frame("documents"), Batch: h.batchView(b.Batch), FileDeleted: b.FileDeleted,
-		Invoices: invoicesView(b.Invoices), Omitted: omissionsView(b.Omitted), Changes: changesView(b.Changes), EarlierChanges: changesView(b.EarlierChanges),
+		Invoices: invoicesView(b.Invoices), Omitted: omissionsView(b.Omitted, false), Changes: changesView(b.Changes), EarlierChanges: changesView(b.EarlierChanges),
 	})
 }
 
@@ -99,8 +99,15 @@ func invoicesView(invoices []accounting.Invoice) ui.ExportRows {
 	return rowsView(invoices, func(i accounting.Invoice) ui.ExportRow { return invoiceRow(i, "", 0) })
 }
 
-func omissionsView(omitted []accounting.Omission) ui.ExportRows {
-	return rowsView(omitted, func(o accounting.Omission) ui.ExportRow { return invoiceRow(o.Invoice, "datev.why_"+o.Reason, 0) })
+// omissionsView returns the table of omitted invoices. mayAnswer offers to mark a repeated invoice as a different one.
+func omissionsView(omitted []accounting.Omission, mayAnswer bool) ui.ExportRows {
+	return rowsView(omitted, func(o accounting.Omission) ui.ExportRow {
+		row := invoiceRow(o.Invoice, "datev.why_"+o.Reason, 0)
+		if mayAnswer {
+			row.Original = string(o.Original)
+		}
+		return row
+	})
 }
 
 func changesView(changes []accounting.Change) ui.ExportRows {
