@@ -1,8 +1,15 @@
 package api
 
 import (
+	"log/slog"
+
 	"github.com/recto-edge/recto/node/doc"
 )
+
+// LogWarning writes to the node's log that a part of the request failed with err, although the request goes on.
+func (r *Request) LogWarning(part string, err error) {
+	r.c.s.log.Warn("part of a request failed", slog.String("part", part), slog.String("request_id", r.c.id), slog.Any("error", err))
+}
 
 // SetAuditSubject sets the subject of the request's audit event to text. The subject is the thing acted on, such as a user's
 // name. Call About when the subject is in neither the URL path nor the form.

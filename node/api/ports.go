@@ -214,6 +214,10 @@ type Ports struct {
 	Ours        func(ctx context.Context) *ui.CompanyPrompt // asks who the site is; nil: nobody asks; may be nil
 	More        []Route                                     // of the packages below this one
 
+	// ResolveDocument waits until Documents has the document if any node has acknowledged it. It returns Unavailable
+	// if that cannot be determined. It may be nil.
+	ResolveDocument func(ctx context.Context, id doc.ID) error
+
 	// Health returns the results of the health checks, without blocking. It may be nil.
 	Health func() health.Report
 

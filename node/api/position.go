@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"log/slog"
+	"strings"
 	"time"
 
 	"github.com/gofiber/fiber/v2"
@@ -61,6 +62,29 @@ func (c *call) catchUp() error {
 	}
 	c.behind = p
 	c.Set(BehindHeader, "true")
+	return nil
+}
+
+// namesDocument reports whether the route's path contains a document ID. The ID of an upload is a file name.
+func (r *route) namesDocument() bool { return r.upload == "" && strings.Contains(r.path+"/", "/:id/") }
+
+// resolveDocument ensures that a handler reports document id as missing only if no node has acknowledged it.
+// Errors: Unavailable.
+func (c *call) resolveDocument(id doc.ID) error {
+	if c.s.ports.ResolveDocument == nil || !id.Valid() {
+		return nil
+	}
+	return c.s.ports.ResolveDocument(c.ctx, id)
+}
+
+// ResolveDocuments ensures that this node has each of the documents that any node has acknowledged. A handler calls it
+// for IDs from the request's body; the ID in the path is resolved before the handler runs. Errors: Unavailable.
+func (r *Request) ResolveDocuments(ids ...doc.ID) error {
+	for _, id := range ids {
+		if err := r.c.resolveDocument(id); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"net/http"
 	"testing"
 	"time"
@@ -102,4 +103,24 @@ func TestBrowsersCarryThePosition(t *testing.T) {
 	wantStatus(t, "after the wait", <-done, 200)
 	position.Value = "nonsense"
 	wantStatus(t, "a cookie of something else", w.send("GET", docs, "", withCookie(sessionCookie(t, a)), withCookie(position)), 200)
+}
+
+// No handler runs, and so none responds with 404, while the node cannot confirm whether the document exists.
+func TestRoutesThatNameADocumentResolveItFirst(t *testing.T) {
+	t.Parallel()
+	w := start(t)
+	id := doc.IDFromDigest([32]byte{1})
+	w.srv.ports.ResolveDocument = func(_ context.Context, got doc.ID) error {
+		if got != id {
+			t.Errorf("resolved %q, want %q", got, id)
+		}
+		return doc.Errorf(doc.Unavailable, "not confirmed")
+	}
+	path := docs + "/" + string(id)
+	for _, suffix := range []string{"", "/state", "/revisions", "/original", "/attachments/1", "/pages/1.jpg", "/pages/1/words"} {
+		wantStatus(t, "GET "+suffix, w.as(auth.Admin, "GET", path+suffix, ""), 503)
+	}
+	wantStatus(t, "review", w.as(auth.Admin, "POST", path+"/review", `{"approve":true}`, withHeader("Content-Type", "application/json")), 503)
+	wantStatus(t, "erasure", w.as(auth.Admin, "DELETE", path, ""), 503)
+	wantStatus(t, "an upload whose name looks like an ID", w.as(auth.Admin, "PUT", path, "x"), 202)
 }

@@ -149,6 +149,11 @@ func (c *call) run() (err error) {
 	if err := c.validate(); err != nil {
 		return err
 	}
+	if c.route.namesDocument() {
+		if err := c.resolveDocument(c.document()); err != nil {
+			return err
+		}
+	}
 	if err := c.requireAuditLog(); err != nil {
 		return err
 	}

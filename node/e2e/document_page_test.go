@@ -1,14 +1,11 @@
 package e2e_test
 
 import (
-	"context"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // The document page states each document's status and history, and offers only what the user's role permits.
@@ -20,17 +17,11 @@ func TestDocumentPage(t *testing.T) {
 	markup := regexp.MustCompile(`<[^>]*>`)
 	expect := func(user *actor, r doc.Record, editable bool, phrases ...string) {
 		t.Helper()
-		ctx, cancel := context.WithTimeout(t.Context(), nodetest.Patience)
-		defer cancel()
-		var page, text string
-		nodetest.Poll(ctx, func() bool { // the history comes from the archive, which is written in the background
-			page = s.must(user, "GET", "/documents/"+string(r.ID), "")
-			text = markup.ReplaceAllString(page, "")
-			return !slices.ContainsFunc(phrases, func(phrase string) bool { return !strings.Contains(text, phrase) })
-		})
+		page := s.must(user, "GET", "/documents/"+string(r.ID), "")
 		if got := strings.Contains(page, " data-desk "); got != editable {
 			t.Errorf("%s as %s: editable is %v, want %v", r.Name, user.name, got, editable)
 		}
+		text := markup.ReplaceAllString(page, "")
 		for _, phrase := range phrases {
 			if !strings.Contains(text, phrase) {
 				t.Errorf("%s as %s: the page lacks %q", r.Name, user.name, phrase)

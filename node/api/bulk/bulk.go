@@ -85,7 +85,7 @@ func selectedDocuments(r *api.Request) (ids []doc.ID, formValue func(name string
 	case len(ids) > maxSelection:
 		return nil, nil, doc.Errorf(doc.Invalid, "choose %d documents at most", maxSelection)
 	}
-	return ids, form.Get, nil
+	return ids, form.Get, r.ResolveDocuments(ids...)
 }
 
 // applyAndRender runs a bulk action and renders the result page. It calls do once for each document selected in

@@ -16,17 +16,21 @@ import (
 )
 
 // historyTimeout limits how long a slow archive of revisions can delay the document page.
-const historyTimeout = 3 * time.Second
+const historyTimeout = 6 * time.Second
 
 // systemActors are the authors of the revisions that no user made.
 var systemActors = []string{"", "intake", "worker", "models"}
 
-// history returns the events of the document in the path, newest first, or nil if its revisions cannot be read.
+// history returns the events of the document in the path, newest first, or nil if its revisions cannot be read. The
+// page then says that the history is unavailable.
 func (h Handlers) history(r *api.Request, rows doclist.Builder, docType doc.Type, exports []ui.ExportMark) []ui.Event {
 	ctx, cancel := context.WithTimeout(r.Context(), historyTimeout)
 	defer cancel()
 	revisions, err := h.Documents.Revisions(ctx, r.DocumentID())
-	if err != nil || len(revisions) == 0 {
+	if err != nil {
+		r.LogWarning("document history", err)
+	}
+	if len(revisions) == 0 {
 		return nil
 	}
 	b := historyBuilder{docType: docType, name: h.displayName, reason: func(rec doc.Record) string { return rows.Row(rec).Reason }}

@@ -327,7 +327,15 @@ func TestLeaderVanishes(t *testing.T) {
 			t.Errorf("%s is alone and calls itself healthy", old)
 		}
 		n, stall := stop()
+		end := c.append(stay, record(2_000_000+from))
 		c.Heal(t, old)
+		until(t, "the former leader confirms the end of the log", func() bool {
+			got, err := c.queues[old].ConfirmedEnd(long(t))
+			if err == nil && got < end {
+				t.Errorf("the confirmed end is %d, but %d was acknowledged", got, end)
+			}
+			return err == nil
+		})
 		t.Logf("%s vanished: writes again after %s, %d appended, longest wait %s", old, back.Round(time.Millisecond), n, stall.Round(time.Millisecond))
 		from += n
 		c.writes(old)

@@ -72,6 +72,7 @@ type Queue struct {
 	js    jetstream.JetStream
 	logID string
 
+	system  systemConn
 	appends chan *pending
 	unsaved unsavedRequeues
 	silent  atomic.Bool // the last commit was not answered
@@ -143,6 +144,7 @@ func connect(b Broker, user, password, name string, log *slog.Logger) (*nats.Con
 func (q *Queue) Close() error {
 	q.stop()
 	q.owned.Wait()
+	q.system.close()
 	q.nc.Close()
 	return nil
 }

@@ -110,9 +110,26 @@ func (q *Queue) next(ctx context.Context, id doc.ID, seq uint64) (entry, error) 
 	return q.get(ctx, logStream, getRequest{Seq: seq, Next: ofDocument(id)})
 }
 
-// Latest gives the last revision of a document and its sequence, or NotFound, as
-// the leader of the log knows it.
+// Latest returns the last revision of a document and its sequence number, as the leader of the log has them. It
+// returns NotFound only if a majority of the replicas confirms that leader.
 func (q *Queue) Latest(ctx context.Context, id doc.ID) (doc.Record, uint64, error) {
+	rec, seq, err := q.latestUnconfirmed(ctx, id)
+	if doc.CodeOf(err) != doc.NotFound || !id.Valid() {
+		return rec, seq, err
+	}
+	s, confirmErr := q.confirmedState(ctx, func(ctx context.Context) (streamAnswer, error) { return q.stateOf(ctx, id) })
+	if confirmErr == nil && s.messages() > 0 {
+		confirmErr = unavailable(errStale)
+	}
+	if confirmErr != nil {
+		err = fmt.Errorf("latest of %s: %w", id, confirmErr)
+	}
+	return doc.Record{}, 0, err
+}
+
+// latestUnconfirmed is like Latest, but its NotFound may come from a former leader. It suits a caller whose next
+// append is conditional on the result.
+func (q *Queue) latestUnconfirmed(ctx context.Context, id doc.ID) (doc.Record, uint64, error) {
 	if !id.Valid() {
 		return doc.Record{}, 0, doc.Errorf(doc.NotFound, "there is no document %q", id)
 	}
@@ -121,11 +138,6 @@ func (q *Queue) Latest(ctx context.Context, id doc.ID) (doc.Record, uint64, erro
 		return doc.Record{}, 0, fmt.Errorf("latest of %s: %w", id, err)
 	}
 	s, stateErr := q.stateOf(ctx, id)
-	if err != nil && stateErr == nil && s.messages() == 0 && len(s.Cluster.Replicas) > 0 {
-		// When a partition ends, a former leader counts the other replicas as alive a moment before it steps down,
-		// and answers from its outdated copy. It has stepped down by the time of a second request.
-		s, stateErr = q.stateOf(ctx, id)
-	}
 	switch {
 	case stateErr != nil:
 		return doc.Record{}, 0, fmt.Errorf("latest of %s: %w", id, stateErr)

@@ -100,7 +100,7 @@ func (q *Queue) Merge(ctx context.Context, local doc.Record) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Timeout)
 	defer cancel()
 	for {
-		latest, seq, err := q.Latest(ctx, local.ID)
+		latest, seq, err := q.latestUnconfirmed(ctx, local.ID)
 		next, lacks := local, true
 		if err == nil {
 			next, lacks = doc.Merge(latest, local)

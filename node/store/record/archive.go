@@ -69,7 +69,7 @@ func (a archive) revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 	var out []doc.Record
 	err := a.store.List(ctx, recordsPrefix+string(id)+"/", "", func(i blob.Info) error {
 		r, err := a.read(ctx, i.Key)
-		if errors.Is(err, blob.ErrDamaged) {
+		if errors.Is(err, blob.ErrDamaged) || doc.CodeOf(err) == doc.NotFound { // or erased since it was listed
 			return nil
 		}
 		if err == nil {
@@ -234,16 +234,25 @@ func (a archive) Forget(ctx context.Context, r doc.Record) error {
 		return nil
 	}
 	errs := []error{blob.WalkKeys(ctx, a.store, recordsPrefix+string(r.ID)+"/", note)}
-	for _, at := range []time.Time{r.ReceivedAt, time.Now()} {
-		for _, around := range []int{-1, 0, 1} { // clocks of members differ
-			day := at.UTC().AddDate(0, 0, around).Format(time.DateOnly)
-			errs = append(errs, blob.WalkKeys(ctx, a.store, arrivalsPrefix+day+"/"+string(r.ID)+"-", note))
-		}
+	for _, prefix := range arrivalPrefixes(r.ID, r.ReceivedAt) {
+		errs = append(errs, blob.WalkKeys(ctx, a.store, prefix, note))
 	}
 	for _, key := range gone {
 		errs = append(errs, a.store.Delete(ctx, key))
 	}
 	return errors.Join(errs...)
+}
+
+// arrivalPrefixes returns the key prefixes of a document's intake records from around the time first and from today.
+func arrivalPrefixes(id doc.ID, first time.Time) []string {
+	var prefixes []string
+	for _, at := range []time.Time{first, time.Now()} {
+		for _, around := range []int{-1, 0, 1} { // the clocks of nodes differ
+			prefixes = append(prefixes, arrivalsPrefix+at.UTC().AddDate(0, 0, around).Format(time.DateOnly)+"/"+string(id)+"-")
+		}
+	}
+	slices.Sort(prefixes)
+	return slices.Compact(prefixes)
 }
 
 // forgetRepeated removes all intake records of erased documents. Earlier versions kept one of each

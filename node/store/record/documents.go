@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
@@ -16,8 +17,9 @@ import (
 var errRebuilding = doc.Errorf(doc.Unavailable, "this node is rebuilding its document index: try again in a few seconds, or use another node")
 
 // Get returns the latest revision of a document on this node, or the document as accepted if it is not indexed
-// yet. NotFound is definitive: while the index is being rebuilt, Get returns Unavailable. A document outside the
-// context's access scope is NotFound.
+// yet. While the index is being rebuilt, Get returns Unavailable instead of NotFound. A document that another node has
+// just acknowledged may be NotFound unless Resolve is called first. A document outside the context's access scope is
+// NotFound.
 func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	r, err := l.getUnscoped(id)
 	if err != nil {
@@ -117,11 +119,15 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	revs, err := l.archive.revisions(ctx, id)
-	if err != nil {
-		return nil, err
+	if latest.State == doc.StateErased { // a lagging archiver may store an earlier revision for a moment
+		return []doc.Record{latest}, nil
 	}
-	if revs, err = l.addUnarchived(ctx, revs, latest); err != nil {
+	archived, archiveErr := l.archivedRevisions(ctx, id)
+	revs, err := l.addUnarchived(ctx, archived, latest)
+	if archiveErr != nil && uint64(len(revs)) < latest.Revision { // the log alone does not have them all
+		err = archiveErr
+	}
+	if err != nil {
 		return nil, err
 	}
 	if sight.FromContext(ctx).IsRestricted() {
@@ -130,6 +136,17 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 		}
 	}
 	return revs, nil
+}
+
+// archivedRevisions returns the archived revisions of a document. It uses at most half of the time that ctx has left,
+// so that the log can still be read if the archive stalls.
+func (l *Log) archivedRevisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
+	if deadline, ok := ctx.Deadline(); ok {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, time.Until(deadline)/2)
+		defer cancel()
+	}
+	return l.archive.revisions(ctx, id)
 }
 
 // addUnarchived completes revs, the archived revisions of a document, up to the revision latest. The archive lags
@@ -148,7 +165,7 @@ func (l *Log) addUnarchived(ctx context.Context, revs []doc.Record, latest doc.R
 		}
 	}
 	add(latest)
-	if uint64(len(have)) < latest.Revision && latest.State != doc.StateErased {
+	if uint64(len(have)) < latest.Revision {
 		q, err := l.currentQueue()
 		if err != nil {
 			return nil, err
@@ -159,6 +176,20 @@ func (l *Log) addUnarchived(ctx context.Context, revs []doc.Record, latest doc.R
 	}
 	slices.SortStableFunc(revs, func(a, b doc.Record) int { return cmp.Compare(a.Revision, b.Revision) })
 	return revs, nil
+}
+
+// EachErased calls fn with the tombstone of every erased document.
+func (l *Log) EachErased(ctx context.Context, fn func(doc.Record)) error {
+	if !l.indexComplete() {
+		return errRebuilding
+	}
+	return l.forEachInState(doc.StateErased, func(id doc.ID) error {
+		r, err := l.getUnscoped(id)
+		if err == nil && r.State == doc.StateErased { // a document that was replaced by its parts is listed as erased
+			fn(r)
+		}
+		return cmp.Or(err, ctx.Err())
+	})
 }
 
 // forEachInState calls fn with the ID of every indexed document in the given state.

@@ -32,27 +32,23 @@ func (l *Log) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Rece
 	if receipt.State == doc.StateErased {
 		return doc.Receipt{}, l.refuseErased(ctx, receipt.ID)
 	}
-	l.trackAccepted(receipt, d)
+	l.trackArrival(doc.Arrival{
+		ID: receipt.ID, SHA256: receipt.SHA256, Size: receipt.Size, Name: receipt.Name, Channel: d.Channel,
+		Sender: d.Sender, Type: d.Type, Priority: d.Priority, Parent: d.Parent, ReceivedAt: time.Now().UTC(),
+	})
 	return receipt, nil
 }
 
-// trackAccepted keeps a provisional record of an accepted document that is not indexed yet, so that an immediate
+// trackArrival keeps a provisional record of an accepted document that is not indexed yet, so that an immediate
 // lookup does not return NotFound.
-func (l *Log) trackAccepted(receipt doc.Receipt, d doc.Delivery) {
-	known := func() bool { _, ok := l.index().Get(receipt.ID); return ok }
+func (l *Log) trackArrival(a doc.Arrival) {
+	known := func() bool { _, ok := l.index().Get(a.ID); return ok }
 	if known() {
 		return
 	}
-	now := time.Now().UTC()
-	l.accepted.Store(receipt.ID, doc.Record{
-		Arrival: doc.Arrival{
-			ID: receipt.ID, SHA256: receipt.SHA256, Size: receipt.Size, Name: receipt.Name, Channel: d.Channel,
-			Sender: d.Sender, Type: d.Type, Priority: d.Priority, Parent: d.Parent, ReceivedAt: now,
-		},
-		State: doc.StateReceived, UpdatedAt: now, By: "intake",
-	})
+	l.accepted.Store(a.ID, doc.Record{Arrival: a, State: doc.StateReceived, UpdatedAt: a.ReceivedAt, By: "intake"})
 	if known() { // indexed between the check and the store
-		l.accepted.Delete(receipt.ID)
+		l.accepted.Delete(a.ID)
 	}
 }
 
@@ -81,7 +77,11 @@ func (l *Log) OnReplicated(key string) {
 
 // sweepIntake appends to the log the documents that were accepted while the log was unavailable.
 func (l *Log) sweepIntake(ctx context.Context) {
-	if found, err := l.intake.Sweep(ctx); err != nil && ctx.Err() == nil {
+	found, err := l.intake.Sweep(ctx)
+	if err == nil {
+		l.swept.Store(true)
+	}
+	if err != nil && ctx.Err() == nil {
 		l.log.Warn("cannot compare intake records with the log; retrying", "error", err)
 	} else if found > 0 {
 		l.log.Info("documents added to the log from their intake records", "documents", found)

@@ -56,13 +56,20 @@ func (l *Log) Depth(ctx context.Context) (map[doc.Priority]int, error) {
 
 // Reach blocks until this node has applied the log up to seq, or to its end if that comes first.
 func (l *Log) Reach(ctx context.Context, seq uint64) error {
-	q := l.queue.Load()
-	if seq <= l.index().Applied() || q == nil {
+	if seq <= l.index().Applied() {
 		return nil
 	}
-	_, last, err := q.Bounds(ctx)
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
+	}
+	_, last, err := q.Bounds(ctx)
+	if err != nil || last < seq { // a former leader may have responded
+		limited, cancel := context.WithTimeout(ctx, resolveTimeout)
+		defer cancel()
+		if last, err = l.confirmedEnd(limited); err != nil && seq > l.index().Applied() {
+			return err
+		}
 	}
 	return l.Wait(ctx, min(seq, last))
 }

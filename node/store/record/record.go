@@ -97,7 +97,8 @@ type Log struct {
 	feeds       []*feed // one per sink, the archive's first
 	refused     *refusedList
 	intake      *intake.Intake
-	accepted    sync.Map // records of accepted documents that are not indexed yet, by ID
+	accepted    sync.Map    // records of accepted documents that are not indexed yet, by ID
+	swept       atomic.Bool // the uploads that were accepted before this start are in the log
 	watchers    *watchers
 
 	completeAt  atomic.Uint64 // sequence number at which a rebuilding index is complete
