@@ -38,16 +38,10 @@ func (n *Node) startFolders(context.Context) error {
 	return nil
 }
 
-// outcomes are how a folder hears what became of its files.
-type outcomes struct {
-	documents
-	events
-}
-
 func (n *Node) folderConfig(f config.Folder) intake.FolderConfig {
 	c := intake.FolderConfig{
 		Dir: f.Path, Type: f.Type, SubType: n.types.Has, Quiet: f.Quiet, Delete: f.Delete, NoEvents: f.Polling,
-		Logger: n.log.With("component", "folder"), Outcomes: outcomes{documents{n}, events{n}},
+		Logger: n.log.With("component", "folder"), Outcomes: n.record, Protected: n.programFiles(),
 		Report: func(trouble string) {
 			state := partOK
 			if trouble != "" { // the rest of the folder is read all the same
@@ -88,12 +82,21 @@ func (g guardedSubmitter) Submit(ctx context.Context, r io.Reader, d doc.Deliver
 	return g.Submitter.Submit(ctx, r, d)
 }
 
-// programFolders returns the folders of the executable and of the configured TLS certificate and key.
+// programFiles returns the paths of the executable, the configuration file and the files that the configuration names.
+func (n *Node) programFiles() []string {
+	files := n.cfg.Files()
+	if executable, err := os.Executable(); err == nil {
+		files = append(files, executable)
+	}
+	return files
+}
+
+// programFolders returns the folders that hold the programFiles or, for a symbolic link, its target.
 func (n *Node) programFolders() (folders []string) {
-	executable, _ := os.Executable() // empty on error
-	for _, file := range []string{executable, n.cfg.TLSCert, n.cfg.TLSKey} {
-		if file != "" {
-			folders = append(folders, filepath.Dir(file))
+	for _, file := range n.programFiles() {
+		folders = append(folders, filepath.Dir(file))
+		if target, err := filepath.EvalSymlinks(file); err == nil {
+			folders = append(folders, filepath.Dir(target))
 		}
 	}
 	return folders

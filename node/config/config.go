@@ -25,6 +25,8 @@ import (
 // Config is the node's file: what needs a restart to change. Everything that
 // members must agree on lives in the control plane instead.
 type Config struct {
+	// File is the path of the file that the configuration was read from, or empty.
+	File string `toml:"-"`
 	// Data is the folder that holds everything the node keeps. One node a folder.
 	Data string `toml:"data"`
 	// Listen is the address of API and UI. On a loopback address plain HTTP is
@@ -181,6 +183,7 @@ func (c *Config) ApplyFile(path string) error {
 	if bad := md.Undecoded(); len(bad) > 0 {
 		return fmt.Errorf("configuration %s: unknown key %q", path, bad[0].String())
 	}
+	c.File = path
 	return nil
 }
 

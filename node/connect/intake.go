@@ -33,7 +33,7 @@ type Intake struct {
 	SeparatorSheet func(typeName string) ([]byte, error)
 	// WatchFolder imports the files of a folder until ctx is done. It fails if the folder does not exist.
 	WatchFolder func(ctx context.Context, w FolderWatch) error
-	// DataFolder is the node's data folder. ProgramFolders hold its executable and TLS keys.
+	// DataFolder is the node's data folder. ProgramFolders hold its executable, configuration file and TLS keys.
 	DataFolder     string
 	ProgramFolders []string
 }

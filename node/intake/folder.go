@@ -31,8 +31,9 @@ type FolderConfig struct {
 	MaxAge    time.Duration       // an unfinished file that has not changed for this long is failed; 0: 1 h
 	Poll      time.Duration       // how often to look when no event comes; 0: 5 s
 	NoEvents  bool                // look only: for network file systems
-	Delete    bool                // delete accepted files instead of moving them to done/
+	Delete    bool                // delete files once their documents are read, instead of moving them to done/; needs Outcomes
 	Outcomes  Outcomes            // nil: accepted files stay in done/, whatever becomes of them
+	Protected []string            // paths of files that are never imported, moved or deleted
 	Report    func(string)        // told what keeps files from being read, and "" when nothing does any more; may be nil
 	Logger    *slog.Logger        // nil: silent
 	Now       func() time.Time    // nil: time.Now
@@ -51,12 +52,17 @@ type Submitter interface {
 // that can never be accepted to failed/ with a .reason.txt beside it, and so does one
 // that turns out to be unreadable or locked while this folder is watched. Nothing is
 // remembered: after a restart the folder is looked through again, and a file that
-// was accepted but not yet moved is a duplicate then.
+// was accepted but not yet moved is a duplicate then. Erasing a document removes its
+// file from done/ and failed/.
 type Folder struct {
 	cfg  FolderConfig
 	door Submitter
 
 	trouble folderProblems
+
+	// Only the goroutine that calls Scan uses these.
+	processing map[string]processingFile // by path relative to Dir
+	erasures   erasures
 
 	mu    sync.Mutex
 	files map[string]*arriving // by path relative to Dir
@@ -100,6 +106,9 @@ const (
 func NewFolder(cfg FolderConfig, door Submitter) (*Folder, error) {
 	if info, err := os.Stat(cfg.Dir); err != nil || !info.IsDir() {
 		return nil, &doc.Error{Code: doc.Invalid, Err: err, Message: fmt.Sprintf("watched folder %s does not exist or is not a folder: create it, or check folder.path", cfg.Dir)}
+	}
+	if cfg.Delete && cfg.Outcomes == nil {
+		return nil, errors.New("a folder that deletes files needs the outcomes of their documents")
 	}
 	setDefault(&cfg.Quiet, 2*time.Second)
 	setDefault(&cfg.MaxAge, time.Hour)
@@ -210,6 +219,7 @@ func (f *Folder) Scan(ctx context.Context) time.Duration {
 	if err := syscall.Access(f.cfg.Dir, mayWrite); err != nil { // said before a file comes, which would stay
 		f.trouble.folders = append(f.trouble.folders, "the folder: "+describeFileError(err))
 	}
+	names = f.withoutProtected(names)
 	f.forgetAllBut(names)
 	f.expireRecentImports()
 	var looks sync.WaitGroup
@@ -230,6 +240,10 @@ func (f *Folder) Scan(ctx context.Context) time.Duration {
 		})
 	}
 	looks.Wait()
+	if f.cfg.Outcomes != nil {
+		f.releaseProcessed(ctx)
+		f.removeErased(ctx)
+	}
 	return next
 }
 
@@ -262,6 +276,28 @@ func (f *Folder) list() ([]string, error) {
 		}
 	}
 	return names, nil
+}
+
+// withoutProtected returns names without the protected files, and reports each of those as a problem. It compares the
+// files themselves, because a path may be relative or lead through a link.
+func (f *Folder) withoutProtected(names []string) []string {
+	if len(names) == 0 {
+		return names
+	}
+	var protected []os.FileInfo
+	for _, path := range f.cfg.Protected {
+		if info, err := os.Stat(path); err == nil {
+			protected = append(protected, info)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool {
+		info, err := os.Lstat(filepath.Join(f.cfg.Dir, name))
+		if err != nil || !slices.ContainsFunc(protected, func(p os.FileInfo) bool { return os.SameFile(p, info) }) {
+			return false
+		}
+		f.trouble.folders = append(f.trouble.folders, name+" is not imported because it is one of Recto's own files: move it to another folder")
+		return true
+	})
 }
 
 // Temporary says whether a name is one that programs give to what is not finished,
@@ -344,7 +380,7 @@ func (f *Folder) look(ctx context.Context, name string) time.Duration {
 // final says whether repeating cannot help.
 func final(err error) bool {
 	code := doc.CodeOf(err)
-	return code == doc.Invalid || code == doc.TooLarge
+	return code == doc.Invalid || code == doc.TooLarge || code == doc.Conflict // Conflict: the file was erased
 }
 
 func (f *Folder) track(name string, s stamp, now time.Time) *arriving {

@@ -48,9 +48,13 @@ func (f *Folder) take(ctx context.Context, name string, seen stamp) error {
 		return err
 	}
 	f.cfg.Logger.Info("file accepted", "folder", f.cfg.Dir, "id", receipt.ID, "duplicate", receipt.Duplicate)
-	if err := f.settle(name, doneDir, file); err != nil {
+	to := doneDir
+	if f.cfg.Delete {
+		to = processingDir
+	}
+	if err := f.settle(name, to, file); err != nil {
 		// It is a document already. Taken again it is a duplicate, and harmless.
-		return fmt.Errorf("accepted as %s, but it cannot be moved to %s: %w", receipt.ID, doneDir, err)
+		return fmt.Errorf("accepted as %s, but it cannot be moved to %s: %w", receipt.ID, to, err)
 	}
 	if f.cfg.Outcomes != nil && isFailedOrHeld(receipt.State) { // it was here before
 		f.moveToFailed(ctx, receipt.ID, false)
@@ -79,9 +83,8 @@ func (r *steadyReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// settle moves the file, which was read through open, into the subfolder to, or
-// deletes it. A writer may have put another file in its place meanwhile: that one
-// is put back.
+// settle moves the file, which was read through open, into the subfolder to.
+// A writer may have put another file in its place meanwhile: that one is put back.
 func (f *Folder) settle(name, to string, open *os.File) error {
 	mine, err := open.Stat()
 	if err != nil {
@@ -97,9 +100,6 @@ func (f *Folder) settle(name, to string, open *os.File) error {
 	}
 	if now, err := os.Lstat(moved); err == nil && !os.SameFile(mine, now) {
 		return os.Rename(moved, path)
-	}
-	if f.cfg.Delete && to == doneDir {
-		return os.Remove(moved)
 	}
 	return nil
 }
@@ -147,7 +147,7 @@ func (f *Folder) fail(name string, seen stamp, cause error) error {
 		return fmt.Errorf("%w; and it cannot be moved to %s: %w", cause, failedDir, err)
 	}
 	f.cfg.Logger.Warn("file failed", "folder", f.cfg.Dir, "error", cause)
-	f.writeReasonFile(moved, fmt.Sprintf("%s was not accepted at %s:\n%s\n", filepath.Base(name), f.cfg.Now().UTC().Format("2006-01-02 15:04:05 MST"), reason(cause)))
+	f.writeReasonFile(moved, fmt.Sprintf("%s%s%s:\n%s\n", filepath.Base(name), refusalMark, f.cfg.Now().UTC().Format("2006-01-02 15:04:05 MST"), reason(cause)))
 	return nil
 }
 

@@ -2,8 +2,6 @@ package intake
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -54,7 +52,7 @@ func (d *fakeDoor) Submit(_ context.Context, r io.Reader, dl doc.Delivery) (doc.
 		d.taken <- dl.Name
 	}
 	if d.state != "" {
-		return doc.Receipt{ID: "x", State: d.state}, nil
+		return doc.Receipt{ID: idOfContent(string(one[:n]) + string(rest)), State: d.state}, nil
 	}
 	return doc.Receipt{ID: "x", State: doc.StateQueued}, nil
 }
@@ -259,51 +257,6 @@ func TestFolderFailsWhatIsRefusedAndRepeatsWhatMayPass(t *testing.T) {
 	}
 }
 
-// known are documents that were accepted and could not be read.
-type known struct {
-	records map[doc.ID]doc.Record
-	changes chan doc.Event
-}
-
-func (k known) Get(_ context.Context, id doc.ID) (doc.Record, error) { return k.records[id], nil }
-
-func (k known) Subscribe(context.Context, doc.ID) (<-chan doc.Event, error) { return k.changes, nil }
-
-func TestFolderFailsWhatCannotBeRead(t *testing.T) {
-	t.Parallel()
-	k := known{records: map[doc.ID]doc.Record{}, changes: make(chan doc.Event)}
-	b := newBox(t, func(c *FolderConfig) { c.Outcomes = k })
-	record := func(id doc.ID, sender, body, why string) {
-		sum := sha256.Sum256([]byte(body))
-		k.records[id] = doc.Record{
-			Arrival: doc.Arrival{ID: id, SHA256: hex.EncodeToString(sum[:]), Size: int64(len(body)), Sender: sender},
-			State:   doc.StateFailed, Reason: doc.Unreadable("", why, nil),
-		}
-	}
-	b.write("memo.docx", "a letter")
-	b.write("good.txt", "a digit!")
-	b.after(0)
-	b.after(2 * time.Second)
-	b.want("accepted", []string{"good.txt||a digit!", "memo.docx||a letter"}, "done/good.txt", "done/memo.docx")
-
-	record("m", "folder:"+b.dir, "a letter", "Recto reads no Word files")
-	record("u", "user:anna", "a digit!", "hers, not ours")
-	b.handleOutcome(t.Context(), doc.Event{ID: "m", State: doc.StateFailed})
-	b.handleOutcome(t.Context(), doc.Event{ID: "u", State: doc.StateFailed})
-	b.want("unreadable", b.door.got, "done/good.txt", "failed/memo.docx", "failed/memo.docx.reason.txt")
-	if text, err := os.ReadFile(filepath.Join(b.dir, "failed/memo.docx.reason.txt")); err != nil || !strings.Contains(string(text), "no Word files") {
-		t.Errorf("reason: %q, %v", text, err)
-	}
-
-	// The same bytes once more: nothing will be heard of them again.
-	record("x", "user:anna", "a letter", "Recto reads no Word files")
-	b.door.state = doc.StateFailed
-	b.write("again.docx", "a letter")
-	b.after(0)
-	b.after(2 * time.Second)
-	b.want("known already", b.door.got, "done/good.txt", "failed/again.docx", "failed/again.docx.reason.txt", "failed/memo.docx", "failed/memo.docx.reason.txt")
-}
-
 func TestFolderIgnores(t *testing.T) {
 	t.Parallel()
 	b := newBox(t, nil)
@@ -362,15 +315,6 @@ func TestFolderNamesCollideAndFilesVanish(t *testing.T) {
 	if len(b.Arriving()) > 0 || len(b.door.got) != 3 {
 		t.Errorf("arriving %v, taken %v", b.Arriving(), b.door.got)
 	}
-}
-
-func TestFolderDeletes(t *testing.T) {
-	t.Parallel()
-	b := newBox(t, func(c *FolderConfig) { c.Delete = true })
-	b.write("a.txt", "x")
-	b.after(0)
-	b.after(2 * time.Second)
-	b.want("deleted", []string{"a.txt||x"})
 }
 
 func TestFolderCannotMove(t *testing.T) {
