@@ -81,3 +81,34 @@ func TestLocalModelReadsInTheBackground(t *testing.T) {
 		t.Errorf("after the stop the invoice is %s: %+v", r.State, r.Result)
 	}
 }
+
+func TestEditDoesNotEndTheCrossCheck(t *testing.T) {
+	t.Parallel()
+	totals := make(chan string, 2)
+	url := slowModel(t, totals)
+	p := newProcess(t)
+	p.start()
+	p.ready()
+	provider := fmt.Sprintf(`{"name":"cpu","kind":"compatible","url":%q,"model":"small","lan":true,"on":true,"abilities":{"schema":true}}`, url)
+	p.ask(http.MethodPut, "/api/v1/cloud", `{"providers":[`+provider+`]}`, http.StatusOK, nil)
+	p.knowing(fmt.Sprintf("Nummer;Name;USt-IdNr.;IBAN\n70001;Anker Bau GmbH;DE136695976;%s\n", germanIBAN(1)))
+	invoice := testInvoice{number: "R-100", seller: "Anker Bau GmbH", iban: germanIBAN(1), vatID: "DE136695976", net: 100, stamp: "150,00"}
+	held := p.deliver("a.pdf", "invoice", invoice.pdf())
+	edited := p.review(held.ID, `{"fields":{"buyer_city":"Kiel","seller_name":"Anker Bau GmbH"}}`)
+	if edited.State != doc.StateHeld || !edited.AwaitsLocalModel() {
+		t.Fatalf("after an edit the invoice is %s, want it held", edited.State)
+	}
+
+	totals <- "150,00" // for the request that was sent before the edit, if there was one
+	totals <- "150,00"
+	var r doc.Record
+	p.until("the model has read the document", func() bool { r = p.record(held.ID); return !r.AwaitsLocalModel() })
+	if r.State != doc.StateReview || r.Result.Field("gross_total").Accepted || r.Result.Field("buyer_city").Value != "Kiel" {
+		t.Fatalf("after the model's dispute the invoice is %s: %+v", r.State, r.Result.Fields)
+	}
+	stale := fmt.Sprintf(`{"fields":{"buyer_city":"Ulm"},"revision":%d}`, edited.Revision)
+	p.ask(http.MethodPost, "/api/v1/documents/"+string(held.ID)+"/review", stale, http.StatusConflict, nil)
+	if r := p.review(held.ID, `{"approve":true}`); r.State != doc.StateDone {
+		t.Errorf("after approval the invoice is %s", r.State)
+	}
+}

@@ -94,6 +94,10 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if current.Result == nil {
 		return doc.Record{}, notProcessedError(current)
 	}
+	// The edit was made on a held revision, which the local model has disputed since. Only an approval overrules that.
+	if !c.Approve && c.Revision != 0 && c.Revision != current.Revision && current.State == doc.StateReview && len(current.ReviewReasons) == 0 {
+		return doc.Record{}, changedError(current)
+	}
 	t, err := s.reviewedType(ctx, current, c.Type)
 	if err != nil {
 		return doc.Record{}, err
@@ -116,13 +120,17 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
-	if t.Name != prev.Result.Type { // a local model may still have to read the document as its new type
+	request := decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge}
+	if !c.Approve && prev.State == doc.StateHeld && prev.AwaitsLocalModel() && current.Result.Pending != "" {
+		request.Hold = prev.Reason // only an approval ends the cross-check
+	}
+	if request.Hold != nil || t.Name != prev.Result.Type { // a local model may still have to read the document as its new type
 		next.Result.Pending = current.Result.Pending
 	}
 	if checkBulk == nil && confirmsShownValues(c, next) {
 		confirmShownValues(&next, t, words)
 	}
-	if err := s.Decider.Decide(ctx, prev, &next, decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge}); err != nil {
+	if err := s.Decider.Decide(ctx, prev, &next, request); err != nil {
 		return doc.Record{}, err
 	}
 	if checkBulk != nil {

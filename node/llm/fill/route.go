@@ -79,15 +79,18 @@ func mayNeedModel(d Document, providers []doc.Provider) bool {
 }
 
 // mayCrossCheck reports whether document d waits for review anyway, or is recent enough to be held. Reprocessing an
-// archive therefore holds no finished documents.
+// archive therefore holds no finished documents. An approved document is never cross-checked.
 func mayCrossCheck(d Document) bool {
-	return d.Record.Review == nil && (d.Result.Route == doc.RouteReview || time.Since(d.Record.ReceivedAt) < CrossCheckWindow)
+	approved := d.Record.Review != nil && len(d.Record.Review.Approved) > 0
+	return !approved && (d.Result.Route == doc.RouteReview || time.Since(d.Record.ReceivedAt) < CrossCheckWindow)
 }
 
 // isNewSupplier reports whether the document is to be cross-checked, because no document of its supplier has been
-// confirmed.
+// confirmed. An edit of the held document itself makes its supplier known, but confirms nothing else.
 func (c *fillSession) isNewSupplier() bool {
-	return mayCrossCheck(c.document) && c.cfg.Reviews.ReviewedCount(c.document.Type, c.words) == 0
+	r := c.document.Record
+	editedWhileHeld := r.Review != nil && r.State == doc.StateHeld && r.AwaitsLocalModel()
+	return mayCrossCheck(c.document) && (editedWhileHeld || c.cfg.Reviews.ReviewedCount(c.document.Type, c.words) == 0)
 }
 
 // isUncontested reports whether the value of the accepted field s is printed more than once and has no rival

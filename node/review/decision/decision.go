@@ -61,7 +61,7 @@ type Request struct {
 	Dismiss bool
 	// Reopen keeps the document in review even if no other reason applies.
 	Reopen bool
-	// Hold is the reason for holding a document that would be done without any review. Nil holds nothing.
+	// Hold is the reason for holding a document that would be done although nobody has approved it. Nil holds nothing.
 	Hold *doc.Error
 }
 
@@ -94,7 +94,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if len(reasons) == 0 && req.Reopen {
 		reasons = []doc.ReviewReason{{Code: doc.ReasonApprovalRequired}}
 	}
-	if len(reasons) == 0 && req.Hold != nil && next.Review == nil {
+	if len(reasons) == 0 && req.Hold != nil && !req.Approve && (next.Review == nil || len(next.Review.Approved) == 0) {
 		next.State, next.Reason, next.ReviewReasons = doc.StateHeld, req.Hold, nil
 		return nil
 	}
