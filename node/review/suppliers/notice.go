@@ -50,46 +50,107 @@ func (b *Service) linkNotice(next *doc.Record) error {
 	return nil
 }
 
-// signalInvoiceArrived triggers a recheck of the reminders that wait for their invoice, if r is an invoice that is
-// done or in review.
-func (b *Service) signalInvoiceArrived(r doc.Record) {
-	if r.Result == nil || r.Result.Type != doc.TypeBooked || r.State != doc.StateDone && r.State != doc.StateReview {
+// signalDueNotices triggers a check of the notices that the revision r concerns: r itself, or those that mention the
+// invoice r.
+func (b *Service) signalDueNotices(r doc.Record) {
+	if !b.notices.observe(r) {
 		return
 	}
 	select {
-	case b.invoiceArrived <- struct{}{}:
-	default: // a recheck is already pending
+	case b.noticesDue <- struct{}{}:
+	default: // a check is already pending
 	}
 }
 
-// linkWaitingReminders links the reminders in review to invoices that arrived after them, so that no reviewer has
-// to search for those invoices.
-func (b *Service) linkWaitingReminders(ctx context.Context) error {
-	q := doc.Query{Type: doc.TypeNotice, State: doc.StateReview, Limit: recentDocumentLimit, CountTo: 1}
-	for more := true; more; more = q.Cursor != "" && ctx.Err() == nil {
-		waiting, err := b.cfg.List.List(ctx, q)
+// loadNotices indexes the stored notices. All become due, because their invoices may have arrived just before a stop.
+func (b *Service) loadNotices(ctx context.Context) error {
+	for after, more := doc.ID(""), true; more; more = after != "" {
+		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeNotice}, after, historyScanBatch)
 		if err != nil {
 			return err
 		}
-		for _, s := range waiting.Documents {
-			if err := b.linkReminder(ctx, s.ID); err != nil {
-				return err
-			}
+		for _, r := range found {
+			b.notices.restore(r)
 		}
-		q.Cursor = waiting.Next
+		if after = last; ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
 	}
 	return nil
 }
 
-// linkReminder links reminder id to its invoice, if that has arrived, and appends the new revision.
-func (b *Service) linkReminder(ctx context.Context, id doc.ID) error {
+// linkDueNotices links notices to invoices that arrived after them, so that no reviewer has to search for those
+// invoices. A notice that cannot be checked stays due.
+func (b *Service) linkDueNotices(ctx context.Context) (failure error) {
+	for id, cause := range b.notices.dueNotices() {
+		indexed, err := b.cfg.Records.Get(ctx, cause.id)
+		if doc.CodeOf(err) == doc.NotFound || err == nil && indexed.Revision < cause.revision { // Changed precedes the index
+			err = doc.Errorf(doc.Unavailable, "revision %d of document %s is not indexed yet", cause.revision, cause.id)
+		}
+		if err == nil {
+			err = b.linkLateInvoices(ctx, id)
+		}
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		if err == nil {
+			b.notices.markChecked(id, cause)
+		} else if doc.CodeOf(failure) != doc.Unavailable {
+			failure = err
+		}
+	}
+	return failure
+}
+
+// linkLateInvoices links notice id to the invoices that have arrived since it was processed, and appends the new
+// revision. Only a reminder that waited for its invoice changes its state.
+func (b *Service) linkLateInvoices(ctx context.Context, id doc.ID) error {
 	r, err := b.cfg.Records.Get(ctx, id)
-	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateReview || !r.HasUnresolvedDuplicate()) {
+	if doc.CodeOf(err) == doc.NotFound || err == nil && (!isOpenOrDone(r, doc.TypeNotice) || r.Channel == sample.Channel) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
+	if r.State == doc.StateReview && r.HasUnresolvedDuplicate() {
+		err = b.linkReminder(ctx, r)
+	} else {
+		err = b.addLinks(ctx, r)
+	}
+	if doc.CodeOf(err) == doc.Conflict {
+		return nil // another node or a reviewer was faster, and that revision makes the notice due again
+	}
+	return err
+}
+
+// addLinks appends a revision of the notice r with the links that it lacks, if there are any.
+func (b *Service) addLinks(ctx context.Context, r doc.Record) error {
+	current := r
+	current.Twins = nil
+	if err := b.linkNotice(&current); err != nil {
+		return err
+	}
+	links := slices.Clone(r.Twins)
+	for _, t := range current.Twins {
+		known := slices.ContainsFunc(links, func(old doc.Duplicate) bool { return old.ID == t.ID })
+		if t.Answer == doc.TwinBeside && !known && len(links) < maxSuspectedDuplicates {
+			links = append(links, t)
+		}
+	}
+	if len(links) == len(r.Twins) {
+		return nil
+	}
+	next, err := r.Next(r.State, systemActor, now())
+	if err != nil {
+		return err
+	}
+	next.Twins = links
+	_, err = b.cfg.Records.Append(ctx, next)
+	return err
+}
+
+// linkReminder links the waiting reminder r to its invoice, if that has arrived, and appends the new revision.
+func (b *Service) linkReminder(ctx context.Context, r doc.Record) error {
 	next, err := r.Next(doc.StateReview, systemActor, now())
 	if err != nil {
 		return err
@@ -98,9 +159,7 @@ func (b *Service) linkReminder(ctx context.Context, id doc.ID) error {
 	if err := b.linkNotice(&next); err != nil || next.HasUnresolvedDuplicate() { // its invoice is still missing
 		return err
 	}
-	if _, err = b.appendAnswer(ctx, next); doc.CodeOf(err) == doc.Conflict {
-		return nil // another node or a reviewer was faster
-	}
+	_, err = b.appendAnswer(ctx, next)
 	return err
 }
 

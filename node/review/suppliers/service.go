@@ -81,7 +81,8 @@ type Service struct {
 	history        *history
 	cached         atomic.Pointer[overview]
 	historyChanged chan struct{} // signals that the invoice history changed
-	invoiceArrived chan struct{} // signals a new invoice, which a reminder may be waiting for
+	notices        noticeIndex
+	noticesDue     chan struct{} // signals that the links of a notice must be checked
 	work           *background.Group
 }
 
@@ -96,7 +97,7 @@ func New(cfg Config) (*Service, error) {
 		}
 		ours = append(ours, clean)
 	}
-	b := &Service{cfg: cfg, ours: ours, log: cfg.Logger, history: newHistory(), historyChanged: make(chan struct{}, 1), invoiceArrived: make(chan struct{}, 1), work: background.New()}
+	b := &Service{cfg: cfg, ours: ours, log: cfg.Logger, history: newHistory(), historyChanged: make(chan struct{}, 1), noticesDue: make(chan struct{}, 1), work: background.New()}
 	b.publish(supplierSnapshot{companies: ours}, &supplierSnapshot{})
 	return b, nil
 }

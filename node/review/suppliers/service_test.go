@@ -355,7 +355,7 @@ func TestReminderBeforeItsInvoice(t *testing.T) {
 		t.Fatalf("without its invoice it is %s, %+v", r.State, r.Twins)
 	}
 	look := func() doc.Record {
-		if err := b.linkReminder(t.Context(), reminder.ID); err != nil {
+		if err := b.linkLateInvoices(t.Context(), reminder.ID); err != nil {
 			t.Fatal(err)
 		}
 		r, err := m.Get(t.Context(), reminder.ID)

@@ -17,7 +17,7 @@ const historyScanBatch = 500
 
 // Start loads the suppliers and the invoice history in the background and keeps them up to date until Close.
 func (b *Service) Start() {
-	b.work.Go(b.watchReminders)
+	b.work.Go(b.watchNotices)
 	b.work.Retry(b.loadHistory, func(err error) { b.log.Warn("cannot load supplier history yet", "error", err) })
 	changed, cancel := b.cfg.State.Watch(stateKind)
 	b.work.Go(func(ctx context.Context) {
@@ -53,18 +53,23 @@ func (b *Service) Reload(ctx context.Context) error { return b.reloadSuppliers(c
 // Close stops the background tasks and waits for them.
 func (b *Service) Close() { b.work.Stop() }
 
-// watchReminders links waiting reminders to their invoices whenever new invoices arrive, until ctx is cancelled.
-func (b *Service) watchReminders(ctx context.Context) {
+// watchNotices links notices to their invoices whenever those arrive, until ctx is cancelled.
+func (b *Service) watchNotices(ctx context.Context) {
+	for b.loadNotices(ctx) != nil { // the index is being rebuilt
+		if !background.Sleep(ctx, debounceDelay) {
+			return
+		}
+	}
 	for {
-		err := b.linkWaitingReminders(ctx)
+		err := b.linkDueNotices(ctx)
 		if doc.CodeOf(err) == doc.Unavailable && background.Sleep(ctx, debounceDelay) {
 			continue // the suppliers are not loaded yet, or the log is unavailable
 		}
 		if err != nil && ctx.Err() == nil {
-			b.log.Warn("cannot link reminders to invoices; will retry with the next invoice", "error", err)
+			b.log.Warn("cannot link notices to invoices; will retry with the next notice", "error", err)
 		}
 		select {
-		case <-b.invoiceArrived:
+		case <-b.noticesDue:
 		case <-ctx.Done():
 			return
 		}
@@ -111,7 +116,7 @@ func (b *Service) Changed(r doc.Record) {
 	if b.history.follow(r) {
 		b.signalHistoryChanged()
 	}
-	b.signalInvoiceArrived(r)
+	b.signalDueNotices(r)
 }
 
 // signalHistoryChanged schedules a reload of the suppliers, without blocking.
