@@ -80,7 +80,8 @@ func NameFlag(err error, trustFlag string) error {
 	switch {
 	case err == nil:
 		return nil
-	case strings.Contains(err.Error(), "is not a public address"), strings.Contains(err.Error(), "works only inside your network"):
+	case strings.Contains(err.Error(), "is not a public address"), strings.Contains(err.Error(), "works only inside your network"),
+		strings.Contains(err.Error(), "also enter its IP address"):
 		return fmt.Errorf("%w (with the flag --private ADDRESS of the subcommand add)", err)
 	case strings.Contains(err.Error(), "an authority that this node does not trust"):
 		return fmt.Errorf("%w (with the flag --%s FILE of the subcommand add)", err, trustFlag)

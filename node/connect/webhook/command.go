@@ -103,7 +103,7 @@ func runAdd(ctx context.Context, s connect.Shell, c *client.Client, name, url st
 	}
 	w, err := c.AddWebhook(ctx, in)
 	if err != nil {
-		return err
+		return connect.NameFlag(err, "receiver-ca")
 	}
 	if f.asJSON {
 		return s.JSON(w)

@@ -458,14 +458,6 @@ func TestTwoSecretsHoldWhileOneRotates(t *testing.T) {
 	b.mu.Lock()
 	b.secrets = append(b.secrets, w.Secret) // from now on both have to have signed
 	b.mu.Unlock()
-	// The dispatcher restarts in the background. The paused status shows that the one with only the old secret has stopped.
-	if err := s.Pause(t.Context(), "erp", true); err != nil {
-		t.Fatal(err)
-	}
-	until(t, "it is paused", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return s.statuses["erp"].Paused })
-	if err := s.Pause(t.Context(), "erp", false); err != nil {
-		t.Fatal(err)
-	}
 	s.log.done(1, 1)
 	until(t, "the message came", func() bool { return len(b.taken()) == 1 })
 	old := signingSecret{Key: []byte("old"), Until: time.Now().Add(-time.Second)}
@@ -535,5 +527,32 @@ func TestMessage_StaysSmall(t *testing.T) {
 	var got struct{ Data documentEvent }
 	if err := json.Unmarshal(raw, &got); err != nil || got.Data.Complete || got.Data.Fields["seller_name"] == "" || got.Data.Facts.Vendor != "Bei Spiel GmbH" {
 		t.Errorf("%v: %s", err, raw)
+	}
+}
+
+// The dispatcher that was started before a rotation may still send messages after it.
+func TestRunningDispatcherSignsWithTheRotatedSecret(t *testing.T) {
+	t.Parallel()
+	s := start(t)
+	s.add(t, "erp", receive(t, nil))
+	before, _, err := s.getSetting("erp")
+	if err != nil {
+		t.Fatal(err)
+	}
+	running := newDispatcher(s.Hooks, before)
+	rotated, err := s.RotateSecret(t.Context(), "erp")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := running.currentSetting().Secrets; len(got) != 2 || got[0].encoded() != rotated.Secret {
+		t.Errorf("the dispatcher signs with %d secrets, want the new one and the old one", len(got))
+	}
+}
+
+func TestPlainHTTPNamesTheFlag(t *testing.T) {
+	t.Parallel()
+	err := connect.NameFlag(validateSetting(doc.WebhookSetting{Name: "erp", URL: "http://127.0.0.1/recto"}), "receiver-ca")
+	if err == nil || !strings.Contains(err.Error(), "--private ADDRESS") {
+		t.Errorf("got %v, want the flag --private", err)
 	}
 }

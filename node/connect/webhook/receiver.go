@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -208,9 +209,19 @@ func (r *dispatcher) startSend(sendCtx context.Context, msg pendingMessage, rec 
 		idSuffix = strconv.FormatInt(r.state.Anew.Unix(), 36)
 	}
 	go func() { // drainResults waits for this goroutine
-		d, err := sendRevision(sendCtx, r.http, r.set, rec, messageID(rec, idSuffix))
+		d, err := sendRevision(sendCtx, r.http, r.currentSetting(), rec, messageID(rec, idSuffix))
 		r.results <- deliveryResult{d, err, msg.Seq, sendCtx.Err() != nil && err != nil}
 	}()
+}
+
+// currentSetting returns the dispatcher's setting with the secrets that are stored now. A changed setting restarts the
+// dispatcher only in the background, but a new secret must sign every message from the moment it is returned.
+func (r *dispatcher) currentSetting() storedSetting {
+	s := r.set
+	if stored, _, err := setting.NewGroup[storedSetting](r.site.State, settingKind).At(s.Name).Get(); err == nil && stored.Made.Equal(s.Made) {
+		s.Secrets = stored.Secrets
+	}
+	return s
 }
 
 // drainResults waits for all messages in flight and handles their outcomes.
