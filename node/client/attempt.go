@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -100,7 +101,7 @@ func (c *Client) attempt(ctx context.Context, r request, at int, more bool) (res
 		if errors.Is(context.Cause(inner), errSilent) {
 			err = errSilent
 		}
-		return nil, reached.Load(), &doc.Error{Code: doc.Unavailable, Message: "cannot reach the node at " + c.bases[at].Host + ": " + reason(err), Err: err}
+		return nil, reached.Load(), unreachable(c.bases[at].Host, err)
 	}
 	c.keep(res)
 	if res.StatusCode >= 300 {
@@ -110,6 +111,29 @@ func (c *Client) attempt(ctx context.Context, r request, at int, more bool) (res
 	res.Body = &answerBody{res.Body, cancel}
 	return res, true, nil
 }
+
+// unreachable returns the error for a node that did not respond. It names the cause once, and what to do.
+func unreachable(host string, cause error) error {
+	step := "check the address, and that Recto is running there"
+	if certificate := new(tls.CertificateVerificationError); errors.As(cause, &certificate) {
+		step = "check the address, and that this machine trusts the node's certificate"
+	}
+	message := fmt.Sprintf("cannot reach the node at %s (%s): %s", host, reason(cause), step)
+	return &doc.Error{Code: doc.Unavailable, Message: message, Err: quotedCause{cause, message}}
+}
+
+// quotedCause is a cause that its doc.Error's message already contains. Its text is that message, so doc.Error does
+// not append it again.
+type quotedCause struct {
+	cause   error
+	message string
+}
+
+// Error implements error.
+func (q quotedCause) Error() string { return q.message }
+
+// Unwrap returns the cause.
+func (q quotedCause) Unwrap() error { return q.cause }
 
 // answerBody ends its attempt when it is closed.
 type answerBody struct {

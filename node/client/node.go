@@ -88,7 +88,7 @@ func (c *Client) Ready(ctx context.Context) ([]string, error) {
 	}
 	res, err := c.http.Do(req)
 	if err != nil {
-		return nil, &doc.Error{Code: doc.Unavailable, Message: "cannot reach the node at " + base.Host + ": " + reason(err), Err: err}
+		return nil, unreachable(base.Host, err)
 	}
 	defer res.Body.Close()
 	var out struct {
