@@ -4,15 +4,30 @@
 # when it processes its first document.
 HOST_ARCH := $(shell $(GO) env GOHOSTARCH)
 ARCH      ?= $(HOST_ARCH)
-TRIPLE    := $(if $(filter arm64,$(ARCH)),aarch64,x86_64)-linux-gnu
-SHIPPED   := $(if $(filter $(HOST_ARCH),$(ARCH)),$(BIN),bin/recto-$(ARCH))
-.PHONY: cross
-cross: compiler
-	$(call debian,gcc-$(subst _,-,$(TRIPLE)) libc6-dev-$(ARCH)-cross)
-	GOARCH=$(ARCH) CC=$(TRIPLE)-gcc $(GO) build $(GOFLAGS_BUILD) -o $(SHIPPED) ./cmd/recto
+MACHINE   := $(if $(filter arm64,$(ARCH)),aarch64,x86_64)
+SHIPPED   := bin/recto-$(ARCH)
+
+# Zig's C compiler links against the symbols of a chosen glibc version, for either architecture. For the host's
+# architecture it only links, so the packages that make build has compiled are reused.
+MIN_GLIBC   := 2.28
+ZIG_VERSION := 0.15.2
+ZIG         := $(CACHE)/tools/zig-$(ZIG_VERSION)/ziglang/zig
+ZIG_CC      := $(ZIG) cc -target $(MACHINE)-linux-gnu.$(MIN_GLIBC)
+$(ZIG):
+	$(call debian,python3-pip)
+	pip3 install -q --disable-pip-version-check --no-compile --upgrade --target $(dir $(@D)) ziglang==$(ZIG_VERSION)
+
+.PHONY: portable
+portable: compiler $(WASM_COMPILED) $(ZIG)
+	$(call debian,binutils zstd)
+	GOARCH=$(ARCH) $(if $(filter $(HOST_ARCH),$(ARCH)),,CC='$(ZIG_CC)') $(GO) build -o $(SHIPPED) \
+		-ldflags '$(LDFLAGS) -linkmode=external -extld "$(ZIG_CC)" -extldflags "-s $(CURDIR)/packaging/package/res_search.c"' ./cmd/recto
+	packaging/package/symbols.sh $(MIN_GLIBC) $(SHIPPED) embedded/onnx/lib/*-$(ARCH).so.zst
 
 NFPM_VERSION    := v2.48.0
 PACKAGE_VERSION ?= $(VERSION)
+# RPM_KEY is a file with a private OpenPGP key. Its passphrase, if any, goes in the variable NFPM_RPM_PASSPHRASE.
+RPM_KEY         ?=
 
 # The files of the packages that are generated, by the host's binary for every ARCH. packaging/package/nfpm.yaml names this folder too.
 STAGED := dist/staged
@@ -25,14 +40,15 @@ staged: build
 	for shell in bash zsh fish; do $(BIN) completion $$shell > $(STAGED)/recto.$$shell || exit 1; done
 
 .PHONY: packages
-packages: staged $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build the .deb and .rpm in dist (ARCH=arm64)
-	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' \
-		$(GO) run github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION) package -f packaging/package/nfpm.yaml -p $$p -t dist/ || exit 1; done
+packages: staged portable ## Build the .deb and .rpm in dist (ARCH=arm64)
+	packaging/package/describe.sh $(STAGED) '$(PACKAGE_VERSION)'
+	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' MIN_GLIBC=$(MIN_GLIBC) RPM_KEY='$(RPM_KEY)' \
+		$(GO) run github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION) package -f $(STAGED)/nfpm.yaml -p $$p -t dist/ || exit 1; done
 
 IMAGE  = dist/recto-image-$(ARCH).tar
 BUNDLE = dist/recto-$(PACKAGE_VERSION)-$(ARCH).bundle
 .PHONY: image
-image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build the container image in dist (ARCH=arm64)
+image: portable ## Build the container image in dist (ARCH=arm64)
 	$(call debian,jq)
 	packaging/image.sh $(SHIPPED) '$(PACKAGE_VERSION)' $(ARCH) $(IMAGE)
 
@@ -41,7 +57,7 @@ image: $(if $(filter $(BIN),$(SHIPPED)),build,cross) ## Build the container imag
 bundle: build packages image ## Build the signed offline bundle (BUNDLE_KEY=FILE)
 	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
 	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle
-	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(firstword $(subst -, ,$(TRIPLE))).rpm $(IMAGE) packaging/compose.yml LICENSE $(CACHE)/bundle/
+	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(MACHINE).rpm $(IMAGE) packaging/compose.yml LICENSE $(CACHE)/bundle/
 	cp -r packaging/chart packaging/compose packaging/monitoring $(STAGED)/manual $(CACHE)/bundle/
 	$(BIN) version --sbom > $(CACHE)/bundle/parts.cdx.json
 	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(BUNDLE_KEY) --version '$(PACKAGE_VERSION)'
@@ -54,6 +70,33 @@ DEBIAN ?= $(CACHE)/debian
 soak-bare: ## Install dist/recto-*.bundle in a fresh offline Debian, process documents, recover a cluster, upgrade from OLDER=FILE under load, roll back and purge (root)
 	$(call debian,debootstrap systemd-container)
 	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(BUNDLE_KEY).pub $(OLDER) $(DEBIAN)
+
+# conda_install PACKAGE... : install programs that Debian lacks from conda-forge, into the folder of the target.
+define conda_install
+	@command -v micromamba >/dev/null || { echo "This test needs micromamba to install $(1). Install it: https://mamba.readthedocs.io"; exit 1; }
+	rm -rf $(@D) && micromamba create -q -y -p $(@D) --override-channels -c conda-forge $(1)
+	@touch $@
+endef
+
+OLD_LIBRARIES := $(CACHE)/tools/glibc-$(MIN_GLIBC)
+$(OLD_LIBRARIES)/ready:
+	$(call conda_install,sysroot_linux-$(if $(filter arm64,$(HOST_ARCH)),aarch64,64)=$(MIN_GLIBC) libstdcxx-ng=8.5.0 libgcc-ng=8.5.0)
+
+.PHONY: soak-packages
+soak-packages: $(OLD_LIBRARIES)/ready packages ## Run the binary on glibc 2.28; install both packages under systemd (root, micromamba; OLDER_PACKAGES="RPM DEB")
+	$(call debian,debootstrap systemd-container rpm rpmlint cpio)
+	packaging/package/check.sh dist/recto-'$(PACKAGE_VERSION)'-1.$(MACHINE).rpm dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb \
+		$(OLD_LIBRARIES) $(DEBIAN)-rpm $(OLDER_PACKAGES)
+
+COMPOSE_VERSION := 5.5.1
+COMPOSE_TOOLS   := $(CACHE)/tools/compose-$(COMPOSE_VERSION)
+$(COMPOSE_TOOLS)/ready:
+	$(call conda_install,docker-compose=$(COMPOSE_VERSION))
+
+.PHONY: soak-container
+soak-container: $(COMPOSE_TOOLS)/ready minio image ## Run and recreate the image and the Compose file with Podman (root, micromamba; PREVIOUS=BINARY)
+	$(call debian,podman runc netavark aardvark-dns iptables iproute2 curl $(if $(wildcard /usr/lib/postgresql/*/bin/postgres),,postgresql))
+	packaging/containertest/main.sh $(IMAGE) $(COMPOSE_TOOLS)/bin/docker-compose $(CACHE)/bin/minio $(PREVIOUS)
 
 HELM_VERSION    := v3.22.1
 HELM            := $(CACHE)/tools/$(HELM_VERSION)/helm
@@ -72,9 +115,7 @@ charts: $(HELM) $(SCHEMAS) ## Check the Helm chart and the Compose file against 
 KUBERNETES_PACKAGES := kubernetes-server=1.34.3 kubernetes-client=1.34.3 kubernetes-helm=4.2.0 etcd=3.4.16
 KUBERNETES_TOOLS    := $(CACHE)/tools/kubernetes-$(shell echo $(KUBERNETES_PACKAGES) | cksum | cut -d' ' -f1)
 $(KUBERNETES_TOOLS)/ready:
-	@command -v micromamba >/dev/null || { echo "This test needs micromamba to install the Kubernetes servers. Install it: https://mamba.readthedocs.io"; exit 1; }
-	rm -rf $(@D) && micromamba create -q -y -p $(@D) --override-channels -c conda-forge $(KUBERNETES_PACKAGES)
-	@touch $@
+	$(call conda_install,$(KUBERNETES_PACKAGES))
 
 .PHONY: soak-kubernetes
 soak-kubernetes: $(KUBERNETES_TOOLS)/ready image ## Test the chart against a real Kubernetes control plane (root, micromamba; KUBERNETES_CASES="install volumes" selects cases; PREVIOUS=FILE is a binary to upgrade from)

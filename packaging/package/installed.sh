@@ -1,6 +1,21 @@
 #!/bin/sh
 # Runs after the package was installed or upgraded. deb: configure [OLD VERSION]; rpm: 1 or 2.
 set -e
+
+# An upgrade keeps the mode of an edited file, and up to 0.9.0 everybody could read this one.
+config=/etc/recto/recto.toml
+if [ "$(stat -c '%a %u %g' $config 2>/dev/null)" = "644 0 0" ] && ! dpkg-statoverride --list $config >/dev/null 2>&1; then
+	chgrp recto-config $config
+	chmod 640 $config
+fi
+rm -f /etc/systemd/system/recto.service.d/config-group.conf # see removed.sh
+rmdir /etc/systemd/system/recto.service.d 2>/dev/null || true
+
+# The rpm leaves it to the distribution's presets whether the service is enabled, and does not start it.
+if [ "$1" = 1 ]; then
+	systemctl --no-reload preset recto.service >/dev/null 2>&1 || true
+	echo "To start Recto: systemctl enable --now recto. Then: journalctl -u recto | grep setup"
+fi
 [ -d /run/systemd/system ] || exit 0
 systemctl daemon-reload
 before=$2
@@ -12,7 +27,7 @@ case "$1:$before" in
 configure:?* | 2:*) # an upgrade: whoever stopped the service finds it stopped
 	systemctl try-restart recto.service
 	exit 0 ;;
-configure: | 1:*) ;;
+configure:) ;;
 *) exit 0 ;;
 esac
 since=$(date '+%F %T')
