@@ -1,4 +1,4 @@
-# Recto in containers: docs/install.md#in-containers
+# Recto in containers, for Docker Compose 2.20.2 or newer: docs/install.md#in-containers
 #
 # Originals in MinIO, results in Postgres: write RECTO_SECRET=… (a long random text) into a file .env beside this one, for
 # MinIO also RECTO_ORIGINALS=s3, and start with: docker compose --profile minio --profile postgres up -d
@@ -11,9 +11,11 @@ name: recto
 services:
   recto:
     image: recto:${RECTO_VERSION:-latest}
-    command: [up, --config, /etc/recto/recto.toml]
+    command: [up]
     configs: [{source: recto, target: /etc/recto/recto.toml}]
-    environment: {RECTO_S3_SECRET_KEY: "${RECTO_SECRET:-}"}
+    environment: {RECTO_CONFIG: /etc/recto/recto.toml, RECTO_S3_SECRET_KEY: "${RECTO_SECRET:-}"}
+    depends_on: {minio: {condition: service_healthy, required: false}} # only with the profile minio
+    healthcheck: {test: [CMD, /usr/bin/recto, ready], interval: 30s, timeout: 10s, start_period: 30m, retries: 3}
     ports: ["8420:8420", "8421:8421", "8422:8422"]
     networks: [default, llm]
     volumes: ["data:/data"]
@@ -29,6 +31,7 @@ services:
     image: quay.io/minio/minio:RELEASE.2025-09-07T16-13-09Z # MinIO no longer updates this image: publish none of its ports
     command: [server, /data]
     environment: {MINIO_ROOT_USER: recto, MINIO_ROOT_PASSWORD: "${RECTO_SECRET:-}"}
+    healthcheck: {test: [CMD, mc, ready, local], interval: 5s, timeout: 5s, start_period: 2m}
     volumes: ["originals:/data"]
     restart: unless-stopped
 
@@ -36,6 +39,7 @@ services:
     profiles: [postgres]
     image: postgres:17
     environment: {POSTGRES_USER: recto, POSTGRES_PASSWORD: "${RECTO_SECRET:-}"}
+    healthcheck: {test: [CMD, pg_isready, -h, localhost, -U, recto], interval: 10s, timeout: 5s, start_period: 2m}
     volumes: ["results:/var/lib/postgresql/data"]
     restart: unless-stopped
 
@@ -45,6 +49,7 @@ services:
     image: recto:${RECTO_VERSION:-latest}
     command: [llm, install, --download-only, --dir, /data]
     environment: {HF_ENDPOINT: "${HF_ENDPOINT:-}", HF_TOKEN: "${HF_TOKEN:-}"}
+    healthcheck: {disable: true} # this container runs no node
     volumes: ["models:/data"]
     read_only: true
     cap_drop: [ALL]

@@ -4,6 +4,7 @@
 # usage: image.sh PROGRAM VERSION ARCHITECTURE FILE
 set -euo pipefail
 program=$(realpath "$1") tag=${2//[~+]/-} arch=$3 out=$(realpath -m "$4") user=65532
+created=$(date -u -d "@${SOURCE_DATE_EPOCH:-$(date +%s)}" +%FT%TZ)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
@@ -50,12 +51,18 @@ part() { # FILE: prints how others refer to it
 diff=sha256:$(sha256sum layer.tar | cut -c-64)
 gzip -n layer.tar
 layer=$(part layer.tar.gz)
-jq -n --arg arch "$arch" --arg diff "$diff" --arg version "$2" --arg user "$user:$user" '{
-	architecture: $arch, os: "linux", rootfs: {type: "layers", diff_ids: [$diff]},
+# The health check's durations are in nanoseconds. Its start period allows for rebuilding a large index.
+jq -n --arg arch "$arch" --arg diff "$diff" --arg version "$2" --arg user "$user:$user" --arg created "$created" '{
+	architecture: $arch, os: "linux", created: $created, rootfs: {type: "layers", diff_ids: [$diff]},
+	history: [{created: $created, created_by: "make image", comment: ("Recto " + $version + " and libraries from Debian")}],
 	config: {
 		User: $user, WorkingDir: "/data", Volumes: {"/data": {}}, Env: ["PATH=/usr/bin", "HOME=/data", "RECTO_HOME=/data"],
 		Entrypoint: ["/usr/bin/recto"], Cmd: ["up", "--default-listen", ":8420"], ExposedPorts: {"8420/tcp": {}, "8421/tcp": {}, "8422/tcp": {}},
-		Labels: {"org.opencontainers.image.title": "Recto", "org.opencontainers.image.version": $version, "org.opencontainers.image.licenses": "Apache-2.0"}
+		Healthcheck: {Test: ["CMD", "/usr/bin/recto", "ready"], Interval: 30000000000, Timeout: 10000000000, StartPeriod: 1800000000000, Retries: 3},
+		Labels: {
+			"org.opencontainers.image.title": "Recto", "org.opencontainers.image.version": $version,
+			"org.opencontainers.image.licenses": "Apache-2.0", "org.opencontainers.image.created": $created
+		}
 	}}' >config
 config=$(part config)
 jq -n --argjson config "$config" --argjson layer "$layer" '("application/vnd.oci.image." as $kind | {
@@ -65,7 +72,8 @@ jq -n --argjson manifest "$(part manifest)" --arg tag "$tag" --arg arch "$arch" 
 	mediaType: "application/vnd.oci.image.manifest.v1+json", platform: {os: "linux", architecture: $arch},
 	annotations: {"org.opencontainers.image.ref.name": $name, "io.containerd.image.name": ("docker.io/library/recto:" + $name)}}]}' >image/index.json
 echo '{"imageLayoutVersion": "1.0.0"}' >image/oci-layout
-# docker load reads this list.
+# docker load reads this list. So does podman load, because index.json has two entries; in the OCI format, Podman would
+# ignore the health check.
 jq -n --argjson config "$config" --argjson layer "$layer" --arg tag "$tag" \
 	'def path: "blobs/" + (.digest | sub(":"; "/")); [{Config: ($config | path), RepoTags: ["recto:" + $tag, "recto:latest"], Layers: [$layer | path]}]' >image/manifest.json
 mkdir -p "$(dirname "$out")"

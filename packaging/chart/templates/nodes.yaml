@@ -73,6 +73,7 @@ spec:
             - --{{ $protocol }}=0.0.0.0:{{ $port }}
             {{- end }}
           env:
+            - {name: RECTO_CONFIG, value: /etc/recto/recto.toml} # for commands that run with kubectl exec
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: JOIN, valueFrom: {configMapKeyRef: {name: {{ $name }}, key: join}}}
             {{- range .Values.env }}
