@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the container image and compose.yml with Podman and runc, and checks that a recreated container keeps its name,
 # certificate and documents. PREVIOUS is the binary of an earlier release, whose volume the image must take over.
-# usage: main.sh IMAGE COMPOSE MINIO [PREVIOUS]   (root; CONTAINER_CASES="plain upgrade compose" selects cases)
+# usage: main.sh IMAGE COMPOSE MINIO [PREVIOUS]   (root; CONTAINER_CASES="plain upgrade compose profiles" selects cases)
 set -Eeuo pipefail
 # In namespaces of its own, the test changes no network of the machine, and leaves no mount or process behind.
 if [ $$ != 1 ]; then
@@ -119,11 +119,9 @@ test_upgrade() {
 }
 
 run_compose() { "$compose" --progress quiet -f packaging/compose.yml "$@"; }
-is_replicated() { [ "$(podman exec recto-postgres-1 psql -U recto -Atc 'SELECT count(*) FROM recto.documents')" = 1 ]; }
+is_replicated() { [ "$(podman exec recto-postgres-1 psql -U recto -Atc 'SELECT count(*) FROM recto.headers')" = 1 ]; }
 
 test_compose() {
-	podman system service --time 0 "$DOCKER_HOST" 2>"$work/service.log" &
-	await podman --url "$DOCKER_HOST" version
 	run_compose up -d
 	await is_healthy recto-recto-1
 	upload recto-recto-1 e-invoice.pdf >/dev/null
@@ -132,15 +130,17 @@ test_compose() {
 	expect_same recto-recto-1 e-invoice.pdf
 	run_compose down --volumes
 	say "compose: a recreated container is healthy, with the same name, certificate and document"
+}
 
+test_profiles() {
 	packaging/containertest/images.sh "$minio" "$work"
-	export COMPOSE_PROFILES=minio,postgres RECTO_ORIGINALS=s3 RECTO_SECRET=secret-for-this-test-only
+	local -x COMPOSE_PROFILES=minio,postgres RECTO_ORIGINALS=s3 RECTO_SECRET=secret-for-this-test-only
 	start_profiles
 	await is_healthy recto-recto-1
 	podman exec recto-recto-1 recto postgres set "postgres://recto:$RECTO_SECRET@postgres/recto?sslmode=disable" >/dev/null
 	upload recto-recto-1 e-invoice.pdf >/dev/null
 	await is_replicated
-	podman exec recto-recto-1 recto doctor | grep -F minio:9000 >/dev/null
+	[ -n "$(find "$(podman volume inspect -f '{{.Mountpoint}}' recto_originals)/recto" -type f)" ] || fail "MinIO has no original"
 	remember recto-recto-1
 	run_compose down
 	start_profiles
@@ -164,5 +164,7 @@ start_profiles() {
 
 podman load --quiet -i "$image" >/dev/null
 podman image inspect recto | jq -e '.[0] | (.Created | startswith("2")) and (.History | length > 0)' >/dev/null
-for name in ${CONTAINER_CASES:-plain upgrade compose}; do "test_$name"; done
+podman system service --time 0 "$DOCKER_HOST" 2>"$work/service.log" &
+await podman --url "$DOCKER_HOST" version
+for name in ${CONTAINER_CASES:-plain upgrade compose profiles}; do "test_$name"; done
 say "all cases pass"
