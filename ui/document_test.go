@@ -114,6 +114,14 @@ func TestReadingIsLive(t *testing.T) {
 	b.until("what appeared lights up, too", lit(`.box[data-field=f3]`))
 	s.move(id, doc.StateReview, &res)
 	b.until("a document that now awaits review becomes editable", `document.querySelector('[data-desk]') && 'started' in document.documentElement.dataset`)
+	if !eval[bool](b, `window.same === true`) {
+		t.Fatal("the page was reloaded, which cancels any navigation that the user has just begun")
+	}
+	b.until("the review screen's dialogs and keys are there", `document.querySelector('[data-both]') && document.querySelector('.keys').textContent.includes('F2')`)
+	c := &clerk{tab: b}
+	c.settle()
+	c.pressApprove()
+	b.until("the approved document is shown", `!document.querySelector('[data-desk]') && document.querySelector('[data-status]').dataset.state === 'done'`)
 }
 
 func TestPasswordAndReadAgain(t *testing.T) {

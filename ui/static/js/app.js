@@ -13,7 +13,13 @@ import { startExample } from './example.js';
 
 const parts = { startLive, startTimes, startControls, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startExample };
 for (const start of Object.values(parts)) start();
-if (document.querySelector('[data-desk]')) (await import('./review/desk.js')).startDesk();
+const startReview = async () => (await import('./review/desk.js')).startDesk();
+document.addEventListener('recto:editable', async () => {
+  delete document.documentElement.dataset.started;
+  await startReview();
+  document.documentElement.dataset.started = '';
+});
+if (document.querySelector('[data-desk]')) await startReview();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
 if (document.querySelector('[data-stack-page]')) (await import('./review/last.js')).startStack();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();

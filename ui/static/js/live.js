@@ -41,6 +41,7 @@ async function renew() {
   if (answer.redirected && new URL(answer.url).pathname === '/login') { location.assign(answer.url); return; }
   const html = answer.ok ? await answer.text().catch(() => '') : '';
   if (!html || address !== location.href) return; // the user may have changed the filter while the body arrived
+  if (document.querySelector('[data-still]')) return; // the page became editable after this refresh was scheduled
   swap(new DOMParser().parseFromString(html, 'text/html'));
 }
 
@@ -52,10 +53,19 @@ export function swap(page) {
     const html = fresh.outerHTML;
     const old = document.querySelector(`[data-live="${name}"]`);
     if (!old || regions.get(name) === html || busy(old)) continue;
-    if (fresh.matches('[data-still]')) { location.reload(); return; } // the document can now be reviewed, which needs other scripts
     regions.set(name, html);
-    replace(old, document.adoptNode(fresh));
+    if (fresh.matches('[data-desk]')) makeEditable(old, fresh);
+    else replace(old, document.adoptNode(fresh));
   }
+}
+
+// makeEditable replaces a document's read-only view with the review form and the dialogs that follow the form. It must
+// not reload the page: a reload cancels a navigation that has just begun, and the user would stay on this page.
+function makeEditable(old, form) {
+  for (const spare of form.querySelectorAll('noscript')) spare.remove(); // DOMParser parses their content as elements
+  while (form.nextSibling) old.after(form.parentNode.lastChild);
+  replace(old, document.adoptNode(form));
+  document.dispatchEvent(new CustomEvent('recto:editable'));
 }
 
 // greet takes the welcome away once the first document is there.
