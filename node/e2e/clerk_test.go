@@ -40,6 +40,12 @@ func waiting(p *process, n int) {
 // one was asked for, it does what a person does: reload.
 func (c *clerk) until(what, expression string) {
 	c.t.Helper()
+	reached := false
+	defer func() {
+		if !reached {
+			c.t.Logf("the browser shows: %s", c.pageState())
+		}
+	}()
 	c.p.until(what, func() bool {
 		now, err := chromedp.Run(c.ctx, chromedp.Evaluate[string](`location.protocol.startsWith('http') ? String(Boolean(`+expression+`)) : 'lost'`))
 		if err == nil && now == "lost" {
@@ -47,6 +53,19 @@ func (c *clerk) until(what, expression string) {
 		}
 		return err == nil && now == "true"
 	})
+	reached = true
+}
+
+// pageState returns the tab's address and the review screen's messages, or the reason why the browser does not respond.
+func (c *clerk) pageState() string {
+	ctx, cancel := context.WithTimeout(c.ctx, 10*time.Second)
+	defer cancel()
+	state, err := chromedp.Run(ctx, chromedp.Evaluate[string](`JSON.stringify([location.href,
+		...[...document.querySelectorAll('[data-saved], [data-ask], dialog[open]')].map((e) => e.textContent.trim())])`))
+	if err != nil {
+		return "nothing: " + err.Error()
+	}
+	return state
 }
 
 // reload loads the page anew. With the line cut it may never be complete: until reloads again.

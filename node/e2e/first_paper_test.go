@@ -245,6 +245,9 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	approve := func(id doc.ID) { // as people do: Enter for each value, and at last for the document
 		t.Helper()
 		c.current()
+		if path := eval[string](b, `location.pathname`); path != "/review/"+string(id) {
+			t.Fatalf("the browser shows %s, want the review screen of %s", path, id) // only that screen returns to the inbox
+		}
 		const open = `document.querySelector('[data-check]:not([data-seen])')`
 		for eval[bool](b, `!!`+open) {
 			name := eval[string](b, fmt.Sprintf(`(() => { const row = %s; (row.querySelector('[data-entry]') ?? row).focus(); return row.id || row.dataset.table; })()`, open))

@@ -12,6 +12,9 @@ let timer = 0;
 let busy = false;
 let tries = 0;
 
+// requestTimeout is how long the review screen waits for a response before it repeats the request, in ms.
+export const requestTimeout = 20000;
+
 // onSent calls f with what became of an entry: {entry, ok, status, body}, or with
 // nothing when only the number of those that wait has changed.
 export const onSent = (f) => listeners.add(f);
@@ -33,7 +36,14 @@ function store() {
   return opening;
 }
 
-async function change(where, mode, act) {
+// Browser storage is only a safety net, and it can fail or stall, for example on a full or busy disk. Neither may stop
+// the review. A stalled write still completes later, and a decision that is sent again changes nothing.
+const storageTimeout = 5000; // ms
+const withTimeout = (promise) => Promise.race([promise, new Promise((done) => { setTimeout(done, storageTimeout); })]);
+const read = (where, act) => transact(where, 'readonly', act).catch(() => undefined);
+const write = (where, act) => withTimeout(transact(where, 'readwrite', act).catch(() => undefined));
+
+async function transact(where, mode, act) {
   const db = await store();
   if (!db) return undefined;
   return new Promise((done) => {
@@ -47,8 +57,8 @@ async function change(where, mode, act) {
 }
 
 // keep remembers what was typed on a document, and kept gives it back; null forgets.
-export const keep = (key, value) => change('typed', 'readwrite', (s) => (value === null ? s.delete(key) : s.put(value, key)));
-export const kept = (key) => change('typed', 'readonly', (s) => s.get(key));
+export const keep = (key, value) => write('typed', (s) => (value === null ? s.delete(key) : s.put(value, key)));
+export const kept = (key) => read('typed', (s) => s.get(key));
 
 // add takes a decision: {id, path, body}. It answers once it is kept.
 export async function add(entry) {
@@ -56,7 +66,7 @@ export async function add(entry) {
   since.set(entry.body.once, performance.now());
   decisions.set(entry.id, { made: performance.now(), heard: Infinity });
   tell();
-  const done = change('sent', 'readwrite', (s) => s.put(entry, entry.body.once));
+  const done = write('sent', (s) => s.put(entry, entry.body.once));
   afterPaint().then(() => soon(0));
   await done;
 }
@@ -66,7 +76,7 @@ export const late = (ms) => pending().filter((entry) => !(performance.now() - si
 
 async function drop(entry) {
   for (const all of [waiting, since, asked]) all.delete(entry.body.once);
-  await change('sent', 'readwrite', (s) => s.delete(entry.body.once));
+  await write('sent', (s) => s.delete(entry.body.once));
 }
 
 // chosen ends the question about an entry, and again sends it once more.
@@ -76,10 +86,10 @@ export function again(entry) { asked.delete(entry.body.once); soon(); }
 // resume takes up what an earlier page of this person left; what others left waits for them.
 let resumed = Promise.resolve();
 export function resume(user) {
-  resumed = change('sent', 'readonly', (s) => s.getAll()).then((left) => {
+  resumed = withTimeout(read('sent', (s) => s.getAll()).then((left) => {
     for (const entry of left ?? []) if (entry.user === user) { waiting.set(entry.body.once, entry); decisions.set(entry.id, { made: 0, heard: Infinity }); }
     if (waiting.size) { tell(); soon(0); }
-  });
+  }));
 }
 
 // unheard counts the decisions that an answer of the node, asked for and given at these times, cannot hold, and those
@@ -136,7 +146,7 @@ async function send() {
 
 async function post({ id, path, body }) {
   try {
-    return await fetch(`/api/v1/documents/${id}/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body), signal: AbortSignal.timeout(20000) });
+    return await fetch(`/api/v1/documents/${id}/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body), signal: AbortSignal.timeout(requestTimeout) });
   } catch { return null; } // no line, or no node
 }
 

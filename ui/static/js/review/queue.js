@@ -1,7 +1,7 @@
 // The documents after this one: claimed, fetched as the server renders them, with
 // their pictures, while a person works on the one before.
 import { onEvent } from '../live.js';
-import { decided, signedOut, unheard } from './outbox.js';
+import { decided, requestTimeout, signedOut, unheard } from './outbox.js';
 import { afterPaint } from './paint.js';
 import { addresses, forget, place, prefetchHeader, shown } from './pictures.js';
 import { prepareDocument } from './prepare.js';
@@ -59,7 +59,7 @@ async function claim(current, wish, n) {
   const skip = [...await decided(), current, at.current, ...ahead.map((a) => a.id), ...later.all(), ...broken];
   const requestedAt = performance.now();
   const answer = await fetch('/api/v1/review/claims', {
-    method: 'POST', headers: { 'Content-Type': 'application/json' },
+    method: 'POST', headers: { 'Content-Type': 'application/json' }, signal: AbortSignal.timeout(requestTimeout),
     body: JSON.stringify({ n, skip: [...new Set(skip)].filter(Boolean), ...asked({ type: wish.type, mine: Boolean(wish.mine), sample: Boolean(wish.sample) }) }),
   });
   if (answer.status === 401) signedOut(requestedAt);
