@@ -10,11 +10,21 @@ module=$(go list -m)
 supported=(node/client node/config node/doc node/extract node/reader)
 # The packages whose types the supported packages expose.
 exposed=(node/cache node/doc/sight node/members node/extract/{choices,decode,items,layout,lesson,locale,page,party,site,structured/symbol,sums,taxes,trees,trust,value})
+# Types that moved from a package into a subpackage and left an alias behind, as SUBPACKAGE.TYPE.
+moved=(node/members/nodeaddr.Address node/reader/limits.Limits)
 
 if ! git rev-parse --quiet --verify "$release^{commit}" >/dev/null; then
 	echo "apidiff: this clone lacks commit $release. Run: git fetch --unshallow" >&2
 	exit 1
 fi
+unmove=
+for type in "${moved[@]}"; do
+	if [ -n "$(git ls-tree "$release" "${type%.*}")" ]; then
+		exposed+=("${type%.*}")
+	else
+		unmove+="s|/${type%.*}\.${type#*.}\b|/${type%/*}.${type#*.}|g;"
+	fi
+done
 if [ ! -f "$cache/complete" ]; then
 	source=$(mktemp -d)
 	trap 'rm -rf "$source"' EXIT
@@ -30,6 +40,15 @@ status=0
 for package in "${supported[@]}" "${exposed[@]}"; do
 	changes=$("$apidiff" -incompatible "$cache/${package//\//-}" "$module/$package")
 	changes=$(grep -v '^- Revision: value changed' <<<"$changes" || true) # the version of extraction, which is meant to change
+	# apidiff does not follow an alias into another package, so it reports every mention of a moved type. Drop those
+	# reports, and compare the fields and methods of the type itself with its new declaration.
+	changes=$(sed -E "$unmove"'s|'"$module/$package"'\.||g; /: changed from (.+) to \1$/d' <<<"$changes")
+	for type in "${moved[@]}"; do
+		if [[ ${type%/*} == "$package" && $unmove == *"/${type%.*}\\."* ]]; then
+			members=$("$apidiff" -incompatible "$cache/${package//\//-}" "$module/${type%.*}")
+			changes+=$(sed -nE "s/^- (\(\*)?${type#*.}[).:].*/\n&/p" <<<"$members")
+		fi
+	done
 	if [[ " ${exposed[*]} " == *" $package "* ]]; then
 		# Here a name has to stay, but it may use a type that moved to node/store: no supported package exposes those.
 		changes=$(sed -E 's|/node/store/|/node/|g; /: changed from (.+) to \1$/d' <<<"$changes")
