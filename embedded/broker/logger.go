@@ -18,17 +18,41 @@ type logger struct {
 
 	mu   sync.Mutex
 	last map[string]time.Time // of a notorious message
+	// firstFailure and lastFailure delimit the present series of failed route handshakes.
+	firstFailure, lastFailure time.Time
 }
 
 func newLogger(log *slog.Logger) *logger {
 	return &logger{log: log, fatal: make(chan error, 1), last: map[string]time.Time{}}
 }
 
+// Errors that are part of every join: until its broker runs, a new node answers on the route port with a temporary
+// certificate, and then not at all.
+const (
+	handshakeFailed = "TLS route handshake error"
+	routeRefused    = "Error trying to connect to route"
+)
+
+// handshakeGrace is how long route handshakes must keep failing before that is an error.
+const handshakeGrace = 5 * time.Second
+
+// handshakesKeepFailing records a failed handshake, and reports whether handshakes have failed for handshakeGrace
+// without a pause of that length.
+func (l *logger) handshakesKeepFailing(now time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if now.Sub(l.lastFailure) > handshakeGrace {
+		l.firstFailure = now
+	}
+	l.lastFailure = now
+	return now.Sub(l.firstFailure) > handshakeGrace
+}
+
 // notorious are errors that come several times a second while another member is
 // away or kept out. Once a minute is enough.
 var notorious = []string{
-	"TLS route handshake error",
-	"Error trying to connect to route",
+	handshakeFailed,
+	routeRefused,
 	"Error flushing",
 }
 
@@ -51,7 +75,9 @@ var normal = []string{
 	"Plaintext passwords detected",
 	"Waiting for routing to be established",
 	"JetStream has not established contact with a meta leader",
-	"Stream state outdated", // after a kill: rebuilt from the blocks
+	"JetStream is not current with the meta leader",
+	"Did not receive all consumer info results", // a broker is starting or away
+	"Stream state outdated",                     // after a kill: rebuilt from the blocks
 	"Recovering stream state from index errored",
 	"Metalayer blocking snapshot", // of a stop
 	"JetStream cluster detected stream remapping",
@@ -78,11 +104,14 @@ func (l *logger) Warnf(format string, v ...any) {
 
 func (l *logger) Errorf(format string, v ...any) {
 	text := fmt.Sprintf(format, v...)
-	if l.quiet(text) {
+	switch {
+	case strings.Contains(text, handshakeFailed) && !l.handshakesKeepFailing(time.Now()), l.quiet(text):
 		l.log.Debug("nats", "text", text)
-		return
+	case strings.Contains(text, routeRefused+" (attempt 1)"):
+		l.log.Info("waiting for the broker of another node", "text", strings.TrimPrefix(text, routeRefused+" (attempt 1): "))
+	default:
+		l.log.Error("nats", "text", text)
 	}
-	l.log.Error("nats", "text", text)
 }
 
 func (l *logger) Fatalf(format string, v ...any) {

@@ -32,10 +32,11 @@ func (m *Members) Check(ctx context.Context) {
 	m.setPartHealth(ctx, PartLog, logErr)
 	if health != nil && logErr == nil && b.Enabled() {
 		// A successful write shows that this node works, regardless of what the broker reports about its replicas.
-		text := health.Error()
+		text := "some of its replicas are still being updated"
 		m.behind.Store(&text)
 		if m.appliance.Ready.Set(PartBroker, partBehind, text) {
-			m.log.Info("node component is lagging", "part", PartBroker, "detail", health)
+			m.log.Info("node component is catching up", "part", PartBroker)
+			m.log.Debug("broker lag", "detail", health)
 		}
 	} else {
 		m.setPartHealth(ctx, PartBroker, health)
@@ -57,7 +58,10 @@ func (m *Members) setPartHealth(ctx context.Context, part string, err error) {
 	if part == PartBroker {
 		m.behind.Store(nil)
 	}
-	if m.appliance.Ready.Set(part, state, detail) {
+	switch changed := m.appliance.Ready.Set(part, state, detail); {
+	case changed && err == nil:
+		m.log.Info("node component is healthy", "part", part)
+	case changed:
 		m.log.Warn("node component health changed", "part", part, "state", state, "error", err)
 	}
 }
