@@ -32,6 +32,8 @@ type joinAnswer struct {
 	Level   int      `json:"level"`
 	Members []Member `json:"members"`
 	Up      []string `json:"up"` // node IDs of those that answer
+
+	Info []byte `json:"info,omitempty"` // see Config.JoinInfo
 }
 
 // greeting is what anybody may know: it measures the way and the clock.
@@ -254,6 +256,9 @@ func (c *Cluster) answerJoin(q joinRequest, csr *x509.CertificateRequest) (joinA
 		}
 	}
 	if q.Check {
+		if c.cfg.JoinInfo != nil {
+			a.Info = c.cfg.JoinInfo(c)
+		}
 		return a, nil
 	}
 	var err error

@@ -47,6 +47,11 @@ type Config struct {
 	Skills    []string
 	Workers   int
 
+	// JoinInfo, if set, returns what the leader sends to a machine that wants to join. CheckJoin, if set, receives
+	// that on the joining machine, or nil from an earlier release. Its error ends the join before the token is used.
+	JoinInfo  func(*Cluster) []byte
+	CheckJoin func(ctx context.Context, info []byte) error
+
 	Dial   func(ctx context.Context, network, addr string) (net.Conn, error) // to others; nil: net.Dialer
 	Clock  func() time.Time                                                  // nil: time.Now
 	Logger *slog.Logger

@@ -54,7 +54,7 @@ func Join(ctx context.Context, cfg Config, addr, tokenText string) (Joined, erro
 		err = errors.Join(err, os.Remove(db), syncDir(cfg.Dir))
 	}
 	switch {
-	case err == nil, errors.As(err, new(*Refusal)):
+	case err == nil, j.refused != nil, errors.As(err, new(*Refusal)):
 		return joined, err
 	default:
 		return joined, fmt.Errorf("join: %w", err)
@@ -67,6 +67,7 @@ type joiner struct {
 	store             *store
 	addr, pin, secret string
 	bad               error // what is wrong with the token: a member needs none
+	refused           error // of Config.CheckJoin
 	bell              *doorbell
 	csr               []byte
 	id                string
@@ -109,6 +110,11 @@ func (j *joiner) run(ctx context.Context) (Joined, error) {
 	checked, err := j.ask(ctx, true)
 	if err != nil {
 		return Joined{}, err
+	}
+	if j.cfg.CheckJoin != nil {
+		if j.refused = j.cfg.CheckJoin(ctx, checked.Info); j.refused != nil {
+			return Joined{}, j.refused
+		}
 	}
 	if err := j.reachAll(ctx, checked); err != nil {
 		return Joined{}, err

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"time"
 
@@ -21,7 +22,14 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, after time.Time) error {
 			gaps.Add("files that are damaged on every node were left out (see recto health)")
 		}
 	}
-	return backup.Write(ctx, w, n.store, backup.Source{Version: n.build.Version, Node: n.id.Node, Control: n.members.Control().Backup, Referenced: batches.Prefix}, after)
+	source := backup.Source{
+		Version: n.build.Version, Node: n.id.Node, Control: n.members.Control().Backup, Referenced: batches.Prefix,
+		Index: n.record.BackupIndex(),
+	}
+	if cluster, differs := n.storeGuard.Status(); differs {
+		source.Incomplete = []string{fmt.Sprintf("it was made by a node that does not use the cluster's store, %s (see recto health)", cluster)}
+	}
+	return backup.Write(ctx, w, n.store, source, after)
 }
 
 // Restored says what a restore brought back.
@@ -66,6 +74,9 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 	if err == nil {
 		n.learner.Load(ctx)
 		err = n.batches.Sweep(ctx)
+	}
+	if err == nil {
+		report.MissingOriginals, err = restore.MissingOriginals(ctx, n.store, n.record.IsErased)
 	}
 	return out, err
 }

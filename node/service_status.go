@@ -32,7 +32,9 @@ func (s statusAdapter) Missing() []string { return s.n.parts.missing() }
 // connections are omitted for callers with a limited access scope.
 func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 	missing, engines := s.n.parts.missing(), s.n.parts.engines()
+	store := s.n.storeGuard.Own.String()
 	if sight.FromContext(ctx).IsRestricted() { // details and connections reveal documents of all types
+		store = ""
 		for i := range engines {
 			engines[i].Detail = ""
 		}
@@ -42,7 +44,7 @@ func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 	return api.NodeStatus{
 		Node: s.n.id.Node, Name: s.n.cfg.Address().DisplayName(), Cluster: s.n.id.Cluster, Version: s.n.build.Version, Commit: s.n.build.Commit,
 		StartedAt: s.n.started, Ready: len(missing) == 0, Missing: missing, Engines: engines,
-		Models: s.n.reader.Models(),
+		Models: s.n.reader.Models(), Store: store,
 		Limits: api.Limits{MaxBytes: s.n.cfg.Limits.MaxBytes, MaxPages: s.n.cfg.Limits.MaxPages, MaxPixels: int64(s.n.cfg.Limits.MaxPixels)},
 	}, nil
 }

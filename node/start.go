@@ -34,6 +34,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{"data folder", n.openData},
 		{partControl, n.startControl},
 		{partBlobs, n.startBlobs},
+		{"store location", n.startStoreSync},
 		{partIndex, n.startRecord},
 		{partModels, n.startReading},
 		{partLearning, n.prepareLearning},
@@ -66,6 +67,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 	}
 	checks := background.New()
 	checks.Every(checkPeriod, n.checkHealth)
+	checks.Every(samplePeriod, n.sampleOriginals)
 	checks.Every(lastUsedSavePeriod, n.saveLastUsed)
 	n.onStop("checks", func(context.Context) error { checks.Stop(); return nil })
 	// A stop first lets the requests under way end, while all they need is there.
@@ -88,7 +90,13 @@ func (n *Node) openData(context.Context) error {
 }
 
 func (n *Node) startControl(ctx context.Context) error {
-	m, err := members.Open(ctx, n.membersConfig())
+	if err := n.openStoreGuard(); err != nil {
+		return err
+	}
+	cfg := n.membersConfig()
+	cfg.JoinInfo = func(state members.State) []byte { return n.storeGuard.JoinInfo(state) }
+	cfg.CheckJoin = n.storeGuard.CheckJoin
+	m, err := members.Open(ctx, cfg)
 	if err != nil {
 		return err
 	}

@@ -12,24 +12,25 @@ import (
 
 // OpenBucket opens the bucket that cfg names.
 func OpenBucket(ctx context.Context, cfg config.Config) (blob.Bucket, error) {
+	bucket, err := newBucket(cfg)
+	if err != nil {
+		return nil, err
+	}
+	return bucket, bucket.Prepare(ctx)
+}
+
+// newBucket returns the bucket that cfg names, without contacting its server.
+func newBucket(cfg config.Config) (blob.Bucket, error) {
 	spool := filepath.Join(cfg.Data, "spool")
 	if c := cfg.Blob.Azure; cfg.Blob.Kind == "azure" {
-		s, err := azure.New(azure.Config{URL: c.URL, Key: c.Secret(), CAFile: c.CAFile, Create: c.Create, Spool: spool})
-		if err != nil {
-			return nil, err
-		}
-		return s, s.Prepare(ctx)
+		return azure.New(azure.Config{URL: c.URL, Key: c.Secret(), CAFile: c.CAFile, Create: c.Create, Spool: spool})
 	}
 	c := cfg.Blob.S3
-	s, err := blob.NewS3(blob.S3Config{
+	return blob.NewS3(blob.S3Config{
 		Endpoint: c.Endpoint, Bucket: c.Bucket, Prefix: c.Prefix, Region: c.Region,
 		AccessKey: c.AccessKey, SecretKey: c.Secret(), PlainHTTP: c.PlainHTTP, CAFile: c.CAFile,
 		Create: c.Create, Spool: spool,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return s, s.Prepare(ctx)
 }
 
 // startBlobs opens what keeps bytes: this machine's disk, the disks of all
@@ -37,6 +38,9 @@ func OpenBucket(ctx context.Context, cfg config.Config) (blob.Bucket, error) {
 // be reached does not end the start: the node says so, and several members' disks
 // stand in for it.
 func (n *Node) startBlobs(ctx context.Context) error {
+	if err := n.storeGuard.CheckStart(ctx, n.members.State(), n.members.IsSingleNode()); err != nil {
+		return err
+	}
 	local, err := blob.OpenFiles(filepath.Join(n.cfg.Data, "blobs"))
 	if err != nil {
 		return err
@@ -53,12 +57,9 @@ func (n *Node) startBlobs(ctx context.Context) error {
 	}
 	n.onStop("copies", func(context.Context) error { return n.copies.Close() })
 	n.store = n.copies
-	if n.cfg.Blob.Kind != "files" {
-		bucket, err := OpenBucket(ctx, n.cfg)
-		if bucket == nil {
-			return err
-		}
-		standby := copies.OpenStandby(copies.StandbyConfig{Primary: bucket, Backup: n.copies, Logger: n.log.With("component", "bucket")})
+	if n.bucket != nil {
+		err := n.bucket.Prepare(ctx)
+		standby := copies.OpenStandby(copies.StandbyConfig{Primary: n.bucket, Backup: n.copies, Logger: n.log.With("component", "bucket")})
 		n.onStop("bucket", func(context.Context) error { return standby.Close() })
 		n.store = standby
 		n.parts.check(partBlobs, err)

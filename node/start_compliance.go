@@ -20,7 +20,7 @@ import (
 // documentation.
 func (n *Node) reviewAndComplianceRoutes() []api.Route {
 	procedureDocs := procedure.Site{
-		Auth: n.auth, Status: statusAdapter{n}.Status, Members: clusterAdmin{n.members}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
+		Auth: n.auth, Status: statusAdapter{n}.Status, Members: clusterAdmin{n.members, n.storeGuard}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
 	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName, AccountName: n.auth.AccountName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{

@@ -41,12 +41,19 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		return health.Facts{}, fmt.Errorf("get the cluster status: %w", err)
 	}
 	overview, _ := n.db.Index().Overview(time.Now().UTC()) // empty if the index cannot be read; readiness reports that
-	return health.Facts{Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState}, nil
+	return health.Facts{
+		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState,
+		Removed: n.members.Control().Status().Removed != "",
+	}, nil
 }
 
 // collectLocalFacts examines this node's disk, certificate, audit log and archive.
 func (n *Node) collectLocalFacts(ctx context.Context) health.NodeFacts {
 	facts := health.NodeFacts{CertificateExpiry: n.server.CertificateExpiry()}
+	facts.Store, facts.Bucket, facts.MissingOriginals = n.storeGuard.Own.String(), n.bucket != nil, len(n.originals.Missing())
+	if cluster, differs := n.storeGuard.Status(); differs {
+		facts.ClusterStore, facts.ClusterStoreID = cluster.String(), cluster.ID
+	}
 	if free, err := durable.FreeBytes(n.cfg.Data); err == nil { // readiness reports a disk that cannot be used
 		facts.Disk = health.DiskStatus(free, n.cfg.Limits.MinFree)
 	}

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
@@ -14,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/location"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -125,7 +128,10 @@ func (n *Node) checkHealth(ctx context.Context) {
 	if errors.Is(context.Cause(ctx), context.Canceled) {
 		return // the node is stopping
 	}
-	if n.parts.check(partBlobs, err) {
+	switch changed := n.parts.check(partBlobs, err); {
+	case changed && err == nil:
+		n.log.Info("node component is healthy", "part", partBlobs)
+	case changed:
 		n.log.Warn("component health changed", "part", partBlobs, "error", err)
 	}
 	n.members.Check(ctx)
@@ -154,7 +160,21 @@ func (r readiness) Works(part string) bool { return r.p.ok(part) }
 func (r readiness) Missing() []string { return r.p.missing() }
 
 // clusterAdmin adapts cluster membership to api.Cluster.
-type clusterAdmin struct{ *members.Members }
+type clusterAdmin struct {
+	*members.Members
+	store *location.Guard
+}
+
+// Token creates a join token, with a note if the new node needs storage settings. It implements api.Cluster.
+func (c clusterAdmin) Token(ctx context.Context, ttl time.Duration, by string) (doc.JoinToken, error) {
+	token, err := c.Members.Token(ctx, ttl, by)
+	if store := c.store.Cluster(c.State()); err == nil && store.IsBucket() {
+		note := fmt.Sprintf("This cluster stores originals in %s. The new node is refused unless its configuration (--config) "+
+			"has the same [blob] settings: %s.", store.Location, store.Settings())
+		token.Note = strings.TrimSpace(note + " " + token.Note)
+	}
+	return token, err
+}
 
 // Remove starts removing the node with the given ID from the cluster. It implements api.Cluster.
 func (c clusterAdmin) Remove(ctx context.Context, id string, o api.RemoveOptions) error {

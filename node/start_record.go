@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/location"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/search/pages"
@@ -25,6 +26,10 @@ type recordParts struct {
 	db     *cache.DB
 	pages  *pages.Store // full-text search index
 	record *record.Log
+
+	bucket     blob.Bucket // nil if the store is the data folder
+	storeGuard *location.Guard
+	originals  record.OriginalsSample
 
 	batches *batches.Service // numbered export batches
 }

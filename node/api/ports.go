@@ -133,6 +133,8 @@ type NodeStatus struct {
 	Engines   []Engine        `json:"engines"`
 	Models    []string        `json:"models"` // name@sha256:…
 	Limits    Limits          `json:"limits"`
+
+	Store string `json:"store,omitempty"` // where this node stores originals
 }
 
 // Engine is a part of the node with a life of its own: broker, blob store …

@@ -53,6 +53,8 @@ type Status struct {
 		MaxPages  int   `json:"max_pages"`
 		MaxPixels int64 `json:"max_pixels"`
 	} `json:"limits"`
+
+	Store string `json:"store,omitempty"` // where the node stores originals; empty from earlier releases
 }
 
 // Engine is a part of a node with a life of its own.

@@ -84,6 +84,8 @@ type Blob struct {
 	Kind  string `toml:"kind"` // files, s3 or azure
 	S3    S3     `toml:"s3"`
 	Azure Azure  `toml:"azure"`
+	// Replaces is the ID of the cluster's present store, which confirms that this store takes its place.
+	Replaces string `toml:"replaces"`
 }
 
 // Azure reaches a container of Azure Blob Storage.

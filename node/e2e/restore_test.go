@@ -142,20 +142,12 @@ func TestRestore_ChainIntoAnEmptyNode(t *testing.T) {
 	_, err2 := from.AddUser(ctx, "carla", "reviewer")
 	_, err3 := to.AddUser(ctx, "rescue", "admin")
 	from.must(err1, err2, err3, from.Call(ctx, http.MethodPut, "/api/v1/backups/nightly", map[string]string{"address": t.TempDir()}, nil))
-	var full []byte
-	from.site.Until("the processed document is archived", func(context.Context) bool {
-		full = from.backUp(nil)
-		return bytes.Contains(full, []byte(`"state":"done"`))
-	})
+	full := from.backUp(nil)
 	from.must(from.DeleteUser(ctx, "carla"), from.SetRole(ctx, "bert", "operator"))
 	second := from.backUp(full)
 	_, err := from.Erase(ctx, id)
 	from.must(err)
-	var third []byte
-	from.site.Until("the tombstone is archived", func(context.Context) bool {
-		third = from.backUp(second)
-		return bytes.Contains(third, []byte(`"state":"erased"`))
-	})
+	third := from.backUp(second)
 
 	wantRefused := func(raw []byte, missing string) {
 		t.Helper()

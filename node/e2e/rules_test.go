@@ -79,6 +79,7 @@ var layers = map[string][]string{
 	"node/store/backup":         {"node/doc", "node/store/blob"},
 	"node/store/restore":        {"node/doc", "node/store/setting", "node/store/backup", "node/store/blob", "node/auth", "node/compliance/retention", "cluster", "embedded/durable"},
 	"node/store/record":         {"node/doc", "node/intake", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background", "embedded/durable"},
+	"node/store/location":       {"node/doc", "node/store/setting", "node/store/blob", "embedded/durable"},
 	"node/store/queue":          {"node/doc"},
 	"node/store/blob":           {"node/doc", "embedded/durable", "node/store/blob"},
 	"node/store/setting":        {"node/doc", "cluster"}, // only settingtest imports cluster

@@ -27,6 +27,9 @@ const (
 // BackupKind is the kind of connection that makes scheduled backups.
 const BackupKind = "backups"
 
+// codeRemoved is the code of the only problem that a removed node reports.
+const codeRemoved = "removed"
+
 // NodeFacts are the facts that only a node itself can collect. Nodes exchange them; earlier versions send none.
 type NodeFacts struct {
 	Disk Status `json:"disk,omitempty"` // see DiskStatus
@@ -34,6 +37,14 @@ type NodeFacts struct {
 	CertificateExpiry time.Time `json:"certificate_expiry,omitzero"`
 	AuditError        string    `json:"audit_error,omitempty"` // why the audit log cannot be written
 	Unarchived        int       `json:"unarchived,omitempty"`  // documents whose records could not be archived
+
+	Store  string `json:"store,omitempty"`  // where the node stores originals
+	Bucket bool   `json:"bucket,omitempty"` // that store is an object store
+	// ClusterStore and ClusterStoreID identify the cluster's store. They are set only if the node uses another store.
+	ClusterStore   string `json:"cluster_store,omitempty"`
+	ClusterStoreID string `json:"cluster_store_id,omitempty"`
+	// MissingOriginals is the number of sampled documents whose originals the node cannot find.
+	MissingOriginals int `json:"missing_originals,omitempty"`
 }
 
 // Facts is everything that the checks examine, apart from the connections.
@@ -43,6 +54,7 @@ type Facts struct {
 	// BackupAges holds the age of the last good backup by schedule name. It is negative if there is no backup yet.
 	BackupAges map[string]time.Duration
 	Documents  map[doc.State]int // number of documents in each state
+	Removed    bool              // the cluster has removed this node
 }
 
 // DiskStatus classifies a disk with the given free bytes. Uploads are refused once only minFree bytes are left.
@@ -74,9 +86,17 @@ func (l *problemList) add(check Check, severity Status, code string, node *doc.N
 func evaluate(f Facts) []Problem {
 	var l problemList
 	for _, node := range f.Cluster.Members {
+		if node.ID == f.Cluster.Self && (f.Removed || node.State == doc.MemberRemoved) { // its view of the others is outdated
+			l.add(Nodes, Critical, codeRemoved, &node, "%s was removed from the cluster: stop it. "+
+				"To use the machine again, empty its data folder and join it as a new node.", node.Name)
+			return l
+		}
+	}
+	for _, node := range f.Cluster.Members {
 		switch {
-		case node.State == doc.MemberRemoved && node.ID != f.Cluster.Self:
+		case node.State == doc.MemberRemoved:
 		case node.Up:
+			l.checkStore(&node, f)
 			l.checkNode(&node, f.Cluster)
 			l.checkStorage(&node, f.Nodes[node.ID])
 			l.checkCertificates(&node, f.Nodes[node.ID], f.Cluster.At)
@@ -95,7 +115,7 @@ func evaluate(f Facts) []Problem {
 func (l *problemList) addUnreachable(node *doc.Node, hasLeader bool) {
 	format := "%s has been unreachable since %s: start it. It can be replaced once a majority of the nodes is reachable."
 	if hasLeader {
-		format = "%s has been unreachable since %s: start it; if it is permanently lost, add a new node and remove this one."
+		format = "%s has been unreachable since %s: start it; if it is permanently lost, remove it and then add a new node."
 	}
 	l.add(Nodes, Warning, "member_down", node, format, node.Name, node.SeenAt.UTC().Format("2006-01-02 15:04 UTC"))
 }
@@ -156,7 +176,8 @@ func (l *problemList) checkCertificates(node *doc.Node, facts NodeFacts, now tim
 // countVoters returns the number of nodes that count towards the quorum, and how many of them are reachable.
 func countVoters(v doc.ClusterView) (all, up int) {
 	for _, node := range v.Members {
-		if node.State == doc.MemberActive || node.State == doc.MemberDraining || node.Role == "leader" || node.Role == "voter" {
+		hasVote := (node.Role == "leader" || node.Role == "voter") && node.State != doc.MemberRemoved
+		if node.State == doc.MemberActive || node.State == doc.MemberDraining || hasVote {
 			all++
 			if node.Up {
 				up++
@@ -164,6 +185,17 @@ func countVoters(v doc.ClusterView) (all, up int) {
 		}
 	}
 	return all, up
+}
+
+// ReachableLogCopies returns the number of replicas of the document log that are on reachable nodes.
+func ReachableLogCopies(v doc.ClusterView) int {
+	n := 0
+	for _, node := range v.Members {
+		if node.Up && node.LogCopy && node.State != doc.MemberRemoved {
+			n++
+		}
+	}
+	return min(n, v.Log.Replicas)
 }
 
 // formatNodes returns a number of nodes with the noun.

@@ -20,7 +20,7 @@ const (
 	Nodes        Check = "nodes"        // every node is reachable and ready, with a correct clock and version
 	Quorum       Check = "quorum"       // a majority of the nodes is reachable, with one to spare
 	Copies       Check = "copies"       // files and the document log have all their copies
-	Integrity    Check = "integrity"    // no stored file is damaged beyond repair
+	Integrity    Check = "integrity"    // all nodes use one store, and no stored file is missing or damaged
 	Disk         Check = "disk"         // every node has free disk space
 	Certificates Check = "certificates" // no certificate has expired or is about to
 	Backups      Check = "backups"      // scheduled backups succeed and are recent

@@ -107,7 +107,10 @@ func (m *Monitor) Report() Report {
 	m.mu.Lock()
 	problems, backupAges, checkedAt := m.problems, m.facts.BackupAges, m.checkedAt
 	m.mu.Unlock()
-	return NewReport(slices.Concat(problems, CheckConnections(m.connections(), backupAges)), checkedAt, m.now())
+	if len(problems) == 0 || problems[0].Code != codeRemoved {
+		problems = slices.Concat(problems, CheckConnections(m.connections(), backupAges))
+	}
+	return NewReport(problems, checkedAt, m.now())
 }
 
 // Facts returns the facts that were collected last. The caller must not modify them.

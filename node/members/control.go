@@ -77,11 +77,16 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	if err != nil {
 		return cluster.Config{}, err
 	}
-	return cluster.Config{
+	control := cluster.Config{
 		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
 		Skills: []string{skillOCR, skillRenew, skillAccessScope}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
-	}, nil
+		CheckJoin: cfg.CheckJoin,
+	}
+	if cfg.JoinInfo != nil {
+		control.JoinInfo = func(c *cluster.Cluster) []byte { return cfg.JoinInfo(State{c}) }
+	}
+	return control, nil
 }
 
 // StoredName returns the name that the stopped node with the given ID last had, or "" if it has not run in dataDir.

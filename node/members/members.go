@@ -40,6 +40,10 @@ type Config struct {
 	// created. Zero means three minutes, or one minute for a short log.
 	HolderPatience time.Duration
 
+	// JoinInfo returns what a joining node must agree with, and CheckJoin checks that on the joining node.
+	JoinInfo  func(State) []byte
+	CheckJoin func(ctx context.Context, info []byte) error
+
 	// End terminates the process after a failure that only a restart can fix.
 	End func(reason error)
 	// Removed is called when the cluster has removed this node.

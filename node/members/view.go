@@ -169,6 +169,9 @@ func (m *Members) NodeFacts() map[string]health.NodeFacts {
 	facts := map[string]health.NodeFacts{m.cfg.Node: m.appliance.Facts()}
 	for _, o := range m.otherNodes() {
 		if status, up := m.peerStatuses.get(o.ID); up {
+			if status.Facts.Store == "" { // earlier releases report only the kind of store
+				status.Facts.Bucket = status.Copies.Kind != "files"
+			}
 			facts[o.ID] = status.Facts
 		}
 	}

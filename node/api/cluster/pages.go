@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -40,7 +41,7 @@ func (s *server) clusterPage(c *api.Request) error {
 	}
 	view := ui.Cluster{
 		Frame: c.Frame("cluster"), ID: v.ID, Advice: v.Advice, Goal: v.Goal, Level: v.Level, LevelUp: v.LevelUp,
-		Log:    ui.LogState{Replicas: v.Log.Replicas, Want: v.Log.Want, Leader: names[v.Log.Leader], Works: v.Log.Works, LastSeq: v.Log.LastSeq},
+		Log:    ui.LogState{Replicas: health.ReachableLogCopies(v), Want: v.Log.Want, Leader: names[v.Log.Leader], Works: v.Log.Works, LastSeq: v.Log.LastSeq},
 		Copies: ui.CopiesState{Kind: v.Copies.Kind, Whole: v.Copies.Whole, Want: v.Copies.Want, Due: v.Copies.Due, Checked: v.Copies.Checked, Healed: v.Copies.Healed, Round: v.Copies.Round},
 	}
 	for _, w := range v.Workers {

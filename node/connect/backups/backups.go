@@ -11,6 +11,7 @@ import (
 	"embed"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"net/url"
 	"path/filepath"
 	"slices"
@@ -168,6 +169,12 @@ type scheduleState struct {
 	Tried time.Time `json:"tried,omitzero"` // start of the last failed backup
 	Away  bool      `json:"away,omitempty"` // the destination was unusable at that failure
 
+	// Checked is set if the last stored backup passed the check against the document index, so that the next may
+	// continue it. Releases up to 0.9.0 made no such check.
+	Checked    bool      `json:"checked,omitempty"`
+	Incomplete int       `json:"incomplete,omitempty"` // number of incomplete backups since the last successful one
+	Partial    [2]string `json:"partial,omitzero"`     // file names of the last two of them, oldest first
+
 	History *history `json:"history,omitempty"` // nil until the destination has been listed
 }
 
@@ -199,7 +206,7 @@ func (m scheduleState) forSettings(s Schedule) scheduleState {
 }
 
 // due reports whether a backup should start now. The first backup is due at once, later ones daily at timeOfDay
-// (HH:MM). After a failure it waits for retryDelay.
+// (HH:MM). After a failure it waits for the delay, but an incomplete backup does not postpone the daily one.
 func (m scheduleState) due(timeOfDay string, now time.Time) bool {
 	clock, err := time.Parse("15:04", timeOfDay)
 	if err != nil {
@@ -209,7 +216,7 @@ func (m scheduleState) due(timeOfDay string, now time.Time) bool {
 	if last.After(now) {
 		last = last.AddDate(0, 0, -1)
 	}
-	return m.Good.Before(last) && now.Sub(m.Tried) >= retryDelay
+	return m.Good.Before(last) && (now.Sub(m.Tried) >= m.delay() || m.Incomplete > 0 && m.Tried.Before(last))
 }
 
 // Run makes a backup whenever one is due, until ctx ends or a backup fails. It implements connect.System.
@@ -231,9 +238,13 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 			}
 			continue
 		}
-		err := s.createBackup(ctx, t.Backup, state.Good, now)
+		err := s.createBackup(ctx, t.Backup, state.base(), now)
 		if ctx.Err() != nil {
 			return ctx.Err()
+		}
+		if incomplete, ok := errors.AsType[*incompleteError](err); ok {
+			state = state.withIncomplete(ctx, s, incomplete.name)
+			state.History = state.History.withListing(ctx, s)
 		}
 		if err != nil {
 			state.Tried, state.Away = now, s.Test(ctx) != nil
@@ -242,6 +253,7 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 			return state.describeFailure(err)
 		}
 		state.Good, state.Tried = now, time.Time{}
+		state.Checked, state.Incomplete, state.Partial = true, 0, [2]string{}
 		state.History, listed = state.History.withListing(ctx, s), now
 		t.SaveState(ctx, state)
 	}
@@ -250,6 +262,9 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 
 // describeFailure wraps a backup error in a message that states when the last successful backup was made.
 func (m scheduleState) describeFailure(err error) error {
+	if errors.As(err, new(*incompleteError)) {
+		return doc.NewCause("backup_incomplete", "the last backup is incomplete, so no earlier backup is deleted", "%[1]s", err.Error())
+	}
 	if m.Good.IsZero() {
 		return doc.NewCause("no_backup", "there is no backup yet", "%[1]s", err.Error())
 	}

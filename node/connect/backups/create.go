@@ -20,7 +20,7 @@ type backupWriter func(ctx context.Context, w io.Writer, after time.Time) error
 
 // createBackup makes one scheduled backup, full or incremental: it stores the backup at the destination, verifies
 // it and deletes expired backups. write produces the backup's content. lastSuccess is the start time of the last
-// successful backup.
+// successful backup. A backup that was stored but lacks objects yields an *incompleteError.
 func (s Schedule) createBackup(ctx context.Context, write backupWriter, lastSuccess, now time.Time) error {
 	dest, err := s.openDestination()
 	if err != nil {
@@ -35,12 +35,22 @@ func (s Schedule) createBackup(ctx context.Context, write backupWriter, lastSucc
 	if full {
 		after = time.Time{}
 	}
-	checksum, err := s.storeBackup(ctx, dest, name, func(ctx context.Context, w io.Writer) error { return write(ctx, w, after) })
+	var incomplete error
+	checksum, err := s.storeBackup(ctx, dest, name, func(ctx context.Context, w io.Writer) error {
+		err := write(ctx, w, after)
+		if errors.Is(err, backup.ErrIncomplete) {
+			incomplete, err = err, nil
+		}
+		return err
+	})
 	if err != nil {
 		return err
 	}
 	if err := verifyChecksum(ctx, dest, name, checksum); err != nil {
 		return errors.Join(err, dest.remove(context.WithoutCancel(ctx), name))
+	}
+	if incomplete != nil {
+		return &incompleteError{name, incomplete}
 	}
 	for _, n := range s.expiredBackups(append(existing, name)) {
 		if err := dest.remove(ctx, n); err != nil {

@@ -21,6 +21,8 @@ type RestoreReport struct {
 	SetUpAgain []SetupItem `json:"set_up_again"` // settings that the node cannot decrypt
 	// Incomplete lists why the backup may lack objects, as recorded when it was made.
 	Incomplete []string `json:"incomplete,omitempty"`
+	// MissingOriginals holds the IDs of the documents whose originals are neither in the backups nor on the node.
+	MissingOriginals []string `json:"missing_originals,omitempty"`
 }
 
 // KeptItem is a setting or document that a restore left unchanged, because the node's own version took precedence
@@ -86,6 +88,9 @@ func (r RestoreReport) Summary() string {
 	}
 	if len(setUp) > 0 {
 		parts = append(parts, "set up again: "+abbreviate(setUp))
+	}
+	if n := len(r.MissingOriginals); n > 0 {
+		parts = append(parts, fmt.Sprintf("missing originals: %d", n))
 	}
 	return strings.Join(parts, "; ")
 }

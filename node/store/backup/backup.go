@@ -1,12 +1,12 @@
 // Package backup writes and reads backups. A backup is a tar stream of all objects in the blob store, or those
 // added since an earlier backup, followed by the control state and an end marker with the counts, so that
 // truncation is detected. Objects are immutable, so a backup of a running node is consistent: an object that
-// arrives during the backup is either included completely or not at all.
+// arrives during the backup is either included completely or not at all. A backup is checked against the document
+// index, and names the documents whose originals it lacks.
 package backup
 
 import (
 	"archive/tar"
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -15,7 +15,6 @@ import (
 	"io"
 	"path"
 	"strings"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
@@ -28,101 +27,6 @@ const (
 	endName       = "end.json"
 	maxControl    = 256 << 20 // bytes; the control state is kilobytes
 )
-
-// maxClockSkew is how far the clocks of nodes may differ. An incremental backup starts that much earlier; objects
-// that end up in both backups do no harm.
-const maxClockSkew = time.Hour
-
-// Source identifies the node that is backed up and provides the function that writes its control state.
-type Source struct {
-	Version string // of the program
-	Node    string
-	Control func(io.Writer) error
-	// Referenced, if set, is the key prefix of objects that the control state needs. They are listed after the
-	// control state is captured, so that those added during the backup are included.
-	Referenced string
-}
-
-// Write writes all objects of store and the control state to w. If after is not zero, the backup is incremental:
-// it contains only the objects added since a backup that started at that time.
-//
-// If ctx was made by blob.AllowGaps, Write leaves out damaged objects and those that only unreachable nodes hold.
-// It then finishes the backup, marks it as incomplete, and returns ErrIncomplete.
-func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, after time.Time) error {
-	tw := tar.NewWriter(w)
-	manifest := Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
-	since := after
-	if !after.IsZero() {
-		since = after.Add(-maxClockSkew)
-	}
-	writeObject := func(i blob.Info) error {
-		if strings.HasPrefix(i.Key, "check/") { // a temporary health check object
-			return nil
-		}
-		f, err := store.Open(ctx, i.Key)
-		if gaps := blob.GapsOf(ctx); gaps != nil && errors.Is(err, blob.ErrDamaged) {
-			gaps.Add(i.Key + " is damaged and was left out")
-			return nil
-		}
-		if err != nil {
-			return fmt.Errorf("back up %s: %w", i.Key, err)
-		}
-		defer f.Close()
-		manifest.Objects++
-		if err := tw.WriteHeader(&tar.Header{Name: objectsPrefix + i.Key, Size: f.Size(), Mode: 0o600, ModTime: i.Modified}); err != nil {
-			return err
-		}
-		_, err = io.Copy(tw, blob.Reader(f))
-		return err
-	}
-	err := blob.ListSince(ctx, store, since, func(i blob.Info) error {
-		if from.Referenced != "" && strings.HasPrefix(i.Key, from.Referenced) {
-			return nil
-		}
-		return writeObject(i)
-	})
-	if err != nil {
-		return err
-	}
-	var control bytes.Buffer
-	if err := from.Control(&control); err != nil {
-		return fmt.Errorf("back up control state: %w", err)
-	}
-	if from.Referenced != "" {
-		err := store.List(ctx, from.Referenced, "", func(i blob.Info) error {
-			if i.Modified.Before(since) {
-				return nil
-			}
-			return writeObject(i)
-		})
-		if err != nil {
-			return err
-		}
-	}
-	manifest.Incomplete = blob.GapsOf(ctx).Reasons()
-	last, err := json.Marshal(manifest)
-	if err != nil {
-		return err
-	}
-	for _, e := range []struct {
-		name string
-		body []byte
-	}{{controlName, control.Bytes()}, {endName, last}} {
-		if err := tw.WriteHeader(&tar.Header{Name: e.name, Size: int64(len(e.body)), Mode: 0o600, ModTime: manifest.At}); err != nil {
-			return err
-		}
-		if _, err := tw.Write(e.body); err != nil {
-			return err
-		}
-	}
-	if err := tw.Close(); err != nil || len(manifest.Incomplete) == 0 {
-		return err
-	}
-	return fmt.Errorf("%w: %s", ErrIncomplete, strings.Join(manifest.Incomplete, "; "))
-}
-
-// ErrIncomplete reports a backup that was written to its end but may lack objects.
-var ErrIncomplete = errors.New("the backup may be incomplete")
 
 // Objects is the subset of blob.Store that is needed to restore a backup.
 type Objects interface {

@@ -22,6 +22,11 @@ type Manifest struct {
 	After   time.Time `json:"after,omitzero"` // when its base began; zero for a full backup
 
 	Incomplete []string `json:"incomplete,omitempty"` // why objects may be missing
+
+	// Checked is set if the backup was compared with the document index, which releases up to 0.9.0 did not do.
+	Checked bool `json:"checked,omitempty"`
+	// MissingOriginals lists the documents whose originals the backup lacks, up to maxMissing of them.
+	MissingOriginals []doc.ID `json:"missing_originals,omitempty"`
 }
 
 // ReadManifest returns the manifest of a backup. If r is an io.Seeker, the

@@ -50,13 +50,18 @@ func (a archive) Write(ctx context.Context, b Batch) error {
 	return nil
 }
 
+// encodeRevision returns the key and the content of the object that archives r.
+func encodeRevision(r doc.Record) (key string, body []byte, err error) {
+	body, err = json.Marshal(r)
+	sum := sha256.Sum256(body)
+	return fmt.Sprintf("%s%s/%010d-%s.json", recordsPrefix, r.ID, r.Revision, hex.EncodeToString(sum[:6])), body, err
+}
+
 func (a archive) put(ctx context.Context, r doc.Record) error {
-	b, err := json.Marshal(r)
+	key, b, err := encodeRevision(r)
 	if err != nil {
 		return fmt.Errorf("archive revision: %w", err)
 	}
-	sum := sha256.Sum256(b)
-	key := fmt.Sprintf("%s%s/%010d-%s.json", recordsPrefix, r.ID, r.Revision, hex.EncodeToString(sum[:6]))
 	if err := a.store.Put(ctx, key, bytes.NewReader(b), int64(len(b))); err != nil {
 		return fmt.Errorf("archive revision: %w", err)
 	}

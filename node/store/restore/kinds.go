@@ -85,6 +85,7 @@ var rules = map[string]rule{
 	doc.KindBucket:                {label: doc.KindBucket},
 
 	"seal":       {policy: nodeOnly},
+	"store":      {policy: nodeOnly}, // see package location
 	kindProgress: {policy: nodeOnly},
 	kindBaseline: {policy: nodeOnly},
 }

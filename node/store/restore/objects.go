@@ -4,11 +4,10 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"maps"
-	"path"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
@@ -26,7 +25,7 @@ type objectFilter struct {
 // put stores one object of the backup in the node, unless that would revive an erased document or erase a document
 // under legal hold. It is a backup.ObjectFunc.
 func (f *objectFilter) put(ctx context.Context, key string, size int64, r io.Reader) error {
-	id, isRevision := documentOf(key)
+	id, isRevision := backup.DocumentOf(key)
 	if id != "" && f.target.Erased(id) {
 		if !isRevision { // a revision may be the tombstone, on which both sides agree
 			f.skipped[id] = recovery.Erased
@@ -59,21 +58,28 @@ func (f *objectFilter) kept() []recovery.KeptItem {
 	return items
 }
 
-// documentOf returns the ID of the document that the object with the given storage key belongs to, or "" if there
-// is none. isRevision is true if the object is an archived revision of the document's record.
-func documentOf(key string) (id doc.ID, isRevision bool) {
-	folder, rest, _ := strings.Cut(key, "/")
-	switch folder {
-	case "originals":
-		if id, err := doc.IDFromHex(path.Base(key)); err == nil {
-			return id, false
+// MissingOriginals returns the sorted IDs of the documents that store has records of, but no original. It examines
+// the store rather than a manifest, so that it also covers a chain of backups and the backups of earlier releases.
+func MissingOriginals(ctx context.Context, store blob.Store, erased func(context.Context, doc.ID) bool) ([]string, error) {
+	lacking := map[doc.ID]bool{}
+	for _, prefix := range []string{"intake/", "records/", blob.Originals} { // an upload stores its original first
+		err := blob.WalkKeys(ctx, store, prefix, func(key string) error {
+			if id, _ := backup.DocumentOf(key); prefix == blob.Originals {
+				delete(lacking, id)
+			} else if id.Valid() {
+				lacking[id] = true
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, fmt.Errorf("check the restored originals: %w", err)
 		}
-	case "intake":
-		name, _, _ := strings.Cut(path.Base(key), "-")
-		return doc.ID(name), false
-	case "records", "egress-bodies":
-		name, _, _ := strings.Cut(rest, "/")
-		return doc.ID(name), folder == "records"
 	}
-	return "", false
+	var ids []string
+	for _, id := range slices.Sorted(maps.Keys(lacking)) {
+		if !erased(ctx, id) {
+			ids = append(ids, string(id))
+		}
+	}
+	return ids, nil
 }

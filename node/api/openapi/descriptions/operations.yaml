@@ -83,6 +83,7 @@ schemas:
       engines: Status of each component.
       models: Loaded models, each as name@sha256:digest.
       limits: Limits on documents.
+      store: Where the node stores originals. Omitted for a limited access scope.
   api.Engine:
     description: A component of a node, such as the broker or the blob store.
     properties:
@@ -316,6 +317,7 @@ schemas:
       kept: State of the node that the backup did not replace.
       set_up_again: Settings whose secrets the node cannot decrypt.
       incomplete: Why the backup may lack objects, as recorded when it was made.
+      missing_originals: IDs of the documents whose originals are neither in the restored backups nor on the node.
   recovery.KeptItem:
     description: A setting or document whose state on the node took precedence over the backup.
     properties:

@@ -1,0 +1,35 @@
+package health
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// checkStore checks that a reachable node uses the cluster's store and finds the originals there.
+func (l *problemList) checkStore(node *doc.Node, f Facts) {
+	facts, reported := f.Nodes[node.ID]
+	// The kinds are compared too, because nodes of earlier releases do not compare their store with the cluster's.
+	withBucket := slices.IndexFunc(f.Cluster.Members, func(other doc.Node) bool { return f.Nodes[other.ID].Bucket })
+	switch {
+	case facts.ClusterStore != "" && facts.ClusterStore == facts.Store:
+		l.add(Integrity, Critical, "store_mismatch", node, "%s does not find the object check/store-%s in %s, so the bucket was emptied "+
+			"or the address leads to another server: correct that. If only this object was deleted, set blob.replaces to %s and restart the node.",
+			node.Name, facts.ClusterStoreID, facts.Store, facts.ClusterStoreID)
+	case facts.ClusterStore != "" && facts.Bucket:
+		l.add(Integrity, Critical, "store_mismatch", node, "%s stores originals in %s, but the cluster stores them in %s, so downloads fail "+
+			"and backups are incomplete: copy the node's objects to the cluster's store, give the node the cluster's [blob] settings and restart it.",
+			node.Name, facts.Store, facts.ClusterStore)
+	case facts.ClusterStore != "":
+		l.add(Integrity, Critical, "store_mismatch", node, "%s stores originals in its data folder, but the cluster stores them in %s, so "+
+			"downloads fail and backups are incomplete: give the node the cluster's [blob] settings and restart it. It then uploads its files.",
+			node.Name, facts.ClusterStore)
+	case reported && !facts.Bucket && withBucket >= 0 && f.Nodes[f.Cluster.Members[withBucket].ID].ClusterStore == "":
+		l.add(Integrity, Critical, "store_mismatch", node, "%s stores originals in its data folder, but %s uses object storage, so downloads "+
+			"fail and backups are incomplete: copy that node's [blob] settings to every node, and restart them.",
+			node.Name, f.Cluster.Members[withBucket].Name)
+	case facts.MissingOriginals > 0 && f.Cluster.Copies.Damaged == 0: // damaged files are set aside, and have their own problem
+		l.add(Integrity, Critical, "originals_missing", node, "%s cannot find the originals of some documents (at least %d), which its log "+
+			"names: restore them from a backup, or upload the files again.", node.Name, facts.MissingOriginals).grace = copyGrace
+	}
+}

@@ -1,0 +1,97 @@
+package record
+
+import (
+	"context"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// logReadTimeout limits a read from the log for which the index is a fallback.
+const logReadTimeout = 5 * time.Second
+
+// BackupIndex gives one backup access to the document index. It reads from the log what the index lacks, until the
+// log fails once, so that a node without a quorum can still make a backup. It implements backup.Index.
+type BackupIndex struct {
+	l         *Log
+	logFailed bool
+}
+
+// BackupIndex returns the index for one backup.
+func (l *Log) BackupIndex() *BackupIndex { return &BackupIndex{l: l} }
+
+// Each calls fn with the latest revision of every document, regardless of access scopes.
+func (x *BackupIndex) Each(ctx context.Context, fn func(doc.Record) error) error {
+	next := pagedIterator(func(after doc.ID) ([]doc.Record, error) {
+		wasComplete := x.l.indexComplete()
+		page, err := x.l.index().After(after, 100)
+		if !wasComplete || !x.l.indexComplete() {
+			return nil, errRebuilding
+		}
+		return page, err
+	})
+	for ctx.Err() == nil {
+		r, more, err := next()
+		if err != nil || !more {
+			return err
+		}
+		if err := fn(r); err != nil {
+			return err
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// Latest returns the newest revision of the document r from the log, or else from the index.
+func (x *BackupIndex) Latest(ctx context.Context, r doc.Record) doc.Record {
+	if indexed, ok := x.l.index().Get(r.ID); ok && indexed.Revision > r.Revision {
+		r = indexed
+	}
+	x.readLog(ctx, func(ctx context.Context) error {
+		latest, _, err := x.l.Latest(ctx, r.ID)
+		if err == nil && latest.Revision > r.Revision {
+			r = latest
+		}
+		return err
+	})
+	return r
+}
+
+// Revisions calls fn with the archive objects of the revisions that follow the number after, up to latest. Without
+// the log, it passes only latest.
+func (x *BackupIndex) Revisions(ctx context.Context, latest doc.Record, after uint64, fn func(key string, body []byte) error) error {
+	revisions := []doc.Record{latest}
+	if latest.Revision > after+1 {
+		x.readLog(ctx, func(ctx context.Context) error {
+			all, err := x.l.addUnarchived(ctx, nil, latest)
+			if err == nil {
+				revisions = all
+			}
+			return err
+		})
+	}
+	for _, r := range revisions {
+		if r.Revision <= after {
+			continue
+		}
+		key, body, err := encodeRevision(r)
+		if err == nil {
+			err = fn(key, body)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readLog calls read, unless the log has failed before.
+func (x *BackupIndex) readLog(ctx context.Context, read func(context.Context) error) {
+	if x.logFailed {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, logReadTimeout)
+	defer cancel()
+	err := read(ctx)
+	x.logFailed = err != nil && doc.CodeOf(err) != doc.NotFound
+}
