@@ -45,11 +45,8 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	}
 	var base backup.Manifest
 	if basePath != "" {
-		if base, err = readManifest(basePath, keyFile); err != nil {
-			return fmt.Errorf("%s: %w", basePath, err)
-		}
-		if len(base.Incomplete) > 0 {
-			return fmt.Errorf("%s is marked as incomplete, so a backup based on it could lack files too: make a full backup, without --after", basePath)
+		if base, err = readBase(s.Err, basePath, keyFile); err != nil {
+			return err
 		}
 	}
 	body, err := c.BackupAfter(ctx, base.At)
@@ -58,9 +55,9 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	}
 	defer body.Close()
 	var size int64
-	var gaps []string
+	var end backup.Manifest
 	write := func(w io.Writer) (err error) {
-		size, gaps, err = writeBackup(w, body, recipients, cli.NewProgressBar(s.Err))
+		size, end, err = writeBackup(w, body, recipients, cli.NewProgressBar(s.Err))
 		return err
 	}
 	if stdout != nil {
@@ -70,11 +67,29 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	} else if err := cli.SaveFile(files[0], 0o600, write); err != nil {
 		return fmt.Errorf("the backup failed and was not saved: %w", err)
 	}
-	result := cli.Result{"file": files[0], "bytes": size, "incremental": basePath != "", "encrypted": recipients != "", "incomplete": append([]string{}, gaps...)}
-	if len(gaps) > 0 {
-		return errors.Join(incompleteBackup(files[0], gaps), s.Report(result, ""))
+	result := cli.Result{"file": files[0], "bytes": size, "incremental": basePath != "", "encrypted": recipients != "", "incomplete": append([]string{}, end.Incomplete...)}
+	if len(end.MissingOriginals) > 0 {
+		result["missing_originals"] = end.MissingOriginals
+	}
+	if len(end.Incomplete) > 0 {
+		return errors.Join(incompleteBackup(files[0], end.Incomplete), s.Report(result, ""))
 	}
 	return s.Report(result, "%s: %.1f MB\n", files[0], float64(size)/1e6)
+}
+
+// readBase returns the manifest of the backup at path, which an incremental backup is to continue.
+func readBase(warnings io.Writer, path, keyFile string) (backup.Manifest, error) {
+	base, err := readManifest(path, keyFile)
+	switch {
+	case err != nil:
+		err = fmt.Errorf("%s: %w", path, err)
+	case len(base.Incomplete) > 0:
+		err = fmt.Errorf("%s is marked as incomplete, so a backup based on it could lack files too: make a full backup, without --after", path)
+	case !base.Checked:
+		_, err = fmt.Fprintf(warnings, "warning: %s was made by an earlier release, which did not check backups for missing originals: "+
+			"make a full backup soon\n", path)
+	}
+	return base, err
 }
 
 // runNewKey implements "recto backup --new-key": it writes a private key to path and prints the public key.
@@ -98,20 +113,20 @@ func runNewKey(s cli.Session, path string) error {
 }
 
 // writeBackup copies a backup from body to w, encrypted if there are recipients. It returns the size before
-// encryption, and the reasons, if any, why the node marked the backup as incomplete.
-func writeBackup(w io.Writer, body io.Reader, recipients string, bar *cli.Bar) (size int64, gaps []string, err error) {
+// encryption, and the backup's manifest.
+func writeBackup(w io.Writer, body io.Reader, recipients string, bar *cli.Bar) (size int64, end backup.Manifest, err error) {
 	defer bar.Done()
 	out := io.WriteCloser(nopWriteCloser{w})
 	if recipients != "" {
 		if out, err = encryptTo(w, recipients); err != nil {
-			return 0, nil, err
+			return 0, end, err
 		}
 	}
 	in := &counted{Reader: body, tell: func(n int64) { bar.Show(fmt.Sprintf("%.1f MB", float64(n)/1e6), 0, 0) }}
-	if gaps, err = copyBackup(out, in); err != nil {
-		return 0, nil, err
+	if end, err = copyBackup(out, in); err != nil {
+		return 0, end, err
 	}
-	return in.n, gaps, out.Close()
+	return in.n, end, out.Close()
 }
 
 // nopWriteCloser adds a Close method that leaves the underlying writer open.

@@ -7,11 +7,13 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/recto-edge/recto/node/store/backup"
 )
 
-// copyBackup copies a backup stream from src to dst. It returns the reasons, if any, why
-// the node marked the backup as incomplete.
-func copyBackup(dst io.Writer, src io.Reader) (gaps []string, err error) {
+// copyBackup copies a backup stream from src to dst. It returns the backup's manifest, which
+// shows whether the node marked the backup as incomplete.
+func copyBackup(dst io.Writer, src io.Reader) (end backup.Manifest, err error) {
 	tee := io.TeeReader(src, dst)
 	for r := tar.NewReader(tee); ; {
 		h, err := r.Next()
@@ -19,24 +21,20 @@ func copyBackup(dst io.Writer, src io.Reader) (gaps []string, err error) {
 			break
 		}
 		if err != nil {
-			return nil, err
+			return end, err
 		}
 		if h.Name != "end.json" {
 			continue
 		}
-		var end struct {
-			Incomplete []string `json:"incomplete"`
-		}
 		if err := json.NewDecoder(r).Decode(&end); err != nil {
-			return nil, err
+			return end, err
 		}
-		gaps = end.Incomplete
 	}
-	if len(gaps) > 0 {
-		return gaps, nil // the node aborts the response here, for clients that ignore the mark
+	if len(end.Incomplete) > 0 {
+		return end, nil // the node aborts the response here, for clients that ignore the mark
 	}
 	_, err = io.Copy(dst, src)
-	return nil, err
+	return end, err
 }
 
 // incompleteBackup returns an error saying that the backup file was saved but may be incomplete. gaps lists the

@@ -48,14 +48,36 @@ func runRestore(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 	}
+	return restoreFiles(ctx, s, c, files, keyFile, opts)
+}
+
+// restoreFiles restores a chain of backups and prints the results. Unless opts.WithoutBase is set, it returns an error
+// if documents are left without their originals.
+func restoreFiles(ctx context.Context, s cli.Session, c *client.Client, files []backupFile, keyFile string, opts recovery.RestoreOptions) error {
+	before, err := c.Overview(ctx) // the node counts new documents per file, and may find some between two files
+	if err != nil {
+		return err
+	}
 	results := []restoreResult{}
+	var missing []string
 	for i, file := range files {
 		opts.More = i < len(files)-1
 		r, err := restoreFile(ctx, s, c, file.path, keyFile, opts)
+		if err == nil {
+			_, err = io.WriteString(s.ForText().Out, formatRestored(r, opts.More, before.Total))
+		}
 		if err != nil {
 			return errors.Join(fmt.Errorf("%s: %w", file.path, err), s.Report(results, ""))
 		}
 		results = append(results, restoreResult{s.RestoreStdinName(file.path), r})
+		if r.Report != nil {
+			missing = r.Report.MissingOriginals
+		}
+	}
+	if len(missing) > 0 && !opts.WithoutBase {
+		err := fmt.Errorf("the backup was restored, but it is INCOMPLETE: %s. Restore an earlier backup too, or upload the files again",
+			backup.DescribeMissing(len(missing), missing))
+		return errors.Join(err, s.Report(results, ""))
 	}
 	return s.Report(results, "")
 }
@@ -96,8 +118,7 @@ func checkChain(warnings io.Writer, files []backupFile) ([]backupFile, error) {
 	return chain, nil
 }
 
-// restoreFile uploads one backup, decrypted with the key in keyFile if necessary, and prints the result as
-// text.
+// restoreFile uploads one backup, decrypted with the key in keyFile if necessary.
 func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, keyFile string, opts recovery.RestoreOptions) (r client.Restored, err error) {
 	f, err := openBackup(path, keyFile)
 	if err != nil {
@@ -107,18 +128,21 @@ func restoreFile(ctx context.Context, s cli.Session, c *client.Client, path, key
 	p := cli.NewProgressBar(s.Err)
 	r, err = c.RestoreWith(ctx, &counted{f, func(n int64) { p.Show(filepath.Base(s.RestoreStdinName(path)), int(n>>20), int(f.size>>20)) }, 0}, f.size, opts)
 	p.Done()
-	if err != nil {
-		return r, err
-	}
+	return r, err
+}
+
+// formatRestored formats the result of restoring one file. more is true if another file follows, and before is the
+// number of documents that the node had before the first file.
+func formatRestored(r client.Restored, more bool, before int) string {
 	text := fmt.Sprintf("%d objects read\n", r.Objects)
-	if !opts.More {
-		text = fmt.Sprintf("%d objects read, %d documents now stored, %d of them new to this node\n", r.Objects, r.Documents, r.Returned)
+	if !more {
+		text = fmt.Sprintf("%d objects read, %d documents now stored, %d of them new to this node\n",
+			r.Objects, r.Documents, max(0, r.Documents-before))
 	}
 	if r.Report != nil {
 		text += formatRestoreReport(*r.Report)
 	}
-	_, err = io.WriteString(s.ForText().Out, text)
-	return r, err
+	return text
 }
 
 // keptReasons maps the reasons why a restore kept the node's version of an item to their messages.
@@ -137,6 +161,9 @@ func formatRestoreReport(report recovery.RestoreReport) string {
 	var lines []string
 	for _, reason := range report.Incomplete {
 		lines = append(lines, "warning: this backup may be incomplete: "+reason+"\n")
+	}
+	if len(report.MissingOriginals) > 0 {
+		lines = append(lines, "\nDocuments without their original:\n  "+strings.Join(report.MissingOriginals, "\n  ")+"\n")
 	}
 	if len(report.Kept) > 0 {
 		lines = append(lines, "\nKept from this node:\n")

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -74,7 +75,7 @@ func runNodes(ctx context.Context, s cli.Session, args []string) error {
 	if !wait {
 		v, err = c.Cluster(ctx)
 	} else {
-		v, err = waitForCluster(ctx, s, c, func(v doc.ClusterView) bool {
+		v, err = waitForCluster(ctx, s, c, members, func(v doc.ClusterView) bool {
 			return (v.Unsettled() == "" || onlyReplicationUnknown(v)) && v.Active() >= members
 		})
 		if err == nil && onlyReplicationUnknown(v) && v.Active() > 1 {
@@ -123,8 +124,8 @@ const sayEvery = 10 * time.Second
 
 // waitForCluster polls the cluster's status until wanted returns true, and returns that status. Meanwhile it
 // prints progress to standard error. It keeps polling after an Unavailable error, because short outages are normal
-// while a cluster changes.
-func waitForCluster(ctx context.Context, s cli.Session, c *client.Client, wanted func(doc.ClusterView) bool) (doc.ClusterView, error) {
+// while a cluster changes. minNodes is the number of nodes that the caller waits for, if any.
+func waitForCluster(ctx context.Context, s cli.Session, c *client.Client, minNodes int, wanted func(doc.ClusterView) bool) (doc.ClusterView, error) {
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	said := map[string]time.Time{} // by what stays of a text when its numbers change
@@ -156,8 +157,12 @@ func waitForCluster(ctx context.Context, s cli.Session, c *client.Client, wanted
 				}
 				say(text, step.Done)
 			}
+			idle := "waiting for the health checks"
+			if v.Active() < minNodes {
+				idle = fmt.Sprintf("waiting for more nodes to join: %s so far", cli.Plural(v.Active(), "node"))
+			}
 			if len(v.Steps) == 0 {
-				say(cmp.Or(v.Unsettled(), fmt.Sprintf("waiting for more nodes to join: %s so far", cli.Plural(v.Active(), "node"))), -1)
+				say(cmp.Or(v.Unsettled(), idle), -1)
 			}
 		case doc.CodeOf(err) != doc.Unavailable:
 			return v, err
@@ -216,18 +221,17 @@ func runRemove(ctx context.Context, s cli.Session, args []string) error {
 	if !wait {
 		return s.Report(cli.Result{"node": names[0], "id": id, "removed": false}, "%s is leaving. If it is running, keep it running until recto nodes no longer lists it\n", names[0])
 	}
-	_, err = waitForCluster(ctx, s, c, func(v doc.ClusterView) bool {
-		for _, m := range v.Members {
-			if m.ID == id {
-				return m.State == doc.MemberRemoved
-			}
-		}
-		return true
-	})
-	if err != nil {
+	if _, err = waitForCluster(ctx, s, c, 0, func(v doc.ClusterView) bool { return hasLeft(v, id) }); err != nil {
 		return err
 	}
 	return s.Report(cli.Result{"node": names[0], "id": id, "removed": true}, "%s has left. To use the machine again, empty its data folder and join it as a new node\n", names[0])
+}
+
+// hasLeft reports whether the node id is removed, and the health checks, which run every few seconds, no longer count
+// the node as unreachable.
+func hasLeft(v doc.ClusterView, id string) bool {
+	return !slices.ContainsFunc(v.Members, func(m doc.Node) bool { return m.ID == id && m.State != doc.MemberRemoved }) &&
+		!slices.ContainsFunc(v.Alarms, func(a doc.Alarm) bool { return a.Member == id && a.Code == "member_down" })
 }
 
 // memberID returns the ID of the cluster node with the given name or ID. Using the ID avoids confusion with a node

@@ -19,7 +19,7 @@ func (f *configFlags) configFile() string {
 	if f.file == cli.Stdio {
 		return "/dev/stdin"
 	}
-	return cmp.Or(f.file, os.Getenv("RECTO_CONFIG"))
+	return cmp.Or(f.file, f.getenv("RECTO_CONFIG"))
 }
 
 // getenv is like os.Getenv, but --folder replaces RECTO_FOLDER_PATH. The other RECTO_FOLDER variables then apply to
@@ -28,7 +28,7 @@ func (f *configFlags) getenv(name string) string {
 	if f.folder != "" && name == config.Variable("folder.path") {
 		return f.folder
 	}
-	return os.Getenv(name)
+	return cmp.Or(f.variables[name], os.Getenv(name))
 }
 
 // setPlain sets the value of --plain-http.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -52,7 +53,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		}
 		terminal.Fprintf(out, "%s%s: %s\n", a.Severity, who, a.Text)
 	}
-	terminal.Fprintf(out, "log: %d of %d copies, %s\n", v.Log.Replicas, v.Log.Want, map[bool]string{true: "writable", false: "CANNOT BE WRITTEN"}[v.Log.Works])
+	terminal.Fprintf(out, "log: %d of %d copies, %s\n", health.ReachableLogCopies(v), v.Log.Want, map[bool]string{true: "writable", false: "CANNOT BE WRITTEN"}[v.Log.Works])
 	if v.Copies.Kind == "files" {
 		fmt.Fprintf(out, "files: %s of each required, %d waiting to be copied or compared, %d repaired\n", cli.Plural(v.Copies.Want, "copy"), v.Copies.Due, v.Copies.Healed)
 		if !v.Copies.Whole && len(v.Steps) == 0 {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -30,6 +31,8 @@ type configFlags struct {
 	cluster          config.Cluster
 	// station holds the SMTP, SFTP and FTPS addresses on which the node accepts documents.
 	station doc.Listen
+	// variables take precedence over the environment of this process.
+	variables map[string]string
 }
 
 // load returns the node's validated configuration. Flags override environment variables, which override the
@@ -39,7 +42,7 @@ func (f *configFlags) load() (config.Config, error) {
 	cfg.Listen = cmp.Or(f.defaultListen, cfg.Listen)
 	// Earlier releases ignored RECTO_HOME beside a configuration file. A folder that they created stays in use.
 	_, noDefaultFolder := os.Stat(cfg.Data)
-	if home := os.Getenv("RECTO_HOME"); home != "" && (file == "" || noDefaultFolder != nil) {
+	if home := f.getenv("RECTO_HOME"); home != "" && (file == "" || noDefaultFolder != nil) {
 		cfg.Data = home
 	}
 	if file != "" {
@@ -71,13 +74,14 @@ func (f *configFlags) load() (config.Config, error) {
 			*o.to = *o.from
 		}
 	}
+	// The configuration would read these from the environment of this process.
+	cfg.Blob.S3.SecretKey = cmp.Or(cfg.Blob.S3.SecretKey, f.variables["RECTO_S3_SECRET_KEY"])
+	cfg.Blob.Azure.Key = cmp.Or(cfg.Blob.Azure.Key, f.variables["RECTO_AZURE_KEY"])
 	return cfg, config.NameVariables(cfg.Validate(), os.Getenv)
 }
 
-// runUp implements "recto up": it runs a node in the foreground until ctx is cancelled.
-func runUp(ctx context.Context, s cli.Session, args []string) error {
-	var f configFlags
-	fs := s.Flags()
+// defineUpFlags defines the flags of "recto up".
+func (f *configFlags) defineUpFlags(fs *flag.FlagSet) {
 	fs.StringVar(&f.file, "config", "", configFileUsage)
 	fs.StringVar(&f.data, "data", "", "data `folder` (default: $RECTO_HOME, or else recto-data)")
 	fs.StringVar(&f.listen, "listen", "", "address of the API and web interface; non-loopback addresses use TLS (default: 127.0.0.1:8420)")
@@ -93,6 +97,13 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 	fs.StringVar(&f.cluster.Name, "name", "", "display name of this machine (default: its host name)")
 	fs.StringVar(&f.cluster.Listen, "peer-listen", "", "address for traffic from other nodes, which also use the next port (default: the host of --listen, port 8421)")
 	fs.StringVar(&f.cluster.Advertise, "peer-advertise", "", "host or host:port at which other nodes reach this node (default: detected)")
+}
+
+// runUp implements "recto up": it runs a node in the foreground until ctx is cancelled.
+func runUp(ctx context.Context, s cli.Session, args []string) error {
+	var f configFlags
+	fs := s.Flags()
+	f.defineUpFlags(fs)
 	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
@@ -145,20 +156,17 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
 	fs := s.Flags()
-	fs.StringVar(&f.file, "config", "", configFileUsage)
+	fs.StringVar(&f.file, "config", "", "configuration `file` in TOML format (default: $RECTO_CONFIG, or else that of the installed service)")
 	fs.StringVar(&f.data, "data", "", "data `folder` (default: $RECTO_HOME, or else recto-data)")
 	asJSON := fs.Bool("json", false, "print the result as JSON")
 	if _, err := s.Parse(fs, args, 0, 0); err != nil {
 		return err
 	}
-	if f.configFile() == "" && f.data == "" && os.Getenv("RECTO_HOME") == "" {
-		f.data = cli.LocalDataDir()
-	}
-	cfg, err := f.load()
+	cfg, files, err := f.loadForDoctor(installedService)
 	if err != nil {
 		return err
 	}
-	findings := doctor.RunChecks(ctx, cfg)
+	findings := doctor.RunChecks(ctx, cfg, files)
 	if *asJSON {
 		return cli.PrintJSON(s.Out, findings)
 	}

@@ -49,8 +49,9 @@ type Finding struct {
 	Check health.Check `json:"check,omitempty"`
 }
 
-// RunChecks runs all diagnostic checks and returns their findings. It writes only temporary probe objects.
-func RunChecks(ctx context.Context, cfg config.Config) []Finding {
+// RunChecks runs all diagnostic checks and returns their findings. It writes only temporary probe objects. files
+// are the files from which cfg was read.
+func RunChecks(ctx context.Context, cfg config.Config, files []string) []Finding {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	var out []Finding
@@ -61,14 +62,20 @@ func RunChecks(ctx context.Context, cfg config.Config) []Finding {
 		report("config", Bad, "%v", err)
 		return out
 	}
-	report("config", Good, "data in %s", cfg.Data) // checkNode or checkPort reports the listen address
-	running := checkNode(ctx, cfg, report)
+	source := "no configuration file was read (name one with --config)"
+	if len(files) > 0 {
+		source = "read " + strings.Join(files, " and ")
+	}
+	report("config", Good, "%s; data in %s", source, cfg.Data) // checkNode or checkPort reports the listen address
+	status, running := checkNode(ctx, cfg, report)
 	checkDisk(cfg, report)
 	checkDiskEncryption(cfg, report)
 	if !running {
 		checkPort(cfg, report)
 	}
-	checkBlobStore(ctx, cfg, running, report)
+	if !running || checkRunningStore(cfg, status, report) {
+		checkBlobStore(ctx, cfg, report)
+	}
 	checkRefusedRevisions(cfg, report)
 	if running {
 		out = append(out, checkHealth(ctx, cfg)...)
@@ -87,17 +94,18 @@ func RunChecks(ctx context.Context, cfg config.Config) []Finding {
 // reportFunc records a finding for a component, with a Printf-style message.
 type reportFunc func(part string, v Severity, format string, args ...any)
 
-// checkNode reports the readiness of the local node, and returns true if a node is running.
-func checkNode(ctx context.Context, cfg config.Config, report reportFunc) bool {
+// checkNode reports the readiness of the local node, and returns its status if it is running. The status is empty if
+// the node does not provide it.
+func checkNode(ctx context.Context, cfg config.Config, report reportFunc) (status client.Status, running bool) {
 	a, err := node.LocalAccess(cfg.Data)
 	if err != nil {
 		report("node", Warn, "no node has run in %s yet", cfg.Data)
-		return false
+		return status, false
 	}
 	c, err := client.New(a.URL, a.Key, client.TLS{Fingerprint: a.Cert})
 	if err != nil {
 		report("node", Bad, "%v", err)
-		return false
+		return status, false
 	}
 	defer c.Close()
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
@@ -106,13 +114,14 @@ func checkNode(ctx context.Context, cfg config.Config, report reportFunc) bool {
 	switch {
 	case err != nil:
 		report("node", Warn, "no node responds at %s: start it with recto up", a.URL)
-		return false
+		return status, false
 	case len(missing) > 0:
 		report("node", Bad, "not ready at %s: %s", a.URL, strings.Join(missing, ", "))
 	default:
 		report("node", Good, "ready at %s", a.URL)
 	}
-	return true
+	status, _ = c.Status(ctx) // checkRunningStore reports a missing status
+	return status, true
 }
 
 // checkDisk checks that the data directory, or its nearest existing parent, is writable and has enough free space
@@ -169,13 +178,25 @@ func checkPort(cfg config.Config, report reportFunc) {
 	report("port", Good, "%s is free", cfg.Listen)
 }
 
+// checkRunningStore reports the store that the running node uses, and returns false if cfg names another store.
+func checkRunningStore(cfg config.Config, status client.Status, report reportFunc) (asConfigured bool) {
+	switch configured := node.StoreLocation(cfg).String(); status.Store {
+	case "":
+		report("blobs", Warn, "the running node does not report its store; this configuration stores originals in %s", configured)
+	case configured:
+		report("blobs", Good, "the running node stores originals in %s", status.Store)
+	default:
+		report("blobs", Warn, "the running node stores originals in %s, but this configuration stores them in %s: "+
+			"run doctor with the node's --config and environment, or restart the node if you changed its configuration", status.Store, configured)
+		return false
+	}
+	return true
+}
+
 // checkBlobStore checks that the configured S3 or Azure store can be written and read. A store of local files is
-// not tested, because the node checks that store itself. nodeRunning is true if a node is running on this machine.
-func checkBlobStore(ctx context.Context, cfg config.Config, nodeRunning bool, report reportFunc) {
+// not tested, because the node checks that store itself.
+func checkBlobStore(ctx context.Context, cfg config.Config, report reportFunc) {
 	if cfg.Blob.Kind == "files" {
-		if nodeRunning {
-			report("blobs", Good, "stored as files; the running node reports damaged files as the check integrity")
-		}
 		return
 	}
 	store, err := node.OpenBucket(ctx, cfg)
