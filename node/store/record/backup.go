@@ -61,7 +61,7 @@ func (x *BackupIndex) Latest(ctx context.Context, r doc.Record) doc.Record {
 // the log, it passes only latest.
 func (x *BackupIndex) Revisions(ctx context.Context, latest doc.Record, after uint64, fn func(key string, body []byte) error) error {
 	revisions := []doc.Record{latest}
-	if latest.Revision > after+1 {
+	if latest.Revision > after+1 && latest.State != doc.StateErased { // the log may still hold erased revisions
 		x.readLog(ctx, func(ctx context.Context) error {
 			all, err := x.l.addUnarchived(ctx, nil, latest)
 			if err == nil {
