@@ -228,7 +228,7 @@ func (l *problemList) checkQuorum(v doc.ClusterView) {
 func (l *problemList) checkCopies(v doc.ClusterView) {
 	all, up := countVoters(v)
 	if all >= 3 && v.Log.Replicas > 0 && v.Log.Replicas < v.Log.Want {
-		l.add(Copies, Warning, "copies", nil, "The document log has %d of %d replicas.", v.Log.Replicas, v.Log.Want)
+		l.add(Copies, Warning, "copies", nil, "The document log has %d of %d replicas.", v.Log.Replicas, v.Log.Want).grace = copyGrace
 	}
 	if all > 1 && up == all && v.Copies.Kind == "files" && !v.Copies.Whole { // an unreachable node is a problem of its own
 		l.add(Copies, Warning, "files_missing", nil, "Some files lack a copy on another node, or are still being compared. If this lasts, check the free disk space of each node and the progress in recto nodes.").grace = copyGrace
