@@ -131,6 +131,8 @@ func TestWhatMatchesAnErasedInvoice(t *testing.T) {
 		{"invoice_series=A invoice_number=100", "invoice_number=100", true},
 		{"invoice_number=A-100", "invoice_series=A invoice_number=100", true},
 		{"fiscal_id=" + firstUUID, "invoice_number=5 seller_name=Reiher fiscal_id=" + strings.ToUpper(firstUUID), true},
+		{"fiscal_id=NFe" + strings.Repeat("3", 44), "invoice_number=5 seller_name=Reiher fiscal_id=" + strings.Repeat("3", 44), true},
+		{"fiscal_id=NFe" + strings.Repeat("3", 43), "invoice_number=5 seller_name=Reiher fiscal_id=" + strings.Repeat("3", 43), false},
 		{"", "invoice_number=RE-2026-0078", false},
 		{"", "type_code=381", false},
 		{"", "gross_total=-100.00", false},

@@ -177,14 +177,17 @@ func numberingYear(number invoiceno.Number, issued string) string {
 	return text
 }
 
-// minFiscalIDLength is the length of a UUID without hyphens. A shorter value may be a placeholder.
-const minFiscalIDLength = 32
+// The lengths of fiscal IDs without separators. A value of another length may be a placeholder that invoices share.
+const (
+	uuidLength      = 32
+	accessKeyLength = 44
+)
 
 // FiscalKey normalises the ID that a tax authority gave an e-invoice: the UUID of a CFDI or the access key of an
 // NF-e. It returns "" for a value that cannot be such an ID.
 func FiscalKey(id string) string {
 	key := strings.TrimPrefix(value.Compact(id), "NFE")
-	if len(key) < minFiscalIDLength || strings.Trim(key, "0") == "" {
+	if len(key) != uuidLength && len(key) != accessKeyLength || strings.Trim(key, "0") == "" {
 		return ""
 	}
 	return key
