@@ -3,7 +3,9 @@ package worker
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -202,6 +204,14 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 			w.log.Warn("cannot store the document's parts; will retry", "id", rec.ID, "error", err)
 			return doc.Record{}, queue.Snooze(storePause)
 		}
+		if doc.CodeOf(err) == doc.Conflict { // the part was erased, and stays so
+			id, err := partID(part)
+			if err != nil {
+				return doc.Record{}, fmt.Errorf("unpack: %w", err)
+			}
+			next.Children = append(next.Children, id)
+			continue
+		}
 		if isPermanent(doc.CodeOf(err)) { // the other files are still submitted
 			refused = cmp.Or(refused, partRefused(part, err))
 			continue
@@ -222,6 +232,18 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 	next.Result = &out.Result
 	w.cfg.Reviews.PreserveReview(ctx, rec, &next)
 	return next, nil
+}
+
+// partID returns the document ID of a part's content.
+func partID(part extract.Part) (doc.ID, error) {
+	r, err := part.Open()
+	if err != nil {
+		return "", err
+	}
+	defer r.Close()
+	digest := sha256.New()
+	_, err = io.Copy(digest, r)
+	return doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil))), err
 }
 
 // submitPart submits one part of a container file as a new document.
