@@ -16,12 +16,13 @@ import (
 )
 
 // recordUploads runs a command line against a server, after an address that refuses connections. It returns the exit
-// code, the name and body of each request, and standard error.
+// code, the name and body of each upload, and standard error.
 func recordUploads(input, commandLine string) (code int, uploads, stderr string) {
 	var log strings.Builder
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body, _ := io.ReadAll(r.Body)
-		fmt.Fprintf(&log, "%s=%s ", path.Base(r.URL.Path), body)
+		if body, _ := io.ReadAll(r.Body); r.Method != http.MethodGet {
+			fmt.Fprintf(&log, "%s=%s ", path.Base(r.URL.Path), body)
+		}
 		_, _ = io.WriteString(w, "null")
 	}))
 	stopped := httptest.NewServer(nil)
