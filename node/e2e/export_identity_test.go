@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"bytes"
 	"context"
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,5 +64,21 @@ func TestReviewerReleasesRepeatedInvoice(t *testing.T) {
 	s.must(anna, "POST", action, "stay=1&answer=another+"+string(first.ID))
 	if b, err := s.admin.CreateBatch(t.Context(), doc.Query{}, req); err != nil || b.Documents != 1 || b.Invoices[0].ID != second.ID {
 		t.Errorf("the next batch has %+v: %v", b.Invoices, err)
+	}
+}
+
+func TestSplitFileWithErasedPartIsReprocessed(t *testing.T) {
+	t.Parallel()
+	s := newControlledSite(t)
+	admin := s.key("admin", "")
+	file := s.upload("two.pdf", pdfOfPages(testInvoice{number: "KW-4711"}.page(), termsPage))
+	path := "/api/v1/documents/" + string(file.ID)
+	s.must(admin, "POST", path+"/split", `{"documents":[{"pages":[1]},{"pages":[2]}]}`)
+	parts := s.processed(file.ID).Children
+	_, err := s.admin.Erase(t.Context(), s.processed(parts[1]).ID)
+	s.check(err)
+	s.must(admin, "POST", path+"/retry", `{}`)
+	if r := s.processed(file.ID); r.State != doc.StateDone || !slices.Equal(r.Children, parts) || s.processed(parts[1]).State != doc.StateErased {
+		t.Errorf("the file is %s (%v) with the parts %v, want done with %v", r.State, r.Reason, r.Children, parts)
 	}
 }

@@ -207,7 +207,9 @@ func (p *propertyRun) probe(d *subject, withoutThreshold string) {
 // TestSafeguards_HoldUnderRandomActions applies seeded sequences of API, form and bulk requests, by people and
 // keys of all roles, to invoices that a control holds. No sequence may finish an invoice without the required
 // approvals, show data outside a scope or erase a document under legal hold, and a refused request changes
-// nothing. RECTO_SEEDS sets the number of sequences, RECTO_FIRST_SEED the first one.
+// nothing. A second sequence for each seed splits, joins, retypes, erases and copies invoices between export
+// batches: each invoice is booked at most once in each format, and none is lost.
+// RECTO_SEEDS sets the number of seeds, RECTO_FIRST_SEED the first one.
 func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
 	t.Parallel()
 	seeds, first := envNumber("RECTO_SEEDS", 3), envNumber("RECTO_FIRST_SEED", 1)
@@ -239,9 +241,14 @@ func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
 				p.probe(d, string(withoutThreshold))
 			}
 		}
+		p.trace = nil
+		p.bookRandomly(olga)
 	}
 	t.Logf("requests that succeeded: %v", p.effective)
-	for _, name := range []string{"approve", "bulk approve", "reprocess", "change the type", "undo", "read within a scope", "finished despite second_approval"} {
+	for _, name := range []string{
+		"approve", "bulk approve", "reprocess", "change the type", "undo", "read within a scope", "finished despite second_approval",
+		"booking: split", "booking: erase", "booking: left out as original_exported",
+	} {
 		if p.effective[name] == 0 && first == 1 {
 			t.Errorf("%q never happened, so the sequences do not test it", name)
 		}

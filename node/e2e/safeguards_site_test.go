@@ -25,7 +25,8 @@ const secretWord = "Kanarien"
 // testInvoice describes a born-digital invoice. Its zero value is an ordinary invoice from a listed supplier.
 type testInvoice struct {
 	number, seller, vatID, buyer, iban, heading, stamp string
-	net                                                int // in euros, a multiple of 100
+	date                                               string // as printed
+	net                                                int    // in euros, a multiple of 100
 }
 
 // germanIBAN returns a valid IBAN for an account number.
@@ -35,7 +36,10 @@ func germanIBAN(account int) string {
 	return fmt.Sprintf("DE%02d%s", 98-n.Mod(n, big.NewInt(97)).Int64(), bban)
 }
 
-func (v testInvoice) pdf() []byte {
+func (v testInvoice) pdf() []byte { return pdfOfPages(v.page()) }
+
+// page returns the content stream of the invoice's page.
+func (v testInvoice) page() string {
 	or := func(s, fallback string) string {
 		if s == "" {
 			return fallback
@@ -55,7 +59,7 @@ func (v testInvoice) pdf() []byte {
 	}
 	text(16, 72, 610, or(v.heading, "Rechnung"))
 	text(11, 72, 585, "Rechnungsnummer: "+v.number)
-	text(11, 72, 570, "Rechnungsdatum: 04.11.2026")
+	text(11, 72, 570, "Rechnungsdatum: "+or(v.date, "04.11.2026"))
 	for i, row := range []struct {
 		label string
 		euros int
@@ -68,18 +72,27 @@ func (v testInvoice) pdf() []byte {
 	if v.stamp != "" {
 		text(32, 330, 640, v.stamp)
 	}
-	objects := []string{
-		"<</Type /Catalog /Pages 2 0 R>>", "<</Type /Pages /Count 1 /Kids [4 0 R]>>",
-		"<</Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding>>",
-		"<</Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents 5 0 R /Resources <</Font <</F 3 0 R>>>>>>",
-		fmt.Sprintf("<</Length %d>>\nstream\n%sendstream", content.Len(), content.String()),
+	return content.String()
+}
+
+// pdfOfPages returns a PDF with a page for each content stream.
+func pdfOfPages(pages ...string) []byte {
+	objects := []string{"<</Type /Catalog /Pages 2 0 R>>", "", "<</Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding>>"}
+	var kids []string
+	for _, content := range pages {
+		kids = append(kids, fmt.Sprintf("%d 0 R", len(objects)+1))
+		objects = append(objects,
+			fmt.Sprintf("<</Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents %d 0 R /Resources <</Font <</F 3 0 R>>>>>>", len(objects)+2),
+			fmt.Sprintf("<</Length %d>>\nstream\n%sendstream", len(content), content))
 	}
+	objects[1] = fmt.Sprintf("<</Type /Pages /Count %d /Kids [%s]>>", len(pages), strings.Join(kids, " "))
 	file, xref := []byte("%PDF-1.7\n"), ""
 	for i, body := range objects {
 		xref += fmt.Sprintf("%010d 00000 n \n", len(file))
 		file = fmt.Appendf(file, "%d 0 obj\n%s\nendobj\n", i+1, body)
 	}
-	return fmt.Appendf(file, "xref\n0 6\n0000000000 65535 f \n%strailer\n<</Size 6 /Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", xref, len(file))
+	size := len(objects) + 1
+	return fmt.Appendf(file, "xref\n0 %d\n0000000000 65535 f \n%strailer\n<</Size %d /Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", size, xref, size, len(file))
 }
 
 // zipOf returns an uncompressed archive, in whose bytes the text of the file can be found.
