@@ -19,6 +19,9 @@ type PrecisionBound = Promise
 // Retention is the retention policy: the minimum time that documents are kept, by type.
 type Retention = Keeping
 
+// RetentionRule is the retention period of one document type.
+type RetentionRule = KeepRule
+
 // RetentionForecast counts the documents whose retention period has ended or ends next.
 type RetentionForecast = KeepOutlook
 
@@ -107,11 +110,6 @@ type Twin = Duplicate
 //
 // Deprecated: Use [DuplicateDecision].
 type TwinAnswer = DuplicateDecision
-
-// KeepRule is the former name of [RetentionRule].
-//
-// Deprecated: Use [RetentionRule].
-type KeepRule = RetentionRule
 
 // CloudCap is the former name of [SpendingLimit].
 //

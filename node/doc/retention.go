@@ -11,9 +11,11 @@ type Keeping struct {
 	Two bool `json:"two,omitempty"`
 }
 
-// RetentionRule is the retention period of one document type. Years are counted from the end of the year in which a
+// KeepRule is the retention period of one document type. Years are counted from the end of the year in which a
 // document arrived.
-type RetentionRule struct {
+//
+// Deprecated: Use [RetentionRule].
+type KeepRule struct {
 	Type  string `json:"type"` // "*" for all types without their own rule
 	Years int    `json:"years"`
 	Erase bool   `json:"erase,omitempty"` // erase automatically one month after the period ends

@@ -46,7 +46,7 @@ schemas:
     properties:
       rules: Retention periods by document type.
       two: If true, erasing a document needs two people.
-  doc.RetentionRule:
+  doc.KeepRule:
     description: The retention period of a document type.
     properties:
       type: Name of the document type, or * for all types without their own rule.
