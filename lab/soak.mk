@@ -3,10 +3,16 @@
 soak-%: export RECTO_SUITE := all
 soak-%: export RECTO_BIN := $(CURDIR)/$(BIN)
 
-SEEDS ?= 30
+# Each node takes ten seeds, because every seed's checks read all documents. RECTO_FIRST_SEED repeats a group.
+SEEDS            ?= 30
+RECTO_FIRST_SEED ?= 1
 .PHONY: soak-safeguards
-soak-safeguards: build ## SEEDS=30 random request sequences against approvals, access scopes and legal holds
-	RECTO_SEEDS=$(SEEDS) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run HoldUnderRandomActions -v ./node/e2e
+soak-safeguards: build ## SEEDS=30 random request sequences against approvals, access scopes, legal holds and double bookings
+	$(GO) test $(TEST_LDFLAGS) -vet=off -c -o $(CACHE)/e2e.test ./node/e2e
+	@cd node/e2e && for ((done = 0; done < $(SEEDS); done += 10)); do \
+		export RECTO_FIRST_SEED=$$(($(RECTO_FIRST_SEED) + done)) RECTO_SEEDS=$$(($(SEEDS) - done < 10 ? $(SEEDS) - done : 10)); \
+		echo "$$RECTO_SEEDS seeds from $$RECTO_FIRST_SEED"; $(CACHE)/e2e.test -test.timeout 30m -test.run HoldUnderRandomActions || exit 1; \
+	done
 
 .PHONY: soak-race
 soak-race: test-deps build ## The tests under the race detector

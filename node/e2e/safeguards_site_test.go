@@ -9,11 +9,14 @@ import (
 	"math/big"
 	"net/http"
 	"net/http/cookiejar"
+	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -129,8 +132,13 @@ type controlledSite struct {
 
 func newControlledSite(t *testing.T) *controlledSite {
 	t.Helper()
-	s := &controlledSite{t: t, site: nodetest.Start(t, 1)}
-	s.admin = s.site.Members[0]
+	s := &controlledSite{t: t, site: nodetest.New(t, func(c *config.Config) {
+		if os.Getenv("RECTO_SEEDS") != "" { // training field models would take half of the soak test's time
+			c.Learn.After, c.Learn.Quiet = 1<<30, 24*time.Hour
+		}
+	})}
+	s.admin = s.site.Add()
+	s.site.Settle()
 	access, err := node.LocalAccess(s.admin.Data)
 	s.check(err)
 	s.url = access.URL
