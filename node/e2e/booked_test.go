@@ -7,6 +7,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -15,10 +16,8 @@ import (
 // TestAnInvoiceIsBookedOnce delivers each invoice twice at the same moment, in two files and to two members,
 // while one of three goes away: of every pair one is done, and a person is asked about the other.
 func TestAnInvoiceIsBookedOnce(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	const pairs = 40
 	s := nodetest.Start(t, 3)
 	members := s.Running()

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	"github.com/recto-edge/recto/node/llm/llmtest"
@@ -71,10 +72,8 @@ func (b *bill) total() (owed float64, n int) {
 // Three members ask at the same time, one of them ends and comes back meanwhile, and they
 // never owe more than the cap. Then one of them stops everything, and all do.
 func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.Start(t, 3)
 	const limit = 1_000_000
 	b := newBill(t, doc.Prices{In: 50_000_000, Out: 50_000_000})

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -20,10 +21,8 @@ import (
 // repeats what was not acknowledged, while the node is killed with SIGKILL 20
 // times. Every acknowledged document is there exactly once, and read.
 func TestKilledTwentyTimes_LosesNothing(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts and kills real processes")
-	}
 	const uploads, kills = 200, 20
 	p := newProcess(t)
 	p.start()

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -234,6 +235,7 @@ func TestReview_TheNextOfTheVendorProfits(t *testing.T) {
 }
 
 func TestLearning_TrainsPromotesRestoresAndForgets(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := teach(t, "[learn]\nafter = 30\n")
 	var ids []doc.ID

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -81,10 +82,8 @@ func (l *load) count() int {
 // One member after the other fails, is replaced, and leaves, while documents come:
 // none that was acknowledged is lost, and who was removed stays out.
 func TestSite_GrowsLosesReplacesAndShrinks(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.Start(t, 1)
 	l := startLoad(t, s, "grow")
 	more := func(what string, n int) {
@@ -145,10 +144,8 @@ func TestSite_GrowsLosesReplacesAndShrinks(t *testing.T) {
 // After all were stopped they come back together, in the same moment, before anybody
 // has an account: nothing is lost, and everybody serves.
 func TestSite_ComesBackAsAWhole(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.Start(t, 3)
 	var ids []doc.ID
 	for i, m := range s.Members {
@@ -170,10 +167,8 @@ func TestSite_ComesBackAsAWhole(t *testing.T) {
 // Two of three are lost for good: the one that is left says what it gives up, becomes
 // a cluster of its own with all documents, and grows again.
 func TestSite_RecoversAlone(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.Start(t, 3)
 	var ids []doc.ID
 	for i := range 6 {
@@ -216,10 +211,8 @@ func TestSite_RecoversAlone(t *testing.T) {
 // Documents are called safe when they are on the disks that they should be on, and never
 // before: with two members and with three. Then the first one's disk may be lost.
 func TestSite_NothingIsCalledSafeTooEarly(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.Start(t, 1)
 	first := s.Members[0]
 	var sent []doc.Receipt

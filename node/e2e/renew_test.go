@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -21,10 +22,8 @@ import (
 // being copied to those who came. The others make a new one from the files; when the
 // first one is back, all that was acknowledged is there, on every member.
 func TestSite_LosesTheOnlyMemberWithTheLog(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.New(t, func(c *config.Config) { c.Cluster.HolderPatience = 5 * time.Second })
 	first := s.Add()
 	s.Settle()
@@ -73,10 +72,8 @@ func TestSite_LosesTheOnlyMemberWithTheLog(t *testing.T) {
 // The first member is killed while it alone has the log, and removed for good: the others
 // make a new log without waiting for it, and read what they took meanwhile.
 func TestKilledWithTheOnlyLog_AndRemoved(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts and kills real processes")
-	}
 	boxes := make([]*process, 3)
 	view := func(p *process) (v doc.ClusterView, ok bool) {
 		code, body, err := p.call(http.MethodGet, "/api/v1/cluster", nil)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -211,6 +212,7 @@ func (p *propertyRun) probe(d *subject, withoutThreshold string) {
 // batches: each invoice is booked at most once in each format, and none is lost.
 // RECTO_SEEDS sets the number of seeds, RECTO_FIRST_SEED the first one.
 func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	seeds, first := envNumber("RECTO_SEEDS", 3), envNumber("RECTO_FIRST_SEED", 1)
 	const steps = 250

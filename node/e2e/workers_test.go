@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
@@ -68,10 +69,8 @@ func (f *farmhands) read() (n int) {
 // TestWorkers_ComeAndGo: workers join, leave and are killed at random while documents come. Each document is there and
 // was read once. RECTO_TEST_WORKERS=10m tries that with ten workers at three nodes, and compares how much they read.
 func TestWorkers_ComeAndGo(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several processes")
-	}
 	bin, err := buildOnce()
 	if err != nil {
 		t.Fatal(err)

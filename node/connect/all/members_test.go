@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -18,10 +19,8 @@ import (
 
 // One member sends, and all of them say that the receiver fails, since when, and that it is well again.
 func TestSite_AllMembersSayWhatIsBroken(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.Start(t, 3)
 	var broken atomic.Bool
 	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

@@ -23,6 +23,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/connect/traces"
@@ -115,6 +116,7 @@ func paper(t *testing.T, n int) []byte {
 
 // TestTraces_AreWhole: each document has one trace, though a member was stopped on the way and the receiver was away.
 func TestTraces_AreWhole(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	r, s := newTracer(t), nodetest.Start(t, 3)
 	if err := s.Members[0].Call(t.Context(), http.MethodPut, "/api/v1/traces/house", r.setting(), nil); err != nil {
@@ -174,6 +176,7 @@ func TestTraces_ReachPostgres(t *testing.T) {
 // TestTraces_ThroughKills delivers documents to three members that are killed again and again, so that what they were
 // reading is given out anew. Of 1,000 documents 999 have one whole trace. RECTO_TRACES says how many there are.
 func TestTraces_ThroughKills(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	if os.Getenv("RECTO_BIN") == "" {
 		t.Skip("kills real processes: RECTO_BIN names them")
