@@ -79,13 +79,16 @@ func (b *Service) loadNotices(ctx context.Context) error {
 	return nil
 }
 
+// errNotIndexed only delays a background check, and is never shown to a user.
+var errNotIndexed = doc.Errorf(doc.Unavailable, "not indexed yet")
+
 // linkDueNotices links notices to invoices that arrived after them, so that no reviewer has to search for those
 // invoices. A notice that cannot be checked stays due.
 func (b *Service) linkDueNotices(ctx context.Context) (failure error) {
 	for id, cause := range b.notices.dueNotices() {
 		indexed, err := b.cfg.Records.Get(ctx, cause.id)
 		if doc.CodeOf(err) == doc.NotFound || err == nil && indexed.Revision < cause.revision { // Changed precedes the index
-			err = doc.Errorf(doc.Unavailable, "revision %d of document %s is not indexed yet", cause.revision, cause.id)
+			err = fmt.Errorf("revision %d of document %s: %w", cause.revision, cause.id, errNotIndexed)
 		}
 		if err == nil {
 			err = b.linkLateInvoices(ctx, id)
