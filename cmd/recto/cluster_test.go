@@ -75,7 +75,7 @@ func TestNodesShowsAllThatMatters(t *testing.T) {
 	if code != cli.ExitOK || errOut != "" {
 		t.Fatalf("%d: %s", code, errOut)
 	}
-	for _, want := range []string{"cellar *", "25% of 100 GB", "1/4", "whole", "7 behind", "down since", "10.0.0.5:8421", "critical attic: switch it on", "attic is not ready: models", "clock is off by -2.0 s", "2 of 3 copies", "3 copies of each required, 12 waiting", "1 node removed", "recto upgrade finalise", "Any one may fail.", "Letting shed in (50 %)"} {
+	for _, want := range []string{"cellar *", "25% of 100 GB", "1/4", "whole", "7 behind", "down since", "10.0.0.5:8421", "critical attic: switch it on", "attic is not ready: models", "clock is off by -2.0 s", "log: 1 of 3 copies", "3 copies of each required, 12 waiting", "1 node removed", "recto upgrade finalise", "Any one may fail.", "Letting shed in (50 %)"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it does not say %q:\n%s", want, out)
 		}
@@ -119,7 +119,9 @@ func TestWaiting(t *testing.T) {
 	}
 	gone := three()
 	gone.Members[1].State = doc.MemberRemoved
-	m = startMembers(t, three(), three(copying), gone)
+	healthy := gone // the health checks notice the removal a little later
+	healthy.Alarms = nil
+	m = startMembers(t, three(), three(copying), gone, healthy)
 	if code, out, errOut := m.recto("remove", "Attic", "--wait", "--force"); code != cli.ExitOK || !strings.Contains(out, "has left") || !strings.Contains(errOut, "Copying") {
 		t.Errorf("remove --wait: %d %s %s", code, out, errOut)
 	}
