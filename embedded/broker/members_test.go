@@ -192,24 +192,15 @@ func TestRemovedMemberIsCutOff(t *testing.T) {
 	all := func() bool { return len(a.Routes()) == 2 && len(b.Routes()) == 2 && len(c.Routes()) == 2 }
 	until(t, "all are connected", all)
 	m.Remove(t, "c")
-	until(t, "c is cut off", func() bool {
-		return slices.Equal(a.Routes(), []string{"b"}) && slices.Equal(b.Routes(), []string{"a"}) && len(c.Routes()) == 0
-	})
-	// It tries again each second.
-	watch := time.NewTimer(3 * time.Second)
-	defer watch.Stop()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for waiting := true; waiting; {
-		select {
-		case <-watch.C:
-			waiting = false
-		case <-tick.C:
-			if len(c.Routes()) > 0 || slices.Contains(a.Routes(), "c") {
-				t.Fatal("a removed member was let in again")
-			}
+	// Node c reconnects every second, so three seconds without a route show that it is refused. A route that was
+	// admitted just before the removal may still appear, until the broker's watch cuts it.
+	lastRoute := time.Now()
+	until(t, "c stays cut off", func() bool {
+		if !slices.Equal(a.Routes(), []string{"b"}) || !slices.Equal(b.Routes(), []string{"a"}) || len(c.Routes()) > 0 {
+			lastRoute = time.Now()
 		}
-	}
+		return time.Since(lastRoute) > 3*time.Second
+	})
 
 	stranger := brokertest.New(t)
 	cfg := stranger.Config(t, "b", []string{"a", "b"}) // even under a member's name
