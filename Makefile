@@ -13,7 +13,9 @@ LDFLAGS := -s -w -X main.version=$(VERSION) -X main.commit=$(COMMIT) -X main.bui
 GOFLAGS_BUILD := -ldflags '$(LDFLAGS)'
 export CGO_ENABLED := 1
 # The build, the tests and the linters share compiled packages only if all of them use the same flags.
-export GOFLAGS := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
+# No binary keeps debug information, so Recto's own packages are compiled without it.
+SHARED_FLAGS   := -trimpath -gcflags=github.com/recto-edge/recto/...=-dwarf=false
+export GOFLAGS := $(filter-out $(SHARED_FLAGS),$(shell $(GO) env GOFLAGS)) $(SHARED_FLAGS)
 
 # debian PACKAGE...: install the Debian packages that are missing. The build, the demo and make test never call it.
 debian = @packaging/install.sh debian $(1)

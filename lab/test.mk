@@ -4,7 +4,10 @@ TEST_LOGS := $(CACHE)/test
 TESTRUN   := $(CACHE)/bin/testrun
 # Engines and fixtures that tests keep between runs stay in the checkout. Go's build cache would move with them.
 TEST_ENV   = GOCACHE='$(shell $(GO) env GOCACHE)' XDG_CACHE_HOME='$(CACHE)/user' RECTO_BIN='$(CURDIR)/$(BIN)'
-TEST_FLAGS = -ldflags='$(TEST_LINKER)' -vet=off -count=1 -timeout=30m
+# Building the test binaries takes longer than running them, and a quarter less with fewer garbage collections.
+# The code of the whole-node tests needs no optimisation.
+TEST_FLAGS = -toolexec='env GOGC=off GOMEMLIMIT=1GiB' -ldflags='$(TEST_LINKER)' -vet=off -count=1 -timeout=30m \
+	-gcflags='github.com/recto-edge/recto/node/e2e/...=-dwarf=false -N -l'
 
 .PHONY: $(TESTRUN)
 $(TESTRUN):
@@ -13,7 +16,8 @@ $(TESTRUN):
 # The packages that take longest start first.
 .PHONY: test
 test: build $(TESTRUN) ## Run the tests that need no server, browser or root; installs nothing
-	@$(TEST_ENV) RECTO_SUITE=core $(TESTRUN) -log $(TEST_LOGS)/core.json -- $(TEST_FLAGS) -p=4 -parallel=4 ./node/e2e ./cluster ./node/store/queue ./...
+	@$(TEST_ENV) RECTO_SUITE=core GOGC=200 $(TESTRUN) -log $(TEST_LOGS)/core.json -- $(TEST_FLAGS) -p=4 -parallel=4 \
+		./node/store/blob/copies ./node/store/queue ./node/e2e ./cluster ./...
 
 .PHONY: test-all
 test-all: test-root test-deps lint-deps build $(TESTRUN) ## Run all tests and linters; installs servers and a browser (root)
